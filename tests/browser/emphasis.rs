@@ -1,10 +1,12 @@
 //! Tests what the player lets stand out in the Paxos decks: rows, outlines, refusals, and the
 //! moment on the cover.
 
-use crate::deck::{lesson_output_dir, number_on_page, slide_url};
+use crate::deck::{build_with_protocols, lesson_output_dir, number_on_page, slide_url};
 use crate::engine::Browser;
+use crate::sentence_keys::PAYMENT;
 use crate::shapes::{map_elements, open_at_beat};
 use serde_json::json;
+use std::path::PathBuf;
 
 /// The replica that gets a request is raised, with its old balance and the arrow of the request.
 pub async fn sentence_leaves_its_cause_and_its_change(browser: &mut Browser) {
@@ -51,27 +53,35 @@ pub async fn first_messages_are_pointed_out_until_they_are_sent(browser: &mut Br
     }
 }
 
-/// Heartbeats and their replies both arrive during this sentence, but it only names the first.
+/// Builds a deck with a story of one sentence, in which a payment and its replies arrive.
+fn build_payment(name: &str, keys: &str, sentence: &str) -> PathBuf {
+    let scenes = format!(
+        "[scene.a]\nprotocol = \"p\"\ncast = {{ client = 1, server = 2 }}\ndrive = \"auto\"\n\
+         budget = {{ states = 200, orders = 5 }}\n{keys}\n\
+         story = [{{ say = \"{sentence}\", do = \"client 1\", until = \"rest\" }}]\n"
+    );
+    let slides = "title\tsubtitle\tscene\nA\tA slide.\ta\n";
+    build_with_protocols(name, slides, &scenes, &[("p", PAYMENT)], &[])
+}
+
+/// Requests and their replies both arrive during this sentence, but it only names the first.
 pub async fn sentence_keeps_the_message_that_it_names(browser: &mut Browser) {
-    let deck = lesson_output_dir("raft", browser.needs_error_listener());
-    open_at_beat(browser, &deck, number_on_page(&deck, 2), 1).await;
+    let name = format!("named-{}", browser.engine.name);
+    let deck = build_payment(&name, "", "Both get the deposit.");
+    open_at_beat(browser, &deck, 0, 1).await;
     let arrived = map_elements(browser, "[data-state=arrived]", "it.textContent").await;
-    assert_eq!(arrived, json!(["heartbeat 1"]));
+    assert_eq!(arrived, json!(["deposit"]));
 }
 
 /// The client is hidden, but its command is pointed out, and stays after the sentence about it.
 pub async fn message_of_a_hidden_role_comes_from_the_edge(browser: &mut Browser) {
-    let deck = lesson_output_dir("raft", browser.needs_error_listener());
-    let slide = number_on_page(&deck, 12);
-    open_at_beat(browser, &deck, slide, 0).await;
-    let coming = map_elements(
-        browser,
-        "main > .stage .wide .coming text",
-        "it.textContent.trim()",
-    )
-    .await;
-    assert_eq!(coming, json!(["x: add 10"]));
-    open_at_beat(browser, &deck, slide, 1).await;
+    let name = format!("hidden-{}", browser.engine.name);
+    let deck = build_payment(&name, "hide = [\"client\"]", "The client pays.");
+    open_at_beat(browser, &deck, 0, 0).await;
+    let texts = "main > .stage .wide .coming text";
+    let coming = map_elements(browser, texts, "it.textContent.trim()").await;
+    assert_eq!(coming, json!(["deposit"]));
+    open_at_beat(browser, &deck, 0, 1).await;
     let arrived = map_elements(browser, ".trail[data-course=arrived]", "it.dataset.between").await;
     assert_eq!(arrived, json!(["client 1, server 1"]));
 }

@@ -241,6 +241,7 @@ in_every_engine! {
     callouts::callout_comes_and_goes_with_its_sentence,
     callouts::callouts_of_the_paxos_deck_have_room,
     sentence_keys::only_the_listed_messages_stay,
+    sentence_keys::resting_arrows_end_apart,
     sentence_keys::slide_opens_on_its_preview,
     emphasis::sentence_leaves_its_cause_and_its_change,
     emphasis::raised_rows_follow_the_cast,

@@ -7,17 +7,18 @@ use fantoccini::key::Key;
 use serde_json::{Value, json};
 use std::path::PathBuf;
 
-const PROTOCOL: &str = r#"role client
+/// A client pays into two servers, at most twice.
+pub const PAYMENT: &str = r#"role client
     told = 0  "told"
     action pay by hand
         when told < 2
-        send pay() to servers
+        send deposit() to servers
     on done(total) from server
         told = total
 
 role server
     total = 0  "total"
-    on pay() from client
+    on deposit() from client
         total = total + 1
         send done(total) to client
 "#;
@@ -30,15 +31,15 @@ budget = { states = 200, orders = 5 }
 callouts = { "server 1" = "has it" }
 story = [
   { say = "It pays.", do = "client 1", arrows = "client > server 2" },
-  { say = "Both count.", until = "server gets pay", arrows = "pay", preview = true },
+  { say = "Both count.", until = "server gets deposit", arrows = "deposit", preview = true },
   { say = "They reply.", until = "rest", arrows = ["client > server 1", "server 2 > client"] },
 ]
 "#;
 
-fn build_deck(browser: &Browser, test: &str) -> PathBuf {
+fn build_deck(browser: &Browser, test: &str, scenes: &str) -> PathBuf {
     let name = format!("{test}-{}", browser.engine.name);
     let slides = "title\tsubtitle\tscene\nA\tBoth have the payment.\ta\n";
-    build_with_protocols(&name, slides, SCENES, &[("p", PROTOCOL)], &[])
+    build_with_protocols(&name, slides, scenes, &[("p", PAYMENT)], &[])
 }
 
 /// Lists the values of the client and the servers, the routes with arrows, and the callouts.
@@ -52,7 +53,7 @@ async fn read_picture(browser: &Browser) -> Value {
 }
 
 pub async fn only_the_listed_messages_stay(browser: &mut Browser) {
-    let deck = build_deck(browser, "arrows");
+    let deck = build_deck(browser, "arrows", SCENES);
     open_at_beat(browser, &deck, 0, 1).await;
     let sent = json!([["0", "0", "0"], ["client 1, server 2 moves"], []]);
     assert_eq!(read_picture(browser).await, sent);
@@ -64,7 +65,7 @@ pub async fn only_the_listed_messages_stay(browser: &mut Browser) {
 }
 
 pub async fn slide_opens_on_its_preview(browser: &mut Browser) {
-    let deck = build_deck(browser, "preview");
+    let deck = build_deck(browser, "preview", SCENES);
     browser.open(&slide_url(&deck, 0)).await;
     browser.wait_for_slide(0).await;
     let has_callout = "!!document.querySelector('main > .stage .callout')";
@@ -90,4 +91,18 @@ pub async fn slide_opens_on_its_preview(browser: &mut Browser) {
     browser.click("[data-actor='client 1'] .initial").await;
     let total = "document.querySelector('[data-actor=\"server 1\"] [data-value]').dataset.value";
     browser.wait_for(&format!("{total} === '2'")).await;
+}
+
+/// Two replies end side by side.
+pub async fn resting_arrows_end_apart(browser: &mut Browser) {
+    browser.resize_window(1400, 860).await;
+    let scenes = SCENES.replace(r#"["client > server 1", "server 2 > client"]"#, r#""done""#);
+    let deck = build_deck(browser, "apart", &scenes);
+    open_at_beat(browser, &deck, 0, 3).await;
+    let heights = "[0, it.getTotalLength()].map((at) => Math.round(it.getPointAtLength(at).y))";
+    let heights = map_elements(browser, "main > .stage .trail .behind", heights).await;
+    let [first, second] = [0, 1].map(|it| heights[it][1].as_i64().expect("it is a number"));
+    assert!((20..60).contains(&first.abs_diff(second)), "{heights}");
+    let is_in_order = (heights[0][0].as_i64() < heights[1][0].as_i64()) == (first < second);
+    assert!(is_in_order, "they cross: {heights}");
 }

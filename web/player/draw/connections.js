@@ -51,7 +51,7 @@ import { bow, cutCorners, pathOf, turnOf } from "./curves.js";
  */
 const CLEARANCE = 6;
 /** How far a message keeps to the left of its route, at its ends and in its middle, in letters. */
-const BOWS = { peers: [0.28, 1], arc: [0.28, 0.4], singles: [0.6, 1.2], reply: [0.7, 0.7] };
+const BOWS = { peers: [0.28, 1], arc: [0.32, 0.8], singles: [0.6, 1.2], reply: [0.7, 0.7] };
 /** A reply that curves keeps to the side of its sender, so that several end side by side. */
 const REPLY_SHIFT = 0.9;
 /** The radius of a badge before it is scaled, as in crates/generator/src/draw/figure.rs. */

@@ -79,9 +79,7 @@ export function drawReplacedValues(layer, scene, figures, first, picture) {
       if (wasEmpty || text === label.textContent?.trim()) return [];
       const value = picture.values[me.id][slot];
       const row = picture.lifts[me.id] ?? picture.cards[me.id];
-      // Unless the line reaches beyond it, a single letter would look like another one.
-      const struck = /^\p{L}$/u.test(text) ? `\u00a0${text}\u00a0` : text;
-      return [{ text: shape("text", { dy: ".35em" }, struck), label, value, row }];
+      return [{ text: shape("text", { dy: ".35em" }, text), label, value, row }];
     }));
   layer.replaceChildren(...replaced.map(({ text }) => text));
 
@@ -112,7 +110,13 @@ export function drawReplacedValues(layer, scene, figures, first, picture) {
       isInside(row, box) && !taken.some((it) => it !== value && overlaps(it, box, -1)));
     if (!place) return text.remove();
     taken.push(place);
-    text.setAttribute("transform", `translate(${place.x} ${place.y})`);
+    const transform = `translate(${place.x} ${place.y})`;
+    text.setAttribute("transform", transform);
+    // A level line would turn a single character into another one.
+    if (text.textContent.length > 1) return;
+    const d = `M${-0.4 * height} ${0.3 * height}L${0.4 * height} ${-0.3 * height}`;
+    text.after(shape("path", { transform, d }));
+    text.classList.add("slashed");
   });
 }
 

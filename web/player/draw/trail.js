@@ -1,5 +1,5 @@
 /**
- * Draws the line of a message: solid as far as it has come, and dotted from there to an arrowhead
+ * Draws the line of a message: solid as far as it has come, and dashed from there to an arrowhead
  * at its receiver.
  *
  * @import { Line } from "./connections.js"

@@ -34,7 +34,7 @@ pub(super) fn draw_callouts(
 ) -> Group {
     let bounds = std::mem::replace(&mut space.bounds, view);
     let letter = space.arrangement.font.label_font_size();
-    let lines = flights.iter().map(|it| space.course(it.from, it.to, 0));
+    let lines = flights.iter().map(|it| space.course_among(it, flights, 0));
     let along = |line: Vec<Point>| {
         let fractions =
             (0..=SAMPLES_PER_LINE).map(|it| f64::from(it) / f64::from(SAMPLES_PER_LINE));

@@ -38,7 +38,8 @@ pub(super) fn draw_lift(arrangement: &Arrangement, actor: Actor) -> Option<Recta
     let row = *arrangement.shapes.as_ref()?.rows.get(&actor)?;
     let (card, centre) = (arrangement.card(actor), arrangement.shape_centre(actor));
     // Around a shape alone, a rectangle would look like a second shape.
-    if card.slots.is_empty() && row.width < 4 * card.radius {
+    let is_short = arrangement.diagram_area.is_none() || row.width < 4 * card.radius;
+    if card.slots.is_empty() && is_short {
         let radius = card.radius * 13 / 10;
         let disc = Rect::from_centre(centre, Size::square(2 * radius));
         return Some(figure::draw_rounded_rect("lift", disc, radius));

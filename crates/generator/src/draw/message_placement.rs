@@ -10,6 +10,7 @@ use crate::draw::arrangement::Arrangement;
 use crate::draw::connection::{CLEARANCE, bow, cut_corners};
 use crate::draw::geometry::{Point, Rect, Size, point};
 use crate::scene::cast::Actor;
+use crate::scene::picture::flight::Flight;
 use std::ops::Range;
 
 /// The offsets from its line at which a message still touches it, in halves of its size.
@@ -52,7 +53,7 @@ pub struct MessageToPlace {
 /// How far a message keeps to the left of its route, at its ends and in its middle, in percent of
 /// its font size.
 const BOW_BETWEEN_PEERS: [i32; 2] = [28, 100];
-const BOW_OF_ARC: [i32; 2] = [28, 40];
+const BOW_OF_ARC: [i32; 2] = [32, 80];
 const BOW_BETWEEN_SINGLES: [i32; 2] = [60, 120];
 const BOW_OF_REPLY: [i32; 2] = [70, 70];
 /// The same for a reply that curves. It keeps to the side of its sender, so that the replies of
@@ -302,6 +303,17 @@ impl PlacementArea<'_> {
 
     /// Returns the line that a message follows from one actor to another.
     pub fn course(&self, from: Actor, to: Actor, message_width: i32) -> Polyline {
+        self.follow_route([from, to], message_width, true)
+    }
+
+    /// The same in a picture with only these messages. Between peers, one that is alone is straight.
+    pub fn course_among(&self, one: &Flight, all: &[Flight], message_width: i32) -> Polyline {
+        let Flight { from, to, .. } = *one;
+        let may_bow = from.role != to.role || all.iter().any(|it| (it.to, it.from) == (from, to));
+        self.follow_route([from, to], message_width, may_bow)
+    }
+
+    fn follow_route(&self, [from, to]: [Actor; 2], message_width: i32, may_bow: bool) -> Polyline {
         let arrangement = self.arrangement;
         let ends = (from.min(to), from.max(to));
         let route = (arrangement.connections.iter()).find(|it| (it.from, it.to) == ends);
@@ -313,7 +325,7 @@ impl PlacementArea<'_> {
         }
         if from == to {
             corners = cut_corners(&self.route_self_loop(a, message_width));
-        } else if route.is_some_and(|it| !it.is_drawn) {
+        } else if may_bow && route.is_some_and(|it| !it.is_drawn) {
             // A request and its reply bow apart. If one may be part of a broadcast, only the way
             // back bends, so that the copies fan out evenly.
             let has_peer = |it: Actor| {

@@ -34,7 +34,7 @@ pub(super) fn draw_messages(
         let size = connection::measure_message_pill(label, arrangement.font, lines);
         MessageToPlace {
             ends: (flight.from, flight.to),
-            line: space.course(flight.from, flight.to, size.width),
+            line: space.course_among(flight, flights, size.width),
             size,
             preferred_fraction: 0.5,
             // All messages of a still picture are visible at once, so they share one time.
@@ -76,7 +76,7 @@ pub(super) fn draw_messages(
     Group::new().add(trails).add(pills)
 }
 
-/// Draws dotted arrows for messages that are about to be sent.
+/// Draws dashed arrows for messages that are about to be sent.
 pub(super) fn draw_coming_messages(
     scene: &Scene,
     looks: &RoleLooks,
@@ -88,7 +88,7 @@ pub(super) fn draw_coming_messages(
         bounds: Rect::from_centre(point(0, 0), space.arrangement.size),
         ..space.clone()
     };
-    let course = |it: &Flight| space.course(it.from, it.to, 0);
+    let course = |it: &Flight| space.course_among(it, flights, 0);
     // Of a broadcast, the straightest copy has the label, because the fewest others cross it.
     let mut flights = flights.to_vec();
     // Even without a label, the colour of an arrow could tell the answer.
@@ -108,7 +108,7 @@ pub(super) fn draw_coming_messages(
     let (mut arrows, mut texts, mut taken) = (Group::new(), Vec::new(), Vec::new());
     for (flight, label) in flights.iter().zip(list_labels(scene, &flights)) {
         let line = course(flight);
-        // The dots end inside the arrowhead.
+        // The dashes end inside the arrowhead.
         let length = message_placement::polyline_length(&line).max(1.0);
         let shaft = truncate_polyline(&line, (1.0 - 8.0 / length).max(0.5));
         let path = Path::new().set("d", curve_path_data(&shaft));

@@ -268,8 +268,9 @@ impl BlockBuilder<'_> {
     /// Returns a circle that fills the height of `room`, or else its width if it `is_tall`. In the
     /// other direction, it is as large as it needs to be, and then grows while there is room.
     pub fn circle(self, room: Size, is_tall: bool) -> Option<Block> {
-        // Values are on the outside.
-        let cards = [-1, 1].map(|side| match is_tall {
+        // Values are on the outside, and so are tags, unless they would make a narrow circle smaller.
+        let is_narrow = self.role.contents.values.is_empty() && room.width < room.height * 3 / 2;
+        let cards = [-1, 1].map(|side| match is_tall || is_narrow {
             true => self.figure(Placement::ListBelow(side)).card,
             false => self.figure(Placement::ListBeside(side)).card,
         });
