@@ -2,7 +2,7 @@
  * Opens a slide on a later moment of its story: the one that its question is about.
  * `build_preview` in crates/generator/src/frame/key_frames.rs finds the same for still pictures.
  *
- * @import { Poster, Run, Scene } from "./types.js"
+ * @import { Poster, Run, Scene, Story } from "./types.js"
  */
 import { find } from "../make.js";
 import { still } from "./draw/visible_messages.js";
@@ -17,7 +17,7 @@ const FADE_MS = 500;
  * @type {(scene: Scene, run: Run) => () => Poster | undefined}
  */
 export function previewOf(scene, run) {
-  const [story] = scene.stories;
+  const story = /** @type {Story} */ (scene.stories[0]);
   const [beat, main] = [Number(scene.preview), find("main")];
   const time = endOf(story, beat);
   /** @type {Poster | undefined} */

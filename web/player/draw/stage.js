@@ -241,9 +241,9 @@ export class Stage {
    */
   #arrowsOf(beat) {
     const { arrows, stories, without, lacks } = this.#scene;
+    const chosen = arrows?.[stories[0]?.[2].findIndex((it) => it === beat) ?? -1];
     // With other lines, the same numbers may stand for other messages.
-    const chosen = beat && `${without}` === `${lacks}` && arrows?.[stories[0]?.[2].indexOf(beat)];
-    if (!chosen) return undefined;
+    if (!chosen || `${without}` !== `${lacks}`) return undefined;
     return (it) => !!it && chosen.some((one) => same(one, [it.from.id, it.to.id, it.nth]));
   }
 
