@@ -492,10 +492,10 @@ fn a_story_becomes_a_picture_that_plays_by_itself() {
         "{svg}"
     );
     assert!(
-        svg.contains("Proposer 2 crashes before it can count the votes."),
+        svg.contains("P2 crashes before it can count the votes"),
         "{svg}"
     );
-    assert!(svg.contains("adopts add 10"), "a callout is missing: {svg}");
+    assert!(svg.contains("drops double"), "a callout is missing: {svg}");
     let unpainted = shapes_without_fill(&svg);
     assert!(unpainted.is_empty(), "{unpainted:?}");
     // The README embeds this golden file.

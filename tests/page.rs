@@ -271,10 +271,10 @@ fn shared_scripts_and_styles_stay_small() {
         (
             "player/core.js",
             built_in::player_bundles()[0].1.text.clone(),
-            54,
+            55,
         ),
-        ("player.js", text("bundles/player.js"), 67),
-        ("exercise.js", text("bundles/exercise.js"), 47),
+        ("player.js", text("bundles/player.js"), 68),
+        ("exercise.js", text("bundles/exercise.js"), 48),
         (
             "the styles of a slide that plays",
             (styles.concat_with_common(&sheets)).replace(styles.get("font"), ""),
@@ -397,15 +397,15 @@ fn paper_has_a_picture_for_each_sentence() {
     assert_eq!(figures.iter().map(Vec::len).collect::<Vec<_>>(), [4, 4, 4]);
     let [elected, crashed] = [figures[0][2], figures[0][3]];
     assert!(
-        elected.contains("vote for <strong data-fill=\"yellow\">add 10</strong>. It is"),
+        elected.contains("vote for <strong data-fill=\"yellow\">add 10</strong>, but"),
         "{elected}"
     );
     assert!(
-        elected.contains(">vote for") && elected.contains("proposer trail"),
+        elected.contains(">vote for") && elected.contains("acceptor trail"),
         "{elected}"
     );
     assert!(
-        crashed.contains(">✕\u{a0}vote") && crashed.contains("\"proposer figure dead\""),
+        !crashed.contains(" trail") && crashed.contains("\"proposer figure dead\""),
         "{crashed}"
     );
     // A story with a single sentence is on the same sheet as its slide.
@@ -414,7 +414,7 @@ fn paper_has_a_picture_for_each_sentence() {
         .find(|sheet| sheet.contains("\"Slide 1\""));
     let slide = slide.expect("it has a sheet");
     assert!(
-        slide.contains("<figcaption>The client pays in 10."),
+        slide.contains("<figcaption>The server adds 10,"),
         "{slide}"
     );
     assert!(!paper.contains("on slide 1,"), "and needs no other");

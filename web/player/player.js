@@ -349,7 +349,8 @@ function startPlayer(parts) {
     drawOutcome(scene, run, moment, begun ? parts.markEnding : undefined);
     // This is measured, so it comes after all else that takes room.
     rules?.draw(knower);
-    if (!stage.isPreview) follow(told && beat ? eventsOf(told, run.played, beat) : past.slice(-1), look);
+    const latest = told && beat ? eventsOf(told, run.played, beat) : past.slice(-1);
+    if (!stage.isPreview) follow(latest, look);
   }
 
   const knows = knowerOf(scene, draw);

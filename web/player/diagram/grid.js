@@ -205,7 +205,8 @@ function drawLostEntries(row, now, before, first) {
   all(row, ".entry").forEach(({ children: [rect, text] }, position) => {
     const [old, entry] = [before, now].map((it) => it[first + position - 1]);
     // An entry that has become final may be written in another way.
-    if (!old || `:${old.text}`.endsWith(`:${entry?.text}`) || (old.fill && old.fill === entry?.fill)) return;
+    const isSame = `:${old?.text}`.endsWith(`:${entry?.text}`);
+    if (!old || isSame || (old.fill && old.fill === entry?.fill)) return;
     // One that has only moved is not lost.
     if (now.some((it, at) => it?.text === old.text && before[at]?.text !== old.text)) return;
     const [x, top] = [text.getAttribute("x"), rect.getAttribute("y")].map(Number);
@@ -239,6 +240,18 @@ function drawLostEntries(row, now, before, first) {
     group.append(chip, stroke, copy);
     row.append(group);
   });
+}
+
+/**
+ * Marks the columns that no list reaches. The first one always counts as used.
+ * @type {(group: Element, rows: Row[], first: number) => void}
+ */
+function markUnused(group, rows, first) {
+  const last = Math.max(1, ...rows.flatMap((it) => [it.entries.length, ...it.pointedAt.flat()]));
+  for (const line of all(group, ".grid-head, .grid-row")) {
+    all(line, ".index, .entry:not(.legend *)").forEach(({ classList }, position) =>
+      classList.toggle("unused", first + position > last));
+  }
 }
 
 /**
@@ -285,13 +298,9 @@ const start = (scene, tools) => {
 
     const indices = all(group, ".index");
     const first = firstIndex(rows, indices.length);
-    // While a story is told, an empty cell only means something below or above an entry.
-    const ends = rows.flatMap((it) => [it.entries.length, ...it.pointedAt.flat()]);
-    const isUnused = (/** @type {number} */ position) => first + position > Math.max(1, ...ends);
     const prefix = all(group, ".grid-head")[0].getAttribute("data-prefix");
     indices.forEach((label, position) => {
       label.textContent = !position && first > 1 ? "…" : `${prefix}${first + position}`;
-      label.classList.toggle("unused", isUnused(position));
     });
     // When the lists move on by one cell, every text changes, but nothing has arrived there.
     const swells = isPlaying && first === drawnFirst;
@@ -320,12 +329,11 @@ const start = (scene, tools) => {
       const old = before && alive ? readEntries(settings, tools, me, before.actors[me.id]) : [];
       drawLostEntries(element, rows[nth].entries, old, first);
       drawNote(element);
-      all(element, ".entry").forEach(({ classList }, position) => {
-        classList.toggle("blamed", differing.includes(me) && first + position === conflict);
-        classList.toggle("unused", isUnused(position));
-      });
+      all(element, ".entry").forEach((entry, position) =>
+        entry.classList.toggle("blamed", differing.includes(me) && first + position === conflict));
       return [...columns, ...cells];
     }));
+    markUnused(group, rows, first);
   };
 };
 

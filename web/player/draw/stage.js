@@ -199,8 +199,8 @@ export class Stage {
     // While a story waits, time passes for the reader.
     const later = beat && !moves && this.#arrivals.length ? Infinity : now;
     const isChosen = this.#arrowsOf(beat);
-    const staysVisible = (/** @type {Happening} */ it) => this.#staysVisible(it, recent, later);
-    const ended = isChosen ? past.filter((it) => isChosen(it.envelope)) : recent.filter(staysVisible);
+    const ended = isChosen ? past.filter((it) => isChosen(it.envelope))
+      : recent.filter((it) => this.#staysVisible(it, recent, later));
     const colourOf = (/** @type {Actor} */ me) => this.#figures[me.id].element.classList[0];
     // Messages recede that were sent before the sentence, or before its own message arrived.
     const focusAt = beat && recent.length ? (this.#arrivals[0]?.at ?? since + 1) - 1 : undefined;

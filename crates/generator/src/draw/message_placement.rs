@@ -306,7 +306,7 @@ impl PlacementArea<'_> {
         self.follow_route([from, to], message_width, true)
     }
 
-    /// The same in a picture with only these messages. Between peers, one that is alone is straight.
+    /// The same in a picture with only these messages. A lone one between peers is straight.
     pub fn course_among(&self, one: &Flight, all: &[Flight], message_width: i32) -> Polyline {
         let Flight { from, to, .. } = *one;
         let may_bow = from.role != to.role || all.iter().any(|it| (it.to, it.from) == (from, to));

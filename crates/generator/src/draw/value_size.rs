@@ -5,7 +5,7 @@ use crate::scene::{DisplayRegister, ValueForm};
 
 /// The padding around the text of a value, both sides together, in percent of the font size.
 const CHIP_PADDING: i32 = 70;
-/// The least width of a value, in the same unit. The colour behind one letter must be seen from afar.
+/// The least width of a value, in the same unit, so that one letter shows enough colour.
 const CHIP_WIDTH_MIN: i32 = 190;
 /// The font size of short numbers, in percent of that of other values.
 const NUMBER_SIZE: i32 = 120;

@@ -268,7 +268,7 @@ impl BlockBuilder<'_> {
     /// Returns a circle that fills the height of `room`, or else its width if it `is_tall`. In the
     /// other direction, it is as large as it needs to be, and then grows while there is room.
     pub fn circle(self, room: Size, is_tall: bool) -> Option<Block> {
-        // Values are on the outside, and so are tags, unless they would make a narrow circle smaller.
+        // Values are on the outside. So are tags, unless they would shrink a narrow circle.
         let is_narrow = self.role.contents.values.is_empty() && room.width < room.height * 3 / 2;
         let cards = [-1, 1].map(|side| match is_tall || is_narrow {
             true => self.figure(Placement::ListBelow(side)).card,

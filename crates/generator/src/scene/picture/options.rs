@@ -22,7 +22,7 @@ pub struct PictureOptions {
     pub refusals: BTreeSet<MessageId>,
     /// The words that point at actors or values.
     pub callouts: Callouts,
-    /// The messages that are drawn at the end of a sentence, by its index, if the author chose them.
+    /// The messages that the author has chosen for the end of a sentence, by its index.
     pub arrows: Arc<BTreeMap<usize, Vec<Arrow>>>,
     /// The number of the sentence at whose end the slide opens, from 1.
     pub preview: Option<usize>,
