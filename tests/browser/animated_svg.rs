@@ -120,7 +120,7 @@ pub async fn reduced_motion_shows_all_sentences(browser: &mut Browser) {
         .map((text) => text.textContent.trim()).join(' ')";
     let seen = browser.eval(seen).await;
     let seen = seen.as_str().expect("it is text");
-    for words in ["1. The client sends add 10", "8. Proposer 2 announces"] {
+    for words in ["1. All three proposers get", "8. P2 announces"] {
         assert!(seen.contains(words), "{seen}");
     }
     let inside = "[...document.querySelectorAll('.all text')].every((text) => {

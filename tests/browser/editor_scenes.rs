@@ -568,6 +568,29 @@ pub async fn callout_is_edited_at_its_sentence(browser: &mut Browser) {
     close_editor(editor, &watched).await;
 }
 
+/// Choosing a second preview takes the first one back.
+pub async fn arrows_and_preview_are_chosen_at_their_sentence(browser: &mut Browser) {
+    let watched = watch_playing_deck();
+    let editor = open_editor(browser, &watched, 3).await;
+    editor.click_control("Story").await;
+    for nth in [1, 2] {
+        let sentence = format!(".beats li:nth-child({nth})");
+        editor.click_on(&format!("{sentence} > small")).await;
+        editor
+            .wait_for(&format!("!!document.querySelector('{sentence}.current')"))
+            .await;
+        editor.click_on(&format!("{sentence} .toggle")).await;
+        assert_saved(editor, &watched, "scenes.toml", "preview = true").await;
+    }
+    editor.click_on(&format!("{CALLOUTS} textarea")).await;
+    editor.type_text("reply").await;
+    let keys = "reply\", preview = true, arrows = [\"reply\"] }";
+    assert_saved(editor, &watched, "scenes.toml", keys).await;
+    let saved = read_saved(editor, &watched, "scenes.toml").await;
+    assert_eq!(saved, SCENES.replace("reply\" }", keys));
+    close_editor(editor, &watched).await;
+}
+
 /// The edit before it stays.
 pub async fn undo_puts_back_a_refused_setting(browser: &mut Browser) {
     let watched = watch_playing_deck();

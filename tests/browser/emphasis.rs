@@ -68,7 +68,7 @@ fn build_payment(name: &str, keys: &str, sentence: &str) -> PathBuf {
 pub async fn sentence_keeps_the_message_that_it_names(browser: &mut Browser) {
     let name = format!("named-{}", browser.engine.name);
     let deck = build_payment(&name, "", "Both get the deposit.");
-    open_at_beat(browser, &deck, 0, 1).await;
+    open_at_beat(browser, &deck, 1, 1).await;
     let arrived = map_elements(browser, "[data-state=arrived]", "it.textContent").await;
     assert_eq!(arrived, json!(["deposit"]));
 }
@@ -77,11 +77,11 @@ pub async fn sentence_keeps_the_message_that_it_names(browser: &mut Browser) {
 pub async fn message_of_a_hidden_role_comes_from_the_edge(browser: &mut Browser) {
     let name = format!("hidden-{}", browser.engine.name);
     let deck = build_payment(&name, "hide = [\"client\"]", "The client pays.");
-    open_at_beat(browser, &deck, 0, 0).await;
+    open_at_beat(browser, &deck, 1, 0).await;
     let texts = "main > .stage .wide .coming text";
     let coming = map_elements(browser, texts, "it.textContent.trim()").await;
     assert_eq!(coming, json!(["deposit"]));
-    open_at_beat(browser, &deck, 0, 1).await;
+    open_at_beat(browser, &deck, 1, 1).await;
     let arrived = map_elements(browser, ".trail[data-course=arrived]", "it.dataset.between").await;
     assert_eq!(arrived, json!(["client 1, server 1"]));
 }

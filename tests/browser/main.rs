@@ -215,6 +215,7 @@ in_every_engine! {
     editor_scenes::empty_deck_gets_a_protocol_of_its_own,
     editor_scenes::broken_story_is_named_and_recorded_again,
     editor_scenes::callout_is_edited_at_its_sentence,
+    editor_scenes::arrows_and_preview_are_chosen_at_their_sentence,
     editor_scenes::wrong_callout_is_corrected_or_removed_alone,
     editor_scenes::undo_puts_back_a_refused_setting,
     editor_scenes::accepted_story_notices_other_values,

@@ -54,11 +54,11 @@ async fn read_picture(browser: &Browser) -> Value {
 
 pub async fn only_the_listed_messages_stay(browser: &mut Browser) {
     let deck = build_deck(browser, "arrows", SCENES);
-    open_at_beat(browser, &deck, 0, 1).await;
+    open_at_beat(browser, &deck, 1, 1).await;
     let sent = json!([["0", "0", "0"], ["client 1, server 2 moves"], []]);
     assert_eq!(read_picture(browser).await, sent);
 
-    open_at_beat(browser, &deck, 0, 3).await;
+    open_at_beat(browser, &deck, 1, 3).await;
     let arrows = ["client 1, server 1 arrived", "client 1, server 2 arrived"];
     let replied = json!([["1", "1", "1"], arrows, []]);
     assert_eq!(read_picture(browser).await, replied);
@@ -66,8 +66,8 @@ pub async fn only_the_listed_messages_stay(browser: &mut Browser) {
 
 pub async fn slide_opens_on_its_preview(browser: &mut Browser) {
     let deck = build_deck(browser, "preview", SCENES);
-    browser.open(&slide_url(&deck, 0)).await;
-    browser.wait_for_slide(0).await;
+    browser.open(&slide_url(&deck, 1)).await;
+    browser.wait_for_slide(1).await;
     let has_callout = "!!document.querySelector('main > .stage .callout')";
     browser.wait_for(has_callout).await;
     let arrows = ["client 1, server 1 arrived", "client 1, server 2 arrived"];
@@ -83,6 +83,8 @@ pub async fn slide_opens_on_its_preview(browser: &mut Browser) {
         .await;
     browser.wait_for(&is_at(1)).await;
     assert_eq!(read_picture(browser).await[0], json!(["0", "0", "0"]));
+    let sign = map_elements(browser, "[data-earlier]", "it.dataset.earlier").await;
+    assert_eq!(sign, json!(["From the start"]));
     browser.press_keys(&char::from(Key::Left).to_string()).await;
     browser.wait_for(has_callout).await;
     assert_eq!(read_picture(browser).await, preview);
@@ -98,7 +100,7 @@ pub async fn resting_arrows_end_apart(browser: &mut Browser) {
     browser.resize_window(1400, 860).await;
     let scenes = SCENES.replace(r#"["client > server 1", "server 2 > client"]"#, r#""done""#);
     let deck = build_deck(browser, "apart", &scenes);
-    open_at_beat(browser, &deck, 0, 3).await;
+    open_at_beat(browser, &deck, 1, 3).await;
     let heights = "[0, it.getTotalLength()].map((at) => Math.round(it.getPointAtLength(at).y))";
     let heights = map_elements(browser, "main > .stage .trail .behind", heights).await;
     let [first, second] = [0, 1].map(|it| heights[it][1].as_i64().expect("it is a number"));

@@ -252,7 +252,15 @@ function drawBeats(editor, story) {
     }
     return item;
   });
-  return make("ol", { class: "beats" }, ...items);
+  const list = make("ol", { class: "beats" }, ...items);
+  list.addEventListener("change", untickOtherPreviews, true);
+  return list;
+}
+
+/** A slide opens on one picture, so choosing another takes the earlier choice back first. */
+function untickOtherPreviews(/** @type {any} */ { target, currentTarget }) {
+  const boxes = [...currentTarget.querySelectorAll('[data-key="story.preview"] :checked')];
+  for (const box of boxes.includes(target) ? boxes : []) if (box !== target) box.click();
 }
 
 /**

@@ -69,7 +69,10 @@ const KEYS = {
   callouts: ["Callouts at the opening", `${CALLOUT_HELP} Each sentence has its own, on “Story”.`],
   "story.callouts": ["Callouts", CALLOUT_HELP],
   "story.preview": ["Open the slide on this picture"],
-  "story.arrows": ["Messages that stay as arrows"],
+  "story.arrows": [
+    "Messages that stay as arrows",
+    "One on each line: a name, or “sender > receiver”. Without any, Synod chooses.",
+  ],
   "callouts.name": ["Points at"],
   "callouts.value": ["Text"],
   "story.callouts.name": ["Points at"],

@@ -5,6 +5,7 @@
  * @import { Poster, Run, Scene, Story } from "./types.js"
  */
 import { find } from "../make.js";
+import { word } from "../words.js";
 import { still } from "./draw/visible_messages.js";
 import { endOf, telling } from "./simulation/story_timing.js";
 import { playRun } from "./simulation/timeline.js";
@@ -17,11 +18,10 @@ const FADE_MS = 500;
  * @type {(scene: Scene, run: Run) => () => Poster | undefined}
  */
 export function previewOf(scene, run) {
-  const story = /** @type {Story} */ (scene.stories[0]);
   const [beat, main] = [Number(scene.preview), find("main")];
-  const time = endOf(story, beat);
-  /** @type {Poster | undefined} */
-  let poster;
+  const time = endOf(/** @type {Story} */ (scene.stories[0]), beat);
+  /** @type {{ opening?: unknown, poster?: Poster }} */
+  let known = {};
   let isShown = false;
 
   // Readers click on what they see, so the run has to be there first.
@@ -38,12 +38,20 @@ export function previewOf(scene, run) {
 
   return () => {
     const wasShown = isShown;
-    const isUntouched = !run.clicks.length || run.told() === story;
+    const isUntouched = !run.clicks.length || run.told() === scene.stories[0];
     isShown = run.isWhole() && isUntouched && !run.beat() && !run.moves;
-    if (wasShown && !isShown && run.now < time && !still.matches) {
-      find("svg.stage").animate({ opacity: [0, 1] }, FADE_MS);
-    }
+    // Unless the first sentence says so, going back in time would look like the answer.
+    const status = find("[role=status]");
+    if (wasShown && run.told() && run.beat() === 1 && run.now < time) {
+      status.dataset.earlier = word("from_the_start");
+      if (!still.matches) find("svg.stage").animate({ opacity: [0, 1] }, FADE_MS);
+    } else if (run.beat() !== 1) delete status.dataset.earlier;
     if (!isShown) return undefined;
-    return (poster ??= [playRun(scene, 0, telling(scene), time), time, beat]);
+    // After other lines or numbers, the scene has other actors.
+    const { opening } = scene;
+    if (known.opening !== opening) {
+      known = { opening, poster: [playRun(scene, 0, telling(scene), time), time, beat] };
+    }
+    return known.poster;
   };
 }

@@ -81,7 +81,7 @@ pub enum Control {
     },
 }
 
-/// Lists the keys of a scene, the callouts and the preview of its sentences, and the keys of
+/// Lists the keys of a scene, what its sentences draw, and the keys of
 /// `deck.toml` about its roles and values.
 pub fn build_form(inputs: &Inputs, deck: &ParsedDeck, name: &str) -> Vec<FormKey> {
     let read = |file, path: &[&str]| {
@@ -126,6 +126,7 @@ pub fn build_form(inputs: &Inputs, deck: &ParsedDeck, name: &str) -> Vec<FormKey
         let (story, callouts) = (SceneKey::Story, SceneKey::Callouts);
         let controls = [
             (callouts.name(), names.control_for(callouts, has_protocol)),
+            ("arrows", lines("client > server 1")),
             ("preview", Control::Flag),
         ];
         controls.map(|(key, control)| FormKey {
@@ -397,7 +398,6 @@ impl Names {
                 ("do", lines(actor)),
                 ("until", lines("rest")),
                 ("look", lines("")),
-                ("arrows", lines("")),
                 ("changes", lines("")),
             ]),
             Guess => items([

@@ -35,12 +35,12 @@ import { isUnobstructed, overlaps } from "./connections.js";
 
 /** How far a message may rest beside its line, which it still touches, as fractions of its size. */
 const ASIDE = [[0, 0], [0, -0.5], [0, 0.5], [-0.5, 0], [0.5, 0]];
-/** A label can also touch a sloping line with its corner. */
-const CORNERS = [[-0.5, -0.5], [0.5, -0.5], [-0.5, 0.5], [0.5, 0.5]];
+/** What it costs not to rest on the line. */
+const ASIDE_COST = 1.6;
 /** The gap between a label and the line beside it, in units. */
 const LABEL_GAP = 9;
 /** The most that a label on a line hides of it without any cost, and the cost of hiding all. */
-const [HIDDEN_FREE, HIDES] = [0.42, 18];
+const [HIDDEN_FREE, HIDES] = [0.3, 18];
 /** The size at which a label or two stand out, if they have room. */
 const LARGE = 1.12;
 /** The sizes of messages. A smaller one is used if more of them then have room. */
@@ -130,6 +130,20 @@ function costOfHiding(box, own, others, isOnLine, isArc) {
 }
 
 /**
+ * How far from a point of its line a message may rest. A label stands clear of the line, at a right
+ * angle to it, and above it rather than below.
+ * @type {(points: Point[], nth: number, size: Size, isLabel?: boolean) => Point[]}
+ */
+function offsetsAt(points, nth, [width, height], isLabel) {
+  if (!isLabel) return ASIDE.map(([right, down]) => [right * width, down * height]);
+  const [[x1, y1], [x2, y2]] = [points[Math.max(0, nth - 1)], points[Math.min(STEPS, nth + 1)]];
+  const length = Math.hypot(x2 - x1, y2 - y1) * (x2 < x1 ? -1 : 1) || 1;
+  const [right, down] = [(y2 - y1) / length, (x1 - x2) / length];
+  const far = (Math.abs(right) * width + Math.abs(down) * height) / 2 + LABEL_GAP;
+  return [[0, 0], [right * far, down * far], [-right * far, -down * far]];
+}
+
+/**
  * The way of a message, and all places where it could rest.
  * @param {Message} message
  * @param {Picture} picture
@@ -157,14 +171,11 @@ function wayOf({ line, size, wish, stop, isLabel }, picture, lines) {
   const crossed = lines.filter((it) => isLabel && isInTheWay(it))
     .flatMap(({ corners }) => points.map((_, nth) => along(corners, nth / STEPS)));
 
-  const offsets = crossed.length ? [...ASIDE, ...CORNERS] : ASIDE;
-
   /** @type {Spot[]} */
   const spots = [];
   points.forEach(([x, y], nth) => {
-    for (const [right, down] of offsets) {
-      const gap = isLabel && !(right && down) ? 2 * LABEL_GAP : 0;
-      const aside = /** @type {Point} */ ([right * (width + gap), down * (height + gap)]);
+    for (const aside of offsetsAt(points, nth, size, isLabel)) {
+      const isOnLine = !aside[0] && !aside[1];
       const box = { x: x + aside[0], y: y + aside[1], width, height };
       if (!isUnobstructed(picture, box)) continue;
 
@@ -174,8 +185,8 @@ function wayOf({ line, size, wish, stop, isLabel }, picture, lines) {
         other < own - STRAYS_FROM ? STRAYS : Math.max(0, 1 - other / picture.letter);
 
       const part = nth / STEPS;
-      const cost = 2 * Math.abs(part - best) + 3.2 * Math.hypot(right, down) + near +
-        (isLabel ? costOfHiding(box, points, crossed, !right && !down, isArc) : 0);
+      const cost = 2 * Math.abs(part - best) + (isOnLine ? 0 : ASIDE_COST) + near +
+        (isLabel ? costOfHiding(box, points, crossed, isOnLine, isArc) : 0);
       const ahead = (box.x - x1) * (x2 - x1) + (box.y - y1) * (y2 - y1);
       spots.push({ part, aside, box, ahead, cost });
     }

@@ -160,7 +160,7 @@ export class Messages {
       if (isNew && state === "lost") this.group.prepend(trail.group);
       trail.group.classList.toggle("recedes", this.#recedes(one, context));
       const line = lineBetween(picture, envelope.from, envelope.to, picture.letter);
-      trail.draw(line, state === "arrived" ? 1 : fractionOf(one), picture.letter);
+      trail.draw(line, /arrived|waits/.test(state) ? 1 : fractionOf(one), picture.letter);
     }
   }
 
