@@ -42,7 +42,7 @@ export function previewOf(scene, run) {
     isShown = run.isWhole() && isUntouched && !run.beat() && !run.moves;
     // Unless the first sentence says so, going back in time would look like the answer.
     const status = find("[role=status]");
-    if (wasShown && run.told() && run.beat() === 1 && run.now < time) {
+    if (wasShown && run.moves && run.told() && run.now < time) {
       status.dataset.earlier = word("from_the_start");
       if (!still.matches) find("svg.stage").animate({ opacity: [0, 1] }, FADE_MS);
     } else if (run.beat() !== 1) delete status.dataset.earlier;

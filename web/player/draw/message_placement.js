@@ -177,7 +177,10 @@ function wayOf({ line, size, wish, stop, isLabel }, picture, lines) {
     for (const aside of offsetsAt(points, nth, size, isLabel)) {
       const isOnLine = !aside[0] && !aside[1];
       const box = { x: x + aside[0], y: y + aside[1], width, height };
-      if (!isUnobstructed(picture, box)) continue;
+      // A line may curve away from a label, or end before it.
+      const isNear = (/** @type {Point} */ [x, y]) =>
+        overlaps(box, { x, y, width: 0, height: 0 }, LABEL_GAP + 1);
+      if (!isUnobstructed(picture, box) || (isLabel && !points.some(isNear))) continue;
 
       const own = distance([line], box);
       const other = distance(others, box, Math.max(own, picture.letter));
