@@ -512,7 +512,7 @@ fn a_story_becomes_a_picture_that_plays_by_itself() {
         );
         assert_eq!(fs::read_to_string(&file).expect("it was written"), svg);
     }
-    fs::write(&file, svg.replace("Proposer 2 crashes", "It crashes")).expect("it can be written");
+    fs::write(&file, svg.replace("P2 crashes", "It crashes")).expect("it can be written");
     let output = run_synod(root, &["picture", "automatic", path]);
     assert_eq!(output.status.code(), Some(3));
     assert!(

@@ -59,7 +59,7 @@ pub async fn only_the_listed_messages_stay(browser: &mut Browser) {
     assert_eq!(read_picture(browser).await, sent);
 
     open_at_beat(browser, &deck, 1, 3).await;
-    let arrows = ["client 1, server 1 arrived", "client 1, server 2 arrived"];
+    let arrows = ["client 1, server 1 arrived", "server 2, client 1 arrived"];
     let replied = json!([["1", "1", "1"], arrows, []]);
     assert_eq!(read_picture(browser).await, replied);
 }

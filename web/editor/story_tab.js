@@ -89,6 +89,7 @@ export function makeStoryTab(editor) {
       .querySelectorAll(".beats > li")
       .forEach((item, index) => item.classList.toggle("current", index + 1 === frame.beat));
   frame.addEventListener("update", markBeat);
+  list.addEventListener("change", untickOtherPreviews, true);
   return { element, draw, open, close };
 }
 
@@ -252,15 +253,18 @@ function drawBeats(editor, story) {
     }
     return item;
   });
-  const list = make("ol", { class: "beats" }, ...items);
-  list.addEventListener("change", untickOtherPreviews, true);
-  return list;
+  return make("ol", { class: "beats" }, ...items);
 }
 
 /** A slide opens on one picture, so choosing another takes the earlier choice back first. */
 function untickOtherPreviews(/** @type {any} */ { target, currentTarget }) {
   const boxes = [...currentTarget.querySelectorAll('[data-key="story.preview"] :checked')];
-  for (const box of boxes.includes(target) ? boxes : []) if (box !== target) box.click();
+  if (!boxes.includes(target)) return;
+  for (const box of boxes.filter((it) => it !== target)) {
+    // A click would also select its sentence.
+    box.checked = false;
+    box.dispatchEvent(new Event("change"));
+  }
 }
 
 /**

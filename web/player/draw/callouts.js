@@ -143,7 +143,9 @@ export function calloutsOf(layer, scene, figures) {
 
     // The sentence is written after the picture has been drawn, and takes room, too.
     queueMicrotask(() => {
-      if (drawn !== from || !callouts.length || !layer.getScreenCTM()) return;
+      // A link may have swapped the picture for that of another cast by then.
+      const isShown = layer.isConnected && layer.getScreenCTM();
+      if (drawn !== from || !callouts.length || !isShown) return;
       drawCallouts(layer, callouts, { scene, figures, picture, ruler: new Ruler(layer) }, pills);
     });
   };

@@ -79,7 +79,10 @@ export function drawReplacedValues(layer, scene, figures, first, picture) {
       if (wasEmpty || text === label.textContent?.trim()) return [];
       const value = picture.values[me.id][slot];
       const row = picture.lifts[me.id] ?? picture.cards[me.id];
-      return [{ text: shape("text", { dy: ".35em" }, text), label, value, row }];
+      // Struck out, a single character would look like another one, so it leads to the new value.
+      const element = text.length > 1 ? shape("text", { dy: ".35em" }, text)
+        : shape("text", { dy: ".35em", class: "leads" }, `${text}→`);
+      return [{ text: element, label, value, row }];
     }));
   layer.replaceChildren(...replaced.map(({ text }) => text));
 
@@ -103,20 +106,14 @@ export function drawReplacedValues(layer, scene, figures, first, picture) {
   replaced.forEach(({ text, row, value }, nth) => {
     const [width, { x, y, ...size }] = [widths[nth], sizes[nth]];
     const place = [
-      { x: x - (size.width + width) / 2 - 11, y, width, height },
+      { x: x - (size.width + width) / 2 - (text.matches(".leads") ? 4 : 11), y, width, height },
       { x: x + (size.width + width) / 2 + 11, y, width, height },
       { x, y: y - (size.height + height) / 2 - 3, width, height },
-    ].find((box) =>
+    ].slice(0, text.matches(".leads") ? 1 : 3).find((box) =>
       isInside(row, box) && !taken.some((it) => it !== value && overlaps(it, box, -1)));
     if (!place) return text.remove();
     taken.push(place);
-    const transform = `translate(${place.x} ${place.y})`;
-    text.setAttribute("transform", transform);
-    // A level line would turn a single character into another one.
-    if (text.textContent.length > 1) return;
-    const d = `M${-0.4 * height} ${0.3 * height}L${0.4 * height} ${-0.3 * height}`;
-    text.after(shape("path", { transform, d }));
-    text.classList.add("slashed");
+    text.setAttribute("transform", `translate(${place.x} ${place.y})`);
   });
 }
 
