@@ -609,6 +609,16 @@ pub async fn undo_puts_back_a_refused_setting(browser: &mut Browser) {
     let rows = format!("document.querySelectorAll('{CALLOUTS} .entry').length === 1");
     editor.wait_for(&rows).await;
     assert_saved(editor, &watched, "scenes.toml", saved).await;
+
+    // The button does the same as the keys.
+    add_callout(editor, "nobody", "b").await;
+    editor
+        .wait_for_text(".problem", "Remove this callout")
+        .await;
+    editor.click_control("Story").await;
+    editor.click_on("[title^=Undo]").await;
+    editor.wait_for(&rows).await;
+    assert_saved(editor, &watched, "scenes.toml", saved).await;
     close_editor(editor, &watched).await;
 }
 

@@ -81,7 +81,10 @@ export function makeToolbar(editor) {
   const { deck, drafts } = editor;
   const title = make("h1", {});
   const saved = make("span", { class: "saved" });
-  const undo = button("↶", () => deck.revert("undo"), { title: "Undo (Ctrl+Z)" });
+  // A refused setting is not part of the deck's history, but it is the last thing that was done.
+  const takeBack = () =>
+    drafts.refusedSetting ? drafts.discard(drafts.refusedSetting) : deck.revert("undo");
+  const undo = button("↶", takeBack, { title: "Undo (Ctrl+Z)" });
   const redo = button("↷", () => deck.revert("redo"), { title: "Redo (Ctrl+Y)" });
   const checks = button("", () => openProblems(editor), { class: "checks" });
   const exports = button("Export ▾", () => openExportMenu(editor, exports), { class: "outlined" });
@@ -95,7 +98,7 @@ export function makeToolbar(editor) {
     saved.textContent = describeSaving(editor);
     saved.title = deck.isOnline ? "" : "Your changes are kept in this browser until it is back.";
     const isTyping = drafts.all.some(({ error, target }) => !error && target.kind !== "local");
-    undo.ariaDisabled = `${!deck.outline?.history.undo && !isTyping}`;
+    undo.ariaDisabled = `${!deck.outline?.history.undo && !isTyping && !drafts.refusedSetting}`;
     redo.ariaDisabled = `${!deck.outline?.history.redo}`;
     [checks.textContent, checks.dataset.state] = describeChecks(editor);
   };

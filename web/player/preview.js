@@ -1,6 +1,6 @@
 /**
  * Opens a slide on a later moment of its story: the one that its question is about.
- * `build_preview` in crates/generator/src/frame/key_frames.rs finds the same for still pictures.
+ * crates/generator/src/frame/preview.rs finds the same for still pictures.
  *
  * @import { Poster, Run, Scene, Story } from "./types.js"
  */
@@ -46,6 +46,10 @@ export function previewOf(scene, run) {
       status.dataset.earlier = word("from_the_start");
       if (!still.matches) find("svg.stage").animate({ opacity: [0, 1] }, FADE_MS);
     } else if (run.beat() !== 1) delete status.dataset.earlier;
+    // The page's description is that of the preview.
+    if (wasShown !== isShown) {
+      find("svg.stage").setAttribute("aria-describedby", isShown ? "picture" : "");
+    }
     if (!isShown) return undefined;
     // After other lines or numbers, the scene has other actors.
     const { opening } = scene;

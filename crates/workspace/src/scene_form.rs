@@ -81,8 +81,8 @@ pub enum Control {
     },
 }
 
-/// Lists the keys of a scene, what its sentences draw, and the keys of
-/// `deck.toml` about its roles and values.
+/// Lists the keys of a scene, what its sentences draw, and the keys of `deck.toml` about its roles
+/// and values.
 pub fn build_form(inputs: &Inputs, deck: &ParsedDeck, name: &str) -> Vec<FormKey> {
     let read = |file, path: &[&str]| {
         decode_text_file(inputs, file).map_or(KeyValue::Nothing, |it| read_value(&it, path))

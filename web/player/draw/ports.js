@@ -109,7 +109,8 @@ export function tidier() {
     // While messages move, an arrow stays as it is until it is gone.
     const isKept = (/** @type {Route} */ one) => visible.some((it) => it.between === one.between);
     const routes = rests ? visible : tidied.filter(isKept);
-    const names = routes.map(({ between }) => between).sort().join(";");
+    // Those that are left when others have gone get new places at the next rest.
+    const names = `${rests} ${routes.map(({ between }) => between).sort().join(";")}`;
     if (names === key && courses === known) return key;
 
     for (const it of tidied) if (rests || !routes.includes(it)) courses.delete(it.between);

@@ -108,10 +108,7 @@ pub(super) fn draw_coming_messages(
     let (mut arrows, mut texts, mut taken) = (Group::new(), Vec::new(), Vec::new());
     for (flight, label) in flights.iter().zip(list_labels(scene, &flights)) {
         let line = course(flight);
-        // The dashes end inside the arrowhead.
-        let length = message_placement::polyline_length(&line).max(1.0);
-        let shaft = truncate_polyline(&line, (1.0 - 8.0 / length).max(0.5));
-        let path = Path::new().set("d", curve_path_data(&shaft));
+        let path = Path::new().set("d", curve_path_data(&without_tip(&line)));
         let head = draw_arrowhead(&line, space.arrangement);
         arrows = arrows.add(group(flight).add(path).add(head));
 
@@ -182,7 +179,7 @@ pub(super) fn with_message_style(
     with_fill(group.set("class", class), flight.fill)
 }
 
-/// Draws the line of a message: solid up to a fraction of its length, and dotted from there.
+/// Draws the line of a message: solid up to a fraction of its length, and dashed from there.
 fn draw_trail(
     line: &[Point],
     fraction: f64,
@@ -194,9 +191,10 @@ fn draw_trail(
             .set("class", class)
             .set("d", curve_path_data(line))
     };
+    let shaft = without_tip(line);
     let mut group = Group::new().set("class", "trail");
     if status == FlightStatus::InFlight {
-        group = group.add(path("ahead", line));
+        group = group.add(path("ahead", &shaft));
     }
     if fraction > 0.0 {
         group = group.add(path("behind", &truncate_polyline(line, fraction)));
@@ -205,6 +203,12 @@ fn draw_trail(
         group = group.add(draw_arrowhead(line, arrangement));
     }
     group.set("data-course", status.name())
+}
+
+/// Shortens a line so that its dashes end inside its arrowhead.
+fn without_tip(line: &[Point]) -> Vec<Point> {
+    let length = message_placement::polyline_length(line).max(1.0);
+    truncate_polyline(line, (1.0 - 8.0 / length).max(0.5))
 }
 
 /// Draws the arrowhead at the end of a line.
