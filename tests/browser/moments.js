@@ -15,7 +15,8 @@
   const end = start + 50 * every;
   let moments = 0;
   const found = [];
-  for (let time = start; time <= last && time < end; time += every) {
+  // At time 0, a slide may show the preview of a later moment.
+  for (let time = start || every; time <= last && time < end; time += every) {
     await go(`#run=0/${leave}l0/${time}`, () => stage.dataset.time === `${time}`);
     if (!stage.querySelector("[data-message]")) continue;
     moments++;
