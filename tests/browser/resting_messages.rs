@@ -124,12 +124,10 @@ pub async fn resting_positions_do_not_depend_on_navigation(browser: &mut Browser
     browser.wait_for(&is_at(2)).await;
     browser.press_keys("\u{E012}").await;
     browser.wait_for(&is_at(1)).await;
-    browser.sleep_in_page(300).await;
-    assert_eq!(
-        browser.eval(MESSAGE_POSITIONS).await,
-        places,
-        "after going back"
-    );
+    // They glide there, which takes longer on a busy machine.
+    browser
+        .wait_for(&format!("{MESSAGE_POSITIONS} === {places}"))
+        .await;
     browser.resize_window(500, 800).await;
     assert_ne!(
         browser.eval(MESSAGE_POSITIONS).await,
