@@ -110,7 +110,9 @@ fn collect_embedded_templates() -> TemplateFiles {
 /// Creates the source of a built-in file. Its text has CRLF if the program was compiled from such a
 /// checkout, and pages must not depend on that.
 fn built_in_source_with_lf(path: &str, text: &str) -> Arc<Source> {
-    Source::new(format!("{PATH_PREFIX}{path}"), text.replace("\r\n", "\n"))
+    // This is many times faster than looking for both characters.
+    let lines: Vec<&str> = text.split('\r').collect();
+    Source::new(format!("{PATH_PREFIX}{path}"), lines.concat())
 }
 
 /// Returns whether a template belongs to the program and not to the deck.

@@ -55,6 +55,18 @@ const FEATURES: [Feature; 6] = [
     }),
 ];
 
+/// A rule without any of these words has none of the [`FEATURES`], and need not be parsed.
+const FEATURE_WORDS: [&str; 8] = [
+    "light-dark(",
+    "color-scheme",
+    "color-mix(",
+    "dvh",
+    "content",
+    "translate",
+    "scale",
+    "mask",
+];
+
 /// Selectors that a browser may not support. It then drops the whole rule, even for the other
 /// selectors in the list.
 const NEW_SELECTORS: [&str; 6] = [
@@ -127,6 +139,10 @@ fn split_off_unsupported_selectors(selectors: &str) -> Vec<String> {
 
 /// Appends the fallbacks for one rule to `output`.
 fn append_css_fallback_rules(selectors: &str, block: &str, output: &mut String) {
+    let lowercase = block.to_ascii_lowercase();
+    if !FEATURE_WORDS.iter().any(|word| lowercase.contains(word)) {
+        return;
+    }
     let declarations = css::parse_css_declarations(block);
 
     for (condition, fallback) in FEATURES {
