@@ -149,6 +149,7 @@ in_every_engine! {
     controls::why_shows_the_rule_that_ran,
     rule_view::view_follows_the_story_as_on_paper,
     rule_view::refusal_has_its_reason_in_the_picture,
+    rule_view::message_that_restarts_a_timer_is_no_refusal,
     rule_view::line_is_struck_out_in_the_view,
     rule_view::figure_has_a_step_for_each_role,
     rule_view::saved_links_lead_to_the_same_runs,

@@ -4,6 +4,7 @@ use crate::accessibility;
 use crate::deck::{build_with_protocols, file_url, lesson_output_dir, list_lessons};
 use crate::engine::Browser;
 use crate::player::select_tab;
+use crate::shapes::open_at_beat;
 use serde_json::{Value, json};
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -69,6 +70,27 @@ pub async fn refusal_has_its_reason_in_the_picture(browser: &mut Browser) {
         browser
             .wait_for(&format!("{reason} === '{expected}'"))
             .await;
+    }
+}
+
+pub async fn message_that_restarts_a_timer_is_no_refusal(browser: &mut Browser) {
+    let scenes = "[scene.a]\nprotocol = \"p\"\ncast = { server = 1, monitor = 1 }\n\
+        drive = \"auto\"\nbudget = { states = 200, orders = 5 }\n\
+        story = [{ say = \"It lives.\", do = \"server 1\", until = \"monitor gets ping\" }]\n";
+    for (reset, has_reason) in [("", true), ("        reset give_up\n", false)] {
+        let protocol = format!(
+            "role server\n    sent = no or yes\n    action beat by hand\n        \
+             when sent = no\n        sent = yes\n        send ping() to monitors\n\
+             role monitor\n    doubts = 0  \"doubts\"\n    \
+             on ping()\n        if doubts > 0\n            doubts = 0\n{reset}    \
+             action give_up after 9000\n        when doubts = 0\n        doubts = 1\n"
+        );
+        let name = format!("rules-timer-{has_reason}-{}", browser.engine.name);
+        let slides = "title\tsubtitle\tscene\nA\tA slide.\ta\n";
+        let folder = build_with_protocols(&name, slides, scenes, &[("p", &protocol)], &[]);
+        open_at_beat(browser, &folder, 1, 1).await;
+        let is_drawn = "!!document.querySelector('.stage .reason text')";
+        assert_eq!(browser.eval(is_drawn).await, has_reason, "{protocol}");
     }
 }
 

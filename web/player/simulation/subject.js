@@ -54,7 +54,8 @@ export function isRefusal(scene, event) {
 
 /** Whether a beat points out a message that has no effect. @type {typeof isNamed} */
 export const isPointedlyIgnored = (beat, event) =>
-  !!event.envelope && !event.sent.length && !event.me.registers.some((_, at) => changes(event, at))
+  !!event.envelope && !event.sent.length && !event.resets.length
+    && !event.me.registers.some((_, at) => changes(event, at))
     && (isNamed(beat, event) || beat[1].includes(event.me.id));
 
 /**
