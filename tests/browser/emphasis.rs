@@ -202,6 +202,26 @@ pub async fn lanes_line_up_with_the_margins(browser: &mut Browser) {
     assert!(seen[0] == seen[1] && seen[1] == seen[2], "{seen:?}");
 }
 
+/// In an upright window, the names of the roles differ in length, but their actors line up. Arrows
+/// end side by side, and the link to the next lesson does not push the buttons into another row.
+pub async fn bands_line_up(browser: &mut Browser) {
+    browser.resize_window(820, 1100).await;
+    open_at_beat(browser, browser.shipped_deck_dir(), 22, 2).await;
+    let firsts = r#"main > .stage [data-actor$="r 1"] .badge"#;
+    let xs = map_elements(browser, firsts, "Math.round(it.getScreenCTM().e)").await;
+    assert_eq!(xs, json!([xs[0], xs[0], xs[0]]));
+
+    let end = "Math.round(it.getPointAtLength(it.getTotalLength()).x)";
+    let ends = map_elements(browser, "main > .stage .trail .behind", end).await;
+    let [first, second] = [0, 1].map(|it| ends[it].as_i64().expect("it is a number"));
+    assert!(first.abs_diff(second) > 12, "{ends}");
+
+    open_at_beat(browser, browser.shipped_deck_dir(), 23, 1).await;
+    let middle = "Math.round((it.offsetTop + it.offsetHeight / 2) / 20)";
+    let rows = map_elements(browser, ".controls :is([data-do=play], nav)", middle).await;
+    assert_eq!(rows, json!([rows[0], rows[0]]));
+}
+
 /// In a circle, the last actor stands next to the first, and an outline leads from one to the other.
 pub async fn label_of_an_outline_is_not_on_its_band(browser: &mut Browser) {
     let deck = lesson_output_dir("raft", browser.needs_error_listener());

@@ -6,7 +6,12 @@
  * @import { Actor, Envelope } from "../types.js"
  * @import { Picture, Point } from "./connections.js"
  *
- * @typedef {{ from: Actor, to: Actor, between: string, corners: Point[] }} Route
+ * @typedef {object} Route
+ * @property {Actor} from
+ * @property {Actor} to
+ * @property {string} between
+ * @property {boolean} isUpright whether it leads from band to band, as on a phone
+ * @property {Point[]} corners with swapped axes if it is upright, so that it always leads across
  */
 import { cutCorners, pathOf } from "./curves.js";
 
@@ -14,6 +19,9 @@ import { cutCorners, pathOf } from "./curves.js";
 const REACH = 0.42;
 /** The distance between two arrowheads, and the least at which they look apart, in letters. */
 const [PITCH, PITCH_MIN] = [1.05, 0.85];
+
+/** @type {(corners: Point[], isUpright: boolean) => Point[]} */
+const swap = (corners, isUpright) => corners.map(([x, y]) => (isUpright ? [y, x] : [x, y]));
 
 /**
  * The route of a message, if it is between peers, or leads across the picture to or from a group.
@@ -24,9 +32,11 @@ function routeOf({ lines, havePeers, hasShapes }, { from, to }) {
   const corners = lines.get(between)?.corners ??
     lines.get(`${to.written}, ${from.written}`)?.corners.toReversed();
   if (!hasShapes || !corners) return [];
-  const isLevel = corners[0][1] === corners[1][1] && corners.at(-1)?.[1] === corners.at(-2)?.[1];
+  const [isUpright, isLevel] = [0, 1].map((axis) =>
+    [0, -2].every((nth) => corners.at(nth)?.[axis] === corners.at(nth + 1)?.[axis]));
   const hasGroup = havePeers[from.id] || havePeers[to.id];
-  return from.role === to.role || (isLevel && hasGroup) ? [{ from, to, between, corners }] : [];
+  const route = { from, to, between, isUpright, corners: swap(corners, isUpright) };
+  return from.role === to.role || ((isLevel || isUpright) && hasGroup) ? [route] : [];
 }
 
 /** 1 if a route leads to the right, and otherwise -1. @param {Route} route */
@@ -40,12 +50,13 @@ function heightAt({ badges, letter }, routes, route, me) {
   const sideOf = (/** @type {Route} */ it) => directionOf(it) * (it.from === me ? 1 : -1);
   const here = routes.filter((it) =>
     it.from.role !== it.to.role && [it.from, it.to].includes(me) && sideOf(it) === sideOf(route));
-  const { y, height } = badges[me.id];
+  const heightOf = (/** @type {Actor} */ { id }) => badges[id][route.isUpright ? "x" : "y"];
+  const [y, { height }] = [heightOf(me), badges[me.id]];
   const groups = [here.filter(({ from }) => from === me)]
     .concat(here.filter(({ to }) => to === me).map((it) => [it]))
     .filter((group) => group.length)
     .map((group) => {
-      const ys = group.map(({ from, to }) => badges[(from === me ? to : from).id].y - y);
+      const ys = group.map(({ from, to }) => heightOf(from === me ? to : from) - y);
       return { group, down: Math.round(ys.reduce((sum, it) => sum + it) / ys.length) };
     })
     // Of two arrows between the same actors, the one that leads to the right is above.
@@ -115,7 +126,7 @@ export function tidier() {
 
     for (const it of tidied) if (rests || !routes.includes(it)) courses.delete(it.between);
     for (const route of rests ? routes : []) {
-      const corners = tidyCorners(picture, routes, route);
+      const corners = swap(tidyCorners(picture, routes, route), route.isUpright);
       const [{ between }, path] = [route, pathOf(corners)];
       courses.set(between, { between, corners: cutCorners(corners), isExtra: true, path });
     }

@@ -7,6 +7,7 @@ use crate::draw::layout::spacing::Spacing;
 
 use crate::draw::layout::block::{ACTOR_GAP, Block, BlockBuilder, Formation};
 use crate::draw::layout::figure::{Placement, count_to_i32};
+use std::collections::BTreeMap;
 
 /// Returns the blocks and the area of the diagram, and the height that they need. Returns `None` if
 /// they are too wide.
@@ -20,6 +21,7 @@ pub(super) fn place(attempt: Attempt<'_>) -> Option<(BlockLayout, i32)> {
     let blocks: Option<Vec<Block>> = lanes.map(|it| build_band(attempt, it)).collect();
     let mut blocks = blocks?;
     align_single_actors(attempt, &mut blocks);
+    align_rows(attempt, &mut blocks);
 
     let mut gaps = measure_gaps(attempt, &blocks);
     let diagram_gap = attempt.font.value_size;
@@ -197,5 +199,40 @@ fn align_single_actors(attempt: Attempt<'_>, blocks: &mut [Block]) {
         };
         let anchor = &mut block.actors[0].anchor;
         anchor.x += (x - anchor.x).max(left - actor.left()).min(0);
+    }
+}
+
+/// Puts the actors of equally long rows below each other, if their values leave room for that.
+fn align_rows(attempt: Attempt<'_>, blocks: &mut [Block]) {
+    let mut groups = BTreeMap::<(i32, bool), Vec<&mut Block>>::new();
+    for (block, role) in blocks.iter_mut().zip(&attempt.problem.roles) {
+        // Two peers stand as far apart as their messages need.
+        let is_free = role.count > 1 + i32::from(role.has_peers) && !role.is_hidden;
+        if is_free && block.formation == Formation::Row {
+            // A row that has its name above it needs the whole width.
+            let key = (role.count, block.name.y == block.actors[0].anchor.y);
+            groups.entry(key).or_default().push(block);
+        }
+    }
+    for ((count, _), rows) in groups {
+        let (mut first, mut last, mut limit, mut width) = (i32::MIN, i32::MIN, i32::MAX, 0);
+        for row in &rows {
+            let end = row.actors[row.actors.len() - 1].anchor.x;
+            first = first.max(row.actors[0].anchor.x);
+            last = last.max(end);
+            limit = limit.min(end + attempt.frame.right() - row.actor_bounds().right());
+            width = width.max(row.actors[0].card.width);
+        }
+        let pitch = (last.min(limit) - first) / (count - 1);
+        if rows.len() == 1 || pitch < width + ACTOR_GAP {
+            continue;
+        }
+        for row in rows {
+            let shift = first - row.actors[0].anchor.x;
+            row.headers.iter_mut().for_each(|it| it.x += shift);
+            for (actor, index) in row.actors.iter_mut().zip(0..) {
+                actor.anchor.x = first + index * pitch;
+            }
+        }
     }
 }
