@@ -71,6 +71,7 @@ fn wrong_arrows_and_previews_say_what_to_do() {
             "`member`",
         ),
         ("", [", arrows = \"chair: ask\"", ""], "no sender", " > "),
+        ("", [", arrows = \"ask, agree\"", ""], "route", "by itself"),
         (
             "",
             [", arrows = \"member > member\"", ""],

@@ -89,6 +89,15 @@ impl<'a> Pattern<'a> {
         play: &'a Play,
         reader: &Reader,
     ) -> Option<Pattern<'a>> {
+        if entry.value.contains(['→', ',']) || entry.value.contains("->") {
+            let message = format!(
+                "`{}` is not the name or the route of a message",
+                entry.value
+            );
+            let help = "write each by itself, as `name`, `sender > receiver` or \
+                        `sender > receiver: name`";
+            return reader.error(&entry.span, message, help).into_none();
+        }
         let (route, name) = match entry.value.split_once(':') {
             Some((route, name)) => (Some(route), Some(name.trim())),
             None if entry.value.contains('>') => (Some(entry.value.as_str()), None),
