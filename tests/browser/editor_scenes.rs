@@ -622,6 +622,21 @@ pub async fn undo_puts_back_a_refused_setting(browser: &mut Browser) {
     close_editor(editor, &watched).await;
 }
 
+pub async fn callout_without_a_target_is_kept(browser: &mut Browser) {
+    let watched = watch_playing_deck();
+    let editor = open_editor(browser, &watched, 3).await;
+    editor.click_control("Story").await;
+    add_callout(editor, "", "too late").await;
+    editor.wait_for_text(".problem", "points at nothing").await;
+    editor.reload().await;
+    editor.click_control("Story").await;
+    let fields = format!("[...document.querySelectorAll('{CALLOUTS} .entry input')]");
+    let is_kept = format!("{fields}.map((it) => it.value).join() === ',too late'");
+    editor.wait_for(&is_kept).await;
+    editor.click_control("Remove this callout").await;
+    close_editor(editor, &watched).await;
+}
+
 pub async fn wrong_callout_is_corrected_or_removed_alone(browser: &mut Browser) {
     let watched = watch_playing_deck();
     let editor = open_editor(browser, &watched, 3).await;

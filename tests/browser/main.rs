@@ -218,6 +218,7 @@ in_every_engine! {
     editor_scenes::callout_is_edited_at_its_sentence,
     editor_scenes::arrows_and_preview_are_chosen_at_their_sentence,
     editor_scenes::wrong_callout_is_corrected_or_removed_alone,
+    editor_scenes::callout_without_a_target_is_kept,
     editor_scenes::undo_puts_back_a_refused_setting,
     editor_scenes::accepted_story_notices_other_values,
     editor_scenes::accepting_does_not_cover_later_typing,

@@ -237,8 +237,9 @@ function drawRows(rows, makeRow, drawRow, onRemove) {
  */
 function drawEntries({ example, value: control }, entries, onChange, name) {
   const save = () => {
-    const complete = entries.filter(([key, value]) => key && value !== null);
-    onChange(complete.length ? { entries: complete } : null);
+    // A value without a name is refused, and so is kept as a draft.
+    const filled = entries.filter(([, value]) => value !== null);
+    onChange(filled.length ? { entries: filled } : null);
   };
   /** @type {(row: Entries[0], index: 0 | 1) => OnChange} */
   const setter = (row, index) => (value) => {

@@ -27,7 +27,10 @@ export function startLabels(editor) {
       page && texts && !page.querySelector("[data-points-at]")
         ? shownTexts(page, texts)
         : new Map();
-    for (const element of shown.keys()) element.setAttribute("data-edits", "");
+    for (const element of shown.keys()) {
+      // A click on a value is meant for its actor.
+      if (!element.closest(".value")) element.setAttribute("data-edits", "");
+    }
   };
   frame.addEventListener("load", () =>
     frame.document?.documentElement.addEventListener("pointerenter", mark),
@@ -45,8 +48,7 @@ export function startLabels(editor) {
     mark();
     const element = /** @type {Element} */ (click.target).closest("[data-edits]");
     const text = element && shown.get(element);
-    // A click on a value is meant for its actor.
-    if (!text || element.closest(".value")) return;
+    if (!text) return;
     click.preventDefault();
     click.stopPropagation();
     frame.play(false);

@@ -39,6 +39,11 @@ fn resolve(
         let help = "write a few words, or remove it";
         reader.error(&text.span, "this callout is empty", help);
     }
+    if target.value.trim().is_empty() {
+        let first = scene.cast.actors().next()?;
+        let help = format!("name an actor, such as `{}`", scene.cast.actor_name(first));
+        return (reader.error(&target.span, "this callout points at nothing", help)).into_none();
+    }
     let text = validate_label(reader, text);
     let (names, value) = match target.value.split_once(':') {
         Some((names, value)) => (names, Some(value.trim())),
