@@ -83,7 +83,26 @@ pub async fn message_of_a_hidden_role_comes_from_the_edge(browser: &mut Browser)
     assert_eq!(coming, json!(["deposit"]));
     open_at_beat(browser, &deck, 1, 1).await;
     let arrived = map_elements(browser, ".trail[data-course=arrived]", "it.dataset.between").await;
-    assert_eq!(arrived, json!(["client 1, server 1"]));
+    let routes = arrived.as_array().expect("it is a list");
+    let has = |server| routes.contains(&json!(format!("client 1, server {server}")));
+    assert!(routes.len() == 2 && has(1) && has(2), "{arrived}");
+}
+
+/// The sentence is about the last of three arrivals. Routes from two clients need room to cross.
+pub async fn hidden_group_has_room_for_the_right_arrow(browser: &mut Browser) {
+    let scenes = "[scene.a]\nprotocol = \"p\"\ncast = { client = 2, server = 3 }\n\
+        drive = \"auto\"\nbudget = { states = 200, orders = 5 }\nhide = [\"client\"]\n\
+        story = [{ say = \"A client pays.\", do = \"client 2\", \
+        until = \"server 3 gets deposit\", look = [\"server 3\"] }]\n";
+    let name = format!("hidden-group-{}", browser.engine.name);
+    let slides = "title\tsubtitle\tscene\nA\tA slide.\ta\n";
+    let deck = build_with_protocols(&name, slides, scenes, &[("p", PAYMENT)], &[]);
+    browser.resize_window(1400, 860).await;
+    open_at_beat(browser, &deck, 1, 1).await;
+    let arrow = "[it.parentNode.dataset.between, \
+        it.getBBox().height > it.ownerSVGElement.viewBox.baseVal.height / 4]";
+    let arrived = map_elements(browser, "[data-course=arrived] .behind", arrow).await;
+    assert_eq!(arrived, json!([["client 2, server 3", true]]));
 }
 
 /// Both proposers have a majority, but this sentence is only about the second.

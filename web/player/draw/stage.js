@@ -363,10 +363,13 @@ export class Stage {
     const wave = lastWave(causes.filter(isSeen), weigh, Number(hasSubject));
     if (wave.length || flying.some((it) => !hiddenEnds(it).length)) return wave;
 
-    // If nothing else is to be seen, the message of a hidden actor is, once the sentence names it.
+    // If nothing else is to be seen, the messages of hidden actors are, once the sentence names them.
     const isNamed = (/** @type {Actor} */ { role }) => this.#sentence.toLowerCase()
       .includes((roles[role].called?.one || roles[role].name).toLowerCase());
-    return recent.filter((it) => !it.lost && hiddenEnds(it.envelope).some(isNamed)).slice(0, 1);
+    const named = recent.filter((it) => !it.lost && hiddenEnds(it.envelope).some(isNamed));
+    // In reverse, a request is chosen over its reply.
+    return lastWave(named.reverse(), weigh, 0)
+      .filter(({ envelope }, _, all) => envelope?.name === all.at(-1)?.envelope?.name);
   }
 
   /** Measures the picture. Null in a frame that is not displayed, or has no size yet. */

@@ -41,15 +41,8 @@ pub(super) fn place(attempt: Attempt<'_>) -> Option<(BlockLayout, i32)> {
         block.shift(point(0, y + gap - block.bounds().top()));
         y = block.bounds().bottom();
     }
-    // A single role is in the middle, although hidden ones need a gap on only one side of it.
     if !problem.is_tall {
-        for (block, role) in blocks.iter_mut().zip(&problem.roles) {
-            let edge = frame.y + (block.bounds().y - frame.y).signum() * frame.height / 2;
-            block.shift(point(
-                0,
-                if role.is_hidden { edge } else { frame.y } - block.bounds().y,
-            ));
-        }
+        place_between_hidden_roles(attempt, &mut blocks);
     }
     let diagram_area = diagram.map(|it| {
         let height = it.min.height + growth;
@@ -61,6 +54,23 @@ pub(super) fn place(attempt: Attempt<'_>) -> Option<(BlockLayout, i32)> {
         }
     });
     Some(((blocks, diagram_area), height))
+}
+
+/// Moves hidden roles to the edges, and the only other one to the middle. It backs away from a
+/// hidden role with several actors, whose routes need room to cross.
+fn place_between_hidden_roles(attempt: Attempt<'_>, blocks: &mut [Block]) {
+    let (frame, roles) = (attempt.frame, &attempt.problem.roles);
+    let side = |block: &Block| (block.bounds().y - frame.y).signum();
+    let groups = (blocks.iter().zip(roles)).filter(|(_, role)| role.is_hidden && role.count > 1);
+    let away = -groups.map(|(block, _)| side(block)).sum::<i32>().signum();
+    for (block, role) in blocks.iter_mut().zip(roles) {
+        let gap = (frame.height - block.bounds().height).max(0) / 2;
+        let offset = match role.is_hidden {
+            true => side(block) * frame.height / 2,
+            false => away * (frame.height * 3 / 8 - gap).clamp(0, gap * 4 / 5),
+        };
+        block.shift(point(0, frame.y + offset - block.bounds().y));
+    }
 }
 
 /// Returns the space before each band.
