@@ -241,6 +241,17 @@ pub async fn bands_line_up(browser: &mut Browser) {
     assert_eq!(rows, json!([rows[0], rows[0]]));
 }
 
+/// Below the upper actors of a circle, a tag would hide the arrowheads of their messages.
+pub async fn tags_are_outside_an_upright_circle(browser: &mut Browser) {
+    let deck = lesson_output_dir("raft", browser.needs_error_listener());
+    browser.resize_window(500, 900).await;
+    open_at_beat(browser, &deck, number_on_page(&deck, 4), 2).await;
+    let is_above = "it.querySelector('.tags').getScreenCTM().f < \
+        it.querySelector('.badge').getScreenCTM().f";
+    let are_above = map_elements(browser, "main > .stage [data-actor]", is_above).await;
+    assert_eq!(are_above, json!([true, true, false, false]));
+}
+
 /// In a circle, the last actor stands next to the first, and an outline leads from one to the other.
 pub async fn label_of_an_outline_is_not_on_its_band(browser: &mut Browser) {
     let deck = lesson_output_dir("raft", browser.needs_error_listener());

@@ -259,6 +259,7 @@ in_every_engine! {
     emphasis::cover_shows_a_moment_and_plays,
     emphasis::lanes_line_up_with_the_margins,
     emphasis::bands_line_up,
+    emphasis::tags_are_outside_an_upright_circle,
     emphasis::hidden_group_has_room_for_the_right_arrow,
     emphasis::label_of_an_outline_is_not_on_its_band,
     emphasis::entries_and_questions_are_spelled_out,

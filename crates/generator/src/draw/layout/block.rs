@@ -270,8 +270,9 @@ impl BlockBuilder<'_> {
     pub fn circle(self, room: Size, is_tall: bool) -> Option<Block> {
         // Values are on the outside. So are tags, unless they would shrink a narrow circle.
         let is_narrow = self.role.contents.values.is_empty() && room.width < room.height * 3 / 2;
-        let cards = [-1, 1].map(|side| match is_tall || is_narrow {
+        let cards = [-1, 1].map(|side| match is_tall {
             true => self.figure(Placement::ListBelow(side)).card,
+            false if is_narrow => self.figure(Placement::ListBelow(1)).card,
             false => self.figure(Placement::ListBeside(side)).card,
         });
         // In a wide picture, the sides of a diamond are longer than the short ones of a rectangle.

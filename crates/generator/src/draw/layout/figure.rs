@@ -175,7 +175,7 @@ impl FigureBuilder<'_> {
         }
     }
 
-    /// Returns the space of the shape with its tags, and their offset if they are beside it.
+    /// Returns the space of the shape with its tags, and their offset unless they are below it.
     fn shape_bounds(self, placement: Placement) -> (Rect, Option<Point>) {
         let extent = self.extent();
         let shape = Rect::from_corners(point(-extent, -extent), point(extent, extent));
@@ -196,6 +196,11 @@ impl FigureBuilder<'_> {
                     shape.union(Rect::from_centre(place, tag.size())),
                     Some(place),
                 )
+            }
+            // At the top of an upright circle, it is on the outside, too.
+            Placement::ListBelow(-1) => {
+                let y = -extent.max(self.radius * 6 / 5) - tag.height / 2;
+                (shape.union(Rect { y, ..tag }), Some(point(0, y)))
             }
             _ => (shape.union(tag), None),
         }
@@ -307,7 +312,7 @@ impl FigureBuilder<'_> {
                 };
                 point(side * (edge + em(30) + size.width / 2), y)
             }
-            Placement::ListBelow(-1) => point(0, -self.extent() - size.height / 2),
+            Placement::ListBelow(-1) => point(0, shape.top() - size.height / 2),
             Placement::BelowName => {
                 point(0, self.name_rect(shape).bottom() + em(15) + size.height / 2)
             }
