@@ -363,7 +363,7 @@ export class Stage {
     const wave = lastWave(causes.filter(isSeen), weigh, Number(hasSubject));
     if (wave.length || flying.some((it) => !hiddenEnds(it).length)) return wave;
 
-    // If nothing else is to be seen, the messages of hidden actors are, once the sentence names them.
+    // If nothing else is to be seen, the messages of hidden actors are, if the sentence names them.
     const isNamed = (/** @type {Actor} */ { role }) => this.#sentence.toLowerCase()
       .includes((roles[role].called?.one || roles[role].name).toLowerCase());
     const named = recent.filter((it) => !it.lost && hiddenEnds(it.envelope).some(isNamed));
