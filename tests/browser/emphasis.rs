@@ -42,8 +42,10 @@ pub async fn raised_rows_follow_the_cast(browser: &mut Browser) {
 
 /// The opening picture shows the first messages of its story, and no later one does.
 pub async fn first_messages_are_pointed_out_until_they_are_sent(browser: &mut Browser) {
+    // In a hidden group, WebKit still finds boxes, and Chromium still calls them visible.
     let seen = "[...document.querySelectorAll('main > .stage .coming')]
-      .filter((it) => it.checkVisibility()).map((it) => it.textContent.trim())";
+      .filter((it) => it.getClientRects().length && it.checkVisibility())
+      .map((it) => it.textContent.trim())";
     for (width, height) in [(1400, 860), (1000, 900), (500, 900)] {
         browser.resize_window(width, height).await;
         for (beat, expected) in [(0, json!(["", "", "", "add 10"])), (1, json!([]))] {
