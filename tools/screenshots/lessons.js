@@ -27,7 +27,7 @@ const SLIDES = [
   ["chart", "lessons/gossip", `3.html${END}`, "each round doubles"],
   ["lines", "lessons/clocks", `10.html${END}`, "Vector clocks detect concurrency"],
   ["exercise", "lessons/one-seat", "11.html", "Apply the server’s rule", answerWrongly],
-  ["story", "lessons/quorums", "4.html", "Two replies disagree", guessAndAdvance],
+  ["story", "lessons/quorums", "4.html", "If two replies disagree", guessAndAdvance],
   ["dare", "lessons/one-seat", "2.html", "What if two servers must agree?", deliverMessages],
 ];
 
@@ -39,9 +39,9 @@ async function answerWrongly(page) {
 
 /** @param {Page} page */
 async function guessAndAdvance(page) {
-  await page.getByRole("button", { name: "The one with the highest version" }).click();
+  await page.getByRole("button", { name: "The highest version" }).click();
   await page.evaluate("location.hash = '#beat=2'");
-  await page.getByRole("status").getByText("Replica 2 replies first").waitFor();
+  await page.getByRole("status").getByText("arrives first, while").waitFor();
 }
 
 /** @param {Page} page */
@@ -88,7 +88,7 @@ export async function captureEditor(sandbox, camera) {
   await editor.openTab("Story");
   await editor.waitUntilSaved();
   await editor.textbox("Sentence 2").click();
-  await editor.waitForStatus("Replica 2 replies first");
+  await editor.waitForStatus("arrives first, while");
   await editor.waitUntilTidy();
   await camera.save(page, "editor");
   await page.context().close();
