@@ -247,7 +247,7 @@ function drawBeats(editor, story) {
     for (const name of ["focusin", "click"]) {
       item.addEventListener(name, ({ target }) => {
         // The current sentence is taller, so a pressed button would move away before its click.
-        // In Firefox, it is not yet `:active`.
+        // `:active` would miss it in Firefox, which moves the focus first.
         if (name === "focusin" && /** @type {Element} */ (target).matches("button:hover")) return;
         if (frame.beat !== index + 1) frame.goToBeat(index + 1);
       });

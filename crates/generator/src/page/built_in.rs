@@ -110,7 +110,7 @@ fn collect_embedded_templates() -> TemplateFiles {
 /// Creates the source of a built-in file. Its text has CRLF if the program was compiled from such a
 /// checkout, and pages must not depend on that.
 fn built_in_source_with_lf(path: &str, text: &str) -> Arc<Source> {
-    // This is many times faster than looking for both characters.
+    // These files have no lone CR, and finding one character is much faster than finding two.
     let lines: Vec<&str> = text.split('\r').collect();
     Source::new(format!("{PATH_PREFIX}{path}"), lines.concat())
 }

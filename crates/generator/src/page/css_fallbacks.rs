@@ -55,7 +55,8 @@ const FEATURES: [Feature; 6] = [
     }),
 ];
 
-/// A rule without any of these words has none of the [`FEATURES`], and need not be parsed.
+/// A rule without any of these words needs no fallback, and so is not parsed. Each of the
+/// [`FEATURES`] must have its word here.
 const FEATURE_WORDS: [&str; 8] = [
     "light-dark(",
     "color-scheme",

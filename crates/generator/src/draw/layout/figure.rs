@@ -197,7 +197,7 @@ impl FigureBuilder<'_> {
                     Some(place),
                 )
             }
-            // At the top of an upright circle, it is on the outside, too.
+            // At the top of an upright circle, it is on the outside, above the cross of a crash.
             Placement::ListBelow(-1) => {
                 let y = -extent.max(self.radius * 6 / 5) - tag.height / 2;
                 (shape.union(Rect { y, ..tag }), Some(point(0, y)))
