@@ -10,62 +10,62 @@ use crate::draw::theme;
 use cssparser::Token;
 use std::fmt::Write;
 
-/// A CSS feature that a browser may lack: its `@supports` condition, and a function from a property
-/// and its value to a fallback declaration, if they use the feature.
-type Feature = (&'static str, fn(&str, &str) -> Option<String>);
+/// A CSS feature that a browser may lack: its `@supports` condition, the words without which a rule
+/// cannot use it, and a function from a property and its value to a fallback declaration, if they
+/// use the feature.
+type Feature = (
+    &'static str,
+    &'static [&'static str],
+    fn(&str, &str) -> Option<String>,
+);
 
 /// The features with fallbacks, each below the first browser versions that support it.
 const FEATURES: [Feature; 6] = [
     // Chrome 123, Firefox 120, Safari 17.5. See `color_scheme_fallback`.
-    ("color:light-dark(red,red)", |name, value| {
-        let [light, dark] = value
-            .contains("light-dark(")
-            .then(|| theme::resolve_light_dark(value))?;
-        Some(format!(
-            "{name}:var(--if-light,{light}) var(--if-dark,{dark})"
-        ))
-    }),
+    (
+        "color:light-dark(red,red)",
+        &["light-dark(", "color-scheme"],
+        |name, value| {
+            let [light, dark] = value
+                .contains("light-dark(")
+                .then(|| theme::resolve_light_dark(value))?;
+            Some(format!(
+                "{name}:var(--if-light,{light}) var(--if-dark,{dark})"
+            ))
+        },
+    ),
     // Chrome 111, Firefox 113, Safari 16.2.
-    ("color:color-mix(in srgb,red,red)", |name, value| {
-        let plain = css::replace_function_calls(value, "color-mix", dominant_colour_of_mix);
-        (plain != value).then(|| format!("{name}:{plain}"))
-    }),
+    (
+        "color:color-mix(in srgb,red,red)",
+        &["color-mix("],
+        |name, value| {
+            let plain = css::replace_function_calls(value, "color-mix", dominant_colour_of_mix);
+            (plain != value).then(|| format!("{name}:{plain}"))
+        },
+    ),
     // Chrome 108, Firefox 101, Safari 15.4.
-    ("height:1dvh", |name, value| {
+    ("height:1dvh", &["dvh"], |name, value| {
         let plain = value
             .contains("dvh")
             .then(|| css::replace_unit(value, "dvh", "vh"))?;
         (plain != value).then(|| format!("{name}:{plain}"))
     }),
     // Chrome 77, Firefox 128, Safari 17.4.
-    ("content:\"\"/\"\"", |name, value| {
+    ("content:\"\"/\"\"", &["content"], |name, value| {
         let parts =
             (name == "content").then(|| css::split_outside_brackets(value, &Token::Delim('/')))?;
         (parts.len() > 1).then(|| format!("content:{}", parts[0]))
     }),
     // Chrome 104, Firefox 72, Safari 14.1.
-    ("translate:none", |name, value| {
+    ("translate:none", &["translate", "scale"], |name, value| {
         let is_plain = matches!(name, "translate" | "scale") && !value.contains('(');
         is_plain.then(|| format!("transform:{name}({})", value.replace(' ', ",")))
     }),
     // Chrome 120, Firefox 53, Safari 15.4.
-    ("mask:linear-gradient(red,red)", |name, value| {
+    ("mask:linear-gradient(red,red)", &["mask"], |name, value| {
         let is_mask = name.starts_with("mask");
         is_mask.then(|| format!("-webkit-{name}:{value}"))
     }),
-];
-
-/// A rule without any of these words needs no fallback, and so is not parsed. Each of the
-/// [`FEATURES`] must have its word here.
-const FEATURE_WORDS: [&str; 8] = [
-    "light-dark(",
-    "color-scheme",
-    "color-mix(",
-    "dvh",
-    "content",
-    "translate",
-    "scale",
-    "mask",
 ];
 
 /// Selectors that a browser may not support. It then drops the whole rule, even for the other
@@ -141,12 +141,14 @@ fn split_off_unsupported_selectors(selectors: &str) -> Vec<String> {
 /// Appends the fallbacks for one rule to `output`.
 fn append_css_fallback_rules(selectors: &str, block: &str, output: &mut String) {
     let lowercase = block.to_ascii_lowercase();
-    if !FEATURE_WORDS.iter().any(|word| lowercase.contains(word)) {
+    // Most rules need no fallback, and parsing them all would slow down every build.
+    let mut words = FEATURES.iter().flat_map(|(_, words, _)| *words);
+    if !words.any(|word| lowercase.contains(word)) {
         return;
     }
     let declarations = css::parse_css_declarations(block);
 
-    for (condition, fallback) in FEATURES {
+    for (condition, _, fallback) in FEATURES {
         let fallback: Vec<String> = declarations
             .iter()
             .filter_map(|(name, value)| {
