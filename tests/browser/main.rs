@@ -449,6 +449,7 @@ in_one_engine! { in_chromium_only, CHROMIUM:
     peer_layout::moving_messages_rarely_cover_a_text,
     peer_layout::nothing_overlaps_in_the_shipped_deck,
     #[ignore = "slow: tests/run full"]
+    rule_view::lanes_beside_the_rule_are_whole,
     rule_view::no_rule_of_a_lesson_is_clipped,
     lessons::no_text_is_covered_in_any_lesson,
     #[ignore = "slow: tests/run full"]

@@ -145,6 +145,23 @@ pub async fn saved_links_lead_to_the_same_runs(browser: &mut Browser) {
     }
 }
 
+/// In Paxos 22, the acceptors have no panel that would include their values.
+pub async fn lanes_beside_the_rule_are_whole(browser: &mut Browser) {
+    browser.set_viewport(1280, 720).await;
+    open_at_beat(browser, browser.shipped_deck_dir(), 22, 6).await;
+    browser.press_keys("c").await;
+    browser
+        .wait_for("!!document.querySelector('.cropped') && !document.getAnimations().length")
+        .await;
+    let are_in_view = "(() => {
+        const { left, width } = document.querySelector('svg.stage').getBoundingClientRect();
+        const part = document.querySelector('main').style.getPropertyValue('--crop-right');
+        return ['[data-actor=\"acceptor 2\"] .value', '.stage .reason text'].map((it) =>
+            document.querySelector(it).getBoundingClientRect().right < left + part * width);
+    })()";
+    assert_eq!(browser.eval(are_in_view).await, json!([true, true]));
+}
+
 /// Each rule is asked for as the editor does, and each sentence of each story is shown.
 pub async fn no_rule_of_a_lesson_is_clipped(browser: &mut Browser) {
     let clipped = "(async () => {

@@ -19,10 +19,14 @@ export const hasManyLanes = (scene) =>
 /** @type {(actor: Actor) => Element | null} */
 const figureOf = ({ written }) => find(`.stage [data-actor="${written}"]:not(.offstage)`);
 
-/** The lanes from left to right, with their panels. @type {(scene: Scene) => Lane[]} */
+/**
+ * The lanes from left to right, with their values, their panels and the reason for a refusal.
+ * @type {(scene: Scene) => Lane[]}
+ */
 function measureLanes(scene) {
   const whole = find("svg.stage").getBoundingClientRect();
-  const panels = findAll(".stage .ground").map((it) => it.getBoundingClientRect());
+  const panels = findAll(".stage :is(.area, .ground, .lift, .reason rect)")
+    .map((it) => it.getBoundingClientRect());
   return scene.roles.flatMap((_, role) => {
     const actors = scene.actors.filter((it) => it.role === role);
     const shapes = actors.flatMap((it) =>
