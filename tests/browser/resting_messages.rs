@@ -16,7 +16,7 @@ const SCREENS: [(u32, u32); 3] = [(1280, 720), (820, 1180), (390, 844)];
 /// The difficult slides, and the only ones that the quick suite checks: many messages rest there,
 /// two share a channel, routes turn sharply, or a sentence repeats the previous one's messages to
 /// other receivers, or actors stand close together on a phone.
-const DIFFICULT_SLIDES: [(&str, u32); 7] = [
+const DIFFICULT_SLIDES: [(&str, u32); 8] = [
     ("gossip", 30),
     ("leader-election", 7),
     ("one-seat", 7),
@@ -24,6 +24,7 @@ const DIFFICULT_SLIDES: [(&str, u32); 7] = [
     ("raft", 4),
     ("snapshot", 3),
     ("two-phase-commit", 11),
+    ("who-keeps-what", 14),
 ];
 
 /// Every node sends to all nodes, including itself.

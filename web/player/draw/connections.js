@@ -43,7 +43,7 @@
  * @import { Actor } from "../types.js"
  */
 import { findAll } from "../../make.js";
-import { bow, cutCorners, pathOf, turnOf } from "./curves.js";
+import { bow, cutCorners, followCurve, pathOf, turnOf } from "./curves.js";
 
 /**
  * The distance that messages keep from cards: one less than in
@@ -256,7 +256,7 @@ export function lineBetween(picture, from, to, width) {
     }
   }
 
-  const line = { between, corners: cutCorners(corners), isExtra: true, path: pathOf(corners) };
+  const line = { between, corners: followCurve(corners), isExtra: true, path: pathOf(corners) };
   courses.set(between, line);
   return line;
 }

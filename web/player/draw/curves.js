@@ -24,6 +24,9 @@ export function cutCorners(corners) {
   return [corners[0], ...inner, corners[last]];
 }
 
+/** Corners so close to a curve that a label beside them is beside it. @param {Point[]} corners */
+export const followCurve = (corners) => cutCorners(cutCorners(corners));
+
 /**
  * Moves a route to the left of its direction, this far at its ends and in its middle.
  * @type {(route: Point[], atEnds: number, inMiddle: number) => Point[]}

@@ -13,7 +13,7 @@
  * @property {boolean} isUpright whether it leads from band to band, as on a phone
  * @property {Point[]} corners with swapped axes if it is upright, so that it always leads across
  */
-import { cutCorners, pathOf } from "./curves.js";
+import { followCurve, pathOf } from "./curves.js";
 
 /** How far from the middle of a shape an arrow may end, as a fraction of its height. */
 const REACH = 0.42;
@@ -128,7 +128,7 @@ export function tidier() {
     for (const route of rests ? routes : []) {
       const corners = swap(tidyCorners(picture, routes, route), route.isUpright);
       const [{ between }, path] = [route, pathOf(corners)];
-      courses.set(between, { between, corners: cutCorners(corners), isExtra: true, path });
+      courses.set(between, { between, corners: followCurve(corners), isExtra: true, path });
     }
     [tidied, known, key] = [routes, courses, names];
     return key;
