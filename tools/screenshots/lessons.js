@@ -24,7 +24,7 @@ const SLIDES = [
   ["grid", "lessons/raft", `9.html${END}`, "The last term counts first"],
   ["ring", "lessons/who-keeps-what", `2.html${END}`, "On a ring"],
   ["bars", "lessons/reads", `5.html${END}`, "Linearizable"],
-  ["chart", "lessons/gossip", `3.html${END}`, "each round doubles"],
+  ["chart", "lessons/gossip", `19.html${END}`, "Random gossip starts fast"],
   ["lines", "lessons/clocks", `10.html${END}`, "Vector clocks detect concurrency"],
   ["exercise", "lessons/one-seat", "11.html", "Apply the server’s rule", answerWrongly],
   ["story", "lessons/quorums", "4.html", "If two replies disagree", guessAndAdvance],
