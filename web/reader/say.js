@@ -53,7 +53,8 @@ export function tell(sentence) {
   const made = place().cloneNode();
   made.append(...(typeof sentence === "string" ? [sentence] : sentence));
   if (made.isEqualNode(place())) return;
-  keepHeight();
+  // Any text but the first was measured when it was written.
+  if (!place().style.minHeight) keepHeight();
 
   const words = `${made.textContent}`.trim().split(/\s+/).length;
   place().replaceChildren(...made.childNodes);

@@ -83,6 +83,20 @@ export function along(corners, part) {
   return [x1 + (x2 - x1) * share, y1 + (y2 - y1) * share];
 }
 
+/** @type {WeakMap<Point[], Point[]>} */
+const knownPoints = new WeakMap();
+
+/**
+ * Points at equal distances on a line. Every message that is sent asks for those of all others.
+ * @type {(line: Line) => Point[]}
+ */
+function pointsOf({ corners }) {
+  const points = knownPoints.get(corners) ??
+    Array.from({ length: STEPS + 1 }, (_, nth) => along(corners, nth / STEPS));
+  knownPoints.set(corners, points);
+  return points;
+}
+
 /**
  * How far a point is from the nearest of these lines, up to a limit.
  * @type {(lines: Line[], point: Box, limit?: number) => number}
@@ -152,7 +166,7 @@ function offsetsAt(points, nth, [width, height], isLabel) {
  */
 function wayOf({ line, size, wish, stop, isLabel }, picture, lines) {
   const [width, height] = size;
-  const points = Array.from({ length: STEPS + 1 }, (_, nth) => along(line.corners, nth / STEPS));
+  const points = pointsOf(line);
   const [first, last] =
     longest(points.map(([x, y]) => isUnobstructed(picture, { x, y, width, height })));
   const [start, end] = first <= last ? [first / STEPS, last / STEPS] : [0.5, 0.5];
@@ -168,8 +182,7 @@ function wayOf({ line, size, wish, stop, isLabel }, picture, lines) {
   const isArc = Math.abs(x2 - x1) < picture.letter;
   const isInTheWay = (/** @type {Line} */ { between, isExtra }) =>
     between === back || (isExtra && between !== line.between && lines.length <= FEW);
-  const crossed = lines.filter((it) => isLabel && isInTheWay(it))
-    .flatMap(({ corners }) => points.map((_, nth) => along(corners, nth / STEPS)));
+  const crossed = lines.filter((it) => isLabel && isInTheWay(it)).flatMap(pointsOf);
 
   /** @type {Spot[]} */
   const spots = [];

@@ -133,6 +133,20 @@ const jointsOf = (members, { badges }) => [0.5, 0.25, 0.75].flatMap((part) =>
     return areApart ? [] : { x, y, width: 0, height: 0 };
   }));
 
+/** @type {WeakMap<Box[], Map<string | null, number>>} */
+const knownWidths = new WeakMap();
+
+/**
+ * Measures each text once in an arrangement, because that forces a new layout of the page.
+ * @type {(label: SVGGraphicsElement, picture: Picture) => number}
+ */
+function widthOf(label, { badges }) {
+  const widths = knownWidths.get(badges) ?? new Map();
+  const width = widths.get(label.textContent) ?? label.getBBox().width;
+  knownWidths.set(badges, widths.set(label.textContent, width));
+  return width;
+}
+
 /**
  * Moves a label beside some shapes, to the first place that is free. Returns that place.
  * It covers none of the `joints`, at which outlines lead from one member to the next.
@@ -140,7 +154,7 @@ const jointsOf = (members, { badges }) => [0.5, 0.25, 0.75].flatMap((part) =>
  */
 function placeLabel(label, members, joints, picture) {
   const centres = members.map(({ id }) => picture.badges[id]);
-  const [width, height] = [label.getBBox().width + 2 * PLATE[0], picture.letter];
+  const [width, height] = [widthOf(label, picture) + 2 * PLATE[0], picture.letter];
   const reach = (centres[0].width / 2) * EXTENT + LABEL_GAP;
   // Between two members, no route ends.
   const origins = [...jointsOf(members, picture), ...centres];

@@ -125,11 +125,11 @@ export class Pill {
 
   /** @param {number} letter the font size */
   measure(letter) {
-    const width = Math.ceil(this.#text.getBBox().width + letter);
-    const height = Math.ceil(this.#lines.length * letter * 1.2 + letter / 2);
     const [wide, high] = this.#lines[0] ? [1.5, 1.5] : ENVELOPE;
-    const bare = /** @type {Size} */ ([Math.ceil(wide * letter), Math.ceil(high * letter)]);
-    this.size = this.#isDot ? bare : [width, height];
+    // Measuring forces a new layout of the page, so a copy without a text does without it.
+    const [width, height] = this.#isDot ? [wide * letter, high * letter]
+      : [this.#text.getBBox().width + letter, this.#lines.length * letter * 1.2 + letter / 2];
+    this.size = [Math.ceil(width), Math.ceil(height)];
   }
 
   /**

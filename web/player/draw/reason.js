@@ -68,16 +68,16 @@ function drawLabel(layer, { event: { me, envelope }, parts }, target, picture) {
     return { x, y, width: 0, height: 0 };
   });
 
-  const [best] = [[parts.join(" ")], parts].flatMap((rows) => {
-    const texts = rows.map((row, nth) =>
-      shape("text", { y: (nth - (rows.length - 1) / 2) * 1.15 * letter, dy: ".35em" }, row));
-    layer.append(...texts);
+  const forms = [[parts.join(" ")], parts].map((rows) => rows.map((row, nth) =>
+    shape("text", { y: (nth - (rows.length - 1) / 2) * 1.15 * letter, dy: ".35em" }, row)));
+  layer.append(...forms.flat());
+  const [best] = forms.flatMap((texts) => {
     const width = Math.max(...texts.map((it) => it.getBBox().width)) + 0.7 * letter;
-    for (const text of texts) text.remove();
-    const height = (0.2 + 1.15 * rows.length) * letter;
+    const height = (0.2 + 1.15 * texts.length) * letter;
     const place = findPlace({ width, height }, target, picture, line, me.id);
-    return place ? { ...place, texts, cost: place.cost + 3 * rows.length } : [];
+    return place ? { ...place, texts, cost: place.cost + 3 * texts.length } : [];
   }).sort((one, other) => one.cost - other.cost);
+  for (const text of forms.flat()) text.remove();
   if (!best) return undefined;
 
   const label = shape("g", {});
