@@ -25,7 +25,11 @@ export function cutCorners(corners) {
 }
 
 /** Corners so close to a curve that a label beside them is beside it. @param {Point[]} corners */
-export const followCurve = (corners) => cutCorners(cutCorners(corners));
+export function followCurve(corners) {
+  const closer = cutCorners(cutCorners(corners));
+  // With few corners, each of them is sharp.
+  return corners.length > 3 ? closer : cutCorners(closer);
+}
 
 /**
  * Moves a route to the left of its direction, this far at its ends and in its middle.
