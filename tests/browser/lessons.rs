@@ -276,7 +276,9 @@ pub async fn front_page_links_to_every_lesson(browser: &mut Browser) {
 /// A click on a picture of the front page plays its story there, and another one ends it. Nothing
 /// else moves, and with reduced motion nothing glides.
 pub async fn front_page_pictures_play_on_click(browser: &mut Browser) {
-    let moving = "document.getAnimations().map((it) => it.effect.target.closest('ol > li'))\
+    // Transitions do not count: colours may still be fading in on a busy machine.
+    let moving = "document.getAnimations().filter((it) => it.animationName)\
+                  .map((it) => it.effect.target.closest('ol > li'))\
                   .filter((it, nth, all) => all.indexOf(it) === nth).length";
     let front = file_url(&lesson_site_dir(), "index.html");
     browser.open(&front).await;

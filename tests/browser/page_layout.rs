@@ -71,7 +71,8 @@ const CROWDED: LayoutRequirements = LayoutRequirements {
     ..EXPLORED
 };
 const EMBEDDED: LayoutRequirements = LayoutRequirements {
-    min_fill: [(0.9, 0.44), (0.5, 0.3)],
+    // At 4:3, the picture has its own arrangement, which runs out of height first.
+    min_fill: [(0.8, 0.44), (0.5, 0.3)],
     ..SLIDE
 };
 const AUDIENCE: LayoutRequirements = LayoutRequirements {
