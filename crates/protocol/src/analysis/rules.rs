@@ -1009,9 +1009,12 @@ fn split_into_label_and_value(mut parts: Vec<TextPart>) -> RegisterText {
     };
 
     // A sign or a letter that touches the value belongs to it: `holds v{version}`, `pays ${sum}`.
-    let (label, last) = words.rsplit_once(' ').unwrap_or(("", words));
-    let is_sign = |it: char| it.is_ascii_alphabetic() || "#$€£¥+~".contains(it);
-    let is_prefix = parts.len() > 1 && last.chars().count() == 1 && last.chars().all(is_sign);
+    let (label, last) = words.split_at(words.char_indices().last().map_or(0, |it| it.0));
+    let is_sign = |it: char| it.is_ascii_alphabetic() || "#$€£¥+~第".contains(it);
+    // Chinese and Japanese have no space before it.
+    let ends_word = |it: char| it == ' ' || ('\u{3041}'..='\u{9fff}').contains(&it);
+    let stands_alone = label.chars().last().is_none_or(ends_word);
+    let is_prefix = parts.len() > 1 && stands_alone && last.starts_with(is_sign);
     let name = if is_prefix { label } else { words }.trim().to_string();
     if is_prefix {
         parts[0] = TextPart::Words(last.to_string());
