@@ -19,6 +19,9 @@ use svg::node::element::{Group, Path, Rectangle, Text};
 
 /// The length of an arrowhead and half its width, in percent of the font size of messages.
 const ARROWHEAD: (i32, i32) = (80, 42);
+/// The number of rows in which a label touches its line, and of all in which it may stand.
+const NEAR_ROWS: usize = 3;
+const ALL_ROWS: usize = 5;
 
 /// Draws messages, with their labels where they cover nothing.
 pub(super) fn draw_messages(
@@ -60,14 +63,25 @@ pub(super) fn draw_messages(
     }
 
     let mut taken: Vec<Rect> = placements.iter().map(|place| place.rect).collect();
-    for message @ (flight, label) in &arrived {
+    let arrows: Vec<MessageToPlace> = arrived.iter().map(request).collect();
+    for ((flight, label), MessageToPlace { line, size, .. }) in arrived.iter().zip(&arrows) {
         let style = |group| with_message_style(group, scene, looks, flight);
-        let MessageToPlace { line, size, .. } = request(message);
-        trails = trails.add(style(draw_trail(&line, 1.0, flight.status, arrangement)));
+        trails = trails.add(style(draw_trail(line, 1.0, flight.status, arrangement)));
+        if label.is_empty() {
+            continue;
+        }
 
+        // On the line of another sender, the label would seem to be that of its message.
+        let all = resting.iter().chain(&arrows);
+        let crossing = all.filter(|it| it.ends.0 != flight.from);
+        let points = crossing.flat_map(|it| {
+            (0..=32).map(|step| point_at_fraction(&it.line, f64::from(step) / 32.0))
+        });
+        let dots = points.map(|it| Rect::from_centre(it, Size::ZERO));
+        let with_lines: Vec<Rect> = taken.iter().copied().chain(dots).collect();
+        let find = |taken: &[Rect], rows| find_free_label_rect(line, *size, space, taken, rows);
         // If there is no room for the text, the arrow is drawn without it.
-        let place = (!label.is_empty()).then(|| find_free_label_rect(&line, size, space, &taken));
-        if let Some(place) = place.flatten() {
+        if let Some(place) = find(&with_lines, NEAR_ROWS).or_else(|| find(&taken, ALL_ROWS)) {
             taken.push(place);
             let pill = draw_message_pill(label, place, 100, arrangement);
             pills = pills.add(style(pill).set("data-state", flight.status.name()));
@@ -114,7 +128,7 @@ pub(super) fn draw_coming_messages(
 
         let size = connection::measure_message_pill(&label, space.arrangement.font, 1);
         let place = (!label.is_empty() && !gives_answer_away(scene, &label))
-            .then(|| find_free_label_rect(&line, size, space, &taken));
+            .then(|| find_free_label_rect(&line, size, space, &taken, ALL_ROWS));
         if let Some(place) = place.flatten() {
             taken.push(place);
             let plate = figure::draw_rounded_rect("plate", place, place.height / 2);
@@ -233,14 +247,15 @@ fn find_free_label_rect(
     size: Size,
     space: &PlacementArea<'_>,
     taken: &[Rect],
+    n_rows: usize,
 ) -> Option<Rect> {
     // Every position on the line is tried before the rows above and below it, which are three
     // quarters of a label apart. Labels stay 2 units apart.
     // But on a short line, it would hide the arrow.
     let chord = line[line.len() - 1].minus(line[0]);
     let is_short = chord.x.abs() < 2 * size.width && chord.y.abs() < size.width;
-    let first_rows = if is_short { [-1, 0] } else { [0, -1] };
-    for row_offset in first_rows.into_iter().chain([1, -2, 2]) {
+    let first_rows = if is_short { [-1, 1, 0] } else { [0, -1, 1] };
+    for row_offset in first_rows.into_iter().chain([-2, 2]).take(n_rows) {
         for fraction in [0.5, 0.6, 0.7, 0.4, 0.3, 0.8, 0.2, 0.1, 0.9, 0.0] {
             let Point { x, y } = point_at_fraction(line, fraction);
             let rect = Rect::from_centre(point(x, y + row_offset * size.height * 3 / 4), size);
