@@ -154,6 +154,31 @@ pub async fn broken_story_is_named_and_recorded_again(browser: &mut Browser) {
     close_editor(editor, &watched).await;
 }
 
+/// Typing stops a run, and the end of the sentence lets it go on, whatever happens in between.
+pub async fn recording_plays_on_after_a_reload(browser: &mut Browser) {
+    let watched = watch_playing_deck();
+    let editor = open_editor(browser, &watched, 2).await;
+    editor.click_control("Story").await;
+    editor.click_control("● Record a story").await;
+    editor.wait_until_idle().await;
+    // One script does both, because on a busy machine the run could be over in between.
+    let click_and_stop = format!(
+        "({}.dispatchEvent(new MouseEvent('click', {{ bubbles: true }})), \
+         document.querySelector('textarea.recording').focus(), 1)",
+        query_slide("[data-actor=\"client 1\"]")
+    );
+    editor.eval(&click_and_stop).await;
+    editor.type_text("It as").await;
+
+    editor.reload().await;
+    editor.click_control("● Go on recording").await;
+    editor.wait_until_idle().await;
+    editor.click_on("textarea.recording").await;
+    editor.type_text("ks.\n").await;
+    editor.wait_for_slide_text(STATUS, "gets apple").await;
+    close_editor(editor, &watched).await;
+}
+
 pub async fn accepted_story_notices_other_values(browser: &mut Browser) {
     let watched = watch_playing_deck();
     let editor = open_editor(browser, &watched, 3).await;

@@ -56,6 +56,7 @@ class Recorder {
     this.run = `${kept.run ?? ""}`;
     this.#field.value = kept.typed ?? "";
     [this.#happened, this.#heard] = [kept.happened ?? [], kept.heard ?? ""];
+    this.#goesOn = !!kept.goesOn;
 
     const discard = () => {
       finish();
@@ -91,7 +92,10 @@ class Recorder {
     const { frame } = this.editor;
     const options = { signal: this.#listeners.signal };
     const field = this.#field;
-    field.addEventListener("focus", () => (this.#goesOn = frame.play(false)));
+    field.addEventListener("focus", () => {
+      // A sentence that has been begun has stopped the run already.
+      this.#goesOn = frame.play(false) || (this.#goesOn && !!field.value);
+    });
     this.#list.addEventListener("focusin", () => frame.play(false));
     field.addEventListener("input", () => this.#keep());
     field.addEventListener("keydown", (event) => {
@@ -199,7 +203,8 @@ class Recorder {
       happened.length ||
       (old?.length && !this.editor.deck.current?.story.length)
     ) {
-      drafts.write(this.target, JSON.stringify({ sentences, typed, run, old, happened, heard }));
+      const draft = { sentences, typed, run, old, happened, heard, goesOn: this.#goesOn };
+      drafts.write(this.target, JSON.stringify(draft));
     } else drafts.discard(this.target);
   }
 
