@@ -11,6 +11,7 @@ import { DO } from "../reader/actions.js";
 import { showsRule } from "../reader/tabs.js";
 import { word } from "../words.js";
 import { cropTo, hasManyLanes } from "./crop.js";
+import { isNamedIn } from "./draw/visible_messages.js";
 import { RuleCard } from "./rule_card.js";
 import { endOf, eventsOf, telling } from "./simulation/story_timing.js";
 import { changedLines, oneChanged } from "./simulation/strike.js";
@@ -182,9 +183,10 @@ export class RuleView {
       : past.slice(-RECENT_EVENTS_MAX).filter(isCurrent);
 
     const subject = beat && subjectOf(scene, beat, events, run.played.verdict?.event);
+    const sentence = find("#told")?.children[run.beat() - 1]?.textContent ?? "";
     /** A story passes over refusals that its sentence is not about. @param {Happening} it */
     const isMeant = (it) => !beat || it === subject
-      || it.sent.some((one) => one === subject?.envelope)
+      || it.sent.some((one) => one === subject?.envelope || isNamedIn(sentence, scene, one))
       || (beat[1].includes(it.me.id) && it === events.findLast(({ me }) => me === it.me));
     const event = events.findLast((it) => it.at <= run.now && (!knower || it.me === knower) &&
       (isRefusal(scene, it) ? isMeant(it)

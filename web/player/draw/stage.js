@@ -348,7 +348,7 @@ export class Stage {
    * @type {(recent: Happening[], flying: Envelope[], beat?: Beat) => Happening[]}
    */
   #chooseArrivals(recent, flying, beat) {
-    const { constants, roles } = this.#scene;
+    const { constants, roles, refusals } = this.#scene;
     /** @type {(envelope?: Envelope | null) => Actor[]} */
     const hiddenEnds = (envelope) => (envelope ? [envelope.from, envelope.to] : [])
       .filter(({ id }) => this.#figures[id].element.matches(".offstage"));
@@ -363,10 +363,12 @@ export class Stage {
     const wave = lastWave(causes.filter(isSeen), weigh, Number(hasSubject));
     if (wave.length || flying.some((it) => !hiddenEnds(it).length)) return wave;
 
-    // If nothing else is to be seen, the messages of hidden actors are, if the sentence names them.
+    // If nothing else is to be seen, the messages of hidden actors are, if the sentence names them
+    // or they are refusals.
     const isNamed = (/** @type {Actor} */ { role }) => this.#sentence.toLowerCase()
       .includes((roles[role].called?.one || roles[role].name).toLowerCase());
-    const named = recent.filter((it) => !it.lost && hiddenEnds(it.envelope).some(isNamed));
+    const named = recent.filter(({ lost, envelope }) => !lost && hiddenEnds(envelope)
+      .some((it) => isNamed(it) || (beat && refusals?.includes(envelope?.name ?? -1))));
     // In reverse, a request is chosen over its reply.
     return lastWave(named.reverse(), weigh, 0)
       .filter(({ envelope }, _, all) => envelope?.name === all.at(-1)?.envelope?.name);
