@@ -35,9 +35,13 @@ fn committee(keys: &str) -> String {
     )
 }
 
-/// Returns the picture that the handout has for the end of the story.
+/// Returns the picture that the handout has for the end of the committee's story.
 fn last_frame(keys: &str) -> String {
-    let site = build_or_panic(&make_deck(COMMITTEE, &committee(keys), ""));
+    last_frame_of(COMMITTEE, &committee(keys))
+}
+
+fn last_frame_of(protocol: &str, scenes: &str) -> String {
+    let site = build_or_panic(&make_deck(protocol, scenes, ""));
     let html = page_html(&site, "print.html");
     let pictures = html.split("<svg").filter_map(|it| it.split_once("</svg>"));
     let last = pictures
@@ -185,10 +189,26 @@ fn changed_rows_are_raised_and_keep_their_old_values() {
 
 #[test]
 fn a_letter_that_touches_a_value_stays_with_it() {
-    let frame = last_frame("");
-    let texts = frame.split(['<', '>']).map(str::trim);
-    let texts: Vec<&str> = texts.collect();
-    assert!(texts.contains(&"holds") && texts.contains(&"v2"), "{frame}");
+    for (text, label, value) in [
+        ("holds v{round}", "holds", "v2"),
+        ("確定した第{round}版", "確定した", "第2版"),
+    ] {
+        let protocol = COMMITTEE.replace("holds v{round}", text);
+        let frame = last_frame_of(&protocol, &committee(""));
+        let texts: Vec<&str> = frame.split(['<', '>']).map(str::trim).collect();
+        assert!(texts.contains(&label) && texts.contains(&value), "{frame}");
+    }
+}
+
+#[test]
+fn an_outline_has_members_of_several_roles() {
+    let protocol = COMMITTEE.replace(
+        "add m to votes",
+        "add m to votes\n        add self to votes",
+    );
+    let frame = last_frame_of(&protocol, &committee("outline = [\"votes\"]"));
+    // The edge and the tint each have a dot for the chair and the two members that agree.
+    assert_eq!(frame.matches("h.1").count(), 2 * 3, "{frame}");
 }
 
 const VOTERS: &str = "[scene.a]\ncast = { voter = 3, clerk = 1 }\n";

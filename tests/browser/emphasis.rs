@@ -107,6 +107,53 @@ pub async fn hidden_group_has_room_for_the_right_arrow(browser: &mut Browser) {
     assert_eq!(arrived, json!([["client 2, server 3", true]]));
 }
 
+/// A write passes two servers, and the client is told who holds it, or that it is too old.
+const CHAIN: &str = "role client\n    holders = {}  \"hold it\"\n    sent = no or yes\n    \
+    action write by hand\n        when sent = no\n        sent = yes\n        \
+    send write(1) to heads\n    on ack(who)\n        holders = who\n    \
+    on refuse()\n        holders = {}\n\
+    role head\n    version = 0  \"version\"\n    on write(v) from c\n        \
+    if v > version\n            version = v\n            send write(v) to tails\n        \
+    else\n            send refuse() to c\n\
+    role tail\n    version = 0  \"version\"\n    on write(v)\n        version = v\n        \
+    send ack(heads + tails) to clients\n";
+
+/// Builds a deck in which the client of a chain writes during the only sentence.
+fn build_chain(name: &str, protocol: &str, keys: &str, sentence: &str) -> PathBuf {
+    let scenes = format!(
+        "[scene.a]\nprotocol = \"p\"\ncast = {{ client = 1, head = 1, tail = 1 }}\n\
+         drive = \"auto\"\n{keys}\nstory = [{{ say = \"{sentence}\", do = \"client 1\" }}]\n"
+    );
+    let slides = "title\tsubtitle\tscene\nA\tA slide.\ta\n";
+    build_with_protocols(name, slides, &scenes, &[("p", protocol)], &[])
+}
+
+pub async fn outline_joins_actors_of_several_roles(browser: &mut Browser) {
+    let name = format!("chain-outline-{}", browser.engine.name);
+    let deck = build_chain(&name, CHAIN, "outline = [\"holders\"]", "Both hold it.");
+    open_at_beat(browser, &deck, 1, 1).await;
+    let is_inside = "{
+      const band = document.querySelector('main > .stage .set .tint:last-child');
+      const middle = new DOMPoint().matrixTransform(it.getScreenCTM());
+      return band.isPointInStroke(middle.matrixTransform(band.getScreenCTM().inverse()));
+    }";
+    let are_inside = map_elements(browser, "main > .stage .badge", is_inside).await;
+    assert_eq!(are_inside, json!([false, true, true]));
+}
+
+/// The sentence names neither the hidden client nor anything that it waits for.
+pub async fn refusal_to_a_hidden_role_stays_with_its_reason(browser: &mut Browser) {
+    let name = format!("chain-refusal-{}", browser.engine.name);
+    let protocol = CHAIN.replacen("version = 0", "version = 2", 1);
+    let keys = "hide = [\"client\"]\nrefusals = [\"refuse\"]";
+    let deck = build_chain(&name, &protocol, keys, "The head refuses.");
+    open_at_beat(browser, &deck, 1, 1).await;
+    let arrows = map_elements(browser, ".trail.refusal", "it.dataset.between").await;
+    assert_eq!(arrows, json!(["head 1, client 1"]));
+    let reason = browser.text_content("main > .stage .reason").await;
+    assert!(reason.contains("< version"), "{reason}");
+}
+
 /// Both proposers have a majority, but this sentence is only about the second.
 pub async fn sentence_has_only_its_own_outline(browser: &mut Browser) {
     open_at_beat(browser, browser.shipped_deck_dir(), 22, 3).await;

@@ -43,8 +43,7 @@ function findOutlines(scene, world, owners, figures) {
   for (const me of owners.filter(({ id }) => world.actors[id].alive)) {
     const own = sets.filter(([role]) => role === me.role).map(([, register]) => {
       const all = membersOf(world.actors[me.id].registers[register]);
-      const members = all.filter(({ role }) => roles.includes(role));
-      return { register, members: members.filter(({ role }) => role === members[0].role) };
+      return { register, members: all.filter(({ role }) => roles.includes(role)) };
     });
     const isAlone = scene.actors.filter(({ role }) => role === me.role).length === 1;
     const filled = own.filter(({ members }) => members.length);
@@ -86,9 +85,26 @@ function chooseForSentence(all, receding) {
 
 /**
  * The path through neighbouring members, and that of the necks between the others.
- * @type {(members: Actor[], all: Box[], side: number, radius: number) => string[]}
+ * @type {(scene: Scene, members: Actor[], picture: Picture) => string[]}
  */
-function traceMembers(members, all, side, radius) {
+function traceMembers(scene, members, picture) {
+  const paths = ["", ""];
+  members.forEach(({ id, role }, nth) => {
+    const before = members[nth - 1];
+    if (before?.role === role) return;
+    const [body, necks] = tracePeers(scene, members.filter((it) => it.role === role), picture);
+    const ends = before ? [before.id, id].map((it) => picture.badges[it]) : [];
+    paths[0] += body;
+    paths[1] += necks + ends.map(({ x, y }, end) => `${"ML"[end]}${x} ${y}`).join("");
+  });
+  return paths;
+}
+
+/** Does the same for members that have one role. @type {typeof traceMembers} */
+function tracePeers(scene, members, { badges, cards }) {
+  const { id, role } = members[0];
+  const all = scene.actors.filter((it) => it.role === role).map((it) => badges[it.id]);
+  const [side, radius] = [cards[id].x < badges[id].x - 2 ? 1 : -1, badges[id].width / 2];
   /** @param {"x" | "y"} axis */
   const areLevel = (axis) => all.every((it) => Math.abs(it[axis] - all[0][axis]) < 2);
   const isLine = areLevel("x") || areLevel("y");
@@ -227,11 +243,9 @@ export function outlinesOf([bands, labels], scene, figures) {
       .filter(({ members }) => members.includes(me))
       .map(({ members }) => members.map(({ id }) => id).join())).size > 1);
     for (const { members, label, fill } of outlines) {
-      const { id, role } = members[0];
-      const all = scene.actors.filter((it) => it.role === role).map((it) => picture.badges[it.id]);
+      const { id } = members[0];
       const radius = picture.badges[id].width / 2;
-      const side = picture.cards[id].x < picture.badges[id].x - 2 ? 1 : -1;
-      const [body, necks] = traceMembers(members, all, side, radius);
+      const [body, necks] = traceMembers(scene, members, picture);
       // Without a colour of its own, it has that of its members' role.
       const [colour] = figures[id].element.classList;
       const band = shape("g", { class: `${colour} set` });

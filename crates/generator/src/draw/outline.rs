@@ -1,7 +1,7 @@
 //! Draws sets of actors as outlines around their members, like `web/player/draw/outlines.js`.
 //!
 //! An outline is one wide stroke through the shapes of its members, on top of a wider one that is
-//! its edge. Members that are not neighbours are joined by a thin neck.
+//! its edge. Members that are not neighbours in one role are joined by a thin neck.
 
 use crate::draw::arrangement::Arrangement;
 use crate::draw::connection::CLEARANCE;
@@ -95,6 +95,18 @@ pub(super) fn draw_outlines(
 
 /// Returns the path through neighbouring members, and that of the necks between the others.
 fn trace_members(scene: &Scene, members: &[Actor], arrangement: &Arrangement) -> (String, String) {
+    let roles = members.chunk_by(|a, b| a.role == b.role);
+    let (body, mut necks): (String, String) =
+        roles.map(|it| trace_peers(scene, it, arrangement)).unzip();
+    for pair in members.windows(2).filter(|it| it[0].role != it[1].role) {
+        let [a, b] = [pair[0], pair[1]].map(|it| arrangement.shape_centre(it));
+        let _ = write!(necks, "M{} {}L{} {}", a.x, a.y, b.x, b.y);
+    }
+    (body, necks)
+}
+
+/// Does the same for members that have one role.
+fn trace_peers(scene: &Scene, members: &[Actor], arrangement: &Arrangement) -> (String, String) {
     let centre = |actor: &Actor| arrangement.shape_centre(*actor);
     let all: Vec<Point> = (scene
         .cast

@@ -99,19 +99,16 @@ pub fn find_opening_outlines(scene: &Scene) -> Vec<Outline> {
     Vec::from_iter(outline)
 }
 
-/// Returns the members of a set that can be outlined together.
+/// Returns the members of a set that the layout has left room around.
 fn list_members(scene: &Scene, play: &Play, value: &Value) -> Vec<Actor> {
     let Value::Set(bits) = value else {
         return Vec::new();
     };
     let ids = play.cluster.actors().filter(|it| bits >> it.0 & 1 == 1);
     let actors = ids.filter_map(|id| play.actor_id_to_cast_actor(&scene.cast, id));
-    let mut members: Vec<Actor> = actors
+    actors
         .filter(|it| scene.options.outlined_roles.contains(&it.role))
-        .collect();
-    let role = members.first().map(|it| it.role);
-    members.retain(|it| Some(it.role) == role);
-    members
+        .collect()
 }
 
 /// Returns the label of a register. One such as `"votes {count(votes)}/2"` keeps its count.
