@@ -146,13 +146,14 @@ pub async fn every_lesson_slide_plays_and_resets(browser: &mut Browser) {
 }
 
 /// The pages that the quick suite checks for covered texts. Each has something that is hard to fit.
-const CROWDED_PAGES: [(&str, u32, &str); 8] = [
+const CROWDED_PAGES: [(&str, u32, &str); 9] = [
     ("broadcast", 13, "a wider word with as many letters"),
     ("byzantine", 9, "the title of a box around a circle"),
     ("mutual-exclusion", 11, "entries that move on in a table"),
     ("quorums", 19, "tags in small type"),
     ("raft", 5, "a lost entry in a table"),
     ("raft", 22, "a reason between two actors"),
+    ("raft", 29, "a wall above a table, on a phone"),
     ("reads", 11, "a wall with no room at its ends"),
     (
         "who-keeps-what",

@@ -12,7 +12,7 @@
  */
 import { word } from "../../words.js";
 import { SPLIT_OFF } from "../simulation/world.js";
-import { overlaps } from "./connections.js";
+import { overlaps, toBox } from "./connections.js";
 import { shape } from "./shape.js";
 
 /** The distance between the points at which the side is looked up, in units of the picture. */
@@ -40,7 +40,7 @@ export function wallBetween(some, others, routes, { cards, names, frame, letter 
 
   /** @type {(centre: "x" | "y", size: "width" | "height") => number[]} */
   const gridAlong = (centre, size) => {
-    const edges = [...all, ...routes.map(([x, y]) => ({ x, y, width: 0, height: 0 }))]
+    const edges = [...all, ...routes.map(toBox)]
       .flatMap((box) => [-1, 1].map((sign) =>
         box[centre] + sign * (box[size] / 2 + OVERHANG * letter)));
     const first = Math.max(Math.min(...edges), frame[centre] - frame[size] / 2);
@@ -121,8 +121,10 @@ export function wallOf(layer, actors) {
     const [some, others] = groups.map((group) => group.map(({ id }) => picture.cards[id]));
     const routes = groups[0].flatMap(({ written: a }) => groups[1].flatMap(({ written: b }) =>
       (picture.lines.get(`${a}, ${b}`) ?? picture.lines.get(`${b}, ${a}`))?.corners ?? []));
-    // It runs between the rows of a grid, too.
-    const grid = picture.diagram?.matches("[data-diagram=grid]") ? picture.names.at(-1) : undefined;
+    // It runs between the rows of a grid, too, if these are beside their actors.
+    const last = picture.diagram?.matches("[data-diagram=grid]") && picture.names.at(-1);
+    const isBeside = last && picture.cards.some(({ y }) => y > last.y - last.height / 2);
+    const grid = isBeside ? last : undefined;
     /** @type {Point[]} */
     const end = grid ? [[grid.x + grid.width / 2 - picture.letter, grid.y]] : [];
     const names = picture.names.filter((it) => it !== grid);
@@ -132,10 +134,10 @@ export function wallOf(layer, actors) {
     if (!pieces.length) return undefined;
 
     // The label prefers the end that fewer messages pass.
-    const boxes = routes.map(([x, y]) => ({ x, y, width: 0, height: 0 }));
+    const boxes = routes.map(toBox);
     const points = pieces.map(([start]) => start);
-    const [first, last] = [points[0], points[points.length - 1]];
-    if (distanceTo(boxes, last) > distanceTo(boxes, first)) points.reverse();
+    const [atStart, atEnd] = [0, points.length - 1].map((it) => distanceTo(boxes, points[it]));
+    if (atEnd > atStart) points.reverse();
     return (drawn.wall = { side, label: drawLabel(layer, points, { ...picture, names }) });
   };
 }
