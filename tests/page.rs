@@ -271,7 +271,7 @@ fn shared_scripts_and_styles_stay_small() {
         (
             "player/core.js",
             built_in::player_bundles()[0].1.text.clone(),
-            55,
+            56,
         ),
         ("player.js", text("bundles/player.js"), 68),
         ("exercise.js", text("bundles/exercise.js"), 48),

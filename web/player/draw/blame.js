@@ -14,7 +14,7 @@
  * @typedef {{ area: Box, shape: Box, value: Box }} End a blamed actor, and what a line points at
  */
 import { same, valueOrMissing } from "../simulation/evaluate.js";
-import { overlaps } from "./connections.js";
+import { overlaps, toBox } from "./connections.js";
 import { along } from "./message_placement.js";
 import { move, shape } from "./shape.js";
 
@@ -136,10 +136,7 @@ function spokesTo(ends, sign, values) {
 }
 
 /** Evenly spaced points on a line, as boxes without a size. @type {(line: Point[]) => Box[]} */
-const pointsOn = (line) => Array.from({ length: 41 }, (_, nth) => {
-  const [x, y] = along(line, nth / 40);
-  return { x, y, width: 0, height: 0 };
-});
+const pointsOn = (line) => Array.from({ length: 41 }, (_, nth) => toBox(along(line, nth / 40)));
 
 /** @type {(joint: Joint, letter: number) => Box} */
 const boxOfSign = ({ sign: [x, y] }, letter) =>

@@ -65,6 +65,9 @@ export const overlaps = (a, b, air) =>
   Math.abs(a.x - b.x) < (a.width + b.width) / 2 + air &&
   Math.abs(a.y - b.y) < (a.height + b.height) / 2 + air;
 
+/** @type {(point: Point) => Box} */
+export const toBox = ([x, y]) => ({ x, y, width: 0, height: 0 });
+
 /** Whether a box is partly outside a panel. @type {(box: Box, panel: Box) => boolean} */
 export const liesOnEdge = (box, panel) => overlaps(box, panel, CLEARANCE) &&
   (Math.abs(box.x - panel.x) > (panel.width - box.width) / 2 - CLEARANCE ||

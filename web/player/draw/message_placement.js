@@ -31,7 +31,7 @@
  * @typedef {{ ways: Way[], spots: Spot[], scale: number }} Rest for each message, its way and its
  *   place; and the size of all messages
  */
-import { isUnobstructed, overlaps } from "./connections.js";
+import { isUnobstructed, overlaps, toBox } from "./connections.js";
 
 /** How far a message may rest beside its line, which it still touches, as fractions of its size. */
 const ASIDE = [[0, 0], [0, -0.5], [0, 0.5], [-0.5, 0], [0.5, 0]];
@@ -90,7 +90,7 @@ const knownPoints = new WeakMap();
  * Points at equal distances on a line. Every message that is sent asks for those of all others.
  * @type {(line: Line) => Point[]}
  */
-function pointsOf({ corners }) {
+export function pointsOf({ corners }) {
   const points = knownPoints.get(corners) ??
     Array.from({ length: STEPS + 1 }, (_, nth) => along(corners, nth / STEPS));
   knownPoints.set(corners, points);
@@ -135,7 +135,7 @@ function longest(all) {
  */
 function costOfHiding(box, own, others, isOnLine, isArc) {
   /** @type {(point: Point, air?: number) => boolean} */
-  const covers = ([x, y], air = 3) => overlaps(box, { x, y, width: 0, height: 0 }, air);
+  const covers = (point, air = 3) => overlaps(box, toBox(point), air);
   const part = own.filter((it) => covers(it)).length;
   const ofOthers = others.filter((it) => covers(it, LABEL_GAP)).length;
   const hidden = Math.max(0, part / STEPS - (isOnLine && !isArc ? HIDDEN_FREE : 0)) +
@@ -191,8 +191,7 @@ function wayOf({ line, size, wish, stop, isLabel }, picture, lines) {
       const isOnLine = !aside[0] && !aside[1];
       const box = { x: x + aside[0], y: y + aside[1], width, height };
       // A line may curve away from a label, or end before it.
-      const isNear = (/** @type {Point} */ [x, y]) =>
-        overlaps(box, { x, y, width: 0, height: 0 }, LABEL_GAP + 1);
+      const isNear = (/** @type {Point} */ it) => overlaps(box, toBox(it), LABEL_GAP + 1);
       if (!isUnobstructed(picture, box) || (isLabel && !points.some(isNear))) continue;
 
       const own = distance([line], box);

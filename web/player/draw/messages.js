@@ -20,7 +20,7 @@
 import { lineBetween } from "./connections.js";
 import { GLIDE_MS, Glider } from "./glide.js";
 import { Pill } from "./pill.js";
-import { along, fractionOf, placeOf, restOf } from "./message_placement.js";
+import { fractionOf, placeOf, pointsOf, restOf } from "./message_placement.js";
 import { setData } from "./palette.js";
 import { tidier } from "./ports.js";
 import { shape, update } from "./shape.js";
@@ -45,9 +45,10 @@ const LABEL_DELAY_MS = 500;
  * Finds the part of a message's line at which it meets a wall.
  * @type {(message: Message, side: Side) => number | undefined}
  */
-function stopAtWall({ line: { corners } }, side) {
-  const parts = Array.from({ length: 33 }, (_, nth) => nth / 32);
-  return parts.find((it) => side(along(corners, it)) < 0 !== side(corners[0]) < 0);
+function stopAtWall({ line }, side) {
+  const points = pointsOf(line);
+  const nth = points.findIndex((it) => side(it) < 0 !== side(points[0]) < 0);
+  return nth < 0 ? undefined : nth / (points.length - 1);
 }
 
 /** The messages in the picture. */

@@ -10,8 +10,8 @@
  * @property {number[]} registers those of its actor that have decided
  * @property {string[]} parts the comparison in two halves: `serial 1` and `< promised 2`
  */
-import { liesOnEdge, lineBetween, overlaps } from "./connections.js";
-import { SHORT, along } from "./message_placement.js";
+import { liesOnEdge, lineBetween, overlaps, toBox } from "./connections.js";
+import { SHORT, pointsOf } from "./message_placement.js";
 import { move, shape } from "./shape.js";
 
 /** How many places are tried to each side, half a letter apart. */
@@ -63,10 +63,7 @@ function findPlace(size, target, picture, line, id) {
 function drawLabel(layer, { event: { me, envelope }, parts }, target, picture) {
   const { letter } = picture;
   const route = envelope && envelope.from !== me && lineBetween(picture, envelope.from, me, letter);
-  const line = !route ? [] : Array.from({ length: 21 }, (_, nth) => {
-    const [x, y] = along(route.corners, nth / 20);
-    return { x, y, width: 0, height: 0 };
-  });
+  const line = route ? pointsOf(route).map(toBox) : [];
 
   const forms = [[parts.join(" ")], parts].map((rows) => rows.map((row, nth) =>
     shape("text", { y: (nth - (rows.length - 1) / 2) * 1.15 * letter, dy: ".35em" }, row)));
