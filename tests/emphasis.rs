@@ -187,6 +187,22 @@ fn changed_rows_are_raised_and_keep_their_old_values() {
     assert_eq!(replaced.matches("v1").count(), 2, "{replaced}");
 }
 
+/// Left of the first value is its shape, and right of it is the column of the second.
+#[test]
+fn an_old_value_stays_in_its_column() {
+    let protocol = "role chair\n    asked = no or yes\n    action ask by hand\n        \
+        when asked = no\n        asked = yes\n        send ask() to members\n\
+        role member\n    copy = valid or empty  \"copy\"\n    \
+        round = 1  \"the latest round\"\n    on ask()\n        copy = empty\n        round = 2\n";
+    let frame = last_frame_of(protocol, &committee(""));
+    let (_, replaced) = frame.split_once("class=\"replaced\"").expect("it has them");
+    let mut heights = replaced.split(" y=\"").skip(1).map(|it| {
+        let (y, _) = it.split_once('"').expect("it ends");
+        y.parse::<i32>().expect("it is a whole number")
+    });
+    assert!(heights.next() < heights.next(), "{replaced}");
+}
+
 #[test]
 fn a_letter_that_touches_a_value_stays_with_it() {
     for (text, label, value) in [
