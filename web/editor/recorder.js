@@ -69,6 +69,9 @@ class Recorder {
           "a sentence and press Enter. Time stands still while you type.",
       ),
       hint("To crash an actor, click it or its ⋯. To delay or lose a message, pause and click it."),
+      ...(deck.sceneKey("hide")?.value
+        ? [hint("A hidden role cannot be clicked. If it has to act, show it first, under Picture.")]
+        : []),
       make(
         "p",
         { class: "actions" },
