@@ -296,3 +296,20 @@ pub async fn answers_are_no_placeholders(_: &mut Browser) {
         "{first}"
     );
 }
+
+/// The deck itself is in English.
+pub async fn hebrew_label_keeps_its_direction(_: &mut Browser) {
+    let protocol = "role client\n    sent = 0  \"נשלח!\"\n    action ask by hand\n        \
+        when sent = 0\n        sent = 1\nrole server\n    got = 0  \"got\"\n";
+    let project = create_project(&[
+        ("deck.toml", SETTINGS),
+        ("slides.csv", "title,subtitle\nA,B\nC,D\n"),
+        ("scenes.toml", SCENE),
+        ("protocols/single.protocol", protocol),
+    ]);
+    run_synod(&project, "pptx --scene pay");
+    let first = slide(&read_parts(&project.path().join("pay.pptx")), 1);
+    let paragraphs = first.split("<a:p>").filter(|it| it.contains("rtl=\"1\""));
+    let are_hebrew: Vec<bool> = paragraphs.map(|it| it.contains("נשלח!")).collect();
+    assert_eq!(are_hebrew, [true], "{first}");
+}

@@ -114,7 +114,9 @@ function measureLabel(element, opacity) {
   const y = element.getStartPositionOfChar(0).y - (MIDDLE + 0.5) * size;
   // An outline in the colour of the paper keeps lines away from letters, and so does this fill.
   const fill = style.paintOrder.startsWith("stroke") ? colourOf(style.stroke) : undefined;
-  const text = { label: true, paragraphs: [{ runs, align: "center" }] };
+  // In a picture, each text has the direction of its first letter.
+  const rtl = /^\P{L}*[\u0590-\u08ff]/u.test(`${element.textContent}`);
+  const text = { label: true, paragraphs: [{ runs, align: "center", rtl }] };
   const name = element.textContent.trim();
   return [{ name, frame: frame({ x, y, width, height: size }), rotation, fill, text }];
 }
