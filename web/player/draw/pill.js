@@ -39,10 +39,10 @@ function wrapMessageText(text, count) {
   const longest = (at) => Math.max(length(text.slice(0, at)), length(text.slice(at).trimStart()));
   const at = (afterColons.length ? afterColons : breaks)
     .reduce((best, other) => (longest(other) < longest(best) ? other : best));
-  // The second line may begin with a foreign word.
+  // The second line may begin with a foreign word, or end in punctuation.
   const mark = /^\P{L}*[\u0590-\u08ff]/u.test(text) ? "\u200f" : "";
   // A space without width keeps the words apart for whatever reads the text, and moves nothing.
-  return [`${text.slice(0, at)}\u200b`, mark + text.slice(at).trimStart()];
+  return [`${text.slice(0, at)}\u200b`, mark + text.slice(at).trimStart() + mark];
 }
 
 export class Pill {
