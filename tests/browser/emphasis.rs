@@ -154,6 +154,37 @@ pub async fn refusal_to_a_hidden_role_stays_with_its_reason(browser: &mut Browse
     assert!(reason.contains("< version"), "{reason}");
 }
 
+/// The sentence waits for the refusal, whose arrival changes nothing and so has no reason itself.
+pub async fn refusal_has_a_reason_after_its_arrival(browser: &mut Browser) {
+    let name = format!("chain-arrival-{}", browser.engine.name);
+    let protocol = CHAIN.replacen("version = 0", "version = 2", 1);
+    let scenes = "[scene.a]\nprotocol = \"p\"\ncast = { client = 1, head = 1, tail = 1 }\n\
+        drive = \"auto\"\nrefusals = [\"refuse\"]\n\
+        story = [{ say = \"No.\", do = \"client 1\", until = \"client 1 gets refuse\" }]\n";
+    let slides = "title\tsubtitle\tscene\nA\tA slide.\ta\n";
+    let deck = build_with_protocols(&name, slides, scenes, &[("p", &protocol)], &[]);
+    open_at_beat(browser, &deck, 1, 1).await;
+    let reason = browser.text_content("main > .stage .reason").await;
+    assert!(reason.contains("< version"), "{reason}");
+}
+
+pub async fn wrapped_hebrew_label_ends_on_the_left(browser: &mut Browser) {
+    let protocol = "role chair\n    asked = no or yes\n    action ask by hand\n        \
+        when asked = no\n        asked = yes\n        \
+        send ask() to members as \"אחת שתיים שלוש ארבע חמש שש!\"\n\
+        role member\n    copy = valid or empty  \"copy\"\n    \
+        round = 1  \"the latest round\"\n    on ask()\n        copy = empty\n        round = 2\n";
+    let scenes = "[scene.a]\nprotocol = \"p\"\ncast = { chair = 1, member = 3 }\n\
+        drive = \"auto\"\nstory = [{ say = \"Two.\", do = \"chair 1\", until = \"rest\" }]\n";
+    let slides = "title\tsubtitle\tscene\nA\tA slide.\ta\n";
+    let deck = build_with_protocols("wrapped-hebrew", slides, scenes, &[("p", protocol)], &[]);
+    browser.set_viewport(1000, 760).await;
+    open_at_beat(browser, &deck, 1, 1).await;
+    let is_left = "it.getExtentOfChar(it.textContent.indexOf('!')).x < 0";
+    let are_left = map_elements(browser, "main > .stage tspan + tspan", is_left).await;
+    assert_eq!(are_left, json!([true]));
+}
+
 /// Both proposers have a majority, but this sentence is only about the second.
 pub async fn sentence_has_only_its_own_outline(browser: &mut Browser) {
     open_at_beat(browser, browser.shipped_deck_dir(), 22, 3).await;

@@ -253,6 +253,7 @@ in_every_engine! {
     emphasis::sentence_keeps_the_message_that_it_names,
     emphasis::message_of_a_hidden_role_comes_from_the_edge,
     emphasis::outline_joins_actors_of_several_roles,
+    emphasis::refusal_has_a_reason_after_its_arrival,
     emphasis::refusal_to_a_hidden_role_stays_with_its_reason,
     emphasis::sentence_has_only_its_own_outline,
     emphasis::two_answers_take_no_room_from_the_picture,
@@ -427,6 +428,7 @@ in_one_engine! { in_chromium_only, CHROMIUM:
     powerpoint::story_has_a_slide_per_sentence,
     powerpoint::rules_are_exported_as_text,
     powerpoint::answers_are_no_placeholders,
+    powerpoint::hebrew_label_keeps_its_direction,
     powerpoint::files_of_others_are_not_replaced,
     powerpoint::site_offers_downloads_without_notes,
     animated_svg::reduced_motion_shows_all_sentences,
@@ -445,6 +447,7 @@ in_one_engine! { in_chromium_only, CHROMIUM:
     course::pages_of_a_course_are_accessible,
     dares::solution_has_the_fewest_moves,
     dares::long_menu_stands_beside_its_actor,
+    emphasis::wrapped_hebrew_label_ends_on_the_left,
     resting_messages::messages_rest_apart_after_each_sentence,
     #[ignore = "slow: tests/run full"]
     peer_layout::peers_do_not_overlap_in_any_cast,

@@ -190,7 +190,7 @@ export class RuleView {
       || (beat[1].includes(it.me.id) && it === events.findLast(({ me }) => me === it.me));
     const event = events.findLast((it) => it.at <= run.now && (!knower || it.me === knower) &&
       (isRefusal(scene, it) ? isMeant(it)
-        : beat && it === subject && isPointedlyIgnored(beat, it)));
+        : beat && it === subject && isPointedlyIgnored(beat, it) && this.#explain(it)));
     return event && this.#explain(event);
   }
 
