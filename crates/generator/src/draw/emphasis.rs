@@ -115,28 +115,32 @@ pub(super) fn draw_replaced_values(
                 width: font.percent_of_value_size(if is_bare { text.min(place) } else { place }),
                 height: font.percent_of_value_size(136),
             };
-            let width = font.percent_of_value_size(place);
-            let [value, column] = [size, Size { width, ..size }]
-                .map(|it| Rect::from_centre(centre.plus(slot.value), it));
-            values.push(((actor, index), value, column));
+            values.push((
+                (actor, index),
+                Rect::from_centre(centre.plus(slot.value), size),
+            ));
         }
     }
+    taken.extend(values.iter().map(|(_, rect)| *rect));
 
     let mut group = Group::new().set("class", "replaced");
     for ReplacedValue { actor, index, text } in replaced {
-        let Some((own, value, _)) = values.iter().find(|it| it.0 == (*actor, *index)) else {
+        let Some((_, value)) = values.iter().find(|(key, _)| *key == (*actor, *index)) else {
             continue;
         };
         let size = Size {
             width: measure::regular_text_width(text, font.value_size),
             height: font.value_size * 4 / 5,
         };
+        // In front of another value, it would seem to be what that has replaced.
+        let is_last = !(values.iter())
+            .any(|((owner, _), it)| owner == actor && it.y == value.y && it.x > value.x);
         let places = [
-            point(value.left() - size.width / 2 - 8, value.y),
-            point(value.right() + size.width / 2 + 8, value.y),
-            point(value.x, value.top() - size.height / 2 - 3),
+            Some(point(value.left() - size.width / 2 - 8, value.y)),
+            is_last.then_some(point(value.right() + size.width / 2 + 8, value.y)),
+            Some(point(value.x, value.top() - size.height / 2 - 3)),
         ];
-        let mut places = places.into_iter().map(|it| Rect::from_centre(it, size));
+        let mut places = (places.into_iter().flatten()).map(|it| Rect::from_centre(it, size));
         let row = arrangement
             .shapes
             .as_ref()
@@ -144,10 +148,8 @@ pub(super) fn draw_replaced_values(
         let row = row.unwrap_or(&arrangement.actor_rects[actor]);
         // It must not seem to be part of the name that heads its list.
         let titles = space.names.iter().filter(|it| row.contains(**it));
-        // In the column of another value, it would seem to be what that has replaced.
-        let columns = values.iter().filter(|it| it.0 != *own).map(|it| &it.2);
         let is_free = |it: &Rect| {
-            !(taken.iter().chain(columns.clone())).any(|other| it.overlaps(*other, 0))
+            !taken.iter().any(|other| it.overlaps(*other, 0))
                 && titles.clone().all(|title| it.y > title.bottom())
         };
         if let Some(place) = places.find(|it| row.contains(*it) && is_free(it)) {
