@@ -30,6 +30,8 @@
   const look = (beat) => {
     // Bars stand for their messages, which are hidden.
     if (stage.querySelector(".no-messages") || !stage.querySelector("[data-message]")) return;
+    // A shape swells for a moment when it gets a value.
+    for (const it of document.getAnimations()) if (it.animationName === "filling") it.finish();
     // Messages may rest beside a narrow picture.
     const [drawn, frame] = [lines(), { ...box(stage).toJSON(), left: 0, right: innerWidth }];
     const cards = [...stage.querySelectorAll("[data-actor]")].map((actor) =>
@@ -56,7 +58,7 @@
       const isCopy = ({ between }) => between.startsWith(`${from},`) && !messages.some((it) => between === `${it.from}, ${it.to}`);
       const near = drawn.filter((line) => !isOwn(line) && !isCopy(line)).sort((a, b) => away(a) - away(b))[0];
       // A label may stand beside its arrow, with a gap of 9 units. What readers click touches its line.
-      const reach = 3 + (document.querySelector("[data-network]") ? 0 : 9 * pill.getScreenCTM().a);
+      const reach = 3 * unit + (document.querySelector("[data-network]") ? 0 : 9 * pill.getScreenCTM().a);
       if (!own.points.some((point) => point.x > one.left - reach && point.x < one.right + reach && point.y > one.top - reach && point.y < one.bottom + reach)) wrong("is far from its line");
       if (near && away(own) > away(near) + 10 * unit) wrong(`is on the line between ${near.between}`);
       for (const card of cards) if (meet(one, card) && !isInGap(one, card.actor)) wrong(`covers ${card.name}`);
