@@ -76,6 +76,10 @@ pub async fn shipped_deck_passes_axe(browser: &mut Browser) {
             browser
                 .wait_for("document.querySelector('#menu').matches(':popover-open')")
                 .await;
+            // The click brings back the controls, which are too pale while they fade in.
+            browser
+                .wait_for("!document.getAnimations().some((it) => it.transitionProperty)")
+                .await;
             assert_eq!(run_axe(browser).await, json!([]), "the menu");
             browser.click("[popovertarget=menu]").await;
             browser.press_keys("?").await;

@@ -178,7 +178,8 @@ pub async fn keyboard_alone_makes_a_slide(browser: &mut Browser) {
         editor.press("Tab").await;
     }
     editor.press("Enter").await;
-    editor.wait_for_slide_text("[role=status]", "asks").await;
+    // The slide only says so for a moment.
+    editor.wait_for_text(".hint[role=status]", "asks").await;
     editor.type_text("It asks.\n").await;
     move_focus(editor, "F6", "Story").await;
     move_focus(editor, "Tab", "■ Done").await;
