@@ -96,7 +96,7 @@ class Recorder {
     const options = { signal: this.#listeners.signal };
     const field = this.#field;
     field.addEventListener("focus", () => {
-      // A sentence that has been begun has stopped the run already.
+      // If the sentence is half typed, the run was already paused for it.
       this.#goesOn = frame.play(false) || (this.#goesOn && !!field.value);
     });
     this.#list.addEventListener("focusin", () => frame.play(false));

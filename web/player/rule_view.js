@@ -188,6 +188,7 @@ export class RuleView {
     const isMeant = (it) => !beat || it === subject
       || it.sent.some((one) => one === subject?.envelope || isNamedIn(sentence, scene, one))
       || (beat[1].includes(it.me.id) && it === events.findLast(({ me }) => me === it.me));
+    // A refusal often has no effect when it arrives, which must not hide the reason for it.
     const event = events.findLast((it) => it.at <= run.now && (!knower || it.me === knower) &&
       (isRefusal(scene, it) ? isMeant(it)
         : beat && it === subject && isPointedlyIgnored(beat, it) && this.#explain(it)));

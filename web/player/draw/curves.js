@@ -24,7 +24,7 @@ export function cutCorners(corners) {
   return [corners[0], ...inner, corners[last]];
 }
 
-/** Corners so close to a curve that a label beside them is beside it. @param {Point[]} corners */
+/** Approximates a curve closely enough to place labels along it. @param {Point[]} corners */
 export function followCurve(corners) {
   const closer = cutCorners(cutCorners(corners));
   // With few corners, each of them is sharp.

@@ -87,7 +87,7 @@ export function along(corners, part) {
 const knownPoints = new WeakMap();
 
 /**
- * Points at equal distances on a line. Every message that is sent asks for those of all others.
+ * Evenly spaced points on a line. They are cached, because placing messages needs them often.
  * @type {(line: Line) => Point[]}
  */
 export function pointsOf({ corners }) {

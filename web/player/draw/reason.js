@@ -67,6 +67,7 @@ function drawLabel(layer, { event: { me, envelope }, parts }, target, picture) {
 
   const forms = [[parts.join(" ")], parts].map((rows) => rows.map((row, nth) =>
     shape("text", { y: (nth - (rows.length - 1) / 2) * 1.15 * letter, dy: ".35em" }, row)));
+  // All are written before any is measured, so that the page is laid out only once.
   layer.append(...forms.flat());
   const [best] = forms.flatMap((texts) => {
     const width = Math.max(...texts.map((it) => it.getBBox().width)) + 0.7 * letter;
