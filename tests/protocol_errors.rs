@@ -552,9 +552,9 @@ const ERROR_CASES: &[(&str, &str, &str)] = &[
         "    say \"All are served.\"\n    some s in servers: s.last != none\n",
     ),
     (
-        "judge-says",
+        "judge-without-texts",
         "goal served\n    some s in servers: s.last != none\n",
-        "judge fair \"fair\" else \"unfair\"\n    1 = 1\n    say \"It is fair.\"\n",
+        "judge fair\n    1 = 1\n",
     ),
     (
         "goal-in-three-lines",

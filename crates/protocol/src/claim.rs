@@ -9,7 +9,7 @@ pub enum ClaimKind {
     Invariant,
     /// It holds in some state, which is worth showing.
     Goal,
-    /// The picture shows whether it holds.
+    /// The picture shows whether it holds. Its sentence, if any, ends the runs in which it does.
     Judge {
         /// The text if it does.
         yes: String,

@@ -233,7 +233,8 @@ impl Play {
             visit::walk_expressions(&claim.condition.body, &mut |expr| {
                 uses_alive |= expr.queries_alive_status();
             });
-            let is_shown = self.faults.contains(Fault::Kill) || !uses_alive;
+            let has_text = !yes.is_empty() || !no.is_empty();
+            let is_shown = has_text && (self.faults.contains(Fault::Kill) || !uses_alive);
             is_shown.then_some((claim, yes.as_str(), no.as_str()))
         })
     }

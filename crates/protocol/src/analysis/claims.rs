@@ -208,7 +208,7 @@ impl Analyzer {
         }
 
         let (each, operator) = match claim.kind {
-            ClaimKind::Goal => (Quantifier::Some, Operator::And),
+            ClaimKind::Goal | ClaimKind::Judge { .. } => (Quantifier::Some, Operator::And),
             _ => (Quantifier::All, Operator::Or),
         };
 
@@ -220,7 +220,10 @@ impl Analyzer {
             self.bind_loop_variables(names, domain, &mut scope)?;
         }
 
-        let is_about_states = claim.kind.evaluation_scope() == ClaimScope::States;
+        let is_about_states = matches!(
+            claim.kind.evaluation_scope(),
+            ClaimScope::States | ClaimScope::Nothing
+        );
         let mut body = &claim.condition;
         loop {
             body = match &body.kind {

@@ -40,16 +40,8 @@ pub fn parse_claim(
             )
         }
         "judge" => {
-            let (name, yes) = (line.expect_name("a name")?, parse_plain_string(&mut line)?);
-            line.expect_word("else")?;
-            (
-                ClaimKind::Judge {
-                    yes,
-                    no: parse_plain_string(&mut line)?,
-                },
-                name,
-                Vec::new(),
-            )
+            let name = line.expect_name("a name")?;
+            (parse_judge_texts(&mut line, node)?, name, Vec::new())
         }
 
         _ => {
@@ -60,7 +52,7 @@ pub fn parse_claim(
             if line.eat_symbol(".") {
                 let claim = parse_register_claim(kind, &name, &mut line)?;
                 line.expect_end_of_line();
-                let (others, say) = split_off_say_line(line.reader, node, &claim.kind)?;
+                let (others, say) = split_off_say_line(line.reader, node)?;
                 if !others.is_empty() {
                     report_if_has_indented_lines(line.reader, node);
                 }
@@ -73,7 +65,7 @@ pub fn parse_claim(
     };
     line.expect_end_of_line();
 
-    let (lines, say) = split_off_say_line(line.reader, node, &kind)?;
+    let (lines, say) = split_off_say_line(line.reader, node)?;
     let may_have_condition = matches!(kind, ClaimKind::Possible | ClaimKind::Eventually);
 
     let (when, condition) = match lines {
@@ -252,11 +244,23 @@ fn parse_register_claim(
     })
 }
 
+/// Parses `"in sync" else "out of sync"`. A judge that has a sentence needs neither text.
+fn parse_judge_texts(line: &mut Cursor<'_>, node: &OutlineNode) -> ReadResult<ClaimKind> {
+    let is_say = |last| cursor::line_cursor(line.reader, last).eat_word("say");
+    if line.peek().is_none() && node.children.last().is_some_and(is_say) {
+        let (yes, no) = Default::default();
+        return Ok(ClaimKind::Judge { yes, no });
+    }
+    let yes = parse_plain_string(line)?;
+    line.expect_word("else")?;
+    let no = parse_plain_string(line)?;
+    Ok(ClaimKind::Judge { yes, no })
+}
+
 /// Splits the lines below a claim into the conditions and the parsed `say "…"`, which comes last.
 fn split_off_say_line<'n>(
     reader: &Reader,
     node: &'n OutlineNode,
-    kind: &ClaimKind,
 ) -> ReadResult<(&'n [OutlineNode], Option<Text>)> {
     let Some((last, lines)) = node.children.split_last() else {
         return Ok((&[], None));
@@ -264,14 +268,6 @@ fn split_off_say_line<'n>(
     let mut line = cursor::line_cursor(reader, last);
     if !line.eat_word("say") {
         return Ok((&node.children, None));
-    }
-    if matches!(kind, ClaimKind::Judge { .. }) {
-        let message = "a `judge` cannot have a `say` line";
-        return Err(line.report_error(
-            last.range.clone(),
-            message,
-            "remove this line; a `judge` takes its two strings on its first line",
-        ));
     }
     let say = parse_interpolated_string(&mut line)?;
     line.expect_end_of_line();
