@@ -472,7 +472,7 @@ fn sample_setting(key: SceneKey) -> (&'static str, &'static str, Value) {
         Outline => json!(["client.known"]),
         Hide => json!(["server"]),
         Refusals => json!(["ask"]),
-        Code | Homework => json!(true),
+        Code | Guided | Homework => json!(true),
         Solution => json!(" "),
         Rules => json!(["server.ask"]),
         Bookkeeping => json!(["place"]),

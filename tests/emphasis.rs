@@ -80,21 +80,6 @@ fn no_line_strikes_out_the_label_of_an_outline() {
 }
 
 #[test]
-fn the_first_message_has_no_label_that_gives_an_answer_away() {
-    let has_label = |answer: &str| {
-        let guess = format!(
-            "guess = [{{ say = \"{answer}\", when = \"count(chair(1).votes) = 2\" }}, \
-             {{ say = \"None\", when = \"count(chair(1).votes) = 0\" }}]"
-        );
-        let site = build_or_panic(&make_deck(COMMITTEE, &committee(&guess), ""));
-        let html = page_html(&site, "index.html");
-        let groups = html.split("<g ").filter(|it| it.contains(" coming"));
-        groups.filter(|it| it.contains("<text")).count() > 0
-    };
-    assert!(has_label("Two") && !has_label("Those that we ask"));
-}
-
-#[test]
 fn only_refusals_are_marked_as_such() {
     assert!(!last_frame("").contains("refusal"));
     let frame = last_frame("refusals = [\"refuse\"]");

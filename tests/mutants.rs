@@ -20,8 +20,8 @@ const MUTANTS: &[Mutant] = &[
     (
         "no adoption",
         &[(
-            "request = voted_for\n            say \"⇐ {self} adopts",
-            "say \"⇐ {self} adopts",
+            "highest_vote = voted_at\n            request = voted_for\n",
+            "highest_vote = voted_at\n",
         )],
     ),
     (

@@ -50,7 +50,7 @@ fn answers_appear_only_with_a_question() {
         let mut inputs = deck_with(&format!("title,subtitle,question\n{cells}"), guess);
         inputs.extras.advice = true;
         let (site, messages) = try_build(&inputs);
-        assert_eq!(messages.contains("asks no question"), !asks, "{messages}");
+        assert!(!messages.contains("question"), "{messages}");
 
         let site = site.expect("it builds");
         for page in ["index.html", "print.html", "overview.html"] {

@@ -263,17 +263,27 @@ fn shared_scripts_and_styles_stay_small() {
     let text = |path: &str| files[path].text.clone();
     let styles = Styles::new(&files, "theme/calm.css");
     let sheets = [
-        "slide", "explore", "pictured", "playing", "stage", "player", "values", "shapes",
-        "emphasis", "rule", "paper",
+        "slide",
+        "explore",
+        "pictured",
+        "playing",
+        "stage",
+        "player",
+        "values",
+        "shapes",
+        "emphasis",
+        "narration",
+        "rule",
+        "paper",
     ];
     for (name, code, kilobytes_max) in [
         ("text.js", text("bundles/text.js"), 10),
         (
             "player/core.js",
             built_in::player_bundles()[0].1.text.clone(),
-            56,
+            62,
         ),
-        ("player.js", text("bundles/player.js"), 68),
+        ("player.js", text("bundles/player.js"), 75),
         ("exercise.js", text("bundles/exercise.js"), 48),
         (
             "the styles of a slide that plays",

@@ -378,7 +378,7 @@ fn a_protocol_that_breaks_fails_the_build_with_the_run_that_breaks_it() {
         "{messages}"
     );
     assert!(
-        messages.contains("client 1 sends its request to every proposer: add 10."),
+        messages.contains("client 1 sends add 10 to every proposer"),
         "{messages}"
     );
 }

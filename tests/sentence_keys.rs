@@ -44,7 +44,7 @@ fn a_preview_is_the_first_picture_on_paper_and_without_scripts() {
     let scene = committee(keys, [own, ""]);
     let site = build_or_panic(&make_deck(COMMITTEE, &scene, ""));
     let page = page_html(&site, "index.html");
-    let (stage, fallback) = page
+    let (_, fallback) = page
         .split_once("<noscript data-poster")
         .expect("it has one");
     let fallback = fallback.split_once("</noscript>").expect("it ends").0;
@@ -52,7 +52,6 @@ fn a_preview_is_the_first_picture_on_paper_and_without_scripts() {
         assert_eq!(count_arrows(picture), 3);
         assert!(picture.contains("waits") && !picture.contains("agrees"));
     }
-    assert!(!stage.contains("class=\"coming"));
     assert_eq!(
         count_arrows(&printed_pictures(&committee(keys, ["", ""]))[0]),
         0

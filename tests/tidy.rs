@@ -281,10 +281,11 @@ fn scripts_have_a_summary_and_short_lines_and_functions() {
 /// What plays a run can then be read and tested without a page.
 #[test]
 fn scripts_that_play_runs_know_nothing_of_the_page() {
-    for (path, text) in files(&["web/player/simulation"], "js") {
+    for (path, text) in files(&["web/player/playback", "web/player/simulation"], "js") {
         let is_import = |line: &&str| line.contains(" from \"") && !line.starts_with(" *");
         for line in text.lines().filter(is_import) {
-            let is_own = line.contains("from \"./") || line.ends_with("from \"../../words.js\";");
+            let allowed = ["./", "../simulation/", "../../words.js"];
+            let is_own = (allowed.iter()).any(|it| line.contains(&format!("from \"{it}")));
             assert!(is_own, "{}: {line}", path.display());
         }
         assert!(

@@ -146,7 +146,7 @@ pub async fn pages_of_a_course_are_accessible(browser: &mut Browser) {
 
 /// The page writes the very link that `tests/homework.rs` grades, and opens it again.
 pub async fn homework_is_renumbered_and_handed_in(browser: &mut Browser) {
-    const CAPTION: &str = "document.querySelector('.reminder').textContent.trim()";
+    const CAPTION: &str = "document.querySelector('.instruction').textContent.trim()";
     const GOAL: &str = "[...document.querySelectorAll('main .goal tbody tr')]\
         .map((it) => it.textContent.trim()).join()";
     let kept = repository_root().join("tests/kept/homework");

@@ -38,8 +38,8 @@
       if (card?.actor.querySelector('.panel, .area') && !one.text.closest('.bubble, .badge') && !within(one, card, slack)) bad.push(`${one.says} leaves its card`);
       // Unless it compares values, the sign of a broken claim sits on the ring of an actor.
       const isOnRing = one.text.closest('.blame') && (one.says === '!' || svg.querySelectorAll('.culprit').length === 1);
-      // A replaced value, a callout, the label of an outline or of a coming message, the reason for a refusal and the name that heads a list stand among an actor's values, so only shapes are in their way.
-      const others = isOnRing || one.text.closest('.replaced, .reason, .callouts, .set-label, .coming, .roles')
+      // A replaced value, a callout, the label of an outline, the reason for a refusal and the name that heads a list stand among an actor's values, so only shapes are in their way.
+      const others = isOnRing || one.text.closest('.replaced, .reason, .callouts, .set-label, .roles')
         ? cards.filter(({ actor }) => !(isOnRing && actor.matches('.culprit'))).map(({ actor }) => box(actor.querySelector('.shape'))) : cards;
       if (!card && !one.text.matches('.sign, .title') && others.some((other) => meet(one, other))) bad.push(`${one.says} lies on a card`);
       if (!one.text.closest('.initial')) least = Math.min(least, parseFloat(getComputedStyle(one.text).fontSize) * one.text.getScreenCTM().a);

@@ -81,7 +81,7 @@ pub async fn seat_is_sold_twice_in_two_moves(browser: &mut Browser) {
         .await;
     assert_eq!(
         browser.eval(STATUS).await,
-        json!("✕ Ada and Ben have both been told that the seat is theirs.")
+        json!("✓ Game won! Ada and Ben have both been told that the seat is theirs.")
     );
     assert_eq!(accessibility::load_and_run_axe(browser).await, json!([]));
     // Nothing follows, however quickly readers click.

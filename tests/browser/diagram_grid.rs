@@ -56,14 +56,15 @@ pub async fn grid_follows_the_run(browser: &mut Browser) {
     let first_cell = first_two_rows(browser).await[0][0].to_string();
     assert!(first_cell.contains("earlier +"), "{first_cell}");
 
-    // The leader crashes, or is cut off. In both runs, the votes split before one wins.
+    // The leader crashes, or is cut off. In both runs, the votes split before one wins. The
+    // sentences about that take their time, but the timeouts between them pass quickly.
     for (click, time_ms) in [("5380k0", 5380), ("6500i0", 6500)] {
         open_simulator(browser, click, time_ms).await;
         browser.stop_clock().await;
         let times = browser.eval(PLAY_UNTIL_ELECTED).await;
         let [real_ms, run_ms] = [0, 1].map(|it| times[it].as_u64().expect("it is a time"));
         assert!(
-            real_ms <= 10_000,
+            real_ms <= 20_000,
             "{click}: a new leader after {real_ms} ms"
         );
         assert!(

@@ -223,10 +223,7 @@ pub async fn failing_or_endless_run_stops_with_a_message(browser: &mut Browser) 
             "1d0-7",
             "Stopped here: worker 1 cannot continue: there is nobody to send it to.",
         ),
-        (
-            "1d0-8",
-            "The run ends here: the same steps would repeat forever.",
-        ),
+        ("1d0-8", "From here on, the same steps repeat."),
         (
             "1r7",
             "Stopped here: worker 3 acted 100 times in the same instant and would never stop.",
@@ -237,7 +234,7 @@ pub async fn failing_or_endless_run_stops_with_a_message(browser: &mut Browser) 
     ];
     for &(run, end) in &runs[..runs.len() - quick_or_full(2, 0)] {
         open_second_slide(browser, &folder, &format!("#run=0/{run}/999999")).await;
-        let says = format!("document.querySelector('{STATUS}').textContent === \"{end}\"");
+        let says = format!("document.querySelector('{STATUS}').textContent.endsWith(\"{end}\")");
         browser.wait_for(&says).await;
         let steps = "[...document.querySelectorAll('.story li')].at(-1).textContent";
         assert_eq!(browser.eval(steps).await, json!(end), "{run}");

@@ -40,21 +40,6 @@ pub async fn raised_rows_follow_the_cast(browser: &mut Browser) {
     assert_eq!(raised, json!(["proposer 2"]));
 }
 
-/// The opening picture shows the first messages of its story, and no later one does.
-pub async fn first_messages_are_pointed_out_until_they_are_sent(browser: &mut Browser) {
-    // In a hidden group, WebKit still finds boxes, and Chromium still calls them visible.
-    let seen = "[...document.querySelectorAll('main > .stage .coming')]
-      .filter((it) => it.getClientRects().length && it.checkVisibility())
-      .map((it) => it.textContent.trim())";
-    for (width, height) in [(1400, 860), (1000, 900), (500, 900)] {
-        browser.resize_window(width, height).await;
-        for (beat, expected) in [(0, json!(["", "", "", "add 10"])), (1, json!([]))] {
-            open_at_beat(browser, browser.shipped_deck_dir(), 3, beat).await;
-            assert_eq!(browser.eval(seen).await, expected, "{width} pixels");
-        }
-    }
-}
-
 /// Builds a deck with a story of one sentence, in which a payment and its replies arrive.
 fn build_payment(name: &str, keys: &str, sentence: &str) -> PathBuf {
     let scenes = format!(
@@ -75,14 +60,10 @@ pub async fn sentence_keeps_the_message_that_it_names(browser: &mut Browser) {
     assert_eq!(arrived, json!(["deposit"]));
 }
 
-/// The client is hidden, but its command is pointed out, and stays after the sentence about it.
+/// The client is hidden, but its command stays after the sentence about it.
 pub async fn message_of_a_hidden_role_comes_from_the_edge(browser: &mut Browser) {
     let name = format!("hidden-{}", browser.engine.name);
     let deck = build_payment(&name, "hide = [\"client\"]", "The client pays.");
-    open_at_beat(browser, &deck, 1, 0).await;
-    let texts = "main > .stage .wide .coming text";
-    let coming = map_elements(browser, texts, "it.textContent.trim()").await;
-    assert_eq!(coming, json!(["deposit"]));
     open_at_beat(browser, &deck, 1, 1).await;
     let arrived = map_elements(browser, ".trail[data-course=arrived]", "it.dataset.between").await;
     let routes = arrived.as_array().expect("it is a list");

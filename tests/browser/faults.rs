@@ -318,7 +318,7 @@ pub async fn isolated_actor_is_marked_until_healed(browser: &mut Browser) {
     browser
         .wait_for(&format!("{server}.matches('.isolated')"))
         .await;
-    let ring = format!("getComputedStyle({server}.querySelector('.ring')).display");
+    let ring = format!("getComputedStyle({server}.querySelector('.ring')).strokeDasharray");
     assert_ne!(browser.eval(&ring).await, json!("none"));
     let label = browser
         .eval(&format!("{server}.getAttribute('aria-label')"))
@@ -402,11 +402,8 @@ pub async fn run_pauses_at_a_violated_claim(browser: &mut Browser) {
         assert_eq!(browser.text_content("[data-do=play]").await, "Play");
         let told = browser.text_content(".story").await;
         assert!(told.contains(words), "{told}");
-        let marks = "[document.querySelectorAll('.lanes [data-end=\"✕\"]').length, \
-            document.querySelector('.scrubber').dataset.end]";
-        // While a story is told, the marks on the bar are its beats.
-        let on_bar = if by_hand { "✕" } else { "" };
-        assert_eq!(browser.eval(marks).await, json!([1, on_bar]));
+        let marks = "document.querySelectorAll('.lanes [data-end=\"✕\"]').length";
+        assert_eq!(browser.eval(marks).await, json!(1));
         let at = browser
             .eval("document.querySelector('[data-do=scrubber]').value")
             .await;

@@ -1,8 +1,9 @@
 //! Does what the captions of the Paxos deck tell readers to do.
 
-use crate::deck::{HEADER, build_with_table, slide_url};
+use crate::deck::{HEADER, build_with_table, lesson_output_dir, slide_url};
 use crate::engine::Browser;
-use crate::player::{click_actor, open_slide};
+use crate::player::{actor_element_script, click_actor, click_element, open_slide, open_slide_in};
+use fantoccini::key::Key;
 use serde_json::json;
 
 /// The actors to click in one election, in order.
@@ -10,21 +11,61 @@ const ELECTION: [&str; 7] = [
     "client", "proposer", "acceptor", "proposer", "acceptor", "proposer", "learner",
 ];
 
-pub async fn clicks_run_to_their_end_and_keep_the_caption(browser: &mut Browser) {
-    for (state, clicks, register, held) in [
-        (3, &["client 1"][..], "balance", "60 60 60"),
-        (4, &["client 1"], "balance", "60 60 50"),
-        (6, &["client 2"], "log", "  "),
-        (6, &["client 2", "primary 1"], "log", "double double double"),
-        (7, &["client 2", "primary 1"], "balance", "50 50 50"),
+pub async fn clicks_run_to_their_end_and_say_so(browser: &mut Browser) {
+    for (state, clicks, register, held, ending) in [
+        (3, &["client 1"][..], "balance", "60 60 60", "own copy"),
+        (4, &["client 1"], "balance", "60 60 50", "client is served"),
+        (6, &["client 2"], "queue", "double", "of its queue"),
+        (
+            6,
+            &["client 2", "primary 1"],
+            "log",
+            "double double double",
+            "has the same log",
+        ),
+        (7, &["client 2"], "balance", "50 50 50", "Nobody is served"),
     ] {
         open(browser, state).await;
-        let caption = json!(browser.text_content(".caption").await);
-        click_each(browser, clicks, 5_000).await;
+        click_each(browser, clicks, 12_000).await;
         assert_eq!(values(browser, register).await, held, "slide {state}");
-        let is_visible = format!("document.body.innerText.includes({caption})");
-        assert_eq!(browser.eval(&is_visible).await, true, "slide {state}");
+        let sentence = browser.text_content("[role=status]").await;
+        assert!(sentence.contains(ending), "slide {state}: {sentence}");
     }
+}
+
+/// What the playback does is tested without a browser, in `tests/scripts/playback.test.mjs`.
+pub async fn own_run_has_controls_and_outlasts_a_turn(browser: &mut Browser) {
+    let next = "document.querySelector('[rel=next]').firstChild.data.trim()";
+    let position = "document.querySelector('[data-do=scrubber]').value";
+    open(browser, 5).await;
+    browser.click(".guess [data-right]").await;
+    click_each(browser, &["client 1", "client 2"], 500).await;
+    assert_eq!(browser.eval(next).await, "Continue");
+    browser.click("[rel=next]").await;
+    assert_eq!(browser.eval(next).await, "Next");
+    let ending = browser.text_content("[role=status]").await;
+    assert!(ending.contains("The replicas disagree"), "{ending}");
+    browser.find_element("[data-mark=right]").await;
+
+    browser.click("[data-offer=explain]").await;
+    assert_eq!(browser.eval(position).await, "1");
+    browser.click("[rel=prev]").await;
+    browser.find_element("[role=status] .caption").await;
+    for (way, state) in [("[rel=prev]", 4), ("[rel=next]", 5)] {
+        browser.click(way).await;
+        browser.wait_for_slide(state).await;
+    }
+    browser.click("[data-offer=resume]").await;
+
+    browser.click("[rel=next]").await;
+    browser.wait_for_slide(6).await;
+    browser.click("[rel=prev]").await;
+    browser.wait_for_slide(5).await;
+    assert_eq!(browser.text_content("[role=status]").await, ending);
+    browser.click("[data-offer=story]").await;
+    browser
+        .wait_for("document.querySelector('main').dataset.beat > 0")
+        .await;
 }
 
 pub async fn reset_takes_the_next_seed(browser: &mut Browser) {
@@ -50,10 +91,10 @@ pub async fn walkthrough_and_demos_wait_for_clicks(browser: &mut Browser) {
         open(browser, state).await;
         assert_eq!(browser.eval(ready).await, ELECTION[step]);
         click_each(browser, &[&format!("{} 1", ELECTION[step])], 5_000).await;
-        assert_eq!(
-            browser.eval(ready).await,
-            *ELECTION.get(step + 1).unwrap_or(&"")
-        );
+        assert_eq!(browser.eval(ready).await, "");
+        click_actor(browser, "proposer 1").await;
+        let notice = browser.text_content(".notice").await;
+        assert!(notice.contains("nothing more to click"), "{notice}");
     }
 
     for (state, n_actors, majority) in [(21, 1, 1), (22, 3, 2)] {
@@ -116,6 +157,35 @@ pub async fn finale_needs_a_majority(browser: &mut Browser) {
     }
 }
 
+pub async fn double_click_is_one_crash(browser: &mut Browser) {
+    let acceptor = actor_element_script("acceptor 1");
+    open(browser, 23).await;
+    for detail in [1, 2] {
+        let click = format!("new MouseEvent('click', {{ bubbles: true, detail: {detail} }})");
+        browser
+            .eval(&format!("{acceptor}.dispatchEvent({click})"))
+            .await;
+        let is_alive = browser.eval(&format!("{acceptor}.dataset.alive")).await;
+        assert_eq!(is_alive, "false");
+    }
+}
+
+/// A clicker has no key for closing a menu.
+pub async fn clicker_closes_the_menu_of_a_stray_click(browser: &mut Browser) {
+    let raft = lesson_output_dir("raft", browser.needs_error_listener());
+    let state = "[!!document.querySelector('dialog[open]'), \
+        document.querySelector('main').dataset.beat].join(' ')";
+    open_slide_in(browser, &raft, 3, "#beat=1").await;
+    for (key, beat) in [(Key::PageUp, 1), (Key::PageDown, 2)] {
+        click_element(browser, "document.querySelector('[data-click=menu]')").await;
+        browser.wait_for(&format!("{state} === 'true 1'")).await;
+        browser.press_keys(&char::from(key).to_string()).await;
+        browser
+            .wait_for(&format!("{state} === 'false {beat}'"))
+            .await;
+    }
+}
+
 /// The slides that these links were made for had other values, actors, faults or sentences.
 pub async fn old_links_get_a_notice(browser: &mut Browser) {
     for (state, fragment) in [
@@ -135,13 +205,14 @@ pub async fn old_links_get_a_notice(browser: &mut Browser) {
     }
 }
 
-pub async fn long_caption_never_covers_the_picture(browser: &mut Browser) {
+pub async fn long_caption_neither_covers_nor_moves_the_picture(browser: &mut Browser) {
     let caption = "Every server keeps its promise, whatever happens next. ".repeat(21);
     let rows: String = (0..24)
         .map(|state| (state, if state == 0 { "" } else { "Paxos" }))
         .map(|(state, title)| format!("{state}\t{title}\t{caption}\t1\t1\t1\t1\n"))
         .collect();
     let folder = build_with_table("long-captions", &format!("{HEADER}{rows}"));
+    let place = "JSON.stringify(document.querySelector('.stage').getBoundingClientRect())";
     let is_whole = "(([picture, ...below]) => picture.height > 250 && picture.top >= 0
         && below.every(({ top }) => picture.bottom <= top + 1))(['.stage', '.under', '.controls']
         .map((name) => document.querySelector(name).getBoundingClientRect()))";
@@ -152,8 +223,10 @@ pub async fn long_caption_never_covers_the_picture(browser: &mut Browser) {
             browser.open(&slide_url(&folder, state)).await;
             browser.wait_for_slide(state).await;
             assert_eq!(browser.eval(is_whole).await, true, "{state} at {width}");
+            let opening = browser.eval(place).await;
             click_actor(browser, "client 1").await;
             assert_eq!(browser.eval(is_whole).await, true, "{state} at {width}");
+            assert_eq!(browser.eval(place).await, opening, "{state} at {width}");
         }
     }
 }

@@ -34,9 +34,11 @@ pub async fn guess_is_marked_when_the_story_ends(browser: &mut Browser) {
     browser
         .wait_for(&format!("{HEADLINE_AND_MARKS} === {asked}"))
         .await;
-    open_slide(browser, 23, "").await;
     let score = "document.querySelector('.score').checkVisibility() && \
         document.querySelector('.score').textContent";
+    open_slide(browser, 23, "").await;
+    assert_eq!(browser.eval(score).await, json!(false));
+    open_slide(browser, 23, "#beat=99").await;
     browser
         .wait_for(&format!("({score}) === 'You got 0 of 1 right.'"))
         .await;

@@ -25,7 +25,7 @@ pub async fn hint_appears_once_and_long_lists_have_a_tooltip(browser: &mut Brows
     let scenes = "[scene.log]\nslides = [0, 1]\nprotocol = \"log\"\ndrive = \"auto\"\n\
         cast = { client = 1, server = 1 }\ndemo = [\"client 1\", \"client 1\", \"client 1\"]\n";
     let folder = build_with_protocols("signs", &slides, scenes, &[("log", LOG)], &[]);
-    let hint = "!document.querySelector('.hint').hidden";
+    let hint = "!document.querySelector('.hint').matches('[hidden], .understood')";
     browser.open(&file_url(&folder, "index.html")).await;
     browser.wait_for_slide(0).await;
     browser.eval("(localStorage.clear(), true)").await;

@@ -45,7 +45,7 @@ async fn count_timer_requests(browser: &Browser) -> Value {
 
 /// The page does no work when nothing moves: before a run, during a pause, and at the end.
 pub async fn idle_page_requests_no_timers(browser: &mut Browser) {
-    for state in [5, 22] {
+    for state in [5, 6] {
         open_slide(browser, state, "").await;
         browser.eval(INSTRUMENT_TIMERS).await;
         assert_eq!(

@@ -63,7 +63,7 @@ pub async fn colours_and_menu_work_in_an_older_browser(browser: &mut Browser) {
         (".panel", "fill", surface),
         (".shape", "fill", client),
         (".initial", "fill", on_accent),
-        (".value text", "fill", ink),
+        ("[data-role=server] .value text", "fill", ink),
     ];
     let shapes = [
         (".shape", "fill", surface),

@@ -167,8 +167,9 @@ pub async fn slides_fit_every_screen(browser: &mut Browser) {
     browser
         .wait_for("document.querySelector('.stage').dataset.moving > 0")
         .await;
+    // With eleven columns of values, the picture runs out of width first.
     let crowded = LayoutRequirements {
-        min_fill: [(0.75, 0.4), CROWDED.min_fill[1]],
+        min_fill: [(0.75, 0.37), CROWDED.min_fill[1]],
         ..SLIDE
     };
     assert_layout(browser, "23.html during a run", crowded).await;
@@ -362,7 +363,8 @@ pub async fn right_to_left_deck_fits(browser: &mut Browser) {
 pub async fn pages_are_readable_with_styles_blocked(browser: &mut Browser) {
     let slides = format!("{HEADER}0\tA\tB\t1\t0\t1\t0\n1\tC\tD\t1\t1\t1\t1\n");
     let scenes = "[scene.pays]\nslides = [1]\nprotocol = \"single\"\n\
-        cast = { client = 1, server = 1 }\ndemo = [\"client 1\"]\n";
+        cast = { client = 1, server = 1 }\ndemo = [\"client 1\"]\n\
+        fill = { client = \"none\" }\n";
     let protocol = include_str!("../../content/protocols/single.protocol");
     let folder = build_with_protocols("strict", &slides, scenes, &[("single", protocol)], &[]);
     let policy = "<meta http-equiv=\"Content-Security-Policy\" content=\"default-src 'none'\">";

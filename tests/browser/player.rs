@@ -231,7 +231,6 @@ pub async fn every_ending_links_to_a_run(browser: &mut Browser) {
         click_actor(browser, actor).await;
     }
     browser.wait_for(&format!("{phase} === 'preparing'")).await;
-    seek_to_end(browser).await;
     browser.click("[rel=next]").await;
     browser
         .wait_for("document.querySelector('main').dataset.beat === '3'")

@@ -550,7 +550,7 @@ pub async fn windows_recover_after_reload_and_close(browser: &mut Browser) {
         .expect("the slide is in the frame");
     browser.wait_for(&heard(2)).await;
     // After a reload, the story continues where it was.
-    talk.press_key(&talk.presenter, "ArrowRight").await;
+    talk.press_key(&talk.presenter, "z").await;
     talk.wait_for_beat(1, 2).await;
     for window in [&talk.audience, &talk.presenter] {
         talk.reload(window).await;

@@ -9,6 +9,7 @@ import { BADGES, element, TOLD } from "../scripts/page.mjs";
 import { readdirSync, readFileSync } from "node:fs";
 
 const { wordsOf } = await import("../../web/player/caption.js");
+const { Run } = await import("../../web/player/playback/run.js");
 const { drawJudges } = await import("../../web/player/judges.js");
 await import("../../web/player/simulation/lists.js");
 const { pictured, withDashes } = await import("../../web/player/simulation/evaluate.js");
@@ -62,22 +63,22 @@ function turn(scene, switched) {
   strike(scene, [...new Set([...scene.lacks, ...switched])].filter(isOut));
 }
 
-/** Tells `see` what the page says at a time of a run, or at the end of a beat if it tells a story. */
-function look(scene, played, clicks, now, see, beat = 0) {
-  const latest = played.events.at(-1)?.at || 0;
-  const isNow = beat ? now >= played.verdict?.at : now === played.verdict?.at;
-  const run = {
-    played, clicks, now, without: scene.without, moves: false, beat: () => beat,
-    verdict: () => (isNow ? played.verdict : undefined),
-    told: () => (beat ? scene.stories[0] : undefined),
-    isWhole: () => `${scene.without}` === `${scene.lacks}`,
-    isOver: () => played.rests && now >= latest,
-  };
-  const moment = played.at(now);
+/** Tells `see` what the page says at the reader's place in a run. */
+function look(scene, run, see) {
+  const moment = run.shownMoment();
   BADGES.splice(0, Infinity, ...scene.judges.map(element));
   drawJudges(scene, moment);
   const badges = BADGES.map(({ textContent }) => textContent).filter(Boolean);
   see([wordsOf(scene, run, moment)].flat().join(""), badges, moment, scene);
+}
+
+/** Opens a run at its end, as a link does. */
+function open(scene, seed, clicks) {
+  const run = new Run(scene, () => {});
+  run.without = scene.without;
+  run.open({ seed, clicks, now: Infinity, without: scene.without });
+  while (run.isBusy()) run.tick(0);
+  return run;
 }
 
 /** Plays a run of random clicks. */
@@ -96,9 +97,10 @@ function playOne(scene, see) {
     clicks = [...clicks, [now, ...click]];
     now += below(3) * below(2500);
   }
-  const played = playRun(scene, seed, clicks);
-  for (const time of new Set(played.events.map(({ at }) => at))) {
-    if (time >= (clicks[0]?.[0] || 0)) look(scene, played, clicks, time, see);
+  const run = open(scene, seed, clicks);
+  for (const time of new Set([...run.played.events.map(({ at }) => at), run.latest()])) {
+    run.to(time);
+    if (time >= (clicks[0]?.[0] || 0)) look(scene, run, see);
   }
 }
 
@@ -110,9 +112,12 @@ function tellAll(scene, html, see) {
     ({ textContent, cloneNode: () => ({ childNodes: [textContent] }) }));
   for (const [label] of scene.switches) {
     turn(scene, [label]);
-    const clicks = telling(scene);
-    const played = playRun(scene, 0, clicks);
-    scene.stories[0]?.[2].forEach(([end], nth) => look(scene, played, clicks, end, see, nth + 1));
+    if (!scene.stories[0]) continue;
+    const run = open(scene, 0, telling(scene));
+    for (const { beat } of run.steps) {
+      run.toBeat(beat);
+      look(scene, run, see);
+    }
   }
 }
 

@@ -9,24 +9,22 @@ import { scene } from "./scenes.mjs";
 // These modules need a page when they are loaded.
 const { wordsOf } = await import("../../web/player/caption.js");
 const { drawJudges } = await import("../../web/player/judges.js");
+const { Run } = await import("../../web/player/playback/run.js");
 const { playRun } = await import("../../web/player/simulation/timeline.js");
 
 /** The text below the picture at a time of a run. */
-function textAt(one, clicks, now) {
-  const played = playRun(one, 0, clicks);
-  const latest = played.events.at(-1).at;
-  const run = { played, clicks, now, without: [], moves: false, verdict: () => undefined,
-    told: () => undefined, beat: () => 0, isOver: () => now >= latest };
-  const words = wordsOf(one, run, played.at(now));
-  return [words].flat().join("");
+function textAt(clicks, now) {
+  const one = scene();
+  const run = new Run(one, () => {});
+  run.open({ seed: 0, clicks, now, without: [] });
+  return [wordsOf(one, run, run.shownMoment())].flat().join("");
 }
 
-test("when nothing more happens and nobody can be clicked, the page says so", () => {
+test("a run has an ending only when nobody can be clicked any more", () => {
   const asked = [[1, "act", 0], [2, "act", 0]];
-  assert.equal(textAt(scene(), asked, 2), "Client 1 asks.");
-  assert.match(textAt(scene(), asked, 9000), /hears .* Nothing else happens on its own\.$/);
-  // Here, the client can still ask.
-  assert.match(textAt(scene(), asked.slice(0, 1), 9000), /hears 1 from client 1\.$/);
+  assert.equal(textAt(asked, 2), "Client 1 asks.");
+  assert.equal(textAt(asked, 9000), "In the end, “heard” is 3 at servers 1 and 2.");
+  assert.match(textAt(asked.slice(0, 1), 9000), /hears 1 from client 1\.$/);
 });
 
 test("a badge makes no claim that depends on whether those who are cut off count", () => {

@@ -28,7 +28,7 @@ const SLIDES = [
   ["lines", "lessons/clocks", `10.html${END}`, "Vector clocks detect concurrency"],
   ["exercise", "lessons/one-seat", "11.html", "Apply the server’s rule", answerWrongly],
   ["story", "lessons/quorums", "4.html", "If two replies disagree", guessAndAdvance],
-  ["dare", "lessons/one-seat", "2.html", "What if two servers must agree?", deliverMessages],
+  ["dare", "lessons/one-seat", "2.html", "Can you sell it twice", deliverMessages],
 ];
 
 /** @param {Page} page */

@@ -92,7 +92,7 @@ async function recordStory(editor, save) {
 
   await editor.clickActor("L");
   await editor.slide.getByLabel("stored by follower 1, follower 2").waitFor();
-  await editor.waitForStatus("Nothing else happens");
+  await editor.waitForStatus("In the end");
   await page.keyboard.type("The leader writes, and two followers store the new value.\n");
 
   await editor.clickActor("F3");

@@ -139,8 +139,8 @@ class Recorder {
     const status = page?.querySelector("[role=status]");
     if (!status) return;
     const { x, y, width } = status.getBoundingClientRect();
-    // The sentence will also get the room that the caption takes during free play.
-    const lowest = page?.querySelector(".reminder:not([hidden])") ?? status;
+    // The sentence will also get the room of the instruction below it.
+    const lowest = page?.querySelector(".running .aside") ?? status;
     const height = lowest.getBoundingClientRect().bottom - y;
     Object.assign(this.#field.style, {
       left: `${x}px`,

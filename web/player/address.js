@@ -2,7 +2,7 @@
  * Keeps the current run in the address of the page, so that a reload or a bookmark opens it again.
  *
  * @import { Scene } from "./types.js"
- * @import { Run } from "./run.js"
+ * @import { Run } from "./playback/run.js"
  */
 import { isStaying } from "../reader/stay.js";
 import { inTalk, isAbove, tellTalk } from "../reader/talk.js";
@@ -13,7 +13,7 @@ import { endOf } from "./simulation/story_timing.js";
 function addressOf(scene, run) {
   const embed = document.documentElement.dataset.embed === "" ? "#embed" : "";
   const story = run.told();
-  const isOpening = run.isWhole() && (!run.clicks.length || (story && !run.now));
+  const isOpening = run.isWhole() && (!run.clicks.length || (story && !run.beat()));
   if (isOpening) return location.pathname + location.search + embed;
   // The number of a beat in the address stands for its end, so it is only used at the end of a
   // beat, or while the beat is playing.

@@ -5,8 +5,8 @@
  */
 import { counted, fill, word } from "../words.js";
 import { find, make } from "../make.js";
+import { isAction } from "./playback/clicks.js";
 import { firstChangedBeat, isDoubtful } from "./simulation/divergence.js";
-import { doable } from "./simulation/offers.js";
 import { MESSAGES_MAX } from "./draw/visible_messages.js";
 import { sentenceOf, storyOf, unticked } from "./simulation/story.js";
 import { changedLines } from "./simulation/strike.js";
@@ -19,7 +19,8 @@ import { comesTrue, endOf as endOfBeat, eventsOf, saidIn } from "./simulation/st
 export function eventOf(scene, run, knower) {
   /** @param {Happening} event */
   const isKnown = (event) => !knower || event.me === knower;
-  return run.verdict()?.event || run.played.events.findLast(
+  const told = knower ? undefined : ownSentence(run)?.event;
+  return run.verdict()?.event || told || run.played.events.findLast(
     (event) => event.at <= run.now && isKnown(event) && sentenceOf(scene, event));
 }
 
@@ -30,48 +31,91 @@ export function endOf({ now, played: { stopped, cut, limit } }) {
 }
 
 /**
+ * The sentence of the reader's own step, as long as it is true of the picture. A reader who goes
+ * from event to event gets none, because they want to hear of each.
+ * @param {Run} run
+ */
+export function ownSentence(run) {
+  const sentence = run.sentence();
+  if (!sentence || run.now >= (sentence.until ?? Infinity)) return undefined;
+  const isAtRest = run.now === sentence.at || run.now === run.steps[run.position() - 1].end;
+  const isAtEvent = () => run.played.at(run.now).past.at(-1)?.at === run.now;
+  return run.moves || isAtRest || run.isOver() || !isAtEvent() ? sentence : undefined;
+}
+
+/** A text with a remark about the player. @type {(words: string, note?: string) => any} */
+const withNote = (words, note) => (note ? [new Text(`${words} `), make("small", {}, note)] : words);
+
+/** The text about a verdict. @type {(run: Run, words: string) => string | Node[]} */
+function describeVerdict(run, words) {
+  if (run.isWon() && !run.told()) return `✓ ${word("won")} ${words.replace(/^[✕●✓] /, "")}`;
+  const isPaused = run.told() ? !run.moves && !run.isOver() : run.canGoOn();
+  // A goal may be something bad that can happen, so it gets no ✓.
+  return withNote(words.replace("● ", ""), isPaused && word("stops_here"));
+}
+
+/**
  * The text about a moment.
  * @type {(scene: Scene, run: Run, moment: Moment, knower?: Actor) => string | Node[]}
  */
 export function wordsOf(scene, run, moment, knower) {
-  const end = endOf(run);
-  if (end && !run.played.limit) return end;
+  const end = run.told() && !run.played.limit && endOf(run);
+  if (end) return end;
 
-  const sentence = !knower && sentenceOfBeat(scene, run);
-  if (typeof sentence === "object") return sentence;
-
-  // A goal may be something bad that can happen. Only who was asked to reach it has done well.
-  const verdict = run.verdict()?.words;
-  const here = scene.dare ? verdict?.replace("● ", "✓ ") : verdict?.replace("● ", "");
-  if (here && (run.moves || run.isOver())) return here;
-  if (here) return [new Text(`${here} `), make("small", {}, word("stops_here"))];
-
-  if (sentence) {
+  const beat = !knower && sentenceOfBeat(scene, run);
+  if (typeof beat === "object") return beat;
+  const verdict = run.verdict();
+  if (verdict) return describeVerdict(run, verdict.words);
+  if (beat) {
     const story = /** @type {Story} */ (run.told());
-    return withDoubt(scene, sentence, eventsOf(story, run.played, run.beat()));
+    return withDoubt(scene, beat, eventsOf(story, run.played, run.beat()));
   }
+
+  const own = !knower && ownSentence(run);
+  if (own) {
+    const { size } = moment.flying;
+    const note = size > MESSAGES_MAX ? counted(word("under_way"), size, { max: MESSAGES_MAX }) : "";
+    if (own.note || note) return withNote(own.words, own.note || note);
+    return withDoubt(scene, own.words, own.event ? [own.event] : []);
+  }
+  // Between two milestones, there is only the picture.
+  if (run.moves && !knower && run.isOwn()) return "";
+
   const event = eventOf(scene, run, knower);
   const together = moment.past.filter(({ at, me }) => at === event?.at && me === event.me);
   const last = storyOf(scene, together).at(-1)?.words || "";
-  const told = unticked(last, run.now, run.played.verdict);
-  const words = `${told} ${end}`.trim();
-
+  const words = unticked(last, run.now, run.played.verdict);
   if (knower) {
     const view = fill(word("what_it_knows"), { who: knower.name });
     return `${view[0].toUpperCase()}${view.slice(1)}${words ? `: ${words}` : "."}`;
   }
+  return words ? withDoubt(scene, words, together) : describeOpening(scene, run);
+}
 
-  const able = scene.actors.filter((me) => /act|do/.test(doable(scene, moment, me)[0]));
-  if (!words) return invitation(scene, run, able);
-  const doubted = withDoubt(scene, words, together);
-  if (doubted !== words) return doubted;
-  if (run.isOver() && !end && !able.length && !run.told() && scene.drive !== "network") {
-    return [new Text(`${words} `), make("small", {}, word("at_rest"))];
-  }
+/**
+ * Colours the sign and the values in a sentence of the protocol, as they are in those of a story.
+ * @type {(scene: Scene, sentence: string | Node[]) => (string | Node)[]}
+ */
+export function decorate({ palette, actors }, sentence) {
+  const isPlain = typeof sentence === "string" || (sentence.length === 2 &&
+    sentence[0] instanceof Text && sentence[1].nodeName === "SMALL");
+  if (!isPlain) return sentence;
+  const [words, ...note] = typeof sentence === "string" ? [sentence]
+    : [`${sentence[0].textContent}`, sentence[1]];
 
-  const { size } = moment.flying;
-  if (size <= MESSAGES_MAX) return words;
-  return `${words} ${counted(word("under_way"), size, { max: MESSAGES_MAX })}`;
+  // A shorter value, such as `a` or `no`, may just as well be an ordinary word.
+  const isValue = (/** @type {string} */ text) =>
+    /^\p{L}.{2}/u.test(text) && actors.every(({ name }) => name !== text);
+  const fills = new Map(palette?.words.filter(([it]) => isValue(it))
+    .map(([it, fill]) => [it.toLowerCase(), fill]));
+  const values = [...fills.keys()].map((it) => it.replace(/[^\p{L}\d ]/gu, "."));
+  const pattern = new RegExp(`(^[✓✕]|\\b(?:${values.join("|") || "[]"})\\b)`, "iu");
+  const parts = words.split(pattern).map((part, nth) => {
+    const fill = fills.get(part.toLowerCase());
+    if (nth % 2 && fill) return make("strong", { "data-fill": fill }, part);
+    return nth % 2 && /[✓✕]/.test(part) ? make("b", { "data-sign": part }, part) : part;
+  });
+  return [...parts.filter(Boolean), ...note];
 }
 
 /**
@@ -79,26 +123,31 @@ export function wordsOf(scene, run, moment, knower) {
  * @type {(scene: Scene, words: string, events: Happening[]) => string | Node[]}
  */
 function withDoubt(scene, words, events) {
-  if (!events.some((event) => isDoubtful(scene, event))) return words;
-  return [new Text(`${words} `), make("small", {}, word("may_be_wrong"))];
+  return withNote(words, events.some((event) => isDoubtful(scene, event)) && word("may_be_wrong"));
 }
 
-/**
- * Says whom readers can click, and which lines are struck out or put in.
- * @type {(scene: Scene, run: Run, able: Actor[]) => string}
- */
-function invitation(scene, run, able) {
+/** Says whom readers can click, if anybody. @type {(scene: Scene, run: Run) => string} */
+export function invitation(scene, run) {
+  const { acts, lead } = run.offers();
+  const able = (lead ? [lead] : scene.actors.filter(({ id }) => isAction(acts[id][0])))
+    .filter(({ written }) => !find(`.offstage[data-actor="${written}"]`));
   const names = able.map((me) => me.name);
   const last = names.pop() || "";
   const one = names.length ? fill(word("or"), { first: names.join(", "), last }) : last;
+  return one && fill(word("click_one_of"), { who: one });
+}
 
-  const click = one && fill(word("click_one_of"), { who: one });
+/**
+ * Says which lines are struck out or put in, and whom readers can click.
+ * @type {(scene: Scene, run: Run) => string}
+ */
+function describeOpening(scene, run) {
   const [left, added] = changedLines(scene, run.without).map((labels) => labels.join(", "));
   const changes = [
     left && fill(word("without_labels"), { labels: left }),
     added && fill(word("with_labels"), { labels: added }),
   ];
-  return [...changes, click].filter(Boolean).join(" ");
+  return [...changes, invitation(scene, run)].filter(Boolean).join(" ");
 }
 
 /**

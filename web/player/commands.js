@@ -46,8 +46,8 @@ export function startCommands(scene, run) {
       say(word("reset_done"));
     },
     play: () => run.toggle(),
-    back: () => run.step(false),
-    forward: () => run.step(true),
+    back: () => run.toEvent(false),
+    forward: () => run.toEvent(true),
     undo: () => run.undo(),
     seed: () => run.again(),
     speed: () => run.faster(),

@@ -32,7 +32,7 @@ export function posterOf(scene, run) {
     if (!isShown() || !isPress) return;
     event.stopPropagation();
     event.preventDefault();
-    for (const { id } of able) run.click("act", id);
+    run.click(...clicks.map(([, ...move]) => move));
   };
   // The actors that would be clicked may be hidden.
   const button = make("button", { class: "start" }, word("play"));

@@ -7,9 +7,9 @@
 import { DO } from "../reader/actions.js";
 import { counted, fill, word } from "../words.js";
 import { find, findAll, make } from "../make.js";
-import { forgetHeight, say } from "../reader/say.js";
+import { say } from "../reader/say.js";
 import { HEAR, tellTalk } from "../reader/talk.js";
-import { MOVE_MS } from "./run.js";
+import { readingMs } from "./playback/pace.js";
 import { isOfNumbers, oneChanged } from "./simulation/strike.js";
 
 /** After this many moves in vain, the page says that it cannot be done. */
@@ -52,7 +52,6 @@ function leaveOut(scene, run, label) {
   const button = make("button", { class: "out" }, fill(word("leave_out"), { label }));
   button.onclick = () => {
     run.reset();
-    forgetHeight();
     run.strike([...scene.lacks, label]);
   };
   return button;
@@ -108,10 +107,9 @@ export function dareOf(scene, run, draw, explain) {
   /** The clicks of the solution that is playing, as far as it has got. */
   let playing = "";
 
-  const isDone = () => !!run.played.verdict && run.now >= run.played.verdict.at;
   const made = () => run.clicks.filter(([at]) => at <= run.now);
-  // Any other move ends the playback, and so do Undo and Reset.
-  const isPlaying = () => playing === `[${run.clicks}]`;
+  // Any other move ends the playback, and so do Back, Undo and Reset.
+  const isPlaying = () => playing === `[${made()}]`;
 
   /**
    * Makes the next move of a shortest run, beginning where the reader left it, and perhaps more.
@@ -138,9 +136,10 @@ export function dareOf(scene, run, draw, explain) {
     const isBack = common < moves.length;
     if (!isBack && common === way.length) return;
     run.replay(isAtOnce ? way : way.slice(0, isBack ? common : common + 1));
-    if ((goesOn || isBack) && !isDone()) {
-      playing = `[${run.clicks}]`;
-      timer = setTimeout(() => isPlaying() && show(goesOn), MOVE_MS);
+    if ((goesOn || isBack) && !run.isWon()) {
+      playing = `[${made()}]`;
+      const ms = readingMs(run.sentence()?.words ?? "") / run.speed;
+      timer = setTimeout(() => isPlaying() && show(goesOn), ms);
     }
   };
 
@@ -165,7 +164,7 @@ export function dareOf(scene, run, draw, explain) {
 
   /** @type {() => [Node[], boolean, boolean]} */
   const update = () => {
-    const [moves, done] = [made(), isDone()];
+    const [moves, done] = [made(), run.isWon()];
     const [way, states, areAll] = knownOf(scene, run) || [];
     drawCount(place, moves.length, leastOf(scene, run, way?.length), done);
     if (!moves.length) hasGivenUp &&= !way;

@@ -5,11 +5,10 @@
  */
 import { DO } from "../reader/actions.js";
 import { fill, word } from "../words.js";
-import { find, findAll, make } from "../make.js";
-import { say } from "../reader/say.js";
+import { findAll, make } from "../make.js";
 import { listedRule } from "./listing.js";
 import { falseGuard, isDeadEnd } from "./simulation/dead_end.js";
-import { attempt } from "./simulation/evaluate.js";
+import { attempt, spoken } from "./simulation/evaluate.js";
 import { doable } from "./simulation/offers.js";
 import { capitalized } from "./simulation/story.js";
 
@@ -40,6 +39,22 @@ function whyBlocked(scene, run, me) {
 }
 
 /**
+ * Says that too many actors are down, that no move is left, or that none of them helps.
+ * @type {(scene: Scene, run: Run, moves: Click[], way?: Click[] | null) => string}
+ */
+function whatIsGone(scene, run, moves, way) {
+  const { world } = run.played.at(run.now);
+  const down = scene.actors.filter(({ id }) =>
+    !world.actors[id].alive && scene.opening.actors[id].alive);
+  const crashes = way?.filter(([, what]) => what === "kill").length ?? 0;
+  if (down.length > crashes) {
+    const crashed = down.length > 1 ? word("have_crashed") : word("has_crashed");
+    return capitalized(`${fill(crashed, { who: spoken(down) })}.`);
+  }
+  return isDeadEnd(scene, run.seed, moves, 0) ? word("no_move_left") : word("no_order_wins");
+}
+
+/**
  * What the page says if the dare can no longer be won after these moves. If it never could, every
  * state is a dead end, so the page keeps that to itself until no move is left.
  * @type {(scene: Scene, run: Run, moves: Click[], way?: Click[] | null) => Node[]}
@@ -50,41 +65,32 @@ function deadEndOf(scene, run, moves, way) {
 
   /** @type {(clicks: Click[], me: Actor) => boolean} */
   const actsIn = (clicks, me) => clicks.some(([, what, id]) => id === me.id && /act|do/.test(what));
-  const why = scene.actors
+  const blocked = scene.actors
     .filter((me) => !actsIn(moves, me) && (!way || actsIn(way, me)))
     .map((me) => whyBlocked(scene, run, me))
     .find(Boolean);
+  const why = blocked ?? whatIsGone(scene, run, moves, way);
 
   const undo = make("button", { class: "out" }, word("undo"));
   undo.onclick = DO.undo;
-  return [new Text(`${word("dead_end")} ${why ? `${why} ` : ""}`), undo];
+  return [new Text(`${word("dead_end")} ${why} `), undo];
 }
 
+/** @type {(scene: Scene, run: Run) => (me: Actor) => string} */
+export const explainerOf = (scene, run) => (me) => whyBlocked(scene, run, me);
+
 /**
- * Explains clicks on actors that cannot act. The returned function says whether the reader's moves
- * have led to a dead end, given a shortest solution if there is one.
+ * Returns a function that says whether the reader's moves have led to a dead end, given a shortest
+ * solution if there is one.
  * @type {(scene: Scene, run: Run) => (moves: Click[], way?: Click[] | null) => Node[]}
  */
-export function startExplaining(scene, run) {
-  const isDone = () => !!run.played.verdict && run.now >= run.played.verdict.at;
-
-  // This listener captures, so that it sees the state before the click.
-  find("main").addEventListener("click", (/** @type {any} */ { target }) => {
-    const { actor, lane } = target.closest("[data-actor], .bar")?.dataset ?? {};
-    const me = scene.actors.find(({ id, written }) => written === actor || `${id}` === lane);
-    const moment = run.played.at(run.now);
-    if (!me || isDone() || doable(scene, moment, me).length) return;
-
-    const plain = moment.world.actors[me.id].alive ? word("no_action") : `${word("has_crashed")}.`;
-    say(whyBlocked(scene, run, me) || capitalized(fill(plain, { who: me.name })));
-  }, true);
-
+export function deadEndsOf(scene, run) {
   let searched = "";
   /** @type {Node[]} */
   let words = [];
   return (moves, way) => {
     const position = `${run.seed} ${run.without} ${moves}`;
-    const isOpen = moves.length && !isDone() && !run.told() && !run.played.stopped;
+    const isOpen = moves.length && !run.isWon() && !run.told() && !run.played.stopped;
     if (position !== searched) words = isOpen ? deadEndOf(scene, run, moves, way) : [];
     searched = position;
     return words;

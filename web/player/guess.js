@@ -2,28 +2,50 @@
  * The question of a slide, and the answers from which readers choose before the story. At the end
  * of the story, the headline takes the place of the question, and the right answer is marked.
  *
- * @import { Run, Scene } from "./types.js"
+ * @import { Run, Scene, Story } from "./types.js"
  */
 import { find, findAll } from "../make.js";
 import { word } from "../words.js";
 import { recordAnswer } from "../reader/progress.js";
 import { guesses, keepGuess } from "../reader/score.js";
 import { HEAR, hereName, hereNumber, tellTalk } from "../reader/talk.js";
+import { conclusionAt } from "./playback/ending.js";
+import { raw } from "./simulation/evaluate.js";
+import { endOf, telling } from "./simulation/story_timing.js";
+import { playRun } from "./simulation/timeline.js";
 
 /**
- * Whether the story has ended. A reader who leaves it after that still knows how it ends. What
- * readers were dared to do ends when they have done it, or know that it cannot be done.
+ * Whether the reader's run has come to the same as the story, so that it answers the question.
+ * @type {(scene: Scene, run: Run, story: Story) => boolean}
+ */
+function endsLikeStory(scene, run, story) {
+  const told = playRun(scene, 0, telling(scene), endOf(story, Infinity));
+  const { verdict } = run.played;
+  if (told.verdict || verdict) {
+    return !!told.verdict && !!verdict && told.verdict.claim === verdict.claim;
+  }
+
+  const [one, other] = [told.at(Infinity), run.played.at(run.now)].map((moment) => {
+    const conclusion = conclusionAt(scene, moment);
+    const values = moment.world.actors.map(({ registers }) => registers.map(raw));
+    return conclusion?.isFinal ? conclusion.index : JSON.stringify(values);
+  });
+  return one === other;
+}
+
+/**
+ * Whether the question is answered. A reader who leaves the story after its end still knows how it
+ * ends. What readers were dared to do ends when they have done it, or know that it cannot be done.
  * @type {(scene: Scene, run: Run, isInVain: boolean) => boolean}
  */
 function hasEnded(scene, run, isInVain) {
   if (find(".dare")) return isInVain || !!run.verdict();
 
-  const last = scene.stories[0]?.[2].length;
-  if (run.clickedBeat()) return run.clickedBeat() === last && run.isOver();
-
-  const beats = run.story()?.[2].length;
-  if (run.told()) return run.beat() === beats && !run.moves;
-  return run.clicks.length > 0 && run.ahead() === beats;
+  const [story] = scene.stories;
+  if (!story) return false;
+  if (!run.isOwn()) return run.beat() === run.steps.length && !run.moves;
+  const hasHeardAll = run.steps.some(({ beat }) => beat === story[2].length);
+  return hasHeardAll || (run.hasEnded() && endsLikeStory(scene, run, story));
 }
 
 /**
@@ -69,10 +91,10 @@ export function guessOf(scene, run) {
 
   const draw = (isInVain = false) => {
     const ended = hasEnded(scene, run, isInVain);
-    const isTold = ended && !!(run.told() || run.clickedBeat());
 
-    // While the story is told, the answers would only distract from it.
-    find(".guess")?.classList.toggle("waiting", !ended && !!run.told() && run.beat() > 0);
+    // While a run plays, the answers would only distract from it.
+    const isRunning = run.isOwn() ? !run.hasEnded() : run.beat() > 0;
+    find(".guess")?.classList.toggle("waiting", !ended && isRunning);
 
     // With other lines or numbers, the headline may be false.
     heading?.classList.toggle("answered", ended && run.isWhole());
@@ -81,7 +103,7 @@ export function guessOf(scene, run) {
       const isChosen = nth + 1 === chosen;
       answer.ariaPressed = `${isChosen}`;
       const isRight = answer.matches("[data-right]");
-      const isKnown = isTold && run.isWhole() && answers.some((one) => one.matches("[data-right]"));
+      const isKnown = ended && run.isWhole() && answers.some((one) => one.matches("[data-right]"));
       mark(answer, !isKnown ? "" : isRight ? "right" : isChosen ? "wrong" : "");
     });
   };

@@ -24,7 +24,11 @@ export function hintOf() {
       stored(UNDERSTOOD, "yes", "localStorage");
     }
 
+    // Once it has taken room, it keeps that, so that the picture stays where it is. Only a low
+    // window cannot spare it.
+    if (had === undefined) hint.hidden = isUnderstood || /#(run|play|beat)/.test(location.hash);
+    else hint.hidden ||= isUnderstood && matchMedia("(max-height: 30rem)").matches;
     had = hasBegun;
-    hint.hidden = hasBegun || isUnderstood;
+    hint.classList.toggle("understood", hasBegun || isUnderstood);
   };
 }

@@ -11,11 +11,10 @@ import { DO } from "../reader/actions.js";
 import { panel } from "../reader/panels.js";
 import { say } from "../reader/say.js";
 import { stored } from "../stored.js";
-import { startExplaining } from "./dead_end.js";
 import { normalizeId, readHandIn, versionIndex, writeHandIn } from "./hand_in.js";
 import { keptMovesOf } from "./kept_moves.js";
 import { renumbererOf } from "./renumber.js";
-import { MOVE_MS } from "./run.js";
+import { MOVE_MS } from "./playback/clicks.js";
 import { fragment, fromFragment } from "./simulation/link.js";
 import { strike } from "./simulation/scene.js";
 import { playRun } from "./simulation/timeline.js";
@@ -131,27 +130,25 @@ export function homeworkOf(scene, run) {
     return opened ? run.open(opened) : run.reset();
   };
   requireId(field, () => !!id);
-  startExplaining(scene, run);
 
-  const isDone = () => !!run.played.verdict && run.now >= run.played.verdict.at;
   // An ordinary link may have brought clicks without any effect.
   const made = () =>
     run.clicks.filter(([at], nth) => at <= run.now && !run.played.idle.includes(nth));
   const writeMoves = () => fragment(scene, { ...run, clicks: made(), moves: false });
   // Students copy the address as often as they use the button.
   run.address = () => id && writeHandIn(task, id, writeMoves(), versionOf(id)[3]);
-  DO.handIn = () => offerLink(location.href.replace(/#.*/, "") + run.address(), id, isDone());
+  DO.handIn = () => offerLink(location.href.replace(/#.*/, "") + run.address(), id, run.isWon());
 
   // The player first draws the opening, which must not replace the moves that were kept.
   let drawn = "";
   return [() => {
     const moves = made();
-    const state = `${moves}${isDone() || ""}`;
-    if (id && drawn !== state) kept.write(writeMoves(), isDone());
+    const state = `${moves}${run.isWon() || ""}`;
+    if (id && drawn !== state) kept.write(writeMoves(), run.isWon());
     drawn = state;
     const count = counted(word("moves"), moves.length);
-    find("output", place).textContent = isDone() ? `✓ ${count}` : count;
-    place.classList.toggle("done", isDone());
+    find("output", place).textContent = run.isWon() ? `✓ ${count}` : count;
+    place.classList.toggle("done", run.isWon());
     return [[], false, false];
   }, kept.redo];
 }

@@ -23,9 +23,10 @@ export function keptMovesOf(scene, run, nameOfTask, linked) {
 
   /** The moves up to the next, if the run has not left them. @param {string | null} [moves] */
   const upToNext = (moves) => {
-    const { length } = run.clicks;
+    const made = run.clicks.filter(([at]) => at <= run.now);
+    const { length } = made;
     const clicks = fromFragment(scene, moves ?? "")?.clicks ?? [];
-    const isOnItsWay = withoutTimes(run.clicks) === withoutTimes(clicks.slice(0, length));
+    const isOnItsWay = withoutTimes(made) === withoutTimes(clicks.slice(0, length));
     return isOnItsWay && length < clicks.length ? clicks.slice(0, length + 1) : undefined;
   };
 

@@ -9,6 +9,13 @@ import { panel } from "../reader/panels.js";
 /** The distance between a shape and a menu beside it, in pixels. */
 const GAP = 8;
 
+/** Closes the menu, if one is open. Returns whether it was. */
+export function closeMenu() {
+  const menu = find("dialog[open]:is(.menu, .pick)");
+  menu?.close();
+  return !!menu;
+}
+
 /**
  * Offers items next to the clicked element. The run pauses until one is chosen. If an item asks for
  * another actor, the reader clicks that one next; if there is no other item, at once.

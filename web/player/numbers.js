@@ -31,7 +31,7 @@ export function numbersOf(scene, run) {
   });
   // A number that was clicked would take → from the story, and so a clicker from the speaker.
   place.onmousedown = () => false;
-  show.onclick = () => run.show();
+  show.onclick = () => run.tell(1);
 
   // On a slide with a question, they would give the answer away before its story has ended.
   let isOpen = !find("h1.asks") || !scene.stories[0];

@@ -7,6 +7,7 @@
  * @property {typeof import("./draw/callouts.js").calloutsOf} [calloutsOf]
  * @property {typeof import("./cover.js").posterOf} [posterOf]
  * @property {typeof import("./dare.js").dareOf} [dareOf]
+ * @property {typeof import("./dead_end.js").explainerOf} [explainerOf]
  * @property {typeof import("./endings.js").markEnding} [markEnding]
  * @property {typeof import("./guess.js").guessOf} [guessOf]
  * @property {typeof import("./draw/sequence_diagram.js").History} [History]

@@ -2,156 +2,39 @@
  * Connects the picture, the run, the controls and the panels.
  *
  * @import { dareOf } from "./dare.js"
- * @import { Act, Actor, Linked, Moment, Parts, Poster, Scene, Story, World } from "./types.js"
+ * @import { Actor, Happening, Moment, Parts, Poster, Scene, Story, World } from "./types.js"
  */
-import { fill, word } from "../words.js";
+import { word } from "../words.js";
 import { markWay, WITHIN } from "../reader/go.js";
 import { pressKept } from "../reader/keys.js";
-import { find, findAll, make } from "../make.js";
-import { keepCaption, say, tell } from "../reader/say.js";
+import { find, make } from "../make.js";
 import { start } from "../reader/start.js";
 import { chosen, showsRule, startTabs } from "../reader/tabs.js";
-import { HEAR, tellTalk } from "../reader/talk.js";
-import { endOf, eventOf, sentenceOfBeat, wordsOf } from "./caption.js";
-import { ABOUT } from "./draw/clickable.js";
+import { tellTalk } from "../reader/talk.js";
+import { addressKeeper } from "./address.js";
+import { decorate, endOf, eventOf, ownSentence, sentenceOfBeat, wordsOf } from "./caption.js";
+import { clockOf } from "./clock.js";
+import { controlsOf } from "./controls.js";
 import { drawJudges } from "./judges.js";
 import { show } from "./simulation/evaluate.js";
 import { followerOf } from "./follow.js";
 import { startCommands } from "./commands.js";
 import { hintOf } from "./hint.js";
-import { fromFragment, isAsLinked } from "./simulation/link.js";
+import { listenToPicture } from "./input.js";
+import { followLinks, share } from "./links.js";
 import { listingOf } from "./listing.js";
-import { offer } from "./menu.js";
-import { itemsOf } from "./simulation/offers.js";
+import { closeMenu } from "./menu.js";
+import { Narration } from "./narration.js";
 import { pauseOffScreen } from "./off_screen.js";
-import { reminderOf } from "./reminder.js";
-import { Run, SPEEDS } from "./run.js";
+import { nextInStory } from "./playback/clicks.js";
+import { Run } from "./playback/run.js";
 import { RuleView } from "./rule_view.js";
 import { prepare } from "./simulation/scene.js";
 import { scrubberOf } from "./scrubber.js";
 import { Stage } from "./draw/stage.js";
 import { Panels } from "./steps.js";
-import { endOf as endOfBeat, eventsOf, isTold } from "./simulation/story_timing.js";
+import { endOf as endOfBeat, eventsOf } from "./simulation/story_timing.js";
 import { knowerOf } from "./view.js";
-
-/** @param {string} name */
-const control = (name) => find(`[data-do=${name}]`);
-
-/**
- * Updates the buttons below the picture, and the buttons that lead back to earlier runs.
- * @param {Run} run
- * @param {boolean} hasLeft whether the reader has left the story
- * @param {boolean} canPlay
- */
-function drawControls(run, hasLeft, canPlay) {
-  control("play").textContent = run.plays ? word("pause") : word("play");
-
-  // There may be nothing to play before the first click.
-  control("play").disabled = !canPlay;
-  control("play").dataset.plays = `${run.plays}`;
-
-  control("speed").textContent = fill(word("speed"), { speed: run.speed });
-  for (const undo of findAll("[data-do=undo]")) {
-    undo.disabled = !hasLeft;
-  }
-
-  const again = control("seed");
-  if (again) again.disabled = !hasLeft;
-
-  const branches = run.branches.map((_, nth) => {
-    const button = make("button", {}, fill(word("run"), { n: nth + 1 }));
-    button.onclick = () => run.turn(nth);
-    return button;
-  });
-  find(".branches").replaceChildren(...branches);
-}
-
-/**
- * Handles clicks on the picture, and the keys that do the same.
- * @type {(scene: Scene, run: Run) => void}
- */
-function listen(scene, run) {
-  /** @param {any} target */
-  const press = (target) => {
-    const element = target.closest?.("[data-click]");
-    const about = element && ABOUT.get(element);
-    if (!element || !about) return;
-    // The notice of a reset would cover the caption.
-    say("");
-
-    /** @type {(what: Act, ...more: number[]) => void} */
-    const does = (what, ...more) => run.click(what, ...about.ids, ...more);
-
-    const { click } = element.dataset;
-    if (click !== "menu") return does(click);
-
-    const moment = run.played.at(run.now);
-    const me = about.ids.length === 1 ? scene.actors[about.ids[0]] : undefined;
-    const items = itemsOf(scene, moment, about.can(moment), me);
-    offer(scene, run, element, about.called, items, does, about.carries?.());
-  };
-
-  const main = find("main");
-  main.addEventListener("click", (/** @type {any} */ { target, detail, x, y }) => {
-    // If the pointer left the focus on an actor, the next key would draw a frame around it.
-    if (detail) find("svg.stage :focus:not([data-click=menu])")?.blur();
-    // In a crowded picture, a message may rest below the invisible area around an actor.
-    const below = target.matches(".area") ? document.elementsFromPoint(x, y) : [];
-    press(below.find((it) => it.closest("[data-message][data-click]")) ?? target);
-  });
-  main.addEventListener("keydown", (/** @type {KeyboardEvent} */ event) => {
-    const isOnPicture = /** @type {Element} */ (event.target).closest("svg.stage");
-    if (!isOnPicture || (event.key !== "Enter" && event.key !== " ")) return;
-    event.preventDefault();
-    press(event.target);
-  });
-}
-
-/**
- * Opens the runs in links and in the address. Returns a function that opens an address.
- * @type {(scene: Scene, run: Run) => (address: string) => void}
- */
-function followLinks(scene, run) {
-  /**
-   * Says so if a link no longer leads to the run for which it was made. A long run is simulated bit
-   * by bit, so this may take a while.
-   * @param {Linked} linked
-   */
-  const compare = (linked) => {
-    const { played, clicks } = run;
-    if (clicks !== linked.clicks) return;
-    if (!played.rests && played.now < linked.now) setTimeout(compare, 100, linked);
-    else if (!isAsLinked(run, linked)) say(word("other_version"));
-  };
-
-  // We use the address in the event because the current one may already be different.
-  /** @param {string} address */
-  const open = (address) => {
-    const hash = address.match(/#(run|play|beat).*/)?.[0];
-    if (!hash) return;
-
-    const linked = fromFragment(scene, hash);
-    if (linked) {
-      run.open(linked);
-      // A page only writes links with clicks that it allows, and adds a check to them.
-      if (linked.asksTooMuch) say(linked.check ? word("other_version") : word("asks_too_much"));
-      else compare(linked);
-      // On the page to read, a link to a sentence plays it.
-      if (document.documentElement.dataset.bare && run.back()) run.next();
-    } else {
-      run.reset();
-      say(word("damaged_link"));
-    }
-  };
-  addEventListener("hashchange", ({ newURL }) => {
-    open(newURL);
-    run.share();
-  });
-
-  HEAR.run = open;
-  HEAR.speed = (speed) => SPEEDS.includes(speed) && (run.speed = speed);
-  return open;
-}
 
 /**
  * The time at which a beat began. What has happened since then stays visible. A beat in which
@@ -185,6 +68,9 @@ function drawStage(scene, stage, run, knower, poster) {
     return run.played.at(run.now);
   }
   stage.isPreview = !!poster;
+  stage.offers = () => run.offers();
+  stage.milestone = knower ? undefined : ownSentence(run)?.event;
+  stage.progress = !run.isOwn() ? undefined : run.hasEnded() ? "ended" : "running";
   const since = story && beat ? beganAt(scene, story, played, beat) : undefined;
   return stage.draw(played, now, knower, run.verdict(), since, run.moves, story?.[2][beat - 1]);
 }
@@ -194,51 +80,55 @@ function drawStage(scene, stage, run, knower, poster) {
  * @type {(scene: Scene, run: Run, isUnsolved?: boolean) => void}
  */
 function tellPresenter(scene, run, isUnsolved) {
-  const ahead = run.ahead();
-  let next = find("#told")?.children[ahead - 1]?.textContent;
-  if (!run.isWhole()) {
+  const step = run.upcoming();
+  let next = step?.beat ? find("#told")?.children[step.beat - 1]?.textContent
+    : step?.sentences[0].words;
+  if (step?.beat && !run.isWhole()) {
     // The speaker must not read out a sentence that the audience will not get.
-    const sentence = make("p", {}, ...[sentenceOfBeat(scene, run, ahead)].flat()).textContent;
-    next = sentence || (ahead <= Number(run.story()?.[2].length) ? word("example_changed") : "");
+    const sentence = make("p", {}, ...[sentenceOfBeat(scene, run, step.beat)].flat()).textContent;
+    next = sentence || word("example_changed");
   }
-  if (isUnsolved) next = word("show_me");
-  tellTalk({ do: "told", beat: Math.max(0, ahead - 1), next });
+  if (isUnsolved && !step) next = word("show_me");
+  const beat = run.steps.slice(0, run.position()).filter((it) => it.beat).length;
+  tellTalk({ do: "told", beat, next });
 }
 
 /**
- * Marks what the picture shows: a story, or the view of one actor.
- * Returns the actors that the beat is about.
- * @param {Scene} scene
- * @param {Story | undefined} told
- * @param {number} beat
- * @param {Actor | undefined} knower
- * @param {boolean} isPreview
+ * Marks what the page shows: a story, the end of a run, or the view of one actor.
+ * @type {(run: Run, knower: Actor | undefined, isPreview: boolean) => void}
  */
-function markPicture(scene, told, beat, knower, isPreview) {
-  const svg = find("svg.stage");
-
+function markPage(run, knower, isPreview) {
+  const [svg, under, beat] = [find("svg.stage"), find(".under"), run.beat()];
   find("main").dataset.beat = `${beat}`;
-  // Hints about clicks are hidden while a story is being told, and in its preview, unless the
-  // slide explains them.
-  svg.classList.toggle("telling", isPreview ? !find(".hint") : !!told && beat > 0);
-
-  const look = (told && told[2][beat - 1]?.[1]) || [];
-  svg.classList.toggle("known", !!knower);
-  find(".under").classList.toggle("known", !!knower);
-  find(".under").classList.toggle("told", !!told);
-  return look.map((id) => scene.actors[id]);
+  svg.classList.toggle("telling", isPreview || beat > 0);
+  under.classList.toggle("told", !!run.told());
+  under.classList.toggle("ended", isFinished(run));
+  for (const it of [svg, under]) {
+    it.classList.toggle("known", !!knower);
+    it.classList.toggle("won", run.isWon() && run.isOwn());
+  }
 }
 
-/** @type {(scene: Scene, run: Run, begun: boolean, isUnsolved?: boolean) => void} */
-function markWays(scene, run, begun, isUnsolved) {
-  const story = run.story() || scene.stories[0];
-  markWay("next", isUnsolved || (!!story && run.ahead() <= story[2].length));
-  markWay("prev", begun);
+/** A run on a cover has no sentences, so it must not hold up the talk. @param {Run} run */
+const hasNextStep = (run) => !!run.upcoming() && !(run.isOwn() && find("body.cover"));
+
+/** Whether the reader sees the end of their run, or of the story. @param {Run} run */
+const isFinished = (run) => run.hasEnded() || (run.beat() > 0 && run.beat() === run.steps.length);
+
+/**
+ * Whether the caption may still tell the reader to do something.
+ * @type {(scene: Scene, run: Run) => boolean}
+ */
+function isCaptionPending(scene, run) {
+  const story = run.told();
+  if (story) return !!nextInStory(scene, story, endOfBeat(story, run.beat()));
+  const willEnd = scene.drive === "auto" && run.steps.at(-1)?.sentences[0]?.isEnding;
+  return !run.hasEnded() && !(willEnd && !run.offers().acts.flat().length);
 }
 
 /** Shows the value that readers were asked to guess. @param {Scene} scene @param {World} world */
 function drawReveal({ reveal }, { actors }) {
-  if (reveal) control("phase").textContent = show(actors[reveal[0]].registers[reveal[1]]);
+  if (reveal) find("[data-do=phase]").textContent = show(actors[reveal[0]].registers[reveal[1]]);
 }
 
 /** What the page was drawn from, as text. @type {(run: Run, ...more: any[]) => string} */
@@ -248,11 +138,10 @@ const keyOf = ({ seed, clicks, without, moves, plays, speed }, ...more) =>
 /**
  * Returns a function that says what there is to say about a moment: that a dare cannot be won, or
  * what the run does. Until something has begun, the caption of the slide is there.
- * @type {(scene: Scene, run: Run)
+ * @type {(scene: Scene, run: Run, narration: Narration)
  *   => (moment: Moment, begun: boolean, aboutDare: Node[], knower?: Actor) => void}
  */
-function sayerOf(scene, run) {
-  const showCaption = keepCaption();
+function sayerOf(scene, run, narration) {
   // The headline and the protocol's own sentences stay, and no comparison of runs can check them.
   const warning = make("p", { class: "altered" }, word("example_changed"));
 
@@ -261,12 +150,14 @@ function sayerOf(scene, run) {
     // The line above the headline has room to spare, and the picture has none.
     else (find("header > p") || find("[role=status]")).after(warning);
 
-    find("[role=status]").dataset.end = run.verdict()?.words[0] || "";
-    if (aboutDare.length) return tell(aboutDare);
+    const isWon = run.isWon() && run.isOwn();
+    find("[role=status]").dataset.end = isWon ? "✓" : run.verdict()?.words[0] || "";
+    if (aboutDare.length) return narration.tell(aboutDare, false, false);
 
     const words = wordsOf(scene, run, moment, knower);
     const isOpening = !begun && !knower && (run.isWhole() || !!scene.dare || !words);
-    if (!isOpening || !showCaption()) tell(words);
+    if (isOpening) narration.showCaption();
+    else narration.tell(decorate(scene, words), isCaptionPending(scene, run), !!run.told());
   };
 }
 
@@ -283,18 +174,24 @@ function drawCause(run, hasMarks) {
 
 /** @type {(scene: Scene, run: Run, moment: Moment, markEnding: Parts["markEnding"]) => void} */
 function drawOutcome(scene, run, moment, markEnding) {
-  drawJudges(scene, moment);
-  if (run.isOver()) markEnding?.(scene, moment.world, run.played.verdict?.words[0] || "");
+  const { verdict } = run.played;
+  drawJudges(scene, moment, verdict?.words[0] === "✕" && verdict.at <= run.now);
+  if (run.isOver() && !run.canGoOn()) markEnding?.(scene, moment.world, verdict?.words[0] || "");
   drawReveal(scene, moment.world);
 }
 
 /** @type {(scene: Scene, run: Run, parts: Parts, solveDare?: () => unknown) => void} */
 function startInput(scene, run, parts, solveDare) {
-  listen(scene, run);
+  listenToPicture(scene, run, parts.explainerOf?.(scene, run));
   startCommands(scene, run);
   pauseOffScreen(run);
   parts.startButtons?.(scene, run);
-  Object.assign(WITHIN, { next: () => run.next() || !!solveDare?.(), prev: () => run.back() });
+  // A stray click may have opened a menu, and a clicker has no other keys.
+  WITHIN.prev = () => closeMenu() || run.back();
+  WITHIN.next = () => {
+    closeMenu();
+    return (hasNextStep(run) && run.next()) || !!solveDare?.();
+  };
 }
 
 /**
@@ -304,9 +201,11 @@ function startInput(scene, run, parts, solveDare) {
 const startGame = (scene, run, parts, draw) =>
   (scene.homework ? parts.homeworkOf : parts.dareOf)?.(scene, run, draw) || [];
 
-/** Starts the player with the scene in the page. @param {Parts} parts */
-function startPlayer(parts) {
-  const scene = prepare(JSON.parse(find("#scene").textContent));
+/**
+ * Returns a function that draws the page at the reader's place in the run.
+ * @type {(scene: Scene, run: Run, parts: Parts) => () => void}
+ */
+function pageOf(scene, run, parts) {
   const changesPicture = parts.picturesOf?.(scene);
   let stage = new Stage(scene, find("svg.stage"), parts);
   let shown = "";
@@ -318,28 +217,27 @@ function startPlayer(parts) {
     [stage.reason, stage.subject] = [rules?.reason(knower), rules?.event(knower)];
     const moment = drawStage(scene, stage, run, knower, poster?.());
 
-    const [{ past }, { verdict }] = [moment, run.played];
-    const [beat, end] = [run.beat(), endOf(run)];
-    const told = drawScrubber(verdict);
+    const [{ past }, beat, end] = [moment, run.beat(), endOf(run)];
     drawValues?.(moment, knower);
     panels.draw(end);
     const [aboutDare = [], isInVain, isUnsolved] = drawDare?.() || [];
 
-    // Everything else stays the same until the next event or the next beat.
+    // Everything else stays the same until the next event or the next step.
     const tab = showsRule() ? "rule" : chosen();
-    const key = keyOf(run, past.length, beat, end, tab, knower?.id, isInVain, isUnsolved);
+    const place = [past.length, run.position(), run.steps.length, ownSentence(run)?.at, end];
+    const key = keyOf(run, ...place, tab, knower?.id, isInVain, isUnsolved, run.branches.length);
     if (shown === key) return rules?.draw(knower);
     shown = key;
 
-    const hasLeft = run.clicks.length > 0 && !isTold(scene, run.clicks);
-    const begun = hasLeft || beat > 0;
+    const begun = run.isOwn() || beat > 0;
     tellPresenter(scene, run, isUnsolved);
-    drawControls(run, hasLeft, begun || !!told || run.following() !== undefined);
+    drawScrubber();
+    drawControls(aboutDare.length > 0);
     drawHint(begun);
     drawGuess?.(isInVain);
-    markWays(scene, run, begun, isUnsolved);
-    const look = markPicture(scene, told, beat, knower, stage.isPreview);
-    drawReminder(hasLeft && !isInVain);
+    markWay("next", isUnsolved || hasNextStep(run));
+    markWay("prev", begun);
+    markPage(run, knower, stage.isPreview);
     sayAbout(moment, begun, aboutDare, knower);
     drawCause(run, stage.hasBlame());
 
@@ -347,14 +245,13 @@ function startPlayer(parts) {
     drawSwitches?.();
     drawNumbers?.();
     drawOutcome(scene, run, moment, begun ? parts.markEnding : undefined);
-    // This is measured, so it comes after all else that takes room.
-    rules?.draw(knower);
-    const latest = told && beat ? eventsOf(told, run.played, beat) : past.slice(-1);
-    if (!stage.isPreview) follow(latest, look);
+    // These are measured, so they come after all else that takes room.
+    narration.fit();
+    if (rules?.draw(knower)) narration.fit();
+    if (!stage.isPreview) follow(...subjectsOf(scene, run));
   }
 
   const knows = knowerOf(scene, draw);
-  const run = new Run(scene, draw);
   const poster = parts.posterOf?.(scene, run);
   const drawListing = listingOf(scene);
   // A deck's own templates may be older than the view.
@@ -362,19 +259,45 @@ function startPlayer(parts) {
   const drawGuess = parts.guessOf?.(scene, run);
   const drawHint = hintOf();
   const [drawDare, solveDare] = startGame(scene, run, parts, draw);
-  const drawScrubber = scrubberOf(scene, run);
+  const drawScrubber = scrubberOf(run);
   const drawValues = parts.valuesOf?.(scene);
   const panels = new Panels(scene, run, draw);
   const drawSwitches = parts.switchesOf?.(scene, run);
   const drawNumbers = parts.numbersOf?.(scene, run);
-  const drawReminder = reminderOf();
-  const sayAbout = sayerOf(scene, run);
-  const follow = followerOf();
-
   startInput(scene, run, parts, solveDare);
-  const open = followLinks(scene, run);
+  const narration = new Narration();
+  const drawControls = controlsOf(scene, run, narration.aside);
+  const sayAbout = sayerOf(scene, run, narration);
+  const follow = followerOf();
+  return draw;
+}
+
+/**
+ * The events of the current step, and the actors that its author points out.
+ * @type {(scene: Scene, run: Run) => [Happening[], Actor[]]}
+ */
+function subjectsOf(scene, run) {
+  const [story, beat, event] = [run.told(), run.beat(), run.sentence()?.event];
+  if (!story || !beat) return [event ? [event] : [], []];
+  return [eventsOf(story, run.played, beat), story[2][beat - 1][1].map((id) => scene.actors[id])];
+}
+
+/** Starts the player with the scene in the page. @param {Parts} parts */
+function startPlayer(parts) {
+  const scene = prepare(JSON.parse(find("#scene").textContent));
+  const run = new Run(scene, (isNews) => {
+    draw();
+    keepAddress();
+    wakeClock();
+    if (isNews) share(scene, run);
+  });
+  const draw = pageOf(scene, run, parts);
+  const keepAddress = addressKeeper(scene, run);
+  const wakeClock = clockOf(run, draw);
+
   startTabs(draw);
-  open(location.href);
+  followLinks(scene, run);
+  draw();
 }
 
 /** Starts the page, with these parts of the player. @param {Parts} parts */

@@ -10,6 +10,7 @@ import { find, findAll, make } from "../make.js";
 import { DO } from "../reader/actions.js";
 import { showsRule } from "../reader/tabs.js";
 import { word } from "../words.js";
+import { ownSentence } from "./caption.js";
 import { cropTo, hasManyLanes } from "./crop.js";
 import { isNamedIn } from "./draw/visible_messages.js";
 import { RuleCard } from "./rule_card.js";
@@ -95,27 +96,34 @@ export class RuleView {
     return find("main").matches(".ruled") ? this.#subject(knower) : undefined;
   }
 
-  /** @param {Actor} [knower] the only actor whose events count */
+  /**
+   * Returns whether it has drawn anything, which may have changed the room for the text.
+   * @param {Actor} [knower] the only actor whose events count
+   */
   draw(knower) {
-    if (!find("main").matches(".ruled")) return void (this.#drawn = []);
+    if (!find("main").matches(".ruled")) {
+      this.#drawn = [];
+      return false;
+    }
     const run = this.#run;
     if (this.#asked.now !== run.now) this.#asked.line = 0;
     const event = this.#asked.line ? undefined : this.#subject(knower);
     const isDone = !!event && event.at <= run.now;
 
-    const key = [event, isDone, run.without, this.#asked.line, run.beat()];
-    if (key.every((one, nth) => one === this.#drawn[nth])) return;
+    const key = [event, isDone, run.without, this.#asked.line, run.position()];
+    if (key.every((one, nth) => one === this.#drawn[nth])) return false;
     if (!this.#drawn.length) this.#chooseSize();
     this.#drawn = key;
 
     const trace = event && traceOf(this.#scene, event);
-    const hasBegun = run.beat() > 0 && !this.#asked.line;
+    const hasBegun = run.position() > 0 && !this.#asked.line;
     if (event && trace) {
       const isRefused = isRefusal(this.#scene, event);
       this.#card.mark(event, trace, isDone, isRefused ? this.#explain(event)?.row : undefined);
     } else this.#card.show(hasBegun ? undefined : this.#openingRule());
     this.#fold();
     if (find("main").matches(".cropped")) this.#crop(event);
+    return true;
   }
 
   /**
@@ -179,7 +187,10 @@ export class RuleView {
     if (beat) run.played.advance(beat[0]);
     const isCurrent = (/** @type {Happening} */ { at, sent }) =>
       at === past[past.length - 1].at || sent.some((it) => flying.has(it));
+    // While a run plays by itself, only the refusal that is told has time to be read.
+    const told = ownSentence(run)?.event;
     const events = story ? eventsOf(story, run.played, run.beat())
+      : run.plays && scene.drive === "auto" ? past.filter((it) => it === told)
       : past.slice(-RECENT_EVENTS_MAX).filter(isCurrent);
 
     const subject = beat && subjectOf(scene, beat, events, run.played.verdict?.event);
@@ -218,10 +229,15 @@ export class RuleView {
       return subjectOf(scene, beat, events, run.played.verdict?.event);
     }
 
+    // The rule stays as long as its sentence does, and until the next one.
+    const told = knower ? undefined : (run.moves ? run.sentence() : ownSentence(run))?.event;
+    if (told) return traceOf(scene, told) && told;
+
     const { past } = run.played.at(run.now);
     const traced = (/** @type {Happening} */ event) => isKnown(event) && !!traceOf(scene, event);
     // What a run does by itself is too fast to follow in full.
-    const isWorthShowing = (/** @type {Happening} */ it) => !run.moves || hasVisibleEffect(it);
+    const isWorthShowing = (/** @type {Happening} */ it) =>
+      !(run.moves || run.hasEnded()) || hasVisibleEffect(it);
     const latest = past.findLast((event) => isWorthShowing(event) && traced(event));
     const sameMoment = past.filter(({ at, me }) => at === latest?.at && me === latest.me);
     // What an actor then does at once is a consequence of this.

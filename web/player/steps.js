@@ -6,7 +6,7 @@
  */
 import { counted, word } from "../words.js";
 import { find, findAll, make } from "../make.js";
-import { WORK_MAX } from "./clock.js";
+import { WORK_MAX } from "./playback/clicks.js";
 import { drawSpaceTimeDiagram } from "./draw/space_time_diagram.js";
 import { shape } from "./draw/shape.js";
 import { isDoubtful } from "./simulation/divergence.js";

@@ -72,7 +72,7 @@ export function switchesOf(scene, run) {
     const makeNote = () => {
       const note = make("p", { class: "found" }, found ? fill(line, { found }) : notSearched);
       const button = make("button", {}, word("show_what_goes_wrong"));
-      button.onclick = () => run.show();
+      button.onclick = () => run.tell(1);
       if (demo) note.append(" ", button);
       return note;
     };

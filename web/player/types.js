@@ -91,7 +91,10 @@
  * @property {Click[]} [start]
  * @property {Story} [told]
  * @property {boolean} [found] whether a search has found the run that it tells
+ * @property {boolean} [guided] whether readers can only make the clicks of the story
  * @property {[claim: Expr, yes: string, no: string][]} [judges]
+ * @property {[condition: Expr, say: Part[], isFinal: boolean][]} [conclusions] what the page says
+ *   when a run ends. `isFinal`: the condition ends a run that rests, even if clicks are left
  * @property {[words: string, isGoal: boolean, body: Expr, say: Part[]][]} [claims] the invariants
  *   and goals that are judged
  * @property {[words: string, never: Never, register: [role: number, register: number] | null,
@@ -265,8 +268,9 @@
  * @property {string} [check] what its last moment looked like when the link was made; see link.js
  * @property {string[]} without the labels of the lines that are struck out
  *
- * @typedef {{ seed: number, clicks: Click[], without: string[] }} Branch an earlier run
- * @typedef {import("./run.js").Run} Run
+ * @typedef {{ seed: number, clicks: Click[], without: string[], isReplaced?: boolean }} Branch an
+ *   earlier run. `isReplaced`: another run has taken its place, not the story
+ * @typedef {import("./playback/run.js").Run} Run
  * @typedef {import("./simulation/timeline.js").Timeline} Timeline
  *
  * @typedef {{ at: number, me: Actor, words: string }} Told a moment of the story

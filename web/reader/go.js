@@ -35,13 +35,23 @@ function refusal(rel) {
 /** Follows a link, like a click on it. @type {(rel: "next" | "prev") => void | undefined} */
 export const follow = (rel) => way(rel)?.click();
 
+/** What to do before the reader goes to another page. @type {(() => unknown)[]} */
+export const LEAVING = [];
+
 /**
- * Shows whether a link leads on within a slide that has no other slide in this direction.
+ * Shows whether a link leads on within the slide, and not to another one.
  * @type {(rel: "next" | "prev", isOpen: boolean) => void}
  */
 export function markWay(rel, isOpen) {
   const link = way(rel);
   if (link && !link.hasAttribute("href")) link.ariaDisabled = `${!isOpen}`;
+
+  // A deck's own template may have other words.
+  const [within, turns] = [word("continue_run"), word("next")];
+  const label = rel === "next" ? link?.firstChild : undefined;
+  if (label instanceof Text && [within, turns].includes(label.data.trim())) {
+    label.data = `${isOpen ? within : turns} `;
+  }
 }
 
 /**
@@ -49,6 +59,7 @@ export function markWay(rel, isOpen) {
  * @param {string} page
  */
 export function visit(page) {
+  for (const does of LEAVING) does();
   if (tellTalk({ go: page })) return;
   if (shouldStay(page)) return stay(page);
   leave();
@@ -87,6 +98,7 @@ export function watchLinks() {
     const href = `${link?.getAttribute("href")}`;
     if (!link || event.defaultPrevented || isInNewTab || href.startsWith("#")) return;
 
+    for (const does of LEAVING) does();
     // The same slide in another language shows the same moment.
     if (link.hreflang) link.hash = location.hash;
 

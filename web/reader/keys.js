@@ -17,6 +17,9 @@ import { isAbove, tellTalk } from "./talk.js";
 function isOwned(target, name) {
   // A clicker sends these, and a field of one line has no use for them.
   if (target.matches("input:not(dialog *)") && /^Page(Up|Down)$/.test(name)) return false;
+  if (target.closest(".menu, .pick") && /^(Page(Up|Down)|Arrow(Left|Right))$/.test(name)) {
+    return false;
+  }
   if (target.closest("input, select, textarea, dialog, [contenteditable]")) return true;
   if (target.closest("button, summary, [role=button]")) return name === "Enter" || name === "Space";
   return !!target.closest("a[href]") && name === "Enter";

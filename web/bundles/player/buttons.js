@@ -1,1 +1,1 @@
-(t=>{const o=t[0],n=t[1],c=t[2];t[3].startButtons=function(t,s){o(".buttons button").forEach((o,l)=>{o.hidden=!1,o.onclick=()=>{for(const[,o,...a]of t.buttons[l]){const l=s.played.at(s.now),[e,u,d=0]=a,h=t.actors[e];("do"===o?c(t,l,h).some(t=>"handle"!==t&&t.rule===u&&t.nth===d):a.length>1||n(t,l,h).includes(o))&&s.click(o,...a)}}})}})(globalThis.player);
+(t=>{const n=t[0];t[1].startButtons=function(t,o){n(".buttons button").forEach((n,c)=>{n.hidden=!1,n.onclick=()=>o.click(...t.buttons[c].map(([,...t])=>t))})}})(globalThis.player);

@@ -21,7 +21,7 @@ const SOLID = [
   ".entry:is(.final, .provisional) > rect, .column[data-fill], .was",
   ".outline, .chart-area, .ring-place, .ring-pin",
 ].join();
-const LINES = ".trail .behind, :is(.coming, .to-come, .wall, .blame) path, .history .sent";
+const LINES = ".trail .behind, :is(.to-come, .wall, .blame) path, .history .sent";
 const FAINT_LINES = ".connection, .history .time, .set .edge, .of-diagram";
 const LIFTS = ".lift.on:not(.outlined)";
 export const EMPTY_CELLS = ".vacant > rect, .cells rect:not(.filled)";

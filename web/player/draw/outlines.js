@@ -2,7 +2,7 @@
  * Draws sets of actors as outlines around their members, like
  * crates/generator/src/frame/outlines.rs and crates/generator/src/draw/outline.rs.
  *
- * @import { Actor, Scene, World } from "../types.js"
+ * @import { Actor, Happening, Moment, Scene, World } from "../types.js"
  * @import { Box, Picture } from "./connections.js"
  * @import { Figure } from "./figure.js"
  *
@@ -17,6 +17,7 @@ import { findAll } from "../../make.js";
 import { fill as fillIn, word } from "../../words.js";
 import { isUnobstructed, overlaps } from "./connections.js";
 import { partWay } from "./curves.js";
+import { changedRegisters } from "../playback/milestones.js";
 import { pictured } from "../simulation/evaluate.js";
 import { membersOf } from "../simulation/knowledge.js";
 import { setData } from "./palette.js";
@@ -81,6 +82,20 @@ function chooseForSentence(all, receding) {
   const chosen = (owned.length ? owned : all)
     .filter(({ members }) => members.length > 1 && members.some(({ id }) => !receding[id]));
   return owned.length && chosen.length === 1 ? [{ ...chosen[0], label: chosen[0].name }] : chosen;
+}
+
+/**
+ * Where actors act by themselves, the outlines of all owners would be a tangle. This is the owner
+ * whose sets have changed last or, at the end, the first one that has succeeded.
+ * @type {(scene: Scene, all: Outline[], past: Happening[], hasEnded: boolean) => Actor | undefined}
+ */
+function chooseOwner(scene, all, past, hasEnded) {
+  const [sets] = scene.outlines ?? [[]];
+  const ofOwners = past.filter(({ me }) => all.some(({ owner }) => owner === me));
+  const decisive = hasEnded ? ofOwners.find(({ said }) => said[0] === "✓") : undefined;
+  const event = decisive ?? ofOwners.findLast((it) => changedRegisters(it).some((changed) =>
+    sets.some(([role, register]) => role === it.me.role && register === changed)));
+  return event?.me;
 }
 
 /**
@@ -209,10 +224,10 @@ function placeLabel(label, members, joints, picture) {
 }
 
 /**
- * Returns a function that draws the outlines of a world into `layers`: the first for the outlines,
+ * Returns a function that draws the outlines of a moment into `layers`: the first for the outlines,
  * and the second for their labels. It returns the picture with these labels as obstacles.
  * @type {(layers: Element[], scene: Scene, figures: Figure[])
- *   => (world: World, picture: Picture, knower?: Actor) => Picture}
+ *   => (moment: Moment, picture: Picture, knower?: Actor, progress?: string) => Picture}
  */
 export function outlinesOf([bands, labels], scene, figures) {
   /** @type {{ from: any[], key?: string, result?: Picture }} */
@@ -266,12 +281,15 @@ export function outlinesOf([bands, labels], scene, figures) {
     return result;
   };
 
-  return (world, picture, knower) => {
+  return ({ world, past }, picture, knower, progress) => {
     const receding = figures.map(({ element }) => element.classList.contains("recedes"));
-    const from = [world, picture, knower, ...receding];
+    const from = [world, picture, knower, progress, ...receding];
     if (drawn.result && from.every((it, nth) => it === drawn.from[nth])) return drawn.result;
     const all = findOutlines(scene, world, knower ? [knower] : scene.actors, figures);
-    const outlines = receding.includes(true) ? chooseForSentence(all, receding) : all;
+    const isBusy = progress && scene.drive === "auto";
+    const owner = isBusy && chooseOwner(scene, all, past, progress === "ended");
+    const outlines = owner ? findOutlines(scene, world, [owner], figures)
+      : receding.includes(true) ? chooseForSentence(all, receding) : all;
     const key = outlines.map((it) => [it.label, it.fill, it.members.map(({ id }) => id)]).join(";");
     if (!drawn.result || key !== drawn.key || picture !== drawn.from[1]) {
       drawn.result = draw(outlines, picture);

@@ -1,7 +1,7 @@
 /**
  * Draws the picture at one moment of a run. This module uses no clock and never changes a run.
  *
- * @import { Actor, Beat, Callout, Envelope, Happening, Moment, Parts } from "../types.js"
+ * @import { Act, Actor, Beat, Callout, Envelope, Happening, Moment, Parts } from "../types.js"
  * @import { Scene, Timeline, Verdict } from "../types.js"
  * @import { StartDiagram } from "../diagram/types.js"
  * @import { Blame } from "./blame.js"
@@ -16,7 +16,6 @@ import { Figure, fit } from "./figure.js";
 import { MISSING, same, show, text, valueOrMissing } from "../simulation/evaluate.js";
 import { seenBy } from "../simulation/knowledge.js";
 import { Messages } from "./messages.js";
-import { doable } from "../simulation/offers.js";
 import { Palette } from "./palette.js";
 import { reasonOf } from "./reason.js";
 import { move, shape } from "./shape.js";
@@ -34,6 +33,15 @@ export class Stage {
   subject;
   /** Whether it shows the end of a beat before the story has begun. */
   isPreview = false;
+  /** How far the run is, if it is the reader's own. @type {"running" | "ended" | undefined} */
+  progress;
+  /** The event that the sentence of such a run is about. @type {Happening | undefined} */
+  milestone;
+  /**
+   * What a click can do to each actor, and the actor that leads on.
+   * @type {() => { acts: Act[][], lead?: Actor }}
+   */
+  offers = () => ({ acts: [] });
   #drawReason;
   #scene;
   #svg;
@@ -165,8 +173,8 @@ export class Stage {
     const { past } = moment;
     const recent = past.slice(past.findLastIndex((event) => event.at <= since) + 1);
 
-    const written = this.#drawActors(run, moment, recent, now, knower, turn, beat);
     this.#svg.classList.toggle("resting", !moves);
+    const written = this.#drawActors(run, moment, recent, now, knower, turn, beat);
     this.#svg.dataset.time = `${Math.floor(now)}`;
 
     // All changes are made above this line, because measuring after each change would force a new
@@ -183,7 +191,7 @@ export class Stage {
     }
 
     this.#drawTimers?.(run, moment, now, knower);
-    const outlined = this.#drawOutlines?.(moment.world, picture, knower) ?? picture;
+    const outlined = this.#drawOutlines?.(moment, picture, knower, this.progress) ?? picture;
     const withSign = this.#drawJoint?.(this.#blame, outlined) ?? outlined;
     // An author's own words take the place of a comparison, unless the rule is beside the picture.
     const isExplained = !!beat && !this.subject && !!this.#calloutsOf(beat)?.length;
@@ -289,10 +297,12 @@ export class Stage {
    */
   #drawActors(run, moment, recent, now, knower, turn, beat) {
     const { past, world, flying } = moment;
-    const stops = run.stopped || run.cut;
-    const isOver = !!stops && !stops.isRound && now >= stops.at;
-
-    const all = [run, past.length, recent.length, isOver, !!turn, beat?.[0], this.subject, knower];
+    const moves = !this.#svg.matches(".resting");
+    const isLate = now >= ((run.stopped || run.cut)?.at ?? Infinity);
+    const all = [
+      run, past.length, recent.length, isLate, !!turn, beat?.[0], this.subject, this.milestone,
+      this.progress, moves, knower,
+    ];
     if (same(all, this.#drawn)) return undefined;
 
     const before = this.#drawn.at(-1);
@@ -305,12 +315,14 @@ export class Stage {
     const blame = this.#blame =
       knower ? undefined : findBlame(this.#scene, moment, turn ?? reached, !!turn);
 
+    const { acts: offered, lead } = this.offers();
     const fills = this.#palette.fillsOfActors(world);
     const written = this.#scene.actors.flatMap((me) => {
       const figure = this.#figures[me.id];
       figure.element.dataset.end = turn?.who.includes(me) ? turn.words[0] : "";
       const own = recent.filter((event) => event.me === me);
-      const acts = isOver ? [] : doable(this.#scene, moment, me);
+      const acts = offered[me.id] ?? [];
+      figure.element.classList.toggle("lead", me === lead);
       const isHidden = !!knower && me !== knower;
       const blamed = blame?.who.includes(me)
         ? blame.read.filter(([actor]) => actor === me).map(([, register]) => register) : undefined;
@@ -329,7 +341,10 @@ export class Stage {
     const sent = isChosen ? [...flying].filter(isChosen)
       : recent.flatMap((it) => (this.#arrivals.length ? [] : it.sent));
     const others = [...calledOut, ...sent.map(({ to }) => to.id)];
-    emphasize(this.#svg, this.#figures, beat, this.#arrivals, this.subject?.me, others);
+    // In the reader's own run, the rest goes on meanwhile, so nobody recedes.
+    const own = !beat && this.milestone?.me;
+    if (own) emphasize(this.#svg, this.#figures, [0, [own.id], []], [], own, [...offered.keys()]);
+    else emphasize(this.#svg, this.#figures, beat, this.#arrivals, this.subject?.me, others);
 
     for (const line of this.#lines) {
       const [from, to] = `${line.dataset.between}`.split(", ").map((written) =>

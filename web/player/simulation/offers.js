@@ -5,8 +5,8 @@
  */
 import { attempt, chosen } from "./evaluate.js";
 import { doesOf, offered } from "./faults.js";
-import { clickOptions } from "./timeline.js";
-import { CHANGES, isBeginning } from "./world.js";
+import { activityOnClick, clickOptions, heldIn } from "./timeline.js";
+import { apply, CHANGES, isBeginning } from "./world.js";
 
 /**
  * What can be done to an actor: let it act, once for each action to choose from, or cause a fault.
@@ -25,6 +25,40 @@ export function doable(scene, moment, me) {
   const acts = attempt(actions, () => ["act"]);
   const faults = me.outside ? [] : offered(scene, false).filter((fault) => CHANGES[fault]?.(held));
   return [...acts, ...faults];
+}
+
+/**
+ * Whether a click lets an actor do something, apart from choosing its first values.
+ * @type {(scene: Scene, moment: Pick<Moment, "world" | "flying">, me: Actor) => boolean}
+ */
+export const canAct = (scene, moment, me) =>
+  attempt(() => activityOnClick(scene, moment, me) !== undefined, () => true);
+
+/**
+ * The moment at which a click reaches an actor. If it could only act on a message that is still on
+ * its way, that arrives first. Never in a game, and never where the click would cause a fault.
+ * @type {(scene: Scene, moment: Moment, me: Actor) => Moment}
+ */
+export function momentOfClick(scene, moment, me) {
+  const coming = [...moment.flying].filter(({ to }) => to === me);
+  if (!coming.length || scene.drive === "network") return moment;
+  const [first] = doable(scene, moment, me);
+  if (first && (scene.drive === "auto" || /act|do/.test(first))) return moment;
+
+  const held = heldIn(moment.past);
+  const later = { ...moment, flying: new Set(moment.flying) };
+  return attempt(() => {
+    for (const envelope of coming.filter((it) => !held.has(it))) {
+      later.flying.delete(envelope);
+      let event = apply(scene, later.world, "deliver", me, envelope);
+      while (event) {
+        later.world = event.world;
+        event = scene.drive === "auto" ? apply(scene, later.world, "handle", me, 0) : undefined;
+      }
+      if (canAct(scene, later, me)) return later;
+    }
+    return moment;
+  }, () => moment);
 }
 
 /**

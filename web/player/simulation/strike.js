@@ -6,8 +6,8 @@
 
 /** The lists of a scene that a page leaves out if they are empty. */
 export const OPTIONAL = {
-  arrives: [], buttons: [], carried: [], claims: [], dead: [], judges: [], lacks: [], limits: [],
-  off: [], start: [], steps: [], switches: [], values: [],
+  arrives: [], buttons: [], carried: [], claims: [], conclusions: [], dead: [], judges: [],
+  lacks: [], limits: [], off: [], start: [], steps: [], switches: [], values: [],
 };
 
 /** The guard of a rule that never runs. */

@@ -327,7 +327,7 @@ export class Timeline {
       const more = events.slice(isLater ? past.length : 0, count);
       this.#moment = {
         past: events.slice(0, count),
-        flying: fly(isLater ? flying : new Set(this.#scene.begun), more),
+        flying: fly(new Set(isLater ? flying : this.#scene.begun), more),
         world: count ? events[count - 1].world : this.#scene.opening,
       };
     }

@@ -2,8 +2,8 @@
  * Finds the claims that a run violates and the goals that it reaches, like
  * crates/generator/src/run/verdict.rs.
  *
- * @import { Actor, Constant, Envelope, Expr, Happening, Never, Register, Scene, Value, Verdict,
- *   World } from "../types.js"
+ * @import { Actor, Constant, Envelope, Expr, Happening, Moment, Never, Register, Scene, Value,
+ *   Verdict, World } from "../types.js"
  */
 import { fill, word } from "../../words.js";
 import { constantOf, MISSING, same, show, text, valueOrMissing } from "./evaluate.js";
@@ -29,7 +29,7 @@ function isChangeAllowed(never, old, now) {
  * that.
  * @param {Register} register
  */
-const called = ({ name, shown }) => (shown && !shown.value.length && shown.name) || name;
+export const called = ({ name, shown }) => (shown && !shown.value.length && shown.name) || name;
 
 /**
  * Describes how an event violates an invariant about a register of a role, if it does.
@@ -128,4 +128,19 @@ export function verdictOf(scene, event, flying) {
     return { event, at, who, read, claim: body, words: capitalized(`${words} ${said}`) };
   }
   return undefined;
+}
+
+/**
+ * Whether each judge holds at a moment, and its text for that. An actor that is cut off is up, but
+ * cannot answer. If the result depends on that, there is no text.
+ * @type {(scene: Scene, moment: Moment) => { holds: Value, words: string }[]}
+ */
+export function judgementsAt(scene, { world, flying }) {
+  const actors = world.actors.map((held) => ({ ...held, alive: held.alive && !held.apart }));
+  return scene.judges.map(([claim, yes, no]) => {
+    const [holds, holdsAnyway] = [world, { actors }].map((world) =>
+      valueOrMissing(claim, { scene, world, flying, locals: [] }));
+    const words = holds === MISSING ? MISSING : holds ? yes : no;
+    return { holds, words: holds === holdsAnyway ? words : "" };
+  });
 }

@@ -358,7 +358,7 @@ impl<'a> AnimatedStory<'a> {
 
         let panels = emphasis::draw_panels(arrangement).into_iter();
         let mut world = panels.fold(stage::root_group(arrangement), Group::add).add(
-            stage::draw_cluster_box_and_connections(&snapshots[0].1, arrangement, None),
+            stage::draw_cluster_box_and_connections(&snapshots[0].1, arrangement, false),
         );
 
         if let Some(history) = &scene.sequence_diagram {

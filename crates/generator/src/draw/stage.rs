@@ -16,7 +16,7 @@ use crate::draw::layout;
 use crate::draw::look::RoleLooks;
 use crate::draw::markup;
 use crate::draw::message_placement::PlacementArea;
-use crate::draw::messages::{draw_coming_messages, draw_messages};
+use crate::draw::messages::draw_messages;
 use crate::draw::number::format_two_decimals_max;
 use crate::draw::outline::draw_outlines;
 use crate::draw::sequence_diagram;
@@ -35,7 +35,7 @@ use crate::scene::diagram::DiagramKind;
 use crate::scene::picture::flight::Flight;
 use crate::scene::picture::palette::Fill;
 use crate::scene::picture::sequence_diagram::SequenceDiagram;
-use crate::scene::{DisplayRegister, Scene, View};
+use crate::scene::{DisplayRegister, Scene};
 use std::collections::BTreeMap;
 use svg::node::Blob;
 use svg::node::element::{Group, Path, Rectangle, SVG, Text};
@@ -83,7 +83,6 @@ pub fn draw_slide_picture(scene: &Scene, looks: &RoleLooks, described_by: &str) 
     let beside = layout::arrange_scene(scene, BESIDE_PANEL);
 
     let Overlay { outlines, .. } = overlay_at_opening(scene);
-    let coming = find_coming_messages(scene);
     let mut world = root_group(&wide);
     if zoom(&wide) != "1" {
         world = world.set("transform", format!("scale({})", zoom(&wide)));
@@ -92,7 +91,7 @@ pub fn draw_slide_picture(scene: &Scene, looks: &RoleLooks, described_by: &str) 
     // Lines and messages differ in shape between arrangements, so each arrangement gets its own
     // copy, marked by its class. Actors and names are drawn once, and moved by CSS.
     for (class, arrangement) in [("wide", &wide), ("beside", &beside), ("tall", &tall)] {
-        let layers = draw_layers(scene, looks, arrangement, &outlines, &coming);
+        let layers = draw_layers(scene, looks, arrangement, &outlines);
         for mut layer in layers {
             let own = layer.get_attributes_mut().remove("class");
             let classes = own.map_or(class.to_string(), |own| format!("{own} {class}"));
@@ -143,34 +142,15 @@ pub fn draw_slide_picture(scene: &Scene, looks: &RoleLooks, described_by: &str) 
     }
 }
 
-/// Returns the messages that the opening picture points out, because its story begins with them.
-fn find_coming_messages(scene: &Scene) -> Vec<Flight> {
-    let has_routes = scene.view == View::Shapes && scene.sequence_diagram.is_none();
-    // In a game or an exercise, they would be a hint.
-    let play = (scene.play.as_ref()).filter(|it| {
-        let is_told = it.story.has_authored_sentences() && !it.drive.has_manual_delivery();
-        has_routes && is_told && !scene.options.is_exercise && scene.options.preview.is_none()
-    });
-    let mut flights = play.map_or(Vec::new(), |it| key_frames::find_first_flights(scene, it));
-    let is_visible = |it: Actor| !scene.options.hidden_roles.contains(&it.role);
-    flights.retain(|it| it.from != it.to && is_visible(it.to));
-    if flights.len() > IDLE_ROUTES_MAX {
-        flights.clear();
-    }
-    flights
-}
-
 /// Draws the parts of a slide's picture that belong to one arrangement, from the bottom up.
 fn draw_layers(
     scene: &Scene,
     looks: &RoleLooks,
     arrangement: &Arrangement,
     outlines: &[Outline],
-    coming: &[Flight],
 ) -> Vec<Group> {
     let plays = scene.play.is_some();
-    let mut background =
-        draw_cluster_box_and_connections(scene, arrangement, plays.then_some(coming));
+    let mut background = draw_cluster_box_and_connections(scene, arrangement, plays);
     background.get_attributes_mut().remove("class");
     // The player shows the panels of the rows that a sentence is about.
     let lifts = (scene.cast.actors().filter(|_| plays)).filter_map(|it| draw_lift(arrangement, it));
@@ -197,9 +177,6 @@ fn draw_layers(
     layers.extend(diagram::draw(scene, looks, arrangement).map(|it| Group::new().add(it)));
 
     let mut space = message_placement_area(scene, arrangement);
-    if !coming.is_empty() {
-        layers.push(draw_coming_messages(scene, looks, coming, &space));
-    }
     let mut outline_labels = None;
     if !outlines.is_empty() {
         // The player draws its own.
@@ -523,7 +500,7 @@ fn draw_still_picture(moment: Moment<'_>, looks: &RoleLooks, backdrop: &mut Back
         .map(|actor| draw_highlight(scene, looks, arrangement, *actor));
     let behind = draw_panels(arrangement).into_iter().chain(highlights);
     let mut world = behind.fold(root_group(arrangement), Group::add);
-    world = world.add(draw_cluster_box_and_connections(scene, arrangement, None));
+    world = world.add(draw_cluster_box_and_connections(scene, arrangement, false));
 
     if let Some(diagram) = diagram::draw(scene, looks, arrangement) {
         world = world.add(diagram);
@@ -642,14 +619,12 @@ fn zoom(arrangement: &Arrangement) -> String {
 }
 
 /// Draws the box around a cluster, and the lines along which messages travel. Only the player
-/// needs those that are invisible, and the names of their ends. For it, `coming` has the messages
-/// with which the story begins.
+/// needs those that are invisible, and the names of their ends.
 pub(super) fn draw_cluster_box_and_connections(
     scene: &Scene,
     arrangement: &Arrangement,
-    coming: Option<&[Flight]>,
+    is_for_player: bool,
 ) -> Group {
-    let is_for_player = coming.is_some();
     let mut group = Group::new().set("class", "wide");
     let cluster = arrangement.cluster.zip(scene.cluster.as_ref());
 
@@ -688,19 +663,8 @@ pub(super) fn draw_cluster_box_and_connections(
             "connection"
         };
 
-        let roles = [from.role, to.role];
-        let mut coming = coming.into_iter().flatten();
-        // Between single actors, a line beside an arrow would look like a second message.
-        let are_single = scene.cast.roles.iter().all(|(_, count)| *count == 1);
-        let gives_way = is_idle
-            && coming.any(|it| {
-                are_single || roles.contains(&it.from.role) && roles.contains(&it.to.role)
-            });
         let mut line = Path::new()
-            .set(
-                "class",
-                class.to_string() + if gives_way { " gives-way" } else { "" },
-            )
+            .set("class", class)
             .set("d", connection::curve_path_data(corners));
 
         if is_for_player {

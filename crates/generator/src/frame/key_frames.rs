@@ -13,7 +13,7 @@ use crate::scene::picture::sequence_diagram::SequenceDiagram;
 use crate::scene::picture::still::StillPicture;
 use crate::scene::play::Play;
 use crate::scene::{Scene, ValueForm};
-use crate::simulation::world::{Envelope, Step, World};
+use crate::simulation::world::{Envelope, World};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The most actors that a sentence is taken to be about because it has changed them.
@@ -94,26 +94,6 @@ pub fn build_final_frame(scene: &Scene) -> Option<KeyFrame> {
         subjects: Vec::new(),
         replaced: Vec::new(),
     })
-}
-
-/// Returns the messages with which the story begins, before anything becomes of them. There are
-/// none if the opening picture has messages of its own.
-pub fn find_first_flights(scene: &Scene, play: &Play) -> Vec<Flight> {
-    if play.story.beats.is_empty() || !play.opening.flying.is_empty() {
-        return Vec::new();
-    }
-    let mut world = play.opening.clone();
-    for event in play.story.events_of_beat(0) {
-        if matches!(event.step, Step::Deliver(_) | Step::MessageFault(..)) {
-            break;
-        }
-        // This cannot fail: the same steps have been applied when the story was built.
-        let _ = world.apply(play.rules(), event.step);
-    }
-    let flying = world.flying.iter();
-    let flights =
-        flying.filter_map(|it| envelope_to_flight(scene, play, it, FlightStatus::InFlight));
-    flights.collect()
 }
 
 /// Returns the actors that the sentence of a beat is about: those that it names, or else the few

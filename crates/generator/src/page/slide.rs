@@ -437,6 +437,7 @@ impl<'a> PageRenderer<'a> {
             ("homework", scene.is_some_and(is_homework)),
             ("progress", self.shows_progress(index)),
             ("embed", is_drawn),
+            ("narration", plays),
             ("rule", plays),
             ("algorithm", scene.is_some_and(has_algorithm)),
             ("hint", self.shows_legend(index, scenes)),
@@ -789,7 +790,6 @@ fn responsive_layout_css(picture: &Picture, is_cover: bool, plays: bool) -> Stri
 }
 
 /// Returns the length class of a text, from 1 to 4, which determines its font size.
-/// `web/reader/say.js` has the same limits.
 pub fn word_count_class(text: &str) -> usize {
     let words = text.split_whitespace().count();
     1 + [25, 40, 70].iter().filter(|limit| words > **limit).count()

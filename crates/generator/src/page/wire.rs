@@ -201,6 +201,7 @@ fn serialize_play_without_variants(play: &Play) -> Map<String, Value> {
         opens_values: _,
         opens_rule: _,
         never: _,
+        is_guided,
     } = &play.controls;
 
     let cast = program
@@ -235,6 +236,8 @@ fn serialize_play_without_variants(play: &Play) -> Map<String, Value> {
         "dead": play.dead,
         "start": serialize_clicks(&play.start),
         "found": play.find.is_some().then_some(true),
+        "guided": is_guided.then_some(true),
+        "conclusions": serialize_conclusions(play),
         "judges": judges.collect::<Vec<_>>(),
         "claims": serialize_state_claims(play, &judged_by.claims),
         "steps": serialize_step_claims(play, &judged_by.steps),
@@ -365,6 +368,22 @@ fn serialize_state_claims(play: &Play, judged: &[(String, ClaimId)]) -> Vec<Valu
             let is_goal = claim.kind == ClaimKind::Goal;
             json!([words, is_goal, claim.condition.body, claim.say])
         })
+        .collect()
+}
+
+/// Serializes the conditions and sentences with which a run can end: those of the judges, or else
+/// those of the goals. The flag says whether the condition alone ends a run that could go on.
+fn serialize_conclusions(play: &Play) -> Vec<Value> {
+    let spoken = play.program.claims.iter().filter(|it| !it.say.is_empty());
+    let (judges, others): (Vec<_>, Vec<_>) =
+        spoken.partition(|it| matches!(it.kind, ClaimKind::Judge { .. }));
+    let is_final = !judges.is_empty();
+    let goals = others
+        .into_iter()
+        .filter(|it| !is_final && it.kind == ClaimKind::Goal);
+
+    let all = judges.into_iter().chain(goals);
+    all.map(|it| json!([it.condition.body, it.say, is_final]))
         .collect()
 }
 

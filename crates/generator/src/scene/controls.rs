@@ -29,6 +29,8 @@ pub struct Controls {
     pub opens_rule: bool,
     /// The sentence that the page shows if the dare is impossible.
     pub never: Option<MarkdownText>,
+    /// Whether readers can only make the clicks of the story.
+    pub is_guided: bool,
 }
 
 /// A button that does several things at once, which readers could also do one by one.
@@ -67,6 +69,7 @@ impl Controls {
             opens_values: !raw.values.is_empty(),
             opens_rule: raw.code,
             never: raw.never.as_ref().map(MarkdownText::new),
+            is_guided: raw.guided,
         }
     }
 
@@ -79,6 +82,7 @@ impl Controls {
             values: _,
             opens_values: _,
             opens_rule: _,
+            is_guided: _,
             never,
         } = self;
         let buttons = buttons.iter().map(|button| &button.text);
@@ -96,6 +100,7 @@ impl Controls {
             values: _,
             opens_values: _,
             opens_rule: _,
+            is_guided: _,
             never,
         } = self;
         let buttons = buttons.iter_mut().map(|button| &mut button.text);
@@ -111,6 +116,7 @@ impl Controls {
             values,
             opens_values: _,
             opens_rule: _,
+            is_guided: _,
             never: _,
         } = self;
         !buttons.is_empty() || !values.is_empty()

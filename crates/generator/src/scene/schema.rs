@@ -158,6 +158,8 @@ scene_keys! {
     Demo demo: Strings, Required, Narration, Story, "demo", NoText;
     /// The beats of a story.
     Story story: Vec<RawBeat>, Required, Narration, Story, "story", Sentences("sentence {}");
+    /// Whether readers can only make the clicks of the story.
+    Guided guided: bool, Required, Narration, Story, "offer only the clicks of the story", NoText;
     /// The goal to reach or the claim to break in a run that the build searches for.
     Find find: Text, Required, Narration, Story, "run to find", NoText;
     /// The word before each outcome in the list of endings: `elected`.

@@ -131,7 +131,6 @@ pub fn run_optional_lints(
         }
     }
 
-    warn_about_answers_without_question(deck, scenes, diagnostics);
     warn_if_always_never_only_wrong(scenes, diagnostics);
     if let Some(theme) = theme {
         warn_about_low_contrast(theme, diagnostics);
@@ -357,25 +356,6 @@ fn warn_about_long_correct_answer(answers: &[Answer], diagnostics: &mut Diagnost
         let message = "the right answer is much longer than the others";
         let help = "its length gives it away; shorten it, or make the others longer";
         diagnostics.push(Diagnostic::warning(right.say.span.clone(), message).help(help));
-    }
-}
-
-/// Warns about slides that leave out the answers of their scene.
-fn warn_about_answers_without_question(
-    deck: &Deck,
-    scenes: &[Scene],
-    diagnostics: &mut Diagnostics,
-) {
-    let has_guess = |scene: &&Scene| scene.play.as_ref().is_some_and(|it| !it.answers.is_empty());
-    let names: BTreeSet<&String> = scenes.iter().filter(has_guess).map(|it| &it.name).collect();
-
-    for slide in deck.slides.iter().filter(|slide| !slide.asks_question()) {
-        if let Some(name) = slide.scene.as_ref().filter(|name| names.contains(name)) {
-            let message =
-                format!("this slide asks no question, so the answers of `{name}` are not shown");
-            let help = "write one in the `question` column, or remove `guess` from the scene";
-            diagnostics.push(Diagnostic::warning(slide.span.clone(), message).help(help));
-        }
     }
 }
 

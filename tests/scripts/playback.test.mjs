@@ -1,0 +1,305 @@
+/** The steps of a run, the reader's place among them, and the pace at which they play. */
+import "./words.mjs";
+import assert from "node:assert/strict";
+import test from "node:test";
+import { readingMs } from "../../web/player/playback/pace.js";
+import { Run } from "../../web/player/playback/run.js";
+import { fragment, fromFragment } from "../../web/player/simulation/link.js";
+import {
+  action, actor, binary, everyone, onMessage, register, registerOf, role, say, send, set, text,
+} from "./program.mjs";
+import { ASKS, scene, wire } from "./scenes.mjs";
+
+const FRAME_MS = 20;
+const [CLIENT, SERVER] = wire().program.roles;
+const increment = set(0, binary("Plus", register(0), 1));
+const beats = (...ends) => ends.map((end) => [end, [], []]);
+
+/** The client asks and both servers hear it; a remark; the client asks again. */
+const STORY = [
+  [[400, "act", 0], [5400, "act", 0]],
+  [[0, 1, 0, 1100], [0, 2, 0, 1300], [0, 1, 1, 1100], [0, 2, 1, 1300]],
+  beats(3000, 5000, 8000),
+  true,
+];
+
+/** Servers that handle a request only when they are clicked. */
+const QUEUED = {
+  roles: [CLIENT, {
+    ...SERVER,
+    rules: [{ ...SERVER.rules[0], trigger: { Message: { message: 0, carries: 1, queued: true } } }],
+  }],
+};
+
+const start = (more) => new Run(scene(more), () => {});
+const wordsOf = (run) => run.steps.flatMap(({ sentences }) => sentences.map((it) => it.words));
+
+/** Plays until the run stops. Returns each sentence with the real time for which it was shown. */
+function play(run, leaps = false) {
+  const shown = [];
+  for (let frames = 0; run.isBusy(); frames += 1) {
+    assert.ok(frames < 100_000, "it stops");
+    const { words = "", at = 0, until = Infinity } = run.sentence() ?? {};
+    const key = run.now < until ? at : -1;
+    if (shown.at(-1)?.key !== key) shown.push({ key, words: key < 0 ? "" : words, ms: 0 });
+    shown.at(-1).ms += FRAME_MS;
+    run.tick(FRAME_MS, leaps);
+  }
+  return shown;
+}
+
+const totalMs = (shown) => shown.reduce((sum, { ms }) => sum + ms, 0);
+
+/** A server that counts to `most` with this timer, and shows nothing of it. */
+function counting(bounds, most = 10) {
+  const counts = action("count", false, bounds)([binary("Less", register(0), most)], [increment]);
+  const server = role("server", [["n", 0, true]], [counts]);
+  delete server.registers[0].shown;
+  return start({ program: { roles: [server] }, cast: [1] });
+}
+
+test("a click that does what the story does next plays that step", () => {
+  const run = start({ told: STORY });
+  assert.ok(run.click(["act", 0]));
+  play(run);
+  assert.deepEqual([run.isOwn(), run.beat(), run.now], [false, 1, 3000]);
+
+  // The next step is only a remark, so the same click now branches off.
+  run.click(["act", 0]);
+  assert.deepEqual([run.isOwn(), run.position()], [true, 2]);
+});
+
+test("going back past the branch rejoins the story, and keeps the reader's run", () => {
+  const run = start({ told: STORY, faults: ["kill"] });
+  run.next();
+  play(run);
+  run.click(["kill", 1]);
+  play(run);
+  assert.equal(run.sentence().words, "Server 1 crashes.");
+
+  assert.ok(run.back());
+  assert.deepEqual([run.isOwn(), run.beat(), run.now], [false, 1, 3000]);
+  run.turn(0);
+  assert.equal(run.sentence().words, "Server 1 crashes.");
+});
+
+test("a click on a preview branches from there, and going back returns to the opening", () => {
+  const run = start({ told: STORY, faults: ["kill"], preview: 1 });
+  run.click(["kill", 1]);
+  assert.equal(run.shownMoment().world.actors[2].registers[0], 1);
+  run.back();
+  assert.ok(run.preview());
+});
+
+test("Next jumps to the outcome, then turns the slide, and never discards the run", () => {
+  const run = start();
+  run.click(["act", 0]);
+  run.click(["act", 0]);
+  const { clicks } = run;
+  assert.ok(run.next());
+  assert.ok(run.hasEnded() && !run.moves);
+  assert.equal(run.next(), false);
+
+  run.explain();
+  const walked = [run.sentence().words];
+  while (run.next()) walked.push(run.sentence().words);
+  assert.deepEqual([walked, run.clicks], [wordsOf(run), clicks]);
+});
+
+test("a stray click while a run is being explained can be taken back", () => {
+  const run = start({ faults: ["kill"] });
+  run.click(["act", 0]);
+  run.next();
+  const words = wordsOf(run);
+  run.explain();
+  run.click(["kill", 1]);
+  run.turn(0);
+  assert.deepEqual(wordsOf(run), words);
+});
+
+test("where a click is one action, it is one step, and Back takes back one", () => {
+  const run = start({ drive: "step", program: QUEUED });
+  for (const id of [0, 1, 2]) run.click(["act", id]) && play(run);
+  assert.equal(run.steps.length, 3);
+  run.back();
+  assert.deepEqual(run.shownMoment().world.actors.map((it) => it.registers[0]), [1, 1, 0]);
+});
+
+test("a click waits for the message that is on its way, but not in a game", () => {
+  const run = start({ drive: "step", program: QUEUED });
+  run.click(["act", 0]);
+  assert.deepEqual(run.offers().acts[1], ["act"]);
+  assert.ok(run.click(["act", 1]));
+  assert.equal(run.sentence().words, "Server 1 hears 1 from client 1.");
+
+  const game = start({ drive: "network", program: QUEUED });
+  game.click(["act", 0]);
+  assert.equal(game.click(["act", 1]), false);
+  assert.equal(game.clicks.length, 1);
+});
+
+test("a click that comes while the story's step still plays is meant for its end", () => {
+  const told = [[STORY[0][0]], STORY[1], beats(3000), true];
+  const run = start({ drive: "step", program: QUEUED, told });
+  run.next();
+  assert.deepEqual(run.offers().acts[1], ["act"]);
+  assert.ok(run.click(["act", 1]));
+  assert.equal(run.sentence().words, "Server 1 hears 1 from client 1.");
+});
+
+test("the actor with the latest news leads on, and a guided scene offers only its story", () => {
+  const run = start({ drive: "step", program: QUEUED });
+  run.click(["act", 0]);
+  assert.equal(run.offers().lead.written, "server 1");
+
+  const guided = start({ told: [[STORY[0][0]], STORY[1], beats(3000), true], guided: true });
+  assert.deepEqual(guided.offers().acts, [["act"], [], []]);
+  guided.click(["act", 0]);
+  assert.deepEqual(guided.offers().acts, [[], [], []]);
+});
+
+test("a judge's sentence ends a run although clicks are left, and a goal's does not", () => {
+  const heard = binary("Equal", registerOf(actor(1, 1), 0), 1);
+  for (const isFinal of [true, false]) {
+    const run = start({ conclusions: [[heard, text("it is heard."), isFinal]] });
+    run.click(["act", 0]);
+    play(run);
+    assert.equal(run.sentence().words === "It is heard.", isFinal);
+  }
+});
+
+test("every sentence stays long enough, also with reduced motion", () => {
+  for (const leaps of [false, true]) {
+    const run = start();
+    run.click(["act", 0], ["act", 0]);
+    const shown = play(run, leaps).filter(({ words }) => words);
+    assert.ok(shown.length > 1);
+    for (const { words, ms } of shown) assert.ok(ms >= readingMs(words), `${words}: ${ms} ms`);
+  }
+});
+
+test("a message takes over a second", () => {
+  const mute = { ...SERVER, rules: [onMessage(0, 1)([], [])] };
+  const run = start({ drive: "step", program: { roles: [CLIENT, mute] } });
+  run.click(["act", 0]);
+  assert.deepEqual([totalMs(play(run)) > 1000, run.now], [true, 401]);
+});
+
+test("a timer of a fixed length takes that long, and long random ones pass faster", () => {
+  const fixed = counting([3000, 3000]);
+  fixed.toggle();
+  assert.ok(Math.abs(totalMs(play(fixed)) - 30_000) <= 2 * FRAME_MS);
+
+  const random = counting([3000, 6000]);
+  random.toggle();
+  const ms = totalMs(play(random));
+  assert.ok(Math.abs(ms - (2000 + (random.now - 2000) / 4)) <= 2 * FRAME_MS, `${ms} ms`);
+});
+
+test("heartbeats get no steps, and Next turns the slide while they go on", () => {
+  const beat = action("beat", false, [1000, 1000])([], [send(0, [register(0)], everyone(1))]);
+  const roles = [role("leader", [["term", 1, true]], [beat]), SERVER];
+  const run = start({ program: { roles } });
+  run.toggle();
+  while (!run.played.rests) run.tick(FRAME_MS);
+  assert.ok(run.played.events.length > 1000 && run.steps.length <= 12, `${run.steps.length}`);
+  assert.ok(wordsOf(run).every((words) => !words.includes("beat")));
+  assert.equal(run.next(), false);
+});
+
+test("a retry is told twice at most", () => {
+  const retries = action("retry", false, [3000, 3000])([binary("Less", register(0), 9)], ASKS);
+  const run = start({ program: { roles: [{ ...CLIENT, rules: [retries] }, SERVER] } });
+  run.toggle();
+  assert.equal(wordsOf(run).filter((it) => it === "Client 1 asks.").length, 2);
+});
+
+test("a run that fails because an actor is down waits before its last try", () => {
+  const tries = { Limit: 0 };
+  const retries = action("retry", false, [3000, 3000])([binary("Less", register(0), tries)], ASKS);
+  const succeeds = onMessage(0, 1)([], [increment, say("✓ ", "Me", " has it.")]);
+  const roles = [{ ...CLIENT, outside: false, rules: [retries] }, { ...SERVER, rules: [succeeds] }];
+  const limits = [["tries", 3]];
+  const run = start({ program: { roles }, cast: [1, 1], limits, faults: ["kill", "restart"] });
+  run.click(["kill", 1]);
+  play(run);
+  assert.match(run.sentence().note, /waits for a repair: click server 1/);
+  assert.equal(run.shownMoment().world.actors[0].registers[0], 2);
+
+  run.click(["restart", 1]);
+  play(run);
+  assert.ok(wordsOf(run).includes("✓ Server 1 has it."));
+});
+
+test("a run stops at a violation, and Play goes on from there", () => {
+  const claims = [["✕", false, binary("Equal", registerOf(actor(1, 1), 0), 0), text("too much.")]];
+  const run = start({ claims, seeds: ["0123456789".repeat(13)] });
+  run.click(["act", 0]);
+  run.click(["act", 0]);
+  play(run);
+  assert.deepEqual([run.verdict()?.words, run.canGoOn()], ["✕ Too much.", true]);
+  run.toggle();
+  play(run);
+  assert.equal(run.shownMoment().flying.size, 0);
+});
+
+test("a story that a search has found pauses after its violation", () => {
+  const claims = [["✕", false, binary("Equal", registerOf(actor(1, 1), 0), 0), text("too much.")]];
+  const run = start({ claims, told: [...STORY.slice(0, 3), false] });
+  run.toggle();
+  play(run);
+  assert.equal(run.now, 3000);
+});
+
+/** Returns a function that gives numbers below a bound, the same ones for each seed. */
+function randomFrom(seed) {
+  let state = seed;
+  return (bound) => (state = (state * 48271) % 2147483647) % bound;
+}
+
+/** Something that a careless reader does. */
+function doAnything(run, below) {
+  const { acts } = run.offers();
+  const id = below(acts.length);
+  const all = [
+    () => acts[id][0] && assert.ok(run.click([acts[id][below(acts[id].length)], id]), "it counts"),
+    () => run.next(), () => run.back(), () => run.undo(), () => run.toggle(), () => run.explain(),
+    () => run.toStep(below(run.steps.length + 1)), () => run.toEvent(!below(2)),
+    () => run.tick(below(250), !below(4)), () => play(run),
+    () => run.branches.length && run.turn(below(run.branches.length)),
+    () => !below(5) && run.reset(),
+  ];
+  all[below(2) ? 0 : below(all.length)]();
+}
+
+test("whatever a reader does, steps stay in order, and a link leads to the same one", () => {
+  const eager = { ...CLIENT, rules: [action("ask", true)([binary("Less", register(0), 6)], ASKS)] };
+  const kinds = [
+    { told: STORY }, { told: STORY, preview: 2 }, { program: { roles: [eager, SERVER] } },
+    { drive: "step", program: QUEUED }, { drive: "step", told: STORY }, { drive: "network" },
+  ];
+  for (let seed = 1; seed <= 120; seed += 1) {
+    const one = scene({ faults: ["kill", "restart"], ...kinds[seed % kinds.length] });
+    const [run, other] = [new Run(one, () => {}), new Run(one, () => {})];
+    const below = randomFrom(seed);
+    for (let nth = 0; nth < 50; nth += 1) {
+      doAnything(run, below);
+      const link = fragment(one, run);
+      const about = `seed ${seed}, input ${nth}: ${link}`;
+
+      const times = run.steps.flatMap(({ start, end }) => [start, end + 0.5]);
+      assert.deepEqual(times, times.toSorted((a, b) => a - b), about);
+      assert.ok(run.steps.every(({ beat, sentences }) => beat || sentences[0].words), about);
+      if (run.moves || run.now % 1) continue;
+
+      other.open(fromFragment(one, link));
+      const place = (it) => [it.position(), it.steps.length, it.sentence()?.words];
+      assert.deepEqual(place(other), place(run), about);
+
+      const { clicks, now } = run;
+      if (!run.isOwn() || !run.next()) continue;
+      assert.equal(run.clicks, clicks, about);
+      run.to(now);
+    }
+  }
+});

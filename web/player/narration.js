@@ -1,0 +1,134 @@
+/**
+ * The band of text below the picture: first the caption, and then the sentence of each step with
+ * the instruction below it.
+ *
+ * The band keeps the height that it has when the slide opens, so nothing in it can move the
+ * picture. A text that needs more room gets smaller, and then scrolls.
+ */
+import { find, findAll, make } from "../make.js";
+
+/** The smallest size of a sentence and of an instruction, as parts of their normal sizes. */
+const [SENTENCE_SCALE_MIN, INSTRUCTION_SCALE_MIN] = [0.64, 0.9];
+/** No text gets smaller than this, in pixels. */
+const FONT_PX_MIN = 14;
+
+/**
+ * Makes the text of an element smaller until it fits.
+ * @type {(element: HTMLElement, scaleMin: number) => void}
+ */
+function shrinkToFit(element, scaleMin) {
+  const overflows = () => element.scrollHeight > element.clientHeight + 2;
+  element.style.fontSize = "";
+  element.classList.remove("scrolls");
+  const normal = parseFloat(getComputedStyle(element).fontSize);
+  const least = Math.max(FONT_PX_MIN, scaleMin * normal);
+  for (let size = normal - 1; size >= least && overflows(); size -= 1) {
+    element.style.fontSize = `${size}px`;
+  }
+
+  // What scrolls has to be within reach of the keyboard.
+  const scrolls = overflows();
+  element.classList.toggle("scrolls", scrolls);
+  if (scrolls) element.tabIndex = 0;
+  else element.removeAttribute("tabindex");
+}
+
+export class Narration {
+  /** The row below the sentence, for the instruction and for buttons. */
+  aside = make("div", { class: "aside" });
+  #band = find(".under");
+  #status = find("[role=status]");
+  #caption = [...this.#status.childNodes];
+  #length = this.#status.dataset.length;
+  /** A long caption always stays. */
+  #isLong = Number(this.#length) > 1;
+  /** Whether the caption has a line of its own that says what to do. */
+  #hasInstruction = !this.#isLong && !!find("small", this.#status);
+  #instruction = make("div", { class: "instruction" });
+  /** A copy of the band as it is when the slide opens. @type {HTMLElement} */
+  #opening;
+  /** The arrangement of the page for which the band was last measured. */
+  #measured = "";
+
+  constructor() {
+    const status = this.#status;
+    const copy = status.cloneNode(true);
+    this.#instruction.append(...(this.#hasInstruction ? findAll("small", copy) : copy.childNodes));
+    this.#instruction.style.opacity = getComputedStyle(status).opacity;
+    this.aside.append(this.#instruction, ...findAll(".said > :is(.score, .progress)"));
+    status.after(this.aside);
+    this.#band.classList.add("narrates");
+    this.#band.classList.toggle("long", this.#isLong);
+    this.#opening = this.#band.cloneNode(true);
+
+    const fitAgain = () => {
+      this.#measured = "";
+      this.fit();
+    };
+    addEventListener("resize", fitAgain);
+    document.fonts.addEventListener("loadingdone", fitAgain);
+  }
+
+  /** Shows the caption in the place of a sentence. */
+  showCaption() {
+    const status = this.#status;
+    if (this.#caption[0]?.parentNode !== status) status.replaceChildren(...this.#caption);
+    status.dataset.length = this.#length;
+    status.removeAttribute("data-signed");
+    this.#band.classList.remove("running");
+  }
+
+  /**
+   * Shows a sentence. Screen readers read the same one only once. While the caption `isPending`, it
+   * stays below it; in a story, only its instruction does.
+   * @type {(sentence: (string | Node)[], isPending: boolean, isStory: boolean) => void}
+   */
+  tell(sentence, isPending, isStory) {
+    const status = this.#status;
+    const stays = this.#isLong || (isPending && (this.#hasInstruction || !isStory));
+    this.#instruction.hidden = !stays;
+    this.#band.classList.add("running");
+
+    const made = status.cloneNode();
+    made.append(...sentence);
+    if (made.isEqualNode(status)) return;
+    status.replaceChildren(...made.childNodes);
+    status.toggleAttribute("data-signed", `${status.textContent}`.startsWith("✕"));
+    status.dataset.length = "1";
+  }
+
+  /** Fits the texts into the band. This comes after everything else that writes into it. */
+  fit() {
+    const band = this.#band;
+    const main = find("main");
+    const isRunning = band.matches(".running");
+    const key = isRunning ? `${document.documentElement.dataset.tab} ${main.className}` : "";
+    if (key !== this.#measured || !isRunning) {
+      band.classList.remove("steady");
+      band.style.height = "";
+      this.#status.style.fontSize = "";
+      if (isRunning) this.#keepHeight();
+      else this.#opening = band.cloneNode(true);
+    }
+    this.#measured = key;
+
+    if (!band.matches(".steady")) return this.#status.removeAttribute("tabindex");
+    shrinkToFit(this.#instruction, INSTRUCTION_SCALE_MIN);
+    shrinkToFit(this.#status, SENTENCE_SCALE_MIN);
+  }
+
+  /** Gives the band the height that it would have at the opening, in the page as it is now. */
+  #keepHeight() {
+    const [band, opening] = [this.#band, this.#opening];
+    band.before(opening);
+    band.style.display = "none";
+    const [text, picture] = [opening, find("svg.stage")].map((it) => it.getBoundingClientRect());
+    opening.remove();
+    band.style.display = "";
+
+    // Beside the picture, it can be as high as it likes.
+    if (!text.height || text.left >= picture.right || text.right <= picture.left) return;
+    band.style.height = `${text.height}px`;
+    band.classList.add("steady");
+  }
+}

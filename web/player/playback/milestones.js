@@ -1,0 +1,172 @@
+/**
+ * Turns the events between two clicks into the few that are worth a sentence.
+ *
+ * This knows no protocol. An event matters if it changes a verdict, if the protocol marks its
+ * sentence with a sign, or if it tells several actors something new. Among those, the ones that
+ * lead to the outcome come first.
+ *
+ * @import { Happening, Scene, Timeline } from "../types.js"
+ *
+ * @typedef {object} Milestone what one actor does at one moment
+ * @property {Happening[]} events
+ * @property {Happening} event the most important of them
+ * @property {string} words its sentence
+ * @property {number} weight see `WEIGHT`
+ */
+import { same } from "../simulation/evaluate.js";
+import { sentenceOf } from "../simulation/story.js";
+import { judgementsAt } from "../simulation/verdict.js";
+
+/** With its ending, a run has at most twelve steps after a click. */
+export const MILESTONES_MAX = 11;
+/** A run that has fewer milestones also tells repeats and plain changes. */
+const MILESTONES_MIN = 4;
+/** How often the same sentence is told, apart from its numbers. */
+const REPEATS_MAX = 2;
+/** How far the next milestone may be before a plain change is told, in milliseconds. */
+const SILENCE_MS_MAX = 3000;
+
+/** How much an event deserves a sentence. */
+export const WEIGHT = { none: 0, visible: 1, broadcast: 2, signed: 3, verdict: 4 };
+
+/** The sign with which a sentence begins, if any. @param {string} words */
+export const signOf = (words) => /^[✓✕⇐]/.exec(words)?.[0];
+
+/** The indexes of the registers that an event changes. @param {Happening} event */
+export const changedRegisters = ({ me, before, world }) => [...me.registers.keys()]
+  .filter((it) => !same(before.actors[me.id].registers[it], world.actors[me.id].registers[it]));
+
+/** @param {Happening} event */
+const isVisible = (event) => changedRegisters(event).some((it) => event.me.registers[it].shown);
+
+/** @type {(event: Happening, words: string) => number} */
+function weigh(event, words) {
+  const hasChanged = changedRegisters(event).length > 0;
+  if (!words || !(hasChanged || event.sent.length)) return WEIGHT.none;
+  if (signOf(words)) return WEIGHT.signed;
+  // A heartbeat goes to everybody, but changes nothing.
+  if (hasChanged && new Set(event.sent.map(({ to }) => to)).size > 1) return WEIGHT.broadcast;
+  return isVisible(event) ? WEIGHT.visible : WEIGHT.none;
+}
+
+/**
+ * Groups events by actor and moment, and weighs each group.
+ * @type {(scene: Scene, played: Timeline, events: Happening[]) => Milestone[]}
+ */
+export function weighEvents(scene, played, events) {
+  /** @type {Milestone[]} */
+  const all = [];
+  for (const event of events) {
+    const words = sentenceOf(scene, event);
+    const [weight, last] = [weigh(event, words), all.at(-1)];
+    if (last?.event.at !== event.at || last.event.me !== event.me) {
+      all.push({ events: [event], event, words, weight });
+      continue;
+    }
+    last.events.push(event);
+    if (weight > last.weight || !last.words) Object.assign(last, { event, words, weight });
+  }
+
+  /** @param {number} time */
+  const judge = (time) => `${judgementsAt(scene, played.at(time)).map(({ words }) => words)}`;
+  for (const it of all.filter(({ weight }) => weight && scene.judges.length)) {
+    if (judge(it.event.at - 1) !== judge(it.event.at)) it.weight = WEIGHT.verdict;
+  }
+
+  const { verdict } = played;
+  const decisive = verdict && all.find((it) => it.events.includes(verdict.event));
+  if (decisive) {
+    Object.assign(decisive, { event: verdict.event, words: verdict.words, weight: WEIGHT.verdict });
+  }
+  return all;
+}
+
+/**
+ * The events that have led to one, each the direct cause of the next: a message was sent before it
+ * arrived, and an actor acts because of its latest change.
+ * @type {(events: Happening[], last?: Happening) => Set<Happening>}
+ */
+function causesOf(events, last) {
+  const chain = new Set();
+  if (!last) return chain;
+  let effect = last;
+  for (const event of events.slice(0, events.indexOf(last)).reverse()) {
+    const isCause = effect.envelope ? event.sent.includes(effect.envelope)
+      : event.me === effect.me && changedRegisters(event).length > 0;
+    if (isCause) chain.add(effect = event);
+  }
+  return chain.add(last);
+}
+
+/** The sentence of a milestone without its numbers. @param {Milestone} milestone */
+const wordingOf = ({ words }) => words.replace(/\d+/g, "");
+
+/**
+ * Merges the milestones whose sentences differ only in numbers, and that follow each other within
+ * a round trip. Returns the one that stands for each such wave.
+ * @type {(scene: Scene, all: Milestone[], leads: (it: Milestone) => boolean) => Milestone[]}
+ */
+function mergeRepeats({ constants }, all, leads) {
+  /** @type {Map<string, { chosen: Milestone, at: number }>} */
+  const latest = new Map();
+  const waves = [];
+  for (const it of all) {
+    const key = wordingOf(it);
+    let wave = latest.get(key);
+    const isNew = !wave || it.event.at - wave.at > 2 * constants.latencyMs[1];
+    // What comes round again without a trace is routine, like gossip that everybody has heard.
+    if (isNew && wave && !leads(it) && !isVisible(it.event)) continue;
+    if (!wave || isNew || it.weight === WEIGHT.verdict) {
+      waves.push(wave = { chosen: it, at: 0 });
+      latest.set(key, wave);
+    } else if (leads(it) && !leads(wave.chosen) && wave.chosen.weight < WEIGHT.verdict) {
+      wave.chosen = it;
+    }
+    wave.at = it.event.at;
+  }
+  return waves.map(({ chosen }) => chosen).sort((one, other) => one.event.at - other.event.at);
+}
+
+/**
+ * Chooses what to tell of a run in which actors act by themselves.
+ * @type {(scene: Scene, all: Milestone[]) => Milestone[]}
+ */
+export function chooseMilestones(scene, all) {
+  const worthy = all.filter(({ weight }) => weight);
+  // If a message gets lost and nothing else happens, the loss is the news.
+  if (!worthy.length) return all.filter(({ event }) => event.lost).slice(0, 1);
+
+  const outcome = worthy.findLast(({ weight }) => weight === WEIGHT.verdict)
+    ?? worthy.find(({ words }) => signOf(words) === "✓") ?? worthy.at(-1);
+  const causes = causesOf(all.flatMap(({ events }) => events), outcome?.event);
+  const leads = (/** @type {Milestone} */ { events }) => events.some((it) => causes.has(it));
+  const merged = mergeRepeats(scene, worthy, leads);
+
+  /** @type {Set<Milestone>} */
+  const chosen = new Set();
+  /** @type {(most: number, isWanted: (it: Milestone) => unknown) => void} */
+  const choose = (most, isWanted) => {
+    for (const it of merged) {
+      const nSaid = [...chosen].filter((other) => wordingOf(other) === wordingOf(it)).length;
+      if (chosen.size < most && nSaid < REPEATS_MAX && isWanted(it)) chosen.add(it);
+    }
+  };
+  /** @type {(keyOf: (it: Milestone) => unknown, it: Milestone) => boolean} */
+  const isUntold = (keyOf, it) => [...chosen].every((other) => keyOf(other) !== keyOf(it));
+  const sign = (/** @type {Milestone} */ { words }) => signOf(words);
+  const rule = (/** @type {Milestone} */ { event }) => `${event.me.role} ${event.rule}`;
+
+  choose(MILESTONES_MAX, (it) => it === outcome);
+  choose(MILESTONES_MAX, (it) => it.weight === WEIGHT.verdict);
+  choose(MILESTONES_MAX, (it) => sign(it) && isUntold(sign, it));
+  choose(MILESTONES_MAX, (it) => it.weight > WEIGHT.visible && leads(it));
+  choose(MILESTONES_MAX, (it) => it.weight > WEIGHT.visible && isUntold(rule, it));
+  choose(MILESTONES_MAX, (it) => leads(it) && it.event.sent.length && isUntold(rule, it));
+  choose(MILESTONES_MIN, leads);
+  choose(MILESTONES_MIN, (it) => isUntold(rule, it));
+  choose(MILESTONES_MIN, () => true);
+  // Nobody should have to watch for long without a word, as long as there is something new to say.
+  choose(MILESTONES_MAX, (it) => isUntold(wordingOf, it) &&
+    [...chosen].every(({ event }) => Math.abs(event.at - it.event.at) > SILENCE_MS_MAX));
+  return merged.filter((it) => chosen.has(it));
+}
