@@ -15,7 +15,7 @@
     all("svg.stage [data-actor]").map((actor) => actor.textContent.replace(/\s+/g, " ")).join("|");
   const play = async () => {
     const beats = [];
-    const hasStory = scrubber.parentNode.matches(".beats");
+    const hasStory = scrubber.max > 0;
     for (let beat = 1; beat <= (hasStory ? sentences.length : 0); beat += 1) {
       scrubber.value = beat;
       scrubber.dispatchEvent(new Event("input"));

@@ -280,11 +280,11 @@ role replica
 /// Goes to the end, and counts how often the page could do something else in the meantime.
 const COUNT_EVENT_LOOP_TURNS: &str = "new Promise((done) => { let turns = 0; const status = \
     document.querySelector('[role=status]'); const turn = () => { turns += 1; \
-    if (status.textContent === 'The run was stopped after 5000 events.') done(turns); \
+    if (status.textContent.endsWith('The run was stopped after 5000 events.')) done(turns); \
     else setTimeout(turn); }; setTimeout(turn); TO_END; })";
 
-/// Goes to a late moment of the run, where many messages are in transit.
-const SEEK_LATE: &str = "((time) => { time.value = time.max * 0.6; time.dispatchEvent(new Event('input')); \
+/// Goes to the step before the ending, where many messages are in transit.
+const SEEK_LATE: &str = "((time) => { time.value = time.max - 1; time.dispatchEvent(new Event('input')); \
     })(document.querySelector('[data-do=scrubber]'))";
 
 async fn start_storm(browser: &mut Browser, folder: &std::path::Path) {
@@ -304,9 +304,8 @@ pub async fn page_stays_responsive_in_a_message_storm(browser: &mut Browser) {
     );
     start_storm(browser, &folder).await;
     let moving = "Number(document.querySelector('.stage').dataset.moving)";
-    browser
-        .wait_for("document.querySelector('[data-do=scrubber]').max > 1000")
-        .await;
+    let to_end = COUNT_EVENT_LOOP_TURNS.replace("TO_END", SEEK_TO_END);
+    browser.eval(&to_end).await;
     browser.eval(SEEK_LATE).await;
     browser.wait_for(&format!("{moving} > 300")).await;
     let seen = format!(
@@ -323,9 +322,7 @@ pub async fn page_stays_responsive_in_a_message_storm(browser: &mut Browser) {
     // A seek makes the page simulate the rest of the run, which a slow test would not see.
     browser.open("about:blank").await;
     start_storm(browser, &folder).await;
-    let turns = browser
-        .eval(&COUNT_EVENT_LOOP_TURNS.replace("TO_END", SEEK_TO_END))
-        .await;
+    let turns = browser.eval(&to_end).await;
     assert!(turns.as_u64() > Some(3), "the page was awake {turns} times");
     let steps = browser
         .eval("document.querySelectorAll('.story li').length")

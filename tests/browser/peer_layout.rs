@@ -211,7 +211,7 @@ pub async fn moving_messages_rarely_cover_a_text(browser: &mut Browser) {
                 .wait_for("document.documentElement.hasAttribute('data-ready')")
                 .await;
             if browser
-                .eval("!!document.querySelector('.scrubber.beats')")
+                .eval("document.querySelector('[data-do=scrubber]')?.max > 0")
                 .await
                 != json!(true)
             {

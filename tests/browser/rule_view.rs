@@ -150,9 +150,10 @@ pub async fn lanes_beside_the_rule_are_whole(browser: &mut Browser) {
     browser.set_viewport(1280, 720).await;
     open_at_beat(browser, browser.shipped_deck_dir(), 22, 6).await;
     browser.press_keys("c").await;
-    browser
-        .wait_for("!!document.querySelector('.cropped') && !document.getAnimations().length")
-        .await;
+    // The ring of the next click pulses for ever.
+    let is_cropped = "!!document.querySelector('.cropped') && \
+        document.getAnimations().every((it) => it.animationName === 'pulse')";
+    browser.wait_for(is_cropped).await;
     let are_in_view = "(() => {
         const { left, width } = document.querySelector('svg.stage').getBoundingClientRect();
         const part = document.querySelector('main').style.getPropertyValue('--crop-right');

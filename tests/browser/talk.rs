@@ -65,11 +65,6 @@ impl Talk<'_> {
         let mut seen = Vec::new();
         let begun = Instant::now();
         while begun.elapsed() < TIMEOUT {
-            // The windows agree on the run but not on the current time, so we take both to the end
-            // of the run. A story stops by itself at the end of its beat.
-            let end = "((time) => { if (time && !time.closest('.beats') && time.value !== time.max) { time.value = time.max; \
-                       time.dispatchEvent(new Event('input')); } })(document.querySelector('[data-do=scrubber]'))";
-            self.eval_in_frame(&self.audience, end).await;
             tokio::time::sleep(Duration::from_millis(60)).await;
             let one = self.eval_in_frame(&self.audience, FRAME_STATE).await;
             let other = self.eval_in_frame(&self.presenter, FRAME_STATE).await;

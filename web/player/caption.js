@@ -72,14 +72,14 @@ export function wordsOf(scene, run, moment, knower) {
   }
 
   const own = !knower && ownSentence(run);
+  const { size } = moment.flying;
+  const note = size > MESSAGES_MAX ? counted(word("under_way"), size, { max: MESSAGES_MAX }) : "";
   if (own) {
-    const { size } = moment.flying;
-    const note = size > MESSAGES_MAX ? counted(word("under_way"), size, { max: MESSAGES_MAX }) : "";
     if (own.note || note) return withNote(own.words, own.note || note);
     return withDoubt(scene, own.words, own.event ? [own.event] : []);
   }
   // Between two milestones, there is only the picture.
-  if (run.moves && !knower && run.isOwn()) return "";
+  if (run.moves && !knower && run.isOwn()) return note && withNote("", note);
 
   const event = eventOf(scene, run, knower);
   const together = moment.past.filter(({ at, me }) => at === event?.at && me === event.me);
