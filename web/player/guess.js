@@ -15,7 +15,7 @@ import { endOf, telling } from "./simulation/story_timing.js";
 import { playRun } from "./simulation/timeline.js";
 
 /**
- * Whether the reader's run has come to the same as the story, so that it answers the question.
+ * Whether the reader's run has the same result as the story, so that it answers the question.
  * @type {(scene: Scene, run: Run, story: Story) => boolean}
  */
 function endsLikeStory(scene, run, story) {

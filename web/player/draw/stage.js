@@ -38,7 +38,7 @@ export class Stage {
   /** The event that the sentence of such a run is about. @type {Happening | undefined} */
   milestone;
   /**
-   * What a click can do to each actor, and the actor that leads on.
+   * What a click can do to each actor, and the actor to click next.
    * @type {() => { acts: Act[][], lead?: Actor }}
    */
   offers = () => ({ acts: [] });
@@ -371,7 +371,7 @@ export class Stage {
     const own = beat && this.subject ? arrivalsOf(this.subject, recent).filter(isSeen) : [];
     if (own.length) return own;
 
-    // In free play, arrows would be a trace of everything, unless nothing moves.
+    // In the reader's own run, arrows would be a trace of everything, unless nothing moves.
     const causes = beat || still.matches ? sinceLastPause(recent, constants.travelMs) : [];
     const weigh = (/** @type {Happening} */ event) => this.#weigh(event, this.#sentence, beat);
     const hasSubject = !!beat && (beat[1].length > 0 || !!find(".fresh", this.#svg));

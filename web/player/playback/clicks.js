@@ -110,7 +110,7 @@ function findLead(ready, { past, world, flying }) {
 }
 
 /**
- * What a click can do to each actor, and the actor that leads on. While a beat plays, actors can do
+ * What a click can do to each actor, and the actor to click next. While a beat plays, actors can do
  * what they can at its end, the time `soon`.
  * @type {(scene: Scene, run: Run, soon?: number) => { acts: Act[][], lead: Actor | undefined }}
  */

@@ -156,6 +156,7 @@ export function chooseMilestones(scene, all) {
   const sign = (/** @type {Milestone} */ { words }) => signOf(words);
   const rule = (/** @type {Milestone} */ { event }) => `${event.me.role} ${event.rule}`;
 
+  // The places are few, so the most important kinds take theirs first.
   choose(MILESTONES_MAX, (it) => it === outcome);
   choose(MILESTONES_MAX, (it) => it.weight === WEIGHT.verdict);
   choose(MILESTONES_MAX, (it) => sign(it) && isUntold(sign, it));

@@ -170,7 +170,7 @@ export class Run {
     return next;
   }
 
-  /** What a click can do to each actor, and the actor that leads on. */
+  /** What a click can do to each actor, and the actor to click next. */
   offers() {
     return offersOf(this.#scene, this, this.#endOfPlayingBeat());
   }
