@@ -169,7 +169,7 @@ fn encoding_errors_have_a_location() {
 }
 
 #[test]
-fn a_conflict_between_a_scene_and_a_slide_shows_both_locations() {
+fn a_rows_own_scene_comes_first_and_a_misspelt_one_is_reported() {
     let table = format!(
         "{}0\tA\tB\t1\t0\t1\t0\tone\n1\tC\tD\t1\t1\t1\t0\ttow\n",
         HEADER.replace('\n', "\tscene:string\n")
@@ -310,7 +310,7 @@ fn every_error_in_scenes_has_a_location_and_a_hint() {
         ),
         (
             "scenes-no-such-slide",
-            "[scene.a]\nslides = [0, 24]\ncast = { client = 1 }\n",
+            "[scene.a]\nslides = [24]\ncast = { client = 1 }\n",
         ),
         (
             "scenes-registers",
@@ -525,7 +525,6 @@ fn every_error_in_a_playable_scene_has_a_location_and_a_hint() {
 fn every_error_in_settings_and_templates_has_a_location_and_a_hint() {
     let table = format!("{HEADER}0\tA\tB\t1\t0\t1\t0\n");
     for (name, settings) in [
-        ("deck-no-title", "language = \"en\"\n"),
         (
             "deck-control",
             "title = \"A\\u0000deck\"\nauthor = \"\\u001b[2J\"\n",

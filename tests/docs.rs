@@ -583,6 +583,13 @@ fn copy_quick_deck(to: &Path) {
         let budget = "budget = { states = 100, orders = 10 }\nprotocol =";
         format!("[scene.{}", large.replacen("protocol =", budget, 1))
     });
+    // The other scenes are gone, so the rows must not name them.
+    change(to.join("slides.tsv"), &|text| {
+        let rows = text
+            .lines()
+            .map(|row| row.rsplit_once('\t').expect("it has cells").0);
+        rows.map(|row| format!("{row}\n")).collect()
+    });
     change(to.join("deck.toml"), &|text| {
         text.replace("picture = \"broadcast\"\n", "")
     });

@@ -340,7 +340,7 @@ fn no_text_gets_lost() {
     assert_eq!(now, longer.replace("A caption", "Mine"));
 
     // A text with an error is not written.
-    let response = watched.set_text_by_label("one.html", "text", "A [link](nowhere.html)");
+    let response = watched.set_text_by_label("one.html", "text", "A [link](nowhere.pdf)");
     assert!(
         response["error"]["problems"][0]["file"].is_string(),
         "{response}"
@@ -829,7 +829,7 @@ fn a_problem_names_its_file_its_line_and_its_slide() {
         (
             json!({
                 "do": "set_text", "page": "one.html", "spot": caption["spot"],
-                "before": caption["written"], "text": "A [link](nowhere.html)",
+                "before": caption["written"], "text": "A [link](nowhere.pdf)",
             }),
             "slides.csv",
             3,

@@ -79,7 +79,7 @@ fn an_error_in_another_row_stops_no_typing_but_a_new_error_does() {
     change_table(&mut workspace, "\tb", "\t<div>b</div>");
 
     save(&mut workspace, &set_cell_request(&slide, "title", "First"));
-    let broken = set_cell_request(&slide, "subtitle", "[a](nowhere.html)");
+    let broken = set_cell_request(&slide, "subtitle", "[a](nowhere.pdf)");
     let response = refuse(&mut workspace, &broken);
     assert!(first_problem(&response).contains("nowhere"), "{response}");
 

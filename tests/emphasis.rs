@@ -126,9 +126,11 @@ fn a_role_that_must_be_clicked_can_only_be_hidden_if_a_story_does_that() {
     let (without_story, _) = scene.split_once("story").expect("it has one");
     let (site, messages) = try_build(&make_deck(COMMITTEE, without_story, ""));
     assert!(
-        site.is_none() && messages.contains("readers must click"),
+        messages.contains("warning: readers must click"),
         "{messages}"
     );
+    let page = page_html(&site.expect("it builds"), "index.html");
+    assert!(page.contains("data-actor=\"chair 1\""));
     assert!(messages.contains("`start`"), "{messages}");
 }
 

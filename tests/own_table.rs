@@ -2,8 +2,10 @@
 
 use crate::command::{create_temp_deck, run_synod, stdout_and_stderr};
 use crate::deck::{build_or_panic, make_inputs, page_html, try_build};
+use crate::page::read_deck;
 use std::fs;
-use synod::site::Inputs;
+use std::path::Path;
+use synod::site::{Inputs, Site};
 
 /// Returns a deck with this table, whose slide 1 plays a scene with these further keys.
 fn deck_with(table: &str, keys: &str) -> Inputs {
@@ -33,6 +35,123 @@ fn an_inserted_row_keeps_the_pictures_in_place_or_warns() {
         "last-state = 2",
     ] {
         assert!(messages.contains(part), "{messages}");
+    }
+}
+
+/// Builds the Paxos deck after `edit` has changed its rows, of which the first is the header.
+fn build_edited_paxos(edit: impl FnOnce(&mut Vec<String>)) -> (Site, String) {
+    let mut deck = read_deck(&Path::new(env!("SYNOD_ROOT")).join("content"));
+    let table = String::from_utf8_lossy(&deck.content.files["slides.tsv"]);
+    let mut rows: Vec<String> = table.lines().map(String::from).collect();
+    edit(&mut rows);
+    (deck.content.files).insert("slides.tsv".into(), rows.join("\n").into());
+    let (site, messages) = try_build(&deck);
+    (site.unwrap_or_else(|| panic!("{messages}")), messages)
+}
+
+fn has_picture(site: &Site, page: &str) -> bool {
+    page_html(site, page).contains("id=\"picture\"")
+}
+
+#[test]
+fn deleted_rows_get_one_warning_and_links_to_them_become_text() {
+    let (site, messages) = build_edited_paxos(|rows| {
+        rows.retain(|row| !["7\t", "15\t", "23\t"].iter().any(|it| row.starts_with(it)));
+        rows.push("\tThanks\t[Back](23.html)".into());
+    });
+    assert!(messages.ends_with("1 warning\n"), "{messages}");
+    assert!(messages.contains("`primary-crashed`, `prepare` and `automatic`"));
+
+    let demo = page_html(&site, "21.html");
+    assert!(demo.contains("go back to <a>prepare</a>, <a href=\"17.html\">accept</a>"));
+    // The new row takes over neither the picture of the last one nor the links to it.
+    assert!(!has_picture(&site, "24.html"));
+    assert!(!page_html(&site, "24.html").contains("html\">Back</a>"));
+    assert!(!site.files.contains_key("23.html"));
+}
+
+#[test]
+fn a_moved_row_gets_a_remedy_that_works() {
+    let pages = |site: &Site| [11, 12].map(|it| site.slides[it].page.clone());
+    let (site, messages) = build_edited_paxos(|rows| rows.swap(12, 13));
+    assert_eq!(pages(&site), ["11.html", "12.html"]);
+    assert!(
+        messages.contains("rename the column `state` to `page`"),
+        "{messages}"
+    );
+
+    let (site, messages) = build_edited_paxos(|rows| {
+        rows.swap(12, 13);
+        rows[0] = rows[0].replacen("state", "page", 1);
+    });
+    assert_eq!(
+        (pages(&site), &*messages),
+        (["12.html", "11.html"].map(String::from), "")
+    );
+}
+
+#[test]
+fn the_pictures_of_our_table_follow_their_texts_when_rows_are_renumbered() {
+    let (site, messages) = build_edited_paxos(|rows| {
+        rows.insert(12, "\tA break\tCoffee".into());
+        for (state, row) in rows[1..].iter_mut().enumerate() {
+            *row = format!("{state}\t{}", row.split_once('\t').expect("it has cells").1);
+        }
+    });
+    assert_eq!(messages, "");
+    assert!(!has_picture(&site, "11.html"));
+    let acceptors = page_html(&site, "13.html");
+    assert!(acceptors.contains("Acceptors vote") && acceptors.contains("says: “a majority”"));
+    assert!(acceptors.contains("<a href=\"23.html\">demo with three"));
+}
+
+#[test]
+fn a_moved_cover_still_plays() {
+    let (site, _) = build_edited_paxos(|rows| rows.insert(1, "\tWelcome\tSit down".into()));
+    assert!(page_html(&site, "0.html").contains("data-actor=\"client 1\""));
+}
+
+#[test]
+fn a_copied_row_stays_where_it_is_pasted_and_keeps_its_picture() {
+    let table = "state,title,subtitle\n0,A,a\n1,B,b\n2,C,c\n1,B,b";
+    let mut inputs = deck_with(table, "");
+    inputs.content.files.remove("deck.toml");
+    let (site, messages) = try_build(&inputs);
+    assert!(messages.contains("two rows have the state 1"), "{messages}");
+
+    let site = site.expect("it builds");
+    let pages: Vec<&str> = site.slides.iter().map(|it| &*it.page).collect();
+    assert_eq!(pages, ["index.html", "1.html", "2.html", "pay.html"]);
+    assert!(has_picture(&site, "1.html") && has_picture(&site, "pay.html"));
+}
+
+#[test]
+fn a_table_on_another_topic_gets_none_of_our_pictures() {
+    let table = ["title\tsubtitle", "Bread\ta", "Flour\tb"].map(String::from);
+    let (site, messages) = build_edited_paxos(|rows| *rows = table.into());
+    assert!(messages.ends_with("1 warning\n"), "{messages}");
+    assert!(!has_picture(&site, "index.html") && !has_picture(&site, "2.html"));
+}
+
+#[test]
+fn without_stories_each_row_is_one_slide() {
+    // Raft has runs that a search has found, clocks have sequence diagrams, and both have exercises.
+    for folder in ["content", "lessons/raft", "lessons/clocks"] {
+        let mut deck = read_deck(&Path::new(env!("SYNOD_ROOT")).join(folder));
+        (deck.content.files).insert("deck.toml".into(), "stories = false\ntitle = \"A\"".into());
+        let site = try_build(&deck).0.expect("it builds");
+        let mut n_playing = 0;
+        for slide in site.slides.iter().filter(|it| !it.is_exercise) {
+            let page = page_html(&site, &slide.page);
+            if page.contains("type=\"application/json\" id=\"scene\"") {
+                n_playing += 1;
+                assert_eq!(slide.n_steps, 0, "{folder} {}", slide.page);
+                assert!(!page.contains("<ol id=\"told\"") && !page.contains("class=\"guess\""));
+            }
+        }
+        assert!(n_playing > 5, "{folder}");
+        let sentence = "The server adds 10, and replies";
+        assert!(site.files.values().all(|it| !it.text().contains(sentence)));
     }
 }
 
@@ -85,13 +204,13 @@ fn delays_are_a_range() {
 }
 
 #[test]
-fn importing_a_table_says_where_it_belongs() {
+fn importing_a_table_says_how_to_build_it() {
     let folder = create_temp_deck();
     fs::write(folder.path().join("mine.tsv"), "title\tsubtitle\nA\tB\n").expect("it is written");
     let output = run_synod(folder.path(), &["import", "mine.tsv"]);
     let (_, message) = stdout_and_stderr(&output);
     assert!(
-        !output.status.success() && message.contains("content/slides.tsv"),
+        !output.status.success() && message.contains("synod build \"mine.tsv\""),
         "{message}"
     );
     assert!(!folder.path().join("mine").exists());

@@ -195,9 +195,9 @@ fn acceptors_that_have_not_voted_break_no_claim_about_votes() {
         "scenes.toml".to_string(),
         reference_runs::LARGE_SCENES.replace(" @ 0ms", "").into(),
     );
-    deck.content
-        .files
-        .insert("deck.toml".to_string(), "title = \"A\"\n".into());
+    deck.content.files.remove("deck.toml");
+    let table = "state,title,subtitle\n22,A,\n23,B,\n";
+    deck.content.files.insert("slides.tsv".into(), table.into());
     let scenes = read_clean_content("a deck with many actors", &deck).scenes;
     let play = find_play_of_slide(&scenes, 23);
     let lacks = |it: &&Play| it.variant_label.as_deref() == Some("keep-vote");

@@ -31,6 +31,7 @@ fn summarize_slides(states: &[&str]) -> Vec<String> {
     let table = HEADER.to_string() + &rows.collect::<String>();
     let mut found = Diagnostics::new();
     let slides = parse_slide_table(table.as_bytes(), &mut found);
+    found.retain(|it| !it.message.contains("sorted by `state`"));
     assert_eq!(found, [], "{states:?}");
     slides
         .iter()
@@ -329,7 +330,17 @@ fn a_link_leads_to_a_slide_by_its_page_its_number_or_its_scene() {
             "{HEADER}3\tA\t[x]({link})\t1\t1\t1\t0\n5\tB\t\t1\t1\t1\t0\n7\tC\t\t1\t1\t1\t0\n"
         );
         let (site, messages) = try_build(&make_inputs(table.as_bytes(), scenes));
-        assert_eq!(site.is_some(), expected.is_some(), "{link}: {messages}");
+        assert_eq!(
+            messages.is_empty(),
+            expected.is_some(),
+            "{link}: {messages}"
+        );
+        // Only what cannot be the name of a slide is an error.
+        assert_eq!(
+            site.is_none(),
+            ["5.htm", "/5.html"].contains(&link),
+            "{link}"
+        );
         if let (Some(site), Some(expected)) = (site, expected) {
             let page = page_html(&site, "index.html");
             assert!(

@@ -169,7 +169,7 @@ fn a_translation_has_its_own_mistakes() {
             .as_bytes(),
         "",
     );
-    let table = b"text\ttranslation\nLook.\tSieh [dort](nirgends).\n".to_vec();
+    let table = b"text\ttranslation\nLook.\tSieh [dort](nirgends.pdf).\n".to_vec();
     deck.content
         .files
         .insert("translations/de.tsv".to_string(), table);

@@ -397,8 +397,8 @@ mod tests {
 
     #[test]
     fn a_warning_does_not_excuse_an_error_with_the_same_message() {
-        let warned = "title\tsubtitle\n[a](a.html)\t\n";
-        let broken = "title\tsubtitle\n[a](a.html)\t[a](a.html)\n";
+        let warned = "title\tsubtitle\n[a](a.pdf)\t\n";
+        let broken = "title\tsubtitle\n[a](a.pdf)\t[a](a.pdf)\n";
         let mut workspace = workspace(SLIDES);
         assert!(save_slides(&mut workspace, SLIDES, warned));
         assert!(!save_slides(&mut workspace, warned, broken));
@@ -409,11 +409,11 @@ mod tests {
         let slides = "state\ttitle\tsubtitle\n1\tOne\tText\n2\tTwo\t\n";
         let mut workspace = workspace(slides);
         workspace.update_inputs(|deck| {
-            let table = "text\ttranslation\nText\t[Zwei](2.html)\n";
+            let table = "text\ttranslation\nText\tWort\nOther\t<div>\n";
             (deck.content.files).insert("translations/de.tsv".into(), table.into());
         });
-        let without_target = slides.replace("2\t", "3\t");
-        assert!(!save_slides(&mut workspace, slides, &without_target));
+        let badly_translated = slides.replace("Text", "Other");
+        assert!(!save_slides(&mut workspace, slides, &badly_translated));
         let harmless = slides.replace("Two", "Three");
         assert!(save_slides(&mut workspace, slides, &harmless));
 
@@ -431,38 +431,37 @@ mod tests {
                 .handle_request(request.as_bytes(), &mut |_| Ok(()))
                 .1
         };
-        let broken = "title\tsubtitle\nOne\t[a](a.html)\n";
+        let broken = "title\tsubtitle\nOne\t[a](a.pdf)\n";
         let mut repaired = workspace(broken);
         assert!(save_slides(&mut repaired, broken, SLIDES) && undo(&mut repaired));
 
         let slides = "title\tsubtitle\nOne\tText\n";
-        let mut linked = workspace(slides);
+        let mut translated = workspace(slides);
         assert!(save_slides(
-            &mut linked,
+            &mut translated,
             slides,
-            &format!("{slides}Two\t\n")
+            &slides.replace("Text", "Other")
         ));
-        let page = linked.parsed_deck().slides()[1].page.clone();
-        linked.update_inputs(|deck| {
-            let table = format!("text\ttranslation\nText\t[Zwei]({page})\n");
+        translated.update_inputs(|deck| {
+            let table = "text\ttranslation\nText\t<div>\n";
             (deck.content.files).insert("translations/de.tsv".into(), table.into());
         });
-        assert!(!undo(&mut linked));
+        assert!(!undo(&mut translated));
     }
 
     #[test]
     fn a_broken_deck_can_be_repaired_one_error_at_a_time() {
-        let broken = "title\tsubtitle\nOne\t[a](a.html)\nTwo\t[b](b.html)\n";
+        let broken = "title\tsubtitle\nOne\t[a](a.pdf)\nTwo\t[b](b.pdf)\n";
         let mut workspace = workspace(broken);
         assert!(!save_slides(
             &mut workspace,
             broken,
-            &broken.replace("a.html", "c.html")
+            &broken.replace("a.pdf", "c.pdf")
         ));
         assert!(save_slides(
             &mut workspace,
             broken,
-            &broken.replace("[a](a.html)", "")
+            &broken.replace("[a](a.pdf)", "")
         ));
     }
 }

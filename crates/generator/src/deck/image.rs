@@ -117,7 +117,7 @@ fn find_image_file<'f>(
     let error = |message: &str, help: &str| Err((format!("`{name}` {message}"), help.into()));
 
     if path.contains("//") || path.starts_with("data:") {
-        let help = "save the image next to `slides.tsv`, and use its file name instead";
+        let help = "save the image next to the table of slides, and use its file name instead";
         return error(
             "is a URL, but slides can only use image files in the deck",
             help,
@@ -125,7 +125,7 @@ fn find_image_file<'f>(
     }
     // A colon belongs to a drive letter or to a scheme such as `file:`.
     if path.starts_with('/') || path.contains(':') || path.split('/').any(|part| part == "..") {
-        let help = "copy the image into the deck's folder, next to `slides.tsv`";
+        let help = "copy the image into the deck's folder, next to the table of slides";
         return error("is outside the deck's folder", help);
     }
     if !has_image_extension(path) {
@@ -135,7 +135,7 @@ fn find_image_file<'f>(
     let depth = path.matches('/').count();
     if depth > DEPTH_MAX {
         let message = format!("is more than {DEPTH_MAX} folders deep");
-        return error(&message, "move it closer to `slides.tsv`");
+        return error(&message, "move it closer to the table of slides");
     }
 
     files.get(path).map(Vec::as_slice).ok_or_else(|| {

@@ -5,6 +5,7 @@
 //! panics.
 
 pub mod caption;
+mod cells;
 pub mod code;
 pub mod columns;
 mod filler;
@@ -25,11 +26,13 @@ mod pseudocode;
 mod punctuation;
 mod quotes;
 pub mod raster_image;
+mod row_order;
 mod sanitizer;
 pub mod settings;
 pub mod slide_scenes;
 pub mod slides;
 mod svg_image;
+pub(crate) mod title;
 
 pub use columns::Group;
 pub use sanitizer::ROLES;

@@ -20,7 +20,7 @@ const TEXT_BYTES_MAX: usize = 10_000;
 /// The settings from `deck.toml`.
 #[derive(Debug)]
 pub struct Settings {
-    /// The title of the deck.
+    /// The title of the deck. If the file has none, loading the deck takes it from the table.
     pub title: String,
     /// One or two sentences for the cover and for search engines; may be empty.
     pub description: String,
@@ -48,6 +48,8 @@ pub struct Settings {
     pub macros: Macros,
     /// Whether readers may change a copy of the deck.
     pub is_editable: bool,
+    /// Whether slides have the stories and guesses of their scenes.
+    pub has_stories: bool,
     /// The names and looks of roles, in the order written.
     pub roles: Vec<RoleSettings>,
     /// The colours and forms of values, in the order written.
@@ -109,8 +111,8 @@ impl Settings {
     }
 }
 
-/// Parses `deck.toml`. `themes` and `languages` list the available ones. Returns `None` if the
-/// title is missing.
+/// Parses `deck.toml`. `themes` and `languages` list the available ones. Returns `None` if it is
+/// not valid TOML.
 pub fn parse_deck_settings(
     source: &Arc<Source>,
     themes: &[&str],
@@ -120,7 +122,6 @@ pub fn parse_deck_settings(
     toml_reader::parse(source, diagnostics, |keys| {
         parse_settings_table(keys, themes, languages)
     })
-    .flatten()
 }
 
 /// Reports a text that is too long to be on every page.
@@ -135,8 +136,8 @@ fn parse_settings_table(
     mut keys: TableReader<'_>,
     themes: &[&str],
     languages: &[&str],
-) -> Option<Settings> {
-    let (reader, start) = (keys.reader, keys.span().clone());
+) -> Settings {
+    let reader = keys.reader;
     let title = keys.take_string("title");
     let description = keys.take_string("description");
     let learn = keys.take_string_or_strings("learn");
@@ -151,6 +152,7 @@ fn parse_settings_table(
         .take_string("macros")
         .map(|it| parse_macros(reader, &it));
     let change = keys.take_bool("change");
+    let has_stories = !keys.contains_key("stories") | keys.take_bool("stories");
     let address = keys.take_string("address");
     let address = address.map(|address| parse_deck_url(reader, &address));
 
@@ -187,18 +189,10 @@ fn parse_settings_table(
     if let Some(theme) = &theme {
         check_theme_exists(reader, theme, themes);
     }
-    let Some(title) = title.filter(|title| !title.value.trim().is_empty()) else {
-        reader.error(
-            &start,
-            "the deck has no title",
-            "add a line like `title = \"Paxos\"`",
-        );
-        return None;
-    };
 
     let value = |spanned: Option<Spanned<String>>| spanned.map(|spanned| spanned.value);
-    Some(Settings {
-        title: title.value,
+    Settings {
+        title: value(title).unwrap_or_default(),
         description: value(description).unwrap_or_default(),
         learn: learn.into_iter().map(|point| point.value).collect(),
         prerequisites: needs,
@@ -212,11 +206,12 @@ fn parse_settings_table(
         footer,
         macros: macros.unwrap_or_default(),
         is_editable: change,
+        has_stories,
         roles,
         values: values
             .map(|(word, style)| ValueSetting { word, style })
             .collect(),
-    })
+    }
 }
 
 fn parse_macros(reader: &Reader, text: &Spanned<String>) -> Macros {

@@ -1,9 +1,11 @@
 //! Determines which scene each slide shows: its row names the scene, or the scene lists its slides.
 
-use crate::diagnostic::{Diagnostic, Diagnostics, Source, suggest, truncate_for_message};
+use crate::deck::cells::non_empty_cell;
+use crate::deck::columns::SlideColumn;
+use crate::deck::row_order::NumberedRow;
+use crate::diagnostic::{Diagnostic, Diagnostics, suggest, truncate_for_message};
 use crate::table::toml_reader::Spanned;
-use crate::table::tsv::Cell;
-use std::collections::btree_map::Entry;
+use crate::table::tsv::{Cell, Table};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The scenes that slides can show.
@@ -17,58 +19,84 @@ pub struct SceneNames<'a> {
     pub last_state: Option<Spanned<u32>>,
 }
 
-/// Returns the scene name for each slide number that has one. `scene_cells` has the slides whose
-/// rows name a scene.
-pub fn assign_scenes_to_slides<'a>(
+/// Returns the name of the scene for each state that has one. A row's own `scene` cell comes first.
+pub(super) fn assign_scenes_to_slides<'a>(
     scenes: &SceneNames<'a>,
-    scene_cells: Vec<(u32, Cell<'a>)>,
+    table: &'a Table,
+    rows: &[NumberedRow<'a>],
     diagnostics: &mut Diagnostics,
 ) -> BTreeMap<u32, &'a str> {
-    let names: BTreeSet<&str> = scenes.slides.iter().map(|(name, _)| *name).collect();
-    let mut assigned = BTreeMap::new();
-    // While scenes are missing, an unknown name need not be wrong.
-    let scene_cells = if scenes.is_complete {
-        ignore_unrelated_scene_column(scene_cells, &names, diagnostics)
-    } else {
-        scene_cells
-    };
+    let mut assigned = read_scene_column(scenes, table, rows, diagnostics);
+    let lists = index_slide_lists(scenes, diagnostics);
 
-    for (number, Cell { text, span }) in scene_cells {
-        let name = text.trim();
-        if scenes.is_complete && !names.contains(name) {
+    // Without numbers, rows count from 1. If the lists need others, the table is for another talk.
+    let is_foreign = scenes.last_state.is_some()
+        && rows.iter().all(|row| row.written.is_none())
+        && (lists.keys()).any(|it| !(1..=rows.len()).contains(&(*it as usize)));
+    let listed = rows.iter().filter(|_| !is_foreign).filter_map(|row| {
+        let number = row.written.as_ref().map_or(row.state, |it| it.value);
+        Some((row.state, lists.get(&number)?.value))
+    });
+    let (named, unnamed): (Vec<_>, Vec<_>) = listed.partition(|it| assigned.contains_key(&it.0));
+
+    // Scenes may serve two tables: one that names them, and one that only has numbers. In the
+    // first, an empty cell means no picture, whatever number its row has been given.
+    if named.len() <= unnamed.len() {
+        assigned.extend(unnamed);
+        if !lists.is_empty() && table.header_span(SlideColumn::State.name()).is_some() {
+            diagnostics.extend(renumbering_warning(scenes, rows));
+        }
+    }
+    assigned
+}
+
+/// Returns the scenes that rows name, by state. Reports unknown ones.
+fn read_scene_column<'a>(
+    scenes: &SceneNames<'a>,
+    table: &'a Table,
+    rows: &[NumberedRow<'a>],
+    diagnostics: &mut Diagnostics,
+) -> BTreeMap<u32, &'a str> {
+    let cells = rows.iter().filter_map(|it| {
+        let cell = non_empty_cell(table, it.row, SlideColumn::Scene)?;
+        Some((it.state, cell))
+    });
+    let mut cells: Vec<(u32, Cell<'a>)> = cells.collect();
+
+    // While scenes are missing, an unknown name need not be wrong.
+    if scenes.is_complete {
+        let names: BTreeSet<&str> = scenes.slides.iter().map(|(name, _)| *name).collect();
+        cells = ignore_unrelated_scene_column(cells, &names, diagnostics);
+        for (_, cell) in cells.iter().filter(|it| !names.contains(it.1.text.trim())) {
+            let name = cell.text.trim();
             let message = format!("unknown scene `{}`", truncate_for_message(name));
             let remedy = suggest::unknown_name_help(name, names.iter().copied());
-            diagnostics.push(Diagnostic::error(span.clone(), message).help(remedy));
+            diagnostics.push(Diagnostic::error(cell.span.clone(), message).help(remedy));
         }
-        assigned.insert(number, Spanned { value: name, span });
     }
+    let names = cells.into_iter().map(|it| (it.0, it.1.text.trim()));
+    names.collect()
+}
 
+/// Returns the scene that lists each number in its `slides`. Reports a number that two list.
+fn index_slide_lists<'a>(
+    scenes: &SceneNames<'a>,
+    diagnostics: &mut Diagnostics,
+) -> BTreeMap<u32, Spanned<&'a str>> {
+    let mut lists = BTreeMap::new();
     for (name, slides) in &scenes.slides {
         for slide in *slides {
-            match assigned.entry(slide.value) {
-                Entry::Vacant(vacant) => {
-                    vacant.insert(Spanned {
-                        value: name,
-                        span: slide.span.clone(),
-                    });
-                }
-                Entry::Occupied(first) if first.get().value != *name => diagnostics.push(
-                    Diagnostic::error(
-                        slide.span.clone(),
-                        format!("slide {} has two scenes", slide.value),
-                    )
-                    .with_related_span(first.get().span.clone(), "first assigned here")
-                    .help("keep one of them"),
-                ),
-                Entry::Occupied(_) => {}
+            let (value, span) = (*name, slide.span.clone());
+            let first = lists.entry(slide.value).or_insert(Spanned { value, span });
+            if first.value != *name {
+                let message = format!("slide {} has two scenes", slide.value);
+                let error = Diagnostic::error(slide.span.clone(), message)
+                    .with_related_span(first.span.clone(), "first assigned here");
+                diagnostics.push(error.help("keep one of them"));
             }
         }
     }
-
-    assigned
-        .into_iter()
-        .map(|(number, scene)| (number, scene.value))
-        .collect()
+    lists
 }
 
 /// Returns `scene_cells`, or warns and returns nothing if no cell even resembles a scene name. Such
@@ -93,72 +121,27 @@ fn ignore_unrelated_scene_column<'a>(
         "unknown scene `{}`",
         truncate_for_message(first.text.trim())
     );
-    let help = "the `scene` column names the scene that a slide shows; if you use this column for \
-                something else, rename it";
+    let help = "the `scene` column names a picture in the deck's scenes.toml; if you use this \
+                column for something else, rename it";
     diagnostics.push(Diagnostic::warning(first.span.clone(), message).help(help));
     Vec::new()
 }
 
-/// Reports each slide that a scene lists although it is not among the `slide_numbers` of `table`.
-pub fn report_unknown_slides(
-    scenes: &SceneNames<'_>,
-    slide_numbers: &BTreeSet<u32>,
-    table: &Source,
-    diagnostics: &mut Diagnostics,
-) {
-    for slide in scenes.slides.iter().flat_map(|(_, slides)| *slides) {
-        let (number, path) = (slide.value, &table.path);
-        if !slide_numbers.contains(&number) {
-            let message = format!("there is no slide {number}");
-            let help = format!(
-                "add a row {number} to {path}, or {}",
-                suggest_slide_numbers(slide_numbers)
-            );
-            diagnostics.push(Diagnostic::error(slide.span.clone(), message).help(help));
-        }
-    }
-}
-
-/// Warns if the `highest` state of the table suggests that its rows have been renumbered. Scenes
-/// that list their slides stay with the numbers, and would appear under the wrong texts.
-pub fn warn_if_renumbered(
-    scenes: &SceneNames<'_>,
-    highest: Spanned<u32>,
-    diagnostics: &mut Diagnostics,
-) {
-    let uses_numbers = scenes.slides.iter().any(|(_, slides)| !slides.is_empty());
-    let Spanned { value: state, span } = highest;
-    let Some(last) = scenes
-        .last_state
-        .as_ref()
-        .filter(|last| uses_numbers && last.value < state)
-    else {
-        return;
-    };
+/// Returns a warning if the highest state suggests that the rows have been renumbered. Scenes that
+/// list their slides stay with the numbers, and would appear under the wrong texts.
+fn renumbering_warning(scenes: &SceneNames<'_>, rows: &[NumberedRow<'_>]) -> Option<Diagnostic> {
+    let numbers = rows.iter().filter_map(|it| it.written.as_ref());
+    let Spanned { value: state, span } = numbers.max_by_key(|it| it.value)?;
+    let last = scenes.last_state.as_ref().filter(|it| it.value < *state)?;
 
     let message = format!(
         "pictures may be on the wrong slides: the states go up to {state}, but scenes expect {}",
         last.value
     );
     let help = format!(
-        "a picture stays with its number, so give the rows their old numbers, and leave the \
-         `state` of a new row empty; or check `slides` in scenes.toml, and set \
-         `last-state = {state}`"
+        "to keep each picture with its text, name its scene in a `scene` column; or update \
+         `slides` in scenes.toml, and set `last-state = {state}`"
     );
-    let warning = Diagnostic::warning(span, message).help(help);
-    diagnostics.push(warning.with_related_span(last.span.clone(), "expected here"));
-}
-
-/// Returns a hint that lists the slides, `choose 1, 2 or 3`, or gives their range if there are
-/// many.
-fn suggest_slide_numbers(numbers: &BTreeSet<u32>) -> String {
-    if let (Some(first), Some(last), 7..) = (numbers.first(), numbers.last(), numbers.len()) {
-        return format!("choose one from {first} to {last}");
-    }
-    let numbers: Vec<String> = numbers.iter().map(u32::to_string).collect();
-    match &numbers[..] {
-        [] => "remove this number".to_string(),
-        [only] => format!("choose {only}"),
-        [others @ .., last] => format!("choose {} or {last}", others.join(", ")),
-    }
+    let warning = Diagnostic::warning(span.clone(), message).help(help);
+    Some(warning.with_related_span(last.span.clone(), "expected here"))
 }

@@ -1,26 +1,20 @@
 //! Turns the table of slides into slides, in their order.
 
-use crate::deck::caption::{self, Caption, CaptionContext};
+use crate::deck::caption::{self, Caption, CaptionContext, LinkTarget};
+use crate::deck::cells::{cell_in_column, non_empty_cell, parse_flag, quote_cell_text};
 use crate::deck::columns::{COLUMNS, SlideColumn, TextFormat};
 use crate::deck::image_uses;
 use crate::deck::page_names::PageNames;
 use crate::deck::pdf_page;
+use crate::deck::row_order::{NUMBER_COLUMNS, NumberedRow, number_and_sort_rows};
 use crate::deck::slide_scenes::{self, SceneNames};
 use crate::diagnostic::{
     Diagnostic, Diagnostics, Source, Span, has_errors, is_diagnostic_limit_reached,
-    truncate_for_message,
 };
-use crate::table::toml_reader::Spanned;
 use crate::table::translation::Translation;
 use crate::table::tsv::{self, Cell, Row, Table};
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
-
-/// The maximum state number of a slide.
-pub const STATE_MAX: u32 = 9_999_999;
-
-/// The two columns that can hold the number of a slide. Only `state` also sorts the slides.
-const NUMBER_COLUMNS: [SlideColumn; 2] = [SlideColumn::State, SlideColumn::Page];
 
 /// The Latin, full-width and Arabic question marks.
 const QUESTION_MARKS: [char; 3] = ['?', '？', '؟'];
@@ -148,27 +142,11 @@ pub fn parse_slides(
     has_numbered_pages: bool,
     diagnostics: &mut Diagnostics,
 ) -> Slides {
-    let n_before = diagnostics.len();
     let table = tsv::parse(source, COLUMNS, diagnostics);
     warn_about_hidden_columns(&table, diagnostics);
-    let rows = number_and_sort_rows(&table, diagnostics);
-
-    // After an error, a scene may list a slide whose row exists but could not be parsed.
-    if !has_errors(&diagnostics[n_before..]) {
-        let states = rows.iter().map(|row| row.state).collect();
-        slide_scenes::report_unknown_slides(scenes, &states, source, diagnostics);
-    }
-    if let Some(highest) = find_highest_state(&table, &rows) {
-        slide_scenes::warn_if_renumbered(scenes, highest, diagnostics);
-    }
-
-    let named = rows.iter().filter_map(|numbered| {
-        Some((
-            numbered.state,
-            non_empty_cell(&table, numbered.row, SlideColumn::Scene)?,
-        ))
-    });
-    let shown = slide_scenes::assign_scenes_to_slides(scenes, named.collect(), diagnostics);
+    let last_state = scenes.last_state.as_ref().map(|it| it.value);
+    let rows = number_and_sort_rows(&table, last_state, diagnostics);
+    let shown = slide_scenes::assign_scenes_to_slides(scenes, &table, &rows, diagnostics);
     let order = OrderedRows::new(&table, rows, shown, has_numbered_pages, diagnostics);
 
     if order.rows.is_empty() && !order.hidden.is_empty() {
@@ -182,10 +160,12 @@ pub fn parse_slides(
         return Slides::default();
     }
 
-    let pages = order.pages_by_link_target();
+    let targets = order.list_link_targets(scenes);
     let page = |name: &str| {
         let name = name.strip_suffix(".html").unwrap_or(name);
-        pages.get(name).cloned()
+        let is_plain = |it: char| it.is_alphanumeric() || matches!(it, '-' | '_');
+        let is_slide_name = !name.is_empty() && name.chars().all(is_plain);
+        (targets.get(name).cloned()).or(is_slide_name.then_some(LinkTarget::Unknown))
     };
     let captions = CaptionContext {
         resolve_page: &page,
@@ -221,104 +201,6 @@ pub fn parse_slides(
     }
 }
 
-/// A row of the table with its slide number.
-struct NumberedRow<'t> {
-    row: &'t Row,
-    /// Its index in the table.
-    index: usize,
-    state: u32,
-    /// Whether the state is written in the table, as opposed to assigned.
-    has_explicit_state: bool,
-    /// The name of its page, unless that is named after its state.
-    page_name: Option<String>,
-}
-
-/// Numbers the rows, and returns them in the order of the slides: by `state` if every row has one,
-/// otherwise as written. A row without a number gets one that no other row has.
-fn number_and_sort_rows<'t>(
-    table: &'t Table,
-    diagnostics: &mut Diagnostics,
-) -> Vec<NumberedRow<'t>> {
-    let [is_sorted, has_pages] =
-        NUMBER_COLUMNS.map(|column| table.header_span(column.name()).is_some());
-    if is_sorted && has_pages {
-        report_both_number_columns(table, diagnostics);
-    }
-    let column = if is_sorted {
-        SlideColumn::State
-    } else {
-        SlideColumn::Page
-    };
-
-    let mut spans = BTreeMap::new();
-    let states: Vec<Option<u32>> = table
-        .rows
-        .iter()
-        .map(|row| parse_unique_slide_number(table, row, column, &mut spans, diagnostics))
-        .collect();
-    let is_sorted = is_sorted && states.iter().all(Option::is_some);
-
-    // Counting on from the highest written number avoids every number that is taken.
-    let mut unused = spans.keys().next_back().map_or(1, |last| last + 1)..;
-    let mut rows: Vec<NumberedRow<'_>> = table
-        .rows
-        .iter()
-        .zip(states)
-        .enumerate()
-        .filter_map(|(index, (row, explicit))| {
-            let state = explicit.or_else(|| unused.next())?;
-            Some(NumberedRow {
-                row,
-                index,
-                state,
-                has_explicit_state: explicit.is_some(),
-                page_name: None,
-            })
-        })
-        .collect();
-    if is_sorted {
-        rows.sort_by_key(|row| row.state);
-    }
-    rows
-}
-
-/// Returns the highest number that is written in the `state` column.
-fn find_highest_state(table: &Table, rows: &[NumberedRow<'_>]) -> Option<Spanned<u32>> {
-    let written = rows.iter().filter(|row| row.has_explicit_state);
-    let highest = written.max_by_key(|row| row.state)?;
-    Some(Spanned {
-        value: highest.state,
-        span: cell_in_column(table, highest.row, SlideColumn::State)?.span,
-    })
-}
-
-/// Parses the slide number of a row. Returns `None` if it is missing, invalid, or already in
-/// `seen_numbers`, which has the numbers of earlier rows.
-fn parse_unique_slide_number(
-    table: &Table,
-    row: &Row,
-    column: SlideColumn,
-    seen_numbers: &mut BTreeMap<u32, Span>,
-    diagnostics: &mut Diagnostics,
-) -> Option<u32> {
-    // After too many errors nobody will see the slides, so any state will do.
-    let cell =
-        non_empty_cell(table, row, column).filter(|_| !is_diagnostic_limit_reached(diagnostics))?;
-    let state = parse_slide_number(&cell, diagnostics)?;
-    if let Some(first) = seen_numbers.get(&state) {
-        diagnostics.push(duplicate_slide_number_error(
-            column.name(),
-            state,
-            cell.span,
-            first.clone(),
-        ));
-        return None;
-    }
-
-    seen_numbers.insert(state, cell.span);
-    Some(state)
-}
-
 /// The rows of a table in the order of the slides, with the names of their pages.
 struct OrderedRows<'t> {
     table: &'t Table,
@@ -342,7 +224,7 @@ impl<'t> OrderedRows<'t> {
     ) -> OrderedRows<'t> {
         let mut names = PageNames::new();
         let unnamed = rows.iter_mut();
-        for numbered in unnamed.filter(|row| !row.has_explicit_state && !has_numbered_pages) {
+        for numbered in unnamed.filter(|row| !row.has_explicit_state() && !has_numbered_pages) {
             numbered.page_name = scene_names
                 .get(&numbered.state)
                 .and_then(|scene| names.assign_unique_name(scene));
@@ -372,35 +254,41 @@ impl<'t> OrderedRows<'t> {
         }
     }
 
-    /// Returns the page for each target that a link may use: a page, the state of a slide, or a
-    /// scene or an imported page, which leads to the first slide that shows it. The page of a
-    /// hidden slide is empty.
-    fn pages_by_link_target(&self) -> BTreeMap<String, String> {
-        let pages = ["index", "overview"].map(|name| (name.to_string(), format!("{name}.html")));
-        let mut pages = BTreeMap::from(pages);
+    /// Returns where each name that a link may use leads: a page, the state of a slide, or a scene
+    /// or an imported page, which leads to the first slide that shows it.
+    fn list_link_targets(&self, scenes: &SceneNames<'_>) -> BTreeMap<String, LinkTarget> {
+        let page = |name: &str| (name.to_string(), LinkTarget::Page(format!("{name}.html")));
+        let mut targets = BTreeMap::from(["index", "overview"].map(page));
 
-        let shown = self
-            .rows
-            .iter()
-            .enumerate()
-            .map(|(index, row)| (row, self.page_file_name(index)));
-        let hidden = self.hidden.iter().map(|row| (row, String::new()));
-        let all: Vec<(&NumberedRow<'_>, String)> = shown.chain(hidden).collect();
+        let shown = (self.rows.iter().enumerate())
+            .map(|(index, row)| (row, LinkTarget::Page(self.page_file_name(index))));
+        let hidden = self.hidden.iter().map(|row| (row, LinkTarget::Hidden));
+        let all: Vec<(&NumberedRow<'_>, LinkTarget)> = shown.chain(hidden).collect();
 
         // States go first, so that they win over a scene with a number as its name.
-        for (row, page) in &all {
-            pages.insert(row.state.to_string(), page.clone());
+        for (row, target) in &all {
+            targets.insert(row.state.to_string(), target.clone());
         }
 
-        for (row, page) in all {
-            let scene = self.scene_names.get(&row.state).map(ToString::to_string);
+        for (row, target) in all {
+            // The cell also counts if the table is built without its scenes.
+            let cell = non_empty_cell(self.table, row.row, SlideColumn::Scene);
+            let scene = self.scene_names.get(&row.state).copied();
+            let scene = scene.or(cell.map(|it| it.text.trim())).map(String::from);
             let text = cell_in_column(self.table, row.row, SlideColumn::Subtitle);
             let image = text.and_then(|it| pdf_page::find_page_name(it.text).map(String::from));
             for name in scene.into_iter().chain(row.page_name.clone()).chain(image) {
-                pages.entry(name).or_insert_with(|| page.clone());
+                targets.entry(name).or_insert_with(|| target.clone());
             }
         }
-        pages
+
+        for (scene, slides) in &scenes.slides {
+            let numbers = slides.iter().map(|it| it.value.to_string());
+            for name in numbers.chain([scene.to_string()]) {
+                targets.entry(name).or_insert(LinkTarget::LeftOut);
+            }
+        }
+        targets
     }
 
     /// Keeps the translations of hidden slides from being reported as obsolete.
@@ -519,7 +407,7 @@ impl RawSlide {
 pub fn parse_raw_slides(source: &Arc<Source>) -> Vec<RawSlide> {
     let mut ignored = Diagnostics::new();
     let table = tsv::parse(source, COLUMNS, &mut ignored);
-    let rows = number_and_sort_rows(&table, &mut ignored);
+    let rows = number_and_sort_rows(&table, None, &mut ignored);
     let slide = |numbered: NumberedRow<'_>| {
         let is_flagged = parse_flag(
             &table,
@@ -601,11 +489,6 @@ fn number_or_title_cell<'t>(table: &'t Table, row: &'t Row) -> Cell<'t> {
     first.expect("every row has a title")
 }
 
-/// Returns the cell of a row in a column, if the table has that column.
-fn cell_in_column<'t>(table: &'t Table, row: &'t Row, column: SlideColumn) -> Option<Cell<'t>> {
-    table.cell(row, column as usize)
-}
-
 /// Returns the cell, unless it is a text for readers and a spreadsheet hides its column.
 fn cell_unless_column_hidden<'t>(
     table: &'t Table,
@@ -640,76 +523,6 @@ fn warn_about_hidden_columns(table: &Table, diagnostics: &mut Diagnostics) {
     }
 }
 
-/// Returns the cell of a row in a column, unless it is empty.
-fn non_empty_cell<'t>(table: &'t Table, row: &'t Row, column: SlideColumn) -> Option<Cell<'t>> {
-    cell_in_column(table, row, column).filter(|cell| !cell.text.trim().is_empty())
-}
-
-fn parse_slide_number(cell: &Cell<'_>, diagnostics: &mut Diagnostics) -> Option<u32> {
-    let state = parse_whole_number(cell.text).filter(|state| *state <= STATE_MAX);
-    if state.is_none() {
-        let message = format!("{} is not a valid slide number", quote_cell_text(cell.text));
-        let help = format!("write a whole number from 0 to {STATE_MAX}, or leave the cell empty");
-        diagnostics.push(Diagnostic::error(cell.span.clone(), message).help(help));
-    }
-    state
-}
-
-/// Parses a whole number as people, spreadsheets and scripts write it: `16`, `16.0`, `16,00`,
-/// `1.6E+01`.
-fn parse_whole_number(text: &str) -> Option<u32> {
-    let text = text.trim().replace(',', ".");
-    if text.bytes().all(|byte| byte.is_ascii_digit()) {
-        return text.parse().ok();
-    }
-
-    // Rust's parser would also accept `inf`, `NaN` and negative numbers.
-    let is_number = text
-        .bytes()
-        .all(|byte| byte.is_ascii_digit() || b".eE+".contains(&byte));
-    // `1.000` may be one thousand.
-    let (_, decimals) = text.split_once('.').unwrap_or_default();
-    let is_unambiguous = decimals.len() != 3;
-    let number = text
-        .parse::<f64>()
-        .ok()
-        .filter(|_| is_number && is_unambiguous)?;
-    (number.fract() == 0.0 && number <= f64::from(STATE_MAX)).then_some(number as u32)
-}
-
-/// Reports that a table has both columns for numbers.
-fn report_both_number_columns(table: &Table, diagnostics: &mut Diagnostics) {
-    let [state, page] = NUMBER_COLUMNS.map(|column| table.header_span(column.name()));
-    if let (Some(state), Some(page)) = (state, page) {
-        let message = "a table cannot have both a `page` column and a `state` column";
-        let help = "keep `page` to show the slides in row order, or `state` to sort them by number";
-        diagnostics.push(
-            Diagnostic::error(page, message)
-                .with_related_span(state, "the other column is here")
-                .help(help),
-        );
-    }
-}
-
-fn duplicate_slide_number_error(column: &str, state: u32, again: Span, first: Span) -> Diagnostic {
-    Diagnostic::error(
-        again,
-        format!("two slides have the same {column} number, {state}"),
-    )
-    .label("used again here")
-    .with_related_span(first, "first used here")
-    .help("give each slide a unique number, or leave the cell empty")
-}
-
-/// Quotes the text of a cell for a message.
-fn quote_cell_text(text: &str) -> String {
-    if text.is_empty() {
-        "an empty cell".to_string()
-    } else {
-        format!("`{}`", truncate_for_message(text))
-    }
-}
-
 /// Parses an opacity, in which a spreadsheet may have written a decimal comma.
 fn parse_opacity(cell: &Cell<'_>, diagnostics: &mut Diagnostics) -> f64 {
     match cell.text.trim().replace(',', ".").parse() {
@@ -719,75 +532,6 @@ fn parse_opacity(cell: &Cell<'_>, diagnostics: &mut Diagnostics) -> f64 {
             let help = "write a number from 0 (transparent) to 1 (opaque), like `0.8`";
             diagnostics.push(Diagnostic::error(cell.span.clone(), message).help(help));
             1.0
-        }
-    }
-}
-
-/// The words for yes and for no that people and spreadsheets write, in the languages that Synod
-/// supports.
-const YES: [&str; 10] = [
-    "x",
-    "yes",
-    "ja",
-    "oui",
-    "sí",
-    "si",
-    "true",
-    "wahr",
-    "vrai",
-    "verdadero",
-];
-const NO: [&str; 7] = ["no", "nein", "non", "false", "falsch", "faux", "falso"];
-
-/// Parses a cell as yes or no. Returns `None` if it is empty or the table lacks the column.
-fn parse_flag(
-    table: &Table,
-    row: &Row,
-    column: SlideColumn,
-    diagnostics: &mut Diagnostics,
-) -> Option<bool> {
-    let cell = non_empty_cell(table, row, column)?;
-    let (text, number) = (
-        cell.text.trim().to_lowercase(),
-        parse_whole_number(cell.text),
-    );
-    let is_yes = number == Some(1) || YES.contains(&text.as_str());
-    if !is_yes && number != Some(0) && !NO.contains(&text.as_str()) {
-        let message = format!(
-            "{} is not a valid value for `{}`",
-            quote_cell_text(cell.text),
-            column.name()
-        );
-        diagnostics.push(
-            Diagnostic::error(cell.span.clone(), message).help("write 0 for no or 1 for yes"),
-        );
-    }
-    Some(is_yes)
-}
-
-#[cfg(test)]
-mod tests {
-    use super::parse_whole_number;
-
-    #[test]
-    fn whole_numbers_are_read_however_a_program_writes_them() {
-        for (text, expected) in [
-            ("16", Some(16)),
-            (" 007 ", Some(7)),
-            ("1.0", Some(1)),
-            ("16,00", Some(16)),
-            ("1.6E+01", Some(16)),
-            ("1E+00", Some(1)),
-            ("1.000", None),
-            ("1.000.000", None),
-            ("1.5", None),
-            ("-1", None),
-            ("+1.0", Some(1)),
-            ("1e99", None),
-            ("inf", None),
-            (".", None),
-        ] {
-            assert_eq!(parse_whole_number(text), expected, "{text}");
         }
     }
 }

@@ -22,6 +22,7 @@ use crate::scene::algorithm::Algorithm;
 use crate::scene::cast::{Actor, Cast};
 use crate::scene::diagram::Diagram;
 use crate::scene::exercise::Exercise;
+use crate::scene::picture::callout::Callouts;
 use crate::scene::picture::options::PictureOptions;
 use crate::scene::picture::palette::Palette;
 use crate::scene::picture::reserved_space::SeenValues;
@@ -136,6 +137,38 @@ impl Scene {
         }
         let variants = self.play.iter_mut().flat_map(|it| &mut it.number_variants);
         variants.for_each(Scene::fall_back_on_cards);
+    }
+
+    /// Removes the story and the guess. The scene then plays only when it is clicked.
+    pub fn remove_story(&mut self) {
+        let Some(play) = self.play.as_mut().filter(|_| self.exercise.is_none()) else {
+            return;
+        };
+        let had_story = !play.story.beats.is_empty();
+        play.story.liveness_verdict = None;
+        // The opening has been played before, so this cannot fail.
+        let _ = play.schedule_and_play_story(Vec::new());
+        play.controls.is_guided = false;
+        play.sentences.clear();
+        play.answers.clear();
+
+        let options = &mut self.options;
+        options.callouts = Callouts::new(vec![options.callouts.after(0).to_vec()]);
+        (options.arrows, options.preview) = Default::default();
+        // The story has made their clicks.
+        if had_story {
+            self.show_hidden_roles();
+        }
+    }
+
+    /// Draws the roles that the key `hide` leaves out, so that readers can click them.
+    pub fn show_hidden_roles(&mut self) {
+        if !self.options.hidden_roles.is_empty() {
+            self.options.hidden_roles.clear();
+            let variants = self.play.iter_mut().flat_map(|it| &mut it.number_variants);
+            variants.for_each(Scene::show_hidden_roles);
+            self.reserve_layout_space();
+        }
     }
 
     /// Translates the texts in the picture. The registers of a scene that plays are left alone,

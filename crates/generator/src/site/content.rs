@@ -60,6 +60,20 @@ pub struct Content {
     pub search_cache: ResultCache,
 }
 
+impl Content {
+    /// Removes the stories and guesses from the scenes if the deck turns them off. This is only for
+    /// its slides: the stories are still checked, and can be edited and exported as pictures.
+    pub(super) fn apply_story_setting(&mut self) {
+        if self
+            .deck
+            .as_ref()
+            .is_some_and(|it| !it.settings.has_stories)
+        {
+            self.scenes.iter_mut().for_each(Scene::remove_story);
+        }
+    }
+}
+
 /// Parses and checks a deck in one language, and returns it with its templates. Returns `None` if
 /// that translation cannot be loaded.
 pub fn parse_for_export(
@@ -142,6 +156,9 @@ pub fn parse_and_model_check(
         parse_deck(settings, &slides, template_files, &captions, diagnostics)
     });
     render_scene_texts(&mut scenes, &protocols, &captions, diagnostics);
+    if let Some(deck) = &deck {
+        show_roles_that_readers_click(deck, &mut scenes, diagnostics);
+    }
 
     // Searching is slow, so it comes last, where any earlier error skips it.
     let mut cache = load_search_cache(inputs, diagnostics);
@@ -250,6 +267,25 @@ fn parse_deck(
     Some(deck)
 }
 
+/// Draws the hidden roles of a scene after all if readers must click them. Only a cover does that
+/// for them, and its row may have been moved or given a title.
+fn show_roles_that_readers_click(deck: &Deck, scenes: &mut [Scene], diagnostics: &mut Diagnostics) {
+    let has_cover = deck.slides[0].title.text.is_empty();
+    let slides = &deck.slides[usize::from(has_cover)..];
+    for scene in scenes {
+        if let Some(span) = scene.options.hidden_clicks.first()
+            && slides
+                .iter()
+                .any(|it| it.scene.as_ref() == Some(&scene.name))
+        {
+            let message = "readers must click this role, so `hide` is ignored except on a cover";
+            let help = "remove it from `hide`, or let it act in a `story` or in `start`";
+            diagnostics.push(Diagnostic::warning(span.clone(), message).help(help));
+            scene.show_hidden_roles();
+        }
+    }
+}
+
 /// Returns the CSS of the deck's theme, or an empty string if there is no such theme.
 fn theme_css<'f>(settings: Option<&Settings>, files: &'f built_in::TemplateFiles) -> &'f str {
     let name = settings.map_or(settings::DEFAULT_THEME, |settings| &settings.theme);
@@ -292,19 +328,20 @@ fn run_model_checker_searches(
     verified
 }
 
-/// Parses `deck.toml`, and applies `translation` if there is one.
+/// Parses `deck.toml`, which is optional, and applies `translation` if there is one.
 pub(super) fn load_settings(
     content: &Folder,
     files: &built_in::TemplateFiles,
     translation: Option<&Translation>,
     diagnostics: &mut Diagnostics,
 ) -> Option<Settings> {
-    let source = load_required_file(content, "deck.toml", diagnostics)?;
+    let source = load_optional_file(content, "deck.toml", diagnostics);
     let (themes, languages) = (
         templates::list_theme_names(files),
         words::available_languages(files.keys()),
     );
     let mut settings = settings::parse_deck_settings(&source, &themes, &languages, diagnostics)?;
+    fill_in_title(&mut settings, content, diagnostics);
 
     let Some(translation) = translation else {
         return Some(settings);
@@ -319,6 +356,20 @@ pub(super) fn load_settings(
 
     settings.translate(translation);
     Some(settings)
+}
+
+/// Takes the title from the table of slides, unless the settings have one.
+pub(super) fn fill_in_title(
+    settings: &mut Settings,
+    content: &Folder,
+    diagnostics: &mut Diagnostics,
+) {
+    // The errors in the table are reported when its slides are parsed.
+    if settings.title.trim().is_empty()
+        && let Some(table) = load_table(content, "slides", &settings.language, &mut Vec::new())
+    {
+        settings.title = deck::title::derive_title(&table, diagnostics);
+    }
 }
 
 /// Parses the search cache. Warns if it has entries, but none is readable.
@@ -343,14 +394,7 @@ fn load_scenes(
     role_names: &RoleNames,
     diagnostics: &mut Diagnostics,
 ) -> Vec<Scene> {
-    let Some(bytes) = content.files.get("scenes.toml") else {
-        if misnamed_file_hint(content, "scenes.toml").is_some() {
-            // This call only reports the missing file, with a hint to rename the other one.
-            load_required_file(content, "scenes.toml", diagnostics);
-        }
-        return Vec::new();
-    };
-    let source = Source::from_bytes(&format!("{}/scenes.toml", content.name), bytes, diagnostics);
+    let source = load_optional_file(content, "scenes.toml", diagnostics);
     assemble::parse_scenes(&source, protocols, words, role_names, diagnostics)
 }
 
@@ -715,11 +759,24 @@ pub fn load_table(
         .iter()
         .any(|extension| first.ends_with(extension))
     {
-        let path = format!("{}/{first}", content.name);
+        let path = content.display_path(first);
         sheet::read_spreadsheet(&path, &content.files[first], language, diagnostics)
     } else {
         load_required_file(content, first, diagnostics)
     }
+}
+
+/// Returns the text of a file, which is empty if the file is missing. That is an error only if
+/// another file has nearly its name.
+pub(super) fn load_optional_file(
+    content: &Folder,
+    name: &str,
+    diagnostics: &mut Diagnostics,
+) -> Arc<Source> {
+    let is_intended =
+        content.files.contains_key(name) || misnamed_file_hint(content, name).is_some();
+    let source = is_intended.then(|| load_required_file(content, name, diagnostics));
+    (source.flatten()).unwrap_or_else(|| Source::new(content.display_path(name), ""))
 }
 
 /// Returns the text of a required file. Reports an error if it is missing.
@@ -728,7 +785,7 @@ pub fn load_required_file(
     name: &str,
     diagnostics: &mut Diagnostics,
 ) -> Option<Arc<Source>> {
-    let path = format!("{}/{name}", content.name);
+    let path = content.display_path(name);
     if let Some(bytes) = content.files.get(name) {
         return Some(Source::from_bytes(&path, bytes, diagnostics));
     }

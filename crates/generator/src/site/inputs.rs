@@ -16,6 +16,55 @@ pub struct Folder {
     pub files: BTreeMap<String, Vec<u8>>,
 }
 
+/// The entry of a [`Folder`] that has the real path of its table of slides, if the author has named
+/// one. The table itself is always entered as `slides` with the extension of its format.
+pub const TABLE_PATH_ENTRY: &str = ".table-path";
+
+#[doc(hidden)]
+impl Folder {
+    /// Returns the path that messages show for one of its files.
+    pub fn display_path(&self, file: &str) -> String {
+        match self.table_path() {
+            Some(path) if is_slide_table(file) => path.into(),
+            _ => format!("{}/{file}", self.name),
+        }
+    }
+
+    /// Returns the name by which its author knows one of its files.
+    pub fn display_name<'a>(&'a self, file: &'a str) -> &'a str {
+        let path = self.table_path().filter(|_| is_slide_table(file));
+        path.and_then(|it| it.rsplit('/').next()).unwrap_or(file)
+    }
+
+    /// Returns the file for which messages show this path.
+    pub fn file_at<'p>(&self, path: &'p str) -> &'p str {
+        let mut tables = SLIDE_TABLES
+            .into_iter()
+            .filter(|_| self.table_path() == Some(path));
+        let table = tables.find(|it| self.files.contains_key(*it));
+        let inner = || path.strip_prefix(&self.name)?.strip_prefix('/');
+        table.or_else(inner).unwrap_or(path)
+    }
+
+    fn table_path(&self) -> Option<&str> {
+        str::from_utf8(self.files.get(TABLE_PATH_ENTRY)?).ok()
+    }
+}
+
+/// The names of the table of slides, in order of precedence.
+pub const SLIDE_TABLES: [&str; 5] = [
+    "slides.tsv",
+    "slides.csv",
+    "slides.xlsx",
+    "slides.xlsm",
+    "slides.ods",
+];
+
+/// Returns whether a file of a deck has one of these names.
+pub fn is_slide_table(file: &str) -> bool {
+    SLIDE_TABLES.contains(&file)
+}
+
 /// Everything a deck is made from.
 #[derive(Clone, Debug, Default)]
 pub struct Inputs {

@@ -70,33 +70,31 @@ pub fn warn_about_unseen_content(
     let is_offered = |scene: &Scene| {
         (scene.algorithm.iter()).any(|own| offered.iter().any(|it| Arc::ptr_eq(it, own)))
     };
-    for scene in scenes
+    let unused = scenes
         .iter()
-        .filter(|it| !is_known(&it.name) && !is_offered(it))
-    {
-        let span = scene.span.clone();
-        let message = format!("no slide shows the scene `{}`", scene.name);
-        let help = "add it to the `scene` column of a slide, or remove it";
-        diagnostics.push(Diagnostic::warning(span, message).help(help));
-    }
+        .filter(|it| !is_known(&it.name) && !is_offered(it));
+    diagnostics.extend(unused_scenes_warning(&unused.collect::<Vec<_>>()));
 }
 
-/// Reports hidden roles that readers must click. A click anywhere on a cover does that for them.
-pub fn check_hidden_roles(
-    deck: &Deck,
-    slide_scenes: &[Option<&Scene>],
-    diagnostics: &mut Diagnostics,
-) {
-    let has_cover = deck.slides[0].title.text.is_empty();
-    let mut reported = BTreeSet::new();
-    let scenes = slide_scenes[usize::from(has_cover)..].iter().flatten();
-    for scene in scenes.filter(|it| reported.insert(&it.name)) {
-        for span in &scene.options.hidden_clicks {
-            let message = "readers must click this role, so it cannot be hidden";
-            let help = "remove it from `hide`, or let it act in a `story` or in `start`";
-            diagnostics.push(Diagnostic::error(span.clone(), message).help(help));
-        }
+/// The most scenes that a warning names.
+const NAMED_SCENES_MAX: usize = 5;
+
+/// Returns one warning for all scenes that no slide shows, however many rows have been deleted.
+fn unused_scenes_warning(scenes: &[&Scene]) -> Option<Diagnostic> {
+    let first = scenes.first()?;
+    let named = scenes.iter().take(NAMED_SCENES_MAX);
+    let mut names: Vec<String> = named.map(|it| format!("`{}`", it.name)).collect();
+    if scenes.len() > NAMED_SCENES_MAX {
+        names.push(format!("{} more", scenes.len() - NAMED_SCENES_MAX));
     }
+    let last = names.pop()?;
+    let message = match names.join(", ") {
+        none if none.is_empty() => format!("no slide shows the scene {last}, so it is left out"),
+        others => format!("no slide shows the scenes {others} and {last}, so they are left out"),
+    };
+    let help = "a scene that you no longer need can stay in this file, or be removed; a new one \
+                needs its name in the `scene` column of a slide";
+    Some(Diagnostic::warning(first.span.clone(), message).help(help))
 }
 
 /// Returns the names of the scenes that slides refer to.

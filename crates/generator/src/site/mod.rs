@@ -10,6 +10,7 @@ pub mod preview;
 pub mod screen;
 
 pub use inputs::{BuildOptions, Folder, Inputs, Progress, ProgressCallback};
+pub use inputs::{SLIDE_TABLES, TABLE_PATH_ENTRY, is_slide_table};
 
 use crate::checker::threads;
 use crate::deck::slides::Slide;
@@ -292,8 +293,9 @@ fn build_one_language(
     diagnostics: &mut Diagnostics,
 ) -> Option<Site> {
     let files = content::merge_with_built_in_templates(&inputs.templates, diagnostics);
-    let content =
+    let mut content =
         content::parse_and_model_check(inputs, translation, &files, on_progress, diagnostics);
+    content.apply_story_setting();
     let Content {
         deck,
         looks,
@@ -317,14 +319,15 @@ fn build_one_language(
     let all_scenes = &scenes;
     let scenes = scenes_by_slide(&deck, all_scenes);
     deprecations::warn_about_homework_in_old_templates(&files, &scenes, diagnostics);
-    lint::check_hidden_roles(&deck, &scenes, diagnostics);
     lint::warn_about_unseen_content(&deck, &scenes, all_scenes, diagnostics);
     if inputs.extras.advice {
         let theme = files.get(&templates::theme_file_path(&deck.settings.theme));
         lint::run_optional_lints(&deck, all_scenes, theme, diagnostics);
     }
 
-    let preview = choose_front_page_scene(&deck, all_scenes, diagnostics);
+    let preview = (deck.settings.has_stories)
+        .then(|| choose_front_page_scene(&deck, all_scenes, diagnostics))
+        .flatten();
     let original_language = if translation.is_some() {
         original_language
     } else {
@@ -365,12 +368,14 @@ fn build_one_language(
     (!has_errors(diagnostics)).then_some(site)
 }
 
-/// Returns the title of a deck, or `None` if `deck.toml` is invalid, which [`build`] reports.
+/// Returns the title of a deck. Returns `None` if there is no deck, or if `deck.toml` is invalid,
+/// which [`build`] reports.
 pub fn parse_deck_title(inputs: &Inputs) -> Option<String> {
-    let mut diagnostics = Diagnostics::new();
-    let source = content::load_required_file(&inputs.content, "deck.toml", &mut diagnostics)?;
-    settings::parse_deck_settings(&source, &[], &[], &mut diagnostics)
-        .map(|settings| settings.title)
+    let ignored = &mut Diagnostics::new();
+    let source = content::load_optional_file(&inputs.content, "deck.toml", ignored);
+    let mut settings = settings::parse_deck_settings(&source, &[], &[], ignored)?;
+    content::fill_in_title(&mut settings, &inputs.content, ignored);
+    Some(settings.title).filter(|title| !title.is_empty())
 }
 
 /// Builds the front page and the search of several decks from the folder name and card of each.

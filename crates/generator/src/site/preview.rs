@@ -89,13 +89,14 @@ impl PreviewDeck {
         // Without the translation, the settings have the language of the original.
         let settings = content::load_settings(&inputs.content, &files, None, &mut diagnostics)?;
         let on_progress = &mut |_: Progress<'_>| ControlFlow::Continue(());
-        let content = content::parse_and_model_check(
+        let mut content = content::parse_and_model_check(
             inputs,
             translation.as_ref(),
             &files,
             on_progress,
             &mut diagnostics,
         );
+        content.apply_story_setting();
         let templates = Templates::new(&files, &settings.theme, &content.words, &mut diagnostics);
 
         (!has_errors(&diagnostics)).then(|| PreviewDeck {

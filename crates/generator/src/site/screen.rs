@@ -26,7 +26,8 @@ pub fn render_screen_page(
     selection: Selection<'_>,
     diagnostics: &mut Diagnostics,
 ) -> Option<String> {
-    let (content, files) = content::parse_for_export(inputs, selection.language, diagnostics)?;
+    let (mut content, files) = content::parse_for_export(inputs, selection.language, diagnostics)?;
+    content.apply_story_setting();
     let deck = content.deck.as_ref().filter(|_| !has_errors(diagnostics))?;
 
     let scenes = scenes_by_slide(deck, &content.scenes);

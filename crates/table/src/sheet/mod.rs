@@ -107,7 +107,7 @@ fn unreadable_file_error(path: &str, bytes: &[u8], error: &ReadError) -> Diagnos
         ReadError::OtherFormat => (
             "is not a spreadsheet".to_string(),
             "save it again in Excel or LibreOffice; if it is text separated by commas or \
-             semicolons, rename it to `slides.csv`",
+             semicolons, give it the extension `.csv`",
         ),
     };
     let span = Source::new(path, "").span(0..0);

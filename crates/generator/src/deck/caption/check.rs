@@ -1,5 +1,6 @@
 //! Reports what a text must not contain, and what its author has probably not meant.
 
+use crate::deck::caption::context::LinkTarget;
 use crate::deck::caption::formulas;
 use crate::deck::caption::input::{Input, TextKind};
 use crate::deck::caption::tags::{HtmlTag, suggest_tag_replacement};
@@ -289,6 +290,10 @@ fn check_mixed_list_markers(input: &mut Input<'_>, start: usize) {
     }
 }
 
+const LINK_HELP: &str = "link to a slide by its number or its scene, like \
+                         `[the promise](16.html)` or `[the promise](promise)`; a web link must \
+                         start with `https://`";
+
 /// Returns whether a link target is valid, and reports it if not.
 fn check_link_target(input: &mut Input<'_>, target: &str, range: Range<usize>) -> bool {
     let page = (input.context.resolve_page)(target.split('#').next().unwrap_or_default());
@@ -302,15 +307,15 @@ fn check_link_target(input: &mut Input<'_>, target: &str, range: Range<usize>) -
         None if links::is_external_url(target) || links::is_page_of_other_deck(target) => {
             return true;
         }
-        None => (
-            format!("`{target}` is not a page of this deck"),
-            "link to a slide by its number or its scene, like `[the promise](16.html)` or \
-             `[the promise](promise)`; a web link must start with `https://`",
-        ),
-        Some(page) if page.is_empty() => {
+        None => (format!("`{target}` is not a page of this deck"), LINK_HELP),
+        Some(LinkTarget::Unknown) => {
+            let message = format!("there is no slide `{target}`, so this link is shown as text");
+            input.report_warning(range, message, LINK_HELP);
+            return true;
+        }
+        Some(LinkTarget::Hidden) => {
             let message = format!("`{target}` is hidden, so this link is shown as plain text");
-            let help = "clear that slide's `hidden` cell, or remove the link";
-            input.report_warning(range, message, help);
+            input.report_warning(range, message, "link to another slide, or remove the link");
             return true;
         }
         Some(_) => return true,

@@ -36,7 +36,7 @@ pub fn render_code_block(
     if DIAGRAM_LANGUAGES.contains(&language.as_str()) {
         let message =
             format!("`{language}` diagrams are not rendered, so readers see this as code");
-        let help = "export the diagram as SVG, save it next to `slides.tsv`, and write \
+        let help = "export the diagram as SVG, save it next to the table, and write \
                     `![what it shows](diagram.svg)`; to draw a protocol, use a scene";
         input.report_warning(range.clone(), message, help);
     }

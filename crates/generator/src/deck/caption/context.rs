@@ -36,12 +36,33 @@ impl CaptionRoles {
     }
 }
 
+/// Where a link to a slide leads. Without a page, only its text is shown.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum LinkTarget {
+    /// To the page with this file name.
+    Page(String),
+    /// To a hidden slide.
+    Hidden,
+    /// To a scene that no slide shows. The deck has one warning for all of these.
+    LeftOut,
+    /// To a number or a name that the deck does not have.
+    Unknown,
+}
+
+impl LinkTarget {
+    pub(super) fn into_page(self) -> Option<String> {
+        match self {
+            LinkTarget::Page(page) => Some(page),
+            _ => None,
+        }
+    }
+}
+
 /// Everything about a deck that is needed to render its texts.
 #[derive(Clone, Copy)]
 pub struct CaptionContext<'a> {
-    /// Resolves a link target to a page of the deck. Returns an empty name for a hidden slide, and
-    /// `None` if there is no such page.
-    pub resolve_page: &'a dyn Fn(&str) -> Option<String>,
+    /// Resolves the target of a link. Returns `None` if it cannot be a slide of the deck.
+    pub resolve_page: &'a dyn Fn(&str) -> Option<LinkTarget>,
     /// Whether a line break in the text is also one on the page. In a file that is wrapped to fit
     /// an editor, it is not.
     pub preserves_line_breaks: bool,

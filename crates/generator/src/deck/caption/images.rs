@@ -150,7 +150,7 @@ fn render_backdrop(input: &Input<'_>, image: &Image, description: &str) -> Backd
         if links::is_external_url(target) {
             return Some(target.to_string());
         }
-        (input.context.resolve_page)(&format!("{folder}{target}")).filter(|it| !it.is_empty())
+        (input.context.resolve_page)(&format!("{folder}{target}"))?.into_page()
     };
     let overlay = page
         .as_ref()

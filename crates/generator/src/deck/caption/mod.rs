@@ -20,7 +20,7 @@ mod steps;
 mod tags;
 pub mod tree;
 
-pub use context::{CaptionContext, CaptionRoles};
+pub use context::{CaptionContext, CaptionRoles, LinkTarget};
 
 use crate::deck::caption::images::SlideImages;
 use crate::deck::caption::input::{Input, TextKind};
@@ -251,7 +251,8 @@ mod tests {
         let files = ["a.svg", "my ledger.svg"].map(|name| (name.to_string(), drawing.into()));
         let context = CaptionContext {
             resolve_page: &|page| {
-                matches!(page, "16.html" | "promise").then(|| "16.html".to_string())
+                matches!(page, "16.html" | "promise")
+                    .then(|| super::LinkTarget::Page("16.html".to_string()))
             },
             preserves_line_breaks: true,
             roles: &roles,

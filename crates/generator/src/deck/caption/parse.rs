@@ -246,14 +246,17 @@ impl<'a> TextParser<'a> {
         self.skipped_until = self.images.place(&mut self.input, &raw, &mut self.tree);
     }
 
-    /// Returns the target of a link. That of a link to a slide is the file name of its page.
+    /// Returns the target of a link. That of a link to a slide is the file name of its page,
+    /// or empty if it has none.
     fn resolve_link(&self, link_type: LinkType, target: &str) -> String {
         if link_type == LinkType::Email {
             return format!("mailto:{target}");
         }
         let (name, fragment) = target.split_at(target.find('#').unwrap_or(target.len()));
-        let page = (self.input.context.resolve_page)(name);
-        page.map_or_else(|| target.to_string(), |page| page + fragment)
+        match (self.input.context.resolve_page)(name) {
+            Some(slide) => slide.into_page().map_or(String::new(), |it| it + fragment),
+            None => target.to_string(),
+        }
     }
 
     /// Footnotes are numbered in order of first mention.

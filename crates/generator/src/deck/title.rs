@@ -1,0 +1,68 @@
+//! Turns the table of slides into a title for a deck whose settings have none.
+
+use crate::deck::columns::SlideColumn;
+use crate::deck::markdown::br_tags_to_newlines;
+use crate::deck::slides::parse_raw_slides;
+use crate::diagnostic::{Diagnostic, Diagnostics, Source};
+use pulldown_cmark::{Event, Parser};
+use std::sync::Arc;
+
+/// The maximum length of such a title, in characters. Every page repeats it.
+const LENGTH_MAX: usize = 200;
+
+/// Returns the title of the first slide. If that is a cover, which has none, returns the name of
+/// the table's file, with a warning.
+pub fn derive_title(table: &Arc<Source>, diagnostics: &mut Diagnostics) -> String {
+    let rows = parse_raw_slides(table);
+    let first = rows.iter().find(|row| !row.is_hidden);
+    let columns = [SlideColumn::Title, SlideColumn::Headline];
+    let texts = columns.iter().filter_map(|it| first?.non_empty_cell(*it));
+    if let Some(title) = texts.map(to_plain_text).find(|it| !it.is_empty()) {
+        return title;
+    }
+
+    let file = table.path.rsplit('/').next().unwrap_or_default();
+    let stem = file.rsplit_once('.').map_or(file, |(stem, _)| stem);
+    let mut letters = stem.chars().map(|it| if it == '_' { ' ' } else { it });
+    let capital = letters.next().unwrap_or('?').to_uppercase();
+    let title: String = capital.chain(letters).collect();
+    if let Some(first) = first {
+        let message = format!("the deck has no title, so its cover says “{title}”");
+        let help = "write one in this row's `title` cell, or as `title = \"…\"` in deck.toml";
+        diagnostics.push(Diagnostic::warning(first.span.clone(), message).help(help));
+    }
+    title
+}
+
+fn to_plain_text(cell: &str) -> String {
+    // A title has no blocks. With a word before it, `1. Basics` is not a list.
+    let markdown = format!("x {}", br_tags_to_newlines(cell).replace('\n', " "));
+    let mut text = String::new();
+    for event in Parser::new(&markdown) {
+        if let Event::Text(part) | Event::Code(part) = event {
+            text.push_str(&part);
+        }
+    }
+    let words: Vec<&str> = text.split_whitespace().skip(1).collect();
+    words.join(" ").chars().take(LENGTH_MAX).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::derive_title;
+    use crate::diagnostic::Source;
+
+    #[test]
+    fn the_title_comes_from_the_first_slide_or_the_file_name() {
+        for (cell, expected, n_warnings) in [
+            ("Baking *good* <b>bread</b>", "Baking good bread", 0),
+            ("1. Basics<br>of `dough`", "1. Basics of dough", 0),
+            ("", "Our talk", 1),
+        ] {
+            let text = format!("title\tsubtitle\n{cell}\tText\n");
+            let mut warnings = Vec::new();
+            let title = derive_title(&Source::new("a.b/our_talk.tsv", text), &mut warnings);
+            assert_eq!((&*title, warnings.len()), (expected, n_warnings));
+        }
+    }
+}
