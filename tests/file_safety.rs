@@ -368,14 +368,14 @@ fn a_folder_with_too_many_entries_is_reported() {
 fn an_archive_replaces_archives_of_ours_only() {
     let folder = create_temp_deck();
     assert_eq!(run_synod(folder.path(), &["-q"]).status.code(), Some(0));
-    fs::write(folder.path().join("letter.txt"), "mine").expect("it can be written");
+    fs::write(folder.path().join("letter.doc"), "mine").expect("it can be written");
     let mut foreign = b"PK\x03\x04".to_vec();
     foreign.resize(200, 0);
     fs::write(folder.path().join("photos.zip"), &foreign).expect("it can be written");
     for (file, expected) in [
         (
-            "content/slides.tsv",
-            "`content/slides.tsv` is not an archive that Synod wrote",
+            "content/deck.toml",
+            "`content/deck.toml` is not an archive that Synod wrote",
         ),
         (
             "dist/index.html",
@@ -386,8 +386,8 @@ fn an_archive_replaces_archives_of_ours_only() {
             "`dist/.synod` is not an archive that Synod wrote",
         ),
         (
-            "letter.txt",
-            "`letter.txt` is not an archive that Synod wrote",
+            "letter.doc",
+            "`letter.doc` is not an archive that Synod wrote",
         ),
         (
             "photos.zip",
@@ -424,7 +424,7 @@ fn an_archive_replaces_archives_of_ours_only() {
         .expect("it is there")
         .map(|entry| entry.expect("it can be listed").file_name())
         .filter(|name| {
-            !["content", "dist", "letter.txt", "photos.zip"]
+            !["content", "dist", "letter.doc", "photos.zip"]
                 .iter()
                 .any(|n| name == n)
         })

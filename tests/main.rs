@@ -56,6 +56,7 @@ mod library;
 mod meaning;
 mod messages_in_flight;
 mod mutants;
+mod named_table;
 mod output_folder;
 mod own_table;
 mod page;

@@ -468,6 +468,10 @@ slides: Array<OutlineSlide>,
  */
 settings: { [key in string]: string },
 /**
+ * Whether slides have the stories and guesses of their scenes.
+ */
+has_stories: boolean,
+/**
  * The names of the deck's protocols.
  */
 protocols: Array<string>,

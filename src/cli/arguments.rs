@@ -12,11 +12,15 @@ use generator::run::link::{self, RunLink};
 use generator::site::exam::SHEETS_MAX;
 use std::path::{Component, Path, PathBuf};
 use std::str::FromStr;
+use workspace::deck_files::table_format;
 
 /// The first port that a server tries, unless `--port` names another.
 pub const DEFAULT_PORT: u16 = 4680;
 
-/// Builds interactive HTML slides about distributed protocols.
+const TABLE_HELP: &str = "A table of slides: TSV, CSV, Excel or ODS. Images, scenes and settings \
+                          come from its folder, or from `--content` [default: content/slides.tsv]";
+
+/// Builds self-contained HTML slides from a table, with playable distributed protocols.
 #[derive(Debug, Parser)]
 #[command(name = "synod", version, about, after_help = AFTER_HELP)]
 #[command(disable_help_subcommand = true)]
@@ -34,6 +38,8 @@ pub struct Cli {
 pub enum Command {
     /// Build the deck into HTML pages (the default)
     Build {
+        #[arg(value_name = "FILE", help = TABLE_HELP)]
+        table: Option<PathBuf>,
         /// Also write deck.html, a single file with all slides
         #[arg(long)]
         single: bool,
@@ -57,9 +63,16 @@ pub enum Command {
         list: bool,
     },
     /// Serve the deck and its editor locally, and rebuild when a file changes
-    Watch(WatchOptions),
+    Watch {
+        #[arg(value_name = "FILE", help = TABLE_HELP)]
+        table: Option<PathBuf>,
+        #[command(flatten)]
+        options: WatchOptions,
+    },
     /// Report errors and warnings without writing any files
     Check {
+        #[arg(value_name = "FILE", help = TABLE_HELP)]
+        table: Option<PathBuf>,
         /// Print the result as JSON, with positions and suggested fixes
         #[arg(long)]
         json: bool,
@@ -80,7 +93,7 @@ pub enum Command {
     Site(SiteOptions),
     /// Pack the deck or the course into a ZIP archive for offline use
     Zip {
-        /// The archive to write [default: TITLE.zip]
+        /// The archive to write, or a table of slides to pack [default: TITLE.zip]
         file: Option<PathBuf>,
         /// Pack the whole course in course.toml; the default if the folder has no deck
         #[arg(long)]
@@ -91,7 +104,8 @@ pub enum Command {
     },
     /// Export the deck or exam sheets as PDF (needs Chromium, Chrome or Edge)
     Pdf {
-        /// The file to write [default: TITLE.pdf, or TITLE-exam.pdf with `--exam`]
+        /// The file to write, or a table of slides to export [default: TITLE.pdf, or TITLE-exam.pdf
+        /// with `--exam`]
         file: Option<PathBuf>,
         /// The layout: slides with their stories, slides only, 2, 4 or 6 slides per page, a quiz,
         /// slides with notes, or one 16:9 page per sentence
@@ -114,7 +128,7 @@ pub enum Command {
     },
     /// Export the deck to PowerPoint, one slide per sentence (needs Chromium, Chrome or Edge)
     Pptx {
-        /// The file to write [default: TITLE.pptx]
+        /// The file to write, or a table of slides to export [default: TITLE.pptx]
         file: Option<PathBuf>,
         /// Export only this scene's slide
         #[arg(long, value_name = "NAME")]
@@ -212,6 +226,22 @@ pub enum Command {
         /// A command, `language` or `formats` [default: list all commands]
         topic: Option<String>,
     },
+}
+
+impl Command {
+    /// Takes the table of slides that the command names, if it names one.
+    pub fn take_table(&mut self) -> Option<PathBuf> {
+        match self {
+            Command::Build { table, .. }
+            | Command::Watch { table, .. }
+            | Command::Check { table, .. } => table.take(),
+            // These write their file, but nobody wants a table to be replaced with an export.
+            Command::Zip { file, .. } | Command::Pdf { file, .. } | Command::Pptx { file, .. } => {
+                file.take_if(|it| table_format(it).is_some())
+            }
+            _ => None,
+        }
+    }
 }
 
 /// The options of `site`.
@@ -428,9 +458,18 @@ pub fn duplicate_name_error(decks: &[DeckFolder]) -> Option<String> {
 /// The options that all commands share.
 #[derive(Args, Clone, Debug)]
 pub struct Options {
-    /// The deck's folder, with deck.toml, slides.tsv, scenes.toml and protocols
-    #[arg(long, global = true, value_name = "DIR", default_value = "content")]
+    /// The deck's folder, with slides.tsv and its images, scenes and settings; or a table of slides
+    #[arg(
+        long,
+        global = true,
+        value_name = "DIR|FILE",
+        default_value = "content"
+    )]
     pub content: PathBuf,
+    /// The table of slides, if the user has named one. `content` then has the deck's other files,
+    /// among any number of unrelated ones.
+    #[arg(skip)]
+    pub table: Option<PathBuf>,
     /// A folder of custom templates, which override the built-in ones by name [default:
     /// templates, if it exists]
     #[arg(long, global = true, value_name = "DIR")]
@@ -447,6 +486,11 @@ pub struct Options {
 }
 
 impl Options {
+    /// The table of slides if the user has named one, or else the folder of the deck.
+    pub fn deck_path(&self) -> &Path {
+        self.table.as_ref().unwrap_or(&self.content)
+    }
+
     /// The folder of templates. The default one need not exist.
     pub fn templates_folder(&self) -> &Path {
         self.templates.as_deref().unwrap_or(Path::new("templates"))
@@ -464,7 +508,8 @@ pub fn clap_command(lessons: &[&'static str]) -> clap::Command {
 }
 
 const AFTER_HELP: &str = "\
-To get started, run `synod new lesson`, `cd lesson` and `synod watch --open`.
+To turn a table with the columns `title` and `subtitle` into slides, run `synod build talk.tsv`.
+To start a lesson with scenes, run `synod new lesson`, `cd lesson` and `synod watch --open`.
 `synod help formats` prints a compact reference of every file format.
 
 Exit codes: 0 success, 1 errors in the deck, 2 invalid arguments, 3 a file or system error";

@@ -18,10 +18,7 @@ pub const BUILD_FAILED: &str = "build failed; no files were written\n";
 
 pub fn build_and_write_deck(options: &Options, mut extras: BuildOptions) -> Result<(), Failure> {
     let started = Instant::now();
-    fs::output::check_output_disjoint_from_inputs(
-        &options.out,
-        &[&options.content, options.templates_folder()],
-    )?;
+    fs::output::check_output_disjoint_from_inputs(&options.out, &fs::locate::input_paths(options))?;
     // Once `deck.html` exists, it must not become stale.
     extras.single |= fs::output::has_single_file_deck(&options.out);
 

@@ -29,11 +29,12 @@ use crate::cli::render::pdf::print_deck_to_pdf;
 use crate::cli::render::picture::export_scene_picture;
 use crate::cli::render::screen::{ScreenFormat, export_for_screen};
 use crate::cli::terminal::print::{
-    eprint_styled, print_bytes, print_diagnostics, print_unless_quiet,
+    eprint_styled, print_bytes, print_diagnostics, print_unless_quiet, print_warning,
 };
 use crate::cli::terminal::progress::{ProgressLine, VerdictFilter};
 use clap::FromArgMatches;
 use clap::error::ErrorKind as UsageError;
+use clap::parser::ValueSource;
 use diagnostic::escape::escape_for_terminal;
 use diagnostic::{Diagnostics, has_errors};
 use generator::site::course::COURSE_FILE;
@@ -56,17 +57,23 @@ pub fn run(content: &'static Dir<'static>, lessons: &'static Dir<'static>) -> Ex
     let mut command =
         arguments::clap_command(&lessons.iter().map(|lesson| lesson.name).collect::<Vec<_>>());
 
-    let cli = arguments::Cli::from_arg_matches(&command.get_matches_mut())
+    let matches = command.get_matches_mut();
+    let cli = arguments::Cli::from_arg_matches(&matches)
         .unwrap_or_else(|error| error.format(&mut command).exit());
-    let options = &fs::files::options_for_deck_or_project(&cli.options, &cli.options.content);
-    if was_started_by_double_click(options) {
-        return report_and_get_exit_code(commands::welcome::serve_welcome_page(options, &lessons));
-    }
-
-    let subcommand = cli.command.unwrap_or(Command::Build {
+    let mut subcommand = cli.command.unwrap_or(Command::Build {
+        table: None,
         single: false,
         notes: false,
     });
+
+    let has_content = matches.value_source("content") == Some(ValueSource::CommandLine);
+    let options = &fs::locate::locate_deck(&cli.options, subcommand.take_table(), has_content);
+    if was_started_by_double_click(options) {
+        return report_and_get_exit_code(commands::welcome::serve_welcome_page(options, &lessons));
+    }
+    if let Some(hint) = fs::files::missing_scenes_hint(options) {
+        print_warning(options, &hint);
+    }
     report_and_get_exit_code(run_subcommand(subcommand, options, &lessons, command))
 }
 
@@ -78,10 +85,11 @@ fn run_subcommand(
     command: clap::Command,
 ) -> Result<(), Failure> {
     match subcommand {
-        Command::Build { single, notes } => build_deck_or_course(options, single, notes),
-        Command::Watch(watch_options) => {
-            watch::watch_and_serve(options, &watch_options, None, lessons)
-        }
+        Command::Build { single, notes, .. } => build_deck_or_course(options, single, notes),
+        Command::Watch {
+            options: watch_options,
+            ..
+        } => watch::watch_and_serve(options, &watch_options, None, lessons),
         Command::Trace {
             file,
             dir,
@@ -96,8 +104,8 @@ fn run_subcommand(
             notes,
         } => zip_deck_or_course(options, file, course, notes),
         Command::Grade(grade) => commands::grade::grade_homework(options, &grade),
-        Command::Check { json: false } => commands::check::check_deck(options),
-        Command::Check { json: true } => commands::check::check_deck_as_json(options),
+        Command::Check { json: false, .. } => commands::check::check_deck(options),
+        Command::Check { json: true, .. } => commands::check::check_deck_as_json(options),
         Command::Screenshot(request) => render::screenshot::write_screenshot(options, &request),
         Command::Export { name, tla } => export_tla_command(options, &name, &tla),
         Command::Verify { again } => model_check_deck(options, again),

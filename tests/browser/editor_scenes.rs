@@ -686,3 +686,22 @@ pub async fn wrong_callout_is_corrected_or_removed_alone(browser: &mut Browser) 
     editor.wait_for(&rows).await;
     close_editor(editor, &watched).await;
 }
+
+/// The stories of a deck are turned off and on again, and the tab that edits them says so.
+pub async fn stories_can_be_turned_off(browser: &mut Browser) {
+    let watched = watch_playing_deck();
+    let editor = open_editor(browser, &watched, 3).await;
+    editor.wait_for_slide_count("#told li", 2).await;
+    editor.click_control("Slide").await;
+    editor.click_control("The whole lesson").await;
+    editor.click_control("Tell stories").await;
+    assert_saved(editor, &watched, "deck.toml", "stories = false").await;
+    editor.wait_for_slide_count("#told li", 0).await;
+    editor.click_control("Story").await;
+    editor.wait_for_text("body", "Stories are off").await;
+
+    editor.click_control("Undo").await;
+    editor.wait_for_slide_count("#told li", 2).await;
+    assert_eq!(read_saved(editor, &watched, "scenes.toml").await, SCENES);
+    close_editor(editor, &watched).await;
+}

@@ -217,6 +217,7 @@ in_every_engine! {
     editor_drafts::moves_and_copies_wait_their_turn,
     editor_drafts::changes_of_a_story_wait_their_turn,
     editor_scenes::empty_deck_gets_a_protocol_of_its_own,
+    editor_scenes::stories_can_be_turned_off,
     editor_scenes::broken_story_is_named_and_recorded_again,
     editor_scenes::callout_is_edited_at_its_sentence,
     editor_scenes::arrows_and_preview_are_chosen_at_their_sentence,

@@ -53,6 +53,7 @@ export function makeSlideTab(editor) {
       canvas.isCover,
       canvas.isPdfPage,
       outline?.settings.language,
+      outline?.has_stories,
       status?.own_templates,
     ];
     redraw(signature, () => (slide ? [...drawSlide(editor, slide), ...drawDeck(editor)] : []));
@@ -198,6 +199,9 @@ function drawDeck(editor) {
         select([...new Set([...LANGUAGES, own])].map(option), own, (tag) =>
           drafts.write({ kind: "setting", key: "language" }, tag),
         ),
+      ),
+      toggle("checkbox", "Tell stories and ask for guesses", !!deck.outline?.has_stories, (isOn) =>
+        deck.edit(() => ({ do: "set_keys", keys: [[["stories"], isOn]] })),
       ),
     );
   }

@@ -68,6 +68,11 @@ export function makeStoryTab(editor) {
         slide?.scene ? hint(note) : offerAnimation(editor),
       ]);
     }
+    const isChallenge = ["dare", "exercise"].some((key) => deck.sceneKey(key)?.value);
+    if (deck.outline?.has_stories === false && !isChallenge) {
+      const note = "Stories are off in this deck. You can turn them on in the tab Slide.";
+      return redraw("off", () => [hint(note)]);
+    }
     if (!current) return redraw("loading", () => []);
     const steps = current.story.map((beat) => ({ ...beat, say: "" }));
     const answers = current.texts.filter(({ called }) => called.startsWith("answer ")).length;

@@ -21,7 +21,10 @@ const DECLINED_MS = 3000;
 
 /** Whether the deck is in this folder itself. @param {FileSystemDirectoryHandle} folder */
 async function isContent(folder) {
-  return folder.getFileHandle("deck.toml").then(() => true, () => false);
+  for await (const name of folder.keys()) {
+    if (name === "deck.toml" || name.replace(TABLE, ".*") === "slides.*") return true;
+  }
+  return false;
 }
 
 /** Whether there is a deck in a folder. @param {FileSystemDirectoryHandle} folder */

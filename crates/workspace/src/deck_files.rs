@@ -3,10 +3,12 @@
 //! A project is the folder that `synod new` creates: the deck is in `content/`, and its own
 //! templates are in `templates/`. All paths are relative, with `/` between folders.
 
+use crate::slice::SCENES_FILE;
 use generator::archive::Files;
 use generator::deck::image;
-use generator::site::Inputs;
 use generator::site::content::{TABLE_EXTENSIONS, TRANSLATIONS_DIR};
+use generator::site::{Inputs, TABLE_PATH_ENTRY, is_slide_table};
+use std::path::Path;
 
 /// The folder of the deck in a project.
 pub const CONTENT_FOLDER: &str = "content/";
@@ -15,20 +17,10 @@ pub const TEMPLATES_FOLDER: &str = "templates/";
 /// The folder of the protocols in a deck.
 pub const PROTOCOLS_FOLDER: &str = "protocols/";
 
-/// The settings of a deck. Its presence marks a folder as a deck.
+/// The settings of a deck.
 pub const SETTINGS_FILE: &str = "deck.toml";
 /// The cached search results of a deck.
 pub const SEARCH_CACHE_FILE: &str = ".checks";
-/// The files of a deck that have fixed names.
-pub const MAIN_FILES: [&str; 7] = [
-    SETTINGS_FILE,
-    "slides.tsv",
-    "slides.csv",
-    "slides.xlsx",
-    "slides.xlsm",
-    "slides.ods",
-    "scenes.toml",
-];
 
 /// The extensions of tables that we cannot read, and `txt`, which Excel and Notepad add to a name.
 const UNREADABLE_TABLES: [&str; 9] = [
@@ -39,7 +31,7 @@ const TEMPLATE_EXTENSIONS: [&str; 4] = ["html", "css", "js", "toml"];
 /// The role of a file in the folder of a deck.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum FileKind {
-    /// One of [`MAIN_FILES`].
+    /// The settings, the table of slides or the scenes.
     Main,
     /// The [`SEARCH_CACHE_FILE`].
     SearchCache,
@@ -72,7 +64,7 @@ pub fn classify_file(path: &str) -> Option<FileKind> {
         }
         // Excel's lock files have the extension of their table.
         _ if is_table && name.starts_with("~$") => return None,
-        "" if MAIN_FILES.contains(&name) => FileKind::Main,
+        "" if is_main_file(name) => FileKind::Main,
         PROTOCOLS_FOLDER if is_protocol => FileKind::Protocol,
         TRANSLATIONS_DIR if is_table => FileKind::Translation,
         "" | TRANSLATIONS_DIR if looks_like_table(name) => FileKind::Misnamed,
@@ -83,12 +75,31 @@ pub fn classify_file(path: &str) -> Option<FileKind> {
     })
 }
 
+/// Returns whether a file marks its folder as a deck: it is the settings or the table of slides.
+pub fn marks_deck(name: &str) -> bool {
+    name == SETTINGS_FILE || is_slide_table(name)
+}
+
+/// Returns whether a file of a deck is one of those with a fixed name.
+pub fn is_main_file(name: &str) -> bool {
+    marks_deck(name) || name == SCENES_FILE
+}
+
 /// Returns whether a file name suggests a table. The lock files of spreadsheet programs, which
 /// begin with `.` or `~`, do not count.
 pub fn looks_like_table(name: &str) -> bool {
     let is_table =
         has_extension(name, &TABLE_EXTENSIONS) || has_extension(name, &UNREADABLE_TABLES);
     (is_table || name.eq_ignore_ascii_case("slides")) && !name.starts_with(['.', '~'])
+}
+
+/// Returns the extension of the format in which a table is read, if it is one of ours.
+pub fn table_format(path: &Path) -> Option<&'static str> {
+    let extension = path.extension()?.to_str()?.to_lowercase();
+    // Excel saves tab-separated tables as `.txt`.
+    let is_tab_separated = ["txt", "tab"].contains(&&*extension);
+    let known = TABLE_EXTENSIONS.into_iter().find(|it| *it == extension);
+    known.or(is_tab_separated.then_some("tsv"))
 }
 
 /// Returns the path of a protocol within its deck.
@@ -137,6 +148,9 @@ pub fn to_project_files(inputs: &Inputs) -> Files {
             files.insert(format!("{prefix}{name}"), bytes.clone());
         }
     }
+
+    // The table now has its usual name, and a path on the author's machine is nobody's business.
+    files.remove(&format!("{CONTENT_FOLDER}{TABLE_PATH_ENTRY}"));
 
     if !inputs.checks.is_empty() {
         let path = format!("{CONTENT_FOLDER}{SEARCH_CACHE_FILE}");

@@ -26,6 +26,8 @@ pub struct Outline {
     pub slides: Vec<OutlineSlide>,
     /// The texts at the top of `deck.toml`, such as `title`.
     pub settings: BTreeMap<String, String>,
+    /// Whether slides have the stories and guesses of their scenes.
+    pub has_stories: bool,
     /// The names of the deck's protocols.
     pub protocols: Vec<String>,
     /// The languages into which it is translated.
@@ -109,6 +111,7 @@ pub fn build_outline(
     Outline {
         slides: slides.collect(),
         settings: settings.collect(),
+        has_stories: (deck.content.deck.as_ref()).is_none_or(|it| it.settings.has_stories),
         protocols: files
             .filter_map(|it| protocol_name(it))
             .map(String::from)

@@ -179,9 +179,3 @@ pub fn split_page_path(path: &str) -> (Option<&str>, &str) {
         None => (None, path),
     }
 }
-
-/// Returns the path of a file within its deck, given the path that diagnostics show.
-pub fn path_in_deck<'p>(files: &Folder, path: &'p str) -> &'p str {
-    let rest = path.strip_prefix(files.name.as_str());
-    rest.and_then(|rest| rest.strip_prefix('/')).unwrap_or(path)
-}

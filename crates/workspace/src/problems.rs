@@ -1,9 +1,8 @@
 //! Turns diagnostics into problems, which the editor can place on a slide and offer to fix.
 
-use crate::deck_files::{MAIN_FILES, SETTINGS_FILE};
+use crate::deck_files::SETTINGS_FILE;
 use crate::error::{Problem, Replacement};
 use crate::ide::diagnostics::suggested_replacements;
-use crate::parsed::path_in_deck;
 use crate::slice::SCENES_FILE;
 use anstream::adapter::strip_str;
 use diagnostic::report::{self, RENDERED_MAX};
@@ -11,7 +10,7 @@ use diagnostic::{Diagnostic, Diagnostics, Severity, Span};
 use generator::authoring::story_source::CHANGES;
 use generator::deck::columns::COLUMNS;
 use generator::scene::schema::SceneKey;
-use generator::site::Folder;
+use generator::site::{Folder, is_slide_table};
 use table::toml_patch::{find_keys_at, find_toml_strings};
 use table::tsv;
 
@@ -26,7 +25,7 @@ pub fn describe_all(files: &Folder, diagnostics: &[Diagnostic]) -> Vec<Problem> 
 /// Describes a diagnostic about the deck in `files`.
 pub fn describe(files: &Folder, diagnostic: &Diagnostic) -> Problem {
     let span = &diagnostic.place;
-    let file = path_in_deck(files, &span.source.path);
+    let file = files.file_at(&span.source.path);
     let line = match span.cell() {
         // A spreadsheet has no lines, so its row stands in, counted from 1.
         Some(cell) => cell.row as usize + 1,
@@ -37,7 +36,6 @@ pub fn describe(files: &Folder, diagnostic: &Diagnostic) -> Problem {
         SETTINGS_FILE => find_keys_at(&span.source, span.range.start, 2),
         _ => Vec::new(),
     };
-    let is_table = file.starts_with("slides.") && MAIN_FILES.contains(&file);
 
     let in_story = match setting.get(2) {
         Some(key) if key == SceneKey::Story.name() => find_path_in_story(span),
@@ -56,7 +54,7 @@ pub fn describe(files: &Folder, diagnostic: &Diagnostic) -> Problem {
         is_warning: diagnostic.severity != Severity::Error,
         file: Some(file.to_string()),
         line: Some(line),
-        row: is_table.then(|| find_row(span)).flatten(),
+        row: is_slide_table(file).then(|| find_row(span)).flatten(),
         setting,
         sentence: in_story.first().and_then(|it| it.parse().ok()),
         can_accept: in_story.get(1).is_some_and(|key| key == CHANGES),

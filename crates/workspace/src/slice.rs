@@ -19,7 +19,7 @@ pub const SCENES_FILE: &str = "scenes.toml";
 /// Decodes a text file of a deck. Its source has the path that messages show.
 pub fn decode_text_file(deck: &Inputs, file: &str) -> Option<Arc<Source>> {
     let bytes = deck.content.files.get(file)?;
-    let path = format!("{}/{file}", deck.content.name);
+    let path = deck.content.display_path(file);
     Some(Source::from_bytes(&path, bytes, &mut Vec::new()))
 }
 

@@ -6,9 +6,9 @@
 //! Files are patched in place, and only the replaced versions are set aside. So the cost of a
 //! transaction does not depend on the images in the deck.
 
+use crate::deck_files::SETTINGS_FILE;
 use crate::error::EditError;
-use crate::parsed::path_in_deck;
-use crate::slice::{self, SCENES_FILE};
+use crate::slice::SCENES_FILE;
 use diagnostic::{Diagnostics, Source, Span};
 use generator::scene::schema::SceneKey;
 use generator::site::Inputs;
@@ -61,7 +61,12 @@ impl<'w> Transaction<'w> {
     ///
     /// If the file does not exist.
     pub fn read_text(&self, file: &str) -> Result<Arc<Source>, EditError> {
-        slice::decode_text_file(self.inputs, file).ok_or_else(|| missing_file_error(file))
+        let path = self.inputs.content.display_path(file);
+        Ok(Source::from_bytes(
+            &path,
+            self.read_bytes(file)?,
+            &mut Vec::new(),
+        ))
     }
 
     /// Replaces ranges of a text file. They must be sorted, and must not overlap.
@@ -88,7 +93,7 @@ impl<'w> Transaction<'w> {
     pub fn edit_spans(&mut self, edits: Vec<(Span, String)>) -> Result<(), EditError> {
         let mut by_file: BTreeMap<String, Vec<Edit>> = BTreeMap::new();
         for (span, text) in edits {
-            let file = path_in_deck(&self.inputs.content, &span.source.path).to_string();
+            let file = self.inputs.content.file_at(&span.source.path).to_string();
             by_file.entry(file).or_default().push((span.range, text));
         }
 
@@ -145,7 +150,9 @@ impl<'w> Transaction<'w> {
         change: &Change,
     ) -> Result<(), EditError> {
         let table = apply_change(file, self.read_bytes(file)?, columns, change);
-        self.overwrite_file(file, Some(table.map_err(EditError::from_message)?));
+        let name = self.inputs.content.display_name(file);
+        let table = table.map_err(|it| EditError::from_message(it.replace(file, name)))?;
+        self.overwrite_file(file, Some(table));
         Ok(())
     }
 
@@ -209,7 +216,9 @@ impl<'w> Transaction<'w> {
 
     fn read_bytes(&self, file: &str) -> Result<&[u8], EditError> {
         let bytes = self.inputs.content.files.get(file).map(Vec::as_slice);
-        bytes.ok_or_else(|| missing_file_error(file))
+        // A deck need not have settings until the first one is made.
+        let empty = (file == SETTINGS_FILE).then_some(&[][..]);
+        bytes.or(empty).ok_or_else(|| missing_file_error(file))
     }
 
     fn changed_files(&self) -> impl Iterator<Item = &String> {

@@ -10,6 +10,8 @@ use crate::cli::failure::Failure;
 use crate::cli::fs::course::read_course;
 use crate::cli::fs::disk;
 use crate::cli::fs::files;
+use crate::cli::fs::locate;
+use crate::cli::fs::named_images::searchable_text;
 use crate::cli::fs::output::{self, OutputChanges, OutputKind, StagedOutput};
 use crate::cli::fs::studio::read_studio_files;
 use crate::cli::render::previews;
@@ -18,7 +20,6 @@ use crate::cli::terminal::print::{eprint_escaped, print_diagnostics, print_unles
 use diagnostic::{Diagnostic, Diagnostics, Source, format_count_with_noun};
 use generator::archive::{self, Files};
 use generator::deck::image;
-use generator::deck::raster_image;
 use generator::page::context::Card;
 use generator::page::series::{SOURCE_ARCHIVE, STUDIO_FOLDER, Series, url_to_copy_deck_in_studio};
 use generator::site::course::{Course, build_redirects};
@@ -28,7 +29,6 @@ use percent_encoding::percent_decode_str;
 use std::collections::BTreeMap;
 use std::env;
 use std::time::Instant;
-use table::sheet;
 use workspace::deck_files::to_project_files;
 
 /// The title of a site that has none.
@@ -85,7 +85,7 @@ fn build_in_memory(
     {
         output::check_output_disjoint_from_inputs(
             &options.out,
-            &[&deck_options.content, deck_options.templates_folder()],
+            &locate::input_paths(deck_options),
         )?;
         disk::reject_symlink(&deck_options.out)?;
     }
@@ -245,7 +245,7 @@ fn read_series_inputs(
 
 /// Returns the options for building one of the decks.
 fn options_for_series_deck(options: &Options, deck: &DeckFolder) -> Options {
-    let mut options = files::options_for_deck_or_project(options, &deck.content);
+    let mut options = locate::options_for_deck(options, &deck.content);
     options.out.push(&deck.name);
     options
 }
@@ -327,29 +327,10 @@ fn build_deck_for_publishing(
 /// Removes what a deck does not need, because `lesson.zip` is public: the images that no text
 /// names, such as the solutions of an exam, and the empty stand-ins for files that were not read.
 fn remove_unused_images_and_stubs(files: &mut BTreeMap<String, Vec<u8>>) {
-    let mut texts = String::new();
-    for (path, bytes) in files.iter() {
-        let ignored = &mut Diagnostics::new();
-        let source = if sheet::EXTENSIONS
-            .iter()
-            .any(|extension| path.ends_with(extension))
-        {
-            sheet::read_spreadsheet(path, bytes, words::DEFAULT_LANGUAGE, ignored)
-        // An SVG is a text too, and may link to other images.
-        } else if !image::has_image_extension(path) || path.ends_with(".svg") {
-            Some(Source::from_bytes(path, bytes, ignored))
-        } else {
-            None
-        };
-        // Markdown and SVG may write a name as `my%20figure.png`.
-        let decoded = source.map(|source_file| {
-            percent_decode_str(&source_file.text)
-                .decode_utf8_lossy()
-                .to_string()
-        });
-        texts.extend(decoded.map(|text| raster_image::normalize_to_nfc(&text)));
-    }
-
+    let texts = files
+        .iter()
+        .map(|(path, bytes)| searchable_text(path, bytes));
+    let texts: String = texts.collect();
     let is_named = |path: &str| {
         let name = path.rsplit('/').next().unwrap_or_default();
         texts.contains(&*percent_decode_str(name).decode_utf8_lossy())

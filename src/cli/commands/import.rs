@@ -3,7 +3,7 @@
 use crate::cli::arguments::Options;
 use crate::cli::commands::new_deck::{command_to_watch, write_deck_folder};
 use crate::cli::failure::Failure;
-use crate::cli::fs::{disk, files};
+use crate::cli::fs::{disk, files, locate};
 use crate::cli::pdf_reader::{self, SlidePart, convert_pdf};
 use crate::cli::terminal::print::{print_unless_quiet, print_warning};
 use crate::cli::watch::save::save_files;
@@ -15,7 +15,6 @@ use std::cell::RefCell;
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 use workspace::Workspace;
-use workspace::deck_files::SETTINGS_FILE;
 use workspace::error::EditError;
 use workspace::import::markdown::import_markdown;
 use workspace::import::pdf::{self, PdfDocument};
@@ -44,12 +43,9 @@ pub fn import_lecture(
         ));
     }
     if TABLE_EXTENSIONS.contains(&extension.as_str()) {
-        let table = options.content.join(format!("slides.{extension}"));
+        let remedy = format!("run `synod build \"{}\"`", file.display());
         return Err(fail(&format!(
-            "is a table, which needs no import; save it as `{}` in place of the deck's own table, \
-             and run `synod`. If you have no deck yet, create one with \
-             `synod new DIR --lesson paxos`",
-            table.display()
+            "is a table, which needs no import; {remedy}"
         )));
     }
     let bytes = disk::read_file_with_limit(file, pdf_reader::FILE_BYTES_MAX as u64)
@@ -81,8 +77,8 @@ pub fn import_lecture(
     }
 
     let dir = dir.unwrap_or_else(default_dir);
-    let deck_options = files::options_for_deck_or_project(options, &dir);
-    if deck_options.content.join(SETTINGS_FILE).is_file() {
+    let deck_options = locate::options_for_deck(options, &dir);
+    if deck_options.table.is_some() || locate::is_deck_folder(&deck_options.content) {
         return import_into_deck(&deck_options, document);
     }
     write_deck_folder(&dir, pdf::create_deck(&document))?;

@@ -58,6 +58,7 @@ impl TraceDeck {
 
         let mut options = options.clone();
         options.content = folder.join("content");
+        options.table = None;
         options.out = folder.join("dist");
         let templates = folder.join("templates");
         if options.templates.is_none() && templates.is_dir() {

@@ -5,6 +5,7 @@ use crate::cli::arguments::{DEFAULT_PORT, Options, WatchOptions};
 use crate::cli::commands::new_deck;
 use crate::cli::failure::Failure;
 use crate::cli::fs::files;
+use crate::cli::fs::locate;
 use crate::cli::terminal::print::{eprint_escaped, open_in_browser, print_unless_quiet};
 use crate::cli::watch::serve::{generate_token, has_token, reject_foreign_hosts, spawn_server};
 use crate::cli::watch::watch_and_serve_with_callback;
@@ -175,7 +176,7 @@ fn spawn_watch_server<'scope>(
     deck: &Path,
     lessons: &'scope [Lesson],
 ) -> Result<String, Failure> {
-    let mut options = files::options_for_deck_or_project(options, deck);
+    let mut options = locate::options_for_deck(options, deck);
     options.out = deck.join("dist");
     let watch_options = WatchOptions {
         open: false,
@@ -222,6 +223,7 @@ async fn list_lessons(State(state): State<ServerState>) -> Response {
         .filter_map(|entry| {
             let options = Options {
                 content: entry.path().join("content"),
+                table: None,
                 templates: None,
                 out: PathBuf::new(),
                 quiet: true,

@@ -13,7 +13,7 @@ const BYTES_MAX: u64 = 1 << 20;
 
 /// Whether the current folder has a course and no deck, so that commands can only mean the course.
 pub fn is_course_folder(options: &Options) -> bool {
-    let is_default = options.content == Path::new("content");
+    let is_default = options.content == Path::new("content") && options.table.is_none();
     is_default && !options.content.exists() && Path::new(COURSE_FILE).is_file()
 }
 

@@ -4,12 +4,16 @@
 use crate::cli::arguments::Options;
 use crate::cli::failure::Failure;
 use crate::cli::fs::disk::{self, io_failure};
-use diagnostic::{Source, format_thousands};
+use crate::cli::fs::locate::{self, DEFAULT_FOLDER};
+use crate::cli::fs::named_images;
+use diagnostic::{Source, format_thousands, suggest};
+use generator::deck::columns::SlideColumn;
 use generator::deck::image;
 use generator::deck::raster_image;
+use generator::deck::settings::is_language_tag;
 use generator::site::content::{TABLE_EXTENSIONS, TRANSLATIONS_DIR};
 use generator::site::course::COURSE_FILE;
-use generator::site::{BuildOptions, Folder, Inputs};
+use generator::site::{BuildOptions, Folder, Inputs, SLIDE_TABLES, TABLE_PATH_ENTRY};
 use generator::verify::SearchMode;
 use std::collections::BTreeMap;
 use std::fs;
@@ -17,9 +21,11 @@ use std::io::{self, ErrorKind};
 use std::path::{MAIN_SEPARATOR, Path};
 use walkdir::{DirEntry, WalkDir};
 use workspace::deck_files::{
-    FileKind, MAIN_FILES, PROTOCOLS_FOLDER, SEARCH_CACHE_FILE, SETTINGS_FILE, classify_file,
-    is_dotfile_or_node_modules, is_template_path, looks_like_table,
+    FileKind, PROTOCOLS_FOLDER, SEARCH_CACHE_FILE, SETTINGS_FILE, classify_file,
+    is_dotfile_or_node_modules, is_main_file, is_template_path, looks_like_table,
 };
+use workspace::parsed::SlideTable;
+use workspace::slice::SCENES_FILE;
 
 /// The maximum size of a table, `scenes.toml`, the search cache or an image, in bytes.
 const LARGE_BYTES_MAX: u64 = 1 << 24;
@@ -35,30 +41,20 @@ const NESTED_ENTRIES_MAX: usize = 20_000;
 /// The maximum depth of a template: eight folders and the file.
 const TEMPLATE_DEPTH_MAX: usize = 9;
 
-/// Returns the options for the deck in `folder`. That may also be a project from `synod new`, with
-/// the deck in `content` and perhaps templates beside it.
-pub fn options_for_deck_or_project(options: &Options, folder: &Path) -> Options {
-    let inner = folder.join("content");
-    let is_deck = |folder: &Path| folder.join(SETTINGS_FILE).is_file();
-
-    let mut options = Options {
-        content: folder.to_path_buf(),
-        ..options.clone()
-    };
-
-    if !is_deck(folder) && is_deck(&inner) {
-        let templates = Some(folder.join("templates")).filter(|templates| templates.is_dir());
-        options.templates = options.templates.or(templates);
-        options.content = inner;
-    }
-
-    options
-}
-
 /// Reads a deck. The content folder must exist. The template folder must exist only if it was given
 /// explicitly.
 pub fn read_deck(options: &Options) -> Result<Inputs, Failure> {
+    read_deck_and_mentioned_images(options, "")
+}
+
+/// Like [`read_deck`]. A named table only gets the images that its deck or `text` mentions.
+pub fn read_deck_and_mentioned_images(options: &Options, text: &str) -> Result<Inputs, Failure> {
     let mut inputs = read_deck_without_images(options)?;
+    if options.table.is_some() {
+        named_images::add_mentioned_images(&options.content, &mut inputs.content.files, text)?;
+        return Ok(inputs);
+    }
+
     // Images in the deck's folder and its direct subfolders have to be readable.
     let images = read_matching_files(&options.content, 2, &is_image, LARGE_BYTES_MAX)?;
     let nested = read_nested_images(&options.content, images.values().map(Vec::len).sum());
@@ -107,18 +103,12 @@ fn is_image(path: &str) -> bool {
 pub fn read_deck_without_images(options: &Options) -> Result<Inputs, Failure> {
     let (content, templates) = (&options.content, options.templates_folder());
 
+    let mut files = match &options.table {
+        Some(table) => read_named_table(table)?,
+        None => BTreeMap::new(),
+    };
     if !disk::folder_exists(content)? {
-        let remedy = if Path::new(SETTINGS_FILE).is_file() {
-            "you are inside the deck's content folder; go up one level with `cd ..`"
-        } else if Path::new(COURSE_FILE).is_file() {
-            "this is the folder of a course; run this command in the folder of one of its lessons"
-        } else {
-            "to create a deck, run `synod new DIR`"
-        };
-        let content = content.display();
-        return Err(Failure::System(format!(
-            "cannot find the folder `{content}`; {remedy}"
-        )));
+        return Err(missing_folder_failure(content));
     }
 
     if !disk::folder_exists(templates)? && options.templates.is_some() {
@@ -128,8 +118,8 @@ pub fn read_deck_without_images(options: &Options) -> Result<Inputs, Failure> {
         )));
     }
 
-    let mut files = BTreeMap::new();
-    for name in MAIN_FILES {
+    let tables = SLIDE_TABLES.into_iter().filter(|_| options.table.is_none());
+    for name in tables.chain([SETTINGS_FILE, SCENES_FILE]) {
         let max = if name == SETTINGS_FILE {
             TEXT_BYTES_MAX
         } else {
@@ -140,39 +130,40 @@ pub fn read_deck_without_images(options: &Options) -> Result<Inputs, Failure> {
                 .map(|bytes| (name.to_string(), bytes)),
         );
     }
-    // A build only needs the names of these, for a hint.
-    files.extend(
-        list_misnamed_tables(content)
-            .into_iter()
-            .map(|name| (name, Vec::new())),
-    );
 
     for (folder, kind, max) in [
         (PROTOCOLS_FOLDER, FileKind::Protocol, TEXT_BYTES_MAX),
         (TRANSLATIONS_DIR, FileKind::Translation, LARGE_BYTES_MAX),
     ] {
-        let is_wanted = |name: &str| classify_file(&format!("{folder}{name}")) == Some(kind);
+        let is_wanted = |name: &str| {
+            let is_related = options.table.is_none()
+                || kind == FileKind::Protocol
+                || name.split('.').next().is_some_and(is_short_language_tag);
+            is_related && classify_file(&format!("{folder}{name}")) == Some(kind)
+        };
         let path = content.join(folder.trim_end_matches('/'));
-        let texts = read_matching_files(&path, 1, &is_wanted, max)?.into_iter();
-        files.extend(texts.map(|(name, text)| (format!("{folder}{name}"), text)));
+        if options.table.is_none() || path.is_dir() {
+            let texts = read_matching_files(&path, 1, &is_wanted, max)?.into_iter();
+            files.extend(texts.map(|(name, text)| (format!("{folder}{name}"), text)));
+        }
     }
-
-    let unread = list_misnamed_tables(&content.join(TRANSLATIONS_DIR)).into_iter();
-    for name in unread.filter(|name| {
-        !TABLE_EXTENSIONS
-            .iter()
-            .any(|extension| name.ends_with(extension))
-    }) {
-        files
-            .entry(format!("{TRANSLATIONS_DIR}{name}"))
-            .or_default();
+    if options.table.is_none() {
+        add_misnamed_tables(content, &mut files);
     }
 
     // Without these results, everything is searched again.
     let checks = disk::read_file_with_limit(&content.join(SEARCH_CACHE_FILE), LARGE_BYTES_MAX)?
         .unwrap_or_default();
 
-    let display_name = |path: &Path| path.to_string_lossy().replace('\\', "/");
+    let template_files = match locate::uses_templates(options) {
+        true => read_matching_files(
+            templates,
+            TEMPLATE_DEPTH_MAX,
+            &is_template_path,
+            TEXT_BYTES_MAX,
+        )?,
+        false => BTreeMap::new(),
+    };
     Ok(Inputs {
         content: Folder {
             name: display_name(content),
@@ -180,12 +171,7 @@ pub fn read_deck_without_images(options: &Options) -> Result<Inputs, Failure> {
         },
         templates: Folder {
             name: display_name(templates),
-            files: read_matching_files(
-                templates,
-                TEMPLATE_DEPTH_MAX,
-                &is_template_path,
-                TEXT_BYTES_MAX,
-            )?,
+            files: template_files,
         },
         checks: String::from_utf8(checks).unwrap_or_default(),
         extras: BuildOptions::default(),
@@ -194,14 +180,76 @@ pub fn read_deck_without_images(options: &Options) -> Result<Inputs, Failure> {
     })
 }
 
-/// Returns the names of files that were probably meant to be read, such as `slides (1).csv`.
-fn list_misnamed_tables(content: &Path) -> Vec<String> {
-    let mut names: Vec<String> = fs::read_dir(content)
+fn display_name(path: &Path) -> String {
+    path.to_string_lossy().replace('\\', "/")
+}
+
+/// Tells a translation such as `pt-BR` from an unrelated table in a folder of the same name.
+fn is_short_language_tag(stem: &str) -> bool {
+    is_language_tag(stem) && stem.split('-').next().is_some_and(|it| it.len() <= 3)
+}
+
+/// Returns the entries of a deck's folder for a table that the user has named.
+fn read_named_table(path: &Path) -> Result<BTreeMap<String, Vec<u8>>, Failure> {
+    let (name, shown) = (locate::table_entry_name(path)?, display_name(path));
+    let bytes = disk::read_file_with_limit(path, LARGE_BYTES_MAX)?.ok_or_else(|| {
+        let others = list_tables(disk::parent_folder(path));
+        let wanted = path.file_name().unwrap_or_default().to_string_lossy();
+        let similar = suggest::closest_match(&wanted, others.iter().map(String::as_str));
+        let remedy = similar.map_or("check the path".into(), |it| {
+            format!("did you mean `{it}`?")
+        });
+        Failure::System(format!("cannot find the table `{shown}`; {remedy}"))
+    })?;
+    Ok([(name, bytes), (TABLE_PATH_ENTRY.into(), shown.into_bytes())].into())
+}
+
+fn missing_folder_failure(content: &Path) -> Failure {
+    let tables = list_tables(Path::new("."));
+    let table = tables.iter().find(|it| !it.ends_with(".txt"));
+    let remedy = if locate::is_deck_folder(Path::new(".")) && content == Path::new(DEFAULT_FOLDER) {
+        "you are inside the deck's content folder; go up one level with `cd ..`".to_string()
+    } else if Path::new(COURSE_FILE).is_file() {
+        "this is the folder of a course; run this command in the folder of one of its lessons"
+            .into()
+    } else if let Some(table) = table {
+        format!("to use a table, name it, as in `--content \"{table}\"`")
+    } else {
+        "to create a deck, run `synod new DIR`, or name a table with `--content FILE`".to_string()
+    };
+    let content = content.display();
+    Failure::System(format!("cannot find the folder `{content}`; {remedy}"))
+}
+
+/// Adds the names of files that were probably meant to be read, such as `slides (1).csv`. A build
+/// needs them for a hint.
+fn add_misnamed_tables(content: &Path, files: &mut BTreeMap<String, Vec<u8>>) {
+    let slides = list_tables(content).into_iter();
+    files.extend(
+        slides
+            .filter(|it| is_misnamed_table(content, it))
+            .map(|it| (it, Vec::new())),
+    );
+
+    let translations = content.join(TRANSLATIONS_DIR);
+    for name in list_tables(&translations) {
+        let is_read = TABLE_EXTENSIONS.iter().any(|it| name.ends_with(it));
+        if !is_read && is_misnamed_table(&translations, &name) {
+            files
+                .entry(format!("{TRANSLATIONS_DIR}{name}"))
+                .or_default();
+        }
+    }
+}
+
+/// Returns the names of the files in a folder that look like tables.
+fn list_tables(folder: &Path) -> Vec<String> {
+    let mut names: Vec<String> = fs::read_dir(folder)
         .into_iter()
         .flatten()
         .flatten()
         .filter_map(|entry| entry.file_name().into_string().ok())
-        .filter(|name| is_misnamed_table(content, name))
+        .filter(|name| looks_like_table(name))
         .collect();
     names.sort();
     names
@@ -210,9 +258,29 @@ fn list_misnamed_tables(content: &Path) -> Vec<String> {
 fn is_misnamed_table(folder: &Path, name: &str) -> bool {
     // Some systems do not distinguish `Slides.csv` from `slides.csv`.
     let lower = name.to_lowercase();
-    let is_read = MAIN_FILES.contains(&lower.as_str()) && folder.join(&lower).exists();
+    let is_read = is_main_file(&lower) && folder.join(&lower).exists();
     let is_slides_folder = lower == "slides" && !folder.join(name).is_file();
-    looks_like_table(name) && !is_read && !is_slides_folder
+    !is_read && !is_slides_folder
+}
+
+/// Returns a hint if a named table seems to be written for the scenes of the default deck, and has
+/// none of its own.
+pub fn missing_scenes_hint(options: &Options) -> Option<String> {
+    let has_scenes = |folder: &Path| folder.join(SCENES_FILE).is_file();
+    let table = options.table.as_ref()?.display();
+    if has_scenes(&options.content) || !has_scenes(Path::new(DEFAULT_FOLDER)) {
+        return None;
+    }
+
+    let rows = SlideTable::parse(&read_deck_without_images(options).ok()?.content)?.rows;
+    let columns = [SlideColumn::State, SlideColumn::Page, SlideColumn::Scene];
+    let mut cells = (rows.iter()).flat_map(|row| columns.map(|it| row.non_empty_cell(it)));
+    cells.any(|cell| cell.is_some()).then(|| {
+        format!(
+            "the folder of `{table}` has no scenes, so its slides have only text; to add the \
+             pictures of `{DEFAULT_FOLDER}`, run `synod build {table} --content {DEFAULT_FOLDER}`"
+        )
+    })
 }
 
 /// Returns whether the protocols and scenes of `deck` are the same as those on the disk.

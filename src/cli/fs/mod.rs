@@ -3,6 +3,8 @@
 pub(crate) mod course;
 pub(crate) mod disk;
 pub(crate) mod files;
+pub(crate) mod locate;
 pub(crate) mod manifest;
+pub(crate) mod named_images;
 pub(crate) mod output;
 pub(crate) mod studio;

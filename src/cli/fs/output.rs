@@ -359,15 +359,16 @@ fn lock_folder(folder: &Path, quiet: bool) -> Option<Handle> {
 
 /// Fails if the output folder contains an input folder, because removing old files could then
 /// remove inputs, or if it lies inside one, because it would then be read as input.
-pub fn check_output_disjoint_from_inputs(folder: &Path, inputs: &[&Path]) -> Result<(), Failure> {
+pub fn check_output_disjoint_from_inputs(folder: &Path, inputs: &[PathBuf]) -> Result<(), Failure> {
     let out = canonicalize_existing_prefix(folder)?;
     for input in inputs {
         let real = canonicalize_existing_prefix(input)?;
         if input.exists() && (out.starts_with(&real) || real.starts_with(&out)) {
             return Err(Failure::System(format!(
-                "the output folder `{}` overlaps the input folder `{}`; choose another folder \
+                "the output folder `{}` overlaps the input {} `{}`; choose another folder \
                  with --out",
                 folder.display(),
+                if input.is_dir() { "folder" } else { "file" },
                 input.display()
             )));
         }

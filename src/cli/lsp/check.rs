@@ -14,7 +14,7 @@ use std::path::{Path, PathBuf};
 use std::sync::mpsc::{Receiver, RecvTimeoutError, Sender, channel};
 use std::time::{Duration, Instant};
 use workspace::Workspace;
-use workspace::deck_files::SETTINGS_FILE;
+use workspace::deck_files::marks_deck;
 use workspace::rebuild::SearchOutcome;
 use workspace::slice::decode_text_file;
 
@@ -144,7 +144,7 @@ impl CheckedDeck {
 
         let mut names = self.workspace.inputs().content.files.keys();
         // Without settings or slides, this is no deck, and a build would report them as missing.
-        if !names.any(|name| name == SETTINGS_FILE || name.starts_with("slides.")) {
+        if !names.any(|name| marks_deck(name)) {
             self.diagnostics = check_standalone_protocols(self.workspace.inputs());
             return;
         }

@@ -188,6 +188,7 @@ fn options_with_sibling_templates(options: &Options, folder: &Path) -> Options {
         .or_else(|| beside.is_dir().then_some(beside));
     Options {
         content: folder.to_path_buf(),
+        table: None,
         templates,
         ..options.clone()
     }

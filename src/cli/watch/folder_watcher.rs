@@ -8,8 +8,9 @@
 use crate::cli::watch::save::EditorRequest;
 use notify::event::{AccessKind, AccessMode};
 use notify::{Event, EventKind, RecommendedWatcher, RecursiveMode, Watcher};
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 use std::sync::mpsc::{Receiver, RecvTimeoutError, Sender, channel};
+use std::sync::{Arc, PoisonError, RwLock};
 use std::time::{Duration, Instant};
 use workspace::rebuild::SearchOutcome;
 
@@ -36,27 +37,26 @@ pub enum WatchEvent {
     Stop,
 }
 
-/// Watches some folders for changes.
+/// Watches some files and folders for changes.
 pub struct FolderWatcher {
     events: Receiver<WatchEvent>,
     watcher: Option<RecommendedWatcher>,
-    folders: Vec<PathBuf>,
+    /// The thread that gets the system's events needs them, too.
+    paths: Arc<RwLock<Vec<PathBuf>>>,
     interval: Duration,
 }
 
 impl FolderWatcher {
-    /// Watches `folders`, which need not exist. Polls instead if `use_polling` is set or the system
-    /// cannot report changes. Other threads can use the returned sender to wake up
+    /// Creates a watcher without paths. It polls if `use_polling` is set or the system cannot
+    /// report changes. Other threads can use the returned sender to wake up
     /// [`FolderWatcher::wait_for_event`].
-    pub fn new(folders: &[&Path], use_polling: bool) -> (FolderWatcher, Sender<WatchEvent>) {
+    pub fn new(use_polling: bool) -> (FolderWatcher, Sender<WatchEvent>) {
         let (sender, events) = channel();
-        let folders: Vec<PathBuf> = folders
-            .iter()
-            .map(|folder| std::path::absolute(folder).unwrap_or_else(|_| folder.to_path_buf()))
-            .collect();
+        let paths = Arc::<RwLock<Vec<PathBuf>>>::default();
 
-        let (event_sender, watched) = (sender.clone(), folders.clone());
+        let (event_sender, watched) = (sender.clone(), paths.clone());
         let on_event = move |event: notify::Result<Event>| {
+            let watched = watched.read().unwrap_or_else(PoisonError::into_inner);
             // After an error, events may have been lost.
             if event.map_or(true, |event| is_change_in_folders(&event, &watched)) {
                 let _ = event_sender.send(WatchEvent::Files);
@@ -69,14 +69,29 @@ impl FolderWatcher {
             notify::recommended_watcher(on_event).ok()
         };
 
-        let mut folder_watcher = FolderWatcher {
+        let folder_watcher = FolderWatcher {
             events,
             watcher,
-            folders,
+            paths,
             interval: POLL_INTERVAL,
         };
-        folder_watcher.register_folders();
         (folder_watcher, sender)
+    }
+
+    /// Sets the files and folders to watch, which need not exist.
+    pub fn set_paths(&mut self, paths: &[PathBuf]) {
+        let absolute = |path: &PathBuf| std::path::absolute(path).unwrap_or_else(|_| path.clone());
+        let paths: Vec<PathBuf> = paths.iter().map(absolute).collect();
+        if paths != self.copy_paths() {
+            *self.paths.write().unwrap_or_else(PoisonError::into_inner) = paths;
+            self.register_folders();
+        }
+    }
+
+    /// Returns a copy, because registering a path waits for the thread that reads them.
+    fn copy_paths(&self) -> Vec<PathBuf> {
+        let paths = self.paths.read();
+        paths.unwrap_or_else(PoisonError::into_inner).clone()
     }
 
     /// Waits for the next event. A burst of changes to files counts as one.
@@ -104,12 +119,13 @@ impl FolderWatcher {
     /// Starts watching the folders that exist now. This must be repeated because a folder that was
     /// replaced is no longer watched.
     fn register_folders(&mut self) {
+        let paths = self.copy_paths();
         let Some(watcher) = &mut self.watcher else {
             return;
         };
 
         let mut is_watched = true;
-        for folder in &self.folders {
+        for folder in &paths {
             // The parent folder reports when this one is created, removed or replaced.
             let parent = folder.parent().unwrap_or(folder);
 

@@ -15,6 +15,7 @@ use crate::cli::commands::trace_deck::TraceDeck;
 use crate::cli::failure::Failure;
 use crate::cli::fs::disk;
 use crate::cli::fs::files;
+use crate::cli::fs::locate;
 use crate::cli::fs::output;
 use crate::cli::render::previews;
 use crate::cli::search_thread::SearchThread;
@@ -24,6 +25,7 @@ use crate::cli::watch::save::EditorRequest;
 use crate::cli::watch::serve::Server;
 use diagnostic::escape::escape_for_terminal;
 use diagnostic::{Diagnostic, format_count_with_noun, report};
+use generator::deck::image::has_image_extension;
 use generator::page::talk;
 use generator::site::{BuildOptions, Folder, Inputs, Site};
 use std::path::PathBuf;
@@ -68,25 +70,13 @@ pub fn watch_and_serve_with_callback(
     lessons: &[Lesson],
     on_serving: impl FnOnce(&str),
 ) -> Result<(), Failure> {
-    output::check_output_disjoint_from_inputs(
-        &options.out,
-        &[&options.content, options.templates_folder()],
+    output::check_output_disjoint_from_inputs(&options.out, &locate::input_paths(options))?;
+    let (mut watcher, event_sender) = FolderWatcher::new(watch_options.poll);
+    let server = Server::start(
+        watch_options.port,
+        options.deck_path(),
+        event_sender.clone(),
     )?;
-    let trace_files = trace_deck
-        .as_ref()
-        .map(TraceDeck::input_files)
-        .unwrap_or_default();
-
-    // Another command may add the speaker's notes to the output folder.
-    let mut paths = vec![
-        options.content.as_path(),
-        options.templates_folder(),
-        options.out.as_path(),
-    ];
-    paths.extend(trace_files.iter().map(PathBuf::as_path));
-
-    let (mut watcher, event_sender) = FolderWatcher::new(&paths, watch_options.poll);
-    let server = Server::start(watch_options.port, &options.content, event_sender.clone())?;
     let address = format!("http://127.0.0.1:{}/", server.port);
 
     let mut watch = Watch {
@@ -104,10 +94,11 @@ pub fn watch_and_serve_with_callback(
     };
 
     // Build before announcing the address, so that the first visitor finds a deck there.
+    watcher.set_paths(&watch.list_watched_paths());
     watch.rebuild_if_changed();
     let _ = print_unless_quiet(
         options,
-        &format!("watching {}; {address}\n", options.content.display()),
+        &format!("watching {}; {address}\n", options.deck_path().display()),
     );
 
     if watch_options.open {
@@ -116,6 +107,7 @@ pub fn watch_and_serve_with_callback(
     on_serving(&address);
 
     loop {
+        watcher.set_paths(&watch.list_watched_paths());
         match watcher.wait_for_event() {
             WatchEvent::Files => watch.rebuild_if_changed(),
             WatchEvent::EditorRequest(request) => watch.handle_editor_request(request),
@@ -155,6 +147,22 @@ struct Watch<'a> {
 type WarningKey = (String, String);
 
 impl Watch<'_> {
+    fn list_watched_paths(&self) -> Vec<PathBuf> {
+        let mut paths = locate::input_paths(self.options);
+        // Another command may add the speaker's notes to the output folder.
+        paths.push(self.options.out.clone());
+        paths.extend(self.trace_deck.iter().flat_map(TraceDeck::input_files));
+        if self.options.table.is_some() {
+            paths.extend(self.loaded_images().map(|it| self.options.content.join(it)));
+        }
+        paths
+    }
+
+    fn loaded_images(&self) -> impl Iterator<Item = &String> {
+        let names = self.workspace.inputs().content.files.keys();
+        names.filter(|name| has_image_extension(name))
+    }
+
     /// Reads the deck, and rebuilds it if it has changed.
     fn rebuild_if_changed(&mut self) {
         if let Some(trace_deck) = &mut self.trace_deck {
@@ -169,7 +177,7 @@ impl Watch<'_> {
             }
         }
 
-        let read = self.read_inputs_once_fully_written();
+        let read = self.read_inputs_once_fully_written("");
         let read = read.map(|inputs| self.workspace.set_inputs(inputs));
         let has_changed = self.last_read.as_ref() != Some(&read)
             || read.is_ok() && self.workspace.needs_rebuild();
@@ -202,7 +210,8 @@ impl Watch<'_> {
 
     fn handle_editor_request(&mut self, EditorRequest { body, reply }: EditorRequest) {
         // Another program may have saved a file since the last event, or be saving one now.
-        let (response, has_changed) = match self.read_inputs_once_fully_written() {
+        let request = String::from_utf8_lossy(&body);
+        let (response, has_changed) = match self.read_inputs_once_fully_written(&request) {
             Ok(inputs) => {
                 let save = &mut |files: &[_]| save::save_files(self.options, files);
                 self.workspace.set_inputs(inputs);
@@ -216,8 +225,9 @@ impl Watch<'_> {
         }
     }
 
-    /// Reads the deck. Waits a little if a file seems to be only partly written.
-    fn read_inputs_once_fully_written(&self) -> Result<Inputs, String> {
+    /// Reads the deck, with any images that a `request` of the editor mentions. Waits a little if a
+    /// file seems to be only partly written.
+    fn read_inputs_once_fully_written(&self, request: &str) -> Result<Inputs, String> {
         let started = Instant::now();
         let before = self.workspace.inputs();
         let looks_complete = |now: &Inputs| {
@@ -225,7 +235,7 @@ impl Watch<'_> {
                 && files_look_fully_written(&before.templates, &now.templates)
         };
         loop {
-            let now = self.read_inputs();
+            let now = self.read_inputs(request);
             // Without an earlier successful read, there is nothing to compare the files with.
             let is_complete =
                 self.last_read != Some(Ok(())) || now.as_ref().is_ok_and(looks_complete);
@@ -236,8 +246,12 @@ impl Watch<'_> {
         }
     }
 
-    fn read_inputs(&self) -> Result<Inputs, String> {
-        let mut inputs = files::read_deck(self.options).map_err(Failure::into_message)?;
+    fn read_inputs(&self, request: &str) -> Result<Inputs, String> {
+        // An image that no text mentions any more stays in the deck, because undo may need it.
+        let mut mentions: String = self.loaded_images().map(|it| format!("\n{it}")).collect();
+        mentions.push_str(request);
+        let inputs = files::read_deck_and_mentioned_images(self.options, &mentions);
+        let mut inputs = inputs.map_err(Failure::into_message)?;
         inputs.extras = BuildOptions {
             notes: self.always_includes_notes || output_has_speaker_notes(self.options),
             single: output::has_single_file_deck(&self.options.out),

@@ -5,7 +5,7 @@
 
 use crate::cli::arguments::Options;
 use crate::cli::failure::Failure;
-use crate::cli::fs::disk;
+use crate::cli::fs::{disk, locate};
 use std::ffi::OsString;
 use std::path::{Path, PathBuf};
 use tokio::sync::oneshot::Sender;
@@ -25,7 +25,7 @@ pub struct EditorRequest {
 pub fn save_files(options: &Options, files: &[FileChange]) -> Result<(), EditError> {
     let mut paths = Vec::new();
     for file in files {
-        paths.push(resolve_writable_path(&options.content, &file.name)?);
+        paths.push(resolve_writable_path(options, file)?);
     }
 
     for (index, (path, file)) in paths.iter().zip(files).enumerate() {
@@ -49,14 +49,24 @@ fn write_or_remove(path: &Path, bytes: Option<&[u8]>) -> Result<(), Failure> {
 
 /// Returns the real path to which a file of a deck can be written. Fails if that is outside the
 /// deck, or if another program has the file open and would overwrite the change.
-fn resolve_writable_path(content: &Path, name: &str) -> Result<PathBuf, EditError> {
-    let path = content.join(name);
+fn resolve_writable_path(options: &Options, file: &FileChange) -> Result<PathBuf, EditError> {
+    let path = locate::path_on_disk(options, &file.name);
+    // A table that the user has named may be anywhere.
+    let is_named = options.table.as_ref() == Some(&path);
+    let name = path
+        .strip_prefix(&options.content)
+        .unwrap_or(&path)
+        .display();
     let to_error = |failure: Failure| EditError::from_message(failure.into_message());
     // A deck may not have any protocols yet.
-    let folder = path.parent().unwrap_or(content);
-    disk::create_folder_if_missing(folder).map_err(to_error)?;
+    disk::create_folder_if_missing(disk::parent_folder(&path)).map_err(to_error)?;
     let real = disk::resolve_symlinks(&path).map_err(to_error)?;
-    if !real.starts_with(disk::resolve_symlinks(content).map_err(to_error)?) {
+    if file.before.is_none() && real.exists() {
+        return Err(EditError::from_message(format!(
+            "the deck's folder already has a file `{name}`; rename yours, and try again"
+        )));
+    }
+    if !is_named && !real.starts_with(disk::resolve_symlinks(&options.content).map_err(to_error)?) {
         return Err(EditError::from_message(format!(
             "`{name}` is a symbolic link to a file outside this deck; edit that file directly"
         )));

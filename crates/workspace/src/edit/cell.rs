@@ -72,9 +72,9 @@ impl Edit for CellEdit {
             text: text.clone(),
         };
         transaction.change_table(&table.file, COLUMNS, &change)?;
+        let file = transaction.inputs().content.display_name(&table.file);
         Ok(EditOutcome::new(format!(
-            "{}, column {}",
-            table.file,
+            "{file}, column {}",
             column.name()
         )))
     }

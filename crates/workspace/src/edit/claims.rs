@@ -5,7 +5,7 @@ use crate::edit::slides::insert_scene_slide;
 use crate::edit::suggest::{Condition, Suggestions, generate_conditions};
 use crate::edit::{Edit, EditOutcome};
 use crate::error::EditError;
-use crate::parsed::{ParsedDeck, path_in_deck};
+use crate::parsed::ParsedDeck;
 use crate::transaction::Transaction;
 use diagnostic::{Diagnostics, Source, Span};
 use generator::authoring::record;
@@ -240,10 +240,10 @@ impl Edit for AddClaimRequest {
             purpose => purpose,
         };
         let claim = append_claim(transaction, &play.full_program, &self.condition, purpose)?;
-        let file = path_in_deck(
-            &transaction.inputs().content,
-            &play.full_program.source.path,
-        );
+        let file = transaction
+            .inputs()
+            .content
+            .file_at(&play.full_program.source.path);
         let mut label = format!("{file}, {claim}");
 
         let mut target = scene.name.clone();
@@ -315,7 +315,7 @@ pub(super) fn append_claim(
         }
     };
 
-    let file = path_in_deck(&transaction.inputs().content, &program.source.path);
+    let file = transaction.inputs().content.file_at(&program.source.path);
     let text = &transaction.read_text(file)?.text;
     // Either way, one empty line separates the claim from the text above it.
     let gap = if text.ends_with('\n') { "\n" } else { "\n\n" };

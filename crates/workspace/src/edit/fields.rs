@@ -4,7 +4,7 @@
 //! comparing rendered texts. So templates and published pages need no markers.
 
 use crate::error::EditError;
-use crate::parsed::{ParsedDeck, path_in_deck};
+use crate::parsed::ParsedDeck;
 use crate::slice::decode_text_file;
 use diagnostic::{Span, has_errors};
 use generator::deck::columns::SlideColumn;
@@ -138,7 +138,7 @@ impl TextLocation {
 
     fn from_string_span(inputs: &Inputs, span: &Span) -> TextLocation {
         TextLocation::String {
-            file: path_in_deck(&inputs.content, &span.source.path).to_string(),
+            file: inputs.content.file_at(&span.source.path).to_string(),
             offset: span.range.start,
             twins: 0,
         }
@@ -349,7 +349,7 @@ fn role_and_actor_name_fields(scene: &Scene) -> Vec<TextField> {
 /// Lists the strings of a protocol, and the names of its registers and values.
 fn protocol_text_fields(inputs: &Inputs, program: &Program) -> Vec<TextField> {
     // The source of a translated program has other strings, so the file is read again.
-    let file = path_in_deck(&inputs.content, &program.source.path);
+    let file = inputs.content.file_at(&program.source.path);
     let Some(source) = decode_text_file(inputs, file) else {
         return Vec::new();
     };

@@ -102,8 +102,10 @@ fn choose_image_stem_and_extension(
     // The same image on a second slide shares the file of the first.
     let numbered = (2..).map(|number| format!("{stem}-{number}"));
     let stem = [stem.clone()].into_iter().chain(numbered).find(|stem| {
-        let existing = files.files.get(&format!("{stem}.{extension}"));
-        existing.is_none_or(|existing| existing == image)
+        let file = format!("{stem}.{extension}");
+        // Some file systems ignore case.
+        let mut others = files.files.iter().filter(|it| it.0.to_lowercase() == file);
+        others.all(|(name, bytes)| *name == file && bytes == image)
     })?;
     Some((stem, extension))
 }

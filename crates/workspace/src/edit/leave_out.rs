@@ -5,7 +5,7 @@ use crate::edit::scenes::{append_scene_copy, find_unused_name};
 use crate::edit::slides::insert_scene_slide;
 use crate::edit::{Edit, EditOutcome};
 use crate::error::EditError;
-use crate::parsed::{ParsedDeck, path_in_deck};
+use crate::parsed::ParsedDeck;
 use crate::transaction::Transaction;
 use generator::scene::schema::SceneKey;
 use protocol::lexer::{SpannedToken, Token, tokenize};
@@ -44,7 +44,7 @@ impl Edit for LeaveOutRequest {
             Some(Token::Label(label)) => label.clone(),
             _ => {
                 let label = choose_label(program, code);
-                let file = path_in_deck(&transaction.inputs().content, &program.source.path);
+                let file = transaction.inputs().content.file_at(&program.source.path);
                 transaction.edit_text(file, &[(end..end, format!("  @{label}"))])?;
                 label
             }

@@ -1,7 +1,6 @@
 //! Searches one scene and its protocol while an author waits.
 
 use crate::error::EditError;
-use crate::parsed::path_in_deck;
 use crate::slice::{
     SCENES_FILE, decode_text_file, reduce_deck_to_offset_context, scene_names_and_ranges,
 };
@@ -80,7 +79,7 @@ pub(super) fn cut_own_searches_short(
     transaction: &mut Transaction<'_>,
     program: &Program,
 ) -> Result<(), EditError> {
-    let file = path_in_deck(&transaction.inputs().content, &program.source.path);
+    let file = transaction.inputs().content.file_at(&program.source.path);
     let searches = program.searches.iter();
     let edits: Vec<Edit> = searches.filter_map(edit_to_cut_search_short).collect();
     transaction.edit_text(file, &edits)

@@ -219,7 +219,7 @@ impl Edit for SlideEdit {
         };
         Ok(EditOutcome {
             moved_slide: Some(SlideMove { from, to }),
-            ..EditOutcome::new(&table.file)
+            ..EditOutcome::new(transaction.inputs().content.display_name(&table.file))
         })
     }
 }

@@ -238,10 +238,9 @@ fn rename_edits_outside_protocol(
         ..deck.clone()
     };
 
-    let folder = format!("{}/", deck.content.name);
-    let protocol = renamed.path.strip_prefix(&folder).unwrap_or(&renamed.path);
+    let protocol = deck.content.file_at(&renamed.path).to_string();
     let files = &mut deck.content.files;
-    files.insert(protocol.to_string(), renamed.text.clone().into_bytes());
+    files.insert(protocol, renamed.text.clone().into_bytes());
 
     for _ in 0..ROUNDS_MAX {
         let mut names = drafts.iter().flat_map(|draft| &draft.names);
@@ -266,7 +265,7 @@ fn rename_edits_outside_protocol(
             .filter(|error| is_about_old_name(error, pairs))
         {
             let Span { source, range } = &error.place;
-            let file = source.path.strip_prefix(&folder).unwrap_or_default();
+            let file = deck.content.file_at(&source.path);
             let draft = drafts.iter_mut().find(|draft| draft.file == file);
             has_changed |= draft.is_some_and(|draft| draft.accept_renames_in_range(range));
         }

@@ -2,19 +2,21 @@
 
 use crate::deck_files::{
     CONTENT_FOLDER, SETTINGS_FILE, TEMPLATES_FOLDER, classify_file, is_dotfile_or_node_modules,
+    marks_deck,
 };
 use generator::archive::Files;
 
 /// Finds the deck in an archive, whether the author has packed the project or only its `content/`.
 /// Returns its files by their paths in a project, and the names of the files that are left out.
 pub fn split_project_and_omitted_files(archive: Files) -> (Files, Vec<String>) {
-    // If there are several decks, the outermost one is meant.
-    let is_settings = |path: &&String| path.rsplit('/').next() == Some(SETTINGS_FILE);
-    let settings = archive.keys().filter(is_settings);
-    let Some(settings) = settings.min_by_key(|path| path.len()) else {
+    // If there are several decks, the outermost one with settings is meant.
+    let folders = archive.keys().filter_map(|path| {
+        let (folder, name) = path.split_at(path.rfind('/').map_or(0, |slash| slash + 1));
+        marks_deck(name).then_some((name != SETTINGS_FILE, folder.len(), folder))
+    });
+    let Some(deck_folder) = folders.min().map(|(.., folder)| folder.to_string()) else {
         return Default::default();
     };
-    let deck_folder = settings.trim_end_matches(SETTINGS_FILE).to_string();
     let (root, prefix) = match deck_folder.strip_suffix(CONTENT_FOLDER) {
         Some(root) => (root, ""),
         None => (deck_folder.as_str(), CONTENT_FOLDER),
