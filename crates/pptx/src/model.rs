@@ -213,6 +213,8 @@ pub struct Bullet {
     pub hanging: f64,
     /// The first number of its list, if that is numbered.
     pub start: Option<i64>,
+    /// Its colour, if that is not the one of the theme's text.
+    pub colour: Option<Colour>,
 }
 
 /// A piece of text in one style.

@@ -65,6 +65,8 @@ fn paragraph_properties(paragraph: &Paragraph) -> String {
         }
     };
     let hanging = paragraph.bullet.as_ref().map_or(0.0, |it| it.hanging);
+    let bullet_colour = (paragraph.bullet.as_ref().and_then(|it| it.colour))
+        .map_or_else(|| "<a:schemeClr val=\"tx1\"/>".to_string(), xml::colour);
     let spacing = if paragraph.leading > 0.0 {
         paragraph.leading / SINGLE_SPACING
     } else {
@@ -73,7 +75,7 @@ fn paragraph_properties(paragraph: &Paragraph) -> String {
     format!(
         "<a:pPr marL=\"{}\" lvl=\"{level}\" indent=\"{}\" algn=\"{align}\" rtl=\"{}\">\
          <a:lnSpc><a:spcPct val=\"{}\"/></a:lnSpc><a:spcBef><a:spcPts val=\"{}\"/></a:spcBef>\
-         <a:buClr><a:schemeClr val=\"tx1\"/></a:buClr>{bullet}</a:pPr>",
+         <a:buClr>{bullet_colour}</a:buClr>{bullet}</a:pPr>",
         emu(paragraph.margin.max(0.0)),
         -emu(hanging),
         u8::from(paragraph.rtl),
