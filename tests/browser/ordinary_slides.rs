@@ -79,6 +79,80 @@ pub async fn slides_fit_with_an_older_template(browser: &mut Browser) {
     assert_eq!(browser.eval(controls).await, json!(720));
 }
 
+/// Little text gets larger type and stands a little above the middle, code has space around it, and
+/// an image leaves two fifths of the width to the text.
+pub async fn text_uses_its_room_on_screen_and_on_paper(browser: &mut Browser) {
+    let content = repository_root().join("target/browser-tests/room-of-text/content");
+    fs::create_dir_all(&content).expect("target can be written");
+    let drawing = "<svg xmlns='http://www.w3.org/2000/svg' width='400' height='300'/>";
+    fs::write(content.join("a.svg"), drawing).expect("target can be written");
+
+    let cases = [
+        (
+            POINTS.to_string(),
+            "size('li') > 33 && size('li') < size('h1')",
+        ),
+        ("- A point<br>".repeat(10), "size('li') < 31"),
+        (
+            POINTS.to_string(),
+            "above > 60 && above < below && below < 2 * above",
+        ),
+        (
+            format!("Before<br>{CODE}<br>After"),
+            "size('pre') > 23 && box('pre + p').top - box('pre').bottom > size('pre + p')",
+        ),
+        (
+            format!("{POINTS}<br><br>![right: a](a.svg)"),
+            "box('ul').width >= 0.4 * box('h1').width - 1 && box('ul').right < box('img').left",
+        ),
+    ];
+    let rows = cases.iter().map(|(text, _)| format!("A slide\t{text}\n"));
+    let slides = format!("title\tsubtitle\nA\tB\n{}", rows.collect::<String>());
+    let folder = build_test_deck("room-of-text", &slides, "");
+
+    browser.set_viewport(1280, 720).await;
+    for (index, (text, condition)) in cases.iter().enumerate() {
+        let page = format!("{}.html", index + 2);
+        let sheet = format!("[id=\"{page}\"]");
+        for (page, slide) in [(&*page, "main"), ("print.html#slides", &*sheet)] {
+            browser.open(&file_url(&folder, page)).await;
+            let slide = format!("document.querySelector('{slide}')");
+            browser.wait_for(&format!("!!{slide}.dataset.room")).await;
+            let script = format!(
+                "(() => {{
+                    const part = (selector) => {slide}.querySelector(selector);
+                    const box = (selector) => part(selector).getBoundingClientRect();
+                    const size = (selector) => parseFloat(getComputedStyle(part(selector)).fontSize);
+                    const above = box('.caption > *').top - box('h1').bottom;
+                    const below = box('.controls, footer').top - box('.caption > *').bottom;
+                    return {condition};
+                }})()"
+            );
+            assert_eq!(browser.eval(&script).await, json!(true), "{page}: {text}");
+        }
+    }
+}
+
+/// A first slide of a few words is a cover, with or without a title. A later title opens a section.
+pub async fn covers_and_sections_stand_out(browser: &mut Browser) {
+    let look = "(({ backgroundColor, borderBottomWidth, fontSize }) => [
+        backgroundColor !== 'rgba(0, 0, 0, 0)', borderBottomWidth !== '0px', parseFloat(fontSize) > 60,
+    ])(getComputedStyle(document.querySelector('h1')))";
+    browser.set_viewport(1280, 720).await;
+    for (name, title) in [("titled-cover", "Bread"), ("untitled-cover", "")] {
+        let slides = format!("title\tsubtitle\n{title}\tAt home\nFlour\t\nRye\t{POINTS}\n");
+        let folder = build_test_deck(name, &slides, "");
+        for (page, expected) in [
+            ("index.html", [true, false, true]),
+            ("2.html", [false, true, true]),
+            ("3.html", [false, false, false]),
+        ] {
+            browser.open(&file_url(&folder, page)).await;
+            assert_eq!(browser.eval(look).await, json!(expected), "{name}: {page}");
+        }
+    }
+}
+
 /// Nothing covers anything, and nothing is cut off, whatever is on a slide and in whatever window.
 pub async fn ordinary_slides_fit_every_screen(browser: &mut Browser) {
     let content = repository_root().join("target/browser-tests/ordinary/content");

@@ -107,6 +107,42 @@ fn placeholder_text(slide: &str, kind: &str) -> String {
     runs.filter_map(|rest| rest.split('<').next()).collect()
 }
 
+/// Returns the first value of an attribute in the placeholder for the text of a slide.
+fn number_in_body(slide: &str, attribute: &str) -> i64 {
+    let (_, shape) = slide.split_once("<p:ph type=\"body\"").expect("it has one");
+    let (_, rest) = (shape.split_once(&format!(" {attribute}=\""))).expect("it has one");
+    let number = rest.split('"').next().and_then(|it| it.parse().ok());
+    number.expect("it is a number")
+}
+
+/// Sizes, places and accents are chosen as on the screen.
+pub async fn text_slides_keep_their_design(_: &mut Browser) {
+    const WIDTH: i64 = 12_192_000;
+    const HEIGHT: i64 = 6_858_000;
+    let (few, many) = ("- A point<br>".repeat(3), "- A point<br>".repeat(11));
+    let slides = format!(
+        "title\tsubtitle\nBread\tAt home\nFlour\t\nFew\t{few}\nMany\t{many}\n\
+         Image\t{few}<br>![right: a box](box.svg)\n"
+    );
+    let project = create_project(&[
+        ("deck.toml", "title = \"A\""),
+        ("slides.tsv", &slides),
+        ("box.svg", DRAWING),
+    ]);
+    run_synod(&project, "pptx deck.pptx");
+    let parts = read_parts(&project.path().join("deck.pptx"));
+    let [cover, section, few, many, image] = [1, 2, 3, 4, 5].map(|it| slide(&parts, it));
+
+    assert!(cover.contains("name=\"Band") && cover.contains(" sz=\"5"));
+    assert!(section.contains("name=\"Line"));
+    assert!(few.contains("<a:buClr><a:srgbClr val=\"7038C8\""));
+    assert!(number_in_body(&few, "sz") > number_in_body(&many, "sz") * 6 / 5);
+    let middle = number_in_body(&few, "y") + number_in_body(&few, "cy") / 2;
+    assert!((HEIGHT * 2 / 5..HEIGHT * 11 / 20).contains(&middle));
+    // The margins take 96 of 1280 pixels.
+    assert!(number_in_body(&image, "cx") >= WIDTH * 1184 / 1280 * 2 / 5);
+}
+
 /// Titles, lists, tables, code and notes are text, links work, and images have descriptions.
 pub async fn texts_stay_text(_: &mut Browser) {
     let project = create_project_with_texts();

@@ -12,7 +12,7 @@ const last = style.cssRules.length;
 
 /** The slides without a drawn picture. */
 const sheets = () =>
-  findAll(".sheet:not(.cover, .run, .diagram)")
+  findAll(".sheet:not(.cover, .opening, .run, .diagram)")
     .filter((sheet) => !find(":scope > svg, :scope > .algorithm", sheet));
 
 /** Arranges them as on the screen. */
@@ -81,7 +81,10 @@ function show() {
   arrangeSheets();
   if (value === "all") {
     delete document.body.dataset.print;
-    for (const sheet of sheets()) delete sheet.dataset.room;
+    for (const sheet of sheets()) {
+      delete sheet.dataset.room;
+      sheet.style.cssText = "";
+    }
   } else {
     document.body.dataset.print = value;
   }

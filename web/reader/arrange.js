@@ -6,12 +6,14 @@ import { find, findAll } from "../make.js";
 import { fitText, isEmpty, measureRoom, set, show, sizesOf } from "./fit_text.js";
 import { areaOf, enlarged } from "./images.js";
 
+/** Up to this many words are few. */
+const FEW_WORDS = 12;
 /** Before images get less than this part of the area that they would have alone, text shrinks. */
 const IMAGES_LEAST = 0.4;
 /** Images below or above a text must be this much larger than beside it to be worth it. */
 const WORTH = 1.15;
 /** How wide a text beside images can be, as parts of the room. */
-const BESIDE = [0.28, 0.36, 0.44];
+const BESIDE = [0.4, 0.48];
 /** The same, if the author has chosen a side and the text does not fit otherwise. */
 const BESIDE_MOST = 0.6;
 /** How many times as large as it is a photo can be drawn before it looks blurred. */
@@ -64,7 +66,9 @@ function bestLayout(slide, room) {
   const alone = sized(slide, { ...room, width: share * room.width });
   if (isEmpty(slide.text)) return { room: "alone", size: 0, images: alone };
 
-  const sizes = sizesOf(slide, true);
+  // Larger type takes room from the images, so only a few words get it, and never the largest.
+  const words = `${slide.text.textContent}`.trim().split(/\s+/).length;
+  const sizes = sizesOf(slide).slice(words <= FEW_WORDS ? 1 : 2);
   const least = sizes[sizes.length - 1];
   for (const size of sizes) {
     const [best] = layouts(slide, size, room).sort((one, other) => worth(other) - worth(one));
@@ -136,11 +140,9 @@ function layouts(slide, size, room) {
   if (isUpright) return all;
 
   const gap = parseFloat(getComputedStyle(main).columnGap);
-  const longest = lengthOf(slide, size);
   const share = Number(pictures?.dataset.width) / 100;
   for (const part of share ? [1 - share] : [...BESIDE, ...(asked ? [BESIDE_MOST] : [])]) {
-    // A text of short lines needs less than its width.
-    const width = share ? part * room.width - gap : Math.min(part * room.width, longest);
+    const width = part * room.width - (share ? gap : 0);
     if (set(slide, size, width) > room.height) continue;
     const place = { width: room.width - width - gap, height: room.height };
     const way = asked || (isFollowing ? "right" : "left");
@@ -152,10 +154,4 @@ function layouts(slide, size, room) {
     all.push({ room: way, size, images: sizes, width: Math.min(taken, place.width) });
   }
   return all;
-}
-
-/** The length of the longest line of the text. @type {(slide: Slide, size: number) => number} */
-function lengthOf(slide, size) {
-  set(slide, size, Infinity);
-  return slide.text.offsetWidth + 1;
 }

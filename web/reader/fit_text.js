@@ -1,15 +1,17 @@
 /**
- * Fits the text of a slide into the room below its headline. It has its normal size, a larger one
- * if there are only a few words, and a smaller one only if it does not fit. The sizes come from the
- * style.
+ * Fits the text of a slide into the room below its headline. It has its normal size, one of two
+ * larger ones if it leaves much of the room free, and a smaller one only if it does not fit. The
+ * sizes come from the style.
  *
  * @import { Size } from "./images.js"
  * @typedef {{ main: HTMLElement, text: HTMLElement }} Text
  */
 import { find, findAll } from "../make.js";
 
-/** Up to this many words are few. */
-const FEW_WORDS = 12;
+/** The parts of the room that a text may fill in the largest size, and in the next one. */
+const FILLED_MOST = [0.65, 0.85];
+/** A text grows to at most this part of the size of its headline. */
+const OF_HEADLINE = 0.92;
 /** Each size that is tried is this part of the one before. */
 const STEP = 0.94;
 /** Below this part of its normal size, a long text has two columns. */
@@ -60,9 +62,12 @@ export function fitText(main, text, room) {
   const isProse = !text.querySelector("pre, table, math, img, h2, [data-box], .columns")
     && !/\n[\u00a0\u2003]/.test(`${text.textContent}`);
   const sizes = sizesOf(slide);
-  for (const size of sizes) {
+  for (const [nth, size] of sizes.entries()) {
+    const most = height * (FILLED_MOST[nth] ?? 1);
     const counts = isProse && isSmall(main, size) ? [1, 2] : [1];
-    const columns = counts.find((count) => set(slide, size, width, count) <= height);
+    const columns = counts.find((count) => set(slide, size, width, count) <= most);
+    // The largest size is not worth a point that runs over its line.
+    if (nth === 0 && findAll("li", text).some((item) => item.offsetHeight > 2 * size)) continue;
     if (columns) return show(slide, "above", size, columns);
   }
   show(slide, "long", sizes[sizes.length - 1]);
@@ -108,19 +113,12 @@ function roomOn(main) {
   };
 }
 
-/** The font sizes to try, the best first. @type {(slide: Text, hasImages?: boolean) => number[]} */
-export function sizesOf({ main, text }, hasImages) {
+/** The font sizes to try: two large ones, the normal one, and smaller. @param {Text} slide */
+export function sizesOf({ main }) {
   const [few, normal, least] = ["--few", "--normal", "--least"].map((name) =>
     numberOf(main, name) * remOf());
-  const words = `${text.textContent}`.trim().split(/\s+/).length;
-  // A table, code or a quotation that stands alone is looked at like a picture.
-  const isShown = !!text.querySelector(".caption > :is(table, pre, blockquote):only-child");
-  const isAlone = !hasImages && !text.querySelector(".sized, .columns");
-  const isLarge = isAlone && !text.querySelector("h2, small") && (words <= FEW_WORDS || isShown);
-  // Many words in large type would compete with the headline.
-  const large = words <= FEW_WORDS ? few : (few + 3 * normal) / 4;
-  const sizes = [];
-  for (let size = isLarge ? large : normal; size > least; size *= STEP) sizes.push(size);
+  const sizes = [few, (few + normal) / 2];
+  for (let size = normal; size > least; size *= STEP) sizes.push(size);
   return [...sizes, least];
 }
 
@@ -138,11 +136,15 @@ const remOf = () => parseFloat(getComputedStyle(document.documentElement).fontSi
  * @param {number} width
  */
 export function set({ main, text }, size, width, columns = 1) {
-  main.style.setProperty("--size", `${size}px`);
+  const normal = numberOf(main, "--normal") * remOf();
+  // A long headline is smaller. Below it, only the space between the lines grows.
+  const headline = parseFloat(getComputedStyle(find("h1", main)).fontSize);
+  const most = Math.max(normal, OF_HEADLINE * headline);
+  main.style.setProperty("--size", `${Math.min(size, most)}px`);
+  main.style.setProperty("--spacing", `${Math.max(1, 1.5 + 2.5 * (size / normal - 1))}`);
   main.style.setProperty("--columns", columns > 1 ? `${columns}` : "auto");
-  const part = Math.min(1, size / (numberOf(main, "--normal") * remOf()));
-  text.style.setProperty("--scale", `${part ** SHRINKING}`);
-  text.style.width = width < Infinity ? `${width}px` : "max-content";
+  text.style.setProperty("--scale", `${Math.min(1, size / normal) ** SHRINKING}`);
+  text.style.width = `${width}px`;
 
   /** @type {NodeListOf<HTMLElement>} */
   const parts = text.querySelectorAll("math, table, pre");

@@ -50,6 +50,17 @@ function measureBackground(block) {
   return shapes;
 }
 
+/** The band behind the title of a cover, or the line below that of a section. */
+export function measureAccent(/** @type {HTMLElement} */ title) {
+  const [left, top, width, height] = frameOf(title);
+  const line = borderOf(title, "bottom");
+  const fill = colourOf(getComputedStyle(title, "::before").backgroundColor);
+  if (fill) return [{ name: "Band", frame: [0, 0, 2 * left + width, top + height], fill }];
+  if (!line) return [];
+  const frame = [left, top + height - line.width, width, line.width];
+  return [{ name: "Line", frame, fill: line.colour }];
+}
+
 /** @type {(table: HTMLTableElement) => Shape} */
 function measureTable(table) {
   /** @param {HTMLTableRowElement} row */

@@ -44,8 +44,10 @@ export function fitSlide(slide) {
   const titles = findAll("h1", slide);
   const captions = findAll(".sheet > .caption", slide);
   if (sheet.matches(".cover, .opening")) {
-    shrink([...titles], SMALLEST, fitsIn(290));
-    shrink(captions, SMALLEST, fitsIn(310));
+    // The band behind the title of a cover is wider than the title, on purpose.
+    const hasBand = sheet.matches(".text-cover");
+    shrink(titles, SMALLEST, hasBand ? (title) => title.offsetHeight <= 320 : fitsIn(290));
+    shrink(captions, SMALLEST, fitsIn(hasBand ? 260 : 310));
     return;
   }
 

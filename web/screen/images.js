@@ -143,7 +143,8 @@ export function replaceWithImages() {
   for (const formula of findAll(".sheet math")) {
     formula.style.width = "max-content";
     const place = make("div", {}, make("figure", {}, drawFormula(formula)));
-    place.style.display = "flow-root";
+    const { marginTop, marginBottom } = getComputedStyle(formula);
+    Object.assign(place.style, { display: "flow-root", marginTop, marginBottom });
     find("figure", place).style.margin = "0";
     formula.replaceWith(place);
   }

@@ -3,7 +3,7 @@
  * print them. At `#pptx`, it also measures them for PowerPoint, and replaces the page with JSON.
  */
 import { find, findAll, make } from "../make.js";
-import { measureBlock } from "./blocks.js";
+import { measureAccent, measureBlock } from "./blocks.js";
 import { fitSlide } from "./fit.js";
 import { replaceInlineFormulas } from "./formulas.js";
 import { images, replaceWithImages } from "./images.js";
@@ -30,8 +30,10 @@ function measureSheet(sheet) {
     if (text && selector === ".caption") text.placeholder = "body";
     return measured;
   });
+  shapes.unshift(...measureAccent(find("h1", sheet)));
   const notes = find(":scope > aside", /** @type {Element} */ (sheet.parentElement));
-  return { cover: sheet.matches(".cover"), shapes, notes: notes ? notesOf(notes) : [] };
+  const cover = sheet.matches(".cover, .text-cover");
+  return { cover, shapes, notes: notes ? notesOf(notes) : [] };
 }
 
 function measureDeck() {

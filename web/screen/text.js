@@ -153,10 +153,14 @@ export function listStyleOf(block, starts) {
   if (paragraphsIn(item)[0] !== block) return { level: level + 1 };
 
   const size = parseFloat(getComputedStyle(block).fontSize);
-  if (!(list instanceof HTMLOListElement)) return { level, bullet: { hanging: 0.85 * size } };
+  const colour = item.closest(".arranged") ? colourOf(getComputedStyle(item, "::marker").color)
+    : undefined;
+  if (!(list instanceof HTMLOListElement)) {
+    return { level, bullet: { hanging: 0.85 * size, colour } };
+  }
   const start = starts.get(list) ?? list.start + [...list.children].indexOf(item);
   starts.set(list, start);
-  return { level, bullet: { hanging: 1.3 * size, start } };
+  return { level, bullet: { hanging: 1.3 * size, start, colour } };
 }
 
 /** The speaker's notes, in the size and colour of PowerPoint's own. @param {Element} notes */

@@ -14,7 +14,7 @@
  * }} Run
  * @typedef {{
  *   runs: Run[], align?: string, rtl?: boolean, level?: number, margin?: number, before?: number,
- *   leading?: number, bullet?: { hanging: number, start?: number },
+ *   leading?: number, bullet?: { hanging: number, start?: number, colour?: Colour },
  * }} Paragraph
  * @typedef {{ paragraphs: Paragraph[], insets?: number[], label?: boolean, gap?: number }} Text
  * @typedef {{ height: number, line?: Line, cells: Text[] }} Row

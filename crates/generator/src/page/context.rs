@@ -247,6 +247,12 @@ pub struct Sheet<'a> {
     pub answers: Vec<AnswerContext>,
     /// Whether it is the first slide and has no title.
     pub cover: bool,
+    /// Whether it has no scene, and is not the cover.
+    pub plain: bool,
+    /// Whether it opens the deck or a part of it: a headline with at most a few words.
+    pub opens: bool,
+    /// Whether it opens the deck with nothing but words, with or without a title of its own.
+    pub text_cover: bool,
     /// Sanitized HTML, or empty.
     pub caption: String,
     /// The length class of the caption, from 1 (short) to 4 (long).
@@ -452,6 +458,8 @@ pub struct SlideContext<'a> {
     pub plain: bool,
     /// Whether it opens the deck or a part of it: a headline with at most a few words.
     pub opens: bool,
+    /// Whether it opens the deck with nothing but words, with or without a title of its own.
+    pub text_cover: bool,
     /// Whether `stage` is an image that fills the slide.
     pub filled: bool,
     /// Always false. Templates from earlier versions read it to put the text beside the headline.

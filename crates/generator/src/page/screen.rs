@@ -131,16 +131,16 @@ impl PageRenderer<'_> {
         let goal = scene.and_then(|it| build_goal_table(it.play.as_ref()?));
         let goal = goal.map(|it| it.to_paragraph(self.templates.words.text("goal")));
         let is_filled = text::find_backdrop(slide, scene).is_some();
-        let opens = images.is_none()
-            && !slide.heading_text().is_empty()
-            && text::is_section_opener(index, slide);
+        let is_text_cover = self.is_text_cover(index, scene);
         let class = match scene {
             _ if is_cover && is_filled => "cover filled",
+            _ if is_cover && is_text_cover => "cover text-cover",
             _ if is_cover => "cover",
             Some(scene) if scene.play.iter().any(|it| it.controls.opens_rule) => "drawn with-rule",
             Some(_) => "drawn",
             None if is_filled => "arranged filled",
-            None if opens => "opening",
+            None if is_text_cover => "opening text-cover",
+            None if self.is_opening(index, scene) => "opening",
             None => "arranged",
         };
 

@@ -191,11 +191,6 @@ impl<'a> PageRenderer<'a> {
         let figure = AlgorithmFigure::on_slide(slide, scene);
         let mut picture = (scene.filter(|_| exercise.is_none() && figure.is_none()))
             .map(|scene| stage::draw_slide_picture(scene, self.looks, "picture"));
-        let is_plain = scene.is_none() && !is_cover;
-        let is_opening = is_plain
-            && slide.caption.images.figures.is_empty()
-            && !self.build_heading_context(index, scene).untitled
-            && text::is_section_opener(index, slide);
         let mut picture_css = picture.as_ref().map(|picture| {
             responsive_layout_css(picture, is_cover, scene.is_some_and(|it| it.play.is_some()))
         });
@@ -232,8 +227,9 @@ impl<'a> PageRenderer<'a> {
                 caption,
                 points: count_text_steps(slide, scene),
                 length: word_count_class(&slide.caption.text),
-                plain: is_plain,
-                opens: is_opening,
+                plain: scene.is_none() && !is_cover,
+                opens: self.is_opening(index, scene),
+                text_cover: self.is_text_cover(index, scene),
                 filled: text::find_backdrop(slide, scene).is_some(),
                 beside: false,
                 columns: column_html_for_templates(slide),
@@ -485,6 +481,25 @@ impl<'a> PageRenderer<'a> {
 
     pub(super) fn is_cover(&self, index: usize) -> bool {
         index == 0 && self.deck.slides[index].title.text.is_empty()
+    }
+
+    /// Whether a slide opens the deck or a part of it with a title of its own, and little else.
+    pub(super) fn is_opening(&self, index: usize, scene: Option<&Scene>) -> bool {
+        let slide = &self.deck.slides[index];
+        scene.is_none()
+            && !self.is_cover(index)
+            && slide.caption.images.figures.is_empty()
+            && !self.build_heading_context(index, scene).untitled
+            && text::is_section_opener(index, slide)
+    }
+
+    /// Whether a slide opens the deck with nothing but words, under the deck's title or its own.
+    pub(super) fn is_text_cover(&self, index: usize, scene: Option<&Scene>) -> bool {
+        let slide = &self.deck.slides[index];
+        index == 0
+            && scene.is_none()
+            && (self.is_cover(index) || self.is_opening(index, scene))
+            && caption_and_standalone_images(slide, scene).1.is_none()
     }
 
     /// Whether a slide shows the legend for its picture: the first one that plays does, not
