@@ -11,7 +11,6 @@
 import { make } from "../make.js";
 import { findSameLetter } from "./caret.js";
 import { NEW_TITLE } from "./deck.js";
-import { toast } from "./widgets.js";
 
 export const SLIDE_WIDTH = 1280;
 const SLIDE_HEIGHT = 720;
@@ -30,6 +29,8 @@ const COPIED_STYLES = [
   "color",
   "text-align",
   "direction",
+  "padding-top",
+  "--spacing",
 ];
 const COPIED_COLOURS = [
   "--paper",
@@ -92,8 +93,6 @@ export class Canvas {
     this.text.box.addEventListener("mousedown", (event) => this.#pointAtLetter(event), true);
     frame.addEventListener("press", (event) => {
       const { target } = /** @type {CustomEvent} */ (event).detail;
-      if (target.closest(".motif"))
-        toast("To replace this drawing, drop an image, or add an animation.");
       // Images are changed where they are written, and so is a text that there is room for.
       if (target.closest(".plain main") && !target.closest(".controls") && !this.isPdfPage)
         this.text.field.focus("end");
@@ -182,9 +181,10 @@ export class Canvas {
     text.sync();
     this.#note.textContent = slide?.hidden ? "This slide is hidden. Readers do not see it." : "";
     if (this.#fresh !== slide?.key) this.#fresh = 0;
-    // Without a text, a title stands in the middle of the slide.
+    // Without a text, a title stands in the middle of the slide. The first one stays there.
     const expectsText = this.#fresh || text.field.hasFocus() || slide?.cells.title === NEW_TITLE;
-    if (expectsText && !slide?.cells.subtitle) page?.body.classList.remove("opens");
+    if (expectsText && !slide?.cells.subtitle && !page?.body.matches(".text-cover"))
+      page?.body.classList.remove("opens");
 
     const root = page && getComputedStyle(page.documentElement);
     for (const name of root ? COPIED_COLOURS : []) {
@@ -206,11 +206,9 @@ export class Canvas {
     text.box.classList.toggle("beside", hasImages);
     if (!heading || !body || !page?.body.matches(".plain")) return;
     if (hasImages) return this.#placeBesideImages(page);
-    // The text has all the room below the title. Without one, it stands in the middle.
-    const top =
-      page.body.matches(".opens") || (heading.matches(".untitled") && slide?.cells.subtitle)
-        ? body.getBoundingClientRect().top
-        : heading.getBoundingClientRect().bottom + 20;
+    // The text has all the room below the title, and its field starts where it does.
+    const start = body.getBoundingClientRect().top;
+    const top = Math.min(start, heading.getBoundingClientRect().bottom + 20);
     const bottom = page.querySelector(".controls")?.getBoundingClientRect().top ?? SLIDE_HEIGHT;
     const { left, width } = heading.getBoundingClientRect();
     Object.assign(text.box.style, {
@@ -219,6 +217,7 @@ export class Canvas {
       width: `${width}px`,
       maxHeight: "",
       minHeight: "",
+      paddingTop: slide?.cells.subtitle ? `${start - top}px` : "",
       height: `${Math.min(bottom, SLIDE_HEIGHT) - top}px`,
     });
     if (!slide?.cells.subtitle) text.box.style.fontSize = `${DEFAULTS.text[4]}px`;
@@ -229,6 +228,10 @@ export class Canvas {
     const { box, field } = this.title;
     const isUntitled = !!heading?.matches(".untitled");
     this.#place(this.title, heading, DEFAULTS.title);
+    // The field hides the title with the colour behind it, which on a cover is not the paper's.
+    const band = heading?.matches(".text-cover h1") ? getComputedStyle(heading) : undefined;
+    box.style.setProperty("--paper", band?.backgroundColor ?? "");
+    box.style.setProperty("--accent", band?.color ?? "");
     box.classList.toggle("untitled", isUntitled);
     field.setPlaceholder(isUntitled ? "Add a title" : "Title");
     if (!isUntitled) return;
