@@ -106,6 +106,13 @@ fn the_pictures_of_our_table_follow_their_texts_when_rows_are_renumbered() {
 }
 
 #[test]
+fn a_title_typed_into_the_cover_row_is_the_title_of_the_deck() {
+    let (site, messages) = build_edited_paxos(|rows| rows[1].insert_str(2, "Agreeing"));
+    assert_eq!((&*site.title, &*messages), ("Agreeing", ""));
+    assert!(page_html(&site, "index.html").contains("class=\"slide cover"));
+}
+
+#[test]
 fn a_moved_cover_still_plays() {
     let (site, _) = build_edited_paxos(|rows| rows.insert(1, "\tWelcome\tSit down".into()));
     assert!(page_html(&site, "0.html").contains("data-actor=\"client 1\""));
@@ -149,9 +156,68 @@ fn without_stories_each_row_is_one_slide() {
                 assert!(!page.contains("<ol id=\"told\"") && !page.contains("class=\"guess\""));
             }
         }
+        assert!(!page_html(&site, "print.html").contains("What will the balance be?"));
         assert!(n_playing > 5, "{folder}");
         let sentence = "The server adds 10, and replies";
         assert!(site.files.values().all(|it| !it.text().contains(sentence)));
+    }
+}
+
+#[test]
+fn a_table_as_people_first_write_it_gets_the_right_remedy() {
+    for (table, expected) in [
+        (
+            "Title,Text,Speaker notes\nA,B,C",
+            "perhaps `Text`, to `subtitle`",
+        ),
+        ("title;text\nA;B", "perhaps `text`, to `subtitle`"),
+        ("Slide,Heading\n1,A", "at least `title` and `subtitle`"),
+        (
+            "title,subtitle\nA,IMG_1.JPG",
+            "write `![description](IMG_1.JPG)`",
+        ),
+        (
+            "title,subtitle\nA,- One<br>![B](b.svg)",
+            "an empty line before it",
+        ),
+        (
+            "title,subtitle\nA,\"- One\n<br><br>![B](b.svg)\"",
+            "an empty line before it",
+        ),
+        (
+            "title,subtitle,Photo\nA,B,b.svg",
+            "into the `subtitle` column",
+        ),
+        (
+            "title,subtitle\nA,![B](screenshot.png)",
+            "its whole file name",
+        ),
+        ("title,subtitle\nA,Etna (1).jpg", "(<Etna (1).jpg>)"),
+        (
+            "title,subtitle\nA,Name | Height<br>Etna | 3403",
+            "`--- | ---`",
+        ),
+        ("title,subtitle,opacity\nA,B,0", "its `opacity` is 0"),
+    ] {
+        let mut inputs = make_inputs(table.as_bytes(), "");
+        let drawing = "<svg xmlns='http://www.w3.org/2000/svg' viewBox='0 0 9 9'/>";
+        inputs.content.files.insert("b.svg".into(), drawing.into());
+        let (_, messages) = try_build(&inputs);
+        assert!(messages.contains(expected), "{table}: {messages}");
+    }
+}
+
+#[test]
+fn an_address_in_a_block_of_code_stays_as_it_is() {
+    for code in [
+        "```<br>curl https://example.org<br>```",
+        "B<br><br>    curl https://example.org",
+    ] {
+        let site = build_or_panic(&make_inputs(
+            format!("title,subtitle\nA,{code}").as_bytes(),
+            "",
+        ));
+        assert!(page_html(&site, "index.html").contains("curl https://example.org"));
     }
 }
 

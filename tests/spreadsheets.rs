@@ -474,6 +474,28 @@ fn what_a_spreadsheet_shows_and_a_slide_cannot_is_a_warning() {
 }
 
 #[test]
+fn a_table_in_the_cells_of_a_spreadsheet_is_told_how_to_get_on_a_slide() {
+    let rows = row_xml(1, &["title", "subtitle"]) + &row_xml(2, &["Etna", "Italy", "3403"]);
+    let workbook = build_xlsx(&[("slides", &rows)]);
+    let (_, messages) = try_build(&deck_with_table("slides.xlsx", &workbook));
+    assert!(messages.contains("written in one cell"), "{messages}");
+}
+
+#[test]
+fn a_picture_inside_a_spreadsheet_is_a_warning() {
+    let rows = row_xml(1, &["title", "subtitle"]) + &row_xml(2, &["A", "B"]);
+    let workbook = Cursor::new(build_xlsx(&[("slides", &rows)]));
+    let mut archive = ZipWriter::new_append(workbook).expect("it is an archive");
+    (archive.start_file("xl/media/image1.png", SimpleFileOptions::default())).expect("it is new");
+    let workbook = archive.finish().expect("it can be packed").into_inner();
+    let (site, messages) = try_build(&deck_with_table("slides.xlsx", &workbook));
+    assert!(
+        site.is_some() && messages.contains("the pictures inside"),
+        "{messages}"
+    );
+}
+
+#[test]
 fn a_spreadsheet_of_libreoffice_is_read_as_it_is_shown() {
     let cell = |text: &str| format!("<table:table-cell>{text}</table:table-cell>");
     let plain = |text: &str| cell(&format!("<text:p>{text}</text:p>"));

@@ -66,7 +66,8 @@ const LOOK = `position: fixed; z-index: 99; overflow: auto; background: #14161a;
  */
 const written = (messages) => {
   const text = document.createElement("pre");
-  text.style.cssText = "margin: 0; font: inherit";
+  // A slide may have a style for its own blocks of code.
+  text.style.cssText = "all: unset; display: block";
   for (const line of messages.trimEnd().split("\n")) {
     const one = document.createElement("div");
     const isOfFile = /^\s*\d*\s+[|:]/.test(line);
@@ -130,7 +131,9 @@ const note = (warnings) => {
   const first = document.createElement("summary");
   first.style.cssText = `max-width: 48ch; min-height: 0; padding: 0; overflow: hidden;
     text-overflow: ellipsis; white-space: nowrap; cursor: pointer`;
-  [first.textContent] = warnings.split("\n");
+  // With their number, a new warning is noticed even if the first one stays.
+  const all = warnings.match(/^warning: .*/gm) ?? [];
+  first.textContent = all.length > 1 ? `${all.length} warnings` : warnings.split("\n")[0];
   const close = button("Close", () => {
     sessionStorage.setItem(CLOSED, warnings);
     box.remove();

@@ -84,6 +84,13 @@ pub async fn page_reloads_after_a_save(browser: &mut Browser) {
         .wait_for("!!document.querySelector('#synod-mistakes')")
         .await;
     let overlay = browser.text_content("#synod-mistakes").await;
+    let background = "(() => {
+        const sheet = new CSSStyleSheet();
+        sheet.replaceSync('pre { background: white }');
+        document.adoptedStyleSheets = [sheet];
+        return getComputedStyle(document.querySelector('#synod-mistakes pre')).backgroundColor;
+    })()";
+    assert_eq!(browser.eval(background).await, "rgba(0, 0, 0, 0)");
     assert!(
         overlay.contains("slides.tsv:3:11") && overlay.contains("^^^"),
         "{overlay}"

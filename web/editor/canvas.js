@@ -47,6 +47,8 @@ const COPIED_COLOURS = [
 
 export class Canvas {
   element = make("div", { class: "canvas" });
+  /** The typefaces of the slide. Without them, a field would break its lines elsewhere. */
+  #fonts = document.head.appendChild(make("style", {}));
   /** The slide in its own coordinates. */
   sheet = make("div", { class: "sheet" });
   #note = make("p", { class: "sheet-note" });
@@ -186,10 +188,7 @@ export class Canvas {
     if (expectsText && !slide?.cells.subtitle && !page?.body.matches(".text-cover"))
       page?.body.classList.remove("opens");
 
-    const root = page && getComputedStyle(page.documentElement);
-    for (const name of root ? COPIED_COLOURS : []) {
-      this.sheet.style.setProperty(name, root?.getPropertyValue(name) ?? "");
-    }
+    if (page) this.#copyTheme(page);
     const heading = page?.querySelector("main > h1");
     const body = page?.querySelector(this.isCover ? ".lead" : "[role=status]");
     this.#placeTitle(heading);
@@ -279,6 +278,18 @@ export class Canvas {
     event.preventDefault();
     field.focus();
     getSelection()?.collapse(...offset);
+  }
+
+  /** Gives the fields the colours and typefaces of a slide. @param {Document} page */
+  #copyTheme(page) {
+    const root = getComputedStyle(page.documentElement);
+    for (const name of COPIED_COLOURS) {
+      this.sheet.style.setProperty(name, root.getPropertyValue(name));
+    }
+    const rules = [...page.styleSheets].flatMap((it) => [...it.cssRules]);
+    const faces = rules.filter((it) => it.constructor.name === "CSSFontFaceRule");
+    const css = faces.map((it) => it.cssText).join("");
+    if (this.#fonts.textContent !== css) this.#fonts.textContent = css;
   }
 
   /**

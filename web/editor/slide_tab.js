@@ -218,7 +218,12 @@ function drawDeck(editor) {
     );
   }
 
-  const templates = deck.status?.own_templates ?? [];
+  return [...drawOwnTemplates(editor), fold("The whole lesson", ...parts)];
+}
+
+/** @type {(editor: Editor) => Node[]} */
+function drawOwnTemplates(editor) {
+  const templates = editor.deck.status?.own_templates ?? [];
   const notice = section(
     "Your own templates",
     hint(
@@ -236,5 +241,5 @@ function drawDeck(editor) {
       button("Preview with them", () => previewOwnTemplates(editor), { class: "outlined" }),
     );
   }
-  return [...(templates.length ? [notice] : []), fold("The whole lesson", ...parts)];
+  return templates.length ? [notice] : [];
 }

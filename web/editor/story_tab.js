@@ -60,19 +60,11 @@ export function makeStoryTab(editor) {
 
   const draw = () => {
     const { slide, current } = deck;
-    if (!slide?.protocol || !slide.page) {
-      const note = slide?.hidden
-        ? "Show this slide to edit its story."
-        : "Nothing plays on this slide, so it has no story.";
-      return redraw([slide?.key, slide?.scene], () => [
+    const note = explainMissingStory(editor);
+    if (!slide || note)
+      return redraw([slide?.key, slide?.scene, note], () => [
         slide?.scene ? hint(note) : offerAnimation(editor),
       ]);
-    }
-    const isChallenge = ["dare", "exercise"].some((key) => deck.sceneKey(key)?.value);
-    if (deck.outline?.has_stories === false && !isChallenge) {
-      const note = "Stories are off in this deck. You can turn them on in the tab Slide.";
-      return redraw("off", () => [hint(note)]);
-    }
     if (!current) return redraw("loading", () => []);
     const steps = current.story.map((beat) => ({ ...beat, say: "" }));
     const answers = current.texts.filter(({ called }) => called.startsWith("answer ")).length;
@@ -96,6 +88,17 @@ export function makeStoryTab(editor) {
   frame.addEventListener("update", markBeat);
   list.addEventListener("change", untickOtherPreviews, true);
   return { element, draw, open, close };
+}
+
+/** Says why the selected slide cannot have a story, or nothing. @param {Editor} editor */
+function explainMissingStory({ deck }) {
+  if (deck.slide?.hidden) return "Show this slide to edit its story.";
+  if (!deck.slide?.protocol || !deck.slide.page)
+    return "Nothing plays on this slide, so it has no story.";
+  const isChallenge = ["dare", "exercise"].some((key) => deck.sceneKey(key)?.value);
+  return deck.outline?.has_stories === false && !isChallenge
+    ? "Stories are off in this deck. You can turn them on in the tab Slide."
+    : "";
 }
 
 /** @type {(editor: Editor, name: string, lines: string[], finish: () => void) => Tool} */

@@ -40,10 +40,11 @@ export class Narration {
   #status = find("[role=status]");
   #caption = [...this.#status.childNodes];
   #length = this.#status.dataset.length;
-  /** A long caption always stays. */
   #isLong = Number(this.#length) > 1;
+  /** A long caption always stays, and so does any in a deck without stories. */
+  #isKept = this.#isLong || this.#band.matches("[data-keeps]");
   /** Whether the caption has a line of its own that says what to do. */
-  #hasInstruction = !this.#isLong && !!find("small", this.#status);
+  #hasInstruction = !this.#isKept && !!find("small", this.#status);
   #instruction = make("div", { class: "instruction" });
   /** A copy of the band as it is when the slide opens. @type {HTMLElement} */
   #opening;
@@ -85,7 +86,7 @@ export class Narration {
    */
   tell(sentence, isPending, isStory) {
     const status = this.#status;
-    const stays = this.#isLong || (isPending && (this.#hasInstruction || !isStory));
+    const stays = this.#isKept || (isPending && (this.#hasInstruction || !isStory));
     this.#instruction.hidden = !stays;
     this.#band.classList.add("running");
 

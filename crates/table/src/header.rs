@@ -57,8 +57,8 @@ const TITLE_ROWS_MAX: usize = 9;
 
 /// Returns the separator of a text table, and the offset at which to start parsing.
 ///
-/// The separator is a tab, unless the header has none and another separator splits it into several
-/// column names. A first line such as `sep=;`, which Excel understands, overrides this. A title
+/// The separator is a tab, unless the header has none and another separator splits off a column
+/// name. A first line such as `sep=;`, which Excel understands, overrides this. A title
 /// above the header is skipped.
 pub fn detect_separator_and_start(source_text: &str, columns: &[Column]) -> (char, usize) {
     let first_line = source_text.split('\n').next().unwrap_or_default();
@@ -88,10 +88,10 @@ pub fn detect_separator_and_start(source_text: &str, columns: &[Column]) -> (cha
     if header.contains('\t') {
         return ('\t', start);
     }
-    // One name is no evidence: a line with a single name has it under any separator.
-    let plausible = OTHER_SEPARATORS
-        .into_iter()
-        .filter(|candidate| count_column_names(header, *candidate, columns) > 1);
+    // One name is enough: the other columns may be misnamed, which deserves its own error.
+    let plausible = OTHER_SEPARATORS.into_iter().filter(|candidate| {
+        header.contains(*candidate) && count_column_names(header, *candidate, columns) > 0
+    });
     let best = plausible.max_by_key(|candidate| count_column_names(header, *candidate, columns));
     (best.unwrap_or('\t'), start)
 }
@@ -241,15 +241,17 @@ fn report_missing_header(reader: &Reader, cells: &[RawCell], columns: &[Column])
     let is_sheet = !reader.source.cells.is_empty();
     let last = if is_sheet { 0 } else { cells.len() - 1 };
     let span = reader.span(cells[0].range.start..cells[last].range.end);
+    let required = columns.iter().filter(|column| !column.optional);
+    let names: Vec<String> = required.map(|it| format!("`{}`", it.name)).collect();
     let help = format!(
-        "start the table with its header: {}",
-        example_header(columns)
+        "the first row must name the columns, at least {}; rename yours, or insert such a row",
+        names.join(" and ")
     );
     reader.error(&span, "this row is not a header", help);
 }
 
-/// Reports that `columns[column_index]` is missing. Points at where it belongs: before the next
-/// required column, or at the end.
+/// Reports that `columns[column_index]` is missing. Points at an unknown column, if there is one,
+/// or else at where it belongs: before the next required column, or at the end.
 fn report_missing_column(
     reader: &Reader,
     cells: &[RawCell],
@@ -257,6 +259,17 @@ fn report_missing_column(
     columns: &[Column],
     column_index: usize,
 ) {
+    let Column { name, kind, .. } = columns[column_index];
+    let message = format!("column `{name}` is missing");
+    let is_unknown =
+        |it: &usize| !header.names[*it].is_empty() && !header.positions.contains(&Some(*it));
+    if let Some(unknown) = (0..cells.len()).find(is_unknown) {
+        let other = truncate_for_message(cells[unknown].text(&reader.source.text).trim());
+        let help = format!("rename the right column, perhaps `{other}`, to `{name}`");
+        reader.error(&reader.span(cells[unknown].range.clone()), message, help);
+        return;
+    }
+
     let mut others = columns.iter().zip(&header.positions).skip(column_index);
     let next = others.find_map(|(other, position)| position.filter(|_| !other.optional));
     let (position, side) = match next {
@@ -267,8 +280,6 @@ fn report_missing_column(
         None => (cells[cells.len() - 1].range.end, "at the end".to_string()),
     };
 
-    let Column { name, kind, .. } = columns[column_index];
-    let message = format!("column `{name}` is missing");
     let help = format!(
         "add `{name}:{kind}` {side}, or wherever the rows have that cell: the header must be in \
          the same order as the cells"

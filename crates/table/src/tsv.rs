@@ -12,6 +12,10 @@ use diagnostic::{Diagnostic, Diagnostics, Source, Span, format_count_with_noun};
 use std::ops::Range;
 use std::sync::Arc;
 
+const EXTRA_SHEET_CELL_HELP: &str = "name this column in the first row, or clear the cell; a table \
+                                     on a slide is written in one cell, as the lines `A | B`, \
+                                     `--- | ---` and `1 | 2`";
+
 /// The maximum size of a table or a TOML file, in bytes.
 pub const BYTES_MAX: usize = 16 << 20;
 /// The maximum number of rows in a table.
@@ -420,9 +424,12 @@ fn parse_row(
     let mut extra = cells.iter().skip(header.names.len());
     if let Some(extra) = extra.find(|cell| !cell.is_blank(source_text)) {
         let span = reader.span(extra.range.start..end);
+        let help = match span.cell() {
+            Some(_) => EXTRA_SHEET_CELL_HELP.to_string(),
+            None => header::separator_in_cell_help(header.separator),
+        };
         let error = Diagnostic::error(span, wrong_cell_count_message(header, cells))
             .label("the header has no column for this");
-        let help = header::separator_in_cell_help(header.separator);
         return reader.report(error.help(help)).into_none();
     }
 

@@ -14,7 +14,7 @@
 use crate::error::Problem;
 use crate::problems;
 use anstream::adapter::strip_str;
-use diagnostic::{Diagnostic, Diagnostics, Source, report};
+use diagnostic::{Diagnostic, Diagnostics, Severity, Source, report};
 use generator::site::{self, Inputs, Progress, ProgressCallback, Site};
 use generator::verify::SearchMode;
 use generator::verify::cache::ResultCache;
@@ -95,9 +95,15 @@ impl Build {
 
     /// Returns the errors for display on a page, if the build has failed.
     pub fn error_report(&self) -> Option<ErrorReport> {
+        // A page has little room, and warnings could push the errors out of sight.
+        let errors = self
+            .diagnostics
+            .iter()
+            .filter(|it| it.severity == Severity::Error);
+        let errors: Vec<_> = errors.cloned().collect();
         self.site.is_none().then(|| ErrorReport {
             scene: self.diagnostics.iter().find_map(|it| it.scene.clone()),
-            text: strip_str(&report::render(&self.diagnostics)).to_string(),
+            text: strip_str(&report::render(&errors)).to_string(),
             problems: problems::describe_all(&self.inputs.content, &self.diagnostics),
         })
     }

@@ -213,7 +213,7 @@ fn missing_folder_failure(content: &Path) -> Failure {
         "this is the folder of a course; run this command in the folder of one of its lessons"
             .into()
     } else if let Some(table) = table {
-        format!("to use a table, name it, as in `--content \"{table}\"`")
+        format!("to use a table, name it, as in `synod build \"{table}\"` or with --content")
     } else {
         "to create a deck, run `synod new DIR`, or name a table with `--content FILE`".to_string()
     };

@@ -142,6 +142,10 @@ fn find_image_file<'f>(
         let names = files.keys().map(String::as_str);
         let mut hint =
             suggest::unknown_name_help(path, names.filter(|name| has_image_extension(name)));
+        // Other images may be in the folder without having been read.
+        if (hint.instead.as_ref()).is_none_or(|it| it.meant.is_none()) {
+            hint.text = "write its whole file name, and save it next to the table of slides".into();
+        }
         // Nested folders may hold anything, so files beyond the limits are skipped there.
         if depth > 1 {
             hint.text += &format!(
@@ -203,7 +207,10 @@ impl SizedImage<'_> {
             let megabytes = self.bytes.len() / 1_000_000;
             warnings.push((
                 format!("`{name}` is {megabytes} MB, so its slide will load slowly"),
-                "save photos as JPEG, and scale them down to a width of about 2000 pixels",
+                match self.media_subtype {
+                    "jpeg" => "scale it down to a width of about 2000 pixels",
+                    _ => "save photos as JPEG, and scale them down to a width of about 2000 pixels",
+                },
             ));
         }
         warnings

@@ -43,7 +43,11 @@ impl PreparedMarkdown {
             markdown.append_synthetic_text(line.around.0);
             // Four spaces per level nest the item in the one above it.
             markdown.append_synthetic_text(&"    ".repeat(line.depth));
-            markdown.append_with_fillers(&line.text);
+            if line.is_code {
+                markdown.text.push_str(&line.text);
+            } else {
+                markdown.append_with_fillers(&line.text);
+            }
             markdown.append_synthetic_text(line.around.1);
         }
 

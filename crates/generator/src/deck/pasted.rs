@@ -28,6 +28,8 @@ pub struct ConvertedLine<'a> {
     pub text: Cow<'a, str>,
     /// What has to be inserted before and after it.
     pub around: (&'static str, &'static str),
+    /// Whether it belongs to a block of code, which must stay as it is.
+    pub is_code: bool,
 }
 
 impl<'a> ConvertedLine<'a> {
@@ -36,6 +38,14 @@ impl<'a> ConvertedLine<'a> {
             depth: 0,
             text: text.into(),
             around: ("", ""),
+            is_code: false,
+        }
+    }
+
+    fn unchanged(text: &'a str, is_code: bool) -> ConvertedLine<'a> {
+        ConvertedLine {
+            is_code,
+            ..ConvertedLine::new(text)
         }
     }
 
@@ -131,7 +141,7 @@ pub fn convert_lines(text: &str) -> Vec<ConvertedLine<'_>> {
             let above = &text[..end];
             end += line.len();
             if fence.scan_line_is_code(line) {
-                return ConvertedLine::new(line);
+                return ConvertedLine::unchanged(line, true);
             }
             let is_code = indented.scan_line_is_code(line);
             if !is_code && let Some(formula) = formulas.convert_line(line, &text[end..]) {
@@ -149,7 +159,7 @@ pub fn convert_lines(text: &str) -> Vec<ConvertedLine<'_>> {
 
             let words = line.trim_start_matches([' ', '\t', NO_BREAK_SPACE]);
             if !starts_with_bullet(words, &bullets) && !words.starts_with(WORD_LETTER_BULLET) {
-                return ConvertedLine::new(line);
+                return ConvertedLine::unchanged(line, is_code);
             }
 
             let bullet = words.chars().next().unwrap_or_default();

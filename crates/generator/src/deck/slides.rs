@@ -143,6 +143,7 @@ pub fn parse_slides(
     diagnostics: &mut Diagnostics,
 ) -> Slides {
     let table = tsv::parse(source, COLUMNS, diagnostics);
+    explain_image_columns(diagnostics);
     warn_about_hidden_columns(&table, diagnostics);
     let last_state = scenes.last_state.as_ref().map(|it| it.value);
     let rows = number_and_sort_rows(&table, last_state, diagnostics);
@@ -460,6 +461,23 @@ fn parse_navigation(table: &Table, row: &Row, diagnostics: &mut Diagnostics) -> 
         back,
         next: on,
         reset,
+    }
+}
+
+/// Gives the warning about an unknown column a better remedy if that column is for images.
+fn explain_image_columns(diagnostics: &mut Diagnostics) {
+    let is_for_images = |it: &&mut Diagnostic| {
+        let column = it
+            .message
+            .strip_prefix("unknown column `")
+            .unwrap_or_default();
+        ["image", "photo", "picture"]
+            .iter()
+            .any(|name| column.starts_with(name))
+    };
+    for warning in diagnostics.iter_mut().filter(is_for_images) {
+        let help = "write an image into the `subtitle` column, as `![description](photo.jpg)`";
+        warning.help = Some(help.into());
     }
 }
 

@@ -394,6 +394,8 @@ pub struct DeckContext {
     pub footer: String,
     /// Whether every slide has a logo. The image is embedded in the CSS.
     pub logo: bool,
+    /// Whether its stories are turned off. Then a caption stays while its picture plays.
+    pub keeps_captions: bool,
     /// Whether there is a front page that lists this deck among others.
     pub above: bool,
     /// The file name of the page to read.

@@ -102,6 +102,7 @@ impl<'a> PageRenderer<'a> {
             last: deck.slides.last().map_or(0, |slide| slide.number),
             footer: deck.footer.html.clone(),
             logo: !deck.logo.is_empty(),
+            keeps_captions: !settings.has_stories,
             above: series.is_some(),
             read: unused_page_name(deck, "read"),
             search: match series {

@@ -7,6 +7,7 @@ use crate::deck::caption::{self, Caption, CaptionContext, CaptionRoles};
 use crate::deck::macros::Macros;
 use crate::deck::settings::{self, RoleSettings, Settings};
 use crate::deck::slide_scenes::SceneNames;
+use crate::deck::slides::Slide;
 use crate::deck::{self, Deck};
 use crate::diagnostic::{Diagnostic, Diagnostics, Source, Span, has_errors, suggest};
 use crate::draw::look::RoleLooks;
@@ -64,12 +65,24 @@ impl Content {
     /// Removes the stories and guesses from the scenes if the deck turns them off. This is only for
     /// its slides: the stories are still checked, and can be edited and exported as pictures.
     pub(super) fn apply_story_setting(&mut self) {
-        if self
-            .deck
-            .as_ref()
-            .is_some_and(|it| !it.settings.has_stories)
-        {
-            self.scenes.iter_mut().for_each(Scene::remove_story);
+        let Some(deck) = self.deck.as_mut().filter(|it| !it.settings.has_stories) else {
+            return;
+        };
+        self.scenes.iter_mut().for_each(Scene::remove_story);
+        remove_questions(deck, &self.scenes);
+    }
+}
+
+/// Removes the questions that stand in for a headline until a story ends. Those of games stay.
+fn remove_questions(deck: &mut Deck, scenes: &[Scene]) {
+    let is_game = |play: &Play| play.find.as_ref().is_some_and(|it| it.is_dare);
+    let plays =
+        |it: &&Scene| it.exercise.is_none() && it.play.as_ref().is_some_and(|it| !is_game(it));
+    let names: BTreeSet<&String> = scenes.iter().filter(plays).map(|it| &it.name).collect();
+    for slide in &mut deck.slides {
+        let has_scene = slide.scene.as_ref().is_some_and(|it| names.contains(it));
+        if has_scene && !slide.heading_text().is_empty() {
+            slide.question = Caption::default();
         }
     }
 }
@@ -261,26 +274,41 @@ fn parse_deck(
         has_numbered_pages,
         diagnostics,
     )?;
+    keep_cover_with_typed_title(&mut deck, slides.scenes);
     if !slides.has_neighbours {
         deck.keep_links_only_to(&[]);
     }
     Some(deck)
 }
 
+/// Makes the title of slide 0 that of the deck if its picture only works on a cover. That cell is
+/// where authors look for the title.
+fn keep_cover_with_typed_title(deck: &mut Deck, scenes: &[Scene]) {
+    let first = &mut deck.slides[0];
+    let scene = scenes
+        .iter()
+        .find(|it| first.scene.as_ref() == Some(&it.name));
+    let is_for_cover = scene.is_some_and(|it| !it.options.hidden_clicks.is_empty());
+    if first.state == 0 && is_for_cover && !first.title.text.is_empty() {
+        deck.settings.title = std::mem::take(&mut first.title).text;
+    }
+}
+
 /// Draws the hidden roles of a scene after all if readers must click them. Only a cover does that
-/// for them, and its row may have been moved or given a title.
+/// for them, and its row may have been moved.
 fn show_roles_that_readers_click(deck: &Deck, scenes: &mut [Scene], diagnostics: &mut Diagnostics) {
     let has_cover = deck.slides[0].title.text.is_empty();
     let slides = &deck.slides[usize::from(has_cover)..];
     for scene in scenes {
+        let shows_scene = |slide: &&Slide| slide.scene.as_ref() == Some(&scene.name);
         if let Some(span) = scene.options.hidden_clicks.first()
-            && slides
-                .iter()
-                .any(|it| it.scene.as_ref() == Some(&scene.name))
+            && let Some(slide) = slides.iter().find(shows_scene)
         {
-            let message = "readers must click this role, so `hide` is ignored except on a cover";
-            let help = "remove it from `hide`, or let it act in a `story` or in `start`";
-            diagnostics.push(Diagnostic::warning(span.clone(), message).help(help));
+            let message = "readers must click a role that this picture hides, so all are drawn";
+            let help = "only a cover makes that click itself; on other slides, remove the role \
+                        from `hide`, or let it act in a `story` or in `start`";
+            let warning = Diagnostic::warning(slide.span.clone(), message).help(help);
+            diagnostics.push(warning.with_related_span(span.clone(), "hidden here"));
             scene.show_hidden_roles();
         }
     }

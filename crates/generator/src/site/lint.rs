@@ -6,6 +6,8 @@
 //! low contrast.
 
 use crate::deck::Deck;
+use crate::deck::caption::tree::{Kind, Node, Tree};
+use crate::deck::image::has_image_extension;
 use crate::deck::slides::Slide;
 use crate::diagnostic::{Diagnostic, Diagnostics, Source, truncate_for_message};
 use crate::draw::stage;
@@ -60,6 +62,7 @@ pub fn warn_about_unseen_content(
     warn_about_ignored_cover_parts(&deck.slides[0], slide_scenes[0], diagnostics);
     for (slide, scene) in deck.slides.iter().zip(slide_scenes) {
         warn_about_long_caption(slide, *scene, diagnostics);
+        diagnostics.extend(misread_caption_warning(slide));
         warn_if_one_by_one_has_no_effect(slide, *scene, diagnostics);
     }
 
@@ -74,6 +77,48 @@ pub fn warn_about_unseen_content(
         .iter()
         .filter(|it| !is_known(&it.name) && !is_offered(it));
     diagnostics.extend(unused_scenes_warning(&unused.collect::<Vec<_>>()));
+}
+
+/// Returns a warning if readers see nothing of a caption, or the source of an image or a table.
+fn misread_caption_warning(slide: &Slide) -> Option<Diagnostic> {
+    let text = slide.caption.text.trim();
+    let is_name = text.contains('.') && !text.contains([':', '\n']) && text.len() <= 60;
+    let is_plain = !slide
+        .caption
+        .tree
+        .has(|it| !matches!(it, Kind::Paragraph | Kind::Text(_)));
+    let (message, help) = if slide.opacity == 0.0 && !text.is_empty() {
+        let message = "this slide's text is invisible, because its `opacity` is 0";
+        (message, "to show it, write 1 in that cell".to_string())
+    } else if is_name && is_plain && has_image_extension(text) {
+        let message = "this slide shows the name of an image, and not the image";
+        let name = if text.contains(' ') {
+            format!("<{text}>")
+        } else {
+            text.into()
+        };
+        (message, format!("write `![description]({name})`"))
+    } else if has_table_without_rule(&slide.caption.tree) {
+        let message = "the lines with `|` on this slide are not shown as a table";
+        (
+            message,
+            "write a line such as `--- | ---` below the first of them".to_string(),
+        )
+    } else {
+        return None;
+    };
+    Some(Diagnostic::warning(slide.span.clone(), message).help(help))
+}
+
+fn has_table_without_rule(text: &Tree) -> bool {
+    let has_bar = |it: &Node| matches!(&it.kind, Kind::Text(words) if words.contains(" | "));
+    let paragraphs = text.0.iter().filter(|it| it.kind == Kind::Paragraph);
+    paragraphs.into_iter().any(|paragraph| {
+        let lines = paragraph
+            .children
+            .split(|it| matches!(it.kind, Kind::Break | Kind::SoftBreak));
+        lines.filter(|line| line.iter().any(has_bar)).count() > 1
+    })
 }
 
 /// The most scenes that a warning names.

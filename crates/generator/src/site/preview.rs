@@ -139,6 +139,7 @@ impl PreviewDeck {
         );
 
         self.content.deck = deck;
+        self.content.apply_story_setting();
         (!has_errors(&diagnostics)).then_some(self)
     }
 

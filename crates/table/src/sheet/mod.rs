@@ -13,8 +13,10 @@ use crate::sheet::limits::{Size, check_unpacked_size};
 use crate::sheet::package::ReadError;
 use diagnostic::{Diagnostic, Diagnostics, SheetCell, Source};
 use std::collections::BTreeMap;
+use std::io::Cursor;
 use std::ops::Range;
 use std::sync::Arc;
+use zip::ZipArchive;
 
 /// The file extensions of spreadsheets.
 pub const EXTENSIONS: [&str; 3] = [".xlsx", ".xlsm", ".ods"];
@@ -62,8 +64,23 @@ pub fn read_spreadsheet(
         diagnostics.push(Diagnostic::warning(source.span(0..0), message).help(help));
     }
 
+    if has_pictures(bytes) {
+        let message = "the pictures inside this spreadsheet are not shown on the slides";
+        let help =
+            "save each as a file next to it, and write `![description](photo.jpg)` in a cell";
+        diagnostics.push(Diagnostic::warning(source.span(0..0), message).help(help));
+    }
+
     source.check_characters(diagnostics);
     Some(source)
+}
+
+fn has_pictures(bytes: &[u8]) -> bool {
+    let is_picture = |part: &str| {
+        !part.ends_with('/') && (part.starts_with("xl/media/") || part.starts_with("Pictures/"))
+    };
+    ZipArchive::new(Cursor::new(bytes))
+        .is_ok_and(|archive| archive.file_names().flatten().any(|it| is_picture(&it)))
 }
 
 fn read_sheets(bytes: &[u8], language: &str) -> Result<Vec<Sheet>, ReadError> {

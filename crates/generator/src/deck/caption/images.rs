@@ -1,7 +1,7 @@
 //! Loads the images of a text, and decides which stay in it and which become the slide's picture.
 
 use crate::deck::caption::builder::TreeBuilder;
-use crate::deck::caption::input::Input;
+use crate::deck::caption::input::{Input, TextKind};
 use crate::deck::caption::tree::{Figure, Kind};
 use crate::deck::highlight::escape_html;
 use crate::deck::image::Image;
@@ -103,6 +103,14 @@ impl SlideImages {
         }
 
         let width = (options.width).or(raw.is_on_slide.then_some(Width::Percent(100.0)));
+        // In a cell with real line breaks, `<br>` does not end a list.
+        let starts_line = (input.text[..raw.range.start].trim_end_matches("<br>")).ends_with('\n');
+        if width.is_none() && starts_line && input.kind == TextKind::SlideText {
+            let message = "this image belongs to the list or quotation above it, so it is small";
+            let help = "to give it its own place, leave an empty line before it; in a cell without line \
+                        breaks, that is `<br><br>`";
+            input.report_warning(raw.range.clone(), message, help);
+        }
         if width.is_none() && !raw.title.is_empty() {
             let message = "the title in quotes is not shown below this image";
             let help =
