@@ -21,6 +21,16 @@ function writeExamples(sandbox, page, places, folder) {
 }
 
 /** @type {(sandbox: Sandbox, camera: Camera) => Promise<void>} */
+export async function captureTable(sandbox, camera) {
+  writeExamples(sandbox, "decks.md", ["# Decks", "```sh"], sandbox.folder);
+  sandbox.run(["build", "talk.tsv", "--out", "talk"]);
+  const { href } = pathToFileURL(join(sandbox.folder, "talk/2.html"));
+  const page = await camera.open(href, 1280, 720, 0.5);
+  await camera.save(page, "table-slide");
+  await page.context().close();
+}
+
+/** @type {(sandbox: Sandbox, camera: Camera) => Promise<void>} */
 export async function captureError(sandbox, camera) {
   const folder = join(sandbox.folder, "payment");
   sandbox.run(["new", folder]);

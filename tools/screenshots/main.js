@@ -10,7 +10,7 @@ import { delimiter, join, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 import { chromium } from "playwright-core";
 import { Camera } from "./camera.js";
-import { captureError, captureTrace } from "./examples.js";
+import { captureError, captureTable, captureTrace } from "./examples.js";
 import { captureEditor, captureFirstScreen, captureSlides, captureTalk } from "./lessons.js";
 import { Sandbox } from "./sandbox.js";
 import { followTutorial } from "./tutorial.js";
@@ -44,6 +44,7 @@ try {
   await captureEditor(sandbox, camera);
   await captureTalk(sandbox, camera);
   await captureSlides(sandbox, camera);
+  await captureTable(sandbox, camera);
   await captureError(sandbox, camera);
   await captureTrace(sandbox, camera);
 } finally {
