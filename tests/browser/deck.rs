@@ -79,6 +79,11 @@ pub fn large_output_dir(with_error_listener: bool) -> &'static Path {
         };
         let content = copy_shipped_content(name);
         fs::write(content.join("scenes.toml"), LARGE).expect("target can be written");
+        // The last column names the scenes that have been replaced.
+        let table = fs::read_to_string(content.join("slides.tsv")).expect("it is there");
+        let rows = table.lines().filter_map(|row| row.rsplit_once('\t'));
+        let rows: String = rows.map(|(rest, _)| format!("{rest}\n")).collect();
+        fs::write(content.join("slides.tsv"), rows).expect("target can be written");
         build_for_engine(&content, name, with_error_listener)
     })
 }

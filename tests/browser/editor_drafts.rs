@@ -28,7 +28,7 @@ pub async fn drafts_outlive_their_page(browser: &mut Browser) {
 
     editor.focus_end(TEXT).await;
     editor.press("Ctrl+k").await;
-    editor.type_text("nowhere.html\tA link\n").await;
+    editor.type_text("nowhere/else\tA link\n").await;
     editor.click_control("Protocol").await;
     editor.focus_end(CODE).await;
     editor.type_text("half a thought").await;

@@ -14,17 +14,16 @@ const DEPTH = 10;
 const WANTED = /^([^/]*\/){0,2}[^/]*$|\.(avif|gif|jpe?g|png|svg|webp)$/i;
 /** The maximum size of a file of a deck, in bytes. */
 const BYTES_MAX = 1 << 24;
+const TABLE_EXTENSIONS = ["tsv", "csv", "xlsx", "xlsm", "ods"];
 /** The files that a spreadsheet program may have open. */
-const TABLE = /\.(tsv|csv|xlsx|xlsm|ods)$/i;
+const TABLE = new RegExp(`\\.(${TABLE_EXTENSIONS.join("|")})$`, "i");
 /** For how long an author's “Cancel” holds, in milliseconds. */
 const DECLINED_MS = 3000;
 
 /** Whether the deck is in this folder itself. @param {FileSystemDirectoryHandle} folder */
 async function isContent(folder) {
-  for await (const name of folder.keys()) {
-    if (name === "deck.toml" || name.replace(TABLE, ".*") === "slides.*") return true;
-  }
-  return false;
+  const names = ["deck.toml", ...TABLE_EXTENSIONS.map((it) => `slides.${it}`)];
+  return Promise.any(names.map((it) => folder.getFileHandle(it))).then(() => true, () => false);
 }
 
 /** Whether there is a deck in a folder. @param {FileSystemDirectoryHandle} folder */
