@@ -7,6 +7,8 @@ use std::ops::Range;
 
 /// The maximum length of a formula, in bytes. It bounds the depth of the recursive parser.
 const BYTES_MAX: usize = 1_000;
+/// The maximum number of groups in braces around a part of a formula.
+const DEPTH_MAX: usize = 50;
 
 /// What the macro `\boxed` begins with.
 const BOX_AS_STRIKE: &str = "<menclose notation=\"updiagonalstrike\"><mrow><mtext>\u{25ad}</mtext>";
@@ -34,12 +36,32 @@ pub fn latex_to_mathml(
         let message = format!("this formula is longer than {BYTES_MAX} characters");
         return Err(FormulaError { range, message });
     }
+    if nesting_depth(&expanded) > DEPTH_MAX {
+        let message = format!("this formula has more than {DEPTH_MAX} nested braces");
+        return Err(FormulaError { range, message });
+    }
     let rewritten = rewrite_web_colours(&expanded);
     // Positions in a rewritten formula mean nothing to its author.
     convert(&rewritten, display).map_err(|error| match rewritten == latex {
         true => error,
         false => FormulaError { range, ..error },
     })
+}
+
+fn nesting_depth(latex: &str) -> usize {
+    let (mut depth, mut deepest) = (0_usize, 0);
+    let mut bytes = latex.bytes();
+    while let Some(byte) = bytes.next() {
+        match byte {
+            // `\{` is a sign.
+            b'\\' => drop(bytes.next()),
+            b'{' => depth += 1,
+            b'}' => depth = depth.saturating_sub(1),
+            _ => {}
+        }
+        deepest = deepest.max(depth);
+    }
+    deepest
 }
 
 /// Rewrites the colours of CSS, which MathJax and KaTeX accept, in the form of LaTeX.
@@ -97,4 +119,34 @@ fn normalize_latex_error_message(message: &str) -> String {
     let message = message.trim_end_matches('.').replace('"', "`");
     let (first, rest) = message.split_at(message.chars().next().map_or(0, char::len_utf8));
     first.to_lowercase() + rest
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{BYTES_MAX, DEPTH_MAX, latex_to_mathml};
+    use crate::deck::macros::Macros;
+    use math_core::MathDisplay;
+
+    fn error_for(latex: &str) -> Option<String> {
+        let converted = latex_to_mathml(latex, MathDisplay::Inline, &Macros::default());
+        converted.err().map(|error| error.message)
+    }
+
+    #[test]
+    fn braces_nest_up_to_a_limit() {
+        let nest = |depth| format!("{}x{}", "{".repeat(depth), "}".repeat(depth));
+        assert_eq!(error_for(&nest(DEPTH_MAX)), None);
+        assert_eq!(error_for(&"\\{".repeat(2 * DEPTH_MAX)), None);
+        assert!(error_for(&nest(490)).is_some_and(|it| it.contains("nested braces")));
+    }
+
+    #[test]
+    fn nesting_without_braces_fits_the_stack() {
+        for command in [
+            "\\hat", "\\sqrt", "\\frac1", "\\left(", "\\sqrt[", "\\not", "\\rm",
+        ] {
+            let latex = command.repeat(BYTES_MAX / command.len() - 1) + " x";
+            assert!(error_for(&latex).is_none_or(|it| !it.contains("longer than")));
+        }
+    }
 }
