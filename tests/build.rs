@@ -4,10 +4,13 @@ use std::env;
 use std::path::Path;
 
 fn main() {
-    println!("cargo::rerun-if-changed=build.rs");
+    // Otherwise, Cargo would run this again after any change in the package.
+    println!("cargo::rerun-if-env-changed=OPT_LEVEL");
 
-    let tests = env::var("CARGO_MANIFEST_DIR").expect("Cargo sets it");
-    let root = Path::new(&tests).parent().expect("tests/ has a parent");
+    let package = env::var("CARGO_MANIFEST_DIR").expect("Cargo sets it");
+    let mut folders = Path::new(&package).ancestors();
+    let root = folders.find(|it| it.join("Cargo.lock").is_file());
+    let root = root.expect("the package is in the repository");
     println!("cargo::rustc-env=SYNOD_ROOT={}", root.display());
 
     let level = env::var("OPT_LEVEL").expect("Cargo sets it");

@@ -1,5 +1,5 @@
 // Generated from the Rust types. After changing one, run:
-//     UPDATE_EXPECT=1 cargo test --release --workspace --lib script_types
+//     UPDATE_EXPECT=1 cargo test --lib script_types
 
 /**
  * A request to write down what each sentence of a story changes.

@@ -1,6 +1,6 @@
 /** The kinds of diagrams, each with its name and its title. */
 // Generated from the Rust types. After changing one, run:
-//     UPDATE_EXPECT=1 cargo test --release --workspace --lib script_types
+//     UPDATE_EXPECT=1 cargo test --lib script_types
 
 /** @type {[string, string][]} */
 export const DIAGRAM_KINDS = [

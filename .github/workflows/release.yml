@@ -63,7 +63,7 @@ jobs:
     steps:
       - uses: actions/checkout@v6
       - run: rustup update stable --no-self-update
-      - run: cargo package --locked --workspace --exclude synod-tests --exclude synod-wasm --exclude synod-pdf-wasm
+      - run: cargo package --locked --workspace --exclude "synod-test*" --exclude synod-wasm --exclude synod-pdf-wasm
       - run: src/studio/build synod-studio && mkdir -p packages/archives
       - run: zip -r packages/archives/synod-studio.zip synod-studio
       - run: for project in tools editors/vscode; do npm ci --prefix "$project"; done

@@ -26,5 +26,5 @@ jobs:
       # The quick suite leaves the studio out, but it is published, too.
       - run: src/studio/build
       - run: >-
-          cargo test --release --workspace --test browser --test synod --
-          --ignored --skip firefox --skip webkit in_the_studio the_page_is_quickly_loaded
+          cargo test --release --features tools --test browser --test synod --
+          --ignored studio:: --skip firefox --skip webkit

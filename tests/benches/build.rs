@@ -9,14 +9,11 @@
 //! times, and the median of the ratios within each turn: it hardly depends on what else the machine
 //! is doing.
 
-#[path = "../binary.rs"]
-mod binary;
-
-use crate::binary::synod_binary;
 use std::fmt::Write as _;
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
+use support::binary::synod_binary;
 use tempfile::TempDir;
 
 const HEADER: &str = "state:int\ttitle:string\tsubtitle:string\topacity:float\tprevenabled:int\t\

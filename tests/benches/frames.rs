@@ -4,19 +4,11 @@
 //! `cargo bench --bench frames` runs Chromium at full speed and with the processor throttled four
 //! times, and prints a table. `tests/run` installs the browser.
 
-#[path = "../binary.rs"]
-mod binary;
-#[path = "../browser/deck.rs"]
-#[allow(dead_code, reason = "the tests use all of it")]
-mod deck;
-#[path = "../browser/engine.rs"]
-#[allow(dead_code, reason = "the tests use all of it")]
-mod engine;
-
-use engine::{Browser, CHROMIUM, Scripts};
 use serde_json::{Value, json};
 use std::fs;
 use std::path::PathBuf;
+use support::browser::decks;
+use support::browser::engine::{self, Browser, CHROMIUM, Scripts};
 use tempfile::TempDir;
 
 /// Clicks, measures 300 frames, and clicks once more. Returns the latency of the first click; the
@@ -66,17 +58,20 @@ const CROWD_SCENE: &str = "[scene.crowd]\nslides = [1]\nprotocol = \"paxos\"\ndr
 
 /// Builds a deck whose slide 1 plays `CROWD_SCENE`, and returns its output folder.
 fn build_crowd_deck() -> PathBuf {
-    let slides = format!("{}0\tA\tB\t1\t0\t1\t0\n1\tC\tD\t1\t1\t0\t1\n", deck::HEADER);
-    let protocols = deck::repository_root().join("target/browser-tests/crowd/content/protocols");
+    let slides = format!(
+        "{}0\tA\tB\t1\t0\t1\t0\n1\tC\tD\t1\t1\t0\t1\n",
+        decks::HEADER
+    );
+    let protocols = decks::repository_root().join("target/browser-tests/crowd/content/protocols");
     fs::create_dir_all(&protocols).expect("target can be written");
     let paxos =
-        fs::read_to_string(deck::repository_root().join("content/protocols/paxos.protocol"));
+        fs::read_to_string(decks::repository_root().join("content/protocols/paxos.protocol"));
     // The searches are left out, because our deck already runs them.
     let paxos = paxos.expect("it is there");
     let lines = paxos.lines().filter(|line| !line.starts_with("search "));
     let paxos: String = lines.map(|line| format!("{line}\n")).collect();
     fs::write(protocols.join("paxos.protocol"), paxos).expect("target can be written");
-    deck::build_test_deck("crowd", &slides, CROWD_SCENE)
+    decks::build_test_deck("crowd", &slides, CROWD_SCENE)
 }
 
 fn main() {
@@ -98,7 +93,7 @@ fn main() {
                 ("a crowd", &crowd, 1, both),
             ]
             .map(|(name, folder, state, actors)| {
-                let address = deck::file_url(folder, &deck::page_file_name(state));
+                let address = decks::file_url(folder, &decks::page_file_name(state));
                 (format!("{name}, {rate}× slowed"), address, actors)
             });
             let plain = format!("file://{}", dots.display());

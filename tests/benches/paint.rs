@@ -5,18 +5,10 @@
 //! times, and prints the medians of several loads from disk. The same slides without scripts show
 //! how long the picture and the text take on their own. `tests/run` installs the browser.
 
-#[path = "../binary.rs"]
-mod binary;
-#[path = "../browser/deck.rs"]
-#[allow(dead_code, reason = "the tests use all of it")]
-mod deck;
-#[path = "../browser/engine.rs"]
-#[allow(dead_code, reason = "the tests use all of it")]
-mod engine;
-
-use engine::{Browser, CHROMIUM, Scripts};
 use serde_json::json;
 use std::fs;
+use support::browser::decks;
+use support::browser::engine::{self, Browser, CHROMIUM, Scripts};
 use tempfile::TempDir;
 
 /// The number of times that each page is loaded.
@@ -85,11 +77,14 @@ fn main() {
         let bare = folder.path().join("bare.html");
         fs::write(&bare, BARE_PAGE).expect("it can be written");
         let slide =
-            |state| deck::file_url(browser.shipped_deck_dir(), &deck::page_file_name(state));
+            |state| decks::file_url(browser.shipped_deck_dir(), &decks::page_file_name(state));
         let still = |state| {
-            let page =
-                fs::read_to_string(browser.shipped_deck_dir().join(deck::page_file_name(state)));
-            let file = folder.path().join(deck::page_file_name(state));
+            let page = fs::read_to_string(
+                browser
+                    .shipped_deck_dir()
+                    .join(decks::page_file_name(state)),
+            );
+            let file = folder.path().join(decks::page_file_name(state));
             fs::write(&file, strip_scripts(&page.expect("the deck has it")))
                 .expect("it can be written");
             format!("file://{}", file.display())

@@ -4,23 +4,11 @@
 //! `cargo bench --bench reload` prints both for a small deck, for ours and for a large one, in
 //! Chromium. The page itself reports when it had loaded.
 
-#[path = "../binary.rs"]
-mod binary;
-#[path = "../browser/deck.rs"]
-#[allow(dead_code, reason = "the tests use all of it")]
-mod deck;
-#[path = "../browser/engine.rs"]
-#[allow(dead_code, reason = "the tests use all of it")]
-mod engine;
-#[path = "../watch_process.rs"]
-#[allow(dead_code, reason = "the tests use all of it")]
-mod watch_process;
-
-use deck::{HEADER, repository_root};
-use engine::{Browser, CHROMIUM, Scripts};
 use std::fs;
 use std::time::{Duration, SystemTime, UNIX_EPOCH};
-use watch_process::WatchProcess;
+use support::browser::decks::{HEADER, repository_root};
+use support::browser::engine::{self, Browser, CHROMIUM, Scripts};
+use support::watch_process::WatchProcess;
 
 const N_SAVES: usize = 40;
 /// The time between two saves, unless a change takes longer to appear.

@@ -1,10 +1,10 @@
 //! Measures how fast we search states, compared with stateright and TLC on the same protocol.
 //!
-//! `cargo bench --bench search` prints the states and transitions per second of all three for one
-//! model, on one core and on all. stateright searches a hand-written version of Paxos, and TLC the
-//! module that `synod export` writes. Reductions are off, so all three see the same states. After
-//! that, it prints the speed and memory of our search with reductions, for one of the deck's
-//! searches.
+//! `cargo bench --bench search --features stateright` prints the states and transitions per second
+//! of all three for one model, on one core and on all. stateright searches a hand-written version
+//! of Paxos, and TLC the module that `synod export` writes. Reductions are off, so all three see
+//! the same states. After that, it prints the speed and memory of our search with reductions, for
+//! one of the deck's searches.
 
 mod actors;
 

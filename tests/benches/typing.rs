@@ -4,25 +4,10 @@
 //! `cargo bench --bench typing` prints them for a deck of 100 slides, in Chromium. The page itself
 //! takes the times.
 
-#[path = "../binary.rs"]
-mod binary;
-#[path = "../browser/deck.rs"]
-#[allow(dead_code, reason = "the tests use all of it")]
-mod deck;
-#[path = "../browser/editor_page.rs"]
-#[allow(dead_code, reason = "the tests use all of it")]
-mod editor_page;
-#[path = "../browser/engine.rs"]
-#[allow(dead_code, reason = "the tests use all of it")]
-mod engine;
-#[path = "../watch_process.rs"]
-#[allow(dead_code, reason = "the tests use all of it")]
-mod watch_process;
-
-use editor_page::{Editor, TEXT};
-use engine::{Browser, CHROMIUM, Scripts};
 use std::time::Duration;
-use watch_process::WatchProcess;
+use support::browser::editor::{Editor, TEXT};
+use support::browser::engine::{self, Browser, CHROMIUM, Scripts};
+use support::watch_process::WatchProcess;
 
 const N_SLIDES: usize = 100;
 /// One of so many slides plays.

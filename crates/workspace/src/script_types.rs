@@ -10,7 +10,7 @@ use ts_rs::{Config, TS, TypeVisitor};
 
 const HEADER: &str = "\
 // Generated from the Rust types. After changing one, run:
-//     UPDATE_EXPECT=1 cargo test --release --workspace --lib script_types
+//     UPDATE_EXPECT=1 cargo test --lib script_types
 ";
 
 /// The part of the editor in which a column, a scene key or another text appears.

@@ -1,0 +1,30 @@
+//! Tests the files that a browser lays out: pictures, PDF and PowerPoint.
+
+pub mod animated_svg;
+pub mod files;
+pub mod powerpoint;
+
+in_engine! { chromium, CHROMIUM:
+    animated_svg::svg_plays_every_sentence,
+    animated_svg::reduced_motion_shows_all_sentences,
+    files::points_appear_one_by_one,
+    files::png_has_double_resolution,
+    files::pdf_has_the_chosen_pages_and_bookmarks,
+    files::link_preview_shows_the_whole_slide,
+    powerpoint::texts_stay_text,
+    powerpoint::text_slides_keep_their_design,
+    powerpoint::formulas_and_addresses_keep_their_meaning,
+    powerpoint::story_has_a_slide_per_sentence,
+    powerpoint::rules_are_exported_as_text,
+    powerpoint::answers_are_no_placeholders,
+    powerpoint::hebrew_label_keeps_its_direction,
+    powerpoint::files_of_others_are_not_replaced,
+    powerpoint::site_offers_downloads_without_notes,
+    #[slow]
+    files::gif_lasts_as_long_as_the_svg,
+}
+
+in_other_engines! {
+    animated_svg::svg_plays_every_sentence,
+    files::points_appear_one_by_one,
+}

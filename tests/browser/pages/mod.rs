@@ -1,0 +1,112 @@
+//! Tests the pages of a deck, apart from their pictures.
+
+pub mod accessibility;
+pub mod errors;
+pub mod keys;
+pub mod navigation;
+pub mod older_browsers;
+pub mod ordinary_slides;
+pub mod page_layout;
+pub mod screens;
+pub mod slide_layout;
+pub mod slow_loading;
+
+in_engine! { chromium, CHROMIUM:
+    accessibility::shipped_deck_passes_axe,
+    errors::page_errors_are_detected,
+    keys::every_key_in_the_help_works,
+    keys::keys_pressed_while_loading_are_not_lost,
+    keys::no_key_is_lost_in_full_screen,
+    keys::keys_change_slides_without_a_page_load,
+    keys::full_screen_persists_across_slides,
+    keys::theme_persists_across_pages,
+    keys::swipes_go_forward_and_back,
+    navigation::links_and_keys_reach_every_slide,
+    navigation::disabled_navigation_is_refused,
+    older_browsers::colours_and_menu_work_in_an_older_browser,
+    older_browsers::beat_marks_are_visible_with_forced_colours,
+    ordinary_slides::ordinary_slides_fit_every_screen,
+    ordinary_slides::text_uses_its_room_on_screen_and_on_paper,
+    ordinary_slides::covers_and_sections_stand_out,
+    ordinary_slides::page_works_in_a_window_too_low_for_its_image,
+    ordinary_slides::code_shrinks_to_fit_a_phone,
+    ordinary_slides::slides_fit_with_an_older_template,
+    page_layout::slides_fit_every_screen,
+    page_layout::right_to_left_deck_fits,
+    page_layout::pages_are_readable_with_styles_blocked,
+    page_layout::handout_has_the_chosen_slides_per_sheet,
+    page_layout::slide_is_printed_with_its_story,
+    page_layout::photos_on_handouts_cover_nothing,
+    page_layout::footer_covers_nothing,
+    page_layout::rotating_a_phone_equals_reloading,
+    screens::sentence_and_picture_are_visible_in_every_window,
+    slide_layout::selected_tab_persists_across_slides,
+    slide_layout::current_step_is_marked_in_every_panel,
+    slide_layout::embedded_slide_shows_only_picture_and_controls,
+    slide_layout::slide_works_in_an_initially_hidden_frame,
+    slide_layout::controls_fit_in_every_language,
+    slide_layout::dialog_opens_scrolled_to_its_top,
+    slow_loading::quick_keys_wait_for_slow_pages,
+    slow_loading::back_drops_the_waiting_keys,
+    slow_loading::key_of_an_unloaded_slide_counts,
+    slow_loading::stored_keys_are_not_replayed,
+    slow_loading::keys_wait_many_seconds_without_frames,
+    #[slow]
+    page_layout::talk_windows_fit_every_screen,
+    page_layout::other_pages_fit_every_screen,
+    page_layout::slides_fit_with_any_text_size,
+    slide_layout::layout_is_the_same_on_every_slide,
+}
+
+in_other_engines! {
+    errors::page_errors_are_detected,
+    keys::every_key_in_the_help_works,
+    keys::keys_pressed_while_loading_are_not_lost,
+    keys::no_key_is_lost_in_full_screen,
+    keys::keys_change_slides_without_a_page_load,
+    keys::full_screen_persists_across_slides,
+    keys::theme_persists_across_pages,
+    navigation::links_and_keys_reach_every_slide,
+    slide_layout::embedded_slide_shows_only_picture_and_controls,
+    slide_layout::slide_works_in_an_initially_hidden_frame,
+    slow_loading::quick_keys_wait_for_slow_pages,
+    slow_loading::keys_wait_many_seconds_without_frames,
+}
+
+in_engine! { with_a_network_log, LOGGING_CHROMIUM:
+    navigation::each_page_makes_one_request,
+}
+
+mod without_scripts {
+    use support::browser::engine::{FIREFOX, FULL_CHROMIUM, Scripts, WEBKIT, run_scenario};
+
+    #[test]
+    #[cfg_attr(not(feature = "tools"), ignore = "needs a browser: tests/run")]
+    fn chromium_reads_and_walks_the_deck() {
+        run_scenario(
+            &FULL_CHROMIUM,
+            Scripts::Off,
+            &super::navigation::deck_works_without_scripts,
+        );
+    }
+
+    #[test]
+    #[ignore = "slow: tests/run full"]
+    fn firefox_reads_and_walks_the_deck() {
+        run_scenario(
+            &FIREFOX,
+            Scripts::Off,
+            &super::navigation::deck_works_without_scripts,
+        );
+    }
+
+    #[test]
+    #[ignore = "slow: tests/run full"]
+    fn webkit_reads_and_walks_the_deck() {
+        run_scenario(
+            &WEBKIT,
+            Scripts::Off,
+            &super::navigation::deck_works_without_scripts,
+        );
+    }
+}

@@ -1,0 +1,352 @@
+//! Tests what the player lets stand out in the Paxos decks: rows, outlines, refusals, and the
+//! moment on the cover.
+
+use crate::pictures::sentence_keys::PAYMENT;
+use crate::pictures::shapes::{map_elements, open_at_beat};
+use serde_json::json;
+use std::path::PathBuf;
+use support::browser::decks::{build_with_protocols, lesson_output_dir, number_on_page, slide_url};
+use support::browser::engine::Browser;
+
+/// The replica that gets a request is raised, with its old balance and the arrow of the request.
+pub async fn sentence_leaves_its_cause_and_its_change(browser: &mut Browser) {
+    open_at_beat(browser, browser.shipped_deck_dir(), 5, 2).await;
+    let raised = "[...it.children].map((lift) => lift.matches('.on'))";
+    let raised = map_elements(browser, ".lifts", raised).await;
+    assert_eq!(raised[0], json!([false, false, true, false, false]));
+    let receding = map_elements(browser, ".figure.recedes", "it.dataset.actor").await;
+    assert_eq!(receding, json!(["client 1", "replica 2", "replica 3"]));
+    assert_eq!(browser.text_content("main > .stage .replaced").await, "50");
+    let arrived = map_elements(browser, ".trail[data-course=arrived]", "it.dataset.between").await;
+    assert_eq!(arrived, json!(["client 2, replica 1"]));
+}
+
+/// The cast of this scene has the learners first, and its protocol has them last.
+pub async fn raised_rows_follow_the_cast(browser: &mut Browser) {
+    let deck = lesson_output_dir("paxos-without", browser.needs_error_listener());
+    open_at_beat(browser, &deck, number_on_page(&deck, 7), 5).await;
+    let is_raised = "{
+      const { x, y, width, height } = it.querySelector('.shape').getBoundingClientRect();
+      const [middleX, middleY] = [x + width / 2, y + height / 2];
+      return [...document.querySelectorAll('.lift.on')].map((lift) => lift.getBoundingClientRect())
+        .some((row) => row.left < middleX && middleX < row.right &&
+          row.top < middleY && middleY < row.bottom) ? it.dataset.actor : '';
+    }";
+    let mut raised = map_elements(browser, "main > .stage [data-actor]", is_raised).await;
+    raised
+        .as_array_mut()
+        .expect("it is a list")
+        .retain(|it| it != "");
+    assert_eq!(raised, json!(["proposer 2"]));
+}
+
+/// Builds a deck with a story of one sentence, in which a payment and its replies arrive.
+fn build_payment(name: &str, keys: &str, sentence: &str) -> PathBuf {
+    let scenes = format!(
+        "[scene.a]\nprotocol = \"p\"\ncast = {{ client = 1, server = 2 }}\ndrive = \"auto\"\n\
+         budget = {{ states = 200, orders = 5 }}\n{keys}\n\
+         story = [{{ say = \"{sentence}\", do = \"client 1\", until = \"rest\" }}]\n"
+    );
+    let slides = "title\tsubtitle\tscene\nA\tA slide.\ta\n";
+    build_with_protocols(name, slides, &scenes, &[("p", PAYMENT)], &[])
+}
+
+/// Requests and their replies both arrive during this sentence, but it only names the first.
+pub async fn sentence_keeps_the_message_that_it_names(browser: &mut Browser) {
+    let name = format!("named-{}", browser.engine.name);
+    let deck = build_payment(&name, "", "Both get the deposit.");
+    open_at_beat(browser, &deck, 1, 1).await;
+    let arrived = map_elements(browser, "[data-state=arrived]", "it.textContent").await;
+    assert_eq!(arrived, json!(["deposit"]));
+}
+
+/// The client is hidden, but its command stays after the sentence about it.
+pub async fn message_of_a_hidden_role_comes_from_the_edge(browser: &mut Browser) {
+    let name = format!("hidden-{}", browser.engine.name);
+    let deck = build_payment(&name, "hide = [\"client\"]", "The client pays.");
+    open_at_beat(browser, &deck, 1, 1).await;
+    let arrived = map_elements(browser, ".trail[data-course=arrived]", "it.dataset.between").await;
+    let routes = arrived.as_array().expect("it is a list");
+    let has = |server| routes.contains(&json!(format!("client 1, server {server}")));
+    assert!(routes.len() == 2 && has(1) && has(2), "{arrived}");
+}
+
+/// The sentence is about the last of three arrivals. Routes from two clients need room to cross.
+pub async fn hidden_group_has_room_for_the_right_arrow(browser: &mut Browser) {
+    let scenes = "[scene.a]\nprotocol = \"p\"\ncast = { client = 2, server = 3 }\n\
+        drive = \"auto\"\nbudget = { states = 200, orders = 5 }\nhide = [\"client\"]\n\
+        story = [{ say = \"A client pays.\", do = \"client 2\", \
+        until = \"server 3 gets deposit\", look = [\"server 3\"] }]\n";
+    let name = format!("hidden-group-{}", browser.engine.name);
+    let slides = "title\tsubtitle\tscene\nA\tA slide.\ta\n";
+    let deck = build_with_protocols(&name, slides, scenes, &[("p", PAYMENT)], &[]);
+    browser.resize_window(1400, 860).await;
+    open_at_beat(browser, &deck, 1, 1).await;
+    let arrow = "[it.parentNode.dataset.between, \
+        it.getBBox().height > it.ownerSVGElement.viewBox.baseVal.height / 4]";
+    let arrived = map_elements(browser, "[data-course=arrived] .behind", arrow).await;
+    assert_eq!(arrived, json!([["client 2, server 3", true]]));
+}
+
+/// A write passes two servers, and the client is told who holds it, or that it is too old.
+const CHAIN: &str = "role client\n    holders = {}  \"hold it\"\n    sent = no or yes\n    \
+    action write by hand\n        when sent = no\n        sent = yes\n        \
+    send write(1) to heads\n    on ack(who)\n        holders = who\n    \
+    on refuse()\n        holders = {}\n\
+    role head\n    version = 0  \"version\"\n    on write(v) from c\n        \
+    if v > version\n            version = v\n            send write(v) to tails\n        \
+    else\n            send refuse() to c\n\
+    role tail\n    version = 0  \"version\"\n    on write(v)\n        version = v\n        \
+    send ack(heads + tails) to clients\n";
+
+/// Builds a deck in which the client of a chain writes during the only sentence.
+fn build_chain(name: &str, protocol: &str, keys: &str, sentence: &str) -> PathBuf {
+    let scenes = format!(
+        "[scene.a]\nprotocol = \"p\"\ncast = {{ client = 1, head = 1, tail = 1 }}\n\
+         drive = \"auto\"\n{keys}\nstory = [{{ say = \"{sentence}\", do = \"client 1\" }}]\n"
+    );
+    let slides = "title\tsubtitle\tscene\nA\tA slide.\ta\n";
+    build_with_protocols(name, slides, &scenes, &[("p", protocol)], &[])
+}
+
+pub async fn outline_joins_actors_of_several_roles(browser: &mut Browser) {
+    let name = format!("chain-outline-{}", browser.engine.name);
+    let deck = build_chain(&name, CHAIN, "outline = [\"holders\"]", "Both hold it.");
+    open_at_beat(browser, &deck, 1, 1).await;
+    let is_inside = "{
+      const band = document.querySelector('main > .stage .set .tint:last-child');
+      const middle = new DOMPoint().matrixTransform(it.getScreenCTM());
+      return band.isPointInStroke(middle.matrixTransform(band.getScreenCTM().inverse()));
+    }";
+    let are_inside = map_elements(browser, "main > .stage .badge", is_inside).await;
+    assert_eq!(are_inside, json!([false, true, true]));
+}
+
+/// The sentence names neither the hidden client nor anything that it waits for.
+pub async fn refusal_to_a_hidden_role_stays_with_its_reason(browser: &mut Browser) {
+    let name = format!("chain-refusal-{}", browser.engine.name);
+    let protocol = CHAIN.replacen("version = 0", "version = 2", 1);
+    let keys = "hide = [\"client\"]\nrefusals = [\"refuse\"]";
+    let deck = build_chain(&name, &protocol, keys, "The head refuses.");
+    open_at_beat(browser, &deck, 1, 1).await;
+    let arrows = map_elements(browser, ".trail.refusal", "it.dataset.between").await;
+    assert_eq!(arrows, json!(["head 1, client 1"]));
+    let reason = browser.text_content("main > .stage .reason").await;
+    assert!(reason.contains("< version"), "{reason}");
+}
+
+/// The sentence waits for the refusal, whose arrival changes nothing and so has no reason itself.
+pub async fn refusal_has_a_reason_after_its_arrival(browser: &mut Browser) {
+    let name = format!("chain-arrival-{}", browser.engine.name);
+    let protocol = CHAIN.replacen("version = 0", "version = 2", 1);
+    let scenes = "[scene.a]\nprotocol = \"p\"\ncast = { client = 1, head = 1, tail = 1 }\n\
+        drive = \"auto\"\nrefusals = [\"refuse\"]\n\
+        story = [{ say = \"No.\", do = \"client 1\", until = \"client 1 gets refuse\" }]\n";
+    let slides = "title\tsubtitle\tscene\nA\tA slide.\ta\n";
+    let deck = build_with_protocols(&name, slides, scenes, &[("p", &protocol)], &[]);
+    open_at_beat(browser, &deck, 1, 1).await;
+    let reason = browser.text_content("main > .stage .reason").await;
+    assert!(reason.contains("< version"), "{reason}");
+}
+
+pub async fn wrapped_hebrew_label_ends_on_the_left(browser: &mut Browser) {
+    let protocol = "role chair\n    asked = no or yes\n    action ask by hand\n        \
+        when asked = no\n        asked = yes\n        \
+        send ask() to members as \"אחת שתיים שלוש ארבע חמש שש!\"\n\
+        role member\n    copy = valid or empty  \"copy\"\n    \
+        round = 1  \"the latest round\"\n    on ask()\n        copy = empty\n        round = 2\n";
+    let scenes = "[scene.a]\nprotocol = \"p\"\ncast = { chair = 1, member = 3 }\n\
+        drive = \"auto\"\nstory = [{ say = \"Two.\", do = \"chair 1\", until = \"rest\" }]\n";
+    let slides = "title\tsubtitle\tscene\nA\tA slide.\ta\n";
+    let deck = build_with_protocols("wrapped-hebrew", slides, scenes, &[("p", protocol)], &[]);
+    browser.set_viewport(1000, 760).await;
+    open_at_beat(browser, &deck, 1, 1).await;
+    let is_left = "it.getExtentOfChar(it.textContent.indexOf('!')).x < 0";
+    let are_left = map_elements(browser, "main > .stage tspan + tspan", is_left).await;
+    assert_eq!(are_left, json!([true]));
+}
+
+/// Both proposers have a majority, but this sentence is only about the second.
+pub async fn sentence_has_only_its_own_outline(browser: &mut Browser) {
+    open_at_beat(browser, browser.shipped_deck_dir(), 22, 3).await;
+    let labels = map_elements(browser, "main > .stage .set-label", "it.textContent").await;
+    assert_eq!(labels, json!(["promises: 2/2"]));
+}
+
+/// Two short answers leave the picture as high as on a slide without any.
+pub async fn two_answers_take_no_room_from_the_picture(browser: &mut Browser) {
+    browser.resize_window(1400, 860).await;
+    let height = "document.querySelector('main > .stage').getBoundingClientRect().height";
+    let mut heights = Vec::new();
+    for slide in [3, 7] {
+        open_at_beat(browser, browser.shipped_deck_dir(), slide, 0).await;
+        heights.push(browser.eval(height).await.as_f64().expect("it is a number"));
+    }
+    assert!((heights[0] - heights[1]).abs() < 2.0, "{heights:?}");
+}
+
+/// The announcement passes above the acceptor, so the names stand below the shapes.
+pub async fn names_of_single_actors_are_out_of_the_way(browser: &mut Browser) {
+    browser.resize_window(1400, 860).await;
+    open_at_beat(browser, browser.shipped_deck_dir(), 19, 1).await;
+    let bottoms = map_elements(
+        browser,
+        "main > .stage .shape",
+        "it.getBoundingClientRect().bottom",
+    )
+    .await;
+    let tops = map_elements(
+        browser,
+        "main > .stage .roles text",
+        "it.getBoundingClientRect().top",
+    )
+    .await;
+    let is_below = |it: usize| tops[it].as_f64() > bottoms[it].as_f64();
+    assert!((0..4).all(is_below), "{tops} {bottoms}");
+}
+
+/// Short answers stand beside the text, and the picture stays where it is from the question to the
+/// marked answer.
+pub async fn answers_stand_beside_the_text(browser: &mut Browser) {
+    browser.resize_window(1400, 860).await;
+    let places = "(() => {
+      const [text, answers, picture] = ['[role=status]', '.guess', 'main > .stage']
+        .map((it) => document.querySelector(it).getBoundingClientRect());
+      return [text.right < answers.left, Math.round(picture.top), Math.round(picture.bottom)];
+    })()";
+    let mut seen = Vec::new();
+    for beat in [0, 2, 4] {
+        open_at_beat(browser, browser.shipped_deck_dir(), 6, beat).await;
+        seen.push(browser.eval(places).await);
+    }
+    let [top, bottom] = [1, 2].map(|it| &seen[0][it]);
+    let expected = [true, false, true].map(|is_beside| json!([is_beside, top, bottom]));
+    assert_eq!(seen, expected);
+}
+
+/// Two majorities are drawn around their acceptors, and the one that is in both refuses in red.
+pub async fn majorities_are_outlined_and_overlap(browser: &mut Browser) {
+    open_at_beat(browser, browser.shipped_deck_dir(), 22, 4).await;
+    assert_eq!(
+        map_elements(browser, "main > .stage .set", "1").await,
+        json!([1, 1])
+    );
+    let enclosed = "{
+      const ring = it.getBoundingClientRect();
+      return [...document.querySelectorAll('main > .stage [data-actor]')].filter((actor) => {
+        const { left, right, top, bottom } = actor.querySelector('.shape').getBoundingClientRect();
+        return left > ring.left && right < ring.right && top > ring.top && bottom < ring.bottom;
+      }).map((actor) => actor.dataset.actor);
+    }";
+    let enclosed = map_elements(browser, "main > .stage .overlap", enclosed).await;
+    assert_eq!(enclosed, json!([["acceptor 2"]]));
+
+    open_at_beat(browser, browser.shipped_deck_dir(), 22, 6).await;
+    let refusals = map_elements(browser, ".refusal[data-message]", "it.dataset.from").await;
+    assert_eq!(refusals, json!(["acceptor 2"]));
+}
+
+/// The cover shows messages before anything is clicked, and a click starts the run from its
+/// beginning.
+pub async fn cover_shows_a_moment_and_plays(browser: &mut Browser) {
+    open_at_beat(browser, browser.shipped_deck_dir(), 0, 0).await;
+    browser
+        .wait_for("!!document.querySelector('.poster [data-message]')")
+        .await;
+    browser.click(".controls .start").await;
+    browser.wait_for("!document.querySelector('.poster')").await;
+    browser
+        .play_until("!!document.querySelector('[data-message=prepare]')")
+        .await;
+}
+
+/// The outer lanes end where the headline does, and the walkthrough keeps its lanes.
+pub async fn lanes_line_up_with_the_margins(browser: &mut Browser) {
+    browser.resize_window(1400, 900).await;
+    let edges = "(() => {
+      const margin = document.querySelector('h1').getBoundingClientRect();
+      const lanes = [...document.querySelectorAll('main > .stage .wide .ground')]
+        .map((it) => it.getBoundingClientRect());
+      // The client of the walkthrough has no values, and so no panel.
+      const isFirst = lanes[0].left < document.querySelector('[data-actor] .shape')
+        .getBoundingClientRect().left;
+      const gaps = [isFirst * (lanes[0].left - margin.left), lanes.at(-1).right - margin.right];
+      return [gaps.every((it) => Math.abs(it) < 8), lanes.map((it) => Math.round(it.left))];
+    })()";
+    let mut seen = Vec::new();
+    for slide in [14, 17, 20] {
+        open_at_beat(browser, browser.shipped_deck_dir(), slide, 0).await;
+        seen.push(browser.eval(edges).await);
+    }
+    assert!(seen.iter().all(|it| it[0] == true), "{seen:?}");
+    assert!(seen[0] == seen[1] && seen[1] == seen[2], "{seen:?}");
+}
+
+/// In an upright window, the names of the roles differ in length, but their actors line up. Arrows
+/// end side by side, and the link to the next lesson does not push the buttons into another row.
+pub async fn bands_line_up(browser: &mut Browser) {
+    browser.resize_window(820, 1100).await;
+    open_at_beat(browser, browser.shipped_deck_dir(), 22, 2).await;
+    let firsts = r#"main > .stage [data-actor$="r 1"] .badge"#;
+    let xs = map_elements(browser, firsts, "Math.round(it.getScreenCTM().e)").await;
+    assert_eq!(xs, json!([xs[0], xs[0], xs[0]]));
+
+    let end = "Math.round(it.getPointAtLength(it.getTotalLength()).x)";
+    let ends = map_elements(browser, "main > .stage .trail .behind", end).await;
+    let [first, second] = [0, 1].map(|it| ends[it].as_i64().expect("it is a number"));
+    assert!(first.abs_diff(second) > 12, "{ends}");
+
+    open_at_beat(browser, browser.shipped_deck_dir(), 23, 1).await;
+    let middle = "Math.round((it.offsetTop + it.offsetHeight / 2) / 20)";
+    let rows = map_elements(browser, ".controls :is([data-do=play], nav)", middle).await;
+    assert_eq!(rows, json!([rows[0], rows[0]]));
+}
+
+/// Below the upper actors of a circle, a tag would hide the arrowheads of their messages.
+pub async fn tags_are_outside_an_upright_circle(browser: &mut Browser) {
+    let deck = lesson_output_dir("raft", browser.needs_error_listener());
+    browser.resize_window(500, 900).await;
+    open_at_beat(browser, &deck, number_on_page(&deck, 4), 2).await;
+    let is_above = "it.querySelector('.tags').getScreenCTM().f < \
+        it.querySelector('.badge').getScreenCTM().f";
+    let are_above = map_elements(browser, "main > .stage [data-actor]", is_above).await;
+    assert_eq!(are_above, json!([true, true, false, false]));
+}
+
+/// In a circle, the last actor stands next to the first, and an outline leads from one to the other.
+pub async fn label_of_an_outline_is_not_on_its_band(browser: &mut Browser) {
+    let deck = lesson_output_dir("raft", browser.needs_error_listener());
+    browser.resize_window(1400, 900).await;
+    open_at_beat(browser, &deck, number_on_page(&deck, 4), 2).await;
+    let is_clear = "{
+      const label = it.getBoundingClientRect();
+      return [...document.querySelectorAll('main > .stage .set .tint')].every((band) => {
+        // Only Firefox would add the stroke to a client rectangle.
+        const [{ x, width }, { a, e }] = [band.getBBox(), band.getScreenCTM()];
+        const [left, right] = [a * x + e, a * (x + width) + e];
+        return !band.getAttribute('d') || label.right < left || label.left > right;
+      });
+    }";
+    let are_clear = map_elements(browser, "main > .stage .set-label", is_clear).await;
+    assert_eq!(are_clear, json!([true, true]));
+}
+
+/// A wide slide spells out the term of an entry, and an exercise asks in its headline.
+pub async fn entries_and_questions_are_spelled_out(browser: &mut Browser) {
+    let deck = lesson_output_dir("raft", browser.needs_error_listener());
+    browser.resize_window(1400, 900).await;
+    open_at_beat(browser, &deck, number_on_page(&deck, 7), 3).await;
+    let lines = "[...it.querySelectorAll('text')].map((line) => line.textContent).join(', ')";
+    let entries = map_elements(browser, "main > .stage .wide .entry.provisional", lines).await;
+    assert_eq!(entries, json!(["y, term 2"]));
+
+    let exercise = number_on_page(&deck, 11);
+    browser.open(&slide_url(&deck, exercise)).await;
+    browser.wait_for_slide(exercise).await;
+    let question = "it.checkVisibility() && it.textContent";
+    let question = map_elements(browser, "main > .question", question).await;
+    assert_eq!(
+        question,
+        json!(["Which servers could win the next election?"])
+    );
+}

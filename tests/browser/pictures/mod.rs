@@ -1,0 +1,83 @@
+//! Tests what pictures show, and where.
+
+pub mod callouts;
+pub mod diagram_bars;
+pub mod diagram_chart;
+pub mod diagram_grid;
+pub mod diagram_ring;
+pub mod emphasis;
+pub mod peer_layout;
+pub mod picture_layout;
+pub mod resting_messages;
+pub mod sentence_keys;
+pub mod shapes;
+pub mod space_time_diagrams;
+
+in_engine! { chromium, CHROMIUM:
+    callouts::callout_comes_and_goes_with_its_sentence,
+    callouts::callouts_of_the_paxos_deck_have_room,
+    diagram_bars::bars_follow_the_run,
+    diagram_chart::chart_follows_the_run,
+    diagram_grid::grid_follows_the_run,
+    diagram_ring::ring_follows_the_run,
+    emphasis::sentence_leaves_its_cause_and_its_change,
+    emphasis::raised_rows_follow_the_cast,
+    emphasis::sentence_keeps_the_message_that_it_names,
+    emphasis::message_of_a_hidden_role_comes_from_the_edge,
+    emphasis::outline_joins_actors_of_several_roles,
+    emphasis::refusal_has_a_reason_after_its_arrival,
+    emphasis::refusal_to_a_hidden_role_stays_with_its_reason,
+    emphasis::sentence_has_only_its_own_outline,
+    emphasis::two_answers_take_no_room_from_the_picture,
+    emphasis::names_of_single_actors_are_out_of_the_way,
+    emphasis::answers_stand_beside_the_text,
+    emphasis::majorities_are_outlined_and_overlap,
+    emphasis::cover_shows_a_moment_and_plays,
+    emphasis::lanes_line_up_with_the_margins,
+    emphasis::bands_line_up,
+    emphasis::tags_are_outside_an_upright_circle,
+    emphasis::hidden_group_has_room_for_the_right_arrow,
+    emphasis::label_of_an_outline_is_not_on_its_band,
+    emphasis::entries_and_questions_are_spelled_out,
+    emphasis::wrapped_hebrew_label_ends_on_the_left,
+    peer_layout::nothing_overlaps_in_the_shipped_deck,
+    peer_layout::long_list_is_truncated_with_a_count,
+    picture_layout::pictures_fit_small_screens,
+    resting_messages::messages_rest_apart_in_an_upright_window,
+    resting_messages::resting_positions_do_not_depend_on_navigation,
+    resting_messages::messages_rest_apart_after_each_sentence,
+    sentence_keys::only_the_listed_messages_stay,
+    sentence_keys::resting_arrows_end_apart,
+    sentence_keys::slide_opens_on_its_preview,
+    shapes::colours_and_marks_equal_those_on_paper,
+    shapes::value_travels_to_its_receiver_and_fills_it,
+    shapes::partition_is_a_wall,
+    shapes::values_that_break_a_claim_are_joined,
+    shapes::the_sentence_of_a_violation_stays_with_its_marks,
+    shapes::actor_names_contain_the_visible_text,
+    shapes::deck_with_an_earlier_player_for_shapes_still_plays,
+    shapes::deck_with_the_player_for_cards_still_plays,
+    shapes::still_picture_shows_the_messages_that_matter,
+    shapes::shapes_are_visible_with_forced_colours,
+    space_time_diagrams::diagram_grows_with_the_run,
+    space_time_diagrams::final_diagram_equals_the_static_one,
+    #[slow]
+    peer_layout::peers_do_not_overlap_in_any_cast,
+    peer_layout::moving_messages_rarely_cover_a_text,
+    picture_layout::no_texts_overlap_in_any_cast,
+}
+
+in_other_engines! {
+    callouts::callout_comes_and_goes_with_its_sentence,
+    diagram_bars::bars_follow_the_run,
+    diagram_chart::chart_follows_the_run,
+    diagram_grid::grid_follows_the_run,
+    diagram_ring::ring_follows_the_run,
+    emphasis::answers_stand_beside_the_text,
+    emphasis::cover_shows_a_moment_and_plays,
+    picture_layout::no_texts_overlap_in_any_cast,
+    resting_messages::messages_rest_apart_in_an_upright_window,
+    resting_messages::resting_positions_do_not_depend_on_navigation,
+    shapes::colours_and_marks_equal_those_on_paper,
+    space_time_diagrams::diagram_grows_with_the_run,
+}

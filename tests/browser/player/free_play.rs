@@ -1,0 +1,286 @@
+//! Does what the captions of the Paxos deck tell readers to do.
+
+use crate::player::runs::{
+    actor_element_script, click_actor, click_element, open_slide, open_slide_in,
+};
+use fantoccini::key::Key;
+use serde_json::json;
+use support::browser::decks::{HEADER, build_with_table, lesson_output_dir, slide_url};
+use support::browser::engine::Browser;
+
+/// The actors to click in one election, in order.
+const ELECTION: [&str; 7] = [
+    "client", "proposer", "acceptor", "proposer", "acceptor", "proposer", "learner",
+];
+
+pub async fn clicks_run_to_their_end_and_say_so(browser: &mut Browser) {
+    for (state, clicks, register, held, ending) in [
+        (3, &["client 1"][..], "balance", "60 60 60", "own copy"),
+        (4, &["client 1"], "balance", "60 60 50", "client is served"),
+        (6, &["client 2"], "queue", "double", "of its queue"),
+        (
+            6,
+            &["client 2", "primary 1"],
+            "log",
+            "double double double",
+            "has the same log",
+        ),
+        (7, &["client 2"], "balance", "50 50 50", "Nobody is served"),
+    ] {
+        open(browser, state).await;
+        click_each(browser, clicks, 12_000).await;
+        assert_eq!(values(browser, register).await, held, "slide {state}");
+        let sentence = browser.text_content("[role=status]").await;
+        assert!(sentence.contains(ending), "slide {state}: {sentence}");
+    }
+}
+
+/// What the playback does is tested without a browser, in `tests/scripts/playback.test.mjs`.
+pub async fn own_run_has_controls_and_outlasts_a_turn(browser: &mut Browser) {
+    let next = "document.querySelector('[rel=next]').firstChild.data.trim()";
+    let position = "document.querySelector('[data-do=scrubber]').value";
+    open(browser, 5).await;
+    browser.click(".guess [data-right]").await;
+    click_each(browser, &["client 1", "client 2"], 500).await;
+    assert_eq!(browser.eval(next).await, "Continue");
+    browser.click("[rel=next]").await;
+    assert_eq!(browser.eval(next).await, "Next");
+    let ending = browser.text_content("[role=status]").await;
+    assert!(ending.contains("The replicas disagree"), "{ending}");
+    browser.find_element("[data-mark=right]").await;
+
+    browser.click("[data-offer=explain]").await;
+    assert_eq!(browser.eval(position).await, "1");
+    browser.click("[rel=prev]").await;
+    browser.find_element("[role=status] .caption").await;
+    for (way, state) in [("[rel=prev]", 4), ("[rel=next]", 5)] {
+        browser.click(way).await;
+        browser.wait_for_slide(state).await;
+    }
+    browser.click("[data-offer=resume]").await;
+
+    browser.click("[rel=next]").await;
+    browser.wait_for_slide(6).await;
+    browser.click("[rel=prev]").await;
+    browser.wait_for_slide(5).await;
+    assert_eq!(browser.text_content("[role=status]").await, ending);
+    browser.click("[data-offer=story]").await;
+    browser
+        .wait_for("document.querySelector('main').dataset.beat > 0")
+        .await;
+}
+
+pub async fn reset_takes_the_next_seed(browser: &mut Browser) {
+    for (state, verdicts) in [
+        (5, ["the replicas disagree", ""]),
+        (23, ["add 10 is elected", "double is elected"]),
+    ] {
+        open(browser, state).await;
+        for expected in verdicts {
+            click_each(browser, &["client 1"], 750).await;
+            click_each(browser, &["client 2"], 20_000).await;
+            assert_eq!(verdict(browser).await, expected);
+            // A second reset must not skip a run.
+            browser.click("[data-do=reset]").await;
+            browser.click("[data-do=reset]").await;
+        }
+    }
+}
+
+pub async fn walkthrough_and_demos_wait_for_clicks(browser: &mut Browser) {
+    let ready = "[...document.querySelectorAll('.ready')].map((it) => it.dataset.role).join()";
+    for (step, state) in (14..=20).enumerate() {
+        open(browser, state).await;
+        assert_eq!(browser.eval(ready).await, ELECTION[step]);
+        click_each(browser, &[&format!("{} 1", ELECTION[step])], 5_000).await;
+        assert_eq!(browser.eval(ready).await, "");
+        click_actor(browser, "proposer 1").await;
+        let notice = browser.text_content(".notice").await;
+        assert!(notice.contains("nothing more to click"), "{notice}");
+    }
+
+    for (state, n_actors, majority) in [(21, 1, 1), (22, 3, 2)] {
+        open(browser, state).await;
+        for role in ELECTION {
+            assert_eq!(
+                colours_of_learners(browser).await,
+                vec!["-"; n_actors].join(" ")
+            );
+            let n_clicks = if matches!(role, "client" | "proposer") {
+                1
+            } else {
+                n_actors
+            };
+            for number in 1..=n_clicks {
+                click_each(browser, &[&format!("{role} {number}")], 5_000).await;
+            }
+        }
+        assert_eq!(
+            colours_of_learners(browser).await,
+            vec!["yellow"; n_actors].join(" ")
+        );
+        // With several proposers, an outline has the current count.
+        if n_actors > 1 {
+            let label = browser.text_content(".set-label").await;
+            assert_eq!(label, format!("P1’s votes: {majority}/{majority}"));
+            continue;
+        }
+        for count in ["promises", "votes"] {
+            assert_eq!(
+                values(browser, count)
+                    .await
+                    .matches(char::is_numeric)
+                    .count(),
+                majority
+            );
+        }
+    }
+}
+
+pub async fn finale_needs_a_majority(browser: &mut Browser) {
+    for (crashes, colours, expected) in [
+        (
+            &["acceptor 1", "proposer 3", "learner 2"][..],
+            "blue - blue",
+            "double is elected",
+        ),
+        (
+            &["acceptor 1", "acceptor 2"],
+            "- - -",
+            "no majority: too few acceptors",
+        ),
+    ] {
+        open(browser, 23).await;
+        click_each(browser, &["client 2"], 1_000).await;
+        click_each(browser, crashes, 1_000).await;
+        browser.advance_clock(16_000).await;
+        assert_eq!(colours_of_learners(browser).await, colours);
+        assert_eq!(verdict(browser).await, expected);
+    }
+}
+
+pub async fn double_click_is_one_crash(browser: &mut Browser) {
+    let acceptor = actor_element_script("acceptor 1");
+    open(browser, 23).await;
+    for detail in [1, 2] {
+        let click = format!("new MouseEvent('click', {{ bubbles: true, detail: {detail} }})");
+        browser
+            .eval(&format!("{acceptor}.dispatchEvent({click})"))
+            .await;
+        let is_alive = browser.eval(&format!("{acceptor}.dataset.alive")).await;
+        assert_eq!(is_alive, "false");
+    }
+}
+
+/// A clicker has no key for closing a menu.
+pub async fn clicker_closes_the_menu_of_a_stray_click(browser: &mut Browser) {
+    let raft = lesson_output_dir("raft", browser.needs_error_listener());
+    let state = "[!!document.querySelector('dialog[open]'), \
+        document.querySelector('main').dataset.beat].join(' ')";
+    open_slide_in(browser, &raft, 3, "#beat=1").await;
+    for (key, beat) in [(Key::PageUp, 1), (Key::PageDown, 2)] {
+        click_element(browser, "document.querySelector('[data-click=menu]')").await;
+        browser.wait_for(&format!("{state} === 'true 1'")).await;
+        browser.press_keys(&char::from(key).to_string()).await;
+        browser
+            .wait_for(&format!("{state} === 'false {beat}'"))
+            .await;
+    }
+}
+
+/// The slides that these links were made for had other values, actors, faults or sentences.
+pub async fn old_links_get_a_notice(browser: &mut Browser) {
+    for (state, fragment) in [
+        (5, "#run=0/1a1/300_2.x4f"),
+        (12, "#run=0/1a0/900_2.x4f"),
+        (12, "#beat=2"),
+        (16, "#run=0/1a3.900a5/2000_2.x4f"),
+        (16, "#beat=6"),
+        (22, "#run=0/1k4/1_2.x4f"),
+    ] {
+        open_slide(browser, state, fragment).await;
+        let notice = browser.text_content(".notice").await;
+        assert!(
+            notice.contains("different version"),
+            "{state}{fragment}: {notice}"
+        );
+    }
+}
+
+pub async fn long_caption_neither_covers_nor_moves_the_picture(browser: &mut Browser) {
+    let caption = "Every server keeps its promise, whatever happens next. ".repeat(21);
+    let rows: String = (0..24)
+        .map(|state| (state, if state == 0 { "" } else { "Paxos" }))
+        .map(|(state, title)| format!("{state}\t{title}\t{caption}\t1\t1\t1\t1\n"))
+        .collect();
+    let folder = build_with_table("long-captions", &format!("{HEADER}{rows}"));
+    let place = "JSON.stringify(document.querySelector('.stage').getBoundingClientRect())";
+    let is_whole = "(([picture, ...below]) => picture.height > 250 && picture.top >= 0
+        && below.every(({ top }) => picture.bottom <= top + 1))(['.stage', '.under', '.controls']
+        .map((name) => document.querySelector(name).getBoundingClientRect()))";
+
+    for (width, height) in [(1280, 720), (1024, 768), (390, 844)] {
+        browser.set_viewport(width, height).await;
+        for state in [6, 14, 23] {
+            browser.open(&slide_url(&folder, state)).await;
+            browser.wait_for_slide(state).await;
+            assert_eq!(browser.eval(is_whole).await, true, "{state} at {width}");
+            let opening = browser.eval(place).await;
+            click_actor(browser, "client 1").await;
+            assert_eq!(browser.eval(is_whole).await, true, "{state} at {width}");
+            assert_eq!(browser.eval(place).await, opening, "{state} at {width}");
+        }
+    }
+}
+
+/// On a tablet, the only free place for the label is above the next acceptor, so it is left out.
+pub async fn label_of_an_overlap_is_never_above_a_neighbour(browser: &mut Browser) {
+    let are_in_line = "[...document.querySelectorAll('.set-label')]
+        .filter((it) => it.textContent === 'in both')
+        .map((it) => [it, document.querySelector('.overlap')].map((it) => it.getBoundingClientRect()))
+        .map(([a, b]) => (a.left < b.right && b.left < a.right) || (a.top < b.bottom && b.top < a.bottom))";
+    for (width, height, expected) in [(1280, 720, json!([true])), (820, 1180, json!([]))] {
+        browser.set_viewport(width, height).await;
+        browser.open("about:blank").await;
+        let slide = slide_url(browser.shipped_deck_dir(), 22);
+        browser.open(&format!("{slide}#beat=4")).await;
+        browser
+            .wait_for("!!document.querySelector('.overlap')")
+            .await;
+        assert_eq!(browser.eval(are_in_line).await, expected, "at {width}");
+    }
+}
+
+async fn open(browser: &Browser, state: u32) {
+    open_slide(browser, state, "").await;
+    browser.stop_clock().await;
+}
+
+async fn click_each(browser: &Browser, actors: &[&str], pause_ms: u32) {
+    for actor in actors {
+        click_actor(browser, actor).await;
+        browser.advance_clock(pause_ms).await;
+    }
+}
+
+/// A learner has the colour of the request that it has applied.
+async fn colours_of_learners(browser: &Browser) -> String {
+    let all = "[...document.querySelectorAll('[data-role=learner]')]";
+    let colours = format!("{all}.map((it) => it.dataset.fill ?? '-').join(' ')");
+    let joined = browser.eval(&colours).await;
+    joined.as_str().expect("it is text").to_string()
+}
+
+/// Returns what all actors show for a register, separated by spaces.
+async fn values(browser: &Browser, register: &str) -> String {
+    let all = format!("[...document.querySelectorAll('[data-register={register}]')]");
+    let joined = browser
+        .eval(&format!("{all}.map((it) => it.dataset.value).join(' ')"))
+        .await;
+    joined.as_str().expect("it is text").to_string()
+}
+
+async fn verdict(browser: &Browser) -> serde_json::Value {
+    let all = "[...document.querySelectorAll('.judged')].map((it) => it.textContent).join('')";
+    browser.eval(all).await
+}

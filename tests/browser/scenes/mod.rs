@@ -1,0 +1,27 @@
+//! Tests what a scene can tell and ask: stories, guesses, dares, exercises and homework.
+
+pub mod dares;
+pub mod exercises;
+pub mod guesses;
+
+in_engine! { chromium, CHROMIUM:
+    dares::seat_is_sold_twice_in_two_moves,
+    dares::message_below_the_area_of_an_actor_is_delivered,
+    dares::paxos_breaks_only_without_a_rule,
+    dares::next_shows_the_answer_first,
+    dares::dead_end_says_why,
+    dares::solution_has_the_fewest_moves,
+    dares::long_menu_stands_beside_its_actor,
+    exercises::exercise_is_answered_in_the_picture,
+    exercises::values_are_typed_on_time_lines,
+    guesses::guess_stays_on_its_slide,
+    guesses::guess_is_marked_when_the_story_ends,
+}
+
+in_other_engines! {
+    dares::seat_is_sold_twice_in_two_moves,
+    dares::message_below_the_area_of_an_actor_is_delivered,
+    exercises::exercise_is_answered_in_the_picture,
+    exercises::values_are_typed_on_time_lines,
+    guesses::guess_is_marked_when_the_story_ends,
+}

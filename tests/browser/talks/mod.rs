@@ -1,0 +1,30 @@
+//! Tests giving a talk, with two windows and a pointer.
+
+pub mod pointer;
+pub mod windows;
+
+in_engine! { chromium, CHROMIUM:
+    pointer::marks_are_at_the_same_spot_in_both_windows,
+    pointer::finger_draws_and_does_not_swipe,
+    windows::key_starts_a_talk,
+    windows::talk_ignores_messages_from_other_pages,
+    windows::keys_move_both_windows_by_one_beat,
+    windows::windows_recover_after_reload_and_close,
+    windows::windows_stay_in_sync,
+    windows::single_file_deck_plays,
+    windows::unpacked_archive_plays_offline,
+    windows::full_screen_holds_a_wake_lock,
+    windows::overview_search_finds_captions_and_stories,
+    windows::presenter_window_works_without_an_audience,
+    windows::slide_ignores_a_foreign_parent_frame,
+}
+
+in_other_engines! {
+    pointer::marks_are_at_the_same_spot_in_both_windows,
+    windows::key_starts_a_talk,
+    windows::talk_ignores_messages_from_other_pages,
+    windows::windows_recover_after_reload_and_close,
+    windows::windows_stay_in_sync,
+    windows::single_file_deck_plays,
+    windows::unpacked_archive_plays_offline,
+}

@@ -1,0 +1,6 @@
+//! Tests the built-in lessons, and the site that they make.
+
+pub mod exercise_answers;
+pub mod lessons;
+pub mod site;
+pub mod slide_regressions;

@@ -1,0 +1,255 @@
+//! Tests the course file, and the pages to read and to search.
+
+use crate::course::lessons::lesson_folders;
+use std::fs;
+use std::path::Path;
+use support::command::{create_temp_deck, run_synod, stdout_and_stderr};
+use support::deck::{build_or_panic, make_inputs, page_html};
+use synod::archive;
+use synod::diagnostic::{Diagnostics, Source};
+use synod::site::course::parse_course;
+use tempfile::TempDir;
+
+const COURSE: &str = "title = \"A course\"
+[[part]]
+title = \"First <part>\"
+lessons = [\"b=content\", \"a=content\"]
+[moved]
+\"b/7.html\" = \"a/1.html\"
+\"gone/2.html\" = \"a/index.html\"
+";
+
+/// Runs `synod` beside a small deck and this course file. Returns its exit code and its errors.
+fn run_with_course(course: &str, arguments: &[&str]) -> (TempDir, Option<i32>, String) {
+    let folder = create_temp_deck();
+    fs::write(folder.path().join("course.toml"), course).expect("it can be written");
+    let output = run_synod(folder.path(), arguments);
+    (folder, output.status.code(), stdout_and_stderr(&output).1)
+}
+
+fn read(folder: &TempDir, path: &str) -> String {
+    fs::read_to_string(folder.path().join(path)).unwrap_or_else(|_| panic!("no {path}"))
+}
+
+#[test]
+fn a_course_has_its_title_parts_order_and_redirects() {
+    let (folder, code, errors) = run_with_course(COURSE, &["site"]);
+    assert_eq!((code, &*errors), (Some(0), ""));
+    let front = read(&folder, "dist/index.html");
+    let texts = [
+        "<h1>A course",
+        "First &lt;part&gt;",
+        "b/index.html",
+        "b/read.html",
+        "a/index.html",
+    ];
+    assert!(texts.map(|it| front.find(it).expect(it)).is_sorted());
+    assert!(read(&folder, "dist/b/7.html").contains("location.replace(\"../a/1.html\""));
+    assert!(read(&folder, "dist/gone/2.html").contains("url=../a/index.html"));
+    assert!(read(&folder, "dist/a/1.html").contains("href=\"../search.html\""));
+}
+
+#[test]
+fn a_zipped_course_has_the_pages_of_its_site() {
+    let (folder, code, errors) = run_with_course(COURSE, &["zip", "--course"]);
+    assert_eq!(code, Some(0), "{errors}");
+    assert!(!folder.path().join("dist").exists());
+    assert!(run_synod(folder.path(), &["site"]).status.success());
+    let bytes = fs::read(folder.path().join("a-course.zip")).expect("it was written");
+    let files = archive::unpack(&bytes).expect("it is an archive");
+    for path in [
+        "index.html",
+        "search.html",
+        "b/read.html",
+        "b/7.html",
+        "gone/2.html",
+    ] {
+        let packed = &files[&format!("a-course/{path}")];
+        assert!(
+            *packed == read(&folder, &format!("dist/{path}")).as_bytes(),
+            "{path}"
+        );
+    }
+}
+
+#[test]
+fn arguments_take_the_place_of_the_course_file() {
+    let (folder, code, errors) = run_with_course("not TOML", &["site", "c=content"]);
+    assert_eq!(code, Some(0), "{errors}");
+    assert!(read(&folder, "dist/index.html").contains("<h1>Lessons"));
+}
+
+#[test]
+fn errors_in_a_course_have_a_position_and_nothing_is_written() {
+    for (old, new, expected) in [
+        ("a=content", "nowhere", "cannot find the folder `nowhere`"),
+        (
+            "a=content",
+            "B=content",
+            "an earlier lesson has the same name",
+        ),
+        ("a=content", "search.html=content", "not a valid name"),
+        ("lessons", "lesons", "`lessons`"),
+        ("b/7.html", "b/1.html", "`b/1.html` still exists"),
+        ("a/1.html", "a/2.html", "this course has no page `a/2.html`"),
+        ("b/7.html", "../7.html", "not the address of a slide"),
+        (
+            "b/7.html",
+            "index.html/7.html",
+            "not the address of a slide",
+        ),
+        (
+            "a/1.html",
+            "https://example.org/1.html",
+            "not the address of a slide",
+        ),
+    ] {
+        let (folder, code, errors) = run_with_course(&COURSE.replace(old, new), &["site"]);
+        assert_eq!(code, Some(1), "{new}: {errors}");
+        assert!(
+            errors.contains(expected) && errors.contains("course.toml:"),
+            "{errors}"
+        );
+        assert!(!folder.path().join("dist").exists(), "{new}");
+    }
+}
+
+#[test]
+fn the_list_and_the_copy_of_our_course_have_every_lesson_in_its_order() {
+    let list_folders = |text: &str| -> Vec<String> {
+        let course = parse_course(&Source::new("course.toml", text), &mut Diagnostics::new());
+        course
+            .lessons
+            .into_iter()
+            .map(|it| it.folder.value)
+            .collect()
+    };
+    let folder = TempDir::new().expect("a folder for a test can be made");
+    assert!(
+        run_synod(folder.path(), &["new", "c", "--course"])
+            .status
+            .success()
+    );
+    let names = list_folders(&read(&folder, "c/course.toml"));
+    let ours = list_folders(include_str!("../../course.toml"));
+    assert_eq!(names[..2], ["failures", "one-seat"]);
+    assert_eq!(names.len(), lesson_folders().len() + 1);
+
+    let (list, _) = stdout_and_stderr(&run_synod(folder.path(), &["new", "--list"]));
+    let listed = list
+        .lines()
+        .map_while(|line| line.split_whitespace().next());
+    assert_eq!(listed.collect::<Vec<_>>(), names);
+    for (index, (name, original)) in names.iter().zip(&ours).enumerate() {
+        let original = Path::new(env!("SYNOD_ROOT")).join(original.trim_start_matches("paxos="));
+        let settings = read(&folder, &format!("c/{name}/content/deck.toml"));
+        assert_eq!(
+            fs::read_to_string(original.join("deck.toml")).ok().as_ref(),
+            Some(&settings)
+        );
+        for needs in settings
+            .lines()
+            .filter_map(|line| line.strip_prefix("needs = "))
+        {
+            let mut needed = needs.split('"').skip(1).step_by(2);
+            assert!(
+                needed.all(|it| names[..index].contains(&it.to_string())),
+                "{name}"
+            );
+        }
+    }
+}
+
+/// The highest page number that each lesson has been published with.
+const PUBLISHED_PAGES: [(&str, u32); 15] = [
+    ("byzantine", 17),
+    ("clocks", 17),
+    ("gossip", 18),
+    ("mutual-exclusion", 18),
+    ("one-seat", 13),
+    ("paxos", 23),
+    ("paxos-without", 23),
+    ("primary-backup", 18),
+    ("quorums", 17),
+    ("raft", 21),
+    ("reads", 18),
+    ("replicated-log", 17),
+    ("snapshot", 17),
+    ("two-phase-commit", 17),
+    ("who-keeps-what", 18),
+];
+
+#[test]
+fn our_course_keeps_its_addresses_and_has_no_broken_links() {
+    let folder = TempDir::new().expect("a folder for a test can be made");
+    let output = run_synod(folder.path(), &["new", "c", "--course"]);
+    assert!(output.status.success());
+    let output = run_synod(&folder.path().join("c"), &["site"]);
+    let errors = stdout_and_stderr(&output).1;
+    assert!(
+        output.status.success() && !errors.contains("warning"),
+        "{errors}"
+    );
+    let dist = folder.path().join("c/dist");
+
+    for (lesson, last) in PUBLISHED_PAGES {
+        // The first slide is `index.html`, whether it has the number 0 or 1.
+        let pages = (2..=last).map(|number| format!("{lesson}/{number}.html"));
+        for page in pages.chain([format!("{lesson}/index.html")]) {
+            assert!(dist.join(&page).is_file(), "{page} needs a redirect");
+        }
+    }
+
+    for (lesson, source) in lesson_folders() {
+        for file in ["slides.tsv", "scenes.toml"] {
+            let text = fs::read_to_string(source.join(file)).expect("it is there");
+            for rest in text.split("](../").skip(1) {
+                let page = rest.split([')', '#']).next().unwrap_or_default();
+                assert!(dist.join(page).is_file(), "{lesson} links to {page}");
+            }
+        }
+    }
+}
+
+#[test]
+fn hidden_slides_and_notes_can_be_neither_read_nor_found() {
+    let table = "title\tsubtitle\tmore\tnotes\thidden\n\
+                 Open\tA **term** in </script>.\tFurther.\tSecret note\t\n\
+                 Secret title\tSecret text\tSecret more\t\t1\n";
+    let mut deck = make_inputs(table.replace("</", "&lt;/").as_bytes(), "");
+    deck.extras.notes = true;
+    let site = build_or_panic(&deck);
+    for page in ["read.html", "search.html"] {
+        let html = page_html(&site, page);
+        assert!(
+            html.contains("Further.") && !html.contains("Secret"),
+            "{page}"
+        );
+    }
+    let index = r##"["","A term in \u003c/script>.",["term"]],["#more","Further.",[]]"##;
+    assert!(page_html(&site, "search.html").contains(index));
+}
+
+#[test]
+fn a_section_is_found_on_its_first_slide() {
+    let table = "title\theadline\tsubtitle\nHomework\tOne\tA\nHomework\tTwo\tB\n";
+    let site = build_or_panic(&make_inputs(table.as_bytes(), ""));
+    let search = page_html(&site, "search.html");
+    assert_eq!(search.matches(r#"["","Homework",[]]"#).count(), 1);
+}
+
+#[test]
+fn a_slide_keeps_the_name_of_a_generated_page() {
+    let table = "title\tsubtitle\tscene\n\t\t\nA read\tText\tread\nA search\tText\tsearch\n";
+    let scenes = "[scene.read]\ncast = { client = 1 }\n[scene.search]\ncast = { client = 1 }\n";
+    let site = build_or_panic(&make_inputs(
+        table.replace("\n\t\t", "\nA\tB\t").as_bytes(),
+        scenes,
+    ));
+    for name in ["read", "search"] {
+        assert!(page_html(&site, &format!("{name}.html")).contains("<main id=\"slide\""));
+        let generated = format!("{name}-2.html");
+        assert!(page_html(&site, &generated).contains(&format!("<body class=\"{name}\"")));
+        assert!(page_html(&site, "index.html").contains(&format!("href=\"{generated}")));
+    }
+}

@@ -1,0 +1,9 @@
+//! Tests the editor.
+
+pub mod animations;
+pub mod cells;
+pub mod language_server;
+pub mod meaning;
+pub mod protocols;
+pub mod requests;
+pub mod server;

@@ -1,0 +1,5 @@
+//! Tests decks that are made from PDF files, from Markdown and from traces.
+
+pub mod markdown;
+pub mod pdf;
+pub mod traces;

@@ -1,0 +1,8 @@
+//! Tests the pages of a deck, apart from their pictures.
+
+pub mod markup;
+pub mod preview_cache;
+pub mod templates;
+pub mod text_blocks;
+pub mod texts;
+pub mod words;

@@ -1,0 +1,62 @@
+//! Tests that the slides which `synod watch` renders before the full build equal those of the full
+//! build. Otherwise the browser would load them twice, and show something wrong in between.
+
+use crate::pages::markup::shipped_deck;
+use support::deck::build_or_panic;
+use synod::site::Inputs;
+use synod::site::preview::PreviewCache;
+
+/// Replaces a text in a file of a deck.
+fn replace_in_file(deck: &mut Inputs, file: &str, old: &str, new: &str) {
+    let bytes = deck.content.files.get_mut(file).expect("it is there");
+    let text = String::from_utf8_lossy(bytes);
+    assert!(text.contains(old), "{file} has no `{old}`");
+    *bytes = text.replace(old, new).into();
+}
+
+#[test]
+fn previews_equal_the_full_build_after_every_change() {
+    let mut deck = shipped_deck();
+    let translation = "text\ttranslation\nclient\tKunde\n".into();
+    let files = &mut deck.content.files;
+    files.insert("translations/de.tsv".to_string(), translation);
+
+    let mut previews = PreviewCache::default();
+    for (page, file, old, new) in [
+        ("22.html", "deck.toml", "title = \"", "title = \"New: "),
+        ("22.html", "slides.tsv", " the ", " THE "),
+        ("22.html", "scenes.toml", "say = \"", "say = \"So: "),
+        ("index.html", "slides.tsv", " THE ", " the "),
+        ("de/22.html", "slides.tsv", " the ", " THE "),
+        ("de/22.html", "slides.tsv", " THE ", " the "),
+        ("de/22.html", "translations/de.tsv", "Kunde", "Kundin"),
+    ] {
+        replace_in_file(&mut deck, file, old, new);
+        let slides = previews.render_slides(&deck, &[page.into(), "overview.html".into()]);
+
+        assert_eq!(slides.len(), 1, "{page} after {new}");
+        let site = build_or_panic(&deck);
+        assert!(
+            slides[page] == *site.all_files()[page],
+            "{page} after {new}"
+        );
+    }
+}
+
+#[test]
+fn a_deck_with_an_error_has_no_previews() {
+    let (mut deck, mut previews) = (shipped_deck(), PreviewCache::default());
+    let open = ["1.html".to_string()];
+    for (old, new, n_slides) in [
+        ("\n9\t", "\n9\t", 1),
+        ("\n9\t", "\nx\t", 0),
+        ("\nx\t", "\n9\t", 1),
+    ] {
+        replace_in_file(&mut deck, "slides.tsv", old, new);
+        assert_eq!(
+            previews.render_slides(&deck, &open).len(),
+            n_slides,
+            "{new}"
+        );
+    }
+}

@@ -1,0 +1,13 @@
+//! Tests what pictures show, and where.
+
+pub mod callouts;
+pub mod colours;
+pub mod diagram_bars;
+pub mod diagram_chart;
+pub mod diagram_grid;
+pub mod diagram_ring;
+pub mod emphasis;
+pub mod role_names;
+pub mod rules;
+pub mod sentence_keys;
+pub mod shapes;

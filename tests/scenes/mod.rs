@@ -1,0 +1,11 @@
+//! Tests what a scene can tell and ask: stories, guesses, dares, exercises and homework.
+
+pub mod dares;
+pub mod exercises;
+pub mod found_runs;
+pub mod guesses;
+pub mod homework;
+pub mod recorded;
+pub mod runs;
+pub mod stories;
+pub mod story_changes;

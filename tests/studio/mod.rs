@@ -1,0 +1,3 @@
+//! Tests the studio, which is the editor as a web page.
+
+pub mod requests;

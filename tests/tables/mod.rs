@@ -1,0 +1,7 @@
+//! Tests how a table becomes slides, in any format and language.
+
+pub mod own_table;
+pub mod slides;
+pub mod spreadsheets;
+pub mod table_edits;
+pub mod translations;

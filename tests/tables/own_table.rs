@@ -1,0 +1,297 @@
+//! Tests what happens when authors edit or replace the table of a deck.
+
+use crate::pages::markup::read_deck;
+use std::fs;
+use std::path::Path;
+use support::command::{create_temp_deck, run_synod, stdout_and_stderr};
+use support::deck::{build_or_panic, make_inputs, page_html, try_build};
+use synod::site::{Inputs, Site};
+
+/// Returns a deck with this table, whose slide 1 plays a scene with these further keys.
+fn deck_with(table: &str, keys: &str) -> Inputs {
+    let scene = format!(
+        "[scene.pay]\nslides = [1]\nprotocol = \"single\"\ncast = {{ client = 1, server = 1 }}\n\
+         story = [{{ say = \"It pays.\", do = \"client 1\" }}]\n{keys}"
+    );
+    let mut inputs = make_inputs(table.as_bytes(), &scene);
+    let protocol = include_str!("../../content/protocols/single.protocol");
+    let files = &mut inputs.content.files;
+    files.insert("protocols/single.protocol".into(), protocol.into());
+    files.insert("deck.toml".into(), "title = \"A\"\nlast-state = 1".into());
+    inputs
+}
+
+#[test]
+fn an_inserted_row_keeps_the_pictures_in_place_or_warns() {
+    let (site, messages) = try_build(&deck_with("state,title,subtitle\n,New,a\n1,Old,b", ""));
+    assert_eq!(messages, "");
+    assert!(page_html(&site.expect("it builds"), "1.html").contains("It pays."));
+
+    let (site, messages) = try_build(&deck_with("state,title,subtitle\n1,New,a\n2,Old,b", ""));
+    assert!(site.is_some());
+    for part in [
+        "pictures may be on the wrong slides",
+        "slides.tsv:3:1",
+        "last-state = 2",
+    ] {
+        assert!(messages.contains(part), "{messages}");
+    }
+}
+
+/// Builds the Paxos deck after `edit` has changed its rows, of which the first is the header.
+fn build_edited_paxos(edit: impl FnOnce(&mut Vec<String>)) -> (Site, String) {
+    let mut deck = read_deck(&Path::new(env!("SYNOD_ROOT")).join("content"));
+    let table = String::from_utf8_lossy(&deck.content.files["slides.tsv"]);
+    let mut rows: Vec<String> = table.lines().map(String::from).collect();
+    edit(&mut rows);
+    (deck.content.files).insert("slides.tsv".into(), rows.join("\n").into());
+    let (site, messages) = try_build(&deck);
+    (site.unwrap_or_else(|| panic!("{messages}")), messages)
+}
+
+fn has_picture(site: &Site, page: &str) -> bool {
+    page_html(site, page).contains("id=\"picture\"")
+}
+
+#[test]
+fn deleted_rows_get_one_warning_and_links_to_them_become_text() {
+    let (site, messages) = build_edited_paxos(|rows| {
+        rows.retain(|row| !["7\t", "15\t", "23\t"].iter().any(|it| row.starts_with(it)));
+        rows.push("\tThanks\t[Back](23.html)".into());
+    });
+    assert!(messages.ends_with("1 warning\n"), "{messages}");
+    assert!(messages.contains("`primary-crashed`, `prepare` and `automatic`"));
+
+    let demo = page_html(&site, "21.html");
+    assert!(demo.contains("go back to <a>prepare</a>, <a href=\"17.html\">accept</a>"));
+    // The new row takes over neither the picture of the last one nor the links to it.
+    assert!(!has_picture(&site, "24.html"));
+    assert!(!page_html(&site, "24.html").contains("html\">Back</a>"));
+    assert!(!site.files.contains_key("23.html"));
+}
+
+#[test]
+fn a_moved_row_gets_a_remedy_that_works() {
+    let pages = |site: &Site| [11, 12].map(|it| site.slides[it].page.clone());
+    let (site, messages) = build_edited_paxos(|rows| rows.swap(12, 13));
+    assert_eq!(pages(&site), ["11.html", "12.html"]);
+    assert!(
+        messages.contains("rename the column `state` to `page`"),
+        "{messages}"
+    );
+
+    let (site, messages) = build_edited_paxos(|rows| {
+        rows.swap(12, 13);
+        rows[0] = rows[0].replacen("state", "page", 1);
+    });
+    assert_eq!(
+        (pages(&site), &*messages),
+        (["12.html", "11.html"].map(String::from), "")
+    );
+}
+
+#[test]
+fn the_pictures_of_our_table_follow_their_texts_when_rows_are_renumbered() {
+    let (site, messages) = build_edited_paxos(|rows| {
+        rows.insert(12, "\tA break\tCoffee".into());
+        for (state, row) in rows[1..].iter_mut().enumerate() {
+            *row = format!("{state}\t{}", row.split_once('\t').expect("it has cells").1);
+        }
+    });
+    assert_eq!(messages, "");
+    assert!(!has_picture(&site, "11.html"));
+    let acceptors = page_html(&site, "13.html");
+    assert!(acceptors.contains("Acceptors vote") && acceptors.contains("says: “a majority”"));
+    assert!(acceptors.contains("<a href=\"23.html\">demo with three"));
+}
+
+#[test]
+fn a_title_typed_into_the_cover_row_is_the_title_of_the_deck() {
+    let (site, messages) = build_edited_paxos(|rows| rows[1].insert_str(2, "Agreeing"));
+    assert_eq!((&*site.title, &*messages), ("Agreeing", ""));
+    assert!(page_html(&site, "index.html").contains("class=\"slide cover"));
+}
+
+#[test]
+fn a_moved_cover_still_plays() {
+    let (site, _) = build_edited_paxos(|rows| rows.insert(1, "\tWelcome\tSit down".into()));
+    assert!(page_html(&site, "0.html").contains("data-actor=\"client 1\""));
+}
+
+#[test]
+fn a_copied_row_stays_where_it_is_pasted_and_keeps_its_picture() {
+    let table = "state,title,subtitle\n0,A,a\n1,B,b\n2,C,c\n1,B,b";
+    let mut inputs = deck_with(table, "");
+    inputs.content.files.remove("deck.toml");
+    let (site, messages) = try_build(&inputs);
+    assert!(messages.contains("two rows have the state 1"), "{messages}");
+
+    let site = site.expect("it builds");
+    let pages: Vec<&str> = site.slides.iter().map(|it| &*it.page).collect();
+    assert_eq!(pages, ["index.html", "1.html", "2.html", "pay.html"]);
+    assert!(has_picture(&site, "1.html") && has_picture(&site, "pay.html"));
+}
+
+#[test]
+fn a_table_on_another_topic_gets_none_of_our_pictures() {
+    let table = ["title\tsubtitle", "Bread\ta", "Flour\tb"].map(String::from);
+    let (site, messages) = build_edited_paxos(|rows| *rows = table.into());
+    assert!(messages.ends_with("1 warning\n"), "{messages}");
+    assert!(!has_picture(&site, "index.html") && !has_picture(&site, "2.html"));
+}
+
+#[test]
+fn without_stories_each_row_is_one_slide() {
+    // Raft has runs that a search has found, clocks have sequence diagrams, and both have exercises.
+    for folder in ["content", "lessons/raft", "lessons/clocks"] {
+        let mut deck = read_deck(&Path::new(env!("SYNOD_ROOT")).join(folder));
+        (deck.content.files).insert("deck.toml".into(), "stories = false\ntitle = \"A\"".into());
+        let site = try_build(&deck).0.expect("it builds");
+        let mut n_playing = 0;
+        for slide in site.slides.iter().filter(|it| !it.is_exercise) {
+            let page = page_html(&site, &slide.page);
+            if page.contains("type=\"application/json\" id=\"scene\"") {
+                n_playing += 1;
+                assert_eq!(slide.n_steps, 0, "{folder} {}", slide.page);
+                assert!(!page.contains("<ol id=\"told\"") && !page.contains("class=\"guess\""));
+            }
+        }
+        assert!(!page_html(&site, "print.html").contains("What will the balance be?"));
+        assert!(n_playing > 5, "{folder}");
+        let sentence = "The server adds 10, and replies";
+        assert!(site.files.values().all(|it| !it.text().contains(sentence)));
+    }
+}
+
+#[test]
+fn a_table_as_people_first_write_it_gets_the_right_remedy() {
+    for (table, expected) in [
+        (
+            "Title,Text,Speaker notes\nA,B,C",
+            "perhaps `Text`, to `subtitle`",
+        ),
+        ("title;text\nA;B", "perhaps `text`, to `subtitle`"),
+        ("Slide,Heading\n1,A", "at least `title` and `subtitle`"),
+        (
+            "title,subtitle\nA,IMG_1.JPG",
+            "write `![description](IMG_1.JPG)`",
+        ),
+        (
+            "title,subtitle\nA,- One<br>![B](b.svg)",
+            "an empty line before it",
+        ),
+        (
+            "title,subtitle\nA,\"- One\n<br><br>![B](b.svg)\"",
+            "an empty line before it",
+        ),
+        (
+            "title,subtitle,Photo\nA,B,b.svg",
+            "into the `subtitle` column",
+        ),
+        (
+            "title,subtitle\nA,![B](screenshot.png)",
+            "its whole file name",
+        ),
+        ("title,subtitle\nA,Etna (1).jpg", "(<Etna (1).jpg>)"),
+        (
+            "title,subtitle\nA,Name | Height<br>Etna | 3403",
+            "`--- | ---`",
+        ),
+        ("title,subtitle,opacity\nA,B,0", "its `opacity` is 0"),
+    ] {
+        let mut inputs = make_inputs(table.as_bytes(), "");
+        let drawing = "<svg xmlns='http://www.w3.org/2000/svg' viewBox='0 0 9 9'/>";
+        inputs.content.files.insert("b.svg".into(), drawing.into());
+        let (_, messages) = try_build(&inputs);
+        assert!(messages.contains(expected), "{table}: {messages}");
+    }
+}
+
+#[test]
+fn an_address_in_a_block_of_code_stays_as_it_is() {
+    for code in [
+        "```<br>curl https://example.org<br>```",
+        "B<br><br>    curl https://example.org",
+    ] {
+        let site = build_or_panic(&make_inputs(
+            format!("title,subtitle\nA,{code}").as_bytes(),
+            "",
+        ));
+        assert!(page_html(&site, "index.html").contains("curl https://example.org"));
+    }
+}
+
+#[test]
+fn answers_appear_only_with_a_question() {
+    let guess = "guess = [{ say = \"Sixty\", right = true }, { say = \"Fifty\" }]";
+    let rhetorical = format!("A,Why?{},", " Because.".repeat(25));
+    for (cells, asks) in [
+        ("A,B,How much", true),
+        ("How much?,B,", true),
+        ("A,How much? Guess.,", true),
+        ("A,B,", false),
+        (&rhetorical, false),
+    ] {
+        let mut inputs = deck_with(&format!("title,subtitle,question\n{cells}"), guess);
+        inputs.extras.advice = true;
+        let (site, messages) = try_build(&inputs);
+        assert!(!messages.contains("question"), "{messages}");
+
+        let site = site.expect("it builds");
+        for page in ["index.html", "print.html", "overview.html"] {
+            assert_eq!(
+                page_html(&site, page).contains("Sixty"),
+                asks,
+                "{page}: {cells}"
+            );
+        }
+    }
+}
+
+#[test]
+fn delays_are_a_range() {
+    let deck = |delays| deck_with("title,subtitle\nA,B", &format!("delays = {delays}"));
+    let page = page_html(&build_or_panic(&deck("[600, 3000]")), "index.html");
+    assert!(page.contains("\"latencyMs\":[600,3000]"));
+
+    for delays in [
+        "[500]",
+        "[900, 500]",
+        "[0, 500]",
+        "[500, 10001]",
+        "[200, 300, 400]",
+    ] {
+        let (site, messages) = try_build(&deck(delays));
+        assert!(
+            site.is_none() && messages.contains("must be two numbers"),
+            "{messages}"
+        );
+    }
+}
+
+#[test]
+fn importing_a_table_says_how_to_build_it() {
+    let folder = create_temp_deck();
+    fs::write(folder.path().join("mine.tsv"), "title\tsubtitle\nA\tB\n").expect("it is written");
+    let output = run_synod(folder.path(), &["import", "mine.tsv"]);
+    let (_, message) = stdout_and_stderr(&output);
+    assert!(
+        !output.status.success() && message.contains("synod build \"mine.tsv\""),
+        "{message}"
+    );
+    assert!(!folder.path().join("mine").exists());
+}
+
+#[test]
+fn a_site_links_only_to_its_own_decks() {
+    let folder = create_temp_deck();
+    let table = "state\ttitle\tsubtitle\n0\tA\t[b](../b/1.html) [c](../c/1.html)\n1\tB\tC\n";
+    fs::write(folder.path().join("content/slides.tsv"), table).expect("it is written");
+    assert!(
+        run_synod(folder.path(), &["site", "a=content", "b=content"])
+            .status
+            .success()
+    );
+    let page = fs::read_to_string(folder.path().join("dist/a/index.html")).expect("it is built");
+    assert!(page.contains("<a href=\"../b/1.html") && !page.contains("<a href=\"../c/"));
+}
