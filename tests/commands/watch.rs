@@ -595,10 +595,10 @@ fn a_watch_says_what_a_fresh_build_says() {
         watched.save_file(name, text);
 
         let (site, messages) = try_build(&now);
-        let mut expected = [messages, String::new()];
-        if site.is_some() {
-            expected.reverse();
-        }
+        let expected = match site {
+            Some(_) => [String::new(), messages],
+            None => [without_warnings(&messages), String::new()],
+        };
         let what = format!("{name}: {expected:?}");
         watched.wait_until(&what, |it| {
             matches_fresh_build(it, site.as_ref(), &expected)
@@ -621,4 +621,12 @@ fn matches_fresh_build(
     said["mistakes"] == *mistakes
         && said["warnings"] == *warnings
         && site.is_none_or(|site| site.all_bytes().all(is_written))
+}
+
+/// Returns the messages of a failed build as a page shows them: only the errors, and their number.
+fn without_warnings(messages: &str) -> String {
+    let (all, counts) = messages.rsplit_once("\n\n").expect("the counts are last");
+    let errors = all.split("\n\n").filter(|it| !it.starts_with("warning"));
+    let count = counts.trim_end().split(',').next().unwrap_or_default();
+    format!("{}\n\n{count}\n", errors.collect::<Vec<_>>().join("\n\n"))
 }

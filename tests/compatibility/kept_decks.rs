@@ -288,7 +288,7 @@ fn kept_decks_have_the_same_text_and_runs() {
             "{warnings}{} searches have no stored result\n",
             site.unsearched
         );
-        expect_file![format!("kept/{name}-now.txt")].assert_eq(&now);
+        expect_file![format!("../kept/{name}-now.txt")].assert_eq(&now);
         assert_matches_frozen_file(&folder.join("says.txt"), &collect_page_text(&deck, &site));
         let plays = replay_links_and_keys(&folder, &deck, &site);
         let (runs, keys) = plays.split_once("== keys\n").expect("they come last");

@@ -84,9 +84,9 @@
 //! With `reduced`, some states are treated as equal. For each reduction, we show that every run of
 //! the full system has a counterpart in the reduced search that ends in a state in which every
 //! claim has the same value, takes no step that the full system lacks, and is no longer. So
-//! verdicts, goals, outcomes and the length of shortest runs are the same. `tests/checker/differential.rs`
-//! compares reduced searches of thousands of generated protocols with an explorer that uses no
-//! reductions.
+//! verdicts, goals, outcomes and the length of shortest runs are the same.
+//! `tests/checker/differential.rs` compares reduced searches of thousands of generated protocols
+//! with an explorer that uses no reductions.
 //!
 //! **A lost message is one that never arrives.** There is no transition for a loss. Take a run with
 //! losses, and leave each lost message in flight for ever: every transition of the run can still

@@ -203,7 +203,7 @@ pub fn variants_in(content: &Content, scene: &str) -> Vec<Variant> {
 #[test]
 fn every_lesson_has_two_or_three_exercises_and_each_is_solved_here() {
     let mut tests = BTreeMap::new();
-    let folder = Path::new(env!("SYNOD_ROOT")).join("tests/exercise_answers");
+    let folder = Path::new(env!("SYNOD_ROOT")).join("tests/course/exercise_answers");
     read_files_recursively(&folder, "", &mut tests);
     let tests: String = tests
         .values()

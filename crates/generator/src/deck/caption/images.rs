@@ -107,8 +107,8 @@ impl SlideImages {
         let starts_line = (input.text[..raw.range.start].trim_end_matches("<br>")).ends_with('\n');
         if width.is_none() && starts_line && input.kind == TextKind::SlideText {
             let message = "this image belongs to the list or quotation above it, so it is small";
-            let help = "to give it its own place, leave an empty line before it; in a cell without line \
-                        breaks, that is `<br><br>`";
+            let help = "to give it its own place, leave an empty line before it; in a cell \
+                        without line breaks, that is `<br><br>`";
             input.report_warning(raw.range.clone(), message, help);
         }
         if width.is_none() && !raw.title.is_empty() {
