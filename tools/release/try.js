@@ -75,7 +75,7 @@ try {
   await watchAndEdit();
 
   // A launcher must not lose the exit code.
-  fs.writeFileSync(join(deck, "content/deck.toml"), "");
+  fs.writeFileSync(join(deck, "content/deck.toml"), "title =");
   const { status, stdout } = spawnSync(command, [...prefix, "check", "--json"], { cwd: deck });
   assert.deepEqual([status, JSON.parse(`${stdout}`).ok], [1, false]);
 } finally {
