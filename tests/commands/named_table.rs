@@ -152,6 +152,9 @@ fn a_numbered_table_is_told_how_to_get_the_scenes_of_the_deck() {
         hint.contains("`synod build mine.csv --content content`"),
         "{hint}"
     );
+    write(folder, "mine (1).csv", "state,title,subtitle\n1,Mine,a\n");
+    let hint = run(folder, &["build", "mine (1).csv"], 0).replace('"', "'");
+    assert!(hint.contains("build 'mine (1).csv' --content"), "{hint}");
     assert_eq!(
         run(folder, &["build", "mine.csv", "--content", "content"], 0),
         ""

@@ -276,7 +276,7 @@ fn importing_a_table_says_how_to_build_it() {
     let output = run_synod(folder.path(), &["import", "mine.tsv"]);
     let (_, message) = stdout_and_stderr(&output);
     assert!(
-        !output.status.success() && message.contains("synod build \"mine.tsv\""),
+        !output.status.success() && message.contains("synod build mine.tsv"),
         "{message}"
     );
     assert!(!folder.path().join("mine").exists());

@@ -5,7 +5,7 @@ use crate::cli::commands::new_deck::{command_to_watch, write_deck_folder};
 use crate::cli::failure::Failure;
 use crate::cli::fs::{disk, files, locate};
 use crate::cli::pdf_reader::{self, SlidePart, convert_pdf};
-use crate::cli::terminal::print::{print_unless_quiet, print_warning};
+use crate::cli::terminal::print::{print_unless_quiet, print_warning, shell_quote};
 use crate::cli::watch::save::save_files;
 use diagnostic::format_count_with_noun;
 use generator::deck::image;
@@ -43,9 +43,9 @@ pub fn import_lecture(
         ));
     }
     if TABLE_EXTENSIONS.contains(&extension.as_str()) {
-        let remedy = format!("run `synod build \"{}\"`", file.display());
+        let table = shell_quote(&file.to_string_lossy());
         return Err(fail(&format!(
-            "is a table, which needs no import; {remedy}"
+            "is a table, which needs no import; run `synod build {table}`"
         )));
     }
     let bytes = disk::read_file_with_limit(file, pdf_reader::FILE_BYTES_MAX as u64)

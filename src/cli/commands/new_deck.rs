@@ -2,6 +2,7 @@
 
 use crate::cli::failure::Failure;
 use crate::cli::fs::disk::{self, io_failure};
+use crate::cli::terminal::print::shell_quote;
 use std::fs;
 use std::path::Path;
 use workspace::starter::{Lesson, new_course_files, new_deck_files};
@@ -104,16 +105,4 @@ fn write_new_folder(dir: &Path, mut files: Vec<(String, Vec<u8>)>) -> Result<(),
         moved.map_err(|error| io_failure("write", &path, &error))?;
     }
     Ok(())
-}
-
-/// Quotes a word if necessary, so that it can be pasted into a shell.
-fn shell_quote(word: &str) -> String {
-    let is_plain = |letter: char| letter.is_alphanumeric() || "/._-+@%:,".contains(letter);
-    if word.chars().all(is_plain) {
-        word.to_string()
-    } else if cfg!(windows) {
-        format!("\"{word}\"")
-    } else {
-        format!("'{}'", word.replace('\'', "'\\''"))
-    }
 }

@@ -6,6 +6,7 @@ use crate::cli::failure::Failure;
 use crate::cli::fs::disk::{self, io_failure};
 use crate::cli::fs::locate::{self, DEFAULT_FOLDER};
 use crate::cli::fs::named_images;
+use crate::cli::terminal::print::shell_quote;
 use diagnostic::{Source, format_thousands, suggest};
 use generator::deck::columns::SlideColumn;
 use generator::deck::image;
@@ -213,7 +214,8 @@ fn missing_folder_failure(content: &Path) -> Failure {
         "this is the folder of a course; run this command in the folder of one of its lessons"
             .into()
     } else if let Some(table) = table {
-        format!("to use a table, name it, as in `synod build \"{table}\"` or with --content")
+        let table = shell_quote(table);
+        format!("to use a table, name it, as in `synod build {table}` or with --content")
     } else {
         "to create a deck, run `synod new DIR`, or name a table with `--content FILE`".to_string()
     };
@@ -276,9 +278,10 @@ pub fn missing_scenes_hint(options: &Options) -> Option<String> {
     let columns = [SlideColumn::State, SlideColumn::Page, SlideColumn::Scene];
     let mut cells = (rows.iter()).flat_map(|row| columns.map(|it| row.non_empty_cell(it)));
     cells.any(|cell| cell.is_some()).then(|| {
+        let quoted = shell_quote(&table.to_string());
         format!(
             "the folder of `{table}` has no scenes, so its slides have only text; to add the \
-             pictures of `{DEFAULT_FOLDER}`, run `synod build {table} --content {DEFAULT_FOLDER}`"
+             pictures of `{DEFAULT_FOLDER}`, run `synod build {quoted} --content {DEFAULT_FOLDER}`"
         )
     })
 }

@@ -62,3 +62,15 @@ pub fn open_in_browser(address: impl AsRef<OsStr>) {
         eprint_escaped(&format!("cannot open a browser: {error}\n"));
     }
 }
+
+/// Quotes a word if necessary, so that it can be pasted into a shell.
+pub fn shell_quote(word: &str) -> String {
+    let is_plain = |letter: char| letter.is_alphanumeric() || "/._-+@%:,".contains(letter);
+    if word.chars().all(is_plain) {
+        word.to_string()
+    } else if cfg!(windows) {
+        format!("\"{word}\"")
+    } else {
+        format!("'{}'", word.replace('\'', "'\\''"))
+    }
+}
