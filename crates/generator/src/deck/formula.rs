@@ -53,7 +53,7 @@ fn nesting_depth(latex: &str) -> usize {
     let mut bytes = latex.bytes();
     while let Some(byte) = bytes.next() {
         match byte {
-            // `\{` is a sign.
+            // `\{` is a literal brace.
             b'\\' => drop(bytes.next()),
             b'{' => depth += 1,
             b'}' => depth = depth.saturating_sub(1),

@@ -152,6 +152,7 @@ fn parse_settings_table(
         .take_string("macros")
         .map(|it| parse_macros(reader, &it));
     let change = keys.take_bool("change");
+    // The key is taken even if it is missing, so that it can be suggested for a misspelt one.
     let has_stories = !keys.contains_key("stories") | keys.take_bool("stories");
     let address = keys.take_string("address");
     let address = address.map(|address| parse_deck_url(reader, &address));

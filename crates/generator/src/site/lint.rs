@@ -112,8 +112,8 @@ fn misread_caption_warning(slide: &Slide) -> Option<Diagnostic> {
 
 fn has_table_without_rule(text: &Tree) -> bool {
     let has_bar = |it: &Node| matches!(&it.kind, Kind::Text(words) if words.contains(" | "));
-    let paragraphs = text.0.iter().filter(|it| it.kind == Kind::Paragraph);
-    paragraphs.into_iter().any(|paragraph| {
+    let mut paragraphs = text.0.iter().filter(|it| it.kind == Kind::Paragraph);
+    paragraphs.any(|paragraph| {
         let lines = paragraph
             .children
             .split(|it| matches!(it.kind, Kind::Break | Kind::SoftBreak));
