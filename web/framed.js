@@ -20,6 +20,7 @@
  * @typedef {Partial<Shown> & { key?: Key, of?: string }} Asked a change that a slide asks for; `of`
  *   is the page that it is limited to, if any
  */
+import { markBusy } from "./busy.js";
 import { findAll } from "./make.js";
 import { HOME, isHome } from "./origin.js";
 
@@ -51,6 +52,7 @@ let isLoading = true;
 function tellNext() {
   if (telling) return;
   telling = waiting.shift();
+  markBusy("slide", !!telling);
   if (telling) WINDOW.frame.contentWindow?.postMessage(telling, HOME);
 }
 
@@ -67,6 +69,7 @@ export function tellSlide(message) {
 export function showSlide(name) {
   isLoading = true;
   telling = {};
+  markBusy("slide", true);
   waiting = waiting.filter(({ key }) => key);
   // Until the slide can handle keys, they come to this window.
   const hadFocus = document.hasFocus();

@@ -4,6 +4,7 @@
  *
  * @import { Key } from "./keyboard.js"
  */
+import { markBusy } from "./busy.js";
 import { stored } from "./stored.js";
 
 const NAME = "synod-pressed";
@@ -20,12 +21,14 @@ let left = -Infinity;
 /** Says that another page is about to replace this one. */
 export function leave() {
   left = performance.now();
+  markBusy("leaving", true);
   takeKept();
 }
 
 /** Says that the page that was being opened will not come, and neither will its keys. */
 export function cancelLeaving() {
   left = -Infinity;
+  markBusy("leaving", false);
   takeKept();
 }
 

@@ -284,7 +284,7 @@ fn shared_scripts_and_styles_stay_small() {
             62,
         ),
         ("player.js", text("bundles/player.js"), 75),
-        ("exercise.js", text("bundles/exercise.js"), 48),
+        ("exercise.js", text("bundles/exercise.js"), 49),
         (
             "the styles of a slide that plays",
             (styles.concat_with_common(&sheets)).replace(styles.get("font"), ""),

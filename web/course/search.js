@@ -3,6 +3,7 @@
  *
  * @import { Passage, Result } from "./find.js"
  */
+import { markBusy } from "../busy.js";
 import { find, findAll, make } from "../make.js";
 import { takeKept } from "../pressed.js";
 import { LOOKUP_KEY } from "../reader/progress.js";
@@ -83,8 +84,12 @@ field.oninput = () => {
   // Browsers limit how often the address may change.
   clearTimeout(timer);
   timer = setTimeout(writeAddress, 350);
+  markBusy("address", true);
 };
-const writeAddress = () => history.replaceState(null, "", `#q=${encodeURIComponent(field.value)}`);
+function writeAddress() {
+  history.replaceState(null, "", `#q=${encodeURIComponent(field.value)}`);
+  markBusy("address", false);
+}
 addEventListener("click", writeAddress);
 // On a phone, this closes the keyboard.
 field.addEventListener("keydown", (/** @type {KeyboardEvent} */ event) => {

@@ -8,6 +8,7 @@
  *
  * @import { Deck } from "./deck.js"
  */
+import { markBusy } from "../busy.js";
 import { make } from "../make.js";
 import { previewOf } from "./server.js";
 
@@ -120,6 +121,7 @@ export class SlideFrame extends EventTarget {
     this.#loading?.remove();
     const src = `${previewOf(path)}${this.isRecording ? "?record" : ""}${run}`;
     const frame = (this.#loading = make("iframe", { title: "Slide", class: "loading", src }));
+    markBusy("slide", true);
     frame.addEventListener("load", () => this.#show(frame, key), { once: true });
     if (this.isRecording) this.#appendAfterBuild(frame);
     else this.element.append(frame);
@@ -143,6 +145,7 @@ export class SlideFrame extends EventTarget {
     this.#shown?.remove();
     [this.#shown, this.#loading, this.#shownKey] = [frame, undefined, key];
     frame.className = "";
+    markBusy("slide", false);
     const page = frame.contentDocument;
     if (page?.querySelector("main")) this.#connect(page);
     if (hadFocus) frame.focus();

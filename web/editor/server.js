@@ -1,4 +1,5 @@
 /** Talks to `synod watch` or to the studio, and waits for them while they are away. */
+import { markBusy } from "../busy.js";
 import { rejection } from "../errors.js";
 
 /** The folder of the deck's pages. */
@@ -17,11 +18,26 @@ let { token = "" } = document.body.dataset;
 /** The address of a page as the editor shows it. @param {string} path */
 export const previewOf = (path) => new URL(`.preview/${path}`, SERVER).href;
 
+let nTransfers = 0;
+
+/**
+ * Marks the page as busy during a transfer. Returns nothing if that fails.
+ * @template T @param {Promise<T>} transfer
+ */
+async function track(transfer) {
+  nTransfers += 1;
+  markBusy("request", true);
+  const result = await transfer.catch(() => undefined);
+  nTransfers -= 1;
+  markBusy("request", nTransfers > 0);
+  return result;
+}
+
 /** @type {(path: string, body: string) => Promise<Response | undefined>} */
-export const post = (path, body) =>
-  fetch(new URL(path, SERVER), { method: "POST", headers: { "X-Synod-Token": token }, body }).catch(
-    () => undefined,
-  );
+export function post(path, body) {
+  const headers = { "X-Synod-Token": token };
+  return track(fetch(new URL(path, SERVER), { method: "POST", headers, body }));
+}
 
 /** Gets the token of a server that was started again. Returns false if only a reload can. */
 async function renewToken() {
@@ -43,7 +59,7 @@ export async function send(request, report) {
   for (;;) {
     const used = token;
     const response = await post(".edit", JSON.stringify(request));
-    const text = await response?.text().catch(() => undefined);
+    const text = response && (await track(response.text()));
     if (response && text !== undefined && ![403, 404, 503].includes(response.status)) {
       report("online");
       return response.ok ? JSON.parse(text) : rejection(text);

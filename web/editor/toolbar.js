@@ -5,6 +5,7 @@
  * @import { TextField } from "./text/index.js"
  * @import { Editor } from "./types.js"
  */
+import { markBusy } from "../busy.js";
 import { make } from "../make.js";
 import { openExportMenu } from "./export.js";
 import { chooseImages } from "./images.js";
@@ -96,6 +97,7 @@ export function makeToolbar(editor) {
   const draw = () => {
     document.title = title.textContent = plainText(deck.outline?.settings.title ?? "Synod");
     saved.textContent = describeSaving(editor);
+    markBusy("saving", saved.textContent === SAVING);
     saved.title = deck.isOnline ? "" : "Your changes are kept in this browser until it is back.";
     const isTyping = drafts.all.some(({ error, target }) => !error && target.kind !== "local");
     undo.ariaDisabled = `${!deck.outline?.history.undo && !isTyping && !drafts.refusedSetting}`;
@@ -184,12 +186,14 @@ function offer(field, actions, anchor) {
   );
 }
 
+const SAVING = "Saving…";
+
 /** @param {Editor} editor */
 function describeSaving({ deck, drafts }) {
   if (!deck.isOnline) return "Offline";
   const unsaved = drafts.all.filter(({ target }) => target.kind !== "local");
   if (unsaved.some(({ error, needsConsent }) => error || needsConsent)) return "Draft kept";
-  return unsaved.length || deck.nEdits ? "Saving…" : "Saved";
+  return unsaved.length || deck.nEdits ? SAVING : "Saved";
 }
 
 /** @type {(editor: Editor) => [text: string, state: string]} */

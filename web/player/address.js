@@ -4,6 +4,7 @@
  * @import { Scene } from "./types.js"
  * @import { Run } from "./playback/run.js"
  */
+import { markBusy } from "../busy.js";
 import { isStaying } from "../reader/stay.js";
 import { inTalk, isAbove, tellTalk } from "../reader/talk.js";
 import { fragment } from "./simulation/link.js";
@@ -30,6 +31,7 @@ export function addressKeeper(scene, run) {
   let waiting = 0;
   const write = () => {
     waiting = 0;
+    markBusy("address", false);
     const address = addressOf(scene, run);
     if (isAbove) tellTalk({ do: "moved", hash: /#.*|$/.exec(address)?.[0] });
     else if (!inTalk && !isStaying()) history.replaceState(history.state, "", address);
@@ -38,5 +40,6 @@ export function addressKeeper(scene, run) {
   // Browsers limit changes of the address to about a hundred per half minute.
   return () => {
     waiting ||= setTimeout(write, 350);
+    markBusy("address", true);
   };
 }

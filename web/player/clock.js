@@ -3,6 +3,7 @@
  *
  * @import { Run } from "./types.js"
  */
+import { markBusy } from "../busy.js";
 import { still } from "./draw/visible_messages.js";
 
 /** The longest time that one frame can stand for, in milliseconds. */
@@ -31,6 +32,7 @@ export function clockOf(run, draw) {
     cancelAnimationFrame(frame);
     clearTimeout(timer);
     last = time;
+    markBusy("run", run.moves || run.isBusy());
     if (run.moves) frame = requestAnimationFrame(tick);
     // A link to a long run opens in a hidden frame, too.
     else if (run.isBusy()) timer = setTimeout(tick, 0, time);

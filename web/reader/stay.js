@@ -12,6 +12,7 @@
  */
 import { find, findAll, make } from "../make.js";
 import { keepAwake } from "../awake.js";
+import { markBusy } from "../busy.js";
 import { hasKeys, hearSlide, showSlide, takeKeys, tellSlide, WINDOW } from "../framed.js";
 import { isLeaving, keep, leave } from "../pressed.js";
 import { stored } from "../stored.js";
@@ -125,6 +126,7 @@ export function stay(page) {
 function uncover() {
   shown = { ...shown, name: "" };
   for (const frame of findAll(".above")) frame.remove();
+  markBusy("slide", false);
   delete document.documentElement.dataset.stays;
   document.title = own.title;
   Object.assign(main().dataset, own.data);

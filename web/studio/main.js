@@ -4,6 +4,7 @@
  *
  * @import { Entry, Files } from "./types.js"
  */
+import { markBusy } from "../busy.js";
 import { find, make } from "../make.js";
 import { EMPTY_LESSON, makeCard, showPicture } from "./cards.js";
 import { FolderStore, hasDeck, isEmpty } from "./folder.js";
@@ -19,12 +20,17 @@ import { respondWithScript } from "./version.js";
 const browser = /** @type {any} */ (globalThis);
 const frame = find("#lesson");
 
-const loading = load();
+/**
+ * An older service worker is replaced before anything is loaded. In Chromium, a request that meets
+ * the change may never end, and then holds up the new worker, too.
+ */
+const replaced = navigator.serviceWorker?.controller ? startService() : undefined;
+const loading = Promise.allSettled([replaced]).then(load);
 /** Answers questions that concern no open lesson. */
 const loaded = loading.then((module) => new Program(module));
 const lessons = loading.then(loadLessons);
 /** The pages of lessons come through a service worker. */
-const served = loading.then(startService);
+const served = replaced ?? loading.then(startService);
 // Whoever waits for them hears why they are not there.
 for (const promise of [lessons, served]) promise.catch(() => {});
 /** @type {Lesson | undefined} */
@@ -49,6 +55,7 @@ async function busy(does) {
   // What the author is waiting for gets the whole processor.
   stopDrawing();
   document.body.setAttribute("aria-busy", "true");
+  markBusy("studio", true);
   try {
     await does();
   } catch (error) {
@@ -56,6 +63,7 @@ async function busy(does) {
   }
   tasks -= 1;
   document.body.setAttribute("aria-busy", String(tasks > 0));
+  markBusy("studio", tasks > 0);
   drawPictures();
 }
 

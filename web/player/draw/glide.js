@@ -8,6 +8,7 @@
  * @property {number} scale
  * @property {number} since when it began
  */
+import { markBusy } from "../../busy.js";
 import { move } from "./shape.js";
 
 /** How long an element glides, in milliseconds. */
@@ -37,6 +38,7 @@ export class Glider {
       place = { x, y, scale, from: [left - x, top - y], since: time };
       if (!this.#gliding.size) requestAnimationFrame(() => this.#draw());
       this.#gliding.add(element);
+      markBusy("glide", true);
     } else if (before && this.#gliding.has(element)) place = { ...before, x, y, scale };
 
     this.#places.set(element, place);
@@ -50,6 +52,7 @@ export class Glider {
       move(element, ...at(place, time), place.scale);
       if (time - place.since >= GLIDE_MS) this.#gliding.delete(element);
     }
+    markBusy("glide", this.#gliding.size > 0);
     if (this.#gliding.size) requestAnimationFrame(() => this.#draw());
   }
 }
