@@ -54,7 +54,9 @@
       if (first >= 0 && isAuthors) wrong.push(`${name}: ${sentences[nth]}`);
     });
 
-    if (controls[0].type === "radio" && beats.length) wrong.push(`${name}: the story is told`);
+    // Timers may still start a run, which has steps, too.
+    const isTold = beats.some(({ isAuthors }) => isAuthors);
+    if (controls[0].type === "radio" && isTold) wrong.push(`${name}: the story is told`);
     if (find("h1.answered")) wrong.push(`${name}: the headline is shown`);
     if (find("[data-mark=right]")) wrong.push(`${name}: an answer is marked`);
     if (!find(".altered")) wrong.push(`${name}: nothing says that the example has changed`);

@@ -4,7 +4,7 @@
 //! Chromium runs all of them. In the full suite, Firefox and WebKit repeat the main journeys, and
 //! whatever depends on the engine: input, focus, storage, windows and the measuring of text.
 //!
-//! Tests start in the order of their names. So `course`, whose sweeps take longest, comes first.
+//! Tests start in the order of their names. So `course`, whose sweep takes longest, comes first.
 
 #![allow(clippy::too_many_lines, reason = "a test may be a long list of cases")]
 

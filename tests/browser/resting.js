@@ -70,13 +70,9 @@
     });
   };
   for (let beat = 1; beat <= document.querySelectorAll("#told li").length; beat++) {
-    location.hash = `#beat=${beat}`;
-    for (let round = 1; document.querySelector("main").dataset.beat !== `${beat}`; round++) {
-      await new Promise((done) => setTimeout(done));
-      // On a busy machine, the page may not have heard of the change.
-      if (round % 250 === 0) dispatchEvent(new HashChangeEvent("hashchange", { newURL: `#beat=${beat}` }));
-      if (round > 2000) return { found: [`sentence ${beat} is not shown`], count };
-    }
+    dispatchEvent(new HashChangeEvent("hashchange", { newURL: `#beat=${beat}` }));
+    do await new Promise((done) => setTimeout(done));
+    while (document.querySelector("main").dataset.beat !== `${beat}`);
     look(beat);
   }
   return { found, count };

@@ -160,7 +160,7 @@ pub async fn recording_plays_on_after_a_reload(browser: &mut Browser) {
     let editor = open_editor(browser, &watched, 2).await;
     editor.click_control("Story").await;
     editor.click_control("● Record a story").await;
-    editor.wait_until_idle().await;
+    editor.wait_until_settled().await;
     // One script does both, because on a busy machine the run could be over in between.
     let click_and_stop = format!(
         "({}.dispatchEvent(new MouseEvent('click', {{ bubbles: true }})), \
@@ -172,7 +172,7 @@ pub async fn recording_plays_on_after_a_reload(browser: &mut Browser) {
 
     editor.reload().await;
     editor.click_control("● Go on recording").await;
-    editor.wait_until_idle().await;
+    editor.wait_until_settled().await;
     editor.click_on("textarea.recording").await;
     editor.type_text("ks.\n").await;
     editor.wait_for_slide_text(STATUS, "gets apple").await;
@@ -543,7 +543,7 @@ pub async fn label_with_a_value_is_changed_by_a_click(browser: &mut Browser) {
     ]);
     let editor = open_editor(browser, &watched, 2).await;
     editor.wait_for_slide_count("[data-actor]", 2).await;
-    editor.wait_until_idle().await;
+    editor.wait_until_settled().await;
     let label = format!(
         "[...{SLIDE}.querySelectorAll('.stage text')]\
          .find((it) => it.textContent === 'holds' && it.getBoundingClientRect().width > 0)"

@@ -58,7 +58,7 @@ pub async fn macros_and_titles_are_added(browser: &mut Browser) {
     let watched = watch_text_deck(&[("", "Some $x$")]);
     let editor = open_editor(browser, &watched, 2).await;
     editor.wait_for_slide_count("h1.untitled", 1).await;
-    editor.wait_until_idle().await;
+    editor.wait_until_settled().await;
     let [title, text] = [TITLE, TEXT].map(|it| format!("{}.getBoundingClientRect()", query(it)));
     let is_above = format!("{title}.height > 0 && {title}.bottom <= {text}.top");
     assert_eq!(editor.eval(&is_above).await, true);

@@ -43,8 +43,9 @@ pub async fn highlights_diagnostics_and_completions(browser: &mut Browser) {
         editor.type_text("invar").await;
         wait_for_word("cm-lintRange-error", "invar").await;
         wait_for_word("cm-completionLabel", "invariant").await;
-        // CodeMirror ignores keys just after the list has opened.
-        editor.sleep_in_page(100).await;
+        // CodeMirror ignores keys just after the list has opened, by this clock.
+        let skip = "((now) => (Date.now = () => now() + 100, true))(Date.now)";
+        editor.eval(skip).await;
         editor.press(key).await;
         assert_eq!(editor.eval(LINES).await, format!("{PROTOCOL}{expected}"));
         editor

@@ -188,7 +188,7 @@ pub async fn stopped_server_loses_nothing(browser: &mut Browser) {
 pub async fn missing_code_editor_is_reported(browser: &mut Browser) {
     let mut watched = watch_playing_deck();
     let editor = open_editor(browser, &watched, 2).await;
-    editor.wait_until_idle().await;
+    editor.wait_until_settled().await;
     watched.stop();
     editor.click_control("Protocol").await;
     editor.wait_for_text(".toasts", "could not be loaded").await;

@@ -182,7 +182,7 @@ impl Author<'_> {
             self.editor.reload().await;
             fs::remove_file(self.watched.content_path(LOCK_FILE)).expect("it is there");
             // This happens when the author comes back from the other program.
-            self.editor.wait_until_idle().await;
+            self.editor.wait_until_settled().await;
             self.editor.eval("dispatchEvent(new Event('focus'))").await;
             self.assert_saved().await;
         } else {

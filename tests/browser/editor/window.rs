@@ -75,7 +75,7 @@ pub async fn editor_passes_axe(browser: &mut Browser) {
     let editor = open_editor(browser, &watched, 3).await;
     let mut violations = Vec::new();
     let mut check = async |state: &str| {
-        editor.wait_until_idle().await;
+        editor.wait_until_settled().await;
         let found = load_and_run_axe(&editor).await;
         if found != json!([]) {
             violations.push(format!("{state}: {found}"));
@@ -120,7 +120,7 @@ pub async fn editor_passes_axe(browser: &mut Browser) {
 
 /// Presses a key until a control has the focus.
 async fn move_focus(editor: Editor<'_>, key: &str, name: &str) {
-    editor.wait_until_idle().await;
+    editor.wait_until_settled().await;
     let has_focus = format!("document.activeElement === {}", control(name));
     for _ in 0..30 {
         if editor.eval(&has_focus).await == true {
@@ -164,7 +164,7 @@ pub async fn keyboard_alone_makes_a_slide(browser: &mut Browser) {
     move_focus(editor, "Tab", "● Record a story").await;
     editor.press("Enter").await;
 
-    editor.wait_until_idle().await;
+    editor.wait_until_settled().await;
     let is_on_actor = format!(
         "document.activeElement.tagName === 'IFRAME' && \
          !!{SLIDE}.activeElement.closest('[data-actor=\"client 1\"]')"

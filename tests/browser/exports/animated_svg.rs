@@ -88,7 +88,7 @@ pub async fn svg_plays_every_sentence(browser: &mut Browser) {
         .await
         .expect("a page can be seen");
     loop {
-        browser.sleep_in_page(300).await;
+        browser.wait_for_animation_frame().await;
         if browser
             .client
             .screenshot()

@@ -3,7 +3,7 @@
 use crate::player::runs::select_tab;
 use serde_json::{Value, json};
 use std::fs;
-use support::browser::decks::{file_url, page_file_name, repository_root, shipped_slide_rows};
+use support::browser::decks::{file_url, repository_root};
 use support::browser::engine::Browser;
 use support::suite::quick_or_full;
 
@@ -13,35 +13,19 @@ const RULES: &str = "{ iframes: false, \
     runOnly: ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa', 'best-practice'], \
     rules: { 'label-content-name-mismatch': { enabled: true } } }";
 
-/// One page of each kind; the quick suite checks the first four. The full suite checks all pages in
-/// Chromium, but only these in the other engines. Those may compute styles differently, but these
-/// pages use all styles.
-const SAMPLE_PAGES: [&str; 7] = [
-    "index.html",
-    "14.html",
-    "22.html",
-    "overview.html",
-    "5.html",
-    "9.html",
-    "23.html",
-];
-
-/// axe-core finds no violations on any page, in light and in dark mode, and with the help open.
+/// axe-core finds no violations on a page of each kind, in light and in dark mode, and with the help
+/// open. The full suite also has it look at every slide, in `course::sweep`.
 pub async fn shipped_deck_passes_axe(browser: &mut Browser) {
-    let pages = shipped_slide_rows()
-        .into_iter()
-        .map(|row| page_file_name(row.state))
-        .chain(["overview.html".to_string()]);
-    let is_thorough = quick_or_full(false, browser.engine.name == "chromium");
-    let is_asked = |name: &String| {
-        is_thorough || SAMPLE_PAGES[..quick_or_full(4, SAMPLE_PAGES.len())].contains(&name.as_str())
-    };
-    for name in pages.filter(is_asked).collect::<Vec<_>>() {
+    let pages = [
+        "index.html",
+        "14.html",
+        "22.html",
+        "overview.html",
+        "5.html",
+    ];
+    for &name in &pages[..quick_or_full(4, 5)] {
         browser
-            .open(&file_url(browser.shipped_deck_dir(), &name))
-            .await;
-        browser
-            .wait_for("document.documentElement.hasAttribute('data-ready')")
+            .open(&file_url(browser.shipped_deck_dir(), name))
             .await;
         load_axe(browser).await;
         for theme in ["light", "dark"] {
@@ -51,7 +35,7 @@ pub async fn shipped_deck_passes_axe(browser: &mut Browser) {
                 "{name}, {theme}"
             );
         }
-        if name == "22.html" || is_thorough && name == "5.html" {
+        if name == "22.html" || name == "5.html" {
             let play = "(document.querySelector('[data-do=play]').click(), true)";
             browser.eval(play).await;
             browser

@@ -208,6 +208,7 @@ pub async fn no_key_is_lost_in_full_screen(browser: &mut Browser) {
         browser
             .press_keys(&char::from(Key::PageDown).to_string())
             .await;
+        // These pauses are the input: some keys come while a slide is loading.
         tokio::time::sleep(std::time::Duration::from_millis(100)).await;
     }
     browser.wait_for(&format!("{CURRENT_SLIDE} === '4'")).await;
@@ -313,7 +314,7 @@ pub async fn swipes_go_forward_and_back(browser: &mut Browser) {
                  fire('touchstart', {from}); fire('touchend', {to}); return true; }})()"
             ))
             .await;
-        browser.sleep_in_page(200).await;
+        browser.wait_until_settled().await;
         browser.wait_for_slide(expected).await;
         let told = "Number(document.querySelector('main').dataset.beat || 0)";
         browser.wait_for(&format!("{told} === {beat}")).await;

@@ -55,7 +55,6 @@ in_engine! { chromium, CHROMIUM:
     page_layout::talk_windows_fit_every_screen,
     page_layout::other_pages_fit_every_screen,
     page_layout::slides_fit_with_any_text_size,
-    slide_layout::layout_is_the_same_on_every_slide,
 }
 
 in_other_engines! {

@@ -9,7 +9,7 @@ use support::browser::engine::Browser;
 use support::suite::quick_or_full;
 
 /// Goes through all slides forwards and backwards, first by links and then by keys. The quick suite
-/// goes through half of them.
+/// goes through the first few.
 pub async fn links_and_keys_reach_every_slide(browser: &mut Browser) {
     let rows = shipped_slide_rows();
     let last = quick_or_full(3, rows.len() - 1);
@@ -173,9 +173,11 @@ pub async fn disabled_navigation_is_refused(browser: &mut Browser) {
     }
 }
 
-/// Without scripts, everything can still be read, and the links still work.
+/// Without scripts, everything can still be read, and the links still work. Where the links of all
+/// slides lead is tested without a browser.
 pub async fn deck_works_without_scripts(browser: &mut Browser) {
     let rows = shipped_slide_rows();
+    let rows = &rows[..quick_or_full(6, rows.len())];
     let displayed = async |selector: &str| {
         let element = browser.find_element(selector).await;
         element.is_displayed().await.expect("it can be asked")

@@ -45,9 +45,6 @@ async fn open_in_an_older_browser(browser: &Browser, picture: &str) {
     let page = folder.join("older.html");
     fs::write(&page, text).expect("target can be written");
     browser.open(&format!("file://{}", page.display())).await;
-    browser
-        .wait_for("document.documentElement.dataset.ready === ''")
-        .await;
 }
 
 /// The colours of cards and of shapes are readable, and the menu opens and closes.

@@ -50,9 +50,6 @@ pub async fn code_shrinks_to_fit_a_phone(browser: &mut Browser) {
     for (nth, length) in lengths.iter().enumerate() {
         let page = format!("{}.html", nth + 2);
         browser.open(&file_url(&folder, &page)).await;
-        browser
-            .wait_for("document.documentElement.dataset.ready === ''")
-            .await;
         let width = browser.eval("document.documentElement.scrollWidth").await;
         assert_eq!(width, json!(320), "{length} letters");
     }
@@ -71,9 +68,6 @@ pub async fn slides_fit_with_an_older_template(browser: &mut Browser) {
     let folder = build_test_deck("older-template", &slides, "");
     browser.set_viewport(1280, 720).await;
     browser.open(&file_url(&folder, "2.html")).await;
-    browser
-        .wait_for("document.documentElement.dataset.ready === ''")
-        .await;
     assert_eq!(browser.eval(LAYOUT_PROBLEMS).await, json!([]));
     let controls = "document.querySelector('.controls').getBoundingClientRect().bottom";
     assert_eq!(browser.eval(controls).await, json!(720));
@@ -199,9 +193,6 @@ pub async fn ordinary_slides_fit_every_screen(browser: &mut Browser) {
                 format!("{nth}.html")
             };
             browser.open(&file_url(&folder, &page)).await;
-            browser
-                .wait_for("document.documentElement.dataset.ready === ''")
-                .await;
             let found = browser.eval(LAYOUT_PROBLEMS).await;
             if found != json!([]) {
                 faults.push(format!("{page} at {width}×{height}: {found}"));

@@ -149,9 +149,6 @@ pub async fn slides_fit_every_screen(browser: &mut Browser) {
         browser
             .open(&file_url(browser.shipped_deck_dir(), page))
             .await;
-        browser
-            .wait_for("document.documentElement.hasAttribute('data-ready')")
-            .await;
         assert_layout(browser, page, asked).await;
     }
     open_slide(browser, 23, "").await;
@@ -191,9 +188,6 @@ pub async fn slides_fit_with_any_text_size(browser: &mut Browser) {
         let deck = build_with_text_size(size);
         for page in ["5.html", "22.html"] {
             browser.open(&file_url(&deck, page)).await;
-            browser
-                .wait_for("document.documentElement.hasAttribute('data-ready')")
-                .await;
             assert_layout(browser, &format!("{page} with text of size {size}"), LARGE).await;
             select_tab(browser, "explore").await;
             assert_layout(browser, &format!("{page} explored at size {size}"), BESIDE).await;

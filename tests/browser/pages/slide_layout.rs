@@ -7,6 +7,7 @@ use crate::player::runs::{
 };
 use fantoccini::key::Key;
 use serde_json::{Value, json};
+use std::collections::BTreeMap;
 use std::fs;
 use support::browser::decks::{
     build_in_language, file_url, large_output_dir, page_file_name, shipped_slide_rows,
@@ -62,49 +63,34 @@ fn is_within_a_pixel(one: &Value, other: &Value) -> bool {
     }
 }
 
-/// On projectors and computers nothing scrolls, and everything has the same position on every
-/// slide. Only the answers to a question change that, by the height of their band.
-pub async fn layout_is_the_same_on_every_slide(browser: &mut Browser) {
-    const SCREENS: [(u32, u32); 4] = [(1280, 720), (1024, 640), (1366, 768), (1920, 1080)];
-    const ANSWER_BAND: &str = "document.querySelector('.guess') ? getComputedStyle(
-      document.querySelector('.said')).getPropertyValue('--is-low') : 'none'";
-    let mut firsts = [const { [None::<Value>, None, None] }; SCREENS.len()];
-    let screens = &SCREENS[..quick_or_full(2, SCREENS.len())];
-    for row in shipped_slide_rows() {
-        browser
-            .open(&file_url(
-                browser.shipped_deck_dir(),
-                &page_file_name(row.state),
-            ))
-            .await;
-        browser.wait_for_slide(row.state).await;
-        for (&(width, height), first) in screens.iter().zip(&mut firsts) {
-            browser.set_viewport(width, height).await;
-            let places = browser.eval(POSITIONS).await;
-            let at = format!("slide {} at {width}×{height}", row.state);
-            for shown in places.as_array().expect("it is a list") {
-                assert_eq!(shown["fits"], json!(true), "{at}: {places}");
-            }
-            if row.state == 0 {
-                continue;
-            }
-            let kind = match browser.eval(ANSWER_BAND).await.as_str() {
-                Some("none") => 0,
-                Some("1") => 1,
-                _ => 2,
-            };
-            let first = first[kind].get_or_insert_with(|| places.clone());
-            assert!(
-                is_within_a_pixel(first, &places),
-                "{at}: {places} instead of {first}"
-            );
-            let name = "document.querySelector('header p:last-child').textContent";
-            let last = shipped_slide_rows().len() - 1;
-            assert_eq!(
-                browser.eval(name).await,
-                json!(format!("{} / {last}", row.state))
-            );
+/// The positions on the first slide of a deck, by the screen and by the band for answers.
+pub type FirstPositions = BTreeMap<(u32, String), Value>;
+
+/// On projectors and computers nothing scrolls, and everything has the same position on the open
+/// slide as on the earlier ones. Only the answers to a question change that, by the height of their
+/// band.
+pub async fn assert_same_layout(browser: &Browser, number: u32, firsts: &mut FirstPositions) {
+    const ANSWER_BAND: &str = "document.querySelector('.guess') && getComputedStyle(
+      document.querySelector('.said')).getPropertyValue('--is-low') === '1'";
+    for (width, height) in [(1280, 720), (1024, 640), (1366, 768), (1920, 1080)] {
+        browser.set_viewport(width, height).await;
+        let places = browser.eval(POSITIONS).await;
+        let at = format!("slide {number} at {width}×{height}");
+        for shown in places.as_array().expect("it is a list") {
+            assert_eq!(shown["fits"], json!(true), "{at}: {places}");
         }
+        if number == 0 {
+            continue;
+        }
+        let kind = (width, browser.eval(ANSWER_BAND).await.to_string());
+        let first = firsts.entry(kind).or_insert_with(|| places.clone());
+        assert!(
+            is_within_a_pixel(first, &places),
+            "{at}: {places} instead of {first}"
+        );
+        let last = shipped_slide_rows().len() - 1;
+        let place = browser.text_content("header p:last-child").await;
+        assert_eq!(place, format!("{number} / {last}"));
     }
 }
 

@@ -30,9 +30,6 @@ pub async fn quick_keys_wait_for_slow_pages(browser: &mut Browser) {
         for url in [host.url(&format!("/{page}")), file_url(&deck, page)] {
             println!("{url}");
             browser.open(&url).await;
-            browser
-                .wait_for("document.documentElement.dataset.ready === ''")
-                .await;
             // The second time, the slide in the frame has the focus.
             for expected in [5, 10] {
                 press_at_once(browser, &FIVE_ON).await;
@@ -48,7 +45,7 @@ pub async fn quick_keys_wait_for_slow_pages(browser: &mut Browser) {
         let switched = browser.client.switch_to_window(window).await;
         switched.expect("the window is there");
         browser
-            .wait_for("document.documentElement.dataset.ready === ''")
+            .wait_for("!!document.documentElement.dataset.window")
             .await;
         press_at_once(browser, &FIVE_ON).await;
         let switched = browser.client.switch_to_window(audience.clone()).await;
@@ -62,14 +59,11 @@ pub async fn back_drops_the_waiting_keys(browser: &mut Browser) {
     let host = serve(&build_deck(browser, "back"));
     for page in ["/index.html", "/present.html#index.html"] {
         browser.open(&host.url(page)).await;
-        browser
-            .wait_for("document.documentElement.dataset.ready === ''")
-            .await;
         // The browser's Back skips pages on which no real key was pressed.
         press_at_once(browser, &[Key::Right]).await;
         wait_for_page(browser, 1).await;
 
-        host.website().held = Some("/2.html");
+        host.website().held = Some("/2.html".into());
         let go_back = format!(
             "(async () => {{
                 {};
@@ -94,10 +88,7 @@ pub async fn back_drops_the_waiting_keys(browser: &mut Browser) {
 pub async fn key_of_an_unloaded_slide_counts(browser: &mut Browser) {
     let host = serve(&build_deck(browser, "unloaded"));
     browser.open(&host.url("/present.html#index.html")).await;
-    browser
-        .wait_for("document.documentElement.dataset.ready === ''")
-        .await;
-    host.website().held = Some("/1.html");
+    host.website().held = Some("/1.html".into());
     browser.eval(&dispatch("PageDown", 1)).await;
     wait_for_page(browser, 1).await;
 

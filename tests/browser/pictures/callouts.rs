@@ -1,6 +1,6 @@
 //! Tests the callouts that the player draws.
 
-use crate::pictures::shapes::{map_elements, open_at_beat};
+use crate::pictures::shapes::{go_to_beat, map_elements, open_at_beat};
 use serde_json::json;
 use support::browser::engine::Browser;
 
@@ -47,8 +47,9 @@ pub async fn callout_comes_and_goes_with_its_sentence(browser: &mut Browser) {
 pub async fn callouts_of_the_paxos_deck_have_room(browser: &mut Browser) {
     browser.resize_window(1400, 860).await;
     for (slide, n_beats) in [(4, 2), (6, 4), (18, 2), (23, 12)] {
+        open_at_beat(browser, browser.shipped_deck_dir(), slide, 0).await;
         for beat in 0..=n_beats {
-            open_at_beat(browser, browser.shipped_deck_dir(), slide, beat).await;
+            go_to_beat(browser, beat).await;
             let faults = browser.eval(FAULTS).await;
             assert_eq!(faults, json!([0, []]), "slide {slide}, sentence {beat}");
         }

@@ -2,7 +2,7 @@
 //! moment on the cover.
 
 use crate::pictures::sentence_keys::PAYMENT;
-use crate::pictures::shapes::{map_elements, open_at_beat};
+use crate::pictures::shapes::{go_to_beat, map_elements, open_at_beat};
 use serde_json::json;
 use std::path::PathBuf;
 use support::browser::decks::{build_with_protocols, lesson_output_dir, number_on_page, slide_url};
@@ -166,13 +166,6 @@ pub async fn wrapped_hebrew_label_ends_on_the_left(browser: &mut Browser) {
     assert_eq!(are_left, json!([true]));
 }
 
-/// Both proposers have a majority, but this sentence is only about the second.
-pub async fn sentence_has_only_its_own_outline(browser: &mut Browser) {
-    open_at_beat(browser, browser.shipped_deck_dir(), 22, 3).await;
-    let labels = map_elements(browser, "main > .stage .set-label", "it.textContent").await;
-    assert_eq!(labels, json!(["promises: 2/2"]));
-}
-
 /// Two short answers leave the picture as high as on a slide without any.
 pub async fn two_answers_take_no_room_from_the_picture(browser: &mut Browser) {
     browser.resize_window(1400, 860).await;
@@ -215,8 +208,9 @@ pub async fn answers_stand_beside_the_text(browser: &mut Browser) {
       return [text.right < answers.left, Math.round(picture.top), Math.round(picture.bottom)];
     })()";
     let mut seen = Vec::new();
+    open_at_beat(browser, browser.shipped_deck_dir(), 6, 0).await;
     for beat in [0, 2, 4] {
-        open_at_beat(browser, browser.shipped_deck_dir(), 6, beat).await;
+        go_to_beat(browser, beat).await;
         seen.push(browser.eval(places).await);
     }
     let [top, bottom] = [1, 2].map(|it| &seen[0][it]);
@@ -226,7 +220,12 @@ pub async fn answers_stand_beside_the_text(browser: &mut Browser) {
 
 /// Two majorities are drawn around their acceptors, and the one that is in both refuses in red.
 pub async fn majorities_are_outlined_and_overlap(browser: &mut Browser) {
-    open_at_beat(browser, browser.shipped_deck_dir(), 22, 4).await;
+    open_at_beat(browser, browser.shipped_deck_dir(), 22, 3).await;
+    // Both proposers have a majority, but this sentence is only about the second.
+    let labels = map_elements(browser, "main > .stage .set-label", "it.textContent").await;
+    assert_eq!(labels, json!(["promises: 2/2"]));
+
+    go_to_beat(browser, 4).await;
     assert_eq!(
         map_elements(browser, "main > .stage .set", "1").await,
         json!([1, 1])
@@ -241,7 +240,7 @@ pub async fn majorities_are_outlined_and_overlap(browser: &mut Browser) {
     let enclosed = map_elements(browser, "main > .stage .overlap", enclosed).await;
     assert_eq!(enclosed, json!([["acceptor 2"]]));
 
-    open_at_beat(browser, browser.shipped_deck_dir(), 22, 6).await;
+    go_to_beat(browser, 6).await;
     let refusals = map_elements(browser, ".refusal[data-message]", "it.dataset.from").await;
     assert_eq!(refusals, json!(["acceptor 2"]));
 }
@@ -302,22 +301,18 @@ pub async fn bands_line_up(browser: &mut Browser) {
     assert_eq!(rows, json!([rows[0], rows[0]]));
 }
 
-/// Below the upper actors of a circle, a tag would hide the arrowheads of their messages.
-pub async fn tags_are_outside_an_upright_circle(browser: &mut Browser) {
+pub async fn tags_and_labels_keep_clear_of_a_circle(browser: &mut Browser) {
     let deck = lesson_output_dir("raft", browser.needs_error_listener());
     browser.resize_window(500, 900).await;
     open_at_beat(browser, &deck, number_on_page(&deck, 4), 2).await;
+    // Below the upper actors, a tag would hide the arrowheads of their messages.
     let is_above = "it.querySelector('.tags').getScreenCTM().f < \
         it.querySelector('.badge').getScreenCTM().f";
     let are_above = map_elements(browser, "main > .stage [data-actor]", is_above).await;
     assert_eq!(are_above, json!([true, true, false, false]));
-}
 
-/// In a circle, the last actor stands next to the first, and an outline leads from one to the other.
-pub async fn label_of_an_outline_is_not_on_its_band(browser: &mut Browser) {
-    let deck = lesson_output_dir("raft", browser.needs_error_listener());
+    // The last actor stands next to the first, and an outline leads from one to the other.
     browser.resize_window(1400, 900).await;
-    open_at_beat(browser, &deck, number_on_page(&deck, 4), 2).await;
     let is_clear = "{
       const label = it.getBoundingClientRect();
       return [...document.querySelectorAll('main > .stage .set .tint')].every((band) => {

@@ -1,13 +1,9 @@
 //! Tests the layout of peers on an ellipse: for any cast, nothing is covered at rest, while
 //! messages are in flight, or on paper.
 
-use crate::course::lessons::read_slide_numbers;
-use serde_json::{Value, json};
+use serde_json::json;
 use std::path::PathBuf;
-use support::browser::decks::{
-    HEADER, build_with_protocols, file_url, lesson_output_dir, list_lessons, page_file_name,
-    picture_key, shipped_slide_rows, slide_url,
-};
+use support::browser::decks::{HEADER, build_with_protocols, file_url, picture_key, slide_url};
 use support::browser::engine::Browser;
 
 /// Returns the problems in the pictures of a page, the fraction of messages that cover the text of
@@ -52,8 +48,8 @@ fn generate_peer_protocol(n_registers: usize, has_client: bool) -> String {
     text
 }
 
-/// One to seven peers, alone or with up to three clients, with two to eight values each. The quick
-/// suite has only four of these casts. Every fourth is drawn as cards. Returns the folder and the
+/// One to seven peers, alone or with up to three clients, with two to eight values each.
+/// Every fourth is drawn as cards. Returns the folder and the
 /// number of pictures.
 fn build_peer_deck() -> (PathBuf, u32) {
     let (mut slides, mut scenes) = (format!("{HEADER}0\tPeers\t\t0\t1\t1\t0\n"), String::new());
@@ -162,78 +158,6 @@ pub async fn peers_do_not_overlap_in_any_cast(browser: &mut Browser) {
     );
     browser.open(&file_url(&folder, "print.html")).await;
     assert_eq!(browser.eval(FIND_OVERLAPS).await[0], json!([]), "on paper");
-}
-
-/// Checks the shipped deck, at rest and on paper.
-pub async fn nothing_overlaps_in_the_shipped_deck(browser: &mut Browser) {
-    for row in shipped_slide_rows() {
-        browser
-            .open(&file_url(
-                browser.shipped_deck_dir(),
-                &page_file_name(row.state),
-            ))
-            .await;
-        browser.wait_for_slide(row.state).await;
-        for (width, height) in [(1280, 720), (390, 844)] {
-            browser.set_viewport(width, height).await;
-            let covered = browser.eval(FIND_OVERLAPS).await;
-            let at = format!("slide {} at {width}×{height}", row.state);
-            assert_eq!(covered[0], Value::Array(Vec::new()), "{at}");
-        }
-    }
-}
-
-/// While stories are told, messages cover another text in at most 3 % of all moments. The quick
-/// suite checks half of the shipped deck, once per second; the full suite also checks the other
-/// half and every lesson.
-pub async fn moving_messages_rarely_cover_a_text(browser: &mut Browser) {
-    let covered = FIND_OVERLAPS.trim().trim_end_matches("()");
-    let moments = include_str!("../moments.js").trim();
-    let mut pages: Vec<String> = shipped_slide_rows()
-        .iter()
-        .map(|row| file_url(browser.shipped_deck_dir(), &page_file_name(row.state)))
-        .collect();
-    for (name, source) in list_lessons() {
-        let folder = lesson_output_dir(&name, browser.needs_error_listener());
-        pages.extend(
-            read_slide_numbers(&source)
-                .into_iter()
-                .map(|state| slide_url(&folder, state)),
-        );
-    }
-    for (width, height) in [(1280, 720), (390, 844)] {
-        browser.set_viewport(width, height).await;
-        let (mut count, mut found) = (0, Vec::new());
-        for page in &pages {
-            browser.open("about:blank").await;
-            browser.open(page).await;
-            browser
-                .wait_for("document.documentElement.hasAttribute('data-ready')")
-                .await;
-            if browser
-                .eval("document.querySelector('[data-do=scrubber]')?.max > 0")
-                .await
-                != json!(true)
-            {
-                continue;
-            }
-            let mut next = json!(0);
-            while !next.is_null() {
-                let script = format!("{moments}({covered}, 1000, {next})");
-                let seen = browser.eval(&script).await;
-                count += seen["moments"].as_u64().expect("it is a number");
-                let faults = seen["found"].as_array().expect("it is a list").iter();
-                found.extend(faults.map(|fault| format!("{page}: {fault}")));
-                next = seen["next"].clone();
-            }
-        }
-        let at = format!("{width}×{height}: {} of {count} moments", found.len());
-        println!("{at}");
-        assert!(
-            count > 50 && 100 * found.len() as u64 <= 3 * count,
-            "{at}: {found:#?}"
-        );
-    }
 }
 
 /// If a list is too long for its card, a sign says how many values are hidden.

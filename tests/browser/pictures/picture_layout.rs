@@ -1,8 +1,8 @@
 //! Tests that for any cast and screen, no texts in a picture overlap, and none leaves the page.
 
-use serde_json::{Value, json};
+use serde_json::json;
 use support::browser::decks::{
-    HEADER, build_test_deck, build_with_protocols, file_url, page_file_name, shipped_slide_rows,
+    HEADER, build_test_deck, build_with_protocols, file_url, page_file_name,
 };
 use support::browser::engine::Browser;
 use support::suite::quick_or_full;
@@ -26,7 +26,10 @@ const LAYOUT_PROBLEMS: &str = "(() => {
   const stage = { top, bottom, left: Math.min(left, 0), right: Math.max(right, innerWidth) };
   const bad = [];
   boxes.forEach(([words, a], nth) => {
-    if (a.left < stage.left - 1 || a.right > stage.right + 1 || a.top < stage.top - 1 || a.bottom > stage.bottom + 1)
+    // A callout may reach into the gap above the sentence.
+    const below = texts[nth].closest('.callout') && document.querySelector('[role=status]');
+    const floor = Math.max(stage.bottom, below?.getBoundingClientRect().top ?? 0);
+    if (a.left < stage.left - 1 || a.right > stage.right + 1 || a.top < stage.top - 1 || a.bottom > floor + 1)
       bad.push(`${words} leaves the picture`);
     for (const [others, b] of boxes.slice(nth + 1)) {
       const across = Math.min(a.right, b.right) - Math.max(a.left, b.left);
@@ -146,8 +149,8 @@ async fn assert_six_actors_fit_a_phone(browser: &Browser) {
     assert_eq!(browser.eval(HIDDEN_ACTORS).await, json!([]));
 }
 
-/// Checks every cast and the shipped deck on phones in both orientations, on a tablet, on
-/// projectors and in zoomed windows. The quick suite checks half of the deck.
+/// Checks every cast on phones in both orientations, on a tablet, on projectors and in zoomed
+/// windows.
 pub async fn pictures_fit_small_screens(browser: &mut Browser) {
     let (folder, last) = build_casts_deck("screens");
     let screens = quick_or_full(&SCREENS[..2], &SCREENS);
@@ -163,33 +166,28 @@ pub async fn pictures_fit_small_screens(browser: &mut Browser) {
             assert_eq!(offences, json!([]), "picture {state} at {width}×{height}");
         }
     }
-    for row in shipped_slide_rows().iter().step_by(quick_or_full(4, 1)) {
-        browser
-            .open(&file_url(
-                browser.shipped_deck_dir(),
-                &page_file_name(row.state),
-            ))
-            .await;
-        browser.wait_for_slide(row.state).await;
-        for (width, height) in screens {
-            browser.set_viewport(*width, *height).await;
-            let at = format!("slide {} at {width}×{height}", row.state);
-            assert_eq!(browser.eval(LAYOUT_PROBLEMS).await, json!([]), "{at}");
-            assert_eq!(browser.eval(SMALL_TOUCH_TARGETS).await, json!([]), "{at}");
-            let opened = "((all) => { all.forEach((one) => (one.open = true)); \
-                          const fits = document.documentElement.scrollWidth <= innerWidth; \
-                          all.forEach((one) => (one.open = false)); return fits; })\
-                          (document.querySelectorAll('details:not([open])'))";
-            assert_eq!(
-                browser.eval(opened).await,
-                Value::Bool(true),
-                "{at} with all panels open"
-            );
-            if *width >= 1280 {
-                let below = "document.querySelector('nav').getBoundingClientRect().bottom";
-                let fits = browser.eval(&format!("{below} <= innerHeight + 1")).await;
-                assert_eq!(fits, Value::Bool(true), "{at} is cut");
-            }
+}
+
+/// Checks that the open slide and its controls fit every screen.
+pub async fn assert_slide_fits_small_screens(browser: &Browser, name: &str) {
+    for (width, height) in quick_or_full(&SCREENS[..2], &SCREENS) {
+        browser.set_viewport(*width, *height).await;
+        let at = format!("{name} at {width}×{height}");
+        assert_eq!(browser.eval(LAYOUT_PROBLEMS).await, json!([]), "{at}");
+        assert_eq!(browser.eval(SMALL_TOUCH_TARGETS).await, json!([]), "{at}");
+        let opened = "((all) => { all.forEach((one) => (one.open = true)); \
+                      const fits = document.documentElement.scrollWidth <= innerWidth; \
+                      all.forEach((one) => (one.open = false)); return fits; })\
+                      (document.querySelectorAll('details:not([open])'))";
+        assert_eq!(
+            browser.eval(opened).await,
+            true,
+            "{at} with all panels open"
+        );
+        if *width >= 1280 {
+            let below = "document.querySelector('nav').getBoundingClientRect().bottom";
+            let fits = browser.eval(&format!("{below} <= innerHeight + 1")).await;
+            assert_eq!(fits, true, "{at} is cut");
         }
     }
 }

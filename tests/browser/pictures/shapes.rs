@@ -44,9 +44,8 @@ pub async fn open_at_beat(browser: &Browser, folder: &Path, state: u32, beat: u6
     go_to_beat(browser, beat).await;
 }
 
-async fn go_to_beat(browser: &Browser, beat: u64) {
-    let go = format!("location.hash = '#beat={beat}'");
-    browser.eval(&go).await;
+pub async fn go_to_beat(browser: &Browser, beat: u64) {
+    browser.go_to_fragment(&format!("#beat={beat}")).await;
     let is_there = format!("document.querySelector('main').dataset.beat === '{beat}'");
     browser.wait_for(&is_there).await;
 }

@@ -2,42 +2,8 @@
 //! written for another run.
 
 use serde_json::{Value, json};
-use std::fs;
-use std::path::Path;
-use support::browser::decks::{
-    HEADER, build_with_protocols, file_url, lesson_output_dir, list_lessons,
-};
+use support::browser::decks::{HEADER, build_with_protocols, file_url};
 use support::browser::engine::Browser;
-use support::suite::quick_or_full;
-
-/// Tries every switch and every combination of numbers on every slide of our decks. The quick suite
-/// tries only the Paxos deck.
-pub async fn no_change_makes_a_sentence_false(browser: &mut Browser) {
-    let lessons = list_lessons()
-        .into_iter()
-        .filter(|(name, _)| quick_or_full(name == "paxos-without", true))
-        .map(|(name, _)| lesson_output_dir(&name, false));
-    let (mut n_changes, mut n_differing) = (0, 0);
-
-    for folder in lessons.chain([browser.shipped_deck_dir().to_path_buf()]) {
-        for entry in fs::read_dir(&folder).expect("the deck was built") {
-            let name = entry.expect("it can be listed").file_name();
-            let name = name.to_string_lossy();
-            let page = fs::read_to_string(folder.join(&*name)).unwrap_or_default();
-            if !page.contains("\"switches\":[") {
-                continue;
-            }
-
-            let result = try_all_changes(browser, &folder, &name).await;
-            assert_eq!(result["wrong"], json!([]), "{}/{name}", folder.display());
-            n_changes += result["changes"].as_u64().expect("it is a number");
-            n_differing += result["differing"].as_u64().expect("it is a number");
-        }
-    }
-
-    println!("{n_changes} changes, of which {n_differing} change the picture of a story");
-    assert!(n_changes > quick_or_full(3, 100) && n_differing > quick_or_full(1, 40));
-}
 
 const BANK: &str = r#"
 role client outside
@@ -71,7 +37,8 @@ story = [
 pub async fn story_yields_although_its_conditions_hold(browser: &mut Browser) {
     let slides = format!("{HEADER}0\tA bank\tPay.\t1\t0\t1\t1\n");
     let folder = build_with_protocols("weak", &slides, SCENE, &[("bank", BANK)], &[]);
-    let result = try_all_changes(browser, &folder, "index.html").await;
+    browser.open(&file_url(&folder, "index.html")).await;
+    let result = try_all_changes(browser).await;
     assert_eq!(result, json!({ "changes": 2, "differing": 2, "wrong": [] }));
 
     let text = browser.text_content("[role=status]").await;
@@ -85,17 +52,9 @@ pub async fn story_yields_although_its_conditions_hold(browser: &mut Browser) {
     assert_eq!(text, "In the original story: “The client pays.”");
 }
 
-async fn try_all_changes(browser: &Browser, folder: &Path, page: &str) -> Value {
-    browser.open(&file_url(folder, page)).await;
-    browser
-        .wait_for("document.documentElement.hasAttribute('data-ready')")
-        .await;
-    let script = format!(
-        "{}.then(arguments[0])",
-        include_str!("../changes.js").trim()
-    );
-    let result = browser.client.execute_async(&script, Vec::new()).await;
-    result.unwrap_or_else(|error| panic!("{page}: {error}"))
+/// Tries every switch and every combination of numbers on the open slide.
+pub async fn try_all_changes(browser: &Browser) -> Value {
+    browser.eval(include_str!("../changes.js").trim()).await
 }
 
 /// If a changed rule still says its old sentence, the list of steps also shows the warning.

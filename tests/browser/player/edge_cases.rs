@@ -3,8 +3,8 @@
 
 use crate::player::faults::choose_menu_item;
 use crate::player::runs::{
-    PICTURE_STATE, SEEK_TO_END, actor_element_script, click_actor, click_menu_item,
-    open_large_slide, open_slide, seek_to_end, select_tab,
+    PICTURE_STATE, SEEK_TO_END, actor_element_script, click_actor, click_menu_item, open_slide,
+    seek_to_end, select_tab,
 };
 use serde_json::json;
 use std::fs;
@@ -71,7 +71,7 @@ pub async fn texts_are_never_parsed_as_markup(browser: &mut Browser) {
     );
     let strange = "document.querySelectorAll(':is(.lit, #rule) :is(meta, script)').length";
     assert_eq!(browser.eval(strange).await, json!(0));
-    browser.sleep_in_page(300).await;
+    browser.wait_until_settled().await;
     browser.wait_for_slide(1).await;
     for page in ["present.html#1.html", "deck.html#1.html"] {
         browser.open("about:blank").await;
@@ -95,6 +95,9 @@ pub async fn texts_are_never_parsed_as_markup(browser: &mut Browser) {
         browser.wait_for_slide(1).await;
     }
 }
+
+/// Whether the page has begun to open another slide.
+const IS_TURNING: &str = "/leaving|slide/.test(document.documentElement.dataset.busy)";
 
 /// A key pressed on a figure only affects the figure, even if the figure is no longer a button
 /// afterwards. After a click on a tab, → still tells the story.
@@ -121,7 +124,7 @@ pub async fn key_on_an_actor_affects_only_that_actor(browser: &mut Browser) {
                 json!("client 1"),
                 "slide {state}"
             );
-            browser.sleep_in_page(200).await;
+            assert_eq!(browser.eval(IS_TURNING).await, false, "slide {state}");
             browser.wait_for_slide(state).await;
         }
     }
@@ -347,35 +350,14 @@ pub async fn page_stays_responsive_in_a_message_storm(browser: &mut Browser) {
 }
 
 /// A link only does what a reader could do on that slide, and the page says if the link contains
-/// more.
+/// more. `tests/player/compare.mjs` tries each kind of click without a browser.
 pub async fn links_cannot_contain_forbidden_clicks(browser: &mut Browser) {
     let refused = "This link includes actions that this slide does not allow. They were skipped.";
-    let (mut opening_state, mut opening) = (None, json!(null));
-    for (state, run, is_refused) in [
-        (5, "0/0k0.0k1", true),
-        (5, "0/0k2", true),
-        (5, "0/0r2", true),
-        (5, "0/0a0.400x0-2-0", true),
-        (5, "0/0d2-0", true),
-        (5, "0/0d0-0", false),
-        (23, "0/0k0", true),
-        (23, "0/0k2", false),
-        (23, "0/0d2-0", true),
-        (22, "0/0a0.1x0-2-0", false),
-    ] {
-        let open = async |fragment: &str| match state {
-            22 | 23 => open_large_slide(browser, state, fragment).await,
-            _ => open_slide(browser, state, fragment).await,
-        };
-        if opening_state.replace(state) != Some(state) {
-            open("").await;
-            opening = browser.eval(PICTURE_STATE).await;
-        }
-        open(&format!("#run={run}/5")).await;
-        let said = browser.text_content(".notice").await == refused;
-        assert_eq!(said, is_refused, "{state} {run}");
-        if is_refused && !run.contains('a') {
-            assert_eq!(browser.eval(PICTURE_STATE).await, opening, "{state} {run}");
-        }
+    open_slide(browser, 5, "").await;
+    let opening = browser.eval(PICTURE_STATE).await;
+    for (run, expected) in [("0d0-0", ""), ("0k0.0k1.0k2.0r2.0d2-0", refused)] {
+        browser.go_to_fragment(&format!("#run=0/{run}/5")).await;
+        assert_eq!(browser.text_content(".notice").await, expected);
     }
+    assert_eq!(browser.eval(PICTURE_STATE).await, opening);
 }

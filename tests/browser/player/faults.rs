@@ -173,9 +173,8 @@ pub async fn fault_menu_works_by_mouse_keyboard_and_touch(browser: &mut Browser)
         json!(["drop", "duplicate", "Close"])
     );
     let time = browser.eval(RUN_TIME_MS).await;
-    browser
-        .eval("new Promise((done) => setTimeout(() => done(true), 300))")
-        .await;
+    browser.wait_for_animation_frame().await;
+    browser.advance_clock(1_000).await;
     assert_eq!(browser.eval(RUN_TIME_MS).await, time, "the run waits");
     choose_menu_item(browser, "duplicate").await;
     seek_to_end(browser).await;

@@ -14,7 +14,6 @@ pub mod switches;
 pub mod values;
 
 in_engine! { chromium, CHROMIUM:
-    changes::no_change_makes_a_sentence_false,
     changes::story_yields_although_its_conditions_hold,
     changes::step_list_warns_about_a_changed_rule,
     changes::dare_offers_to_remove_only_lines,
@@ -52,7 +51,6 @@ in_engine! { chromium, CHROMIUM:
     rule_view::line_is_struck_out_in_the_view,
     rule_view::figure_has_a_step_for_each_role,
     rule_view::saved_links_lead_to_the_same_runs,
-    rule_view::no_rule_of_a_lesson_is_clipped,
     runs::every_interactive_slide_plays_and_resets,
     runs::status_texts_match_the_run,
     runs::every_ending_links_to_a_run,

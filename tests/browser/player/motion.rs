@@ -34,12 +34,11 @@ const PAUSE_SOON: &str = "(() => {
 const MESSAGE_POSITIONS: &str = "[...document.querySelectorAll('[data-message]')]\
     .map((message) => message.getAttribute('transform')).join()";
 
-/// Counts the animation frames and timers that the page requests in one second.
+/// Counts the animation frames and timers that the page requests in ten seconds, once it has
+/// settled.
 async fn count_timer_requests(browser: &Browser) -> Value {
-    // A click is saved to the address with a delay, so we wait for that first.
-    browser.sleep_in_page(500).await;
-    // The page also counts our own timer, so it starts counting after that.
-    let count = "new Promise((done) => { setTimeout(() => done(asked), 1000); asked = 0; })";
+    browser.wait_until_settled().await;
+    let count = "(asked = 0, fakeClock.advance(10000), asked)";
     browser.eval(count).await
 }
 
@@ -47,6 +46,7 @@ async fn count_timer_requests(browser: &Browser) -> Value {
 pub async fn idle_page_requests_no_timers(browser: &mut Browser) {
     for state in [5, 6] {
         open_slide(browser, state, "").await;
+        browser.advance_clock(0).await;
         browser.eval(INSTRUMENT_TIMERS).await;
         assert_eq!(
             count_timer_requests(browser).await,
@@ -89,6 +89,7 @@ async fn assert_run_pauses_while_hidden(browser: &Browser) {
         .switch_to_window(other)
         .await
         .expect("it is there");
+    // A hidden page cannot be asked anything, and a run that went on would need time to show it.
     tokio::time::sleep(Duration::from_secs(1)).await;
     browser
         .client
@@ -147,8 +148,6 @@ pub async fn reduced_motion_shows_arrows(browser: &mut Browser) {
     // This is one script, because on a busy machine the next step comes between two commands.
     let click_and_look = format!(
         "(async () => {{
-            // Messages are placed again when the font has loaded.
-            await document.fonts.ready;
             // It is set first, so that it ends before the next step even if the click is slow.
             const later = new Promise((done) => setTimeout(done, 500));
             {}.dispatchEvent(new MouseEvent('click', {{ bubbles: true }}));

@@ -4,12 +4,9 @@ use crate::pages::accessibility;
 use crate::pictures::shapes::open_at_beat;
 use crate::player::runs::select_tab;
 use serde_json::{Value, json};
-use std::collections::BTreeSet;
-use std::fs;
 use std::path::{Path, PathBuf};
-use support::browser::decks::{build_with_protocols, file_url, lesson_output_dir, list_lessons};
+use support::browser::decks::{build_with_protocols, file_url, lesson_output_dir};
 use support::browser::engine::Browser;
-use support::suite::quick_or_full;
 
 const STORE: &str = include_str!("../../kept/rules/content/protocols/store.protocol");
 const SCENES: &str = include_str!("../../kept/rules/content/scenes.toml");
@@ -163,56 +160,4 @@ pub async fn lanes_beside_the_rule_are_whole(browser: &mut Browser) {
             document.querySelector(it).getBoundingClientRect().right < left + part * width);
     })()";
     assert_eq!(browser.eval(are_in_view).await, json!([true, true]));
-}
-
-/// Each rule is asked for as the editor does, and each sentence of each story is shown. Of the
-/// slides of a deck that have as many rules, the quick suite opens only the first.
-pub async fn no_rule_of_a_lesson_is_clipped(browser: &mut Browser) {
-    let clipped = "(async () => {
-        const card = document.querySelector('#rule .rule');
-        if (!card || document.body.matches('.cover')) return [];
-        const clipped = [];
-        const check = (name) => {
-            const { bottom, right } = card.getBoundingClientRect();
-            if (card.scrollHeight > card.clientHeight + 1 || card.scrollWidth > card.clientWidth + 1
-                || bottom > innerHeight || right > innerWidth || !bottom) clipped.push(name);
-        };
-        const ask = (line) => dispatchEvent(new CustomEvent('showrule', { detail: line }));
-        for (const { dataset } of card.querySelectorAll('[data-source]')) {
-            ask(parseInt(dataset.source));
-            check(`line ${dataset.source}`);
-        }
-        const time = document.querySelector('[data-do=scrubber]');
-        for (let beat = 1; document.querySelector('.beats') && beat <= time.max; beat++) {
-            time.value = beat;
-            time.dispatchEvent(new Event('input'));
-            await new Promise(requestAnimationFrame);
-            check(`sentence ${beat}`);
-        }
-        return clipped;
-    })()";
-    browser.set_viewport(1280, 720).await;
-    let lessons = list_lessons().into_iter();
-    let lessons = lessons.map(|(name, _)| lesson_output_dir(&name, browser.needs_error_listener()));
-    let mut found = Vec::new();
-    for folder in lessons.chain([browser.shipped_deck_dir().to_path_buf()]) {
-        let mut files: Vec<_> = fs::read_dir(&folder)
-            .expect("it is built")
-            .flatten()
-            .collect();
-        files.sort_by_key(fs::DirEntry::path);
-        let mut seen = BTreeSet::new();
-        for file in files {
-            let html = fs::read_to_string(file.path()).unwrap_or_default();
-            let n_rules = html.matches("data-source=").count();
-            let has_rules = html.contains("<template id=\"rules\">");
-            if has_rules && quick_or_full(seen.insert(n_rules), true) {
-                open_page(browser, &folder, &file.file_name().to_string_lossy()).await;
-                browser.eval("document.fonts.ready.then(() => true)").await;
-                let names = browser.eval(clipped).await;
-                found.extend((names != json!([])).then(|| format!("{:?}: {names}", file.path())));
-            }
-        }
-    }
-    assert_eq!(found, [""; 0]);
 }

@@ -461,7 +461,7 @@ pub async fn random_clicks_leak_no_memory(browser: &mut Browser) {
 /// matter.
 async fn measure_heap_bytes(browser: &Browser) -> f64 {
     browser.eval("(location.hash = '#run=0//0', true)").await;
-    browser.sleep_in_page(500).await;
+    browser.wait_until_settled().await;
     browser
         .send_cdp_command("HeapProfiler.collectGarbage", json!({}))
         .await;
@@ -478,7 +478,15 @@ let number = 12345 + part;
 const below = (bound) => { number = (number * 1103515245 + 12345) % 2147483648; return Math.floor(number / 65536) % bound; };
 const values = (selector) => all(selector).map((element) => element.dataset.value);
 const picture = () => values('[data-value]').join() + all('[data-alive]').map((one) => one.dataset.alive);
-const wait = (ms) => new Promise((resolve) => setTimeout(resolve, ms));
+const settle = async () => {
+  do await new Promise(requestAnimationFrame);
+  while (document.documentElement.dataset.busy);
+};
+const go = async (hash) => {
+  history.replaceState(null, '', hash);
+  dispatchEvent(new HashChangeEvent('hashchange', { newURL: location.href }));
+  await settle();
+};
 (async () => {
   for (let round = 0; round < rounds; round++) {
     const targets = all('[data-actor][data-click]');
@@ -507,12 +515,10 @@ const wait = (ms) => new Promise((resolve) => setTimeout(resolve, ms));
         highest = next;
       }
       document.querySelector('[data-do=back]').click();
-      await wait(500);
+      await settle();
       const [here, hash] = [picture(), location.hash];
-      location.hash = '#run=0//0';
-      await wait(500);
-      location.hash = hash;
-      await wait(500);
+      await go('#run=0//0');
+      await go(hash);
       if (hash && picture() !== here) return `the link is another moment: ${hash}: ${here} is ${picture()}`;
     }
   }

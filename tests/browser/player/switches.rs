@@ -63,7 +63,7 @@ pub async fn line_can_be_struck_out_and_restored(browser: &mut Browser) {
     browser
         .wait_for("/[.0-9]+\\/\\d+\\/adopt_/.test(location.hash)")
         .await;
-    browser.sleep_in_page(400).await;
+    browser.wait_until_settled().await;
     let address = browser.eval("location.hash").await;
     let moment = browser.eval(STATUS).await;
 

@@ -53,11 +53,10 @@ pub async fn guess_stays_on_its_slide(browser: &mut Browser) {
         browser.press_keys(">").await;
         let is_shown = format!("document.querySelector('main').dataset.slide === '{slide}'");
         browser.wait_for(&is_shown).await;
+        // The page below sends its state as soon as the slide is ready.
+        browser.wait_until_settled().await;
         let frame = browser.find_element(".above.ready").await;
         frame.enter_frame().await.expect("the slide is in it");
-
-        // The page below sends its state as soon as the slide is ready.
-        browser.sleep_in_page(300).await;
         assert_eq!(browser.eval(chosen).await, json!(0), "slide {slide}");
 
         browser.click(".guess button").await;

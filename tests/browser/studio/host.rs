@@ -19,7 +19,7 @@ pub struct Website {
     /// How long each response takes.
     pub delay: Duration,
     /// A path whose requests wait for as long as it is set.
-    pub held: Option<&'static str>,
+    pub held: Option<String>,
 }
 
 pub struct Host {
@@ -72,7 +72,7 @@ impl Host {
 
         let delay = self.website().delay;
         thread::sleep(delay);
-        while self.website().held == Some(path.as_str()) {
+        while self.website().held.as_ref() == Some(&path) {
             thread::sleep(Duration::from_millis(20));
         }
 

@@ -130,7 +130,7 @@ pub async fn close_lesson(editor: Editor<'_>) {
 
 /// Opens the first lesson in the list.
 pub async fn open_listed_lesson(browser: &Browser) -> Editor<'_> {
-    browser.wait_for("document.body.ariaBusy === 'false'").await;
+    browser.wait_until_settled().await;
     browser.click("#lessons button").await;
     enter_editor(browser).await
 }
@@ -181,7 +181,7 @@ pub fn assert_contains(files: &Files, name: &str, text: &str) {
 
 /// Discards the browser's complaints about failed requests, which are expected offline.
 pub async fn discard_network_errors(browser: &mut Browser) {
-    let exceptions = browser.eval("window.observed?.errors ?? []").await;
+    let exceptions = browser.eval("window.errors ?? []").await;
     assert_eq!(exceptions, json!([]));
     browser.take_errors().await;
 }

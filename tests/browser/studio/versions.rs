@@ -86,7 +86,8 @@ pub async fn upgrades_from_the_released_studios(browser: &mut Browser) {
             .eval("(setTimeout(() => location.reload()), true)")
             .await;
         // The driver does not wait for this reload, and the buttons are there before their script.
-        browser.wait_for("document.body.ariaBusy === 'false'").await;
+        browser.wait_for("!!document.querySelector('#new')").await;
+        browser.wait_until_settled().await;
         browser.click("#new").await;
         wait_for_slide(browser, EXAMPLE_TITLE).await;
         wait_until_removed_from_cache(browser, "synod.wasm.xz").await;
@@ -99,9 +100,18 @@ pub async fn old_tab_keeps_its_scripts_and_its_lesson(browser: &mut Browser) {
     let host = open_old_studio(browser, FIRST_SERVICE).await;
     let old_tab = browser.client.window().await.expect("there is a window");
     host.website().files = studio_files();
+    host.website().held = Some(format!("{FOLDER}service.js"));
     let new_tab = open_tab(browser, &studio_url(&host, "?new")).await;
+    let note_change =
+        "navigator.serviceWorker.oncontrollerchange = () => window.changed = performance.now()";
+    browser.eval(&format!("({note_change}, true)")).await;
     browser.click("#new").await;
+    host.website().held = None;
     wait_for_slide(browser, EXAMPLE_TITLE).await;
+    // A request that meets the change of workers may never end.
+    let early = "performance.getEntriesByType('resource')
+        .filter((it) => it.startTime < changed).map((it) => it.name.split('/').pop())";
+    assert_eq!(browser.eval(early).await, json!(["main.js"]));
     wait_until_cached(browser).await;
     let id = browser.eval("location.hash.split(/[#/]/)[1]").await;
     click_in_editor(browser, "All lessons").await;
@@ -117,7 +127,7 @@ pub async fn old_tab_keeps_its_scripts_and_its_lesson(browser: &mut Browser) {
     }
 
     switch_to(browser, new_tab).await;
-    browser.wait_for("document.body.ariaBusy === 'false'").await;
+    browser.wait_until_settled().await;
     browser.click("#lessons button").await;
     wait_for_message(browser, "open in another tab").await;
     discard_network_errors(browser).await;
@@ -238,8 +248,8 @@ async fn click_in_editor(browser: &Browser, name: &str) {
 
 /// Opens the first lesson in the list, without entering the editor's frame.
 async fn open_first_lesson(browser: &Browser) {
-    let is_listed = "!document.body.className && document.body.ariaBusy === 'false'";
-    browser.wait_for(is_listed).await;
+    browser.wait_for("!document.body.className").await;
+    browser.wait_until_settled().await;
     let click = format!("({}.click(), true)", query("#lessons button"));
     browser.wait_for(&click).await;
     wait_for_slide(browser, EXAMPLE_TITLE).await;

@@ -315,7 +315,11 @@ pub async fn talk_ignores_messages_from_other_pages(browser: &mut Browser) {
         browser
             .wait_for("!!document.documentElement.dataset.window")
             .await;
-        browser.sleep_in_page(700).await;
+        // The stranger sends its commands in turns, and this listener comes after ours.
+        let hear_all = "new Promise((done) => { let count = 0;
+            addEventListener('message', ({ source }) => source === opener && ++count > 8 && done(true));
+        })";
+        browser.eval(hear_all).await;
         let shown = "document.documentElement.dataset.window === 'audience' ? \
             location.hash.slice(1) : document.querySelector('#place').textContent";
         // A presenter's window shows the first slide once it has given up on an audience.
@@ -741,9 +745,6 @@ pub async fn unpacked_archive_plays_offline(browser: &mut Browser) {
     let deck = folder.path().join("paxos-one-step-at-a-time");
     assert!(deck.join("HOW-TO-OPEN.txt").is_file());
     browser.open(&file_url(&deck, "index.html")).await;
-    browser
-        .wait_for("document.documentElement.hasAttribute('data-ready')")
-        .await;
     browser.click("nav a[rel=next]").await;
     browser.wait_for_slide(1).await;
     click_actor(browser, "client 1").await;

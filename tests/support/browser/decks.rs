@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
-use std::sync::{Mutex, OnceLock};
+use std::sync::{Arc, Mutex, OnceLock};
 use synod::page::csp;
 use synod::page::embed;
 
@@ -106,14 +106,17 @@ pub fn list_lessons() -> Vec<(String, PathBuf)> {
 
 /// Returns the output folder of a lesson, which is built once for all tests.
 pub fn lesson_output_dir(name: &str, with_error_listener: bool) -> PathBuf {
-    static FOLDERS: Mutex<BTreeMap<String, PathBuf>> = Mutex::new(BTreeMap::new());
+    static FOLDERS: Mutex<BTreeMap<String, Arc<OnceLock<PathBuf>>>> = Mutex::new(BTreeMap::new());
     let folder = if with_error_listener {
         "listening"
     } else {
         "lessons"
     };
     let built = format!("{folder}-{name}");
-    let mut folders = FOLDERS.lock().expect("every lesson can be built");
+    // Whoever needs another lesson does not wait for this one.
+    let mut folders = FOLDERS.lock().expect("nothing panics here");
+    let folder = Arc::clone(folders.entry(built.clone()).or_default());
+    drop(folders);
     let build = || {
         build_for_engine(
             &repository_root().join("lessons").join(name),
@@ -121,7 +124,7 @@ pub fn lesson_output_dir(name: &str, with_error_listener: bool) -> PathBuf {
             with_error_listener,
         )
     };
-    folders.entry(built.clone()).or_insert_with(build).clone()
+    folder.get_or_init(build).clone()
 }
 
 /// Returns the folder of all lessons and their front page, which is built once for all tests.

@@ -22,24 +22,12 @@ pub const CODE: &str = ".code .cm-content";
 pub const SLIDE: &str =
     "document.querySelector('.frames:not(.stale) iframe:not(.loading)')?.contentDocument";
 
-/// Counts the requests under way, and collects errors for engines that keep their console private.
-const OBSERVE: &str = "window.observed ??= (() => {
-    const observed = { nRequests: 0, errors: [] };
-    const { fetch } = window;
-    window.fetch = (...all) => {
-        observed.nRequests += 1;
-        return fetch(...all).finally(() => observed.nRequests -= 1);
-    };
-    addEventListener('error', ({ message }) => observed.errors.push(message));
-    addEventListener('unhandledrejection', ({ reason }) => observed.errors.push(`${reason}`));
-    return observed;
-})()";
-
-/// One request often leads to the next, so it looks twice.
-const IS_IDLE: &str = "((isIdle) => isIdle() &&
-    new Promise((done) => setTimeout(() => done(isIdle()), 25)))(() =>
-    !observed.nRequests && !document.querySelector('.frames .loading') &&
-    document.querySelector('.saved').textContent !== 'Saving…')";
+/// Collects errors, for engines that keep their console private.
+const COLLECT_ERRORS: &str = "window.errors ??= ((errors) => {
+    addEventListener('error', ({ message }) => errors.push(message));
+    addEventListener('unhandledrejection', ({ reason }) => errors.push(`${reason}`));
+    return errors;
+})([])";
 
 /// A function that finds a control by the beginning of its name. A whole name is preferred.
 const FIND_CONTROL: &str = "(name) => {
@@ -89,7 +77,7 @@ impl<'a> Editor<'a> {
     pub async fn attach(browser: &'a Browser) -> Editor<'a> {
         let is_ready = format!("!!{SLIDE}?.querySelector('main')");
         browser.wait_for(&is_ready).await;
-        browser.eval(&format!("({OBSERVE}, true)")).await;
+        browser.eval(&format!("({COLLECT_ERRORS}, true)")).await;
         Editor(browser)
     }
 
@@ -115,13 +103,13 @@ impl Editor<'_> {
     pub async fn reload(&self) {
         self.assert_no_exceptions().await;
         self.client.refresh().await.expect("a page can be reloaded");
-        self.wait_for("!window.observed").await;
+        self.wait_for("!window.errors").await;
         Editor::attach(self.0).await;
     }
 
     /// Makes the server seem slow: no request reaches it until [`Editor::release_requests`].
     pub async fn hold_requests(&self) {
-        self.wait_until_idle().await;
+        self.wait_until_settled().await;
         let hold = "((send, held) => void (window.fetch = (...all) => held.then(() => send(...all))))\
             (window.fetch, new Promise((resolve) => window.release = resolve))";
         self.eval(hold).await;
@@ -132,7 +120,7 @@ impl Editor<'_> {
     }
 
     pub async fn assert_no_exceptions(&self) {
-        assert_eq!(self.eval("observed.errors").await, json!([]));
+        assert_eq!(self.eval("errors").await, json!([]));
     }
 
     /// Types without a pause. `\n` is Enter, and `\t` is Tab.
@@ -168,19 +156,19 @@ impl Editor<'_> {
 
     /// Clicks the button, tab, menu item, checkbox or field whose name begins like this.
     pub async fn click_control(&self, name: &str) {
-        self.wait_until_idle().await;
+        self.wait_until_settled().await;
         self.click_at_once(&control(name)).await;
     }
 
     /// Clicks an element of the editor's own page.
     pub async fn click_on(&self, selector: &str) {
-        self.wait_until_idle().await;
+        self.wait_until_settled().await;
         self.click_at_once(&query(selector)).await;
     }
 
     /// Clicks where an element of the slide is.
     pub async fn click_on_slide(&self, selector: &str) {
-        self.wait_until_idle().await;
+        self.wait_until_settled().await;
         self.click_at_once(&query_slide(selector)).await;
     }
 
@@ -220,7 +208,7 @@ impl Editor<'_> {
     /// Clicks a field, and puts the cursor at its end.
     pub async fn focus_end(&self, field: &str) {
         // A long text reaches beyond its box, which scrolls.
-        self.wait_until_idle().await;
+        self.wait_until_settled().await;
         self.click_at_once(&format!("{}?.parentElement", query(field)))
             .await;
         self.wait_for_focus(field).await;
@@ -265,15 +253,11 @@ impl Editor<'_> {
         assert_eq!(is_left_to_browser, false, "the editor ignores the {kind}");
     }
 
-    /// Waits until nothing is being saved or loaded. There may still be drafts.
-    pub async fn wait_until_idle(&self) {
-        self.wait_for(IS_IDLE).await;
-    }
-
     /// Waits until the files have everything that was typed.
     pub async fn wait_until_saved(&self) {
         let is_saved = format!("{}.textContent === 'Saved'", query(".saved"));
-        self.wait_for(&format!("{is_saved} && {IS_IDLE}")).await;
+        self.wait_for(&is_saved).await;
+        self.wait_until_settled().await;
     }
 
     /// Waits until some element of the editor's own page contains a text.

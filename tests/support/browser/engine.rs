@@ -31,6 +31,14 @@ pub const TIMEOUT: Duration = Duration::from_secs(240);
 const POLL_MIN: Duration = Duration::from_millis(20);
 const POLL_MAX: Duration = Duration::from_millis(100);
 
+/// Whether the page and its fonts have loaded, which also means that its scripts have started.
+const HAS_LOADED: &str = "document.readyState === 'complete' && document.fonts.status === 'loaded'";
+
+/// A script for a promise that the page has settled, as `web/busy.js` defines it. A page draws in the
+/// frame after a change, so it looks again then.
+const IS_SETTLED: &str = "((isIdle) => isIdle() && (document.hidden ||
+    new Promise(requestAnimationFrame).then(isIdle)))(() => !document.documentElement.dataset.busy)";
+
 /// A browser engine and how to start it.
 pub struct Engine {
     pub name: &'static str,
@@ -254,7 +262,24 @@ impl Browser {
             .goto(url)
             .await
             .unwrap_or_else(|error| panic!("{url}: {error}"));
-        self.wait_for("document.readyState === 'complete'").await;
+        self.wait_for(HAS_LOADED).await;
+    }
+
+    /// Waits until the page has nothing left to do: no run plays, no slide loads, and nothing is
+    /// being saved. After that, a test can also be sure that something has not happened.
+    pub async fn wait_until_settled(&self) {
+        self.wait_for(&format!("{HAS_LOADED} && {IS_SETTLED}"))
+            .await;
+    }
+
+    /// Changes the fragment of the address. Unlike a link, this also reaches the page if that has
+    /// just written the same one, and the page has reacted when it returns.
+    pub async fn go_to_fragment(&self, fragment: &str) {
+        let script = format!(
+            "(history.replaceState(history.state, '', '{fragment}'),
+              dispatchEvent(new HashChangeEvent('hashchange', {{ newURL: location.href }})))"
+        );
+        self.eval(&script).await;
     }
 
     /// Evaluates a JavaScript expression and returns its value. The page's content security policy
@@ -284,7 +309,8 @@ impl Browser {
             }
             if start.elapsed() >= wait_timeout() {
                 let address = self.client.current_url().await.map(String::from);
-                let script = "return document.body.innerText.slice(0, 2000);";
+                let script = "return [{ ...document.documentElement.dataset }, \
+                    document.body.innerText.slice(0, 2000)];";
                 let shown = self.client.execute(script, Vec::new()).await;
                 panic!("{condition} at {address:?}: {result:?}\nThe page shows: {shown:?}");
             }
@@ -297,12 +323,12 @@ impl Browser {
     /// a frame above another page; then the URL is reloaded, which opens the slide itself.
     pub async fn wait_for_slide(&self, state: u32) {
         let is_there = format!("document.querySelector('main[data-slide=\"{state}\"]')");
-        let ready = "document.documentElement.hasAttribute('data-ready')";
         let is_below = "document.documentElement.hasAttribute('data-stays')";
-        self.wait_for(&format!("!!{is_there} && {ready}")).await;
+        self.wait_for(&format!("!!{is_there} && {HAS_LOADED}"))
+            .await;
         if self.eval(is_below).await == json!(true) {
             self.client.refresh().await.expect("a page can be reloaded");
-            self.wait_for(&format!("!!{is_there} && {ready} && !{is_below}"))
+            self.wait_for(&format!("!!{is_there} && {HAS_LOADED} && !{is_below}"))
                 .await;
         }
     }
@@ -410,17 +436,8 @@ impl Browser {
         answer.as_array().cloned().unwrap_or_default()
     }
 
-    /// Sleeps on a timer in the page. The page's own timers that are due by then have run, however
-    /// busy the machine is.
-    pub async fn sleep_in_page(&self, ms: u32) {
-        self.eval(&format!(
-            "new Promise((done) => setTimeout(() => done(true), {ms}))"
-        ))
-        .await;
-    }
-
     /// Waits for the next animation frame.
-    async fn wait_for_animation_frame(&self) {
+    pub async fn wait_for_animation_frame(&self) {
         let next = "new Promise((done) => requestAnimationFrame(() => done(true)))";
         self.eval(next).await;
     }
