@@ -3,7 +3,7 @@
 /// Returns the first value in the quick suite and the second in the full one.
 pub fn quick_or_full<T>(quick: T, full: T) -> T {
     match std::env::var("SYNOD_TESTS").as_deref() {
-        Err(_) => quick,
+        Err(_) | Ok("") => quick,
         Ok("full") => full,
         Ok(other) => panic!("`SYNOD_TESTS` is `{other}`, but only `full` has a meaning"),
     }
