@@ -1096,8 +1096,13 @@ fn tlc_reads_what_export_writes() {
         folder.path(),
         &["export", "primary", "--tla", "tla", "--content", &content],
     );
-    for (config, states) in [("primary-1.cfg", 226), ("primary-2.cfg", 510)] {
+    let program = shipped_protocol("primary");
+    for (config, case) in [
+        ("primary-1.cfg", without_faults(&[2, 1, 3], &[])),
+        ("primary-2.cfg", without_faults(&[3, 1, 2], &[])),
+    ] {
         let verdict = run_tlc(&folder.path().join("tla"), config, "primary.tla");
-        assert_eq!(verdict, Verdict::Holds(states));
+        assert!(matches!(verdict, Verdict::Holds(_)), "{verdict:?}");
+        assert_eq!(verdict, case.our_verdict(&program));
     }
 }
