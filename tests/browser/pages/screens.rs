@@ -25,11 +25,11 @@ const WINDOWS: [(u32, u32); 22] = [
     (720, 800),
     (320, 256),
     // Phones in both orientations.
+    (667, 375),
     (360, 640),
     (375, 667),
     (390, 664),
     (390, 844),
-    (667, 375),
     (844, 390),
     // Other tablets, and laptops zoomed to 150, 200 and 300 %.
     (820, 1180),
@@ -233,7 +233,7 @@ pub async fn sentence_and_picture_are_visible_in_every_window(browser: &mut Brow
                 .open(&file_url(&folder, &page_file_name(state)))
                 .await;
             browser.wait_for_slide(state).await;
-            for (width, height) in quick_or_full(&WINDOWS[..4], &WINDOWS) {
+            for (width, height) in quick_or_full(&WINDOWS[..5], &WINDOWS) {
                 browser.set_viewport(*width, *height).await;
                 for beat in 0..=*beats {
                     if *beats > 0 {

@@ -322,7 +322,7 @@ export class Stage {
       figure.element.dataset.end = turn?.who.includes(me) ? turn.words[0] : "";
       const own = recent.filter((event) => event.me === me);
       const acts = offered[me.id] ?? [];
-      figure.element.classList.toggle("lead", me === lead);
+      figure.element.classList.toggle("suggested", me === lead);
       const isHidden = !!knower && me !== knower;
       const blamed = blame?.who.includes(me)
         ? blame.read.filter(([actor]) => actor === me).map(([, register]) => register) : undefined;
