@@ -173,11 +173,9 @@ pub async fn disabled_navigation_is_refused(browser: &mut Browser) {
     }
 }
 
-/// Without scripts, everything can still be read, and the links still work. Where the links of all
-/// slides lead is tested without a browser.
+/// Without scripts, everything can still be read, and the links still work.
 pub async fn deck_works_without_scripts(browser: &mut Browser) {
     let rows = shipped_slide_rows();
-    let rows = &rows[..quick_or_full(6, rows.len())];
     let displayed = async |selector: &str| {
         let element = browser.find_element(selector).await;
         element.is_displayed().await.expect("it can be asked")
