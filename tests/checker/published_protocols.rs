@@ -226,7 +226,7 @@ fn published_decks_are_short_and_show_why_each_rule_is_needed() {
             }
         }
         for scene in read_clean_content(name, &deck).scenes {
-            let play = scene.play.expect("every scene is played");
+            let play = scene.play().expect("every scene is played");
             if !play.without.is_empty() {
                 let verdict = play.story.verdict.as_ref();
                 let is_broken = verdict.is_some_and(|verdict| !verdict.is_goal);
@@ -236,7 +236,7 @@ fn published_decks_are_short_and_show_why_each_rule_is_needed() {
                     play.without
                 );
             }
-            shown.extend(play.without.into_iter().chain(play.with));
+            shown.extend(play.without.iter().chain(&play.with).cloned());
         }
         assert_eq!(shown, labels, "{name} has a scene for each labelled line");
     }

@@ -361,7 +361,7 @@ fn without_the_own_term_line_a_scene_finds_figure_8() {
     let more = "without = [\"own-term\"]\nfind = \"leader_completeness\"\n";
     let (content, messages) = read_figure_8_deck(CRASH, more, 1_000_000);
     assert_eq!(messages, "");
-    let play = content.scenes[0].play.as_ref().expect("it plays");
+    let play = content.scenes[0].play().expect("it plays");
     let said = play
         .story
         .events()
@@ -396,7 +396,7 @@ fn without_the_own_term_line_figure_8_is_the_shortest_run() {
     for (crash, steps) in [("", 18), (CRASH, 19)] {
         let (content, messages) = read_figure_8_deck(crash, "without = [\"own-term\"]\n", 1);
         assert_eq!(messages, "");
-        let play = content.scenes[0].play.as_ref().expect("it plays");
+        let play = content.scenes[0].play().expect("it plays");
         let moves = search_from_opening(play, &play.program)
             .counterexample
             .expect("it breaks")
@@ -446,7 +446,7 @@ fn with_the_own_term_line_nothing_breaks_behind_figure_8() {
     for crash in ["", CRASH] {
         let (content, messages) = read_figure_8_deck(crash, "", 1);
         assert_eq!(messages, "");
-        let play = content.scenes[0].play.as_ref().expect("it plays");
+        let play = content.scenes[0].play().expect("it plays");
         let report = search_from_opening(play, &play.program);
         assert!(
             report.complete && report.counterexample.is_none(),

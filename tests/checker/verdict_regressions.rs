@@ -753,8 +753,8 @@ fn read_and_search(protocol: &str, scenes: &str) -> (Content, String) {
 }
 
 fn first_scene_outcomes(content: &Content) -> Vec<&str> {
-    let play = content.scenes[0].play.as_ref().expect("it plays");
-    play.findings.outcomes.keys().map(String::as_str).collect()
+    let run = content.scenes[0].run.as_ref().expect("it plays");
+    run.findings.outcomes.keys().map(String::as_str).collect()
 }
 
 #[test]
@@ -846,8 +846,7 @@ goal some_got
     let (content, messages) = read_and_search(text, &scene);
     assert_eq!(messages, "");
     let waiting = content.scenes[0]
-        .play
-        .as_ref()
+        .play()
         .expect("it plays")
         .opening
         .actors
@@ -873,8 +872,7 @@ fn a_scene_that_lacks_a_line_reaches_goals() {
     assert_eq!(messages, "");
     assert!(
         !content.scenes[0]
-            .play
-            .as_ref()
+            .play()
             .expect("it plays")
             .story
             .beats
@@ -910,7 +908,7 @@ fn a_scene_finds_what_goes_wrong_without_a_line() {
     ] {
         let (content, messages) = search_paxos_without(line, faults);
         assert_eq!(messages, "", "{line}");
-        let play = content.scenes[0].play.as_ref().expect("it plays");
+        let play = content.scenes[0].play().expect("it plays");
         assert!(!play.story.beats.is_empty(), "{line}");
         let broken = play
             .program
@@ -945,9 +943,9 @@ fn cached_runs_never_refer_to_a_removed_seed() {
         .insert("scenes.toml".to_string(), scene("[1]").into_bytes());
     let again = site::load_content(&deck, &mut |_| ControlFlow::Continue(()), &mut found);
     assert!(found.is_empty(), "{}", report::render(&found));
-    let play = again.scenes[0].play.as_ref().expect("it plays");
-    assert_eq!(play.findings.endings.len(), 2);
-    for run in play.findings.endings.values() {
+    let findings = &again.scenes[0].run.as_ref().expect("it plays").findings;
+    assert_eq!(findings.endings.len(), 2);
+    for run in findings.endings.values() {
         assert!(run.starts_with("0/"), "there is one seed: {run}");
     }
 }

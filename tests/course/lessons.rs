@@ -15,6 +15,7 @@ use synod::page::series::Series;
 use synod::protocol::ablation::without_labelled_lines;
 use synod::protocol::claim::ClaimKind;
 use synod::scene::play::Play;
+use synod::scene::run::Run;
 use synod::simulation::claims;
 use synod::site::content::Content;
 use synod::site::{self, BuildOptions, Inputs};
@@ -148,7 +149,7 @@ fn every_story_lists_its_changes() {
             assert!(
                 find_outdated_sentences(&scene).is_empty(),
                 "{name}: run `synod tell --accept {}`",
-                scene.name
+                scene.parsed.name
             );
         }
     }
@@ -172,12 +173,12 @@ fn most_sentences_show_something() {
     for (name, folder) in lesson_folders() {
         let (mut n_still, mut n_sentences) = (0, 0);
         for scene in read_clean_content(&name, &read_deck(&folder)).scenes {
-            let still = scene.play.as_ref().map(find_still_sentences);
+            let still = scene.play().map(find_still_sentences);
             let still = still.unwrap_or_default();
             assert!(
                 !still.windows(3).any(|it| it == [true; 3]),
                 "{name}: nothing happens during three sentences in a row of {}",
-                scene.name
+                scene.parsed.name
             );
             if let [_, middle @ .., _] = &still[..] {
                 n_still += middle.iter().filter(|it| **it).count();
@@ -197,8 +198,12 @@ fn stories_open_at_their_beginning_and_fit_two_lines() {
     let lessons = deck_folders();
     for (name, folder) in lessons {
         for scene in read_clean_content(&name, &read_deck(&folder)).scenes {
-            assert_eq!(scene.options.preview, None, "{name}: {}", scene.name);
-            for sentence in scene.play.iter().flat_map(|it| it.sentences.values()) {
+            assert_eq!(
+                scene.picture.options.preview, None,
+                "{name}: {}",
+                scene.parsed.name
+            );
+            for sentence in scene.run.iter().flat_map(|it| it.texts.sentences.values()) {
                 let size = largest_fitting_sentence_size([&sentence.tree.0[..]].into_iter());
                 assert!(size >= 30, "{name}: {}", sentence.text);
             }
@@ -215,8 +220,8 @@ fn to_pick_the_last_answer_does_not_help() {
     let (mut n_last, mut n_guesses, mut chances) = (0, 0, 0);
     for (name, folder) in lessons {
         let scenes = read_clean_content(&name, &read_deck(&folder)).scenes;
-        let plays = scenes.iter().filter_map(|scene| scene.play.as_ref());
-        for (last, others) in plays.filter_map(|play| play.answers.split_last()) {
+        let runs = scenes.iter().flat_map(|scene| &scene.run);
+        for (last, others) in runs.filter_map(|run| run.answers.split_last()) {
             chances += 100 / (others.len() + 1);
             n_guesses += 1;
             n_last += usize::from(last.is_right == Some(true));
@@ -234,15 +239,16 @@ fn to_pick_the_last_answer_does_not_help() {
 fn the_rules_in_one_seat_are_sufficient_and_necessary() {
     let folder = &lesson_folders()["one-seat"];
     let content = read_clean_content("one-seat", &read_deck(folder));
-    let scene = content.scenes.iter().find(|scene| scene.name == "promise");
-    let play = scene
-        .and_then(|scene| scene.play.as_ref())
-        .expect("it plays");
-    let dare = play.findings.dare.as_ref().expect("readers are dared");
+    let scene = content
+        .scenes
+        .iter()
+        .find(|scene| scene.parsed.name == "promise");
+    let run = scene.and_then(|it| it.run.as_ref()).expect("it plays");
+    let dare = run.findings.dare.as_ref().expect("readers are dared");
     assert!(dare.complete && dare.run.is_none(), "{dare:?}");
     for part in ["promise", "help", "highest"] {
-        let is_it = |variant: &&Play| variant.variant_label.as_deref() == Some(part);
-        let variant = play
+        let is_it = |variant: &&Run| variant.play.variant_label.as_deref() == Some(part);
+        let variant = run
             .switch_variants
             .iter()
             .find(is_it)
@@ -257,10 +263,7 @@ fn the_rules_in_one_seat_are_sufficient_and_necessary() {
 fn every_story_found_by_a_search_ends_at_its_verdict() {
     for (name, folder) in lesson_folders() {
         let content = read_clean_content(&name, &read_deck(&folder));
-        let plays = content
-            .scenes
-            .iter()
-            .filter_map(|scene| scene.play.as_ref());
+        let plays = content.scenes.iter().filter_map(|scene| scene.play());
         let mut n_plays = 0;
         for play in plays {
             n_plays += 1;

@@ -11,6 +11,7 @@ use synod::protocol::format;
 use synod::run::link;
 use synod::scene::Scene;
 use synod::scene::play::Play;
+use synod::scene::run::Run;
 use synod::simulation::claims;
 use synod::simulation::fault::Fault;
 use synod::simulation::timeline::{self, Click, ClickAction, Timeline, Until};
@@ -25,13 +26,13 @@ fn read_scenes(folder: &str) -> Vec<Scene> {
     .scenes
 }
 
-/// Returns the playable part of the scene on a slide.
-fn find_play_of_slide<'s>(scenes: impl IntoIterator<Item = &'s Scene>, slide: u32) -> &'s Play {
-    let shows = |scene: &&Scene| scene.slides.iter().any(|shown| shown.value == slide);
+/// Returns the run of the scene on a slide.
+fn find_run_of_slide<'s>(scenes: impl IntoIterator<Item = &'s Scene>, slide: u32) -> &'s Run {
+    let shows = |scene: &&Scene| scene.parsed.slides.iter().any(|shown| shown.value == slide);
     scenes
         .into_iter()
         .find(shows)
-        .and_then(|scene| scene.play.as_ref())
+        .and_then(|scene| scene.run.as_ref())
         .expect("the slide plays")
 }
 
@@ -114,7 +115,7 @@ fn whenever_a_leader_of_raft_crashes_there_is_another_one() {
     let scenes = read_scenes("lessons/raft");
     let asks = link::decode_run("0/0a0").expect("it is a link").1;
     for (slide, first, from) in [(12, asks.as_slice(), 1_200), (2, &[][..], 7_000)] {
-        let play = find_play_of_slide(&scenes, slide);
+        let play = &find_run_of_slide(&scenes, slide).play;
         for at in (0..21).map(|nth| from + 200 * nth) {
             let end = play_with_leader_crashes(play, first, "leader", &[at]);
             let states = register_values(play, &end.world, "server", "state");
@@ -136,7 +137,7 @@ fn whenever_a_leader_of_raft_crashes_there_is_another_one() {
 #[test]
 fn raft_commits_what_it_had_committed_after_all_have_crashed() {
     let scenes = read_scenes("lessons/raft");
-    let play = find_play_of_slide(&scenes, 12);
+    let play = &find_run_of_slide(&scenes, 12).play;
     let end = play_link(
         play,
         "0/0a0.500a0.6000k1.6000k2.6000k3.7000r1.7000r2.7000r3",
@@ -151,14 +152,14 @@ fn raft_commits_what_it_had_committed_after_all_have_crashed() {
 #[test]
 fn protocols_make_progress_once_a_majority_has_restarted() {
     let paxos = reference_runs::large_scenes();
-    let play = find_play_of_slide(paxos.values(), 23);
+    let play = &find_run_of_slide(paxos.values(), 23).play;
     let end = play_link(play, "0/0k5.0k6.100a0.18000r5.18000r6");
     assert_eq!(
         register_values(play, &end.world, "learner", "request"),
         ["add_10", "add_10", "add_10"]
     );
     let commit = read_scenes("lessons/two-phase-commit");
-    let play = find_play_of_slide(&commit, 12);
+    let play = &find_run_of_slide(&commit, 12).play;
     let end = play_link(play, "0/100k4.100k5.60000r4");
     let decisions = register_values(play, &end.world, "participant", "decision");
     assert!(
@@ -166,7 +167,7 @@ fn protocols_make_progress_once_a_majority_has_restarted() {
         "{decisions:?}"
     );
     let log = read_scenes("lessons/replicated-log");
-    let play = find_play_of_slide(&log, 12);
+    let play = &find_run_of_slide(&log, 12).play;
     let end = play_with_leader_crashes(play, &[], "leading", &[5_000, 25_000, 45_000, 65_000]);
     let states = register_values(play, &end.world, "server", "state");
     assert!(states.contains(&"leading".to_string()), "{states:?}");
@@ -178,7 +179,7 @@ fn a_run_that_only_a_limit_ends_says_so() {
         b"[scene.few]\nprotocol = \"paxos\"\ndrive = \"auto\"\nfaults = [\"kill\", \"restart\"]\n\
           cast = { client = 2, proposer = 3, acceptor = 3, learner = 3 }\nlimits = { tries = 3 }\n",
     );
-    let play = scenes["few"].play.as_ref().expect("it plays");
+    let play = scenes["few"].play().expect("it plays");
     let said = |link| describe::describe_reached_limit(play, 0, &play_link(play, link));
     let expected = "This run has used up its 3 tries. In a real cluster there would be more.";
     assert_eq!(
@@ -199,11 +200,10 @@ fn acceptors_that_have_not_voted_break_no_claim_about_votes() {
     let table = "state,title,subtitle\n22,A,\n23,B,\n";
     deck.content.files.insert("slides.tsv".into(), table.into());
     let scenes = read_clean_content("a deck with many actors", &deck).scenes;
-    let play = find_play_of_slide(&scenes, 23);
+    let variants = find_run_of_slide(&scenes, 23).switch_variants.iter();
     let lacks = |it: &&Play| it.variant_label.as_deref() == Some("keep-vote");
-    let struck = play
-        .switch_variants
-        .iter()
+    let struck = variants
+        .map(|it| &it.play)
         .find(lacks)
         .expect("readers may strike it out");
     let verdict = struck
@@ -237,7 +237,7 @@ fn a_raft_leader_with_a_full_log_does_not_answer_reads_at_once() {
 fn nobody_is_called_blocked_while_the_decision_is_on_its_way() {
     let scenes = read_scenes("lessons/two-phase-commit");
     for (slide, link) in [(4, "0/0a0.1k0"), (4, "0/0k0.0k1.0k2")] {
-        let play = find_play_of_slide(&scenes, slide);
+        let play = &find_run_of_slide(&scenes, slide).play;
         let mut world = play.opening.clone();
         let mut said = Vec::new();
         for event in &play_link(play, link).events {

@@ -143,11 +143,7 @@ fn most_claims_of_the_lessons_are_among_the_suggestions() {
     for (name, folder) in decks {
         let content = read_clean_content(&name, &read_deck(&folder));
         let mut known = BTreeSet::new();
-        for play in content
-            .scenes
-            .iter()
-            .filter_map(|scene| scene.play.as_ref())
-        {
+        for play in content.scenes.iter().filter_map(|scene| scene.play()) {
             let worlds = sample_worlds(play);
             for (kind, text, claim, purpose) in list_authored_claims(play) {
                 if known.contains(&text) {

@@ -124,7 +124,7 @@ fn parse_test_scene(extra_toml: &str) -> Play {
         reference_runs::parse_scenes("en", &[("choices", CHOICES.into())], scene.as_bytes());
     scenes
         .remove("a")
-        .and_then(|scene| scene.play)
+        .and_then(|it| Some(it.run?.play))
         .expect("it plays")
 }
 
@@ -190,9 +190,10 @@ fn a_story_says_what_is_chosen() {
         { say = \"Help.\", do = \"node 1: help node 3\", until = \"node 3 gets job\" },\n]\n";
     let with_story = parse_test_scene(&format!("story = {story}"));
     assert!(
-        transcript::format_transcript(&with_story).contains("- Node 1 helps node 3."),
+        transcript::format_transcript(&with_story.clone().into())
+            .contains("- Node 1 helps node 3."),
         "{}",
-        transcript::format_transcript(&with_story)
+        transcript::format_transcript(&with_story.clone().into())
     );
     let demo = "[\"node 1: cast yes\", \"node 1: propose 2\", \"node 1: help node 3\"]";
     let draft = transcript::draft_story_toml(&parse_test_scene(&format!("demo = {demo}\n")));

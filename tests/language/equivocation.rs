@@ -61,7 +61,7 @@ fn parse_test_scene(extra_toml: &str) -> Play {
         reference_runs::parse_scenes("en", &[("generals", GENERALS.into())], scene.as_bytes());
     scenes
         .remove("a")
-        .and_then(|scene| scene.play)
+        .and_then(|it| Some(it.run?.play))
         .expect("it plays")
 }
 
@@ -94,7 +94,7 @@ fn readers_and_stories_choose_who_is_told_what() {
         "Lieutenant 2 hears: retreat.",
     ]
     .into();
-    let read = transcript::format_transcript(&with_story);
+    let read = transcript::format_transcript(&with_story.clone().into());
     assert!(heard.iter().all(|heard| read.contains(heard)), "{read}");
     let draft = transcript::draft_story_toml(&with_story);
     assert!(

@@ -81,7 +81,7 @@ fn parse_test_scene(extra_toml: &str) -> Play {
     );
     scenes
         .remove("a")
-        .and_then(|scene| scene.play)
+        .and_then(|it| Some(it.run?.play))
         .expect("it plays")
 }
 
@@ -136,7 +136,7 @@ fn scenes_and_stories_set_initial_values() {
          { say = \"They abort.\", do = \"coordinator 1\", \
          until = \"all p in participants: p.decision = abort\" }]\n",
     );
-    let read = transcript::format_transcript(&with_story);
+    let read = transcript::format_transcript(&with_story.clone().into());
     assert!(read.contains("- Participant 2: vote no."), "{read}");
     let draft = transcript::draft_story_toml(&parse_test_scene(
         "demo = [\"participant 2: vote no\", \"coordinator 1\"]\n",

@@ -578,7 +578,7 @@ fn a_template_without_a_content_security_policy_gets_a_warning() {
 #[test]
 fn a_link_may_ask_for_what_a_reader_could_click() {
     let scenes = support::reference_runs::large_scenes();
-    let play = scenes["automatic"].play.as_ref().expect("it plays");
+    let play = scenes["automatic"].play().expect("it plays");
     for (run, expected) in [
         ("0/0a0.400a1.2000k4.2600r4", true),
         ("0/0k0", false),

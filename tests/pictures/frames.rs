@@ -3,7 +3,7 @@
 use crate::course::lessons::{deck_folders, read_clean_content};
 use crate::pages::markup::read_deck;
 use synod::draw::bounds::room_for_frames;
-use synod::draw::layout::arrange_scene;
+use synod::draw::layout::arrange_picture;
 use synod::draw::place::frame::place_frame;
 use synod::draw::place::occupied::{Item, Kind, Occupied};
 use synod::draw::place::placer::Layer;
@@ -31,18 +31,25 @@ fn list_faults(Occupied { items, lines, .. }: &Occupied) -> Vec<String> {
 /// Returns the faults of a deck, and the number of its frames and of those with notes.
 fn check_deck(content: &Content) -> (Vec<String>, [[usize; 2]; 4]) {
     let (mut faults, mut counts) = (Vec::new(), [[0; 2]; 4]);
-    for scene in content.scenes.iter().filter(|it| it.algorithm.is_none()) {
+    for scene in content
+        .scenes
+        .iter()
+        .filter(|it| it.parsed.algorithm.is_none())
+    {
         let variant = scene.first_variant_as_still_picture();
         let scene = variant.as_ref().unwrap_or(scene);
         let opening = Opening::of(scene);
-        let told = scene.play.iter().flat_map(|it| build_key_frames(scene, it));
+        let told = scene
+            .play()
+            .into_iter()
+            .flat_map(|it| build_key_frames(&scene.picture, it));
         let key_frames: Vec<_> = told.chain(build_preview(scene)).collect();
 
         for (viewport, counts) in [WIDE, BESIDE_PANEL, TALL, PRINT_FRAME]
             .iter()
             .zip(&mut counts)
         {
-            let arrangement = arrange_scene(scene, *viewport);
+            let arrangement = arrange_picture(&scene.picture, *viewport);
             let moments = [opening.moment()].into_iter();
             for (number, moment) in moments
                 .chain(key_frames.iter().map(Moment::from))
@@ -58,7 +65,10 @@ fn check_deck(content: &Content) -> (Vec<String>, [[usize; 2]; 4]) {
                 let lost = (moment.overlay.callouts.iter()).filter(|it| !is_written(&it.text));
                 found.extend(lost.map(|it| format!("“{}” is lost", it.text)));
 
-                let place = format!("{}, sentence {number}, {} wide", scene.name, viewport.width);
+                let place = format!(
+                    "{}, sentence {number}, {} wide",
+                    scene.parsed.name, viewport.width
+                );
                 faults.extend(found.iter().map(|it| format!("{place}: {it}")));
                 counts[0] += 1;
                 counts[1] += usize::from(frame.layers.contains_key(&Layer::Notes));

@@ -138,8 +138,8 @@ fn a_story_can_open_with_a_wall() {
 fn a_line_break_separates_words_in_the_transcript() {
     let scenes = committee("", ["", ""]).replace("It asks.", "It<br>asks.");
     let content = read_clean_content("break", &make_deck(COMMITTEE, &scenes, ""));
-    let play = content.scenes[0].play.as_ref().expect("it plays");
-    assert!(format_transcript(play).contains("It asks."));
+    let run = content.scenes[0].run.as_ref().expect("it plays");
+    assert!(format_transcript(run).contains("It asks."));
 }
 
 #[test]

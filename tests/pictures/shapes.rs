@@ -10,7 +10,7 @@ use support::deck::{build_or_panic, page_html};
 use support::suite::quick_or_full;
 use synod::diagnostic::{has_errors, report};
 use synod::draw::geometry::{Rect, point};
-use synod::draw::layout::arrange_scene;
+use synod::draw::layout::arrange_picture;
 use synod::draw::viewport::{BESIDE_PANEL, PRINT_FRAME, TALL, WIDE};
 use synod::site;
 
@@ -72,7 +72,7 @@ fn check_layout(scene: &str) -> Result<(), TestCaseError> {
 
     for viewport in [WIDE, BESIDE_PANEL, TALL, PRINT_FRAME] {
         let started = Instant::now();
-        let arrangement = arrange_scene(&content.scenes[0], viewport);
+        let arrangement = arrange_picture(&content.scenes[0].picture, viewport);
         prop_assert!(started.elapsed() < Duration::from_secs(10), "{scene}");
 
         let headers = &arrangement

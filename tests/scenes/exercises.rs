@@ -282,7 +282,8 @@ fn exam_sheets_differ_and_only_their_key_has_answers() {
 
 #[test]
 fn an_exam_leaves_out_a_picture_with_two_answers() {
-    // Only the picture with 3 and 7 depends on the hidden coin, and the build never comes across it.
+    // Only the picture with 3 and 7 depends on the hidden coin, and the build never comes across
+    // it.
     let protocol = "role node\n    v = any of 1 to 8 \"v\"\n    w = any of 1 to 8 \"w\"\n\
         \x20   coin = any of 1 to 2\n";
     let scene = "[scene.a]\nprotocol = \"p\"\ncast = { node = 1 }\nexercise = { ask = \"?\", \
@@ -307,7 +308,7 @@ fn an_exam_leaves_out_a_picture_with_two_answers() {
 fn the_editor_offers_a_value_that_the_story_never_shows() {
     let folder = Path::new(env!("SYNOD_ROOT")).join("lessons/two-phase-commit");
     let scenes = read_clean_content("two-phase-commit", &read_deck(&folder)).scenes;
-    let scene = scenes.iter().find(|it| it.name == "ask");
+    let scene = scenes.iter().find(|it| it.parsed.name == "ask");
     let roles = list_exercise_choices(scene.expect("it is there")).roles;
     let conditions = &roles.last().expect("it has participants").conditions;
     let is_offered = conditions.iter().any(|it| it.0 == "one.decision = commit");

@@ -600,7 +600,7 @@ fn a_split_network_has_two_sides_and_clients_reach_both() {
             reference_runs::parse_scenes("en", &[("p", TALKING.into())], scene.as_bytes());
         let play = scenes
             .remove("a")
-            .and_then(|scene| scene.play)
+            .and_then(|it| Some(it.run?.play))
             .expect("it plays");
         let servers = &play.story.run.world.actors[1..];
         servers
@@ -1002,7 +1002,7 @@ fn a_hidden_register_stays_hidden_when_a_later_scene_changes_it() {
                   [scene.b]\nafter = \"a\"\nregisters = { server = [\"term 2\"] }\n";
     let deck = make_inputs(b"scene\ttitle\tsubtitle\na\tA\tA\nb\tB\tB\n", scenes);
     let content = read_clean_content("series", &deck);
-    let registers = content.scenes[1].registers.values().flatten();
+    let registers = content.scenes[1].picture.registers.values().flatten();
     let hidden: Vec<_> = registers.map(|it| it.is_hidden).collect();
     assert_eq!(hidden, [false, true]);
 }

@@ -412,7 +412,7 @@ fn every_version_of_the_shipped_tasks_can_be_done() {
         let tasks = content
             .scenes
             .iter()
-            .filter_map(|it| it.play.as_ref()?.homework.as_ref());
+            .filter_map(|it| it.play()?.homework.as_ref());
         // A version for which the solution fails would be a copy of another.
         let counts = tasks.map(|task| {
             let versions = task.versions.iter().map(|it| &it.permutation);

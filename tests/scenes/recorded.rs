@@ -135,10 +135,10 @@ fn list_lesson_stories() -> Vec<(String, Scene)> {
             .scenes
             .into_iter();
         let told = scenes.filter(|scene| {
-            let play = scene.play.as_ref();
+            let play = scene.play();
             play.is_some_and(|play| play.story.has_authored_sentences())
         });
-        all.extend(told.map(|scene| (format!("{name}, {}", scene.name), scene)));
+        all.extend(told.map(|scene| (format!("{name}, {}", scene.parsed.name), scene)));
     }
     all.into_iter().step_by(quick_or_full(8, 1)).collect()
 }
@@ -215,7 +215,7 @@ fn count_reproduced_beats(name: &str, play: &Play, parts: &[RecordedBeat]) -> us
 fn the_stories_of_lessons_are_reproduced_from_their_runs() {
     let (mut all, mut same) = (0, 0);
     for (name, scene) in list_lesson_stories() {
-        let play = scene.play.as_ref().expect("it plays");
+        let play = scene.play().expect("it plays");
         let parts = split_into_beats(play.story.events(), &play.story.schedule.beat_ends_ms);
         all += parts.len();
         same += count_reproduced_beats(&name, play, &parts);
@@ -244,7 +244,7 @@ fn is_click(play: &Play, act: &ClickAction) -> bool {
 fn runs_that_readers_have_played_become_stories() {
     let (mut all, mut same) = (0, 0);
     for (name, scene) in list_lesson_stories() {
-        let play = scene.play.as_ref().expect("it plays");
+        let play = scene.play().expect("it plays");
         let times = &play.story.schedule;
         let clicks = times
             .clicks
@@ -271,7 +271,7 @@ fn a_crash_stays_after_what_its_author_has_waited_for() {
     let scene = "[scene.a]\nprotocol = 'p'\ncast = { shop = 1, consumer = 1 }\ndrive = 'auto'\n\
         story = [{ say = 'A', do = ['shop 1', 'consumer 1 gets sale', 'kill shop 1'] }]";
     let scenes = reference_runs::parse_scenes("en", &[("p", protocol.into())], scene.as_bytes());
-    let play = scenes["a"].play.as_ref().expect("it plays");
+    let play = scenes["a"].play().expect("it plays");
     let parts = split_into_beats(play.story.events(), &play.story.schedule.beat_ends_ms);
     let scripts = derive_scripts_from_recording(play.run_config(0), false, &parts);
     let does = &scripts.expect("it can be written")[0].does;
@@ -297,10 +297,10 @@ story = [{ say = \"Everybody talks at once.\", until = \"3 s\" },
     let read =
         || reference_runs::parse_scenes("en", &[("gossip", GOSSIP.into())], scene.as_bytes());
     let (first, second) = (read(), read());
-    let play = first["a"].play.as_ref().expect("it plays");
+    let play = first["a"].play().expect("it plays");
     assert_eq!(
         play.story.schedule,
-        second["a"].play.as_ref().expect("it plays").story.schedule
+        second["a"].play().expect("it plays").story.schedule
     );
 
     let live =
@@ -315,7 +315,7 @@ fn a_demo_lets_time_pass_in_a_run_that_never_rests() {
     let scene = "[scene.a]\nprotocol = \"gossip\"\ncast = { node = 3 }\ndrive = \"auto\"
 demo = [\"2 s\", \"kill node 1\", \"1 s\"]";
     let scenes = reference_runs::parse_scenes("en", &[("gossip", GOSSIP.into())], scene.as_bytes());
-    let story = &scenes["a"].play.as_ref().expect("it plays").story;
+    let story = &scenes["a"].play().expect("it plays").story;
     let crash = |event: &Event| matches!(event.step, Step::ActorFault(..));
     let at = story.events().iter().position(crash).expect("it happens");
     assert!(at > 5 && at + 3 < story.events().len());
@@ -342,7 +342,7 @@ role server
 story = [{ say = \"It asks twice.\", do = [\"client 1\", \"client 1\"] },
   { say = \"The second comes first.\", do = \"server 1 gets request 2\" }]";
     let scenes = reference_runs::parse_scenes("en", &[("ask", protocol.into())], scene.as_bytes());
-    let play = scenes["a"].play.as_ref().expect("it plays");
+    let play = scenes["a"].play().expect("it plays");
     let got = |event: &Event| event.outcome.sentence.clone();
     let said: Vec<String> = play.story.events_of_beat(1).iter().map(got).collect();
     let gets = |change| format!("server 1 gets “request” from client 1 and changes got {change}.");
@@ -385,7 +385,7 @@ role server
         );
         let scenes =
             reference_runs::parse_scenes("en", &[("ask", protocol.into())], scene.as_bytes());
-        let play = scenes["a"].play.as_ref().expect("it plays");
+        let play = scenes["a"].play().expect("it plays");
         let said = |event: &Event| event.outcome.sentence.clone();
         let said: Vec<String> = play.story.events_of_beat(1).iter().map(said).collect();
         assert_eq!(

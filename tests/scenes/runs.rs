@@ -31,7 +31,7 @@ use synod::simulation::world::{Rules, Step, World};
 const PAXOS: &str = include_str!("../../content/protocols/paxos.protocol");
 
 fn find_play<'a>(scenes: &'a BTreeMap<String, Scene>, name: &str) -> &'a Play {
-    scenes[name].play.as_ref().expect("it plays")
+    scenes[name].play().expect("it plays")
 }
 
 fn find_actor(rules: Rules<'_>, role: &str, number: i32) -> ActorId {

@@ -16,13 +16,14 @@ use synod::story;
 fn narrated_plays(scenes: &BTreeMap<String, Scene>) -> impl Iterator<Item = (&str, &Play)> {
     let plays = scenes
         .iter()
-        .filter_map(|(name, scene)| Some((&**name, scene.play.as_ref()?)));
+        .filter_map(|(name, scene)| Some((&**name, scene.play()?)));
     plays.filter(|(_, play)| play.story.has_authored_sentences())
 }
 
 fn render_transcripts(scenes: &BTreeMap<String, Scene>) -> String {
     narrated_plays(scenes)
-        .map(|(name, play)| format!("[scene.{name}]\n{}", transcript::format_transcript(play)))
+        .filter_map(|(name, _)| Some((name, scenes[name].run.as_ref()?)))
+        .map(|(name, run)| format!("[scene.{name}]\n{}", transcript::format_transcript(run)))
         .collect()
 }
 
@@ -130,7 +131,7 @@ fn a_small_change_of_a_protocol_leaves_its_stories_true() {
         let changed = reference_runs::parse_scenes("en", &texts, tables.as_bytes());
         for scene in names {
             let [before, after] = [&scenes, &changed]
-                .map(|scenes| sentences_by_beat(scenes[scene].play.as_ref().expect("it plays")));
+                .map(|scenes| sentences_by_beat(scenes[scene].play().expect("it plays")));
             for (nth, (before, after)) in before.iter().zip(after).enumerate() {
                 let missing = before
                     .iter()
@@ -146,11 +147,12 @@ fn a_small_change_of_a_protocol_leaves_its_stories_true() {
 #[test]
 fn without_adopt_the_story_of_slide_23_elects_the_other_request() {
     let scenes = reference_runs::shipped_scenes();
-    let whole = scenes["automatic"].play.as_ref().expect("it plays");
-    let [struck] = whole.switch_variants.as_slice() else {
+    let run = scenes["automatic"].run.as_ref().expect("it plays");
+    let whole = &run.play;
+    let [struck] = run.switch_variants.as_slice() else {
         panic!("one line can be struck out")
     };
-    for (play_of, expected) in [(whole, "add_10"), (struck, "double")] {
+    for (play_of, expected) in [(whole, "add_10"), (&struck.play, "double")] {
         let stage = RunConfig {
             story: Some(&whole.story.schedule),
             ..play_of.run_config(0)
@@ -182,7 +184,7 @@ fn a_translated_story_is_the_same_run() {
     );
     let english = reference_runs::shipped_scenes();
     let steps = |scenes: &BTreeMap<String, Scene>| {
-        let play = scenes["automatic"].play.as_ref().expect("it plays");
+        let play = scenes["automatic"].play().expect("it plays");
         play.story
             .events()
             .iter()
@@ -205,7 +207,7 @@ fn election_play(scene_toml: &str) -> Play {
     let mut scenes = reference_runs::parse_scenes("en", &[("paxos", paxos)], scene_toml.as_bytes());
     scenes
         .remove("it")
-        .and_then(|scene_toml| scene_toml.play)
+        .and_then(|it| Some(it.run?.play))
         .expect("it plays")
 }
 
@@ -253,7 +255,7 @@ eventually news_spreads
         story = [{ say = \"Server 2 gets news.\", do = \"server 1\", until = \"rest\" },
           { say = \"It does not listen.\", until = \"news_spreads\" }]";
     let scenes = reference_runs::parse_scenes("en", &[("it", protocol.into())], scene.as_bytes());
-    let story = &scenes["it"].play.as_ref().expect("it plays").story;
+    let story = &scenes["it"].play().expect("it plays").story;
     assert!(story.verdict_in_beat(0).is_none() && story.verdict_in_beat(1).is_some());
 }
 
@@ -261,7 +263,7 @@ eventually news_spreads
 fn generated_sentences(protocol: &str, scene: &str) -> Vec<String> {
     let scene = format!("[scene.it]\nprotocol = \"it\"\n{scene}");
     let scenes = reference_runs::parse_scenes("en", &[("it", protocol.into())], scene.as_bytes());
-    let play = scenes["it"].play.as_ref().expect("it plays");
+    let play = scenes["it"].play().expect("it plays");
     play.story
         .beats
         .iter()
@@ -360,7 +362,7 @@ fn a_demo_ends_when_the_same_happens_again_and_again() {
         read_repository_file("tests/protocols/gossip.protocol"),
     )];
     let scenes = reference_runs::parse_scenes("en", &texts, scene.as_bytes());
-    let story = &scenes["one"].play.as_ref().expect("it plays").story;
+    let story = &scenes["one"].play().expect("it plays").story;
     let said = story.events().iter().map(|event| &event.outcome.sentence);
     let know = said.filter(|said| said.ends_with("knows it now.")).count();
     assert_eq!(know, 5, "everybody hears of it");
@@ -371,7 +373,7 @@ fn a_demo_ends_when_the_same_happens_again_and_again() {
 #[test]
 fn a_sentence_is_true_only_if_its_messages_arrive() {
     let scenes = reference_runs::shipped_scenes();
-    let play = scenes["broadcast"].play.as_ref().expect("it plays");
+    let play = scenes["broadcast"].play().expect("it plays");
     assert!(matches!(
         &play.story.beats[1].until[..],
         [story::Until::Gets(..)]

@@ -7,6 +7,7 @@ use serde_json::{Value, json};
 use std::collections::BTreeMap;
 use std::ops::ControlFlow;
 use std::sync::Arc;
+use synod::assemble::{self, DeckContext};
 use synod::diagnostic::{Diagnostics, Source, has_errors, report};
 use synod::draw::look::RoleLooks;
 use synod::draw::space_time_diagram;
@@ -22,6 +23,8 @@ use synod::run::verdict;
 use synod::scene::Scene;
 use synod::scene::cast::RoleNames;
 use synod::scene::play::{Play, Protocols};
+use synod::scene::run::Run;
+use synod::scene::texts::SceneTexts;
 use synod::simulation::fault::Fault;
 use synod::simulation::rng::SeededRng;
 use synod::simulation::settle::ACTS_MAX;
@@ -339,23 +342,47 @@ pub fn parse_scenes(
 ) -> BTreeMap<String, Scene> {
     let mut diagnostics = Diagnostics::new();
     let protocols = parse_protocols(protocol_sources, &mut diagnostics);
-    let source = Source::from_bytes("scenes.toml", scenes, &mut diagnostics);
-    let (words, called) = (
-        Arc::new(built_in_words(language)),
-        role_display_names(language),
-    );
-    let scenes =
-        synod::assemble::parse_scenes(&source, &protocols, &words, &called, &mut diagnostics);
+    let (words, names) = (built_in_words(language), role_display_names(language));
+    assemble_scenes(scenes, (&protocols, words, names), false, diagnostics)
+}
+
+/// Builds scenes without rendering their texts, and with searches only if `runs_searches`.
+fn assemble_scenes(
+    scenes_toml: &[u8],
+    (protocols, words, role_names): (&Protocols, Words, RoleNames),
+    runs_searches: bool,
+    mut diagnostics: Diagnostics,
+) -> BTreeMap<String, Scene> {
+    let source = Source::from_bytes("scenes.toml", scenes_toml, &mut diagnostics);
+    let deck = DeckContext {
+        protocols,
+        words: &Arc::new(words),
+        role_names: &role_names,
+        translation: None,
+        needs_cards: false,
+    };
+    let parsed = assemble::parse_scenes(&source, deck, &mut diagnostics);
+    let verified = runs_searches.then(|| {
+        verify::verify(
+            &Protocols::new(),
+            &parsed,
+            &mut ResultCache::default(),
+            SearchMode::Run,
+            &mut |_| ControlFlow::Continue(()),
+            &mut diagnostics,
+        )
+    });
+    let results = verified.unwrap_or_default().findings;
+    let texts = vec![SceneTexts::default(); parsed.len()];
+    let scenes = assemble::assemble_scenes(parsed, texts, &results, &[], true, &mut diagnostics);
     // Warnings do not matter here, such as the advice to replace a demo with a story.
     assert!(
         !has_errors(&diagnostics),
         "{}",
         report::render(&diagnostics)
     );
-    scenes
-        .into_iter()
-        .map(|scene| (scene.name.clone(), scene))
-        .collect()
+    let named = scenes.into_iter().map(|it| (it.parsed.name.clone(), it));
+    named.collect()
 }
 
 /// Returns the reference runs as JSON lines, and their number. Each playable scene has a header
@@ -391,53 +418,49 @@ pub fn sample_reference_runs(divisor: u32) -> (String, u32) {
             .into_iter()
             .map(move |(name, scene)| (name, scene, runs))
     }) {
-        let Some(scene) = scene.play else { continue };
-        add(
-            scene_header_json(&scene),
-            &name,
-            &scene,
-            &scene,
-            runs.div_ceil(divisor),
-        );
-        for variant in &scene.switch_variants {
+        let Some(run) = &scene.run else { continue };
+        let (play, runs) = (&run.play, runs.div_ceil(divisor));
+        add(scene_header_json(&scene), &name, play, play, runs);
+        for Run {
+            play: variant,
+            findings,
+            ..
+        } in &run.switch_variants
+        {
             let label = variant.variant_label.as_ref().expect("it lacks a line");
             // Without a search result, the page shows the demo of the complete scene.
-            let drawn = if variant.findings.summary.is_empty() {
+            let drawn = if findings.summary.is_empty() {
                 Vec::new()
             } else {
                 diagram_elements(variant)
             };
             // A variant either omits one more line or enables one that is `off`.
-            let without: Vec<&String> = scene
+            let without: Vec<&String> = play
                 .switchable_labels()
                 .filter(|label| variant.omits_labelled_lines(label))
                 .collect();
             assert!(
-                scene.omits_labelled_lines(label) != without.contains(&label),
+                play.omits_labelled_lines(label) != without.contains(&label),
                 "{label} has changed"
             );
             let line = json!({ "without": without, "diagram": drawn });
-            add(line, &name, &scene, variant, runs.div_ceil(divisor));
+            add(line, &name, play, variant, runs);
         }
-        for variant in scene
-            .number_variants
-            .iter()
-            .filter_map(|it| it.play.as_ref())
-        {
+        for variant in scene.number_variants.iter().filter_map(Scene::play) {
             let drawn = match variant.story.verdict {
                 Some(_) => diagram_elements(variant),
                 None => Vec::new(),
             };
             let line = json!({ "without": [variant.variant_label], "diagram": drawn });
-            add(line, &name, &scene, variant, runs.div_ceil(divisor));
+            add(line, &name, play, variant, runs);
         }
     }
     // Restoring a line in the page must give the same runs as a scene that never omitted it.
     let put_back = parse_deck_scenes(RESTORED_LINE_SCENES.as_bytes());
-    let play = |name: &str| put_back[name].play.as_ref().expect("it plays");
+    let play = |name: &str| put_back[name].play().expect("it plays");
     let (lacking, with_one) = (play("lacking"), play("with-one"));
     add(
-        scene_header_json(lacking),
+        scene_header_json(&put_back["lacking"]),
         "lacking",
         lacking,
         lacking,
@@ -455,9 +478,9 @@ pub fn reference_runs_in_language(language: &str) -> (String, u32) {
     let mut count = 0;
     let breaking = parse_deck_scenes_in_language(language, PAXOS_VERDICT_SCENES.as_bytes());
     for (name, scene) in breaking.into_iter().chain(feature_scenes(language)) {
-        let Some(scene) = scene.play else { continue };
+        let Some(play) = scene.play() else { continue };
         let runs = (0..runs_per_scene() / 5)
-            .map(|run_index| record_random_run(&name, &scene, &scene, run_index));
+            .map(|run_index| record_random_run(&name, play, play, run_index));
         let runs: Vec<String> = runs.filter(|run| run.contains(r#""fault":null"#)).collect();
         count += runs.len() as u32;
         lines.push_str(&format!("{}\n{}", scene_header_json(&scene), runs.concat()));
@@ -467,8 +490,10 @@ pub fn reference_runs_in_language(language: &str) -> (String, u32) {
 
 /// Returns the line that makes the player open a scene, with the diagram and beats that it must
 /// show.
-fn scene_header_json(scene: &Play) -> Value {
-    json!({ "scene": wire::serialize_play_for_player(scene, wire::SceneMode::Playing), "diagram": diagram_elements(scene), "beats": generated_beat_texts(scene) })
+fn scene_header_json(scene: &Scene) -> Value {
+    let play = scene.play().expect("it plays");
+    let wire = wire::serialize_scene_for_player(scene, wire::SceneMode::Playing);
+    json!({ "scene": wire, "diagram": diagram_elements(play), "beats": generated_beat_texts(play) })
 }
 
 /// Returns the scenes of [`SWITCH_SCENES`], with their search results.
@@ -490,28 +515,8 @@ fn verified_switch_scenes() -> BTreeMap<String, Scene> {
         ),
     ];
     let protocols = parse_protocols(&texts, &mut found);
-    let source = Source::from_bytes("scenes.toml", SWITCH_SCENES.as_bytes(), &mut found);
-    let words = Arc::new(built_in_words("en"));
-    let mut scenes =
-        synod::assemble::parse_scenes(&source, &protocols, &words, &RoleNames::new(), &mut found);
-    let verified = verify::verify(
-        &Protocols::new(),
-        &scenes,
-        &mut ResultCache::default(),
-        SearchMode::Run,
-        &mut |_| ControlFlow::Continue(()),
-        &mut found,
-    );
-    scenes
-        .iter_mut()
-        .zip(&verified.findings)
-        .for_each(|(scene, it)| scene.apply_search_results(it, &mut found));
-    // Warnings do not matter here, such as the advice to replace a demo with a story.
-    assert!(!has_errors(&found), "{}", report::render(&found));
-    scenes
-        .into_iter()
-        .map(|scene| (scene.name.clone(), scene))
-        .collect()
+    let deck = (&protocols, built_in_words("en"), RoleNames::new());
+    assemble_scenes(SWITCH_SCENES.as_bytes(), deck, true, found)
 }
 
 /// Plays a run of random clicks, and returns it as a JSON line. `base_scene` is the scene in the

@@ -76,8 +76,6 @@ pub struct Beat {
     /// The author's sentence in Markdown. Without one, the beat uses the protocol's sentences for
     /// its events.
     pub say: Option<Spanned<String>>,
-    /// The sentence as sanitized HTML.
-    pub html: String,
     /// The sentence without markup.
     pub text: String,
     /// If the sentence is generated: the summaries of its events, which set its pace.

@@ -71,7 +71,6 @@ pub fn find_run_for_story(
             });
         let beat = Beat {
             say: Some(raw.say.clone()),
-            html: String::new(),
             text: strip_markup(&raw.say.value),
             summary: None,
             look: parsed.look,

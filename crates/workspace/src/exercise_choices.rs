@@ -1,9 +1,12 @@
 //! Turns a scene into the choices that the editor offers for a new exercise, in the words of its
 //! picture.
 
+use generator::frame::space::reserve_space;
 use generator::scene::Scene;
 use generator::scene::exercise::resolve::name_of_action;
+use generator::scene::picture::reserved_space::ReservedSpace;
 use generator::scene::play::Play;
+use generator::scene::run::Run;
 use protocol::analysis::names::default_plural;
 use protocol::format::{format_register, replace_none_with_dash};
 use protocol::program::{Program, RegisterId, Trigger};
@@ -39,7 +42,7 @@ pub struct RoleChoices {
 /// Lists the choices for a scene. They are empty if it does not play.
 pub fn list_exercise_choices(scene: &Scene) -> ExerciseChoices {
     let mut choices = ExerciseChoices::default();
-    let Some(play) = &scene.play else {
+    let Some(run @ Run { play, .. }) = &scene.run else {
         return choices;
     };
 
@@ -51,32 +54,38 @@ pub fn list_exercise_choices(scene: &Scene) -> ExerciseChoices {
         }
     }
 
+    let space = reserve_space(run, &scene.picture.cast);
     let first_actors = play.program.role_ids();
     let first_actors = first_actors.filter_map(|role| play.cluster.actors_of_role(role).next());
-    let roles = first_actors.filter_map(|actor| list_role_choices(scene, play, actor));
+    let roles = first_actors.filter_map(|actor| list_role_choices(scene, play, &space, actor));
     choices.roles = roles.filter(|role| !role.values.is_empty()).collect();
     choices
 }
 
-fn list_role_choices(scene: &Scene, play: &Play, id: ActorId) -> Option<RoleChoices> {
-    let actor = play.actor_id_to_cast_actor(&scene.cast, id)?;
+fn list_role_choices(
+    scene: &Scene,
+    play: &Play,
+    space: &ReservedSpace,
+    id: ActorId,
+) -> Option<RoleChoices> {
+    let actor = play.actor_id_to_cast_actor(&scene.picture.cast, id)?;
     let role = play.rules().role(id);
     let mut choices = RoleChoices {
         name: role.name.clone(),
         members: format!("one in {}", default_plural(&role.name)),
-        has_several: scene.cast.actors_of_role(actor.role).count() > 1,
+        has_several: scene.picture.cast.actors_of_role(actor.role).count() > 1,
         conditions: Vec::new(),
         values: Vec::new(),
     };
 
-    for (index, shown) in scene.registers.get(&actor)?.iter().enumerate() {
+    for (index, shown) in scene.picture.registers.get(&actor)?.iter().enumerate() {
         let mut registers = (0..).map(RegisterId).zip(&role.registers);
         let (register, _) = registers.find(|(_, it)| it.name == shown.register)?;
         let code = format!("one.{}", shown.register);
         let name = [&shown.name, &shown.register].map(String::as_str);
         let name = name.into_iter().find(|it| !it.is_empty())?;
 
-        let seen = scene.seen_values.get(&(actor.role, index));
+        let seen = space.seen_values.get(&(actor.role, index));
         let mut texts = seen.map(|it| it.texts.clone()).unwrap_or_default();
         // The story may show only one of the outcomes.
         for word in list_written_words(&play.program, &shown.register) {

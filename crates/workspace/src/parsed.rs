@@ -137,7 +137,10 @@ impl ParsedDeck {
     /// Finds the scene that a slide shows.
     pub fn find_scene(&self, slide: &Slide) -> Option<&Scene> {
         let name = slide.scene.as_ref()?;
-        self.content.scenes.iter().find(|scene| scene.name == *name)
+        self.content
+            .scenes
+            .iter()
+            .find(|scene| scene.parsed.name == *name)
     }
 
     /// Finds the scene on a page, together with what it plays.
@@ -147,7 +150,7 @@ impl ParsedDeck {
     /// If the page has no scene with a protocol.
     pub fn find_playing_scene(&self, page: &str) -> Result<(&Scene, &Play), EditError> {
         let scene = self.find_slide(page).and_then(|it| self.find_scene(it));
-        let playing = scene.and_then(|scene| Some((scene, scene.play.as_ref()?)));
+        let playing = scene.and_then(|scene| Some((scene, scene.play()?)));
         playing.ok_or_else(|| EditError::from_message("This slide has no scene with a protocol"))
     }
 }

@@ -321,7 +321,7 @@ impl Workspace {
 
     fn describe_scene(&mut self, name: &str) -> Response {
         let deck = self.parsed.get_or_parse(&mut self.inputs, None);
-        let scene = deck.content.scenes.iter().find(|it| it.name == name);
+        let scene = deck.content.scenes.iter().find(|it| it.parsed.name == name);
         Response::Form {
             keys: scene_form::build_form(&self.inputs, deck, name),
             exercise: scene.map(list_exercise_choices).unwrap_or_default(),

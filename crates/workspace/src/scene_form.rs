@@ -87,7 +87,7 @@ pub fn build_form(inputs: &Inputs, deck: &ParsedDeck, name: &str) -> Vec<FormKey
     let read = |file, path: &[&str]| {
         decode_text_file(inputs, file).map_or(KeyValue::Nothing, |it| read_value(&it, path))
     };
-    let scene = deck.content.scenes.iter().find(|it| it.name == name);
+    let scene = deck.content.scenes.iter().find(|it| it.parsed.name == name);
     let names = Names::collect(inputs, deck, scene);
     let KeyValue::Table { entries } = read(SCENES_FILE, &["scene", name]) else {
         return Vec::new();
@@ -199,26 +199,27 @@ struct Names {
 impl Names {
     fn collect(inputs: &Inputs, deck: &ParsedDeck, scene: Option<&Scene>) -> Names {
         let files = inputs.content.files.keys();
-        let still = deck.content.scenes.iter().filter(|it| it.play.is_none());
+        let still = deck.content.scenes.iter().filter(|it| it.run.is_none());
         let mut names = Names {
             protocols: files
                 .filter_map(|it| protocol_name(it))
                 .map(String::from)
                 .collect(),
-            still_scenes: still.map(|it| it.name.clone()).collect(),
+            still_scenes: still.map(|it| it.parsed.name.clone()).collect(),
             ..Names::default()
         };
-        let Some(scene @ Scene { cast, play, .. }) = scene else {
+        let Some(scene) = scene else {
             return names;
         };
+        let cast = &scene.parsed.cast;
         names.add_exercise_choices(scene);
         names.cast = cast.roles.iter().map(|(role, _)| role.clone()).collect();
         names.roles.clone_from(&names.cast);
         names.actors = cast.actors().map(|it| cast.actor_name(it)).collect();
-        if let Some(play) = play {
+        if let Some(play) = scene.play() {
             names.add_from_program(&play.full_program);
         }
-        if let Some(Algorithm { program, .. }) = scene.algorithm.as_deref() {
+        if let Some(Algorithm { program, .. }) = scene.parsed.algorithm.as_deref() {
             names.rules = list_rules(program).into_iter().map(|it| it.0).collect();
             names.rules.dedup();
             names.bookkeeping = list_bookkeeping_names(program).map(String::from).collect();

@@ -254,7 +254,10 @@ impl Lesson {
         let offset = section.range.start + 1;
         let mut inputs = slice::reduce_deck_to_offset_context(&inputs, SCENES_FILE, offset);
         let content = ParsedDeck::parse(&mut inputs, None).content;
-        let scene = content.scenes.iter().find(|scene| scene.name == name)?;
+        let scene = content
+            .scenes
+            .iter()
+            .find(|scene| scene.parsed.name == name)?;
 
         let files = merge_with_built_in_templates(&inputs.templates, &mut Diagnostics::new());
         let mut sheets = vec!["stage", "history", "values", "shapes", "emphasis", "tokens"];

@@ -171,10 +171,10 @@ impl ErrorLocator<'_> {
         }
         if problem.file.as_deref() == Some(SCENES_FILE) {
             let name = problem.setting.get(1)?;
-            return self.find_slide_by_scene(|scene| scene.name == *name);
+            return self.find_slide_by_scene(|scene| scene.parsed.name == *name);
         }
         self.find_slide_by_scene(|scene| {
-            let play = scene.play.as_ref();
+            let play = scene.play();
             play.is_some_and(|play| play.full_program.source.path == span.source.path)
         })
     }

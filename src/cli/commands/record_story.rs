@@ -37,11 +37,11 @@ pub fn print_recorded_story(
             &mut diagnostics,
         )
     };
-    let edits = scene.and_then(|(scene, play)| {
-        let recorded =
-            story_from_recorded_run(scene, play, run, stops).map_err(|error| error.to_string());
+    let edits = scene.and_then(|(scene, scene_run)| {
+        let recorded = story_from_recorded_run(scene, &scene_run.play, run, stops)
+            .map_err(|error| error.to_string());
         let edits = recorded.and_then(|recording| recording.to_edits(scene));
-        let to_diagnostic = |message| Diagnostic::error(scene.span.clone(), message);
+        let to_diagnostic = |message| Diagnostic::error(scene.parsed.span.clone(), message);
         edits
             .map_err(|message| diagnostics.push(to_diagnostic(message)))
             .ok()

@@ -8,7 +8,7 @@ use diagnostic::{Diagnostics, Source, format_count_with_noun, has_errors};
 use generator::authoring::accept::{OutdatedSentence, find_outdated_sentences};
 use generator::authoring::transcript;
 use generator::scene::Scene;
-use generator::scene::play::Play;
+use generator::scene::run::Run;
 use generator::site::content::{Content, find_playable_scene};
 use generator::site::{self, Inputs};
 use generator::verify::SearchMode;
@@ -22,9 +22,10 @@ pub fn print_story_transcripts(options: &Options, scene_name: Option<&str>) -> R
 
     // A story whose `changes` fail still plays, and its author needs to see how.
     let mut text = String::new();
-    for (scene, play) in select_scenes(&content, scene_name, &inputs, &mut diagnostics) {
-        text.push_str(&format!("[scene.{}]\n", scene.name));
-        text.push_str(&transcript::format_transcript(play));
+    for (scene, run) in select_scenes(&content, scene_name, &inputs, &mut diagnostics) {
+        let play = &run.play;
+        text.push_str(&format!("[scene.{}]\n", scene.parsed.name));
+        text.push_str(&transcript::format_transcript(run));
         text.push_str(&transcript::format_variants(scene));
         // Without a sentence, there is nothing to proofread yet.
         let beats = &play.story.beats;
@@ -47,7 +48,7 @@ pub fn accept_stories(options: &Options, scene_name: Option<&str>) -> Result<(),
     for (scene, _) in select_scenes(&content, scene_name, &inputs, &mut diagnostics) {
         let sentences = find_outdated_sentences(scene);
         if !sentences.is_empty() {
-            text.push_str(&format!("[scene.{}]\n", scene.name));
+            text.push_str(&format!("[scene.{}]\n", scene.parsed.name));
         }
         text.extend(sentences.iter().map(format_difference));
         outdated.extend(sentences);
@@ -97,12 +98,14 @@ fn select_scenes<'c>(
     name: Option<&str>,
     inputs: &Inputs,
     diagnostics: &mut Diagnostics,
-) -> Vec<(&'c Scene, &'c Play)> {
+) -> Vec<(&'c Scene, &'c Run)> {
     let scenes = content.scenes.iter();
-    let playing = scenes.filter_map(|scene| Some((scene, scene.play.as_ref()?)));
+    let playing = scenes.filter_map(|scene| Some((scene, scene.run.as_ref()?)));
     match name {
         // An error can remove a scene, so it would be wrong to say that there is none.
-        Some(name) if has_errors(diagnostics) => playing.filter(|it| it.0.name == name).collect(),
+        Some(name) if has_errors(diagnostics) => {
+            playing.filter(|it| it.0.parsed.name == name).collect()
+        }
         Some(name) => {
             let found = find_playable_scene(&content.scenes, name, &inputs.content, diagnostics);
             found.into_iter().collect()

@@ -164,14 +164,10 @@ fn build_endless_deck(browser: &Browser) -> PathBuf {
     let (before, rest) = page.split_once("id=\"scene\">").expect("it plays");
     let (built, after) = rest.split_once("</script>").expect("its scene ends");
     let built: serde_json::Value = serde_json::from_str(built).expect("it is JSON");
-    let mut scene = wire::serialize_play_for_player(
-        reference_runs::endless_scenes()["endless"]
-            .play
-            .as_ref()
-            .expect("it plays"),
-        wire::SceneMode::Playing,
-    );
-    scene.insert("pictures".into(), built["pictures"].clone());
+    let endless = &reference_runs::endless_scenes()["endless"];
+    let scene = wire::serialize_scene_for_player(endless, wire::SceneMode::Playing);
+    let mut scene = scene.expect("it plays");
+    scene["pictures"] = built["pictures"].clone();
     let page = format!(
         "{before}id=\"scene\">{}</script>{after}",
         embed::to_script_safe_json(&scene)

@@ -185,19 +185,15 @@ pub fn variants_in(content: &Content, scene: &str) -> Vec<Variant> {
     let scene = content
         .scenes
         .iter()
-        .find(|it| it.name == scene)
+        .find(|it| it.parsed.name == scene)
         .expect("there is such a scene");
     let (play, exercise) = scene
-        .play
-        .as_ref()
-        .zip(scene.exercise.as_ref())
+        .play()
+        .zip(scene.parsed.exercise.as_ref())
         .expect("an exercise");
-    assert_eq!(exercise.variants.len(), exercise.problem.n_variants);
-    exercise
-        .variants
-        .iter()
-        .map(|it| Variant::new(play, it))
-        .collect()
+    let variants = scene.exercise_variants();
+    assert_eq!(variants.len(), exercise.problem.n_variants);
+    variants.iter().map(|it| Variant::new(play, it)).collect()
 }
 
 #[test]
@@ -211,10 +207,13 @@ fn every_lesson_has_two_or_three_exercises_and_each_is_solved_here() {
         .collect();
     for lesson in lesson_folders().keys() {
         let scenes = read_lesson(lesson).scenes;
-        let exercises: Vec<_> = scenes.iter().filter(|it| it.exercise.is_some()).collect();
+        let exercises: Vec<_> = scenes
+            .iter()
+            .filter(|it| it.parsed.exercise.is_some())
+            .collect();
         assert!((2..=3).contains(&exercises.len()), "{lesson}");
         for scene in exercises {
-            let name = format!("\"{}\"", scene.name);
+            let name = format!("\"{}\"", scene.parsed.name);
             assert!(tests.contains(&name), "nothing solves {name} of {lesson}");
         }
     }

@@ -60,7 +60,7 @@ fn parse_scene_source(scene: &Scene) -> SceneSource {
             .map(TableReader::into_table_entries)
             .into_iter()
             .flatten();
-        let (_, mut keys) = scenes.find(|(name, _)| name.value == scene.name)?;
+        let (_, mut keys) = scenes.find(|(name, _)| name.value == scene.parsed.name)?;
         Some(SceneSource {
             keys: keys.unread_entry_spans(),
             story: keys
@@ -71,7 +71,7 @@ fn parse_scene_source(scene: &Scene) -> SceneSource {
         })
     };
     // Errors have been reported when the scene was parsed.
-    toml_reader::parse(&scene.span.source, &mut Diagnostics::new(), of_scene)
+    toml_reader::parse(&scene.parsed.span.source, &mut Diagnostics::new(), of_scene)
         .flatten()
         .unwrap_or_default()
 }
@@ -150,7 +150,7 @@ pub type TextEdit = (Span, String);
 /// If the scene is written in a way that leaves no room for a list of sentences.
 pub fn edit_to_set_story(scene: &Scene, story: &[Sentence]) -> Result<TextEdit, String> {
     let scene_source = parse_scene_source(scene);
-    let source = &scene.span.source;
+    let source = &scene.parsed.span.source;
 
     if let Some((place, start)) = scene_source.key_span_and_list_offset(SceneKey::Story.name()) {
         let text = rewrite_sentence_list(
@@ -230,7 +230,7 @@ impl SceneSource {
 
     /// Returns the edit that adds a line after the last key of the scene.
     fn edit_to_append_line(&self, scene: &Scene, line: &str) -> Result<TextEdit, String> {
-        let source = &scene.span.source;
+        let source = &scene.parsed.span.source;
         let last = self.keys.iter().map(|(_, place)| place.range.end).max();
         let rest = last.map(|last| source.text[last..].lines().next().unwrap_or_default());
         match (last, rest) {
@@ -240,7 +240,7 @@ impl SceneSource {
                 Ok((source.span(end..end), format!("\n{line}")))
             }
             _ => {
-                let name = &scene.name;
+                let name = &scene.parsed.name;
                 Err(format!(
                     "put the keys of this scene under a `[scene.{name}]` header first"
                 ))

@@ -7,6 +7,7 @@ use crate::scene::Scene;
 use crate::scene::exercise::variant::Solution;
 use crate::scene::picture::labels::message_label;
 use crate::scene::play::Play;
+use crate::scene::run::Run;
 use crate::simulation::story_timing::will_be_lost_on_arrival;
 use crate::simulation::world::{Envelope, World};
 use crate::story::record::{BeatScript, EventPhrase, phrase_for_event};
@@ -14,14 +15,14 @@ use crate::story::sentences::describe_event;
 
 /// Lists the variants of an exercise: the state of each, and its answers with their reasons.
 pub fn format_variants(scene: &Scene) -> String {
-    let (Some(play), Some(exercise)) = (&scene.play, &scene.exercise) else {
+    let Some(play) = scene.play().filter(|_| scene.parsed.exercise.is_some()) else {
         return String::new();
     };
-    if exercise.variants.is_empty() {
+    if scene.exercise_variants().is_empty() {
         return "    no variants yet; build the deck to generate them\n".to_string();
     }
     let mut text = String::new();
-    for (number, variant) in (1..).zip(&exercise.variants) {
+    for (number, variant) in (1..).zip(scene.exercise_variants()) {
         text.push_str(&format!("{number:>2}. {}\n", strip_tags(&variant.ask)));
         for (id, name) in play.rules().actor_names() {
             let state = &variant.world.actors[id];
@@ -65,7 +66,8 @@ fn strip_tags(html: &str) -> String {
 
 /// Lists each sentence, the events during it, the labelled registers that it changes, and the
 /// messages in flight when it ends; then the answers, with a tick at the right one.
-pub fn format_transcript(play: &Play) -> String {
+pub fn format_transcript(run: &Run) -> String {
+    let play = &run.play;
     let mut text = String::new();
     let states = play.story_states();
 
@@ -95,7 +97,7 @@ pub fn format_transcript(play: &Play) -> String {
         }
     }
 
-    for answer in &play.answers {
+    for answer in &run.answers {
         let sign = match answer.is_right {
             Some(true) => "✓",
             Some(false) => " ",

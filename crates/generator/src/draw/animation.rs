@@ -21,12 +21,13 @@ use crate::draw::viewport::PRINT_FRAME;
 use crate::draw::{connection, diagram, emphasis, figure, layout, markup, messages};
 use crate::draw::{sequence_diagram, shape_parts, stage, to_inline_svg};
 use crate::frame::describe;
-use crate::frame::key_frames::{KeyFrame, build_key_frames, snapshot_scene};
+use crate::frame::key_frames::{KeyFrame, build_key_frames, take_snapshot};
 use crate::measure::{self, WordWidths};
-use crate::scene::Scene;
+use crate::scene::Picture;
 use crate::scene::cast::Actor;
 use crate::scene::picture::palette::{Fill, Palette, find_word};
 use crate::scene::play::Play;
+use crate::scene::run::Run;
 use crate::simulation::timeline::TRAVEL_MS;
 use crate::words;
 use serde::Serialize;
@@ -86,17 +87,18 @@ pub struct AnimatedSvg {
 
 /// Draws a scene's story as a standalone animated SVG.
 pub fn draw_animated_svg(
-    scene: &Scene,
-    play: &Play,
+    picture: &Picture,
+    run: &Run,
     looks: &RoleLooks,
     metadata: SvgMetadata<'_>,
 ) -> AnimatedSvg {
+    let play = &run.play;
     let end = loop_duration_ms(play);
     // The poster frame is the last millisecond, because intervals exclude their end.
     let mut keyframes = Keyframes::new("", end, end - 1);
-    let run = AnimatedStory::new(scene, play, looks);
-    let world = run.draw_actors_and_messages(&mut keyframes);
-    let bounds = run.bounds;
+    let animated = AnimatedStory::new(picture, play, looks);
+    let world = animated.draw_actors_and_messages(&mut keyframes);
+    let bounds = animated.bounds;
 
     // A cast that is too wide is scaled down.
     let scale = f64::from(WIDTH) / f64::from(bounds.width.max(WIDTH));
@@ -117,7 +119,7 @@ pub fn draw_animated_svg(
 
     let is_right_to_left = words::is_right_to_left(metadata.language);
     let sentences = subtitles_with_verdict(play);
-    let story = (play, &*scene.palette);
+    let story = (run, &*picture.palette);
     let (said, height) =
         draw_subtitles_and_progress_bar(story, &sentences, top, is_right_to_left, &mut keyframes);
 
@@ -135,7 +137,7 @@ pub fn draw_animated_svg(
 
     let description = format!(
         "{} {}",
-        describe::scene_alt_text(scene),
+        describe::picture_alt_text(picture),
         sentences.join(" ")
     );
     let size = (WIDTH.unsigned_abs() * 3 / 2, height.unsigned_abs() * 3 / 2);
@@ -193,13 +195,13 @@ pub struct Subtitle {
 
 /// Draws a scene's story for embedding in a page. All names in its CSS begin with `prefix`.
 pub fn draw_inline_animation(
-    scene: &Scene,
+    picture: &Picture,
     play: &Play,
     looks: &RoleLooks,
     prefix: &str,
 ) -> InlineAnimation {
     let end = loop_duration_ms(play);
-    let run = AnimatedStory::new(scene, play, looks);
+    let run = AnimatedStory::new(picture, play, looks);
 
     // Candidates for the poster frame: the last millisecond of each beat.
     let ends = play.story.schedule.beat_ends_ms.iter().zip(&run.key_frames);
@@ -250,11 +252,11 @@ pub fn draw_inline_animation(
 
 /// A story, laid out and ready to be animated.
 struct AnimatedStory<'a> {
-    scene: &'a Scene,
+    picture: &'a Picture,
     play: &'a Play,
     looks: &'a RoleLooks,
-    /// The scene after each event, with the time of the event in milliseconds.
-    snapshots: Timed<Scene>,
+    /// The picture after each event, with the time of the event in milliseconds.
+    snapshots: Timed<Picture>,
     arrangement: Arrangement,
     key_frames: Vec<KeyFrame>,
     /// The frame of each sentence, with the time for which it rests.
@@ -265,19 +267,22 @@ struct AnimatedStory<'a> {
 }
 
 impl<'a> AnimatedStory<'a> {
-    fn new(scene: &'a Scene, play: &'a Play, looks: &'a RoleLooks) -> AnimatedStory<'a> {
-        let snapshots = snapshots_after_each_event(scene, play);
-        let is_diagram = scene.sequence_diagram.is_some();
-        let first = if is_diagram { scene } else { &snapshots[0].1 };
-        let arrangement = layout::arrange_scene(first, PRINT_FRAME);
-        let (room, key_frames) = (room_for_frames(&arrangement), build_key_frames(scene, play));
+    fn new(picture: &'a Picture, play: &'a Play, looks: &'a RoleLooks) -> AnimatedStory<'a> {
+        let snapshots = snapshots_after_each_event(picture, play);
+        let is_diagram = picture.sequence_diagram.is_some();
+        let first = if is_diagram { picture } else { &snapshots[0].1 };
+        let arrangement = layout::arrange_picture(first, PRINT_FRAME);
+        let (room, key_frames) = (
+            room_for_frames(&arrangement),
+            build_key_frames(picture, play),
+        );
 
         // A sequence diagram has arrows instead of moving messages.
         let slots = SlotFinder::new(first, looks, &arrangement, content_bounds(&arrangement));
         let trajectories = match is_diagram {
             true => Vec::new(),
             false => {
-                trajectories::plan_trajectories((scene, play), &key_frames, &arrangement, &slots)
+                trajectories::plan_trajectories((picture, play), &key_frames, &arrangement, &slots)
             }
         };
         let frames = key_frames.iter().enumerate().map(|(index, it)| {
@@ -287,7 +292,7 @@ impl<'a> AnimatedStory<'a> {
         let frames: Vec<_> = frames.collect();
         let least = content_bounds(&arrangement);
         AnimatedStory {
-            scene,
+            picture,
             play,
             looks,
             snapshots,
@@ -304,7 +309,7 @@ impl<'a> AnimatedStory<'a> {
     /// Draws all actors and the messages between them.
     fn draw_actors_and_messages(&self, keyframes: &mut Keyframes) -> Group {
         let AnimatedStory {
-            scene,
+            picture,
             looks,
             snapshots,
             arrangement,
@@ -316,10 +321,10 @@ impl<'a> AnimatedStory<'a> {
             stage::draw_cluster_box_and_connections(&snapshots[0].1, arrangement, false),
         );
 
-        if let Some(history) = &scene.sequence_diagram {
+        if let Some(history) = &picture.sequence_diagram {
             let mut group = Group::new().set("class", "history");
             for part in
-                sequence_diagram::draw_diagram_as_timed_shapes(scene, history, looks, arrangement)
+                sequence_diagram::draw_diagram_as_timed_shapes(picture, history, looks, arrangement)
             {
                 let time = part.time.start..part.time.end.min(keyframes.duration_ms);
                 group = group.add(keyframes.show_during(part.shape, &time, false));
@@ -336,25 +341,25 @@ impl<'a> AnimatedStory<'a> {
         world = world.add(behind);
 
         // A diagram is drawn again whenever it changes.
-        let diagram = |scene: &Scene| diagram::draw(scene, looks, arrangement);
-        let markup = |scene: &Scene| {
-            diagram(scene).map(|it| markup::serialize_svg_with_fallbacks(&it, looks))
+        let diagram = |picture: &Picture| diagram::draw(picture, looks, arrangement);
+        let markup = |picture: &Picture| {
+            diagram(picture).map(|it| markup::serialize_svg_with_fallbacks(&it, looks))
         };
-        for (span, scene) in
+        for (span, picture) in
             intervals_with_constant_key(snapshots, 0..keyframes.duration_ms, markup)
         {
-            if let Some(diagram) = diagram(scene) {
+            if let Some(diagram) = diagram(picture) {
                 world = world.add(keyframes.show_during(diagram, &span, false));
             }
         }
-        if let Some(headers) = shape_parts::draw_headers(scene, arrangement) {
+        if let Some(headers) = shape_parts::draw_headers(picture, arrangement) {
             world = world.add(headers);
         }
 
         world = world.add(self.draw_layers(true, keyframes));
         world = world.add(self.draw_messages(keyframes));
 
-        for actor in scene.cast.actors() {
+        for actor in picture.cast.actors() {
             world = world.add(draw_animated_actor(
                 snapshots,
                 looks,
@@ -365,7 +370,7 @@ impl<'a> AnimatedStory<'a> {
         }
         world
             .add(on_top)
-            .add(draw_role_names(scene, looks, arrangement))
+            .add(draw_role_names(picture, looks, arrangement))
             .add(self.draw_layers(false, keyframes))
     }
 
@@ -376,7 +381,7 @@ impl<'a> AnimatedStory<'a> {
             let time = beat_interval_ms(self.play, index, keyframes.duration_ms);
             for actor in &frame.subjects {
                 let mark =
-                    emphasis::draw_highlight(&frame.scene, self.looks, &self.arrangement, *actor);
+                    emphasis::draw_highlight(&frame.picture, self.looks, &self.arrangement, *actor);
                 group = group.add(keyframes.show_during(mark, &time, false));
             }
         }
@@ -421,12 +426,12 @@ impl<'a> AnimatedStory<'a> {
         let letter = self.arrangement.font.label_font_size();
         let drawn = self.trajectories.iter().map(|trajectory| {
             let Trajectory { flight, time, .. } = trajectory;
-            let style = |group| messages::with_style(group, self.scene, self.looks, flight);
+            let style = |group| messages::with_style(group, self.picture, self.looks, flight);
             let wire = Path::new().set("class", "wire");
             let wire =
                 Group::new().add(wire.set("d", connection::curve_path_data(&trajectory.wire)));
             let shown = time.start..time.end.min(keyframes.duration_ms);
-            let token = style(messages::draw_token(self.scene, flight, letter));
+            let token = style(messages::draw_token(self.picture, flight, letter));
             let label = trajectory.label.as_ref().map(|(size, waypoints)| {
                 let (area, n_lines) = (
                     Rect::from_centre(point(0, 0), *size),
@@ -503,10 +508,10 @@ fn subtitles_with_verdict(play: &Play) -> Vec<String> {
 /// Values with the times from which they apply, in milliseconds.
 type Timed<T> = Vec<(u32, T)>;
 
-/// Replays the story, and returns the scene after each event.
-fn snapshots_after_each_event(scene: &Scene, play: &Play) -> Timed<Scene> {
+/// Replays the story, and returns the picture after each event.
+fn snapshots_after_each_event(picture: &Picture, play: &Play) -> Timed<Picture> {
     let mut world = play.opening.clone();
-    let mut snapshots = vec![(0, snapshot_scene(scene, play, &world, 0))];
+    let mut snapshots = vec![(0, take_snapshot(picture, play, &world, 0))];
     for event in play.story.events() {
         let _ = world.apply(play.rules(), event.step);
         let now = event.time_ms;
@@ -514,7 +519,7 @@ fn snapshots_after_each_event(scene: &Scene, play: &Play) -> Timed<Scene> {
         if snapshots.last().is_some_and(|(at, _)| *at == now) {
             snapshots.pop();
         }
-        snapshots.push((now, snapshot_scene(scene, play, &world, now)));
+        snapshots.push((now, take_snapshot(picture, play, &world, now)));
     }
     snapshots
 }
@@ -665,7 +670,7 @@ impl Keyframes {
 
 /// Draws an actor and each value that it holds over time.
 fn draw_animated_actor(
-    snapshots: &[(u32, Scene)],
+    snapshots: &[(u32, Picture)],
     looks: &RoleLooks,
     arrangement: &Arrangement,
     actor: Actor,
@@ -677,24 +682,27 @@ fn draw_animated_actor(
     let look = looks.look_of_actor(&snapshots[0].1.cast, actor);
 
     // The figure is drawn again when its colour or its state changes, and each value when it does.
-    let state = |scene: &Scene| {
-        let faults = (scene.dead.contains(&actor), scene.isolated.contains(&actor));
-        let fill = scene.palette.fill_of_actor(scene, actor);
-        (faults, fill, shape_parts::mark_of_actor(scene, actor))
+    let state = |picture: &Picture| {
+        let faults = (
+            picture.dead.contains(&actor),
+            picture.isolated.contains(&actor),
+        );
+        let fill = picture.palette.fill_of_actor(picture, actor);
+        (faults, fill, shape_parts::mark_of_actor(picture, actor))
     };
 
-    for (span, scene) in intervals_with_constant_key(snapshots, 0..keyframes.duration_ms, state) {
+    for (span, picture) in intervals_with_constant_key(snapshots, 0..keyframes.duration_ms, state) {
         let mut figure =
-            figure::draw_actor_without_registers(scene, actor, look, card, arrangement.font);
-        for (slot, (index, register)) in scene.visible_registers(actor).enumerate() {
+            figure::draw_actor_without_registers(picture, actor, look, card, arrangement.font);
+        for (slot, (index, register)) in picture.visible_registers(actor).enumerate() {
             if card.slots[slot].name.is_some() {
                 figure = figure.add(figure::draw_register_name(register, slot, card));
             }
-            let register_value = |scene: &Scene| scene.registers[&actor][index].clone();
-            for (held, scene) in
+            let register_value = |picture: &Picture| picture.registers[&actor][index].clone();
+            for (held, picture) in
                 intervals_with_constant_key(snapshots, span.clone(), register_value)
             {
-                let value = figure::draw_register_value(scene, actor, (slot, index), card);
+                let value = figure::draw_register_value(picture, actor, (slot, index), card);
                 // A value is highlighted only if it is a change, not if it appears together with
                 // its figure.
                 figure = figure.add(keyframes.show_during(value, &held, held.start > span.start));
@@ -713,17 +721,17 @@ fn intervals_with_constant_key<S, T: PartialEq>(
     key: impl Fn(&S) -> T,
 ) -> Vec<(Range<u32>, &S)> {
     let mut intervals: Vec<(Range<u32>, &S)> = Vec::new();
-    for (time_ms, scene) in snapshots
+    for (time_ms, picture) in snapshots
         .iter()
         .filter(|(time_ms, _)| within.contains(time_ms))
     {
         match intervals.last_mut() {
-            Some((_, last)) if key(last) == key(scene) => continue,
+            Some((_, last)) if key(last) == key(picture) => continue,
             Some((interval, _)) => interval.end = *time_ms,
             None => {}
         }
 
-        intervals.push((*time_ms..within.end, scene));
+        intervals.push((*time_ms..within.end, picture));
     }
 
     intervals
@@ -744,7 +752,7 @@ fn beat_interval_ms(play: &Play, beat_index: usize, loop_end_ms: u32) -> Range<u
 /// Draws each sentence below the picture while it is current, above a progress bar with one segment
 /// per sentence. Also returns the height of the whole picture.
 fn draw_subtitles_and_progress_bar(
-    (play, palette): (&Play, &Palette),
+    (Run { play, texts, .. }, palette): (&Run, &Palette),
     sentences: &[String],
     top: i32,
     is_right_to_left: bool,
@@ -764,7 +772,7 @@ fn draw_subtitles_and_progress_bar(
 
     let mut group = Group::new().set("class", "said");
     for ((index, lines), beat) in (0..).zip(lines).zip(&play.story.beats) {
-        let sentence = play.sentence_of(beat);
+        let sentence = texts.sentence_of(beat);
         let values = sentence.map_or(Vec::new(), |it| palette.list_bold_values(it));
         let span = beat_interval_ms(
             play,

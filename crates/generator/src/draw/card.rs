@@ -4,7 +4,7 @@
 
 use crate::draw::geometry::{Point, Rect, Size, point};
 use crate::measure;
-use crate::scene::{DisplayRegister, Scene, ValueForm};
+use crate::scene::{DisplayRegister, Picture, ValueForm};
 
 /// The maximum number of cells of a list on a card. Of a longer list, the card shows the last
 /// entries and how many are hidden.
@@ -151,13 +151,13 @@ struct RegisterWidths {
 
 impl CardContents {
     /// Measures the cards of the role at index `role` of the cast.
-    pub fn measure(scene: &Scene, role: usize) -> CardContents {
+    pub fn measure(picture: &Picture, role: usize) -> CardContents {
         let mut registers: Vec<RegisterWidths> = Vec::new();
         let mut widest_bubble = 0;
         let mut has_cells = false;
 
-        for actor in scene.cast.actors_of_role(role) {
-            let displayed: Vec<_> = scene.visible_registers(actor).map(|(_, it)| it).collect();
+        for actor in picture.cast.actors_of_role(role) {
+            let displayed: Vec<_> = picture.visible_registers(actor).map(|(_, it)| it).collect();
             registers.resize(
                 registers.len().max(displayed.len()),
                 RegisterWidths::default(),
@@ -172,7 +172,7 @@ impl CardContents {
                 has_cells |= matches!(register.form, ValueForm::Cells { .. });
             }
 
-            let sentence = scene.bubbles.get(&actor);
+            let sentence = picture.bubbles.get(&actor);
             widest_bubble =
                 widest_bubble.max(sentence.map_or(0, |text| speech_bubble_width_percent(text)));
         }

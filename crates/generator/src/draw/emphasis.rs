@@ -4,7 +4,7 @@ use crate::draw::arrangement::Arrangement;
 use crate::draw::figure;
 use crate::draw::geometry::{Rect, Size};
 use crate::draw::look::RoleLooks;
-use crate::scene::Scene;
+use crate::scene::Picture;
 use crate::scene::cast::Actor;
 use svg::node::element::{Group, Rectangle};
 
@@ -44,16 +44,16 @@ pub(super) fn draw_lift(arrangement: &Arrangement, actor: Actor) -> Option<Recta
 /// Marks an actor that a sentence is about: it lifts its row, or else puts a halo around its shape
 /// or a border on its card.
 pub(super) fn draw_highlight(
-    scene: &Scene,
+    picture: &Picture,
     looks: &RoleLooks,
     arrangement: &Arrangement,
     actor: Actor,
 ) -> Group {
     // If all rows of a lane were lifted, none would stand out.
-    let mut lane = scene.cast.actors_of_role(actor.role);
+    let mut lane = picture.cast.actors_of_role(actor.role);
     let is_whole_lane =
-        scene.cast.roles[actor.role].1 > 1 && lane.all(|it| scene.highlighted.contains(&it));
-    if is_whole_lane || scene.options.hidden_roles.contains(&actor.role) {
+        picture.cast.roles[actor.role].1 > 1 && lane.all(|it| picture.highlighted.contains(&it));
+    if is_whole_lane || picture.options.hidden_roles.contains(&actor.role) {
         return Group::new();
     }
     if let Some(lift) = draw_lift(arrangement, actor) {
@@ -63,7 +63,7 @@ pub(super) fn draw_highlight(
     let class = if card.is_shape { "halo" } else { "look" };
     let centre = arrangement.actor_rects[&actor].centre();
     Group::new()
-        .set("class", looks.look_of_actor(&scene.cast, actor).class)
+        .set("class", looks.look_of_actor(&picture.cast, actor).class)
         .set("transform", centre.to_svg_translate())
         .add(figure::draw_ring(class, card, 0, arrangement.font))
 }

@@ -11,7 +11,7 @@ use crate::measure;
 use crate::protocol::format::{self, replace_none_with_dash};
 use crate::scene::cast::Actor;
 use crate::scene::picture::palette::Fill;
-use crate::scene::{DisplayRegister, Scene, ValueForm};
+use crate::scene::{DisplayRegister, Picture, ValueForm};
 use svg::node::element::{Circle, Group, Line, Rectangle, Text};
 
 /// The radius at which badges are drawn, before they are scaled to fit their cards.
@@ -21,16 +21,16 @@ pub const RING_GAP: i32 = 5;
 
 /// Draws the figure of an actor, centred on (0, 0).
 pub fn draw_actor(
-    scene: &Scene,
+    picture: &Picture,
     actor: Actor,
     look: RoleLook,
     card: &Card,
     font: FontMetrics,
 ) -> Group {
-    let mut group = draw_actor_without_registers(scene, actor, look, card, font);
-    for (slot, (index, register)) in scene.visible_registers(actor).enumerate() {
-        let mut value = draw_register_value(scene, actor, (slot, index), card);
-        if scene.still.changed.contains(&(actor, index)) {
+    let mut group = draw_actor_without_registers(picture, actor, look, card, font);
+    for (slot, (index, register)) in picture.visible_registers(actor).enumerate() {
+        let mut value = draw_register_value(picture, actor, (slot, index), card);
+        if picture.still.changed.contains(&(actor, index)) {
             value = Group::new().set("class", "changed").add(value);
         }
         group = group
@@ -38,7 +38,7 @@ pub fn draw_actor(
             .add(value);
     }
 
-    match scene.bubbles.get(&actor) {
+    match picture.bubbles.get(&actor) {
         Some(says) => group.add(draw_speech_bubble(says, card, font)),
         None => group,
     }
@@ -46,29 +46,32 @@ pub fn draw_actor(
 
 /// Returns whether a shape has the colour of its role. Without any values to show, or with a colour
 /// of its own, an empty shape would say less.
-pub fn is_solid(scene: &Scene, look: RoleLook, actor: Actor) -> bool {
-    let is_left_empty = scene.chosen_fills.get(&actor.role) == Some(&None);
-    look.is_individual || !scene.palette.styles_actors() && !is_left_empty
+pub fn is_solid(picture: &Picture, look: RoleLook, actor: Actor) -> bool {
+    let is_left_empty = picture.chosen_fills.get(&actor.role) == Some(&None);
+    look.is_individual || !picture.palette.styles_actors() && !is_left_empty
 }
 
 /// Draws the figure without registers and speech bubble.
 pub fn draw_actor_without_registers(
-    scene: &Scene,
+    picture: &Picture,
     actor: Actor,
     look: RoleLook,
     card: &Card,
     font: FontMetrics,
 ) -> Group {
-    let is_lit = scene.highlighted.contains(&actor);
+    let is_lit = picture.highlighted.contains(&actor);
     let classes: Vec<&str> = [
         (look.class, true),
         ("figure", card.is_shape),
-        ("solid", card.is_shape && is_solid(scene, look, actor)),
-        ("dead", scene.dead.contains(&actor)),
-        ("isolated", scene.isolated.contains(&actor)),
-        ("offstage", scene.options.hidden_roles.contains(&actor.role)),
+        ("solid", card.is_shape && is_solid(picture, look, actor)),
+        ("dead", picture.dead.contains(&actor)),
+        ("isolated", picture.isolated.contains(&actor)),
+        (
+            "offstage",
+            picture.options.hidden_roles.contains(&actor.role),
+        ),
         ("lit", is_lit),
-        ("dim", !scene.highlighted.is_empty() && !is_lit),
+        ("dim", !picture.highlighted.is_empty() && !is_lit),
     ]
     .into_iter()
     .filter(|(_, applies)| *applies)
@@ -76,27 +79,27 @@ pub fn draw_actor_without_registers(
     .collect();
 
     let group = Group::new().set("class", classes.join(" "));
-    let mut group = shape_parts::with_fill(group, scene.palette.fill_of_actor(scene, actor));
-    if let Some(mark) = shape_parts::mark_of_actor(scene, actor) {
+    let mut group = shape_parts::with_fill(group, picture.palette.fill_of_actor(picture, actor));
+    if let Some(mark) = shape_parts::mark_of_actor(picture, actor) {
         group = group.set("data-mark", mark.name());
     }
 
-    // A scene that plays needs the ring even while it is hidden, because the player may show it.
-    if scene.play.is_some() || scene.isolated.contains(&actor) {
+    // A picture that plays needs the ring even while it is hidden, because the player may show it.
+    if picture.plays() || picture.isolated.contains(&actor) {
         group = group.add(draw_ring("ring", card, RING_GAP, font));
     }
 
-    let badge = draw_badge(scene, actor, look, card, font);
+    let badge = draw_badge(picture, actor, look, card, font);
     if card.is_shape {
         // It is invisible, but takes clicks, and tells the player where messages must not rest.
         let area = draw_rounded_rect("area", card::outline_rect(card, 0), 0);
         let group = group
             .add(area)
-            .add(shape_parts::add_marks(badge, scene, actor));
-        let tags = state_tag::draw_tags(scene, actor, card, font);
+            .add(shape_parts::add_marks(badge, picture, actor));
+        let tags = state_tag::draw_tags(picture, actor, card, font);
         return tags.into_iter().fold(group, Group::add);
     }
-    if scene.visible_registers(actor).next().is_some() {
+    if picture.visible_registers(actor).next().is_some() {
         group = group.add(draw_ring("panel", card, 0, font));
     }
     group.add(badge)
@@ -110,14 +113,14 @@ pub fn draw_register_name(register: &DisplayRegister, slot: usize, card: &Card) 
 }
 
 /// Adds the attributes by which tests, scripts and screen readers identify the actor.
-pub fn add_data_and_aria_attributes(figure: Group, scene: &Scene, actor: Actor) -> Group {
-    let is_alive = !scene.dead.contains(&actor);
+pub fn add_data_and_aria_attributes(figure: Group, picture: &Picture, actor: Actor) -> Group {
+    let is_alive = !picture.dead.contains(&actor);
     figure
-        .set("data-actor", scene.cast.actor_name(actor))
-        .set("data-role", scene.cast.role_name(actor))
+        .set("data-actor", picture.cast.actor_name(actor))
+        .set("data-role", picture.cast.role_name(actor))
         .set("data-alive", is_alive.to_string())
         .set("role", "img")
-        .set("aria-label", describe::actor_alt_text(scene, actor))
+        .set("aria-label", describe::actor_alt_text(picture, actor))
 }
 
 /// Returns the scale of the badge of a card, in percent.
@@ -165,15 +168,15 @@ pub fn draw_rounded_rect(class: &str, area: Rect, corner_radius: i32) -> Rectang
 }
 
 /// Returns the text in an actor's shape, and whether that is a name from its author.
-pub fn initial_of(scene: &Scene, actor: Actor, card: &Card) -> (String, bool) {
-    let (role, n_actors) = &scene.cast.roles[actor.role];
-    let custom_names = scene.cast.display_names.get(role);
-    let mut initial = format::uppercase_initial(&describe::role_display_name(scene, role, 1));
+pub fn initial_of(picture: &Picture, actor: Actor, card: &Card) -> (String, bool) {
+    let (role, n_actors) = &picture.cast.roles[actor.role];
+    let custom_names = picture.cast.display_names.get(role);
+    let mut initial = format::uppercase_initial(&describe::role_display_name(picture, role, 1));
     if *n_actors > 1 {
         initial.push_str(&actor.number.to_string());
     }
 
-    let name = (scene.still.names.get(&actor).cloned()).or_else(|| {
+    let name = (picture.still.names.get(&actor).cloned()).or_else(|| {
         // Short names need no abbreviation, which readers would have to look up.
         let names = custom_names?;
         let is_large = card.is_shape && card.radius > BADGE_RADIUS;
@@ -190,13 +193,13 @@ pub fn initial_of(scene: &Scene, actor: Actor, card: &Card) -> (String, bool) {
 
 /// Draws the shape of the role with its initial and the actor's number.
 fn draw_badge(
-    scene: &Scene,
+    picture: &Picture,
     actor: Actor,
     look: RoleLook,
     card: &Card,
     font: FontMetrics,
 ) -> Group {
-    let (initial, is_named) = initial_of(scene, actor, card);
+    let (initial, is_named) = initial_of(picture, actor, card);
     let shift = look::initial_letter_offset_y(look, BADGE_RADIUS);
     // A long name is scaled down to 80 % of the badge's diameter.
     let font_size = initial_font_size(card, font);
@@ -229,12 +232,12 @@ fn draw_badge(
 /// Draws the value of an actor's register. `slot` is its position on the card, and `index` that
 /// among all registers.
 pub fn draw_register_value(
-    scene: &Scene,
+    picture: &Picture,
     actor: Actor,
     (slot, index): (usize, usize),
     card: &Card,
 ) -> Group {
-    let register = &scene.registers[&actor][index];
+    let register = &picture.registers[&actor][index];
     // Cells and dots are drawn leftwards from their right edge. Beside a shape, they are centred.
     let right = i32::from(card.is_shape) * card::max_value_width_percent(register) / 2;
     let mut group = Group::new();
@@ -249,7 +252,7 @@ pub fn draw_register_value(
                 (false, false) => "",
             };
             if card.is_shape {
-                let fill = scene.palette.fill_of_register(scene, actor, index);
+                let fill = picture.palette.fill_of_register(picture, actor, index);
                 group = shape_parts::with_fill(group, fill).add(shape_parts::draw_chip(register));
             }
             (class, group.add(Text::new(text).set("dy", ".35em")))
@@ -258,8 +261,8 @@ pub fn draw_register_value(
             // A cell abbreviates the name of an actor, whose colour needs the whole name.
             let names: Vec<&str> = register.value.split(", ").collect();
             let fill = |index: usize| match names.len() == items.len() {
-                true => scene.palette.fill_of_text(names[index]),
-                false => scene.palette.fill_of_text(&items[index]),
+                true => picture.palette.fill_of_text(names[index]),
+                false => picture.palette.fill_of_text(&items[index]),
             };
             let items = (items.iter().enumerate()).map(|(index, it)| (it.as_str(), fill(index)));
             let count = card::visible_list_cell_count(&register.form);

@@ -9,7 +9,7 @@ use crate::draw::place::frame::Frame;
 use crate::draw::place::placer::Layer;
 use crate::draw::place::slots::{LabelSlot, SlotFinder};
 use crate::draw::{key, markup, messages, queue, state_tag};
-use crate::scene::Scene;
+use crate::scene::Picture;
 use crate::scene::cast::Actor;
 use crate::scene::play::Play;
 use serde::Serialize;
@@ -106,25 +106,25 @@ pub struct TallyData {
 impl PictureData {
     /// Describes a scene whose sentences involve these actors. It has no layouts yet.
     pub(super) fn new<'a>(
-        scene: &Scene,
+        picture: &Picture,
         play: &Play,
         involved: impl Iterator<Item = &'a [Actor]>,
     ) -> PictureData {
-        let traffic = &scene.options.traffic;
+        let traffic = &picture.traffic;
         let tokens = traffic.kinds.iter().map(|kind| {
             let form = TokenForm {
-                outline: messages::token_shape(scene, Some(kind)),
+                outline: messages::token_shape(picture, Some(kind)),
                 is_reply: kind.is_reply,
             };
             (kind.name.clone(), form)
         });
         let tallies = traffic.tallies.iter().map(|it| TallyData {
-            role: scene.cast.roles[it.role].0.clone(),
+            role: picture.cast.roles[it.role].0.clone(),
             register: it.register.0,
             label: it.label.clone(),
             needed: it.needed,
         });
-        let by_id: Vec<Actor> = list_actors_by_id(scene, play).collect();
+        let by_id: Vec<Actor> = list_actors_by_id(picture, play).collect();
         let ids = |actors: &[Actor]| {
             (0..by_id.len())
                 .filter(|it| actors.contains(&by_id[*it]))
@@ -140,8 +140,8 @@ impl PictureData {
     }
 }
 
-fn list_actors_by_id<'a>(scene: &'a Scene, play: &'a Play) -> impl Iterator<Item = Actor> + 'a {
-    (play.cluster.actors()).filter_map(|id| play.actor_id_to_cast_actor(&scene.cast, id))
+fn list_actors_by_id<'a>(picture: &'a Picture, play: &'a Play) -> impl Iterator<Item = Actor> + 'a {
+    (play.cluster.actors()).filter_map(|id| play.actor_id_to_cast_actor(&picture.cast, id))
 }
 
 /// Adds a part unless it is known, and returns its index.
@@ -158,34 +158,34 @@ fn add_part(parts: &mut Vec<String>, part: &Group) -> usize {
 
 /// Describes one arrangement, and returns the lower edge of its key, too.
 pub(super) fn describe_layout(
-    (scene, play): (&Scene, &Play),
+    (picture, play): (&Picture, &Play),
     looks: &RoleLooks,
     (arrangement, bounds): (&Arrangement, Rect),
     frames: &[Frame],
     has_list: bool,
     parts: &mut Vec<String>,
 ) -> (Layout, Option<i32>) {
-    let mut finder = SlotFinder::new(scene, looks, arrangement, bounds);
-    let is_game = play.drive.has_manual_delivery() && !scene.options.is_exercise;
+    let mut finder = SlotFinder::new(picture, looks, arrangement, bounds);
+    let is_game = play.drive.has_manual_delivery() && !picture.options.is_exercise;
     let connections = arrangement.connections.iter().filter(|_| !is_game);
     let labels = connections
         .map(|it| finder.find_label_between(it.from, it.to))
         .collect();
     let mut queues = (!has_list && is_game).then(|| finder.find_queues());
 
-    let may_refuse = !scene.options.refusals.is_empty() || play.program.source.text.contains('✕');
-    let actors = list_actors_by_id(scene, play).map(|actor| {
+    let may_refuse = !picture.options.refusals.is_empty() || play.program.source.text.contains('✕');
+    let actors = list_actors_by_id(picture, play).map(|actor| {
         let (card, centre) = (
             arrangement.card(actor),
             arrangement.actor_rects[&actor].centre(),
         );
-        let has_tally = (scene.options.traffic.tallies.iter()).any(|it| it.role == actor.role);
+        let has_tally = (picture.traffic.tallies.iter()).any(|it| it.role == actor.role);
         let tag = centre.plus(state_tag::tag_position(card, arrangement.font));
         let is_inside = !play
             .program
             .roles
             .iter()
-            .any(|it| it.outside && it.name == scene.cast.role_name(actor));
+            .any(|it| it.outside && it.name == picture.cast.role_name(actor));
         ActorSlots {
             shape: arrangement.shape_rect(actor),
             area: arrangement.whole_rect(actor),
@@ -203,7 +203,7 @@ pub(super) fn describe_layout(
         height: arrangement.font.tag_font_size() * 6 / 5,
     };
     let below = point(0, used_bounds(arrangement).bottom() + size.height / 2);
-    let (key, key_area) = key::draw_key(scene, arrangement).unzip();
+    let (key, key_area) = key::draw_key(picture, arrangement).unzip();
     let key = key.map(|it| add_part(parts, &it));
     let write = |frame: &Frame| {
         // The player draws diagrams itself, and the messages of a game wait in its queues.

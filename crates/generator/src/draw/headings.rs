@@ -7,7 +7,7 @@ use crate::draw::look::RoleLooks;
 use crate::draw::shape_parts;
 use crate::frame::describe;
 use crate::measure;
-use crate::scene::Scene;
+use crate::scene::Picture;
 use svg::node::element::{Group, Text};
 
 /// Returns the gap for a title in the upper edge of a box. In the middle, it would seem to belong
@@ -20,31 +20,31 @@ pub(super) fn title_rect(title: &str, area: Rect, font: FontMetrics) -> Rect {
 }
 
 /// Lists the name of each role. That of a hidden one is empty, and so is that of the only one left.
-fn role_names(scene: &Scene) -> impl Iterator<Item = String> {
-    scene
+fn role_names(picture: &Picture) -> impl Iterator<Item = String> {
+    picture
         .cast
         .roles
         .iter()
         .enumerate()
         .map(|(index, (role, n_actors))| {
-            let hidden = &scene.options.hidden_roles;
-            let is_shown = !hidden.contains(&index) && hidden.len() + 1 < scene.cast.roles.len();
-            let name = is_shown.then(|| describe::role_display_name(scene, role, *n_actors));
+            let hidden = &picture.options.hidden_roles;
+            let is_shown = !hidden.contains(&index) && hidden.len() + 1 < picture.cast.roles.len();
+            let name = is_shown.then(|| describe::role_display_name(picture, role, *n_actors));
             name.unwrap_or_default()
         })
 }
 
 /// Lists the names of the roles and the headers of their values, each with its area.
-pub(super) fn list_headings(scene: &Scene, arrangement: &Arrangement) -> Vec<(Rect, String)> {
+pub(super) fn list_headings(picture: &Picture, arrangement: &Arrangement) -> Vec<(Rect, String)> {
     let height = arrangement.font.name_font_size();
-    let names = role_names(scene).zip(&arrangement.name_positions);
+    let names = role_names(picture).zip(&arrangement.name_positions);
     let names = names
         .filter(|_| arrangement.name_positions.len() > 1)
         .map(|(text, centre)| {
             let width = measure::bold_text_width(&text, height);
             (text_rect(*centre, Size { width, height }), text)
         });
-    let headers = shape_parts::header_labels(scene)
+    let headers = shape_parts::header_labels(picture)
         .into_iter()
         .filter_map(|(key, text)| {
             let area = arrangement.shapes.as_ref()?.headers.get(&key)?;
@@ -59,7 +59,7 @@ pub(super) fn list_headings(scene: &Scene, arrangement: &Arrangement) -> Vec<(Re
 
 /// Draws the name of each role once, above its actors.
 pub(super) fn draw_role_names(
-    scene: &Scene,
+    picture: &Picture,
     looks: &RoleLooks,
     arrangement: &Arrangement,
 ) -> Group {
@@ -70,7 +70,7 @@ pub(super) fn draw_role_names(
         return group;
     }
 
-    let names = role_names(scene).zip(&scene.cast.roles);
+    let names = role_names(picture).zip(&picture.cast.roles);
     for ((name, (role, _)), position) in names.zip(&arrangement.name_positions) {
         let text = Text::new(name)
             .set("class", looks.look_of_role(role).class)

@@ -5,7 +5,7 @@ use crate::draw::bounds::used_bounds;
 use crate::draw::geometry::{Rect, point};
 use crate::draw::messages::draw_token_of_kind;
 use crate::measure;
-use crate::scene::Scene;
+use crate::scene::Picture;
 use crate::scene::picture::traffic::MessageKind;
 use crate::simulation::settle::Drive;
 use svg::node::element::{Group, Text};
@@ -20,29 +20,29 @@ const FONT_MAX: i32 = 22;
 /// With fewer actors that each wait for a click, all messages have labels.
 const ACTORS_MIN: usize = 5;
 
-fn has_tokens(scene: &Scene) -> bool {
-    let shows_messages = (scene.diagram.iter()).all(|it| it.shows_messages());
-    let has_kinds = scene.options.traffic.kinds.len() > 1 && !scene.options.is_exercise;
-    has_kinds && shows_messages && scene.sequence_diagram.is_none()
+fn has_tokens(picture: &Picture) -> bool {
+    let shows_messages = (picture.diagram.iter()).all(|it| it.shows_messages());
+    let has_kinds = picture.traffic.kinds.len() > 1 && !picture.options.is_exercise;
+    has_kinds && shows_messages && picture.sequence_diagram.is_none()
 }
 
 /// Returns the height that a slide leaves for the key. Where actors act by themselves, it is a
 /// must.
-pub(super) fn reserved_height(scene: &Scene) -> i32 {
-    let is_busy = scene.play.iter().any(|it| it.drive == Drive::Auto);
-    i32::from(is_busy && has_tokens(scene)) * FONT_MAX * (ROW_HEIGHT + 5) / 100
+pub(super) fn reserved_height(picture: &Picture) -> i32 {
+    let is_busy = picture.drive == Some(Drive::Auto);
+    i32::from(is_busy && has_tokens(picture)) * FONT_MAX * (ROW_HEIGHT + 5) / 100
 }
 
 /// Draws the key, if a run may need one, and returns its area, too.
-pub(super) fn draw_key(scene: &Scene, arrangement: &Arrangement) -> Option<(Group, Rect)> {
-    let is_large = scene.cast.actors().count() >= ACTORS_MIN;
-    let is_busy = reserved_height(scene) > 0;
-    let is_crowded = has_tokens(scene) && is_large && scene.play.as_ref()?.drive == Drive::Step;
+pub(super) fn draw_key(picture: &Picture, arrangement: &Arrangement) -> Option<(Group, Rect)> {
+    let is_large = picture.cast.actors().count() >= ACTORS_MIN;
+    let is_busy = reserved_height(picture) > 0;
+    let is_crowded = has_tokens(picture) && is_large && picture.drive? == Drive::Step;
     if !is_busy && !is_crowded {
         return None;
     }
 
-    let kinds = &scene.options.traffic.kinds;
+    let kinds = &picture.traffic.kinds;
     let size = arrangement.font.tag_font_size().min(FONT_MAX);
     let em = |percent: i32| size * percent / 100;
     let width =
@@ -60,8 +60,8 @@ pub(super) fn draw_key(scene: &Scene, arrangement: &Arrangement) -> Option<(Grou
     for row in kinds.chunks(length) {
         let mut x = -width_of(row) / 2;
         for kind in row {
-            let is_refusal = scene.options.refusals.contains(&kind.id);
-            let token = draw_token_of_kind(scene, Some(kind), "", em(62));
+            let is_refusal = picture.options.refusals.contains(&kind.id);
+            let token = draw_token_of_kind(picture, Some(kind), "", em(62));
             let name = Text::new(kind.label.as_str()).set("dy", ".35em");
             let place = point(x + em(50), bottom + em(ROW_HEIGHT) / 2);
             let item = Group::new()

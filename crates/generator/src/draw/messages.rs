@@ -7,7 +7,7 @@ use crate::draw::look::RoleLooks;
 use crate::draw::number::format_two_decimals_max;
 use crate::draw::polyline::{self, point_at};
 use crate::draw::shape_parts::with_fill;
-use crate::scene::Scene;
+use crate::scene::Picture;
 use crate::scene::picture::flight::{Flight, FlightStatus, Weight};
 use crate::scene::picture::traffic::MessageKind;
 use svg::node::element::{Group, Path, Rectangle, Text};
@@ -28,15 +28,15 @@ const TOKEN_SHAPES: [&str; 5] = [
 /// Gives a pill or a trail the colours of its message.
 pub(super) fn with_style(
     mut group: Group,
-    scene: &Scene,
+    picture: &Picture,
     looks: &RoleLooks,
     flight: &Flight,
 ) -> Group {
-    let look = looks.look_of_actor(&scene.cast, flight.from);
+    let look = looks.look_of_actor(&picture.cast, flight.from);
     let sender = look.class;
     let own = &group.get_attributes_mut()["class"];
     let refusal = if flight.is_refusal { " refusal" } else { "" };
-    let is_solid = figure::is_solid(scene, look, flight.from);
+    let is_solid = figure::is_solid(picture, look, flight.from);
     let solid = if is_solid { " of-solid" } else { "" };
     let recedes = if flight.weight == Weight::Main {
         ""
@@ -95,24 +95,24 @@ pub(super) fn token_size(letter: i32) -> Size {
 }
 
 /// Returns the outline of the tokens of a kind. A refusal is told by its colour and its cross.
-pub(super) fn token_shape(scene: &Scene, kind: Option<&MessageKind>) -> &'static str {
-    let kind = kind.filter(|it| !scene.options.refusals.contains(&it.id));
+pub(super) fn token_shape(picture: &Picture, kind: Option<&MessageKind>) -> &'static str {
+    let kind = kind.filter(|it| !picture.options.refusals.contains(&it.id));
     TOKEN_SHAPES[kind.map_or(0, |it| it.shape % TOKEN_SHAPES.len())]
 }
 
 /// Draws a message without a label.
-pub(super) fn draw_token(scene: &Scene, flight: &Flight, letter: i32) -> Group {
-    let kind = (flight.origin).and_then(|it| scene.options.traffic.kind(it.name));
+pub(super) fn draw_token(picture: &Picture, flight: &Flight, letter: i32) -> Group {
+    let kind = (flight.origin).and_then(|it| picture.traffic.kind(it.name));
     let text = match flight.origin.and_then(|it| it.number) {
         _ if flight.is_refusal || flight.status == FlightStatus::Lost => "✕".to_string(),
         number => number.map_or(String::new(), |it| it.to_string()),
     };
-    draw_token_of_kind(scene, kind, &text, letter).set("data-message", "")
+    draw_token_of_kind(picture, kind, &text, letter).set("data-message", "")
 }
 
 /// Draws a token with a text of one or two characters.
 pub(super) fn draw_token_of_kind(
-    scene: &Scene,
+    picture: &Picture,
     kind: Option<&MessageKind>,
     text: &str,
     letter: i32,
@@ -122,7 +122,7 @@ pub(super) fn draw_token_of_kind(
     let mut mark = Group::new()
         .set("class", "token-mark")
         .set("transform", format!("scale({scale})"))
-        .add(body.set("d", token_shape(scene, kind)));
+        .add(body.set("d", token_shape(picture, kind)));
     if !text.is_empty() {
         mark = mark.add(Text::new(text).set("dy", ".35em"));
     }

@@ -3,7 +3,7 @@
 use crate::draw::card::FontMetrics;
 use crate::draw::geometry::{Rect, Size};
 use crate::measure;
-use crate::scene::Scene;
+use crate::scene::Picture;
 
 /// The gap between two slots, and between them and their actor.
 pub const GAP: i32 = 4;
@@ -21,8 +21,8 @@ pub fn font_size(font: FontMetrics) -> i32 {
 }
 
 /// Returns the size that the slots of a role should have. It has no width if nothing waits there.
-pub fn slot_size(scene: &Scene, role: usize, font: FontMetrics) -> Size {
-    let label = scene.options.traffic.queued_labels.get(&role);
+pub fn slot_size(picture: &Picture, role: usize, font: FontMetrics) -> Size {
+    let label = picture.traffic.queued_labels.get(&role);
     let width = |it: &String| SENDER_WIDTH + measure::bold_text_width(it, 100).min(LABEL_WIDTH_MAX);
     let size = Size {
         width: label.map_or(0, width),

@@ -17,7 +17,7 @@ use crate::draw::viewport::Viewport;
 use crate::scene::cast::Actor;
 use crate::scene::picture::palette::{Fill, Palette};
 use crate::scene::picture::sequence_diagram::{EventMark, MessageArrow, SequenceDiagram};
-use crate::scene::{Scene, View};
+use crate::scene::{Picture, View};
 use std::collections::BTreeMap;
 use std::ops::Range;
 use svg::Node;
@@ -54,10 +54,10 @@ pub struct TimedShape {
     pub shape: Group,
 }
 
-/// Places the actors of a scene at the starts of their lifelines, with the cheapest font and height
-/// at which everything fits, or else the most expensive.
+/// Places the actors of a picture at the starts of their lifelines, with the cheapest font and
+/// height at which everything fits, or else the most expensive.
 pub fn arrange_lifelines(
-    scene: &Scene,
+    picture: &Picture,
     diagram: &SequenceDiagram,
     viewport: Viewport,
 ) -> Arrangement {
@@ -82,8 +82,12 @@ pub fn arrange_lifelines(
     let mut last = None;
 
     for (_, font, height) in candidates {
-        let (fits, arrangement) =
-            arrange_lifelines_and_check_fit(scene, diagram, font, Viewport { height, ..viewport });
+        let (fits, arrangement) = arrange_lifelines_and_check_fit(
+            picture,
+            diagram,
+            font,
+            Viewport { height, ..viewport },
+        );
         if fits {
             return arrangement;
         }
@@ -95,7 +99,7 @@ pub fn arrange_lifelines(
 
 /// Places the actors with this font. Also returns whether everything fits.
 fn arrange_lifelines_and_check_fit(
-    scene: &Scene,
+    picture: &Picture,
     diagram: &SequenceDiagram,
     font: FontMetrics,
     viewport: Viewport,
@@ -125,7 +129,7 @@ fn arrange_lifelines_and_check_fit(
     let edge = font_size + if is_tall { widest } else { highest };
     let edge = edge.max(radius + MARGIN);
 
-    let count = i32::try_from(scene.cast.actors().count()).expect("a cast is small");
+    let count = i32::try_from(picture.cast.actors().count()).expect("a cast is small");
     let pitch = ((across - 2 * edge) / (count - 1).max(1)).min(PITCH_MAX);
 
     let badge = Size {
@@ -134,7 +138,7 @@ fn arrange_lifelines_and_check_fit(
     };
 
     let inset = MARGIN * if is_tall { 1 } else { 2 };
-    let actors: Vec<Actor> = scene.cast.actors().collect();
+    let actors: Vec<Actor> = picture.cast.actors().collect();
     let at = (0..).zip(actors).map(|(index, actor)| {
         // The lifelines are centred on the middle of the picture.
         let offset = (2 * index + 1 - count) * pitch / 2;
@@ -151,14 +155,14 @@ fn arrange_lifelines_and_check_fit(
         height: (2 * edge - MARGIN).min(pitch - MARGIN).max(badge.height),
     });
 
-    let is_shape = scene.view == View::Shapes;
+    let is_shape = picture.view == View::Shapes;
     let card = Card {
         is_shape,
         ..card::badge_only_card(radius)
     };
     let arrangement = Arrangement {
         font,
-        cards: vec![card; scene.cast.roles.len()],
+        cards: vec![card; picture.cast.roles.len()],
         own_cards: BTreeMap::new(),
         actor_rects: at.clone().collect(),
         connections: Vec::new(),
@@ -407,7 +411,7 @@ struct DiagramPainter<'a> {
 
 /// Draws the diagram as it is at `diagram.now`.
 pub fn draw_sequence_diagram(
-    scene: &Scene,
+    picture: &Picture,
     diagram: &SequenceDiagram,
     looks: &RoleLooks,
     arrangement: &Arrangement,
@@ -426,7 +430,7 @@ pub fn draw_sequence_diagram(
     // The player reads these attributes to draw on the same axis.
     let numbers =
         [from, start, end, font_size, step, story_length].map(|number| number.to_string());
-    let lines: Vec<String> = scene
+    let lines: Vec<String> = picture
         .cast
         .actors()
         .map(|actor| {
@@ -447,7 +451,7 @@ pub fn draw_sequence_diagram(
         group.assign("data-hide", names.join(" "));
     }
 
-    let visible = draw_diagram_as_timed_shapes(scene, diagram, looks, arrangement)
+    let visible = draw_diagram_as_timed_shapes(picture, diagram, looks, arrangement)
         .into_iter()
         .filter(|part| part.time.contains(&diagram.now));
     visible.fold(group, |group, part| group.add(part.shape))
@@ -455,7 +459,7 @@ pub fn draw_sequence_diagram(
 
 /// Draws all parts of the diagram in painting order, each with the time when it is visible.
 pub fn draw_diagram_as_timed_shapes(
-    scene: &Scene,
+    picture: &Picture,
     diagram: &SequenceDiagram,
     looks: &RoleLooks,
     arrangement: &Arrangement,
@@ -465,17 +469,17 @@ pub fn draw_diagram_as_timed_shapes(
     let mut painter = DiagramPainter {
         arrangement,
         diagram,
-        palette: &scene.palette,
+        palette: &picture.palette,
         looks,
         axis,
         positions,
         label_rects: Vec::new(),
-        avoids_arrows: scene.options.is_exercise,
+        avoids_arrows: picture.options.is_exercise,
     };
 
-    let class = |actor: Actor| looks.look_of_actor(&scene.cast, actor).class;
+    let class = |actor: Actor| looks.look_of_actor(&picture.cast, actor).class;
     let mut parts = Vec::new();
-    for actor in scene.cast.actors() {
+    for actor in picture.cast.actors() {
         parts.extend(painter.draw_lifeline_per_crash_state(actor));
     }
 

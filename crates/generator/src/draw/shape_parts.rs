@@ -7,7 +7,7 @@ use crate::draw::number::format_percent_as_em;
 use crate::draw::value_size::value_width_percent;
 use crate::scene::cast::Actor;
 use crate::scene::picture::palette::{Fill, Mark};
-use crate::scene::{DisplayRegister, Scene};
+use crate::scene::{DisplayRegister, Picture};
 use svg::node::element::{Circle, Group, Path, Rectangle, Text};
 
 /// The height of the coloured label behind a value, in percent of the font size.
@@ -31,34 +31,33 @@ pub fn with_fill(group: Group, fill: Option<Fill>) -> Group {
     }
 }
 
-/// Returns the mark that an actor has in this scene.
-pub fn mark_of_actor(scene: &Scene, actor: Actor) -> Option<Mark> {
-    scene.palette.mark_of(scene.registers.get(&actor)?)
+/// Returns the mark that an actor has in this picture.
+pub fn mark_of_actor(picture: &Picture, actor: Actor) -> Option<Mark> {
+    picture.palette.mark_of(picture.registers.get(&actor)?)
 }
 
 /// A tag says more than a crown, and both would crowd the rows.
-fn may_have_crown(scene: &Scene, actor: Actor) -> bool {
-    let is_unnamed =
-        |word: &String| !(scene.options.hidden_words).contains(&(actor.role, word.clone()));
-    (scene.palette.marks.iter()).any(|(word, it)| *it == Mark::Crown && is_unnamed(word))
+fn may_have_crown(picture: &Picture, actor: Actor) -> bool {
+    let is_unnamed = |word: &String| !(picture.hidden_words).contains(&(actor.role, word.clone()));
+    (picture.palette.marks.iter()).any(|(word, it)| *it == Mark::Crown && is_unnamed(word))
 }
 
-/// Returns whether an actor has a crown in this scene.
-pub fn has_crown(scene: &Scene, actor: Actor) -> bool {
-    may_have_crown(scene, actor) && mark_of_actor(scene, actor) == Some(Mark::Crown)
+/// Returns whether an actor has a crown in this picture.
+pub fn has_crown(picture: &Picture, actor: Actor) -> bool {
+    may_have_crown(picture, actor) && mark_of_actor(picture, actor) == Some(Mark::Crown)
 }
 
-/// Adds a crown and the cross of a crash to a badge, whose radius is 30. A scene that plays needs
+/// Adds a crown and the cross of a crash to a badge, whose radius is 30. A picture that plays needs
 /// both even while they are hidden.
-pub fn add_marks(mut badge: Group, scene: &Scene, actor: Actor) -> Group {
-    let plays = scene.play.is_some();
+pub fn add_marks(mut badge: Group, picture: &Picture, actor: Actor) -> Group {
+    let plays = picture.plays();
     let with_display = |group: Group, is_shown: bool| match is_shown {
         true => group,
         false => group.set("display", "none"),
     };
 
-    let is_crowned = mark_of_actor(scene, actor) == Some(Mark::Crown);
-    if (is_crowned || plays) && may_have_crown(scene, actor) {
+    let is_crowned = mark_of_actor(picture, actor) == Some(Mark::Crown);
+    if (is_crowned || plays) && may_have_crown(picture, actor) {
         let crown = Path::new().set("d", "M-10-29l-2-11 6.5 4.5 5.5-7 5.5 7 6.5-4.5-2 11z");
         badge = badge.add(with_display(
             Group::new().set("class", "crown").add(crown),
@@ -66,7 +65,7 @@ pub fn add_marks(mut badge: Group, scene: &Scene, actor: Actor) -> Group {
         ));
     }
 
-    let is_dead = scene.dead.contains(&actor);
+    let is_dead = picture.dead.contains(&actor);
     if is_dead || plays {
         let cross = Group::new()
             .set("class", "crashed")
@@ -92,13 +91,13 @@ pub fn draw_chip(register: &DisplayRegister) -> Rectangle {
 
 /// Draws the headers of all roles. Those that this arrangement does not use are hidden, because
 /// another one may need them.
-pub fn draw_headers(scene: &Scene, arrangement: &Arrangement) -> Option<Group> {
+pub fn draw_headers(picture: &Picture, arrangement: &Arrangement) -> Option<Group> {
     let shapes = arrangement.shapes.as_ref()?;
     let mut group = Group::new()
         .set("class", "headers")
         .set("aria-hidden", "true");
     let mut is_empty = true;
-    for (key, label) in header_labels(scene) {
+    for (key, label) in header_labels(picture) {
         let text = Text::new(label).set("dy", ".35em");
         let position = shapes.headers.get(&key).map(|rect| rect.centre());
         group = group.add(place_or_hide(text, position));
@@ -108,27 +107,28 @@ pub fn draw_headers(scene: &Scene, arrangement: &Arrangement) -> Option<Group> {
 }
 
 /// Returns the position of each element that [`draw_headers`] draws, or `None` if it is hidden.
-pub fn header_positions(scene: &Scene, arrangement: &Arrangement) -> Vec<Option<Point>> {
+pub fn header_positions(picture: &Picture, arrangement: &Arrangement) -> Vec<Option<Point>> {
     let Some(shapes) = &arrangement.shapes else {
         return Vec::new();
     };
-    let keys = header_labels(scene).into_iter().map(|(key, _)| key);
+    let keys = header_labels(picture).into_iter().map(|(key, _)| key);
     keys.map(|key| Some(shapes.headers.get(&key)?.centre()))
         .collect()
 }
 
 /// Lists the labels of the visible registers, by role and position.
-pub fn header_labels(scene: &Scene) -> Vec<((usize, usize), &str)> {
+pub fn header_labels(picture: &Picture) -> Vec<((usize, usize), &str)> {
     let mut labels = Vec::new();
-    let continued = scene.diagram.as_ref().and_then(|it| it.continued_role());
+    let continued = picture.diagram.as_ref().and_then(|it| it.continued_role());
     // A single actor has its labels in front of its values.
-    let may_have_headers = |role: &usize| scene.cast.roles[*role].1 > 1 || continued == Some(*role);
-    for role in (0..scene.cast.roles.len()).filter(may_have_headers) {
-        let actors = scene.cast.actors_of_role(role);
-        let fullest = actors.max_by_key(|actor| scene.visible_registers(*actor).count());
+    let may_have_headers =
+        |role: &usize| picture.cast.roles[*role].1 > 1 || continued == Some(*role);
+    for role in (0..picture.cast.roles.len()).filter(may_have_headers) {
+        let actors = picture.cast.actors_of_role(role);
+        let fullest = actors.max_by_key(|actor| picture.visible_registers(*actor).count());
         let registers = fullest
             .into_iter()
-            .flat_map(|it| scene.visible_registers(it));
+            .flat_map(|it| picture.visible_registers(it));
         let named = registers
             .enumerate()
             .filter(|(_, (_, it))| !it.name.is_empty());

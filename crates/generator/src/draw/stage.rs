@@ -1,7 +1,7 @@
 //! Turns a scene into the picture of a slide.
 //!
 //! One set of figures serves all screens: its attributes position everything for a wide screen, and
-//! the CSS rules in [`Picture`] move it on a phone and beside an open panel.
+//! the CSS rules in [`SlidePicture`] move it on a phone and beside an open panel.
 
 use crate::draw::arrangement::{Arrangement, Connection};
 use crate::draw::bounds::room_for_frames;
@@ -20,9 +20,10 @@ use crate::draw::{connection, figure, layout, shape_parts, to_inline_svg};
 use crate::frame::key_frames::{KeyFrame, build_key_frames};
 use crate::frame::moment::Opening;
 use crate::frame::preview::build_preview;
-use crate::scene::Scene;
 use crate::scene::cast::Actor;
 use crate::scene::diagram::DiagramKind;
+use crate::scene::play::Play;
+use crate::scene::{Picture, Scene};
 use svg::node::element::{Group, Path, Rectangle, SVG, Text};
 
 /// The viewports of a page, each with the class of the parts that belong to it.
@@ -40,7 +41,7 @@ const IDLE_ROUTES_MAX: usize = 6;
 
 /// The picture of a slide.
 #[derive(Debug)]
-pub struct Picture {
+pub struct SlidePicture {
     /// The `<svg class="stage">` element.
     pub svg: String,
     /// How it is arranged in a wide window. Its attributes already position everything like this.
@@ -73,18 +74,18 @@ struct Staged {
 }
 
 /// Places the moments of a scene in one viewport, and adds them to the `data` for the player.
-fn stage_scene(
+fn stage_picture(
     (opening, preview, beats): (&Opening<'_>, Option<&KeyFrame>, &[KeyFrame]),
     looks: &RoleLooks,
     (class, viewport): (&'static str, Viewport),
-    data: Option<&mut PictureData>,
+    data: Option<(&mut PictureData, &Play)>,
 ) -> Staged {
-    let scene = opening.scene;
-    let arrangement = layout::arrange_scene(scene, viewport);
+    let picture = opening.picture;
+    let arrangement = layout::arrange_picture(picture, viewport);
     let bounds = room_for_frames(&arrangement);
     let place = |moment| place_frame(moment, looks, &arrangement, bounds);
     let first = place(opening.moment());
-    let layers = draw_layers(scene, looks, &arrangement, &first);
+    let layers = draw_layers(picture, looks, &arrangement, &first);
 
     let first = preview.map_or(first, |it| place(it.into()));
     let frames: Vec<Frame> = [first]
@@ -96,9 +97,9 @@ fn stage_scene(
     let mut bottom = plates
         .map(|it| it.area.bottom())
         .fold(bounds.bottom(), i32::max);
-    if let Some((data, play)) = data.zip(scene.play.as_ref()) {
+    if let Some((data, play)) = data {
         let (layout, key_bottom) = for_player::describe_layout(
-            (scene, play),
+            (picture, play),
             looks,
             (&arrangement, bounds),
             &frames,
@@ -119,14 +120,16 @@ fn stage_scene(
 }
 
 /// Draws the picture of a slide. `described_by` is the id of the element that describes it.
-pub fn draw_slide_picture(scene: &Scene, looks: &RoleLooks, described_by: &str) -> Picture {
+pub fn draw_slide_picture(scene: &Scene, looks: &RoleLooks, described_by: &str) -> SlidePicture {
+    let (picture, play) = (&scene.picture, scene.play());
     let (opening, preview) = (Opening::of(scene), build_preview(scene));
-    let told = scene.play.as_ref().filter(|_| !scene.options.is_exercise);
-    let beats = told.map_or(Vec::new(), |it| build_key_frames(scene, it));
+    let told = play.filter(|_| !picture.options.is_exercise);
+    let beats = told.map_or(Vec::new(), |it| build_key_frames(picture, it));
     let involved = beats.iter().map(|it| &it.involved[..]);
-    let mut data = (scene.play.as_ref()).map(|it| PictureData::new(scene, it, involved));
+    let mut data = play.map(|it| PictureData::new(picture, it, involved));
     let moments = (&opening, preview.as_ref(), &beats[..]);
-    let mut staged = PAGE_VIEWPORTS.map(|it| stage_scene(moments, looks, it, data.as_mut()));
+    let mut staged =
+        PAGE_VIEWPORTS.map(|it| stage_picture(moments, looks, it, data.as_mut().zip(play)));
 
     let mut world = root_group(&staged[0].arrangement);
     let (zoom, footer) = (
@@ -149,14 +152,14 @@ pub fn draw_slide_picture(scene: &Scene, looks: &RoleLooks, described_by: &str) 
         }
     }
     let wide = &staged[0].arrangement;
-    world = world.add(draw_role_names(scene, looks, wide));
-    if let Some(headers) = shape_parts::draw_headers(scene, wide) {
+    world = world.add(draw_role_names(picture, looks, wide));
+    if let Some(headers) = shape_parts::draw_headers(picture, wide) {
         world = world.add(headers);
     }
 
-    for actor in scene.cast.actors() {
-        let figure = draw_positioned_actor(scene, looks, wide, actor);
-        world = world.add(figure::add_data_and_aria_attributes(figure, scene, actor));
+    for actor in picture.cast.actors() {
+        let figure = draw_positioned_actor(picture, looks, wide, actor);
+        world = world.add(figure::add_data_and_aria_attributes(figure, picture, actor));
     }
     let square = Rect {
         x: 0,
@@ -179,7 +182,7 @@ pub fn draw_slide_picture(scene: &Scene, looks: &RoleLooks, described_by: &str) 
     let [wide, beside, tall] = staged.map(|it| ArrangementStyle {
         style: match it.class {
             "wide" => stage_css::picture_size_css(&it.arrangement, it.footer),
-            _ => stage_css::css_to_apply_arrangement(scene, &it.arrangement, it.footer),
+            _ => stage_css::css_to_apply_arrangement(picture, &it.arrangement, it.footer),
         },
         width_min: stage_css::min_legible_size(&it.arrangement, it.footer).width,
     });
@@ -188,7 +191,7 @@ pub fn draw_slide_picture(scene: &Scene, looks: &RoleLooks, described_by: &str) 
         let template = format!("<template><svg>{}</svg></template>", data.parts.concat());
         svg.insert_str(end, &format!("<foreignObject>{template}</foreignObject>"));
     }
-    Picture {
+    SlidePicture {
         svg,
         wide,
         beside,
@@ -199,16 +202,17 @@ pub fn draw_slide_picture(scene: &Scene, looks: &RoleLooks, described_by: &str) 
 
 /// Draws the parts of a slide's picture that belong to one arrangement, from the bottom up.
 fn draw_layers(
-    scene: &Scene,
+    picture: &Picture,
     looks: &RoleLooks,
     arrangement: &Arrangement,
     opening: &Frame,
 ) -> Vec<Group> {
-    let plays = scene.play.is_some();
-    let mut background = draw_cluster_box_and_connections(scene, arrangement, plays);
+    let plays = picture.plays();
+    let mut background = draw_cluster_box_and_connections(picture, arrangement, plays);
     background.get_attributes_mut().remove("class");
     // The player shows the panels of the rows that a sentence is about.
-    let lifts = (scene.cast.actors().filter(|_| plays)).filter_map(|it| draw_lift(arrangement, it));
+    let lifts =
+        (picture.cast.actors().filter(|_| plays)).filter_map(|it| draw_lift(arrangement, it));
     let lifts = lifts.fold(None, |group: Option<Group>, lift| {
         Some(
             group
@@ -216,18 +220,18 @@ fn draw_layers(
                 .add(lift),
         )
     });
-    let lit = scene
+    let lit = picture
         .highlighted
         .iter()
         .filter(|_| arrangement.shapes.is_some());
-    let lit = lit.map(|it| draw_highlight(scene, looks, arrangement, *it));
+    let lit = lit.map(|it| draw_highlight(picture, looks, arrangement, *it));
     let panels = draw_panels(arrangement).into_iter();
     let mut layers: Vec<Group> = panels.chain(lit).chain(lifts).collect();
     layers.push(background.set("data-lines", arrangement.message_lines_max));
 
     // Without a script, a sequence diagram is whole.
-    let history = scene.sequence_diagram.as_ref();
-    layers.extend(history.map(|it| draw_sequence_diagram(scene, it, looks, arrangement)));
+    let history = picture.sequence_diagram.as_ref();
+    layers.extend(history.map(|it| draw_sequence_diagram(picture, it, looks, arrangement)));
     for (layer, group) in &opening.layers {
         let outer = Group::new().add(group.clone());
         layers.push(match layer {
@@ -235,7 +239,7 @@ fn draw_layers(
             Layer::Diagram => group.clone(),
             Layer::Messages if !plays => outer,
             // The script of an exercise removes these before it plays a run.
-            Layer::Messages if scene.options.is_exercise => outer.set("data-given", ""),
+            Layer::Messages if picture.options.is_exercise => outer.set("data-given", ""),
             // Copies of earlier players would leave them in place.
             Layer::Messages => continue,
             // The player removes these, and paints its frames.
@@ -256,12 +260,12 @@ pub(super) fn root_group(arrangement: &Arrangement) -> Group {
 /// Draws the box around a cluster, and the lines along which messages travel. Only the player
 /// needs those that are invisible, and the names of their ends.
 pub(super) fn draw_cluster_box_and_connections(
-    scene: &Scene,
+    picture: &Picture,
     arrangement: &Arrangement,
     is_for_player: bool,
 ) -> Group {
     let mut group = Group::new().set("class", "wide");
-    let cluster = arrangement.cluster.zip(scene.cluster.as_ref());
+    let cluster = arrangement.cluster.zip(picture.cluster.as_ref());
 
     if let Some((area, _)) = cluster {
         let boundary = Rectangle::new()
@@ -274,7 +278,7 @@ pub(super) fn draw_cluster_box_and_connections(
         group = group.add(boundary);
     }
 
-    let idle = routes_shown_at_rest(scene, arrangement);
+    let idle = routes_shown_at_rest(picture, arrangement);
     for Connection {
         from,
         to,
@@ -286,7 +290,7 @@ pub(super) fn draw_cluster_box_and_connections(
         if !is_drawn && !is_for_player {
             continue;
         }
-        let is_cut = scene.blocked_connections.contains(&(*from, *to));
+        let is_cut = picture.blocked_connections.contains(&(*from, *to));
         let is_idle = !is_drawn && idle.contains(&(*from, *to));
         let class = if is_idle {
             "route idle"
@@ -305,8 +309,8 @@ pub(super) fn draw_cluster_box_and_connections(
         if is_for_player {
             let ends = format!(
                 "{}, {}",
-                scene.cast.actor_name(*from),
-                scene.cast.actor_name(*to)
+                picture.cast.actor_name(*from),
+                picture.cast.actor_name(*to)
             );
             line = line.set("data-between", ends);
         }
@@ -329,8 +333,8 @@ pub(super) fn draw_cluster_box_and_connections(
 
 /// Returns the routes that show who talks to whom while no message is seen, unless they are a
 /// tangle.
-fn routes_shown_at_rest(scene: &Scene, arrangement: &Arrangement) -> Vec<(Actor, Actor)> {
-    let hidden = &scene.options.hidden_roles;
+fn routes_shown_at_rest(picture: &Picture, arrangement: &Arrangement) -> Vec<(Actor, Actor)> {
+    let hidden = &picture.options.hidden_roles;
     // Arcs between the rows of a table would look like messages.
     let routes = arrangement.connections.iter();
     let routes = routes.filter(|it| it.from.role != it.to.role || it.corners.len() == 2);
@@ -340,8 +344,9 @@ fn routes_shown_at_rest(scene: &Scene, arrangement: &Arrangement) -> Vec<(Actor,
     // Those that pass a lane would cross the others.
     ends.retain(|(a, b)| !has_lanes || b.role == a.role + 1);
 
-    let has_own_layout = scene.diagram.as_ref().is_some_and(|it| {
-        scene.options.is_exercise || matches!(*it.kind, DiagramKind::Ring(_) | DiagramKind::Bars(_))
+    let has_own_layout = picture.diagram.as_ref().is_some_and(|it| {
+        picture.options.is_exercise
+            || matches!(*it.kind, DiagramKind::Ring(_) | DiagramKind::Bars(_))
     });
     // On a phone, the values of peers are inside their circle.
     let crosses_values = !has_lanes && arrangement.is_tall && ends.len() > 1;
@@ -353,14 +358,14 @@ fn routes_shown_at_rest(scene: &Scene, arrangement: &Arrangement) -> Vec<(Actor,
 
 /// Draws an actor at its position.
 pub(super) fn draw_positioned_actor(
-    scene: &Scene,
+    picture: &Picture,
     looks: &RoleLooks,
     arrangement: &Arrangement,
     actor: Actor,
 ) -> Group {
-    let look = looks.look_of_actor(&scene.cast, actor);
+    let look = looks.look_of_actor(&picture.cast, actor);
     let card = arrangement.card(actor);
-    let figure = figure::draw_actor(scene, actor, look, card, arrangement.font);
+    let figure = figure::draw_actor(picture, actor, look, card, arrangement.font);
     figure.set(
         "transform",
         arrangement.actor_rects[&actor].centre().to_svg_translate(),

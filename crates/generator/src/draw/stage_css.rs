@@ -7,7 +7,7 @@ use crate::draw::geometry::{Point, Size, point};
 use crate::draw::number::format_two_decimals_max;
 use crate::draw::viewport::{LEGIBLE_FONT_PX, WIDE};
 use crate::draw::{figure, shape_parts, state_tag};
-use crate::scene::Scene;
+use crate::scene::Picture;
 
 /// The side of a picture's square view box, in units. A browser fits the square to the shorter side
 /// of the available space, and what lies outside the square is still visible.
@@ -50,7 +50,7 @@ pub(super) fn picture_size_css(arrangement: &Arrangement, footer: i32) -> String
 
 /// Returns the CSS rules that move everything to its position in this arrangement.
 pub(super) fn css_to_apply_arrangement(
-    scene: &Scene,
+    picture: &Picture,
     arrangement: &Arrangement,
     footer: i32,
 ) -> String {
@@ -69,20 +69,20 @@ pub(super) fn css_to_apply_arrangement(
         ));
     }
 
-    for (index, position) in (1..).zip(shape_parts::header_positions(scene, arrangement)) {
+    for (index, position) in (1..).zip(shape_parts::header_positions(picture, arrangement)) {
         let declarations = css_to_place_or_hide(position);
         style.push_str(&format!(".headers :nth-child({index}){{{declarations}}}"));
     }
 
     for (role, card) in arrangement.cards.iter().enumerate() {
-        let name = &scene.cast.roles[role].0;
+        let name = &picture.cast.roles[role].0;
         for (selector, declarations) in card_css_rules(card, font) {
             style.push_str(&format!("[data-role={name}] {selector}{{{declarations}}}"));
         }
     }
 
     for (actor, area) in &arrangement.actor_rects {
-        let name = scene.cast.actor_name(*actor);
+        let name = picture.cast.actor_name(*actor);
         let translation = css_translate(area.centre());
         style.push_str(&format!(
             "[data-actor=\"{name}\"]{{transform:{translation}}}"
@@ -97,7 +97,7 @@ pub(super) fn css_to_apply_arrangement(
             }
         }
 
-        let Some(says) = scene.bubbles.get(actor) else {
+        let Some(says) = picture.bubbles.get(actor) else {
             continue;
         };
 

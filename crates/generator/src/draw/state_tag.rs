@@ -5,7 +5,7 @@ use crate::draw::card::{Card, FontMetrics};
 use crate::draw::geometry::{Point, Rect, Size, point};
 use crate::draw::shape_parts::mark_of_actor;
 use crate::measure;
-use crate::scene::Scene;
+use crate::scene::Picture;
 use crate::scene::cast::Actor;
 use crate::scene::diagram::DiagramKind;
 use crate::scene::picture::traffic::Tally;
@@ -17,17 +17,17 @@ const HEIGHT: i32 = 104;
 const TALLY_FONT: i32 = 86;
 
 /// Lists the tags for the faults, each with its state and its text.
-fn list_faults(scene: &Scene) -> [(&'static str, &str); 2] {
+fn list_faults(picture: &Picture) -> [(&'static str, &str); 2] {
     [("dead", "crashed"), ("isolated", "isolated")]
-        .map(|(state, key)| (state, scene.words.text(key)))
+        .map(|(state, key)| (state, picture.words.text(key)))
 }
 
 /// Lists the tags for the marks of a role whose words the picture does not show anyway.
-fn list_marks(scene: &Scene, role: usize) -> impl Iterator<Item = (&'static str, &str)> {
-    let marks = &scene.palette.marks;
+fn list_marks(picture: &Picture, role: usize) -> impl Iterator<Item = (&'static str, &str)> {
+    let marks = &picture.palette.marks;
     let named = marks.iter().filter(move |(word, mark)| {
         let is_only_word = marks.iter().filter(|(_, other)| other == mark).count() == 1;
-        is_only_word && scene.options.hidden_words.contains(&(role, word.clone()))
+        is_only_word && picture.hidden_words.contains(&(role, word.clone()))
     });
     named.map(|(word, mark)| (mark.name(), word.as_str()))
 }
@@ -38,12 +38,12 @@ fn width_percent(text: &str) -> i32 {
 
 /// Returns the width of the widest tag that an actor of a role may get, in percent of its font
 /// size.
-pub fn reserved_width_percent(scene: &Scene, role: usize) -> i32 {
-    let faults = list_faults(scene).into_iter();
-    let faults = faults.filter(|_| scene.options.failing_roles.contains(&role));
-    let tags = (faults.chain(list_marks(scene, role))).map(|(_, text)| width_percent(text));
+pub fn reserved_width_percent(picture: &Picture, role: usize) -> i32 {
+    let faults = list_faults(picture).into_iter();
+    let faults = faults.filter(|_| picture.failing_roles.contains(&role));
+    let tags = (faults.chain(list_marks(picture, role))).map(|(_, text)| width_percent(text));
     // In the reader's own run, a tally takes the place of a tag.
-    let tallies = scene.options.traffic.tallies.iter();
+    let tallies = picture.traffic.tallies.iter();
     let tallies = tallies
         .filter(|it| it.role == role)
         .map(tally_width_percent);
@@ -67,28 +67,28 @@ pub fn tag_position(card: &Card, font: FontMetrics) -> Point {
 }
 
 /// Lists the tags that an actor may get, each with its state and its text.
-fn list_tags(scene: &Scene, actor: Actor) -> impl Iterator<Item = (&'static str, &str)> {
+fn list_tags(picture: &Picture, actor: Actor) -> impl Iterator<Item = (&'static str, &str)> {
     // Lines and bars show a crash where it happens.
-    let diagram = scene.diagram.as_ref().map(|it| &*it.kind);
+    let diagram = picture.diagram.as_ref().map(|it| &*it.kind);
     let has_tags =
-        scene.sequence_diagram.is_none() && !matches!(diagram, Some(DiagramKind::Bars(_)));
-    let may_fail = scene.options.failing_roles.contains(&actor.role);
-    let faults = list_faults(scene).into_iter().filter(move |_| may_fail);
-    (faults.chain(list_marks(scene, actor.role))).filter(move |_| has_tags)
+        picture.sequence_diagram.is_none() && !matches!(diagram, Some(DiagramKind::Bars(_)));
+    let may_fail = picture.failing_roles.contains(&actor.role);
+    let faults = list_faults(picture).into_iter().filter(move |_| may_fail);
+    (faults.chain(list_marks(picture, actor.role))).filter(move |_| has_tags)
 }
 
-fn current_state(scene: &Scene, actor: Actor) -> &'static str {
-    match mark_of_actor(scene, actor) {
-        _ if scene.dead.contains(&actor) => "dead",
-        _ if scene.isolated.contains(&actor) => "isolated",
+fn current_state(picture: &Picture, actor: Actor) -> &'static str {
+    match mark_of_actor(picture, actor) {
+        _ if picture.dead.contains(&actor) => "dead",
+        _ if picture.isolated.contains(&actor) => "isolated",
         mark => mark.map_or("", |it| it.name()),
     }
 }
 
-/// Returns the text of the tag that an actor has in this scene, if any.
-pub fn current_text(scene: &Scene, actor: Actor) -> Option<&str> {
-    let current = current_state(scene, actor);
-    list_tags(scene, actor).find_map(|(state, text)| (state == current).then_some(text))
+/// Returns the text of the tag that an actor has in this picture, if any.
+pub fn current_text(picture: &Picture, actor: Actor) -> Option<&str> {
+    let current = current_state(picture, actor);
+    list_tags(picture, actor).find_map(|(state, text)| (state == current).then_some(text))
 }
 
 /// Returns the width of a tally, in percent of its font size. Each box takes one of its letters.
@@ -96,10 +96,10 @@ pub fn tally_width_percent(tally: &Tally) -> i32 {
     measure::regular_text_width(&tally.label, TALLY_FONT) + 15 + tally.needed * TALLY_FONT
 }
 
-/// Draws the tags of an actor. A scene that plays needs them all, even while they are hidden.
-pub fn draw_tags(scene: &Scene, actor: Actor, card: &Card, font: FontMetrics) -> Option<Group> {
-    let current = current_state(scene, actor);
-    let tags = list_tags(scene, actor).filter(|it| scene.play.is_some() || it.0 == current);
+/// Draws the tags of an actor. A picture that plays needs them all, even while they are hidden.
+pub fn draw_tags(picture: &Picture, actor: Actor, card: &Card, font: FontMetrics) -> Option<Group> {
+    let current = current_state(picture, actor);
+    let tags = list_tags(picture, actor).filter(|it| picture.plays() || it.0 == current);
 
     let mut group = None;
     for (state, text) in tags {

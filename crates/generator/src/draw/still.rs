@@ -17,7 +17,7 @@ use crate::frame::overlay::Overlay;
 use crate::frame::preview::build_preview;
 use crate::scene::cast::Actor;
 use crate::scene::picture::palette::Fill;
-use crate::scene::{DisplayRegister, Scene};
+use crate::scene::{DisplayRegister, Picture, Scene};
 use std::collections::BTreeMap;
 use svg::node::Blob;
 use svg::node::element::{Group, SVG};
@@ -30,11 +30,12 @@ const FALLBACK_THUMBNAIL_WIDTH: &str = "320";
 pub fn draw_thumbnail(scene: &Scene, looks: &RoleLooks) -> String {
     let variant = scene.first_variant_as_still_picture();
     let scene = variant.as_ref().unwrap_or(scene);
-    let wide = layout::arrange_scene(scene, WIDE);
-    let shows_end = wide.shapes.is_some() && scene.sequence_diagram.is_none();
+    let picture = &scene.picture;
+    let wide = layout::arrange_picture(picture, WIDE);
+    let shows_end = wide.shapes.is_some() && picture.sequence_diagram.is_none();
     let end = shows_end.then(|| key_frames::build_final_frame(scene));
     let (end, nothing) = (end.flatten(), Overlay::EMPTY);
-    let start = Moment::without_sentence(scene, &scene.still.flights, &nothing);
+    let start = Moment::without_sentence(picture, &picture.still.flights, &nothing);
     let moment = end.as_ref().map_or(start, Moment::from);
     // Thumbnails are 16:9, and the minimum width keeps a small cast from being blown up.
     let pictures = paint(&[moment], looks, &wide, |used| {
@@ -51,7 +52,7 @@ pub fn draw_thumbnail(scene: &Scene, looks: &RoleLooks) -> String {
 
 /// Draws a frame or the initial picture for print, cropped to its contents.
 pub fn draw_print_picture(scene: &Scene, frame: Option<&KeyFrame>, looks: &RoleLooks) -> String {
-    let wide = layout::arrange_scene(scene, WIDE);
+    let wide = layout::arrange_picture(&scene.picture, WIDE);
     draw_one((scene, frame), looks, &wide, |used| used)
 }
 
@@ -63,7 +64,7 @@ pub fn draw_reading_pictures(
     frame: Option<&KeyFrame>,
     looks: &RoleLooks,
 ) -> (String, Option<String>) {
-    let [beside, tall] = [BESIDE_PANEL, TALL].map(|it| layout::arrange_scene(scene, it));
+    let [beside, tall] = [BESIDE_PANEL, TALL].map(|it| layout::arrange_picture(&scene.picture, it));
     let draw = |arrangement: &Arrangement| {
         let whole = Rect::from_centre(point(0, 0), arrangement.size);
         draw_one((scene, frame), looks, arrangement, |used| {
@@ -102,7 +103,7 @@ fn draw_one(
 
 /// Draws the moment that a cover shows, for where no script does.
 pub fn draw_poster(frame: &KeyFrame, looks: &RoleLooks) -> String {
-    let mut arrangement = layout::arrange_scene(&frame.scene, BESIDE_PANEL);
+    let mut arrangement = layout::arrange_picture(&frame.picture, BESIDE_PANEL);
     // As on the page, where `cover.css` hides them.
     (arrangement.shapes.iter_mut()).for_each(|it| it.panels.clear());
     let pictures = paint(&[frame.into()], looks, &arrangement, |used| used);
@@ -116,7 +117,7 @@ pub fn draw_key_frames_for_print(frames: &[KeyFrame], looks: &RoleLooks) -> Vec<
     };
     // A single frame is printed below the picture of its slide, and so has the same layout.
     let viewport = if frames.len() == 1 { WIDE } else { PRINT_FRAME };
-    let arrangement = layout::arrange_scene(&first.scene, viewport);
+    let arrangement = layout::arrange_picture(&first.picture, viewport);
     let moments: Vec<Moment<'_>> = frames.iter().map(Moment::from).collect();
     serialize(
         paint(&moments, looks, &arrangement, |used| used),
@@ -132,7 +133,7 @@ pub fn draw_frames_for_screen(
     frames: &[KeyFrame],
     viewport: Viewport,
 ) -> Vec<String> {
-    let arrangement = layout::arrange_scene(scene, viewport);
+    let arrangement = layout::arrange_picture(&scene.picture, viewport);
     let (preview, opening) = (build_preview(scene), Opening::of(scene));
     let first = preview.as_ref().map_or(opening.moment(), Moment::from);
     let moments: Vec<Moment<'_>> = [first]
@@ -151,8 +152,8 @@ pub fn draw_frames_for_screen(
 }
 
 /// Returns the font size of values on a 1280 by 720 screen, in pixels.
-pub fn value_font_size_px(scene: &Scene) -> i32 {
-    let wide = layout::arrange_scene(scene, WIDE);
+pub fn value_font_size_px(picture: &Picture) -> i32 {
+    let wide = layout::arrange_picture(picture, WIDE);
     wide.font.value_size * WIDE.width / wide.size.width
 }
 
@@ -214,14 +215,14 @@ struct ActorAppearance {
 
 impl Painter<'_> {
     fn paint(&mut self, moment: Moment<'_>, frame: Frame) -> Group {
-        let (scene, looks, arrangement) = (moment.scene, self.looks, self.arrangement);
-        let highlights = (moment.subjects.iter().chain(&scene.highlighted))
+        let (picture, looks, arrangement) = (moment.picture, self.looks, self.arrangement);
+        let highlights = (moment.subjects.iter().chain(&picture.highlighted))
             .filter(|_| arrangement.shapes.is_some())
-            .map(|actor| draw_highlight(scene, looks, arrangement, *actor));
+            .map(|actor| draw_highlight(picture, looks, arrangement, *actor));
         let behind = draw_panels(arrangement).into_iter().chain(highlights);
         let mut world = behind.fold(stage::root_group(arrangement), Group::add);
         world = world.add(stage::draw_cluster_box_and_connections(
-            scene,
+            picture,
             arrangement,
             false,
         ));
@@ -231,25 +232,25 @@ impl Painter<'_> {
             .into_iter()
             .partition(|it| it.0.is_below_actors());
         world = below.into_iter().map(|it| it.1).fold(world, Group::add);
-        for actor in scene.cast.actors() {
-            world = world.add(self.draw_actor_cached(scene, actor));
+        for actor in picture.cast.actors() {
+            world = world.add(self.draw_actor_cached(picture, actor));
         }
         // Names go on top because the ring around an isolated actor would cross that of its role.
-        let names = draw_role_names(scene, looks, arrangement);
+        let names = draw_role_names(picture, looks, arrangement);
         let headings = [names]
             .into_iter()
-            .chain(shape_parts::draw_headers(scene, arrangement));
+            .chain(shape_parts::draw_headers(picture, arrangement));
         (headings.chain(above.into_iter().map(|it| it.1))).fold(world, Group::add)
     }
 
     /// Draws an actor at its position, or reuses its markup if it has not changed.
-    fn draw_actor_cached(&mut self, scene: &Scene, actor: Actor) -> Blob {
+    fn draw_actor_cached(&mut self, picture: &Picture, actor: Actor) -> Blob {
         let appearance = ActorAppearance {
-            has_bubble: scene.bubbles.contains_key(&actor),
-            is_dead: scene.dead.contains(&actor),
-            is_isolated: scene.isolated.contains(&actor),
-            fill: scene.palette.fill_of_actor(scene, actor),
-            registers: scene.registers.get(&actor).cloned(),
+            has_bubble: picture.bubbles.contains_key(&actor),
+            is_dead: picture.dead.contains(&actor),
+            is_isolated: picture.isolated.contains(&actor),
+            fill: picture.palette.fill_of_actor(picture, actor),
+            registers: picture.registers.get(&actor).cloned(),
         };
         if let Some((_, figure)) = self
             .figures
@@ -259,7 +260,7 @@ impl Painter<'_> {
             return figure.clone();
         }
 
-        let figure = stage::draw_positioned_actor(scene, self.looks, self.arrangement, actor);
+        let figure = stage::draw_positioned_actor(picture, self.looks, self.arrangement, actor);
         let figure = Blob::new(markup::serialize_svg_with_fallbacks(&figure, self.looks));
         self.figures.insert(actor, (appearance, figure.clone()));
         figure

@@ -9,7 +9,7 @@ use crate::draw::place::{wall, wires};
 use crate::draw::polyline::{self, Polyline, point_at};
 use crate::frame::key_frames::{KeyFrame, envelope_to_flight};
 use crate::frame::sequence_diagram;
-use crate::scene::Scene;
+use crate::scene::Picture;
 use crate::scene::picture::flight::{Flight, FlightStatus};
 use crate::scene::play::Play;
 use crate::simulation::timeline::TRAVEL_MS;
@@ -37,7 +37,7 @@ pub struct Trajectory {
 
 /// Computes the trajectories of all messages, in the order of sending.
 pub fn plan_trajectories(
-    (scene, play): (&Scene, &Play),
+    (picture, play): (&Picture, &Play),
     frames: &[KeyFrame],
     arrangement: &Arrangement,
     slots: &SlotFinder<'_>,
@@ -46,7 +46,7 @@ pub fn plan_trajectories(
     // The room that each label passes, and when.
     let mut taken: Vec<(Rect, Range<u32>)> = Vec::new();
     let ends_ms = &play.story.schedule.beat_ends_ms;
-    for (flight, time, is_lost) in list_trips(scene, play) {
+    for (flight, time, is_lost) in list_trips(picture, play) {
         let mut wire = cut_corners(&wires::route(arrangement, flight.from, flight.to));
         let frame = frames.get(ends_ms.partition_point(|it| *it < time.end));
         if let Some(sides) = frame
@@ -107,12 +107,12 @@ fn list_stops(time: &Range<u32>) -> Vec<(u32, i32)> {
 
 /// Replays the story, and lists the messages that the picture shows: each with its time, and
 /// whether it is lost.
-fn list_trips(scene: &Scene, play: &Play) -> Vec<(Flight, Range<u32>, bool)> {
+fn list_trips(picture: &Picture, play: &Play) -> Vec<(Flight, Range<u32>, bool)> {
     let ends = sequence_diagram::message_arrivals_and_losses(play);
     let trip = |envelope: &Envelope| {
         let (sent_ms, _) = play.story.run.flights.get(&envelope.id)?;
         let (end_ms, is_lost) = ends.get(&envelope.id).copied().unwrap_or((u32::MAX, false));
-        let flight = envelope_to_flight(scene, play, envelope, FlightStatus::InFlight)?;
+        let flight = envelope_to_flight(picture, play, envelope, FlightStatus::InFlight)?;
         Some((flight, *sent_ms..end_ms, is_lost))
     };
     let mut world = play.opening.clone();

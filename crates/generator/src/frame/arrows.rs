@@ -8,7 +8,7 @@ use crate::scene::parse::picture_keys::ActorResolver;
 use crate::scene::picture::flight::{Arrow, FlightStatus};
 use crate::scene::play::Play;
 use crate::scene::schema::RawScene;
-use crate::scene::{Scene, View};
+use crate::scene::{ParsedScene, View};
 use crate::simulation::fault::Fault;
 use crate::simulation::world::{Envelope, Step, World};
 use crate::table::toml_reader::Spanned;
@@ -45,7 +45,7 @@ fn play_beat(play: &Play, beat_index: usize, world: &mut World) -> Vec<Arrow> {
 /// Resolves `arrows`, by the index of each sentence that has the key. Errors go to `reader`.
 pub(crate) fn resolve_arrows(
     raw: &RawScene,
-    scene: &Scene,
+    scene: &ParsedScene,
     reader: &Reader,
 ) -> BTreeMap<usize, Vec<Arrow>> {
     let mut chosen = BTreeMap::new();
@@ -78,7 +78,7 @@ pub(crate) fn resolve_arrows(
 
 /// An entry of `arrows`: `vote`, `server 1 > server`, or `server 1 > server: vote`.
 struct Pattern<'a> {
-    scene: &'a Scene,
+    scene: &'a ParsedScene,
     play: &'a Play,
     /// The possible senders and receivers.
     ends: Option<[Vec<Actor>; 2]>,
@@ -88,7 +88,7 @@ struct Pattern<'a> {
 impl<'a> Pattern<'a> {
     fn resolve(
         entry: &'a Spanned<String>,
-        scene: &'a Scene,
+        scene: &'a ParsedScene,
         play: &'a Play,
         reader: &Reader,
     ) -> Option<Pattern<'a>> {

@@ -9,12 +9,11 @@ use crate::diagnostic::{Diagnostic, Diagnostics, suggest};
 use crate::frame::equality::{self, EMPTY_VALUES, register_id};
 use crate::frame::fill_source;
 use crate::protocol::program::Program;
-use crate::scene::cast::Actor;
 use crate::scene::picture::palette::{Fill, Mark, Palette, contains_word};
+use crate::scene::picture::reserved_space::ReservedSpace;
 use crate::scene::play::Play;
-use crate::scene::{Scene, View};
+use crate::scene::{ParsedScene, View};
 use std::collections::{BTreeMap, BTreeSet};
-use std::sync::Arc;
 
 /// The name of the setting that takes the colour from a word.
 const PLAIN: &str = "plain";
@@ -40,17 +39,21 @@ struct Word {
     is_initial_state: bool,
 }
 
-/// Gives each scene its palette. Errors in `settings` go to `diagnostics`; unknown words are only
-/// reported if `are_all_words_known`.
-pub fn assign_palettes(
-    scenes: &mut [Scene],
+/// The colours and marks of the words that one scene shows, by their texts.
+pub struct WordStyles(Vec<(String, Style)>);
+
+/// Chooses the styles of each scene, given the space that has been reserved for it. Errors in
+/// `settings` go to `diagnostics`; unknown words are only reported if `are_all_words_known`.
+pub fn choose_word_styles(
+    scenes: &[ParsedScene],
+    spaces: &[&ReservedSpace],
     settings: &[ValueSetting],
     are_all_words_known: bool,
     diagnostics: &mut Diagnostics,
-) {
+) -> Vec<WordStyles> {
     let vocabulary = list_vocabulary(scenes, settings);
-    let words: Vec<Vec<Word>> = (scenes.iter())
-        .map(|scene| list_words(scene, &vocabulary))
+    let words: Vec<Vec<Word>> = (scenes.iter().zip(spaces))
+        .map(|(scene, space)| list_words(scene, space, &vocabulary))
         .collect();
     let chosen = parse_styles(settings, diagnostics);
     if are_all_words_known {
@@ -58,17 +61,12 @@ pub fn assign_palettes(
     }
     let styles = colour_words(&words, &chosen);
 
-    for (scene, words) in scenes.iter_mut().zip(&words) {
-        let styled = words.iter().filter_map(|word| {
-            let is_plain = word.is_initial_state && !chosen.contains_key(&word.name);
-            Some((word.text.as_str(), *styles.get(&word.name)?)).filter(|_| !is_plain)
-        });
-        let styled: Vec<(&str, Style)> = styled.collect();
-        set_palette(scene, &styled);
-        for variant in scene.play.iter_mut().flat_map(|it| &mut it.number_variants) {
-            set_palette(variant, &styled);
-        }
-    }
+    let style_word = |word: Word| {
+        let is_plain = word.is_initial_state && !chosen.contains_key(&word.name);
+        Some((word.text, *styles.get(&word.name)?)).filter(|_| !is_plain)
+    };
+    let style_scene = |words: Vec<Word>| words.into_iter().filter_map(style_word).collect();
+    words.into_iter().map(style_scene).map(WordStyles).collect()
 }
 
 fn parse_styles(
@@ -152,7 +150,10 @@ fn with_spaces(word: &str) -> String {
 
 /// Lists the name and the text of each word in the protocols of a deck. Its settings may add other
 /// values, such as a number or the name of an actor.
-fn list_vocabulary(scenes: &[Scene], settings: &[ValueSetting]) -> BTreeSet<(String, String)> {
+fn list_vocabulary(
+    scenes: &[ParsedScene],
+    settings: &[ValueSetting],
+) -> BTreeSet<(String, String)> {
     let programs = scenes
         .iter()
         .filter_map(|it| Some(&it.play.as_ref()?.program));
@@ -176,14 +177,18 @@ fn names_and_texts(program: &Program) -> impl Iterator<Item = (String, String)> 
 
 /// Lists the words that a scene shows, those that matter most first. Its texts may also name
 /// words from elsewhere in the deck.
-fn list_words(scene: &Scene, vocabulary: &BTreeSet<(String, String)>) -> Vec<Word> {
+fn list_words(
+    scene: &ParsedScene,
+    space: &ReservedSpace,
+    vocabulary: &BTreeSet<(String, String)>,
+) -> Vec<Word> {
     let mut words = match &scene.play {
-        Some(play) => list_protocol_words(scene, play),
-        None => list_still_words(scene),
+        Some(play) => list_protocol_words(scene, play, space),
+        None => list_still_words(scene, space),
     };
 
     let flights = scene.still.flights.iter().map(|flight| &flight.label);
-    let values = scene
+    let values = space
         .seen_values
         .values()
         .flat_map(|it| it.texts_with_words());
@@ -191,7 +196,7 @@ fn list_words(scene: &Scene, vocabulary: &BTreeSet<(String, String)>) -> Vec<Wor
         .bubbles
         .values()
         .chain(flights)
-        .chain(&scene.seen_messages))
+        .chain(&space.message_labels))
     .chain(values);
     let texts = texts.map(String::as_str).collect::<Vec<_>>().join("\n");
     for (name, text) in vocabulary {
@@ -207,7 +212,7 @@ fn list_words(scene: &Scene, vocabulary: &BTreeSet<(String, String)>) -> Vec<Wor
     words
 }
 
-fn list_protocol_words(scene: &Scene, play: &Play) -> Vec<Word> {
+fn list_protocol_words(scene: &ParsedScene, play: &Play, space: &ReservedSpace) -> Vec<Word> {
     let program = &play.program;
     let states = program.ast.roles.iter().flat_map(|role| &role.registers);
     let initial_states: Vec<String> = states
@@ -218,7 +223,7 @@ fn list_protocol_words(scene: &Scene, play: &Play) -> Vec<Word> {
     let mentions = fill_source::weigh_mentions(play);
     let mut weighted = Vec::new();
     for (name, text) in names_and_texts(program) {
-        let holders = scene
+        let holders = space
             .seen_values
             .iter()
             .filter(|(_, seen)| (seen.texts_with_words()).any(|value| contains_word(value, &text)));
@@ -243,11 +248,11 @@ fn list_protocol_words(scene: &Scene, play: &Play) -> Vec<Word> {
 
 /// A still picture has no vocabulary, so every value that is not a number counts as a word. It
 /// needs a colour if its register has other values, too: in other actors, or later in the series.
-fn list_still_words(scene: &Scene) -> Vec<Word> {
+fn list_still_words(scene: &ParsedScene, space: &ReservedSpace) -> Vec<Word> {
     let mut words = Vec::new();
     for (actor, registers) in &scene.registers {
         for (index, register) in registers.iter().enumerate() {
-            let seen = scene.seen_values.get(&(actor.role, index));
+            let seen = space.seen_values.get(&(actor.role, index));
             let is_word = register.raw.starts_with(char::is_alphabetic);
             if is_word && !EMPTY_VALUES.contains(&register.raw.as_str()) {
                 words.push(Word {
@@ -262,52 +267,23 @@ fn list_still_words(scene: &Scene) -> Vec<Word> {
     words
 }
 
-/// Returns the words with a mark that a role holds only in registers that are not shown.
-fn find_hidden_words(scene: &Scene, palette: &Palette) -> BTreeSet<(usize, String)> {
-    let mut is_hidden = BTreeMap::new();
-    for (&(role, index), seen) in &scene.seen_values {
-        let registers = scene.registers.get(&Actor { role, number: 1 });
-        let register = registers.and_then(|it| it.get(index));
-        for (word, _) in &palette.marks {
-            if seen.texts.iter().any(|it| contains_word(it, word)) {
-                let entry = is_hidden.entry((role, word.clone())).or_insert(true);
-                *entry &= register.is_some_and(|it| it.is_hidden);
-            }
-        }
-    }
-    is_hidden.retain(|_, it| *it);
-    is_hidden.into_keys().collect()
-}
-
-fn set_palette(scene: &mut Scene, styled: &[(&str, Style)]) {
-    if scene.view == View::Cards {
-        return;
-    }
+/// Builds the palette of a scene, or of one of its variants.
+pub fn build_palette(scene: &ParsedScene, space: &ReservedSpace, styles: &WordStyles) -> Palette {
     let mut palette = Palette::default();
-    for (text, Style { fill, mark }) in styled {
-        palette.words.extend(fill.map(|it| (text.to_string(), it)));
-        palette.marks.extend(mark.map(|it| (text.to_string(), it)));
+    if scene.view == View::Cards {
+        return palette;
+    }
+    for (text, Style { fill, mark }) in &styles.0 {
+        palette.words.extend(fill.map(|it| (text.clone(), it)));
+        palette.marks.extend(mark.map(|it| (text.clone(), it)));
         if fill.is_none() {
             // Otherwise a number or a name would still get a colour by equality.
-            palette.compared.push((text.to_string(), None));
+            palette.compared.push((text.clone(), None));
         }
     }
     palette.sort_words();
     palette.marks.dedup();
 
-    equality::add_fills(scene, &mut palette);
-    scene.options.hidden_words = find_hidden_words(scene, &palette);
-
-    if let Some(play) = &mut scene.play {
-        for beat in &mut play.story.beats {
-            if let Some(sentence) = (beat.say.as_ref()).and_then(|it| play.sentences.get(&it.value))
-            {
-                beat.html = palette.colour_bold_values(sentence).into_owned();
-            }
-        }
-    }
-    for flight in &mut scene.still.flights {
-        flight.fill = palette.fill_of_text(&flight.label);
-    }
-    scene.palette = Arc::new(palette);
+    equality::add_fills(scene, space, &mut palette);
+    palette
 }

@@ -5,7 +5,7 @@ use crate::protocol::program::RoleName;
 use crate::scene::cast::Actor;
 use crate::scene::picture::flight::Flight;
 use crate::scene::play::Play;
-use crate::scene::{DisplayRegister, Scene};
+use crate::scene::{DisplayRegister, Picture};
 use crate::simulation::limit;
 use crate::simulation::timeline::Timeline;
 use crate::story::sentences::{self, Moment};
@@ -13,57 +13,53 @@ use crate::words::{Words, capitalize_sentences};
 
 /// Describes the picture as a whole, in full sentences. The registers of each actor are in its
 /// [`actor_alt_text`] instead.
-pub fn scene_alt_text(scene: &Scene) -> String {
-    // The figure of an algorithm is text itself.
-    if scene.algorithm.is_some() {
-        return String::new();
-    }
-    if let Some(description) = &scene.description {
+pub fn picture_alt_text(picture: &Picture) -> String {
+    if let Some(description) = &picture.description {
         return description.clone();
     }
 
-    let words = &*scene.words;
-    let mut sentences = vec![describe_cast_and_messages(scene)];
+    let words = &*picture.words;
+    let mut sentences = vec![describe_cast_and_messages(picture)];
 
-    if let Some(cluster) = &scene.cluster {
+    if let Some(cluster) = &picture.cluster {
         let roles = cluster
             .roles
             .iter()
-            .map(|role| &scene.cast.roles[*role])
-            .map(|(role, number)| count_with_role_name(scene, role, *number));
+            .map(|role| &picture.cast.roles[*role])
+            .map(|(role, number)| count_with_role_name(picture, role, *number));
         let roles = match &cluster.actors[..] {
             [] => join_with_and(words, &roles.collect::<Vec<_>>()),
-            actors => list_actor_names(scene, actors),
+            actors => list_actor_names(picture, actors),
         };
         let parts = [("roles", roles.as_str()), ("title", &cluster.title)];
         sentences.push(words.format_text("box_around", &parts));
     }
 
-    let dead: Vec<Actor> = scene.dead.iter().copied().collect();
+    let dead: Vec<Actor> = picture.dead.iter().copied().collect();
     // The set is sorted by role, so this makes one sentence per role.
     for actors in dead.chunk_by(|one, other| one.role == other.role) {
         sentences.push(sentence_about_actors(
-            scene,
+            picture,
             "has_crashed",
             "have_crashed",
             actors,
         ));
     }
 
-    let isolated: Vec<Actor> = scene.isolated.iter().copied().collect();
+    let isolated: Vec<Actor> = picture.isolated.iter().copied().collect();
     for actors in isolated.chunk_by(|one, other| one.role == other.role) {
         sentences.push(sentence_about_actors(
-            scene,
+            picture,
             "stands_isolated",
             "stand_isolated",
             actors,
         ));
     }
 
-    if !scene.highlighted.is_empty() {
-        let lit: Vec<Actor> = scene.highlighted.iter().copied().collect();
+    if !picture.highlighted.is_empty() {
+        let lit: Vec<Actor> = picture.highlighted.iter().copied().collect();
         sentences.push(sentence_about_actors(
-            scene,
+            picture,
             "stands_out",
             "stand_out",
             &lit,
@@ -81,21 +77,21 @@ pub fn scene_alt_text(scene: &Scene) -> String {
 
 /// Returns a sentence about some actors. The keys name its template in the singular and the plural.
 fn sentence_about_actors(
-    scene: &Scene,
+    picture: &Picture,
     singular_key: &str,
     plural_key: &str,
     actors: &[Actor],
 ) -> String {
     // “Every acceptor” is singular, too.
-    let is_whole_role = (scene.cast.actors_of_role(actors[0].role)).eq(actors.iter().copied());
+    let is_whole_role = (picture.cast.actors_of_role(actors[0].role)).eq(actors.iter().copied());
     let key = if actors.len() == 1 || is_whole_role {
         singular_key
     } else {
         plural_key
     };
-    scene
+    picture
         .words
-        .format_text(key, &[("who", &list_actor_names(scene, actors))])
+        .format_text(key, &[("who", &list_actor_names(picture, actors))])
 }
 
 /// Describes the events of the story in order, with the sentences of the protocol.
@@ -130,19 +126,19 @@ pub fn describe_reached_limit(play: &Play, timing_index: usize, run: &Timeline) 
 
 /// Returns the name of an actor for readers: `acceptor 2`, `Käufer 2` or `Alice`. It has to agree
 /// with the names in the sentences of a protocol.
-fn actor_display_name(scene: &Scene, actor: Actor) -> String {
-    if let Some(name) = scene.still.names.get(&actor) {
+fn actor_display_name(picture: &Picture, actor: Actor) -> String {
+    if let Some(name) = picture.still.names.get(&actor) {
         return name.clone();
     }
 
-    let (role, count) = &scene.cast.roles[actor.role];
-    let called = scene.cast.display_names.get(role);
+    let (role, count) = &picture.cast.roles[actor.role];
+    let called = picture.cast.display_names.get(role);
     if let Some(own) = called.and_then(|called| called.actor_name(actor.number)) {
         return own.to_string();
     }
 
-    let name = role_display_name(scene, role, 1);
-    if is_sole_actor_with_custom_name(scene, role, *count) {
+    let name = role_display_name(picture, role, 1);
+    if is_sole_actor_with_custom_name(picture, role, *count) {
         name
     } else {
         format!("{name} {}", actor.number)
@@ -150,27 +146,27 @@ fn actor_display_name(scene: &Scene, actor: Actor) -> String {
 }
 
 /// Whether a role has a display name and only one actor, so that it reads "Alice", not "1 Alice".
-fn is_sole_actor_with_custom_name(scene: &Scene, role: &str, n_actors: u8) -> bool {
-    n_actors == 1 && scene.cast.display_names.contains_key(role)
+fn is_sole_actor_with_custom_name(picture: &Picture, role: &str, n_actors: u8) -> bool {
+    n_actors == 1 && picture.cast.display_names.contains_key(role)
 }
 
 /// Describes an actor by its name and its state: `server 1, crashed`.
-pub fn actor_alt_text(scene: &Scene, actor: Actor) -> String {
-    let mut label = actor_display_name(scene, actor);
-    if scene.dead.contains(&actor) {
-        label.push_str(&format!(", {}", scene.words.text("crashed")));
+pub fn actor_alt_text(picture: &Picture, actor: Actor) -> String {
+    let mut label = actor_display_name(picture, actor);
+    if picture.dead.contains(&actor) {
+        label.push_str(&format!(", {}", picture.words.text("crashed")));
     }
 
-    if scene.isolated.contains(&actor) {
-        label.push_str(&format!(", {}", scene.words.text("isolated")));
+    if picture.isolated.contains(&actor) {
+        label.push_str(&format!(", {}", picture.words.text("isolated")));
     }
 
-    if let Some(says) = scene.bubbles.get(&actor) {
-        let says = scene.words.format_text("says", &[("sentence", says)]);
+    if let Some(says) = picture.bubbles.get(&actor) {
+        let says = picture.words.format_text("says", &[("sentence", says)]);
         label.push_str(&format!(", {says}"));
     }
 
-    if let Some(registers) = scene.registers.get(&actor) {
+    if let Some(registers) = picture.registers.get(&actor) {
         label.push_str(": ");
         label.push_str(&describe_registers(registers));
     }
@@ -179,29 +175,29 @@ pub fn actor_alt_text(scene: &Scene, actor: Actor) -> String {
 }
 
 /// Returns the sentence that lists the cast and the messages in flight.
-fn describe_cast_and_messages(scene: &Scene) -> String {
+fn describe_cast_and_messages(picture: &Picture) -> String {
     let mut all = Vec::new();
-    for (role, number) in &scene.cast.roles {
-        all.push(count_with_role_name(scene, role, *number));
+    for (role, number) in &picture.cast.roles {
+        all.push(count_with_role_name(picture, role, *number));
     }
 
     for Flight {
         from, to, label, ..
-    } in &scene.still.flights
+    } in &picture.still.flights
     {
-        let from = actor_display_name(scene, *from);
-        let to = actor_display_name(scene, *to);
+        let from = actor_display_name(picture, *from);
+        let to = actor_display_name(picture, *to);
         let parts = [("message", label.as_str()), ("from", &from), ("to", &to)];
-        all.push(scene.words.format_text("message_between", &parts));
+        all.push(picture.words.format_text("message_between", &parts));
     }
 
-    let cast = join_with_and(&scene.words, &all);
-    scene.words.format_text("shows", &[("cast", &cast)])
+    let cast = join_with_and(&picture.words, &all);
+    picture.words.format_text("shows", &[("cast", &cast)])
 }
 
-fn count_with_role_name(scene: &Scene, role: &str, n_actors: u8) -> String {
-    let name = role_display_name(scene, role, n_actors);
-    if is_sole_actor_with_custom_name(scene, role, n_actors) {
+fn count_with_role_name(picture: &Picture, role: &str, n_actors: u8) -> String {
+    let name = role_display_name(picture, role, n_actors);
+    if is_sole_actor_with_custom_name(picture, role, n_actors) {
         name
     } else {
         format!("{n_actors} {name}")
@@ -209,19 +205,16 @@ fn count_with_role_name(scene: &Scene, role: &str, n_actors: u8) -> String {
 }
 
 /// Returns the name of a role for readers, in the singular or the plural.
-pub fn role_display_name(scene: &Scene, role: &str, n_actors: u8) -> String {
-    if let Some(RoleName { one, many, .. }) = scene.cast.display_names.get(role) {
+pub fn role_display_name(picture: &Picture, role: &str, n_actors: u8) -> String {
+    if let Some(RoleName { one, many, .. }) = picture.cast.display_names.get(role) {
         return if n_actors == 1 { one } else { many }.clone();
     }
     if n_actors == 1 {
         return role.to_string();
     }
 
-    let program = scene.play.as_ref().map(|play| &play.program);
-    program
-        .and_then(|program| Some(&program.roles[program.find_role(role)?].plural))
-        .cloned()
-        .unwrap_or_else(|| default_plural(role))
+    let declared = picture.plurals.get(role).cloned();
+    declared.unwrap_or_else(|| default_plural(role))
 }
 
 fn describe_registers(registers: &[DisplayRegister]) -> String {
@@ -233,28 +226,28 @@ fn describe_registers(registers: &[DisplayRegister]) -> String {
 }
 
 /// Lists actors by name, or as `every acceptor` if they are all actors of their role.
-fn list_actor_names(scene: &Scene, actors: &[Actor]) -> String {
+fn list_actor_names(picture: &Picture, actors: &[Actor]) -> String {
     let mut phrases = Vec::new();
 
-    for (role_index, (role, number)) in scene.cast.roles.iter().enumerate() {
+    for (role_index, (role, number)) in picture.cast.roles.iter().enumerate() {
         let members: Vec<Actor> = actors
             .iter()
             .filter(|actor| actor.role == role_index)
             .copied()
             .collect();
         if members.len() > 1 && members.len() == usize::from(*number) {
-            let role = role_display_name(scene, role, 1);
-            phrases.push(scene.words.format_text("every", &[("role", &role)]));
+            let role = role_display_name(picture, role, 1);
+            phrases.push(picture.words.format_text("every", &[("role", &role)]));
         } else {
             phrases.extend(
                 members
                     .into_iter()
-                    .map(|actor| actor_display_name(scene, actor)),
+                    .map(|actor| actor_display_name(picture, actor)),
             );
         }
     }
 
-    join_with_and(&scene.words, &phrases)
+    join_with_and(&picture.words, &phrases)
 }
 
 fn join_with_and(words: &Words, items: &[String]) -> String {

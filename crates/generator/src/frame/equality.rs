@@ -6,8 +6,8 @@ use crate::frame::fill_source::{self, Mentions};
 use crate::protocol::format;
 use crate::protocol::program::{MessageId, Program, RegisterId, RoleId};
 use crate::scene::picture::palette::{Fill, FillSource, Palette, contains_word, parse_amount};
-use crate::scene::picture::reserved_space::{SeenValues, ValueKind};
-use crate::scene::{DisplayRegister, Scene, ValueForm};
+use crate::scene::picture::reserved_space::{ReservedSpace, SeenValues, ValueKind};
+use crate::scene::{DisplayRegister, ParsedScene, ValueForm};
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
 
@@ -17,11 +17,13 @@ pub const EMPTY_VALUES: [&str; 7] = ["none", "nothing", "nobody", "empty", "–"
 /// A register with a label, and what the scene says about it.
 struct Candidate<'a> {
     role: usize,
-    /// Its index in [`Scene::registers`].
+    /// Its index in [`ParsedScene::registers`].
     index: usize,
     /// The register of the first actor of the role, if it has one.
     display: Option<&'a DisplayRegister>,
     seen: &'a SeenValues,
+    /// The text with which all actors of the role begin, if they begin alike.
+    common_initial: Option<&'a str>,
     /// How much the scene compares it; 0 if it does not.
     weight: u32,
     /// Whether it holds words with colours.
@@ -37,8 +39,8 @@ struct Candidate<'a> {
 }
 
 /// Completes a palette that has the colours of the scene's words.
-pub fn add_fills(scene: &Scene, palette: &mut Palette) {
-    let candidates = list_candidates(scene, palette);
+pub fn add_fills(scene: &ParsedScene, space: &ReservedSpace, palette: &mut Palette) {
+    let candidates = list_candidates(scene, space, palette);
     let n_words = palette.words.len();
     colour_actor_names(scene, &candidates, palette);
     let n_names = palette.words.len() - n_words;
@@ -90,7 +92,7 @@ pub fn add_fills(scene: &Scene, palette: &mut Palette) {
 
 /// Converts the indices of a role in the cast, and of a register among those with a label.
 pub fn register_id(
-    scene: &Scene,
+    scene: &ParsedScene,
     program: &Program,
     role: usize,
     index: usize,
@@ -101,7 +103,11 @@ pub fn register_id(
     Some((role, labelled.nth(index)?.0))
 }
 
-fn list_candidates<'a>(scene: &'a Scene, palette: &Palette) -> Vec<Candidate<'a>> {
+fn list_candidates<'a>(
+    scene: &'a ParsedScene,
+    space: &'a ReservedSpace,
+    palette: &Palette,
+) -> Vec<Candidate<'a>> {
     let mentions = scene.play.as_ref().map(fill_source::weigh_mentions);
     let program = scene.play.as_ref().map(|play| &play.program);
     let mixes_colours = |text: &String| {
@@ -122,8 +128,11 @@ fn list_candidates<'a>(scene: &'a Scene, palette: &Palette) -> Vec<Candidate<'a>
         });
         let is_table_of_numbers = seen.kind == ValueKind::Nothing
             && (seen.texts.iter()).all(|text| text.contains(',') && parse_amount(text).is_some());
-        let first = scene.cast.actors_of_role(role).next();
-        let display = first.and_then(|actor| scene.registers.get(&actor)?.get(index));
+        let actors = scene.cast.actors_of_role(role);
+        let mut displays = actors.map(|actor| scene.registers.get(&actor)?.get(index));
+        let display = displays.next().flatten();
+        let initial = display.map(|it| it.value.as_str());
+        let is_common = displays.all(|other| other.map(|it| it.value.as_str()) == initial);
         let is_visible = |it: &DisplayRegister| match &scene.sequence_diagram {
             Some(lines) => {
                 let name = format!("{}.{}", scene.cast.roles[role].0, it.register);
@@ -136,6 +145,7 @@ fn list_candidates<'a>(scene: &'a Scene, palette: &Palette) -> Vec<Candidate<'a>
             index,
             display,
             seen,
+            common_initial: initial.filter(|_| is_common),
             weight: match seen.kind {
                 ValueKind::Number if !is_counter => equality,
                 ValueKind::Word if has_colours => any,
@@ -149,7 +159,7 @@ fn list_candidates<'a>(scene: &'a Scene, palette: &Palette) -> Vec<Candidate<'a>
             is_visible: display.is_some_and(is_visible),
         }
     };
-    scene.seen_values.iter().map(candidate).collect()
+    space.seen_values.iter().map(candidate).collect()
 }
 
 impl Candidate<'_> {
@@ -178,7 +188,7 @@ impl Candidate<'_> {
 
     /// Returns whether it holds the numbers of another role's register: it has the same label, or
     /// a message carries a value from one to the other.
-    fn is_copy_of(&self, original: &Candidate<'_>, scene: &Scene) -> bool {
+    fn is_copy_of(&self, original: &Candidate<'_>, scene: &ParsedScene) -> bool {
         let [own, other] = [self, original].map(|it| it.display.map(|it| &it.name));
         let has_same_label = own == other && own.is_some_and(|it| !it.is_empty());
         self.role != original.role
@@ -186,7 +196,7 @@ impl Candidate<'_> {
             && (has_same_label || !self.carriers(scene).is_disjoint(&original.carriers(scene)))
     }
 
-    fn carriers(&self, scene: &Scene) -> BTreeSet<(MessageId, usize)> {
+    fn carriers(&self, scene: &ParsedScene) -> BTreeSet<(MessageId, usize)> {
         let carriers = scene.play.as_ref().and_then(|play| {
             let (role, register) = register_id(scene, &play.program, self.role, self.index)?;
             Some(fill_source::find_carriers(&play.program, role, register))
@@ -243,7 +253,7 @@ fn unused_fills(palette: &Palette) -> Vec<Fill> {
 
 /// Gives a colour to each actor whose name a visible register holds, as in a queue, if there are
 /// enough colours for all of them.
-fn colour_actor_names(scene: &Scene, candidates: &[Candidate<'_>], palette: &mut Palette) {
+fn colour_actor_names(scene: &ParsedScene, candidates: &[Candidate<'_>], palette: &mut Palette) {
     let Some(play) = &scene.play else { return };
     let holders = candidates
         .iter()
@@ -289,7 +299,7 @@ fn colour_all_or_none(texts: Vec<String>, palette: &mut Palette) {
     }
 }
 
-fn shade_counters(scene: &Scene, counters: &[&Candidate<'_>], palette: &mut Palette) {
+fn shade_counters(scene: &ParsedScene, counters: &[&Candidate<'_>], palette: &mut Palette) {
     let ranges = counters.iter().filter_map(|it| it.amount_range());
     palette.shade_range = ranges.reduce(|(a, b), (c, d)| (a.min(c), b.max(d)));
     let texts = (counters.iter()).flat_map(|it| &it.seen.texts[..it.seen.n_in_story]);
@@ -301,16 +311,22 @@ fn shade_counters(scene: &Scene, counters: &[&Candidate<'_>], palette: &mut Pale
 /// Gives colours to the values of these registers, in the order in which the story shows them. The
 /// value with which all actors of a role begin has none, so that a change stands out, unless the
 /// actors of another role begin with that value and with others.
-fn colour_compared_values(scene: &Scene, registers: &[&Candidate<'_>], palette: &mut Palette) {
+fn colour_compared_values(
+    scene: &ParsedScene,
+    registers: &[&Candidate<'_>],
+    palette: &mut Palette,
+) {
     if registers.is_empty() {
         return;
     }
     let seen = registers.iter().map(|it| it.seen);
     let mut blank: Vec<&str> = EMPTY_VALUES.into();
     let is_contested = |text: &str| {
-        (seen.clone()).any(|it| it.common_initial.is_none() && it.texts.iter().any(|it| it == text))
+        registers
+            .iter()
+            .any(|it| it.common_initial.is_none() && it.seen.texts.iter().any(|it| it == text))
     };
-    let initial = seen.clone().filter_map(|it| it.common_initial.as_deref());
+    let initial = registers.iter().filter_map(|it| it.common_initial);
     blank.extend(initial.filter(|text| !is_contested(text)));
     let mut unused = unused_fills(palette).into_iter();
 

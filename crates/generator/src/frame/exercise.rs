@@ -1,18 +1,18 @@
 //! Turns a variant into a scene that shows its state, with blanks in the place of the answers.
 
-use crate::frame::key_frames::{envelope_to_flight, snapshot_scene};
+use crate::frame::key_frames::{envelope_to_flight, take_snapshot};
 use crate::protocol::format::replace_none_with_dash;
-use crate::scene::diagram::DiagramKind;
+use crate::scene::diagram::Diagram;
 use crate::scene::exercise::Question;
 use crate::scene::exercise::variant::{Blank, Solution, Variant};
 use crate::scene::picture::flight::FlightStatus;
 use crate::scene::picture::labels::{displayed_registers_of_actor, message_label};
 use crate::scene::picture::sequence_diagram::SequenceDiagram;
+use crate::scene::picture::still::StillPicture;
 use crate::scene::play::Play;
-use crate::scene::{Scene, ValueForm};
+use crate::scene::{ParsedScene, Picture, Scene, ValueForm};
 use crate::simulation::world::{Step, World};
 use crate::story::Beat;
-use std::collections::BTreeSet;
 use std::fmt::Write;
 
 /// Returns the name of the blank for the part with this index: `(a)`.
@@ -23,33 +23,7 @@ pub fn blank_name(index: usize) -> String {
     }
 }
 
-impl Scene {
-    /// Whether its picture shows the run so far, and not only the present state.
-    pub fn shows_history(&self) -> bool {
-        let diagram = self.diagram.as_ref().map(|it| &*it.kind);
-        self.sequence_diagram.is_some()
-            || matches!(diagram, Some(DiagramKind::Chart(_)))
-            || matches!(diagram, Some(DiagramKind::Bars(bars)) if bars.subdivisions().is_none())
-    }
-
-    /// Returns the roles and names of the registers that are written beside actors or events.
-    pub fn shown_register_names(&self) -> BTreeSet<(&str, &str)> {
-        let mut names = BTreeSet::new();
-        for (actor, registers) in &self.registers {
-            let role = self.cast.role_name(*actor);
-            for register in registers {
-                let is_hidden = match &self.sequence_diagram {
-                    Some(lines) => {
-                        (lines.hidden).contains(&format!("{role}.{}", register.register))
-                    }
-                    None => register.is_hidden,
-                };
-                names.extend((!is_hidden).then_some((role, register.register.as_str())));
-            }
-        }
-        names
-    }
-
+impl ParsedScene {
     /// Returns a text that is the same for two states if readers cannot tell them apart. `setup`
     /// is the run that has led to the state.
     pub fn describe_given_state(&self, world: &World, setup: &[Step]) -> Option<String> {
@@ -107,62 +81,78 @@ impl Scene {
             };
             let visible: Vec<_> = setup.iter().filter(is_visible).collect();
             write!(text, "{visible:?}").ok()?;
-        } else if let Some(mut diagram) = self.diagram.clone() {
-            let opening = world.clone();
-            diagram.record_story(
-                &Play {
-                    opening,
-                    ..play.clone()
-                },
-                &self.cast,
-            );
-            write!(text, "{:?}", diagram.kind).ok()?;
+        } else if let Some(diagram) = &self.diagram {
+            let play = Play {
+                opening: world.clone(),
+                ..play.clone()
+            };
+            write!(text, "{:?}", diagram.of_story(&play, &self.cast).kind).ok()?;
         }
         Some(text)
     }
+}
 
+impl Scene {
     /// Returns the first variant as a still picture, if this is an exercise that has one.
     pub fn first_variant_as_still_picture(&self) -> Option<Scene> {
-        let picture = self.picture_of_variant(self.exercise.as_ref()?.variants.first()?)?;
+        self.variant_as_still_picture(self.exercise_variants().first()?)
+    }
+
+    /// Returns a variant of this exercise as a still picture.
+    pub fn variant_as_still_picture(&self, variant: &Variant) -> Option<Scene> {
+        let scene = self.scene_of_variant(variant)?;
         Some(Scene {
-            play: None,
-            ..picture
+            run: None,
+            picture: Picture {
+                drive: None,
+                ..scene.picture
+            },
+            ..scene
         })
     }
 
-    /// Returns the picture of a variant of this exercise.
-    pub fn picture_of_variant(&self, variant: &Variant) -> Option<Scene> {
-        let mut play = self.play.clone()?;
-        if self.shows_history() {
+    /// Returns a variant of this exercise as a scene that opens on its state.
+    pub fn scene_of_variant(&self, variant: &Variant) -> Option<Scene> {
+        let (own, cast) = (self.play()?, &self.parsed.cast);
+        let play = if self.parsed.shows_history() {
             let beats = vec![(Beat::default(), variant.setup.clone())];
-            play.schedule_and_play_story(beats).ok()?;
+            own.with_story(beats).ok()?
         } else {
-            play.opening = variant.world.clone();
-        }
+            Play {
+                opening: variant.world.clone(),
+                ..own.clone()
+            }
+        };
 
-        let end_ms = play.story.schedule.beat_ends_ms.last().copied();
-        let mut picture = snapshot_scene(self, &play, &variant.world, 0);
-        picture.seen_values.clone_from(&self.seen_values);
-        picture.seen_messages.clone_from(&self.seen_messages);
-        if let Some(diagram) = &mut picture.diagram {
-            diagram.record_story(&play, &self.cast);
-            diagram.now_ms = end_ms;
-        }
-        if let Some(lines) = &self.sequence_diagram {
-            let hidden = lines.hidden.clone();
-            picture.sequence_diagram = Some(SequenceDiagram::hiding(hidden, &self.cast, &play));
-        } else {
-            let flying = variant.world.flying.iter();
-            let flights =
-                flying.map(|it| envelope_to_flight(self, &play, it, FlightStatus::InFlight));
-            picture.still.flights = flights.flatten().collect();
-        }
-
+        let diagram = self.picture.diagram.as_ref().map(|it| Diagram {
+            now_ms: play.story.schedule.beat_ends_ms.last().copied(),
+            ..it.of_story(&play, cast)
+        });
+        let lines = self.parsed.sequence_diagram.as_ref();
+        let flying = variant.world.flying.iter().filter(|_| lines.is_none());
+        let flights = flying
+            .filter_map(|it| envelope_to_flight(&self.picture, &play, it, FlightStatus::InFlight));
+        let mut picture = Picture {
+            diagram,
+            sequence_diagram: lines.map(|it| SequenceDiagram::from_story(it, cast, &play)),
+            still: StillPicture {
+                flights: flights.collect(),
+                ..StillPicture::default()
+            },
+            drive: Some(play.drive),
+            ..take_snapshot(&self.picture, &play, &variant.world, 0)
+        };
         picture.replace_answers_with_blanks(variant, &play);
-        picture.play = Some(play);
-        Some(picture)
+        Some(Scene {
+            parsed: self.parsed.clone(),
+            run: Some(play.into()),
+            picture,
+            number_variants: Vec::new(),
+        })
     }
+}
 
+impl Picture {
     fn replace_answers_with_blanks(&mut self, variant: &Variant, play: &Play) {
         for (index, part) in variant.parts.iter().enumerate() {
             let Solution::Value {

@@ -1,5 +1,5 @@
-//! Turns the beats of a scene into key frames: the state of the scene at the end of each sentence,
-//! and the messages that it is about.
+//! Turns the beats of a scene into key frames: the picture at the end of each sentence, and
+//! the messages that it is about.
 
 use crate::frame::beats::{find_subject, play_events};
 use crate::frame::equality::EMPTY_VALUES;
@@ -18,7 +18,7 @@ use crate::scene::picture::palette::find_word;
 use crate::scene::picture::sequence_diagram::SequenceDiagram;
 use crate::scene::picture::still::StillPicture;
 use crate::scene::play::Play;
-use crate::scene::{Scene, ValueForm, View};
+use crate::scene::{Picture, Scene, ValueForm, View};
 use crate::simulation::timeline::Event;
 use crate::simulation::world::{Envelope, World};
 use std::collections::{BTreeMap, BTreeSet};
@@ -32,8 +32,8 @@ const FLIGHTS_MAX: usize = 40;
 /// A beat of a run as a picture.
 #[derive(Debug)]
 pub struct KeyFrame {
-    /// The still picture at the end of the beat.
-    pub scene: Scene,
+    /// The actors at the end of the beat.
+    pub picture: Picture,
     /// The messages that are shown, in the order in which they were sent.
     pub flights: Vec<Flight>,
     /// The actors that its sentence is about.
@@ -53,48 +53,48 @@ pub struct KeyFrame {
 pub struct ReplacedValue {
     /// Whose it is.
     pub actor: Actor,
-    /// The index of the register in [`Scene::registers`].
+    /// The index of the register in [`Picture::registers`].
     pub index: usize,
     /// Its text.
     pub text: String,
 }
 
 /// Returns a key frame for each beat of the story.
-pub fn build_key_frames(scene: &Scene, play: &Play) -> Vec<KeyFrame> {
-    build_first_key_frames(scene, play, usize::MAX)
+pub fn build_key_frames(picture: &Picture, play: &Play) -> Vec<KeyFrame> {
+    build_first_key_frames(picture, play, usize::MAX)
 }
 
 /// Returns at most `n_frames` of them.
-pub fn build_first_key_frames(scene: &Scene, play: &Play, n_frames: usize) -> Vec<KeyFrame> {
+pub fn build_first_key_frames(picture: &Picture, play: &Play, n_frames: usize) -> Vec<KeyFrame> {
     let mut world = play.opening.clone();
     let mut frames: Vec<KeyFrame> = Vec::new();
-    let overlays = OverlayFinder::new(scene, play);
+    let overlays = OverlayFinder::new(picture, play);
     // Outlines and rings already show what has come of earlier messages.
-    let is_ring = (scene.diagram.iter()).any(|it| matches!(*it.kind, DiagramKind::Ring(_)));
-    let keeps_traces = scene.options.outlines.is_empty() && !is_ring;
+    let is_ring = (picture.diagram.iter()).any(|it| matches!(*it.kind, DiagramKind::Ring(_)));
+    let keeps_traces = picture.options.outlines.is_empty() && !is_ring;
     // A sentence in which nothing happens comments on the events of the one before.
     let (mut events, mut first) = (Vec::new(), 0);
 
     for (index, beat) in play.story.beats.iter().enumerate().take(n_frames) {
         let ends_ms = &play.story.schedule.beat_ends_ms;
         let opens_rule = play.controls.opens_rule;
-        let needs_trace = |it: &Event| opens_rule || may_need_reason(scene, play, beat, it);
+        let needs_trace = |it: &Event| opens_rule || may_need_reason(picture, play, beat, it);
         let own = play_events(play, index, &mut world, needs_trace);
         if !own.is_empty() || !keeps_traces {
             (events, first) = (own, index);
         }
         let now = ends_ms[index];
-        let history = scene.sequence_diagram.clone();
-        let snapshot = Scene {
+        let history = picture.sequence_diagram.clone();
+        let snapshot = Picture {
             sequence_diagram: history.map(|it| SequenceDiagram { now, ..it }),
-            ..snapshot_scene(scene, play, &world, now)
+            ..take_snapshot(picture, play, &world, now)
         };
         let before = first.checked_sub(1);
-        let pictures = [before.map_or(scene, |it| &frames[it].scene), &snapshot];
+        let pictures = [before.map_or(picture, |it| &frames[it].picture), &snapshot];
         let changed = list_changed(pictures);
         let subject = find_subject(play, index, &events);
         let rest = Rest {
-            scene,
+            picture,
             play,
             beat,
             events: &events,
@@ -103,12 +103,12 @@ pub fn build_first_key_frames(scene: &Scene, play: &Play, n_frames: usize) -> Ve
             has_subject: !beat.look.is_empty() || !changed.is_empty(),
         };
 
-        let callouts = scene.options.callouts.after(index + 1).to_vec();
+        let callouts = picture.options.callouts.after(index + 1).to_vec();
         // An author's own words take the place of a comparison, unless the rule is shown, too.
         let has_reason = first == index && (callouts.is_empty() || opens_rule);
         let has_reason =
-            has_reason && scene.view == View::Shapes && scene.sequence_diagram.is_none();
-        let reason = has_reason.then(|| find_reason((scene, play), beat, &events, subject));
+            has_reason && picture.view == View::Shapes && picture.sequence_diagram.is_none();
+        let reason = has_reason.then(|| find_reason((picture, play), beat, &events, subject));
         let mut frame = KeyFrame {
             overlay: Overlay {
                 callouts,
@@ -120,7 +120,7 @@ pub fn build_first_key_frames(scene: &Scene, play: &Play, n_frames: usize) -> Ve
             involved: changed,
             replaced: find_replaced_values(pictures),
             since_ms: before.map(|it| ends_ms[it]),
-            scene: snapshot,
+            picture: snapshot,
         };
         frame.add_involved();
         frames.push(frame);
@@ -130,9 +130,9 @@ pub fn build_first_key_frames(scene: &Scene, play: &Play, n_frames: usize) -> Ve
 
 impl KeyFrame {
     /// Returns a moment that no sentence is about.
-    pub fn without_sentence(scene: Scene, flights: Vec<Flight>, overlay: Overlay) -> KeyFrame {
+    pub fn without_sentence(picture: Picture, flights: Vec<Flight>, overlay: Overlay) -> KeyFrame {
         KeyFrame {
-            scene,
+            picture,
             flights,
             subjects: Vec::new(),
             involved: Vec::new(),
@@ -153,8 +153,8 @@ impl KeyFrame {
         self.involved.sort_unstable();
         self.involved.dedup();
 
-        let hidden = &self.scene.options.hidden_roles;
-        let mut actors = self.scene.cast.actors();
+        let hidden = &self.picture.options.hidden_roles;
+        let mut actors = self.picture.cast.actors();
         let has_bystander =
             actors.any(|it| !self.involved.contains(&it) && !hidden.contains(&it.role));
         if has_bystander && !self.subjects.is_empty() {
@@ -165,32 +165,32 @@ impl KeyFrame {
 
 /// Returns the messages at the end of the beat with this index.
 fn choose_flights(rest: Rest<'_>, index: usize) -> Vec<Flight> {
-    let Rest { scene, play, .. } = rest;
-    let messages = match scene.options.arrows.get(&index) {
-        _ if scene.sequence_diagram.is_some() => Vec::new(),
+    let Rest { picture, play, .. } = rest;
+    let messages = match picture.options.arrows.get(&index) {
+        _ if picture.sequence_diagram.is_some() => Vec::new(),
         Some(chosen) => (chosen.iter().map(|it| (&it.0, it.1, Weight::Main))).collect(),
         None => rest.choose_messages(),
     };
-    messages_to_flights(scene, play, messages)
+    messages_to_flights(picture, play, messages)
 }
 
 /// Returns those of some messages that the picture can show.
 pub(super) fn messages_to_flights(
-    scene: &Scene,
+    picture: &Picture,
     play: &Play,
     messages: Vec<RestingMessage<'_>>,
 ) -> Vec<Flight> {
     let flights = messages
         .into_iter()
         .filter_map(|(envelope, status, weight)| {
-            let flight = envelope_to_flight(scene, play, envelope, status)?;
+            let flight = envelope_to_flight(picture, play, envelope, status)?;
             Some(Flight { weight, ..flight })
         });
     flights.take(FLIGHTS_MAX).collect()
 }
 
 /// Returns the actors whose values differ between two pictures.
-fn list_changed([before, after]: [&Scene; 2]) -> Vec<Actor> {
+fn list_changed([before, after]: [&Picture; 2]) -> Vec<Actor> {
     let has_changed =
         |it: &Actor| !(before.visible_registers(*it)).eq(after.visible_registers(*it));
     after.cast.actors().filter(has_changed).collect()
@@ -198,11 +198,11 @@ fn list_changed([before, after]: [&Scene; 2]) -> Vec<Actor> {
 
 /// Returns the end of the story without any messages, if the scene has a story.
 pub fn build_final_frame(scene: &Scene) -> Option<KeyFrame> {
-    let play = scene.play.as_ref()?;
+    let (picture, play) = (&scene.picture, scene.play()?);
     let end_ms = *play.story.schedule.beat_ends_ms.last()?;
     let world = play.world_after_story();
-    let snapshot = snapshot_scene(scene, play, &world, end_ms);
-    let overlay = OverlayFinder::new(scene, play).find(&snapshot, &world, end_ms);
+    let snapshot = take_snapshot(picture, play, &world, end_ms);
+    let overlay = OverlayFinder::new(picture, play).find(&snapshot, &world, end_ms);
     Some(KeyFrame::without_sentence(snapshot, Vec::new(), overlay))
 }
 
@@ -211,7 +211,7 @@ pub fn build_final_frame(scene: &Scene) -> Option<KeyFrame> {
 pub fn subjects_of_beat(
     play: &Play,
     beat_index: usize,
-    [before, after]: [&Scene; 2],
+    [before, after]: [&Picture; 2],
 ) -> Vec<Actor> {
     let ids = play.story.beats[beat_index].look.iter();
     let mut subjects: Vec<Actor> = ids
@@ -229,7 +229,7 @@ pub fn subjects_of_beat(
 }
 
 /// Returns the values of one picture that differ in the next, unless they were empty.
-fn find_replaced_values([before, after]: [&Scene; 2]) -> Vec<ReplacedValue> {
+fn find_replaced_values([before, after]: [&Picture; 2]) -> Vec<ReplacedValue> {
     let mut replaced = Vec::new();
     for actor in after.cast.actors() {
         let pairs = before
@@ -252,16 +252,16 @@ fn find_replaced_values([before, after]: [&Scene; 2]) -> Vec<ReplacedValue> {
 /// Returns a message as a picture shows it, if both its ends are in the picture, and one is
 /// visible.
 pub(crate) fn envelope_to_flight(
-    scene: &Scene,
+    picture: &Picture,
     play: &Play,
     envelope: &Envelope,
     status: FlightStatus,
 ) -> Option<Flight> {
     let label = message_label(&play.program, &play.cluster, envelope);
-    let from = play.actor_id_to_cast_actor(&scene.cast, envelope.from)?;
-    let to = play.actor_id_to_cast_actor(&scene.cast, envelope.to)?;
-    let is_shown = (scene.diagram.iter()).all(|it| it.shows_messages());
-    let is_visible = |it: Actor| is_shown && !scene.options.hidden_roles.contains(&it.role);
+    let from = play.actor_id_to_cast_actor(&picture.cast, envelope.from)?;
+    let to = play.actor_id_to_cast_actor(&picture.cast, envelope.to)?;
+    let is_shown = (picture.diagram.iter()).all(|it| it.shows_messages());
+    let is_visible = |it: Actor| is_shown && !picture.options.hidden_roles.contains(&it.role);
     // A number that the label leaves out would be a riddle.
     let number = envelope
         .message
@@ -279,21 +279,21 @@ pub(crate) fn envelope_to_flight(
         origin: Some(Origin { name, nth, number }),
         from,
         to,
-        is_refusal: scene.options.refusals.contains(&envelope.message.name),
-        fill: scene.palette.fill_of_message(play, envelope, &label),
+        is_refusal: picture.options.refusals.contains(&envelope.message.name),
+        fill: picture.palette.fill_of_message(play, envelope, &label),
         label,
         status,
     })
 }
 
-/// Returns a still picture of the scene in the world that its story has reached at `time_ms`.
-pub fn snapshot_scene(scene: &Scene, play: &Play, world: &World, time_ms: u32) -> Scene {
+/// Returns a still picture of the world that a story has reached at `time_ms`.
+pub fn take_snapshot(picture: &Picture, play: &Play, world: &World, time_ms: u32) -> Picture {
     let mut dead = BTreeSet::new();
     let mut isolated = BTreeSet::new();
-    let mut registers = scene.registers.clone();
+    let mut registers = picture.registers.clone();
 
     for id in play.cluster.actors() {
-        let Some(actor) = play.actor_id_to_cast_actor(&scene.cast, id) else {
+        let Some(actor) = play.actor_id_to_cast_actor(&picture.cast, id) else {
             continue;
         };
         let state = &world.actors[id];
@@ -316,46 +316,27 @@ pub fn snapshot_scene(scene: &Scene, play: &Play, world: &World, time_ms: u32) -
         }
     }
     // A wall shows who is split off.
-    if let Some([split_off, _]) = find_partition(scene, play, world) {
+    if let Some([split_off, _]) = find_partition(picture, play, world) {
         isolated.retain(|actor| !split_off.contains(actor));
     }
     registers.retain(|_, registers| !registers.is_empty());
 
-    Scene {
-        name: scene.name.clone(),
-        span: scene.span.clone(),
-        slides: Vec::new(),
-        cast: scene.cast.clone(),
+    Picture {
         dead,
         isolated,
-        highlighted: scene.highlighted.clone(),
         registers,
         bubbles: BTreeMap::new(),
-        cluster: scene.cluster.clone(),
         blocked_connections: labels::find_blocked_connections(
-            &scene.cast,
-            &scene.connections,
+            &picture.cast,
+            &picture.connections,
             play,
             world,
         ),
-        connections: scene.connections.clone(),
-        has_explicit_connections: scene.has_explicit_connections,
         description: None,
-        widest_messages: scene.widest_messages.clone(),
-        self_sending_roles: scene.self_sending_roles.clone(),
-        permanent_connections: scene.permanent_connections.clone(),
-        view: scene.view,
-        options: scene.options.clone(),
-        palette: scene.palette.clone(),
-        chosen_fills: scene.chosen_fills.clone(),
-        seen_values: BTreeMap::new(),
-        seen_messages: BTreeSet::new(),
-        diagram: scene.diagram.as_ref().map(|diagram| diagram.at(time_ms)),
+        diagram: picture.diagram.as_ref().map(|diagram| diagram.at(time_ms)),
         sequence_diagram: None,
         still: StillPicture::default(),
-        play: None,
-        exercise: None,
-        algorithm: None,
-        words: scene.words.clone(),
+        drive: None,
+        ..picture.clone()
     }
 }

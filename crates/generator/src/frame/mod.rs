@@ -1,4 +1,4 @@
-//! Turns a parsed scene into what is visible at one moment of its run: colours, values, messages,
+//! Turns a scene into what is visible at one moment of its run: colours, values, messages,
 //! outlines and walls, and their description in words. `draw` places all that.
 
 pub mod arrows;
@@ -18,3 +18,4 @@ pub mod preview;
 pub mod reason;
 pub mod resting;
 pub mod sequence_diagram;
+pub mod space;

@@ -4,16 +4,16 @@ use crate::frame::key_frames::{KeyFrame, ReplacedValue};
 use crate::frame::outlines::find_opening_outlines;
 use crate::frame::overlay::{Overlay, find_partition};
 use crate::frame::preview::list_opening_flights;
-use crate::scene::Scene;
 use crate::scene::cast::Actor;
 use crate::scene::picture::flight::Flight;
 use crate::scene::picture::sequence_diagram::SequenceDiagram;
+use crate::scene::{Picture, Scene};
 
 /// What a picture shows.
 #[derive(Clone, Copy)]
 pub struct Moment<'a> {
     /// The actors with their values.
-    pub scene: &'a Scene,
+    pub picture: &'a Picture,
     /// The messages.
     pub flights: &'a [Flight],
     /// The sequence diagram, which is drawn instead of the messages.
@@ -31,14 +31,14 @@ pub struct Moment<'a> {
 impl<'a> Moment<'a> {
     /// Returns a moment that no sentence is about.
     pub fn without_sentence(
-        scene: &'a Scene,
+        picture: &'a Picture,
         flights: &'a [Flight],
         overlay: &'a Overlay,
     ) -> Moment<'a> {
         Moment {
-            scene,
+            picture,
             flights,
-            history: scene.sequence_diagram.as_ref(),
+            history: picture.sequence_diagram.as_ref(),
             subjects: &[],
             replaced: &[],
             since_ms: None,
@@ -50,9 +50,9 @@ impl<'a> Moment<'a> {
 impl<'a> From<&'a KeyFrame> for Moment<'a> {
     fn from(frame: &'a KeyFrame) -> Moment<'a> {
         Moment {
-            scene: &frame.scene,
+            picture: &frame.picture,
             flights: &frame.flights,
-            history: frame.scene.sequence_diagram.as_ref(),
+            history: frame.picture.sequence_diagram.as_ref(),
             subjects: &frame.subjects,
             replaced: &frame.replaced,
             since_ms: frame.since_ms,
@@ -63,10 +63,10 @@ impl<'a> From<&'a KeyFrame> for Moment<'a> {
 
 /// The moment before a story begins, which is all that a still picture has.
 pub struct Opening<'a> {
-    /// The scene that opens.
-    pub scene: &'a Scene,
-    /// Its picture if it has a wall. Actors behind one are not also marked as isolated.
-    walled: Option<Scene>,
+    /// The picture on which the scene opens.
+    pub picture: &'a Picture,
+    /// The same if it has a wall. Actors behind one are not also marked as isolated.
+    walled: Option<Picture>,
     flights: Vec<Flight>,
     history: Option<SequenceDiagram>,
     overlay: Overlay,
@@ -75,29 +75,29 @@ pub struct Opening<'a> {
 impl<'a> Opening<'a> {
     /// Finds that of a scene.
     pub fn of(scene: &'a Scene) -> Opening<'a> {
-        let mut history = scene.sequence_diagram.clone();
+        let (picture, play) = (&scene.picture, scene.play());
+        let mut history = picture.sequence_diagram.clone();
         // That of a still picture is whole.
-        (history.iter_mut().filter(|_| scene.play.is_some())).for_each(|it| it.now = 0);
+        (history.iter_mut().filter(|_| picture.plays())).for_each(|it| it.now = 0);
         // The callouts of a preview are about another moment.
-        let callouts = scene.options.callouts.after(0).iter();
-        let play = scene.play.as_ref();
+        let callouts = picture.options.callouts.after(0).iter();
         let overlay = Overlay {
-            partition: play.and_then(|it| find_partition(scene, it, &it.opening)),
-            outlines: find_opening_outlines(scene),
+            partition: play.and_then(|it| find_partition(picture, it, &it.opening)),
+            outlines: find_opening_outlines(picture, play),
             callouts: callouts
-                .filter(|_| scene.options.preview.is_none())
+                .filter(|_| picture.options.preview.is_none())
                 .cloned()
                 .collect(),
             ..Overlay::EMPTY
         };
         let flights = list_opening_flights(scene);
         let walled = overlay.partition.as_ref().map(|[split_off, _]| {
-            let mut walled = scene.clone();
+            let mut walled = picture.clone();
             walled.isolated.retain(|it| !split_off.contains(it));
             walled
         });
         Opening {
-            scene,
+            picture,
             walled,
             flights,
             history,
@@ -107,10 +107,10 @@ impl<'a> Opening<'a> {
 
     /// Returns it as a moment to be placed.
     pub fn moment(&self) -> Moment<'_> {
-        let scene = self.walled.as_ref().unwrap_or(self.scene);
+        let picture = self.walled.as_ref().unwrap_or(self.picture);
         Moment {
             history: self.history.as_ref(),
-            ..Moment::without_sentence(scene, &self.flights, &self.overlay)
+            ..Moment::without_sentence(picture, &self.flights, &self.overlay)
         }
     }
 }

@@ -5,7 +5,7 @@
 use crate::protocol::format;
 use crate::protocol::program::Register;
 use crate::protocol::value::Value;
-use crate::scene::Scene;
+use crate::scene::Picture;
 use crate::scene::cast::Actor;
 use crate::scene::picture::palette::Fill;
 use crate::scene::play::Play;
@@ -30,18 +30,18 @@ pub struct Outline {
 /// Returns the outlines in a world, which `scene` shows: the sets of actors that are up, unless
 /// they are empty. If a role has several actors, each shows only the last of these in the key
 /// `outline`.
-pub fn find_outlines(scene: &Scene, play: &Play, world: &World) -> Vec<Outline> {
-    let fill_of = |actor: Actor| scene.palette.fill_of_actor(scene, actor);
+pub fn find_outlines(picture: &Picture, play: &Play, world: &World) -> Vec<Outline> {
+    let fill_of = |actor: Actor| picture.palette.fill_of_actor(picture, actor);
     let mut outlines: Vec<Outline> = Vec::new();
     for owner in play.cluster.actors().filter(|it| world.actors[*it].alive) {
         let role = play.cluster.role_of(owner);
-        let own = scene.options.outlines.iter().filter(|it| it.0 == role);
+        let own = picture.options.outlines.iter().filter(|it| it.0 == role);
         let has_several = own.clone().count() > 1;
         let mut sets: Vec<_> = own
             .map(|(_, id)| {
                 (
                     *id,
-                    list_members(scene, play, &world.actors[owner].registers[*id]),
+                    list_members(picture, play, &world.actors[owner].registers[*id]),
                 )
             })
             .filter(|(_, members)| !members.is_empty())
@@ -56,18 +56,18 @@ pub fn find_outlines(scene: &Scene, play: &Play, world: &World) -> Vec<Outline> 
         for (id, members) in sets.drain(first..) {
             let register = &play.program.roles[role].registers[id];
             let name = &name_with_count(
-                scene,
-                play.actor_id_to_cast_actor(&scene.cast, owner),
+                picture,
+                play.actor_id_to_cast_actor(&picture.cast, owner),
                 register,
             );
             let who = format::actor_abbreviation(&play.program, &play.cluster, owner);
             let label = match is_alone {
                 true => name.to_string(),
-                false => (scene.words).format_text("set_of", &[("who", &who), ("name", name)]),
+                false => (picture.words).format_text("set_of", &[("who", &who), ("name", name)]),
             };
             let is_new = |actor: &&Actor| outlines.iter().all(|it| !it.members.contains(actor));
             let of_owner = play
-                .actor_id_to_cast_actor(&scene.cast, owner)
+                .actor_id_to_cast_actor(&picture.cast, owner)
                 .and_then(fill_of);
             let member = members.iter().find(is_new).filter(|_| is_alone);
             let of_members = member.and_then(|it| fill_of(*it));
@@ -80,7 +80,7 @@ pub fn find_outlines(scene: &Scene, play: &Play, world: &World) -> Vec<Outline> 
             let fill = fill.filter(|it| outlines.iter().all(|other| other.fill != Some(*it)));
             outlines.push(Outline {
                 members,
-                owner: play.actor_id_to_cast_actor(&scene.cast, owner),
+                owner: play.actor_id_to_cast_actor(&picture.cast, owner),
                 name: name.clone(),
                 label,
                 fill,
@@ -105,13 +105,15 @@ pub(super) fn keep_for_sentence(outlines: &mut Vec<Outline>, involved: &[Actor])
 }
 
 /// Returns the outlines before anything has happened, which is all that a still picture has.
-pub fn find_opening_outlines(scene: &Scene) -> Vec<Outline> {
-    if let Some(play) = &scene.play {
-        return find_outlines(scene, play, &play.opening);
+pub fn find_opening_outlines(picture: &Picture, play: Option<&Play>) -> Vec<Outline> {
+    if let Some(play) = play {
+        return find_outlines(picture, play, &play.opening);
     }
-    let outline = scene.cluster.as_ref().and_then(|cluster| {
+    let outline = picture.cluster.as_ref().and_then(|cluster| {
         Some(Outline {
-            fill: scene.palette.fill_of_actor(scene, *cluster.actors.first()?),
+            fill: picture
+                .palette
+                .fill_of_actor(picture, *cluster.actors.first()?),
             members: cluster.actors.clone(),
             owner: None,
             name: cluster.title.clone(),
@@ -122,26 +124,26 @@ pub fn find_opening_outlines(scene: &Scene) -> Vec<Outline> {
 }
 
 /// Returns the members of a set that the layout has left room around.
-fn list_members(scene: &Scene, play: &Play, value: &Value) -> Vec<Actor> {
+fn list_members(picture: &Picture, play: &Play, value: &Value) -> Vec<Actor> {
     let Value::Set(bits) = value else {
         return Vec::new();
     };
     let ids = play.cluster.actors().filter(|it| bits >> it.0 & 1 == 1);
-    let actors = ids.filter_map(|id| play.actor_id_to_cast_actor(&scene.cast, id));
+    let actors = ids.filter_map(|id| play.actor_id_to_cast_actor(&picture.cast, id));
     actors
-        .filter(|it| scene.options.outlined_roles.contains(&it.role))
+        .filter(|it| picture.options.outlined_roles.contains(&it.role))
         .collect()
 }
 
 /// Returns the label of a register. One such as `"votes {count(votes)}/2"` keeps its count.
-fn name_with_count(scene: &Scene, owner: Option<Actor>, register: &Register) -> String {
+fn name_with_count(picture: &Picture, owner: Option<Actor>, register: &Register) -> String {
     let name = register.picture_label().unwrap_or(&register.name);
     let has_text = register
         .shown
         .as_ref()
         .is_some_and(|it| !it.value.is_empty());
     let mut shown = owner
-        .and_then(|it| scene.registers.get(&it))
+        .and_then(|it| picture.registers.get(&it))
         .into_iter()
         .flatten();
     match shown.find(|it| has_text && it.register == register.name && !it.value.is_empty()) {

@@ -12,7 +12,7 @@ use crate::run::verdict::{self, Reads};
 use crate::scene::cast::Actor;
 use crate::scene::picture::callout::Callout;
 use crate::scene::play::Play;
-use crate::scene::{Scene, View};
+use crate::scene::{Picture, View};
 use crate::simulation::claims::{condition_holds_in_world, evaluate_per_binding_in_world};
 use crate::simulation::world::{Connectivity, Rules, World};
 
@@ -50,7 +50,7 @@ pub type Partition = [Vec<Actor>; 2];
 pub struct Blame {
     /// The actors whose state breaks the claim.
     pub actors: Vec<Actor>,
-    /// Their values that break it, by index in [`Scene::registers`].
+    /// Their values that break it, by index in [`Picture::registers`].
     pub values: Vec<(Actor, usize)>,
     /// Whether the actors disagree. Otherwise they may do the same, like two leaders.
     pub is_disagreement: bool,
@@ -58,7 +58,7 @@ pub struct Blame {
 
 /// Finds the overlays of one story.
 pub struct OverlayFinder<'a> {
-    scene: &'a Scene,
+    picture: &'a Picture,
     play: &'a Play,
     /// The world in which the story breaks a claim, and what decides the claim there.
     violation: Option<(World, Reads, Option<&'a Claim>)>,
@@ -66,9 +66,9 @@ pub struct OverlayFinder<'a> {
 
 impl<'a> OverlayFinder<'a> {
     /// Prepares to look at the moments of the story of `play`.
-    pub fn new(scene: &'a Scene, play: &'a Play) -> OverlayFinder<'a> {
+    pub fn new(picture: &'a Picture, play: &'a Play) -> OverlayFinder<'a> {
         OverlayFinder {
-            scene,
+            picture,
             play,
             violation: verdict::find_reads_behind_violation(play),
         }
@@ -76,13 +76,13 @@ impl<'a> OverlayFinder<'a> {
 
     /// Returns the overlay for the world that the story has reached at `time_ms`, and that
     /// `snapshot` shows. Cards have none.
-    pub fn find(&self, snapshot: &Scene, world: &World, time_ms: u32) -> Overlay {
-        if self.scene.view == View::Cards {
+    pub fn find(&self, snapshot: &Picture, world: &World, time_ms: u32) -> Overlay {
+        if self.picture.view == View::Cards {
             return Overlay::EMPTY;
         }
         Overlay {
             blame: (self.find_violation(world, time_ms)).or_else(|| self.find_disagreement(world)),
-            partition: find_partition(self.scene, self.play, world),
+            partition: find_partition(self.picture, self.play, world),
             outlines: find_outlines(snapshot, self.play, world),
             ..Overlay::EMPTY
         }
@@ -122,11 +122,11 @@ impl<'a> OverlayFinder<'a> {
     }
 
     fn blame_reads(&self, world: &World, reads: &Reads) -> Option<Blame> {
-        let OverlayFinder { scene, play, .. } = self;
+        let OverlayFinder { picture, play, .. } = self;
         let mut actors = Vec::new();
         let mut held = Vec::new();
         for (id, registers) in reads {
-            let Some(actor) = play.actor_id_to_cast_actor(&scene.cast, *id) else {
+            let Some(actor) = play.actor_id_to_cast_actor(&picture.cast, *id) else {
                 continue;
             };
             actors.push(actor);
@@ -145,7 +145,7 @@ impl<'a> OverlayFinder<'a> {
         // What those who disagree have in common, such as being loyal, is not to blame.
         let blamed = if is_disagreement { differing } else { held };
         let values = blamed.into_iter().filter_map(|(actor, name, _)| {
-            let mut displayed = scene.registers.get(&actor)?.iter();
+            let mut displayed = picture.registers.get(&actor)?.iter();
             Some((actor, displayed.position(|it| it.register == *name)?))
         });
         (!actors.is_empty()).then(|| Blame {
@@ -183,16 +183,16 @@ fn find_equal_offenders(rules: Rules<'_>, claim: &Claim, world: &World, reads: &
 }
 
 /// Returns the sides of the partition in a world, if a wall can stand between them.
-pub fn find_partition(scene: &Scene, play: &Play, world: &World) -> Option<Partition> {
+pub fn find_partition(picture: &Picture, play: &Play, world: &World) -> Option<Partition> {
     let is_split_off = |id: &ActorId| world.actors[*id].network == Connectivity::SplitOff;
-    if scene.view == View::Cards || !play.cluster.actors().any(|id| is_split_off(&id)) {
+    if picture.view == View::Cards || !play.cluster.actors().any(|id| is_split_off(&id)) {
         return None;
     }
     let sides = [true, false].map(|side| {
         (play.cluster.actors())
             .filter(|id| !play.program.roles[play.cluster.role_of(*id)].outside)
             .filter(|id| is_split_off(id) == side)
-            .filter_map(|id| play.actor_id_to_cast_actor(&scene.cast, id))
+            .filter_map(|id| play.actor_id_to_cast_actor(&picture.cast, id))
             .collect::<Vec<Actor>>()
     });
     sides.iter().all(|side| !side.is_empty()).then_some(sides)

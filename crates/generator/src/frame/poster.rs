@@ -1,12 +1,12 @@
 //! Turns the scene of a cover into the moment that the cover shows: the most telling one of the run
 //! in which everybody who can act at the start does so. `web/player/cover.js` plays the same run.
 
-use crate::frame::key_frames::{KeyFrame, envelope_to_flight, snapshot_scene};
+use crate::frame::key_frames::{KeyFrame, envelope_to_flight, take_snapshot};
 use crate::frame::overlay::OverlayFinder;
-use crate::scene::Scene;
 use crate::scene::picture::flight::{Flight, FlightStatus};
 use crate::scene::picture::palette::Fill;
 use crate::scene::play::Play;
+use crate::scene::{Picture, Scene};
 use crate::simulation::timeline::{Click, ClickAction, Timeline, Until, play_run};
 use crate::simulation::world::World;
 use std::collections::BTreeSet;
@@ -29,7 +29,7 @@ pub struct Poster {
 
 /// Returns the poster of a scene, if its run has a moment with a few messages.
 pub fn find_poster(scene: &Scene) -> Option<Poster> {
-    let play = scene.play.as_ref().filter(|_| scene.exercise.is_none())?;
+    let play = scene.play().filter(|_| scene.parsed.exercise.is_none())?;
     let config = play.run_config(0);
     let start = Timeline::start(config).ok()?;
     let can_act = |id: &_| matches!(start.activity_on_click(config, *id), Ok(Some(_)));
@@ -46,7 +46,7 @@ pub fn find_poster(scene: &Scene) -> Option<Poster> {
         for event in moment {
             world.apply(play.rules(), event.step).ok()?;
         }
-        let poster = build_poster(scene, play, &world, moment[0].time_ms);
+        let poster = build_poster(&scene.picture, play, &world, moment[0].time_ms);
         let score = score(&poster.frame);
         if score > best.as_ref().map_or(0, |(highest, _)| *highest) {
             best = Some((score, poster));
@@ -55,11 +55,11 @@ pub fn find_poster(scene: &Scene) -> Option<Poster> {
     best.map(|(_, poster)| poster)
 }
 
-fn build_poster(scene: &Scene, play: &Play, world: &World, time_ms: u32) -> Poster {
-    let snapshot = snapshot_scene(scene, play, world, time_ms);
+fn build_poster(picture: &Picture, play: &Play, world: &World, time_ms: u32) -> Poster {
+    let snapshot = take_snapshot(picture, play, world, time_ms);
     let flights = (world.flying.iter())
-        .filter_map(|it| envelope_to_flight(scene, play, it, FlightStatus::InFlight));
-    let mut overlay = OverlayFinder::new(scene, play).find(&snapshot, world, time_ms);
+        .filter_map(|it| envelope_to_flight(picture, play, it, FlightStatus::InFlight));
+    let mut overlay = OverlayFinder::new(picture, play).find(&snapshot, world, time_ms);
     // A cover explains nothing yet.
     overlay.outlines.iter_mut().for_each(|it| it.label.clear());
     let frame = KeyFrame::without_sentence(snapshot, flights.collect(), overlay);
@@ -68,8 +68,12 @@ fn build_poster(scene: &Scene, play: &Play, world: &World, time_ms: u32) -> Post
 
 /// Returns how much a moment tells. Colours tell the most: on actors, and on a few messages.
 /// Messages that cross tell less.
-fn score(KeyFrame { scene, flights, .. }: &KeyFrame) -> usize {
-    let hidden = &scene.options.hidden_roles;
+fn score(
+    KeyFrame {
+        picture, flights, ..
+    }: &KeyFrame,
+) -> usize {
+    let hidden = &picture.options.hidden_roles;
     let is_visible =
         |it: &&Flight| !hidden.contains(&it.from.role) && !hidden.contains(&it.to.role);
     let flights: Vec<&Flight> = flights.iter().filter(is_visible).collect();
@@ -78,9 +82,12 @@ fn score(KeyFrame { scene, flights, .. }: &KeyFrame) -> usize {
         return 0;
     }
 
-    let actors = scene.cast.actors().filter(|it| !hidden.contains(&it.role));
+    let actors = picture
+        .cast
+        .actors()
+        .filter(|it| !hidden.contains(&it.role));
     let held: Vec<Fill> = actors
-        .filter_map(|it| scene.palette.fill_of_actor(scene, it))
+        .filter_map(|it| picture.palette.fill_of_actor(picture, it))
         .collect();
     let sent: Vec<Fill> = flights.iter().filter_map(|it| it.fill).collect();
     let [n_held, n_sent] = [&held, &sent].map(|it| BTreeSet::from_iter(it).len());

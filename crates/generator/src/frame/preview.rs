@@ -44,28 +44,30 @@ pub(crate) fn resolve_ask(raw: &RawScene, reader: &Reader) -> Option<usize> {
 
 /// Returns the picture that goes with the question on paper, unless that is the opening.
 pub fn build_asked_frame(scene: &Scene) -> Option<KeyFrame> {
-    match scene.play.as_ref().zip(scene.options.ask) {
-        Some((play, number)) => build_first_key_frames(scene, play, number).pop(),
+    match scene.play().zip(scene.picture.options.ask) {
+        Some((play, number)) => build_first_key_frames(&scene.picture, play, number).pop(),
         None => build_preview(scene),
     }
 }
 
 /// Returns the picture at the end of the preview's sentence, with the callouts of the opening.
 pub fn build_preview(scene: &Scene) -> Option<KeyFrame> {
-    let (play, number) = scene.play.as_ref().zip(scene.options.preview)?;
-    let mut frame = build_first_key_frames(scene, play, number).pop()?;
-    frame.overlay.callouts = scene.options.callouts.after(0).to_vec();
+    let (play, number) = scene.play().zip(scene.picture.options.preview)?;
+    let mut frame = build_first_key_frames(&scene.picture, play, number).pop()?;
+    frame.overlay.callouts = scene.picture.options.callouts.after(0).to_vec();
     frame.overlay.reason = None;
     Some(frame)
 }
 
 /// Returns the messages that are on their way before anything has happened.
 pub fn list_opening_flights(scene: &Scene) -> Vec<Flight> {
-    match &scene.play {
-        Some(play) if !scene.options.is_exercise && scene.sequence_diagram.is_none() => {
-            messages_to_flights(scene, play, list_pending(&play.opening))
+    match scene.play() {
+        Some(play)
+            if !scene.picture.options.is_exercise && scene.picture.sequence_diagram.is_none() =>
+        {
+            messages_to_flights(&scene.picture, play, list_pending(&play.opening))
         }
-        _ => scene.still.flights.clone(),
+        _ => scene.picture.still.flights.clone(),
     }
 }
 
@@ -76,6 +78,6 @@ pub fn opening_alt_text(scene: &Scene) -> String {
 
 /// Returns the text alternative of a frame, or else of the scene before its story.
 pub fn frame_alt_text(scene: &Scene, frame: Option<&KeyFrame>) -> String {
-    let frame = frame.filter(|_| scene.description.is_none());
-    describe::scene_alt_text(frame.map_or(scene, |it| &it.scene))
+    let frame = frame.filter(|_| scene.picture.description.is_none());
+    describe::picture_alt_text(frame.map_or(&scene.picture, |it| &it.picture))
 }

@@ -6,7 +6,7 @@ use crate::frame::resting::is_named_in;
 use crate::protocol::value::Value;
 use crate::pseudocode::group::list_operands;
 use crate::pseudocode::trace::{Comparison, Trace, abbreviate};
-use crate::scene::Scene;
+use crate::scene::Picture;
 use crate::scene::cast::Actor;
 use crate::scene::play::Play;
 use crate::simulation::timeline::Event;
@@ -24,20 +24,20 @@ pub struct Reason {
 }
 
 /// Returns whether an event may turn out to need a reason.
-pub(super) fn may_need_reason(scene: &Scene, play: &Play, beat: &Beat, event: &Event) -> bool {
+pub(super) fn may_need_reason(picture: &Picture, play: &Play, beat: &Beat, event: &Event) -> bool {
     let outcome = &event.outcome;
     outcome.envelope.is_some()
         && match outcome.sent.is_empty() {
             _ if outcome.sentence.starts_with('✕') => true,
             true => beat.look.contains(&outcome.actor) || is_named(play, beat, event),
-            false => !scene.options.refusals.is_empty(),
+            false => !picture.options.refusals.is_empty(),
         }
 }
 
 /// Returns the reason for the last refusal that a beat is about, or for a message without any
 /// effect that it points out.
 pub(super) fn find_reason(
-    (scene, play): (&Scene, &Play),
+    (picture, play): (&Picture, &Play),
     beat: &Beat,
     events: &[PlayedEvent<'_>],
     subject: Option<&PlayedEvent<'_>>,
@@ -49,7 +49,8 @@ pub(super) fn find_reason(
         let is_looked_at = beat.look.contains(&outcome.actor);
         let mut sent = played.sent.iter();
         // One that merely learns of a refusal says ✕, too.
-        let is_refusal = (sent.clone()).any(|it| scene.options.refusals.contains(&it.message.name))
+        let is_refusal = (sent.clone())
+            .any(|it| picture.options.refusals.contains(&it.message.name))
             || outcome.sentence.starts_with('✕') && (sent.len() > 0 || trace.tried.len() > 1);
 
         let is_meant = if is_refusal {
@@ -63,11 +64,11 @@ pub(super) fn find_reason(
             let is_idle = sent.len() == 0 && outcome.resets.is_empty() && played.changed.is_empty();
             is(subject) && is_idle && (is_looked_at || is_named(play, beat, played.event))
         };
-        is_meant.then(|| explain(scene, play, played.event, trace))?
+        is_meant.then(|| explain(picture, play, played.event, trace))?
     })
 }
 
-fn explain(scene: &Scene, play: &Play, event: &Event, trace: &Trace) -> Option<Reason> {
+fn explain(picture: &Picture, play: &Play, event: &Event, trace: &Trace) -> Option<Reason> {
     let condition = trace.deciding_condition()?;
     let marks = trace.marks.get(&condition.offset)?.iter().enumerate();
     let (nth, comparison) = marks.rev().find_map(|(nth, mark)| {
@@ -100,7 +101,7 @@ fn explain(scene: &Scene, play: &Play, event: &Event, trace: &Trace) -> Option<R
     });
     let all = &play.rules().role(me).registers;
     Some(Reason {
-        actor: play.actor_id_to_cast_actor(&scene.cast, me)?,
+        actor: play.actor_id_to_cast_actor(&picture.cast, me)?,
         registers: registers.iter().map(|it| all[*it].name.clone()).collect(),
         halves: [left, format!("{sign} {right}")],
     })

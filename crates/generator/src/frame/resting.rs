@@ -3,7 +3,7 @@
 
 use crate::frame::beats::PlayedEvent;
 use crate::protocol::value::ActorId;
-use crate::scene::Scene;
+use crate::scene::Picture;
 use crate::scene::picture::flight::{FlightStatus, Weight};
 use crate::scene::picture::labels::message_label;
 use crate::scene::play::Play;
@@ -24,7 +24,7 @@ pub type RestingMessage<'e> = (&'e Envelope, FlightStatus, Weight);
 /// The end of a sentence.
 #[derive(Clone, Copy)]
 pub(super) struct Rest<'e> {
-    pub scene: &'e Scene,
+    pub picture: &'e Picture,
     pub play: &'e Play,
     pub beat: &'e Beat,
     /// Its events. A sentence without any comments on those of the one before.
@@ -114,7 +114,7 @@ impl<'e> Rest<'e> {
         if status == FlightStatus::Lost && !arrivals.is_empty() {
             return Some(Weight::Aside);
         }
-        if status != FlightStatus::InFlight || self.scene.options.refusals.contains(&name) {
+        if status != FlightStatus::InFlight || self.picture.options.refusals.contains(&name) {
             return Some(Weight::Main);
         }
         let sender = (self.events.iter()).position(|it| it.sent.contains(envelope));
@@ -155,8 +155,8 @@ impl<'e> Rest<'e> {
     }
 
     fn is_hidden(self, id: ActorId) -> bool {
-        let actor = self.play.actor_id_to_cast_actor(&self.scene.cast, id);
-        actor.is_none_or(|it| self.scene.options.hidden_roles.contains(&it.role))
+        let actor = self.play.actor_id_to_cast_actor(&self.picture.cast, id);
+        actor.is_none_or(|it| self.picture.options.hidden_roles.contains(&it.role))
     }
 
     fn choose_arrivals(self) -> Vec<&'e Envelope> {
@@ -189,7 +189,7 @@ impl<'e> Rest<'e> {
             self.is_hidden(id) && sentence.contains(&role)
         };
         let named = all.rev().filter(|(_, it)| {
-            let is_refusal = self.scene.options.refusals.contains(&it.message.name);
+            let is_refusal = self.picture.options.refusals.contains(&it.message.name);
             is_named(it.from) || is_named(it.to) || is_refusal && !is_seen(it)
         });
         let mut wave = self.last_wave(named.collect(), 0);
@@ -233,12 +233,12 @@ impl<'e> Rest<'e> {
     /// An arrival counts most if the sentence names it, then if the beat waits for it or is about
     /// its receiver, and then if its effect can be seen.
     fn weigh_arrival(self, (played, envelope): (&PlayedEvent<'_>, &Envelope)) -> u8 {
-        let Rest { scene, play, .. } = self;
+        let Rest { picture, play, .. } = self;
         let is_awaited = (self.beat.until.iter())
             .any(|it| matches!(it, Until::Gets(_, it, _) if it.name == envelope.message.name));
-        let actor = play.actor_id_to_cast_actor(&scene.cast, envelope.to);
-        let source = actor.and_then(|it| scene.palette.sources.get(&it.role));
-        let shown = actor.and_then(|it| scene.registers.get(&it));
+        let actor = play.actor_id_to_cast_actor(&picture.cast, envelope.to);
+        let source = actor.and_then(|it| picture.palette.sources.get(&it.role));
+        let shown = actor.and_then(|it| picture.registers.get(&it));
         let mut shown = shown.into_iter().flatten().enumerate();
         let registers = &play.rules().role(envelope.to).registers;
         let is_visible = shown.any(|(index, it)| {

@@ -3,10 +3,11 @@
 
 use crate::protocol::format::replace_none_with_dash;
 use crate::protocol::value::ActorId;
-use crate::scene::Scene;
 use crate::scene::cast::Cast;
 use crate::scene::picture::labels::{displayed_registers_of_actor, message_label};
-use crate::scene::picture::sequence_diagram::{EventMark, MessageArrow, SequenceDiagram};
+use crate::scene::picture::sequence_diagram::{
+    EventMark, MessageArrow, SequenceDiagram, SequenceDiagramSettings,
+};
 use crate::scene::play::Play;
 use crate::simulation::fault::Fault;
 use crate::simulation::world::{Envelope, EnvelopeId, Step, World};
@@ -14,12 +15,11 @@ use std::collections::{BTreeMap, BTreeSet};
 
 impl SequenceDiagram {
     /// Builds the diagram of the whole story.
-    pub fn from_story(scene: &Scene, play: &Play) -> SequenceDiagram {
-        SequenceDiagram::hiding(hidden_registers(scene), &scene.cast, play)
-    }
-
-    /// Builds the diagram of the whole story without these registers.
-    pub(crate) fn hiding(hidden: BTreeSet<String>, cast: &Cast, play: &Play) -> SequenceDiagram {
+    pub(crate) fn from_story(
+        settings: &SequenceDiagramSettings,
+        cast: &Cast,
+        play: &Play,
+    ) -> SequenceDiagram {
         let moments: BTreeSet<u32> = play
             .story
             .events()
@@ -30,7 +30,7 @@ impl SequenceDiagram {
             moments: moments.into_iter().collect(),
             // Later than every event, but before `u32::MAX`, which the drawing uses for "never".
             now: u32::MAX - 1,
-            hidden,
+            hidden: settings.hidden.clone(),
             ..SequenceDiagram::default()
         };
 
@@ -181,13 +181,4 @@ pub fn message_arrivals_and_losses(play: &Play) -> MessageOutcomes {
     }
 
     ends
-}
-
-fn hidden_registers(scene: &Scene) -> BTreeSet<String> {
-    let hidden = scene.registers.iter().flat_map(|(actor, registers)| {
-        let role = scene.cast.role_name(*actor);
-        let hidden = registers.iter().filter(|it| it.is_hidden);
-        hidden.map(move |it| format!("{role}.{}", it.register))
-    });
-    hidden.collect()
 }

@@ -18,8 +18,8 @@ fn custom_template_files(files: &TemplateFiles) -> impl Iterator<Item = (&String
 /// Scripts that replace the player only on some slides. Earlier versions had built-in ones.
 pub const PARTIAL_PLAYERS: [&str; 3] = ["bundles/basic.js", "bundles/lists.js", "bundles/game.js"];
 
-/// Draws the scenes as cards if the deck replaces the player with one that knows nothing of shapes.
-pub fn fall_back_on_cards(files: &TemplateFiles, scenes: &mut [Scene]) {
+/// Whether the deck replaces the player with one that knows nothing of shapes.
+pub fn needs_cards(files: &TemplateFiles) -> bool {
     // A script has no version, but every player for shapes has one of these properties.
     let predates_shapes = |path: &str| {
         let file = (files.get(path)).filter(|it| !built_in::is_built_in_template(it));
@@ -27,9 +27,7 @@ pub fn fall_back_on_cards(files: &TemplateFiles, scenes: &mut [Scene]) {
         text.is_some_and(|it| !it.contains("hasShapes") && !it.contains("foreignObject"))
     };
     let mut players = ["bundles/player.js"].into_iter().chain(PARTIAL_PLAYERS);
-    if players.any(predates_shapes) {
-        scenes.iter_mut().for_each(Scene::fall_back_on_cards);
-    }
+    players.any(predates_shapes)
 }
 
 /// Warns about each custom page or player that is older than homework, if the deck has some.
@@ -38,7 +36,7 @@ pub fn warn_about_homework_in_old_templates(
     scenes: &[Option<&Scene>],
     diagnostics: &mut Diagnostics,
 ) {
-    let mut plays = scenes.iter().flatten().flat_map(|it| &it.play);
+    let mut plays = scenes.iter().flatten().flat_map(|it| it.play());
     if !plays.any(|it| it.homework.is_some()) {
         return;
     }

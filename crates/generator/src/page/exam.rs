@@ -78,13 +78,9 @@ impl PageRenderer<'_> {
 
     fn build_task_context(&self, Task { slide, scene }: &Task) -> TaskContext<'_> {
         let slide = &self.deck.slides[*slide];
-        let variants = scene.exercise.iter().flat_map(|it| &it.variants);
+        let variants = scene.exercise_variants().iter();
         let variants = variants.filter_map(|variant| {
-            let shown = scene.picture_of_variant(variant)?;
-            let shown = Scene {
-                play: None,
-                ..shown
-            };
+            let shown = scene.variant_as_still_picture(variant)?;
             let picture = still::draw_print_picture(&shown, None, self.looks);
             Some(build_variant_context(scene, variant, &shown, picture))
         });

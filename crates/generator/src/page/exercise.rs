@@ -10,7 +10,7 @@ use crate::protocol::value::Value;
 use crate::scene::Scene;
 use crate::scene::exercise::variant::{Part, Solution, Variant};
 use crate::scene::exercise::{Exercise, Question};
-use crate::scene::play::Play;
+use crate::scene::run::Run;
 use serde::Serialize;
 use serde_json::json;
 use std::collections::BTreeSet;
@@ -69,7 +69,7 @@ pub fn build_variant_context(
     shown: &Scene,
     picture: String,
 ) -> VariantContext {
-    let words = &scene.words;
+    let words = &scene.picture.words;
     let parts = variant.parts.iter().enumerate();
     let parts: Vec<_> = parts
         .map(|it| build_part_context(scene, variant, it))
@@ -109,7 +109,7 @@ pub fn build_variant_context(
     };
     VariantContext {
         picture,
-        described: describe::scene_alt_text(shown),
+        described: describe::picture_alt_text(&shown.picture),
         ask: variant.ask.clone(),
         kind,
         parts,
@@ -122,8 +122,10 @@ fn build_part_context(
     variant: &Variant,
     (index, part): (usize, &Part),
 ) -> PartContext {
-    let actor = match (&part.member, &scene.play) {
-        (Some(Value::Actor(id)), Some(play)) => play.actor_id_to_cast_actor(&scene.cast, *id),
+    let actor = match (&part.member, scene.play()) {
+        (Some(Value::Actor(id)), Some(play)) => {
+            play.actor_id_to_cast_actor(&scene.picture.cast, *id)
+        }
         _ => None,
     };
     let (solution, blank) = match &part.solution {
@@ -135,7 +137,7 @@ fn build_part_context(
         .filter(|_| blank.is_none_or(|it| it.step.is_none()));
     PartContext {
         label: part.label.clone(),
-        actor: actor.map_or(String::new(), |it| scene.cast.actor_name(it)),
+        actor: actor.map_or(String::new(), |it| scene.picture.cast.actor_name(it)),
         blank: blank.map_or(String::new(), |_| blank_name(index)),
         solution: solution.to_string(),
         reason: part.reason.clone(),
@@ -146,12 +148,13 @@ fn build_part_context(
 
 /// Returns the values from which readers choose: the answers of all variants, unless one has a
 /// number and no word. With typed words, a synonym or a typo would be wrong.
-pub fn list_choices(exercise: &Exercise, play: &Play) -> BTreeSet<String> {
+pub fn list_choices(exercise: &Exercise, run: &Run) -> BTreeSet<String> {
+    let play = &run.play;
     let Question::Value { value, .. } = &exercise.problem.question else {
         return BTreeSet::new();
     };
     let mut choices = BTreeSet::new();
-    for variant in &exercise.variants {
+    for variant in &run.exercise_variants {
         for part in &variant.parts {
             if let Solution::Value { text, .. } = &part.solution {
                 choices.insert(text.clone());
@@ -183,7 +186,7 @@ pub fn serialize_exercise(
 ) -> serde_json::Value {
     let mut json =
         wire::serialize_scene_for_player(scene, wire::SceneMode::Playing).unwrap_or_default();
-    let variants = variants.iter().map(|(variant, picture)| {
+    let variants = variants.iter().map(|(variant, shown)| {
         let runs = variant.runs.iter().map(|run| {
             let beats = run
                 .schedule
@@ -197,7 +200,7 @@ pub fn serialize_exercise(
             ])
         });
         json!([
-            picture.diagram.as_ref().map(|it| it.to_wire()),
+            shown.picture.diagram.as_ref().map(|it| it.to_wire()),
             runs.collect::<Vec<_>>()
         ])
     });

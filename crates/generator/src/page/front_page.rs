@@ -33,11 +33,11 @@ impl PageRenderer<'_> {
         let minutes = self.reading_minutes(scenes);
 
         let picture = self.series.and_then(|series| {
-            let playable = featured.and_then(|scene| Some((scene, scene.play.as_ref()?)));
+            let playable = featured.and_then(|scene| Some((scene, scene.play()?)));
             let animated = playable.map(|(scene, play)| {
                 // All cards share one page, so their animations need distinct names.
                 let name = format!("d{}", series.nth);
-                animation::draw_inline_animation(scene, play, self.looks, &name)
+                animation::draw_inline_animation(&scene.picture, play, self.looks, &name)
             });
 
             animated.or_else(|| {
@@ -83,7 +83,7 @@ impl PageRenderer<'_> {
     /// Estimates the time to read every slide and watch every story, in minutes.
     fn reading_minutes(&self, scenes: &[Option<&Scene>]) -> u64 {
         let slides = self.deck.slides.iter().zip(scenes).map(|(slide, scene)| {
-            let play = scene.and_then(|scene| scene.play.as_ref());
+            let play = scene.and_then(Scene::play);
             let story_ms = play
                 .and_then(|play| play.story.schedule.beat_ends_ms.last())
                 .copied()

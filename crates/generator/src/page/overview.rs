@@ -80,7 +80,7 @@ fn searchable_text(slide: &Slide, scene: Option<&Scene>) -> String {
     let more = slide.texts_where(SlideColumn::is_text_passed_to_template);
     let more = more.map(|(_, text)| text.text.as_str());
 
-    let play = scene.and_then(|scene| scene.play.as_ref());
+    let play = scene.and_then(Scene::play);
     let beats = play.into_iter().flat_map(|play| &play.story.beats);
     // Answers are Markdown, whose markers are not displayed.
     let answers: Vec<String> = scene

@@ -7,18 +7,18 @@ use crate::draw::look::RoleLooks;
 use crate::page::styles;
 use crate::page::templates::Templates;
 use crate::scene::Scene;
-use crate::scene::play::Play;
+use crate::scene::run::Run;
 
 /// Renders a scene's story as an animated SVG in the colours of the deck. Its title is that of the
 /// first slide with the scene.
 pub fn render_animated_svg(
     deck: &Deck,
     scene: &Scene,
-    play: &Play,
+    run: &Run,
     looks: &RoleLooks,
     templates: &Templates,
 ) -> AnimatedSvg {
-    let has_scene = |slide: &&Slide| slide.scene.as_ref() == Some(&scene.name);
+    let has_scene = |slide: &&Slide| slide.scene.as_ref() == Some(&scene.parsed.name);
     let slide = deck.slides.iter().find(has_scene);
     let title = slide.map_or("", |slide| slide.heading_text());
 
@@ -39,5 +39,5 @@ pub fn render_animated_svg(
         language: &deck.settings.language,
         style: &style,
     };
-    animation::draw_animated_svg(scene, play, looks, metadata)
+    animation::draw_animated_svg(&scene.picture, run, looks, metadata)
 }

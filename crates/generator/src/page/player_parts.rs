@@ -3,6 +3,7 @@
 use crate::deck::slides::Slide;
 use crate::scene::Scene;
 use crate::scene::play::Play;
+use crate::scene::run::Run;
 use serde_json::Value;
 
 /// The names of all program nodes that need `lists.js`, as they are serialized.
@@ -29,7 +30,7 @@ pub fn select_bundles(
         ("player/dare", has("dare")),
         ("player/endings", has("endings")),
         ("player/guess", asks),
-        ("player/history", scene.sequence_diagram.is_some()),
+        ("player/history", scene.picture.sequence_diagram.is_some()),
         ("player/homework", has("homework")),
         ("player/lists", contains(wire, is_list_node)),
         ("player/numbers", !play.numbers.is_empty()),
@@ -40,7 +41,7 @@ pub fn select_bundles(
             "player/switches",
             has("switches") || has("lacks") || has("off"),
         ),
-        ("player/tallies", !scene.options.traffic.tallies.is_empty()),
+        ("player/tallies", !scene.picture.traffic.tallies.is_empty()),
         ("player/timers", contains(wire, is_timed)),
         ("player/values", has("values")),
         ("player/wall", contains(wire, is_partition)),
@@ -89,20 +90,20 @@ fn is_partition(value: &Value) -> bool {
 
 /// Whether messages wait for readers to deliver them.
 pub fn has_queues(scene: &Scene) -> bool {
-    let mut plays = scene.play.iter().filter(|_| !scene.options.is_exercise);
-    plays.any(|it| it.drive.has_manual_delivery())
+    let play = scene.play().filter(|_| !scene.picture.options.is_exercise);
+    play.is_some_and(|it| it.drive.has_manual_delivery())
 }
 
 /// Whether a scene has any of the controls that `parts.css` styles.
 pub fn has_extra_controls(scene: &Scene) -> bool {
-    let Some(play) = &scene.play else {
+    let Some(Run { play, findings, .. }) = &scene.run else {
         return false;
     };
 
-    scene.sequence_diagram.is_some()
+    scene.picture.sequence_diagram.is_some()
         || play.drive.has_manual_delivery()
-        || play.findings.dare.is_some()
-        || play.endings.is_some() && !play.findings.endings.is_empty()
+        || findings.dare.is_some()
+        || play.endings.is_some() && !findings.endings.is_empty()
         || !play.numbers.is_empty()
         || play.controls.has_buttons_or_values()
 }

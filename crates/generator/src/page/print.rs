@@ -65,12 +65,9 @@ impl PageRenderer<'_> {
     /// Renders the figures that slides offer, unless a slide shows them.
     pub(super) fn render_offered_algorithms(&self, scenes: &[Option<&Scene>]) -> Vec<String> {
         let scenes = || scenes.iter().flatten();
-        let mut printed: Vec<_> = scenes().flat_map(|it| &it.algorithm).collect();
+        let mut printed: Vec<_> = scenes().flat_map(|it| &it.parsed.algorithm).collect();
         let mut figures = Vec::new();
-        for offered in scenes()
-            .flat_map(|it| &it.play)
-            .flat_map(|it| &it.algorithm)
-        {
+        for offered in scenes().flat_map(|it| &it.run).flat_map(|it| &it.algorithm) {
             if !printed.iter().any(|it| Arc::ptr_eq(it, offered)) {
                 printed.push(offered);
                 let figure = AlgorithmFigure::new(offered, &self.templates.words);
@@ -207,7 +204,7 @@ impl PageRenderer<'_> {
             notes_html: String::new(),
             exercise,
             play,
-            goal: scene.and_then(|it| build_goal_table(it.play.as_ref()?)),
+            goal: scene.and_then(|it| build_goal_table(it.play()?)),
         }
     }
 }
@@ -254,15 +251,17 @@ fn strip_redundant_attributes(svg: &str) -> String {
 
 /// Draws the print version of a scene.
 fn draw_printed_scene(scene: &Scene, looks: &RoleLooks, is_cover: bool) -> PrintedScene {
-    if let Some(algorithm) = &scene.algorithm {
+    if let Some(algorithm) = &scene.parsed.algorithm {
         return PrintedScene {
-            picture: Some(AlgorithmFigure::new(algorithm, &scene.words).render_whole(looks)),
+            picture: Some(
+                AlgorithmFigure::new(algorithm, &scene.picture.words).render_whole(looks),
+            ),
             ..PrintedScene::default()
         };
     }
     let still = scene.first_variant_as_still_picture();
     let shown = still.as_ref().unwrap_or(scene);
-    let variant = scene.exercise.as_ref().and_then(|it| it.variants.first());
+    let variant = scene.exercise_variants().first();
     let poster = is_cover.then(|| find_poster(scene)).flatten();
     let poster = poster.map(|it| still::draw_poster(&it.frame, looks));
     let asked = build_asked_frame(shown);
@@ -276,27 +275,33 @@ fn draw_printed_scene(scene: &Scene, looks: &RoleLooks, is_cover: bool) -> Print
 
 /// Returns the sentence that leads to the question. Without it, a quiz could not be answered.
 fn write_asking_sentence(scene: &Scene) -> Option<String> {
-    let (play, number) = scene.play.as_ref().zip(scene.options.ask)?;
-    Some(slide::sentence_html_with_unsaid_verdict(play, number - 1))
+    let (play, number) = scene.play().zip(scene.picture.options.ask)?;
+    Some(slide::sentence_html_with_unsaid_verdict(
+        scene,
+        play,
+        number - 1,
+    ))
 }
 
 /// Returns the play of a scene if it has a story.
 fn play_if_it_has_story(scene: &Scene) -> Option<&Play> {
-    let play = scene.play.as_ref();
+    let play = scene.play();
     play.filter(|play| !play.story.beats.is_empty())
 }
 
 /// Draws a story as one picture per beat.
 fn draw_story_frames(scene: &Scene, play: &Play, looks: &RoleLooks) -> PrintedStory {
-    let pictures =
-        still::draw_key_frames_for_print(&key_frames::build_key_frames(scene, play), looks);
-    let mut rules = view::render_rule_of_each_beat(play, &scene.palette).into_iter();
+    let pictures = still::draw_key_frames_for_print(
+        &key_frames::build_key_frames(&scene.picture, play),
+        looks,
+    );
+    let mut rules = view::render_rule_of_each_beat(scene).into_iter();
     let mut frames: Vec<PrintedFrame> = pictures
         .into_iter()
         .enumerate()
         .map(|(index, picture)| PrintedFrame {
             number: index + 1,
-            told: slide::sentence_html_with_verdict(play, index),
+            told: slide::sentence_html_with_verdict(scene, play, index),
             rule: rules.next().unwrap_or_default(),
             picture,
         })

@@ -153,20 +153,20 @@ impl PageRenderer<'_> {
         let (slide, cover) = (&self.deck.slides[index], self.is_cover(index));
         let (caption, images) = text::caption_and_standalone_images(slide, scene);
         let scene = scene.filter(|_| !cover);
-        let algorithm = scene.and_then(|it| Some((it.algorithm.as_ref()?, &it.words)));
+        let algorithm =
+            scene.and_then(|it| Some((it.parsed.algorithm.as_ref()?, &it.picture.words)));
         let variant = scene.and_then(Scene::first_variant_as_still_picture);
         let shown = variant.as_ref().or(scene).filter(|_| algorithm.is_none());
-        let play = scene.and_then(|it| it.play.as_ref());
+        let play = scene.and_then(Scene::play);
         // The text beside it ends with the answer, and so does the picture.
         let end = (scene.zip(play).filter(|_| variant.is_none()))
-            .and_then(|(scene, play)| build_key_frames(scene, play).pop());
+            .and_then(|(scene, play)| build_key_frames(&scene.picture, play).pop());
         let pictures = shown.map(|it| still::draw_reading_pictures(it, end.as_ref(), self.looks));
         let (picture, tall_picture) = pictures.unzip();
-        let exercise = scene.and_then(|it| it.exercise.as_ref());
         let adapt = |html: &str| self.adapt_to_page(html, &slide.page, play.is_some());
         let answers = build_answer_contexts(slide, scene).into_iter();
-        let told = play.into_iter().flat_map(|play| {
-            (0..play.story.beats.len()).map(|it| sentence_html_with_unsaid_verdict(play, it))
+        let told = scene.zip(play).into_iter().flat_map(|(scene, play)| {
+            (0..play.story.beats.len()).map(|it| sentence_html_with_unsaid_verdict(scene, play, it))
         });
 
         ReadingSection {
@@ -184,10 +184,12 @@ impl PageRenderer<'_> {
                 AlgorithmFigure::new(algorithm, words).render_whole(self.looks)
             }),
             told: told.map(|it| adapt(&it)).collect(),
-            n_before_question: scene.and_then(|it| it.options.ask).unwrap_or(0),
+            n_before_question: scene.and_then(|it| it.picture.options.ask).unwrap_or(0),
             answer: answers.filter(|it| it.right).map(|it| it.say).collect(),
             opens_section: false,
-            ask: (exercise.and_then(|it| it.variants.first())).map_or("", |it| &it.ask),
+            ask: scene
+                .and_then(|it| it.exercise_variants().first())
+                .map_or("", |it| &it.ask),
             goal: play.and_then(build_goal_table),
             interactive: play
                 .is_some_and(|it| it.story.beats.is_empty() || !it.controls.buttons.is_empty()),

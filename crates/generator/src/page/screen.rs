@@ -18,8 +18,8 @@ use crate::page::slide::{self, PageRenderer};
 use crate::page::{styles, text};
 use crate::rules::algorithm::AlgorithmFigure;
 use crate::rules::view;
-use crate::scene::Scene;
 use crate::scene::play::Play;
+use crate::scene::{Picture, Scene};
 use crate::story::sentences;
 use serde::Serialize;
 use tera::Value;
@@ -94,7 +94,7 @@ impl PageRenderer<'_> {
     ) -> Option<FinishedPage> {
         let mut indices: Vec<usize> = (0..scenes.len()).collect();
         if let Some(name) = only {
-            indices.retain(|index| scenes[*index].is_some_and(|scene| scene.name == name));
+            indices.retain(|index| scenes[*index].is_some_and(|scene| scene.parsed.name == name));
             // A cover may share its scene with a slide that tells the story.
             indices.sort_by_key(|index| self.is_cover(*index));
             indices.truncate(1);
@@ -130,7 +130,7 @@ impl PageRenderer<'_> {
     ) -> ScreenSlide<'_> {
         let slide = &self.deck.slides[index];
         let (caption, images) = text::caption_and_standalone_images(slide, scene);
-        let goal = scene.and_then(|it| build_goal_table(it.play.as_ref()?));
+        let goal = scene.and_then(|it| build_goal_table(it.play()?));
         let goal = goal.map(|it| it.to_paragraph(self.templates.words.text("goal")));
         let is_filled = text::find_backdrop(slide, scene).is_some();
         let is_text_cover = self.is_text_cover(index, scene);
@@ -138,7 +138,9 @@ impl PageRenderer<'_> {
             _ if is_cover && is_filled => "cover filled",
             _ if is_cover && is_text_cover => "cover text-cover",
             _ if is_cover => "cover",
-            Some(scene) if scene.play.iter().any(|it| it.controls.opens_rule) => "drawn with-rule",
+            Some(scene) if scene.play().is_some_and(|it| it.controls.opens_rule) => {
+                "drawn with-rule"
+            }
             Some(_) => "drawn",
             None if is_filled => "arranged filled",
             None if is_text_cover => "opening text-cover",
@@ -158,7 +160,7 @@ impl PageRenderer<'_> {
 
         let base = &self.deck.settings.address;
         let url = format!("{base}{}", slide.page);
-        if !base.is_empty() && scene.is_some_and(|scene| scene.play.is_some()) {
+        if !base.is_empty() && scene.is_some_and(|scene| scene.run.is_some()) {
             for sheet in &mut sheets {
                 sheet.link = match sheet.beat {
                     0 => url.clone(),
@@ -198,7 +200,7 @@ impl PageRenderer<'_> {
         }
 
         // A file cannot check answers, so an exercise becomes its first variant and the answer.
-        let variant = scene.exercise.as_ref().and_then(|it| it.variants.first());
+        let variant = scene.exercise_variants().first();
         if let Some((variant, still)) = variant.zip(scene.first_variant_as_still_picture()) {
             let context = build_variant_context(scene, variant, &still, String::new());
             let options = context.parts.iter().filter(|it| it.actor.is_empty());
@@ -214,8 +216,10 @@ impl PageRenderer<'_> {
             return sheets;
         }
 
-        let play = scene.play.as_ref().filter(|_| !is_cover);
-        let frames = play.map_or(Vec::new(), |it| key_frames::build_key_frames(scene, it));
+        let play = scene.play().filter(|_| !is_cover);
+        let frames = play.map_or(Vec::new(), |it| {
+            key_frames::build_key_frames(&scene.picture, it)
+        });
         let is_narrow = is_cover || play.is_some_and(|it| it.controls.opens_rule);
         let viewport = if is_narrow { BESIDE_PANEL } else { WIDE };
         let mut pictures = still::draw_frames_for_screen(scene, self.looks, &frames, viewport);
@@ -233,15 +237,15 @@ impl PageRenderer<'_> {
             return sheets;
         };
 
-        let mut rules = view::render_rule_of_each_beat(play, &scene.palette).into_iter();
+        let mut rules = view::render_rule_of_each_beat(scene).into_iter();
         for (index, (picture, frame)) in pictures.into_iter().zip(&frames).enumerate() {
-            let sentence = slide::sentence_html_with_unsaid_verdict(play, index);
+            let sentence = slide::sentence_html_with_unsaid_verdict(scene, play, index);
             sheets.push(ScreenSheet {
                 beat: index + 1,
                 text: sentence,
                 rule: rules.next().unwrap_or_default(),
                 picture,
-                described: describe_beat(&frame.scene, play, index),
+                described: describe_beat(&frame.picture, play, index),
                 ..ScreenSheet::default()
             });
         }
@@ -251,7 +255,7 @@ impl PageRenderer<'_> {
         }
 
         let answers = slide::build_answer_contexts(slide, Some(scene)).into_iter();
-        let ask = scene.options.ask.unwrap_or(0);
+        let ask = scene.picture.options.ask.unwrap_or(0);
         sheets[ask].answers = answers.map(|answer| answer.say).collect();
         for sheet in sheets.iter_mut().rev().skip(1) {
             sheet.asks = has_question;
@@ -262,10 +266,10 @@ impl PageRenderer<'_> {
 }
 
 /// Describes the picture at the end of a beat, and the events that its arrows show.
-fn describe_beat(end: &Scene, play: &Play, beat_index: usize) -> String {
+fn describe_beat(end: &Picture, play: &Play, beat_index: usize) -> String {
     let events = play.story.events_of_beat(beat_index);
     let moments = sentences::describe_events(&play.words, play.rules(), events, None);
-    let mut sentences = vec![describe::scene_alt_text(end)];
+    let mut sentences = vec![describe::picture_alt_text(end)];
     sentences.extend(moments.into_iter().map(|moment| moment.sentence));
     sentences.join(" ")
 }

@@ -141,9 +141,9 @@ fn list_passages(slide: &Slide, scene: Option<&Scene>) -> Vec<Passage> {
     let whole_caption = at_step(count_text_steps(slide, scene));
     split_into_passages(text::visible_blocks(slide), &whole_caption, &mut passages);
     passages.extend(text::find_backdrop(slide, scene).map(|it| plain(String::new(), &it.text)));
-    for play in scene.iter().flat_map(|it| &it.play) {
-        for (step, beat) in (1..).zip(&play.story.beats) {
-            match play.sentence_of(beat) {
+    for run in scene.iter().flat_map(|it| &it.run) {
+        for (step, beat) in (1..).zip(&run.play.story.beats) {
+            match run.texts.sentence_of(beat) {
                 Some(it) => split_into_passages(&it.tree.0, &at_step(step), &mut passages),
                 None => passages.push(plain(at_step(step), &beat.text)),
             }

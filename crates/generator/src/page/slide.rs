@@ -10,7 +10,7 @@ use crate::draw::for_player::PictureData;
 use crate::draw::look::RoleLooks;
 use crate::draw::number::format_two_decimals_max;
 use crate::draw::space_time_diagram;
-use crate::draw::stage::{self, Picture};
+use crate::draw::stage::{self, SlidePicture};
 use crate::draw::still;
 use crate::frame::describe;
 use crate::frame::poster::find_poster;
@@ -42,9 +42,10 @@ use crate::rules::algorithm::AlgorithmFigure;
 use crate::rules::view;
 use crate::run::link;
 use crate::scene::Scene;
-use crate::scene::play::{DareSolution, Play};
+use crate::scene::play::Play;
+use crate::scene::run::{DareSolution, Run};
 use crate::simulation::claims;
-use crate::story::{Beat, Story};
+use crate::story::Story;
 use crate::words::Words;
 use std::borrow::Cow;
 use std::collections::BTreeMap;
@@ -222,7 +223,7 @@ impl<'a> PageRenderer<'a> {
         let mut picture = (scene.filter(|_| exercise.is_none() && figure.is_none()))
             .map(|scene| stage::draw_slide_picture(scene, self.looks, "picture"));
         let mut picture_css = picture.as_ref().map(|picture| {
-            responsive_layout_css(picture, is_cover, scene.is_some_and(|it| it.play.is_some()))
+            responsive_layout_css(picture, is_cover, scene.is_some_and(|it| it.run.is_some()))
         });
         if let Some(picture) = picture.as_mut().filter(|_| !casts.is_empty()) {
             // The player may swap the picture for that of another cast, so its CSS must go with it.
@@ -232,16 +233,16 @@ impl<'a> PageRenderer<'a> {
         let sizes = fitting_font_size_css(self.heading_text(slide), slide, scene);
         let style = self.slide_css(index, scenes, sizes, picture_css.unwrap_or_default());
 
-        let play = scene.and_then(|scene| scene.play.as_ref());
+        let play = scene.and_then(Scene::play);
         let data = picture.as_mut().and_then(|it| it.data.take());
         pictures.extend(play.map(wire::name_cast).zip(data));
         let wire = (scene.filter(|_| exercise.is_none()))
             .and_then(|it| self.serialize_scene(it, &pictures));
         let script = self.select_script(index, scene, wire.as_ref(), exercise.is_some());
-        let play = play.zip(wire.as_ref());
+        let run = scene.and_then(|it| Some((it, it.run.as_ref()?)));
         let answers = build_answer_contexts(slide, scene);
-        let play =
-            play.map(|(play, wire)| build_play_context(play, answers, casts, self.looks, wire));
+        let play = (run.zip(wire.as_ref()))
+            .map(|(run, wire)| build_play_context(run, answers, casts, self.looks, wire));
 
         SlidePage {
             head: PageHead {
@@ -299,7 +300,7 @@ impl<'a> PageRenderer<'a> {
             wire::add_fields_for_earlier_players(scene, &mut wire);
         }
         if self.scene_mode == wire::SceneMode::Playing
-            && let Some(homework) = homework::serialize_homework(scene.play.as_ref()?)
+            && let Some(homework) = homework::serialize_homework(scene.play()?)
         {
             wire["homework"] = homework;
         }
@@ -319,7 +320,7 @@ impl<'a> PageRenderer<'a> {
 
     fn build_poster_context(&self, scene: &Scene, is_cover: bool) -> Option<PosterContext> {
         if !is_cover {
-            let (play, number) = scene.play.as_ref().zip(scene.options.preview)?;
+            let (play, number) = scene.play().zip(scene.picture.options.preview)?;
             return Some(PosterContext {
                 time_ms: *play.story.schedule.beat_ends_ms.get(number - 1)?,
                 picture: still::draw_print_picture(
@@ -345,10 +346,10 @@ impl<'a> PageRenderer<'a> {
     ) -> Value {
         let (slide, is_cover) = (&self.deck.slides[index], self.is_cover(index));
         let scripts = &self.templates.scripts;
-        let diagram = scene.and_then(|scene| Some(scene.diagram.as_ref()?.name()));
+        let diagram = scene.and_then(|scene| Some(scene.picture.diagram.as_ref()?.name()));
         let mut names = Vec::from_iter(diagram);
         if let Some((scene, wire)) = scene.zip(wire)
-            && let Some(play) = &scene.play
+            && let Some(play) = scene.play()
         {
             let custom = [player_parts::custom_player_name(scene, wire), "player"];
             match custom.into_iter().find(|name| scripts.is_custom(name)) {
@@ -359,7 +360,8 @@ impl<'a> PageRenderer<'a> {
             }
         } else if is_exercise {
             names.push("exercise");
-        } else if text::has_only_text(slide) && scene.is_none_or(|it| it.algorithm.is_none()) {
+        } else if text::has_only_text(slide) && scene.is_none_or(|it| it.parsed.algorithm.is_none())
+        {
             names.push(self.script_for_text());
         } else {
             names.push("reader");
@@ -375,11 +377,12 @@ impl<'a> PageRenderer<'a> {
         style_hashes: &mut Vec<String>,
     ) -> Option<ExerciseContext> {
         let exercise = scene
+            .parsed
             .exercise
             .as_ref()
-            .filter(|it| !it.variants.is_empty())?;
-        let pictures = exercise.variants.iter();
-        let pictures = pictures.map(|it| Some((it, scene.picture_of_variant(it)?)));
+            .filter(|_| !scene.exercise_variants().is_empty())?;
+        let pictures = scene.exercise_variants().iter();
+        let pictures = pictures.map(|it| Some((it, scene.scene_of_variant(it)?)));
         let pictures: Vec<_> = pictures.collect::<Option<_>>()?;
         let mut data = Vec::new();
         let variants = pictures.iter().map(|(variant, shown)| {
@@ -395,7 +398,7 @@ impl<'a> PageRenderer<'a> {
         style_hashes.dedup();
         Some(ExerciseContext {
             variants,
-            choices: exercise::list_choices(exercise, scene.play.as_ref()?),
+            choices: exercise::list_choices(exercise, scene.run.as_ref()?),
             scene: embed::to_script_safe_json(&exercise::serialize_exercise(
                 scene, &pictures, &data,
             )),
@@ -410,11 +413,12 @@ impl<'a> PageRenderer<'a> {
         pictures: &mut BTreeMap<String, PictureData>,
     ) -> Vec<CastVariant> {
         let drawn = scene
+            .parsed
             .variant_indices_with_new_cast()
             .into_iter()
             .filter_map(|index| {
-                let variant = &scene.play.as_ref()?.number_variants[index];
-                let cast = wire::name_cast(variant.play.as_ref()?);
+                let variant = &scene.number_variants[index];
+                let cast = wire::name_cast(variant.play()?);
                 let mut picture = stage::draw_slide_picture(variant, self.looks, "picture");
                 pictures.insert(cast.clone(), picture.data.take()?);
                 Some(CastVariant {
@@ -424,7 +428,7 @@ impl<'a> PageRenderer<'a> {
                         &responsive_layout_css(&picture, false, true),
                         style_hashes,
                     ),
-                    described: describe::scene_alt_text(variant),
+                    described: describe::picture_alt_text(&variant.picture),
                 })
             });
         drawn.collect()
@@ -442,9 +446,9 @@ impl<'a> PageRenderer<'a> {
         let (slide, scene) = (&self.deck.slides[index], scenes[index]);
         let is_cover = self.is_cover(index);
         let is_drawn = scene.is_some();
-        let plays = scene.is_some_and(|scene| scene.play.is_some());
+        let plays = scene.is_some_and(|scene| scene.run.is_some());
 
-        let diagram = scene.and_then(|scene| Some(scene.diagram.as_ref()?.name()));
+        let diagram = scene.and_then(|scene| Some(scene.picture.diagram.as_ref()?.name()));
 
         let [rich_text, blocks] = TextStyles::of_slide(slide, scene).names();
 
@@ -473,7 +477,7 @@ impl<'a> PageRenderer<'a> {
             ("stage", is_drawn),
             (
                 "history",
-                scene.is_some_and(|scene| scene.sequence_diagram.is_some()),
+                scene.is_some_and(|scene| scene.picture.sequence_diagram.is_some()),
             ),
             ("player", plays),
             ("values", is_drawn),
@@ -482,7 +486,10 @@ impl<'a> PageRenderer<'a> {
             ("tokens", is_drawn),
             ("queue", scene.is_some_and(player_parts::has_queues)),
             (diagram.unwrap_or_default(), diagram.is_some()),
-            ("exercise", scene.is_some_and(|it| it.exercise.is_some())),
+            (
+                "exercise",
+                scene.is_some_and(|it| it.parsed.exercise.is_some()),
+            ),
             ("homework", scene.is_some_and(is_homework)),
             ("progress", self.shows_progress(index)),
             ("embed", is_drawn),
@@ -559,8 +566,8 @@ impl<'a> PageRenderer<'a> {
     /// counting the cover.
     fn shows_legend(&self, index: usize, scenes: &[Option<&Scene>]) -> bool {
         let plays = |index: usize| {
-            let scene = scenes[index].filter(|it| it.exercise.is_none());
-            !self.is_cover(index) && scene.is_some_and(|scene| scene.play.is_some())
+            let scene = scenes[index].filter(|it| it.parsed.exercise.is_none());
+            !self.is_cover(index) && scene.is_some_and(|scene| scene.run.is_some())
         };
         plays(index) && !(0..index).any(plays)
     }
@@ -690,12 +697,15 @@ fn column_html_for_templates(slide: &Slide) -> BTreeMap<&'static str, &str> {
 }
 
 /// Returns the HTML of the controls of a scene, by the name of their key.
-fn control_html_by_key(play: &Play) -> BTreeMap<&'static str, Vec<String>> {
-    let keys = play.controls.texts_by_key().into_iter();
+fn control_html_by_key(run: &Run) -> BTreeMap<&'static str, Vec<String>> {
+    let keys = run.play.controls.texts_by_key().into_iter();
     keys.map(|(key, texts)| {
         (
             key.name(),
-            texts.iter().map(|text| text.html.clone()).collect(),
+            texts
+                .iter()
+                .map(|it| run.texts.html_of(it).to_string())
+                .collect(),
         )
     })
     .collect()
@@ -703,7 +713,7 @@ fn control_html_by_key(play: &Play) -> BTreeMap<&'static str, Vec<String>> {
 
 /// Counts the steps within a slide: the beats of its story, or those of its text.
 pub(super) fn count_steps(slide: &Slide, scene: Option<&Scene>) -> usize {
-    let play = scene.and_then(|scene| scene.play.as_ref());
+    let play = scene.and_then(Scene::play);
     play.map_or_else(
         || count_text_steps(slide, scene),
         |play| play.story.beats.len(),
@@ -721,19 +731,19 @@ fn last_step_url(slide: &Slide, scene: Option<&Scene>) -> String {
 /// Counts the steps in which the text of a slide appears. Beside a picture that plays, all of it is
 /// visible at once.
 pub fn count_text_steps(slide: &Slide, scene: Option<&Scene>) -> usize {
-    let plays = scene.is_some_and(|scene| scene.play.is_some());
+    let plays = scene.is_some_and(|scene| scene.run.is_some());
     let figure = AlgorithmFigure::on_slide(slide, scene);
     let n_steps = (slide.caption.n_steps).max(figure.map_or(0, |it| it.count_later_steps()));
     if plays { 0 } else { n_steps }
 }
 
 fn is_homework(scene: &Scene) -> bool {
-    scene.play.iter().any(|it| it.homework.is_some())
+    scene.play().is_some_and(|it| it.homework.is_some())
 }
 
 /// Whether a scene shows the figure of an algorithm, or offers one.
 fn has_algorithm(scene: &Scene) -> bool {
-    scene.algorithm.is_some() || scene.play.iter().any(|it| it.algorithm.is_some())
+    scene.parsed.algorithm.is_some() || scene.run.iter().any(|it| it.algorithm.is_some())
 }
 
 /// Returns the CSS rules that set `--fits`: the largest font sizes at which the headline and the
@@ -747,14 +757,14 @@ fn fitting_font_size_css(heading: &str, slide: &Slide, scene: Option<&Scene>) ->
         return format!("h1{{--fits:{headline}}}");
     };
 
-    let sentences = scene.play.iter().flat_map(|play| play.sentences.values());
+    let sentences = scene.run.iter().flat_map(|it| it.texts.sentences.values());
     let sentences = sentences.map(|it| it.tree.0.as_slice());
     // A longer caption gets its size from its length class, so it must not shrink the sentences.
     let is_short = word_count_class(&slide.caption.text) == 1;
     let short = is_short.then(|| text::visible_blocks(slide)).into_iter();
     let size = units(fit::largest_fitting_sentence_size(short.chain(sentences)));
     let mut css = format!("h1{{--fits:{headline}}}[role=status],#told{{--fits:{size}}}");
-    let variants = scene.exercise.iter().flat_map(|it| &it.variants);
+    let variants = scene.exercise_variants().iter();
     let sizes = variants.map(|it| fit::largest_fitting_headline_size(&html_to_plain_text(&it.ask)));
     if let Some(size) = sizes.min() {
         css += &format!(".question{{--fits:{}}}", units(size));
@@ -771,18 +781,23 @@ fn fitting_font_size_css(heading: &str, slide: &Slide, scene: Option<&Scene>) ->
 /// Returns how the text of a slide fits beside its answers, if they have room there. They are seen
 /// with the caption, with the sentence that asks, and with the last one.
 fn fit_beside_answers(slide: &Slide, scene: &Scene) -> Option<fit::BesideAnswers> {
-    let play = scene.play.as_ref()?;
+    let Run {
+        play,
+        findings,
+        texts,
+        ..
+    } = scene.run.as_ref()?;
     let is_place_taken = play.displayed_judge_claims().next().is_some()
-        || play.findings.dare.is_some()
+        || findings.dare.is_some()
         || !play.numbers.is_empty()
         || !play.controls.buttons.is_empty();
     if is_place_taken {
         return None;
     }
     let beats = &play.story.beats;
-    let asking = scene.options.ask.and_then(|it| beats.get(it - 1));
+    let asking = scene.picture.options.ask.and_then(|it| beats.get(it - 1));
     let sentences = asking.into_iter().chain(beats.last());
-    let sentences = sentences.filter_map(|it| Some(play.sentence_of(it)?.tree.0.as_slice()));
+    let sentences = sentences.filter_map(|it| Some(texts.sentence_of(it)?.tree.0.as_slice()));
     let texts: Vec<_> = sentences.chain([text::visible_blocks(slide)]).collect();
     let answers = scene.answers_on(slide).iter();
     let answers: Vec<String> = answers.map(|it| html_to_plain_text(&it.html)).collect();
@@ -799,8 +814,8 @@ fn embed_style_in_svg(svg: &str, style: &str, style_hashes: &mut Vec<String>) ->
 /// Returns the media queries that choose among a picture's layouts by the shape of the window. Each
 /// layout is used only from the width at which its text is legible. A cover or an open panel leaves
 /// less space.
-fn responsive_layout_css(picture: &Picture, is_cover: bool, plays: bool) -> String {
-    let Picture {
+fn responsive_layout_css(picture: &SlidePicture, is_cover: bool, plays: bool) -> String {
+    let SlidePicture {
         wide, beside, tall, ..
     } = picture;
     let rules = |name: &str, layout_css: &str| {
@@ -860,12 +875,13 @@ pub fn word_count_class(text: &str) -> usize {
 }
 
 fn build_play_context(
-    play: &Play,
+    (scene, run): (&Scene, &Run),
     answers: Vec<AnswerContext>,
     casts: Vec<CastVariant>,
     looks: &RoleLooks,
     wire: &serde_json::Value,
 ) -> PlayContext {
+    let play = &run.play;
     let story = describe::describe_story_events(play);
     let judged = play
         .displayed_judge_claims()
@@ -880,29 +896,29 @@ fn build_play_context(
         .filter_map(label)
         .collect();
     let switches: Vec<LabelId> = play.switchable_labels().filter_map(label).collect();
-    let dare = play.findings.dare.as_ref();
+    let dare = run.findings.dare.as_ref();
 
     PlayContext {
         judged: judged.collect(),
         lanes: space_time_diagram::draw_space_time_diagram(play, looks, &story),
         story: story.into_iter().map(|moment| moment.sentence).collect(),
-        told: story_sentences_html(play),
+        told: story_sentences_html(scene, play),
         causes: list_earlier_violations(&play.story),
-        about: play.introduction.html.clone(),
+        about: run.texts.introduction.html.clone(),
         listing: listing::render_protocol_listing(&play.full_program, &disabled, &switches, looks),
-        rules: view::render_rules(play),
-        algorithm: (play.algorithm.iter())
+        rules: view::render_rules(run),
+        algorithm: (run.algorithm.iter())
             .map(|it| AlgorithmFigure::new(it, &play.words).render_whole(looks))
             .collect(),
         opens_rule: play.controls.opens_rule,
         answers,
-        controls: control_html_by_key(play),
+        controls: control_html_by_key(run),
         values: !play.controls.values.is_empty(),
         opens_values: play.controls.opens_values,
         network: play.drive.has_manual_delivery(),
-        dare: dare.map(|dare| build_dare_context(play, dare)),
+        dare: dare.map(|dare| build_dare_context(run, dare)),
         goal: homework::build_goal_table(play),
-        endings: build_ending_contexts(play),
+        endings: build_ending_contexts(run),
         reveal: play.controls.reveal.map(|(actor, register)| {
             let value = &play.opening.actors[usize::from(actor.0)].registers[register];
             format::format_value(&play.program, &play.cluster, value)
@@ -961,18 +977,9 @@ fn list_earlier_violations(story: &Story) -> Vec<String> {
     beats.collect()
 }
 
-/// Returns the sentence of a beat as HTML. Generated sentences are plain text.
-fn sentence_html(beat: &Beat) -> String {
-    if beat.say.is_some() {
-        beat.html.clone()
-    } else {
-        escape_html(&beat.text)
-    }
-}
-
 /// Returns the sentence of a beat as HTML, followed by the verdict if the run reaches one in it.
-pub(super) fn sentence_html_with_verdict(play: &Play, beat_index: usize) -> String {
-    let sentence = sentence_html(&play.story.beats[beat_index]);
+pub(super) fn sentence_html_with_verdict(scene: &Scene, play: &Play, beat_index: usize) -> String {
+    let sentence = scene.sentence_html(&play.story.beats[beat_index]);
     match play.story.verdict_in_beat(beat_index) {
         Some(verdict) => format!("{sentence} {}", escape_html(&verdict.text)),
         None => sentence,
@@ -981,19 +988,23 @@ pub(super) fn sentence_html_with_verdict(play: &Play, beat_index: usize) -> Stri
 
 /// Like [`sentence_html_with_verdict`], but an author's own sentence is expected to say what went
 /// wrong.
-pub(super) fn sentence_html_with_unsaid_verdict(play: &Play, beat_index: usize) -> String {
+pub(super) fn sentence_html_with_unsaid_verdict(
+    scene: &Scene,
+    play: &Play,
+    beat_index: usize,
+) -> String {
     match &play.story.beats[beat_index] {
-        beat if beat.say.is_some() => sentence_html(beat),
-        _ => sentence_html_with_verdict(play, beat_index),
+        beat if beat.say.is_some() => scene.sentence_html(beat),
+        _ => sentence_html_with_verdict(scene, play, beat_index),
     }
 }
 
 /// Returns the sentences of a story as HTML. If none is the author's, the player adds the verdict.
-fn story_sentences_html(play: &Play) -> Vec<String> {
+fn story_sentences_html(scene: &Scene, play: &Play) -> Vec<String> {
     let beats = play.story.beats.iter().enumerate();
     let sentences = beats.map(|(index, beat)| match play.story.has_authored_sentences() {
-        true => sentence_html_with_unsaid_verdict(play, index),
-        false => sentence_html(beat),
+        true => sentence_html_with_unsaid_verdict(scene, play, index),
+        false => scene.sentence_html(beat),
     });
     sentences.collect()
 }
@@ -1016,9 +1027,13 @@ pub(super) fn build_answer_contexts(slide: &Slide, scene: Option<&Scene>) -> Vec
         .collect()
 }
 
-fn build_dare_context(play: &Play, dare: &DareSolution) -> DareContext {
+fn build_dare_context(Run { play, texts, .. }: &Run, dare: &DareSolution) -> DareContext {
     let fewest_moves = dare.run.as_ref().map(|run| run.len().to_string());
-    let never = play.controls.never.as_ref().map(|never| never.html.clone());
+    let never = play
+        .controls
+        .never
+        .as_ref()
+        .map(|it| texts.html_of(it).to_string());
     let fewest_moves = fewest_moves.map(|n| play.words.format_text("possible_in", &[("n", &n)]));
     DareContext {
         least: fewest_moves.unwrap_or_default(),
@@ -1026,13 +1041,12 @@ fn build_dare_context(play: &Play, dare: &DareSolution) -> DareContext {
     }
 }
 
-fn build_ending_contexts(play: &Play) -> Vec<EndingContext> {
+fn build_ending_contexts(Run { play, findings, .. }: &Run) -> Vec<EndingContext> {
     let Some(word) = &play.endings else {
         return Vec::new();
     };
 
-    let runs = play
-        .findings
+    let runs = findings
         .endings
         .iter()
         .filter(|(_, run)| is_playable_run(play, run));

@@ -29,8 +29,8 @@ impl TextStyles {
 
     /// Returns those that any text on a slide needs.
     pub fn of_slide(slide: &Slide, scene: Option<&Scene>) -> TextStyles {
-        let plays = scene.and_then(|scene| scene.play.as_ref()).into_iter();
-        let told = plays.flat_map(|it| it.sentences.values().chain([&it.introduction]));
+        let texts = scene.into_iter().flat_map(|it| &it.run).map(|it| &it.texts);
+        let told = texts.flat_map(|it| it.sentences.values().chain([&it.introduction]));
         let columns = slide.texts_where(SlideColumn::is_public_text);
         let texts = columns.map(|(_, text)| text).chain(told.map(AsRef::as_ref));
 
@@ -128,7 +128,7 @@ pub fn caption_and_standalone_images<'s>(
         // An invisible caption is left out, so that screen readers do not read it aloud.
         _ if slide.opacity <= 0.0 => (Cow::default(), None),
         Some(scene) => {
-            let html = scene.palette.colour_bold_values(&slide.caption);
+            let html = scene.picture.palette.colour_bold_values(&slide.caption);
             let backdrop = backdrop.as_ref().map_or("", |it| &it.image);
             match [backdrop, &images.figures_html()].concat().as_str() {
                 "" => (html, None),

@@ -18,7 +18,8 @@ use crate::run::verdict;
 use crate::scene::controls::{Button, Controls};
 use crate::scene::picture::callout::Callout;
 use crate::scene::picture::palette::Fill;
-use crate::scene::play::{DareSolution, Play};
+use crate::scene::play::Play;
+use crate::scene::run::{DareSolution, Run};
 use crate::scene::{Scene, View};
 use crate::simulation::claims;
 use crate::simulation::fault::{FAULTS, FaultTarget};
@@ -42,9 +43,30 @@ pub enum SceneMode {
 
 /// Serializes a scene for the player, if it plays.
 pub fn serialize_scene_for_player(scene: &Scene, mode: SceneMode) -> Option<Value> {
-    let play = scene.play.as_ref()?;
-    let mut fields = serialize_play_for_player(play, mode);
-    fields.extend(serialize_picture(scene, play));
+    let run = scene.run.as_ref()?;
+    let mut fields = serialize_run_without_variants(run);
+    let number_variants = (scene.number_variants.iter())
+        .filter_map(|it| Some(serialize_number_variant(it, it.run.as_ref()?, &fields)));
+    let switches: Vec<Value> = serialize_switchable_lines(run)
+        .into_iter()
+        .chain(number_variants)
+        .collect();
+
+    // This comes after the variants, which list their differences from the original fields.
+    if mode == SceneMode::Recording {
+        for name in ["told", "found", "dare"] {
+            fields.remove(name);
+        }
+        fields.insert(
+            "faults".to_string(),
+            serialize_faults(&run.play, mode).into(),
+        );
+    }
+
+    fields.insert("switches".to_string(), switches.into());
+    // Empty fields are dropped last, so that a variant can still list one as a difference.
+    fields.retain(|_, value| !value.is_null() && *value != json!([]));
+    fields.extend(serialize_picture(scene, &run.play));
     Some(fields.into())
 }
 
@@ -57,7 +79,8 @@ pub fn name_cast(play: &Play) -> String {
 
 /// Adds the arrows and callouts that copies of earlier players place themselves.
 pub fn add_fields_for_earlier_players(scene: &Scene, wire: &mut Value) {
-    let (options, Some(play), Some(fields)) = (&scene.options, &scene.play, wire.as_object_mut())
+    let (options, Some(play), Some(fields)) =
+        (&scene.picture.options, scene.play(), wire.as_object_mut())
     else {
         return;
     };
@@ -73,7 +96,7 @@ pub fn add_fields_for_earlier_players(scene: &Scene, wire: &mut Value) {
     if let Some(moments) = options.callouts.by_moment() {
         let serialize = |callout: &Callout| {
             let ids = play.cluster.actors().filter(|id| {
-                let actor = play.actor_id_to_cast_actor(&scene.cast, *id);
+                let actor = play.actor_id_to_cast_actor(&scene.picture.cast, *id);
                 actor.is_some_and(|it| callout.actors.contains(&it))
             });
             let ids: Vec<_> = ids.collect();
@@ -86,45 +109,16 @@ pub fn add_fields_for_earlier_players(scene: &Scene, wire: &mut Value) {
     }
 }
 
-/// Serializes everything that the player needs to compute runs.
-pub fn serialize_play_for_player(play: &Play, mode: SceneMode) -> Map<String, Value> {
-    let mut fields = serialize_play_without_variants(play);
-    let number_variants = (play.number_variants.iter()).filter_map(|variant| {
-        Some(serialize_number_variant(
-            variant,
-            variant.play.as_ref()?,
-            &fields,
-        ))
-    });
-    let switches: Vec<Value> = serialize_switchable_lines(play)
-        .into_iter()
-        .chain(number_variants)
-        .collect();
-
-    // This comes after the variants, which list their differences from the original fields.
-    if mode == SceneMode::Recording {
-        for name in ["told", "found", "dare"] {
-            fields.remove(name);
-        }
-        fields.insert("faults".to_string(), serialize_faults(play, mode).into());
-    }
-
-    fields.insert("switches".to_string(), switches.into());
-    // Empty fields are dropped last, so that a variant can still list one as a difference.
-    fields.retain(|_, value| !value.is_null() && *value != json!([]));
-    fields
-}
-
 /// Serializes the colours and the diagram of a scene, and the short forms of custom names.
 fn serialize_picture(scene: &Scene, play: &Play) -> Map<String, Value> {
     let mut fields = Map::new();
-    if scene.view == View::Shapes {
+    if scene.picture.view == View::Shapes {
         fields.insert("palette".to_string(), serialize_palette(scene, play));
     }
-    let options = &scene.options;
+    let options = &scene.picture.options;
     if !options.outlines.is_empty() {
         let roles = play.program.role_ids().filter(|it| {
-            let role = scene.cast.role_index(&play.program.roles[*it].name);
+            let role = scene.picture.cast.role_index(&play.program.roles[*it].name);
             role.is_some_and(|it| options.outlined_roles.contains(&it))
         });
         let outlines = json!([options.outlines, roles.collect::<Vec<_>>()]);
@@ -149,7 +143,7 @@ fn serialize_picture(scene: &Scene, play: &Play) -> Map<String, Value> {
         let initials: Vec<String> = play.cluster.actors().map(abbreviate).collect();
         fields.insert("initials".to_string(), initials.into());
     }
-    if let Some(diagram) = &scene.diagram {
+    if let Some(diagram) = &scene.picture.diagram {
         fields.insert("diagram".to_string(), diagram.to_wire());
     }
     fields
@@ -157,19 +151,20 @@ fn serialize_picture(scene: &Scene, play: &Play) -> Map<String, Value> {
 
 /// Serializes the colours of a scene. Roles and registers get their indices in the program.
 fn serialize_palette(scene: &Scene, play: &Play) -> Value {
-    let palette = &scene.palette;
+    let palette = &scene.picture.palette;
     let sources = play.program.roles.iter().map(|role| {
-        let source = palette.sources.get(&scene.cast.role_index(&role.name)?)?;
+        let source = palette
+            .sources
+            .get(&scene.picture.cast.role_index(&role.name)?)?;
         let registers = role.registers.iter().enumerate();
         let (index, _) = registers
             .filter(|(_, it)| it.shown.is_some())
             .nth(source.index)?;
         Some((index, source.is_by_equality))
     });
-    let labelled = palette
-        .labelled
-        .iter()
-        .filter_map(|(role, index)| equality::register_id(scene, &play.program, *role, *index));
+    let labelled = palette.labelled.iter().filter_map(|(role, index)| {
+        equality::register_id(&scene.parsed, &play.program, *role, *index)
+    });
     let words = palette.words.iter().map(|(text, fill)| (text, fill.name()));
     let marks = palette.marks.iter().map(|(text, mark)| (text, mark.name()));
     let compared = (palette.compared.iter()).map(|(text, fill)| (text, fill.map(Fill::name)));
@@ -187,10 +182,10 @@ fn serialize_palette(scene: &Scene, play: &Play) -> Value {
 
 /// Serializes a variant with other numbers in the same form as one with a struck-out line, followed
 /// by the fields that differ from `original`.
-fn serialize_number_variant(scene: &Scene, variant: &Play, original: &Map<String, Value>) -> Value {
-    let mut changes = serialize_play_without_variants(variant);
+fn serialize_number_variant(scene: &Scene, variant: &Run, original: &Map<String, Value>) -> Value {
+    let mut changes = serialize_run_without_variants(variant);
     changes.retain(|name, value| original.get(name) != Some(value));
-    changes.extend(serialize_picture(scene, variant));
+    changes.extend(serialize_picture(scene, &variant.play));
     // The run that a search has found is only played on request, so it is not the variant's story.
     changes.insert("told".to_string(), Value::Null);
 
@@ -204,8 +199,8 @@ fn serialize_number_variant(scene: &Scene, variant: &Play, original: &Map<String
     switch.into()
 }
 
-/// Serializes all fields of a play except its variants.
-fn serialize_play_without_variants(play: &Play) -> Map<String, Value> {
+/// Serializes all fields of a run except its variants.
+fn serialize_run_without_variants(Run { play, findings, .. }: &Run) -> Map<String, Value> {
     let Play {
         switchable_program: program,
         cluster,
@@ -248,7 +243,7 @@ fn serialize_play_without_variants(play: &Play) -> Map<String, Value> {
         },
         "arrives": (0..program.messages.len())
             .filter(|it| play.delivers_instantly(*it)).collect::<Vec<_>>(),
-        "dare": play.findings.dare.as_ref().map(serialize_dare),
+        "dare": findings.dare.as_ref().map(serialize_dare),
         "faults": serialize_faults(play, SceneMode::Playing),
         "seeds": seeds.collect::<Vec<_>>(),
         "dead": play.dead,
@@ -475,14 +470,15 @@ pub fn serialize_click(click: &Click) -> Value {
 
 /// Serializes the lines that readers may strike out or insert, each with its search result,
 /// followed by those that they may restore.
-fn serialize_switchable_lines(play: &Play) -> Vec<Value> {
-    let changed = play.switch_variants.iter().map(|variant| {
+fn serialize_switchable_lines(run: &Run) -> Vec<Value> {
+    let changed = run.switch_variants.iter().map(|variant| {
         let mut items = serialize_variant_findings(variant);
         items.extend(variant.findings.dare.as_ref().map(serialize_dare));
         Value::from(items)
     });
 
-    let restorable = play
+    let restorable = run
+        .play
         .restorable_labels
         .iter()
         .map(|label| json!([label, ""]));
@@ -490,17 +486,12 @@ fn serialize_switchable_lines(play: &Play) -> Vec<Value> {
 }
 
 /// Serializes the label of a variant, and what a search has found in it.
-fn serialize_variant_findings(variant: &Play) -> Vec<Value> {
-    let (label, findings) = (&variant.variant_label, &variant.findings);
-    let story = variant
-        .story
-        .verdict
-        .is_some()
-        .then(|| serialize_story(variant));
+fn serialize_variant_findings(Run { play, findings, .. }: &Run) -> Vec<Value> {
+    let story = play.story.verdict.is_some().then(|| serialize_story(play));
     vec![
-        json!(label),
+        json!(play.variant_label),
         json!(findings.summary),
-        json!(findings.breaks_state_invariant),
+        json!(!play.judges_steps),
         story.into(),
     ]
 }

@@ -55,8 +55,8 @@ impl AlgorithmFigure {
         let (scene, has_caption) = (scene?, !slide.caption.html.is_empty());
         let column_lines = COLUMN_LINES[usize::from(has_caption)];
         Some(AlgorithmFigure::divided(
-            scene.algorithm.as_ref()?,
-            &scene.words,
+            scene.parsed.algorithm.as_ref()?,
+            &scene.picture.words,
             column_lines,
         ))
     }

@@ -12,8 +12,11 @@ use crate::pseudocode::code::with_spaces;
 use crate::pseudocode::group::{Alternative, Group, Line, LineKind, Row, source_lines_of};
 use crate::pseudocode::group::{absent_labels, printer};
 use crate::pseudocode::trace::{Mark, Trace, abbreviate};
+use crate::scene::Scene;
+use crate::scene::algorithm::Algorithm;
 use crate::scene::picture::palette::Palette;
 use crate::scene::play::Play;
+use crate::scene::run::Run;
 use crate::simulation::timeline::Event;
 use crate::words::fill_placeholders;
 
@@ -21,10 +24,12 @@ use crate::words::fill_placeholders;
 pub(super) const DEPTH_MAX: usize = 4;
 
 /// Renders all groups of rules that the actors of a scene have.
-pub fn render_rules(play: &Play) -> String {
+pub fn render_rules(run: &Run) -> String {
+    let play = &run.play;
     let absent = absent_labels(play);
     let writer = ViewWriter {
         play,
+        algorithm: run.algorithm.as_deref(),
         event: None,
         switches: play.switchable_labels().map(String::as_str).collect(),
     };
@@ -47,10 +52,11 @@ pub fn render_rules(play: &Play) -> String {
 }
 
 /// Renders the rule of each beat of the story, if the slide opens with the rule view.
-pub fn render_rule_of_each_beat(play: &Play, palette: &Palette) -> Vec<String> {
-    if !play.controls.opens_rule {
+pub fn render_rule_of_each_beat(scene: &Scene) -> Vec<String> {
+    let Some(run) = scene.run.as_ref().filter(|it| it.play.controls.opens_rule) else {
         return Vec::new();
-    }
+    };
+    let (play, palette) = (&run.play, &*scene.picture.palette);
     let mut world = play.opening.clone();
     let mut views: Vec<String> = Vec::new();
     for index in 0..play.story.beats.len() {
@@ -58,7 +64,7 @@ pub fn render_rule_of_each_beat(play: &Play, palette: &Palette) -> Vec<String> {
         let subject = find_subject(play, index, &events);
         let subject = subject.and_then(|it| Some((it.event, it.trace.as_ref()?)));
         views.push(match (subject, views.last()) {
-            (Some((event, trace)), _) => render_event(play, palette, event, trace),
+            (Some((event, trace)), _) => render_event(run, palette, event, trace),
             // A sentence during which nothing happens comments on the one before.
             (None, Some(previous)) if events.is_empty() => previous.clone(),
             _ => format!("<p>{}</p>", escape_html(play.words.text("rule_none"))),
@@ -70,7 +76,8 @@ pub fn render_rule_of_each_beat(play: &Play, palette: &Palette) -> Vec<String> {
     framed.collect()
 }
 
-fn render_event(play: &Play, palette: &Palette, event: &Event, trace: &Trace) -> String {
+fn render_event(run: &Run, palette: &Palette, event: &Event, trace: &Trace) -> String {
+    let play = &run.play;
     let absent = absent_labels(play);
     let role = play.cluster.role_of(event.outcome.actor);
     let groups = printer(play, &absent).groups(role);
@@ -80,6 +87,7 @@ fn render_event(play: &Play, palette: &Palette, event: &Event, trace: &Trace) ->
     };
     let writer = ViewWriter {
         play,
+        algorithm: run.algorithm.as_deref(),
         event: Some((event, trace)),
         switches: Vec::new(),
     };
@@ -143,6 +151,8 @@ fn render_heading(
 /// Writes the rules of a group.
 struct ViewWriter<'a> {
     play: &'a Play,
+    /// The figure of its protocol, if the deck has one.
+    algorithm: Option<&'a Algorithm>,
     /// The event to mark. Without one, rows get the attributes that the player needs to do so.
     event: Option<(&'a Event, &'a Trace)>,
     /// The labels that readers may switch.
@@ -219,7 +229,7 @@ impl ViewWriter<'_> {
 
     /// Whether the figure of the protocol leaves out a condition, which can go without a gap.
     fn is_bookkeeping(&self, row: &Row) -> bool {
-        let names = self.play.algorithm.iter().flat_map(|it| &it.bookkeeping);
+        let names = self.algorithm.iter().flat_map(|it| &it.bookkeeping);
         let names: Vec<&str> = names.map(String::as_str).collect();
         let mut ranges = row.further_condition.iter();
         ranges.any(|it| printer(self.play, &[]).mentions(it.clone(), &names))

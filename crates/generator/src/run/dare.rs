@@ -1,7 +1,8 @@
 //! Turns the shortest run that solves a dare into the clicks that a reader would make.
 
 use crate::checker::result::SearchResult;
-use crate::scene::play::{DareSolution, Play};
+use crate::scene::play::Play;
+use crate::scene::run::DareSolution;
 use crate::simulation::fault::Fault;
 use crate::simulation::moves::{self, Move};
 use crate::simulation::timeline::{Click, ClickAction, Timeline, Until};
@@ -11,18 +12,13 @@ use crate::simulation::world::{Envelope, Step};
 pub const MOVE_MS: u32 = 1_000;
 
 impl Play {
-    /// Stores the result of the search for a shortest solution.
-    pub(crate) fn store_dare_solution(&mut self, run: Option<&[Move]>, result: &SearchResult) {
-        let SearchResult {
-            states, complete, ..
-        } = *result;
-        let run = run.and_then(|moves| self.moves_to_clicks(moves));
-
-        self.findings.dare = Some(DareSolution {
-            run,
-            states,
-            complete,
-        });
+    /// Returns the result of the search for a shortest solution.
+    pub(super) fn solve_dare(&self, run: Option<&[Move]>, result: &SearchResult) -> DareSolution {
+        DareSolution {
+            run: run.and_then(|moves| self.moves_to_clicks(moves)),
+            states: result.states,
+            complete: result.complete,
+        }
     }
 
     /// Converts moves to the clicks with which a reader makes them. Returns `None` if one of them

@@ -5,9 +5,9 @@ use crate::diagnostic::{Diagnostic, Diagnostics, format_thousands};
 use crate::protocol::format;
 use crate::protocol::program::{ClaimId, Expr};
 use crate::protocol::visit;
-use crate::scene::Scene;
 use crate::scene::answer::{Answer, RightIf};
 use crate::scene::play::Play;
+use crate::scene::run::JudgedAnswer;
 use crate::simulation::claims::condition_holds_in_world;
 use crate::simulation::world::World;
 use sha2::{Digest, Sha256};
@@ -21,27 +21,31 @@ use std::collections::{BTreeMap, BTreeSet};
 /// order is the same in every build and in every language.
 ///
 /// Wrong answers stay in the author's order. A list of numbers is only ever kept or reversed.
-pub fn shuffle_answers(scenes: &mut [Scene]) {
-    let mut cards: BTreeMap<usize, Vec<usize>> = BTreeMap::new();
-    let plays = scenes.iter_mut().filter_map(|scene| {
-        let play = scene.play.as_mut()?;
-        Some((&scene.name, &mut play.answers))
-    });
-    for (name, answers) in plays.filter(|(_, answers)| !answers.is_empty()) {
+#[derive(Default)]
+pub(super) struct AnswerShuffler {
+    /// The positions that are left to deal, by the number of all positions.
+    cards: BTreeMap<usize, Vec<usize>>,
+}
+
+impl AnswerShuffler {
+    /// Shuffles the answers of the next scene of the deck.
+    pub fn shuffle(&mut self, name: &str, mut answers: Vec<JudgedAnswer>) -> Vec<JudgedAnswer> {
+        if answers.is_empty() {
+            return answers;
+        }
         let are_numbers = answers.iter().all(|it| it.say.value.starts_with(is_digit));
 
         // A list of numbers can only be reversed, so its two cards stand for the two halves.
         let n_positions = if are_numbers { 2 } else { answers.len() };
-        let deck = cards.entry(n_positions).or_default();
+        let deck = self.cards.entry(n_positions).or_default();
         if deck.is_empty() {
             *deck = seeded_permutation(n_positions, name);
         }
-        let card = deck.pop();
 
-        // No answer is right until the search that decides it has run.
+        // No answer is right if the search that decides it was postponed.
         let right = answers.iter().position(|it| it.is_right == Some(true));
-        let (Some(position), Some(right)) = (card, right) else {
-            continue;
+        let (Some(position), Some(right)) = (deck.pop(), right) else {
+            return answers;
         };
 
         if !are_numbers {
@@ -51,6 +55,7 @@ pub fn shuffle_answers(scenes: &mut [Scene]) {
         } else if (2 * right >= answers.len()) != (position == 1) {
             answers.reverse();
         }
+        answers
     }
 }
 
@@ -77,17 +82,14 @@ impl Play {
         world
     }
 
-    /// Decides which answer is right, and reports an error unless that is exactly one. `results`
+    /// Returns whether each answer is right, and reports an error unless exactly one is. `results`
     /// has the finished searches for the claims that answers depend on.
-    pub(crate) fn determine_right_answer(
-        &mut self,
+    pub(super) fn judge_answers(
+        &self,
         results: &[(ClaimId, SearchResult)],
         diagnostics: &mut Diagnostics,
-    ) {
-        let Some(first) = self.answers.first() else {
-            return;
-        };
-
+    ) -> Option<Vec<Option<bool>>> {
+        let first = self.answers.first()?;
         let about_end = self
             .answers
             .iter()
@@ -98,7 +100,7 @@ impl Play {
                 "this answer is checked at the end of the story, but the scene has no story";
             let help = "add a `story`, or ask about every run with `always` and `breaks`";
             diagnostics.push(Diagnostic::error(answer.say.span.clone(), message).help(help));
-            return;
+            return None;
         }
 
         let span = first.say.span.clone();
@@ -106,19 +108,14 @@ impl Play {
         let verdicts = self.answers.iter().map(|answer| {
             self.evaluate_whether_answer_is_right(answer, &world, results, diagnostics)
         });
-        let Some(verdicts) = verdicts.collect::<Option<Vec<Option<bool>>>>() else {
-            return;
-        };
+        let verdicts: Vec<Option<bool>> = verdicts.collect::<Option<_>>()?;
 
-        for (answer, is_right) in self.answers.iter_mut().zip(&verdicts) {
-            answer.is_right = *is_right;
-        }
-
-        let right = self.answers.iter().filter(|it| it.is_right == Some(true));
+        let judged = self.answers.iter().zip(&verdicts);
+        let right = judged.filter_map(|(answer, it)| (*it == Some(true)).then_some(answer));
         let error = match right.collect::<Vec<_>>().as_slice() {
-            [_] => return,
+            [_] => return Some(verdicts),
             // One that has not been searched yet may turn out to be right.
-            [] if verdicts.contains(&None) => return,
+            [] if verdicts.contains(&None) => return Some(verdicts),
             [] => Diagnostic::error(span, "none of these answers is right"),
             [first, others @ ..] => {
                 let span = first.say.span.clone();
@@ -131,6 +128,7 @@ impl Play {
         };
 
         diagnostics.push(error.help(self.answer_help_with_register_values(&world)));
+        Some(verdicts)
     }
 
     /// Whether an answer is right. Returns `Some(None)` if its search has not run yet, and `None`

@@ -52,7 +52,7 @@ impl Play {
     /// # Errors
     ///
     /// If it cannot be played.
-    pub fn append_found_run_to_story(
+    pub(super) fn append_found_run_to_story(
         &mut self,
         moves: &[Move],
         repeats_from: Option<usize>,
@@ -181,7 +181,7 @@ impl Play {
     }
 
     /// Finds a run for the author's story. Returns `None` after errors, which go to `reader`.
-    pub(crate) fn find_run_matching_story(
+    pub(super) fn find_run_matching_story(
         &mut self,
         story: &[RawBeat],
         reader: &Reader,
@@ -237,7 +237,7 @@ impl Play {
 
     /// Runs a demo, and narrates it with the sentences of the protocol. Returns `None` after
     /// errors, which go to `reader`.
-    pub(crate) fn narrate_demo(
+    pub(super) fn narrate_demo(
         &mut self,
         demo: &[(RawClick, Span)],
         reader: &Reader,
@@ -259,8 +259,16 @@ impl Play {
             .ok()
     }
 
+    /// Returns the same play with another story.
+    pub(crate) fn with_story(&self, beats: Beats) -> EvalResult<Play> {
+        let mut play = self.clone();
+        play.story.liveness_verdict = None;
+        play.schedule_and_play_story(beats)?;
+        Ok(play)
+    }
+
     /// Makes these beats the story: schedules their steps, plays the run and judges it.
-    pub(crate) fn schedule_and_play_story(&mut self, beats: Beats) -> EvalResult<()> {
+    fn schedule_and_play_story(&mut self, beats: Beats) -> EvalResult<()> {
         let untold = beats.iter().map(|(beat, steps)| UnscheduledBeat {
             steps,
             reading_ms: reading_time_ms(beat.summary.as_ref().unwrap_or(&beat.text)),

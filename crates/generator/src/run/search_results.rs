@@ -1,18 +1,20 @@
-//! Applies the results of searches to a scene: the run that it asks for, the endings of its runs,
-//! and the claims that break in its variants.
+//! Turns a parsed scene and the results of its searches into its [`Run`]: the story that it asks
+//! for, the endings of its runs, and the claims that break in its variants.
 
 use crate::checker::finding::Unit;
 use crate::checker::result::SearchResult;
-use crate::deck::slides::Slide;
+use crate::deck::caption::tree::Kind;
 use crate::diagnostic::{Diagnostic, Diagnostics, format_thousands};
 use crate::protocol::claim::ClaimKind;
 use crate::protocol::program::ClaimId;
+use crate::run::guess::AnswerShuffler;
 use crate::run::variants::VariantBuilder;
 use crate::run::verdict;
-use crate::scene::Scene;
-use crate::scene::answer::Answer;
+use crate::scene::ParsedScene;
 use crate::scene::parse::options::RunQuery;
 use crate::scene::play::Play;
+use crate::scene::run::{Findings, JudgedAnswer, Run};
+use crate::scene::texts::SceneTexts;
 use crate::simulation::claims::condition_holds_in_world;
 use crate::simulation::moves::{self, Move};
 use crate::story::errors;
@@ -30,122 +32,158 @@ pub struct SceneSearchResults {
     pub answers: Vec<(ClaimId, SearchResult)>,
 }
 
-impl Scene {
-    /// Returns the answers that readers choose from on a slide: none, unless it asks a question.
-    pub fn answers_on(&self, slide: &Slide) -> &[Answer] {
-        let play = self.play.as_ref().filter(|_| slide.asks_question());
-        play.map_or(&[], |play| &play.answers)
+/// Builds the run of each scene that plays. It is an error if one asks for a run that does not
+/// exist. `results` may be empty, if nothing was searched.
+pub(crate) fn build_runs(
+    scenes: &[ParsedScene],
+    texts: Vec<SceneTexts>,
+    results: &[SceneSearchResults],
+    diagnostics: &mut Diagnostics,
+) -> Vec<Option<Run>> {
+    let mut shuffler = AnswerShuffler::default();
+    let postponed = SceneSearchResults::default();
+    let build_run = |(index, (scene, texts)): (usize, (&ParsedScene, SceneTexts))| {
+        let results = results.get(index).unwrap_or(&postponed);
+        let own = results.own.as_ref();
+        let play = with_plain_sentences(scene.play.as_ref()?, &texts);
+        let (play, findings) = match own.filter(|_| scene.exercise.is_none()) {
+            Some(result) => apply_result(play, result, diagnostics),
+            None => (play, Findings::default()),
+        };
+
+        // A story that ends with a `find` is incomplete if its search was postponed.
+        let is_complete = own.is_some() || play.find.as_ref().is_none_or(|it| it.is_dare);
+        let verdicts = is_complete.then(|| play.judge_answers(&results.answers, diagnostics));
+        let verdicts = verdicts.flatten().unwrap_or_default();
+        let answers = play
+            .answers
+            .iter()
+            .enumerate()
+            .map(|(index, answer)| JudgedAnswer {
+                say: answer.say.clone(),
+                html: texts.html_of(&answer.say).to_string(),
+                is_right: verdicts.get(index).copied().flatten(),
+            });
+
+        let builder = VariantBuilder::new(scene, &texts);
+        let variants = own.and_then(|it| builder?.build_all(&it.variants));
+        let switches = scene.switch_variants.iter().enumerate();
+        let switches = switches.map(|(index, it)| build_variant_run(it, &results.switches, index));
+        let mut algorithms = scenes.iter().filter_map(|it| it.algorithm.as_ref());
+        Some(Run {
+            answers: shuffler.shuffle(&scene.name, answers.collect()),
+            exercise_variants: variants.unwrap_or_default(),
+            switch_variants: switches.collect(),
+            algorithm: algorithms.find(|it| it.protocol == play.protocol).cloned(),
+            play,
+            findings,
+            texts,
+        })
+    };
+    scenes
+        .iter()
+        .zip(texts)
+        .enumerate()
+        .map(build_run)
+        .collect()
+}
+
+/// Returns the play with the plain text of each sentence. The source serves as that unless the two
+/// really differ: a formula becomes its characters, images and speaker notes are left out, and a
+/// translation replaces it.
+fn with_plain_sentences(play: &Play, texts: &SceneTexts) -> Play {
+    let mut play = play.clone();
+    for beat in &mut play.story.beats {
+        let Some((say, sentence)) = beat.say.as_ref().zip(texts.sentence_of(beat)) else {
+            continue;
+        };
+        let has_other_text =
+            (sentence.tree).has(|it| matches!(it, Kind::Formula(_) | Kind::Image(_)));
+        if has_other_text || say.value.contains(":::") || texts.is_translated {
+            beat.text.clone_from(&sentence.text);
+        }
     }
+    play
+}
 
-    /// Applies the search results. It is an error if the scene asks for a run that does not exist.
-    pub fn apply_search_results(
-        &mut self,
-        results: &SceneSearchResults,
-        diagnostics: &mut Diagnostics,
-    ) {
-        if let (Some(builder), Some(result)) = (VariantBuilder::new(self), &results.own) {
-            let variants = builder.build_all(&result.variants);
-            if let (Some(exercise), Some(variants)) = (&mut self.exercise, variants) {
-                exercise.variants = variants;
-            }
-            return self.reserve_layout_space();
+/// Returns the play with the run that it asks for, and what else its search has found.
+fn apply_result(
+    mut play: Play,
+    result: &SearchResult,
+    diagnostics: &mut Diagnostics,
+) -> (Play, Findings) {
+    let mut dare = None;
+    let found = play
+        .find
+        .as_ref()
+        .map(|it| (it, play.decode_found_run(result)));
+    match found {
+        None => {}
+        Some((_, run)) if play.homework.is_some() => {
+            let clicks = run.and_then(|it| play.moves_to_clicks(&it));
+            let moves: Vec<_> = clicks.iter().flatten().map(|it| it.action).collect();
+            play.prove_with_search(&moves, result, diagnostics);
         }
-
-        let Some(play) = &mut self.play else { return };
-        if let Some(result) = &results.own {
-            play.apply_search_result(result, diagnostics);
-        }
-        for (variant, result) in play.switch_variants.iter_mut().zip(&results.switches) {
-            if let Some(result) = result {
-                variant.apply_variant_result(result);
-            }
-        }
-
-        for (scene, result) in play
-            .number_variants
-            .iter_mut()
-            .zip(&results.number_variants)
-        {
-            if let (Some(variant), Some(result)) = (&mut scene.play, result) {
-                variant.apply_variant_result(result);
+        Some((find, run)) if find.is_dare => dare = Some(play.solve_dare(run.as_deref(), result)),
+        Some((find, None)) => diagnostics.push(run_not_found_error(&play, find, result)),
+        Some((_, Some(run))) => {
+            if let Err(fault) = play.append_found_run_to_story(&run, result.repeats_from) {
+                diagnostics.push(errors::runtime_error_diagnostic(
+                    &play.program,
+                    &fault,
+                    &play.span,
+                ));
             }
         }
+    }
+    let findings = Findings {
+        outcomes: result.outcomes.clone(),
+        endings: result.endings.clone(),
+        dare,
+        ..Findings::default()
+    };
+    (play, findings)
+}
 
-        // A story that ends with a `find` is incomplete until its search has run.
-        let is_story_complete =
-            results.own.is_some() || play.find.as_ref().is_none_or(|it| it.is_dare);
-        if is_story_complete {
-            play.determine_right_answer(&results.answers, diagnostics);
+/// Builds the run of the variant that has this index in `results`. It shows the claim that breaks,
+/// or says how much was searched if none does.
+pub(crate) fn build_variant_run(
+    variant: &Play,
+    results: &[Option<SearchResult>],
+    index: usize,
+) -> Run {
+    let Some(Some(result)) = results.get(index) else {
+        return variant.clone().into();
+    };
+    let claim = result.violated_claim(&variant.program);
+    let mut play = Play {
+        judges_steps: !claim.is_some_and(|it| variant.program.claims[it].is_invariant()),
+        ..variant.clone()
+    };
+    let run = play.decode_found_run(result);
+    // A variant keeps `find` only for a dare, where readers look for the run themselves.
+    let dare = (play.find.is_some()).then(|| play.solve_dare(run.as_deref(), result));
+    if dare.is_none() {
+        // There is nothing to show if the page cannot judge it, as when a goal is merely out of
+        // reach.
+        let is_shown = run.is_some_and(|run| play.append_found_run_to_story(&run, None).is_ok());
+        if !is_shown || play.story.verdict.is_none() {
+            play.story.clone_from(&variant.story);
+            play.story.verdict = verdict::find_first_violation_or_goal(&play, play.story.events());
         }
-
-        // The runs that were found may show longer values and other messages than any before.
-        if play.find.is_some()
-            || !play.switch_variants.is_empty()
-            || !play.number_variants.is_empty()
-        {
-            self.reserve_layout_space();
-        }
+    }
+    Run {
+        findings: Findings {
+            summary: summarize_search_result(&play, result),
+            holds: result.broken.is_empty(),
+            dare,
+            ..Findings::default()
+        },
+        ..play.into()
     }
 }
 
 impl Play {
-    fn apply_search_result(&mut self, result: &SearchResult, diagnostics: &mut Diagnostics) {
-        self.findings.outcomes = result.outcomes.clone();
-        self.findings.endings = result.endings.clone();
-
-        let Some(find) = &self.find else { return };
-        if self.homework.is_some() {
-            let run = self.decode_found_run(result);
-            let clicks = run
-                .and_then(|it| self.moves_to_clicks(&it))
-                .unwrap_or_default();
-            let moves: Vec<_> = clicks.iter().map(|it| it.action).collect();
-            return self.prove_with_search(&moves, result, diagnostics);
-        }
-        if find.is_dare {
-            return self.store_dare_solution(self.decode_found_run(result).as_deref(), result);
-        }
-
-        let Some(run) = self.decode_found_run(result) else {
-            diagnostics.push(run_not_found_error(self, find, result));
-            return;
-        };
-
-        if let Err(fault) = self.append_found_run_to_story(&run, result.repeats_from) {
-            diagnostics.push(errors::runtime_error_diagnostic(
-                &self.program,
-                &fault,
-                &self.span,
-            ));
-        }
-    }
-
-    /// Applies the result for a variant: the claim that breaks, or the extent of the search if none
-    /// does.
-    fn apply_variant_result(&mut self, result: &SearchResult) {
-        let claim = result.violated_claim(&self.program);
-        self.findings.summary = summarize_search_result(self, result);
-        self.findings.holds = result.broken.is_empty();
-        self.findings.breaks_state_invariant =
-            claim.is_some_and(|it| self.program.claims[it].is_invariant());
-
-        if self.find.is_some() {
-            // A variant keeps `find` only for a dare, where readers look for the run themselves.
-            return self.store_dare_solution(self.decode_found_run(result).as_deref(), result);
-        }
-
-        // There is nothing to show if the page cannot judge it, as when a goal is merely out of
-        // reach.
-        let before = self.story.clone();
-        let run = self.decode_found_run(result);
-        let is_shown = run.is_some_and(|run| self.append_found_run_to_story(&run, None).is_ok());
-
-        if !is_shown || self.story.verdict.is_none() {
-            self.story = before;
-            self.story.verdict = verdict::find_first_violation_or_goal(self, self.story.events());
-        }
-    }
-
     /// Decodes the moves of the run in a search result, if it has one.
     fn decode_found_run(&self, result: &SearchResult) -> Option<Vec<Move>> {
         let run = moves::decode_moves(

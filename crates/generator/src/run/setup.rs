@@ -20,7 +20,7 @@ use crate::scene::parse::options::{
 };
 use crate::scene::parse::switches;
 use crate::scene::picture::channels;
-use crate::scene::play::{Findings, Play, Protocols};
+use crate::scene::play::{Play, Protocols};
 use crate::scene::schema::{RawCast, RawScene};
 use crate::simulation::fault::{Fault, FaultSet};
 use crate::simulation::settle::Drive;
@@ -32,23 +32,31 @@ use crate::story::clicks::{self, RawClick};
 use crate::story::errors;
 use crate::story::playback::play_clicks;
 use crate::table::toml_reader::Spanned;
+use crate::table::translation::Translation;
 use crate::words::Words;
-use std::collections::BTreeMap;
 use std::sync::Arc;
 
 /// The parts of a deck that its scenes depend on.
 #[derive(Clone, Copy)]
-pub(crate) struct DeckContext<'a> {
+pub struct DeckContext<'a> {
     /// The deck's protocols.
     pub protocols: &'a Protocols,
     /// The words of its language.
     pub words: &'a Arc<Words>,
     /// The display names that it gives to roles.
     pub role_names: &'a RoleNames,
+    /// The translation of its texts, unless it is built in its own language.
+    pub translation: Option<&'a Translation>,
+    /// Whether it has a player of its own that can only draw cards.
+    pub needs_cards: bool,
 }
 
 impl DeckContext<'_> {
-    pub fn find_protocol(self, name: &Spanned<String>, reader: &Reader) -> Option<Arc<Program>> {
+    pub(crate) fn find_protocol(
+        self,
+        name: &Spanned<String>,
+        reader: &Reader,
+    ) -> Option<Arc<Program>> {
         let Some(program) = self.protocols.get(&name.value) else {
             let message = format!("unknown protocol `{}`", name.value);
             let remedy =
@@ -82,8 +90,8 @@ pub(crate) struct PlayResolver<'a> {
 }
 
 impl PlayResolver<'_> {
-    /// Builds the play with a variant for each switch. Returns `None` after errors.
-    pub fn build_play(self) -> Option<Play> {
+    /// Builds the play, and a variant for each switch. Returns `None` after errors.
+    pub fn build_play(self) -> Option<(Play, Vec<Play>)> {
         let mut play = self.build_play_without_variants()?;
 
         let build_variant = |raw: &RawScene, reader: &Reader| {
@@ -94,11 +102,16 @@ impl PlayResolver<'_> {
             }
             .build_play_without_variants()
         };
-        (play.switch_variants, play.restorable_labels) =
+        let (variants, restorable_labels) =
             switches::build_switch_variants(self.raw, &play, build_variant, self.reader);
+        play.variant_labels = variants
+            .iter()
+            .filter_map(|it| it.variant_label.clone())
+            .collect();
+        play.restorable_labels = restorable_labels;
         play.switchable_program = program_with_switchable_lines(&play);
         play.numbers = numbers::resolve_adjustable_numbers(self.raw, &play, self.cast, self.reader);
-        Some(play)
+        Some((play, variants))
     }
 
     fn build_play_without_variants(self) -> Option<Play> {
@@ -134,15 +147,13 @@ impl PlayResolver<'_> {
         let mut play = Play {
             protocol: self.protocol.value.clone(),
             span: self.protocol.span.clone(),
-            introduction: Arc::default(),
-            algorithm: None,
-            sentences: BTreeMap::new(),
             words: self.deck.words.clone(),
             compiled_program,
             full_program: whole,
             without: label_names(&raw.without),
             with: label_names(&raw.with),
             variant_label: None,
+            variant_labels: Vec::new(),
             restorable_labels: Vec::new(),
             switchable_program: program.clone(),
             drive,
@@ -161,10 +172,8 @@ impl PlayResolver<'_> {
             cluster,
             program,
             story: empty_story(run),
-            findings: Findings::default(),
-            switch_variants: Vec::new(),
+            judges_steps: true,
             numbers: Vec::new(),
-            number_variants: Vec::new(),
         };
 
         if raw.story.is_empty() {

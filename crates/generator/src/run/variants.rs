@@ -8,11 +8,12 @@ use crate::protocol::format;
 use crate::protocol::program::{Expr, LabelId, Program};
 use crate::protocol::value::Value;
 use crate::protocol::visit;
-use crate::scene::Scene;
-use crate::scene::exercise::formula::Formula;
+use crate::scene::ParsedScene;
+use crate::scene::exercise::formula::{Formula, Template};
 use crate::scene::exercise::variant::{Blank, Part, Run, Solution, Variant};
 use crate::scene::exercise::{Exercise, Question, Reason};
 use crate::scene::play::Play;
+use crate::scene::texts::SceneTexts;
 use crate::simulation::moves;
 use crate::simulation::story_timing::{self, UnscheduledBeat};
 use crate::simulation::world::{Rules, Step, World};
@@ -22,18 +23,20 @@ use crate::words::capitalize_sentences;
 /// Builds the variants of one exercise.
 #[derive(Clone, Copy)]
 pub struct VariantBuilder<'a> {
-    scene: &'a Scene,
+    scene: &'a ParsedScene,
     play: &'a Play,
     exercise: &'a Exercise,
+    texts: &'a SceneTexts,
 }
 
 impl<'a> VariantBuilder<'a> {
     /// Returns a builder if the scene is an exercise.
-    pub fn new(scene: &'a Scene) -> Option<VariantBuilder<'a>> {
+    pub fn new(scene: &'a ParsedScene, texts: &'a SceneTexts) -> Option<VariantBuilder<'a>> {
         Some(VariantBuilder {
             scene,
             play: scene.play.as_ref()?,
             exercise: scene.exercise.as_ref()?,
+            texts,
         })
     }
 
@@ -47,7 +50,7 @@ impl<'a> VariantBuilder<'a> {
         let mut world = play.opening.clone();
         let setup = self.replay(problem.setup_rules(play), &mut world, &solved.setup)?;
         let mut variant = Variant {
-            ask: self.exercise.ask.fill(play.rules(), &world, None),
+            ask: self.fill(&self.exercise.ask, &world, None),
             world,
             setup,
             parts: Vec::new(),
@@ -82,6 +85,11 @@ impl<'a> VariantBuilder<'a> {
             variant.parts.push(part);
         }
         Some(variant)
+    }
+
+    fn fill(self, template: &Template, world: &World, member: Option<&Value>) -> String {
+        let rendered = self.texts.html_of(&template.text);
+        template.fill(rendered, self.play.rules(), world, member)
     }
 
     fn replay(self, rules: Rules<'_>, world: &mut World, run: &[u32]) -> Option<Vec<Step>> {
@@ -184,7 +192,7 @@ impl<'a> VariantBuilder<'a> {
     ) -> Part {
         let (rules, of) = (self.play.rules(), member.as_ref());
         let label = match (&self.exercise.label, of) {
-            (Some(label), _) => label.fill(rules, world, of),
+            (Some(label), _) => self.fill(label, world, of),
             (None, Some(member)) => {
                 escape_html(&format::format_value(rules.program, rules.cluster, member))
             }
@@ -199,7 +207,7 @@ impl<'a> VariantBuilder<'a> {
         Part {
             label,
             solution,
-            reason: reason.map_or(String::new(), |it| it.say.fill(rules, world, of)),
+            reason: reason.map_or(String::new(), |it| self.fill(&it.say, world, of)),
             run,
             member,
         }
@@ -242,7 +250,7 @@ impl<'a> VariantBuilder<'a> {
     }
 }
 
-impl Scene {
+impl ParsedScene {
     /// Returns the register that a value names, if the picture shows it as text.
     pub(crate) fn find_blank(
         &self,

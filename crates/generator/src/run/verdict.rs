@@ -76,9 +76,7 @@ pub fn claims_to_check_during_playback(play: &Play) -> JudgedClaims {
     for (id, claim) in play.program.claims_with_ids() {
         let is_judged = match claim.kind {
             ClaimKind::Invariant => true,
-            // If a search has found a broken invariant about states, claims about steps are left
-            // out, so that they cannot end the run before it gets there.
-            ClaimKind::Never(_) => !play.findings.breaks_state_invariant,
+            ClaimKind::Never(_) => play.judges_steps,
             _ => false,
         };
 

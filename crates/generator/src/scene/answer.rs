@@ -30,12 +30,8 @@ pub struct RawAnswer {
 pub struct Answer {
     /// The answer in Markdown.
     pub say: Spanned<String>,
-    /// The same as sanitized HTML.
-    pub html: String,
     /// The condition under which it is right.
     pub right_if: RightIf,
-    /// Whether it is right. `None` until a search has decided it.
-    pub is_right: Option<bool>,
 }
 
 /// The condition under which an answer is right.
@@ -138,9 +134,7 @@ pub(crate) fn resolve_answers(
         };
         answers.push(Answer {
             say: raw.say.clone(),
-            html: String::new(),
             right_if,
-            is_right: None,
         });
     }
 

@@ -29,7 +29,7 @@ pub struct Controls {
     /// Whether the slide opens with the rule view.
     pub opens_rule: bool,
     /// The sentence that the page shows if the dare is impossible.
-    pub never: Option<MarkdownText>,
+    pub never: Option<Spanned<String>>,
     /// Whether readers can only make the clicks of the story.
     pub is_guided: bool,
 }
@@ -37,8 +37,8 @@ pub struct Controls {
 /// A button that does several things at once, which readers could also do one by one.
 #[derive(Clone, Debug)]
 pub struct Button {
-    /// The text on it.
-    pub text: MarkdownText,
+    /// The text on it, in Markdown.
+    pub text: Spanned<String>,
     /// Its clicks, which all happen at the same moment.
     pub acts: Vec<ClickAction>,
     /// Its faults for whoever holds a word at that moment, as in `kill leader`.
@@ -67,15 +67,6 @@ fn parse_aimed_fault(click: &str, program: &Program) -> Option<AimedFault> {
     })
 }
 
-/// A text of a scene, as source and as HTML.
-#[derive(Clone, Debug)]
-pub struct MarkdownText {
-    /// The Markdown in `scenes.toml`.
-    pub source: Spanned<String>,
-    /// The translated and sanitized HTML. Empty until the texts of the scene are rendered.
-    pub html: String,
-}
-
 impl Controls {
     /// Resolves the names in `raw` for a scene that opens after `opening`. Errors go to `reader`.
     pub(crate) fn resolve(
@@ -93,14 +84,14 @@ impl Controls {
             values: resolve_value_table_registers(&raw.values, rules.program, reader),
             opens_values: !raw.values.is_empty(),
             opens_rule: raw.code,
-            never: raw.never.as_ref().map(MarkdownText::new),
+            never: raw.never.clone(),
             is_guided: raw.guided,
         }
     }
 
     /// Returns the texts by key. The editor offers them, and `page.html` gets each key's list of
     /// HTML as `slide.play.KEY`.
-    pub fn texts_by_key(&self) -> Vec<(SceneKey, Vec<&MarkdownText>)> {
+    pub fn texts_by_key(&self) -> Vec<(SceneKey, Vec<&Spanned<String>>)> {
         let Controls {
             reveal: _,
             buttons,
@@ -117,21 +108,6 @@ impl Controls {
         ]
     }
 
-    /// Returns the same texts, to be translated and rendered.
-    pub(crate) fn texts_mut(&mut self) -> impl Iterator<Item = &mut MarkdownText> {
-        let Controls {
-            reveal: _,
-            buttons,
-            values: _,
-            opens_values: _,
-            opens_rule: _,
-            is_guided: _,
-            never,
-        } = self;
-        let buttons = buttons.iter_mut().map(|button| &mut button.text);
-        buttons.chain(never)
-    }
-
     /// Whether the page needs `parts.css` for these controls.
     pub fn has_buttons_or_values(&self) -> bool {
         // `never` only appears with a dare, which needs it anyway.
@@ -145,15 +121,6 @@ impl Controls {
             never: _,
         } = self;
         !buttons.is_empty() || !values.is_empty()
-    }
-}
-
-impl MarkdownText {
-    pub(crate) fn new(source: &Spanned<String>) -> MarkdownText {
-        MarkdownText {
-            source: source.clone(),
-            html: String::new(),
-        }
     }
 }
 
@@ -196,7 +163,7 @@ fn resolve_button(
     let parsed = (raw.clicks.iter().filter(|it| aim(it).is_none()))
         .filter_map(|click| clicks::parse_click(click, rules, reader));
     Button {
-        text: MarkdownText::new(&raw.say),
+        text: raw.say.clone(),
         aimed: raw.clicks.iter().filter_map(aim).collect(),
         acts: parsed
             .flat_map(|click| clicks::resolve_click(&click.action, rules, opening))

@@ -1,8 +1,11 @@
-//! Parses the keys of `scenes.toml`. A [`Scene`] is the picture of a slide: the cast, and what its
-//! actors hold and say. If it has a protocol, its [`Play`] has the opening state and the story.
+//! Parses the keys of `scenes.toml`, and defines what becomes of them. Each stage has a type of its
+//! own, and only reads those before it:
 //!
-//! [`schema`] lists the keys. `run` plays a scene, and `frame` colours it. Invalid scenes become
-//! diagnostics, never panics.
+//! 1. A [`ParsedScene`] is what the keys say. Searches start from it.
+//! 2. Its [`Run`] has their results, and the story as readers see it.
+//! 3. A [`Picture`] is what there is to draw at one moment of that.
+//!
+//! [`schema`] lists the keys. Invalid scenes become diagnostics, never panics.
 
 pub mod algorithm;
 pub mod answer;
@@ -12,98 +15,38 @@ pub mod diagram;
 pub mod exercise;
 pub mod homework;
 pub mod parse;
+mod parsed;
 pub mod picture;
 pub mod play;
+pub mod run;
 pub mod schema;
+pub mod texts;
 
-use crate::deck::caption::Caption;
-use crate::diagnostic::Span;
-use crate::scene::algorithm::Algorithm;
-use crate::scene::cast::{Actor, Cast};
-use crate::scene::diagram::Diagram;
-use crate::scene::exercise::Exercise;
-use crate::scene::picture::callout::Callouts;
-use crate::scene::picture::options::PictureOptions;
-use crate::scene::picture::palette::Palette;
-use crate::scene::picture::reserved_space::SeenValues;
-use crate::scene::picture::sequence_diagram::SequenceDiagram;
-use crate::scene::picture::still::StillPicture;
+pub use parsed::ParsedScene;
+pub use picture::Picture;
+
+use crate::deck::highlight::escape_html;
+use crate::deck::slides::Slide;
+use crate::scene::cast::Actor;
+use crate::scene::exercise::variant::Variant;
 use crate::scene::play::Play;
+use crate::scene::run::{JudgedAnswer, Run};
+use crate::story::Beat;
 use crate::table::toml_reader::Spanned;
-use crate::words::Words;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 use std::sync::Arc;
 
-/// A callback that renders a sentence of Markdown. It also returns whether the plain text is more
-/// than the source without its markup, as after a translation.
-pub type RenderMarkdown<'a> = dyn FnMut(&Spanned<String>) -> (Caption, bool) + 'a;
-
-/// A picture of a cluster.
+/// A scene with everything that its pages need.
 #[derive(Clone, Debug)]
 pub struct Scene {
-    /// The name after `scene.` in `scenes.toml`.
-    pub name: String,
-    /// The span of that name.
-    pub span: Span,
-    /// The states of the slides in its key `slides`. Other slides may name it in their column
-    /// `scene`.
-    pub slides: Vec<Spanned<u32>>,
-    /// The cast, by role, in the direction of the messages.
-    pub cast: Cast,
-    /// The actors that have crashed.
-    pub dead: BTreeSet<Actor>,
-    /// The actors that are cut off from the network.
-    pub isolated: BTreeSet<Actor>,
-    /// The highlighted actors; if there are any, all others are dimmed.
-    pub highlighted: BTreeSet<Actor>,
-    /// The registers of each actor, in the order in which they are shown.
-    pub registers: BTreeMap<Actor, Vec<DisplayRegister>>,
-    /// The speech bubbles of actors.
-    pub bubbles: BTreeMap<Actor, String>,
-    /// The box around some roles.
-    pub cluster: Option<ClusterBox>,
-    /// The pairs of actors between which messages travel, each in the order of the cast.
-    pub connections: BTreeSet<(Actor, Actor)>,
-    /// The connections that shapes show even without a message: a ring, a chain, or the `channels`
-    /// of a still picture. Cards show all.
-    pub permanent_connections: BTreeSet<(Actor, Actor)>,
-    /// The connections that a partition or an isolation blocks.
-    pub blocked_connections: BTreeSet<(Actor, Actor)>,
-    /// Whether the connections come from the key `channels` instead of the protocol.
-    pub has_explicit_connections: bool,
-    /// The author's own description, for readers who cannot see the picture.
-    pub description: Option<String>,
-    /// The widest message label between each pair of roles, as indices in the cast with the lower
-    /// one first. Empty if no message travels in the picture.
-    pub widest_messages: BTreeMap<(usize, usize), String>,
-    /// The roles whose actors send messages to themselves.
-    pub self_sending_roles: BTreeSet<usize>,
-    /// How its actors are drawn.
-    pub view: View,
-    /// What its picture outlines, hides and makes room for.
-    pub options: PictureOptions,
-    /// The colours of its values. Empty until all scenes of the deck are known.
-    pub palette: Arc<Palette>,
-    /// The value of the key `fill`: for a role, the index of a register, or `None` for no colour.
-    pub chosen_fills: BTreeMap<usize, Option<usize>>,
-    /// The values that readers may see, by the indices of the role and of the register.
-    pub seen_values: BTreeMap<(usize, usize), SeenValues>,
-    /// Some of the labels of messages that readers may see.
-    pub(crate) seen_messages: BTreeSet<String>,
-    /// The diagram that is shown with the actors.
-    pub diagram: Option<Diagram>,
-    /// The sequence diagram, if the scene has `picture = "lines"`.
-    pub sequence_diagram: Option<SequenceDiagram>,
-    /// The parts that only a still picture has.
-    pub still: StillPicture,
-    /// Its protocol and story. `None` for a still picture.
-    pub play: Option<Play>,
-    /// Its question with variants, if it is an exercise.
-    pub exercise: Option<Exercise>,
-    /// The rules that it shows as a figure, instead of a picture.
-    pub algorithm: Option<Arc<Algorithm>>,
-    /// The words of its page, in the deck's language.
-    pub words: Arc<Words>,
+    /// What its keys say.
+    pub parsed: Arc<ParsedScene>,
+    /// What happens in it. `None` for a still picture.
+    pub run: Option<Run>,
+    /// Its picture before anything has happened.
+    pub picture: Picture,
+    /// A scene for each of [`ParsedScene::number_variants`].
+    pub number_variants: Vec<Scene>,
 }
 
 /// A way to draw actors.
@@ -116,128 +59,41 @@ pub enum View {
 }
 
 impl Scene {
-    /// Returns the registers of an actor that the picture shows, with their indices.
-    pub fn visible_registers(
-        &self,
-        actor: Actor,
-    ) -> impl Iterator<Item = (usize, &DisplayRegister)> {
-        let registers = self.registers.get(&actor).into_iter().flatten();
-        registers.enumerate().filter(|(_, it)| !it.is_hidden)
+    /// Returns its protocol with the story that readers see, unless it is a still picture.
+    pub fn play(&self) -> Option<&Play> {
+        Some(&self.run.as_ref()?.play)
     }
 
-    /// Draws the scene as the scripts and style sheets of earlier versions expect: as cards with
-    /// all registers, and without a diagram.
-    pub fn fall_back_on_cards(&mut self) {
-        self.view = View::Cards;
-        self.diagram = None;
-        self.options.outlines.clear();
-        self.options.hidden_roles.clear();
-        for register in self.registers.values_mut().flatten() {
-            register.is_hidden = self.sequence_diagram.is_some();
+    /// Returns the answers that readers choose from on a slide: none, unless it asks a question.
+    pub fn answers_on(&self, slide: &Slide) -> &[JudgedAnswer] {
+        let run = self.run.as_ref().filter(|_| slide.asks_question());
+        run.map_or(&[], |it| &it.answers)
+    }
+
+    /// Returns the sentence of a beat as HTML. Generated sentences are plain text.
+    pub fn sentence_html(&self, beat: &Beat) -> String {
+        match self.run.as_ref().and_then(|it| it.texts.sentence_of(beat)) {
+            Some(sentence) => self.picture.palette.colour_bold_values(sentence).into(),
+            None => escape_html(&beat.text),
         }
-        let variants = self.play.iter_mut().flat_map(|it| &mut it.number_variants);
-        variants.for_each(Scene::fall_back_on_cards);
     }
 
-    /// Removes the story and the guess. The scene then plays only when it is clicked.
-    pub fn remove_story(&mut self) {
-        let Some(play) = self.play.as_mut().filter(|_| self.exercise.is_none()) else {
-            return;
+    /// Lists the sentences, answers and controls that the author has written, each with its HTML.
+    pub fn list_texts_with_html(&self) -> Vec<(&Spanned<String>, String)> {
+        let Some(Run { play, texts, .. }) = &self.run else {
+            return Vec::new();
         };
-        let had_story = !play.story.beats.is_empty();
-        play.story.liveness_verdict = None;
-        // The opening has been played before, so this cannot fail.
-        let _ = play.schedule_and_play_story(Vec::new());
-        play.controls.is_guided = false;
-        play.sentences.clear();
-        play.answers.clear();
-
-        let options = &mut self.options;
-        options.callouts = Callouts::new(vec![options.callouts.after(0).to_vec()]);
-        (options.arrows, options.preview, options.ask) = Default::default();
-        // The story has made their clicks.
-        if had_story {
-            self.show_hidden_roles();
-        }
+        let beats = play.story.beats.iter();
+        let sentences = beats.filter_map(|it| Some((it.say.as_ref()?, self.sentence_html(it))));
+        let others = play
+            .answer_and_control_texts()
+            .map(|it| (it, texts.html_of(it).to_string()));
+        sentences.chain(others).collect()
     }
 
-    /// Draws the roles that the key `hide` leaves out, so that readers can click them.
-    pub fn show_hidden_roles(&mut self) {
-        if !self.options.hidden_roles.is_empty() {
-            self.options.hidden_roles.clear();
-            let variants = self.play.iter_mut().flat_map(|it| &mut it.number_variants);
-            variants.for_each(Scene::show_hidden_roles);
-            self.reserve_layout_space();
-        }
-    }
-
-    /// Translates the texts in the picture. The registers of a scene that plays are left alone,
-    /// because they are translated with its protocol.
-    pub fn translate(&mut self, translate_text: &dyn Fn(&str) -> String) {
-        let titles = self.cluster.iter_mut().map(|cluster| &mut cluster.title);
-        let texts = titles
-            .chain(&mut self.description)
-            .chain(self.bubbles.values_mut())
-            .chain(self.still.names.values_mut());
-
-        for text in texts {
-            *text = translate_text(text);
-        }
-
-        self.options.callouts.translate(translate_text);
-        for flight in &mut self.still.flights {
-            flight.label = translate_text(&flight.label);
-        }
-
-        if let Some(play) = &mut self.play {
-            let variants = play.number_variants.iter_mut().map(|it| &mut it.diagram);
-            for diagram in variants.chain([&mut self.diagram]).flatten() {
-                diagram.translate(translate_text);
-            }
-            return;
-        }
-
-        for text in self.seen_values.values_mut().flat_map(|it| &mut it.texts) {
-            *text = translate_text(text);
-        }
-        for register in self.registers.values_mut().flatten() {
-            register.name = translate_text(&register.name);
-            register.value = translate_text(&register.value);
-            register.form = ValueForm::Text(register.value.clone());
-        }
-    }
-
-    /// Renders the Markdown of the story, the answers and the controls. `introductions` has the
-    /// text that each protocol addresses to readers, by the name of the protocol.
-    pub fn render_markdown_texts(
-        &mut self,
-        introductions: &BTreeMap<&str, Arc<Caption>>,
-        render: &mut RenderMarkdown<'_>,
-    ) {
-        let Some(play) = &mut self.play else {
-            return;
-        };
-
-        for beat in &mut play.story.beats {
-            let Some(say) = &beat.say else { continue };
-            let (sentence, has_other_text) = render(say);
-            beat.html.clone_from(&sentence.html);
-            if has_other_text {
-                beat.text.clone_from(&sentence.text);
-            }
-            play.sentences.insert(say.value.clone(), sentence.into());
-        }
-
-        for answer in &mut play.answers {
-            answer.html = render(&answer.say).0.html;
-        }
-        let questions = self.exercise.iter_mut().flat_map(Exercise::texts_mut);
-        for text in play.controls.texts_mut().chain(questions) {
-            text.html = render(&text.source).0.html;
-        }
-
-        let introductions = introductions.get(play.protocol.as_str());
-        play.introduction = introductions.cloned().unwrap_or_default();
+    /// Returns the variants of its exercise.
+    pub fn exercise_variants(&self) -> &[Variant] {
+        self.run.as_ref().map_or(&[], |it| &it.exercise_variants)
     }
 }
 

@@ -1,14 +1,11 @@
-//! A scene that plays: its protocol and cast, its story, and the results of searches.
+//! A scene that plays: its protocol and cast, the state in which it opens, and a story.
 
-use crate::deck::caption::Caption;
 use crate::diagnostic::Span;
 use crate::protocol::claim::ClaimKind;
 use crate::protocol::cluster::Cluster;
 use crate::protocol::program::{Claim, MessageId, Program};
 use crate::protocol::value::ActorId;
 use crate::protocol::visit;
-use crate::scene::Scene;
-use crate::scene::algorithm::Algorithm;
 use crate::scene::answer::Answer;
 use crate::scene::cast::{Actor, Cast};
 use crate::scene::controls::Controls;
@@ -19,9 +16,9 @@ use crate::simulation::settle::Drive;
 use crate::simulation::timeline::{Click, RunConfig};
 use crate::simulation::timing::Timing;
 use crate::simulation::world::{Connectivity, Rules, Step, World};
-use crate::story::{Beat, Story};
+use crate::story::Story;
 use crate::table::toml_reader::Spanned;
-use crate::words::{Words, capitalize_sentences};
+use crate::words::Words;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
@@ -35,12 +32,6 @@ pub struct Play {
     pub protocol: String,
     /// The span of that name in the scene.
     pub span: Span,
-    /// The introduction that the protocol addresses to readers.
-    pub introduction: Arc<Caption>,
-    /// The first figure of its protocol in the deck, which its page offers.
-    pub algorithm: Option<Arc<Algorithm>>,
-    /// The author's sentences in the story, by their Markdown.
-    pub sentences: BTreeMap<String, Arc<Caption>>,
     /// The words of its page, in the deck's language.
     pub words: Arc<Words>,
     /// The protocol as it was compiled, before the scene has hidden any of its registers.
@@ -56,6 +47,8 @@ pub struct Play {
     /// If this is a variant of another scene, its label in links: the label of the switched line,
     /// or `N` followed by the chosen numbers.
     pub variant_label: Option<String>,
+    /// The labels of the lines that readers may switch, and that have a variant.
+    pub variant_labels: Vec<String>,
     /// The labels in `without` and `with` that readers may switch back. That restores the protocol,
     /// so they need no variant.
     pub restorable_labels: Vec<String>,
@@ -85,21 +78,17 @@ pub struct Play {
     pub budget: SearchBudget,
     /// The word before the outcomes of runs, if they are to be listed.
     pub endings: Option<String>,
-    /// The answers that readers can choose from before the story.
+    /// The answers of its guess, as they are written.
     pub answers: Vec<Answer>,
     /// The controls around the picture.
     pub controls: Controls,
     /// The story of the slide: the author's, a demo, or a run that a search has found.
     pub story: Story,
-    /// The results of searches. Empty until they have run.
-    pub findings: Findings,
-    /// A variant for each line that readers may strike out or, if it is `off`, put in.
-    pub switch_variants: Vec<Play>,
+    /// Whether its runs are judged by the claims about steps, too. They are not if a search has
+    /// found a run that breaks an invariant of states, so that they cannot end that run early.
+    pub judges_steps: bool,
     /// The numbers that readers may change.
     pub numbers: Vec<AdjustableNumber>,
-    /// A variant for each combination of these numbers. It is a whole scene, because another cast
-    /// has another picture.
-    pub number_variants: Vec<Scene>,
 }
 
 /// A number that readers may change: how many actors a role has, or a limit of the protocol.
@@ -113,46 +102,6 @@ pub struct AdjustableNumber {
     pub values: Vec<u32>,
     /// The value with which the slide opens.
     pub initial: u32,
-}
-
-/// The results of searching everything that readers can do.
-#[derive(Clone, Debug, Default)]
-pub struct Findings {
-    /// How runs end, and how often.
-    pub outcomes: BTreeMap<String, u64>,
-    /// A run for some of these outcomes, encoded as in links.
-    pub endings: BTreeMap<String, String>,
-    /// The solution of the dare, if the scene has one.
-    pub dare: Option<DareSolution>,
-    /// In a variant: a phrase that names the broken claim, or says how much was searched without
-    /// breaking one.
-    pub summary: String,
-    /// In a variant: whether no claim is broken.
-    pub holds: bool,
-    /// Whether the broken claim is an invariant of states. Then claims about steps are not judged.
-    pub breaks_state_invariant: bool,
-}
-
-impl Findings {
-    /// Returns the summary as a sentence with a tick or a cross. Empty until the search has run.
-    pub fn summary_sentence(&self) -> String {
-        let sign = if self.holds { "✓" } else { "✕" };
-        if self.summary.is_empty() {
-            return String::new();
-        }
-        capitalize_sentences(&format!("{sign} {}.", self.summary))
-    }
-}
-
-/// The result of the search for a shortest solution of a dare.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct DareSolution {
-    /// A shortest run, one click for each move. `None` if no run does it.
-    pub run: Option<Vec<Click>>,
-    /// The number of states that were tried.
-    pub states: u64,
-    /// Whether the search has tried all states.
-    pub complete: bool,
 }
 
 impl Play {
@@ -248,30 +197,16 @@ impl Play {
         })
     }
 
-    /// Returns the author's sentence for a beat of the story, if it has one.
-    pub fn sentence_of(&self, beat: &Beat) -> Option<&Caption> {
-        Some(self.sentences.get(&beat.say.as_ref()?.value)?)
-    }
-
-    /// Returns each text that the author has written in Markdown, with its HTML.
-    pub fn markdown_texts_with_html(&self) -> impl Iterator<Item = (&Spanned<String>, &str)> {
-        let beats = self.story.beats.iter();
-        let beats = beats.filter_map(|beat| Some((beat.say.as_ref()?, beat.html.as_str())));
-        let answers = self.answers.iter();
-        let answers = answers.map(|answer| (&answer.say, answer.html.as_str()));
+    /// Returns the Markdown of its answers and its controls.
+    pub(crate) fn answer_and_control_texts(&self) -> impl Iterator<Item = &Spanned<String>> {
         let controls = self.controls.texts_by_key().into_iter();
-        let controls = controls.flat_map(|(_, texts)| texts);
-        let controls = controls.map(|text| (&text.source, text.html.as_str()));
-        beats.chain(answers).chain(controls)
+        let answers = self.answers.iter().map(|it| &it.say);
+        answers.chain(controls.flat_map(|(_, texts)| texts))
     }
 
     /// Returns the labels of the lines that readers may strike out or put in.
     pub fn switchable_labels(&self) -> impl Iterator<Item = &String> {
-        let changed = self
-            .switch_variants
-            .iter()
-            .filter_map(|variant| variant.variant_label.as_ref());
-        changed.chain(&self.restorable_labels)
+        self.variant_labels.iter().chain(&self.restorable_labels)
     }
 
     /// Returns the configuration of a run that follows the story until the reader leaves it.

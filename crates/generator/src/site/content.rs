@@ -1,26 +1,25 @@
 //! Parses the files of a deck into slides, scenes and words, searches its protocols, and merges its
 //! templates with the built-in ones.
 
-use crate::assemble;
+use crate::assemble::{self, DeckContext};
 use crate::deck::caption::tree::Kind;
 use crate::deck::caption::{self, Caption, CaptionContext, CaptionRoles};
 use crate::deck::macros::Macros;
 use crate::deck::settings::{self, RoleSettings, Settings};
 use crate::deck::slide_scenes::SceneNames;
-use crate::deck::slides::Slide;
 use crate::deck::{self, Deck};
 use crate::diagnostic::{Diagnostic, Diagnostics, Source, Span, has_errors, suggest};
 use crate::draw::look::RoleLooks;
-use crate::frame::colouring;
 use crate::page::deprecations;
 use crate::page::{built_in, templates};
 use crate::protocol;
 use crate::protocol::analysis::names::legacy_plural;
 use crate::protocol::program::{Program, RoleName};
-use crate::run::guess;
-use crate::scene::Scene;
 use crate::scene::cast::RoleNames;
 use crate::scene::play::{Play, Protocols};
+use crate::scene::run::Run;
+use crate::scene::texts::SceneTexts;
+use crate::scene::{ParsedScene, Scene};
 use crate::site::inputs::{Folder, Inputs, Progress, ProgressCallback};
 use crate::table::sheet;
 use crate::table::toml_reader::Spanned;
@@ -68,7 +67,7 @@ impl Content {
         let Some(deck) = self.deck.as_mut().filter(|it| !it.settings.has_stories) else {
             return;
         };
-        self.scenes.iter_mut().for_each(Scene::remove_story);
+        self.scenes = self.scenes.drain(..).map(Scene::without_story).collect();
         remove_questions(deck, &self.scenes);
     }
 }
@@ -77,8 +76,12 @@ impl Content {
 fn remove_questions(deck: &mut Deck, scenes: &[Scene]) {
     let is_game = |play: &Play| play.find.as_ref().is_some_and(|it| it.is_dare);
     let plays =
-        |it: &&Scene| it.exercise.is_none() && it.play.as_ref().is_some_and(|it| !is_game(it));
-    let names: BTreeSet<&String> = scenes.iter().filter(plays).map(|it| &it.name).collect();
+        |it: &&Scene| it.parsed.exercise.is_none() && it.play().is_some_and(|it| !is_game(it));
+    let names: BTreeSet<&String> = scenes
+        .iter()
+        .filter(plays)
+        .map(|it| &it.parsed.name)
+        .collect();
     for slide in &mut deck.slides {
         let has_scene = slide.scene.as_ref().is_some_and(|it| names.contains(it));
         if has_scene && !slide.heading_text().is_empty() {
@@ -136,8 +139,15 @@ pub fn parse_and_model_check(
         .as_ref()
         .map_or(&[][..], |settings| &settings.roles);
     let called = role_display_names(role_settings, &protocols, translation);
-    let mut scenes = load_scenes(content, &protocols, &words, &called, diagnostics);
-    translate_scenes(&mut scenes, translation);
+    let context = DeckContext {
+        protocols: &protocols,
+        words: &words,
+        role_names: &called,
+        translation,
+        needs_cards: deprecations::needs_cards(template_files),
+    };
+    let source = load_optional_file(content, "scenes.toml", diagnostics);
+    let scenes = assemble::parse_scenes(&source, context, diagnostics);
 
     // After an error, some roles may be missing, because the error may be in their declaration.
     let is_complete = !has_errors(&diagnostics[n_earlier_diagnostics..]);
@@ -150,7 +160,6 @@ pub fn parse_and_model_check(
     .with_theme_colours(theme_css(settings.as_ref(), template_files));
 
     let value_settings = settings.as_ref().map_or(Vec::new(), |it| it.values.clone());
-    deprecations::fall_back_on_cards(template_files, &mut scenes);
 
     // Texts can colour the names of roles, so they are rendered only once all roles are known.
     let roles = looks.to_caption_roles(is_complete);
@@ -162,29 +171,34 @@ pub fn parse_and_model_check(
     let deck = slides.and_then(|slides| {
         let slides = SlideSources {
             table: &slides,
-            scenes: &scenes,
+            scenes: scenes.iter().collect(),
             is_complete,
             has_neighbours: inputs.series.is_some(),
         };
         parse_deck(settings, &slides, template_files, &captions, diagnostics)
     });
-    render_scene_texts(&mut scenes, &protocols, &captions, diagnostics);
-    if let Some(deck) = &deck {
-        show_roles_that_readers_click(deck, &mut scenes, diagnostics);
-    }
+    let texts = render_scene_texts(&scenes, &protocols, &captions, diagnostics);
+    let scenes: Vec<ParsedScene> = (scenes.into_iter())
+        .map(|it| with_roles_that_readers_click(it, deck.as_ref(), diagnostics))
+        .collect();
 
     // Searching is slow, so it comes last, where any earlier error skips it.
     let mut cache = load_search_cache(inputs, diagnostics);
     let verified = run_model_checker_searches(
         inputs,
         &protocols,
-        &mut scenes,
+        &scenes,
         &mut cache,
         on_progress,
         diagnostics,
     );
-    // The runs that searches find may show more values.
-    colouring::assign_palettes(&mut scenes, &value_settings, is_complete, diagnostics);
+    let (results, values) = (&verified.findings, &value_settings);
+    let scenes =
+        assemble::assemble_scenes(scenes, texts, results, values, is_complete, diagnostics);
+    if inputs.extras.advice && !has_errors(diagnostics) {
+        coverage::warn_about_unchecked_claims(&protocols, &scenes, diagnostics);
+        outside::warn_about_crashing_clients(&protocols, &scenes, diagnostics);
+    }
     Content {
         deck,
         looks,
@@ -210,7 +224,7 @@ pub(super) fn reparse_slides(
     let (language, macros) = (settings.language.clone(), settings.macros.clone());
     let slides = SlideSources {
         table: &load_table(content, "slides", &language, diagnostics)?,
-        scenes: &previous.scenes,
+        scenes: previous.scenes.iter().map(|it| &*it.parsed).collect(),
         is_complete: true,
         has_neighbours: inputs.series.is_some(),
     };
@@ -242,7 +256,7 @@ fn caption_context<'a>(
 /// The table of slides, with the scenes that it can refer to.
 struct SlideSources<'a> {
     table: &'a Arc<Source>,
-    scenes: &'a [Scene],
+    scenes: Vec<&'a ParsedScene>,
     /// Whether `scenes` is complete. After an error, some may be missing.
     is_complete: bool,
     /// Whether the deck is built together with others, to which it can link.
@@ -274,7 +288,7 @@ fn parse_deck(
         has_numbered_pages,
         diagnostics,
     )?;
-    keep_cover_with_typed_title(&mut deck, slides.scenes);
+    keep_cover_with_typed_title(&mut deck, &slides.scenes);
     if !slides.has_neighbours {
         deck.change_links_to_other_decks(&|_, _| None);
     }
@@ -283,7 +297,7 @@ fn parse_deck(
 
 /// Makes the title of slide 0 that of the deck if its picture only works on a cover. That cell is
 /// where authors look for the title.
-fn keep_cover_with_typed_title(deck: &mut Deck, scenes: &[Scene]) {
+fn keep_cover_with_typed_title(deck: &mut Deck, scenes: &[&ParsedScene]) {
     let first = &mut deck.slides[0];
     let scene = scenes
         .iter()
@@ -294,24 +308,27 @@ fn keep_cover_with_typed_title(deck: &mut Deck, scenes: &[Scene]) {
     }
 }
 
-/// Draws the hidden roles of a scene after all if readers must click them. Only a cover does that
-/// for them, and its row may have been moved.
-fn show_roles_that_readers_click(deck: &Deck, scenes: &mut [Scene], diagnostics: &mut Diagnostics) {
+/// Returns a scene with its hidden roles if readers must click them. Only a cover does that for
+/// them, and its row may have been moved.
+fn with_roles_that_readers_click(
+    scene: ParsedScene,
+    deck: Option<&Deck>,
+    diagnostics: &mut Diagnostics,
+) -> ParsedScene {
+    let (Some(deck), Some(span)) = (deck, scene.options.hidden_clicks.first()) else {
+        return scene;
+    };
     let has_cover = deck.slides[0].title.text.is_empty();
-    let slides = &deck.slides[usize::from(has_cover)..];
-    for scene in scenes {
-        let shows_scene = |slide: &&Slide| slide.scene.as_ref() == Some(&scene.name);
-        if let Some(span) = scene.options.hidden_clicks.first()
-            && let Some(slide) = slides.iter().find(shows_scene)
-        {
-            let message = "readers must click a role that this picture hides, so all are drawn";
-            let help = "only a cover makes that click itself; on other slides, remove the role \
-                        from `hide`, or let it act in a `story` or in `start`";
-            let warning = Diagnostic::warning(slide.span.clone(), message).help(help);
-            diagnostics.push(warning.with_related_span(span.clone(), "hidden here"));
-            scene.show_hidden_roles();
-        }
-    }
+    let mut slides = deck.slides.iter().skip(usize::from(has_cover));
+    let Some(slide) = slides.find(|it| it.scene.as_ref() == Some(&scene.name)) else {
+        return scene;
+    };
+    let message = "readers must click a role that this picture hides, so all are drawn";
+    let help = "only a cover makes that click itself; on other slides, remove the role from \
+                `hide`, or let it act in a `story` or in `start`";
+    let warning = Diagnostic::warning(slide.span.clone(), message).help(help);
+    diagnostics.push(warning.with_related_span(span.clone(), "hidden here"));
+    scene.with_all_roles()
 }
 
 /// Returns the CSS of the deck's theme, or an empty string if there is no such theme.
@@ -321,12 +338,12 @@ fn theme_css<'f>(settings: Option<&Settings>, files: &'f built_in::TemplateFiles
     theme.map_or("", |theme| &theme.text)
 }
 
-/// Runs the searches whose results are not in `cache`, and applies the results to the scenes.
-/// Searches nothing if the deck already has an error.
+/// Runs the searches whose results are not in `cache`. Searches nothing if the deck already has an
+/// error.
 fn run_model_checker_searches(
     inputs: &Inputs,
     protocols: &Protocols,
-    scenes: &mut [Scene],
+    scenes: &[ParsedScene],
     cache: &mut ResultCache,
     on_progress: &mut ProgressCallback<'_>,
     diagnostics: &mut Diagnostics,
@@ -343,16 +360,6 @@ fn run_model_checker_searches(
         found: cache,
         left: verified.n_postponed,
     });
-
-    for (scene, findings) in scenes.iter_mut().zip(&verified.findings) {
-        scene.apply_search_results(findings, diagnostics);
-    }
-    guess::shuffle_answers(scenes);
-
-    if inputs.extras.advice && !has_errors(diagnostics) {
-        coverage::warn_about_unchecked_claims(protocols, scenes, diagnostics);
-        outside::warn_about_crashing_clients(protocols, scenes, diagnostics);
-    }
     verified
 }
 
@@ -414,33 +421,10 @@ fn load_search_cache(inputs: &Inputs, diagnostics: &mut Diagnostics) -> ResultCa
     ResultCache::read(&inputs.checks)
 }
 
-/// Parses `scenes.toml`, which is optional.
-fn load_scenes(
-    content: &Folder,
-    protocols: &Protocols,
-    words: &Arc<Words>,
-    role_names: &RoleNames,
-    diagnostics: &mut Diagnostics,
-) -> Vec<Scene> {
-    let source = load_optional_file(content, "scenes.toml", diagnostics);
-    assemble::parse_scenes(&source, protocols, words, role_names, diagnostics)
-}
-
 /// Adds the translations of the protocols' symbolic values to `words`.
 fn add_protocol_value_translations(words: &mut Words, protocols: &Protocols) {
     for program in protocols.values().flatten() {
         words.add_register_translations(program.words.iter().zip(&program.translated_words));
-    }
-}
-
-/// Translates the texts of scenes, if there is a translation.
-fn translate_scenes(scenes: &mut [Scene], translation: Option<&Translation>) {
-    let Some(translation) = translation else {
-        return;
-    };
-    for scene in scenes {
-        let span = scene.span.clone();
-        scene.translate(&|text| translation.translate_at(text, &span));
     }
 }
 
@@ -490,23 +474,23 @@ pub fn find_playable_scene<'a>(
     name: &str,
     content: &Folder,
     diagnostics: &mut Diagnostics,
-) -> Option<(&'a Scene, &'a Play)> {
-    let named = scenes.iter().find(|scene| scene.name == name);
-    if let Some((scene, play)) = named.and_then(|scene| Some((scene, scene.play.as_ref()?))) {
-        return Some((scene, play));
+) -> Option<(&'a Scene, &'a Run)> {
+    let named = scenes.iter().find(|scene| scene.parsed.name == name);
+    if let Some((scene, run)) = named.and_then(|scene| Some((scene, scene.run.as_ref()?))) {
+        return Some((scene, run));
     }
 
     let play: Vec<&str> = scenes
         .iter()
-        .filter(|scene| scene.play.is_some())
-        .map(|scene| scene.name.as_str())
+        .filter(|scene| scene.run.is_some())
+        .map(|scene| scene.parsed.name.as_str())
         .collect();
 
     diagnostics.push(match named {
         Some(scene) => {
             let message = format!("nothing happens in the scene `{name}`");
             let help = "give it a `protocol`, and a `story` or a `demo`";
-            Diagnostic::error(scene.span.clone(), message).help(help)
+            Diagnostic::error(scene.parsed.span.clone(), message).help(help)
         }
         None => {
             let path = format!("{}/scenes.toml", content.name);
@@ -522,11 +506,11 @@ pub fn find_playable_scene<'a>(
 
 /// Renders the authors' texts in scenes, and the reader comments of their protocols, as HTML.
 fn render_scene_texts(
-    scenes: &mut [Scene],
+    scenes: &[ParsedScene],
     protocols: &Protocols,
     captions: &CaptionContext<'_>,
     diagnostics: &mut Diagnostics,
-) {
+) -> Vec<SceneTexts> {
     let about: BTreeMap<&str, Arc<Caption>> = protocols
         .iter()
         .filter_map(|(name, program)| {
@@ -537,19 +521,12 @@ fn render_scene_texts(
         })
         .collect();
 
-    for scene in scenes {
-        scene.render_markdown_texts(&about, &mut |raw_text| {
-            let caption = render_scene_markdown(raw_text, captions, diagnostics);
-            // The source serves as the plain text unless the two really differ: a formula becomes
-            // its characters, images and speaker notes are left out, and a translation replaces it.
-            let has_other_text = caption
-                .tree
-                .has(|it| matches!(it, Kind::Formula(_) | Kind::Image(_)))
-                || raw_text.value.contains(":::")
-                || captions.translation.is_some();
-            (caption, has_other_text)
-        });
-    }
+    let is_translated = captions.translation.is_some();
+    let render_scene = |scene| {
+        let render = |text: &_| render_scene_markdown(text, captions, diagnostics);
+        SceneTexts::render(scene, &about, is_translated, render)
+    };
+    scenes.iter().map(render_scene).collect()
 }
 
 /// Renders the `#:` comments of a protocol as HTML.
@@ -664,7 +641,7 @@ fn parse_translated_protocol(
 }
 
 /// Returns all role names of a deck, in order of first use by its scenes and then its protocols.
-fn collect_role_names(scenes: &[Scene], protocols: &Protocols) -> Vec<String> {
+fn collect_role_names(scenes: &[ParsedScene], protocols: &Protocols) -> Vec<String> {
     let cast = scenes
         .iter()
         .flat_map(|scene| scene.cast.roles.iter().map(|(role, _)| role));

@@ -48,8 +48,15 @@ pub fn render_exam(
         .into_iter()
         .enumerate()
     {
-        let is_new = |scene: &&Scene| tasks.iter().all(|task| task.scene.name != scene.name);
-        if let Some(scene) = scene.filter(|it| it.exercise.is_some()).filter(is_new) {
+        let is_new = |scene: &&Scene| {
+            tasks
+                .iter()
+                .all(|task| task.scene.parsed.name != scene.parsed.name)
+        };
+        if let Some(scene) = scene
+            .filter(|it| it.parsed.exercise.is_some())
+            .filter(is_new)
+        {
             // Two exercises with the same protocol must not get the same states.
             let seed = (tasks.len() as u64 + 1) << 32 | u64::from(exam.seed);
             let first = diagnostics.len();
@@ -66,8 +73,10 @@ pub fn render_exam(
         }
     }
 
-    let exercises = tasks.iter().filter_map(|task| task.scene.exercise.as_ref());
-    let counts: Vec<usize> = exercises.map(|it| it.variants.len()).collect();
+    let counts: Vec<usize> = tasks
+        .iter()
+        .map(|it| it.scene.exercise_variants().len())
+        .collect();
     if let Some((message, help)) = check_sheet_count(&counts, exam.n_sheets) {
         let source = Source::new(format!("{}/scenes.toml", inputs.content.name), "");
         diagnostics.push(Diagnostic::error(source.span(0..0), message).help(help));
@@ -91,8 +100,8 @@ fn with_new_variants(
     seed: u64,
     diagnostics: &mut Diagnostics,
 ) -> Result<Scene, Box<Diagnostic>> {
-    let public = scene.exercise.iter().flat_map(|it| &it.variants);
-    let public = public.filter_map(|it| scene.describe_given_state(&it.world, &it.setup));
+    let public = scene.exercise_variants().iter();
+    let public = public.filter_map(|it| scene.parsed.describe_given_state(&it.world, &it.setup));
     let request = Request {
         seed,
         count: VARIANTS_MAX,
@@ -100,21 +109,18 @@ fn with_new_variants(
         skips_ambiguous: true,
     };
     let states =
-        generate_variants(scene, request, NEW_VARIANTS_MIN, diagnostics).or_else(|_| {
+        generate_variants(&scene.parsed, request, NEW_VARIANTS_MIN, diagnostics).or_else(|_| {
             let message = "some exam sheets may repeat a variant that is on this exercise's slide";
             let help = "allow more varied states, or show fewer variants on the slide";
-            diagnostics.push(Diagnostic::warning(scene.span.clone(), message).help(help));
+            diagnostics.push(Diagnostic::warning(scene.parsed.span.clone(), message).help(help));
             let avoid = &BTreeSet::new();
-            generate_variants(scene, Request { avoid, ..request }, 2, diagnostics)
+            generate_variants(&scene.parsed, Request { avoid, ..request }, 2, diagnostics)
         })?;
 
-    let mut scene = scene.clone();
-    let variants = VariantBuilder::new(&scene).and_then(|it| it.build_all(&states));
-    if let Some(exercise) = &mut scene.exercise {
-        exercise.variants = variants.unwrap_or_default();
-    }
-    scene.reserve_layout_space();
-    Ok(scene)
+    let variants = (scene.run.as_ref())
+        .and_then(|run| VariantBuilder::new(&scene.parsed, &run.texts)?.build_all(&states));
+    let changed = scene.with_exercise_variants(variants.unwrap_or_default());
+    Ok(changed.expect("an exercise plays"))
 }
 
 /// Returns the message and the help of an error if the exercises do not allow this many sheets.

@@ -47,14 +47,15 @@ impl<'c> FirstUseIndex<'c> {
         }
 
         for scene in &content.scenes {
-            let slide = slides_of_scenes.get(&Some(scene.name.clone()));
+            let slide = slides_of_scenes.get(&Some(scene.parsed.name.clone()));
             let use_as =
                 |part| slide.map_or(FirstUse::Nowhere, |number| FirstUse::OnSlide(*number, part));
-            index
-                .rows
-                .insert(file_and_row_key(&scene.span), use_as(SlidePart::Scene));
+            index.rows.insert(
+                file_and_row_key(&scene.parsed.span),
+                use_as(SlidePart::Scene),
+            );
 
-            if let Some(play) = &scene.play {
+            if let Some(play) = scene.play() {
                 let path = play.full_program.source.path.as_str();
                 let earliest = index.protocols.entry(path).or_insert(FirstUse::Nowhere);
                 *earliest = use_as(SlidePart::Protocol).min(*earliest);

@@ -20,11 +20,11 @@ use crate::protocol::format;
 use crate::protocol::program::{Rule, Trigger};
 use crate::protocol::value::{ActorId, Value};
 use crate::scene::Scene;
-use crate::scene::answer::Answer;
 use crate::scene::exercise::Exercise;
 use crate::scene::exercise::variant::Variant;
 use crate::scene::picture::palette::Fill;
 use crate::scene::play::Play;
+use crate::scene::run::JudgedAnswer;
 use crate::simulation::timeline::Event;
 use crate::simulation::world::World;
 use crate::story::Until;
@@ -68,14 +68,14 @@ pub fn warn_about_unseen_content(
 
     let shown = used_scene_names(deck);
     let is_known = |name: &str| shown.contains(name) || deck.hidden_scenes.contains(name);
-    let plays = slide_scenes.iter().flatten().flat_map(|it| &it.play);
-    let offered: Vec<_> = plays.flat_map(|it| &it.algorithm).collect();
+    let runs = slide_scenes.iter().flatten().flat_map(|it| &it.run);
+    let offered: Vec<_> = runs.flat_map(|it| &it.algorithm).collect();
     let is_offered = |scene: &Scene| {
-        (scene.algorithm.iter()).any(|own| offered.iter().any(|it| Arc::ptr_eq(it, own)))
+        (scene.parsed.algorithm.iter()).any(|own| offered.iter().any(|it| Arc::ptr_eq(it, own)))
     };
     let unused = scenes
         .iter()
-        .filter(|it| !is_known(&it.name) && !is_offered(it));
+        .filter(|it| !is_known(&it.parsed.name) && !is_offered(it));
     diagnostics.extend(unused_scenes_warning(&unused.collect::<Vec<_>>()));
 }
 
@@ -128,7 +128,7 @@ const NAMED_SCENES_MAX: usize = 5;
 fn unused_scenes_warning(scenes: &[&Scene]) -> Option<Diagnostic> {
     let first = scenes.first()?;
     let named = scenes.iter().take(NAMED_SCENES_MAX);
-    let mut names: Vec<String> = named.map(|it| format!("`{}`", it.name)).collect();
+    let mut names: Vec<String> = named.map(|it| format!("`{}`", it.parsed.name)).collect();
     if scenes.len() > NAMED_SCENES_MAX {
         names.push(format!("{} more", scenes.len() - NAMED_SCENES_MAX));
     }
@@ -139,7 +139,7 @@ fn unused_scenes_warning(scenes: &[&Scene]) -> Option<Diagnostic> {
     };
     let help = "a scene that you no longer need can stay in this file, or be removed; a new one \
                 needs its name in the `scene` column of a slide";
-    Some(Diagnostic::warning(first.span.clone(), message).help(help))
+    Some(Diagnostic::warning(first.parsed.span.clone(), message).help(help))
 }
 
 /// Returns the names of the scenes that slides refer to.
@@ -162,15 +162,15 @@ pub fn run_optional_lints(
     }
 
     let shown = used_scene_names(deck);
-    let is_shown = |scene: &&Scene| shown.contains(scene.name.as_str());
+    let is_shown = |scene: &&Scene| shown.contains(scene.parsed.name.as_str());
     for scene in scenes.iter().filter(is_shown) {
         warn_if_picture_text_too_small(scene, diagnostics);
-        if let Some(exercise) = &scene.exercise {
-            warn_about_guessable_exercise(exercise, diagnostics);
+        if let Some(exercise) = &scene.parsed.exercise {
+            warn_about_guessable_exercise(exercise, scene.exercise_variants(), diagnostics);
         }
-        if let Some(play) = &scene.play {
-            lint_story(play, diagnostics);
-            warn_about_long_correct_answer(&play.answers, diagnostics);
+        if let Some(run) = &scene.run {
+            lint_story(&run.play, diagnostics);
+            warn_about_long_correct_answer(&run.answers, diagnostics);
         }
     }
 
@@ -185,7 +185,7 @@ const FONT_SIZE_MIN: i32 = 16;
 
 /// Warns if a picture is too crowded to be legible.
 fn warn_if_picture_text_too_small(scene: &Scene, diagnostics: &mut Diagnostics) {
-    let size = still::value_font_size_px(scene);
+    let size = still::value_font_size_px(&scene.picture);
     if size < FONT_SIZE_MIN {
         let message =
             format!("the values in this picture are only about {size} pixels high at 1280×720");
@@ -193,27 +193,30 @@ fn warn_if_picture_text_too_small(scene: &Scene, diagnostics: &mut Diagnostics) 
             Some(name) => format!("leave `{name}`, which takes the most room, out of `show`"),
             None => "use a smaller cast".to_string(),
         };
-        diagnostics.push(Diagnostic::warning(scene.span.clone(), message).help(help));
+        diagnostics.push(Diagnostic::warning(scene.parsed.span.clone(), message).help(help));
     }
 }
 
 /// Returns the name of the register whose column is the widest, with that of its role.
 fn find_widest_register(scene: &Scene) -> Option<String> {
-    let registers = scene.cast.actors().flat_map(|actor| {
-        (scene.visible_registers(actor)).map(move |(_, register)| (actor, register))
+    let registers = scene.picture.cast.actors().flat_map(|actor| {
+        (scene.picture.visible_registers(actor)).map(move |(_, register)| (actor, register))
     });
     let (actor, widest) = registers
         .max_by_key(|(_, it)| value_width_percent(it).max(regular_text_width(&it.name, 100)))?;
     Some(format!(
         "{}.{}",
-        scene.cast.role_name(actor),
+        scene.picture.cast.role_name(actor),
         widest.register
     ))
 }
 
 /// Warns if one answer is right in more than three quarters of the variants.
-fn warn_about_guessable_exercise(exercise: &Exercise, diagnostics: &mut Diagnostics) {
-    let variants = &exercise.variants;
+fn warn_about_guessable_exercise(
+    exercise: &Exercise,
+    variants: &[Variant],
+    diagnostics: &mut Diagnostics,
+) {
     let n_alike = |one: &Variant| variants.iter().filter(|it| it.has_answer_of(one)).count();
     let (most, all) = (variants.iter().map(n_alike).max(), variants.len());
     if let Some(most) = most.filter(|most| 4 * most > 3 * all) {
@@ -384,9 +387,9 @@ fn contains_whole_word(text: &str, name: &str) -> bool {
 const EXTRA_ANSWER_LENGTH_MAX: usize = 10;
 
 /// Warns if the correct answer is much longer than the others, which gives it away.
-fn warn_about_long_correct_answer(answers: &[Answer], diagnostics: &mut Diagnostics) {
-    let length = |answer: &Answer| answer.say.value.chars().count();
-    let is_right = |answer: &&Answer| answer.is_right == Some(true);
+fn warn_about_long_correct_answer(answers: &[JudgedAnswer], diagnostics: &mut Diagnostics) {
+    let length = |answer: &JudgedAnswer| answer.say.value.chars().count();
+    let is_right = |answer: &&JudgedAnswer| answer.is_right == Some(true);
     let Some(right) = answers.iter().find(is_right) else {
         return;
     };
@@ -407,9 +410,11 @@ const ABSOLUTE_WORDS: [&str; 2] = ["always", "never"];
 
 /// Warns if several answers of a deck say “always” or “never”, and all of them are wrong.
 fn warn_if_always_never_only_wrong(scenes: &[Scene], diagnostics: &mut Diagnostics) {
-    let plays = scenes.iter().filter_map(|scene| scene.play.as_ref());
-    let answers = plays.flat_map(|play| &play.answers);
-    let all: Vec<&Answer> = answers
+    let answers = scenes
+        .iter()
+        .flat_map(|it| &it.run)
+        .flat_map(|it| &it.answers);
+    let all: Vec<&JudgedAnswer> = answers
         .filter(|answer| contains_always_or_never(answer))
         .collect();
 
@@ -424,13 +429,13 @@ fn warn_if_always_never_only_wrong(scenes: &[Scene], diagnostics: &mut Diagnosti
     let help = "readers notice this pattern; reword these answers, or ask a question where one of \
                 them is right";
     let warning = Diagnostic::warning(first.say.span.clone(), message).help(help);
-    let also = |warning: Diagnostic, other: &&Answer| {
+    let also = |warning: Diagnostic, other: &&JudgedAnswer| {
         warning.with_related_span(other.say.span.clone(), "also wrong")
     };
     diagnostics.push(others.iter().fold(warning, also));
 }
 
-fn contains_always_or_never(answer: &Answer) -> bool {
+fn contains_always_or_never(answer: &JudgedAnswer) -> bool {
     let text = answer.say.value.to_lowercase();
     let mut words = text.split(|letter: char| !letter.is_alphanumeric());
     words.any(|word| ABSOLUTE_WORDS.contains(&word))
@@ -445,7 +450,7 @@ fn warn_about_ignored_cover_parts(
     if !first_slide.title.text.is_empty() {
         return;
     }
-    let has = |part: fn(&Play) -> bool| scene.and_then(|it| it.play.as_ref()).is_some_and(part);
+    let has = |part: fn(&Play) -> bool| scene.and_then(Scene::play).is_some_and(part);
     let parts = [
         (
             "the sentences of `story`",

@@ -82,8 +82,8 @@ pub struct SlidePage {
 
 impl SlidePage {
     fn new(slide: &Slide, scene: Option<&Scene>) -> SlidePage {
-        let is_exercise = scene.is_some_and(|scene| scene.exercise.is_some());
-        let n_steps = match scene.and_then(|scene| scene.play.as_ref()) {
+        let is_exercise = scene.is_some_and(|scene| scene.parsed.exercise.is_some());
+        let n_steps = match scene.and_then(Scene::play) {
             _ if is_exercise => 1,
             Some(play) => play.story.beats.len(),
             None => count_text_steps(slide, scene),
@@ -461,16 +461,16 @@ pub fn render_scene_animation(
 ) -> Option<AnimatedSvg> {
     let (content, files) = content::parse_for_export(inputs, language, diagnostics)?;
     let deck = content.deck.as_ref().filter(|_| !has_errors(diagnostics))?;
-    let (scene, play) =
+    let (scene, run) =
         content::find_playable_scene(&content.scenes, name, &inputs.content, diagnostics)?;
 
-    if let Some((message, help)) = reason_scene_cannot_be_animated(name, play) {
-        diagnostics.push(Diagnostic::error(scene.span.clone(), message).help(help));
+    if let Some((message, help)) = reason_scene_cannot_be_animated(name, &run.play) {
+        diagnostics.push(Diagnostic::error(scene.parsed.span.clone(), message).help(help));
         return None;
     }
 
     let templates = Templates::new(&files, &deck.settings.theme, &content.words, diagnostics);
-    let svg = picture::render_animated_svg(deck, scene, play, &content.looks, &templates);
+    let svg = picture::render_animated_svg(deck, scene, run, &content.looks, &templates);
     (!has_errors(diagnostics)).then_some(svg)
 }
 
@@ -512,17 +512,17 @@ fn choose_front_page_scene<'a>(
         return longest().map(|(scene, _)| scene);
     };
 
-    let is_chosen = |scene: &Scene| scene.name == chosen.value;
+    let is_chosen = |scene: &Scene| scene.parsed.name == chosen.value;
     let chosen_scene = animatable_scenes(scenes).find(|(scene, _)| is_chosen(scene));
     // A scene whose run is still to be found by a search has no story yet, so we do not warn about
     // it.
-    let is_searched = |scene: &Scene| scene.play.as_ref().is_some_and(|play| play.find.is_some());
+    let is_searched = |scene: &Scene| scene.play().is_some_and(|play| play.find.is_some());
     let mut scenes_of_name = scenes.iter().filter(|scene| is_chosen(scene));
 
     if chosen_scene.is_none() && !scenes_of_name.any(is_searched) {
         let name = &chosen.value;
         let message = format!("there is no scene `{name}` with a story or demo to show");
-        let names = animatable_scenes(scenes).map(|(scene, _)| scene.name.as_str());
+        let names = animatable_scenes(scenes).map(|(scene, _)| scene.parsed.name.as_str());
         let warning = Diagnostic::warning(chosen.span.clone(), message);
         diagnostics.push(warning.help(suggest::unknown_name_help(name, names)));
     }
@@ -534,7 +534,7 @@ fn choose_front_page_scene<'a>(
 fn animatable_scenes(scenes: &[Scene]) -> impl Iterator<Item = (&Scene, &Play)> + Clone {
     let plays = scenes
         .iter()
-        .filter_map(|scene| Some((scene, scene.play.as_ref()?)));
+        .filter_map(|scene| Some((scene, scene.play()?)));
     plays.filter(|(_, play)| {
         let seconds = animation::loop_duration_ms(play).div_ceil(1000);
         !play.story.beats.is_empty() && seconds <= ANIMATION_SECONDS_MAX
@@ -545,7 +545,7 @@ fn animatable_scenes(scenes: &[Scene]) -> impl Iterator<Item = (&Scene, &Play)> 
 fn scenes_by_slide<'a>(deck: &Deck, scenes: &'a [Scene]) -> Vec<Option<&'a Scene>> {
     let by_name: BTreeMap<&str, &Scene> = scenes
         .iter()
-        .map(|scene| (scene.name.as_str(), scene))
+        .map(|scene| (scene.parsed.name.as_str(), scene))
         .collect();
     let scene = |slide: &Slide| by_name.get(slide.scene.as_deref()?).copied();
     deck.slides.iter().map(scene).collect()

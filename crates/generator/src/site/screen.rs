@@ -50,10 +50,10 @@ pub fn render_screen_page(
 fn check_scene(name: &str, scenes: &[Option<&Scene>], inputs: &Inputs) -> Option<Diagnostic> {
     let mut names = Vec::new();
     for scene in scenes.iter().flatten() {
-        if scene.name == name {
+        if scene.parsed.name == name {
             return None;
-        } else if !names.contains(&scene.name.as_str()) {
-            names.push(scene.name.as_str());
+        } else if !names.contains(&scene.parsed.name.as_str()) {
+            names.push(scene.parsed.name.as_str());
         }
     }
     let source = Source::new(format!("{}/scenes.toml", inputs.content.name), "");

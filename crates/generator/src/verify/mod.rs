@@ -13,7 +13,7 @@ use crate::protocol::ablation;
 use crate::protocol::ast::Runs;
 use crate::protocol::program::ClaimId;
 use crate::run::search_results::SceneSearchResults;
-use crate::scene::Scene;
+use crate::scene::ParsedScene;
 use crate::scene::answer::Answer;
 use crate::scene::play::Protocols;
 use crate::verify::cache::ResultCache;
@@ -68,7 +68,7 @@ pub struct Verification {
 /// from which entries that this deck no longer needs are removed.
 pub fn verify(
     protocols: &Protocols,
-    scenes: &[Scene],
+    scenes: &[ParsedScene],
     cache: &mut ResultCache,
     mode: SearchMode,
     on_event: &mut SearchCallback<'_>,
@@ -124,7 +124,10 @@ pub fn verify(
 }
 
 /// Searches a scene, its variants, and the claims on which its quiz answers depend.
-fn search_scene_and_variants(session: &mut Session<'_, '_>, scene: &Scene) -> SceneSearchResults {
+fn search_scene_and_variants(
+    session: &mut Session<'_, '_>,
+    scene: &ParsedScene,
+) -> SceneSearchResults {
     let Some(play) = &scene.play else {
         return SceneSearchResults::default();
     };
@@ -137,7 +140,7 @@ fn search_scene_and_variants(session: &mut Session<'_, '_>, scene: &Scene) -> Sc
 
     let mut switches = Vec::new();
 
-    for variant in &play.switch_variants {
+    for variant in &scene.switch_variants {
         let suffix = variant
             .variant_label
             .as_ref()
@@ -148,7 +151,7 @@ fn search_scene_and_variants(session: &mut Session<'_, '_>, scene: &Scene) -> Sc
         switches.push(session.verify_scene(&format!("{} {suffix}", scene.name), variant));
     }
 
-    let number_variants = play
+    let number_variants = scene
         .number_variants
         .iter()
         .map(|scene| session.verify_scene(&scene.name, scene.play.as_ref()?))

@@ -20,7 +20,7 @@ pub fn warn_about_crashing_clients(
         };
 
         let mut searches = program.searches.iter();
-        let mut plays = scenes.iter().filter_map(|scene| scene.play.as_ref());
+        let mut plays = scenes.iter().filter_map(Scene::play);
         let can_crash = searches.any(|search| search.crashes || search.partitions)
             || plays.any(|play| {
                 let faults = play.faults;

@@ -52,7 +52,7 @@ fn write_changes(
 ) -> Result<(), EditError> {
     let scenes = deck.content.scenes.iter();
     let mut edits: Vec<_> = scenes
-        .filter(|scene| names.contains(&scene.name))
+        .filter(|scene| names.contains(&scene.parsed.name))
         .flat_map(find_outdated_sentences)
         .map(|sentence| (sentence.edit.0.range, sentence.edit.1))
         .collect();

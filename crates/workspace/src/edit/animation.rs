@@ -161,9 +161,9 @@ fn add_scene_for_protocol(
     name: &str,
 ) -> Result<String, EditError> {
     let mut scenes = deck.content.scenes.iter().rev();
-    let model = scenes.find(|it| it.play.as_ref().is_some_and(|it| it.protocol == name));
+    let model = scenes.find(|it| it.play().is_some_and(|it| it.protocol == name));
     let cast = match model {
-        Some(scene) => scene.cast.roles.clone(),
+        Some(scene) => scene.picture.cast.roles.clone(),
         None => {
             let program = compile_protocol(transaction, name)?;
             let count = default_count(program.roles.len());

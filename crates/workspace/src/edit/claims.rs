@@ -246,11 +246,16 @@ impl Edit for AddClaimRequest {
             .file_at(&play.full_program.source.path);
         let mut label = format!("{file}, {claim}");
 
-        let mut target = scene.name.clone();
+        let mut target = scene.parsed.name.clone();
         // Another run must not replace one that the author has written.
         if (self.show_run || is_game) && has_key(scene, SceneKey::narrates_or_requests_run) {
             let omitted = SceneKey::names_where(SceneKey::narrates_or_requests_run);
-            target = append_scene_copy(transaction, &scene.span.source, &scene.name, &omitted)?;
+            target = append_scene_copy(
+                transaction,
+                &scene.parsed.span.source,
+                &scene.parsed.name,
+                &omitted,
+            )?;
             let title = capitalize_sentences(&self.condition.description);
             insert_scene_slide(transaction, deck, &self.page, target.clone(), title)?;
             label += ", and a new slide after this one";
@@ -277,11 +282,13 @@ impl Edit for AddClaimRequest {
 
 /// Whether a scene has a key with texts that passes a test.
 pub(super) fn has_key(scene: &Scene, test: impl Fn(SceneKey) -> bool) -> bool {
-    find_toml_strings(&scene.span.source).iter().any(|string| {
-        matches!(&string.keys[..], [table, name, key, ..]
-            if table == "scene" && *name == scene.name
+    find_toml_strings(&scene.parsed.span.source)
+        .iter()
+        .any(|string| {
+            matches!(&string.keys[..], [table, name, key, ..]
+            if table == "scene" && *name == scene.parsed.name
                 && SceneKey::from_name(key).is_some_and(&test))
-    })
+        })
 }
 
 /// Appends a claim about `condition` to the file of a protocol. Returns the name of the claim.

@@ -168,7 +168,7 @@ pub fn list_editable_fields(
         if let Some(scene) = deck.find_scene(slide) {
             fields.extend(scene_text_fields(inputs, scene));
             fields.extend(role_and_actor_name_fields(scene));
-            let programs = scene.play.iter().map(|play| &play.full_program);
+            let programs = scene.play().into_iter().map(|play| &play.full_program);
             fields.extend(programs.flat_map(|program| protocol_text_fields(inputs, program)));
         }
     }
@@ -261,11 +261,7 @@ fn text_field_for_cell(deck: &ParsedDeck, slide: &Slide, column: SlideColumn) ->
 
 /// Lists the strings of a scene that the schema marks as texts for readers.
 fn scene_text_fields(inputs: &Inputs, scene: &Scene) -> Vec<TextField> {
-    let markdown = scene
-        .play
-        .iter()
-        .flat_map(|play| play.markdown_texts_with_html());
-    let html_by_offset: BTreeMap<usize, &str> = markdown
+    let html_by_offset: BTreeMap<usize, String> = (scene.list_texts_with_html().into_iter())
         .map(|(source, html)| (source.span.range.start, html))
         .collect();
 
@@ -274,7 +270,7 @@ fn scene_text_fields(inputs: &Inputs, scene: &Scene) -> Vec<TextField> {
         let ["scene", name, key, path @ ..] = keys.as_slice() else {
             return None;
         };
-        let key = SceneKey::from_name(key).filter(|_| *name == scene.name)?;
+        let key = SceneKey::from_name(key).filter(|_| *name == scene.parsed.name)?;
         let index = path.first().and_then(|index| index.parse::<usize>().ok());
         Some(TextField {
             location: TextLocation::from_string_span(inputs, &text.span),
@@ -288,7 +284,7 @@ fn scene_text_fields(inputs: &Inputs, scene: &Scene) -> Vec<TextField> {
             beat: index.filter(|_| key == SceneKey::Story).map(|it| it + 1),
         })
     };
-    let strings = find_toml_strings(&scene.span.source).into_iter();
+    let strings = find_toml_strings(&scene.parsed.span.source).into_iter();
     strings.filter_map(to_field).collect()
 }
 
@@ -310,7 +306,7 @@ fn scene_string_to_html_pieces(key: SceneKey, path: &[&str], text: &str) -> Vec<
 
 /// Lists the display names of the roles and actors in a scene.
 fn role_and_actor_name_fields(scene: &Scene) -> Vec<TextField> {
-    let cast = &scene.cast;
+    let cast = &scene.picture.cast;
     let roles = cast.roles.iter().map(|(role, count)| {
         let location = TextLocation::Role { role: role.clone() };
         let name = cast
@@ -320,7 +316,9 @@ fn role_and_actor_name_fields(scene: &Scene) -> Vec<TextField> {
         let label = format!("name of a {role}");
         TextField {
             rendered: vec![escape_html(&describe::role_display_name(
-                scene, role, *count,
+                &scene.picture,
+                role,
+                *count,
             ))],
             ..TextField::from_plain_text(location, Group::Picture, &label, name)
         }

@@ -58,11 +58,16 @@ impl Edit for LeaveOutRequest {
 
         // Its sentences and answers are about the protocol with this line.
         let is_own_run = |key: SceneKey| key.narrates_or_requests_run() && key != SceneKey::Find;
-        let mut target = scene.name.clone();
+        let mut target = scene.parsed.name.clone();
         let line = shorten(&program.source.text[code[0].range.start..end]);
         if has_key(scene, is_own_run) {
             let omitted = SceneKey::names_where(|key| !key.is_setup());
-            target = append_scene_copy(transaction, &scene.span.source, &scene.name, &omitted)?;
+            target = append_scene_copy(
+                transaction,
+                &scene.parsed.span.source,
+                &scene.parsed.name,
+                &omitted,
+            )?;
             let title = format!("Without `{line}`");
             insert_scene_slide(transaction, deck, &self.page, target.clone(), title)?;
         } else if !play.without.contains(&label) {

@@ -62,8 +62,11 @@ pub fn model_check_scene(inputs: &mut Inputs, name: &str) -> CheckedScene {
     let content = site::load_content(&slice, &mut on_progress, &mut diagnostics);
     inputs.content.files.append(&mut take_images(&mut slice));
 
-    let scene = content.scenes.into_iter().find(|scene| scene.name == name);
-    let play = scene.as_ref().and_then(|it| it.play.as_ref());
+    let scene = content
+        .scenes
+        .into_iter()
+        .find(|scene| scene.parsed.name == name);
+    let play = scene.as_ref().and_then(Scene::play);
     let subject = play.map(|it| format!("{name} ({})", it.protocol));
     let verdict = (content.verdicts.into_iter()).find(|it| Some(&it.subject) == subject.as_ref());
     CheckedScene {

@@ -46,12 +46,12 @@ impl Edit for SetQuestionRequest {
         if !run_from_url_or_opening(play, &self.run).only_follows_story() {
             write_run_as_story(transaction, scene, play, &self.run, None)?;
         }
-        transaction.set_scene_key(&scene.name, SceneKey::Guess, &self.answers_as_toml())?;
+        transaction.set_scene_key(&scene.parsed.name, SceneKey::Guess, &self.answers_as_toml())?;
 
         if let Some(field) = find_cell_field(deck, &self.page, SlideColumn::Question) {
             write_text_field(transaction, &[], &field.location, &self.question)?;
         }
-        Ok(EditOutcome::from_scene_name(&scene.name))
+        Ok(EditOutcome::from_scene_name(&scene.parsed.name))
     }
 }
 

@@ -90,7 +90,8 @@ pub(super) fn release_scene(
     let mut rows = deck.table.iter().flat_map(|table| &table.rows);
     let is_shared = rows.any(|it| it.row != row.row && find_scene_name(deck, it) == Some(name));
     // The other numbers in `slides` may belong to hidden rows.
-    let is_listed = (deck.content.scenes.iter()).any(|it| it.name == name && it.slides.len() > 1);
+    let is_listed =
+        (deck.content.scenes.iter()).any(|it| it.parsed.name == name && it.parsed.slides.len() > 1);
     let is_continued = find_toml_strings(&scenes).iter().any(|it| {
         it.keys.len() == 3 && it.keys[2] == SceneKey::After.name() && it.text.value == name
     });
@@ -158,18 +159,23 @@ fn remove_slide_from_scenes(
     let written = cells.find_map(|column| row.non_empty_cell(column)?.parse().ok());
     let number = deck.find_slide_in_row(row).map(|it| it.state).or(written);
     for scene in &deck.content.scenes {
-        let Some(index) = scene.slides.iter().position(|it| Some(it.value) == number) else {
+        let Some(index) = scene
+            .parsed
+            .slides
+            .iter()
+            .position(|it| Some(it.value) == number)
+        else {
             continue;
         };
         // The number goes together with the comma between it and a neighbour.
-        let range = |index: usize| Some(&scene.slides.get(index)?.span.range);
-        let own = &scene.slides[index].span.range;
+        let range = |index: usize| Some(&scene.parsed.slides.get(index)?.span.range);
+        let own = &scene.parsed.slides[index].span.range;
         let removed = match (range(index + 1), index.checked_sub(1).and_then(range)) {
             (Some(next), _) => own.start..next.start,
             (None, Some(previous)) => previous.end..own.end,
             (None, None) => {
                 return transaction.set_scene_key(
-                    &scene.name,
+                    &scene.parsed.name,
                     SceneKey::Slides,
                     &KeyValue::Nothing,
                 );
@@ -194,7 +200,11 @@ pub(super) fn keep_role_looks(
 ) -> Result<(), EditError> {
     let after = transaction.with_patched_deck(|inputs| ParsedDeck::parse(inputs, None));
     let roles = |deck: &ParsedDeck| -> BTreeSet<String> {
-        let casts = deck.content.scenes.iter().flat_map(|it| &it.cast.roles);
+        let casts = deck
+            .content
+            .scenes
+            .iter()
+            .flat_map(|it| &it.picture.cast.roles);
         casts.map(|(role, _)| role.clone()).collect()
     };
     for role in roles(before).difference(&roles(&after)) {

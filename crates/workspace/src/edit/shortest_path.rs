@@ -85,19 +85,24 @@ fn search_for(
 
     // Only the setup of the scene stays, so that `find` alone decides its run.
     for key in SceneKey::ALL.iter().filter(|key| !key.is_setup()) {
-        transaction.set_scene_key(&scene.name, *key, &KeyValue::Nothing)?;
+        transaction.set_scene_key(&scene.parsed.name, *key, &KeyValue::Nothing)?;
     }
-    transaction.set_scene_key(&scene.name, SceneKey::Find, &KeyValue::Text(goal.clone()))?;
+    transaction.set_scene_key(
+        &scene.parsed.name,
+        SceneKey::Find,
+        &KeyValue::Text(goal.clone()),
+    )?;
 
-    let found = transaction.with_patched_deck(|inputs| model_check_scene(inputs, &scene.name));
-    let Some(play) = found.scene.and_then(|scene| scene.play) else {
+    let found =
+        transaction.with_patched_deck(|inputs| model_check_scene(inputs, &scene.parsed.name));
+    let Some(play) = found.scene.as_ref().and_then(|scene| scene.play()) else {
         return Ok(Vec::new());
     };
     let verdict = (play.story.verdict.as_ref()).filter(|it| it.is_goal == is_goal);
     Ok(verdict.map_or(Vec::new(), |verdict| {
         let events = &play.story.events()[..=verdict.event_index];
         let registers = list_registers_in_claim(&play.full_program, &goal);
-        describe_steps(&play, events, condition, &registers)
+        describe_steps(play, events, condition, &registers)
     }))
 }
 

@@ -147,7 +147,7 @@ impl Edit for SetStoryRequest {
         }
 
         replace_story_sentences(transaction, scene, &beats_to_sentences(&self.story))?;
-        Ok(EditOutcome::from_scene_name(&scene.name))
+        Ok(EditOutcome::from_scene_name(&scene.parsed.name))
     }
 }
 
@@ -164,7 +164,7 @@ impl Edit for RecordStoryRequest {
         let (scene, play) = deck.find_playing_scene(&self.page)?;
         let sentences = self.sentences.as_deref();
         write_run_as_story(transaction, scene, play, &self.run, sentences)?;
-        Ok(EditOutcome::from_scene_name(&scene.name))
+        Ok(EditOutcome::from_scene_name(&scene.parsed.name))
     }
 }
 
@@ -197,19 +197,19 @@ impl Edit for SetStartRequest {
         let new_actions = recording.story.into_iter().flat_map(|it| it.wording.does);
 
         // The run began at the old opening, so the old actions come first.
-        let path = ["scene", &scene.name, SceneKey::Start.name()];
+        let path = ["scene", &scene.parsed.name, SceneKey::Start.name()];
         // Each action has the three keys of `path`, and then its position in the list.
-        let old_actions = find_toml_strings(&scene.span.source)
+        let old_actions = find_toml_strings(&scene.parsed.span.source)
             .into_iter()
             .filter(|it| it.keys.len() == 4 && it.keys[..3] == path)
             .map(|it| it.text.value);
         let start = KeyValue::List(old_actions.chain(new_actions).collect());
-        transaction.set_scene_key(&scene.name, SceneKey::Start, &start)?;
+        transaction.set_scene_key(&scene.parsed.name, SceneKey::Start, &start)?;
 
         Ok(EditOutcome {
-            scene_to_search: Some(scene.name.clone()),
+            scene_to_search: Some(scene.parsed.name.clone()),
             expected_opening: Some(world),
-            ..EditOutcome::from_scene_name(&scene.name)
+            ..EditOutcome::from_scene_name(&scene.parsed.name)
         })
     }
 }
@@ -264,8 +264,8 @@ fn remove_beats_ended_by(
 
     // A scene without a story has nothing to ask about either.
     if rest.is_empty() {
-        transaction.set_scene_key(&scene.name, SceneKey::Story, &KeyValue::Nothing)?;
-        transaction.set_scene_key(&scene.name, SceneKey::Guess, &KeyValue::Nothing)?;
+        transaction.set_scene_key(&scene.parsed.name, SceneKey::Story, &KeyValue::Nothing)?;
+        transaction.set_scene_key(&scene.parsed.name, SceneKey::Guess, &KeyValue::Nothing)?;
     }
     Ok(())
 }

@@ -65,9 +65,9 @@ pub fn find_violation(
     let mut transaction = Transaction::new(inputs);
     cut_own_searches_short(&mut transaction, &play.full_program)?;
     for key in SceneKey::ALL.iter().filter(|key| !key.is_setup()) {
-        transaction.set_scene_key(&scene.name, *key, &KeyValue::Nothing)?;
+        transaction.set_scene_key(&scene.parsed.name, *key, &KeyValue::Nothing)?;
     }
-    let outcome = search(&mut transaction, &scene.name, play, None)?;
+    let outcome = search(&mut transaction, &scene.parsed.name, play, None)?;
 
     // A line may be there only for the faults that the protocol is meant to survive.
     let faults = with_faults_of_own_searches(play);
@@ -76,8 +76,8 @@ pub fn find_violation(
         return Ok(outcome);
     };
     let names = KeyValue::List(faults.iter().map(ToString::to_string).collect());
-    transaction.set_scene_key(&scene.name, SceneKey::Faults, &names)?;
-    search(&mut transaction, &scene.name, play, Some(faults))
+    transaction.set_scene_key(&scene.parsed.name, SceneKey::Faults, &names)?;
+    search(&mut transaction, &scene.parsed.name, play, Some(faults))
 }
 
 fn search(
@@ -98,7 +98,7 @@ fn search(
     for (_, claim) in claims {
         transaction.set_scene_key(scene, SceneKey::Find, &KeyValue::Text(claim.name.clone()))?;
         let found = transaction.with_patched_deck(|inputs| model_check_scene(inputs, scene));
-        let verdict = found.scene.and_then(|it| it.play?.story.verdict);
+        let verdict = found.scene.and_then(|it| it.run?.play.story.verdict);
         let text = verdict.filter(|it| !it.is_goal).map(|it| it.text);
         let name = claim.name.replace('_', " ");
         if let Some(text) = text.or(broken.map(|_| format!("“{name}” does not hold."))) {

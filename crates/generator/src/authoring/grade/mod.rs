@@ -130,7 +130,7 @@ fn find_task<'a>(
     scenes_path: &str,
     diagnostics: &mut Diagnostics,
 ) -> Option<Task<'a>> {
-    let plays = scenes.iter().filter_map(|it| it.play.as_ref());
+    let plays = scenes.iter().filter_map(Scene::play);
     let tasks = plays.filter_map(|play| Some((play, play.homework.as_ref()?)));
     let Some((play, homework)) = tasks.clone().find(|(_, it)| it.task == name) else {
         let message = format!("there is no scene `{name}` with `homework = true`");

@@ -12,7 +12,7 @@ use crate::draw::diagram::Canvas;
 use crate::draw::geometry::{Rect, Size, point};
 use crate::draw::sequence_diagram::{fill_of_label, with_value_colour};
 use crate::draw::viewport::Viewport;
-use crate::scene::Scene;
+use crate::scene::Picture;
 use crate::scene::cast::Actor;
 use crate::scene::diagram::bars::{Bar, Bars};
 use crate::scene::picture::palette::Fill;
@@ -35,8 +35,8 @@ const TICKS_MAX: i64 = 10;
 
 /// Arranges the lanes with the cheapest font and height at which the whole story fits, or else with
 /// the smallest legible font.
-pub fn arrange(scene: &Scene, bars: &Bars, mut viewport: Viewport) -> Arrangement {
-    let story = bars.at(Some(u32::MAX), &scene.palette);
+pub fn arrange(picture: &Picture, bars: &Bars, mut viewport: Viewport) -> Arrangement {
+    let story = bars.at(Some(u32::MAX), &picture.palette);
     loop {
         let fonts = viewport.fonts.iter();
         let mut candidates = Vec::new();
@@ -50,7 +50,7 @@ pub fn arrange(scene: &Scene, bars: &Bars, mut viewport: Viewport) -> Arrangemen
         let mut smallest: Option<Arrangement> = None;
         for (_, font, percent) in candidates {
             let height = viewport.height * percent / 100;
-            let Some(lanes) = arrange_lanes(scene, bars, font, Viewport { height, ..viewport })
+            let Some(lanes) = arrange_lanes(picture, bars, font, Viewport { height, ..viewport })
             else {
                 continue;
             };
@@ -72,7 +72,7 @@ pub fn arrange(scene: &Scene, bars: &Bars, mut viewport: Viewport) -> Arrangemen
 
 /// Places the actors and the area of the bars. Returns `None` if the lanes do not fit.
 fn arrange_lanes(
-    scene: &Scene,
+    picture: &Picture,
     bars: &Bars,
     font: FontMetrics,
     viewport: Viewport,
@@ -88,7 +88,7 @@ fn arrange_lanes(
     // The ring around an actor is a quarter larger than its shape.
     let extent = radius * 5 / 4;
 
-    let messages = (scene.widest_messages.values()).filter(|_| bars.shows_messages);
+    let messages = (picture.widest_messages.values()).filter(|_| bars.shows_messages);
     let pills = messages.map(|it| connection::measure_message_pill(it, font, message_lines).width);
     let gutter = pills.max().map_or(0, |width| width + 2 * CLEARANCE);
     let left = MARGIN / 2 - viewport.width / 2;
@@ -109,7 +109,7 @@ fn arrange_lanes(
         ..card::badge_only_card(radius)
     };
     let centres = (0..).map(|row| point(x, top + row * pitch + pitch / 2));
-    let actor_rects: BTreeMap<Actor, Rect> = (scene.cast.actors().zip(centres))
+    let actor_rects: BTreeMap<Actor, Rect> = (picture.cast.actors().zip(centres))
         .map(|(actor, centre)| (actor, Rect::from_centre(centre, card.size())))
         .collect();
     let track = |actor: &Rect| {
@@ -119,7 +119,7 @@ fn arrange_lanes(
         Rect::from_corners(first, last)
     };
     let panels = actor_rects.values().map(track).collect();
-    let routes = scene.connections.iter().filter(|_| gutter > 0);
+    let routes = picture.connections.iter().filter(|_| gutter > 0);
     let connections = routes.map(|&(from, to)| {
         let [a, b] = [from, to].map(|actor| point(x - extent, actor_rects[&actor].y));
         let aside = left + gutter / 2;
@@ -132,7 +132,7 @@ fn arrange_lanes(
     });
     Some(Arrangement {
         font,
-        cards: vec![card; scene.cast.roles.len()],
+        cards: vec![card; picture.cast.roles.len()],
         own_cards: BTreeMap::new(),
         connections: connections.collect(),
         actor_rects,
@@ -278,12 +278,14 @@ impl Axis {
 /// Draws the lanes, and the bars as they are at the time of the canvas.
 pub fn draw(settings: &Bars, canvas: Canvas<'_>) -> Group {
     let Canvas {
-        scene, arrangement, ..
+        picture,
+        arrangement,
+        ..
     } = canvas;
     let metrics = Metrics::new(arrangement);
-    let story = settings.at(Some(u32::MAX), &scene.palette);
+    let story = settings.at(Some(u32::MAX), &picture.palette);
     let story_length = Axis::new(metrics, settings, &story, 0).front;
-    let bars = settings.at(canvas.now_ms, &scene.palette);
+    let bars = settings.at(canvas.now_ms, &picture.palette);
 
     let actors = settings.lanes.iter();
     let mut lanes: Vec<i64> = (actors.map(|it| arrangement.actor_rects[&it.0].y.into())).collect();
@@ -324,7 +326,7 @@ pub fn draw(settings: &Bars, canvas: Canvas<'_>) -> Group {
         .set("aria-label", painter.describe())
         .set("data-grid", join(&grid))
         .set("data-across", join(&lanes))
-        .set("data-word", scene.words.text("time"))
+        .set("data-word", picture.words.text("time"))
         .add(painter.draw_lanes())
         .add(painter.draw_bars())
 }
@@ -354,7 +356,7 @@ impl Painter<'_> {
         if self.settings.subdivisions().is_some() {
             return group;
         }
-        let word = format!("{} →", self.canvas.scene.words.text("time"));
+        let word = format!("{} →", self.canvas.picture.words.text("time"));
         let word = text(&word, end, bottom).set("class", "axis");
         group.add(word.set("text-anchor", "end"))
     }
@@ -418,7 +420,7 @@ impl Painter<'_> {
     }
 
     fn draw_bar(&self, bar: &Bar) -> Group {
-        let Canvas { scene, looks, .. } = self.canvas;
+        let Canvas { picture, looks, .. } = self.canvas;
         let metrics = self.axis.metrics;
         let (left, right) = (self.axis.x(bar.from), self.axis.right_end(bar));
         let (y, half) = (self.lanes[bar.lane], metrics.half_height(bar));
@@ -435,7 +437,7 @@ impl Painter<'_> {
         let class = match self.settings.lanes.get(bar.lane).filter(|_| !bar.is_band) {
             Some((actor, _)) => {
                 let is_cut = bar.to.is_some() && bar.result.is_none();
-                let role = looks.look_of_actor(&scene.cast, *actor).class;
+                let role = looks.look_of_actor(&picture.cast, *actor).class;
                 format!("{role} bar{}", if is_cut { " cut" } else { "" })
             }
             None => "band".to_string(),
@@ -443,7 +445,7 @@ impl Painter<'_> {
         let outline = self.line("outline", "muted", data);
         let group = Group::new().set("class", class).set("data-lane", bar.lane);
         let mut group = with_value_colour(group, outline, self.fill_of(bar), looks);
-        if let Some(mark) = scene.palette.mark_of_text(&bar.label) {
+        if let Some(mark) = picture.palette.mark_of_text(&bar.label) {
             group = group.set("data-mark", mark.name());
         }
 
@@ -466,7 +468,7 @@ impl Painter<'_> {
             bands.find(|it| Some(it.lane) == effect.lane && it.from == effect.at)
         });
         let texts = (bar.result.iter().chain([&bar.label])).chain(written.map(|it| &it.label));
-        let mut fills = texts.filter_map(|text| fill_of_label(&self.canvas.scene.palette, text));
+        let mut fills = texts.filter_map(|text| fill_of_label(&self.canvas.picture.palette, text));
         fills.next()
     }
 
@@ -477,7 +479,7 @@ impl Painter<'_> {
             None => self.axis.offsets.range(..time).count().to_string(),
         };
         let name = |lane: Option<usize>| Some(self.settings.lanes.get(lane?)?.1.as_str());
-        let word = self.canvas.scene.words.text("time");
+        let word = self.canvas.picture.words.text("time");
         let sentences = self.bars.iter().map(|bar| {
             let who = name(Some(bar.lane)).map_or(String::new(), |it| format!("{it}: "));
             let what = self.axis.metrics.lines(bar).join(" ");

@@ -13,7 +13,7 @@ use crate::draw::shape_parts::with_fill;
 use crate::draw::viewport::Viewport;
 use crate::measure;
 use crate::protocol::format::with_minus_sign;
-use crate::scene::Scene;
+use crate::scene::Picture;
 use crate::scene::diagram::chart::{Chart, Sample};
 use svg::node::element::{Group, Path, Rectangle, Text};
 
@@ -31,7 +31,7 @@ const STEP_LABELS: usize = 6;
 const DESCRIBED_MAX: usize = 12;
 
 /// Places the actors, and the chart after them.
-pub fn arrange(scene: &Scene, chart: &Chart, viewport: Viewport) -> Arrangement {
+pub fn arrange(picture: &Picture, chart: &Chart, viewport: Viewport) -> Arrangement {
     let measure = |font: FontMetrics| {
         let em = |percent| font.percent_of_value_size(percent);
         let words = chart.title.split_whitespace();
@@ -60,7 +60,7 @@ pub fn arrange(scene: &Scene, chart: &Chart, viewport: Viewport) -> Arrangement 
         measure: &measure,
         role: None,
     };
-    let mut arrangement = lanes::arrange(scene, viewport, Some(request));
+    let mut arrangement = lanes::arrange(picture, viewport, Some(request));
     let padding = arrangement.font.percent_of_value_size(2 * PADDING);
     if let Some((area, shapes)) =
         (arrangement.diagram_area.as_mut()).zip(arrangement.shapes.as_mut())
@@ -174,7 +174,7 @@ pub fn draw(chart: &Chart, canvas: Canvas<'_>) -> Group {
         .set("y", area.top())
         .set("width", area.width)
         .set("height", area.height);
-    let palette = &canvas.scene.palette;
+    let palette = &canvas.picture.palette;
     let fill = (palette.fill_of_text(&chart.title)).or_else(|| palette.fill_of_text(&chart.words));
     let colour = fill.map_or("quiet".to_string(), |it| format!("value-{}", it.name()));
     let plot = draw_plot(chart, canvas, size, &colour).set("transform", corner.to_svg_translate());
@@ -246,7 +246,7 @@ fn draw_plot(chart: &Chart, canvas: Canvas<'_>, size: Size, fill: &str) -> Group
 
     // Later, the curve shows what the axis is, and needs its room.
     if canvas.now_ms.is_none() {
-        let label = Text::new(canvas.scene.words.text("time")).set("class", "chart-time");
+        let label = Text::new(canvas.picture.words.text("time")).set("class", "chart-time");
         let label = label.set("text-anchor", "end").set("x", size.width);
         group = group.add(label.set("y", curve.zero - letter / 2));
     }
@@ -261,9 +261,13 @@ fn draw_plot(chart: &Chart, canvas: Canvas<'_>, size: Size, fill: &str) -> Group
         group = group.add(target);
     }
 
-    // A scene that plays needs all labels, even while they are empty.
+    // A picture that plays needs all labels, even while they are empty.
     let mut labels = Group::new().set("class", "chart-steps");
-    let n_spare = canvas.scene.play.as_ref().map_or(0, |_| STEP_LABELS);
+    let n_spare = if canvas.picture.plays() {
+        STEP_LABELS
+    } else {
+        0
+    };
     for index in 0..curve.labels.len().max(n_spare) {
         let (at, text) = (curve.labels.get(index).cloned()).unwrap_or((point(0, 0), String::new()));
         let text = Text::new(text).set("dy", "-.35em");

@@ -16,7 +16,7 @@ use crate::measure;
 use crate::scene::cast::Actor;
 use crate::scene::diagram::grid::{CELLS_MIN, Entry, EntryColour, Grid, Row, fill_of_number};
 use crate::scene::picture::palette::Fill;
-use crate::scene::{DisplayRegister, Scene, ValueForm};
+use crate::scene::{DisplayRegister, Picture, ValueForm};
 use svg::node::element::{Group, Path, Rectangle, Text};
 
 // Lengths are in percent of the font size.
@@ -48,26 +48,28 @@ const TWO_LINES_MAX: usize = 4;
 const CELLS_MAX: [usize; 2] = [6, 12];
 
 /// Places the actors, and leaves the area that the grid fills.
-pub fn arrange(scene: &Scene, grid: &Grid, viewport: Viewport) -> Arrangement {
+pub fn arrange(picture: &Picture, grid: &Grid, viewport: Viewport) -> Arrangement {
     // Even a phone may have room for rows, and then no actor is drawn twice.
-    let in_rows = (viewport.is_tall && scene.cast.roles.len() == 1 && !needs_circle(scene, grid))
-        .then(|| {
-            let is_tall = false;
-            arrange_as(
-                scene,
-                grid,
-                Viewport {
-                    is_tall,
-                    ..viewport
-                },
-            )
-        });
+    let in_rows = (viewport.is_tall
+        && picture.cast.roles.len() == 1
+        && !needs_circle(picture, grid))
+    .then(|| {
+        let is_tall = false;
+        arrange_as(
+            picture,
+            grid,
+            Viewport {
+                is_tall,
+                ..viewport
+            },
+        )
+    });
     let in_rows = in_rows.filter(|it| it.size == viewport.size());
-    in_rows.unwrap_or_else(|| arrange_as(scene, grid, viewport))
+    in_rows.unwrap_or_else(|| arrange_as(picture, grid, viewport))
 }
 
-fn arrange_as(scene: &Scene, grid: &Grid, viewport: Viewport) -> Arrangement {
-    let contents = Contents::measure(scene, grid, viewport.size(), viewport.is_tall);
+fn arrange_as(picture: &Picture, grid: &Grid, viewport: Viewport) -> Arrangement {
+    let contents = Contents::measure(picture, grid, viewport.size(), viewport.is_tall);
     let needed = match grid.cells {
         Some(cells) if viewport.width == WIDE.width => cells,
         Some(cells) => cells.min(CELLS_MAX[0]),
@@ -76,18 +78,18 @@ fn arrange_as(scene: &Scene, grid: &Grid, viewport: Viewport) -> Arrangement {
     let measure = |font| contents.sizes(font, needed);
     let request = DiagramRequest {
         measure: &measure,
-        role: Some(grid.role).filter(|_| !needs_circle(scene, grid)),
+        role: Some(grid.role).filter(|_| !needs_circle(picture, grid)),
     };
-    let mut arrangement = lanes::arrange(scene, viewport, Some(request));
-    arrangement.diagram_area = Layout::new(scene, &contents, &arrangement).map(|it| it.bounds);
+    let mut arrangement = lanes::arrange(picture, viewport, Some(request));
+    arrangement.diagram_area = Layout::new(picture, &contents, &arrangement).map(|it| it.bounds);
     arrangement
 }
 
 /// Draws the grid at one time of its story.
 pub fn draw(grid: &Grid, canvas: Canvas<'_>) -> Group {
     let Arrangement { size, is_tall, .. } = *canvas.arrangement;
-    let contents = Contents::measure(canvas.scene, grid, size, is_tall);
-    let Some(layout) = Layout::new(canvas.scene, &contents, canvas.arrangement) else {
+    let contents = Contents::measure(canvas.picture, grid, size, is_tall);
+    let Some(layout) = Layout::new(canvas.picture, &contents, canvas.arrangement) else {
         return Group::new();
     };
     let rows = grid.rows_at(canvas.now_ms);
@@ -109,7 +111,8 @@ pub fn draw(grid: &Grid, canvas: Canvas<'_>) -> Group {
         .set("fill", painter.theme_colour("ink"))
         .add(obstacle)
         .add(painter.draw_head());
-    for (index, (actor, row)) in (canvas.scene.cast.actors_of_role(grid.role).zip(rows)).enumerate()
+    for (index, (actor, row)) in
+        (canvas.picture.cast.actors_of_role(grid.role).zip(rows)).enumerate()
     {
         group = group.add(painter.draw_row(index, actor, row));
     }
@@ -118,14 +121,14 @@ pub fn draw(grid: &Grid, canvas: Canvas<'_>) -> Group {
 
 /// Returns the area of the column with the register at `index`, or else of an entry of the list.
 pub fn find(
-    scene: &Scene,
+    picture: &Picture,
     grid: &Grid,
     arrangement: &Arrangement,
     actor: Actor,
     (index, entry): (usize, Option<usize>),
 ) -> Option<Rect> {
-    let contents = Contents::measure(scene, grid, arrangement.size, arrangement.is_tall);
-    let layout = Layout::new(scene, &contents, arrangement)?;
+    let contents = Contents::measure(picture, grid, arrangement.size, arrangement.is_tall);
+    let layout = Layout::new(picture, &contents, arrangement)?;
     let row = usize::from(actor.number) - 1;
     let y = *layout.row_ys.get(row)?;
     if let Some(column) = grid.columns.iter().position(|it| it.displayed == index) {
@@ -138,7 +141,7 @@ pub fn find(
             height,
         });
     }
-    let rows = grid.rows_at(scene.diagram.as_ref()?.now_ms);
+    let rows = grid.rows_at(picture.diagram.as_ref()?.now_ms);
     let entry = entry.unwrap_or(rows.get(row)?.entries.len());
     let position = entry.saturating_sub(first_index(rows, layout.n_cells));
     let x = layout.cell_x(position.min(layout.n_cells - 1));
@@ -146,9 +149,9 @@ pub fn find(
 }
 
 /// Returns whether peers need a circle for their messages. Their lists are then a table beside it.
-fn needs_circle(scene: &Scene, grid: &Grid) -> bool {
-    let is_alone = scene.cast.roles.len() == 1 && grid.names.len() >= 4;
-    is_alone && scene.options.traffic.is_endless && !scene.options.is_exercise
+fn needs_circle(picture: &Picture, grid: &Grid) -> bool {
+    let is_alone = picture.cast.roles.len() == 1 && grid.names.len() >= 4;
+    is_alone && picture.traffic.is_endless && !picture.options.is_exercise
 }
 
 /// Returns the index of the first cell, counted from 1. If it is higher, that cell says how many
@@ -187,11 +190,11 @@ struct Contents<'a> {
 }
 
 impl<'a> Contents<'a> {
-    fn measure(scene: &Scene, grid: &'a Grid, picture: Size, is_tall: bool) -> Contents<'a> {
-        let is_table = is_tall || needs_circle(scene, grid);
+    fn measure(picture: &Picture, grid: &'a Grid, room: Size, is_tall: bool) -> Contents<'a> {
+        let is_table = is_tall || needs_circle(picture, grid);
         let register = |index: usize| {
-            let first = scene.cast.actors_of_role(grid.role).next()?;
-            scene.registers.get(&first)?.get(index)
+            let first = picture.cast.actors_of_role(grid.role).next()?;
+            picture.registers.get(&first)?.get(index)
         };
         let (mut text_width, mut longest) = (0, 0);
         for list in grid.lists.iter().filter_map(|it| register(it.displayed)) {
@@ -218,25 +221,24 @@ impl<'a> Contents<'a> {
         let note = match &grid.legend[..] {
             _ if is_table || !grid.pointers.is_empty() => None,
             // It stands in the line of the tags.
-            _ if state_tag::reserved_width_percent(scene, grid.role) == 0 => None,
-            [solid] => Some(scene.words.format_text("not_yet", &[("state", solid)])),
+            _ if state_tag::reserved_width_percent(picture, grid.role) == 0 => None,
+            [solid] => Some(picture.words.format_text("not_yet", &[("state", solid)])),
             texts => texts.get(1).cloned(),
         };
         let n_cells = grid.cells.unwrap_or(longest.clamp(CELLS_MIN, CELLS_MAX[1]));
-        let has_room = picture.width >= WIDE.width
-            && !is_table
-            && grid.names.len().max(n_cells) <= TWO_LINES_MAX;
+        let has_room =
+            room.width >= WIDE.width && !is_table && grid.names.len().max(n_cells) <= TWO_LINES_MAX;
         let details = grid.entries_in_story().filter_map(|it| it.lines.as_ref());
         let details = details.map(|[_, detail]| measure::regular_text_width(detail, 100));
         Contents {
             grid,
             is_table,
             is_first_heading: !is_table
-                && scene.cast.roles.len() == 1
-                && scene
+                && picture.cast.roles.len() == 1
+                && picture
                     .cast
                     .actors()
-                    .all(|it| scene.visible_registers(it).next().is_none()),
+                    .all(|it| picture.visible_registers(it).next().is_none()),
             detail_width: details.max().filter(|_| has_room),
             note,
             name_width: names.max().unwrap_or(0) + 2 * GAP,
@@ -387,7 +389,11 @@ struct Layout {
 
 impl Layout {
     /// Fits a grid into the area of an arrangement. It is the same if that area is its `bounds`.
-    fn new(scene: &Scene, contents: &Contents<'_>, arrangement: &Arrangement) -> Option<Layout> {
+    fn new(
+        picture: &Picture,
+        contents: &Contents<'_>,
+        arrangement: &Arrangement,
+    ) -> Option<Layout> {
         let (area, font) = (arrangement.diagram_area?, arrangement.font);
         let em = |percent| font.percent_of_value_size(percent);
         let (head, footer) = (font.heading_height(), contents.legend_height(font));
@@ -400,7 +406,7 @@ impl Layout {
             let ys = (0..n_rows).map(|row| first + row * pitch);
             (ys.collect(), pitch, first - (pitch + head) / 2)
         } else {
-            let actors = scene.cast.actors_of_role(contents.grid.role);
+            let actors = picture.cast.actors_of_role(contents.grid.role);
             let ys: Vec<i32> = actors.map(|it| arrangement.shape_centre(it).y).collect();
             // A note needs room below the cells.
             let tenths = if contents.note.is_some() { 14 } else { 17 };
@@ -550,7 +556,12 @@ impl Painter<'_> {
             .set("font-size", font.label_font_size())
             .add(title.set("class", "grid-title"))
             .add(legend);
-        let first = self.canvas.scene.cast.actors_of_role(self.grid.role).next();
+        let first = self
+            .canvas
+            .picture
+            .cast
+            .actors_of_role(self.grid.role)
+            .next();
         for (register, (x, _)) in
             (first.iter().flat_map(|it| self.columns(*it))).zip(&layout.columns)
         {
@@ -573,13 +584,13 @@ impl Painter<'_> {
     }
 
     fn columns(&self, actor: Actor) -> impl Iterator<Item = &DisplayRegister> {
-        let registers = self.canvas.scene.registers.get(&actor);
+        let registers = self.canvas.picture.registers.get(&actor);
         (self.grid.columns.iter()).filter_map(move |it| registers?.get(it.displayed))
     }
 
     fn draw_row(&self, index: usize, actor: Actor, row: &Row) -> Group {
-        let Canvas { scene, looks, .. } = self.canvas;
-        let class = looks.look_of_actor(&scene.cast, actor).class;
+        let Canvas { picture, looks, .. } = self.canvas;
+        let class = looks.look_of_actor(&picture.cast, actor).class;
         let name = &self.grid.names[index];
         let mut group = Group::new()
             .set("class", format!("{class} grid-row"))
@@ -590,7 +601,7 @@ impl Painter<'_> {
             .set("font-weight", 700)
             .set("role", "img")
             .set("aria-label", self.describe(name, row));
-        if scene.dead.contains(&actor) {
+        if picture.dead.contains(&actor) {
             group = group
                 .set("class", format!("{class} grid-row dead"))
                 .set("fill-opacity", 0.4);
@@ -604,7 +615,7 @@ impl Painter<'_> {
             let is_coloured = self.grid.coloured_column == Some(index);
             let fill = match register.raw.parse() {
                 Ok(number) if is_coloured => fill_of_number(number),
-                _ => scene.palette.fill_of_text(&register.value),
+                _ => picture.palette.fill_of_text(&register.value),
             };
             let size = Size {
                 width: *width,
@@ -627,7 +638,7 @@ impl Painter<'_> {
     fn draw_note(&self, row: &Row) -> Option<Text> {
         let is_shown = matches!(row.entries.last(), Some(Some(it)) if !it.is_solid);
         let note = self.contents.note.as_ref();
-        let note = note.filter(|_| is_shown || self.canvas.scene.play.is_some())?;
+        let note = note.filter(|_| is_shown || self.canvas.picture.plays())?;
         let (layout, font) = (&self.layout, self.canvas.arrangement.font);
         let n_filled = (row.entries.len() + 1).saturating_sub(self.first_index);
         let x = layout.cell_x(n_filled) - layout.cell.width / 2 + NOTE_GAP;
@@ -691,7 +702,7 @@ impl Painter<'_> {
             .set("class", format!("entry {kind}"))
             .add(self.draw_box(point(x, 0), size, kind, fill));
         // Only the player needs the parts that are empty at the moment.
-        let plays = self.canvas.scene.play.is_some();
+        let plays = self.canvas.picture.plays();
         if self.contents.detail_width.is_some() {
             let lines = entry
                 .filter(|_| kind != "earlier")
@@ -721,7 +732,7 @@ impl Painter<'_> {
     fn fill_of(&self, entry: &Entry) -> Option<Fill> {
         match &entry.colour {
             EntryColour::Number(number) => fill_of_number(*number),
-            EntryColour::Text(text) => self.canvas.scene.palette.fill_of_text(text),
+            EntryColour::Text(text) => self.canvas.picture.palette.fill_of_text(text),
         }
     }
 

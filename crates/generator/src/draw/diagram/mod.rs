@@ -1,4 +1,4 @@
-//! Turns the diagram of a scene into an arrangement, and into SVG.
+//! Turns the diagram of a picture into an arrangement, and into SVG.
 
 mod bars;
 mod chart;
@@ -9,7 +9,7 @@ use crate::draw::arrangement::Arrangement;
 use crate::draw::geometry::Rect;
 use crate::draw::look::RoleLooks;
 use crate::draw::viewport::Viewport;
-use crate::scene::Scene;
+use crate::scene::Picture;
 use crate::scene::cast::Actor;
 use crate::scene::diagram::{Diagram, DiagramKind, with_kinds};
 use svg::node::element::Group;
@@ -17,8 +17,8 @@ use svg::node::element::Group;
 /// Everything that a diagram is drawn from, besides its own data.
 #[derive(Clone, Copy)]
 struct Canvas<'a> {
-    /// The scene at the time that is drawn. A snapshot has no play.
-    scene: &'a Scene,
+    /// The actors at the time that is drawn.
+    picture: &'a Picture,
     looks: &'a RoleLooks,
     arrangement: &'a Arrangement,
     /// The time in the story, in milliseconds. `None` before anything has happened.
@@ -27,10 +27,14 @@ struct Canvas<'a> {
 
 macro_rules! dispatch {
     ($($kind:ident $name:ident $title:literal),+) => {
-        /// Places the actors of a scene together with its diagram.
-        pub(super) fn arrange(scene: &Scene, diagram: &Diagram, viewport: Viewport) -> Arrangement {
+        /// Places the actors of a picture together with its diagram.
+        pub(super) fn arrange(
+            picture: &Picture,
+            diagram: &Diagram,
+            viewport: Viewport,
+        ) -> Arrangement {
             match &*diagram.kind {
-                $(DiagramKind::$kind(it) => $name::arrange(scene, it, viewport)),+
+                $(DiagramKind::$kind(it) => $name::arrange(picture, it, viewport)),+
             }
         }
 
@@ -43,21 +47,30 @@ macro_rules! dispatch {
 }
 with_kinds!(dispatch);
 
-/// Draws the diagram of a scene, if it has one.
-pub(super) fn draw(scene: &Scene, looks: &RoleLooks, arrangement: &Arrangement) -> Option<Group> {
-    draw_at(scene, looks, arrangement, scene.diagram.as_ref()?.now_ms)
+/// Draws the diagram of a picture, if it has one.
+pub(super) fn draw(
+    picture: &Picture,
+    looks: &RoleLooks,
+    arrangement: &Arrangement,
+) -> Option<Group> {
+    draw_at(
+        picture,
+        looks,
+        arrangement,
+        picture.diagram.as_ref()?.now_ms,
+    )
 }
 
 /// Returns the area in a grid that shows an actor's register with this index, or an entry of that.
 pub(super) fn find_in_grid(
-    scene: &Scene,
+    picture: &Picture,
     arrangement: &Arrangement,
     actor: Actor,
     value: (usize, Option<usize>),
 ) -> Option<Rect> {
-    match &*scene.diagram.as_ref()?.kind {
+    match &*picture.diagram.as_ref()?.kind {
         DiagramKind::Grid(it) if it.role == actor.role => {
-            grid::find(scene, it, arrangement, actor, value)
+            grid::find(picture, it, arrangement, actor, value)
         }
         _ => None,
     }
@@ -65,14 +78,14 @@ pub(super) fn find_in_grid(
 
 /// Draws it as it is at another time of the story.
 pub(super) fn draw_at(
-    scene: &Scene,
+    picture: &Picture,
     looks: &RoleLooks,
     arrangement: &Arrangement,
     now_ms: Option<u32>,
 ) -> Option<Group> {
-    let diagram = scene.diagram.as_ref()?;
+    let diagram = picture.diagram.as_ref()?;
     let canvas = Canvas {
-        scene,
+        picture,
         looks,
         arrangement,
         now_ms,

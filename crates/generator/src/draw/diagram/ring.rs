@@ -14,7 +14,7 @@ use crate::draw::shape_parts::with_fill;
 use crate::draw::viewport::Viewport;
 use crate::frame::describe;
 use crate::measure;
-use crate::scene::Scene;
+use crate::scene::Picture;
 use crate::scene::cast::Actor;
 use crate::scene::diagram::ring::{Ring, RingState};
 use std::collections::BTreeMap;
@@ -99,17 +99,17 @@ fn square(centre: Point, side: i32) -> Rect {
     Rect::from_centre(centre, size)
 }
 
-/// Places the actors of a scene around its ring, with the largest font that fits.
-pub fn arrange(scene: &Scene, ring: &Ring, viewport: Viewport) -> Arrangement {
+/// Places the actors of a picture around its ring, with the largest font that fits.
+pub fn arrange(picture: &Picture, ring: &Ring, viewport: Viewport) -> Arrangement {
     // The smallest fonts are only for pictures that cannot grow.
     let mut fonts = &viewport.fonts[..viewport.fonts.len() - 2];
     let mut size = viewport.size();
-    let roles = 0..scene.cast.roles.len();
-    let contents: Vec<Contents> = roles.map(|role| Contents::measure(scene, role)).collect();
+    let roles = 0..picture.cast.roles.len();
+    let contents: Vec<Contents> = roles.map(|role| Contents::measure(picture, role)).collect();
     loop {
         for &(value_size, _) in fonts {
             let planner = Planner {
-                scene,
+                picture,
                 ring,
                 contents: &contents,
                 font: FontMetrics::for_size(value_size),
@@ -142,9 +142,9 @@ impl RingActor {
     }
 }
 
-/// Arranges a scene with one font.
+/// Arranges a picture with one font.
 struct Planner<'a> {
-    scene: &'a Scene,
+    picture: &'a Picture,
     ring: &'a Ring,
     /// What the actors of each role show.
     contents: &'a [Contents],
@@ -234,7 +234,7 @@ impl Planner<'_> {
         let shift = |it: Point| point(it.x - bounds.x, it.y - bounds.y);
         let shift_rect = |it: Rect| Rect::from_centre(shift(it.centre()), it.size());
         let first_card = |role| actors[&Actor { role, number: 1 }].card.clone();
-        let cards: Vec<Card> = (0..self.scene.cast.roles.len()).map(first_card).collect();
+        let cards: Vec<Card> = (0..self.picture.cast.roles.len()).map(first_card).collect();
         let mirrored = (actors.iter()).filter(|(actor, it)| it.card != cards[actor.role]);
         let own_cards = mirrored
             .map(|(actor, it)| (*actor, it.card.clone()))
@@ -245,7 +245,7 @@ impl Planner<'_> {
             used_areas: vec![shift_rect(oval.bounds(oval.radius)), shift_rect(bounds)],
             ..ShapeLayout::default()
         };
-        let connections = self.scene.connections.iter().map(|&(from, to)| {
+        let connections = self.picture.connections.iter().map(|&(from, to)| {
             let corners = self.route(&actors, [from, to], oval);
             Connection {
                 from,
@@ -310,7 +310,7 @@ impl Planner<'_> {
             }
             placed
         };
-        let members = self.scene.cast.actors_of_role(self.ring.role);
+        let members = self.picture.cast.actors_of_role(self.ring.role);
         members.zip(angles.into_iter().map(place)).collect()
     }
 
@@ -323,14 +323,14 @@ impl Planner<'_> {
     ) -> (Vec<Point>, Rect) {
         let em = |percent| self.font.percent_of_value_size(percent);
         let mut names = Vec::new();
-        for (role, (name, count)) in self.scene.cast.roles.iter().enumerate().rev() {
-            let name = describe::role_display_name(self.scene, name, *count);
+        for (role, (name, count)) in self.picture.cast.roles.iter().enumerate().rev() {
+            let name = describe::role_display_name(self.picture, name, *count);
             let width = measure::bold_text_width(&name, self.font.name_font_size());
             let mut centre = CENTRE;
             if role != self.ring.role {
                 let card = self.card(role, false, 1);
                 let (count, step) = (i32::from(*count), card.size());
-                for (index, actor) in (0..).zip(self.scene.cast.actors_of_role(role)) {
+                for (index, actor) in (0..).zip(self.picture.cast.actors_of_role(role)) {
                     let along = |length: i32| (2 * index + 1 - count) * (length + GAP) / 2;
                     let at = match self.is_tall {
                         true => point(along(step.width), bounds.top() - em(200) - step.height / 2),
@@ -345,7 +345,7 @@ impl Planner<'_> {
                     };
                     actors.insert(actor, placed);
                 }
-                let own = self.scene.cast.actors_of_role(role);
+                let own = self.picture.cast.actors_of_role(role);
                 let block = own.map(|it| actors[&it].rect()).reduce(Rect::union);
                 let block = block.unwrap_or(bounds);
                 centre = point(block.x, block.top() - em(65));
@@ -495,20 +495,20 @@ impl Painter<'_> {
 
     /// Returns an empty group in the colour of the first of these actors, and that colour.
     fn group_of(&self, class: &str, owners: &[usize]) -> (Group, &str) {
-        let Canvas { scene, looks, .. } = self.canvas;
+        let Canvas { picture, looks, .. } = self.canvas;
         let Some(actor) = owners.first().map(|it| self.actor(*it)) else {
             return (Group::new().set("class", class), self.colour("paper"));
         };
         let state = match owners.len() {
-            1 if scene.dead.contains(&actor) => "down",
+            1 if picture.dead.contains(&actor) => "down",
             1 => "owned",
             _ => "contested",
         };
-        let accent = looks.look_of_actor(&scene.cast, actor).class;
+        let accent = looks.look_of_actor(&picture.cast, actor).class;
         let group = Group::new()
             .set("class", format!("{class} {accent}"))
             .set("data-owner", state);
-        let fill = scene.palette.fill_of_actor(scene, actor);
+        let fill = picture.palette.fill_of_actor(picture, actor);
         let name = fill.filter(|_| state != "down").map(|it| it.name());
         let name = name.map_or("quiet".to_string(), |it| format!("value-{it}"));
         (with_fill(group, fill), self.colour(&name))
@@ -593,12 +593,12 @@ impl Painter<'_> {
         Oval { radius, stretch }.pin_rect(angle_of_place(self.ring, place), font)
     }
 
-    /// Draws the pin of the actors that have a place without standing there. A scene that plays
+    /// Draws the pin of the actors that have a place without standing there. A picture that plays
     /// needs it even while it is hidden.
     fn draw_pin(&self, place: usize) -> Option<Group> {
         let members = &self.ring.members;
         let holders = self.ring.pinned_at(self.state, place);
-        if holders.is_empty() && self.canvas.scene.play.is_none() {
+        if holders.is_empty() && !self.canvas.picture.plays() {
             return None;
         }
 

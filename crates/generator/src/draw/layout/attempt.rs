@@ -1,4 +1,4 @@
-//! What the layout knows about a scene: its roles in the order of their lanes, and the room that
+//! What the layout knows about a picture: its roles in the order of their lanes, and the room that
 //! they need at one size.
 
 use crate::draw::card::{CardContents, FontMetrics};
@@ -10,7 +10,7 @@ use crate::draw::layout::spacing::Spacing::{self, Tight, Wrapped};
 use crate::frame::describe;
 use crate::measure;
 use crate::scene::cast::Actor;
-use crate::scene::{Scene, View};
+use crate::scene::{Picture, View};
 use std::collections::BTreeSet;
 
 /// The most peers that stand in a circle, and the most values that each of them may show there.
@@ -40,9 +40,9 @@ pub struct DiagramSize {
     pub footer: i32,
 }
 
-/// Everything about a scene that does not depend on the size.
+/// Everything about a picture that does not depend on the size.
 pub(super) struct Problem<'a> {
-    pub scene: &'a Scene,
+    pub picture: &'a Picture,
     /// The roles in the order of their lanes.
     pub roles: Vec<Role>,
     /// The pairs of actors that need a route.
@@ -67,34 +67,34 @@ pub(super) type BlockLayout = (Vec<Block>, Option<Rect>);
 
 impl<'a> Problem<'a> {
     pub fn new(
-        scene: &'a Scene,
+        picture: &'a Picture,
         diagram: Option<DiagramRequest<'a>>,
         is_tall: bool,
     ) -> Problem<'a> {
-        let flights = scene.still.flights.iter().filter(|it| it.from != it.to);
+        let flights = picture.still.flights.iter().filter(|it| it.from != it.to);
         let flights = flights.map(|it| (it.from.min(it.to), it.from.max(it.to)));
-        let pairs: BTreeSet<(Actor, Actor)> = flights.chain(scene.connections.clone()).collect();
+        let pairs: BTreeSet<(Actor, Actor)> = flights.chain(picture.connections.clone()).collect();
 
-        let hidden = &scene.options.hidden_roles;
+        let hidden = &picture.options.hidden_roles;
         let role = |(index, (name, count)): (usize, &(String, u8))| {
-            let name = describe::role_display_name(scene, name, *count);
+            let name = describe::role_display_name(picture, name, *count);
             let is_hidden = hidden.contains(&index);
-            let has_name = scene.cast.roles.len() - hidden.len() > 1 && !is_hidden;
+            let has_name = picture.cast.roles.len() - hidden.len() > 1 && !is_hidden;
             Role {
                 index,
                 count: i32::from(*count),
-                contents: Contents::measure(scene, index),
-                cards: (scene.view == View::Cards).then(|| CardContents::measure(scene, index)),
+                contents: Contents::measure(picture, index),
+                cards: (picture.view == View::Cards).then(|| CardContents::measure(picture, index)),
                 name_width: i32::from(has_name) * measure::bold_text_width(&name, 100),
                 has_peers: !is_hidden
                     && pairs
                         .iter()
                         .any(|(a, b)| a.role == index && b.role == index),
-                is_endless: scene.options.traffic.is_endless,
+                is_endless: picture.traffic.is_endless,
                 is_hidden,
             }
         };
-        let mut roles: Vec<Role> = scene.cast.roles.iter().enumerate().map(role).collect();
+        let mut roles: Vec<Role> = picture.cast.roles.iter().enumerate().map(role).collect();
 
         // A hidden role is at the nearer edge. A diagram takes the far one.
         let last = roles.iter().rposition(|it| !it.is_hidden);
@@ -105,7 +105,7 @@ impl<'a> Problem<'a> {
             false => 1 + i32::from(Some(it.index) == continued),
         });
         Problem {
-            scene,
+            picture,
             roles,
             pairs,
             diagram,
@@ -164,7 +164,7 @@ impl<'a> Problem<'a> {
     /// Returns whether messages get little room, because the table of an exercise matters more than
     /// the runs that explain it.
     pub fn is_aside(&self) -> bool {
-        self.scene.options.is_exercise && self.diagram.is_some()
+        self.picture.options.is_exercise && self.diagram.is_some()
     }
 
     /// Returns whether every role has just one actor.
@@ -182,7 +182,7 @@ impl<'a> Problem<'a> {
 
     /// Returns whether messages move, so that they need the widest gap.
     pub fn plays(&self) -> bool {
-        self.scene.play.is_some()
+        self.picture.plays()
     }
 
     /// Returns whether the actors are peers that stand in a circle. With other roles, or with
@@ -192,7 +192,7 @@ impl<'a> Problem<'a> {
             return false;
         };
         // On a phone, their lists are in a table, and many have no room for messages in a line.
-        let is_crowded = self.is_tall && role.count > 4 && !self.scene.options.is_exercise;
+        let is_crowded = self.is_tall && role.count > 4 && !self.picture.options.is_exercise;
         let has_rows = self.continued_role().is_some() && !is_crowded;
         let values = &role.contents.values;
         let has_room_for_lists = role.count == 3 && !self.is_tall;
@@ -207,7 +207,7 @@ impl<'a> Problem<'a> {
 
     /// Returns the first and the last lane in the box, if there is one.
     pub fn boxed_lanes(&self) -> Option<(usize, usize)> {
-        let roles = self.scene.cluster.as_ref()?.roles.iter();
+        let roles = self.picture.cluster.as_ref()?.roles.iter();
         let lanes = (roles.map(|it| self.lane_of(*it))).filter(|it| !self.roles[*it].is_hidden);
         Some((lanes.clone().min()?, lanes.max()?))
     }
@@ -233,8 +233,8 @@ impl<'a> Attempt<'a> {
 
     /// Returns the size that is reserved for the messages between two roles.
     fn message_size(self, roles: (usize, usize)) -> Size {
-        let scene = self.problem.scene;
-        let text = scene
+        let picture = self.problem.picture;
+        let text = picture
             .widest_messages
             .get(&roles)
             .filter(|it| !it.is_empty());
@@ -242,7 +242,7 @@ impl<'a> Attempt<'a> {
             connection::measure_message_pill(it, self.font, self.message_lines())
         });
         // Readers who choose among messages have to read them.
-        let is_chosen = (scene.play.iter()).any(|it| it.drive.has_manual_delivery());
+        let is_chosen = picture.drive.is_some_and(|it| it.has_manual_delivery());
         let width = match self.spacing {
             _ if self.problem.is_aside() => size.width / 2,
             Tight if !is_chosen => size.width * 2 / 3,
@@ -256,7 +256,7 @@ impl<'a> Attempt<'a> {
     pub fn message_gaps(self, length: impl Fn(Size) -> i32) -> Vec<i32> {
         let problem = self.problem;
         let mut gaps = vec![0; problem.roles.len()];
-        let mut pairs: Vec<_> = (problem.scene.widest_messages.keys())
+        let mut pairs: Vec<_> = (problem.picture.widest_messages.keys())
             .map(|&(a, b)| (problem.lanes_of(a, b), (a, b)))
             .filter(|((a, b), _)| !(problem.roles[*a].is_hidden && problem.roles[*b].is_hidden))
             .collect();
@@ -282,7 +282,7 @@ impl<'a> Attempt<'a> {
 
     /// Returns the padding inside the box around some roles, and the size of its title.
     pub fn box_padding(self) -> (i32, Size) {
-        let cluster = self.problem.scene.cluster.as_ref();
+        let cluster = self.problem.picture.cluster.as_ref();
         let Some(cluster) = cluster.filter(|it| it.actors.is_empty()) else {
             return (0, Size::ZERO);
         };

@@ -63,7 +63,7 @@ fn build_columns(attempt: Attempt<'_>, footer: i32) -> Option<Vec<Block>> {
     // A single actor has the height to itself, and a header would be far from its value.
     let are_single = problem.has_only_singles();
     // Their names stand below them, because routes pass above.
-    let has_names_below = are_single && continued.is_none() && problem.scene.view == View::Shapes;
+    let has_names_below = are_single && continued.is_none() && problem.picture.view == View::Shapes;
     let figure = |lane: usize| {
         let role = &problem.roles[lane];
         let has_list = role.count == 1 && Some(role.index) != continued;

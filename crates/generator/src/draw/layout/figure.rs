@@ -6,7 +6,7 @@ use crate::draw::layout::spacing::Spacing;
 use crate::draw::state_tag;
 use crate::draw::value_size::{is_short_number, value_width_percent};
 use crate::measure;
-use crate::scene::{DisplayRegister, Scene, ValueForm};
+use crate::scene::{DisplayRegister, Picture, ValueForm};
 
 /// The distance from one value of a list to the next, in percent of the font size.
 const ROW_PITCH: i32 = 152;
@@ -76,13 +76,13 @@ pub struct Figure {
 
 impl Contents {
     /// Measures the role at this index of the cast.
-    pub fn measure(scene: &Scene, role: usize) -> Contents {
+    pub fn measure(picture: &Picture, role: usize) -> Contents {
         let mut values: Vec<ValueSize> = Vec::new();
         let mut labels: Vec<Vec<&str>> = Vec::new();
         let mut bubble_width = 0;
-        for actor in scene.cast.actors_of_role(role) {
+        for actor in picture.cast.actors_of_role(role) {
             let registers: Vec<&DisplayRegister> =
-                scene.visible_registers(actor).map(|(_, it)| it).collect();
+                picture.visible_registers(actor).map(|(_, it)| it).collect();
             values.resize(values.len().max(registers.len()), ValueSize::default());
             for (size, register) in values.iter_mut().zip(&registers) {
                 size.label = size
@@ -93,23 +93,25 @@ impl Contents {
                 size.is_list |= matches!(register.form, ValueForm::Cells { .. });
             }
             labels.push(registers.iter().map(|it| it.name.as_str()).collect());
-            let bubble = scene.bubbles.get(&actor);
+            let bubble = picture.bubbles.get(&actor);
             bubble_width =
                 bubble_width.max(bubble.map_or(0, |it| card::speech_bubble_width_percent(it)));
         }
 
         let longest = labels.iter().max_by_key(|it| it.len());
-        let source = (scene.palette.sources.get(&role))
+        let source = (picture.palette.sources.get(&role))
             .filter(|it| !it.is_by_equality && labels.len() > 1 && values.len() == 1);
-        let first = scene.cast.actors_of_role(role).next();
-        let mut visible = first.into_iter().flat_map(|it| scene.visible_registers(it));
+        let first = picture.cast.actors_of_role(role).next();
+        let mut visible = first
+            .into_iter()
+            .flat_map(|it| picture.visible_registers(it));
         Contents {
             unlabelled: source.and_then(|it| visible.position(|(index, _)| index == it.index)),
             values,
             is_uniform: (labels.iter()).all(|it| longest.is_some_and(|all| all.starts_with(it))),
-            tag_width: state_tag::reserved_width_percent(scene, role),
-            has_tally: (scene.options.traffic.tallies.iter()).any(|it| it.role == role),
-            is_outlined: scene.options.outlined_roles.contains(&role),
+            tag_width: state_tag::reserved_width_percent(picture, role),
+            has_tally: (picture.traffic.tallies.iter()).any(|it| it.role == role),
+            is_outlined: picture.options.outlined_roles.contains(&role),
             bubble_width,
         }
     }

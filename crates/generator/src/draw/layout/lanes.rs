@@ -1,5 +1,5 @@
-//! Places the roles of a scene one after the other: in lanes on a wide screen, and in bands on a
-//! phone. A scene gets the first size on the viewport's scale at which it fits.
+//! Places the roles of a picture one after the other: in lanes on a wide screen, and in bands on a
+//! phone. A picture gets the first size on the viewport's scale at which it fits.
 
 use crate::draw::arrangement::{Arrangement, ShapeLayout};
 use crate::draw::card::FontMetrics;
@@ -12,7 +12,7 @@ use crate::draw::layout::spacing::Spacing::{self, Normal, Roomy, Spread, Tight, 
 use crate::draw::layout::{bands, columns};
 use crate::draw::viewport::Viewport;
 use crate::scene::cast::Actor;
-use crate::scene::{Scene, View};
+use crate::scene::{Picture, View};
 use std::collections::BTreeMap;
 
 /// The margin at the edges of a picture, in units.
@@ -22,13 +22,13 @@ const CHECKBOX_ROOM: i32 = 52;
 /// The largest font size at which messages take two lines. Above it, smaller type looks better.
 const WRAP_FONT_MAX: i32 = 26;
 
-/// Arranges the actors of a scene, and leaves room for a diagram if there is one.
+/// Arranges the actors of a picture, and leaves room for a diagram if there is one.
 pub fn arrange(
-    scene: &Scene,
+    picture: &Picture,
     mut viewport: Viewport,
     diagram: Option<DiagramRequest<'_>>,
 ) -> Arrangement {
-    let problem = Problem::new(scene, diagram, viewport.is_tall);
+    let problem = Problem::new(picture, diagram, viewport.is_tall);
     // The largest shapes are for a few actors. Otherwise the size would change from slide to slide
     // with the room that the text leaves.
     let visible = problem.visible_roles();
@@ -98,7 +98,7 @@ impl Problem<'_> {
         // The panels behind large shapes reach further.
         attempt.frame.height -= (radius - 42).max(0);
         // The checkboxes of an exercise stand beside its rows.
-        if self.scene.options.has_checkboxes && !viewport.is_tall {
+        if self.picture.options.has_checkboxes && !viewport.is_tall {
             attempt.frame.x -= CHECKBOX_ROOM / 2;
             attempt.frame.width -= CHECKBOX_ROOM;
         }
@@ -129,7 +129,7 @@ impl Attempt<'_> {
         size: Size,
         is_in_bands: bool,
     ) -> Arrangement {
-        let Problem { scene, roles, .. } = self.problem;
+        let Problem { picture, roles, .. } = self.problem;
         let in_cast_order = || (0..roles.len()).map(|role| &blocks[self.problem.lane_of(role)]);
 
         let panels = panels::place(self, blocks);
@@ -159,8 +159,8 @@ impl Attempt<'_> {
             is_in_bands,
         };
         let connections = self.problem.pairs.iter().map(|&(from, to)| {
-            let is_drawn = scene.permanent_connections.contains(&(from, to))
-                || scene.view == View::Cards && scene.connections.contains(&(from, to));
+            let is_drawn = picture.permanent_connections.contains(&(from, to))
+                || picture.view == View::Cards && picture.connections.contains(&(from, to));
             let lanes = [from, to].map(|it| self.problem.lane_of(it.role));
             router.connect([from, to], lanes, is_drawn)
         });
@@ -177,7 +177,7 @@ impl Attempt<'_> {
             message_lines_max: self.message_lines(),
             size,
             is_tall: is_in_bands,
-            shapes: (scene.view == View::Shapes).then_some(shapes),
+            shapes: (picture.view == View::Shapes).then_some(shapes),
             diagram_area: *diagram_area,
         }
     }

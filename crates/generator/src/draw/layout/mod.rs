@@ -1,4 +1,4 @@
-//! Turns a scene into an arrangement: the position of every actor, and the routes between them.
+//! Turns a picture into an arrangement: the position of every actor, and the routes between them.
 //!
 //! Rules decide what stands where, and only the size is searched for. [`figure`] places the values
 //! around one shape, `block` the actors of one role, and [`lanes`] the roles, with `columns` or
@@ -18,22 +18,22 @@ mod widths;
 use crate::draw::arrangement::Arrangement;
 use crate::draw::viewport::Viewport;
 use crate::draw::{diagram, key, sequence_diagram};
-use crate::scene::Scene;
+use crate::scene::Picture;
 
-/// Arranges a scene for a viewport.
-pub fn arrange_scene(scene: &Scene, viewport: Viewport) -> Arrangement {
-    let controls = scene.options.n_control_rows * viewport.control_row_height;
+/// Arranges a picture for a viewport.
+pub fn arrange_picture(picture: &Picture, viewport: Viewport) -> Arrangement {
+    let controls = picture.options.n_control_rows * viewport.control_row_height;
     // A phone scrolls instead.
-    let key = i32::from(!viewport.is_tall) * key::reserved_height(scene);
+    let key = i32::from(!viewport.is_tall) * key::reserved_height(picture);
     let viewport = Viewport {
         height: viewport.height - controls - key,
         ..viewport
     };
-    if let Some(history) = &scene.sequence_diagram {
-        return sequence_diagram::arrange_lifelines(scene, history, viewport);
+    if let Some(history) = &picture.sequence_diagram {
+        return sequence_diagram::arrange_lifelines(picture, history, viewport);
     }
-    match &scene.diagram {
-        Some(diagram) => diagram::arrange(scene, diagram, viewport),
-        None => lanes::arrange(scene, viewport, None),
+    match &picture.diagram {
+        Some(diagram) => diagram::arrange(picture, diagram, viewport),
+        None => lanes::arrange(picture, viewport, None),
     }
 }

@@ -42,7 +42,7 @@ pub(super) fn place(attempt: Attempt<'_>, blocks: &[Block]) -> Vec<Panels> {
         let (problem, role) = (attempt.problem, &roles[lane]);
         let is_continued = problem.continued_role() == Some(role.index) && !problem.is_tall;
         // In a game, a tally is there from the start.
-        let traffic = &problem.scene.options.traffic;
+        let traffic = &problem.picture.traffic;
         let has_tally = !traffic.queued_labels.is_empty()
             && traffic.tallies.iter().any(|it| it.role == role.index);
         let has_values = !role.contents.values.is_empty() || is_continued || has_tally;

@@ -82,7 +82,7 @@ fn measure_extents(attempt: Attempt<'_>, blocks: &[Block], gaps: &[i32]) -> Vec<
 fn measure_queues(attempt: Attempt<'_>, blocks: &[Block]) -> Vec<i32> {
     let Attempt { problem, font, .. } = attempt;
     let mut gaps = vec![0; blocks.len() + 1];
-    for (role, senders) in &problem.scene.options.traffic.queued_senders {
+    for (role, senders) in &problem.picture.traffic.queued_senders {
         let lane = problem.lane_of(*role);
         let is_after = match senders
             .iter()
@@ -100,7 +100,7 @@ fn measure_queues(attempt: Attempt<'_>, blocks: &[Block]) -> Vec<i32> {
             100
         };
         *gap += i32::from(*gap == 0) * attempt.radius + font.value_size;
-        *gap += queue::slot_size(problem.scene, *role, font).width * percent / 100;
+        *gap += queue::slot_size(problem.picture, *role, font).width * percent / 100;
     }
     gaps
 }
@@ -165,7 +165,7 @@ fn list_spans(
         let least = i32::from(is_inner) * attempt.font.percent_of_value_size(GAP_MIN);
         let weight = match gaps[lane] {
             // Still pictures of the same roles differ in their messages.
-            _ if is_inner && !problem.plays() && !problem.scene.options.is_exercise => {
+            _ if is_inner && !problem.plays() && !problem.picture.options.is_exercise => {
                 STILL_GAP_WEIGHT
             }
             0 => 0,

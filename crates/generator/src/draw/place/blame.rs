@@ -6,7 +6,7 @@ use crate::draw::place::occupied::Kind;
 use crate::draw::place::placer::{Layer, Placer};
 use crate::draw::shape_parts::{draw_chip, ring_rect};
 use crate::draw::{polyline, state_tag};
-use crate::scene::Scene;
+use crate::scene::Picture;
 use crate::scene::cast::Actor;
 use std::fmt::Write;
 use svg::node::element::{Circle, Group, Path, Text};
@@ -29,15 +29,15 @@ impl Placer<'_> {
         let Some(blame) = &self.moment.overlay.blame else {
             return;
         };
-        let (scene, arrangement) = (self.scene, self.arrangement);
+        let (picture, arrangement) = (self.picture, self.arrangement);
         let mut actors = blame.actors.clone();
-        actors.retain(|it| !scene.options.hidden_roles.contains(&it.role));
+        actors.retain(|it| !picture.options.hidden_roles.contains(&it.role));
         let mut path = String::new();
         for &actor in &actors {
             let values = blame.values.iter().filter(|it| it.0 == actor);
             let marks: Vec<_> =
-                (values.filter_map(|it| draw_value_mark(scene, *it, arrangement))).collect();
-            if marks.is_empty() && state_tag::current_text(scene, actor).is_none() {
+                (values.filter_map(|it| draw_value_mark(picture, *it, arrangement))).collect();
+            if marks.is_empty() && state_tag::current_text(picture, actor).is_none() {
                 path += &circle_path(ring_of_actor(actor, arrangement));
             }
             marks.into_iter().for_each(|it| self.add(Layer::Blame, it));
@@ -157,11 +157,11 @@ fn sign_rect(centre: Point, arrangement: &Arrangement) -> Rect {
 
 /// Draws the mark around the value of a register, unless the picture leaves that out.
 fn draw_value_mark(
-    scene: &Scene,
+    picture: &Picture,
     (actor, index): (Actor, usize),
     arrangement: &Arrangement,
 ) -> Option<Group> {
-    let mut visible = scene.visible_registers(actor).enumerate();
+    let mut visible = picture.visible_registers(actor).enumerate();
     let (slot, (_, register)) = visible.find(|(_, (other, _))| *other == index)?;
     let place = Rect::from_centre(arrangement.card(actor).slots[slot].value, Size::ZERO);
     let centre = move_to_actor(place, actor, arrangement).centre();

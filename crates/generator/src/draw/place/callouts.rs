@@ -51,7 +51,7 @@ impl Placer<'_> {
             let names = callout
                 .actors
                 .iter()
-                .map(|it| self.scene.cast.display_name(*it));
+                .map(|it| self.picture.cast.display_name(*it));
             let name = format!("{}: {text}", names.collect::<Vec<_>>().join(", "));
             let frames = (frames.iter()).map(|it| draw_rounded_rect("frame", *it, self.letter / 2));
             let group = Group::new().set("class", class_of_callout(text));
@@ -144,11 +144,11 @@ impl Placer<'_> {
 
     /// Returns the area of a register, or of one of its entries, and whether that is a bare text.
     fn find_value(&self, actor: Actor, name: &str, entry: Option<usize>) -> Option<(Rect, bool)> {
-        let (scene, arrangement) = (self.scene, self.arrangement);
-        let mut registers = scene.registers.get(&actor)?.iter().enumerate();
+        let (picture, arrangement) = (self.picture, self.arrangement);
+        let mut registers = picture.registers.get(&actor)?.iter().enumerate();
         let (index, register) = registers.find(|it| it.1.register == name)?;
-        let Some(area) = value_rect(scene, arrangement, actor, index) else {
-            let cell = diagram::find_in_grid(scene, arrangement, actor, (index, entry));
+        let Some(area) = value_rect(picture, arrangement, actor, index) else {
+            let cell = diagram::find_in_grid(picture, arrangement, actor, (index, entry));
             return cell.map(|it| (it, false));
         };
         Some(match &register.form {
@@ -164,9 +164,9 @@ impl Placer<'_> {
                 (Rect { x, width, ..area }, false)
             }
             ValueForm::Text(_)
-                if scene
+                if picture
                     .palette
-                    .fill_of_register(scene, actor, index)
+                    .fill_of_register(picture, actor, index)
                     .is_none() =>
             {
                 let width = area.width.max(area.height * 3 / 4);
@@ -179,7 +179,7 @@ impl Placer<'_> {
     /// On a line of time, a callout is about what has happened last.
     fn find_last_event(&self, shape: Rect) -> Option<Rect> {
         let has_bars =
-            (self.scene.diagram.iter()).any(|it| matches!(*it.kind, DiagramKind::Bars(_)));
+            (self.picture.diagram.iter()).any(|it| matches!(*it.kind, DiagramKind::Bars(_)));
         let is_vertical = self.arrangement.is_tall && !has_bars;
         let items = self.occupied.items.iter();
         let parts = items.filter(|it| it.kind == Kind::Shape && it.text.is_empty());
@@ -192,7 +192,7 @@ impl Placer<'_> {
 
     /// Marks the values for which an actor has refused a message, and writes the comparison nearby.
     pub(super) fn place_reason(&mut self) {
-        let hidden = &self.scene.options.hidden_roles;
+        let hidden = &self.picture.options.hidden_roles;
         let reason = self.moment.overlay.reason.as_ref();
         let Some(reason) = reason.filter(|it| !hidden.contains(&it.actor.role)) else {
             return;

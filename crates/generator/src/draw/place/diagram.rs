@@ -12,14 +12,14 @@ use svg::Node;
 
 impl Placer<'_> {
     pub(super) fn place_diagram(&mut self) {
-        let (scene, looks, arrangement) = (self.scene, self.looks, self.arrangement);
+        let (picture, looks, arrangement) = (self.picture, self.looks, self.arrangement);
         let history = (self.moment.history)
-            .map(|it| sequence_diagram::draw_sequence_diagram(scene, it, looks, arrangement));
-        let Some(drawn) = history.or_else(|| diagram::draw(scene, looks, arrangement)) else {
+            .map(|it| sequence_diagram::draw_sequence_diagram(picture, it, looks, arrangement));
+        let Some(drawn) = history.or_else(|| diagram::draw(picture, looks, arrangement)) else {
             return;
         };
         // The texts of bars are inside them, and those of a sequence diagram have a halo.
-        let kind = scene.diagram.as_ref().map(|it| &*it.kind);
+        let kind = picture.diagram.as_ref().map(|it| &*it.kind);
         let has_backgrounds = matches!(kind, None | Some(DiagramKind::Bars(_)));
         let style = Style {
             origin: point(0, 0),
@@ -40,7 +40,7 @@ impl Placer<'_> {
         // A page also shows the entries that the sentence has removed from a grid.
         let is_grid = matches!(kind, Some(DiagramKind::Grid(_)));
         if is_grid && !self.moment.overlay.callouts.is_empty() {
-            let earlier = diagram::draw_at(scene, looks, arrangement, self.moment.since_ms);
+            let earlier = diagram::draw_at(picture, looks, arrangement, self.moment.since_ms);
             let texts = None;
             (earlier.iter())
                 .for_each(|it| record(it, Style { texts, ..style }, &mut self.occupied));

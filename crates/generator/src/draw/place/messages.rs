@@ -70,9 +70,9 @@ impl Placer<'_> {
             let needs_token = !flight.status.is_at_receiver();
             let mark = mark.or_else(|| needs_token.then(|| self.place_token(index, wires)));
             let percent = mark.as_ref().filter(|_| needs_token).map_or(100, |it| it.0);
-            let style = |group| with_style(group, self.scene, self.looks, flight);
+            let style = |group| with_style(group, self.picture, self.looks, flight);
             let trail = draw_trail(&wires[index], percent, flight, &texts, self.letter);
-            let ends = [flight.from, flight.to].map(|it| self.scene.cast.actor_name(it));
+            let ends = [flight.from, flight.to].map(|it| self.picture.cast.actor_name(it));
             trails = trails.add(style(trail).set("data-between", ends.join(", ")));
             if let Some((_, mark)) = mark {
                 pills = pills.add(self.identify(style(mark), flight));
@@ -90,10 +90,10 @@ impl Placer<'_> {
         let Some(origin) = flight.origin else {
             return mark;
         };
-        let kind = self.scene.options.traffic.kind(origin.name);
+        let kind = self.picture.traffic.kind(origin.name);
         mark.set("data-message", kind.map_or("", |it| &it.name))
-            .set("data-from", self.scene.cast.actor_name(flight.from))
-            .set("data-to", self.scene.cast.actor_name(flight.to))
+            .set("data-from", self.picture.cast.actor_name(flight.from))
+            .set("data-to", self.picture.cast.actor_name(flight.to))
             .set("data-nth", origin.nth)
     }
 
@@ -104,7 +104,7 @@ impl Placer<'_> {
         let mut groups: Vec<Vec<usize>> = Vec::new();
         for (index, flight) in flights.iter().enumerate() {
             let is_picked = flight.status == FlightStatus::Held
-                || self.scene.options.is_exercise && flight.status == FlightStatus::InFlight;
+                || self.picture.options.is_exercise && flight.status == FlightStatus::InFlight;
             let is_copy = |other: &Flight| {
                 let is_lost = |it: &Flight| it.status == FlightStatus::Lost;
                 (is_lost(other), &other.label) == (is_lost(flight), &flight.label)
@@ -220,7 +220,7 @@ impl Placer<'_> {
         };
         let percent = (10..=90).step_by(5).min_by_key(cost).unwrap_or(preferred);
         self.occupied.add(area(percent), Kind::Shape, "");
-        let token = draw_token(self.scene, &self.moment.flights[index], self.letter);
+        let token = draw_token(self.picture, &self.moment.flights[index], self.letter);
         let place = area(percent).centre().to_svg_translate();
         (percent, token.set("transform", place))
     }

@@ -16,7 +16,7 @@ const GAP: i32 = 5;
 
 impl Placer<'_> {
     fn list_names(&self, actors: impl IntoIterator<Item = Actor>) -> String {
-        let name = |it| initial_of(self.scene, it, self.arrangement.card(it)).0;
+        let name = |it| initial_of(self.picture, it, self.arrangement.card(it)).0;
         let mut names: Vec<String> = actors.into_iter().map(name).collect();
         names.dedup();
         names.join(", ")

@@ -10,7 +10,7 @@ use crate::draw::{card, connection, figure, shape_parts, state_tag};
 use crate::measure;
 use crate::protocol::format::replace_none_with_dash;
 use crate::scene::cast::Actor;
-use crate::scene::{Scene, ValueForm};
+use crate::scene::{Picture, ValueForm};
 
 /// The height of a value with a colour, in percent of its font size.
 const CHIP_HEIGHT: i32 = 136;
@@ -70,8 +70,12 @@ pub struct Occupied {
 }
 
 impl Occupied {
-    /// Records the actors as they are in this scene, with their headings.
-    pub(super) fn by_actors(scene: &Scene, arrangement: &Arrangement, bounds: Rect) -> Occupied {
+    /// Records the actors as they are in this picture, with their headings.
+    pub(super) fn by_actors(
+        picture: &Picture,
+        arrangement: &Arrangement,
+        bounds: Rect,
+    ) -> Occupied {
         let panels = arrangement.shapes.iter().flat_map(|it| &it.panels);
         let mut occupied = Occupied {
             bounds,
@@ -80,16 +84,20 @@ impl Occupied {
             backgrounds: Vec::new(),
             panels: panels.copied().chain(arrangement.cluster).collect(),
         };
-        for (area, text) in list_headings(scene, arrangement) {
+        for (area, text) in list_headings(picture, arrangement) {
             occupied.add(area, Kind::Text, &text);
         }
-        if let Some((area, cluster)) = arrangement.cluster.zip(scene.cluster.as_ref()) {
+        if let Some((area, cluster)) = arrangement.cluster.zip(picture.cluster.as_ref()) {
             let title = title_rect(&cluster.title, area, arrangement.font);
             occupied.add(title, Kind::Plate, &cluster.title);
         }
-        let hidden = &scene.options.hidden_roles;
-        for actor in scene.cast.actors().filter(|it| !hidden.contains(&it.role)) {
-            occupied.add_actor(scene, arrangement, actor);
+        let hidden = &picture.options.hidden_roles;
+        for actor in picture
+            .cast
+            .actors()
+            .filter(|it| !hidden.contains(&it.role))
+        {
+            occupied.add_actor(picture, arrangement, actor);
         }
         for line in arrangement.connections.iter().filter(|it| it.is_drawn) {
             occupied.add_line(connection::cut_corners(&line.corners), true);
@@ -97,12 +105,12 @@ impl Occupied {
         occupied
     }
 
-    fn add_actor(&mut self, scene: &Scene, arrangement: &Arrangement, actor: Actor) {
+    fn add_actor(&mut self, picture: &Picture, arrangement: &Arrangement, actor: Actor) {
         let (card, font) = (arrangement.card(actor), arrangement.font);
         let centre = arrangement.actor_rects[&actor].centre();
-        let name = scene.cast.actor_name(actor);
+        let name = picture.cast.actor_name(actor);
         self.add(arrangement.shape_rect(actor), Kind::Shape, &name);
-        if let Some(text) = scene.bubbles.get(&actor) {
+        if let Some(text) = picture.bubbles.get(&actor) {
             let percents = [card::speech_bubble_width_percent(text), 145];
             let [width, height] = percents.map(|it| font.percent_of_value_size(it));
             let top = centre.plus(figure::bubble_position(text, card, font));
@@ -112,19 +120,19 @@ impl Occupied {
         if !card.is_shape {
             return;
         }
-        if let Some(text) = state_tag::current_text(scene, actor) {
+        if let Some(text) = state_tag::current_text(picture, actor) {
             let tag = state_tag::tag_rect(measure::bold_text_width(text, 100), 0, font);
             let place = centre.plus(state_tag::tag_position(card, font));
             self.add(text_rect(place, tag.size()), Kind::Text, text);
         }
-        if shape_parts::has_crown(scene, actor) {
+        if shape_parts::has_crown(picture, actor) {
             let above = arrangement
                 .shape_centre(actor)
                 .minus(point(0, card.radius * 6 / 5));
             let crown = Rect::from_centre(above, Size::square(card.radius / 2));
             self.add(crown, Kind::Shape, &name);
         }
-        for (slot, (index, register)) in card.slots.iter().zip(scene.visible_registers(actor)) {
+        for (slot, (index, register)) in card.slots.iter().zip(picture.visible_registers(actor)) {
             if let Some(start) = slot.name {
                 let height = font.label_font_size();
                 let width = measure::regular_text_width(&register.name, height);
@@ -132,7 +140,7 @@ impl Occupied {
                 let area = text_rect(middle, Size { width, height });
                 self.add(area, Kind::Text, &register.name);
             }
-            let area = value_rect(scene, arrangement, actor, index);
+            let area = value_rect(picture, arrangement, actor, index);
             self.items.extend(area.map(|area| Item {
                 area,
                 kind: Kind::Text,
@@ -187,17 +195,17 @@ impl Occupied {
 /// Returns the area of the register with this index, if it stands beside a shape. A value without a
 /// colour may be much narrower than its place.
 pub(super) fn value_rect(
-    scene: &Scene,
+    picture: &Picture,
     arrangement: &Arrangement,
     actor: Actor,
     index: usize,
 ) -> Option<Rect> {
     let card = Some(arrangement.card(actor)).filter(|it| it.is_shape)?;
-    let mut visible = card.slots.iter().zip(scene.visible_registers(actor));
+    let mut visible = card.slots.iter().zip(picture.visible_registers(actor));
     let (slot, (_, register)) = visible.find(|(_, (other, _))| *other == index)?;
     let mut percents = [value_width_percent(register), CHIP_HEIGHT];
     let is_text = matches!(register.form, ValueForm::Text(_));
-    if is_text && (scene.palette.fill_of_register(scene, actor, index)).is_none() {
+    if is_text && (picture.palette.fill_of_register(picture, actor, index)).is_none() {
         // A number that has just changed is larger.
         let size = if is_short_number(register) { 150 } else { 100 };
         let width = measure::bold_text_width(&replace_none_with_dash(&register.value), size);

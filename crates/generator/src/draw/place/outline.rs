@@ -11,7 +11,7 @@ use crate::draw::place::placer::{Layer, Placer};
 use crate::draw::place::plate::{Request, list_forms};
 use crate::draw::shape_parts::with_fill;
 use crate::frame::outlines::Outline;
-use crate::scene::Scene;
+use crate::scene::Picture;
 use crate::scene::cast::Actor;
 use std::fmt::Write;
 use svg::node::element::{Circle, Group, Path};
@@ -26,7 +26,7 @@ impl Placer<'_> {
     pub(super) fn place_outlines(&mut self) {
         for outline in &self.moment.overlay.outlines {
             let radius = self.arrangement.card(outline.members[0]).radius;
-            let (body, necks) = trace_members(self.scene, &outline.members, self.arrangement);
+            let (body, necks) = trace_members(self.picture, &outline.members, self.arrangement);
             let mut band = self.group_for(outline, "set");
             for (class, edge) in [("edge", 2 * EDGE), ("tint", 0)] {
                 for (data, percent) in [(&necks, NECK), (&body, 2 * RADIUS)] {
@@ -60,7 +60,7 @@ impl Placer<'_> {
                 self.add_note(&outline.members, &outline.label, "callout quiet");
             }
         }
-        let (text, group) = (self.scene.words.text("in_both"), Group::new());
+        let (text, group) = (self.picture.words.text("in_both"), Group::new());
         if shared.len() == 1 && !self.label_members(text, &shared, group.set("class", "set-label"))
         {
             self.add_note(&shared, text, "callout quiet");
@@ -71,7 +71,7 @@ impl Placer<'_> {
     fn group_for(&self, outline: &Outline, class: &str) -> Group {
         let role = self
             .looks
-            .look_of_actor(&self.scene.cast, outline.members[0]);
+            .look_of_actor(&self.picture.cast, outline.members[0]);
         let group = Group::new().set("class", format!("{} {class}", role.class));
         with_fill(group, outline.fill)
     }
@@ -102,7 +102,7 @@ impl Placer<'_> {
             let mut sets = sets.filter(|it| it.contains(actor));
             sets.next().is_some_and(|first| sets.any(|it| it != first))
         };
-        self.scene.cast.actors().filter(is_shared).collect()
+        self.picture.cast.actors().filter(is_shared).collect()
     }
 
     /// Lists the areas of an outline around neighbours in a line, and around each other member.
@@ -121,10 +121,15 @@ impl Placer<'_> {
 }
 
 /// Returns the path through neighbouring members, and that of the necks between the others.
-fn trace_members(scene: &Scene, members: &[Actor], arrangement: &Arrangement) -> (String, String) {
+fn trace_members(
+    picture: &Picture,
+    members: &[Actor],
+    arrangement: &Arrangement,
+) -> (String, String) {
     let roles = members.chunk_by(|a, b| a.role == b.role);
-    let (body, mut necks): (String, String) =
-        roles.map(|it| trace_peers(scene, it, arrangement)).unzip();
+    let (body, mut necks): (String, String) = roles
+        .map(|it| trace_peers(picture, it, arrangement))
+        .unzip();
     for pair in members.windows(2).filter(|it| it[0].role != it[1].role) {
         let [a, b] = [pair[0], pair[1]].map(|it| arrangement.shape_centre(it));
         let _ = write!(necks, "M{} {}L{} {}", a.x, a.y, b.x, b.y);
@@ -133,9 +138,13 @@ fn trace_members(scene: &Scene, members: &[Actor], arrangement: &Arrangement) ->
 }
 
 /// Does the same for members that have one role.
-fn trace_peers(scene: &Scene, members: &[Actor], arrangement: &Arrangement) -> (String, String) {
+fn trace_peers(
+    picture: &Picture,
+    members: &[Actor],
+    arrangement: &Arrangement,
+) -> (String, String) {
     let centre = |actor: &Actor| arrangement.shape_centre(*actor);
-    let all: Vec<Point> = (scene
+    let all: Vec<Point> = (picture
         .cast
         .actors_of_role(members[0].role)
         .map(|it| centre(&it)))

@@ -5,7 +5,7 @@ use crate::draw::geometry::Rect;
 use crate::draw::look::RoleLooks;
 use crate::draw::place::occupied::Occupied;
 use crate::frame::moment::Moment;
-use crate::scene::Scene;
+use crate::scene::Picture;
 use std::collections::BTreeMap;
 use svg::node::element::Group;
 
@@ -42,7 +42,7 @@ pub(super) struct Note {
 /// Builds a frame.
 pub(super) struct Placer<'a> {
     pub moment: Moment<'a>,
-    pub scene: &'a Scene,
+    pub picture: &'a Picture,
     pub looks: &'a RoleLooks,
     pub arrangement: &'a Arrangement,
     /// The font size of labels.
@@ -61,11 +61,11 @@ impl<'a> Placer<'a> {
     ) -> Placer<'a> {
         Placer {
             moment,
-            scene: moment.scene,
+            picture: moment.picture,
             looks,
             arrangement,
             letter: arrangement.font.label_font_size(),
-            occupied: Occupied::by_actors(moment.scene, arrangement, bounds),
+            occupied: Occupied::by_actors(moment.picture, arrangement, bounds),
             layers: BTreeMap::new(),
             notes: Vec::new(),
         }

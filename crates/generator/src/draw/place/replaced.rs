@@ -40,13 +40,13 @@ impl Placer<'_> {
         leads: bool,
     ) -> Option<Rect> {
         let (arrangement, actor) = (self.arrangement, replaced.actor);
-        let value = value_rect(self.scene, arrangement, actor, replaced.index)?;
+        let value = value_rect(self.picture, arrangement, actor, replaced.index)?;
         let height = arrangement.font.value_size;
         let width = measure::regular_text_width(text, height);
         let reach = (value.width + width) / 2;
         // In front of another value, it would seem to be what that has replaced.
-        let is_last = (self.scene.visible_registers(actor))
-            .filter_map(|(index, _)| value_rect(self.scene, arrangement, actor, index))
+        let is_last = (self.picture.visible_registers(actor))
+            .filter_map(|(index, _)| value_rect(self.picture, arrangement, actor, index))
             .all(|it| it.y != value.y || it.x <= value.x);
         let offsets = [
             Some(point(-reach - if leads { 3 } else { 10 }, 0)),

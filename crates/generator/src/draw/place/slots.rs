@@ -15,7 +15,7 @@ use crate::draw::value_size::value_width_percent;
 use crate::draw::{queue, state_tag};
 use crate::frame::moment::Moment;
 use crate::frame::overlay::Overlay;
-use crate::scene::Scene;
+use crate::scene::Picture;
 use crate::scene::cast::Actor;
 use serde::Serialize;
 use std::collections::BTreeMap;
@@ -48,16 +48,20 @@ static NOTHING: Overlay = Overlay::EMPTY;
 impl<'a> SlotFinder<'a> {
     /// Reserves the room for every tag, for the widest values and for the whole diagram.
     pub fn new(
-        scene: &'a Scene,
+        picture: &'a Picture,
         looks: &'a RoleLooks,
         arrangement: &'a Arrangement,
         bounds: Rect,
     ) -> SlotFinder<'a> {
-        let moment = Moment::without_sentence(scene, &[], &NOTHING);
+        let moment = Moment::without_sentence(picture, &[], &NOTHING);
         let mut placer = Placer::new(moment, looks, arrangement, bounds);
-        let hidden = &scene.options.hidden_roles;
-        for actor in scene.cast.actors().filter(|it| !hidden.contains(&it.role)) {
-            reserve_for_actor(scene, arrangement, actor, &mut placer.occupied);
+        let hidden = &picture.options.hidden_roles;
+        for actor in picture
+            .cast
+            .actors()
+            .filter(|it| !hidden.contains(&it.role))
+        {
+            reserve_for_actor(picture, arrangement, actor, &mut placer.occupied);
         }
         let parts = arrangement.shapes.iter().flat_map(|it| &it.obstacles);
         for area in parts.chain(&arrangement.diagram_area) {
@@ -88,9 +92,11 @@ impl<'a> SlotFinder<'a> {
     /// Finds the slot for the labels between two actors. If the widest has no room, others may.
     pub fn find_label_between(&self, from: Actor, to: Actor) -> Option<LabelSlot> {
         let Placer {
-            scene, arrangement, ..
+            picture,
+            arrangement,
+            ..
         } = self.0;
-        let text = scene.widest_messages.get(&(from.role, to.role))?;
+        let text = picture.widest_messages.get(&(from.role, to.role))?;
         let wire = cut_corners(&wires::route(arrangement, from, to));
         let in_lines = |n_lines| measure_message_pill(text, arrangement.font, n_lines);
         let narrow = [70, 45].map(|percent| Size {
@@ -123,14 +129,16 @@ impl<'a> SlotFinder<'a> {
     /// may be none.
     pub fn find_queues(&mut self) -> BTreeMap<Actor, Vec<Rect>> {
         let Placer {
-            scene, arrangement, ..
+            picture,
+            arrangement,
+            ..
         } = self.0;
         let mut queues = BTreeMap::new();
         for panel in arrangement.shapes.iter().flat_map(|it| &it.panels) {
             self.0.occupied.add(*panel, Kind::Shape, "");
         }
-        for &role in scene.options.traffic.queued_labels.keys() {
-            let wanted = queue::slot_size(scene, role, arrangement.font);
+        for &role in picture.traffic.queued_labels.keys() {
+            let wanted = queue::slot_size(picture, role, arrangement.font);
             let widths = [100, 85, 70].map(|it| wanted.width * it / 100);
             // Two narrow slots are better than one wide one.
             let many = widths
@@ -161,14 +169,16 @@ impl<'a> SlotFinder<'a> {
         is_anywhere: bool,
     ) -> Option<Vec<(Actor, Rect, i32)>> {
         let Placer {
-            scene, arrangement, ..
+            picture,
+            arrangement,
+            ..
         } = self.0;
         let size = Size {
             height: count * (slot.height + queue::GAP),
             ..slot
         };
         let mut placed: Vec<(Actor, Rect, i32)> = Vec::new();
-        for actor in scene.cast.actors_of_role(role) {
+        for actor in picture.cast.actors_of_role(role) {
             let shape = arrangement.shape_rect(actor);
             let mut panels = arrangement.shapes.iter().flat_map(|it| &it.panels);
             let panel = panels.find(|it| it.contains(shape.grown(-4)));
@@ -196,16 +206,17 @@ impl<'a> SlotFinder<'a> {
     /// Returns -1 if the messages that wait at an actor mostly come from the left, and else 1.
     fn side_of_arrivals(&self, actor: Actor) -> i32 {
         let Placer {
-            scene, arrangement, ..
+            picture,
+            arrangement,
+            ..
         } = self.0;
-        let roles = scene
-            .options
+        let roles = picture
             .traffic
             .queued_senders
             .get(&actor.role)
             .into_iter()
             .flatten();
-        let senders = roles.flat_map(|it| scene.cast.actors_of_role(*it));
+        let senders = roles.flat_map(|it| picture.cast.actors_of_role(*it));
         let sides = senders.filter(|it| *it != actor).map(|sender| {
             let middle = point_at(&wires::route(arrangement, sender, actor), 50);
             middle.x - arrangement.shape_centre(actor).x
@@ -215,7 +226,7 @@ impl<'a> SlotFinder<'a> {
 }
 
 fn reserve_for_actor(
-    scene: &Scene,
+    picture: &Picture,
     arrangement: &Arrangement,
     actor: Actor,
     occupied: &mut Occupied,
@@ -226,7 +237,7 @@ fn reserve_for_actor(
     }
     let centre = arrangement.actor_rects[&actor].centre();
     let tag = state_tag::tag_rect(
-        state_tag::reserved_width_percent(scene, actor.role),
+        state_tag::reserved_width_percent(picture, actor.role),
         0,
         font,
     );
@@ -234,7 +245,7 @@ fn reserve_for_actor(
         let place = centre.plus(state_tag::tag_position(card, font));
         occupied.add(text_rect(place, tag.size()), Kind::Text, "");
     }
-    for (slot, (_, register)) in card.slots.iter().zip(scene.visible_registers(actor)) {
+    for (slot, (_, register)) in card.slots.iter().zip(picture.visible_registers(actor)) {
         let (width, height) = (value_width_percent(register), 136);
         let size = Size { width, height }.scaled(font.value_size);
         occupied.add(

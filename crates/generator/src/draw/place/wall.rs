@@ -127,7 +127,7 @@ impl Placer<'_> {
         if self.moment.overlay.partition.is_none() {
             return;
         }
-        let text = self.scene.words.text("partition");
+        let text = self.picture.words.text("partition");
         let size = Size {
             width: measure::bold_text_width(text, self.letter) + self.letter / 2,
             height: self.letter,

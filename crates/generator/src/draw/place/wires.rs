@@ -55,7 +55,7 @@ impl Placer<'_> {
             return smooth(route_loop(shape, self.letter, &self.occupied));
         }
         let mut corners = route(self.arrangement, from, to);
-        let has_peer = |it: Actor| self.scene.cast.roles[it.role].1 > 1;
+        let has_peer = |it: Actor| self.picture.cast.roles[it.role].1 > 1;
         let has_reply = (self.moment.flights.iter()).any(|it| (it.to, it.from) == (from, to));
         let percents = match from.role == to.role {
             false if has_peer(from) || has_peer(to) => {

@@ -109,7 +109,7 @@ impl Play {
     }
 
     /// Uses the run that a search has found as the solution. It is an error if that does not work.
-    pub(crate) fn prove_with_search(
+    pub(super) fn prove_with_search(
         &mut self,
         moves: &[ClickAction],
         result: &SearchResult,

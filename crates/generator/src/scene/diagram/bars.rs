@@ -12,7 +12,7 @@ use crate::diagnostic::reader::Reader;
 use crate::protocol::format;
 use crate::protocol::program::RoleId;
 use crate::protocol::value::ActorId;
-use crate::scene::Scene;
+use crate::scene::ParsedScene;
 use crate::scene::cast::{Actor, Cast};
 use crate::scene::diagram::bars::expression::{ActorExpr, Compiler, Template};
 use crate::scene::diagram::bars::intervals::{
@@ -79,7 +79,7 @@ pub struct Effect {
 
 impl Bars {
     /// Resolves the keys. The bars show the values, so the actors lose theirs.
-    pub(crate) fn resolve(raw: &RawBars, scene: &mut Scene, reader: &Reader) -> Option<Bars> {
+    pub(crate) fn resolve(raw: &RawBars, scene: &mut ParsedScene, reader: &Reader) -> Option<Bars> {
         let play = scene.play.as_ref()?;
         if scene.cluster.is_some() || !scene.bubbles.is_empty() {
             let message = "a picture with bars has no room for `says` and `cluster`";

@@ -6,7 +6,7 @@ use crate::protocol::ast::Operator;
 use crate::protocol::program::{Condition, Expr, RegisterId};
 use crate::protocol::value::Value;
 use crate::protocol::{compile_conditions, format, visit};
-use crate::scene::Scene;
+use crate::scene::ParsedScene;
 use crate::scene::cast::Cast;
 use crate::scene::diagram::conserved_sum;
 use crate::scene::diagram::keys::RawChart;
@@ -48,7 +48,7 @@ pub struct Sample {
 }
 
 impl Chart {
-    pub(crate) fn resolve(raw: &RawChart, scene: &mut Scene, reader: &Reader) -> Option<Chart> {
+    pub(crate) fn resolve(raw: &RawChart, scene: &ParsedScene, reader: &Reader) -> Option<Chart> {
         let play = scene.play.as_ref()?;
         let [(title, expression)] = &raw.series[..] else {
             let span = raw
@@ -77,20 +77,18 @@ impl Chart {
                 words.push(format::format_value(&play.program, &play.cluster, word));
             }
         });
-        let mut chart = Chart {
+        Some(Chart {
             title: title.value.clone(),
             target,
             words: words.join(", "),
             has_generated_title: false,
             expression,
             history: Vec::new(),
-        };
-        chart.record_story(play, &scene.cast);
-        Some(chart)
+        })
     }
 
     /// Returns a chart of the sum that an invariant is about, if the story changes that sum.
-    pub(super) fn of_conserved_sum(scene: &Scene) -> Option<Chart> {
+    pub(super) fn of_conserved_sum(scene: &ParsedScene) -> Option<Chart> {
         let play = scene.play.as_ref()?;
         let found = conserved_sum::find(&play.program)?;
         let role = &play.program.roles[found.role];

@@ -11,7 +11,7 @@ use crate::scene::cast::Cast;
 use crate::scene::diagram::keys::RawGrid;
 use crate::scene::picture::palette::Fill;
 use crate::scene::play::Play;
-use crate::scene::{Scene, ValueForm};
+use crate::scene::{ParsedScene, ValueForm};
 use crate::simulation::world::World;
 use crate::table::toml_reader::Spanned;
 use serde_json::json;
@@ -59,7 +59,7 @@ pub struct Grid {
 /// A register that has a label.
 #[derive(Clone, Copy, Debug)]
 pub struct LabelledRegister {
-    /// Its index in [`Scene::registers`].
+    /// Its index in [`ParsedScene::registers`].
     pub displayed: usize,
     /// Its index in its role.
     index: usize,
@@ -106,7 +106,7 @@ pub fn fill_of_number(number: i32) -> Option<Fill> {
 
 impl Grid {
     /// Looks up the registers, and hides them beside the actors. Errors go to `reader`.
-    pub(crate) fn resolve(raw: &RawGrid, scene: &mut Scene, reader: &Reader) -> Option<Grid> {
+    pub(crate) fn resolve(raw: &RawGrid, scene: &mut ParsedScene, reader: &Reader) -> Option<Grid> {
         let program = scene.play.as_ref()?.program.clone();
         let Some(list) = &raw.list else {
             let help = "name the register that holds the list: `grid = { list = \"log\" }`";
@@ -167,7 +167,7 @@ impl Grid {
 
     /// Hides what the grid shows beside the actors. These stay empty unless `fill` says otherwise,
     /// because colours by equality would clash with those of the entries.
-    fn take_over_registers(&self, scene: &mut Scene) {
+    fn take_over_registers(&self, scene: &mut ParsedScene) {
         for actor in scene.cast.actors_of_role(self.role) {
             let registers = scene.registers.get_mut(&actor).into_iter().flatten();
             for (index, register) in registers.enumerate() {
@@ -409,7 +409,7 @@ fn find_role(
 
 /// Looks up names in the role of a grid, and reports those that do not fit.
 struct Resolver<'a> {
-    scene: &'a Scene,
+    scene: &'a ParsedScene,
     program: &'a Program,
     role: usize,
     role_id: RoleId,

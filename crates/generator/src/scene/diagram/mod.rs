@@ -13,7 +13,7 @@ pub mod ring;
 
 use crate::diagnostic::Span;
 use crate::diagnostic::reader::Reader;
-use crate::scene::Scene;
+use crate::scene::ParsedScene;
 use crate::scene::cast::Cast;
 use crate::scene::play::Play;
 use crate::scene::schema::{RawScene, SceneKey};
@@ -60,7 +60,11 @@ macro_rules! define_kinds {
 
         impl DiagramKind {
             /// Resolves the first of these keys.
-            fn resolve(raw: &RawScene, scene: &mut Scene, reader: &Reader) -> Option<DiagramKind> {
+            fn resolve(
+                raw: &RawScene,
+                scene: &mut ParsedScene,
+                reader: &Reader,
+            ) -> Option<DiagramKind> {
                 $(if let Some(raw) = &raw.$name {
                     return $name::$kind::resolve(raw, scene, reader).map(DiagramKind::$kind);
                 })+
@@ -77,11 +81,13 @@ macro_rules! define_kinds {
                 }
             }
 
-            /// Records the story. This happens again after a search has changed it.
-            pub(crate) fn record_story(&mut self, play: &Play, cast: &Cast) {
-                match Arc::make_mut(&mut self.kind) {
+            /// Returns the same diagram of another story.
+            pub(crate) fn of_story(&self, play: &Play, cast: &Cast) -> Diagram {
+                let mut kind = DiagramKind::clone(&self.kind);
+                match &mut kind {
                     $(DiagramKind::$kind(it) => it.record_story(play, cast)),+
                 }
+                Diagram { kind: Arc::new(kind), now_ms: None }
             }
 
             /// Translates the texts that its author has written.
@@ -104,7 +110,11 @@ with_kinds!(define_kinds);
 
 impl Diagram {
     /// Resolves the diagram that a scene asks for, or gets by default. Errors go to `reader`.
-    pub(crate) fn resolve(raw: &RawScene, scene: &mut Scene, reader: &Reader) -> Option<Diagram> {
+    pub(crate) fn resolve(
+        raw: &RawScene,
+        scene: &mut ParsedScene,
+        reader: &Reader,
+    ) -> Option<Diagram> {
         let mut spans = spans_of_keys(raw);
         let has_key = !spans.is_empty();
         spans.extend(raw.picture.as_ref().map(|picture| &picture.span));
@@ -123,10 +133,11 @@ impl Diagram {
         } else {
             return None;
         };
-        Some(Diagram {
+        let diagram = Diagram {
             kind: Arc::new(kind),
             now_ms: None,
-        })
+        };
+        Some(diagram.of_story(scene.play.as_ref()?, &scene.cast))
     }
 
     /// Returns whether messages are drawn with it.

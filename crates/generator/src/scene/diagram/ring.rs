@@ -7,7 +7,7 @@ use crate::diagnostic::suggest;
 use crate::protocol::format;
 use crate::protocol::program::{RegisterId, RoleId};
 use crate::protocol::value::Value;
-use crate::scene::Scene;
+use crate::scene::ParsedScene;
 use crate::scene::cast::Cast;
 use crate::scene::diagram::keys::RawRing;
 use crate::scene::play::Play;
@@ -60,7 +60,7 @@ pub struct RingState {
 }
 
 impl Ring {
-    pub(crate) fn resolve(raw: &RawRing, scene: &mut Scene, reader: &Reader) -> Option<Ring> {
+    pub(crate) fn resolve(raw: &RawRing, scene: &mut ParsedScene, reader: &Reader) -> Option<Ring> {
         if let Some(key) = raw.missing {
             let message = format!("this ring has no `{key}`");
             return reader.error(&raw.span, message, EXAMPLE).into_none();
@@ -80,7 +80,7 @@ impl Ring {
             Some(first) => first.value == 0,
             None => opening_places.any(|it| *it == Value::Number(0)),
         };
-        let mut ring = Ring {
+        let ring = Ring {
             size: usize::try_from(size.value).ok()?,
             role,
             members: Vec::new(),
@@ -93,7 +93,6 @@ impl Ring {
         for (name, register) in [(at, at_id)].into_iter().chain(raw.from.iter().zip(from)) {
             ring.validate_values(name, register, play, reader)?;
         }
-        ring.record_story(play, &scene.cast);
 
         // Arcs have the colour of their owner, so owners need different ones. Their places differ.
         let registers = &play.program.roles[role_id].registers;
@@ -287,7 +286,7 @@ fn entries(value: &Value) -> &[Value] {
 fn validate_shape(
     raw: &RawRing,
     size: &Spanned<u32>,
-    scene: &Scene,
+    scene: &ParsedScene,
     reader: &Reader,
 ) -> Option<()> {
     if !SIZES.contains(&size.value) {
@@ -313,7 +312,7 @@ fn validate_shape(
 fn find_register(
     name: &Spanned<String>,
     only_role: Option<usize>,
-    scene: &Scene,
+    scene: &ParsedScene,
     reader: &Reader,
 ) -> Option<(usize, RoleId, RegisterId)> {
     let program = &scene.play.as_ref()?.program;

@@ -8,7 +8,6 @@ use crate::protocol::compile_conditions;
 use crate::protocol::format;
 use crate::protocol::program::{Condition, Expr, Program};
 use crate::protocol::value::Value;
-use crate::scene::controls::MarkdownText;
 use crate::simulation::claims::Observation;
 use crate::simulation::world::{Rules, World};
 use crate::table::toml_reader::Spanned;
@@ -22,7 +21,7 @@ pub struct Formula(pub Condition);
 #[derive(Clone, Debug)]
 pub struct Template {
     /// The text, with `{1}`, `{2}` and so on for the values, which Markdown would garble.
-    pub text: MarkdownText,
+    pub text: Spanned<String>,
     /// These values.
     pub values: Vec<Formula>,
 }
@@ -70,10 +69,16 @@ impl Formula {
 }
 
 impl Template {
-    /// Returns the text as HTML. A value that cannot be computed is a dash.
-    pub fn fill(&self, rules: Rules<'_>, world: &World, member: Option<&Value>) -> String {
+    /// Puts the values into the rendered text. One that cannot be computed is a dash.
+    pub fn fill(
+        &self,
+        rendered: &str,
+        rules: Rules<'_>,
+        world: &World,
+        member: Option<&Value>,
+    ) -> String {
         let mut html = String::new();
-        let mut rest = self.text.html.as_str();
+        let mut rest = rendered;
         while let Some((before, after)) = rest.split_once('{') {
             html.push_str(before);
             let placeholder = after.split_once('}').and_then(|(number, after)| {
@@ -166,7 +171,7 @@ impl Compiler<'_> {
 
         let span = source.span.clone();
         Some(Template {
-            text: MarkdownText::new(&Spanned { value: text, span }),
+            text: Spanned { value: text, span },
             values: values.into_iter().collect::<Option<_>>()?,
         })
     }

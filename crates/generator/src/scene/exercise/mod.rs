@@ -12,11 +12,10 @@ pub mod variant;
 use crate::diagnostic::Span;
 use crate::protocol::program::{Program, RegisterId, RoleId};
 use crate::protocol::value::Value;
-use crate::scene::controls::MarkdownText;
 use crate::scene::exercise::formula::{Formula, Template};
-use crate::scene::exercise::variant::Variant;
 use crate::scene::play::Play;
 use crate::simulation::world::{Rules, World};
+use crate::table::toml_reader::Spanned;
 use serde::Serialize;
 use std::sync::Arc;
 
@@ -38,8 +37,6 @@ pub struct Exercise {
     pub why: Vec<Reason>,
     /// The same for a "yes".
     pub because: Vec<Reason>,
-    /// Its variants. Empty until the search has run.
-    pub variants: Vec<Variant>,
 }
 
 /// The part of an exercise that searches depend on. Its serialized form is in the keys of
@@ -117,11 +114,11 @@ pub struct Reason {
 }
 
 impl Exercise {
-    /// Returns its texts, to be translated and rendered.
-    pub(crate) fn texts_mut(&mut self) -> impl Iterator<Item = &mut MarkdownText> {
-        let reasons = self.why.iter_mut().chain(&mut self.because);
-        let templates = [&mut self.ask].into_iter().chain(&mut self.label);
-        (templates.chain(reasons.map(|it| &mut it.say))).map(|it| &mut it.text)
+    /// Returns its texts in Markdown.
+    pub(crate) fn texts(&self) -> impl Iterator<Item = &Spanned<String>> {
+        let reasons = self.why.iter().chain(&self.because);
+        let templates = [&self.ask].into_iter().chain(&self.label);
+        (templates.chain(reasons.map(|it| &it.say))).map(|it| &it.text)
     }
 }
 

@@ -6,7 +6,7 @@ use crate::diagnostic::suggest;
 use crate::protocol::ablation;
 use crate::protocol::program::{Expr, Guard, Program, RegisterId, Role, RoleId, Rule};
 use crate::protocol::value::{ActorId, Value};
-use crate::scene::Scene;
+use crate::scene::ParsedScene;
 use crate::scene::exercise::formula::{Compiler, Formula};
 use crate::scene::exercise::keys::{RawExercise, RawReason};
 use crate::scene::exercise::{Exercise, MessageFate, Problem, Question, Reason, TrickyCase};
@@ -36,7 +36,7 @@ pub(crate) fn report_conflicting_keys(filled_keys: &[Spanned<String>], reader: &
 /// Resolves an exercise. Returns `None` after errors, which go to `reader`.
 pub(crate) fn resolve_exercise(
     raw: &RawExercise,
-    scene: &Scene,
+    scene: &ParsedScene,
     reader: &Reader,
 ) -> Option<Exercise> {
     let play = scene.play.as_ref()?;
@@ -102,7 +102,6 @@ pub(crate) fn resolve_exercise(
         label: label?,
         why: why?,
         because: because?,
-        variants: Vec::new(),
     })
 }
 
@@ -112,7 +111,11 @@ fn optional<R, T>(raw: &Option<R>, resolve: impl FnOnce(&R) -> Option<T>) -> Opt
     raw.as_ref().map_or(Some(None), |it| resolve(it).map(Some))
 }
 
-fn resolve_question(raw: &RawExercise, scene: &Scene, compiler: Compiler<'_>) -> Option<Question> {
+fn resolve_question(
+    raw: &RawExercise,
+    scene: &ParsedScene,
+    compiler: Compiler<'_>,
+) -> Option<Question> {
     let reader = compiler.reader;
     if let (Some(once), None) = (&raw.once, &raw.value) {
         reader.error(
@@ -171,7 +174,7 @@ fn resolve_question(raw: &RawExercise, scene: &Scene, compiler: Compiler<'_>) ->
 }
 
 /// Whether a value is a register that the picture draws as cells or dots, which cannot be blank.
-fn is_shown_collection(value: &Formula, scene: &Scene) -> bool {
+fn is_shown_collection(value: &Formula, scene: &ParsedScene) -> bool {
     let (Expr::RegisterOf(_, role, register), Some(play)) = (&value.0.body, &scene.play) else {
         return false;
     };
@@ -190,7 +193,7 @@ fn is_shown_collection(value: &Formula, scene: &Scene) -> bool {
 /// Returns the registers with these names, and those that the picture shows.
 fn resolve_compared_registers(
     names: &[Spanned<String>],
-    scene: &Scene,
+    scene: &ParsedScene,
     reader: &Reader,
 ) -> Option<Vec<(RoleId, RegisterId)>> {
     let program = &scene.play.as_ref()?.program;

@@ -7,14 +7,14 @@ use crate::scene::diagram::DiagramKind;
 use crate::scene::parse::picture_keys::{ActorResolver, validate_label};
 use crate::scene::picture::callout::{Callout, Callouts};
 use crate::scene::schema::RawScene;
-use crate::scene::{DisplayRegister, Scene};
+use crate::scene::{DisplayRegister, ParsedScene};
 use crate::table::toml_reader::Spanned;
 
 /// The most callouts at one moment. With more, none would stand out.
 const CALLOUTS_MAX: usize = 3;
 
 /// Resolves the callouts of a scene whose picture is otherwise complete. Errors go to `reader`.
-pub(crate) fn resolve_callouts(raw: &RawScene, scene: &Scene, reader: &Reader) -> Callouts {
+pub(crate) fn resolve_callouts(raw: &RawScene, scene: &ParsedScene, reader: &Reader) -> Callouts {
     let tables = std::iter::once(&raw.callouts).chain(raw.story.iter().map(|it| &it.callouts));
     let resolve_table = |table: &Vec<(Spanned<String>, Spanned<String>)>| {
         if let Some((extra, _)) = table.get(CALLOUTS_MAX) {
@@ -32,7 +32,7 @@ pub(crate) fn resolve_callouts(raw: &RawScene, scene: &Scene, reader: &Reader) -
 fn resolve(
     target: &Spanned<String>,
     text: &Spanned<String>,
-    scene: &Scene,
+    scene: &ParsedScene,
     reader: &Reader,
 ) -> Option<Callout> {
     if text.value.trim().is_empty() {
@@ -106,7 +106,7 @@ fn resolve(
 fn resolve_register(
     written: &str,
     actors: &[Actor],
-    scene: &Scene,
+    scene: &ParsedScene,
     span: &Span,
     reader: &Reader,
 ) -> Option<String> {
@@ -129,7 +129,7 @@ fn resolve_register(
 }
 
 /// Returns the registers that stand beside an actor, or in its row of a grid.
-fn shown_registers(scene: &Scene, actor: Actor) -> Vec<&DisplayRegister> {
+fn shown_registers(scene: &ParsedScene, actor: Actor) -> Vec<&DisplayRegister> {
     let in_grid = |index: usize| match scene.diagram.as_ref().map(|it| &*it.kind) {
         Some(DiagramKind::Grid(grid)) if grid.role == actor.role => {
             (grid.lists.iter().chain(&grid.columns)).any(|it| it.displayed == index)

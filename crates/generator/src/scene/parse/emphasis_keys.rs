@@ -7,12 +7,12 @@ use crate::protocol::value::Value;
 use crate::scene::picture::channels::infer_role_of_set_members;
 use crate::scene::play::Play;
 use crate::scene::schema::RawScene;
-use crate::scene::{Scene, View};
+use crate::scene::{ParsedScene, View};
 use crate::table::toml_reader::Spanned;
 use std::collections::BTreeSet;
 
 /// Applies the keys to a scene that has its play and its diagram. Errors go to `reader`.
-pub(crate) fn apply_emphasis_keys(scene: &mut Scene, raw: &RawScene, reader: &Reader) {
+pub(crate) fn apply_emphasis_keys(scene: &mut ParsedScene, raw: &RawScene, reader: &Reader) {
     let Some(play) = &scene.play else { return };
     let mut options = scene.options.clone();
 
@@ -69,7 +69,7 @@ pub(crate) fn apply_emphasis_keys(scene: &mut Scene, raw: &RawScene, reader: &Re
 
 /// Finds a role to hide in addition to `hidden`, unless the picture makes no sense without it.
 fn resolve_hidden_role(
-    scene: &Scene,
+    scene: &ParsedScene,
     name: &Spanned<String>,
     hidden: &BTreeSet<usize>,
     reader: &Reader,
@@ -91,7 +91,7 @@ fn resolve_hidden_role(
 }
 
 /// Returns the entries of `hide` for roles that can act when nobody else can, or in a dare.
-fn find_hidden_clicks(scene: &Scene, raw: &RawScene, hidden: &BTreeSet<usize>) -> Vec<Span> {
+fn find_hidden_clicks(scene: &ParsedScene, raw: &RawScene, hidden: &BTreeSet<usize>) -> Vec<Span> {
     let Some(play) = scene
         .play
         .as_ref()

@@ -7,7 +7,7 @@
 
 use crate::diagnostic::reader::Reader;
 use crate::diagnostic::suggest;
-use crate::scene::Scene;
+use crate::scene::ParsedScene;
 use crate::scene::cast::{ACTORS_PER_ROLE_MAX, Cast};
 use crate::scene::play::{AdjustableNumber, Play};
 use crate::scene::schema::RawScene;
@@ -110,10 +110,10 @@ fn resolve_adjustable_number(
 /// Builds a variant of the scene for each combination of its numbers. The first one that cannot be
 /// built is reported to `reader`.
 pub(crate) fn build_number_variants(
-    scene: &Scene,
-    build_scene: impl Fn(&Combination, &Reader) -> Option<Scene>,
+    scene: &ParsedScene,
+    build_scene: impl Fn(&Combination, &Reader) -> Option<ParsedScene>,
     reader: &Reader,
-) -> Vec<Scene> {
+) -> Vec<ParsedScene> {
     let Some(play) = &scene.play else {
         return Vec::new();
     };

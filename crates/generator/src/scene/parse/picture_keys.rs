@@ -11,7 +11,7 @@ use crate::scene::picture::flight::{Flight, FlightStatus, Weight};
 use crate::scene::picture::options::PictureOptions;
 use crate::scene::picture::still::{self, StillPicture};
 use crate::scene::schema::{RawCluster, RawScene};
-use crate::scene::{ClusterBox, DisplayRegister, Scene, ValueForm, View};
+use crate::scene::{ClusterBox, DisplayRegister, ParsedScene, ValueForm, View};
 use crate::table::toml_reader::{NamedStrings, Spanned};
 use crate::words::Words;
 use std::collections::{BTreeMap, BTreeSet};
@@ -30,13 +30,13 @@ pub(crate) fn build_scene_without_play(
     cast: Cast,
     words: &Arc<Words>,
     reader: &Reader,
-) -> Scene {
+) -> ParsedScene {
     let names = ActorResolver {
         reader,
         cast: &cast,
     };
     let registers = raw.registers.as_deref().unwrap_or_default();
-    Scene {
+    ParsedScene {
         name: name.value.clone(),
         span: name.span.clone(),
         slides: raw.slides.clone(),
@@ -45,28 +45,21 @@ pub(crate) fn build_scene_without_play(
             .as_ref()
             .map(|cluster| names.resolve_cluster_box(cluster)),
         dead: names.resolve_actor_list(raw.dead.as_deref().unwrap_or_default()),
-        isolated: BTreeSet::new(),
-        blocked_connections: BTreeSet::new(),
         highlighted: names.resolve_actor_list(&raw.lit),
         registers: names
             .expand_to_actors(registers, |registers| parse_registers(reader, registers)),
         bubbles: names.expand_to_actors(&raw.says, |text| validate_label(reader, text)),
-        connections: names.resolve_channels(&raw.channels),
-        has_explicit_connections: !raw.channels.is_empty(),
+        channels: (!raw.channels.is_empty()).then(|| names.resolve_channels(&raw.channels)),
         description: raw.description.as_ref().map(|text| text.value.clone()),
-        widest_messages: BTreeMap::new(),
-        self_sending_roles: BTreeSet::new(),
-        permanent_connections: BTreeSet::new(),
         view: View::Shapes,
         options: PictureOptions::default(),
-        palette: Arc::default(),
         chosen_fills: BTreeMap::new(),
-        seen_values: BTreeMap::new(),
-        seen_messages: BTreeSet::new(),
         diagram: None,
         sequence_diagram: None,
         still: names.resolve_still_picture(raw),
         play: None,
+        switch_variants: Vec::new(),
+        number_variants: Vec::new(),
         exercise: None,
         algorithm: None,
         words: words.clone(),
@@ -77,8 +70,8 @@ pub(crate) fn build_scene_without_play(
 /// Lets a scene inherit from the one that it continues, and checks that the registers still fit.
 pub(crate) fn inherit_from_earlier_scene(
     reader: &Reader,
-    scene: &mut Scene,
-    earlier: &Scene,
+    scene: &mut ParsedScene,
+    earlier: &ParsedScene,
     earlier_index: usize,
     has_own_dead_list: bool,
 ) {

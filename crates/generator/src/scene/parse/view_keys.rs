@@ -3,7 +3,7 @@
 use crate::diagnostic::reader::Reader;
 use crate::diagnostic::suggest;
 use crate::scene::schema::RawScene;
-use crate::scene::{DisplayRegister, Scene};
+use crate::scene::{DisplayRegister, ParsedScene};
 use crate::table::toml_reader::Spanned;
 use std::collections::BTreeSet;
 
@@ -11,7 +11,7 @@ use std::collections::BTreeSet;
 const NO_FILL: &str = "none";
 
 /// Applies `show` and `fill` to a scene that has its registers. Errors go to `reader`.
-pub(crate) fn apply_view_keys(scene: &mut Scene, raw: &RawScene, reader: &Reader) {
+pub(crate) fn apply_view_keys(scene: &mut ParsedScene, raw: &RawScene, reader: &Reader) {
     if let Some(names) = &raw.show {
         hide_unlisted_registers(scene, names, reader);
     }
@@ -42,14 +42,14 @@ pub(crate) fn apply_view_keys(scene: &mut Scene, raw: &RawScene, reader: &Reader
 }
 
 /// Returns the names of the registers of a role that have a label.
-fn register_names(scene: &Scene, role: usize) -> Vec<&str> {
+fn register_names(scene: &ParsedScene, role: usize) -> Vec<&str> {
     let all = (scene.cast.actors_of_role(role)).filter_map(|actor| scene.registers.get(&actor));
     let longest = all.max_by_key(|registers| registers.len());
     (longest.into_iter().flatten().map(|it| it.register.as_str())).collect()
 }
 
 /// A name in the list is that of a register in any role, or `role.register`.
-fn hide_unlisted_registers(scene: &mut Scene, names: &[Spanned<String>], reader: &Reader) {
+fn hide_unlisted_registers(scene: &mut ParsedScene, names: &[Spanned<String>], reader: &Reader) {
     let mut known = BTreeSet::new();
     for (actor, registers) in &mut scene.registers {
         for DisplayRegister {

@@ -4,7 +4,6 @@ use crate::diagnostic::Span;
 use crate::protocol::program::{MessageId, RegisterId, RoleId};
 use crate::scene::picture::callout::Callouts;
 use crate::scene::picture::flight::Arrow;
-use crate::scene::picture::traffic::Traffic;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
@@ -29,16 +28,10 @@ pub struct PictureOptions {
     pub preview: Option<usize>,
     /// The number of the sentence at whose end the slide asks its question, from 1.
     pub ask: Option<usize>,
-    /// The roles whose actors may crash or be isolated.
-    pub failing_roles: BTreeSet<usize>,
-    /// The words that the actors of a role may hold in registers that are not shown.
-    pub hidden_words: BTreeSet<(usize, String)>,
     /// Whether it is the picture of an exercise, in which every message counts.
     pub is_exercise: bool,
     /// The number of rows that answers, buttons and other controls take from the picture.
     pub n_control_rows: i32,
-    /// What its messages are like.
-    pub traffic: Arc<Traffic>,
     /// Whether readers answer an exercise by ticking actors in the picture.
     pub has_checkboxes: bool,
 }

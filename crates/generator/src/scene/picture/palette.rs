@@ -9,7 +9,7 @@ use crate::protocol::format;
 use crate::protocol::program::MessageId;
 use crate::scene::cast::Actor;
 use crate::scene::play::Play;
-use crate::scene::{DisplayRegister, Scene};
+use crate::scene::{DisplayRegister, Picture};
 use crate::simulation::world::Envelope;
 use std::borrow::Cow;
 use std::collections::{BTreeMap, BTreeSet};
@@ -84,7 +84,7 @@ impl Mark {
 /// The register whose value fills the actors of a role.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct FillSource {
-    /// Its index in [`Scene::registers`].
+    /// Its index in [`Picture::registers`].
     pub index: usize,
     /// Whether equal values get equal colours. Otherwise only words have a colour.
     pub is_by_equality: bool,
@@ -171,23 +171,23 @@ impl Palette {
     }
 
     /// Returns the colour of an actor in the scene's current state.
-    pub fn fill_of_actor(&self, scene: &Scene, actor: Actor) -> Option<Fill> {
-        let Some((source, text)) = self.source_value(scene, actor) else {
-            return self.fill_of_text(scene.bubbles.get(&actor)?);
+    pub fn fill_of_actor(&self, picture: &Picture, actor: Actor) -> Option<Fill> {
+        let Some((source, text)) = self.source_value(picture, actor) else {
+            return self.fill_of_text(picture.bubbles.get(&actor)?);
         };
         if !source.is_by_equality {
             return self.fill_of_text(text);
         }
         self.look_up_compared(text)
-            .unwrap_or_else(|| self.lend_fill(scene, text))
+            .unwrap_or_else(|| self.lend_fill(picture, text))
     }
 
     /// Returns the colour behind the value of an actor's register with this index.
-    pub fn fill_of_register(&self, scene: &Scene, actor: Actor, index: usize) -> Option<Fill> {
+    pub fn fill_of_register(&self, picture: &Picture, actor: Actor, index: usize) -> Option<Fill> {
         if (self.sources.get(&actor.role)).is_some_and(|source| source.index == index) {
-            return self.fill_of_actor(scene, actor);
+            return self.fill_of_actor(picture, actor);
         }
-        let text = &scene.registers.get(&actor)?.get(index)?.value;
+        let text = &picture.registers.get(&actor)?.get(index)?.value;
         if self.labelled.contains(&(actor.role, index)) {
             return self.look_up_compared(text)?;
         }
@@ -222,9 +222,13 @@ impl Palette {
         values
     }
 
-    fn source_value<'s>(&self, scene: &'s Scene, actor: Actor) -> Option<(FillSource, &'s str)> {
+    fn source_value<'s>(
+        &self,
+        picture: &'s Picture,
+        actor: Actor,
+    ) -> Option<(FillSource, &'s str)> {
         let source = *self.sources.get(&actor.role)?;
-        let register = scene.registers.get(&actor)?.get(source.index)?;
+        let register = picture.registers.get(&actor)?.get(source.index)?;
         Some((source, &register.value))
     }
 
@@ -248,13 +252,13 @@ impl Palette {
 
     /// Readers can reach values that the build has not seen. These borrow the colours that nobody
     /// has at the moment, so that different values never look equal.
-    fn lend_fill(&self, scene: &Scene, text: &str) -> Option<Fill> {
+    fn lend_fill(&self, picture: &Picture, text: &str) -> Option<Fill> {
         let mut taken: BTreeSet<Fill> = self.words.iter().map(|(_, fill)| *fill).collect();
         let mut unknown = BTreeSet::new();
-        let held = (scene.cast.actors()).filter_map(|actor| self.source_value(scene, actor));
+        let held = (picture.cast.actors()).filter_map(|actor| self.source_value(picture, actor));
         for (role, index) in &self.labelled {
-            let values = (scene.cast.actors_of_role(*role))
-                .filter_map(|it| scene.registers.get(&it)?.get(*index));
+            let values = (picture.cast.actors_of_role(*role))
+                .filter_map(|it| picture.registers.get(&it)?.get(*index));
             taken.extend(values.filter_map(|it| self.look_up_compared(&it.value)?));
         }
         for (_, value) in held.filter(|(source, _)| source.is_by_equality) {

@@ -6,7 +6,7 @@ use crate::protocol::program::MessageId;
 use crate::protocol::value::Value;
 use crate::scene::cast::Actor;
 use crate::scene::picture::traffic::SeenKind;
-use crate::scene::{Scene, ValueForm};
+use crate::scene::{DisplayRegister, ValueForm};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The number of different values of a register that are collected. It is far more than there are
@@ -24,8 +24,6 @@ pub struct SeenValues {
     pub changes_in_story: bool,
     /// The kind of the values.
     pub(crate) kind: ValueKind,
-    /// The text with which all actors of the role begin, if they begin alike.
-    pub common_initial: Option<String>,
 }
 
 /// The kind of a value, as far as its colour depends on it.
@@ -68,19 +66,23 @@ impl SeenValues {
 
 /// The largest values and messages seen so far.
 #[derive(Default)]
-pub(crate) struct ReservedSpace {
+pub struct ReservedSpace {
     /// By the index of the actor's role and the index of the register on its card.
     registers: BTreeMap<(usize, usize), WidestValue>,
-    /// By the same indices.
-    seen: BTreeMap<(usize, usize), SeenValues>,
-    /// The first value of each actor's registers, and the keys of `seen` for those that change.
+    /// The values that readers may see, by the same indices.
+    pub seen_values: BTreeMap<(usize, usize), SeenValues>,
+    /// The first value of each actor's registers, and the keys of `seen_values` for those that
+    /// change.
     first_values: BTreeMap<(Actor, usize), String>,
     changed: BTreeSet<(usize, usize)>,
-    message_labels: BTreeSet<String>,
-    widest_messages: BTreeMap<(usize, usize), String>,
-    self_sending_roles: BTreeSet<usize>,
+    /// Some of the labels of messages that readers may see.
+    pub message_labels: BTreeSet<String>,
+    /// The widest of all labels between each pair of roles, with the lower index first.
+    pub widest_messages: BTreeMap<(usize, usize), String>,
+    /// The roles whose actors send messages to themselves.
+    pub self_sending_roles: BTreeSet<usize>,
     /// The kinds of messages, in the order in which they first appear.
-    pub kinds: Vec<SeenKind>,
+    pub(crate) kinds: Vec<SeenKind>,
     /// The roles of which an actor has crashed or been cut off.
     pub failing_roles: BTreeSet<usize>,
     /// The actors between which messages travelled, each pair in the order of the cast.
@@ -117,12 +119,12 @@ impl ReservedSpace {
     }
 
     /// Notes a value of an actor's register with this index.
-    pub fn note_value(&mut self, actor: Actor, index: usize, text: &str, kind: ValueKind) {
+    pub(crate) fn note_value(&mut self, actor: Actor, index: usize, text: &str, kind: ValueKind) {
         let first = self.first_values.entry((actor, index));
         if first.or_insert_with(|| text.to_string()) != text {
             self.changed.insert((actor.role, index));
         }
-        self.seen
+        self.seen_values
             .entry((actor.role, index))
             .or_default()
             .add(text, kind);
@@ -130,7 +132,7 @@ impl ReservedSpace {
 
     /// Notes that the values so far are those of the story.
     pub fn end_story(&mut self) {
-        for (key, seen) in &mut self.seen {
+        for (key, seen) in &mut self.seen_values {
             seen.changes_in_story = self.changed.contains(key);
             seen.n_in_story = seen.texts.len();
         }
@@ -188,8 +190,8 @@ impl ReservedSpace {
             widest.reserve_cells(more.cells, &more.cell);
         }
 
-        for (key, more) in &other.seen {
-            let seen = self.seen.entry(*key).or_default();
+        for (key, more) in &other.seen_values {
+            let seen = self.seen_values.entry(*key).or_default();
             more.texts.iter().for_each(|text| seen.add(text, more.kind));
         }
 
@@ -207,9 +209,13 @@ impl ReservedSpace {
         self.connections.extend(&other.connections);
     }
 
-    /// Widens the registers and messages of a scene to this space.
-    pub fn apply_to_scene(&self, scene: &mut Scene) {
-        for (actor, shown) in &mut scene.registers {
+    /// Returns the registers of each actor, widened to this space.
+    pub fn widen_registers(
+        &self,
+        registers: &BTreeMap<Actor, Vec<DisplayRegister>>,
+    ) -> BTreeMap<Actor, Vec<DisplayRegister>> {
+        let mut registers = registers.clone();
+        for (actor, shown) in &mut registers {
             for (index, register) in shown.iter_mut().enumerate() {
                 let Some(known) = self.registers.get(&(actor.role, index)) else {
                     continue;
@@ -228,20 +234,7 @@ impl ReservedSpace {
                 }
             }
         }
-
-        scene.seen_messages.clone_from(&self.message_labels);
-        scene.seen_values.clone_from(&self.seen);
-        for ((role, index), seen) in &mut scene.seen_values {
-            let actors = scene.cast.actors_of_role(*role);
-            let mut initial =
-                actors.map(|actor| Some(&scene.registers.get(&actor)?.get(*index)?.value));
-            let first = initial.next().flatten();
-            seen.common_initial = first.filter(|_| initial.all(|it| it == first)).cloned();
-        }
-
-        scene.widest_messages.extend(self.widest_messages.clone());
-        scene.options.failing_roles.extend(&self.failing_roles);
-        scene.self_sending_roles.extend(&self.self_sending_roles);
+        registers
     }
 }
 

@@ -3,6 +3,13 @@
 use crate::scene::cast::Actor;
 use std::collections::BTreeSet;
 
+/// What the keys of a scene say about its sequence diagram.
+#[derive(Clone, Debug)]
+pub struct SequenceDiagramSettings {
+    /// The registers that the key `show` leaves out, each as `role.register`.
+    pub hidden: BTreeSet<String>,
+}
+
 /// The contents of a sequence diagram. All times are in milliseconds.
 #[derive(Clone, Debug, Default)]
 pub struct SequenceDiagram {

@@ -4,7 +4,7 @@
 use crate::scene::cast::Actor;
 use crate::scene::picture::flight::Flight;
 use crate::scene::picture::reserved_space::{ReservedSpace, ValueKind};
-use crate::scene::{DisplayRegister, Scene};
+use crate::scene::{DisplayRegister, ParsedScene};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The parts of a scene that only a still picture has.
@@ -23,8 +23,8 @@ pub struct StillPicture {
 /// Lets a scene inherit from the picture that it continues. Messages, speech bubbles and highlights
 /// belong to one picture and are not inherited. Crashed actors are, unless it `has_own_dead_list`.
 pub(crate) fn inherit_picture(
-    scene: &mut Scene,
-    earlier: &Scene,
+    scene: &mut ParsedScene,
+    earlier: &ParsedScene,
     earlier_index: usize,
     has_own_dead_list: bool,
 ) {
@@ -32,10 +32,7 @@ pub(crate) fn inherit_picture(
     if !has_own_dead_list {
         scene.dead.clone_from(&earlier.dead);
     }
-    if !scene.has_explicit_connections {
-        scene.connections.clone_from(&earlier.connections);
-        scene.has_explicit_connections = earlier.has_explicit_connections;
-    }
+    scene.channels = scene.channels.take().or_else(|| earlier.channels.clone());
 
     scene.view = earlier.view;
     scene.chosen_fills.clone_from(&earlier.chosen_fills);
@@ -78,8 +75,9 @@ fn upsert_register(
     is_new.then_some(index)
 }
 
-/// Reserves the same space in all pictures of a series, so that no actor moves between them.
-pub(crate) fn reserve_space_per_series(scenes: &mut [Scene]) {
+/// Reserves the same space for all pictures of a series, so that no actor moves between them.
+/// Returns it by [`series_start_index`].
+pub(crate) fn reserve_space_per_series(scenes: &[ParsedScene]) -> BTreeMap<usize, ReservedSpace> {
     let mut spaces: BTreeMap<usize, ReservedSpace> = BTreeMap::new();
     for (index, scene) in scenes.iter().enumerate() {
         if scene.play.is_some() {
@@ -109,16 +107,10 @@ pub(crate) fn reserve_space_per_series(scenes: &mut [Scene]) {
             space.reserve_for_message(*from, *to, label);
         }
     }
-
-    for (index, scene) in scenes.iter_mut().enumerate() {
-        if let Some(space) = spaces.get(&series_start_index(index, scene)) {
-            space.apply_to_scene(scene);
-            scene.permanent_connections.clone_from(&scene.connections);
-        }
-    }
+    spaces
 }
 
 /// Returns the index of the first picture of the series to which a scene belongs.
-fn series_start_index(scene_index: usize, scene: &Scene) -> usize {
+pub(crate) fn series_start_index(scene_index: usize, scene: &ParsedScene) -> usize {
     scene.still.series_start.unwrap_or(scene_index)
 }

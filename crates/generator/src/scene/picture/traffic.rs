@@ -6,7 +6,7 @@ use crate::protocol::eval_expr::EvalContext;
 use crate::protocol::program::{Expr, Function, MessageId, RegisterId, RoleId, Trigger};
 use crate::protocol::value::Value;
 use crate::protocol::visit;
-use crate::scene::Scene;
+use crate::scene::ParsedScene;
 use crate::scene::play::Play;
 use crate::simulation::settle::Drive;
 use std::collections::{BTreeMap, BTreeSet};
@@ -75,7 +75,7 @@ pub(crate) struct SeenKind {
 }
 
 /// Describes the traffic of a scene in whose runs these kinds have been seen.
-pub(crate) fn describe_traffic(scene: &Scene, play: &Play, seen: &[SeenKind]) -> Traffic {
+pub(crate) fn describe_traffic(scene: &ParsedScene, play: &Play, seen: &[SeenKind]) -> Traffic {
     let mut traffic = Traffic {
         kinds: describe_kinds(play, seen),
         tallies: find_tallies(scene, play),
@@ -146,7 +146,7 @@ fn is_endless(play: &Play) -> bool {
 
 /// Finds the sets whose size a rule waits for, unless the picture shows them anyway. Where each
 /// step takes a click, its sentence has the count, so only outlined sets get a tally there.
-fn find_tallies(scene: &Scene, play: &Play) -> Vec<Tally> {
+fn find_tallies(scene: &ParsedScene, play: &Play) -> Vec<Tally> {
     let mut tallies = Vec::new();
     for id in play.program.role_ids() {
         let definition = &play.program.roles[id];
@@ -154,10 +154,11 @@ fn find_tallies(scene: &Scene, play: &Play) -> Vec<Tally> {
             continue;
         };
         let first = scene.cast.actors_of_role(role).take(1);
-        let shown: Vec<_> = first.flat_map(|it| scene.visible_registers(it)).collect();
+        let registers = first.filter_map(|it| scene.registers.get(&it)).flatten();
+        let shown: Vec<_> = registers.filter(|it| !it.is_hidden).collect();
         for (register, needed) in find_thresholds(play, id) {
             let written = &definition.registers[register];
-            let is_shown = shown.iter().any(|(_, it)| it.register == written.name);
+            let is_shown = shown.iter().any(|it| it.register == written.name);
             let is_outlined = scene.options.outlines.contains(&(id, register));
             let is_wanted = (play.drive != Drive::Step || is_outlined) && !is_shown;
             if is_wanted && !scene.options.is_exercise && scene.sequence_diagram.is_none() {

@@ -10,9 +10,11 @@ use crate::checker::result::{SearchResult, SolvedState};
 use crate::diagnostic::{Diagnostic, Diagnostics, format_count_with_noun};
 use crate::protocol::value::Value;
 use crate::run::variants::VariantBuilder;
-use crate::scene::Scene;
+use crate::scene::ParsedScene;
+use crate::scene::exercise::variant::Variant;
 use crate::scene::exercise::{Exercise, MEMBERS_MAX, Question};
 use crate::scene::play::Play;
+use crate::scene::texts::SceneTexts;
 use crate::simulation::moves;
 use crate::simulation::rng::SeededRng;
 use crate::verify::cache::cache_key;
@@ -47,7 +49,7 @@ pub struct Request<'a> {
     pub seed: u64,
     /// How many variants are wanted.
     pub count: usize,
-    /// The pictures to leave out, as [`Scene::describe_given_state`] describes them.
+    /// The pictures to leave out, as [`ParsedScene::describe_given_state`] describes them.
     pub avoid: &'a BTreeSet<String>,
     /// Whether a picture with several answers is left out with a warning, instead of being an
     /// error. An exam tries more states than a build, so it can find one that the build has not.
@@ -64,7 +66,7 @@ struct Candidate {
 
 /// The search for the variants of one exercise.
 struct Generator<'a> {
-    scene: &'a Scene,
+    scene: &'a ParsedScene,
     play: &'a Play,
     exercise: &'a Exercise,
     request: Request<'a>,
@@ -82,7 +84,7 @@ struct Generator<'a> {
 impl Session<'_, '_> {
     /// Returns the variants of an exercise, from the cache if possible. Returns `None` after
     /// reporting an error or counting the search as postponed.
-    pub(super) fn verify_exercise(&mut self, scene: &Scene) -> Option<SearchResult> {
+    pub(super) fn verify_exercise(&mut self, scene: &ParsedScene) -> Option<SearchResult> {
         let (play, exercise) = (scene.play.as_ref()?, scene.exercise.as_ref()?);
         let problem = &exercise.problem;
         let key = cache_key(&(
@@ -102,10 +104,9 @@ impl Session<'_, '_> {
             (scene.shown_register_names(), scene.shows_history()),
             scene.diagram.as_ref().map(|it| it.name()),
         ));
-        let builder = VariantBuilder::new(scene)?;
         // Texts are no part of the key, but a new label can make two variants look the same.
         let is_valid = |result: &&SearchResult| {
-            let variants = builder.build_all(&result.variants).unwrap_or_default();
+            let variants = build_without_texts(scene, &result.variants).unwrap_or_default();
             let pictures = variants
                 .iter()
                 .map(|it| scene.describe_given_state(&it.world, &it.setup));
@@ -150,7 +151,7 @@ impl Session<'_, '_> {
 ///
 /// If there are too few, or if they are not worth asking.
 pub fn generate_variants(
-    scene: &Scene,
+    scene: &ParsedScene,
     request: Request<'_>,
     count_min: usize,
     warnings: &mut Diagnostics,
@@ -183,8 +184,7 @@ pub fn generate_variants(
     generator.collect_candidates(count_min).map_err(report)?;
     generator.check_candidates(count_min).map_err(report)?;
     let variants = generator.pick_variants();
-    let builder = VariantBuilder::new(scene);
-    if builder.and_then(|it| it.build_all(&variants)).is_none() {
+    if build_without_texts(scene, &variants).is_none() {
         let message = "a variant of this exercise has nothing to ask, or cannot be played";
         let help = "use more random steps (`steps`), or exclude such states (`given`)";
         return Err(report((message.to_string(), help.to_string())));
@@ -195,6 +195,11 @@ pub fn generate_variants(
         warnings.push(Diagnostic::warning(exercise.span.clone(), message).help(help));
     }
     Ok(variants)
+}
+
+/// Builds variants only to see whether they can be asked, which does not depend on their texts.
+fn build_without_texts(scene: &ParsedScene, states: &[SolvedState]) -> Option<Vec<Variant>> {
+    VariantBuilder::new(scene, &SceneTexts::default())?.build_all(states)
 }
 
 /// The message of an error, and its remedy.

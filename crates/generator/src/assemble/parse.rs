@@ -1,11 +1,10 @@
-//! Turns the tables of `scenes.toml` into complete scenes: `scene` parses the keys of each, `run`
-//! plays its story, and `frame` builds its opening picture.
+//! Turns the tables of `scenes.toml` into parsed scenes: `scene` resolves the keys of each, and
+//! `run` plays its story.
 
 use crate::diagnostic::help::Help;
 use crate::diagnostic::reader::Reader;
 use crate::diagnostic::{Diagnostics, Source, Span, suggest};
 use crate::frame::arrows::resolve_arrows;
-use crate::frame::opening;
 use crate::frame::preview::{resolve_ask, resolve_preview};
 use crate::measure;
 use crate::run::homework;
@@ -20,37 +19,41 @@ use crate::scene::parse::numbers::{self, Combination};
 use crate::scene::parse::options::warn_about_ignored_keys;
 use crate::scene::parse::picture_keys::{build_scene_without_play, inherit_from_earlier_scene};
 use crate::scene::parse::view_keys;
-use crate::scene::picture::sequence_diagram::SequenceDiagram;
-use crate::scene::picture::still;
-use crate::scene::play::Protocols;
+use crate::scene::picture::labels::displayed_registers_of_actor;
+use crate::scene::picture::sequence_diagram::SequenceDiagramSettings;
+use crate::scene::play::Play;
 use crate::scene::schema::{CAST_HELP, ProtocolUse, RawCast, RawScene, SceneKey};
-use crate::scene::{Scene, View};
+use crate::scene::{ParsedScene, View};
 use crate::table::toml_reader::{self, Spanned, TableReader};
-use crate::words::Words;
+use std::collections::BTreeSet;
 use std::sync::Arc;
 
 /// The width of an answer that leaves room for a text beside it, in percent of its font size.
 const SHORT_ANSWER_WIDTH: i32 = 1500;
 
-/// Parses all scenes in source order, for pages in the language of `words`. Errors go to
-/// `diagnostics`.
+/// Parses all scenes of a deck in source order. Errors go to `diagnostics`.
 pub fn parse_scenes(
     source: &Arc<Source>,
-    protocols: &Protocols,
-    words: &Arc<Words>,
-    role_names: &RoleNames,
+    deck: DeckContext<'_>,
     diagnostics: &mut Diagnostics,
-) -> Vec<Scene> {
-    let deck = DeckContext {
-        protocols,
-        words,
-        role_names,
+) -> Vec<ParsedScene> {
+    let scenes = toml_reader::parse(source, diagnostics, |keys| parse_scene_tables(keys, deck));
+    // Keys refer to the original texts, and must be valid whichever player draws them.
+    let adapt = |mut scene: ParsedScene| {
+        if let Some(translation) = deck.translation {
+            let span = scene.span.clone();
+            scene = scene.translated(&|text| translation.translate_at(text, &span));
+        }
+        if deck.needs_cards {
+            scene.into_cards()
+        } else {
+            scene
+        }
     };
-    toml_reader::parse(source, diagnostics, |keys| parse_scene_tables(keys, deck))
-        .unwrap_or_default()
+    scenes.into_iter().flatten().map(adapt).collect()
 }
 
-fn parse_scene_tables(mut keys: TableReader<'_>, deck: DeckContext<'_>) -> Vec<Scene> {
+fn parse_scene_tables(mut keys: TableReader<'_>, deck: DeckContext<'_>) -> Vec<ParsedScene> {
     let tables = keys
         .take_table("scene")
         .map(TableReader::into_table_entries);
@@ -61,22 +64,7 @@ fn parse_scene_tables(mut keys: TableReader<'_>, deck: DeckContext<'_>) -> Vec<S
         let scene = parse_scene(&name, keys, deck, &scenes);
         scenes.extend(scene);
     }
-
-    still::reserve_space_per_series(&mut scenes);
-    offer_algorithms(&mut scenes);
     scenes
-}
-
-/// Gives each scene that plays the first figure of its protocol.
-fn offer_algorithms(scenes: &mut [Scene]) {
-    let algorithms: Vec<_> = scenes
-        .iter()
-        .filter_map(|it| it.algorithm.clone())
-        .collect();
-    for play in scenes.iter_mut().filter_map(|it| it.play.as_mut()) {
-        let algorithm = algorithms.iter().find(|it| it.protocol == play.protocol);
-        play.algorithm = algorithm.cloned();
-    }
 }
 
 /// Builds a scene that shows rules. Its cast has one actor of each role, for the colours of roles
@@ -87,7 +75,7 @@ fn build_algorithm_scene(
     filled_keys: &[Spanned<String>],
     deck: DeckContext<'_>,
     reader: &Reader,
-) -> Option<Scene> {
+) -> Option<ParsedScene> {
     let is_allowed = |key: &str| Algorithm::KEYS.iter().any(|it| it.name() == key);
     let others = filled_keys
         .iter()
@@ -126,8 +114,8 @@ fn parse_scene(
     name: &Spanned<String>,
     keys: TableReader<'_>,
     deck: DeckContext<'_>,
-    earlier_scenes: &[Scene],
-) -> Option<Scene> {
+    earlier_scenes: &[ParsedScene],
+) -> Option<ParsedScene> {
     let reader = keys.reader;
     let (filled_keys, has_protocol_key) = (
         keys.unread_keys(),
@@ -192,18 +180,14 @@ fn parse_scene(
         let (raw, cast) = numbers::variant_with_numbers(combination, &raw, &scene.cast);
         build(&raw, cast, reader)
     };
-    let variants = numbers::build_number_variants(&scene, build_variant, reader);
-    if let Some(play) = &mut scene.play {
-        play.number_variants = variants;
-    }
-    scene.reserve_layout_space();
+    scene.number_variants = numbers::build_number_variants(&scene, build_variant, reader);
     hide_values_beside_lines(&mut scene);
     Some(scene)
 }
 
 /// Adds the play and the kind of `picture` to a scene. Returns `None` if it cannot be played.
 fn resolve_and_attach_play(
-    scene: &mut Scene,
+    scene: &mut ParsedScene,
     raw: &RawScene,
     deck: DeckContext<'_>,
     reader: &Reader,
@@ -237,7 +221,7 @@ fn resolve_and_attach_play(
         deck,
         reader,
     };
-    let mut play = resolver.build_play()?;
+    let (mut play, switch_variants) = resolver.build_play()?;
     if raw.homework && play.drive.has_manual_delivery() {
         play.set_homework(&scene.name, raw, reader);
     }
@@ -245,13 +229,14 @@ fn resolve_and_attach_play(
         play.story_states().check(&raw.story, &scene.name, reader);
     }
     warn_about_ignored_keys(raw, &play.program, reader);
-    opening::attach_play_and_opening_state(scene, play, &protocol.span, reader);
+    add_opening_state(scene, &play, reader);
+    (scene.play, scene.switch_variants) = (Some(play), switch_variants);
     view_keys::apply_view_keys(scene, raw, reader);
     scene.diagram = Diagram::resolve(raw, scene, reader);
 
-    if let Some(play) = scene.play.as_ref().filter(|_| has_lines) {
-        scene.sequence_diagram = Some(SequenceDiagram::from_story(scene, play));
-    }
+    scene.sequence_diagram = has_lines.then(|| SequenceDiagramSettings {
+        hidden: hidden_registers(scene),
+    });
     apply_emphasis_keys(scene, raw, reader);
     scene.exercise = (raw.exercise.as_ref()).and_then(|it| resolve_exercise(it, scene, reader));
     scene.options.has_checkboxes = (scene.exercise.iter().zip(&scene.play))
@@ -260,8 +245,39 @@ fn resolve_and_attach_play(
     Some(())
 }
 
+/// Adds the registers with which a play opens, and the actors that have crashed by then.
+fn add_opening_state(scene: &mut ParsedScene, play: &Play, reader: &Reader) {
+    if !scene.registers.is_empty() {
+        let help = "remove `registers`; the quoted labels in the protocol determine what is shown";
+        let message = "a scene cannot have both `protocol` and `registers`";
+        reader.error(&play.span, message, help);
+    }
+
+    for id in play.cluster.actors() {
+        let Some(actor) = play.actor_id_to_cast_actor(&scene.cast, id) else {
+            continue;
+        };
+        let registers = displayed_registers_of_actor(play, &play.opening, id);
+        if !registers.is_empty() {
+            scene.registers.insert(actor, registers);
+        }
+        if !play.opening.actors[id].alive {
+            scene.dead.insert(actor);
+        }
+    }
+}
+
+fn hidden_registers(scene: &ParsedScene) -> BTreeSet<String> {
+    let hidden = scene.registers.iter().flat_map(|(actor, registers)| {
+        let role = scene.cast.role_name(*actor);
+        let hidden = registers.iter().filter(|it| it.is_hidden);
+        hidden.map(move |it| format!("{role}.{}", it.register))
+    });
+    hidden.collect()
+}
+
 /// Returns how many rows the answers and other controls of a scene take from its picture.
-fn count_control_rows(scene: &Scene, raw: &RawScene) -> i32 {
+fn count_control_rows(scene: &ParsedScene, raw: &RawScene) -> i32 {
     match &scene.exercise {
         Some(_) => i32::from(!scene.options.has_checkboxes),
         None => {
@@ -273,7 +289,7 @@ fn count_control_rows(scene: &Scene, raw: &RawScene) -> i32 {
 }
 
 /// Returns whether a scene has two short answers, which are no higher than the text beside them.
-fn are_answers_beside_text(scene: &Scene, raw: &RawScene) -> bool {
+fn are_answers_beside_text(scene: &ParsedScene, raw: &RawScene) -> bool {
     let has_verdicts = (scene.play.iter()).any(|it| it.displayed_judge_claims().next().is_some());
     let mut answers = scene.play.iter().flat_map(|it| &it.answers);
     raw.guess.len() == 2
@@ -284,13 +300,15 @@ fn are_answers_beside_text(scene: &Scene, raw: &RawScene) -> bool {
 
 /// A sequence diagram shows values at its events, so none stand beside its actors. They are hidden
 /// last, because `show` chooses which ones the diagram has.
-fn hide_values_beside_lines(scene: &mut Scene) {
+fn hide_values_beside_lines(scene: &mut ParsedScene) {
     if scene.sequence_diagram.is_some() {
         let registers = scene.registers.values_mut().flatten();
         registers.for_each(|register| register.is_hidden = true);
     }
-    let variants = scene.play.iter_mut().flat_map(|it| &mut it.number_variants);
-    variants.for_each(hide_values_beside_lines);
+    scene
+        .number_variants
+        .iter_mut()
+        .for_each(hide_values_beside_lines);
 }
 
 /// Whether `picture` asks for a sequence diagram that can be drawn. Reports unknown pictures, and
@@ -298,7 +316,7 @@ fn hide_values_beside_lines(scene: &mut Scene) {
 fn validate_sequence_diagram_key(
     reader: &Reader,
     picture: &Spanned<String>,
-    scene: &Scene,
+    scene: &ParsedScene,
     raw: &RawScene,
 ) -> bool {
     if picture.value != "lines" {
@@ -330,7 +348,7 @@ fn validate_sequence_diagram_key(
             "remove `says` and `cluster`, or remove `picture`",
         )
     } else {
-        if scene.has_explicit_connections {
+        if scene.channels.is_some() {
             let message = "a picture with timelines ignores `channels`";
             reader.warning(
                 &picture.span,
@@ -348,7 +366,7 @@ fn validate_sequence_diagram_key(
 fn resolve_continued_scene_index(
     reader: &Reader,
     after: &Spanned<String>,
-    earlier_scenes: &[Scene],
+    earlier_scenes: &[ParsedScene],
 ) -> Option<usize> {
     let index = earlier_scenes
         .iter()
@@ -418,7 +436,7 @@ fn check_keys_that_need_protocol(filled_keys: &[Spanned<String>], reader: &Reade
 fn resolve_cast(
     raw: &RawCast,
     scene_name: &Spanned<String>,
-    previous: Option<&Scene>,
+    previous: Option<&ParsedScene>,
     deck: DeckContext<'_>,
     reader: &Reader,
 ) -> Option<Cast> {

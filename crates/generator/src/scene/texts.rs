@@ -1,0 +1,61 @@
+//! Turns the Markdown in the keys of a scene into HTML, in the language of its page.
+
+use crate::deck::caption::Caption;
+use crate::scene::ParsedScene;
+use crate::scene::exercise::Exercise;
+use crate::story::Beat;
+use crate::table::toml_reader::Spanned;
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+/// The rendered texts of a scene that plays, by their Markdown.
+#[derive(Clone, Debug, Default)]
+pub struct SceneTexts {
+    /// The introduction that its protocol addresses to readers.
+    pub introduction: Arc<Caption>,
+    /// The author's sentences in the story.
+    pub sentences: BTreeMap<String, Arc<Caption>>,
+    /// Whether they are translations of their Markdown.
+    pub is_translated: bool,
+    /// The HTML of its answers, its controls and its exercise.
+    others: BTreeMap<String, String>,
+}
+
+impl SceneTexts {
+    /// Renders each text of a scene. `introductions` has those of the protocols, by name.
+    pub(crate) fn render(
+        scene: &ParsedScene,
+        introductions: &BTreeMap<&str, Arc<Caption>>,
+        is_translated: bool,
+        mut render: impl FnMut(&Spanned<String>) -> Caption,
+    ) -> SceneTexts {
+        let Some(play) = &scene.play else {
+            return SceneTexts::default();
+        };
+        let sentences = play.story.beats.iter().filter_map(|it| it.say.as_ref());
+        let sentences = sentences.map(|it| (it.value.clone(), render(it).into()));
+        let sentences = sentences.collect();
+
+        let questions = scene.exercise.iter().flat_map(Exercise::texts);
+        let others = play.answer_and_control_texts().chain(questions);
+        let introduction = introductions.get(play.protocol.as_str());
+        SceneTexts {
+            introduction: introduction.cloned().unwrap_or_default(),
+            sentences,
+            is_translated,
+            others: others
+                .map(|it| (it.value.clone(), render(it).html))
+                .collect(),
+        }
+    }
+
+    /// Returns the author's sentence for a beat of the story, if it has one.
+    pub fn sentence_of(&self, beat: &Beat) -> Option<&Caption> {
+        Some(self.sentences.get(&beat.say.as_ref()?.value)?)
+    }
+
+    /// Returns the HTML of an answer, a control or a part of the exercise.
+    pub fn html_of(&self, markdown: &Spanned<String>) -> &str {
+        self.others.get(&markdown.value).map_or("", String::as_str)
+    }
+}
