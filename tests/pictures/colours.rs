@@ -8,7 +8,7 @@ use synod::scene::picture::palette::Fill;
 use synod::site::{self, Inputs, Site};
 
 /// Two guests order different dishes, and each cook makes the first that it hears about.
-const KITCHEN: &str = r#"role guest
+pub const KITCHEN: &str = r#"role guest
     wants = any of soup or pie  "wants"
     has_ordered = no or yes
     action order by hand
@@ -32,7 +32,7 @@ goal quarrel
 "#;
 
 /// Returns a scene of [`KITCHEN`] in which guest 1 orders, with more keys.
-fn kitchen(name: &str, [first, second]: [&str; 2], keys: &str) -> String {
+pub fn kitchen(name: &str, [first, second]: [&str; 2], keys: &str) -> String {
     format!(
         "[scene.{name}]\nprotocol = \"p\"\ncast = {{ guest = 2, cook = 2 }}\n\
          start = [\"guest 1: wants {first}\", \"guest 2: wants {second}\"]\n{keys}\n\
@@ -85,7 +85,7 @@ fn of_actors(picture: &str, name: &str) -> Vec<String> {
 }
 
 /// Returns the pictures of a page: that of the slide, and then those for paper.
-fn pictures(site: &Site, page: &str) -> Vec<String> {
+pub fn pictures(site: &Site, page: &str) -> Vec<String> {
     let html = page_html(site, page);
     let html = html
         .replace("<template><svg>", "")

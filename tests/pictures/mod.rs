@@ -12,3 +12,4 @@ pub mod role_names;
 pub mod rules;
 pub mod sentence_keys;
 pub mod shapes;
+mod whole_run;

@@ -46,7 +46,12 @@ pub fn assemble_scenes(
     let styles = choose_word_styles(&scenes, &spaces, settings, has_all_scenes, diagnostics);
 
     let assemble = |(index, (parsed, run))| Scene {
-        number_variants: assemble_number_variants(&parsed, results.get(index), &styles[index]),
+        number_variants: assemble_number_variants(
+            &parsed,
+            results.get(index),
+            spaces[index],
+            &styles[index],
+        ),
         ..assemble_scene(parsed, run, spaces[index], &styles[index])
     };
     scenes
@@ -73,30 +78,36 @@ fn assemble_scene(
     }
 }
 
+/// A variant is shown in the picture of the first one with its cast, or in that of the scene, so it
+/// gets the same space and with it the same colours.
 fn assemble_number_variants(
     scene: &ParsedScene,
     results: Option<&SceneSearchResults>,
+    space: &ReservedSpace,
     styles: &WordStyles,
 ) -> Vec<Scene> {
     let results = results.map_or(&[][..], |it| &it.number_variants);
-    let drawn = scene.variant_indices_with_new_cast();
-    let assemble = |(index, variant): (usize, &ParsedScene)| {
-        let run = variant
-            .play
-            .as_ref()
-            .map(|it| build_variant_run(it, results, index));
-        let space = match &run {
-            Some(run) if drawn.contains(&index) => reserve_space(run, &variant.cast),
-            _ => ReservedSpace::default(),
-        };
-        assemble_scene(variant.clone(), run, &space, styles)
+    let variants = &scene.number_variants;
+    let runs: Vec<Option<Run>> = (variants.iter().enumerate())
+        .map(|(index, it)| Some(build_variant_run(it.play.as_ref()?, results, index)))
+        .collect();
+    let reserve = |index: usize| {
+        let cast = &variants[index].cast;
+        Some((cast, reserve_space(runs[index].as_ref()?, cast)))
     };
-    scene
-        .number_variants
-        .iter()
-        .enumerate()
-        .map(assemble)
-        .collect()
+    let drawn = scene.variant_indices_with_new_cast().into_iter();
+    let spaces: Vec<_> = drawn.filter_map(reserve).collect();
+
+    let assemble = |(variant, run): (&ParsedScene, Option<Run>)| {
+        let other = spaces.iter().find(|(cast, _)| **cast == variant.cast);
+        assemble_scene(
+            variant.clone(),
+            run,
+            other.map_or(space, |it| &it.1),
+            styles,
+        )
+    };
+    variants.iter().zip(runs).map(assemble).collect()
 }
 
 impl Scene {
