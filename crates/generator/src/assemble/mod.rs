@@ -133,7 +133,11 @@ impl Scene {
             return self;
         };
         let had_story = !run.play.story.beats.is_empty();
-        run.play = (run.play.with_story(Vec::new())).expect("the opening has been played before");
+        // The protocol may have a runtime error that the story avoids. Its search reports that.
+        let Ok(play) = run.play.with_story(Vec::new()) else {
+            return self;
+        };
+        run.play = play;
         run.play.controls.is_guided = false;
         run.texts.sentences.clear();
         run.play.answers.clear();
