@@ -136,6 +136,7 @@ export function dareOf(scene, run, draw, explain) {
     const isBack = common < moves.length;
     if (!isBack && common === way.length) return;
     run.replay(isAtOnce ? way : way.slice(0, isBack ? common : common + 1));
+    if (isBack) say(word("moves_taken_back"));
     if ((goesOn || isBack) && !run.isWon()) {
       playing = `[${made()}]`;
       const ms = readingMs(run.sentence()?.words ?? "") / run.speed;

@@ -66,6 +66,8 @@ export function offer(scene, run, element, name, items, choose, carries = []) {
 
   const { left, bottom } = element.getBoundingClientRect();
   const menu = open(name, "menu", items);
+  // A long menu opens under the finger, and the second half of a double tap must not choose.
+  menu.addEventListener("click", (event) => event.detail > 1 && event.stopPropagation(), true);
   if (carries.length) {
     const each = carries.flatMap(([name, value]) => [make("dt", {}, name), make("dd", {}, value)]);
     menu.querySelector("h2")?.after(make("dl", {}, ...each));

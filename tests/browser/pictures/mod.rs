@@ -41,6 +41,7 @@ in_engine! { chromium, CHROMIUM:
     own_runs::busy_run_has_tokens_a_key_and_tallies,
     own_runs::reason_stands_at_the_actor_of_the_sentence,
     own_runs::waiting_messages_stay_in_their_slots,
+    own_runs::game_on_a_phone_has_no_surprises,
     own_runs::token_is_easy_to_hit,
     own_runs::button_crashes_whoever_leads,
     picture_layout::zooming_enlarges_the_text_of_a_picture,

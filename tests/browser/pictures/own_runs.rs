@@ -147,3 +147,31 @@ pub async fn button_crashes_whoever_leads(browser: &mut Browser) {
             .await;
     }
 }
+
+/// The game of PBFT has a long menu, a high picture, and customers that are not drawn.
+pub async fn game_on_a_phone_has_no_surprises(browser: &mut Browser) {
+    let deck = lesson_output_dir("pbft", browser.needs_error_listener());
+    browser.set_viewport(390, 844).await;
+    open_at_beat(browser, &deck, number_on_page(&deck, 19), 0).await;
+    let fits = "document.documentElement.scrollHeight <= innerHeight";
+    assert_eq!(browser.eval(fits).await, true);
+
+    browser.click("[data-actor='replica 1'] .initial").await;
+    let moves = "parseInt(document.querySelector('.dare p').textContent)";
+    for (n_taps, n_moves) in [(2, 0), (1, 1)] {
+        let tap = format!("new MouseEvent('click', {{ bubbles: true, detail: {n_taps} }})");
+        let item = "document.querySelector('dialog.menu[open] button')";
+        browser.eval(&format!("{item}.dispatchEvent({tap})")).await;
+        browser.wait_for(&format!("{moves} === {n_moves}")).await;
+    }
+
+    // That move has told everybody the same.
+    browser.click("[data-do=hint]").await;
+    let notice = "document.querySelector('.notice').textContent.includes('taken back')";
+    browser.wait_for(notice).await;
+    browser.press_keys("n").await;
+    let counts = "document.querySelectorAll('.count').length";
+    let is_won = "document.querySelector('.dare.done') && document.querySelector('.queued')";
+    browser.wait_for(&format!("!!({is_won})")).await;
+    assert_eq!(browser.eval(counts).await, 0);
+}

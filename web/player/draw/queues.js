@@ -157,6 +157,8 @@ export class Queues {
 
     this.#counts.replaceChildren(...this.#scene.actors.flatMap((me) => {
       const others = [...moment.flying].filter((it) => it.to === me && (hasList || !slots.has(it)));
+      // The list has the messages of an actor that is not drawn.
+      if (hasList && find(`.offstage[data-actor="${me.written}"]`)) return [];
       return others.length ? drawCount(this.#scene, me, others, layout) : [];
     }));
     // Otherwise the next key would go to the page.
