@@ -64,6 +64,19 @@ function countCommonMoves(one, other) {
   return common;
 }
 
+/**
+ * Takes back the moves that differ from a solution, or else makes its next one, if there is any.
+ * @type {(run: Run, moves: Click[], way: Click[], isAtOnce?: boolean) => "back" | "on" | undefined}
+ */
+function moveTowards(run, moves, way, isAtOnce) {
+  const common = countCommonMoves(moves, way);
+  const isBack = common < moves.length;
+  if (!isBack && common === way.length) return undefined;
+  run.replay(isAtOnce ? way : way.slice(0, isBack ? common : common + 1));
+  if (isBack) say(word("moves_taken_back"));
+  return isBack ? "back" : "on";
+}
+
 /** @type {(place: HTMLElement, moves: number, least: string, isDone: boolean) => void} */
 function drawCount(place, moves, least, isDone) {
   const [count, share] = findAll("p, button", place);
@@ -131,13 +144,8 @@ export function dareOf(scene, run, draw, explain) {
       return HEAR.guess(1);
     }
 
-    const moves = made();
-    const common = countCommonMoves(moves, way);
-    const isBack = common < moves.length;
-    if (!isBack && common === way.length) return;
-    run.replay(isAtOnce ? way : way.slice(0, isBack ? common : common + 1));
-    if (isBack) say(word("moves_taken_back"));
-    if ((goesOn || isBack) && !run.isWon()) {
+    const direction = moveTowards(run, made(), way, isAtOnce);
+    if ((direction === "back" || goesOn && direction) && !run.isWon()) {
       playing = `[${made()}]`;
       const ms = readingMs(run.sentence()?.words ?? "") / run.speed;
       timer = setTimeout(() => isPlaying() && show(goesOn), ms);
