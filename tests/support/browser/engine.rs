@@ -35,9 +35,11 @@ const POLL_MAX: Duration = Duration::from_millis(100);
 const HAS_LOADED: &str = "document.readyState === 'complete' && document.fonts.status === 'loaded'";
 
 /// A script for a promise that the page has settled, as `web/busy.js` defines it. A page draws in
-/// the frame after a change, so it looks again then.
+/// the frame after a change, so it looks again then. During a transition from another page, the
+/// browser lets no click through.
 const IS_SETTLED: &str = "((isIdle) => isIdle() && (document.hidden ||
-    new Promise(requestAnimationFrame).then(isIdle)))(() => !document.documentElement.dataset.busy)";
+    new Promise(requestAnimationFrame).then(isIdle)))(() => !document.documentElement.dataset.busy &&
+    !document.getAnimations().some((it) => it.effect?.pseudoElement?.includes('view-transition')))";
 
 /// A browser engine and how to start it.
 pub struct Engine {
@@ -348,7 +350,7 @@ impl Browser {
 
     pub async fn click(&self, selector: &str) {
         let clicked = self.find_element(selector).await.click().await;
-        clicked.unwrap_or_else(|error| panic!("{selector}: {error}"));
+        clicked.unwrap_or_else(|error| panic!("{selector}: {error:?}"));
     }
 
     /// Presses keys one after another, like a person would.
