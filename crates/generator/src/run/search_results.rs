@@ -46,6 +46,7 @@ pub(crate) fn build_runs(
         let results = results.get(index).unwrap_or(&postponed);
         let own = results.own.as_ref();
         let play = with_plain_sentences(scene.play.as_ref()?, &texts);
+        // The result for an exercise has only its variants.
         let (play, findings) = match own.filter(|_| scene.exercise.is_none()) {
             Some(result) => apply_result(play, result, diagnostics),
             None => (play, Findings::default()),

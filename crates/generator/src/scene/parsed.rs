@@ -47,7 +47,7 @@ pub struct ParsedScene {
     pub options: PictureOptions,
     /// The value of the key `fill`: for a role, the index of a register, or `None` for no colour.
     pub chosen_fills: BTreeMap<usize, Option<usize>>,
-    /// The diagram of its author's story.
+    /// The settings of its diagram. Each picture draws its own story with them.
     pub diagram: Option<Diagram>,
     /// The settings of its sequence diagram, if it has `picture = "lines"`.
     pub sequence_diagram: Option<SequenceDiagramSettings>,

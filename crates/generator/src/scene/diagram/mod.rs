@@ -81,7 +81,7 @@ macro_rules! define_kinds {
                 }
             }
 
-            /// Returns the same diagram of another story.
+            /// Returns a diagram with the same settings that shows the story of `play`.
             pub(crate) fn of_story(&self, play: &Play, cast: &Cast) -> Diagram {
                 let mut kind = DiagramKind::clone(&self.kind);
                 match &mut kind {
@@ -133,11 +133,10 @@ impl Diagram {
         } else {
             return None;
         };
-        let diagram = Diagram {
+        Some(Diagram {
             kind: Arc::new(kind),
             now_ms: None,
-        };
-        Some(diagram.of_story(scene.play.as_ref()?, &scene.cast))
+        })
     }
 
     /// Returns whether messages are drawn with it.

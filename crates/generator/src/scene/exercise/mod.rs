@@ -1,8 +1,8 @@
 //! Exercises: a question that an author describes once, and its variants with their answers.
 //!
 //! [`keys`] parses the table and [`resolve`] checks it against the protocol. `verify::exercise`
-//! generates states and solves them. [`variant`] turns these into answers, reasons and runs, and
-//! [`picture`] into scenes that can be drawn.
+//! generates states and solves them. `run::variants` turns these into answers, reasons and runs,
+//! and `frame::exercise` into scenes that can be drawn.
 
 pub mod formula;
 pub(crate) mod keys;
