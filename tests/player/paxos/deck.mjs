@@ -1,0 +1,30 @@
+/** Opens the slides of the Paxos deck that has been built in the folder `SYNOD_DIST`. */
+import "../../scripts/words.mjs";
+import "../../../web/player/simulation/lists.js";
+import { readFileSync } from "node:fs";
+import { Run } from "../../../web/player/playback/run.js";
+import { raw } from "../../../web/player/simulation/evaluate.js";
+import { prepare } from "../../../web/player/simulation/scene.js";
+
+export function readScene(page) {
+  const html = readFileSync(`${process.env.SYNOD_DIST}/${page}`, "utf8");
+  const [, json] = /id="scene">(.*?)<\/script>/s.exec(html);
+  return prepare(JSON.parse(json));
+}
+
+export const startRun = (scene) => new Run(scene, () => {});
+
+/** Goes to the time at which the run stops by itself. */
+export function finish(run) {
+  while (run.told() && run.isBusy()) run.tick(250);
+  if (run.isOwn()) run.to(Infinity);
+  while (run.isBusy()) run.tick(0);
+}
+
+/** The number of events and the last state of a run, as text. */
+export function describeEnd({ played }) {
+  played.advance(Infinity);
+  const actors = played.world.actors.map(({ alive, registers }) =>
+    `${alive ? "" : "down: "}${registers.map(raw).join(", ")}`);
+  return [`${played.events.length} events`, ...actors].join(" | ");
+}
