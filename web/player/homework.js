@@ -164,7 +164,7 @@ export function homeworkOf(scene, run) {
   // An ordinary link may have brought clicks without any effect.
   const made = () =>
     run.clicks.filter(([at], nth) => at <= run.now && !run.played.idle.includes(nth));
-  const writeMoves = () => fragment(scene, { ...run, clicks: made(), moves: false });
+  const writeMoves = () => fragment(scene, { ...run, clicks: made() });
   // Students copy the address as often as they use the button.
   run.address = () => id && writeHandIn(task, id, writeMoves(), versionOf(id)[3]);
   const page = () => owner.location.href.replace(/#.*/, "") + (isSingle ? `#${hereName()}` : "");

@@ -6,6 +6,7 @@
  *
  * @import { Branch, Click, Linked, Scene, Timeline } from "../types.js"
  * @import { Move } from "./clicks.js"
+ * @import { Start, Trigger } from "./mode.js"
  * @import { Step } from "./steps.js"
  */
 import { strike } from "../simulation/scene.js";
@@ -13,6 +14,7 @@ import { beatAt, endOf, isTold, storyOf, telling } from "../simulation/story_tim
 import { isOfNumbers } from "../simulation/strike.js";
 import { playRun } from "../simulation/timeline.js";
 import { addMoves, isNextBeat, offersOf, WORK_MAX } from "./clicks.js";
+import { chosenMode, nextMode, PAUSED } from "./mode.js";
 import { leapAhead, moveAhead } from "./pace.js";
 import { planSteps, stepsOfStory } from "./steps.js";
 
@@ -31,24 +33,18 @@ export class Run {
   /** The earlier runs that this one branched off from. @type {Branch[]} */
   branches = [];
   speed = 1;
-  /** Whether time passes. */
-  moves = false;
   /** Returns the fragment of its address, unless that is an ordinary link. @type {() => string} */
   address = () => "";
   #scene;
   #onChange;
-  /** The step after which it stops, if only one is being played. @type {Step | undefined} */
-  #only;
-  /** For how long the current sentence has been read, in milliseconds. */
-  #readMs = 0;
-  /** The time that the reader has asked for, while the simulation has yet to get there. */
-  #wanted = 0;
-  /** The latest time from which the reader has gone on; see `planSteps`. */
-  #passed = 0;
+  #mode = PAUSED;
   /** The story up to its preview. @type {Timeline | undefined} */
   #previewed;
-  /** The steps, and what they were planned from. @type {{ from: unknown[], steps: Step[] }} */
-  #plan = { from: [], steps: [] };
+  /**
+   * The steps, and what they were planned from. For `passed`, see `planSteps`.
+   * @type {{ passed: number, from: unknown[], steps: Step[] }}
+   */
+  #plan = { passed: 0, from: [], steps: [] };
 
   /**
    * @param {Scene} scene
@@ -62,26 +58,47 @@ export class Run {
     this.played = playRun(scene, 0, [], 0);
   }
 
+  /** @param {Trigger} trigger */
+  #switchMode(trigger) {
+    this.#mode = nextMode(this.#mode, trigger);
+  }
+
+  /** Whether time passes. */
+  get moves() {
+    return chosenMode(this.#mode).name !== "paused";
+  }
+
   /** Whether it goes on by itself after the current step. */
   get plays() {
-    return this.moves && !this.#only;
+    return chosenMode(this.#mode).name === "playing";
+  }
+
+  /** The step after which it stops, if only one is being played. */
+  #singleStep() {
+    return this.#mode.name === "stepping" ? this.#mode.step : undefined;
   }
 
   /** Before the first click, these are the steps of the slide's story. */
   get steps() {
     const { played, clicks } = this;
-    const from = [played, played.work, played.rests, this.#passed];
-    if (from.some((it, nth) => it !== this.#plan.from[nth])) {
+    const { passed } = this.#plan;
+    const from = [played, played.work, played.rests];
+    if (from.some((input, nth) => input !== this.#plan.from[nth])) {
       const steps = !clicks.length && this.story() ? stepsOfStory(this.story())
-        : planSteps(this.#scene, played, clicks, this.#passed);
-      this.#plan = { from, steps };
+        : planSteps(this.#scene, played, clicks, passed);
+      this.#plan = { passed, from, steps };
     }
     return this.#plan.steps;
   }
 
+  /** Lets the steps go on past any verdict or stall before a time. @param {number} time */
+  #planPast(time) {
+    this.#plan = { passed: time, from: [], steps: [] };
+  }
+
   /** The time that decides which sentence is shown. A step that is played shows it at once. */
   #place() {
-    return Math.max(this.now, (this.moves && this.#only?.start) || 0);
+    return Math.max(this.now, this.#singleStep()?.start ?? 0);
   }
 
   /** The number of the current step. Before the first, it is 0. */
@@ -135,7 +152,7 @@ export class Run {
 
   /** Whether `tick` has anything to do. */
   isBusy() {
-    return this.moves || (this.isOwn() && !this.played.rests) || this.#wanted > this.now;
+    return this.#mode !== PAUSED || (this.isOwn() && !this.played.rests);
   }
 
   /** The time at which it ends, as far as that is known. */
@@ -239,7 +256,7 @@ export class Run {
     const arrives = step.sentences[0]?.event?.envelope && step.start === step.end;
     const leadIn = arrives && this.#scene.drive === "auto" ? this.#scene.constants.travelMs : 0;
     this.now = step.beat ? previous : Math.max(previous, step.start - leadIn);
-    this.#go(step);
+    this.#go({ name: "step", step });
   }
 
   /** Goes back to the end of a beat of the story that the reader has left, or to the opening. */
@@ -284,7 +301,8 @@ export class Run {
   #load(seed, clicks, now, earlier, known) {
     this.played = playRun(this.#scene, seed, clicks, earlier ? now : 0, earlier, known);
     Object.assign(this, { seed, clicks, now });
-    [this.#passed, this.#wanted] = [0, 0];
+    this.#planPast(0);
+    this.#switchMode({ name: "pause" });
   }
 
   /** Remembers the reader's run before another one takes its place. */
@@ -346,16 +364,12 @@ export class Run {
     return isNextBeat(scene, story, { seed: 0, clicks, played }, beat, moves);
   }
 
-  /** Lets time pass, to the end of one step or of the run. @param {Step} [only] */
-  #go(only, isNews = true) {
+  /** Lets time pass, to the end of one step or of the run. @param {Start} start */
+  #go(start = { name: "play" }, isNews = true) {
     this.played.advance(Infinity, WORK_MAX);
-    [this.moves, this.#only, this.#readMs] = [true, only, 0];
-    if (this.now >= (only?.end ?? Infinity) || this.isOver()) this.#halt();
+    const isDone = (start.name === "step" && this.now >= start.step.end) || this.isOver();
+    this.#switchMode(isDone ? { name: "pause" } : start);
     this.#onChange(isNews);
-  }
-
-  #halt() {
-    [this.moves, this.#only, this.#wanted] = [false, undefined, 0];
   }
 
   /** Stops at a time, or at the end. @param {number} time */
@@ -364,12 +378,17 @@ export class Run {
     this.#onChange(true);
   }
 
-  /** A long run is simulated in several ticks, and until then ends early. @param {number} time */
+  /** @param {number} time */
   #seek(time) {
-    this.#halt();
+    this.#switchMode({ name: "seek", time });
+    this.#approach(time);
+  }
+
+  /** A long run is simulated in several ticks, and until then ends early. @param {number} time */
+  #approach(time) {
     this.played.advance(Infinity, WORK_MAX);
     this.now = Math.max(0, Math.min(time, this.latest()));
-    if (!this.played.rests) this.#wanted = time;
+    if (this.played.rests || this.now >= time) this.#switchMode({ name: "arrive" });
   }
 
   /**
@@ -377,27 +396,28 @@ export class Run {
    * @type {(realMs: number, leaps?: boolean) => void}
    */
   tick(realMs, leaps = false) {
-    const { moves } = this;
-    if (this.#wanted > this.now) {
-      this.#seek(this.#wanted);
-      this.moves = moves;
+    const mode = this.#mode;
+    if (mode.name === "seeking") {
+      this.#approach(mode.time);
       return this.#onChange(false);
     }
     // The future is simulated bit by bit, so that clicks never have to wait for it.
     if (!this.played.rests) this.played.advance(Infinity, WORK_MAX / 4);
-    if (!moves) return this.#onChange(false);
+    if (mode.name === "paused") return this.#onChange(false);
 
     const [position, since] = [this.position(), this.sentence()?.at];
     const ms = realMs * this.speed;
-    const end = this.#only?.end ?? this.#pauseOfStory() ?? this.latest();
-    const reading = { place: this.#place(), readMs: this.#readMs };
+    const isStepping = mode.name === "stepping";
+    const end = isStepping ? mode.step.end
+      : Math.min(mode.until, this.#pauseOfStory() ?? this.latest());
+    const reading = { place: this.#place(), readMs: mode.readMs };
     const next = !leaps ? moveAhead(this.#scene, this, reading, ms)
-      : this.#only ? Infinity : leapAhead(this, reading, ms);
+      : isStepping ? end : leapAhead(this, reading, ms);
     this.now = Math.max(this.now, Math.min(next, end));
 
     const isAnother = this.position() !== position || this.sentence()?.at !== since;
-    this.#readMs = isAnother ? 0 : this.#readMs + ms;
-    if (this.now >= end && (this.played.rests || this.#only)) this.#halt();
+    this.#switchMode(isAnother ? { name: "newSentence" } : { name: "read", ms });
+    if (this.now >= end && (this.played.rests || isStepping)) this.#switchMode({ name: "pause" });
     // The other window of a talk plays a story one beat at a time, so it must hear of each.
     if (!this.moves || isAnother) this.#onChange(isAnother && !!this.told());
   }
@@ -420,7 +440,7 @@ export class Run {
   toggle() {
     if (this.plays) return this.to(this.now);
     if (!this.clicks.length && this.story()) this.#load(0, telling(this.#scene), 0);
-    else if (this.canGoOn()) this.#passed = this.now + 1;
+    else if (this.canGoOn()) this.#planPast(this.now + 1);
     else if (this.isOver()) this.now = this.steps.find(({ beat }) => !beat)?.start ?? 0;
     this.#go();
   }
@@ -437,16 +457,17 @@ export class Run {
    * to another moment since.
    */
   wait() {
-    const [{ moves, now }, only] = [this, this.#only];
+    const { moves, now } = this;
+    const step = this.#singleStep();
     if (moves) this.to(now);
-    return () => moves && this.now === now && this.#go(only);
+    return () => moves && this.now === now && this.#go(step && { name: "step", step });
   }
 
   /** Goes to the next or the previous moment at which something happens. @param {boolean} isOn */
   toEvent(isOn) {
     if (!this.clicks.length && this.story()) this.#load(0, telling(this.#scene), 0);
     const before = this.played.events.findLast(({ at }) => at < Math.floor(this.now))?.at ?? 0;
-    if (isOn && this.canGoOn()) this.#passed = this.now + 1;
+    if (isOn && this.canGoOn()) this.#planPast(this.now + 1);
     this.to(isOn ? (this.following() ?? Infinity) : before);
   }
 
@@ -507,16 +528,16 @@ export class Run {
     if (!clicks.length || isTold(this.#scene, clicks)) this.#branch();
     this.#strike(without);
     this.#load(seed, clicks, 0);
-    this.#passed = now;
+    this.#planPast(now);
     this.#seek(now);
-    const only = this.told() && this.steps.find(({ end }) => end > this.now);
-    if (moves && !this.isOver()) this.#go(only, false);
+    const step = this.told() && this.steps.find(({ end }) => end > this.now);
+    if (moves && !this.isOver()) this.#go(step && { name: "step", step }, false);
     else this.#onChange(false);
   }
 
   /** The run as the other window of a talk should show it, which cannot play a single step. */
   shared() {
-    const now = this.isOwn() ? this.#only?.end : undefined;
+    const now = this.isOwn() ? this.#singleStep()?.end : undefined;
     return { ...this, now: now ?? this.now, moves: this.moves && now === undefined };
   }
 

@@ -58,7 +58,7 @@ export const isAsLinked = (run, { now, check, isOther }) =>
 /**
  * A run as a fragment.
  * @param {Pick<Scene, "lacks" | "faults">} scene
- * @param {Linked & Pick<Run, "played">} run
+ * @param {Omit<Linked, "moves"> & Pick<Run, "played">} run
  * @param {"run" | "play"} [how]
  */
 export function fragment(scene, run, how = "run") {
