@@ -2,7 +2,7 @@
 
 use crate::studio::host::Host;
 use fantoccini::key::Key;
-use serde_json::{Value, json};
+use serde_json::json;
 use std::fs;
 use std::path::Path;
 use support::browser::decks::{inject_error_listener, lesson_site_dir, number_on_page};
@@ -10,7 +10,7 @@ use support::browser::engine::Browser;
 use synod::archive::Files;
 
 /// Serves the front page and these lessons below `root`.
-fn serve(browser: &Browser, root: &str, lessons: &[&str]) -> Host {
+pub(super) fn serve(browser: &Browser, root: &str, lessons: &[&str]) -> Host {
     let mut files = Files::new();
     for folder in [""].iter().chain(lessons) {
         let entries = fs::read_dir(lesson_site_dir().join(folder)).expect("it was built");
@@ -29,7 +29,7 @@ fn serve(browser: &Browser, root: &str, lessons: &[&str]) -> Host {
     Host::start(files)
 }
 
-fn number_in_raft(page: u32) -> u32 {
+pub(super) fn number_in_raft(page: u32) -> u32 {
     number_on_page(&lesson_site_dir().join("raft"), page)
 }
 
@@ -166,42 +166,4 @@ pub async fn trimmed_page_plays_and_minified_one_says_why_not(browser: &mut Brow
         browser.wait_for(&format!("{NOTICES} === 1")).await;
         assert!(!browser.take_errors().await.is_empty());
     }
-}
-
-/// The file says what its data means.
-pub async fn stored_data_of_the_first_format_opens_and_is_cleared(browser: &mut Browser) {
-    let kept = include_str!("../../kept/first-reader-storage.json");
-    let kept: Value = serde_json::from_str(kept).expect("it is JSON");
-    let host = serve(browser, "", &["raft"]);
-    browser.open(&host.url("/")).await;
-    let restore = format!("(Object.assign(localStorage, {}), 1)", kept["localStorage"]);
-    browser.eval(&restore).await;
-    // This site has that deck in a folder with another name.
-    let remove = "delete localStorage['synod-progress /paxos/']";
-    browser.eval(remove).await;
-
-    browser.open(&host.url("/index.html")).await;
-    let resume = browser.text_content(".resume").await;
-    for expected in ["Raft, one", "To try again (2)", "Bank 2 votes no"] {
-        assert!(resume.contains(expected), "{resume}");
-    }
-    let finished = browser.text_content("[data-folder^=one-seat]").await;
-    assert!(finished.contains("Finished"), "{finished}");
-
-    browser.click(".resume .continue").await;
-    browser.wait_for_slide(number_in_raft(19)).await;
-    let homework = "document.querySelector('.homework input').value === 's1234' && \
-        document.querySelector('.homework output').textContent === '4 moves'";
-    browser.wait_for(homework).await;
-
-    browser.open(&host.url("/")).await;
-    browser.eval("(confirm = () => true, 1)").await;
-    browser.click(".resume button").await;
-    let left = browser.eval("Object.keys(localStorage)").await;
-    assert_eq!(left, json!(["synod-signs"]));
-
-    // The address of the homework, which has the ID and the moves, is still in the history.
-    browser.eval("(history.back(), 1)").await;
-    let is_empty = "document.querySelector('.homework input')?.value === ''";
-    browser.wait_for(is_empty).await;
 }

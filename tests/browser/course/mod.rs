@@ -4,6 +4,7 @@ pub mod demos;
 pub mod hosts;
 pub mod lessons;
 pub mod reading;
+pub mod stored_data;
 pub mod sweep;
 
 /// Its name makes it the first test to start.
@@ -17,7 +18,6 @@ in_engine! { chromium, CHROMIUM:
     hosts::course_works_however_a_host_writes_addresses,
     hosts::pages_do_without_frames_or_say_why_not,
     hosts::trimmed_page_plays_and_minified_one_says_why_not,
-    hosts::stored_data_of_the_first_format_opens_and_is_cleared,
     lessons::front_page_links_to_every_lesson,
     lessons::front_page_pictures_play_on_click,
     lessons::last_slide_leads_to_the_next_lesson,
@@ -29,6 +29,8 @@ in_engine! { chromium, CHROMIUM:
     reading::embedded_slide_returns_the_keys_at_its_end,
     reading::front_page_says_where_to_continue_and_what_to_repeat,
     reading::pages_of_a_course_are_accessible,
+    stored_data::stored_data_of_the_first_format_opens_and_is_cleared,
+    stored_data::stored_data_of_the_second_format_opens_and_is_cleared,
 }
 
 in_other_engines! {
