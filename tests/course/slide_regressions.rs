@@ -7,8 +7,9 @@ use std::path::Path;
 use support::deck::{build_or_panic, make_inputs};
 use support::reference_runs::{self, parse_deck_scenes};
 use synod::frame::describe;
+use synod::protocol::claim::ClaimKind;
 use synod::protocol::format;
-use synod::run::link;
+use synod::run::{link, verdict};
 use synod::scene::Scene;
 use synod::scene::play::Play;
 use synod::scene::run::Run;
@@ -259,4 +260,93 @@ fn nobody_is_called_blocked_while_the_decision_is_on_its_way() {
             "{said:?}"
         );
     }
+}
+
+/// Returns what a named scene plays.
+fn find_play<'s>(scenes: &'s [Scene], name: &str) -> &'s Play {
+    let scene = scenes.iter().find(|it| it.parsed.name == name);
+    scene.and_then(|it| it.play()).expect("the scene plays")
+}
+
+/// Returns the sentence of the first goal that holds after the run of a link.
+fn goal_sentence_after(play: &Play, encoded_run: &str) -> String {
+    let world = play_link(play, encoded_run).world;
+    let goal = play.program.claims.iter().find(|it| {
+        it.kind == ClaimKind::Goal
+            && claims::condition_holds_in_world(play.rules(), &it.condition, &world) == Ok(true)
+    });
+    verdict::interpolate_claim_sentence(play.rules(), goal.expect("a goal holds"), &world)
+}
+
+/// Returns the texts that the judges show after the run of a link.
+fn judge_texts_after<'p>(play: &'p Play, encoded_run: &str) -> Vec<&'p str> {
+    let world = play_link(play, encoded_run).world;
+    play.displayed_judge_claims()
+        .map(|(claim, yes, no)| {
+            let holds = claims::condition_holds_in_world(play.rules(), &claim.condition, &world);
+            if holds == Ok(true) { yes } else { no }
+        })
+        .collect()
+}
+
+#[test]
+fn a_sale_is_not_blocked_while_the_winning_vote_is_on_its_way() {
+    let scenes = read_scenes("lessons/one-seat");
+    let play = find_play(&scenes, "once");
+    let is_won = |link: &str| {
+        verdict::find_first_violation_or_goal(play, &play_link(play, link).events)
+            .is_some_and(|it| it.is_goal)
+    };
+    assert!(!is_won("0/1k4.1000m0-2-0.3000m0-3-0"));
+    assert!(is_won("0/1k4.1000m0-2-0.3000m1-3-0"));
+}
+
+#[test]
+fn the_endings_of_commit_protocols_do_not_guess_what_happened_earlier() {
+    let scenes = read_scenes("lessons/two-phase-commit");
+
+    // Bank 2 takes over from a coordinator that is still up.
+    let play = find_play(&scenes, "three-phases");
+    let said = goal_sentence_after(play, "0/1a0.2287a0.2962a1.2962a0");
+    assert!(!said.contains("crashed"), "{said}");
+
+    // Coordinator 1 only learns what coordinator 2 has decided.
+    let play = find_play(&scenes, "takeover");
+    let said = goal_sentence_after(play, "0/1k1.2231k0.6553r1.8941k3.9173r0");
+    assert!(said.contains("knows that the decision"), "{said}");
+
+    // Everybody commits, and then crashes.
+    let play = find_play(&scenes, "window");
+    let shown = judge_texts_after(play, "0/1a2.1a0.9275k2.10253k0.10784k1");
+    assert_eq!(shown, ["no running bank knows the outcome"]);
+}
+
+#[test]
+fn a_value_that_is_applied_without_votes_is_not_called_elected() {
+    let scenes = read_scenes("lessons/paxos-without");
+    let play = find_play(&scenes, "votes");
+    let said = goal_sentence_after(play, "0/1a0.1658a0");
+    assert!(!said.contains("elected"), "{said}");
+}
+
+#[test]
+fn a_raft_leader_is_not_credited_with_the_commit_of_its_predecessor() {
+    let scenes = read_scenes("lessons/raft");
+    let said = goal_sentence_after(find_play(&scenes, "raft"), "0/0a0.6000k1");
+    assert!(!said.contains("has committed"), "{said}");
+}
+
+#[test]
+fn the_ending_counts_the_mug_of_every_retry() {
+    let scenes = read_scenes("lessons/primary-backup");
+    let said = goal_sentence_after(find_play(&scenes, "again"), "0/1a0.1a0.1a0");
+    assert!(said.contains("3 will be packed"), "{said}");
+}
+
+#[test]
+fn a_snapshot_that_misses_one_coin_and_counts_another_twice_has_only_the_right_total() {
+    let scenes = read_scenes("lessons/snapshot");
+    let play = find_play(&scenes, "twice");
+    let shown = judge_texts_after(play, "0/1d0-2.2d0-0.3d1-0.3000d1-2.3000d2-2");
+    assert_eq!(shown, ["the total is right"]);
 }
