@@ -213,7 +213,7 @@ fn role_sizes(cast: Cast) -> Vec<u8> {
 
 /// Runs our search, and returns its report and its time in seconds.
 fn time_our_search(program: &Program, cast: Cast, threads: usize, reduced: bool) -> (Finding, f64) {
-    let cluster = Cluster::new(&role_sizes(cast), vec![cast.tries]);
+    let cluster = Cluster::new(&role_sizes(cast), vec![cast.tries, 0]);
     let rules = Rules {
         program,
         cluster: &cluster,
@@ -297,7 +297,7 @@ impl TlcModel {
         let search = Search {
             runs: Runs::Every,
             cast: role_sizes(cast),
-            limits: vec![cast.tries],
+            limits: vec![cast.tries, 0],
             crashes: cast.crashes,
             duplicates: false,
             losses: false,

@@ -175,8 +175,8 @@ const MUTANTS: &[Mutant] = &[
     (
         "a proposer answers the client before an election",
         &[(
-            "        say \"{self} takes on",
-            "        send answer(wanted) to client\n        say \"{self} takes on",
+            "        say \"{self} will try to get {wanted}",
+            "        send answer(wanted) to client\n        say \"{self} will try to get {wanted}",
         )],
     ),
     (

@@ -101,7 +101,7 @@ pub fn search_exhaustively(
 impl PaxosSearch {
     /// Runs the search. The flag is false if it found a counterexample that does not replay.
     pub fn run(&self, program: &Program) -> (Finding, bool) {
-        let cluster = Cluster::new(&self.cast, vec![self.tries]);
+        let cluster = Cluster::new(&self.cast, vec![self.tries, 0]);
         let rules = Rules {
             program,
             cluster: &cluster,
@@ -201,7 +201,7 @@ fn outcomes_with_dead_acceptors(
     n_dead: usize,
     tries: i32,
 ) -> Vec<String> {
-    let cluster = Cluster::new(&[2, 3, acceptors, 1], vec![tries]);
+    let cluster = Cluster::new(&[2, 3, acceptors, 1], vec![tries, 0]);
     let rules = Rules {
         program,
         cluster: &cluster,
@@ -268,7 +268,7 @@ fn serials_beyond_ten_compare_as_numbers() {
         });
         carried.max()
     };
-    let cluster = Cluster::new(&[2, 3, 3, 1], vec![8]);
+    let cluster = Cluster::new(&[2, 3, 3, 1], vec![8, 0]);
     let rules = Rules {
         program: &program,
         cluster: &cluster,
@@ -296,7 +296,7 @@ fn serials_beyond_ten_compare_as_numbers() {
 #[test]
 fn compiled_claims_agree_with_the_interpreter() {
     for (name, cast, limits) in [
-        ("paxos", vec![2, 2, 3, 2], vec![3]),
+        ("paxos", vec![2, 2, 3, 2], vec![3, 0]),
         ("broadcast", vec![2, 3], vec![]),
         ("primary", vec![2, 1, 2], vec![]),
     ] {

@@ -244,10 +244,10 @@ fn tlc_finds_as_many_states_of_paxos() {
         .replace("        when count(votes) < majority(acceptors)\n", "");
     let forgetful = parse_protocol(&text.replace("        answer = done\n", ""));
     for (case, states) in [
-        (with_crashes(&[1, 1, 3, 1], &[1]), 1_082),
-        (with_duplicates(&[1, 1, 3, 1], &[1]), 2_527),
-        (with_crashes(&[1, 2, 2, 1], &[1]), 5_917),
-        (without_faults(&[2, 2, 2, 1], &[1]), 15_236),
+        (with_crashes(&[1, 1, 3, 1], &[1, 0]), 1_082),
+        (with_duplicates(&[1, 1, 3, 1], &[1, 0]), 2_527),
+        (with_crashes(&[1, 2, 2, 1], &[1, 0]), 5_917),
+        (without_faults(&[2, 2, 2, 1], &[1, 0]), 15_236),
     ] {
         assert_eq!(
             case.our_verdict(&forgetful),
@@ -261,13 +261,13 @@ fn tlc_finds_as_many_states_of_paxos() {
         );
     }
     for case in [
-        with_crashes(&[1, 1, 3, 1], &[1]),
-        without_faults(&[2, 2, 2, 1], &[1]),
-        with_crashes(&[2, 1, 1, 2], &[2]),
-        with_duplicates(&[1, 2, 1, 1], &[1]),
+        with_crashes(&[1, 1, 3, 1], &[1, 0]),
+        without_faults(&[2, 2, 2, 1], &[1, 0]),
+        with_crashes(&[2, 1, 1, 2], &[2, 0]),
+        with_duplicates(&[1, 2, 1, 1], &[1, 0]),
         Case {
             duplicates: true,
-            ..with_crashes(&[1, 1, 1, 1], &[2])
+            ..with_crashes(&[1, 1, 1, 1], &[2, 0])
         },
     ] {
         case.assert_same_verdict(&program);
@@ -855,9 +855,9 @@ fn a_protocol_that_tla_cannot_express_is_not_exported() {
 fn both_refute_a_protocol_without_one_of_its_lines() {
     let program = shipped_protocol("paxos");
     for (label, case) in [
-        ("adopt", without_faults(&[2, 2, 1, 1], &[1])),
-        ("fence", without_faults(&[1, 2, 1, 1], &[1])),
-        ("keep-promise", with_crashes(&[1, 1, 1, 1], &[1])),
+        ("adopt", without_faults(&[2, 2, 1, 1], &[1, 0])),
+        ("fence", without_faults(&[1, 2, 1, 1], &[1, 0])),
+        ("keep-promise", with_crashes(&[1, 1, 1, 1], &[1, 0])),
     ] {
         let label = program.find_label(label).expect("there is such a line");
         let broken = without_labelled_lines(&program, &[label]);
@@ -897,7 +897,7 @@ fn spawn_with_log(mut command: Command, log: &Path) -> ChildGuard {
 #[ignore = "slow: tests/run full"]
 fn tlc_finds_as_many_states_when_two_workers_share_the_search() {
     let program = shipped_protocol("paxos");
-    let case = with_crashes(&[1, 2, 2, 1], &[1]);
+    let case = with_crashes(&[1, 2, 2, 1], &[1, 0]);
     let folder = case.export_to_temp_dir(&program);
     let folder = folder.path();
     let free = TcpListener::bind("127.0.0.1:0").expect("a port is free");

@@ -520,6 +520,7 @@ fn sample_setting(key: SceneKey) -> (&'static str, &'static str, Value) {
         With => json!(["twice"]),
         Limits => table(json!([["tries", 2]])),
         Numbers => table(json!([["client", [1, 2]]])),
+        Teaser => json!("Why?"),
         Budget => table(json!([["states", 5000]])),
     };
     match key {

@@ -134,7 +134,7 @@ fn search_spec<'a>(rules: Rules<'a>, drive: Drive, crashes: bool) -> SearchSpec<
 #[ignore = "slow: tests/run full"]
 fn what_a_search_reaches_can_be_shown_as_clicks() {
     let program = parse_protocol(PAXOS);
-    let cluster = Cluster::new(&[2, 2, 3, 1], vec![1]);
+    let cluster = Cluster::new(&[2, 2, 3, 1], vec![1, 0]);
     let rules = Rules {
         program: &program,
         cluster: &cluster,
@@ -164,7 +164,7 @@ fn what_breaks_without_a_line_can_be_shown_as_clicks() {
     for label in ["adopt", "quorum", "majority"] {
         let labels = [program.find_label(label).expect("there is such a line")];
         let broken = synod::protocol::ablation::without_labelled_lines(&program, &labels);
-        let cluster = Cluster::new(&[2, 2, 3, 1], vec![1]);
+        let cluster = Cluster::new(&[2, 2, 3, 1], vec![1, 0]);
         let rules = Rules {
             program: &broken,
             cluster: &cluster,
@@ -462,7 +462,7 @@ fn slide_6_is_in_sync_in_every_world() {
 /// Searches from a world in which two of three acceptors have crashed. With `votes_first`, one of
 /// them has voted before its crash.
 fn search_after_acceptor_crashes(program: &Program, votes_first: bool) -> Finding {
-    let cluster = Cluster::new(&[1, 2, 3, 1], vec![1]);
+    let cluster = Cluster::new(&[1, 2, 3, 1], vec![1, 0]);
     let rules = Rules {
         program,
         cluster: &cluster,

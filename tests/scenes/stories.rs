@@ -81,7 +81,7 @@ fn a_small_change_of_a_protocol_leaves_its_stories_true() {
     };
     let scenes = reference_runs::shipped_scenes();
     let promise = "        send promise(serial, voted_at, voted_for) to proposer";
-    let takes_up = "        request = wanted\n        say \"{self} takes on";
+    let takes_up = "        request = wanted\n        say \"{self} will try to get {wanted}";
     let idle = "role learner\n    request = none  durable  \"request\"\n";
     let yawns = "    yawned = no or yes\n\n    action yawn\n        when yawned = no\n        \
                  yawned = yes\n        say \"{self} yawns.\"\n";

@@ -2,6 +2,7 @@
 import "./words.mjs";
 import assert from "node:assert/strict";
 import test from "node:test";
+import { findForward } from "../../web/player/playback/forward.js";
 import { readingMs } from "../../web/player/playback/pace.js";
 import { Run } from "../../web/player/playback/run.js";
 import { fragment, fromFragment } from "../../web/player/simulation/link.js";
@@ -104,6 +105,18 @@ test("Next jumps to the outcome, then turns the slide, and never discards the ru
   const walked = [run.sentence().words];
   while (run.next()) walked.push(run.sentence().words);
   assert.deepEqual([walked, run.clicks], [wordsOf(run), clicks]);
+});
+
+test("the forward button makes no click in a game, or if clicks could go on for ever", () => {
+  const endless = { ...CLIENT, rules: [action("ask", true)([], ASKS)] };
+  const program = { roles: [endless, SERVER] };
+  for (const [keys, expected] of [[{}, "click"], [{ drive: "network" }], [{ program }]]) {
+    const one = scene(keys);
+    const run = new Run(one, () => {});
+    run.click(["act", 0]);
+    play(run);
+    assert.equal(findForward(one, run, false)?.to, expected);
+  }
 });
 
 test("a stray click while a run is being explained can be taken back", () => {

@@ -6,6 +6,7 @@
 import { counted, fill, word } from "../words.js";
 import { find, make } from "../make.js";
 import { isAction } from "./playback/clicks.js";
+import { nameOneOf } from "./playback/repairs.js";
 import { firstChangedBeat, isDoubtful } from "./simulation/divergence.js";
 import { MESSAGES_MAX } from "./draw/visible_messages.js";
 import { sentenceOf, storyOf, unticked } from "./simulation/story.js";
@@ -131,9 +132,7 @@ export function invitation(scene, run) {
   const { acts, lead } = run.offers();
   const able = (lead ? [lead] : scene.actors.filter(({ id }) => isAction(acts[id][0])))
     .filter(({ written }) => !find(`.offstage[data-actor="${written}"]`));
-  const names = able.map((me) => me.name);
-  const last = names.pop() || "";
-  const one = names.length ? fill(word("or"), { first: names.join(", "), last }) : last;
+  const one = nameOneOf(able);
   return one && fill(word("click_one_of"), { who: one });
 }
 

@@ -50,6 +50,7 @@ export function startCommands(scene, run) {
     forward: () => run.toEvent(true),
     undo: () => run.undo(),
     seed: () => run.again(),
+    story: () => run.tell(),
     speed: () => run.faster(),
     link() {
       const hash = fragment(scene, run);
@@ -62,6 +63,10 @@ export function startCommands(scene, run) {
       say(words);
       // An embed without a run stays valid when the protocol changes.
       offerLink(page, hash, run.clicks.length || !run.isWhole() ? hash : "");
+    },
+    source() {
+      DO.code();
+      find("#explore").scrollIntoView({ block: "nearest" });
     },
     why() {
       // The menu covers the place where the answer appears.

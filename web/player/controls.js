@@ -1,15 +1,12 @@
 /**
- * The buttons of a run: those below the picture, and those that appear once the reader has a run of
- * their own.
+ * The buttons of a run: those in the bar and the menu, and those that appear beside the sentence
+ * once the reader has a run of their own.
  *
  * @import { Run, Scene } from "./types.js"
  */
 import { find, findAll, make } from "../make.js";
 import { DO } from "../reader/actions.js";
 import { fill, word } from "../words.js";
-
-/** Matches if the row of controls has room for more buttons. */
-const isRoomy = matchMedia("(min-width: 70rem) and (min-height: 30.01rem)");
 
 /** @param {string} name */
 const control = (name) => find(`[data-do=${name}]`);
@@ -32,16 +29,10 @@ function makeButton(name, text, does) {
 export function controlsOf(scene, run, aside) {
   const retry = makeButton("retry", word("retry"), () => DO.reset());
   const explain = makeButton("explain", word("explain_run"), () => run.explain());
-  const story = makeButton("story", word("play_story"), () => run.tell());
   const resume = makeButton("resume", word("your_run"), () => run.turn(run.branches.length - 1));
   const language = find(".controls").lang;
-  const offers = make("div", { class: "offers", lang: language }, retry, explain, story, resume);
-
-  // The link to the next lesson needs the same room, and a deck's own template may have none.
-  const gap = !find(".onward") && find(".controls .gap");
-  const place = () => (isRoomy.matches && gap ? gap.after(offers) : aside.append(offers));
-  isRoomy.addEventListener("change", place);
-  place();
+  const offers = make("div", { class: "offers", lang: language }, retry, explain, resume);
+  aside.append(offers);
 
   return (isLost) => {
     const isOwn = run.isOwn();
@@ -51,9 +42,10 @@ export function controlsOf(scene, run, aside) {
     const isFinished = isOwn && (run.hasEnded() || isLost || hasPlayed);
     retry.hidden = !isFinished || !!control("reset")?.disabled || !!scene.homework;
     explain.hidden = !isFinished;
-    story.hidden = !isOwn || !scene.stories[0];
     const earlier = run.branches.at(-1);
-    resume.hidden = !earlier || (isOwn && !earlier.isReplaced);
+    // An ending offers at most two things. Earlier runs are also in the list of steps.
+    const isWanted = isOwn ? earlier?.isReplaced && retry.hidden : earlier && !earlier.leadsToBeat;
+    resume.hidden = !isWanted;
     resume.textContent = isOwn ? word("previous_run") : word("your_run");
     offers.hidden = !find("button:not([hidden])", offers);
 

@@ -42,6 +42,22 @@ function measureLanes(scene) {
 }
 
 /**
+ * Moves the edges of a part outwards where they would cut a heading or a label in two.
+ * @type {(left: number, right: number) => { left: number, right: number }}
+ */
+function widenToWholeTexts(left, right) {
+  const whole = find("svg.stage").getBoundingClientRect();
+  const widened = { left, right };
+  for (const text of findAll("main > .stage text")) {
+    const box = text.getBoundingClientRect();
+    const [start, end] = [box.left, box.right].map((x) => (x - whole.left) / whole.width);
+    if (start < left && end > left) widened.left = Math.min(widened.left, start - MARGIN);
+    if (start < right && end > right) widened.right = Math.max(widened.right, end + MARGIN);
+  }
+  return widened;
+}
+
+/**
  * Tells the style sheet which part to show: the lanes of these actors, or all if there are none.
  * @type {(scene: Scene, actors: Actor[]) => void}
  */
@@ -52,7 +68,8 @@ export function cropTo(scene, actors) {
   const end = lanes.length - 1;
   const first = Math.min(wanted[0] ?? 0, end - 1);
   const last = Math.max(wanted.at(-1) ?? end, first + 1);
+  const { left, right } = widenToWholeTexts(lanes[first].left, lanes[last].right);
   const { style } = find("main");
-  style.setProperty("--crop-left", lanes[first].left.toFixed(3));
-  style.setProperty("--crop-right", lanes[last].right.toFixed(3));
+  style.setProperty("--crop-left", left.toFixed(3));
+  style.setProperty("--crop-right", right.toFixed(3));
 }

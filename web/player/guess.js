@@ -7,9 +7,10 @@
 import { find, findAll, make } from "../make.js";
 import { word } from "../words.js";
 import { recordAnswer } from "../reader/progress.js";
+import { say } from "../reader/say.js";
 import { guesses, keepGuess } from "../reader/score.js";
 import { HEAR, hereName, hereNumber, tellTalk } from "../reader/talk.js";
-import { conclusionAt } from "./playback/ending.js";
+import { conclusionAt } from "./playback/conclusion.js";
 import { raw } from "./simulation/evaluate.js";
 import { endOf, telling } from "./simulation/story_timing.js";
 import { playRun } from "./simulation/timeline.js";
@@ -45,8 +46,14 @@ function hasEnded(scene, run, isInVain) {
   if (!story) return false;
   if (!run.isOwn()) return run.beat() === run.steps.length && !run.moves;
   const hasHeardAll = run.steps.some(({ beat }) => beat === story[2].length);
-  return hasHeardAll || (run.hasEnded() && endsLikeStory(scene, run, story));
+  // With a teaser, it takes the story to justify the headline.
+  const isEnough = run.isStorySeen || !find("#teaser");
+  return hasHeardAll || (isEnough && run.hasEnded() && endsLikeStory(scene, run, story));
 }
+
+/** Whether an audience sees the slide. */
+const isForClass = () =>
+  window.name === "synod-talk-presenter" || !!find(":root:is([data-talk], [data-full])");
 
 /**
  * Writes an answer's sign, and what it means for those who do not see it.
@@ -100,7 +107,9 @@ export function guessOf(scene, run) {
     const beat = run.beat() - Number(run.moves && run.beat() === ask);
     const isRunning = run.isOwn() ? !run.hasEnded() : beat !== ask;
     heading?.classList.toggle("early", !!section && !run.isOwn() && beat < ask && !ended);
-    find(".guess")?.classList.toggle("waiting", !ended && isRunning);
+    // The headline answers a reader who has not guessed. A class has voted by hand.
+    const isSkipped = !chosen && !!heading && !isForClass();
+    find(".guess")?.classList.toggle("waiting", ended ? isSkipped : isRunning);
 
     // With other lines or numbers, the headline may be false.
     heading?.classList.toggle("answered", ended && run.isWhole());
@@ -109,7 +118,7 @@ export function guessOf(scene, run) {
       const isChosen = nth + 1 === chosen;
       answer.ariaPressed = `${isChosen}`;
       const isRight = answer.matches("[data-right]");
-      const isKnown = ended && run.isWhole() && answers.some((one) => one.matches("[data-right]"));
+      const isKnown = ended && !isSkipped && run.isWhole() && !!find(".guess [data-right]");
       mark(answer, !isKnown ? "" : isRight ? "right" : isChosen ? "wrong" : "");
     });
   };
@@ -118,6 +127,7 @@ export function guessOf(scene, run) {
     answer.addEventListener("click", () => {
       choose(nth + 1 === chosen ? 0 : nth + 1);
       tellTalk({ guess: chosen });
+      say(chosen && !isForClass() && !find("[data-mark=right]") ? word("guess_noted") : "");
     });
   });
 

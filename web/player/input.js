@@ -87,9 +87,9 @@ export function listenToPicture(scene, run, explain) {
   main.addEventListener("click", (/** @type {any} */ { target, detail }) => {
     // If the pointer left the focus on an actor, the next key would draw a frame around it.
     if (detail) find("svg.stage:focus, svg.stage :focus")?.blur();
-    // The second half of a double click must neither undo a crash nor get a notice.
+    // The second half of a double click must not undo a crash, ask again or get a notice.
     const actor = target.closest("[data-actor]");
-    if (detail > 1 && actor && actor.dataset.click !== "act") return;
+    if (detail > 1 && actor && !actor.matches("[data-click=act]:not(.optional)")) return;
     // Nor may it deliver the message that has taken the place of the first.
     if (detail > 1 && target.closest(".queued")) return;
     press((detail && aimedAt?.isConnected && aimedAt) || target);

@@ -58,11 +58,14 @@ function keepAcrossSlides(scene, run) {
   if (scene.homework || window.name.startsWith("synod-preview")) return "";
   const key = `synod-run ${FOLDER}${hereName()}`;
   LEAVING.push(() => {
-    const earlier = run.branches.slice(-1).map((it) => fragment(scene, { ...run, ...it, now: 0 }));
-    stored(key, [run.isOwn() ? fragment(scene, run) : "", ...earlier].join(" "));
+    const last = run.branches.at(-1);
+    const earlier = last && fragment(scene, { ...run, ...last, now: 0 });
+    const own = run.isOwn() ? fragment(scene, run) : "";
+    stored(key, [own, earlier, own && run.isStorySeen ? "seen" : ""].join(" "));
   });
 
-  const [kept, earlier] = (stored(key) ?? "").split(" ");
+  const [kept, earlier, seen] = (stored(key) ?? "").split(" ");
+  run.isStorySeen = !!seen;
   const branch = earlier && fromFragment(scene, earlier);
   if (branch && branch.clicks.length) run.branches = [branch];
   if (kept || earlier) stored(key, "");

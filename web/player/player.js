@@ -5,7 +5,7 @@
  * @import { Actor, Happening, Moment, Parts, Poster, Scene, Story, World } from "./types.js"
  */
 import { word } from "../words.js";
-import { markWay, WITHIN } from "../reader/go.js";
+import { markWay } from "../reader/go.js";
 import { pressKept } from "../reader/keys.js";
 import { find, make } from "../make.js";
 import { start } from "../reader/start.js";
@@ -18,12 +18,12 @@ import { controlsOf } from "./controls.js";
 import { drawJudges } from "./judges.js";
 import { show } from "./simulation/evaluate.js";
 import { followerOf } from "./follow.js";
+import { connectButtons, labelForward } from "./forward_button.js";
 import { startCommands } from "./commands.js";
 import { hintOf } from "./hint.js";
 import { listenToPicture } from "./input.js";
 import { followLinks, share } from "./links.js";
 import { listingOf } from "./listing.js";
-import { closeMenu } from "./menu.js";
 import { Narration } from "./narration.js";
 import { pauseOffScreen } from "./off_screen.js";
 import { nextInStory } from "./playback/clicks.js";
@@ -77,9 +77,9 @@ function drawStage(scene, stage, run, knower, poster) {
 
 /**
  * Tells the presenter's window the position in the story, and the sentence that Next leads to.
- * @type {(scene: Scene, run: Run, isUnsolved?: boolean) => void}
+ * @type {(scene: Scene, run: Run, label?: string) => void}
  */
-function tellPresenter(scene, run, isUnsolved) {
+function tellPresenter(scene, run, label) {
   const step = run.upcoming();
   let next = step?.beat ? find("#told")?.children[step.beat - 1]?.textContent
     : step?.sentences[0].words;
@@ -88,7 +88,7 @@ function tellPresenter(scene, run, isUnsolved) {
     const sentence = make("p", {}, ...[sentenceOfBeat(scene, run, step.beat)].flat()).textContent;
     next = sentence || word("example_changed");
   }
-  if (isUnsolved && !step) next = word("show_me");
+  if (!step) next = label;
   const beat = run.steps.slice(0, run.position()).filter((it) => it.beat).length;
   tellTalk({ do: "told", beat, next });
 }
@@ -109,18 +109,6 @@ function markPage(run, knower, isPreview) {
   }
 }
 
-/** A run on a cover has no sentences, so it must not hold up the talk. @param {Run} run */
-const hasNextStep = (run) => !!run.upcoming() && !(run.isOwn() && find("body.cover"));
-
-/**
- * Whether the step that plays ends with the slide's question or its answer. A quick reader must
- * skip neither, so Next then only completes the step.
- * @type {(scene: Scene, run: Run) => boolean}
- */
-const isAboutToAskOrAnswer = (scene, run) =>
-  run.moves && !!run.told() && !!find("h1.asks")
-  && [scene.ask, run.steps.length].includes(run.beat());
-
 /** Whether the reader sees the end of their run, or of the story. @param {Run} run */
 const isFinished = (run) => run.hasEnded() || (run.beat() > 0 && run.beat() === run.steps.length);
 
@@ -130,7 +118,11 @@ const isFinished = (run) => run.hasEnded() || (run.beat() > 0 && run.beat() === 
  */
 function isCaptionPending(scene, run) {
   const story = run.told();
-  if (story) return !!nextInStory(scene, story, endOfBeat(story, run.beat()));
+  if (story) {
+    const beat = run.beat();
+    if (run.runBeforeStory() || !nextInStory(scene, story, endOfBeat(story, beat))) return false;
+    return run.isClickedAfter(beat - 1) || run.isClickedAfter(beat);
+  }
   const willEnd = scene.drive === "auto" && run.steps.at(-1)?.sentences[0]?.isEnding;
   return !run.hasEnded() && !(willEnd && !run.offers().acts.flat().length);
 }
@@ -194,16 +186,7 @@ function startInput(scene, run, parts, solveDare) {
   listenToPicture(scene, run, parts.explainerOf?.(scene, run));
   startCommands(scene, run);
   pauseOffScreen(run);
-  // A stray click may have opened a menu, and a clicker has no other keys.
-  WITHIN.prev = () => closeMenu() || run.back();
-  WITHIN.next = () => {
-    closeMenu();
-    if (isAboutToAskOrAnswer(scene, run)) {
-      run.toBeat(run.beat());
-      return true;
-    }
-    return (hasNextStep(run) && run.next()) || !!solveDare?.();
-  };
+  connectButtons(scene, run, solveDare);
 }
 
 /**
@@ -242,13 +225,14 @@ function pageOf(scene, run, parts) {
     shown = key;
 
     const begun = run.isOwn() || beat > 0;
-    tellPresenter(scene, run, isUnsolved);
     drawScrubber();
     drawControls(aboutDare.length > 0);
     drawHint(begun);
     drawGuess?.(isInVain);
-    markWay("next", isUnsolved || hasNextStep(run));
-    markWay("prev", begun);
+    const label = labelForward(scene, run);
+    tellPresenter(scene, run, isUnsolved ? word("show_me") : label);
+    markWay("next", isUnsolved || !!label, label);
+    markWay("prev", begun || !!run.runBeforeStory());
     markPage(run, knower, stage.isPreview);
     sayAbout(moment, begun, aboutDare, knower);
     drawCause(run, stage.hasBlame());

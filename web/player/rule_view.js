@@ -110,7 +110,7 @@ export class RuleView {
     const event = this.#asked.line ? undefined : this.#subject(knower);
     const isDone = !!event && event.at <= run.now;
 
-    const key = [event, isDone, run.without, this.#asked.line, run.position()];
+    const key = [event, isDone, run.without, this.#asked.line, run.position(), run.moves];
     if (key.every((one, nth) => one === this.#drawn[nth])) return false;
     if (!this.#drawn.length) this.#chooseSize();
     this.#drawn = key;

@@ -267,8 +267,9 @@
  * @property {string} [check] what its last moment looked like when the link was made; see link.js
  * @property {string[]} without the labels of the lines that are struck out
  *
- * @typedef {{ seed: number, clicks: Click[], without: string[], isReplaced?: boolean }} Branch an
- *   earlier run. `isReplaced`: another run has taken its place, not the story
+ * @typedef {{ seed: number, clicks: Click[], without: string[], isReplaced?: boolean,
+ *   leadsToBeat?: number }} Branch an earlier run. `isReplaced`: another run has taken its place,
+ *   not the story. `leadsToBeat`: the forward button has led from it to this beat of the story
  * @typedef {import("./playback/run.js").Run} Run
  * @typedef {import("./simulation/timeline.js").Timeline} Timeline
  *

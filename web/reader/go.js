@@ -47,19 +47,49 @@ export const follow = (rel) => way(rel)?.click();
 export const LEAVING = [];
 
 /**
- * Shows whether a link leads on within the slide, and not to another one.
- * @type {(rel: "next" | "prev", isOpen: boolean) => void}
+ * The summary of the last slide, which comes between its steps and the next lesson.
+ * @type {{ isDue: () => boolean, next: () => boolean, prev: () => boolean }}
  */
-export function markWay(rel, isOpen) {
-  const link = way(rel);
-  if (link && !link.hasAttribute("href")) link.ariaDisabled = `${!isOpen}`;
+export const SUMMARY = { isDue: () => false, next: () => false, prev: () => false };
 
-  // A deck's own template may have other words.
-  const [within, turns] = [word("continue_run"), word("next")];
-  const label = rel === "next" ? link?.firstChild : undefined;
-  if (label instanceof Text && [within, turns].includes(label.data.trim())) {
-    label.data = `${isOpen ? within : turns} `;
-  }
+/** The words for the next move within the slide, if there is one. */
+let labelWithin = "";
+/** The words that the forward link has. A deck's own template may have others, which then stay. */
+let shownLabel = word("next");
+
+/**
+ * Shows whether a link leads on within the slide, and not to another one.
+ * @type {(rel: "next" | "prev", isOpen: boolean, label?: string) => void}
+ */
+export function markWay(rel, isOpen, label = word("continue_run")) {
+  const link = way(rel);
+  if (rel === "next") {
+    labelWithin = isOpen ? label : "";
+    drawForward();
+  } else if (link) enable(link, isOpen);
+}
+
+/** @type {(link: HTMLAnchorElement, isOpen: boolean) => void} */
+function enable(link, isOpen) {
+  if (link.hasAttribute("href")) return;
+  link.ariaDisabled = `${!isOpen}`;
+  // Without an address, the keyboard can neither reach a link nor follow it.
+  if (isOpen) link.tabIndex = 0;
+  link.onkeydown = ({ key }) => void (key === "Enter" && link.click());
+}
+
+/** Says on the forward link where it leads. */
+export function drawForward() {
+  const link = way("next");
+  if (!link) return;
+  const label = labelWithin || (SUMMARY.isDue() ? word("summary") : "");
+  enable(link, !!label);
+
+  const text = link.firstChild;
+  if (!(text instanceof Text) || text.data.trim() !== shownLabel) return;
+  shownLabel = label || word("next");
+  text.data = `${shownLabel} `;
+  link.classList.toggle("worded", !!label && label !== word("continue_run"));
 }
 
 /**
@@ -88,7 +118,8 @@ export function skip() {
 export function watchWays() {
   for (const rel of /** @type {const} */ (["next", "prev"])) {
     way(rel)?.addEventListener("click", (event) => {
-      if (WITHIN[rel]()) event.preventDefault();
+      const order = rel === "next" ? [WITHIN, SUMMARY] : [SUMMARY, WITHIN];
+      if (order.some((part) => part[rel]())) event.preventDefault();
       else if (!way(rel)?.href) refuse(rel);
     });
   }

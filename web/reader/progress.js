@@ -56,6 +56,8 @@ export const recordVisit = (page, isLast) => changeProgress((progress) => {
   const at = nameSlide(page, ownKey());
   if (!progress.seen.includes(at)) progress.seen.push(at);
   if (isLast) progress.hasEnded = true;
+  // A question that the slide no longer has could never be put right.
+  if (!find(".guess, .exercise")) delete progress.wrong[at];
   // Neither a return to the cover nor looking something up is a place to continue from.
   const isLookup = stored(LOOKUP_KEY);
   stored(LOOKUP_KEY, "");

@@ -44,6 +44,11 @@ export function start() {
     control.addEventListener("click", () => DO[control.dataset.do]());
   }
 
+  // The menu always opens on its first level.
+  find(".controls [popovertarget]")?.addEventListener("click", () => {
+    for (const group of findAll("#menu details")) group.open = false;
+  });
+
   addEventListener("keydown", onKey);
   // The browser may show this page again later, as it was.
   addEventListener("pageshow", ({ persisted }) => persisted && cancelLeaving());

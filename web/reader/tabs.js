@@ -3,9 +3,11 @@
  * stays from slide to slide.
  */
 import { find, findAll } from "../make.js";
+import { isLeaving } from "../pressed.js";
 import { stored } from "../stored.js";
 import { BACK, DO, ON } from "./actions.js";
-import { HEAR, tellTalk } from "./talk.js";
+import { startSummary } from "./summary.js";
+import { HEAR, inTalk, tellTalk } from "./talk.js";
 
 const root = document.documentElement;
 /** The value of `data-tab` while the panel is closed. */
@@ -96,6 +98,39 @@ function followLinksToMore(panel) {
 }
 
 /**
+ * Lets the button and Escape close the panel, and Escape the rule view, too.
+ * @param {() => void} closePanel
+ */
+function listenForClosing(closePanel) {
+  DO.closePanel = () => {
+    if (find("#explore:focus-within")) find("main").focus({ preventScroll: true });
+    closePanel();
+  };
+  addEventListener("keydown", ({ key }) => {
+    const isForOther = find("dialog[open]") || find("#menu")?.offsetHeight;
+    if (key !== "Escape" || isForOther) return;
+    if (chosen() !== CLOSED) DO.closePanel();
+    else if (showsRule()) DO.rule();
+  }, true);
+
+  // The panel stays open for the next slide and for a rebuild, but not for the next visit.
+  addEventListener("pagehide", () => {
+    const stays = inTalk || isLeaving() || find("script[data-build]");
+    if (!stays) stored("synod-tab", closedAs);
+  });
+}
+
+/** @type {(tabs: HTMLElement[], panels: HTMLElement[], name: string) => void} */
+function markChosen(tabs, panels, name) {
+  for (const tab of tabs) {
+    const isChosen = tab.dataset.do === name;
+    tab.ariaSelected = `${isChosen}`;
+    tab.tabIndex = isChosen ? 0 : -1;
+  }
+  for (const panel of panels) panel.hidden = panel.id !== name;
+}
+
+/**
  * Turns the buttons above the panels into tabs, and calls `draw` after every choice.
  * @param {() => void} draw
  */
@@ -114,17 +149,12 @@ export function startTabs(draw) {
   let latest = chosen() === CLOSED ? names()[0] : chosen();
   const tabs = findAll("[role=tab]", list);
   const panels = tabs.map(panelOf);
+  const drawSummary = startSummary(() => choose("more"), () => DO.closePanel());
 
   const mark = () => {
     const name = chosen();
-    for (const tab of tabs) {
-      const isChosen = tab.dataset.do === name;
-      tab.ariaSelected = `${isChosen}`;
-      tab.tabIndex = isChosen ? 0 : -1;
-    }
-
-    for (const panel of panels) panel.hidden = panel.id !== name;
-
+    markChosen(tabs, panels, name);
+    drawSummary(name === "more");
     opener.ariaExpanded = `${name !== CLOSED}`;
     if (name !== CLOSED) latest = name;
     draw();
@@ -134,7 +164,7 @@ export function startTabs(draw) {
     const isClosed = [CLOSED, RULE, NO_RULE].includes(name);
     if (isClosed) closedAs = name;
     root.dataset.tab = isClosed ? CLOSED : name;
-    stored("synod-tab", name);
+    stored("synod-tab", find(`#${name}.summary`) ? closedAs : name);
     mark();
   };
 
@@ -162,9 +192,11 @@ export function startTabs(draw) {
     if (name !== current && [CLOSED, RULE, NO_RULE, ...names()].includes(name)) show(name);
   };
 
-  list.onkeydown = (/** @type {KeyboardEvent} */ event) => press(tabs, event);
+  list.onkeydown = (/** @type {KeyboardEvent} */ event) =>
+    press(tabs.filter((tab) => tab.offsetWidth), event);
   // A tab that was clicked would take → from the story, and so a clicker from the speaker.
   list.onmousedown = () => false;
   if (names().includes("more")) followLinksToMore(list.parentElement);
+  listenForClosing(() => choose(closedAs));
   mark();
 }

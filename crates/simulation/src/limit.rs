@@ -42,9 +42,10 @@ pub fn find_limit_that_ends_run(config: RunConfig<'_>, run: &Timeline) -> Option
     }
 
     // Raise the limits one after another, keeping the earlier ones raised, and blame the one that
-    // lets an actor continue. The `+ 1` also raises a limit of 0.
+    // lets an actor continue. A limit of 0 has not been used up: it switches a rule off.
     let mut raised = rules.cluster.clone();
-    (0..raised.limits.len()).find(|limit| {
+    let mut used = (0..raised.limits.len()).filter(|limit| rules.cluster.limits[*limit] != 0);
+    used.find(|limit| {
         raised.limits[*limit] = raised.limits[*limit].saturating_mul(2).saturating_add(1);
         can_continue(&raised)
     })

@@ -64,7 +64,7 @@ pub async fn own_run_has_controls_and_outlasts_a_turn(browser: &mut Browser) {
     browser.click("[rel=prev]").await;
     browser.wait_for_slide(5).await;
     assert_eq!(browser.text_content("[role=status]").await, ending);
-    browser.click("[data-offer=story]").await;
+    crate::player::runs::click_menu_item(browser, "story").await;
     browser
         .wait_for("document.querySelector('main').dataset.beat > 0")
         .await;

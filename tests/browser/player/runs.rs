@@ -81,7 +81,12 @@ pub async fn select_tab(browser: &Browser, tab: &str) {
 /// Clicks on an item of the menu, which contains most controls.
 pub async fn click_menu_item(browser: &Browser, item: &str) {
     browser.click("[popovertarget=menu]").await;
-    // An item exists before the menu has opened, but cannot be clicked yet.
+    browser.find_element("#menu:popover-open").await;
+    let group = format!("#menu details:has([data-do={item}])");
+    let is_in_group = format!("!!document.querySelector('{group}')");
+    if browser.eval(&is_in_group).await == true {
+        browser.click(&format!("{group} > summary")).await;
+    }
     let item = format!("#menu:popover-open [data-do={item}]");
     browser.click(&item).await;
 

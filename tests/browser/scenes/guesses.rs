@@ -39,9 +39,16 @@ pub async fn guess_is_marked_when_the_story_ends(browser: &mut Browser) {
     open_slide(browser, 23, "").await;
     assert_eq!(browser.eval(score).await, json!(false));
     open_slide(browser, 23, "#beat=99").await;
-    browser
-        .wait_for(&format!("({score}) === 'You got 0 of 1 right.'"))
-        .await;
+    assert_eq!(browser.text_content("[rel=next]").await, "Summary →");
+    browser.click("[rel=next]").await;
+    let expected = "Your guesses in this lesson: 0 of 1 right.";
+    assert_eq!(browser.eval(score).await, expected);
+
+    browser.press_keys("\u{E00C}").await;
+    assert_eq!(browser.eval(score).await, json!(false), "Escape closes it");
+    browser.click("[rel=next]").await;
+    browser.click("[data-do=closePanel]").await;
+    assert_eq!(browser.eval(score).await, json!(false));
 }
 
 /// An answer that was chosen on a slide in a frame is not chosen on the next one, too.

@@ -1,9 +1,10 @@
 /**
  * Draws the picture at one moment of a run. This module uses no clock and never changes a run.
  *
- * @import { Act, Actor, Beat, Envelope, Happening, Moment, Parts } from "../types.js"
+ * @import { Actor, Beat, Envelope, Happening, Moment, Parts } from "../types.js"
  * @import { Scene, Timeline, Verdict } from "../types.js"
  * @import { StartDiagram } from "../diagram/types.js"
+ * @import { Offers } from "../playback/clicks.js"
  * @import { Blame } from "./blame.js"
  * @import { Reason } from "./reason.js"
  * @import { Frame } from "./frames.js"
@@ -48,7 +49,7 @@ export class Stage {
   milestone;
   /**
    * What a click can do to each actor, and the actor to click next.
-   * @type {() => { acts: Act[][], lead?: Actor }}
+   * @type {() => Offers}
    */
   offers = () => ({ acts: [] });
   #drawReason;
@@ -348,7 +349,7 @@ export class Stage {
     const blame = this.#blame =
       knower ? undefined : findBlame(this.#scene, moment, turn ?? reached, !!turn);
 
-    const { acts: offered, lead } = this.offers();
+    const { acts: offered, lead, optional } = this.offers();
     const fills = this.#palette.fillsOfActors(world);
     const written = this.#scene.actors.flatMap((me) => {
       const figure = this.#figures[me.id];
@@ -356,6 +357,7 @@ export class Stage {
       const own = recent.filter((event) => event.me === me);
       const acts = offered[me.id] ?? [];
       figure.element.classList.toggle("suggested", me === lead);
+      figure.element.classList.toggle("optional", !!optional?.includes(me));
       const isHidden = !!knower && me !== knower;
       const blamed = blame?.who.includes(me)
         ? blame.read.filter(([actor]) => actor === me).map(([, register]) => register) : undefined;

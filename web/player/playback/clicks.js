@@ -6,11 +6,18 @@
  * @import { Timeline } from "../types.js"
  *
  * @typedef {[what: Act, ...about: number[]]} Move a click without its time
+ * @typedef {{ seed: number, clicks: Click[], played: Timeline }} PlayedRun
+ *
+ * @typedef {object} Offers
+ * @property {Act[][]} acts what a click can do to each actor
+ * @property {Actor} [lead] the actor to click next
+ * @property {Actor[]} [optional] the actors that can act, although the run does not wait for that
  */
 import { raw, same } from "../simulation/evaluate.js";
-import { canAct, doable, momentOfClick } from "../simulation/offers.js";
+import { canAct, doable, momentOfClick, onlyAsksAgain } from "../simulation/offers.js";
 import { endOf, eventsOf } from "../simulation/story_timing.js";
 import { clickOptions, playRun } from "../simulation/timeline.js";
+import { conclusionAt } from "./conclusion.js";
 import { changedRegisters } from "./milestones.js";
 
 /**
@@ -23,6 +30,10 @@ export const MOVE_MS = 1000;
  * responsive.
  */
 export const WORK_MAX = 2000;
+/** A run that needs more clicks than this to reach its end counts as endless. */
+const CLICKS_TO_END_MAX = 40;
+/** If more actors can act, only the lead has a ▶; see `templates/style/shapes.css`. */
+const SIGNS_MAX = 2;
 
 /** Whether a click lets an actor act, unlike a fault. @param {Act} what */
 export const isAction = (what) => what === "act" || what === "do";
@@ -30,8 +41,7 @@ export const isAction = (what) => what === "act" || what === "do";
 /**
  * Adds moves to the clicks of a run at the time `now`, and drops all that come later. If an actor
  * can only act once a message on its way has arrived, the click waits for that.
- * @type {(scene: Scene, run: { seed: number, clicks: Click[], played: Timeline }, now: number,
- *   moves: Move[]) => Click[]}
+ * @type {(scene: Scene, run: PlayedRun, now: number, moves: Move[]) => Click[]}
  */
 export function addMoves(scene, { seed, clicks, played }, now, moves) {
   const isInStory = now > 0 && clicks[0]?.[1] === "leave" && now < clicks[0][0];
@@ -68,23 +78,29 @@ function effectsOf(events) {
 }
 
 /**
- * Whether the beat after `beat` does exactly what these moves would do by themselves.
- * @type {(scene: Scene, story: Story, run: { seed: number, clicks: Click[], played: Timeline },
- *   beat: number, moves: Move[]) => boolean}
+ * The number of beats after `beat` that together do exactly what these moves would do by
+ * themselves. It is 0 if the story does anything else, because that would be a choice.
+ * @type {(scene: Scene, story: Story, run: PlayedRun, beat: number, moves: Move[]) => number}
  */
-export function isNextBeat(scene, story, run, beat, moves) {
-  if (beat >= story[2].length || scene.drive === "network") return false;
+export function countMatchingBeats(scene, story, run, beat, moves) {
+  const nBeats = story[2].length;
+  if (beat >= nBeats || scene.drive === "network") return 0;
   const now = endOf(story, beat);
-  run.played.advance(endOf(story, beat + 1));
+  run.played.advance(endOf(story, nBeats));
+  // A click must not have to wait for a remark.
+  if (!eventsOf(story, run.played, beat + 1).length) return 0;
 
-  const clicks = addMoves(scene, run, now, moves);
-  const alone = playRun(scene, 0, clicks, 0);
-  alone.advance(now);
+  const alone = playRun(scene, 0, addMoves(scene, run, now, moves), now);
   alone.advance(Infinity, WORK_MAX);
-  if (!alone.rests || alone.cut || alone.idle.length) return false;
+  if (!alone.rests || alone.cut || alone.idle.length) return 0;
 
-  const own = alone.events.slice(run.played.at(now).past.length);
-  return same(effectsOf(own), effectsOf(eventsOf(story, run.played, beat + 1)));
+  const effects = effectsOf(alone.events.slice(run.played.at(now).past.length));
+  const told = [];
+  for (let last = beat + 1; last <= nBeats; last += 1) {
+    told.push(...eventsOf(story, run.played, last));
+    if (same(effects, effectsOf(told))) return last - beat;
+  }
+  return 0;
 }
 
 /**
@@ -112,7 +128,7 @@ function findLead(ready, { past, world, flying }) {
 /**
  * What a click can do to each actor, and the actor to click next. While a beat plays, actors can do
  * what they can at its end, the time `soon`.
- * @type {(scene: Scene, run: Run, soon?: number) => { acts: Act[][], lead: Actor | undefined }}
+ * @type {(scene: Scene, run: Run, soon?: number) => Offers}
  */
 export function offersOf(scene, run, soon) {
   const [moment, preview] = [run.shownMoment(), run.preview()];
@@ -132,8 +148,48 @@ export function offersOf(scene, run, soon) {
     return [...(first === "act" ? [first] : []), ...all.filter((it) => it !== "act")];
   });
 
+  // A reader who has had their own run is only asked to watch the story.
+  if (run.runBeforeStory()) return { acts, optional: scene.actors };
+
+  const optional = scene.actors.filter((me) => me !== next && onlyAsksAgain(scene, moment, me));
   const ready = scene.actors.filter(({ id }) => isAction(acts[id][0]));
-  if (next && ready.includes(next) && !preview) return { acts, lead: next };
+  if (next && ready.includes(next) && !preview) return { acts, optional, lead: next };
   const isOpen = scene.drive === "step" && !run.hasEnded();
-  return { acts, lead: isOpen ? findLead(ready, moment) : undefined };
+  return { acts, optional, lead: isOpen ? findLead(ready, moment) : undefined };
+}
+
+/**
+ * The first actor with a ▶ once a run rests, unless the reader would have to choose its action.
+ * @type {(scene: Scene, moment: Moment) => Actor | undefined}
+ */
+function findSigned(scene, moment) {
+  const ready = scene.actors.filter((me) =>
+    isAction(doable(scene, moment, me)[0]) && !onlyAsksAgain(scene, moment, me));
+  const lead = scene.drive === "step" ? findLead(ready, moment) : undefined;
+  const signed = lead ?? (ready.length <= SIGNS_MAX ? ready[0] : undefined);
+  return signed && doable(scene, moment, signed)[0] === "act" ? signed : undefined;
+}
+
+/**
+ * The actor whose click a run waits for, if following the ▶ from there comes to an end.
+ * @type {(scene: Scene, run: PlayedRun) => Actor | undefined}
+ */
+export function findAwaitedClick(scene, run) {
+  if (scene.drive === "network" || scene.dare || scene.homework) return undefined;
+  let { clicks, played } = run;
+  let first;
+
+  for (let nClicks = 0; nClicks <= CLICKS_TO_END_MAX && played.rests && !played.cut; nClicks += 1) {
+    const moment = played.at(Infinity);
+    const isDecided = played.stopped || played.verdict?.at !== run.played.verdict?.at;
+    const next = !isDecided && !conclusionAt(scene, moment)?.isFinal && findSigned(scene, moment);
+    if (!next) return first;
+
+    first ??= next;
+    const at = played.now + 1;
+    clicks = [...clicks, [at, "act", next.id]];
+    played = playRun(scene, run.seed, clicks, at, played);
+    played.advance(Infinity, WORK_MAX);
+  }
+  return undefined;
 }

@@ -13,7 +13,7 @@
  *
  * @typedef {{ name: "play", until?: number } | { name: "step", step: Step }} Start
  * @typedef {Start | { name: "pause" } | { name: "seek", time: number } | { name: "arrive" }
- *   | { name: "read", ms: number } | { name: "newSentence" }} Trigger
+ *   | { name: "read", elapsedMs: number } | { name: "newSentence" }} Trigger
  */
 
 /** @type {Mode} */
@@ -35,7 +35,7 @@ export function nextMode(mode, trigger) {
     case "arrive":
       return mode.name === "seeking" ? mode.then : mode;
     case "read":
-      return "readMs" in mode ? { ...mode, readMs: mode.readMs + trigger.ms } : mode;
+      return "readMs" in mode ? { ...mode, readMs: mode.readMs + trigger.elapsedMs } : mode;
     case "newSentence":
       return "readMs" in mode ? { ...mode, readMs: 0 } : mode;
   }

@@ -13,7 +13,7 @@ import { strike } from "../simulation/scene.js";
 import { beatAt, endOf, isTold, storyOf, telling } from "../simulation/story_timing.js";
 import { isOfNumbers } from "../simulation/strike.js";
 import { playRun } from "../simulation/timeline.js";
-import { addMoves, isNextBeat, offersOf, WORK_MAX } from "./clicks.js";
+import { addMoves, countMatchingBeats, nextInStory, offersOf, WORK_MAX } from "./clicks.js";
 import { chosenMode, nextMode, PAUSED } from "./mode.js";
 import { leapAhead, moveAhead } from "./pace.js";
 import { planSteps, stepsOfStory } from "./steps.js";
@@ -33,6 +33,8 @@ export class Run {
   /** The earlier runs that this one branched off from. @type {Branch[]} */
   branches = [];
   speed = 1;
+  /** Whether the reader has been to the last sentence of the slide's story. */
+  isStorySeen = false;
   /** Returns the fragment of its address, unless that is an ordinary link. @type {() => string} */
   address = () => "";
   #scene;
@@ -53,7 +55,11 @@ export class Run {
    */
   constructor(scene, onChange) {
     this.#scene = scene;
-    this.#onChange = onChange;
+    this.#onChange = (/** @type {boolean} */ isNews) => {
+      const isSlidesStory = this.beat() > 0 && this.told() === scene.stories[0];
+      this.isStorySeen ||= isSlidesStory && this.beat() === this.steps.length;
+      onChange(isNews);
+    };
     this.without = scene.lacks;
     this.played = playRun(scene, 0, [], 0);
   }
@@ -85,7 +91,7 @@ export class Run {
     const from = [played, played.work, played.rests];
     if (from.some((input, nth) => input !== this.#plan.from[nth])) {
       const steps = !clicks.length && this.story() ? stepsOfStory(this.story())
-        : planSteps(this.#scene, played, clicks, passed);
+        : planSteps(this.#scene, this, passed);
       this.#plan = { passed, from, steps };
     }
     return this.#plan.steps;
@@ -219,6 +225,10 @@ export class Run {
   /** Goes to the end of the previous step. Returns whether there is one. */
   back() {
     const position = this.position();
+    if (position <= (this.runBeforeStory()?.leadsToBeat ?? -1)) {
+      this.turn(this.branches.length - 1);
+      return true;
+    }
     if (position || this.isOwn()) this.toStep(position - 1);
     return position > 0;
   }
@@ -245,6 +255,27 @@ export class Run {
   explain() {
     const first = this.steps.find(({ beat }) => !beat);
     if (first) this.#playStep(first);
+  }
+
+  /** The number of the story's sentences that the reader has seen before their first click. */
+  beatsBeforeBranch() {
+    const isFromPreview = this.clicks[0]?.[0] === this.#previewTime();
+    if (isFromPreview || this.story() !== this.#scene.stories[0]) return 0;
+    return this.steps.filter(({ beat }) => beat).length;
+  }
+
+  /** Goes from the reader's run to the story, at the sentence where they have left it. */
+  goOnToStory() {
+    const beat = Math.max(1, this.beatsBeforeBranch());
+    this.#branch({ leadsToBeat: beat });
+    this.#load(0, telling(this.#scene), 0);
+    this.#playStep(this.steps[beat - 1]);
+  }
+
+  /** The reader's run, while they see the story that has followed it. */
+  runBeforeStory() {
+    const last = this.branches.at(-1);
+    return this.told() && last?.leadsToBeat ? last : undefined;
   }
 
   /** @param {Step} step */
@@ -305,11 +336,14 @@ export class Run {
     this.#switchMode({ name: "pause" });
   }
 
-  /** Remembers the reader's run before another one takes its place. */
-  #branch(isReplaced = false) {
+  /**
+   * Remembers the reader's run before another one takes its place.
+   * @param {Pick<Branch, "isReplaced" | "leadsToBeat">} [successor]
+   */
+  #branch(successor) {
     const { branches, seed, clicks, without } = this;
     if (!clicks.length || this.told()) return;
-    this.branches = [...branches, { seed, clicks, without, isReplaced }].slice(-BRANCHES_MAX);
+    this.branches = [...branches, { seed, clicks, without, ...successor }].slice(-BRANCHES_MAX);
   }
 
   /** @param {string[]} without */
@@ -321,7 +355,7 @@ export class Run {
   }
 
   /**
-   * Makes some moves at the same moment. If the story's next step does just that, it is played.
+   * Makes some moves at the same moment. If the story's next steps do just that, they are played.
    * Otherwise the run branches from the moment that is shown. Returns whether they have an effect.
    * @param {...Move} moves
    */
@@ -329,7 +363,10 @@ export class Run {
     const scene = this.#scene;
     if (this.isWon()) return false;
     const from = this.preview() ?? this;
-    if (from === this && this.#continuesStory(moves)) return this.next();
+    const nBeats = from === this ? this.#countMatchingBeats(this.beat(), moves) : 0;
+    if (nBeats === 1) return this.next();
+    // A reader who knows the story clicks to see other delays.
+    if (nBeats && !this.isStorySeen) return this.#playBeats(nBeats);
 
     const time = (moves[0][0] === "act" && this.#endOfPlayingBeat()) || Math.floor(from.now);
     const all = addMoves(scene, from, time, moves);
@@ -345,7 +382,7 @@ export class Run {
     if (clicks.length === nKnown) return false;
 
     // Whoever has gone back, and then clicks, may want to return to what came later.
-    if (dropsClicks || (!this.moves && !this.isOver())) this.#branch(true);
+    if (dropsClicks || (!this.moves && !this.isOver())) this.#branch({ isReplaced: true });
     // The picture keeps its messages in place if they are the same objects as before.
     const isContinued = time && from === this && at === time + 1 && this.told();
     this.#load(from.seed, clicks, at, isContinued ? this.played : earlier, isLeaving ? 0 : nKnown);
@@ -354,14 +391,29 @@ export class Run {
     return true;
   }
 
-  /** @param {Move[]} moves */
-  #continuesStory(moves) {
-    const story = this.story();
-    if (!story || this.isOwn() || !this.isWhole()) return false;
-    const [scene, beat] = [this.#scene, this.beat()];
+  /** @type {(beat: number, moves: Move[]) => number} */
+  #countMatchingBeats(beat, moves) {
+    const [scene, story] = [this.#scene, this.story()];
+    if (!story || this.isOwn() || !this.isWhole()) return 0;
     const clicks = this.clicks.length ? this.clicks : telling(scene);
     const played = this.clicks.length ? this.played : playRun(scene, 0, clicks, 0);
-    return isNextBeat(scene, story, { seed: 0, clicks, played }, beat, moves);
+    return countMatchingBeats(scene, story, { seed: 0, clicks, played }, beat, moves);
+  }
+
+  /** Whether a click plays the story's step after this one. @param {number} beat */
+  isClickedAfter(beat) {
+    const story = this.story();
+    const actor = story && beat >= 0 && nextInStory(this.#scene, story, endOf(story, beat));
+    return !!actor && this.#countMatchingBeats(beat, [["act", actor.id]]) > 0;
+  }
+
+  /** @param {number} count */
+  #playBeats(count) {
+    const beat = this.beat();
+    if (!this.clicks.length) this.#load(0, telling(this.#scene), 0);
+    this.now = this.steps[beat].start;
+    this.#go({ name: "play", until: this.steps[beat + count - 1].end });
+    return true;
   }
 
   /** Lets time pass, to the end of one step or of the run. @param {Start} start */
@@ -416,7 +468,7 @@ export class Run {
     this.now = Math.max(this.now, Math.min(next, end));
 
     const isAnother = this.position() !== position || this.sentence()?.at !== since;
-    this.#switchMode(isAnother ? { name: "newSentence" } : { name: "read", ms });
+    this.#switchMode(isAnother ? { name: "newSentence" } : { name: "read", elapsedMs: ms });
     if (this.now >= end && (this.played.rests || isStepping)) this.#switchMode({ name: "pause" });
     // The other window of a talk plays a story one beat at a time, so it must hear of each.
     if (!this.moves || isAnother) this.#onChange(isAnother && !!this.told());
@@ -487,7 +539,7 @@ export class Run {
   replay(clicks) {
     const now = clicks.at(-1)?.[0] || 0;
     const isOther = this.clicks.some((it, nth) => `${it.slice(1)}` !== `${clicks[nth]?.slice(1)}`);
-    if (isOther) this.#branch(true);
+    if (isOther) this.#branch({ isReplaced: true });
     this.#load(0, clicks, now);
     this.#go();
   }
@@ -524,8 +576,10 @@ export class Run {
 
   /** @param {Linked} linked */
   open({ seed, clicks, now, moves, without }) {
-    // The other window of a talk has gone back to the story.
-    if (!clicks.length || isTold(this.#scene, clicks)) this.#branch();
+    // The other window of a talk has gone on to the story, or back to it.
+    if (!clicks.length || isTold(this.#scene, clicks)) {
+      this.#branch(moves ? { leadsToBeat: Math.max(1, this.beatsBeforeBranch()) } : {});
+    }
     this.#strike(without);
     this.#load(seed, clicks, 0);
     this.#planPast(now);

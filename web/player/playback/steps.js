@@ -5,6 +5,7 @@
  * link or the other window of a talk needs nothing else.
  *
  * @import { Click, Happening, Scene, Story, Timeline } from "../types.js"
+ * @import { PlayedRun } from "./clicks.js"
  * @import { Milestone } from "./milestones.js"
  *
  * @typedef {object} Sentence
@@ -25,9 +26,10 @@ import { fill, word } from "../../words.js";
 import { show } from "../simulation/evaluate.js";
 import { capitalized, sentenceOf, textOf, unticked } from "../simulation/story.js";
 import { endOf, isTold, storyOf } from "../simulation/story_timing.js";
-import { endingOf, findStall } from "./ending.js";
+import { endingOf } from "./ending.js";
 import { changedRegisters, chooseMilestones, signOf, WEIGHT, weighEvents } from "./milestones.js";
 import { countWords } from "./pace.js";
+import { findStall, hintAtRest } from "./repairs.js";
 
 /** The most words of a click's sentence together with that of its result. */
 const WORDS_MAX = 24;
@@ -141,9 +143,10 @@ function stepsBetween(scene, played, clicks, from, to) {
 /**
  * The steps of a run, as far as it has been simulated. They end early at a verdict, or where the
  * run has to wait for a repair, unless the reader has already been past that: at the time `passed`.
- * @type {(scene: Scene, played: Timeline, clicks: Click[], passed?: number) => Step[]}
+ * @type {(scene: Scene, run: PlayedRun, passed?: number) => Step[]}
  */
-export function planSteps(scene, played, clicks, passed = 0) {
+export function planSteps(scene, run, passed = 0) {
+  const { played, clicks } = run;
   const story = storyOf(scene, clicks);
   if (isTold(scene, clicks)) return stepsOfStory(story);
 
@@ -153,8 +156,8 @@ export function planSteps(scene, played, clicks, passed = 0) {
   const clickedAt = Math.max(left, ...times);
   const { verdict, events, stopped } = played;
   const decided = verdict && verdict.at >= Math.max(passed, clickedAt) ? verdict.at : undefined;
-  const stall = decided === undefined ? findStall(scene, played, clickedAt, passed) : undefined;
-  const end = decided ?? stall ?? Math.max(stopped?.at ?? 0, events.at(-1)?.at ?? 0, clickedAt);
+  const stall = decided === undefined ? findStall(scene, run, clickedAt, passed) : undefined;
+  const end = decided ?? stall?.at ?? Math.max(stopped?.at ?? 0, events.at(-1)?.at ?? 0, clickedAt);
 
   const steps = stepsOfStory(story, left);
   const starts = scene.drive === "auto" || !own.length ? [left + 1, ...times] : times;
@@ -177,7 +180,7 @@ export function planSteps(scene, played, clicks, passed = 0) {
   const success = steps.flatMap(({ sentences }) => sentences).findLast(({ at, words, until }) =>
     at >= clickedAt && signOf(words) === "✓" && !until);
   const ending = isOver && (own.length || last) &&
-    endingOf(scene, played, end, !!stall, success?.words);
+    endingOf(scene, played, end, stall?.hint ?? hintAtRest(scene, run, end), success?.words);
   if (!ending) return steps;
 
   const at = Math.max(end, steps.at(-1)?.end ?? 0) + 1;

@@ -148,7 +148,10 @@ export const EXPRESSIONS = {
     return registers[at];
   },
   Local: (at) => ({ locals }) => locals[at],
-  Everyone: (role) => ({ scene }) => setOf(everyone(scene, role)),
+  Everyone: (role) => ({ scene }) => {
+    const all = everyone(scene, role);
+    return all.length ? all : NOBODY;
+  },
   Limit: (at) => ({ scene }) => scene.limits[at][1],
   Function: ([name, inner]) =>
     computed(inner, (value, { scene, world, read }) => {

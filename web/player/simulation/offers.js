@@ -3,7 +3,7 @@
  *
  * @import { Act, Actor, Item, Moment, Scene } from "../types.js"
  */
-import { attempt, chosen } from "./evaluate.js";
+import { attempt, chosen, same } from "./evaluate.js";
 import { doesOf, offered } from "./faults.js";
 import { activityOnClick, clickOptions, heldIn } from "./timeline.js";
 import { apply, CHANGES, isBeginning } from "./world.js";
@@ -33,6 +33,23 @@ export function doable(scene, moment, me) {
  */
 export const canAct = (scene, moment, me) =>
   attempt(() => activityOnClick(scene, moment, me) !== undefined, () => true);
+
+/**
+ * Whether a click would only make a client send its request once more, to a service that runs by
+ * itself. That is possible for ever, so no run waits for it.
+ * @type {(scene: Scene, moment: Moment, me: Actor) => boolean}
+ */
+export function onlyAsksAgain(scene, moment, me) {
+  const { past, world } = moment;
+  if (scene.drive !== "auto" || !me.outside) return false;
+  if (!past.some((event) => event.me === me && event.what === "do")) return false;
+
+  return attempt(() => {
+    const choices = clickOptions(scene, moment, me);
+    const event = choices.length === 1 && apply(scene, world, "do", me, choices[0]);
+    return !!event && same(event.world.actors[me.id].registers, world.actors[me.id].registers);
+  }, () => false);
+}
 
 /**
  * The moment at which a click reaches an actor. If it could only act on a message that is still on

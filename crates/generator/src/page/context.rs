@@ -460,6 +460,8 @@ pub struct SlideContext<'a> {
     pub headings: HeadingContext<'a>,
     /// Whether it is the last slide of a deck in which readers can guess.
     pub score: bool,
+    /// Whether it is the last slide, and its `more` therefore the summary of the deck.
+    pub summary: bool,
     /// On the cover and the last slide, which show the reader's progress: the file names of all
     /// slides, separated by spaces.
     pub pages: Option<String>,

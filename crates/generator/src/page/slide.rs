@@ -256,6 +256,7 @@ impl<'a> PageRenderer<'a> {
                 page: &slide.page,
                 headings: self.build_heading_context(index, scene),
                 score: is_last && has_guesses(slides, scenes),
+                summary: is_last && !is_cover && !slide.more.html.is_empty(),
                 pages: self.shows_progress(index).then(|| self.list_pages()),
                 keys: (self.shows_progress(index)).then(|| self.slide_keys.join(" ")),
                 key: &self.slide_keys[index],

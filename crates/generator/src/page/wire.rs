@@ -214,6 +214,7 @@ fn serialize_run_without_variants(Run { play, findings, .. }: &Run) -> Map<Strin
         opens_values: _,
         opens_rule: _,
         never: _,
+        teaser: _,
         is_guided,
     } = &play.controls;
 

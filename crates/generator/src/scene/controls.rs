@@ -32,6 +32,8 @@ pub struct Controls {
     pub never: Option<Spanned<String>>,
     /// Whether readers can only make the clicks of the story.
     pub is_guided: bool,
+    /// The words on the forward button that lead from a reader's own run to the story.
+    pub teaser: Option<Spanned<String>>,
 }
 
 /// A button that does several things at once, which readers could also do one by one.
@@ -86,6 +88,7 @@ impl Controls {
             opens_rule: raw.code,
             never: raw.never.clone(),
             is_guided: raw.guided,
+            teaser: raw.teaser.clone(),
         }
     }
 
@@ -100,11 +103,13 @@ impl Controls {
             opens_rule: _,
             is_guided: _,
             never,
+            teaser,
         } = self;
         let buttons = buttons.iter().map(|button| &button.text);
         vec![
             (SceneKey::Buttons, buttons.collect()),
             (SceneKey::Never, never.iter().collect()),
+            (SceneKey::Teaser, teaser.iter().collect()),
         ]
     }
 
@@ -119,6 +124,7 @@ impl Controls {
             opens_rule: _,
             is_guided: _,
             never: _,
+            teaser: _,
         } = self;
         !buttons.is_empty() || !values.is_empty()
     }

@@ -160,6 +160,9 @@ scene_keys! {
     Story story: Vec<RawBeat>, Required, Narration, Story, "story", Sentences("sentence {}");
     /// Whether readers can only make the clicks of the story.
     Guided guided: bool, Required, Narration, Story, "offer only the clicks of the story", NoText;
+    /// The words on the forward button that lead from a reader's own run to the story.
+    Teaser teaser: Text,
+        Required, Narration, Story, "button that leads to the story", Whole("button to the story");
     /// The goal to reach or the claim to break in a run that the build searches for.
     Find find: Text, Required, Narration, Story, "run to find", NoText;
     /// The word before each outcome in the list of endings: `elected`.

@@ -251,7 +251,9 @@ impl Session<'_, '_> {
     fn search_modified_variant(&mut self, name: &str, play: &Play) -> SearchResult {
         let without_step_claims =
             retain_claims(&play.program, |_, claim| claim.forbidden_change().is_none());
-        let mut finding = self.search_with_best_method(name, play, &without_step_claims);
+        let mut finding = self
+            .find_violation_without_extras(name, play, &without_step_claims)
+            .unwrap_or_else(|| self.search_with_best_method(name, play, &without_step_claims));
         let mut claims = play.program.claims.iter();
         if finding.counterexample.is_none()
             && claims.any(|claim| claim.forbidden_change().is_some())
@@ -268,6 +270,30 @@ impl Session<'_, '_> {
             run,
             ..SearchResult::from_finding(&finding, &play.program)
         }
+    }
+
+    /// A limit of 0 keeps a rule switched off unless a scene raises it. A random walk that uses
+    /// such rules is much longer, so this looks for a counterexample that needs none of them.
+    fn find_violation_without_extras(
+        &mut self,
+        name: &str,
+        play: &Play,
+        program: &Program,
+    ) -> Option<Finding> {
+        let mut plain = play.clone();
+        for (limit, (_, default)) in plain.cluster.limits.iter_mut().zip(&program.limits) {
+            if *default == 0 {
+                *limit = 0;
+            }
+        }
+        if plain.cluster.limits == play.cluster.limits {
+            return None;
+        }
+
+        let finding = self.search_with_best_method(name, &plain, program);
+        let broken = finding.counterexample.as_ref()?;
+        let spec = scene_search_spec(play, program);
+        reproduces_violation(&spec, &broken.violation, &broken.moves).then_some(finding)
     }
 
     /// Looks for the requested run within the bounds of the protocol's own searches. Most such runs

@@ -1,0 +1,67 @@
+/** A reader who does what the slides say, and otherwise goes forward, sees the whole lesson. */
+import { finish, readScene, startRun } from "./deck.mjs";
+import assert from "node:assert/strict";
+import { findForward } from "../../../web/player/playback/forward.js";
+
+function open(page, hasTeaser) {
+  const scene = readScene(page);
+  const run = startRun(scene);
+  const click = (...names) => {
+    for (const name of names) {
+      const { id } = scene.actors.find((me) => me.written === name);
+      assert.ok(run.click([run.offers().acts[id][0], id]), name);
+    }
+    finish(run);
+  };
+  const goForward = () => {
+    const forward = findForward(scene, run, hasTeaser);
+    forward?.go();
+    finish(run);
+    return forward?.to;
+  };
+  return { run, click, goForward };
+}
+
+const listBalances = (run) =>
+  run.shownMoment().world.actors.slice(-3).map(({ registers: [, balance] }) => balance);
+
+for (const state of [1, 2, 3, 4, 14, 15, 16, 17, 18, 19, 20, 21]) {
+  const { run, click } = open(`${state}.html`);
+  while (run.offers().lead) click(run.offers().lead.written);
+  assert.ok(run.beat() >= (state === 4 ? 2 : 1), `the clicks on ${state} play the story`);
+}
+
+{
+  const { run, click, goForward } = open("22.html", true);
+  click("client 1");
+  click("proposer 1");
+  while (!run.hasEnded()) assert.equal(goForward(), "click");
+  assert.deepEqual(listBalances(run), [60, 60, 60]);
+
+  assert.deepEqual([goForward(), run.beat(), run.offers().lead], ["story", 1, undefined]);
+  assert.ok(run.back() && run.hasEnded(), "Back returns to the reader's run");
+  while (goForward());
+  assert.equal(run.beat(), 8);
+  run.turn(0);
+  assert.equal(goForward(), undefined, "a story is offered only until it has been seen");
+}
+
+{
+  const { run, click, goForward } = open("23.html", true);
+  run.toBeat(8);
+  click("acceptor 3");
+  assert.match(run.sentence().words, /^No learner knows a result/);
+  assert.match(run.sentence().note, /click acceptor 1 or acceptor 3/);
+  assert.deepEqual([goForward(), run.beat()], ["story", 8]);
+}
+
+for (const role of ["proposer", "learner"]) {
+  const { run, click } = open("23.html", true);
+  const all = [1, 2, 3].map((number) => `${role} ${number}`);
+  click("client 2", ...all);
+  click(...all);
+  assert.equal(run.sentence().note, "Click client 2 to ask again.");
+  assert.deepEqual(run.offers().optional.map((me) => me.written), ["client 2"]);
+  click("client 2");
+  assert.deepEqual(listBalances(run), [100, 100, 100]);
+}

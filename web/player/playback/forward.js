@@ -1,0 +1,45 @@
+/**
+ * Decides what the forward button does in a run, so that it alone leads through a whole slide.
+ *
+ * @import { Actor, Run, Scene } from "../types.js"
+ * @import { Step } from "./steps.js"
+ *
+ * @typedef {{ to: "step" | "click" | "story", go: () => unknown }} Forward
+ */
+import { findAwaitedClick } from "./clicks.js";
+
+/** Looking ahead plays a whole run, so it is cached. @type {WeakMap<Step[], Actor | undefined>} */
+const AWAITED = new WeakMap();
+
+/** @type {(scene: Scene, run: Run) => Actor | undefined} */
+function awaitedActor(scene, run) {
+  const { steps } = run;
+  if (steps.at(-1)?.sentences.at(-1)?.isEnding) return undefined;
+  if (!AWAITED.has(steps)) AWAITED.set(steps, findAwaitedClick(scene, run));
+  return AWAITED.get(steps);
+}
+
+/**
+ * Undefined if the run has nothing more to show. `hasMoreToSay`: the story adds something to the
+ * reader's own run.
+ * @type {(scene: Scene, run: Run, hasMoreToSay: boolean) => Forward | undefined}
+ */
+export function findForward(scene, run, hasMoreToSay) {
+  if (run.upcoming()) return { to: "step", go: () => run.next() };
+  if (!run.isOwn()) return undefined;
+
+  const actor = awaitedActor(scene, run);
+  if (actor) {
+    const go = () => {
+      run.to(Infinity);
+      run.click(["act", actor.id]);
+    };
+    return { to: "click", go };
+  }
+
+  // A link or a reload may open a run that begins with the whole story.
+  const nBeats = scene.stories[0]?.[2].length ?? 0;
+  const isSeen = run.isStorySeen || run.beatsBeforeBranch() === nBeats;
+  if (isSeen || !hasMoreToSay || !run.isWhole()) return undefined;
+  return { to: "story", go: () => run.goOnToStory() };
+}

@@ -1,0 +1,40 @@
+/** Makes the *More* of the last slide the last step of the deck. */
+import { find } from "../make.js";
+import { drawForward, SUMMARY } from "./go.js";
+
+/**
+ * Returns a function to call whenever the panel shows or hides *More*.
+ * @type {(open: () => void, close: () => void) => (isShown: boolean) => void}
+ */
+export function startSummary(open, close) {
+  const summary = find(":root:not([data-embed]) #more.summary");
+  if (!summary) return () => {};
+
+  let isOpen = false;
+  /** Whether the forward button has led to it. The panel may also be open from an earlier slide. */
+  let isReached = false;
+  const isInView = () => isOpen && summary.getBoundingClientRect().top < innerHeight;
+
+  // Once it has been closed, the button leads to the next lesson, if there is one.
+  SUMMARY.isDue = () => (isReached ? !isOpen && !find("nav [rel=next][href]") : !isInView());
+  SUMMARY.next = () => {
+    if (!SUMMARY.isDue()) return false;
+    isReached = true;
+    open();
+    // In a narrow window, the panel is below the slide.
+    summary.parentElement.scrollIntoView();
+    find("h2", summary).focus({ preventScroll: true });
+    return true;
+  };
+  SUMMARY.prev = () => {
+    const closes = isReached && isOpen;
+    isReached = false;
+    if (closes) close();
+    return closes;
+  };
+
+  return (isShown) => {
+    isOpen = isShown;
+    drawForward();
+  };
+}
