@@ -209,6 +209,7 @@ pub async fn answers_stand_beside_the_text(browser: &mut Browser) {
     })()";
     let mut seen = Vec::new();
     open_at_beat(browser, browser.shipped_deck_dir(), 6, 0).await;
+    browser.click(".guess [data-right]").await;
     for beat in [0, 2, 4] {
         go_to_beat(browser, beat).await;
         seen.push(browser.eval(places).await);

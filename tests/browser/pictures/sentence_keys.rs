@@ -111,7 +111,8 @@ pub async fn question_comes_when_the_story_reaches_it(browser: &mut Browser) {
     assert_eq!(browser.eval(seen).await, "Paying");
     assert_eq!(read_picture(browser).await[0], json!(["0", "0", "0"]));
 
-    for (expected, told) in [("How many?,answers", "0"), ("Just one,answers", "1")] {
+    // A reader who has not guessed gets no marked answer.
+    for (expected, told) in [("How many?,answers", "0"), ("Just one", "1")] {
         browser.click("[data-do=play]").await;
         browser.wait_for(&format!("{seen} === '{expected}'")).await;
         browser
@@ -122,7 +123,7 @@ pub async fn question_comes_when_the_story_reaches_it(browser: &mut Browser) {
 
     // The second press comes while the step still plays.
     open_at_beat(browser, &deck, 1, 0).await;
-    for expected in ["How many?,answers", "Just one,answers"] {
+    for expected in ["How many?,answers", "Just one"] {
         let press = "document.querySelector('nav a[rel=next]').click()";
         browser.eval(&format!("({press}, {press}, 1)")).await;
         browser.wait_for(&format!("{seen} === '{expected}'")).await;

@@ -119,6 +119,8 @@ pub async fn why_shows_the_rule_that_ran(browser: &mut Browser) {
         seek_to_end(browser).await;
     }
     click_menu_item(browser, "back").await;
+    // The bar of a phone has no room for the button.
+    browser.set_viewport(390, 664).await;
     click_menu_item(browser, "why").await;
     let told = browser.text_content(".ruled .traced").await;
     for expected in ["A1 gets prepare", "from P1", "✕ 1 > 2", "send refuse"] {

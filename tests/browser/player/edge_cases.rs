@@ -62,7 +62,7 @@ pub async fn texts_are_never_parsed_as_markup(browser: &mut Browser) {
         says.contains("<!-- <script> </script> ]]>") && says.contains("<b>3 < 4"),
         "{says}"
     );
-    click_menu_item(browser, "why").await;
+    browser.click(".controls [data-do=rule]").await;
     browser.click("#rule [data-do=code]").await;
     let told = browser.text_content(".lit").await;
     assert!(

@@ -146,11 +146,7 @@ pub async fn finale_needs_a_majority(browser: &mut Browser) {
             "blue - blue",
             "double is elected",
         ),
-        (
-            &["acceptor 1", "acceptor 2"],
-            "- - -",
-            "no majority: too few acceptors",
-        ),
+        (&["acceptor 1", "acceptor 2"], "- - -", "no majority is up"),
     ] {
         open(browser, 23).await;
         click_each(browser, &["client 2"], 1_000).await;

@@ -11,10 +11,11 @@
 \* : - A proposer that adopts a value drops its own for good. In the paper, it may propose its own
 \* :   later, if no vote is reported.
 \* : - Clients send their requests to all proposers.
-\* : - Proposers count the votes and tell the learners, once. The paper uses a “distinguished learner”.
+\* : - Proposers count the votes and tell the learners. The paper uses a “distinguished learner”.
 \* : - There is no distinguished proposer, so proposers can keep interrupting each other.
 \* : - An acceptor also refuses a duplicate of the `prepare` that it has promised.
-\* : - Lost messages are not resent. A proposer times out and tries again with a higher serial.
+\* : - Lost messages are not resent. A proposer times out and tries again with a higher serial, and a
+\* :   client without a reply may ask again.
 \*
 \* Written by `synod export paxos --tla`. To check it:
 \*     java -cp tla2tools.jar tlc2.TLC -deadlock -config paxos-1.cfg paxos.tla
@@ -28,17 +29,20 @@ CONSTANTS
     AcceptorCount,  \* how many actors of the role acceptor take part
     LearnerCount,   \* how many actors of the role learner take part
     tries,          \* limit tries = 3
+    may_repeat,     \* limit may_repeat = 0
     crashes,        \* whether actors of the service crash and restart
-    duplicates      \* whether messages may arrive again
+    duplicates,     \* whether messages may arrive again
+    clicks_max      \* how often somebody may click; 0 is any number
 
 VARIABLES
     client,    \* what each client remembers
     proposer,  \* what each proposer remembers
     acceptor,  \* what each acceptor remembers
     learner,   \* what each learner remembers
+    clicks,    \* how often somebody has clicked
     network    \* the messages under way: of each type a bag
 
-vars == <<client, proposer, acceptor, learner, network>>
+vars == <<client, proposer, acceptor, learner, clicks, network>>
 
 \* An actor is its role and its number.
 clients   == {<<"client", n>> : n \in 1 .. ClientCount}
@@ -81,9 +85,10 @@ Init ==
     /\ proposer = [self \in proposers |-> ProposerFirst(self)]
     /\ acceptor = [self \in acceptors |-> AcceptorFirst(self)]
     /\ learner = [self \in learners |-> LearnerFirst(self)]
+    /\ clicks = 0
     /\ network =
-           [type \in {"request", "answer", "prepare", "promise", "accept", "vote",
-                      "elected", "refuse"} |-> EmptyBag]
+           [type \in {"request", "answer", "repeat", "prepare", "promise", "accept",
+                      "vote", "elected", "refuse"} |-> EmptyBag]
 
 -----------------------------------------------------------------------------
 \* A message under way arrives at any moment, or never: a loss needs no step.
@@ -108,6 +113,11 @@ Send(msgs)     == network' = With(network, msgs)
 Receive(m)     == network' = Without(m)
 Reply(m, msgs) == network' = With(Without(m), msgs)
 
+\* Somebody clicks an actor.
+Click ==
+    /\ clicks_max = 0 \/ clicks < clicks_max
+    /\ clicks' = IF clicks_max = 0 THEN 0 ELSE clicks + 1
+
 -----------------------------------------------------------------------------
 \* role client
 
@@ -116,6 +126,7 @@ ClientAsk(self) ==
     LET me == client[self] IN
     /\ me.phase = "idle"
     /\ client' = [client EXCEPT ![self].phase = "waiting"]
+    /\ Click
     /\ Send({[type |-> "request", from |-> self, to |-> a, wanted |-> me.wants] : a \in proposers})
     /\ UNCHANGED <<proposer, acceptor, learner>>
 
@@ -124,7 +135,17 @@ ClientOnAnswer(self, m) ==
     /\ client' = [client EXCEPT ![self].answer = m.done]
     /\ client' # client
     /\ Receive(m)
-    /\ UNCHANGED <<proposer, acceptor, learner>>
+    /\ UNCHANGED <<proposer, acceptor, learner, clicks>>
+
+\* action ask_again by hand
+ClientAskAgain(self) ==
+    LET me == client[self] IN
+    /\ me.phase = "waiting"
+    /\ me.answer = none
+    /\ may_repeat > 0
+    /\ Click
+    /\ Send({[type |-> "repeat", from |-> self, to |-> a, wanted |-> me.wants] : a \in proposers})
+    /\ UNCHANGED <<client, proposer, acceptor, learner>>
 
 -----------------------------------------------------------------------------
 \* role proposer
@@ -136,7 +157,7 @@ ProposerOnRequest1(self, m) ==
     /\ proposer' = [proposer EXCEPT ![self].request = m.wanted]
     /\ proposer' # proposer
     /\ Receive(m)
-    /\ UNCHANGED <<client, acceptor, learner>>
+    /\ UNCHANGED <<client, acceptor, learner, clicks>>
 
 \* on request(wanted) from client: no step, as it changes nothing and sends nothing.
 
@@ -152,7 +173,7 @@ ProposerPrepare(self) ==
            ![self].attempts = me.attempts + 1]
     /\ Send({[type |-> "prepare", from |-> self, to |-> a,
               serial |-> me.serial] : a \in acceptors})
-    /\ UNCHANGED <<client, acceptor, learner>>
+    /\ UNCHANGED <<client, acceptor, learner, clicks>>
 
 \* on promise(promised, voted_at, voted_for) from acceptor
 ProposerOnPromise1(self, m) ==
@@ -168,7 +189,7 @@ ProposerOnPromise1(self, m) ==
            ![self].request      = IF holds THEN m.voted_for ELSE me.request]  \* @adopt
     /\ proposer' # proposer
     /\ Receive(m)
-    /\ UNCHANGED <<client, acceptor, learner>>
+    /\ UNCHANGED <<client, acceptor, learner, clicks>>
 
 \* on promise(promised, voted_at, voted_for) from acceptor: no step, as it changes nothing and sends nothing.
 
@@ -180,7 +201,7 @@ ProposerPropose(self) ==
     /\ proposer' = [proposer EXCEPT ![self].phase = "voting"]
     /\ Send({[type |-> "accept", from |-> self, to |-> a,
               serial |-> me.serial, request |-> me.request] : a \in acceptors})
-    /\ UNCHANGED <<client, acceptor, learner>>
+    /\ UNCHANGED <<client, acceptor, learner, clicks>>
 
 \* on vote(voted_at) from acceptor
 ProposerOnVote1(self, m) ==
@@ -191,7 +212,7 @@ ProposerOnVote1(self, m) ==
     /\ proposer' = [proposer EXCEPT ![self].votes = me.votes \cup {m.from}]
     /\ proposer' # proposer
     /\ Receive(m)
-    /\ UNCHANGED <<client, acceptor, learner>>
+    /\ UNCHANGED <<client, acceptor, learner, clicks>>
 
 \* on vote(voted_at) from acceptor: no step, as it changes nothing and sends nothing.
 
@@ -203,7 +224,7 @@ ProposerAnnounce(self) ==
     /\ proposer' = [proposer EXCEPT ![self].phase = "elected"]
     /\ Send({[type |-> "elected", from |-> self, to |-> a,
               winner |-> me.request] : a \in learners})
-    /\ UNCHANGED <<client, acceptor, learner>>
+    /\ UNCHANGED <<client, acceptor, learner, clicks>>
 
 \* on refuse(rejected, promised) from acceptor
 ProposerOnRefuse1(self, m) ==
@@ -219,7 +240,7 @@ ProposerOnRefuse1(self, m) ==
            ![self].highest_vote = -1]
     /\ proposer' # proposer
     /\ Receive(m)
-    /\ UNCHANGED <<client, acceptor, learner>>
+    /\ UNCHANGED <<client, acceptor, learner, clicks>>
 
 \* on refuse(rejected, promised) from acceptor: no step, as it changes nothing and sends nothing.
 
@@ -233,7 +254,7 @@ ProposerGiveUp(self) ==
            ![self].promises     = {},
            ![self].votes        = {},
            ![self].highest_vote = -1]
-    /\ UNCHANGED <<client, acceptor, learner, network>>
+    /\ UNCHANGED <<client, acceptor, learner, network, clicks>>
 
 \* action retry after 3000 to 7000
 ProposerRetry(self) ==
@@ -241,7 +262,27 @@ ProposerRetry(self) ==
     /\ me.phase = "refused"
     /\ me.attempts < tries
     /\ proposer' = [proposer EXCEPT ![self].phase = "idle"]
-    /\ UNCHANGED <<client, acceptor, learner, network>>
+    /\ UNCHANGED <<client, acceptor, learner, network, clicks>>
+
+\* on repeat(wanted) from client
+ProposerOnRepeat1(self, m) ==
+    LET me == proposer[self] IN
+    /\ me.phase = "elected"
+    /\ learners # {}
+    /\ Reply(m, {[type |-> "elected", from |-> self, to |-> a,
+                  winner |-> me.request] : a \in learners})
+    /\ UNCHANGED <<client, proposer, acceptor, learner, clicks>>
+
+\* on repeat(wanted) from client
+ProposerOnRepeat2(self, m) ==
+    LET me == proposer[self] IN
+    /\ ~(me.phase = "elected")
+    /\ proposer' = [proposer EXCEPT
+           ![self].attempts = 0,
+           ![self].request  = IF me.request = none THEN m.wanted ELSE me.request]
+    /\ proposer' # proposer
+    /\ Receive(m)
+    /\ UNCHANGED <<client, acceptor, learner, clicks>>
 
 \* on restart after a crash, both in one step
 ProposerRestart(self) ==
@@ -254,7 +295,7 @@ ProposerRestart(self) ==
     /\ proposer' = [proposer EXCEPT ![self] = [me EXCEPT
            !.serial =
                IF me.used = me.serial THEN me.serial + Cardinality(proposers) ELSE me.serial]]  \* @fresh
-    /\ UNCHANGED <<client, acceptor, learner, network>>
+    /\ UNCHANGED <<client, acceptor, learner, network, clicks>>
 
 -----------------------------------------------------------------------------
 \* role acceptor
@@ -266,7 +307,7 @@ AcceptorOnPrepare1(self, m) ==
     /\ acceptor' = [acceptor EXCEPT ![self].promised = m.serial]  \* @promise
     /\ Reply(m, {[type |-> "promise", from |-> self, to |-> m.from,
                   promised |-> m.serial, voted_at |-> me.voted_at, voted_for |-> me.voted_for]})
-    /\ UNCHANGED <<client, proposer, learner>>
+    /\ UNCHANGED <<client, proposer, learner, clicks>>
 
 \* on prepare(serial) from proposer, queued
 AcceptorOnPrepare2(self, m) ==
@@ -274,7 +315,7 @@ AcceptorOnPrepare2(self, m) ==
     /\ ~(m.serial > me.promised)
     /\ Reply(m, {[type |-> "refuse", from |-> self, to |-> m.from,
                   rejected |-> m.serial, promised |-> me.promised]})
-    /\ UNCHANGED <<client, proposer, acceptor, learner>>
+    /\ UNCHANGED <<client, proposer, acceptor, learner, clicks>>
 
 \* on accept(serial, request) from proposer, queued
 AcceptorOnAccept1(self, m) ==
@@ -285,7 +326,7 @@ AcceptorOnAccept1(self, m) ==
            ![self].voted_at  = m.serial,
            ![self].voted_for = m.request]
     /\ Reply(m, {[type |-> "vote", from |-> self, to |-> m.from, voted_at |-> m.serial]})
-    /\ UNCHANGED <<client, proposer, learner>>
+    /\ UNCHANGED <<client, proposer, learner, clicks>>
 
 \* on accept(serial, request) from proposer, queued
 AcceptorOnAccept2(self, m) ==
@@ -293,7 +334,7 @@ AcceptorOnAccept2(self, m) ==
     /\ ~(m.serial >= me.promised)
     /\ Reply(m, {[type |-> "refuse", from |-> self, to |-> m.from,
                   rejected |-> m.serial, promised |-> me.promised]})
-    /\ UNCHANGED <<client, proposer, acceptor, learner>>
+    /\ UNCHANGED <<client, proposer, acceptor, learner, clicks>>
 
 \* on restart: no step, as it changes nothing and sends nothing.
 
@@ -309,7 +350,7 @@ LearnerOnElected1(self, m) ==
            ![self].balance = IF m.winner = "add_10" THEN me.balance + 10 ELSE 2 * me.balance]
     /\ Reply(m, {[type |-> "answer", from |-> self, to |-> Numbered(IF m.winner = "add_10" THEN 1 ELSE 2, clients),
                   done |-> m.winner]})
-    /\ UNCHANGED <<client, proposer, acceptor>>
+    /\ UNCHANGED <<client, proposer, acceptor, clicks>>
 
 \* on elected(winner) from proposer, queued: no step, as it changes nothing and sends nothing.
 
@@ -320,6 +361,7 @@ Next ==
     \/ \E self \in clients :
         \/ ClientAsk(self)
         \/ \E m \in Arriving(self, "answer") : ClientOnAnswer(self, m)
+        \/ ClientAskAgain(self)
     \/ \E self \in proposers :
         \/ \E m \in Arriving(self, "request") : ProposerOnRequest1(self, m)
         \/ ProposerPrepare(self)
@@ -330,6 +372,9 @@ Next ==
         \/ \E m \in Arriving(self, "refuse") : ProposerOnRefuse1(self, m)
         \/ ProposerGiveUp(self)
         \/ ProposerRetry(self)
+        \/ \E m \in Arriving(self, "repeat") :
+            \/ ProposerOnRepeat1(self, m)
+            \/ ProposerOnRepeat2(self, m)
         \/ ProposerRestart(self)
     \/ \E self \in acceptors :
         \/ \E m \in Arriving(self, "prepare") :
