@@ -62,7 +62,7 @@ impl StateSet {
     /// Like [`StateSet::insert`], for a row whose [`hash_row`] is already known.
     #[inline]
     pub fn insert_hashed(&mut self, hash: u64, row: &[u64]) -> (usize, bool) {
-        debug_assert_eq!(row.len(), self.width);
+        assert_eq!(row.len(), self.width);
         // At most three quarters full: probes stay short, and no row index has all its bits set, so
         // no entry can be mistaken for `EMPTY`.
         if self.len * 4 >= self.table.len() * 3 {

@@ -89,7 +89,7 @@ impl<'w> Transaction<'w> {
     ///
     /// # Errors
     ///
-    /// If one of the files does not exist, or is not text.
+    /// If one of the files does not exist, is not text, or has been patched already.
     pub fn edit_spans(&mut self, edits: Vec<(Span, String)>) -> Result<(), EditError> {
         let mut by_file: BTreeMap<String, Vec<Edit>> = BTreeMap::new();
         for (span, text) in edits {
@@ -98,7 +98,10 @@ impl<'w> Transaction<'w> {
         }
 
         for (file, mut edits) in by_file {
-            debug_assert!(!self.originals.contains_key(&file), "stale span in {file}");
+            if self.originals.contains_key(&file) {
+                let message = format!("`{file}` has changed during this edit; nothing was saved");
+                return Err(EditError::from_message(message));
+            }
             edits.sort_by_key(|(range, _)| range.start);
             self.edit_text(&file, &edits)?;
         }
@@ -278,6 +281,19 @@ mod tests {
         }
         transaction.add_file_if_missing("new.svg", b"<svg/>".to_vec());
         transaction.add_file_if_missing("photo.png", b"other pixels".to_vec());
+    }
+
+    #[test]
+    fn a_span_from_before_a_patch_is_refused() {
+        let mut deck = deck();
+        let mut transaction = Transaction::new(&mut deck);
+        let source = transaction.read_text("deck.toml").expect("it is text");
+        let edit = || vec![(source.span(0..5), "author".to_string())];
+
+        assert!(transaction.edit_spans(edit()).is_ok());
+        assert!(transaction.edit_spans(edit()).is_err());
+        let edited = transaction.read_text("deck.toml").expect("it is text");
+        assert!(edited.text.starts_with("author = 'A'"));
     }
 
     #[test]

@@ -223,8 +223,13 @@ mod tests {
 
     #[test]
     fn keys_of_exercises_and_diagrams_are_described() {
-        for key in ["tricky", "solid"] {
-            assert!(lookup_docs(SCENES_FILE, key).is_some(), "{key}");
+        for (key, meaning) in [
+            ("tricky", "half of the variants"),
+            ("solid", "holds an index"),
+        ] {
+            let docs = lookup_docs(SCENES_FILE, key).unwrap_or_default();
+            assert!(docs.contains(meaning), "{key}: {docs}");
         }
+        assert_eq!(lookup_docs(SCENES_FILE, "no_such_key"), None);
     }
 }
