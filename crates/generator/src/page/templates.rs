@@ -10,7 +10,7 @@ use crate::page::scripts::Scripts;
 use crate::page::styles::Styles;
 use crate::words::{self, Words};
 use serde::Serialize;
-use std::sync::Arc;
+use std::sync::{Arc, OnceLock};
 use tera::{Context, ErrorKind, Kwargs, State, Tera, TeraResult, Value};
 
 /// The template variables that hold styles.
@@ -67,6 +67,25 @@ fn fill_placeholders(sentence: &str, arguments: &Kwargs) -> String {
     words::fill_placeholders(sentence, &arguments)
 }
 
+fn parse_html(files: &TemplateFiles, diagnostics: &mut Diagnostics) -> Tera {
+    let mut tera = Tera::new();
+    let filled = |sentence: &str, parts: Kwargs, _: &State| -> TeraResult<String> {
+        Ok(fill_placeholders(sentence, &parts))
+    };
+    tera.register_filter("filled", filled);
+    let linked = |sheets: &str, _: Kwargs, _: &State| {
+        Value::safe_string(&links::slide_links_to_local_anchors(sheets))
+    };
+    tera.register_filter("linked", linked);
+
+    let html = files.iter().filter(|(path, _)| path.ends_with(".html"));
+    let texts = html.map(|(path, source)| (path.as_str(), source.text.as_str()));
+    if let Err(error) = tera.add_raw_templates(texts) {
+        diagnostics.push(tera_error_to_diagnostic(&error, files, "page.html"));
+    }
+    tera
+}
+
 impl Templates {
     /// Parses the templates. Adds problems to `diagnostics`.
     pub fn new(
@@ -78,22 +97,17 @@ impl Templates {
         deprecations::warn_about_unknown_word_keys(files, words, diagnostics);
         let scripts = Scripts::new(files, words, diagnostics);
 
-        let mut tera = Tera::new();
+        // The built-in templates are the same for every deck of a site, and for every rebuild.
+        static BUILT_IN: OnceLock<Tera> = OnceLock::new();
+        let has_own = custom_html_templates(files).next().is_some();
+        let mut tera = if has_own {
+            parse_html(files, diagnostics)
+        } else {
+            BUILT_IN
+                .get_or_init(|| parse_html(files, diagnostics))
+                .clone()
+        };
         tera.global_context().insert("words", &words.to_json());
-        let filled = |sentence: &str, parts: Kwargs, _: &State| -> TeraResult<String> {
-            Ok(fill_placeholders(sentence, &parts))
-        };
-        tera.register_filter("filled", filled);
-        let linked = |sheets: &str, _: Kwargs, _: &State| {
-            Value::safe_string(&links::slide_links_to_local_anchors(sheets))
-        };
-        tera.register_filter("linked", linked);
-
-        let html = files.iter().filter(|(path, _)| path.ends_with(".html"));
-        let texts = html.map(|(path, source)| (path.as_str(), source.text.as_str()));
-        if let Err(error) = tera.add_raw_templates(texts) {
-            diagnostics.push(tera_error_to_diagnostic(&error, files, "page.html"));
-        }
 
         for (path, file) in files {
             if path.ends_with(".css") && !built_in::is_built_in_template(file) {
@@ -101,7 +115,6 @@ impl Templates {
             }
         }
 
-        let has_own = custom_html_templates(files).next().is_some();
         let has_scripts = files
             .iter()
             .any(|(path, file)| path.ends_with(".js") && !built_in::is_built_in_template(file));
