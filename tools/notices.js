@@ -17,10 +17,11 @@
 import { execFileSync } from "node:child_process";
 import * as fs from "node:fs";
 import { basename, dirname, join, resolve } from "node:path";
+import { fileURLToPath } from "node:url";
 import satisfies from "spdx-satisfies";
 import { TARGETS } from "./release/targets.js";
 
-const ROOT = resolve(import.meta.dirname, "..");
+const ROOT = resolve(fileURLToPath(import.meta.url), "../..");
 
 /** The licences that ask for no more than a notice. MPL-2.0 also asks for a link to the source. */
 const ALLOWED = [

@@ -2,40 +2,7 @@
  * Adds what browsers of the last five years may lack, each time only where it is missing. Import
  * this first.
  */
-
-/**
- * @param {object} target
- * @param {Record<string, (this: any, ...given: any[]) => any>} methods
- */
-function add(target, methods) {
-  for (const name in methods) {
-    if (name in target) continue;
-    const value = methods[name];
-    Object.defineProperty(target, name, { value, writable: true, configurable: true });
-  }
-}
-
-// Chrome 110, Firefox 115, Safari 16.
-add(Array.prototype, {
-  at(nth) {
-    return this[nth < 0 ? this.length + nth : nth];
-  },
-  findLast(is) {
-    return this[this.findLastIndex(is)];
-  },
-  findLastIndex(is) {
-    let nth = this.length - 1;
-    while (nth >= 0 && !is(this[nth], nth, this)) nth -= 1;
-    return nth;
-  },
-  toReversed() {
-    return [...this].reverse();
-  },
-  // Copies of earlier players use it.
-  toSorted(compare) {
-    return [...this].sort(compare);
-  },
-});
+import { add } from "./older_arrays.js";
 
 // Chrome 103, Firefox 119, Safari 12.1.
 const STATES = ["Checked", "Current", "Disabled", "Expanded", "Label", "Pressed", "Selected",

@@ -13,7 +13,7 @@ async function without(names, list) {
     await import("../../web/older.js");
     return { found: list(), Element };
   } finally {
-    names.forEach((name, nth) => Object.defineProperty(Array.prototype, name, kept[nth]));
+    names.forEach((name, nth) => kept[nth] && Object.defineProperty(Array.prototype, name, kept[nth]));
   }
 }
 
@@ -25,7 +25,7 @@ test("older browsers get what they lack, and it means the same", async () => {
       all.findLastIndex((one) => one === 5), all.findLastIndex((one) => one > 9), all.toReversed(), all,
     ];
   };
-  const expected = list();
+  const expected = [5, 5, undefined, 5, undefined, 3, -1, [5, 8, 5, 3], [3, 5, 8, 5]];
   const names = ["at", "findLast", "findLastIndex", "toReversed"];
   const { found, Element } = await without(names, list);
   assert.deepEqual(found, expected);

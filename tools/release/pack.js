@@ -9,9 +9,11 @@ import { execFileSync, execSync } from "node:child_process";
 import * as fs from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
+import { fileURLToPath } from "node:url";
 import { TARGETS } from "./targets.js";
 
-const ROOT = resolve(import.meta.dirname, "../..");
+const HERE = fileURLToPath(new URL(".", import.meta.url));
+const ROOT = resolve(HERE, "../..");
 const DOCUMENTS = ["LICENSE-APACHE", "LICENSE-MIT", "THIRD-PARTY-NOTICES.txt"];
 
 const [target, executable, outputArgument] = process.argv.slice(2);
@@ -44,7 +46,7 @@ function makeFolder(name, program, programName) {
   const folder = join(work, name);
   fs.mkdirSync(folder);
   for (const file of DOCUMENTS) fs.copyFileSync(join(ROOT, file), join(folder, file));
-  fs.copyFileSync(join(import.meta.dirname, "README.md"), join(folder, "README.md"));
+  fs.copyFileSync(join(HERE, "README.md"), join(folder, "README.md"));
   fs.copyFileSync(program, join(folder, programName));
   fs.chmodSync(join(folder, programName), 0o755);
   return folder;
@@ -80,7 +82,7 @@ try {
   packForNpm(folder, { name: npmName({ os, cpu }), ...common, os: [os], cpu: cpus, libc });
 
   const platforms = Object.values(TARGETS).map((it) => [npmName(it), common.version]);
-  packForNpm(makeFolder("launcher", join(import.meta.dirname, "launcher.js"), "synod.js"), {
+  packForNpm(makeFolder("launcher", join(HERE, "launcher.js"), "synod.js"), {
     name: "synod-slides",
     ...common,
     type: "module",

@@ -8,7 +8,8 @@ const PDF_DOC_LETTERS: &str = "•†‡…—–ƒ⁄‹›−‰„“”‘�
 /// Decodes a string from the properties or annotations of a PDF.
 pub fn decode_text_string(bytes: &[u8]) -> String {
     let utf16 = |bytes: &[u8], unit: fn([u8; 2]) -> u16| {
-        let units = bytes.chunks_exact(2).map(|it| unit([it[0], it[1]]));
+        let (pairs, _) = bytes.as_chunks();
+        let units = pairs.iter().copied().map(unit);
         String::from_utf16_lossy(&units.collect::<Vec<_>>())
     };
     let letter = |byte: &u8| {

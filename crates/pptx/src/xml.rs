@@ -85,7 +85,8 @@ pub fn line(name: &str, line: Option<&Line>) -> String {
 
     // Dashes are measured in line widths. Unlike in SVG, they include their round ends.
     let ends = if line.round { 1.0 } else { 0.0 };
-    let dashes = line.dashes.chunks_exact(2).map(|pair| {
+    let (pairs, _) = line.dashes.as_chunks::<2>();
+    let dashes = pairs.iter().map(|pair| {
         let dash = percent(pair[0] / line.width + ends).max(1);
         let gap = percent(pair[1] / line.width - ends).max(1);
         format!("<a:ds d=\"{dash}\" sp=\"{gap}\"/>")

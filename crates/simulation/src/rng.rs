@@ -18,8 +18,9 @@ impl SeededRng {
     /// numbers.
     pub fn new(key: [u32; 4]) -> SeededRng {
         let mut seed = [0; 16];
-        for (bytes, word) in seed.chunks_exact_mut(4).zip(key) {
-            bytes.copy_from_slice(&word.to_le_bytes());
+        let (chunks, _) = seed.as_chunks_mut();
+        for (bytes, word) in chunks.iter_mut().zip(key) {
+            *bytes = word.to_le_bytes();
         }
         let mut generator = Xoshiro128PlusPlus::from_seed(seed);
         // The first numbers for keys that differ in only a few bits are similar, so skip them.
