@@ -2,7 +2,8 @@
 //! test, and those in a browser are in `browser/`.
 //!
 //! Unless started by `tests/run full`, slow tests are ignored or do less. Those that need more than
-//! Rust are ignored without the feature `tools`, which `tests/run` turns on.
+//! Rust, or build the whole course, are ignored without the feature `tools`. `tests/run` finds them
+//! by the end of their reason, `: tests/run`.
 //!
 //! `UPDATE_EXPECT=1 tests/run SUBJECT` rewrites the golden files. Review the diff before you commit
 //! it.

@@ -5,7 +5,7 @@ use crate::tables::slides;
 use proptest::prelude::*;
 use proptest::test_runner::RngSeed;
 use support::deck::{HEADER, build_or_panic, make_inputs, page_html, try_build};
-use support::suite::quick_or_full;
+use support::suite::{quick_or_full, sample};
 use synod::diagnostic::{Diagnostics, Source};
 use synod::protocol;
 use synod::table::tsv::{CELL_BYTES_MAX, ROWS_MAX};
@@ -45,7 +45,7 @@ fn a_file_beyond_a_limit_is_refused_with_that_limit() {
         .map(|it| format!("<image href='{it}.png'/>"))
         .collect();
     let row = format!("A\t{}\n", "a".repeat(60_000));
-    for (name, text, limit) in [
+    let cases = [
         (
             "slides.tsv",
             format!("title\tsubtitle\nA{}", "\tb".repeat(20_000)),
@@ -69,7 +69,8 @@ fn a_file_beyond_a_limit_is_refused_with_that_limit() {
         ),
         ("a.svg", svg(&links), "links to more than 1000"),
         ("a.svg", svg(&" ".repeat(14 << 20)), "512 MB of images"),
-    ] {
+    ];
+    for (name, text, limit) in sample(2, cases) {
         let table = format!("title\tsubtitle\n{}", "A\t![a](a.svg)\n".repeat(40));
         let mut deck = make_inputs(table.as_bytes(), "");
         deck.content.files.insert("a.svg".into(), svg("").into());
@@ -85,7 +86,7 @@ fn a_file_beyond_a_limit_is_refused_with_that_limit() {
 /// Markdown that could take quadratic time to parse.
 #[test]
 fn no_caption_takes_long() {
-    for piece in [
+    let pieces = [
         "- ",
         "> ",
         "1. ",
@@ -129,7 +130,8 @@ fn no_caption_takes_long() {
         "![a](b.png)",
         "![a](b c) ",
         "a \"b\" ",
-    ] {
+    ];
+    for piece in sample(8, pieces) {
         // Just below the maximum size of a cell.
         let caption = piece.repeat(65_000 / piece.len()) + "a";
         let began = std::time::Instant::now();
@@ -147,11 +149,8 @@ fn no_caption_takes_long() {
 
 #[test]
 fn a_file_that_is_no_text_at_all_is_a_few_messages() {
-    for bytes in [
-        vec![0xFF; 20_000_000],
-        vec![0; 20_000_000],
-        b"x\n".repeat(5_000_000),
-    ] {
+    let size = quick_or_full(1_000_000, 20_000_000);
+    for bytes in [vec![0xFF; size], vec![0; size], b"x\n".repeat(size / 4)] {
         let mut found = synod::diagnostic::Diagnostics::new();
         slides::parse_slide_table(&bytes, &mut found);
         let mut table = HEADER.as_bytes().to_vec();
@@ -203,9 +202,9 @@ fn a_cast_too_large_for_any_screen_is_still_drawn() {
 }
 
 #[test]
-fn a_million_rows_are_one_short_message() {
+fn too_many_rows_are_one_short_message() {
     let mut table = HEADER.to_string();
-    for state in 0..1_000_000 {
+    for state in 0..quick_or_full(2 * ROWS_MAX, 1_000_000) {
         table.push_str(&format!("{state}\tA\tB\t1\t1\t1\t0\n"));
     }
     let (site, messages) = try_build(&make_inputs(table.as_bytes(), ""));
@@ -269,7 +268,7 @@ fn notes_never_reach_a_page() {
 
 proptest! {
     // A fixed seed makes a bug fail in the commit that introduces it, not in a random later one.
-    #![proptest_config(ProptestConfig { rng_seed: RngSeed::Fixed(quick_or_full(1, 2)), ..ProptestConfig::default() })]
+    #![proptest_config(ProptestConfig { cases: quick_or_full(32, 256), rng_seed: RngSeed::Fixed(quick_or_full(1, 2)), ..ProptestConfig::default() })]
 
     #[test]
     fn no_table_makes_the_build_panic(cells in prop::collection::vec("[\\PC\t\n\r<>*`\\[\\]()&']{0,40}", 0..12)) {

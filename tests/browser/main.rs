@@ -19,7 +19,6 @@ macro_rules! in_engine {
             use support::browser::engine::{$engine, Scripts, run_scenario};
             $(
                 #[test]
-                #[cfg_attr(not(feature = "tools"), ignore = "needs a browser: tests/run")]
                 fn $scenario() {
                     run_scenario(&$engine, Scripts::On, &super::$file::$scenario);
                 }

@@ -106,7 +106,7 @@ struct Comparison {
 /// Returns the numbers of the protocols to compare.
 fn case_numbers() -> Range<u32> {
     let Ok(setting) = std::env::var("SYNOD_DIFFERENTIAL") else {
-        return 0..quick_or_full(200, 1_600);
+        return 0..quick_or_full(100, 1_600);
     };
     let number = |text: &str| {
         text.trim()

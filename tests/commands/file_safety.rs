@@ -532,6 +532,7 @@ fn a_new_deck_that_cannot_be_written_leaves_nothing() {
 }
 
 #[test]
+#[cfg_attr(target_os = "macos", ignore = "macOS allows no such name")]
 fn a_file_name_that_is_not_utf_8_is_reported() {
     use std::os::unix::ffi::OsStrExt;
     let folder = create_temp_deck();
@@ -617,6 +618,7 @@ fn archives_have_names_that_every_system_takes() {
 }
 
 #[test]
+#[cfg_attr(not(target_os = "linux"), ignore = "needs /dev/full")]
 fn a_full_stdout_exits_with_3_and_a_closed_pipe_is_ignored() {
     let folder = create_temp_deck();
     let protocols = folder.path().join("content/protocols");
@@ -643,10 +645,10 @@ fn a_full_stdout_exits_with_3_and_a_closed_pipe_is_ignored() {
             err.contains("cannot write to standard output"),
             "{arguments:?}: {err}"
         );
-        let closed = format!("{} {} | true", synod_binary(), arguments.join(" "));
+        let closed = format!("\"$0\" {} | true", arguments.join(" "));
         let script = format!("set -o pipefail; {closed}");
         let output = Command::new("bash")
-            .args(["-c", &script])
+            .args(["-c", &script, synod_binary()])
             .current_dir(folder.path())
             .output()
             .expect("bash starts");

@@ -172,9 +172,9 @@ fn a_full_disk_leaves_the_earlier_deck() {
         .expect("it can be written");
     // A limit on file sizes simulates a full disk. With SIGXFSZ ignored, the write fails instead of
     // killing the process.
-    let script = format!("trap '' XFSZ; ulimit -f 4; exec {} -q", synod_binary());
+    let script = "trap '' XFSZ; ulimit -f 4; exec \"$0\" -q";
     let output = Command::new("bash")
-        .args(["-c", &script])
+        .args(["-c", script, synod_binary()])
         .current_dir(folder.path())
         .output()
         .expect("bash starts");

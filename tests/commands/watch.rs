@@ -125,13 +125,14 @@ fn every_way_of_saving_is_one_build_where_nothing_is_told() {
 fn many_saves_are_as_many_builds_and_no_memory() {
     let watched = WatchProcess::start(create_temp_deck(), &[]);
     let first = watched.count_builds();
-    let saves = quick_or_full(150, 1_000);
-    let mut after_hundred = 0;
+    let saves = quick_or_full(40, 1_000);
+    let warm_up = quick_or_full(20, 100);
+    let mut after_warm_up = 0;
     for nth in 1..=saves {
         watched.save_file("slides.tsv", &slides_with_caption(&format!("Save {nth}.")));
         watched.wait_until("a build", |watched| watched.count_builds() - first >= nth);
-        if nth == 100 {
-            after_hundred = resident_bytes(&watched.child);
+        if nth == warm_up {
+            after_warm_up = resident_bytes(&watched.child);
         }
     }
     std::thread::sleep(QUIET_PERIOD);
@@ -143,8 +144,8 @@ fn many_saves_are_as_many_builds_and_no_memory() {
     );
     let now = resident_bytes(&watched.child);
     assert!(
-        now < after_hundred + 4_000_000,
-        "from {after_hundred} to {now} bytes"
+        now < after_warm_up + 4_000_000,
+        "from {after_warm_up} to {now} bytes"
     );
 }
 
@@ -366,6 +367,10 @@ fn verdicts_come_after_the_pages() {
     watched.wait_until("a verdict", |watched| {
         watched.count_output_lines("no errors found") == 1
     });
+    let output = watched.output();
+    let (before_verdict, _) = output.split_once("no errors found").expect("it has come");
+    assert!(before_verdict.contains(" written, "), "{output}");
+    assert!(before_verdict.contains("1 search left to run"), "{output}");
     assert!(fs::read_to_string(watched.content_path(".checks")).is_ok_and(|kept| !kept.is_empty()));
     let broken = (support::deck::paxos_without_searches() + SEARCH)
         .replace("@obey", "")

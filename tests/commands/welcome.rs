@@ -136,6 +136,7 @@ impl Drop for WelcomeProcess {
 }
 
 #[test]
+#[cfg_attr(not(feature = "tools"), ignore = "needs `script`: tests/run")]
 fn a_double_click_opens_a_page_with_the_lessons_around_the_program() {
     let started = WelcomeProcess::new();
     let (port, folder) = (&started.port, started.folder.path());
@@ -152,6 +153,7 @@ fn a_double_click_opens_a_page_with_the_lessons_around_the_program() {
 }
 
 #[test]
+#[cfg_attr(not(feature = "tools"), ignore = "needs `script`: tests/run")]
 fn lessons_are_never_saved_in_a_temporary_folder() {
     let started = WelcomeProcess::start(true);
     assert_eq!(started.post_choice("{\"new\":null}"), "");
@@ -161,6 +163,7 @@ fn lessons_are_never_saved_in_a_temporary_folder() {
 }
 
 #[test]
+#[cfg_attr(not(feature = "tools"), ignore = "needs `script`: tests/run")]
 fn an_empty_lesson_opens_in_the_editor() {
     let started = WelcomeProcess::new();
     started.wait_for_opened_urls(1);
@@ -172,6 +175,7 @@ fn an_empty_lesson_opens_in_the_editor() {
 }
 
 #[test]
+#[cfg_attr(not(feature = "tools"), ignore = "needs `script`: tests/run")]
 fn every_built_in_lesson_has_a_picture() {
     let started = WelcomeProcess::new();
     let get = |path: &str| send_http_request(&started.port, &format!("GET {path}"), "", "");
@@ -186,6 +190,7 @@ fn every_built_in_lesson_has_a_picture() {
 }
 
 #[test]
+#[cfg_attr(not(feature = "tools"), ignore = "needs `script`: tests/run")]
 fn a_lesson_that_is_opened_twice_is_watched_once() {
     let started = WelcomeProcess::new();
     started.wait_for_opened_urls(1);
@@ -198,6 +203,7 @@ fn a_lesson_that_is_opened_twice_is_watched_once() {
 }
 
 #[test]
+#[cfg_attr(not(feature = "tools"), ignore = "needs `script`: tests/run")]
 fn the_page_hears_why_a_lesson_cannot_be_written_or_watched() {
     let started = WelcomeProcess::new();
     let folder = started.folder.path();

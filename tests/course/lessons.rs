@@ -6,8 +6,9 @@ use std::collections::BTreeMap;
 use std::fs;
 use std::ops::ControlFlow;
 use std::path::{Path, PathBuf};
-use std::sync::Arc;
+use std::sync::{Arc, LazyLock, OnceLock};
 use support::command::{create_temp_deck, run_synod, stdout_and_stderr};
+use support::suite::sample;
 use synod::authoring::accept::find_outdated_sentences;
 use synod::diagnostic::{Diagnostics, report};
 use synod::page::fit::largest_fitting_sentence_size;
@@ -71,9 +72,29 @@ pub fn read_clean_content(name: &str, inputs: &Inputs) -> Content {
     content
 }
 
+/// Returns a lesson, or the Paxos deck. Each is read once for all tests.
+pub fn shared_content(name: &str) -> &'static Content {
+    static DECKS: LazyLock<BTreeMap<String, OnceLock<Content>>> = LazyLock::new(|| {
+        let names = deck_folders().into_keys();
+        names.map(|name| (name, OnceLock::new())).collect()
+    });
+    DECKS[name].get_or_init(|| read_clean_content(name, &read_deck(&deck_folders()[name])))
+}
+
 #[test]
-fn every_lesson_builds_from_its_cache_without_warnings() {
-    for (name, folder) in lesson_folders() {
+fn every_deck_has_exactly_the_search_results_that_it_needs() {
+    for (name, folder) in deck_folders() {
+        let needed = shared_content(&name).search_cache.write();
+        assert!(
+            needed == read_deck(&folder).checks,
+            "{name}: build it, and commit `.checks`"
+        );
+    }
+}
+
+#[test]
+fn lessons_build_from_their_cache_without_warnings() {
+    for (name, folder) in sample(11, lesson_folders()) {
         let mut inputs = read_deck(&folder);
         inputs.content.name = format!("lessons/{name}");
         inputs.extras = BuildOptions {
@@ -117,10 +138,8 @@ fn the_cached_results_of_every_lesson_match_a_fresh_search() {
 
 #[test]
 fn lessons_and_captions_stay_within_their_length_limits() {
-    for (name, folder) in lesson_folders() {
-        let deck = read_clean_content(&name, &read_deck(&folder))
-            .deck
-            .expect("it is a deck");
+    for name in lesson_folders().into_keys() {
+        let deck = shared_content(&name).deck.as_ref().expect("it is a deck");
         assert!(
             deck.slides.len() >= SLIDES_MIN,
             "{name} has {} slides",
@@ -144,10 +163,10 @@ fn lessons_and_captions_stay_within_their_length_limits() {
 #[test]
 fn every_story_lists_its_changes() {
     let lessons = deck_folders();
-    for (name, folder) in lessons {
-        for scene in read_clean_content(&name, &read_deck(&folder)).scenes {
+    for name in lessons.into_keys() {
+        for scene in &shared_content(&name).scenes {
             assert!(
-                find_outdated_sentences(&scene).is_empty(),
+                find_outdated_sentences(scene).is_empty(),
                 "{name}: run `synod tell --accept {}`",
                 scene.parsed.name
             );
@@ -170,9 +189,9 @@ fn find_still_sentences(play: &Play) -> Vec<bool> {
 /// or a definition may have a step of its own.
 #[test]
 fn most_sentences_show_something() {
-    for (name, folder) in lesson_folders() {
+    for name in lesson_folders().into_keys() {
         let (mut n_still, mut n_sentences) = (0, 0);
-        for scene in read_clean_content(&name, &read_deck(&folder)).scenes {
+        for scene in &shared_content(&name).scenes {
             let still = scene.play().map(find_still_sentences);
             let still = still.unwrap_or_default();
             assert!(
@@ -196,8 +215,8 @@ fn most_sentences_show_something() {
 #[test]
 fn stories_open_at_their_beginning_and_fit_two_lines() {
     let lessons = deck_folders();
-    for (name, folder) in lessons {
-        for scene in read_clean_content(&name, &read_deck(&folder)).scenes {
+    for name in lessons.into_keys() {
+        for scene in &shared_content(&name).scenes {
             assert_eq!(
                 scene.picture.options.preview, None,
                 "{name}: {}",
@@ -218,8 +237,8 @@ const ADVANTAGE_PERCENT_MAX: usize = 2;
 fn to_pick_the_last_answer_does_not_help() {
     let lessons = deck_folders();
     let (mut n_last, mut n_guesses, mut chances) = (0, 0, 0);
-    for (name, folder) in lessons {
-        let scenes = read_clean_content(&name, &read_deck(&folder)).scenes;
+    for name in lessons.into_keys() {
+        let scenes = &shared_content(&name).scenes;
         let runs = scenes.iter().flat_map(|scene| &scene.run);
         for (last, others) in runs.filter_map(|run| run.answers.split_last()) {
             chances += 100 / (others.len() + 1);
@@ -237,8 +256,7 @@ fn to_pick_the_last_answer_does_not_help() {
 /// twice, and without any one of them it must be possible.
 #[test]
 fn the_rules_in_one_seat_are_sufficient_and_necessary() {
-    let folder = &lesson_folders()["one-seat"];
-    let content = read_clean_content("one-seat", &read_deck(folder));
+    let content = shared_content("one-seat");
     let scene = content
         .scenes
         .iter()
@@ -261,8 +279,8 @@ fn the_rules_in_one_seat_are_sufficient_and_necessary() {
 /// Each scene that searches for a violation or a goal ends at the event that reaches it.
 #[test]
 fn every_story_found_by_a_search_ends_at_its_verdict() {
-    for (name, folder) in lesson_folders() {
-        let content = read_clean_content(&name, &read_deck(&folder));
+    for name in lesson_folders().into_keys() {
+        let content = shared_content(&name);
         let plays = content.scenes.iter().filter_map(|scene| scene.play());
         let mut n_plays = 0;
         for play in plays {
@@ -374,9 +392,7 @@ fn a_lesson_is_copied_and_a_misspelt_one_suggested() {
             .unwrap_or(table)
             .to_vec();
         assert!(here == there, "{name}");
-        let deck = read_clean_content(&name, &read_deck(&source))
-            .deck
-            .expect("it is a deck");
+        let deck = shared_content(&name).deck.as_ref().expect("it is a deck");
         let line = list
             .lines()
             .find(|line| line.split(' ').next() == Some(&name));
@@ -506,7 +522,13 @@ fn several_decks_become_a_folder_each_and_a_page_that_leads_to_them() {
     let output = run_synod(folder.path(), &arguments);
     let (out, err) = stdout_and_stderr(&output);
     assert_eq!((output.status.code(), err.as_str()), (Some(0), ""));
-    assert!(out.contains("one: 2 slides, 6 files written"), "{out}");
+    let files = fs::read_dir(folder.path().join("dist/one")).expect("it was built");
+    let is_visible = |file: &fs::DirEntry| !file.file_name().to_string_lossy().starts_with('.');
+    let n_files = files.flatten().filter(is_visible).count();
+    assert!(
+        out.contains(&format!("one: 2 slides, {n_files} files written")),
+        "{out}"
+    );
     assert!(
         out.contains("2 decks in dist, ") && !out.contains("stays"),
         "{out}"

@@ -271,6 +271,7 @@ const PUBLISHED_PAGES: [(&str, u32); 15] = [
 ];
 
 #[test]
+#[cfg_attr(not(feature = "tools"), ignore = "builds the whole course: tests/run")]
 fn our_course_keeps_its_addresses_and_has_no_broken_links() {
     let folder = TempDir::new().expect("a folder for a test can be made");
     let output = run_synod(folder.path(), &["new", "c", "--course"]);

@@ -1,7 +1,7 @@
 //! Regression tests for the shipped slides: their texts must stay true whatever readers click. Each
 //! test replays clicks that once contradicted a slide.
 
-use crate::course::lessons::read_clean_content;
+use crate::course::lessons::{read_clean_content, shared_content};
 use crate::pages::markup::read_deck;
 use std::path::Path;
 use support::deck::{build_or_panic, make_inputs};
@@ -17,15 +17,6 @@ use synod::simulation::claims;
 use synod::simulation::fault::Fault;
 use synod::simulation::timeline::{self, Click, ClickAction, Timeline, Until};
 use synod::simulation::world::World;
-
-/// Reads the scenes of the deck in `folder`, which is relative to the repository.
-fn read_scenes(folder: &str) -> Vec<Scene> {
-    read_clean_content(
-        folder,
-        &read_deck(&Path::new(env!("SYNOD_ROOT")).join(folder)),
-    )
-    .scenes
-}
 
 /// Returns the run of the scene on a slide.
 fn find_run_of_slide<'s>(scenes: impl IntoIterator<Item = &'s Scene>, slide: u32) -> &'s Run {
@@ -113,10 +104,10 @@ fn play_with_leader_crashes(
 
 #[test]
 fn whenever_a_leader_of_raft_crashes_there_is_another_one() {
-    let scenes = read_scenes("lessons/raft");
+    let scenes = &shared_content("raft").scenes;
     let asks = link::decode_run("0/0a0").expect("it is a link").1;
     for (slide, first, from) in [(12, asks.as_slice(), 1_200), (2, &[][..], 7_000)] {
-        let play = &find_run_of_slide(&scenes, slide).play;
+        let play = &find_run_of_slide(scenes, slide).play;
         for at in (0..21).map(|nth| from + 200 * nth) {
             let end = play_with_leader_crashes(play, first, "leader", &[at]);
             let states = register_values(play, &end.world, "server", "state");
@@ -137,8 +128,8 @@ fn whenever_a_leader_of_raft_crashes_there_is_another_one() {
 
 #[test]
 fn raft_commits_what_it_had_committed_after_all_have_crashed() {
-    let scenes = read_scenes("lessons/raft");
-    let play = &find_run_of_slide(&scenes, 12).play;
+    let scenes = &shared_content("raft").scenes;
+    let play = &find_run_of_slide(scenes, 12).play;
     let end = play_link(
         play,
         "0/0a0.500a0.6000k1.6000k2.6000k3.7000r1.7000r2.7000r3",
@@ -159,16 +150,16 @@ fn protocols_make_progress_once_a_majority_has_restarted() {
         register_values(play, &end.world, "learner", "request"),
         ["add_10", "add_10", "add_10"]
     );
-    let commit = read_scenes("lessons/two-phase-commit");
-    let play = &find_run_of_slide(&commit, 12).play;
+    let commit = &shared_content("two-phase-commit").scenes;
+    let play = &find_run_of_slide(commit, 12).play;
     let end = play_link(play, "0/100k4.100k5.60000r4");
     let decisions = register_values(play, &end.world, "participant", "decision");
     assert!(
         decisions.iter().all(|decision| decision != "none"),
         "{decisions:?}"
     );
-    let log = read_scenes("lessons/replicated-log");
-    let play = &find_run_of_slide(&log, 12).play;
+    let log = &shared_content("replicated-log").scenes;
+    let play = &find_run_of_slide(log, 12).play;
     let end = play_with_leader_crashes(play, &[], "leading", &[5_000, 25_000, 45_000, 65_000]);
     let states = register_values(play, &end.world, "server", "state");
     assert!(states.contains(&"leading".to_string()), "{states:?}");
@@ -236,9 +227,9 @@ fn a_raft_leader_with_a_full_log_does_not_answer_reads_at_once() {
 
 #[test]
 fn nobody_is_called_blocked_while_the_decision_is_on_its_way() {
-    let scenes = read_scenes("lessons/two-phase-commit");
+    let scenes = &shared_content("two-phase-commit").scenes;
     for (slide, link) in [(4, "0/0a0.1k0"), (4, "0/0k0.0k1.0k2")] {
-        let play = &find_run_of_slide(&scenes, slide).play;
+        let play = &find_run_of_slide(scenes, slide).play;
         let mut world = play.opening.clone();
         let mut said = Vec::new();
         for event in &play_link(play, link).events {
@@ -291,8 +282,8 @@ fn judge_texts_after<'p>(play: &'p Play, encoded_run: &str) -> Vec<&'p str> {
 
 #[test]
 fn a_sale_is_not_blocked_while_the_winning_vote_is_on_its_way() {
-    let scenes = read_scenes("lessons/one-seat");
-    let play = find_play(&scenes, "once");
+    let scenes = &shared_content("one-seat").scenes;
+    let play = find_play(scenes, "once");
     let is_won = |link: &str| {
         verdict::find_first_violation_or_goal(play, &play_link(play, link).events)
             .is_some_and(|it| it.is_goal)
@@ -303,50 +294,50 @@ fn a_sale_is_not_blocked_while_the_winning_vote_is_on_its_way() {
 
 #[test]
 fn the_endings_of_commit_protocols_do_not_guess_what_happened_earlier() {
-    let scenes = read_scenes("lessons/two-phase-commit");
+    let scenes = &shared_content("two-phase-commit").scenes;
 
     // Bank 2 takes over from a coordinator that is still up.
-    let play = find_play(&scenes, "three-phases");
+    let play = find_play(scenes, "three-phases");
     let said = goal_sentence_after(play, "0/1a0.2287a0.2962a1.2962a0");
     assert!(!said.contains("crashed"), "{said}");
 
     // Coordinator 1 only learns what coordinator 2 has decided.
-    let play = find_play(&scenes, "takeover");
+    let play = find_play(scenes, "takeover");
     let said = goal_sentence_after(play, "0/1k1.2231k0.6553r1.8941k3.9173r0");
     assert!(said.contains("knows that the decision"), "{said}");
 
     // Everybody commits, and then crashes.
-    let play = find_play(&scenes, "window");
+    let play = find_play(scenes, "window");
     let shown = judge_texts_after(play, "0/1a2.1a0.9275k2.10253k0.10784k1");
     assert_eq!(shown, ["no running bank knows the outcome"]);
 }
 
 #[test]
 fn a_value_that_is_applied_without_votes_is_not_called_elected() {
-    let scenes = read_scenes("lessons/paxos-without");
-    let play = find_play(&scenes, "votes");
+    let scenes = &shared_content("paxos-without").scenes;
+    let play = find_play(scenes, "votes");
     let said = goal_sentence_after(play, "0/1a0.1658a0");
     assert!(!said.contains("elected"), "{said}");
 }
 
 #[test]
 fn a_raft_leader_is_not_credited_with_the_commit_of_its_predecessor() {
-    let scenes = read_scenes("lessons/raft");
-    let said = goal_sentence_after(find_play(&scenes, "raft"), "0/0a0.6000k1");
+    let scenes = &shared_content("raft").scenes;
+    let said = goal_sentence_after(find_play(scenes, "raft"), "0/0a0.6000k1");
     assert!(!said.contains("has committed"), "{said}");
 }
 
 #[test]
 fn the_ending_counts_the_mug_of_every_retry() {
-    let scenes = read_scenes("lessons/primary-backup");
-    let said = goal_sentence_after(find_play(&scenes, "again"), "0/1a0.1a0.1a0");
+    let scenes = &shared_content("primary-backup").scenes;
+    let said = goal_sentence_after(find_play(scenes, "again"), "0/1a0.1a0.1a0");
     assert!(said.contains("3 will be packed"), "{said}");
 }
 
 #[test]
 fn a_snapshot_that_misses_one_coin_and_counts_another_twice_has_only_the_right_total() {
-    let scenes = read_scenes("lessons/snapshot");
-    let play = find_play(&scenes, "twice");
+    let scenes = &shared_content("snapshot").scenes;
+    let play = find_play(scenes, "twice");
     let shown = judge_texts_after(play, "0/1d0-2.2d0-0.3d1-0.3000d1-2.3000d2-2");
     assert_eq!(shown, ["the total is right"]);
 }

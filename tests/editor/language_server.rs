@@ -674,7 +674,7 @@ fn nothing_that_somebody_types_stops_or_slows_the_server() {
     ];
     let mut chance = SeededRng::new([0, 0, 0, 5]);
     let mut below = |bound: usize| chance.next_below(bound.max(1) as u32) as usize;
-    for _ in 0..quick_or_full(2_000, 20_000) {
+    for _ in 0..quick_or_full(300, 20_000) {
         let nth = below(files.len());
         let (file, text) = (files[nth], &editor.texts[files[nth]]);
         let letter = |at: usize| text.floor_char_boundary(at.min(text.len()));
@@ -738,7 +738,8 @@ fn nothing_that_somebody_types_stops_or_slows_the_server() {
 #[test]
 fn names_are_found_in_protocols_that_cannot_be_read() {
     let mut found = 0;
-    for case in 0..quick_or_full(1_000, 20_000) {
+    let n_cases = quick_or_full(150, 20_000);
+    for case in 0..n_cases {
         let mut chance = SeededRng::new([case, 0, 0, 6]);
         let text = mutate_protocol(
             include_str!("../../content/protocols/paxos.protocol"),
@@ -747,5 +748,5 @@ fn names_are_found_in_protocols_that_cannot_be_read() {
         let source = synod::diagnostic::Source::from_bytes("p", text.as_bytes(), &mut Vec::new());
         found += synod::protocol::resolve_names(&source).len();
     }
-    assert!(found > 100_000, "{found}");
+    assert!(found > 100 * n_cases as usize, "{found}");
 }

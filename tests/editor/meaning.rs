@@ -1,6 +1,6 @@
 //! Checks that the conditions suggested for selected values include the claims of the lessons.
 
-use crate::course::lessons::{deck_folders, lesson_folders, read_clean_content};
+use crate::course::lessons::{deck_folders, lesson_folders, shared_content};
 use crate::editor::requests::respond;
 use crate::pages::markup::read_deck;
 use serde_json::json;
@@ -140,8 +140,8 @@ fn most_claims_of_the_lessons_are_among_the_suggestions() {
 
     // How many there are of each kind, how many are offered, and how many among the first three.
     let mut found: BTreeMap<&str, [usize; 3]> = BTreeMap::new();
-    for (name, folder) in decks {
-        let content = read_clean_content(&name, &read_deck(&folder));
+    for name in decks.into_keys() {
+        let content = shared_content(&name);
         let mut known = BTreeSet::new();
         for play in content.scenes.iter().filter_map(|scene| scene.play()) {
             let worlds = sample_worlds(play);

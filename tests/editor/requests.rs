@@ -173,7 +173,7 @@ fn random_texts_on_disk_are_undone_one_at_a_time() {
     let pages = ["index.html", "one.html", "de/one.html", "de/index.html"];
 
     let mut versions = vec![watched.read_files()];
-    for _ in 0..quick_or_full(25, 400) {
+    for _ in 0..quick_or_full(10, 400) {
         let page = pages[pick(pages.len())];
         let texts = watched.list_fields(page);
         let text: String = (0..1 + pick(5)).map(|_| words[pick(words.len())]).collect();

@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use std::fs;
 use support::command::{run_synod, stdout_and_stderr};
 use support::deck::try_build;
+use support::suite::quick_or_full;
 use synod::import::markdown::{ImportedDeck, import_markdown};
 use synod::site::Inputs;
 use tempfile::TempDir;
@@ -774,7 +775,9 @@ fn garbled_decks_never_panic_and_always_build() {
             .wrapping_add(1_442_695_040_888_963_407);
         (state >> 33) as usize % limit.max(1)
     };
-    let count = std::env::var("SYNOD_GARBLED").map_or(60, |it| it.parse().expect("it is a number"));
+    let count = std::env::var("SYNOD_GARBLED").map_or(quick_or_full(15, 60), |it| {
+        it.parse().expect("it is a number")
+    });
     for round in 0..count {
         let (name, text) = DECKS[round % DECKS.len()];
         let mut letters: Vec<char> = text.chars().collect();

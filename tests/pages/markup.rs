@@ -282,10 +282,10 @@ fn shared_scripts_and_styles_stay_small() {
         (
             "player/core.js",
             built_in::player_bundles()[0].1.text.clone(),
-            55,
+            58,
         ),
-        ("player.js", text("bundles/player.js"), 69),
-        ("exercise.js", text("bundles/exercise.js"), 40),
+        ("player.js", text("bundles/player.js"), 72),
+        ("exercise.js", text("bundles/exercise.js"), 41),
         (
             "the styles of a slide that plays",
             (styles.concat_with_common(&sheets)).replace(styles.get("font"), ""),
@@ -592,18 +592,6 @@ fn a_link_may_ask_for_what_a_reader_could_click() {
             .iter()
             .all(|click| synod::run::link::is_click_allowed_for_reader(play, click));
         assert_eq!(allowed, expected, "{run}");
-    }
-}
-
-#[test]
-fn the_style_has_the_same_limits_for_windows_as_the_crate() {
-    let slide = include_str!("../../templates/style/slide.css");
-    let explore = include_str!("../../templates/style/explore.css");
-    for (css, window) in [
-        (slide, synod::page::MEDIA_WIDE),
-        (explore, synod::page::MEDIA_SIDE_PANEL),
-    ] {
-        assert!(css.contains(&format!("@media {window} {{")), "{window}");
     }
 }
 

@@ -3,6 +3,7 @@
 
 use crate::pages::markup::shipped_deck;
 use support::deck::build_or_panic;
+use support::suite::quick_or_full;
 use synod::site::Inputs;
 use synod::site::preview::PreviewCache;
 
@@ -20,6 +21,18 @@ fn previews_equal_the_full_build_after_every_change() {
     let translation = "text\ttranslation\nclient\tKunde\n".into();
     let files = &mut deck.content.files;
     files.insert("translations/de.tsv".to_string(), translation);
+    // Each change costs a full build in two languages, so the quick suite keeps two slides.
+    let table = String::from_utf8_lossy(&files["slides.tsv"]).into_owned();
+    let is_needed = |row: &&str| {
+        ["state", "0\t", "22\t"]
+            .iter()
+            .any(|start| row.starts_with(start))
+    };
+    let rows: Vec<&str> = table.lines().filter(is_needed).collect();
+    files.insert(
+        "slides.tsv".into(),
+        quick_or_full(rows.join("\n"), table.clone()).into(),
+    );
 
     let mut previews = PreviewCache::default();
     for (page, file, old, new) in [

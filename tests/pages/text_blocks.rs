@@ -4,6 +4,7 @@
 use proptest::prelude::*;
 use proptest::test_runner::{Config, RngSeed};
 use support::deck::{make_inputs, page_html, try_build};
+use support::suite::quick_or_full;
 use synod::site::{Inputs, Site};
 
 const DRAWING: &str = "<svg xmlns='http://www.w3.org/2000/svg' width='40' height='30' \
@@ -362,7 +363,7 @@ const PARTS: [&str; 26] = [
 
 proptest! {
     #![proptest_config(Config {
-        cases: 300,
+        cases: quick_or_full(50, 300),
         rng_seed: RngSeed::Fixed(1),
         failure_persistence: None,
         ..Config::default()

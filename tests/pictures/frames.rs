@@ -1,7 +1,6 @@
 //! Tests that nothing covers anything, at the end of every sentence of every lesson.
 
-use crate::course::lessons::{deck_folders, read_clean_content};
-use crate::pages::markup::read_deck;
+use crate::course::lessons::{deck_folders, shared_content};
 use synod::draw::bounds::room_for_frames;
 use synod::draw::layout::arrange_picture;
 use synod::draw::place::frame::place_frame;
@@ -79,11 +78,12 @@ fn check_deck(content: &Content) -> (Vec<String>, [[usize; 2]; 4]) {
 }
 
 #[test]
+#[cfg_attr(not(feature = "tools"), ignore = "draws the whole course: tests/run")]
 fn no_text_of_a_lesson_is_covered_struck_through_or_lost() {
     let folders = deck_folders();
     let (mut faults, mut counts) = (Vec::new(), [[0; 2]; 4]);
-    for (name, folder) in folders {
-        let (own, more) = check_deck(&read_clean_content(&name, &read_deck(&folder)));
+    for name in folders.into_keys() {
+        let (own, more) = check_deck(shared_content(&name));
         faults.extend(own.iter().map(|it| format!("{name}/{it}")));
         for (sum, count) in counts
             .as_flattened_mut()

@@ -1,6 +1,5 @@
 //! Counts the processor instructions of whole commands, on all their threads. Unlike times, these
-//! are the same in every run, however fast or busy the machine is. `tests/run` installs valgrind,
-//! which counts them.
+//! are the same in every run, however fast or busy the machine is. Valgrind counts them.
 
 use crate::pages::markup::read_files_recursively;
 use crate::project::work::check_or_update_baseline;
@@ -18,10 +17,7 @@ const SETTINGS: &str = "title = \"A deck\"\n";
 type DeckFiles = BTreeMap<String, Vec<u8>>;
 
 #[test]
-#[cfg_attr(
-    not(all(feature = "tools", target_arch = "x86_64")),
-    ignore = "needs Valgrind and x86-64: tests/run"
-)]
+#[ignore = "needs Valgrind and the optimised program: tests/run full"]
 fn builds_take_no_more_instructions_than_before() {
     // The difference between the two decks is the cost of 200 slides without the fixed costs.
     let [few, many] =
@@ -121,7 +117,7 @@ fn count_instructions(files: &DeckFiles, arguments: &[&str]) -> u64 {
         .args(arguments)
         .current_dir(folder.path())
         .output();
-    let output = output.expect("valgrind is installed, as by `tests/run`");
+    let output = output.expect("valgrind is installed, as by `tests/run full`");
     assert!(output.status.success(), "{}", stdout_and_stderr(&output).1);
 
     let counted = fs::read_to_string(folder.path().join("counted")).expect("valgrind wrote it");

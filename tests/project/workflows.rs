@@ -188,6 +188,15 @@ fn the_tests_run_for_every_push_and_every_pull_request() {
     );
 }
 
+/// `tests/run` denies warnings only on the version in `Cargo.toml`.
+#[test]
+fn ci_pins_the_version_of_rust_whose_warnings_count() {
+    let workflows = repository_workflows();
+    let image = workflows["tests.yml"]["jobs"]["test"]["container"].as_str();
+    let pinned = concat!("rust:", env!("CARGO_PKG_RUST_VERSION"), "-");
+    assert!(image.is_some_and(|image| image.starts_with(pinned)));
+}
+
 #[test]
 fn the_tests_open_the_studio_in_a_browser() {
     let workflows = repository_workflows();

@@ -6,6 +6,7 @@ use crate::pages::markup::read_deck;
 use std::collections::BTreeSet;
 use std::path::Path;
 use support::deck::{build_or_panic, make_inputs, try_build};
+use support::suite::quick_or_full;
 use synod::diagnostic::{Diagnostics, report};
 use synod::site::Inputs;
 use synod::site::exam::{Exam, render_exam};
@@ -256,14 +257,15 @@ fn render_sheets(inputs: &Inputs, n_sheets: usize, seed: u32) -> Result<[String;
 #[test]
 fn exam_sheets_differ_and_only_their_key_has_answers() {
     let inputs = read_exercises();
-    let [sheets, key] = render_sheets(&inputs, 20, 7).expect("it has exercises");
+    let count = quick_or_full(5, 20);
+    let [sheets, key] = render_sheets(&inputs, count, 7).expect("it has exercises");
     let tasks = sheets.split("<section class=\"questions\">").skip(1);
     let tasks: BTreeSet<_> = tasks
         .filter_map(|it| Some(it.split_once("<article>")?.1))
         .collect();
     assert_eq!(
         (tasks.len(), key.matches("class=\"key\"").count()),
-        (20, 20)
+        (count, count)
     );
     assert!(key.contains("gets only") && !sheets.contains("gets only"));
     // Without this box, a skipped question could be marked as right.
@@ -275,7 +277,7 @@ fn exam_sheets_differ_and_only_their_key_has_answers() {
     }
 
     let code = |page: &str| page.split_once("Sheet 1 · ").expect("it has one").1[..6].to_string();
-    let [others, _] = render_sheets(&inputs, 20, 8).expect("as before");
+    let [others, _] = render_sheets(&inputs, 1, 8).expect("as before");
     assert_eq!(code(&sheets), code(&key));
     assert_ne!(code(&sheets), code(&others));
 }

@@ -6,6 +6,7 @@ use support::deck::{
     HEADER, build_or_panic, make_inputs, page_html, paxos_without_searches, try_build,
 };
 use support::reference_runs;
+use support::suite::sample;
 use synod::protocol::value::Value;
 use synod::scene::schema::{ProtocolUse, SceneKey, ValueType};
 use synod::site::Inputs;
@@ -447,7 +448,7 @@ fn a_run_that_was_kept_is_played_before_it_is_believed() {
 fn what_was_kept_and_is_damaged_is_searched_again() {
     let deck = paxos_deck(FINDS);
     let site = try_build(&deck).0.expect("it builds");
-    for at in (0..site.checks.len()).step_by(7) {
+    for at in sample(5, (0..site.checks.len()).step_by(7)) {
         let mut damaged = site.checks.clone().into_bytes();
         damaged[at] = if damaged[at] == b'1' { b'2' } else { b'1' };
         let checks = String::from_utf8_lossy(&damaged).into_owned();

@@ -1,8 +1,7 @@
 //! Tests that a run that somebody has played becomes a story in `scenes.toml`, and that the build
 //! then finds the same run.
 
-use crate::course::lessons::{lesson_folders, read_clean_content};
-use crate::pages::markup::read_deck;
+use crate::course::lessons::{lesson_folders, shared_content};
 use support::reference_runs;
 use support::suite::quick_or_full;
 use synod::authoring::story_source::{
@@ -130,10 +129,8 @@ fn labels_replace_a_list_or_become_a_new_one() {
 /// The stories of the lessons, or some of them in the quick suite.
 fn list_lesson_stories() -> Vec<(String, Scene)> {
     let mut all = Vec::new();
-    for (name, folder) in lesson_folders() {
-        let scenes = read_clean_content(&name, &read_deck(&folder))
-            .scenes
-            .into_iter();
+    for name in lesson_folders().into_keys() {
+        let scenes = shared_content(&name).scenes.iter().cloned();
         let told = scenes.filter(|scene| {
             let play = scene.play();
             play.is_some_and(|play| play.story.has_authored_sentences())

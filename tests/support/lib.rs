@@ -7,7 +7,6 @@
 )]
 
 pub mod binary;
-#[cfg(unix)]
 pub mod browser;
 pub mod command;
 pub mod deck;

@@ -40,11 +40,7 @@ impl WatchProcess {
         watched.wait_until("a port", |watched| {
             watched.count_output_lines("watching ") == 1
         });
-        let said = watched
-            .output_lines
-            .lock()
-            .expect("nobody panics here")
-            .join("\n");
+        let said = watched.output();
         let port = said
             .split("127.0.0.1:")
             .nth(1)
@@ -129,6 +125,12 @@ impl WatchProcess {
         format!("http://127.0.0.1:{}/{page}", self.port)
     }
 
+    /// Returns all that it has printed so far.
+    pub fn output(&self) -> String {
+        let lines = self.output_lines.lock().expect("nobody panics here");
+        lines.join("\n")
+    }
+
     /// Counts the lines of output that contain `text`.
     pub fn count_output_lines(&self, text: &str) -> usize {
         let said = self.output_lines.lock().expect("nobody panics here");
@@ -139,16 +141,10 @@ impl WatchProcess {
     pub fn wait_until(&self, description: &str, mut condition: impl FnMut(&WatchProcess) -> bool) {
         let began = Instant::now();
         while !condition(self) {
-            let said = || {
-                self.output_lines
-                    .lock()
-                    .expect("nobody panics here")
-                    .join("\n")
-            };
             assert!(
                 began.elapsed() < TIMEOUT,
                 "{description} does not come: {}",
-                said()
+                self.output()
             );
             std::thread::sleep(Duration::from_millis(3));
         }

@@ -9,7 +9,6 @@ pub mod sweep;
 
 /// Its name makes it the first test to start.
 #[test]
-#[cfg_attr(not(feature = "tools"), ignore = "needs a browser: tests/run")]
 fn all_slides_pass_the_sweep() {
     sweep::check_all_decks();
 }

@@ -185,7 +185,8 @@ impl<'a> Sweep<'a> {
 
     fn choose_checks(&mut self, number: u32) -> BTreeSet<Check> {
         let url = slide_url(&self.folder, number);
-        let html = fs::read_to_string(url.trim_start_matches("file://")).expect("it was built");
+        let path = url::Url::parse(&url).expect("it is a URL").to_file_path();
+        let html = fs::read_to_string(path.expect("it is a file")).expect("it was built");
         let (name, is_paxos) = (self.name, self.name == PAXOS);
         let is_this = |deck, page| deck == name && number_on_page(&self.folder, page) == number;
         let is_crowded = CROWDED_PAGES.iter().any(|it| is_this(it.0, it.1));

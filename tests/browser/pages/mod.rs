@@ -40,6 +40,7 @@ in_engine! { chromium, CHROMIUM:
     page_layout::footer_covers_nothing,
     page_layout::rotating_a_phone_equals_reloading,
     screens::sentence_and_picture_are_visible_in_every_window,
+    slide_layout::page_and_picture_change_layout_in_the_same_windows,
     slide_layout::selected_tab_persists_across_slides,
     slide_layout::current_step_is_marked_in_every_panel,
     slide_layout::embedded_slide_shows_only_picture_and_controls,
@@ -80,7 +81,6 @@ mod without_scripts {
     use support::browser::engine::{FIREFOX, FULL_CHROMIUM, Scripts, WEBKIT, run_scenario};
 
     #[test]
-    #[cfg_attr(not(feature = "tools"), ignore = "needs a browser: tests/run")]
     fn chromium_reads_and_walks_the_deck() {
         run_scenario(
             &FULL_CHROMIUM,

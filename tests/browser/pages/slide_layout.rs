@@ -14,6 +14,7 @@ use support::browser::decks::{
 };
 use support::browser::engine::Browser;
 use support::suite::quick_or_full;
+use synod::page::{MEDIA_SIDE_PANEL, MEDIA_WIDE};
 use tempfile::TempDir;
 
 /// The names of the visible panels.
@@ -182,9 +183,12 @@ pub async fn selected_tab_persists_across_slides(browser: &mut Browser) {
     browser.click("nav a[rel=next]").await;
     browser.wait_for_slide(23).await;
     browser.wait_for(&format!("{PANELS} === 'code'")).await;
-    browser
-        .open(&file_url(browser.shipped_deck_dir(), "13.html"))
-        .await;
+
+    // A page that is opened anew has no panel.
+    open_slide(browser, 14, "").await;
+    assert_eq!(browser.eval(PANELS).await, "");
+    select_tab(browser, "code").await;
+    browser.click("nav a[rel=prev]").await;
     browser.wait_for_slide(13).await;
     browser.wait_for(&format!("{PANELS} === 'more'")).await;
 }
@@ -326,4 +330,31 @@ pub async fn dialog_opens_scrolled_to_its_top(browser: &mut Browser) {
     );
     let title = "document.querySelector('dialog h2').getBoundingClientRect().top >= 0";
     assert_eq!(browser.eval(title).await, json!(true));
+}
+
+/// Rust picks the layout of a picture by media queries that the style sheets have to share.
+pub async fn page_and_picture_change_layout_in_the_same_windows(browser: &mut Browser) {
+    open_slide(browser, 5, "").await;
+    select_tab(browser, "steps").await;
+    let by_rust =
+        format!("[matchMedia('{MEDIA_WIDE}').matches, matchMedia('{MEDIA_SIDE_PANEL}').matches]");
+    let by_style = "[!!document.querySelector('.where').offsetWidth, \
+        getComputedStyle(document.querySelector('#explore')).position === 'fixed']";
+
+    // A window on each side of each limit.
+    let windows = [
+        (1158, 800),
+        (1162, 800),
+        (998, 800),
+        (1002, 800),
+        (766, 600),
+        (770, 600),
+        (1000, 479),
+        (1000, 483),
+    ];
+    for (width, height) in windows {
+        browser.set_viewport(width, height).await;
+        let expected = browser.eval(&by_rust).await;
+        assert_eq!(browser.eval(by_style).await, expected, "{width}×{height}");
+    }
 }

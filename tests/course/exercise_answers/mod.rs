@@ -16,8 +16,8 @@ mod reads;
 mod sharding;
 mod transactions;
 
-use crate::course::lessons::{lesson_folders, read_clean_content};
-use crate::pages::markup::{read_deck, read_files_recursively};
+use crate::course::lessons::{lesson_folders, shared_content};
+use crate::pages::markup::read_files_recursively;
 use std::collections::BTreeMap;
 use std::path::Path;
 use synod::protocol::value::{Value, actors_in_set};
@@ -171,13 +171,9 @@ impl Variant {
     }
 }
 
-fn read_lesson(name: &str) -> Content {
-    read_clean_content(name, &read_deck(&lesson_folders()[name]))
-}
-
 /// Returns the variants of an exercise in a lesson.
 pub fn variants_of(lesson: &str, scene: &str) -> Vec<Variant> {
-    variants_in(&read_lesson(lesson), scene)
+    variants_in(shared_content(lesson), scene)
 }
 
 /// Returns the variants of an exercise, of which there must be some.
@@ -206,7 +202,7 @@ fn every_lesson_has_two_or_three_exercises_and_each_is_solved_here() {
         .map(|it| String::from_utf8_lossy(it))
         .collect();
     for lesson in lesson_folders().keys() {
-        let scenes = read_lesson(lesson).scenes;
+        let scenes = &shared_content(lesson).scenes;
         let exercises: Vec<_> = scenes
             .iter()
             .filter(|it| it.parsed.exercise.is_some())

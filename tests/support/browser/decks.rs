@@ -330,7 +330,8 @@ pub fn build_in_language(language: &str) -> PathBuf {
 }
 
 pub fn file_url(folder: &Path, page: &str) -> String {
-    format!("file://{}", folder.join(page).display())
+    let folder = url::Url::from_directory_path(folder).expect("the path is absolute");
+    format!("{folder}{page}")
 }
 
 /// Returns the URL of the slide that shows this number. Its page may have another one, and the

@@ -4,6 +4,7 @@
 //! and runs the next one. After a failure it is not reused, so one scenario cannot affect another.
 
 use crate::browser::decks::{repository_root, shipped_output_dir};
+use crate::browser::programs;
 use fantoccini::actions::{InputSource, KeyAction, KeyActions};
 use fantoccini::elements::Element;
 use fantoccini::error::CmdError;
@@ -13,7 +14,6 @@ use hyper_util::client::legacy::connect::HttpConnector;
 use serde_json::{Value, json};
 use std::fs::{self, File};
 use std::net::{TcpListener, TcpStream};
-use std::os::unix::process::CommandExt;
 use std::path::{Path, PathBuf};
 use std::process::{Child, Command, Stdio};
 use std::ptr::fn_addr_eq;
@@ -66,14 +66,14 @@ pub enum Scripts {
 pub const CHROMIUM: Engine = Engine {
     name: "chromium",
     launcher: &[],
-    driver: "/usr/bin/chromedriver",
+    driver: "chromedriver",
     arguments: &[],
-    capabilities: |scripts| chromium_capabilities("/usr/bin/chromium-headless-shell", scripts),
+    capabilities: |scripts| chromium_capabilities(&programs::headless_chrome(), scripts),
 };
 
 /// The full Chromium, which can hide a window and switch scripts off.
 pub const FULL_CHROMIUM: Engine = Engine {
-    capabilities: |scripts| chromium_capabilities("/usr/bin/chromium", scripts),
+    capabilities: |scripts| chromium_capabilities(&programs::chrome(), scripts),
     ..CHROMIUM
 };
 
@@ -100,7 +100,7 @@ pub const FIREFOX: Engine = Engine {
 pub const WEBKIT: Engine = Engine {
     name: "webkit",
     launcher: &["xvfb-run", "--auto-servernum"],
-    driver: "/usr/bin/WebKitWebDriver",
+    driver: "WebKitWebDriver",
     arguments: &[],
     capabilities: webkit_capabilities,
 };
@@ -525,17 +525,7 @@ impl Drop for Driver {
 /// Starts the WebDriver server of an engine. Returns it with its port and the path of its log.
 fn start_driver(engine: &Engine) -> (Driver, u16, PathBuf) {
     static NTH: AtomicU32 = AtomicU32::new(0);
-    let tools = repository_root().join("target/tools/bin");
-    let program = if engine.driver.starts_with('/') {
-        PathBuf::from(engine.driver)
-    } else {
-        tools.join(engine.driver)
-    };
-    assert!(
-        program.exists(),
-        "there is no {}; `tests/run` installs it",
-        program.display()
-    );
+    let program = programs::driver(engine.driver);
     let port = TcpListener::bind("127.0.0.1:0").and_then(|free| free.local_addr());
     let port = port.expect("a port is free").port();
     let folder = repository_root().join("target/browser-tests");
@@ -552,17 +542,22 @@ fn start_driver(engine: &Engine) -> (Driver, u16, PathBuf) {
         )
     };
     fs::write(&output, "").expect("target can be written");
-    // Output to a file is buffered, so without `stdbuf` we would only see errors when the engine
-    // ends.
     let temporary = TempDir::new().expect("a folder can be made").keep();
-    let driver = Command::new("sh")
-        .args(["-c", UNTIL_INPUT_ENDS, "sh", "stdbuf", "-oL", "-eL"])
+    let mut shell = Command::new("sh");
+    shell.args(["-c", UNTIL_INPUT_ENDS, "sh"]);
+    #[cfg(unix)]
+    std::os::unix::process::CommandExt::process_group(&mut shell, 0);
+    // Output to a file is buffered, so without `stdbuf` we would only see Firefox's errors when it
+    // ends. macOS may lack it.
+    if let Some(stdbuf) = programs::find("stdbuf") {
+        shell.arg(stdbuf).args(["-oL", "-eL"]);
+    }
+    let driver = shell
         .args(engine.launcher)
         .arg(program)
         .arg(format!("--port={port}"))
         .args(engine.arguments)
         .env("TMPDIR", temporary)
-        .process_group(0)
         .stdin(Stdio::piped())
         .stdout(log())
         .stderr(log())
@@ -581,7 +576,7 @@ fn start_driver(engine: &Engine) -> (Driver, u16, PathBuf) {
     (driver, port, output)
 }
 
-fn chromium_capabilities(binary: &str, scripts: Scripts) -> Value {
+fn chromium_capabilities(binary: &Path, scripts: Scripts) -> Value {
     // In Chromium's content settings, 1 allows and 2 blocks.
     let javascript = if scripts == Scripts::On { 1 } else { 2 };
     let mut arguments = vec![
@@ -621,7 +616,7 @@ fn firefox_capabilities(scripts: Scripts) -> Value {
     json!({
         "browserName": "firefox",
         "moz:firefoxOptions": {
-            "binary": "/usr/bin/firefox-esr",
+            "binary": programs::require(&["firefox-esr", "firefox"]),
             "args": ["-headless"],
             "prefs": {
                 "javascript.enabled": scripts == Scripts::On,

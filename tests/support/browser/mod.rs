@@ -4,3 +4,4 @@ mod clock;
 pub mod decks;
 pub mod editor;
 pub mod engine;
+mod programs;

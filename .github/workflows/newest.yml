@@ -1,0 +1,23 @@
+# Tries the README's commands as a new user has them: with the newest Rust, on each system. No other workflow waits for
+# this one, so a new version of Rust cannot block a release.
+name: newest
+on:
+  push:
+    branches: [main]
+  schedule:
+    - cron: "0 5 * * 1"
+permissions:
+  contents: read
+jobs:
+  readme:
+    strategy:
+      fail-fast: false
+      matrix:
+        system: [ubuntu-latest, macos-latest, windows-latest]
+    runs-on: ${{ matrix.system }}
+    steps:
+      - uses: actions/checkout@v6
+      - run: rustup update stable --no-self-update
+      - run: cargo run
+      - run: cargo test
+      - run: cargo clippy --workspace --all-targets --features stateright,tools
