@@ -9,6 +9,14 @@
 //! it.
 
 #![allow(clippy::too_many_lines, reason = "a test may be a long list of cases")]
+#![cfg_attr(
+    not(target_os = "linux"),
+    allow(
+        unused_imports,
+        dead_code,
+        reason = "some tests are only for Linux or Unix"
+    )
+)]
 
 mod bad_input;
 mod checker;
