@@ -224,7 +224,7 @@ fn stories_open_at_their_beginning_and_fit_two_lines() {
             );
             for sentence in scene.run.iter().flat_map(|it| it.texts.sentences.values()) {
                 let size = largest_fitting_sentence_size([&sentence.tree.0[..]].into_iter());
-                assert!(size >= 30, "{name}: {}", sentence.text);
+                assert!(size >= 28, "{name}: {}", sentence.text);
             }
         }
     }

@@ -289,7 +289,7 @@ fn shared_scripts_and_styles_stay_small() {
         (
             "the styles of a slide that plays",
             (styles.concat_with_common(&sheets)).replace(styles.get("font"), ""),
-            17,
+            18,
         ),
         ("the typeface", styles.get("font").to_string(), 32),
     ] {

@@ -7,7 +7,7 @@
 import { find, findAll, make } from "../make.js";
 import { prepare } from "../player/simulation/scene.js";
 import { DO } from "../reader/actions.js";
-import { markWay, WITHIN } from "../reader/go.js";
+import { markWaiting, markWay, WITHIN } from "../reader/go.js";
 import { recordAnswer } from "../reader/progress.js";
 import { isStaying } from "../reader/stay.js";
 import { HEAR, hereName, inTalk, isAbove, tellTalk } from "../reader/talk.js";
@@ -172,6 +172,7 @@ export class Exercise {
 
     find("main").dataset.answered = `${this.isChecked}`;
     markWay("next", !this.isChecked);
+    markWaiting(!this.isChecked);
     markWay("prev", this.isChecked);
     tellTalk({ do: "told", beat: 0, next: this.isChecked ? undefined : word("exercise_reveal") });
     if (isShared) this.#share();

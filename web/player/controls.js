@@ -40,11 +40,12 @@ export function controlsOf(scene, run, aside) {
     const hasPlayed = scene.drive === "auto" && run.isOver() && !run.steps.at(-2)?.beat &&
       run.steps.length > 1;
     const isFinished = isOwn && (run.hasEnded() || isLost || hasPlayed);
-    retry.hidden = !isFinished || !!control("reset")?.disabled || !!scene.homework;
+    // A game that is won offers its link instead.
+    retry.hidden = !isFinished || !!control("reset")?.disabled || !!scene.homework || run.isWon();
     explain.hidden = !isFinished;
     const earlier = run.branches.at(-1);
     // An ending offers at most two things. Earlier runs are also in the list of steps.
-    const isWanted = isOwn ? earlier?.isReplaced && retry.hidden : earlier && !earlier.leadsToBeat;
+    const isWanted = isOwn ? earlier?.isReplaced && !isFinished : earlier && !earlier.leadsToBeat;
     resume.hidden = !isWanted;
     resume.textContent = isOwn ? word("previous_run") : word("your_run");
     offers.hidden = !find("button:not([hidden])", offers);

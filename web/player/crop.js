@@ -68,7 +68,13 @@ export function cropTo(scene, actors) {
   const end = lanes.length - 1;
   const first = Math.min(wanted[0] ?? 0, end - 1);
   const last = Math.max(wanted.at(-1) ?? end, first + 1);
-  const { left, right } = widenToWholeTexts(lanes[first].left, lanes[last].right);
+  const texts = widenToWholeTexts(lanes[first].left, lanes[last].right);
+  // A label may reach into the next lane, which must not be cut either.
+  const touched = lanes.filter((lane) =>
+    lane.left + 2 * MARGIN < texts.right && texts.left < lane.right - 2 * MARGIN);
+  const { left, right } = widenToWholeTexts(
+    Math.min(texts.left, ...touched.map((lane) => lane.left)),
+    Math.max(texts.right, ...touched.map((lane) => lane.right)));
   const { style } = find("main");
   style.setProperty("--crop-left", left.toFixed(3));
   style.setProperty("--crop-right", right.toFixed(3));

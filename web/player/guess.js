@@ -6,6 +6,7 @@
  */
 import { find, findAll, make } from "../make.js";
 import { word } from "../words.js";
+import { markWaiting } from "../reader/go.js";
 import { recordAnswer } from "../reader/progress.js";
 import { say } from "../reader/say.js";
 import { guesses, keepGuess } from "../reader/score.js";
@@ -98,6 +99,7 @@ export function guessOf(scene, run) {
     // Picking the answer that is already marked as right is not a guess.
     if (chosen && !find("[data-mark=right]")) recordAnswer(hereName(), isRight);
     draw();
+    if (chosen) markWaiting(false);
   };
 
   const draw = (isInVain = false) => {

@@ -113,8 +113,10 @@ export class Narration {
     }
     this.#measured = key;
 
+    band.style.setProperty("--band-height", `${band.offsetHeight}px`);
     if (!band.matches(".steady")) return this.#status.removeAttribute("tabindex");
-    shrinkToFit(this.#instruction, INSTRUCTION_SCALE_MIN);
+    // A long caption is the lesson, so it scrolls rather than become small print.
+    shrinkToFit(this.#instruction, this.#isLong ? 1 : INSTRUCTION_SCALE_MIN);
     shrinkToFit(this.#status, SENTENCE_SCALE_MIN);
   }
 

@@ -5,7 +5,7 @@
  * @import { Actor, Happening, Moment, Parts, Poster, Scene, Story, World } from "./types.js"
  */
 import { word } from "../words.js";
-import { markWay } from "../reader/go.js";
+import { markWaiting, markWay, SUMMARY } from "../reader/go.js";
 import { pressKept } from "../reader/keys.js";
 import { find, make } from "../make.js";
 import { start } from "../reader/start.js";
@@ -88,7 +88,7 @@ function tellPresenter(scene, run, label) {
     const sentence = make("p", {}, ...[sentenceOfBeat(scene, run, step.beat)].flat()).textContent;
     next = sentence || word("example_changed");
   }
-  if (!step) next = label;
+  if (!step) next = label ?? SUMMARY.label();
   const beat = run.steps.slice(0, run.position()).filter((it) => it.beat).length;
   tellTalk({ do: "told", beat, next });
 }
@@ -125,6 +125,19 @@ function isCaptionPending(scene, run) {
   }
   const willEnd = scene.drive === "auto" && run.steps.at(-1)?.sentences[0]?.isEnding;
   return !run.hasEnded() && !(willEnd && !run.offers().acts.flat().length);
+}
+
+/**
+ * Whether the slide has asked for a click or an answer, and has yet to get it.
+ * @type {(scene: Scene, run: Run) => boolean}
+ */
+function waitsForReader(scene, run) {
+  if (run.moves || isFinished(run)) return false;
+  if (find(".guess:not(.waiting)")) return !find(".guess [aria-pressed=true]");
+  if (scene.homework) return true;
+  const isAsked = run.isOwn() || !!find(".instruction small, .long");
+  const canClick = !!find("main > .stage .ready:not(.optional)");
+  return isAsked && canClick && (!run.beat() || isCaptionPending(scene, run));
 }
 
 /** Shows the value that readers were asked to guess. @param {Scene} scene @param {World} world */
@@ -232,6 +245,7 @@ function pageOf(scene, run, parts) {
     const label = labelForward(scene, run);
     tellPresenter(scene, run, isUnsolved ? word("show_me") : label);
     markWay("next", isUnsolved || !!label, label);
+    markWaiting(isUnsolved || waitsForReader(scene, run));
     markWay("prev", begun || !!run.runBeforeStory());
     markPage(run, knower, stage.isPreview);
     sayAbout(moment, begun, aboutDare, knower);

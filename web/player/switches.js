@@ -22,6 +22,7 @@ export function switchesOf(scene, run) {
   const makeSwitch = (label, ...text) => {
     const called = fill(word("line"), { label });
     const button = make("button", { role: "switch", "aria-label": called }, ...text);
+    button.title = fill(word("leave_out"), { label });
     button.onclick = () => {
       const others = run.without.filter((one) => one !== label);
       run.strike(others.length < run.without.length ? others : [...others, label]);

@@ -48,9 +48,9 @@ export const LEAVING = [];
 
 /**
  * The summary of the last slide, which comes between its steps and the next lesson.
- * @type {{ isDue: () => boolean, next: () => boolean, prev: () => boolean }}
+ * @type {{ label: () => string, next: () => boolean, prev: () => boolean }}
  */
-export const SUMMARY = { isDue: () => false, next: () => false, prev: () => false };
+export const SUMMARY = { label: () => "", next: () => false, prev: () => false };
 
 /** The words for the next move within the slide, if there is one. */
 let labelWithin = "";
@@ -78,11 +78,14 @@ function enable(link, isOpen) {
   link.onkeydown = ({ key }) => void (key === "Enter" && link.click());
 }
 
+/** Quietens the forward link while the slide waits for the reader. @param {boolean} isWaiting */
+export const markWaiting = (isWaiting) => find(".controls")?.classList.toggle("waits", isWaiting);
+
 /** Says on the forward link where it leads. */
 export function drawForward() {
   const link = way("next");
   if (!link) return;
-  const label = labelWithin || (SUMMARY.isDue() ? word("summary") : "");
+  const label = labelWithin || SUMMARY.label();
   enable(link, !!label);
 
   const text = link.firstChild;

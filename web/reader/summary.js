@@ -1,6 +1,10 @@
 /** Makes the *More* of the last slide the last step of the deck. */
 import { find } from "../make.js";
+import { word } from "../words.js";
 import { drawForward, SUMMARY } from "./go.js";
+
+/** How far one press scrolls, as a part of the visible height. */
+const PAGE = 0.85;
 
 /**
  * Returns a function to call whenever the panel shows or hides *More*.
@@ -16,9 +20,19 @@ export function startSummary(open, close) {
   const isInView = () => isOpen && summary.getBoundingClientRect().top < innerHeight;
 
   // Once it has been closed, the button leads to the next lesson, if there is one.
-  SUMMARY.isDue = () => (isReached ? !isOpen && !find("nav [rel=next][href]") : !isInView());
+  const isDue = () => (isReached ? !isOpen && !find("nav [rel=next][href]") : !isInView());
+  // A clicker has no other way to reach the end of a long one.
+  const hasMore = () =>
+    isOpen && summary.scrollTop + summary.clientHeight < summary.scrollHeight - 2;
+  summary.addEventListener("scroll", drawForward);
+
+  SUMMARY.label = () => (isDue() ? word("summary") : hasMore() ? word("continue_run") : "");
   SUMMARY.next = () => {
-    if (!SUMMARY.isDue()) return false;
+    if (hasMore()) {
+      summary.scrollTop += PAGE * summary.clientHeight;
+      return true;
+    }
+    if (!isDue()) return false;
     isReached = true;
     open();
     // In a narrow window, the panel is below the slide.

@@ -119,8 +119,9 @@ fn stage_picture(
     }
 }
 
-/// Draws the picture of a slide. `described_by` is the id of the element that describes it.
-pub fn draw_slide_picture(scene: &Scene, looks: &RoleLooks, described_by: &str) -> SlidePicture {
+/// Draws the picture of a slide. On a wide screen, it is lower by `caption_height`, which a long
+/// caption takes.
+pub fn draw_slide_picture(scene: &Scene, looks: &RoleLooks, caption_height: i32) -> SlidePicture {
     let (picture, play) = (&scene.picture, scene.play());
     let (opening, preview) = (Opening::of(scene), build_preview(scene));
     let told = play.filter(|_| !picture.options.is_exercise);
@@ -128,8 +129,10 @@ pub fn draw_slide_picture(scene: &Scene, looks: &RoleLooks, described_by: &str) 
     let involved = beats.iter().map(|it| &it.involved[..]);
     let mut data = play.map(|it| PictureData::new(picture, it, involved));
     let moments = (&opening, preview.as_ref(), &beats[..]);
-    let mut staged =
-        PAGE_VIEWPORTS.map(|it| stage_picture(moments, looks, it, data.as_mut().zip(play)));
+    let mut viewports = PAGE_VIEWPORTS;
+    let [(_, wide), ..] = &mut viewports;
+    wide.height -= caption_height;
+    let mut staged = viewports.map(|it| stage_picture(moments, looks, it, data.as_mut().zip(play)));
 
     let mut world = root_group(&staged[0].arrangement);
     let (zoom, footer) = (
@@ -175,7 +178,7 @@ pub fn draw_slide_picture(scene: &Scene, looks: &RoleLooks, described_by: &str) 
         .set("height", FALLBACK_HEIGHT)
         .set("role", "group")
         .set("aria-label", "Picture")
-        .set("aria-describedby", described_by)
+        .set("aria-describedby", "picture")
         .set("data-moving", 0)
         .set("data-time", 0)
         .add(world);

@@ -21,8 +21,8 @@ type BoxSize = (i32, i32);
 const FULL_BOX: BoxSize = (1152, 540);
 /// The box beside images.
 const BOX_BESIDE_IMAGES: BoxSize = (520, 540);
-/// The largest box below a drawn picture, which shrinks to make room for it.
-const CAPTION_BOX: BoxSize = (1152, 240);
+/// The width of a slide between its margins.
+const SLIDE_WIDTH: i32 = FULL_BOX.0;
 
 /// The smallest font size, in pixels.
 const FONT_SIZE_MIN: i32 = 18;
@@ -68,7 +68,7 @@ fn total_height_if_width_fits<'b>(
 
 /// The default font size of sentences below a picture, and the largest that a theme may ask for, in
 /// pixels.
-const SENTENCE_FONT_SIZES: (i32, i32) = (30, 40);
+const SENTENCE_FONT_SIZES: (i32, i32) = (28, 40);
 /// The smallest and the largest font size of headlines, in pixels.
 const HEADLINE_FONT_SIZES: (i32, i32) = (34, 54);
 
@@ -78,7 +78,7 @@ pub fn largest_fitting_headline_size(text: &str) -> i32 {
     let (smallest, largest) = HEADLINE_FONT_SIZES;
     let width = TextWidth::measure(text);
     // Headlines have a negative `letter-spacing`, which makes them about 4 % narrower.
-    let fits_on_one_line = |size: &i32| width.bold_at_size(*size) <= CAPTION_BOX.0 * 100 / 96;
+    let fits_on_one_line = |size: &i32| width.bold_at_size(*size) <= SLIDE_WIDTH * 100 / 96;
     (smallest..=largest)
         .rev()
         .find(fits_on_one_line)
@@ -99,7 +99,7 @@ pub fn largest_fitting_sentence_size<'a>(sentences: impl Iterator<Item = &'a [No
     let fits = |size: &i32| {
         let mut heights = sentences
             .iter()
-            .map(|blocks| total_height_if_width_fits(blocks, CAPTION_BOX.0, *size));
+            .map(|blocks| total_height_if_width_fits(blocks, SLIDE_WIDTH, *size));
         heights.all(|heights| heights.is_some_and(|height| height <= height_max))
     };
     (normal - 4..=largest)
@@ -116,18 +116,16 @@ pub fn largest_fitting_answer_size(answers: &[String]) -> i32 {
     let (smallest, largest) = ANSWER_FONT_SIZES;
     // Its letter and its padding take 3em, and its border and the gap to the next 16 pixels.
     let width = |text: &String, size| TextWidth::measure(text).bold_at_size(size) + 3 * size + 16;
-    let fits = |size: &i32| answers.iter().map(|it| width(it, *size)).sum::<i32>() <= CAPTION_BOX.0;
+    let fits = |size: &i32| answers.iter().map(|it| width(it, *size)).sum::<i32>() <= SLIDE_WIDTH;
     (smallest..=largest).rev().find(fits).unwrap_or(smallest)
 }
 
 /// The most answers that stand below each other, their font size, and the height of their band.
-const STACKED_ANSWERS: (usize, i32, i32) = (3, 26, 144);
+const STACKED_ANSWERS: (usize, i32, i32) = (3, 21, 140);
 
 /// How texts fit beside a stack of answers.
 #[derive(Clone, Copy)]
 pub struct BesideAnswers {
-    /// Their largest font size.
-    pub font_size: i32,
     /// Whether two lines are high enough for all of it.
     pub is_low: bool,
 }
@@ -139,7 +137,7 @@ pub fn fit_beside_answers(texts: &[&[Node]], answers: &[String]) -> Option<Besid
         .iter()
         .map(|it| TextWidth::measure(it).bold_at_size(size));
     // An answer's letter and padding take 3em, and the gap before it 3 units.
-    let width = CAPTION_BOX.0 - widths.max()? - 3 * size - 3 * UNIT_PX;
+    let width = SLIDE_WIDTH - widths.max()? - 3 * size - 3 * UNIT_PX;
     let texts: Vec<Vec<Block>> = texts.iter().map(|it| measure_blocks(it)).collect();
     let fits = |size: i32, height_max: i32| {
         texts.iter().all(|blocks| {
@@ -148,21 +146,17 @@ pub fn fit_beside_answers(texts: &[&[Node]], answers: &[String]) -> Option<Besid
         })
     };
     let normal = SENTENCE_FONT_SIZES.0;
-    let largest = |height| (normal - 4..=normal).rev().find(|it| fits(*it, height));
     // Beside two answers, a third line would take room from the picture.
     let two_lines = 2 * normal * LINE_HEIGHT_PERCENT / 100;
-    let low = largest(two_lines).filter(|_| answers.len() == 2);
-    let font_size = low.or_else(|| largest(height_max))?;
-    let is_low = low.is_some();
-    (answers.len() <= n_max).then_some(BesideAnswers { font_size, is_low })
+    let is_low = answers.len() == 2 && fits(normal, two_lines);
+    (answers.len() <= n_max && fits(normal, height_max)).then_some(BesideAnswers { is_low })
 }
 
-/// Whether a caption of this length class fits below a picture without scrolling.
-pub fn fits_below_picture(text: &[Node], length_class: usize) -> bool {
-    // As `[data-length]` in `slide.css`.
-    let size = [30, 26, 22, 17][length_class.clamp(1, 4) - 1];
-    let height = total_height_if_width_fits(&measure_blocks(text), CAPTION_BOX.0, size);
-    height.is_some_and(|height| height <= CAPTION_BOX.1)
+/// Returns the height of a text in a column, or `None` if a table or a line of code is too wide.
+pub fn text_height(text: &[Node], width: i32, font_size: i32) -> Option<i32> {
+    let blocks = measure_blocks(text);
+    let blocks = blocks.strip_suffix(&[Block::Gap]).unwrap_or(&blocks);
+    total_height_if_width_fits(blocks, width, font_size)
 }
 
 /// A block of text, measured once for all font sizes.

@@ -16,6 +16,7 @@ pub mod homework;
 pub mod link_preview;
 pub mod links;
 pub mod listing;
+pub mod long_caption;
 mod order;
 pub mod overview;
 pub mod picture;

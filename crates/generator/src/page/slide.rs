@@ -26,6 +26,7 @@ use crate::page::csp::{
 };
 use crate::page::exercise::{self, ExerciseContext};
 use crate::page::fit::{self, UNIT_PX};
+use crate::page::long_caption::{self, LongCaption, SHORT_WORDS_MAX};
 use crate::page::player_parts;
 use crate::page::series::{SITE_SEARCH_PAGE, Series, SiteDeck};
 use crate::page::series::{encode_path_segment, url_from_translation};
@@ -68,6 +69,8 @@ pub struct PageRenderer<'a> {
     pub(super) slide_keys: Vec<String>,
     /// The print version of each slide's scene, drawn on first use.
     pub(super) print_cache: Vec<OnceLock<PrintedScene>>,
+    /// What long captions take from each picture, measured on first use.
+    caption_heights: OnceLock<Vec<i32>>,
     /// The CSS of the slides so far. Many slides have the same.
     css_cache: Mutex<BTreeMap<SlideStyle, Value>>,
     scene_mode: wire::SceneMode,
@@ -141,6 +144,7 @@ impl<'a> PageRenderer<'a> {
             }),
             slide_keys: slide_keys::list_slide_keys(&deck.slides),
             print_cache: deck.slides.iter().map(|_| OnceLock::new()).collect(),
+            caption_heights: OnceLock::new(),
             css_cache: Mutex::default(),
             scene_mode: wire::SceneMode::Playing,
         }
@@ -206,22 +210,20 @@ impl<'a> PageRenderer<'a> {
         let (caption, images) = caption_and_standalone_images(slide, scene);
         let is_cover = self.is_cover(index);
 
-        let previous = index.checked_sub(1).filter(|_| slide.navigation.back);
-        let previous = previous.map(|previous| last_step_url(&slides[previous], scenes[previous]));
-        let following = slides.get(index + 1).filter(|_| slide.navigation.next);
-        let following = following.map(|following| following.page.clone());
+        let [previous, following] = link_to_neighbours(index, slides, scenes);
         let is_last = index + 1 == slides.len();
         let next_deck = self.next_deck_link().filter(|_| is_last);
 
+        let caption_height = self.caption_height(index, scenes);
         let mut pictures = BTreeMap::new();
         let casts = scene.map_or(Vec::new(), |scene| {
-            self.draw_cast_variants(scene, style_hashes, &mut pictures)
+            self.draw_cast_variants(scene, caption_height, style_hashes, &mut pictures)
         });
         let mut exercise = scene.and_then(|it| self.build_exercise_context(it, style_hashes));
         let (exercise_picture, exercise_described) = take_first_picture(&mut exercise).unzip();
         let figure = AlgorithmFigure::on_slide(slide, scene);
         let mut picture = (scene.filter(|_| exercise.is_none() && figure.is_none()))
-            .map(|scene| stage::draw_slide_picture(scene, self.looks, "picture"));
+            .map(|scene| stage::draw_slide_picture(scene, self.looks, caption_height));
         let mut picture_css = picture.as_ref().map(|picture| {
             responsive_layout_css(picture, is_cover, scene.is_some_and(|it| it.run.is_some()))
         });
@@ -230,7 +232,7 @@ impl<'a> PageRenderer<'a> {
             let style = picture_css.take().unwrap_or_default();
             picture.svg = embed_style_in_svg(&picture.svg, &style, style_hashes);
         }
-        let sizes = fitting_font_size_css(self.heading_text(slide), slide, scene);
+        let sizes = fitting_font_size_css(self.heading_text(slide), slide, scene, caption_height);
         let style = self.slide_css(index, scenes, sizes, picture_css.unwrap_or_default());
 
         let play = scene.and_then(Scene::play);
@@ -286,6 +288,12 @@ impl<'a> PageRenderer<'a> {
             },
             sheet: scene.map(|scene| self.build_minified_print_sheet(index, scene)),
         }
+    }
+
+    /// Returns the height that long captions take from the picture of a slide.
+    fn caption_height(&self, index: usize, scenes: &[Option<&Scene>]) -> i32 {
+        let share = || long_caption::share_extra_heights(&self.deck.slides, scenes);
+        self.caption_heights.get_or_init(share)[index]
     }
 
     /// Returns the data for the player, if the scene plays. `pictures` has those of each cast.
@@ -387,7 +395,7 @@ impl<'a> PageRenderer<'a> {
         let pictures: Vec<_> = pictures.collect::<Option<_>>()?;
         let mut data = Vec::new();
         let variants = pictures.iter().map(|(variant, shown)| {
-            let mut picture = stage::draw_slide_picture(shown, self.looks, "picture");
+            let mut picture = stage::draw_slide_picture(shown, self.looks, 0);
             data.push(picture.data.take().filter(|_| !variant.runs.is_empty()));
             let style = responsive_layout_css(&picture, false, true);
             let svg = embed_style_in_svg(&picture.svg, &style, style_hashes);
@@ -410,6 +418,7 @@ impl<'a> PageRenderer<'a> {
     fn draw_cast_variants(
         &self,
         scene: &Scene,
+        caption_height: i32,
         style_hashes: &mut Vec<String>,
         pictures: &mut BTreeMap<String, PictureData>,
     ) -> Vec<CastVariant> {
@@ -420,7 +429,7 @@ impl<'a> PageRenderer<'a> {
             .filter_map(|index| {
                 let variant = &scene.number_variants[index];
                 let cast = wire::name_cast(variant.play()?);
-                let mut picture = stage::draw_slide_picture(variant, self.looks, "picture");
+                let mut picture = stage::draw_slide_picture(variant, self.looks, caption_height);
                 pictures.insert(cast.clone(), picture.data.take()?);
                 Some(CastVariant {
                     cast,
@@ -454,10 +463,9 @@ impl<'a> PageRenderer<'a> {
         let [rich_text, blocks] = TextStyles::of_slide(slide, scene).names();
 
         let beside_answers = scene.and_then(|it| fit_beside_answers(slide, it));
-        if let Some(fit::BesideAnswers { font_size, is_low }) = beside_answers {
-            let units = format_two_decimals_max(f64::from(font_size) / f64::from(UNIT_PX));
-            let is_low = u8::from(is_low);
-            text_css += &format!(".said{{--fits-beside:{units};--is-low:{is_low}}}");
+        if let Some(fit::BesideAnswers { is_low }) = beside_answers {
+            // Copies of an earlier `answers.css` read the size of the text, too.
+            text_css += &format!(".said{{--fits-beside:1.75;--is-low:{}}}", u8::from(is_low));
         }
 
         // The sheets are concatenated in this order, so later ones win ties in the cascade.
@@ -721,6 +729,21 @@ pub(super) fn count_steps(slide: &Slide, scene: Option<&Scene>) -> usize {
     )
 }
 
+/// Returns the URLs of the slides before and after one, as far as it allows going there.
+fn link_to_neighbours(
+    index: usize,
+    slides: &[Slide],
+    scenes: &[Option<&Scene>],
+) -> [Option<String>; 2] {
+    let navigation = &slides[index].navigation;
+    let previous = index.checked_sub(1).filter(|_| navigation.back);
+    let following = slides.get(index + 1).filter(|_| navigation.next);
+    [
+        previous.map(|previous| last_step_url(&slides[previous], scenes[previous])),
+        following.map(|following| following.page.clone()),
+    ]
+}
+
 /// Returns the URL of a slide at its last step, which is where going back leads.
 fn last_step_url(slide: &Slide, scene: Option<&Scene>) -> String {
     match count_steps(slide, scene) {
@@ -749,7 +772,12 @@ fn has_algorithm(scene: &Scene) -> bool {
 
 /// Returns the CSS rules that set `--fits`: the largest font sizes at which the headline and the
 /// sentences below a picture fit, in multiples of `--unit`.
-fn fitting_font_size_css(heading: &str, slide: &Slide, scene: Option<&Scene>) -> String {
+fn fitting_font_size_css(
+    heading: &str,
+    slide: &Slide,
+    scene: Option<&Scene>,
+    caption_height: i32,
+) -> String {
     let units = |size: i32| format_two_decimals_max(f64::from(size) / f64::from(UNIT_PX));
     // A question has the place of the headline until it is answered.
     let sizes = [heading, &slide.question.text].map(fit::largest_fitting_headline_size);
@@ -765,6 +793,13 @@ fn fitting_font_size_css(heading: &str, slide: &Slide, scene: Option<&Scene>) ->
     let short = is_short.then(|| text::visible_blocks(slide)).into_iter();
     let size = units(fit::largest_fitting_sentence_size(short.chain(sentences)));
     let mut css = format!("h1{{--fits:{headline}}}[role=status],#told{{--fits:{size}}}");
+    if caption_height > 0 {
+        let band = units(long_caption::USUAL_BAND_HEIGHT + caption_height);
+        css += &format!(".under{{--shared-height:{band}}}");
+    }
+    if let Some(long) = LongCaption::measure(&slide.caption, scene.run.is_some()) {
+        css += &format!(".under{{--long-size:calc({}/{UNIT_PX})}}", long.font_size);
+    }
     let variants = scene.exercise_variants().iter();
     let sizes = variants.map(|it| fit::largest_fitting_headline_size(&html_to_plain_text(&it.ask)));
     if let Some(size) = sizes.min() {
@@ -790,6 +825,7 @@ fn fit_beside_answers(slide: &Slide, scene: &Scene) -> Option<fit::BesideAnswers
     } = scene.run.as_ref()?;
     let is_place_taken = play.displayed_judge_claims().next().is_some()
         || findings.dare.is_some()
+        || word_count_class(&slide.caption.text) > 2
         || !play.numbers.is_empty()
         || !play.controls.buttons.is_empty();
     if is_place_taken {
@@ -872,7 +908,10 @@ fn responsive_layout_css(picture: &SlidePicture, is_cover: bool, plays: bool) ->
 /// Returns the length class of a text, from 1 to 4, which determines its font size.
 pub fn word_count_class(text: &str) -> usize {
     let words = text.split_whitespace().count();
-    1 + [25, 40, 70].iter().filter(|limit| words > **limit).count()
+    1 + [25, SHORT_WORDS_MAX, 70]
+        .iter()
+        .filter(|limit| words > **limit)
+        .count()
 }
 
 fn build_play_context(

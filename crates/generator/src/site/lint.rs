@@ -15,7 +15,8 @@ use crate::draw::theme::{DEFAULT_VALUE_COLOURS, parse_theme_colours};
 use crate::draw::value_size::value_width_percent;
 use crate::measure::{WordWidths, regular_text_width};
 use crate::page::fit;
-use crate::page::slide::{count_text_steps, word_count_class};
+use crate::page::long_caption::LongCaption;
+use crate::page::slide::count_text_steps;
 use crate::protocol::format;
 use crate::protocol::program::{Rule, Trigger};
 use crate::protocol::value::{ActorId, Value};
@@ -519,7 +520,9 @@ fn warn_about_long_headline(slide: &Slide, diagnostics: &mut Diagnostics) {
 fn warn_about_long_caption(slide: &Slide, scene: Option<&Scene>, diagnostics: &mut Diagnostics) {
     let caption = &slide.caption;
     let fits = match scene {
-        Some(_) => fit::fits_below_picture(&caption.tree.0, word_count_class(&caption.text)),
+        Some(scene) => {
+            LongCaption::measure(caption, scene.run.is_some()).is_none_or(|long| !long.overflows)
+        }
         None => fit::fits_below_headline(caption, !caption.images.figures.is_empty()),
     };
 

@@ -10,7 +10,7 @@ use crate::draw::layout::panels::{self, Panels};
 use crate::draw::layout::route::Router;
 use crate::draw::layout::spacing::Spacing::{self, Normal, Roomy, Spread, Tight, Wrapped};
 use crate::draw::layout::{bands, columns};
-use crate::draw::viewport::Viewport;
+use crate::draw::viewport::{LEGIBLE_FONT_PX, Viewport};
 use crate::scene::cast::Actor;
 use crate::scene::{Picture, View};
 use std::collections::BTreeMap;
@@ -56,13 +56,10 @@ pub fn arrange(
 
     let height = viewport.height;
     loop {
-        // Only a phone scrolls, and only if no size avoids that. It need not use the smallest then.
-        let larger = viewport.sizes[viewport.sizes.len() - 2];
-        let scrolling = [(larger, Wrapped), (smallest, Tight)].map(|it| (it, true));
-        let scrolling = scrolling.into_iter().filter(|_| viewport.is_tall);
-        let mut attempts = sizes.iter().map(|it| (*it, false)).chain(scrolling);
-        let found =
-            attempts.find_map(|(it, may_scroll)| problem.try_size(it, viewport, may_scroll));
+        let fitting = sizes
+            .iter()
+            .find_map(|size| problem.try_size(*size, viewport, false));
+        let found = fitting.or_else(|| problem.arrange_too_high(viewport));
         if let Some(arrangement) = found {
             // If only the width was short, more height would make everything smaller for nothing.
             let low = Viewport { height, ..viewport };
@@ -78,6 +75,21 @@ pub fn arrange(
 }
 
 impl Problem<'_> {
+    /// Arranges a picture that is too high for a phone at every size. The smallest size is only
+    /// worth it if the browser can then scale it into view; otherwise the page scrolls anyway.
+    fn arrange_too_high(&self, viewport: Viewport) -> Option<Arrangement> {
+        let visible_height = viewport.visible_height?;
+        let [larger, smallest] = *viewport.sizes.last_chunk()?;
+        let sizes = [(larger, Wrapped), (smallest, Tight)].into_iter();
+        let candidates = sizes.filter_map(|size| self.try_size(size, viewport, true));
+
+        // Of equals, this takes the first.
+        candidates.min_by_key(|arrangement| {
+            let font_size = arrangement.font.tag_font_size();
+            arrangement.size.height * LEGIBLE_FONT_PX / font_size > visible_height
+        })
+    }
+
     fn try_size(
         &self,
         ((value_size, radius), spacing): ((i32, i32), Spacing),
