@@ -107,8 +107,10 @@ export function guessOf(scene, run) {
 
     // While a run plays, the answers would only distract from it.
     const beat = run.beat() - Number(run.moves && run.beat() === ask);
-    const isRunning = run.isOwn() ? !run.hasEnded() : beat !== ask;
-    heading?.classList.toggle("early", !!section && !run.isOwn() && beat < ask && !ended);
+    // A run that branches off before the question may never get to the situation that it describes.
+    const isEarly = (run.isOwn() ? run.beatsBeforeBranch() : beat) < ask;
+    const isRunning = run.isOwn() ? isEarly || !run.hasEnded() : beat !== ask;
+    heading?.classList.toggle("early", !!section && isEarly && !ended);
     // The headline answers a reader who has not guessed. A class has voted by hand.
     const isSkipped = !chosen && !!heading && !isForClass();
     find(".guess")?.classList.toggle("waiting", ended ? isSkipped : isRunning);

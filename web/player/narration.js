@@ -113,11 +113,21 @@ export class Narration {
     }
     this.#measured = key;
 
-    band.style.setProperty("--band-height", `${band.offsetHeight}px`);
-    if (!band.matches(".steady")) return this.#status.removeAttribute("tabindex");
-    // A long caption is the lesson, so it scrolls rather than become small print.
-    shrinkToFit(this.#instruction, this.#isLong ? 1 : INSTRUCTION_SCALE_MIN);
-    shrinkToFit(this.#status, SENTENCE_SCALE_MIN);
+    if (band.matches(".steady")) {
+      // A long caption is the lesson, so it scrolls rather than become small print.
+      shrinkToFit(this.#instruction, this.#isLong ? 1 : INSTRUCTION_SCALE_MIN);
+      shrinkToFit(this.#status, SENTENCE_SCALE_MIN);
+    } else this.#status.removeAttribute("tabindex");
+    this.#measureOverhang();
+  }
+
+  /** Tells the style sheet how much of the band a phone may leave below its controls. */
+  #measureOverhang() {
+    const band = this.#band;
+    const buttons = findAll(".offers:not([hidden]), .buttons", band);
+    const bottoms = [this.#status, ...buttons].map((part) => part.getBoundingClientRect().bottom);
+    const overhang = band.getBoundingClientRect().bottom - Math.max(...bottoms);
+    band.style.setProperty("--overhang", `${Math.max(0, overhang)}px`);
   }
 
   /** Gives the band the height that it would have at the opening, in the page as it is now. */

@@ -40,6 +40,7 @@ in_engine! { chromium, CHROMIUM:
     page_layout::footer_covers_nothing,
     page_layout::rotating_a_phone_equals_reloading,
     screens::sentence_and_picture_are_visible_in_every_window,
+    slide_layout::long_caption_is_readable_beside_all_actors,
     slide_layout::page_and_picture_change_layout_in_the_same_windows,
     slide_layout::selected_tab_persists_across_slides,
     slide_layout::current_step_is_marked_in_every_panel,

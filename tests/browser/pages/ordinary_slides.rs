@@ -73,7 +73,7 @@ pub async fn slides_fit_with_an_older_template(browser: &mut Browser) {
     assert_eq!(browser.eval(controls).await, json!(720));
 }
 
-/// Little text gets larger type and stands a little above the middle, code has space around it, and
+/// Little text gets larger type and stays near its headline, code has space around it, and
 /// an image leaves two fifths of the width to the text.
 pub async fn text_uses_its_room_on_screen_and_on_paper(browser: &mut Browser) {
     let content = repository_root().join("target/browser-tests/room-of-text/content");
@@ -89,7 +89,7 @@ pub async fn text_uses_its_room_on_screen_and_on_paper(browser: &mut Browser) {
         ("- A point<br>".repeat(10), "size('li') < 31"),
         (
             POINTS.to_string(),
-            "above > 60 && above < below && below < 2 * above",
+            "above > 10 && above < 60 && above < below",
         ),
         (
             format!("Before<br>{CODE}<br>After"),

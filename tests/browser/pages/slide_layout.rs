@@ -10,7 +10,8 @@ use serde_json::{Value, json};
 use std::collections::BTreeMap;
 use std::fs;
 use support::browser::decks::{
-    build_in_language, file_url, large_output_dir, page_file_name, shipped_slide_rows,
+    build_in_language, build_test_deck, file_url, large_output_dir, page_file_name,
+    shipped_slide_rows,
 };
 use support::browser::engine::Browser;
 use support::suite::quick_or_full;
@@ -185,7 +186,10 @@ pub async fn selected_tab_persists_across_slides(browser: &mut Browser) {
     browser.wait_for(&format!("{PANELS} === 'code'")).await;
 
     // A page that is opened anew has no panel.
-    open_slide(browser, 14, "").await;
+    browser
+        .open(&file_url(browser.shipped_deck_dir(), "14.html"))
+        .await;
+    browser.wait_for_slide(14).await;
     assert_eq!(browser.eval(PANELS).await, "");
     select_tab(browser, "code").await;
     browser.click("nav a[rel=prev]").await;
@@ -357,4 +361,30 @@ pub async fn page_and_picture_change_layout_in_the_same_windows(browser: &mut Br
         let expected = browser.eval(&by_rust).await;
         assert_eq!(browser.eval(by_style).await, expected, "{width}×{height}");
     }
+}
+
+/// The caption is as long as those of a table that was written to be read.
+pub async fn long_caption_is_readable_beside_all_actors(browser: &mut Browser) {
+    let caption = "Every replica applies the same requests in the same order. ";
+    let rows = [14, 6].map(|count| format!("A slide\t{}\ta\n", caption.repeat(count)));
+    let slides = format!("title\tsubtitle\tscene\n{}", rows.concat());
+    let scenes = "[scene.a]\ncast = { client = 2, replica = 3 }\n";
+    let folder = build_test_deck("long-caption", &slides, scenes);
+    let measure = "(() => {
+      const caption = document.querySelector('.caption');
+      const { fontSize, columnCount } = getComputedStyle(caption);
+      const actor = document.querySelector('[data-actor=\"replica 3\"]').getBoundingClientRect();
+      const isClear = actor.bottom <= caption.getBoundingClientRect().top;
+      const scrolls = document.documentElement.scrollHeight > innerHeight;
+      return [[parseFloat(fontSize) >= 16, columnCount, isClear, scrolls], Math.round(actor.top)];
+    })()";
+
+    browser.set_viewport(1366, 650).await;
+    let mut seen = Vec::new();
+    for page in ["index.html", "2.html"] {
+        browser.open(&file_url(&folder, page)).await;
+        seen.push(browser.eval(measure).await);
+    }
+    assert_eq!(seen[0][0], json!([true, "2", true, false]));
+    assert_eq!(seen[0], seen[1], "a shorter caption moves no actor");
 }

@@ -129,6 +129,10 @@ pub async fn question_comes_when_the_story_reaches_it(browser: &mut Browser) {
         browser.wait_for(&format!("{seen} === '{expected}'")).await;
     }
 
+    // A run of the reader's own has not reached the situation of the question.
+    browser.go_to_fragment("#run=0/1a0/100").await;
+    assert_eq!(browser.eval(seen).await, "Paying");
+
     open_at_beat(browser, &deck, 1, 0).await;
     browser.click("[role=status] a").await;
     browser

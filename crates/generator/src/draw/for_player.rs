@@ -162,7 +162,7 @@ pub(super) fn describe_layout(
     looks: &RoleLooks,
     (arrangement, bounds): (&Arrangement, Rect),
     frames: &[Frame],
-    has_list: bool,
+    is_phone: bool,
     parts: &mut Vec<String>,
 ) -> (Layout, Option<i32>) {
     let mut finder = SlotFinder::new(picture, looks, arrangement, bounds);
@@ -171,7 +171,7 @@ pub(super) fn describe_layout(
     let labels = connections
         .map(|it| finder.find_label_between(it.from, it.to))
         .collect();
-    let mut queues = (!has_list && is_game).then(|| finder.find_queues());
+    let mut queues = (!is_phone && is_game).then(|| finder.find_queues());
 
     let may_refuse = !picture.options.refusals.is_empty() || play.program.source.text.contains('✕');
     let actors = list_actors_by_id(picture, play).map(|actor| {
@@ -203,7 +203,13 @@ pub(super) fn describe_layout(
         height: arrangement.font.tag_font_size() * 6 / 5,
     };
     let below = point(0, used_bounds(arrangement).bottom() + size.height / 2);
-    let (key, key_area) = key::draw_key(picture, arrangement).unzip();
+    // On a phone, the key would push actors out of view.
+    let key = if is_phone {
+        None
+    } else {
+        key::draw_key(picture, arrangement)
+    };
+    let (key, key_area) = key.unzip();
     let key = key.map(|it| add_part(parts, &it));
     let write = |frame: &Frame| {
         // The player draws diagrams itself, and the messages of a game wait in its queues.
@@ -214,7 +220,7 @@ pub(super) fn describe_layout(
     let layout = Layout {
         letter,
         small_letter: queue::font_size(arrangement.font),
-        has_list: has_list && is_game,
+        has_list: is_phone && is_game,
         bounds,
         actors: actors.collect(),
         labels,

@@ -23,7 +23,7 @@ use crate::scene::Picture;
 /// Arranges a picture for a viewport.
 pub fn arrange_picture(picture: &Picture, viewport: Viewport) -> Arrangement {
     let controls = picture.options.n_control_rows * viewport.control_row_height;
-    // A phone scrolls instead.
+    // A phone has no key.
     let key = i32::from(!viewport.is_tall) * key::reserved_height(picture);
     let viewport = Viewport {
         height: viewport.height - controls - key,
