@@ -138,7 +138,7 @@ text of its licence is elsewhere in this file.`;
 function formatNotices(libraries) {
   /** @type {Map<string, { text: string, names: Set<string> }>} */
   const notices = new Map();
-  for (const library of libraries.toSorted((a, b) => (a.name < b.name ? -1 : 1))) {
+  for (const library of [...libraries].sort((a, b) => (a.name < b.name ? -1 : 1))) {
     for (const text of readNotices(library)) {
       const key = text.replace(/\s+/g, " ");
       const notice = notices.get(key) ?? { text, names: new Set() };
