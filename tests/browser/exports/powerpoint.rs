@@ -137,8 +137,9 @@ pub async fn text_slides_keep_their_design(_: &mut Browser) {
     assert!(section.contains("name=\"Line"));
     assert!(few.contains("<a:buClr><a:srgbClr val=\"7038C8\""));
     assert!(number_in_body(&few, "sz") > number_in_body(&many, "sz") * 6 / 5);
-    let middle = number_in_body(&few, "y") + number_in_body(&few, "cy") / 2;
-    assert!((HEIGHT * 2 / 5..HEIGHT * 11 / 20).contains(&middle));
+    // As on the page, text alone stays near its headline.
+    let top = number_in_body(&few, "y");
+    assert!((HEIGHT * 3 / 20..HEIGHT * 3 / 10).contains(&top), "{top}");
     // The margins take 96 of 1280 pixels.
     assert!(number_in_body(&image, "cx") >= WIDTH * 1184 / 1280 * 2 / 5);
 }
