@@ -83,6 +83,8 @@ async function recordStory(editor, save) {
   await editor.openTab("Story");
   await editor.button("Record a story").click();
   await editor.textbox("What has happened?").waitFor();
+  // The slide loads again for the recording, and a click on the old one would be lost.
+  await page.locator("iframe[src*=record]:not(.loading)").waitFor();
   await editor.waitUntilSaved();
 
   await editor.clickActor("F3");
