@@ -83,7 +83,7 @@ impl Problem<'_> {
         let sizes = [(larger, Wrapped), (smallest, Tight)].into_iter();
         let candidates = sizes.filter_map(|size| self.try_size(size, viewport, true));
 
-        // Of equals, this takes the first.
+        // Takes the first that fits when scaled down, or the larger one if neither does.
         candidates.min_by_key(|arrangement| {
             let font_size = arrangement.font.tag_font_size();
             arrangement.size.height * LEGIBLE_FONT_PX / font_size > visible_height
