@@ -27,9 +27,9 @@ area: Rect,
  */
 tally?: Point,
 /**
- * The room for the reason why it refuses a message.
+ * The direction in which its brackets stand, unless it is in a circle.
  */
-reason?: Rect,
+side?: Point,
 /**
  * The slots for the messages that wait for readers to deliver them.
  */
@@ -426,9 +426,13 @@ export type Layout = {
  */
 letter: number,
 /**
- * The font size of queues, tallies and reasons.
+ * The font size of queues.
  */
 smallLetter: number,
+/**
+ * The font size of tags, tallies, reasons and old values.
+ */
+tagLetter: number,
 /**
  * Whether the messages of a game wait in a list below the picture, instead of in queues.
  */
@@ -446,15 +450,11 @@ actors: Array<ActorSlots>,
  */
 labels: Array<LabelSlot | null>,
 /**
- * The row below the picture, for a reason that has no slot.
+ * The row below the picture, for a reason that has no room in a label.
  */
 note: Rect,
 /**
- * The index of the key among the parts of the picture, if there is one.
- */
-key: number | null,
-/**
- * The index of each layer there: when the slide opens, and after each sentence of its story.
+ * The index of each layer among the parts: when the slide opens, and after each sentence of its story.
  */
 frames: Array<{ [key in Layer]?: number }>, };
 
@@ -676,10 +676,6 @@ export type PictureData = {
  * Its layouts, by the class of their parts: `wide`, `beside` and `tall`.
  */
 layouts: { [key in string]: Layout },
-/**
- * The tokens of each kind of message, by its name.
- */
-tokens: { [key in string]: TokenForm },
 /**
  * The sets whose progress is shown at their owners.
  */
@@ -1373,19 +1369,6 @@ beat: number | null, };
  * The place where a text is stored. Offsets count the bytes of the decoded text.
  */
 export type TextLocation = { "in": "cell", file: string, row: number, column: string, } | { "in": "string", file: string, offset: number, twins: number, } | { "in": "identifier", file: string, offset: number, } | { "in": "role", role: string, } | { "in": "actor", role: string, number: number, } | { "in": "translation", language: string, original: string, };
-
-/**
- * The look of a token.
- */
-export type TokenForm = {
-/**
- * The path of its outline, for a font size of 22.
- */
-outline: string,
-/**
- * Whether it is hollow.
- */
-isReply: boolean, };
 
 /**
  * The result of the search.

@@ -493,7 +493,7 @@ fn sample_setting(key: SceneKey) -> (&'static str, &'static str, Value) {
         Channels => json!(["client server"]),
         Description | Never | Endings => json!("Nobody"),
         Picture => json!("cards"),
-        Show | Values => json!(["state"]),
+        Show | Numbered | Values => json!(["state"]),
         Fill => table(json!([["server", "state"]])),
         Outline => json!(["client.known"]),
         Hide => json!(["server"]),

@@ -273,6 +273,7 @@ fn shared_scripts_and_styles_stay_small() {
         "shapes",
         "emphasis",
         "tokens",
+        "cards",
         "narration",
         "rule",
         "paper",
@@ -284,7 +285,7 @@ fn shared_scripts_and_styles_stay_small() {
             built_in::player_bundles()[0].1.text.clone(),
             58,
         ),
-        ("player.js", text("bundles/player.js"), 72),
+        ("player.js", text("bundles/player.js"), 73),
         ("exercise.js", text("bundles/exercise.js"), 41),
         (
             "the styles of a slide that plays",
@@ -298,6 +299,7 @@ fn shared_scripts_and_styles_stay_small() {
             .write_all(code.as_bytes())
             .and_then(|()| encoder.finish());
         let size = compressed.expect("writing to memory cannot fail").len();
+        println!("{name}: {size}");
         assert!(
             size < 1000 * kilobytes_max,
             "{name}: {size} bytes after gzip"

@@ -92,7 +92,31 @@ pub fn pictures(site: &Site, page: &str) -> Vec<String> {
         .replace("</svg></template>", "");
     let all = html.split("<svg").filter_map(|it| it.split_once("</svg>"));
     let all = all.filter(|(svg, _)| attribute(svg, "class") == Some("stage"));
-    all.map(|(svg, _)| svg.to_string()).collect()
+    all.map(|(svg, _)| resolve_references(svg, &html)).collect()
+}
+
+/// Puts back the elements that the frames for printing have only once, as the page's script does.
+fn resolve_references(svg: &str, page: &str) -> String {
+    let mut pieces = svg.split("<use href=\"#");
+    let mut resolved = pieces.next().unwrap_or_default().to_string();
+    for piece in pieces {
+        let (id, rest) = piece.split_once("\"/>").expect("the reference ends");
+        let offset = page
+            .find(&format!(" id=\"{id}\""))
+            .expect("it has an original");
+        let start = page[..offset].rfind('<').expect("that is an element");
+        let mut depth = 0;
+        for line in page[start..].split_inclusive('\n') {
+            resolved += &resolve_references(line, page);
+            depth += i32::from(line.starts_with("<g") && !line.ends_with("/>\n"))
+                - i32::from(line.starts_with("</g"));
+            if depth == 0 {
+                break;
+            }
+        }
+        resolved += rest.trim_start();
+    }
+    resolved
 }
 
 fn fills_at_start(site: &Site, page: &str) -> Vec<String> {

@@ -132,7 +132,7 @@ fn a_long_list_shows_its_newest_entries_under_their_indices() {
     assert_eq!(cells(rows[1]), ["earlier", "vacant", "vacant"]);
     let indices = html.split("class=\"index\"").skip(1).take(3);
     let indices: Vec<&str> = indices.map(|it| between(it, ">", "<")).collect();
-    assert_eq!(indices, ["…", "#4", "#5"]);
+    assert_eq!(indices, ["…", "draft #4", "draft #5"]);
 }
 
 #[test]

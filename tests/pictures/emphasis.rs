@@ -177,8 +177,7 @@ fn changed_rows_are_raised_and_keep_their_old_values() {
     let frame = last_frame("");
     assert_eq!(frame.matches("class=\"lift\"").count(), 3, "{frame}");
     let (_, replaced) = frame.split_once("class=\"replaced\"").expect("it has them");
-    let (replaced, _) = replaced.split_once("</g>").expect("the group ends");
-    assert_eq!(replaced.matches("v1").count(), 2, "{replaced}");
+    assert_eq!(replaced.matches("was v1").count(), 2, "{replaced}");
 }
 
 /// Left of the first value is its shape, and right of it is the column of the second.
@@ -217,8 +216,8 @@ fn an_outline_has_members_of_several_roles() {
         "add m to votes\n        add self to votes",
     );
     let frame = last_frame_of(&protocol, &committee("outline = [\"votes\"]"));
-    // The edge and the tint each have a dot for the chair and the two members that agree.
-    assert_eq!(frame.matches("h.1").count(), 2 * 3, "{frame}");
+    // No bracket could join the chair and the two members that agree.
+    assert_eq!(frame.matches("member-halo").count(), 3, "{frame}");
 }
 
 const VOTERS: &str = "[scene.a]\ncast = { voter = 3, clerk = 1 }\n";

@@ -3,6 +3,7 @@
 use crate::course::lessons::{deck_folders, shared_content};
 use synod::draw::bounds::room_for_frames;
 use synod::draw::layout::arrange_picture;
+use synod::draw::layout::neighbours::link_neighbours;
 use synod::draw::place::frame::place_frame;
 use synod::draw::place::occupied::{Item, Kind, Occupied};
 use synod::draw::place::placer::Layer;
@@ -13,13 +14,21 @@ use synod::frame::moment::Opening;
 use synod::frame::preview::build_preview;
 use synod::site::content::Content;
 
-/// Describes each text that covers another, and each that a line strikes through.
+/// Describes each text that another text, a shape or a token covers, and each that a line strikes
+/// through.
 fn list_faults(Occupied { items, lines, .. }: &Occupied) -> Vec<String> {
     let mut faults = Vec::new();
-    let texts: Vec<&Item> = items.iter().filter(|it| it.kind != Kind::Shape).collect();
+    let texts: Vec<&Item> = items
+        .iter()
+        .filter(|it| matches!(it.kind, Kind::Text | Kind::Plate))
+        .collect();
     for (index, Item { area, kind, text }) in texts.iter().enumerate() {
         let covered = (texts[..index].iter()).filter(|it| it.area.overlaps(*area, -1));
         faults.extend(covered.map(|it| format!("“{text}” covers “{}”", it.text)));
+        let shapes = items.iter().filter(|item| item.kind == Kind::Shape);
+        for shape in shapes.filter(|shape| shape.area.overlaps(*area, -1)) {
+            faults.push(format!("the shape “{}” covers “{text}”", shape.text));
+        }
         if *kind == Kind::Text && lines.iter().any(|it| it.crosses(area.grown(-1))) {
             faults.push(format!("a line strikes through “{text}”"));
         }
@@ -30,11 +39,18 @@ fn list_faults(Occupied { items, lines, .. }: &Occupied) -> Vec<String> {
 /// Returns the faults of a deck, and the number of its frames and of those with notes.
 fn check_deck(content: &Content) -> (Vec<String>, [[usize; 2]; 4]) {
     let (mut faults, mut counts) = (Vec::new(), [[0; 2]; 4]);
-    for scene in content
-        .scenes
-        .iter()
-        .filter(|it| it.parsed.algorithm.is_none())
-    {
+    let mut scenes = content.scenes.clone();
+    let slides = content.deck.iter().flat_map(|deck| &deck.slides);
+    let order: Vec<_> = slides
+        .map(|slide| {
+            scenes
+                .iter()
+                .position(|scene| slide.scene.as_ref() == Some(&scene.parsed.name))
+        })
+        .collect();
+    link_neighbours(&mut scenes, &order);
+
+    for scene in scenes.iter().filter(|it| it.parsed.algorithm.is_none()) {
         let variant = scene.first_variant_as_still_picture();
         let scene = variant.as_ref().unwrap_or(scene);
         let opening = Opening::of(scene);
@@ -75,6 +91,33 @@ fn check_deck(content: &Content) -> (Vec<String>, [[usize; 2]; 4]) {
         }
     }
     (faults, counts)
+}
+
+#[test]
+fn a_token_on_a_text_is_a_fault() {
+    let content = shared_content("paxos");
+    let scene = &content.scenes[1];
+    let arrangement = arrange_picture(&scene.picture, WIDE);
+    let bounds = room_for_frames(&arrangement);
+    let mut occupied = place_frame(
+        Opening::of(scene).moment(),
+        &content.looks,
+        &arrangement,
+        bounds,
+    )
+    .occupied;
+    assert!(list_faults(&occupied).is_empty());
+
+    let token = Item {
+        kind: Kind::Shape,
+        text: "token".into(),
+        ..occupied.items[0].clone()
+    };
+    occupied.items.push(token);
+    assert_eq!(
+        list_faults(&occupied),
+        ["the shape “token” covers “Client”"]
+    );
 }
 
 #[test]

@@ -1,6 +1,7 @@
 //! Tests what pictures show, and where.
 
 pub mod callouts;
+mod cards;
 pub mod colours;
 pub mod diagram_bars;
 pub mod diagram_chart;

@@ -69,8 +69,9 @@ function makeOptions({ parts }, answers, overlay) {
         const row = button.getBoundingClientRect().width <= 1 &&
           rowsOf(actor).find((it) => it.getBoundingClientRect().width);
         const shape = find(".badge .shape", actor) ?? actor;
-        // It is at the end that is far from the shape, where no messages arrive.
-        sign.dataset.side = row ? (middleOf(row) < middleOf(shape) - 2 ? "left" : "right") : "";
+        // It is on the outside, where no messages arrive.
+        const isLeft = row && row.getBoundingClientRect().right < middleOf(find("main > .stage"));
+        sign.dataset.side = row ? (isLeft ? "left" : "right") : "";
         return row || shape;
       });
     }

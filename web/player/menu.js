@@ -33,13 +33,19 @@ export function offer(scene, run, element, name, items, choose, carries = []) {
   /** @type {(title: string, kind: "menu" | "pick", all: Item[]) => HTMLDialogElement} */
   const open = (title, kind, all) => {
     closed = goOn;
-    const buttons = all.map(({ words, what, among }) => {
+    const buttons = all.flatMap(({ words, what, among, group }, nth) => {
       const button = make("button", { "data-do": "close" }, words);
       button.onclick = () => {
         closed = () => among && pick(words, among);
         if (what) choose(...what);
       };
-      return button;
+      if (!group) return button;
+      // Many choices stand side by side, under the name of their action.
+      button.className = "choice";
+      const parts = words.slice(group.length).split(/([^ ,][^,]*,?)/);
+      const unbroken = parts.map((part) => (part.trim() ? make("span", {}, part) : part));
+      button.replaceChildren(make("span", { class: "unseen" }, group), ...unbroken);
+      return group === all[nth - 1]?.group ? button : [make("h3", {}, group), button];
     });
 
     const dialog = panel(title, ...buttons);
@@ -72,9 +78,10 @@ export function offer(scene, run, element, name, items, choose, carries = []) {
     const each = carries.flatMap(([name, value]) => [make("dt", {}, name), make("dd", {}, value)]);
     menu.querySelector("h2")?.after(make("dl", {}, ...each));
   }
-  // Without room below, it would cover what has been clicked.
+  // Below the actor, a long menu would cover it or its neighbours.
   const { right } = (element.querySelector(".shape") ?? element).getBoundingClientRect();
-  const start = bottom + menu.offsetHeight > innerHeight ? right + GAP : left;
+  const isLong = bottom + menu.offsetHeight > innerHeight || items.some(({ group }) => group);
+  const start = isLong ? right + GAP : left;
   menu.style.left = `${Math.max(0, Math.min(start, innerWidth - menu.offsetWidth))}px`;
   menu.style.top = `${Math.min(bottom, innerHeight - menu.offsetHeight)}px`;
 }

@@ -204,6 +204,7 @@
  * @property {string} words
  * @property {[what: Act, ...more: number[]]} [what] the click that it stands for, without the
  *   numbers of the actor or the message
+ * @property {string} [group] the start of its words, if many items share that
  * @property {Item[]} [among] if the reader has to click another actor first: one item for each
  *
  * @typedef {Act | "deliver" | "handle"} What a kind of event

@@ -17,6 +17,10 @@ export function preparePaper() {
     // The slide above this page prints itself.
     if (isStaying()) return;
     paper.replaceChildren(kept.content.cloneNode(true));
+    // Each reference comes after its original, whose own references are thus already resolved.
+    for (const reference of paper.querySelectorAll(".stage use")) {
+      reference.replaceWith(find(`${reference.getAttribute("href")}`, paper).cloneNode(true));
+    }
     document.body.append(paper);
     document.body.classList.add("printing");
   });

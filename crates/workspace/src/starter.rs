@@ -260,7 +260,9 @@ impl Lesson {
             .find(|scene| scene.parsed.name == name)?;
 
         let files = merge_with_built_in_templates(&inputs.templates, &mut Diagnostics::new());
-        let mut sheets = vec!["stage", "history", "values", "shapes", "emphasis", "tokens"];
+        let mut sheets = vec![
+            "stage", "history", "values", "shapes", "emphasis", "tokens", "cards",
+        ];
         sheets.extend(styles::diagram_styles([scene]));
         let theme = templates::theme_file_path(&settings.theme);
         let style = Styles::new(&files, &theme).concat_with_common(&sheets);

@@ -261,7 +261,7 @@ pub async fn words_of_an_animation_are_edited_in_place(browser: &mut Browser) {
     editor.click_on_slide(".roles .client").await;
     editor.wait_for_focus("dialog input").await;
     editor.type_text("buyer\n").await;
-    editor.wait_for_slide_text(".roles", "buyer").await;
+    editor.wait_for_slide_text(".roles", "Buyer").await;
     assert_saved(editor, &watched, "deck.toml", "name = \"buyer\"").await;
 
     // The slide has shortcuts for readers: the overview, the talk, the next slide.

@@ -67,7 +67,7 @@ const EXPLORED: LayoutRequirements = LayoutRequirements {
 };
 /// In a low window, ten columns of values would be illegible, so the roles are in narrow bands.
 const CROWDED: LayoutRequirements = LayoutRequirements {
-    min_fill: [EXPLORED.min_fill[0], (0.28, 0.2)],
+    min_fill: [(0.45, 0.4), (0.28, 0.2)],
     ..EXPLORED
 };
 const EMBEDDED: LayoutRequirements = LayoutRequirements {

@@ -203,10 +203,21 @@ fn build_screens_deck(text_size: &str) -> PathBuf {
     )
 }
 
-/// The problems of the open page. On a phone that is held sideways, eleven actors leave a little
-/// less than 12 pixels for letters.
-async fn find_layout_problems(browser: &Browser, is_sideways_phone: bool) -> Vec<String> {
-    let min_font_px = if is_sideways_phone { 10.75 } else { 11.95 };
+/// Returns the smallest letters that a slide may have. The cards of eleven actors leave less than
+/// 12 pixels on a phone that is held sideways, or is narrower than their layout.
+fn min_font_px(slide: usize, width: u32, height: u32) -> f64 {
+    const ELEVEN_ACTORS: usize = 2;
+    if slide == ELEVEN_ACTORS && width < 390 {
+        9.75
+    } else if width > height && height < 400 {
+        10.75
+    } else {
+        11.95
+    }
+}
+
+/// The problems of the open page.
+async fn find_layout_problems(browser: &Browser, min_font_px: f64) -> Vec<String> {
     let requirements = json!({ "fills": {}, "scrolls": "y", "letters": min_font_px });
     let mut problems = Vec::new();
     for script in [
@@ -247,7 +258,7 @@ pub async fn sentence_and_picture_are_visible_in_every_window(browser: &mut Brow
                     let at =
                         format!("slide {nth} at {width}×{height}, text {text_size}, beat {beat}");
                     let faults =
-                        find_layout_problems(browser, *width > *height && *height < 400).await;
+                        find_layout_problems(browser, min_font_px(nth, *width, *height)).await;
                     found.extend(faults.into_iter().map(|fault| format!("{at}: {fault}")));
                 }
             }

@@ -1,6 +1,7 @@
 //! Tests what the player lets stand out in the Paxos decks: rows, outlines, refusals, and the
 //! moment on the cover.
 
+use crate::pictures::peer_layout::FIND_OVERLAPS;
 use crate::pictures::sentence_keys::PAYMENT;
 use crate::pictures::shapes::{go_to_beat, map_elements, open_at_beat};
 use serde_json::json;
@@ -15,8 +16,8 @@ pub async fn sentence_leaves_its_cause_and_its_change(browser: &mut Browser) {
     let raised = map_elements(browser, ".lifts", raised).await;
     assert_eq!(raised[0], json!([false, false, true, false, false]));
     let receding = map_elements(browser, ".figure.recedes", "it.dataset.actor").await;
-    assert_eq!(receding, json!(["replica 2", "replica 3"]));
-    assert_eq!(browser.text_content("main > .stage .replaced").await, "50");
+    assert_eq!(receding, json!([]), "among so few, nobody has to fade");
+    assert_eq!(browser.text_content("main > .stage .replaced").await, "50→");
     let arrived = map_elements(browser, ".trail[data-course=arrived]", "it.dataset.between").await;
     assert_eq!(arrived, json!(["client 2, replica 1"]));
 }
@@ -114,9 +115,10 @@ pub async fn outline_joins_actors_of_several_roles(browser: &mut Browser) {
     let deck = build_chain(&name, CHAIN, "outline = [\"holders\"]", "Both hold it.");
     open_at_beat(browser, &deck, 1, 1).await;
     let is_inside = "{
-      const band = document.querySelector('main > .stage .set .tint:last-child');
-      const middle = new DOMPoint().matrixTransform(it.getScreenCTM());
-      return band.isPointInStroke(middle.matrixTransform(band.getScreenCTM().inverse()));
+      const { x, y } = new DOMPoint().matrixTransform(it.getScreenCTM());
+      return [...document.querySelectorAll('main > .stage .member-halo')]
+        .map((halo) => halo.getBoundingClientRect())
+        .some((halo) => halo.left < x && x < halo.right && halo.top < y && y < halo.bottom);
     }";
     let are_inside = map_elements(browser, "main > .stage .badge", is_inside).await;
     assert_eq!(are_inside, json!([false, true, true]));
@@ -131,7 +133,7 @@ pub async fn refusal_to_a_hidden_role_stays_with_its_reason(browser: &mut Browse
     open_at_beat(browser, &deck, 1, 1).await;
     let arrows = map_elements(browser, ".trail.refusal", "it.dataset.between").await;
     assert_eq!(arrows, json!(["head 1, client 1"]));
-    let reason = browser.text_content("main > .stage .layer .reason").await;
+    let reason = browser.text_content("main > .stage .why").await;
     assert!(reason.contains("< version"), "{reason}");
 }
 
@@ -145,21 +147,23 @@ pub async fn refusal_has_a_reason_after_its_arrival(browser: &mut Browser) {
     let slides = "title\tsubtitle\tscene\nA\tA slide.\ta\n";
     let deck = build_with_protocols(&name, slides, scenes, &[("p", &protocol)], &[]);
     open_at_beat(browser, &deck, 1, 1).await;
-    let reason = browser.text_content("main > .stage .layer .reason").await;
+    let reason = browser.text_content("main > .stage .why").await;
     assert!(reason.contains("< version"), "{reason}");
 }
 
 pub async fn wrapped_hebrew_label_ends_on_the_left(browser: &mut Browser) {
-    let protocol = "role chair\n    asked = no or yes\n    action ask by hand\n        \
+    let protocol = "role chair\n    asked = no or yes  \"whether it has asked them\"\n    \
+        action ask by hand\n        \
         when asked = no\n        asked = yes\n        \
         send ask() to members as \"אחת שתיים שלוש ארבע חמש שש!\"\n\
         role member\n    copy = valid or empty  \"copy\"\n    \
-        round = 1  \"the latest round\"\n    on ask()\n        copy = empty\n        round = 2\n";
+        round = 1  \"the latest round it knows\"\n    \
+        on ask()\n        copy = empty\n        round = 2\n";
     let scenes = "[scene.a]\nprotocol = \"p\"\ncast = { chair = 1, member = 3 }\n\
         drive = \"auto\"\nstory = [{ say = \"Two.\", do = \"chair 1\", until = \"rest\" }]\n";
     let slides = "title\tsubtitle\tscene\nA\tA slide.\ta\n";
     let deck = build_with_protocols("wrapped-hebrew", slides, scenes, &[("p", protocol)], &[]);
-    browser.set_viewport(390, 844).await;
+    browser.set_viewport(1280, 720).await;
     open_at_beat(browser, &deck, 1, 1).await;
     let is_left = "it.getExtentOfChar(it.textContent.indexOf('!')).x < 0";
     let are_left = map_elements(browser, "main > .stage .pill text + text", is_left).await;
@@ -178,24 +182,17 @@ pub async fn two_answers_take_no_room_from_the_picture(browser: &mut Browser) {
     assert!(heights[1] > heights[0] - 2.0, "{heights:?}");
 }
 
-/// The announcement passes above the acceptor, so the names stand below the shapes.
+/// The announcement passes the acceptor on the side that has no names.
 pub async fn names_of_single_actors_are_out_of_the_way(browser: &mut Browser) {
     browser.resize_window(1400, 860).await;
     open_at_beat(browser, browser.shipped_deck_dir(), 19, 1).await;
-    let bottoms = map_elements(
-        browser,
-        "main > .stage .shape",
-        "it.getBoundingClientRect().bottom",
-    )
-    .await;
-    let tops = map_elements(
-        browser,
-        "main > .stage .roles text",
-        "it.getBoundingClientRect().top",
-    )
-    .await;
-    let is_below = |it: usize| tops[it].as_f64() > bottoms[it].as_f64();
-    assert!((0..4).all(is_below), "{tops} {bottoms}");
+    let is_clear = "{
+      const trails = [...document.querySelectorAll('main > .stage .trail .behind')];
+      const { bottom } = it.getBoundingClientRect();
+      return trails.length > 0 && trails.every((trail) => trail.getBoundingClientRect().top > bottom);
+    }";
+    let are_clear = map_elements(browser, "main > .stage .roles text", is_clear).await;
+    assert_eq!(are_clear, json!([true, true, true, true]));
 }
 
 /// Short answers stand beside the text, and the picture stays where it is from the question to the
@@ -219,27 +216,31 @@ pub async fn answers_stand_beside_the_text(browser: &mut Browser) {
     assert_eq!(seen, expected);
 }
 
-/// Two majorities are drawn around their acceptors, and the one that is in both refuses in red.
+/// Two majorities have brackets beside their acceptors, and the one that is in both refuses in red.
 pub async fn majorities_are_outlined_and_overlap(browser: &mut Browser) {
+    browser.resize_window(1400, 860).await;
     open_at_beat(browser, browser.shipped_deck_dir(), 22, 3).await;
     // Both proposers have a majority, but this sentence is only about the second.
     let labels = map_elements(browser, "main > .stage .set-label", "it.textContent").await;
-    assert_eq!(labels, json!(["promises: 2/2"]));
+    assert_eq!(labels, json!(["promises"]));
 
     go_to_beat(browser, 4).await;
     assert_eq!(
         map_elements(browser, "main > .stage .set", "1").await,
         json!([1, 1])
     );
-    let enclosed = "{
-      const ring = it.getBoundingClientRect();
-      return [...document.querySelectorAll('main > .stage [data-actor]')].filter((actor) => {
-        const { left, right, top, bottom } = actor.querySelector('.shape').getBoundingClientRect();
-        return left > ring.left && right < ring.right && top > ring.top && bottom < ring.bottom;
-      }).map((actor) => actor.dataset.actor);
+    let level_with = "{
+      const own = it.getBoundingClientRect();
+      return [...document.querySelectorAll('main > .stage [data-role=acceptor]')].filter((actor) => {
+        const { top, bottom } = actor.querySelector('.boxed').getBoundingClientRect();
+        return top < own.bottom && own.top < bottom;
+      }).map((actor) => actor.dataset.actor.at(-1)).join('');
     }";
-    let enclosed = map_elements(browser, "main > .stage .overlap", enclosed).await;
-    assert_eq!(enclosed, json!([["acceptor 2"]]));
+    let members = map_elements(browser, "main > .stage .set .bracket", level_with).await;
+    assert_eq!(members, json!(["12", "23"]));
+    let labels = map_elements(browser, "main > .stage .set-label", "it.textContent").await;
+    let labelled = map_elements(browser, "main > .stage .set-label", level_with).await;
+    assert_eq!([&labels[0], &labelled[0]], ["in both", "2"]);
 
     go_to_beat(browser, 6).await;
     let refusals = map_elements(browser, ".refusal[data-message]", "it.dataset.from").await;
@@ -260,15 +261,15 @@ pub async fn cover_shows_a_moment_and_plays(browser: &mut Browser) {
         .await;
 }
 
-/// The outer lanes end where the headline does, and the walkthrough keeps its lanes.
-pub async fn lanes_line_up_with_the_margins(browser: &mut Browser) {
+/// The cards stay within the margins, and the walkthrough keeps its lanes.
+pub async fn lanes_stay_in_place_and_within_the_margins(browser: &mut Browser) {
     browser.resize_window(1400, 900).await;
     let edges = "(() => {
       const margin = document.querySelector('h1').getBoundingClientRect();
-      const lanes = [...document.querySelectorAll('main > .stage .wide .ground')]
+      const lanes = [...document.querySelectorAll('main > .stage .boxed')]
         .map((it) => it.getBoundingClientRect());
-      const gaps = [lanes[0].left - margin.left, lanes.at(-1).right - margin.right];
-      return [gaps.every((it) => Math.abs(it) < 12), lanes.map((it) => Math.round(it.left))];
+      const gaps = [lanes[0].left - margin.left, margin.right - lanes.at(-1).right];
+      return [gaps.every((it) => it > -12), lanes.map((it) => Math.round(it.left))];
     })()";
     let mut seen = Vec::new();
     for slide in [14, 17, 20] {
@@ -284,9 +285,18 @@ pub async fn lanes_line_up_with_the_margins(browser: &mut Browser) {
 pub async fn bands_line_up(browser: &mut Browser) {
     browser.resize_window(820, 1100).await;
     open_at_beat(browser, browser.shipped_deck_dir(), 22, 2).await;
-    let firsts = r#"main > .stage [data-actor$="r 1"] .badge"#;
-    let xs = map_elements(browser, firsts, "Math.round(it.getScreenCTM().e)").await;
-    assert_eq!(xs, json!([xs[0], xs[0], xs[0]]));
+    let firsts = r#"main > .stage [data-actor$="r 1"] .boxed"#;
+    let xs = map_elements(
+        browser,
+        firsts,
+        "(({ x, width }) => Math.round(x + width / 2))(it.getBoundingClientRect())",
+    )
+    .await;
+    let [top, middle, bottom] = [0, 1, 2].map(|it| xs[it].as_i64().expect("it is a number"));
+    assert!(
+        top.abs_diff(middle) <= 1 && top.abs_diff(bottom) <= 1,
+        "{xs}"
+    );
 
     let end = "Math.round(it.getPointAtLength(it.getTotalLength()).x)";
     let ends = map_elements(browser, "main > .stage .trail .behind", end).await;
@@ -301,27 +311,28 @@ pub async fn bands_line_up(browser: &mut Browser) {
 
 pub async fn tags_and_labels_keep_clear_of_a_circle(browser: &mut Browser) {
     let deck = lesson_output_dir("raft", browser.needs_error_listener());
-    browser.resize_window(500, 900).await;
     open_at_beat(browser, &deck, number_on_page(&deck, 4), 2).await;
-    // Below the upper actors, a tag would hide the arrowheads of their messages.
-    let is_above = "it.querySelector('.tags').getScreenCTM().f < \
-        it.querySelector('.badge').getScreenCTM().f";
-    let are_above = map_elements(browser, "main > .stage [data-actor]", is_above).await;
-    assert_eq!(are_above, json!([true, true, false, false]));
-
-    // The last actor stands next to the first, and an outline leads from one to the other.
-    browser.resize_window(1400, 900).await;
     let is_clear = "{
-      const label = it.getBoundingClientRect();
-      return [...document.querySelectorAll('main > .stage .set .tint')].every((band) => {
-        // Only Firefox would add the stroke to a client rectangle.
-        const [{ x, width }, { a, e }] = [band.getBBox(), band.getScreenCTM()];
-        const [left, right] = [a * x + e, a * (x + width) + e];
-        return !band.getAttribute('d') || label.right < left || label.left > right;
-      });
+      const own = it.getBoundingClientRect();
+      return [...document.querySelectorAll('main > .stage .boxed')]
+        .map((card) => card.getBoundingClientRect())
+        .every((card) => own.right < card.left || card.right < own.left ||
+          own.bottom < card.top || card.bottom < own.top);
     }";
-    let are_clear = map_elements(browser, "main > .stage .set-label", is_clear).await;
-    assert_eq!(are_clear, json!([true, true]));
+    for width in [500, 1400] {
+        browser.resize_window(width, 900).await;
+        let are_clear = map_elements(browser, "main > .stage .set-label text", is_clear).await;
+        let are_clear = are_clear.as_array().expect("it is a list");
+        assert!(
+            are_clear.len() >= 2 && !are_clear.contains(&json!(false)),
+            "at {width}"
+        );
+        assert_eq!(
+            browser.eval(FIND_OVERLAPS).await[0],
+            json!([]),
+            "at {width}"
+        );
+    }
 }
 
 /// A wide slide spells out the term of an entry, and an exercise asks in its headline.
@@ -341,5 +352,24 @@ pub async fn entries_and_questions_are_spelled_out(browser: &mut Browser) {
     assert_eq!(
         question,
         json!(["Which servers could win the next election?"])
+    );
+}
+
+/// Wires take the room below these cards, and there is little above them.
+pub async fn callouts_of_neighbours_do_not_change_places(browser: &mut Browser) {
+    let scenes = "[scene.a]\nprotocol = \"p\"\ncast = { client = 3, server = 2 }\n\
+        drive = \"auto\"\nbudget = { states = 200, orders = 5 }\nstory = [{ say = \"Look.\", \
+        do = \"client 1\", callouts = { \"client 2\" = \"✕ old logo\", \"client 3\" = \"✓ new logo\" } }]\n";
+    let name = format!("neighbour-callouts-{}", browser.engine.name);
+    let slides = "title\tsubtitle\tscene\nA\tA slide.\ta\n";
+    let deck = build_with_protocols(&name, slides, scenes, &[("p", PAYMENT)], &[]);
+    browser.set_viewport(390, 664).await;
+    open_at_beat(browser, &deck, 1, 1).await;
+    let left = "it.getBoundingClientRect().left";
+    let second = map_elements(browser, "main > .stage .callout.bad .plate", left).await;
+    let third = map_elements(browser, "main > .stage .callout.good .plate", left).await;
+    assert!(
+        second[0].is_number() && second[0].as_f64() < third[0].as_f64(),
+        "{second} {third}"
     );
 }

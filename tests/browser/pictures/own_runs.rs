@@ -1,4 +1,4 @@
-//! Tests the pictures of the reader's own runs: tokens, tallies and queues.
+//! Tests the pictures of the reader's own runs: tokens, counts and queues.
 
 use crate::pictures::peer_layout::FIND_OVERLAPS;
 use crate::pictures::shapes::{map_elements, open_at_beat};
@@ -8,11 +8,12 @@ use support::browser::decks::{lesson_output_dir, number_on_page};
 use support::browser::engine::Browser;
 
 /// In the finale of Paxos, few tokens have labels, and pointing at another one names it.
-pub async fn busy_run_has_tokens_a_key_and_tallies(browser: &mut Browser) {
+pub async fn busy_run_has_few_labels_and_counts_on_the_cards(browser: &mut Browser) {
     browser.set_viewport(1280, 720).await;
     open_at_beat(browser, browser.shipped_deck_dir(), 23, 0).await;
-    let panels = async || map_elements(browser, ".wide .ground", "it.outerHTML").await;
-    let before = panels().await;
+    let cards = async || map_elements(browser, "main > .stage .boxed", "it.outerHTML").await;
+    let before = cards().await;
+    assert_eq!(before.as_array().map(Vec::len), Some(11));
     browser.click("[data-actor='client 2'] .initial").await;
     browser.click("[data-actor='client 1'] .initial").await;
     let is_busy = "document.querySelectorAll('.token[data-message=prepare]').length > 5 && \
@@ -27,26 +28,22 @@ pub async fn busy_run_has_tokens_a_key_and_tallies(browser: &mut Browser) {
       return /^prepare \\d$/.test(token.querySelector('.pill').textContent);
     })()";
     assert_eq!(browser.eval(named).await, true);
-    let kinds = map_elements(browser, ".keyed .kind.now", "it.dataset.kind").await;
-    assert!(kinds.to_string().contains("prepare"), "{kinds}");
 
     browser.click("[data-do=play]").await;
-    let tally = "!!document.querySelector('.tally[aria-label=\"promises 1/2\"] .filled')";
-    browser.play_until(tally).await;
-    assert_eq!(panels().await, before);
+    let has_one = "[...document.querySelectorAll('main > .stage [data-role=proposer] .value')]\
+        .some((value) => value.textContent.includes('1/2'))";
+    browser.play_until(has_one).await;
+    assert_eq!(cards().await, before);
 }
 
 /// Other acceptors refuse while the sentence about the first one is still shown.
-pub async fn reason_stands_at_the_actor_of_the_sentence(browser: &mut Browser) {
+pub async fn reason_is_on_the_refusal_of_the_sentence(browser: &mut Browser) {
     browser.set_viewport(1280, 720).await;
     open_at_beat(browser, browser.shipped_deck_dir(), 23, 0).await;
     let is_at_its_actor = "(() => {
       const said = document.querySelector('[role=status]').textContent.match(/Acceptor (.) refuses/);
-      const reason = document.querySelector('.stage .reason text')?.getBoundingClientRect();
-      if (!said || !reason) return null;
-      const actor = document.querySelector(`[data-actor='acceptor ${said[1]}'] .shape`);
-      const { top, bottom } = actor.getBoundingClientRect();
-      return reason.top < bottom && top < reason.bottom;
+      const message = document.querySelector('main > .stage .why')?.closest('[data-from]');
+      return said && message && message.dataset.from === `acceptor ${said[1]}`;
     })()";
     let mut found = Vec::new();
     for time in (1500..6000).step_by(250) {
@@ -121,7 +118,7 @@ pub async fn token_is_easy_to_hit(browser: &mut Browser) {
       const target = document.elementFromPoint(clientX, clientY);
       const press = (name) => target.dispatchEvent(
         new PointerEvent(name, { bubbles: true, clientX, clientY, detail: 1 }));
-      return !target.closest('[data-message], [data-actor]') &&
+      return !target.closest('.body, .pill, .else, [data-actor]') &&
         press('pointerdown') && press('click');
     })(document.querySelector('.token[data-click=menu] .body'))";
     browser.wait_for(click_beside).await;
@@ -174,4 +171,17 @@ pub async fn game_on_a_phone_has_no_surprises(browser: &mut Browser) {
     let is_won = "document.querySelector('.dare.done') && document.querySelector('.queued')";
     browser.wait_for(&format!("!!({is_won})")).await;
     assert_eq!(browser.eval(counts).await, 0);
+}
+
+/// The shapes are as small as the buttons of their menus.
+pub async fn middle_of_a_small_actor_is_its_own(browser: &mut Browser) {
+    let deck = lesson_output_dir("raft", browser.needs_error_listener());
+    browser.set_viewport(390, 664).await;
+    open_at_beat(browser, &deck, number_on_page(&deck, 14), 0).await;
+    let is_hit = "{
+      const { x, y, width, height } = it.querySelector('.initial').getBoundingClientRect();
+      return it.contains(document.elementFromPoint(x + width / 2, y + height / 2));
+    }";
+    let are_hit = map_elements(browser, "main > .stage [data-actor]", is_hit).await;
+    assert_eq!(are_hit, json!([true, true, true, true, true]));
 }

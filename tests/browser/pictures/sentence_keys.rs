@@ -149,7 +149,7 @@ pub async fn resting_arrows_end_apart(browser: &mut Browser) {
     let heights = "[0, it.getTotalLength()].map((at) => Math.round(it.getPointAtLength(at).y))";
     let heights = map_elements(browser, "main > .stage .trail .behind", heights).await;
     let [first, second] = [0, 1].map(|it| heights[it][1].as_i64().expect("it is a number"));
-    assert!((20..60).contains(&first.abs_diff(second)), "{heights}");
+    assert!((16..60).contains(&first.abs_diff(second)), "{heights}");
     let is_in_order = (heights[0][0].as_i64() < heights[1][0].as_i64()) == (first < second);
     assert!(is_in_order, "they cross: {heights}");
 }

@@ -119,14 +119,6 @@ pub async fn walkthrough_and_demos_wait_for_clicks(browser: &mut Browser) {
             colours_of_learners(browser).await,
             vec!["yellow"; n_actors].join(" ")
         );
-        // With several proposers, a tally has the current count.
-        if n_actors > 1 {
-            let label = browser
-                .eval("document.querySelector('.tally[display=inline]').ariaLabel")
-                .await;
-            assert_eq!(label, format!("votes {majority}/{majority}"));
-            continue;
-        }
         for count in ["promises", "votes"] {
             assert_eq!(
                 values(browser, count)
@@ -235,7 +227,7 @@ pub async fn long_caption_neither_covers_nor_moves_the_picture(browser: &mut Bro
 pub async fn label_of_an_overlap_is_never_above_a_neighbour(browser: &mut Browser) {
     let are_in_line = "[...document.querySelectorAll('.set-label')]
         .filter((it) => it.textContent === 'in both')
-        .map((it) => [it, document.querySelector('.overlap')].map((it) => it.getBoundingClientRect()))
+        .map((it) => [it, document.querySelector('main > .stage [data-actor=\"acceptor 2\"] .boxed')].map((it) => it.getBoundingClientRect()))
         .map(([a, b]) => (a.left < b.right && b.left < a.right) || (a.top < b.bottom && b.top < a.bottom))";
     for (width, height) in [(1280, 720), (820, 1180)] {
         browser.set_viewport(width, height).await;
@@ -243,7 +235,7 @@ pub async fn label_of_an_overlap_is_never_above_a_neighbour(browser: &mut Browse
         let slide = slide_url(browser.shipped_deck_dir(), 22);
         browser.open(&format!("{slide}#beat=4")).await;
         browser
-            .wait_for("!!document.querySelector('.overlap')")
+            .wait_for("!!document.querySelector('.set-label')")
             .await;
         assert_eq!(browser.eval(are_in_line).await, json!([true]), "at {width}");
     }

@@ -62,7 +62,7 @@ pub async fn view_follows_the_story_as_on_paper(browser: &mut Browser) {
 
 pub async fn refusal_has_its_reason_in_the_picture(browser: &mut Browser) {
     let folder = build("rules-reason");
-    let reason = "[...document.querySelectorAll('.stage .reason text')]\
+    let reason = "[...document.querySelectorAll('.stage :is(.reason, .why) text')]\
         .map((it) => it.textContent).join(' ').replace(/\\s+/g, ' ')";
     for (beat, expected) in [(3, ""), (4, "version 1 < held 2")] {
         open_page(browser, &folder, &format!("story.html#beat={beat}")).await;
@@ -88,7 +88,7 @@ pub async fn message_that_restarts_a_timer_is_no_refusal(browser: &mut Browser) 
         let slides = "title\tsubtitle\tscene\nA\tA slide.\ta\n";
         let folder = build_with_protocols(&name, slides, scenes, &[("p", &protocol)], &[]);
         open_at_beat(browser, &folder, 1, 1).await;
-        let is_drawn = "!!document.querySelector('.stage .reason text')";
+        let is_drawn = "!!document.querySelector('.stage :is(.reason, .why) text')";
         assert_eq!(browser.eval(is_drawn).await, has_reason, "{protocol}");
     }
 }
@@ -156,7 +156,7 @@ pub async fn lanes_beside_the_rule_are_whole(browser: &mut Browser) {
     let are_in_view = "(() => {
         const { left, width } = document.querySelector('svg.stage').getBoundingClientRect();
         const part = document.querySelector('main').style.getPropertyValue('--crop-right');
-        return ['[data-actor=\"acceptor 2\"] .value', '.stage .reason text'].map((it) =>
+        return ['[data-actor=\"acceptor 2\"] .value', '.stage :is(.reason, .why) text'].map((it) =>
             document.querySelector(it).getBoundingClientRect().right < left + part * width);
     })()";
     assert_eq!(browser.eval(are_in_view).await, json!([true, true]));

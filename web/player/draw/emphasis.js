@@ -8,6 +8,8 @@ import { find, findAll } from "../../make.js";
 
 /** The most rows that are lifted although the sentence does not name them. */
 const CHANGED_ROWS_MAX = 3;
+/** With no more actors than this, nobody has to fade for the others to stand out. */
+const FEW_ACTORS = 5;
 
 /** @param {Figure} figure */
 const roleOf = ({ element }) => element.dataset.role;
@@ -20,16 +22,18 @@ const roleOf = ({ element }) => element.dataset.role;
  */
 export function emphasize(svg, figures, beat, ruled, others) {
   const ids = [...figures.keys()].filter((id) => !figures[id].element.matches(".offstage"));
-  const changed = beat ? ids.filter((id) => find(".fresh", figures[id].element)) : [];
+  // In the reader's own run, others change all the time, and would flicker.
+  const changed = beat?.[0] ? ids.filter((id) => find(".fresh", figures[id].element)) : [];
   const named = ids.filter((id) => beat?.[1].includes(id));
   const meant = named.length || changed.length > CHANGED_ROWS_MAX ? named : changed;
   const subjects = beat && ruled && ids.includes(ruled.id) ? [ruled.id] : meant;
   const involved = [...subjects, ...meant, ...changed, ...others];
 
+  const hasBystanders = subjects.length > 0 && ids.length > FEW_ACTORS;
   for (const id of ids) {
     const { classList } = figures[id].element;
     classList.toggle("look", named.includes(id));
-    classList.toggle("recedes", subjects.length > 0 && !involved.includes(id));
+    classList.toggle("recedes", hasBystanders && !involved.includes(id));
   }
   // The panels are in the order of the cast, which may differ from that of the protocol.
   const rows = findAll("[data-actor]:not(.offstage)", svg)

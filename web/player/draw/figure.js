@@ -27,6 +27,9 @@ import { SPLIT_OFF } from "../simulation/world.js";
 /** The text of an element, or an empty string if there is none. @param {Element | null} element */
 const plain = (element) => (element?.textContent || "").trim();
 
+/** How far from its middle the button of a figure can be tapped. */
+export const TOUCH_RADIUS = 22;
+
 /** The figure of an actor. */
 export class Figure {
   /** @type {SVGGraphicsElement} */
@@ -73,9 +76,13 @@ export class Figure {
     // A ring alone does not say that it is for clicking. A badge has the radius 30.
     const sign = shape("g", { class: "go", transform: "translate(24 23)" });
     sign.append(shape("circle", { r: 10.5 }), shape("path", { d: "M-3-5v10l8.5-5z" }));
-    find(".badge", this.element).append(sign);
+    // A power symbol marks those that a click only crashes or restarts.
+    const power = shape("g", { class: "power", transform: "translate(25 22)" });
+    const symbol = "M0-5.5v5M-3.3-3.2a4.8 4.8 0 1 0 6.6 0";
+    power.append(shape("circle", { r: 9 }), shape("path", { d: symbol }));
+    find(".badge", this.element).append(power, sign);
 
-    const touch = shape("circle", { r: 22, class: "touch" });
+    const touch = shape("circle", { r: TOUCH_RADIUS, class: "touch" });
     const panel = shape("circle", { r: 13, class: "panel" });
     this.button.append(touch, panel, shape("text", { dy: ".35em" }, "⋯"));
 

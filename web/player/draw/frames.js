@@ -28,8 +28,6 @@ export const commonLayers = (before, after) =>
 export class Frames {
   /** The groups below the actors, and those above. */
   groups = LAYERS.map((names) => names.map(() => shape("g", { class: "layer" })));
-  /** The key that names the kinds of tokens. */
-  key = shape("g", {});
   #scene;
   #parts;
   /** @type {Frame} */
@@ -41,17 +39,12 @@ export class Frames {
     this.#parts = find("foreignObject > template", svg).content.firstElementChild.children;
   }
 
-  /** Puts a copy of a part into a group. @type {(group: Element, index?: number | null) => void} */
-  fill(group, index) {
-    group.replaceChildren(this.#parts[index ?? -1]?.cloneNode(true) ?? "");
-  }
-
   /** @type {(frame: Frame, moment: Moment) => void} */
   paint(frame, { flying }) {
     LAYERS.forEach((names, level) => names.forEach((name, nth) => {
       if (frame[name] === this.#painted[name]) return;
       const group = this.groups[level][nth];
-      this.fill(group, frame[name]);
+      group.replaceChildren(this.#parts[frame[name] ?? -1]?.cloneNode(true) ?? "");
       if (name === "messages") this.#offer(group, [...flying]);
       else if (name !== "callouts" && name !== "notes") group.setAttribute("aria-hidden", "true");
     }));

@@ -9,8 +9,8 @@
  */
 import { findAll } from "../../make.js";
 
-/** The number of straight pieces that stand for a wire. */
-const PIECES = 24;
+/** The length of the straight pieces that stand for a wire. */
+const PIECE_LENGTH = 10;
 
 /** @param {Element} element */
 const isDrawn = (element) => getComputedStyle(element).display !== "none";
@@ -95,8 +95,9 @@ export class Wires {
     if (index < 0) return this.#improvise(from, to);
 
     const path = this.#paths[index];
-    const step = path.getTotalLength() / PIECES;
-    const points = Array.from({ length: PIECES + 1 }, (_, it) => path.getPointAtLength(it * step));
+    const count = Math.ceil(path.getTotalLength() / PIECE_LENGTH) || 1;
+    const step = path.getTotalLength() / count;
+    const points = Array.from({ length: count + 1 }, (_, it) => path.getPointAtLength(it * step));
     const label = this.#layout.labels[index];
     const reversed = label && { ...label, start: 100 - label.end, end: 100 - label.start };
     return Object.assign(new Wire(there < 0 ? points.reverse() : points), {
@@ -110,11 +111,13 @@ export class Wires {
    * @type {(from: Actor, to: Actor) => Wire}
    */
   #improvise(from, to) {
-    const [start, end] = [from, to].map(({ id }) => this.#layout.actors[id].shape);
+    const [start, end] = [from, to].map(({ id }) => this.#layout.actors[id].area);
     const { x, y, width, height } = start;
     if (from === to) {
-      const corners = [[-0.2, -0.6], [-0.6, -0.9], [-0.9, -0.6], [-0.6, -0.2]];
-      return new Wire(corners.map(([dx, dy]) => ({ x: x + dx * width, y: y + dy * height })));
+      const { letter } = this.#layout;
+      const [left, top] = [x - width / 2, y - height / 2];
+      const corners = [[0.6, -0.3], [-0.3, -0.9], [-0.9, -0.3], [-0.3, 0.6]];
+      return new Wire(corners.map(([dx, dy]) => ({ x: left + dx * letter, y: top + dy * letter })));
     }
     const straight = new Wire([start, end]);
     const margin = Math.min(0.4, (0.6 * width) / straight.length);

@@ -1,33 +1,34 @@
 /**
  * Moves the messages of a moment along their wires, and decides which of them have labels.
  *
- * @import { PictureData, Point, Rect } from "../../api.js"
+ * @import { Point } from "../../api.js"
  * @import { Envelope, Scene } from "../types.js"
  * @import { Shown, Wire } from "./layout.js"
+ * @import { Reason } from "./reason.js"
  * @import { Seen } from "./visible_messages.js"
  *
  * @typedef {object} Context what else decides how messages are drawn
  * @property {Shown} layout
  * @property {boolean} moves whether the run goes on
  * @property {Envelope[]} meant those that the sentence is about
- * @property {Rect[]} taken what labels must not cover
+ * @property {Reason | undefined} reason why an actor has refused a message
  * @property {(envelope: Envelope, points: Point[]) => number} reachOf the part of its wire that a
  *   message can cover before a wall stops it
  */
 import { overlaps } from "./layout.js";
+import { reasonIn } from "./reason.js";
 import { shape } from "./shape.js";
 import { Token } from "./token.js";
 
 /** The most different messages that all get labels. The copies of a broadcast count as one. */
 const FEW = 3;
 /** The distance between tokens that wait on one wire, and to its end, in letters. */
-const [PITCH, END_GAP] = [1.3, 0.7];
+const [PITCH, END_GAP] = [0.9, 0.5];
 
 /** The messages in the picture. */
 export class Messages {
   group = shape("g", {});
   #scene;
-  #forms;
   #styleOf;
   /** @type {Map<Envelope, Token>} */
   #tokens = new Map();
@@ -38,12 +39,10 @@ export class Messages {
 
   /**
    * @param {Scene} scene
-   * @param {PictureData["tokens"]} forms
    * @param {(envelope: Envelope) => Record<string, string>} styleOf the attributes that colour one
    */
-  constructor(scene, forms, styleOf) {
+  constructor(scene, styleOf) {
     this.#scene = scene;
-    this.#forms = forms;
     this.#styleOf = styleOf;
   }
 
@@ -76,19 +75,29 @@ export class Messages {
         limits.set(wire, part);
       }
       const token = this.#tokenOf(envelope);
-      token.draw({ ...one, part }, wire, letter);
+      const leads = context.meant.includes(envelope) && state !== "lost" && reach === 1;
+      token.draw({ ...one, part }, wire, letter, leads || state === "arrived");
       return { envelope, token, wire, part };
     });
     this.#label(drawn, context);
     return drawn.map(({ wire }) => wire);
   }
 
+  /** Whether a label has the reason for a refusal. */
+  hasReason() {
+    return [...this.#tokens.values()].some((token) => token.labelArea && token.reason);
+  }
+
+  /** The areas of the labels. */
+  labelAreas() {
+    return [...this.#tokens.values()].flatMap((token) => token.labelArea ?? []);
+  }
+
   /** @param {Envelope} envelope */
   #tokenOf(envelope) {
     let token = this.#tokens.get(envelope);
     if (token) return token;
-    const form = this.#forms[this.#scene.program.messages[envelope.name]];
-    token = new Token(this.#scene, envelope, this.#styleOf(envelope), form);
+    token = new Token(this.#scene, envelope, this.#styleOf(envelope));
     this.#tokens.set(envelope, token);
     this.group.prepend(token.group);
     /** @param {Envelope} [pointed] */
@@ -107,10 +116,12 @@ export class Messages {
    * @type {(drawn: { envelope: Envelope, token: Token, wire: Wire, part: number }[],
    *   context: Context) => void}
    */
-  #label(drawn, { layout: { letter }, moves, meant, taken }) {
+  #label(drawn, { layout, moves, meant, reason }) {
     const [bySender, byReceiver] = /** @type {const} */ (["from", "to"]).map((end) =>
       new Set(drawn.map(({ envelope, token }) => `${envelope[end].id} ${token.says}`)).size);
-    const areFew = Math.min(bySender, byReceiver) <= FEW;
+    const leading = drawn.filter(({ envelope }) => meant.includes(envelope));
+    const areFew = Math.min(bySender, byReceiver) <= FEW &&
+      (!leading.length || drawn.length <= FEW);
     /** @param {typeof drawn[0]} one */
     const rank = ({ envelope, token }) => 4 * Number(envelope === this.#pointed) +
       2 * Number(meant.includes(envelope)) + Number(!!token.labelArea);
@@ -120,13 +131,16 @@ export class Messages {
     const labelled = [];
     for (const one of ranked) {
       const { envelope: { from, to }, token } = one;
-      token.hasYielded &&= moves && one.rank < 4;
+      token.hasYielded &&= moves && one.rank < 2;
       const isCopy = labelled.some((it) => it.token.says === token.says &&
         (it.envelope.from === from) !== (it.envelope.to === to));
-      const isWanted = (areFew || one.rank > 1) && !isCopy && !token.hasYielded;
-      const area = isWanted ? token.findLabel(one.part, one.wire, letter) : undefined;
-      const others = [...taken, ...labelled.flatMap((it) => it.token.labelArea ?? [])];
-      const gap = token.labelArea ? 1 : letter / 2;
+      // On the arrow of another message, it would seem to be the label of that.
+      const isOnArrow = leading.some(({ wire }) => wire.path === one.wire.path);
+      const isWanted = ((areFew && !isOnArrow) || one.rank > 1) && !isCopy && !token.hasYielded;
+      const why = reasonIn(reason, one.envelope, token.says);
+      const area = isWanted ? token.findLabel(one.part, one.wire, layout, why) : undefined;
+      const others = labelled.flatMap((it) => it.token.labelArea ?? []);
+      const gap = token.labelArea ? 1 : layout.letter / 2;
       const isCovered = !!area && others.some((it) => overlaps(it, area, gap));
       token.hasYielded ||= isCovered && !!token.labelArea;
       token.showLabel(isCovered ? undefined : area);

@@ -1,22 +1,23 @@
 /**
- * Draws sets of actors as outlines around their members, in the step that is about them. The frames
+ * Marks sets of actors with brackets or halos, in the step that is about them. The frames
  * of the story have their own, from crates/generator/src/draw/place/outline.rs.
  *
+ * @import { ActorSlots, Point, Rect } from "../../api.js"
  * @import { Actor, Happening, Moment, Scene, World } from "../types.js"
  * @import { Figure } from "./figure.js"
  * @import { Shown } from "./layout.js"
  *
- * @typedef {{ members: Actor[], fill: string | undefined }} Outline
+ * @typedef {{ members: Actor[], name: string, fill: string | undefined }} Outline
  */
+import { find } from "../../make.js";
 import { changedRegisters } from "../playback/milestones.js";
 import { membersOf } from "../simulation/knowledge.js";
+import { toCorner } from "./layout.js";
 import { setData } from "./palette.js";
 import { shape } from "./shape.js";
 
-/** The radius of an outline and the width of a neck, in radii of shapes. */
-const [RADIUS, NECK] = [1.34, 0.3];
-/** The width of the edge of an outline. */
-const EDGE = 3;
+/** The gap between a card and its tick, and the width of a halo. */
+const [TICK_GAP, HALO] = [5, 6];
 
 /**
  * The outlines in a world: the sets of actors that are up, unless they are empty. If a role has
@@ -30,72 +31,50 @@ function findOutlines(scene, world, owners, figures) {
   for (const me of owners.filter(({ id }) => world.actors[id].alive)) {
     const own = sets.filter(([role]) => role === me.role).map(([, register]) => {
       const all = membersOf(world.actors[me.id].registers[register]);
-      return { members: all.filter(({ role }) => roles.includes(role)) };
+      const { name, shown } = me.registers[register];
+      return { members: all.filter(({ role }) => roles.includes(role)), name: shown?.name || name };
     });
     const isAlone = scene.actors.filter(({ role }) => role === me.role).length === 1;
     const filled = own.filter(({ members }) => members.length);
 
-    for (const { members } of filled.slice(isAlone ? 0 : -1)) {
+    for (const { members, name } of filled.slice(isAlone ? 0 : -1)) {
       const fresh = members.find((one) => outlines.every((it) => !it.members.includes(one)));
       // Several sets of one owner cannot all have its colour.
       const sources = isAlone && own.length > 1 ? [fresh, me] : [me, isAlone && fresh];
       const [fill] = sources.flatMap((it) =>
         (it && figures[it.id].element.dataset.fill) || []);
-      outlines.push({ members, fill: outlines.some((it) => it.fill === fill) ? undefined : fill });
+      const isTaken = outlines.some((it) => it.fill === fill);
+      outlines.push({ members, name, fill: isTaken ? undefined : fill });
     }
   }
   return outlines;
 }
 
 /**
- * The path through neighbouring members, and that of the necks between the others.
- * @type {(scene: Scene, members: Actor[], layout: Shown) => string[]}
+ * The bracket beside some actors of a lane, as in crates/generator/src/draw/bracket.rs.
+ * @type {(cards: Rect[], side: Point, level: number, letter: number) => Element}
  */
-function traceMembers(scene, members, layout) {
-  const paths = ["", ""];
-  members.forEach(({ id, role }, nth) => {
-    const before = members[nth - 1];
-    if (before?.role === role) return;
-    const [body, necks] = tracePeers(scene, members.filter((it) => it.role === role), layout);
-    const ends = before ? [before.id, id].map((it) => layout.actors[it].shape) : [];
-    paths[0] += body;
-    paths[1] += necks + ends.map(({ x, y }, end) => `${"ML"[end]}${x} ${y}`).join("");
-  });
-  return paths;
+function drawBracket(cards, side, level, letter) {
+  /** Its tip and its corner. @type {(card: Rect, quarters: number) => string[]} */
+  const tick = ({ x, y, width, height }, quarters) => {
+    const offset = (quarters * (side.x ? height : width)) / 4 + (level - 1) * TICK_GAP * 1.5;
+    return [TICK_GAP, TICK_GAP + (level * letter) / 2].map((distance) => (side.x
+      ? `${x + side.x * (width / 2 + distance)} ${y + offset}`
+      : `${x + offset} ${y + side.y * (height / 2 + distance)}`));
+  };
+  const spine = [...tick(cards[0], -1), ...tick(cards[cards.length - 1], 1).reverse()];
+  const lines = [spine, ...cards.slice(1, -1).map((card) => tick(card, 0))];
+  return shape("path", { class: "bracket", d: lines.map((line) => `M${line.join(" ")}`).join("") });
 }
 
-/** Does the same for members that have one role. @type {typeof traceMembers} */
-function tracePeers(scene, members, { actors }) {
-  const badges = actors.map((it) => it.shape);
-  const { id, role } = members[0];
-  const all = scene.actors.filter((it) => it.role === role).map((it) => badges[it.id]);
-  const [side, radius] = [actors[id].area.x < badges[id].x - 2 ? 1 : -1, badges[id].width / 2];
-  /** @param {"x" | "y"} axis */
-  const areLevel = (axis) => all.every((it) => Math.abs(it[axis] - all[0][axis]) < 2);
-  const isLine = areLevel("x") || areLevel("y");
-  const places = members.map(({ number }) => number - 1);
-  const write = (/** @type {number} */ place) => `${all[place].x} ${all[place].y}`;
-
-  let body = places.map((it) => `M${write(it)}h.1`).join("");
-  let necks = "";
-  // In a circle, the last actor stands next to the first.
-  let maySkipNeck = !isLine && !places[0] && places.at(-1) === all.length - 1;
-  if (maySkipNeck) body += `M${write(all.length - 1)}L${write(0)}`;
-  // Around a whole circle, the middle is filled.
-  if (places.length === all.length) body += `M${places.map(write).join("L")}`;
-  places.slice(1).forEach((place, nth) => {
-    const [a, b] = [all[places[nth]], all[place]];
-    if (place === places[nth] + 1) body += `M${write(places[nth])}L${write(place)}`;
-    else if (maySkipNeck) maySkipNeck = false;
-    else {
-      // In a line, it swerves around the others, on the side that has no values.
-      const aside = Number(isLine) * radius * 4;
-      const [right, down] = areLevel("x") ? [side * aside, 0] : [0, -aside];
-      const bend = `${(a.x + b.x) / 2 + right} ${(a.y + b.y) / 2 + down}`;
-      necks += `M${write(places[nth])}Q${bend} ${write(place)}`;
-    }
-  });
-  return [body, necks];
+/** @type {(figure: Figure, slots: ActorSlots, reach: number) => Element} */
+function drawHalo(figure, slots, reach) {
+  const isCard = !!find(".boxed", figure.element);
+  const area = isCard ? slots.area : slots.shape;
+  const outset = 2 * reach + (isCard ? 0 : area.width / 6);
+  const halo = { ...area, width: area.width + outset, height: area.height + outset };
+  const rx = isCard ? 14 + reach : halo.width / 2;
+  return shape("rect", { class: "member-halo", ...toCorner(halo), rx });
 }
 
 /**
@@ -113,26 +92,40 @@ function chooseEvent(scene, past, told, hasEnded) {
   return (hasEnded && past.find(succeeds)) || (isAbout ? told : undefined);
 }
 
-/** @type {(scene: Scene, outlines: Outline[], figures: Figure[], layout: Shown) => Element[]} */
-function drawBands(scene, outlines, figures, layout) {
-  const bands = outlines.map(({ members, fill }) => {
-    const [{ id }, [body, necks]] = [members[0], traceMembers(scene, members, layout)];
-    const radius = layout.actors[id].shape.width / 2;
+/** @type {(outlines: Outline[], figures: Figure[], layout: Shown) => Element[]} */
+function drawSets(outlines, figures, { actors, letter, tagLetter }) {
+  return outlines.map(({ members, name, fill }, nth) => {
+    const [first] = members;
     // Without a colour of its own, it has that of its members' role.
-    const band = shape("g", { class: `${figures[id].element.classList[0]} set` });
-    for (const [name, edge] of Object.entries({ edge: 2 * EDGE, tint: 0 })) {
-      band.append(...[[necks, NECK], [body, 2 * RADIUS]].map(([d, width]) =>
-        shape("path", { class: name, d, "stroke-width": radius * Number(width) + edge })));
+    const group = shape("g", { class: `${figures[first.id].element.classList[0]} set` });
+    setData(group, "fill", fill);
+
+    const { side } = actors[first.id];
+    if (side && members.every(({ role }) => role === first.role)) {
+      const cards = members.map(({ id }) => actors[id].area);
+      // A bracket around an outsider would seem to include it.
+      const isAdjacent = members.every(({ id }, index) => id === first.id + index);
+      const runs = isAdjacent ? [cards] : cards.map((card) => [card]);
+      group.append(...runs.map((run) => drawBracket(run, side, nth + 1, letter)));
+      // Beside a lane, the layout has room for one name. It is never next to an outsider.
+      if (side.x && outlines.length === 1) {
+        const x = cards[0].x + side.x * (cards[0].width / 2 + letter);
+        const run = cards.filter((_, index) => members[index].id === first.id + index);
+        const y = (cards[0].y + run[run.length - 1].y) / 2;
+        const anchor = side.x < 0 ? "before" : "after";
+        group.appendChild(shape("g", { class: `set-label ${anchor}`, "font-size": tagLetter }))
+          .append(shape("text", { x, y, dy: ".35em" }, name));
+        setData(find(".set-label", group), "fill", fill);
+      }
+      return group;
     }
-    setData(band, "fill", fill);
-    return band;
+    for (const member of members) {
+      // A later halo lies on top, so it has to be smaller.
+      const sets = outlines.slice(nth).filter((outline) => outline.members.includes(member));
+      group.append(drawHalo(figures[member.id], actors[member.id], HALO * sets.length));
+    }
+    return group;
   });
-  // Equal sets have one outline, and so no overlap to point out.
-  const shared = scene.actors.filter((me) => new Set(outlines
-    .filter(({ members }) => members.includes(me))
-    .map(({ members }) => members.map(({ id }) => id).join())).size > 1);
-  return bands.concat(shared.map(({ id }) => layout.actors[id].shape).map(({ x, y, width }) =>
-    shape("circle", { class: "overlap", cx: x, cy: y, r: (width / 2) * RADIUS })));
 }
 
 /**
@@ -152,9 +145,9 @@ export function outlinesOf(layer, scene, figures) {
     if (!moment) return layer.replaceChildren();
     const event = own && chooseEvent(scene, moment.past, ...own);
     const owners = knower ? [knower] : own ? (event ? [event.me] : []) : scene.actors;
-    // A ring around one member says no more than the tally.
+    // A bracket at one member says no more than the tally.
     const outlines = findOutlines(scene, moment.world, owners, figures)
       .filter(({ members }) => !event || members.length > 1);
-    layer.replaceChildren(...drawBands(scene, outlines, figures, layout));
+    layer.replaceChildren(...drawSets(outlines, figures, layout));
   };
 }

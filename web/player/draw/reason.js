@@ -1,9 +1,8 @@
 /**
- * Marks the values for which an actor has refused a message, and writes the comparison into its
- * slot, or else below the picture. The frames of the story have their own.
+ * Shows why an actor has refused a message: it marks the values, and the comparison is the second
+ * line of a label, or else below the picture. The frames of the story have their own.
  *
- * @import { Rect } from "../../api.js"
- * @import { Happening } from "../types.js"
+ * @import { Envelope, Happening } from "../types.js"
  * @import { Figure } from "./figure.js"
  * @import { Shown } from "./layout.js"
  *
@@ -13,53 +12,42 @@
  * @property {string[]} parts the comparison in two halves: `serial 1` and `< promised 2`
  */
 import { findAll } from "../../make.js";
-import { toCorner } from "./layout.js";
-import { move, shape } from "./shape.js";
-
-/** The smallest size at which a comparison stays in the slot of its actor. */
-const SCALE_MIN = 0.8;
+import { shape } from "./shape.js";
 
 /**
- * Writes some lines into a slot, unless they would be smaller than `least`.
- * @type {(layer: Element, lines: string[], slot: Rect, letter: number, least: number) => boolean}
+ * The second line of a message's label, if a reason is about it. A value from the first line needs
+ * no name.
+ * @type {(reason: Reason | undefined, envelope: Envelope, label: string) => string}
  */
-function fillSlot(layer, lines, slot, letter, least) {
-  const group = layer.appendChild(shape("g", { "font-size": letter }));
-  const texts = lines.map((line, nth) =>
-    shape("text", { y: (nth - (lines.length - 1) / 2) * 1.15 * letter, dy: ".35em" }, line));
-  group.append(...texts);
-  const width = Math.max(...texts.map((it) => it.getBBox().width)) + 0.7 * letter;
-  const size = { x: 0, y: 0, width, height: (0.1 + 1.1 * lines.length) * letter };
-  const scale = Math.min(1, slot.width / width);
-  group.prepend(shape("rect", { class: "comparison", ...toCorner(size), rx: letter / 3 }));
-  move(group, slot.x, slot.y, scale);
-  if (scale < least) group.remove();
-  return scale >= least;
+export function reasonIn(reason, envelope, label) {
+  if (!reason || envelope !== (reason.event.sent[0] ?? reason.event.envelope)) return "";
+  const [left, right] = reason.parts;
+  const value = left.slice(left.lastIndexOf(" ") + 1);
+  return `${label.split(/[ :,]/).includes(value) ? value : left} ${right}`;
 }
 
 /**
- * Returns a function that draws a reason in `layer`, or empties it, and returns the slot it takes.
+ * Returns a function that draws a reason in `layer`, or empties it.
  * @type {(layer: Element, figures: Figure[])
- *   => (reason: Reason | undefined, layout: Shown) => Rect | undefined}
+ *   => (reason: Reason | undefined, layout: Shown, isInLabel: boolean) => void}
  */
 export function reasonOf(layer, figures) {
-  /** @type {{ reason?: Reason, layout?: Shown, slot?: Rect }} */
+  /** @type {{ reason?: Reason, layout?: Shown, isInLabel?: boolean }} */
   let drawn = {};
 
-  return (reason, layout) => {
-    if (drawn.reason === reason && drawn.layout === layout) return drawn.slot;
-    drawn = { reason, layout };
+  return (reason, layout, isInLabel) => {
+    if (drawn.reason === reason && drawn.layout === layout && drawn.isInLabel === isInLabel) return;
+    drawn = { reason, layout, isInLabel };
     layer.replaceChildren();
-    for (const it of findAll(".value.decisive")) it.classList.remove("decisive");
+    for (const value of findAll(".value.decisive")) value.classList.remove("decisive");
     const figure = reason && figures[reason.event.me.id];
-    if (!figure || figure.element.matches(".offstage")) return undefined;
-    for (const it of reason.registers) figure.labels.get(it)?.classList.add("decisive");
+    if (!figure || figure.element.matches(".offstage")) return;
+    for (const register of reason.registers) figure.labels.get(register)?.classList.add("decisive");
+    if (isInLabel) return;
 
-    const [{ event: { me }, parts }, { actors, note, smallLetter: letter }] = [reason, layout];
-    const own = actors[me.id].reason;
-    const lines = own && own.height > 2 * letter ? parts : [parts.join(" ")];
-    drawn.slot = own && fillSlot(layer, lines, own, letter, SCALE_MIN) ? own : note;
-    if (drawn.slot === note) fillSlot(layer, [`${me.short}: ${parts.join(" ")}`], note, letter, 0);
-    return drawn.slot;
+    const { x, y } = layout.note;
+    const words = `${reason.event.me.short}: ${reason.parts.join(" ")}`;
+    layer.setAttribute("font-size", `${layout.tagLetter}`);
+    layer.append(shape("text", { x, y, dy: ".35em" }, words));
   };
 }

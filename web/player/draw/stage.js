@@ -15,12 +15,13 @@
 import { find, findAll } from "../../make.js";
 import { findBlame, signsOf } from "./blame.js";
 import { emphasize } from "./emphasis.js";
-import { Figure, fit } from "./figure.js";
+import { Figure, fit, TOUCH_RADIUS } from "./figure.js";
 import { MISSING, same, show, text, valueOrMissing } from "../simulation/evaluate.js";
 import { Frames, commonLayers } from "./frames.js";
 import { seenBy } from "../simulation/knowledge.js";
 import { findLayout } from "./layout.js";
 import { Messages } from "./messages.js";
+import { oldValuesOf } from "./old_values.js";
 import { Palette } from "./palette.js";
 import { reasonOf } from "./reason.js";
 import { move, shape } from "./shape.js";
@@ -30,8 +31,6 @@ import { cutOffEndpoint } from "../simulation/world.js";
 
 /** How long after its last event a sentence gets its frame, in milliseconds of the run. */
 const CALM_MS = 250;
-/** With more messages on their way, one that has arrived is no longer shown. */
-const FEW = 3;
 /** How long a recent event stays highlighted, in milliseconds of the run. */
 const FRESH_MS = 700;
 
@@ -53,6 +52,7 @@ export class Stage {
    */
   offers = () => ({ acts: [] });
   #drawReason;
+  #drawOldValues;
   #scene;
   #svg;
   #figures;
@@ -102,7 +102,7 @@ export class Stage {
     this.#lines = findAll("[data-between]", svg);
 
     const styleOf = (/** @type {Envelope} */ it) => this.#styleOf(it);
-    this.#messages = new Messages(scene, data.tokens, styleOf);
+    this.#messages = new Messages(scene, styleOf);
     this.#frames = new Frames(scene, svg);
     if (parts.Queues && scene.drive === "network") this.#queues = new parts.Queues(scene, styleOf);
     const lines = findAll(".history", svg);
@@ -116,20 +116,21 @@ export class Stage {
     find(".roles", svg).before(this.#messages.group);
     const [world, [below, above]] = [find(".world", svg), this.#frames.groups];
     if (find(".shapes", svg) && !lines.length) {
-      const [outlines, wall, blame, reason] = ["sets", "wall", "blame", "reason"]
+      const [outlines, wall, blame, reason, old] = ["sets", "wall", "blame", "reason", "old"]
         .map((name) => shape("g", { class: name, "aria-hidden": "true" }));
       const tallies = shape("g", {});
       this.#messages.group.before(outlines, wall);
-      world.append(tallies, blame, reason);
+      world.append(tallies, blame, reason, old);
       this.#drawOutlines = parts.outlinesOf?.(outlines, scene, this.#figures);
       this.#drawWall = parts.wallOf?.(wall, scene.actors);
       this.#drawTallies = parts.talliesOf?.(tallies, scene, this.#figures, data.tallies);
       this.#drawSigns = signsOf(blame, this.#figures);
       this.#drawReason = reasonOf(reason, this.#figures);
+      this.#drawOldValues = oldValuesOf(old, scene, this.#figures);
     }
     for (const opening of findAll(".opening", svg)) opening.remove();
     this.#messages.group.before(...below);
-    world.append(this.#frames.key, ...above, this.#queues?.group ?? "");
+    world.append(...above, this.#queues?.group ?? "");
     const { startDiagram } = /** @type {{ startDiagram?: StartDiagram }} */ (globalThis);
     const tools = { valueOrMissing, show, text, same, MISSING, palette };
     if (scene.diagram) this.#drawDiagram = startDiagram?.(scene, tools);
@@ -206,7 +207,7 @@ export class Stage {
 
     fit(isNew ? this.#figures.flatMap(({ labels }) => [...labels.values()]) : written ?? []);
     if (written?.length) this.#drawWhole?.();
-    this.#drawTimers?.(run, moment, now, knower);
+    this.#drawTimers?.(run, moment, now, layout, knower);
     const [group, before] = [layout.diagram, beat && !knower ? recent[0]?.before : undefined];
     const differing = this.#blame?.differ ? this.#blame.who : [];
     if (group) this.#drawDiagram?.({ group, run, moment, now, knower, before, differing });
@@ -220,10 +221,8 @@ export class Stage {
     this.#drawOutlines?.(frame ? undefined : moment, layout, knower, own);
     this.#drawTallies?.(isCounted ? moment.world : undefined, layout);
     this.#drawSigns?.(frame ? undefined : this.#blame, layout);
-    const slot = this.#drawReason?.(frame ? undefined : this.reason, layout);
     const side = this.#drawWall?.(knower ? undefined : moment.world, layout);
     this.#svg.classList.toggle("framed", frame?.wall !== undefined);
-    this.#svg.classList.toggle("keyed", !!this.progress && slot !== layout.note && !side);
 
     if (this.#history) {
       const newSince = beat && recent.length ? since : undefined;
@@ -236,19 +235,26 @@ export class Stage {
     const all = rests && !this.#queues ? [] : seenIn(this.#scene, known, ended, now);
     const seen = all.filter(({ envelope: { from, to }, state }) =>
       !(this.#queues && /moves|held/.test(state)) && ![from, to].every(this.#isHidden));
-    const { sent = [], envelope } = this.milestone ?? {};
+    const reason = frame ? undefined : this.reason;
     const wires = this.#messages.draw(seen, {
       layout,
       moves,
-      meant: sent.length || !envelope ? sent : [envelope],
-      taken: slot ? [slot] : [],
+      meant: messagesOf(this.#told() ?? reason?.event),
+      reason,
       reachOf: (it, points) => reachBefore(side, moment, it, points),
     });
+    this.#drawReason?.(reason, layout, this.#messages.hasReason());
+    this.#drawOldValues?.(this.#told(), moment.world, layout, this.#messages.labelAreas());
     this.#queues?.draw(known, layout);
     const queued = [...this.#queues ? known.flying : []];
     layout.wires.show(wires.concat(queued.map(({ from, to }) => layout.wires.between(from, to))));
     this.#svg.classList.toggle("busy", seen.length + queued.length > 0);
     return moment;
+  }
+
+  /** The event that the sentence of the reader's own run is about, until that has ended. */
+  #told() {
+    return this.progress === "ended" ? undefined : this.milestone;
   }
 
   /** The class that has the colour of an actor's role. @param {Actor} me */
@@ -305,16 +311,15 @@ export class Stage {
    * @type {(recent: Happening[], moment: Moment, now: number, moves: boolean, beat?: Beat)
    *   => Happening[]}
    */
-  #listEnded(recent, { flying }, now, moves, beat) {
+  #listEnded(recent, { past }, now, moves, beat) {
     const lost = recent.filter((it) => it.lost && (now - it.at < FRESH_MS || !moves));
     const arrivals = recent.filter((it) => it.envelope && !it.lost);
     const { envelope } = arrivals.at(-1) ?? {};
     if (beat ? !moves : still.matches && !this.#queues) {
       return [...lost, ...arrivals.filter((it) => it.envelope?.name === envelope?.name)];
     }
-    const told = this.milestone;
-    const isShown = told && !told.sent.length && flying.size <= FEW && !this.#queues;
-    return isShown && told.at <= now && !lost.includes(told) ? [...lost, told] : lost;
+    const meant = this.#queues ? [] : messagesOf(this.#told());
+    return [...lost, ...past.filter((event) => event.envelope && meant.includes(event.envelope))];
   }
 
   /**
@@ -369,10 +374,13 @@ export class Stage {
     const messages = recent.flatMap(({ envelope, sent }) => sent.concat(envelope ?? []));
     const others = this.#data.involved[this.#numberOf(beat) - 1] ??
       messages.flatMap(({ from, to }) => [from.id, to.id]);
-    // In the reader's own run, the rest goes on meanwhile, so nobody recedes.
-    const own = !beat && this.milestone?.me;
-    if (own) emphasize(this.#svg, this.#figures, [0, [own.id], []], own, [...offered.keys()]);
-    else emphasize(this.#svg, this.#figures, beat, this.subject?.me, others);
+    const told = !beat && this.#told();
+    if (told) {
+      // Whoever is to be clicked next must not fade.
+      const ends = messagesOf(told).flatMap(({ from, to }) => [from.id, to.id]);
+      emphasize(this.#svg, this.#figures, [0, [told.me.id], []], told.me,
+        ends.concat(lead?.id ?? []));
+    } else emphasize(this.#svg, this.#figures, beat, this.subject?.me, others);
 
     for (const line of this.#lines) {
       const [from, to] = `${line.dataset.between}`.split(", ").map((written) =>
@@ -383,16 +391,7 @@ export class Stage {
     if (knower) this.#light([...this.#figures[knower.id].members.values()].flat());
     else if (before) this.#light();
     this.#svg.dataset.moving = `${flying.size}`;
-    this.#markKey(flying);
     return written;
-  }
-
-  /** Lets the kinds of messages stand out that are on their way. @param {Set<Envelope>} flying */
-  #markKey(flying) {
-    const names = [...flying].map(({ name }) => this.#scene.program.messages[name]);
-    for (const it of findAll(".kind", this.#frames.key)) {
-      it.classList.toggle("now", names.includes(it.dataset.kind));
-    }
   }
 
   /** Looks up the layout. Null in a frame that is not displayed, or has no size yet. */
@@ -401,12 +400,13 @@ export class Stage {
     if (!width || !height) return null;
 
     const layout = findLayout(this.#svg, this.#data);
-    this.#frames.fill(this.#frames.key, layout.key);
     for (const figure of this.#figures) figure.rearrange();
     // Below a shape is its tag, and at its upper right the cross of a crash.
     const part = find(".shapes", this.#svg) ? -0.47 : 0.5;
+    // The button must not catch a tap on the middle of a small shape.
+    const offset = (/** @type {number} */ size) => part * Math.max(size, 2 * TOUCH_RADIUS + 4);
     layout.actors.forEach(({ shape: { x, y, width, height } }, id) =>
-      move(this.#figures[id].button, x + width * part, y + height * part));
+      move(this.#figures[id].button, x + offset(width), y + offset(height)));
     return layout;
   }
 }
@@ -419,4 +419,13 @@ function reachBefore(side, { world }, { from, to }, points) {
   if (!side || !cutOffEndpoint(world, from, to)) return 1;
   const nth = points.findIndex((it) => side(it) < 0 !== side(points[0]) < 0);
   return nth < 0 ? 1 : nth / (points.length - 1);
+}
+
+/**
+ * The messages that the sentence of an event is about: what it sends, or else what has caused it.
+ * @type {(event: Happening | undefined) => Envelope[]}
+ */
+function messagesOf(event) {
+  if (!event) return [];
+  return event.sent.length || !event.envelope ? event.sent : [event.envelope];
 }

@@ -10,9 +10,6 @@
 import { setData } from "./palette.js";
 import { move, shape } from "./shape.js";
 
-/** Its font size in small letters, as in crates/generator/src/draw/state_tag.rs. */
-const FONT = 0.86;
-
 /** @type {(group: Element, tally: TallyData, count: number, letter: number) => number} */
 function drawTally(group, { label, needed }, count, letter) {
   const place = { x: -0.2 * letter, dy: ".35em" };
@@ -60,7 +57,7 @@ export function talliesOf(layer, scene, figures, tallies) {
     groups[id].replaceChildren();
     groups[id].setAttribute("display", key ? "inline" : "none");
     if (!key || !tally || !place) return;
-    const letter = FONT * layout.smallLetter;
+    const letter = layout.tagLetter;
     groups[id].setAttribute("font-size", `${letter}`);
     move(groups[id], place.x + drawTally(groups[id], tally, countOf(tally), letter), place.y);
   });

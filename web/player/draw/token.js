@@ -1,10 +1,10 @@
 /**
- * Draws a message as a token with a tail, and perhaps with a label. It looks like those of
+ * Draws a message as a dart, and perhaps as a label on an arrow. It looks like those of
  * crates/generator/src/draw/messages.rs.
  *
- * @import { Rect, TokenForm } from "../../api.js"
+ * @import { Rect } from "../../api.js"
  * @import { Envelope, Scene } from "../types.js"
- * @import { Wire } from "./layout.js"
+ * @import { Shown, Wire } from "./layout.js"
  * @import { Seen } from "./visible_messages.js"
  */
 import { textOf } from "../simulation/story.js";
@@ -12,10 +12,11 @@ import { offerMessage } from "./clickable.js";
 import { toCorner } from "./layout.js";
 import { move, shape, update } from "./shape.js";
 
-/** The font size for which the outlines of tokens are drawn, and the length of a tail at that. */
-const [TOKEN_FONT, TAIL] = [22, 54];
-/** The form of a message that the build has not seen. @type {TokenForm} */
-const CIRCLE = { outline: "M-15 0a15 15 0 1 0 0-.1z", isReply: false };
+/** The font size for which darts and arrowheads are drawn. */
+const TOKEN_FONT = 22;
+const [DART, CROSS] = ["M9 0-8-8-5 0-8 8z", "M-6-6 6 6M6-6-6 6"];
+/** On an arrow, a dart would look like a second head. */
+const BEAD = "M-4 0a4 4 0 1 0 0-.1z";
 /** The smallest size of a label that is still worth showing. */
 const SCALE_MIN = 0.82;
 
@@ -47,52 +48,55 @@ export class Token {
   hasYielded = false;
   /** Where its label is, while it has one. @type {Rect | undefined} */
   labelArea;
+  /** Why it is refused, if that is the last line of its label. */
+  reason = "";
   #scene;
   #envelope;
   #mark = shape("g", { class: "token-mark" });
-  #tail = shape("path", { class: "tail", d: `M0-6L-${TAIL} 0 0 6z` });
-  #number = shape("text", { dy: ".35em" });
+  #body = shape("path", { class: "body" });
   #label = shape("g", { class: "pill" });
-  #arrow = shape("g", { class: "trail", "data-course": "arrived" });
-  /** The size of its label on the wire for which that was written. @type {[Wire?, Rect?]} */
-  #written = [];
+  #arrow = shape("g", {});
+  /** The wire that its arrow lies on. @type {Wire | undefined} */
+  #arrowWire;
+  /** Its label's size, and what for. @type {{ wire?: Wire, reason?: string, size?: Rect }} */
+  #written = {};
   #state = "";
 
   /**
    * @param {Scene} scene
    * @param {Envelope} envelope
    * @param {Record<string, string>} style the attributes that give it its colours
-   * @param {TokenForm} form
    */
-  constructor(scene, envelope, style, { outline, isReply } = CIRCLE) {
+  constructor(scene, envelope, style) {
     this.#scene = scene;
     this.#envelope = envelope;
     this.says = textOf(scene, envelope);
-    const names = `${style.class} token${isReply ? " reply" : ""}`;
-    this.group = shape("g", { ...style, class: names });
-    this.#mark.append(this.#tail, shape("path", { class: "body", d: outline }), this.#number);
+    this.group = shape("g", { ...style, class: `${style.class} token dart` });
+    // A dart alone is too small to point at.
+    this.#mark.append(shape("circle", { class: "reach", r: 18 }), this.#body);
     this.group.append(this.#mark);
     for (const [name, value] of Object.entries(style)) this.#arrow.setAttribute(name, value);
     this.#arrow.classList.add("trail");
     this.#arrow.dataset.between = `${envelope.from.written}, ${envelope.to.written}`;
   }
 
-  /** @type {(seen: Seen, wire: Wire, letter: number) => void} */
-  draw({ state, part }, wire, letter) {
+  /** @type {(seen: Seen, wire: Wire, letter: number, hasArrow: boolean) => void} */
+  draw({ state, part }, wire, letter, hasArrow) {
     if (state !== this.#state) this.#changeState(state);
     const { x, y, angle } = wire.at(part);
     const scale = letter / TOKEN_FONT;
     move(this.#mark, x, y, scale);
-    const grown = state === "moves" ? Math.min(1, (part * wire.length) / scale / TAIL) : 0;
-    update(this.#tail, "transform", `rotate(${angle}) scale(${grown.toFixed(1)} 1)`);
-    if (state !== "arrived") return this.#arrow.remove();
+    update(this.#body, "transform", `rotate(${state === "lost" ? 0 : angle})`);
+    update(this.#body, "d", state === "lost" ? CROSS : hasArrow ? BEAD : DART);
+    if (!hasArrow) return this.#arrow.remove();
 
-    const d = `M${wire.points.slice(0, -1).map((it) => `${it.x} ${it.y}`).join("L")}`;
-    if (this.#arrow.firstElementChild?.getAttribute("d") !== d) {
+    if (this.#arrowWire !== wire) {
+      this.#arrowWire = wire;
+      const d = `M${wire.points.slice(0, -1).map((it) => `${it.x} ${it.y}`).join("L")}`;
       const end = wire.at(1);
       const transform = `translate(${end.x} ${end.y}) rotate(${end.angle}) scale(${scale})`;
       this.#arrow.replaceChildren(shape("path", { class: "behind", d }),
-        shape("path", { class: "head", d: "M0 0-18 9v-18z", transform }));
+        shape("path", { class: "head", d: "M0 0-15 8v-16z", transform }));
     }
     if (!this.#arrow.isConnected) this.group.parentNode?.prepend(this.#arrow);
   }
@@ -104,13 +108,19 @@ export class Token {
 
   /**
    * Where its label would be, if the slot on its wire is large enough.
-   * @type {(part: number, wire: Wire, letter: number) => Rect | undefined}
+   * On an arrow it rests in the middle, where it is easiest to read.
+   * @type {(part: number, wire: Wire, layout: Shown, reason: string) => Rect | undefined}
    */
-  findLabel(part, wire, letter) {
+  findLabel(part, wire, layout, reason) {
     if (!wire.label) return undefined;
-    if (this.#written[0] !== wire) this.#written = [wire, this.#write(wire.label.area, letter)];
-    const [{ start, end, area }, [, size]] = [wire.label, this.#written];
-    const { x, y } = wire.at(Math.max(start / 100, Math.min(part, end / 100)));
+    const { start, end, area } = wire.label;
+    if (this.#written.wire !== wire || this.#written.reason !== reason) {
+      const size = this.#write(area, layout, reason) ?? this.#write(area, layout, "");
+      this.#written = { wire, reason, size };
+    }
+    const { size } = this.#written;
+    const wanted = this.#arrow.isConnected ? (start + end) / 2 : 100 * part;
+    const { x, y } = wire.at(Math.max(start, Math.min(wanted, end)) / 100);
     return size && { ...size, x: x + area.x, y: y + area.y };
   }
 
@@ -127,39 +137,42 @@ export class Token {
 
   /** @param {Seen["state"]} state */
   #changeState(state) {
-    const { name, carries } = this.#envelope;
-    // A number that the label leaves out would be a riddle.
-    const words = this.says.split(/[^\p{L}\d]+/u);
-    const small = carries.filter((it) => typeof it === "number" && it < 100);
-    const number = small.find((it) => words.includes(`${it}`));
-    const isBad = state === "lost" || this.#scene.refusals?.includes(name);
-    this.#number.textContent = isBad ? "✕" : `${number ?? ""}`;
-    if (state === "lost") this.#written = [];
+    this.#arrow.dataset.course = state;
+    if (state === "lost") this.#written = {};
     this.#state = state;
     offerMessage(this.#scene, this.group, this.#envelope, state);
   }
 
   /**
    * Writes its label to fit a slot, and returns its size.
-   * @type {(slot: Rect, letter: number) => Rect | undefined}
+   * @type {(slot: Rect, layout: Shown, reason: string) => Rect | undefined}
    */
-  #write(slot, letter) {
+  #write(slot, { letter, tagLetter }, reason) {
     const text = this.#state === "lost" ? `✕\u00a0${this.says}` : this.says;
+    const reasonWidth = (this.#measure(reason, letter) + 1) * tagLetter;
     const forms = listForms(text).map((lines) => {
-      const width = (Math.max(...lines.map((it) => this.#measure(it, letter))) + 1) * letter;
-      const height = (1.2 * lines.length + 0.5) * letter;
+      const lineWidths = lines.map((line) => (this.#measure(line, letter) + 1) * letter);
+      const width = Math.max(reasonWidth, ...lineWidths);
+      const height = (1.2 * lines.length + 0.4) * letter + (reason ? 1.2 * tagLetter : 0);
       const scale = Math.min(1, (slot.width + 2) / width, (slot.height + 2) / height);
-      return { lines, scale, size: { x: 0, y: 0, width: width * scale, height: height * scale } };
+      return { lines, scale, width, height };
     });
-    const { lines, scale, size } = forms.reduce((best, it) => (it.scale > best.scale ? it : best));
-    const texts = lines.map((line, nth) => shape("text", {
-      y: (nth - (lines.length - 1) / 2) * 1.2 * letter,
-      dy: ".35em",
-      transform: `scale(${scale.toFixed(2)})`,
-    }, line));
-    const rx = Math.min(0.85 * letter, size.height / 2);
-    this.#label.replaceChildren(shape("rect", { ...toCorner(size), rx }), ...texts);
-    return scale < SCALE_MIN ? undefined : size;
+    const { lines, scale, width, height } =
+      forms.reduce((best, form) => (form.scale > best.scale ? form : best));
+    if (scale < SCALE_MIN) return undefined;
+
+    const size = { x: 0, y: 0, width: width * scale, height: height * scale };
+    const style = { dy: ".35em", transform: `scale(${scale.toFixed(2)})` };
+    const texts = lines.map((line, nth) =>
+      shape("text", { ...style, y: (1.2 * nth + 0.8) * letter - height / 2 }, line));
+    this.#label.replaceChildren(shape("rect", { ...toCorner(size), rx: 0.8 * letter }), ...texts);
+    if (reason) {
+      const y = height / 2 - 0.2 * letter - 0.6 * tagLetter;
+      this.#label.appendChild(shape("g", { class: "why", "font-size": tagLetter }))
+        .append(shape("text", { ...style, y }, reason));
+    }
+    this.reason = reason;
+    return size;
   }
 
   /** @type {(line: string, letter: number) => number} */

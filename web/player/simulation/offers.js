@@ -8,6 +8,9 @@ import { doesOf, offered } from "./faults.js";
 import { activityOnClick, clickOptions, heldIn } from "./timeline.js";
 import { apply, CHANGES, isBeginning } from "./world.js";
 
+/** The most choices of one action that each repeat its name in a menu. */
+const UNGROUPED_MAX = 4;
+
 /**
  * What can be done to an actor: let it act, once for each action to choose from, or cause a fault.
  * @type {(scene: Scene, moment: Moment, me: Actor) => Act[]}
@@ -119,9 +122,10 @@ export function itemsOf(scene, moment, all, me) {
       words: locals.map((one) => chosen(scene, one, "name")).join(""),
       what: ["do", rule, ...(nth ? [nth] : [])],
     }));
+    const group = each.length > UNGROUPED_MAX ? name : undefined;
     return each[1] && isOfActors
       ? [{ words: `${name} …`, among: each }]
-      : each.map(({ words, what }) => ({ words: `${name} ${words}`.trim(), what }));
+      : each.map(({ words, what }) => ({ words: `${name} ${words}`.trim(), what, group }));
   };
   /** @type {(what: Act) => Item} */
   const ofFault = (what) => ({ words: doesOf(scene, what), what: [what] });

@@ -19,7 +19,7 @@ use crate::draw::place::slots::SlotFinder;
 use crate::draw::trajectories::{self, Trajectory, Waypoint};
 use crate::draw::viewport::PRINT_FRAME;
 use crate::draw::{connection, diagram, emphasis, figure, layout, markup, messages};
-use crate::draw::{sequence_diagram, shape_parts, stage, to_inline_svg};
+use crate::draw::{sequence_diagram, shape_parts, stage, to_inline_svg, wiring};
 use crate::frame::describe;
 use crate::frame::key_frames::{KeyFrame, build_key_frames, take_snapshot};
 use crate::measure::{self, WordWidths};
@@ -317,9 +317,13 @@ impl<'a> AnimatedStory<'a> {
         } = self;
 
         let panels = emphasis::draw_panels(arrangement).into_iter();
-        let mut world = panels.fold(stage::root_group(arrangement), Group::add).add(
-            stage::draw_cluster_box_and_connections(&snapshots[0].1, arrangement, false),
-        );
+        let mut world = panels
+            .fold(stage::root_group(arrangement), Group::add)
+            .add(wiring::draw(
+                &snapshots[0].1,
+                arrangement,
+                wiring::Purpose::Step,
+            ));
 
         if let Some(history) = &picture.sequence_diagram {
             let mut group = Group::new().set("class", "history");
@@ -423,7 +427,7 @@ impl<'a> AnimatedStory<'a> {
 
     /// Draws the messages that move from one frame to the next.
     fn draw_messages(&self, keyframes: &mut Keyframes) -> Group {
-        let letter = self.arrangement.font.label_font_size();
+        let letter = self.arrangement.font.message_font_size();
         let drawn = self.trajectories.iter().map(|trajectory| {
             let Trajectory { flight, time, .. } = trajectory;
             let style = |group| messages::with_style(group, self.picture, self.looks, flight);
@@ -431,14 +435,16 @@ impl<'a> AnimatedStory<'a> {
             let wire =
                 Group::new().add(wire.set("d", connection::curve_path_data(&trajectory.wire)));
             let shown = time.start..time.end.min(keyframes.duration_ms);
-            let token = style(messages::draw_token(self.picture, flight, letter));
-            let label = trajectory.label.as_ref().map(|(size, waypoints)| {
-                let (area, n_lines) = (
-                    Rect::from_centre(point(0, 0), *size),
-                    self.arrangement.message_lines_max,
-                );
-                let pill = messages::draw_message_pill(&flight.label, area, 100, n_lines, letter);
-                keyframes.move_along(style(pill), time, waypoints)
+            let direction = trajectory.wire[trajectory.wire.len() - 1].minus(trajectory.wire[0]);
+            let token = style(messages::draw_token(flight, Some(direction), letter));
+            let label = trajectory.label.as_ref().map(|waypoints| {
+                let pill = messages::Pill {
+                    text: &flight.label,
+                    n_lines: self.arrangement.message_lines_max,
+                    reason: None,
+                    font: self.arrangement.font,
+                };
+                keyframes.move_along(style(pill.draw(point(0, 0), 100)), time, waypoints)
             });
             let token = keyframes.move_along(token, time, &trajectory.waypoints);
             (

@@ -1,7 +1,7 @@
 //! The result of the layout: the position of everything in a picture, which all drawing uses.
 
 use crate::draw::card::{self, Card, FontMetrics};
-use crate::draw::geometry::{Point, Rect, Size};
+use crate::draw::geometry::{Point, Rect, Side, Size};
 use crate::scene::cast::Actor;
 use std::collections::BTreeMap;
 
@@ -12,8 +12,6 @@ pub struct Arrangement {
     pub font: FontMetrics,
     /// The card of each role.
     pub cards: Vec<Card>,
-    /// The cards of the actors whose layout differs from that of their role, as in a circle.
-    pub own_cards: BTreeMap<Actor, Card>,
     /// The bounding box of each actor, including its speech bubble.
     pub actor_rects: BTreeMap<Actor, Rect>,
     /// The lines along which messages travel.
@@ -37,7 +35,9 @@ pub struct Arrangement {
 /// The positions of the parts that only shapes have.
 #[derive(Clone, Debug, Default)]
 pub struct ShapeLayout {
-    /// The quiet panels behind actors that have values.
+    /// The side of each role that has room for its notes and brackets. A circle has none.
+    pub note_sides: BTreeMap<usize, Side>,
+    /// The panels behind diagrams, and behind the rows that go on in one.
     pub panels: Vec<Rect>,
     /// The panel behind each actor that a sentence is about. Without one, it gets a halo.
     pub rows: BTreeMap<Actor, Rect>,
@@ -52,7 +52,7 @@ pub struct ShapeLayout {
 impl Arrangement {
     /// Returns the card of an actor.
     pub fn card(&self, actor: Actor) -> &Card {
-        (self.own_cards.get(&actor)).unwrap_or(&self.cards[actor.role])
+        &self.cards[actor.role]
     }
 
     /// Returns the centre of an actor's shape.
@@ -68,6 +68,11 @@ impl Arrangement {
         let shapes = self.shapes.as_ref();
         let panel = shapes.and_then(|it| it.rows.get(&actor).filter(|row| it.panels.contains(row)));
         panel.map_or(own, |it| it.union(own))
+    }
+
+    /// Returns the side of a role on which its notes stand.
+    pub fn note_side(&self, role: usize) -> Option<Side> {
+        self.shapes.as_ref()?.note_sides.get(&role).copied()
     }
 
     /// Returns the square around an actor's shape, or its card.
@@ -92,7 +97,7 @@ impl Arrangement {
 }
 
 /// A line between two actors.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Connection {
     /// The actor that comes first in the cast.
     pub from: Actor,

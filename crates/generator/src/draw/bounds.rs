@@ -4,14 +4,24 @@ use crate::draw::arrangement::Arrangement;
 use crate::draw::geometry::{Rect, Size, point};
 use crate::draw::viewport::WIDE;
 
-/// How far texts may reach into the margins beside a picture as wide as a slide.
-const OVERHANG: i32 = 30;
+/// How far texts may reach into the margins beside and below a picture as wide as a slide.
+const OVERHANG: Size = Size {
+    width: 44,
+    height: 14,
+};
 
 /// Returns the area in which the texts of frames may stand.
 pub fn room_for_frames(arrangement: &Arrangement) -> Rect {
-    let mut size = arrangement.size;
-    size.width += 2 * OVERHANG * i32::from(size.width >= WIDE.width);
-    Rect::from_centre(point(0, 0), size)
+    let picture = Rect::from_centre(point(0, 0), arrangement.size);
+    if picture.width < WIDE.width {
+        return picture;
+    }
+    Rect {
+        y: OVERHANG.height / 2,
+        width: picture.width + 2 * OVERHANG.width,
+        height: picture.height + OVERHANG.height,
+        ..picture
+    }
 }
 
 /// Returns the bounding box of a picture, with a small margin.

@@ -15,9 +15,6 @@ pub const OVERFLOW_MARKER_WIDTH: i32 = 190;
 /// The maximum width of all cells of a list together, in percent of the font size.
 const CELLS_WIDTH_MAX: i32 = 1150;
 
-/// The font size below which labels no longer shrink faster than values, in units.
-const LABEL_SIZE_MIN: i32 = 22;
-
 /// How the parts of a card are arranged.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum CardForm {
@@ -47,26 +44,28 @@ impl FontMetrics {
         }
     }
 
-    /// Returns the font size of the names of roles.
-    pub fn name_font_size(self) -> i32 {
-        self.label_font_size().max(self.value_size * 9 / 10)
+    /// Returns the font size of names: 26, 22, 19 and 15 at the four sizes of a slide. It shrinks
+    /// more slowly than that of values. `stage.css` has the same formula.
+    #[inline]
+    pub fn label_font_size(self) -> i32 {
+        let hundredths = (68 * self.value_size + 380).min(88 * self.value_size);
+        (hundredths + 50) / 100
+    }
+
+    /// Returns the font size of messages.
+    pub fn message_font_size(self) -> i32 {
+        self.label_font_size() + 2
     }
 
     /// Returns the font size of tags and of replaced values, which is the smallest.
     pub fn tag_font_size(self) -> i32 {
-        (self.value_size.min(LABEL_SIZE_MIN)).max(self.value_size * 4 / 5)
+        let label = self.label_font_size();
+        (label - 2).max(label.min(15))
     }
 
     /// Returns the height of the row with names and headers, and of the gap below it.
     pub fn heading_height(self) -> i32 {
-        self.name_font_size() * 150 / 100
-    }
-
-    /// Returns the font size of register names and messages: seven eighths of that of values, but
-    /// at least `LABEL_SIZE_MIN`, unless values are smaller still.
-    #[inline]
-    pub fn label_font_size(self) -> i32 {
-        (self.value_size * 7 / 8).max(self.value_size.min(LABEL_SIZE_MIN))
+        self.label_font_size() * 155 / 100
     }
 
     /// Converts a length in percent of the label font size to units.
@@ -98,11 +97,11 @@ pub struct Card {
     pub radius: i32,
     /// The position of each register.
     pub slots: Vec<RegisterSlot>,
-    /// The way from the badge to the tags that name its state, unless they are below it.
-    pub tag_offset: Option<Point>,
-    /// How much lower than usual they are if they are below it.
-    pub tag_drop: i32,
-    /// Whether the actor is drawn as a shape, without an outline around its registers.
+    /// The way from the badge to the tags that name its state.
+    pub tag_offset: Point,
+    /// Whether it is a shape with a border around it and its values.
+    pub has_border: bool,
+    /// Whether the actor is a shape in the colour of its value, unlike with `picture = "cards"`.
     pub is_shape: bool,
 }
 
@@ -116,12 +115,6 @@ pub struct RegisterSlot {
 }
 
 impl Card {
-    /// Returns whether it is a shape whose values are all below it.
-    pub fn has_list_below(&self) -> bool {
-        let is_below = |it: &RegisterSlot| it.value.y > self.badge.y + self.radius;
-        self.is_shape && !self.slots.is_empty() && self.slots.iter().all(is_below)
-    }
-
     /// The full size.
     #[inline]
     pub fn size(&self) -> Size {
@@ -217,9 +210,9 @@ pub fn max_value_width_percent(register: &DisplayRegister) -> i32 {
 
 /// Returns the width of a list cell with this text, padding included, in percent of the font size.
 pub fn list_cell_width_percent(widest_text: &str) -> i32 {
-    // The padding is 0.32em at each side. A cell is at least 1.4em wide, which makes it about
+    // The padding is 0.26em at each side. A cell is at least 1.4em wide, which makes it about
     // square.
-    (measure::bold_text_width(widest_text, 100) + 64).max(140)
+    (measure::bold_text_width(widest_text, 100) + 52).max(140)
 }
 
 /// Returns how many cells of a list a card shows; 0 for other values.
@@ -292,8 +285,8 @@ pub fn badge_only_card(radius: i32) -> Card {
         badge: point(0, 0),
         radius,
         slots: Vec::new(),
-        tag_offset: None,
-        tag_drop: 0,
+        tag_offset: point(0, 0),
+        has_border: false,
         is_shape: false,
     }
 }
@@ -329,8 +322,8 @@ fn lay_out_registers_beside_badge(contents: &CardContents, font: FontMetrics) ->
         badge: point(pad + radius - width / 2, 0),
         radius,
         slots,
-        tag_offset: None,
-        tag_drop: 0,
+        tag_offset: point(0, 0),
+        has_border: false,
         is_shape: false,
     }
 }
@@ -400,8 +393,8 @@ fn lay_out_registers_below_badge(
         badge: point(0, -height / 2 + pad + radius),
         radius,
         slots: slots.collect(),
-        tag_offset: None,
-        tag_drop: 0,
+        tag_offset: point(0, 0),
+        has_border: false,
         is_shape: false,
     }
 }

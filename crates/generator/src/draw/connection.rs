@@ -12,8 +12,6 @@ use std::fmt::Write;
 pub const CLEARANCE: i32 = RING_GAP + 2;
 /// The minimum number of characters in a text that is broken into two lines.
 const WRAP_CHARS_MIN: usize = 12;
-/// A route with this many pieces winds past other actors, and has no room to bow.
-const WINDING: i32 = 9;
 
 /// Returns the corners of the same curve that are twice as many, and closer to it.
 pub fn cut_corners(corners: &[Point]) -> Vec<Point> {
@@ -31,32 +29,14 @@ pub fn cut_corners(corners: &[Point]) -> Vec<Point> {
     cut
 }
 
-/// Moves a route to the left of its direction, this far at its ends and in its middle.
-pub fn bow(corners: &[Point], [end, middle]: [i32; 2]) -> Vec<Point> {
-    let offsets: Vec<(Point, i32)> = match *corners {
-        [from, to] => {
-            let [first, second] = [1, 2].map(|it| from.part_way(to, it, 3));
-            let middle = end + (middle - end) * 8 / 5;
-            vec![(from, end), (first, middle), (second, middle), (to, end)]
-        }
-        _ => {
-            // The offsets lie on a parabola.
-            let last = i32::try_from(corners.len() - 1).expect("a route has few corners");
-            let middle = if last < WINDING { middle } else { end };
-            let offset =
-                |index: i32| end + (middle - end) * 4 * index * (last - index) / (last * last);
-            (0..)
-                .zip(corners)
-                .map(|(index, it)| (*it, offset(index)))
-                .collect()
-        }
-    };
-    let moved = offsets.iter().enumerate().map(|(index, (corner, offset))| {
-        let before = offsets[index.saturating_sub(1)].0;
-        let direction = offsets[(index + 1).min(offsets.len() - 1)].0.minus(before);
-        corner.towards(corner.plus(point(direction.y, -direction.x)), *offset)
+/// Moves a route to the left of its direction.
+pub fn shift_left(corners: &[Point], distance: i32) -> Vec<Point> {
+    let shifted = corners.iter().enumerate().map(|(index, corner)| {
+        let after = corners[(index + 1).min(corners.len() - 1)];
+        let direction = after.minus(corners[index.saturating_sub(1)]);
+        corner.towards(corner.plus(point(direction.y, -direction.x)), distance)
     });
-    moved.collect()
+    shifted.collect()
 }
 
 /// Formats the curve of some corners as SVG path data.
@@ -108,29 +88,29 @@ pub fn wrap_message_text(text: &str, lines_max: usize) -> Vec<String> {
 
 /// Returns the size of a message with this text on up to `lines_max` lines.
 pub fn measure_message_pill(text: &str, font: FontMetrics, lines_max: usize) -> Size {
-    let font_size = font.label_font_size();
+    let font_size = font.message_font_size();
     let lines = wrap_message_text(text, lines_max);
     let widths = lines
         .iter()
         .map(|line| measure::bold_text_width(line, font_size));
     let lines_max = i32::try_from(lines.len()).expect("one or two");
-    // The padding is 0.5em at each side and 0.25em above and below, and a line is 1.2em high.
+    // The padding is 0.5em at each side and 0.2em above and below, and a line is 1.2em high.
     Size {
         width: widths.max().unwrap_or(0) + font_size,
-        height: lines_max * font_size * 6 / 5 + font_size / 2,
+        height: lines_max * font_size * 6 / 5 + font_size * 2 / 5,
     }
 }
 
 #[cfg(test)]
 mod tests {
-    use super::{bow, wrap_message_text};
+    use super::{shift_left, wrap_message_text};
     use crate::draw::geometry::point;
 
     #[test]
-    fn a_request_and_its_reply_bow_apart() {
+    fn a_request_and_its_reply_keep_apart() {
         let [a, b] = [point(0, 0), point(300, 0)];
-        assert!(bow(&[a, b], [5, 20]).iter().all(|it| it.y < 0));
-        assert!(bow(&[b, a], [5, 20]).iter().all(|it| it.y > 0));
+        assert!(shift_left(&[a, b], 5).iter().all(|it| it.y < 0));
+        assert!(shift_left(&[b, a], 5).iter().all(|it| it.y > 0));
     }
 
     #[test]

@@ -11,7 +11,7 @@ use svg::node::element::{Group, Rectangle};
 /// Draws the quiet panels behind actors, if there are any.
 pub(super) fn draw_panels(arrangement: &Arrangement) -> Option<Group> {
     let panels = &arrangement.shapes.as_ref()?.panels;
-    let radius = arrangement.font.percent_of_value_size(62);
+    let radius = figure::corner_radius(arrangement.font);
     let rects = panels.iter().map(|panel| {
         let has_diagram = arrangement
             .diagram_area
@@ -32,13 +32,13 @@ pub(super) fn draw_lift(arrangement: &Arrangement, actor: Actor) -> Option<Recta
     let row = *shapes.rows.get(&actor)?;
     let (card, centre) = (arrangement.card(actor), arrangement.shape_centre(actor));
     // Around a shape alone, a rectangle would look like a second shape.
-    if !shapes.panels.contains(&row) {
+    if !card.has_border && !shapes.panels.contains(&row) {
         let radius = card.radius * 13 / 10;
         let disc = Rect::from_centre(centre, Size::square(2 * radius));
         return Some(figure::draw_rounded_rect("lift disc", disc, radius));
     }
-    let radius = arrangement.font.percent_of_value_size(62);
-    Some(figure::draw_rounded_rect("lift", row, radius))
+    let radius = figure::corner_radius(arrangement.font);
+    Some(figure::draw_rounded_rect("lift", row.grown(1), radius + 1))
 }
 
 /// Marks an actor that a sentence is about: it lifts its row, or else puts a halo around its shape

@@ -4,18 +4,21 @@ use crate::draw::card::{self, Card, FontMetrics};
 use crate::draw::geometry::{Point, Rect, point};
 use crate::draw::look::{self, RoleLook};
 use crate::draw::number::{format_percent_as_em, format_two_decimals_max};
-use crate::draw::value_size::is_short_number;
+use crate::draw::value_size::{CHIP_HEIGHT, is_short_number};
 use crate::draw::{shape_parts, state_tag};
 use crate::frame::describe;
 use crate::measure;
 use crate::protocol::format::{self, replace_none_with_dash};
 use crate::scene::cast::Actor;
+use crate::scene::diagram::DiagramKind;
 use crate::scene::picture::palette::Fill;
 use crate::scene::{DisplayRegister, Picture, ValueForm};
 use svg::node::element::{Circle, Group, Line, Rectangle, Text};
 
 /// The radius at which badges are drawn, before they are scaled to fit their cards.
 const BADGE_RADIUS: i32 = 30;
+/// The smallest shape that has room for a name of three letters.
+const NAME_RADIUS_MIN: i32 = 23;
 /// The distance between an actor and the ring around it.
 pub const RING_GAP: i32 = 5;
 
@@ -84,6 +87,20 @@ pub fn draw_actor_without_registers(
         group = group.set("data-mark", mark.name());
     }
 
+    if card.is_shape {
+        // Without a border it is invisible, but still takes clicks.
+        let class = if card.has_border {
+            "area boxed"
+        } else {
+            "area"
+        };
+        group = group.add(draw_rounded_rect(
+            class,
+            card::outline_rect(card, 0),
+            corner_radius(font),
+        ));
+    }
+
     // A picture that plays needs the ring even while it is hidden, because the player may show it.
     if picture.plays() || picture.isolated.contains(&actor) {
         group = group.add(draw_ring("ring", card, RING_GAP, font));
@@ -91,11 +108,7 @@ pub fn draw_actor_without_registers(
 
     let badge = draw_badge(picture, actor, look, card, font);
     if card.is_shape {
-        // It is invisible, but takes clicks, and tells the player where messages must not rest.
-        let area = draw_rounded_rect("area", card::outline_rect(card, 0), 0);
-        let group = group
-            .add(area)
-            .add(shape_parts::add_marks(badge, picture, actor));
+        let group = group.add(shape_parts::add_marks(badge, picture, actor));
         let tags = state_tag::draw_tags(picture, actor, card, font);
         return tags.into_iter().fold(group, Group::add);
     }
@@ -121,6 +134,11 @@ pub fn add_data_and_aria_attributes(figure: Group, picture: &Picture, actor: Act
         .set("data-alive", is_alive.to_string())
         .set("role", "img")
         .set("aria-label", describe::actor_alt_text(picture, actor))
+}
+
+/// Returns the radius of the corners of cards and panels.
+pub fn corner_radius(font: FontMetrics) -> i32 {
+    font.percent_of_value_size(62).min(14)
 }
 
 /// Returns the scale of the badge of a card, in percent.
@@ -171,7 +189,7 @@ pub fn draw_rounded_rect(class: &str, area: Rect, corner_radius: i32) -> Rectang
 pub fn initial_of(picture: &Picture, actor: Actor, card: &Card) -> (String, bool) {
     let (role, n_actors) = &picture.cast.roles[actor.role];
     let custom_names = picture.cast.display_names.get(role);
-    let mut initial = format::uppercase_initial(&describe::role_display_name(picture, role, 1));
+    let mut initial = abbreviate_role(picture, actor.role);
     if *n_actors > 1 {
         initial.push_str(&actor.number.to_string());
     }
@@ -179,7 +197,7 @@ pub fn initial_of(picture: &Picture, actor: Actor, card: &Card) -> (String, bool
     let name = (picture.still.names.get(&actor).cloned()).or_else(|| {
         // Short names need no abbreviation, which readers would have to look up.
         let names = custom_names?;
-        let is_large = card.is_shape && card.radius > BADGE_RADIUS;
+        let is_large = card.is_shape && card.radius >= NAME_RADIUS_MIN;
         let mut in_cast = names.names.iter().take(usize::from(*n_actors));
         let are_short = is_large && in_cast.all(|it| it.chars().count() <= 3);
         let whole = names.actor_name(actor.number).filter(|_| are_short);
@@ -189,6 +207,43 @@ pub fn initial_of(picture: &Picture, actor: Actor, card: &Card) -> (String, bool
     });
     let is_named = name.is_some();
     (name.unwrap_or(initial), is_named)
+}
+
+/// Returns the initial of a role. If an actor of another role would get the same text, a letter
+/// follows in which their names differ.
+fn abbreviate_role(picture: &Picture, index: usize) -> String {
+    let roles = &picture.cast.roles;
+    let name_of = |index: usize| describe::role_display_name(picture, &roles[index].0, 1);
+    let has_numbers = |index: usize| roles[index].1 > 1;
+    let name = name_of(index);
+    let mut initial = format::uppercase_initial(&name);
+
+    // Above lanes, the names of the roles tell them apart.
+    let has_bars = picture
+        .diagram
+        .iter()
+        .any(|diagram| matches!(*diagram.kind, DiagramKind::Bars(_)));
+    if picture.sequence_diagram.is_none() && !has_bars {
+        return initial;
+    }
+    let others = (0..roles.len())
+        .filter(|other| *other != index && has_numbers(*other) == has_numbers(index));
+    let rivals: Vec<String> = others
+        .map(name_of)
+        .filter(|other| format::uppercase_initial(other) == initial)
+        .collect();
+    let mut letters = name
+        .chars()
+        .enumerate()
+        .skip(1)
+        .filter(|(_, letter)| letter.is_alphanumeric() && !rivals.is_empty());
+    let telling = letters.find(|(nth, letter)| {
+        rivals
+            .iter()
+            .all(|rival| rival.chars().nth(*nth) != Some(*letter))
+    });
+    initial.extend(telling.map(|(_, letter)| letter));
+    initial
 }
 
 /// Draws the shape of the role with its initial and the actor's number.
@@ -311,12 +366,12 @@ fn draw_list_cells(
     for index in 0..n_cells {
         let left = right + (count_to_i32(index) - count_to_i32(n_cells)) * cell_width;
         // In percent of the font size: a cell is inset by 6 on each side, which separates it from
-        // its neighbours, and is 136 high, centred on the line of text.
+        // its neighbours, and is centred on the line of text.
         let mut cell = Rectangle::new()
             .set("x", format_percent_as_em(left + 6))
-            .set("y", format_percent_as_em(-68))
+            .set("y", format_percent_as_em(-CHIP_HEIGHT / 2))
             .set("width", format_percent_as_em(cell_width - 12))
-            .set("height", format_percent_as_em(136))
+            .set("height", format_percent_as_em(CHIP_HEIGHT))
             .set("rx", format_percent_as_em(30));
 
         // The marker takes the place of the first cell, which stays in the markup but is hidden.

@@ -8,7 +8,7 @@ use crate::draw::look::RoleLooks;
 use crate::draw::place::frame::Frame;
 use crate::draw::place::placer::Layer;
 use crate::draw::place::slots::{LabelSlot, SlotFinder};
-use crate::draw::{key, markup, messages, queue, state_tag};
+use crate::draw::{markup, queue, state_tag};
 use crate::scene::Picture;
 use crate::scene::cast::Actor;
 use crate::scene::play::Play;
@@ -23,13 +23,14 @@ use ts_rs::TS;
 pub struct PictureData {
     /// Its layouts, by the class of their parts: `wide`, `beside` and `tall`.
     pub layouts: BTreeMap<&'static str, Layout>,
-    /// The tokens of each kind of message, by its name.
-    pub tokens: BTreeMap<String, TokenForm>,
+    /// Always empty. Copies of earlier players look up the shapes of their tokens here.
+    #[ts(skip)]
+    pub tokens: BTreeMap<String, String>,
     /// The sets whose progress is shown at their owners.
     pub tallies: Vec<TallyData>,
     /// The ids of the actors that take part in each sentence of the story.
     pub involved: Vec<Vec<usize>>,
-    /// The markup of the different layers and keys. The picture has them in a template, from which
+    /// The markup of the different layers. The picture has them in a template, from which
     /// the player copies them, so that no script has to parse a text as markup.
     #[serde(skip)]
     pub parts: Vec<String>,
@@ -41,8 +42,10 @@ pub struct PictureData {
 pub struct Layout {
     /// The font size of labels.
     pub letter: i32,
-    /// The font size of queues, tallies and reasons.
+    /// The font size of queues.
     pub small_letter: i32,
+    /// The font size of tags, tallies, reasons and old values.
+    pub tag_letter: i32,
     /// Whether the messages of a game wait in a list below the picture, instead of in queues.
     pub has_list: bool,
     /// The area that everything stays in.
@@ -51,11 +54,10 @@ pub struct Layout {
     pub actors: Vec<ActorSlots>,
     /// The slot for a label on each wire, in the order of the paths in the picture.
     pub labels: Vec<Option<LabelSlot>>,
-    /// The row below the picture, for a reason that has no slot.
+    /// The row below the picture, for a reason that has no room in a label.
     pub note: Rect,
-    /// The index of the key among the parts of the picture, if there is one.
-    pub key: Option<usize>,
-    /// The index of each layer there: when the slide opens, and after each sentence of its story.
+    /// The index of each layer among the parts: when the slide opens, and after each sentence of
+    /// its story.
     pub frames: Vec<BTreeMap<Layer, usize>>,
 }
 
@@ -70,24 +72,14 @@ pub struct ActorSlots {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub tally: Option<Point>,
-    /// The room for the reason why it refuses a message.
+    /// The direction in which its brackets stand, unless it is in a circle.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
-    pub reason: Option<Rect>,
+    pub side: Option<Point>,
     /// The slots for the messages that wait for readers to deliver them.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub queue: Option<Vec<Rect>>,
-}
-
-/// The look of a token.
-#[derive(Debug, Serialize, TS)]
-#[serde(rename_all = "camelCase")]
-pub struct TokenForm {
-    /// The path of its outline, for a font size of 22.
-    pub outline: &'static str,
-    /// Whether it is hollow.
-    pub is_reply: bool,
 }
 
 /// A set that has to reach a certain size.
@@ -111,13 +103,6 @@ impl PictureData {
         involved: impl Iterator<Item = &'a [Actor]>,
     ) -> PictureData {
         let traffic = &picture.traffic;
-        let tokens = traffic.kinds.iter().map(|kind| {
-            let form = TokenForm {
-                outline: messages::token_shape(picture, Some(kind)),
-                is_reply: kind.is_reply,
-            };
-            (kind.name.clone(), form)
-        });
         let tallies = traffic.tallies.iter().map(|it| TallyData {
             role: picture.cast.roles[it.role].0.clone(),
             register: it.register.0,
@@ -132,7 +117,7 @@ impl PictureData {
         };
         PictureData {
             layouts: BTreeMap::new(),
-            tokens: tokens.collect(),
+            tokens: BTreeMap::new(),
             tallies: tallies.collect(),
             involved: involved.map(ids).collect(),
             parts: Vec::new(),
@@ -156,7 +141,7 @@ fn add_part(parts: &mut Vec<String>, part: &Group) -> usize {
         })
 }
 
-/// Describes one arrangement, and returns the lower edge of its key, too.
+/// Describes one arrangement.
 pub(super) fn describe_layout(
     (picture, play): (&Picture, &Play),
     looks: &RoleLooks,
@@ -164,69 +149,55 @@ pub(super) fn describe_layout(
     frames: &[Frame],
     is_phone: bool,
     parts: &mut Vec<String>,
-) -> (Layout, Option<i32>) {
+) -> Layout {
     let mut finder = SlotFinder::new(picture, looks, arrangement, bounds);
     let is_game = play.drive.has_manual_delivery() && !picture.options.is_exercise;
+    let may_refuse = !picture.options.refusals.is_empty() || play.program.source.text.contains('✕');
     let connections = arrangement.connections.iter().filter(|_| !is_game);
     let labels = connections
-        .map(|it| finder.find_label_between(it.from, it.to))
+        .map(|it| finder.find_label_between(it.from, it.to, may_refuse))
         .collect();
     let mut queues = (!is_phone && is_game).then(|| finder.find_queues());
 
-    let may_refuse = !picture.options.refusals.is_empty() || play.program.source.text.contains('✕');
     let actors = list_actors_by_id(picture, play).map(|actor| {
         let (card, centre) = (
             arrangement.card(actor),
             arrangement.actor_rects[&actor].centre(),
         );
         let has_tally = (picture.traffic.tallies.iter()).any(|it| it.role == actor.role);
-        let tag = centre.plus(state_tag::tag_position(card, arrangement.font));
-        let is_inside = !play
-            .program
-            .roles
-            .iter()
-            .any(|it| it.outside && it.name == picture.cast.role_name(actor));
+        let tag = centre.plus(state_tag::tag_position(card));
         ActorSlots {
             shape: arrangement.shape_rect(actor),
             area: arrangement.whole_rect(actor),
             tally: (has_tally && card.is_shape).then_some(tag),
-            reason: (may_refuse && is_inside)
-                .then(|| finder.find_reason(actor))
-                .flatten(),
+            side: arrangement
+                .note_side(actor.role)
+                .map(|side| point(0, 0).moved(side, 1)),
             queue: queues.as_mut().and_then(|it| it.remove(&actor)),
         }
     });
 
-    let letter = arrangement.font.label_font_size();
+    let letter = arrangement.font.message_font_size();
     let size = Size {
         width: arrangement.size.width,
         height: arrangement.font.tag_font_size() * 6 / 5,
     };
     let below = point(0, used_bounds(arrangement).bottom() + size.height / 2);
-    // On a phone, the key would push actors out of view.
-    let key = if is_phone {
-        None
-    } else {
-        key::draw_key(picture, arrangement)
-    };
-    let (key, key_area) = key.unzip();
-    let key = key.map(|it| add_part(parts, &it));
     let write = |frame: &Frame| {
         // The player draws diagrams itself, and the messages of a game wait in its queues.
         let is_own = |layer: Layer| layer == Layer::Diagram || is_game && layer == Layer::Messages;
         let layers = frame.layers.iter().filter(|it| !is_own(*it.0));
         (layers.map(|(layer, group)| (*layer, add_part(parts, group)))).collect()
     };
-    let layout = Layout {
+    Layout {
         letter,
         small_letter: queue::font_size(arrangement.font),
+        tag_letter: arrangement.font.tag_font_size(),
         has_list: is_phone && is_game,
         bounds,
         actors: actors.collect(),
         labels,
         note: Rect::from_centre(below, size),
-        key,
         frames: frames.iter().map(write).collect(),
-    };
-    (layout, key_area.map(Rect::bottom))
+    }
 }

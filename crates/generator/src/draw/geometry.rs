@@ -15,7 +15,50 @@ pub const fn point(x: i32, y: i32) -> Point {
     Point { x, y }
 }
 
+/// The centre of a picture.
+pub const ORIGIN: Point = point(0, 0);
+
+/// A side of a rectangle, or the direction in which it faces.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[allow(missing_docs, reason = "the names say it")]
+pub enum Side {
+    Left,
+    Right,
+    Above,
+    Below,
+}
+
+impl Side {
+    /// Returns the side that faces the other way.
+    pub fn opposite(self) -> Side {
+        match self {
+            Side::Left => Side::Right,
+            Side::Right => Side::Left,
+            Side::Above => Side::Below,
+            Side::Below => Side::Above,
+        }
+    }
+
+    /// Returns the direction that runs along it: downwards, or to the right.
+    pub fn along(self) -> Side {
+        match self {
+            Side::Left | Side::Right => Side::Below,
+            Side::Above | Side::Below => Side::Right,
+        }
+    }
+}
+
 impl Point {
+    /// Returns the point at this distance on one side of it.
+    pub fn moved(self, side: Side, distance: i32) -> Point {
+        match side {
+            Side::Left => point(self.x - distance, self.y),
+            Side::Right => point(self.x + distance, self.y),
+            Side::Above => point(self.x, self.y - distance),
+            Side::Below => point(self.x, self.y + distance),
+        }
+    }
+
     /// Returns the SVG `transform` that moves the origin to this point.
     pub fn to_svg_translate(self) -> String {
         format!("translate({} {})", self.x, self.y)
@@ -53,7 +96,7 @@ impl Point {
 }
 
 /// A width and a height.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Size {
     /// The distance from the left edge to the right.
     pub width: i32,
@@ -73,6 +116,22 @@ impl Size {
         Size {
             width: self.width * percent / 100,
             height: self.height * percent / 100,
+        }
+    }
+
+    /// Returns the smallest size that holds either.
+    pub fn max(self, other: Size) -> Size {
+        Size {
+            width: self.width.max(other.width),
+            height: self.height.max(other.height),
+        }
+    }
+
+    /// Returns its length in a direction.
+    pub fn towards(self, side: Side) -> i32 {
+        match side {
+            Side::Left | Side::Right => self.width,
+            Side::Above | Side::Below => self.height,
         }
     }
 
@@ -143,6 +202,30 @@ impl Rect {
     pub fn nearest_to(self, Point { x, y }: Point) -> Point {
         let (x, y) = (x.min(self.right()), y.min(self.bottom()));
         point(x.max(self.left()), y.max(self.top()))
+    }
+
+    /// Moves a point straight onto the line through one of its sides.
+    pub fn project(self, side: Side, Point { x, y }: Point) -> Point {
+        match side {
+            Side::Left => point(self.left(), y),
+            Side::Right => point(self.right(), y),
+            Side::Above => point(x, self.top()),
+            Side::Below => point(x, self.bottom()),
+        }
+    }
+
+    /// Returns the point at which the line from `inside` to `outside` leaves it.
+    pub fn exit(self, inside: Point, outside: Point) -> Point {
+        let (way, room) = (
+            outside.minus(inside),
+            self.nearest_to(outside).minus(inside),
+        );
+        let per_mille = |room: i32, way: i32| if way == 0 { 1000 } else { 1000 * room / way };
+        inside.part_way(
+            outside,
+            per_mille(room.x, way.x).min(per_mille(room.y, way.y)),
+            1000,
+        )
     }
 
     /// Returns the distance between two rectangles.

@@ -7,7 +7,7 @@ use crate::draw::look::RoleLooks;
 use crate::draw::shape_parts;
 use crate::frame::describe;
 use crate::measure;
-use crate::scene::Picture;
+use crate::scene::{Picture, View};
 use svg::node::element::{Group, Text};
 
 /// Returns the gap for a title in the upper edge of a box. In the middle, it would seem to belong
@@ -19,24 +19,36 @@ pub(super) fn title_rect(title: &str, area: Rect, font: FontMetrics) -> Rect {
     Rect::from_centre(point(x, area.top()), Size { width, height: em })
 }
 
-/// Lists the name of each role. That of a hidden one is empty, and so is that of the only one left.
+/// Returns the name above a role. That of a hidden one is empty, and so is that of the only one
+/// left.
+pub(super) fn role_name(picture: &Picture, index: usize) -> String {
+    let hidden = &picture.options.hidden_roles;
+    if hidden.contains(&index) || hidden.len() + 1 >= picture.cast.roles.len() {
+        return String::new();
+    }
+    let (role, n_actors) = &picture.cast.roles[index];
+    let name = describe::role_display_name(picture, role, *n_actors);
+
+    // A name with capitals of its own, such as "iPhone", stays as it is.
+    if picture.view == View::Cards || name.chars().any(char::is_uppercase) {
+        return name;
+    }
+    let mut letters = name.chars();
+    letters
+        .next()
+        .into_iter()
+        .flat_map(char::to_uppercase)
+        .chain(letters)
+        .collect()
+}
+
 fn role_names(picture: &Picture) -> impl Iterator<Item = String> {
-    picture
-        .cast
-        .roles
-        .iter()
-        .enumerate()
-        .map(|(index, (role, n_actors))| {
-            let hidden = &picture.options.hidden_roles;
-            let is_shown = !hidden.contains(&index) && hidden.len() + 1 < picture.cast.roles.len();
-            let name = is_shown.then(|| describe::role_display_name(picture, role, *n_actors));
-            name.unwrap_or_default()
-        })
+    (0..picture.cast.roles.len()).map(|index| role_name(picture, index))
 }
 
 /// Lists the names of the roles and the headers of their values, each with its area.
 pub(super) fn list_headings(picture: &Picture, arrangement: &Arrangement) -> Vec<(Rect, String)> {
-    let height = arrangement.font.name_font_size();
+    let height = arrangement.font.label_font_size();
     let names = role_names(picture).zip(&arrangement.name_positions);
     let names = names
         .filter(|_| arrangement.name_positions.len() > 1)

@@ -46,6 +46,8 @@ const FALLBACK_ATTRIBUTES: &[(&str, &str, Attributes)] = &[
     ("", "tall", &[("display", "none")]),
     ("", "ring", &[("display", "none")]),
     ("", "route", &[("display", "none")]),
+    ("", "idle", &[("display", "inline")]),
+    ("", "stays", &[("display", "inline")]),
     ("", "headers", &[("fill", "--muted"), ("font-size", ".8em")]),
     ("", "roles", &[("font-weight", "700")]),
     ("roles", "text", &[("fill", "--accent")]),
@@ -101,11 +103,6 @@ const FALLBACK_ATTRIBUTES: &[(&str, &str, Attributes)] = &[
     ),
     ("", "body", &[("fill", "--accent")]),
     (
-        "token-mark",
-        "text",
-        &[("fill", "--on-accent"), ("font-size", "17")],
-    ),
-    (
         "",
         "wire",
         &[
@@ -123,70 +120,54 @@ const FALLBACK_ATTRIBUTES: &[(&str, &str, Attributes)] = &[
             ("stroke-width", "3"),
         ],
     ),
-    (
-        "",
-        "comparison",
-        &[("fill", "--paper"), ("stroke", "--alarm")],
-    ),
     ("", "reason", &[("fill", "--alarm"), ("font-weight", "700")]),
-    ("", "leads", &[("text-decoration", "none")]),
     (
         "wall",
         "text",
         &[("fill", "--alarm"), ("font-size", ".8em")],
     ),
     ("", "offstage", &[("visibility", "hidden")]),
-    (
-        "",
-        "ground",
-        &[
-            ("fill", "--quiet"),
-            ("fill-opacity", ".6"),
-            ("stroke", "none"),
-        ],
-    ),
+    ("", "ground", &[("fill", "--surface"), ("stroke", "--line")]),
     ("", "lifts", &[("visibility", "hidden")]),
-    ("", "lift", &[("fill", "--surface"), ("stroke", "--line")]),
-    ("tag", "rect", &[("fill", "--ink")]),
-    ("tag", "text", &[("fill", "--paper")]),
     (
         "",
-        "replaced",
-        &[("fill", "--muted"), ("text-decoration", "line-through")],
-    ),
-    (
-        "",
-        "set",
-        &[
-            ("fill", "none"),
-            ("stroke-linecap", "round"),
-            ("stroke-linejoin", "round"),
-        ],
-    ),
-    ("set", "edge", &[("stroke", "--tone")]),
-    ("set", "tint", &[("stroke", "--tint")]),
-    (
-        "",
-        "overlap",
+        "lift",
         &[
             ("fill", "--surface"),
             ("stroke", "--ink"),
-            ("stroke-width", "6"),
+            ("stroke-width", "2"),
         ],
     ),
-    ("", "plate", &[("fill", "--tint"), ("stroke", "none")]),
+    ("", "disc", &[("stroke", "--line")]),
+    ("tag", "rect", &[("fill", "--ink")]),
+    ("tag", "text", &[("fill", "--paper")]),
+    ("", "replaced", &[("fill", "--muted"), ("stroke", "none")]),
+    (
+        "",
+        "bracket",
+        &[
+            ("fill", "none"),
+            ("stroke", "--tone"),
+            ("stroke-width", "3"),
+        ],
+    ),
+    (
+        "",
+        "member-halo",
+        &[("fill", "--tint"), ("stroke", "--tone")],
+    ),
+    ("", "plate", &[("fill", "--paper"), ("stroke", "none")]),
     (
         "set-label",
         "text",
         &[("fill", "--ink"), ("stroke", "none")],
     ),
     ("callout", "frame", &[("fill", "none"), ("stroke", "--ink")]),
-    ("", "backing", &[("fill", "--ink"), ("stroke", "none")]),
     (
         "callout",
         "text",
         &[
-            ("fill", "--paper"),
+            ("fill", "--ink"),
             ("font-weight", "700"),
             ("stroke", "none"),
         ],
@@ -290,6 +271,8 @@ const FALLBACK_ATTRIBUTES: &[(&str, &str, Attributes)] = &[
 /// `--on-fill` that of text on it. The first column may also be a state of the enclosing figure.
 const SHAPE_FALLBACK_ATTRIBUTES: &[(&str, &str, Attributes)] = &[
     ("", "area", &[("fill", "none")]),
+    ("", "boxed", &[("fill", "--surface"), ("stroke", "--line")]),
+    ("", "why", &[("fill", "--on-fill")]),
     (
         "",
         "shape",
@@ -335,7 +318,6 @@ const SHAPE_FALLBACK_ATTRIBUTES: &[(&str, &str, Attributes)] = &[
             ("stroke-width", "2"),
         ],
     ),
-    ("token-mark", "text", &[("fill", "--on-fill")]),
     // The player changes these states, so `values.css` resets their attributes.
     (
         "dashed",

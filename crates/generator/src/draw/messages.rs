@@ -1,29 +1,27 @@
 //! Draws the parts of a message: its wire, its token and its label.
 
+use crate::draw::card::FontMetrics;
 use crate::draw::connection;
 use crate::draw::figure;
-use crate::draw::geometry::{Point, Rect, Size, point};
+use crate::draw::geometry::{ORIGIN, Point, Rect, Size, point};
 use crate::draw::look::RoleLooks;
 use crate::draw::number::format_two_decimals_max;
 use crate::draw::polyline::{self, point_at};
 use crate::draw::shape_parts::with_fill;
+use crate::measure;
 use crate::scene::Picture;
 use crate::scene::picture::flight::{Flight, FlightStatus, Weight};
-use crate::scene::picture::traffic::MessageKind;
-use svg::node::element::{Group, Path, Rectangle, Text};
+use svg::node::element::{Group, Path, Text, Title};
 
 /// The length of an arrowhead and half its width, in percent of the font size of messages.
-const ARROWHEAD: (i32, i32) = (80, 42);
+const ARROWHEAD: (i32, i32) = (70, 36);
 /// The font size for which tokens are drawn, before they are scaled.
-pub(super) const TOKEN_FONT: i32 = 22;
-/// The outlines of tokens: a circle, a square, a diamond, a hexagon and a pentagon.
-const TOKEN_SHAPES: [&str; 5] = [
-    "M-15 0a15 15 0 1 0 0-.1z",
-    "M-13-13h26v26h-26z",
-    "M0-18l18 18-18 18-18-18z",
-    "M-8-14h16l9 14-9 14h-16l-9-14z",
-    "M0-17l16 12-6 19h-20l-6-19z",
-];
+const TOKEN_FONT: i32 = 22;
+/// The outlines of tokens: a dart that flies to the right, and a cross for one that is lost.
+const DART: &str = "M9 0-8-8-5 0-8 8z";
+const CROSS: &str = "M-6-6 6 6M6-6-6 6";
+/// On an arrow, a dart would look like a second head.
+const BEAD: &str = "M-5 0a5 5 0 1 0 0-.1z";
 
 /// Gives a pill or a trail the colours of its message.
 pub(super) fn with_style(
@@ -64,6 +62,11 @@ pub(super) fn draw_trail(
     // It ends inside its arrowhead.
     let shaft = (100 - 800 / polyline::length(wire).max(1)).max(50);
     let mut group = Group::new().set("class", "trail");
+    if flight.weight == Weight::Aside {
+        return group
+            .add(path("wire", 100))
+            .set("data-course", flight.status.name());
+    }
     if matches!(flight.status, FlightStatus::InFlight | FlightStatus::Held) {
         group = group.add(path("ahead", shaft));
     }
@@ -91,78 +94,94 @@ fn draw_arrowhead(line: &[Point], letter: i32) -> Path {
 
 /// Returns the size of a token.
 pub(super) fn token_size(letter: i32) -> Size {
-    Size::square(letter * 3 / 2)
+    Size::square(letter * 4 / 5)
 }
 
-/// Returns the outline of the tokens of a kind. A refusal is told by its colour and its cross.
-pub(super) fn token_shape(picture: &Picture, kind: Option<&MessageKind>) -> &'static str {
-    let kind = kind.filter(|it| !picture.options.refusals.contains(&it.id));
-    TOKEN_SHAPES[kind.map_or(0, |it| it.shape % TOKEN_SHAPES.len())]
-}
-
-/// Draws a message without a label.
-pub(super) fn draw_token(picture: &Picture, flight: &Flight, letter: i32) -> Group {
-    let kind = (flight.origin).and_then(|it| picture.traffic.kind(it.name));
-    let text = match flight.origin.and_then(|it| it.number) {
-        _ if flight.is_refusal || flight.status == FlightStatus::Lost => "✕".to_string(),
-        number => number.map_or(String::new(), |it| it.to_string()),
+/// Draws a message without a label, as a dart that points in a direction, unless an arrow does.
+pub(super) fn draw_token(flight: &Flight, direction: Option<Point>, letter: i32) -> Group {
+    let (outline, direction) = match direction {
+        _ if flight.status == FlightStatus::Lost => (CROSS, point(1, 0)),
+        Some(direction) => (DART, direction),
+        None => (BEAD, point(1, 0)),
     };
-    draw_token_of_kind(picture, kind, &text, letter).set("data-message", "")
+    // Unlike an angle, these ratios are the same on every system.
+    let length = f64::from(ORIGIN.distance_to(direction).max(1) * TOKEN_FONT);
+    let [cos, sin, minus_sin] = [direction.x, direction.y, -direction.y]
+        .map(|part| format_two_decimals_max(f64::from(part * letter) / length));
+    let body = Path::new().set("class", "body").set("d", outline).set(
+        "transform",
+        format!("matrix({cos} {sin} {minus_sin} {cos} 0 0)"),
+    );
+    let group = Group::new()
+        .set("class", "token dart")
+        .set("data-message", "");
+    group.add(Title::new(flight.label.as_str())).add(body)
 }
 
-/// Draws a token with a text of one or two characters.
-pub(super) fn draw_token_of_kind(
-    picture: &Picture,
-    kind: Option<&MessageKind>,
-    text: &str,
-    letter: i32,
-) -> Group {
-    let scale = format_two_decimals_max(f64::from(letter) / f64::from(TOKEN_FONT));
-    let body = Path::new().set("class", "body");
-    let mut mark = Group::new()
-        .set("class", "token-mark")
-        .set("transform", format!("scale({scale})"))
-        .add(body.set("d", token_shape(picture, kind)));
-    if !text.is_empty() {
-        mark = mark.add(Text::new(text).set("dy", ".35em"));
-    }
-    let is_reply = kind.is_some_and(|it| it.is_reply);
-    let class = if is_reply { "token reply" } else { "token" };
-    Group::new().set("class", class).add(mark)
+/// The words of a message, on a pill.
+#[derive(Clone, Copy)]
+pub(super) struct Pill<'a> {
+    pub text: &'a str,
+    /// The most lines that these may take.
+    pub n_lines: usize,
+    /// Why it is refused. That is one more line, in smaller letters.
+    pub reason: Option<&'a str>,
+    pub font: FontMetrics,
 }
 
-/// Draws a message as a pill with its text inside. `area` has its size at `scale_percent`.
-pub(super) fn draw_message_pill(
-    label: &str,
-    area: Rect,
-    scale_percent: i32,
-    n_lines: usize,
-    letter: i32,
-) -> Group {
-    let panel = Rectangle::new()
-        .set("x", -area.width / 2)
-        .set("y", -area.height / 2)
-        .set("width", area.width)
-        .set("height", area.height)
-        .set("rx", (letter * 85 / 100).min(area.height / 2));
-    let mut group = Group::new()
-        .set("class", "pill")
-        .set("data-message", "")
-        .set("transform", area.centre().to_svg_translate())
-        .add(panel);
-
-    let lines = connection::wrap_message_text(label, n_lines);
-    // The line height must match `measure_message_pill`. The lines are centred on the origin.
-    let step = letter * 6 / 5;
-    let count = i32::try_from(lines.len()).expect("at most two");
-    for (index, line) in (0..).zip(lines) {
-        let y = (2 * index + 1 - count) * step / 2;
-        let mut text = Text::new(line).set("y", y).set("dy", ".35em");
-        if scale_percent != 100 {
-            let scale = format_two_decimals_max(f64::from(scale_percent) / 100.0);
-            text = text.set("transform", format!("scale({scale})"));
+impl Pill<'_> {
+    pub fn size(self) -> Size {
+        let mut size = connection::measure_message_pill(self.text, self.font, self.n_lines);
+        if let Some(reason) = self.reason {
+            let font_size = self.font.tag_font_size();
+            size.width = size
+                .width
+                .max(measure::bold_text_width(reason, font_size) + font_size);
+            size.height += font_size * 6 / 5;
         }
-        group = group.add(text);
+        size
     }
-    group
+
+    pub fn draw(self, centre: Point, scale_percent: i32) -> Group {
+        let (letter, area) = (
+            self.font.message_font_size(),
+            Rect::from_centre(ORIGIN, self.size()),
+        );
+        let mut transform = centre.to_svg_translate();
+        if scale_percent != 100 {
+            transform += &format!(
+                " scale({})",
+                format_two_decimals_max(f64::from(scale_percent) / 100.0)
+            );
+        }
+        let mut group = Group::new()
+            .set("class", "pill")
+            .set("data-message", "")
+            .set("transform", transform)
+            .add(figure::draw_rounded_rect("capsule", area, letter * 4 / 5));
+
+        // The padding and the line height match `measure_message_pill`.
+        let mut top = area.top() + letter / 5;
+        for line in connection::wrap_message_text(self.text, self.n_lines) {
+            group = group.add(
+                Text::new(line)
+                    .set("y", top + letter * 3 / 5)
+                    .set("dy", ".35em"),
+            );
+            top += letter * 6 / 5;
+        }
+        if let Some(reason) = self.reason {
+            let font_size = self.font.tag_font_size();
+            let text = Text::new(reason)
+                .set("y", top + font_size * 3 / 5)
+                .set("dy", ".35em");
+            group = group.add(
+                Group::new()
+                    .set("class", "why")
+                    .set("font-size", font_size)
+                    .add(text),
+            );
+        }
+        group
+    }
 }

@@ -10,10 +10,12 @@
 
 use crate::draw::arrangement::{Arrangement, ShapeLayout};
 use crate::draw::card::{self, Card, FontMetrics};
-use crate::draw::geometry::{Point, Rect, Size, point};
+use crate::draw::geometry::{Point, Rect, Size, point, text_rect};
 use crate::draw::look::RoleLooks;
+use crate::draw::obstacle::Obstacle;
 use crate::draw::shape_parts::with_fill;
 use crate::draw::viewport::Viewport;
+use crate::measure;
 use crate::scene::cast::Actor;
 use crate::scene::picture::palette::{Fill, Palette};
 use crate::scene::picture::sequence_diagram::{EventMark, MessageArrow, SequenceDiagram};
@@ -52,6 +54,7 @@ const PITCH_MAX: i32 = 220;
 pub struct TimedShape {
     pub time: Range<u32>,
     pub shape: Group,
+    obstacles: Vec<Obstacle>,
 }
 
 /// Places the actors of a picture at the starts of their lifelines, with the cheapest font and
@@ -130,7 +133,8 @@ fn arrange_lifelines_and_check_fit(
     let edge = edge.max(radius + MARGIN);
 
     let count = i32::try_from(picture.cast.actors().count()).expect("a cast is small");
-    let pitch = ((across - 2 * edge) / (count - 1).max(1)).min(PITCH_MAX);
+    let pitch = ((across - 2 * edge - if is_tall { 0 } else { MARGIN }) / (count - 1).max(1))
+        .min(PITCH_MAX);
 
     let badge = Size {
         width: 2 * radius,
@@ -163,7 +167,6 @@ fn arrange_lifelines_and_check_fit(
     let arrangement = Arrangement {
         font,
         cards: vec![card; picture.cast.roles.len()],
-        own_cards: BTreeMap::new(),
         actor_rects: at.clone().collect(),
         connections: Vec::new(),
         name_positions: Vec::new(),
@@ -409,13 +412,13 @@ struct DiagramPainter<'a> {
     avoids_arrows: bool,
 }
 
-/// Draws the diagram as it is at `diagram.now`.
+/// Draws the diagram as it is at `diagram.now`, and lists its obstacles.
 pub fn draw_sequence_diagram(
     picture: &Picture,
     diagram: &SequenceDiagram,
     looks: &RoleLooks,
     arrangement: &Arrangement,
-) -> Group {
+) -> (Group, Vec<Obstacle>) {
     let axis = TimeAxis::new(arrangement, diagram);
     let TimeAxis {
         actor_centre: from,
@@ -451,10 +454,32 @@ pub fn draw_sequence_diagram(
         group.assign("data-hide", names.join(" "));
     }
 
-    let visible = draw_diagram_as_timed_shapes(picture, diagram, looks, arrangement)
-        .into_iter()
-        .filter(|part| part.time.contains(&diagram.now));
-    visible.fold(group, |group, part| group.add(part.shape))
+    let mut obstacles = Vec::new();
+    let so_far = cut_off_overflow(diagram, axis);
+    for part in draw_diagram_as_timed_shapes(picture, &so_far, looks, arrangement) {
+        if part.time.contains(&diagram.now) {
+            group = group.add(part.shape);
+            obstacles.extend(part.obstacles);
+        }
+    }
+    (group, obstacles)
+}
+
+/// Removes the future moments that do not fit. They would push out those that have happened.
+fn cut_off_overflow(diagram: &SequenceDiagram, axis: TimeAxis) -> SequenceDiagram {
+    let mut so_far = diagram.clone();
+    while axis.moment_positions(&so_far).len() < so_far.moments.len()
+        && let Some(&last) = so_far.moments.last()
+        && last > diagram.now
+    {
+        so_far.moments.retain(|moment| *moment != last);
+        so_far.marks.retain(|mark| mark.at != Some(last));
+        so_far.arrows.retain(|arrow| arrow.sent_at != Some(last));
+        for arrow in &mut so_far.arrows {
+            arrow.arrives_at = arrow.arrives_at.filter(|moment| *moment != last);
+        }
+    }
+    so_far
 }
 
 /// Draws all parts of the diagram in painting order, each with the time when it is visible.
@@ -543,6 +568,8 @@ impl DiagramPainter<'_> {
             .collect();
 
         let mut parts = Vec::new();
+        let ends =
+            [self.axis.actor_centre, self.axis.end].map(|end| self.point_on_lifeline(actor, end));
         // A crash at time 0, or two changes at once, leave a version that is never visible, which
         // is skipped.
         for count in 0..=transitions.len() {
@@ -554,6 +581,7 @@ impl DiagramPainter<'_> {
             if since < until {
                 parts.push(TimedShape {
                     time: since..until,
+                    obstacles: vec![Obstacle::FaintLine(ends.to_vec())],
                     shape: self.draw_lifeline(actor, &transitions[..count]),
                 });
             }
@@ -621,7 +649,13 @@ impl DiagramPainter<'_> {
         let Point { x, y } = self.point_on_lifeline(*actor, self.time_coordinate(*at));
         let mut shape = Group::new().set("class", class);
 
+        let mut obstacles = Vec::new();
         if at.is_some() {
+            // Labels are painted on top of it.
+            obstacles.push(Obstacle::Surface(Rect::from_centre(
+                point(x, y),
+                Size::square(2 * EVENT_RADIUS),
+            )));
             shape = shape.add(
                 Circle::new()
                     .set("cx", x)
@@ -633,6 +667,7 @@ impl DiagramPainter<'_> {
         if changed_values.is_empty() {
             return Some(TimedShape {
                 time: at.unwrap_or(0)..u32::MAX,
+                obstacles,
                 shape,
             });
         }
@@ -658,10 +693,12 @@ impl DiagramPainter<'_> {
         for (index, value) in (0..).zip(lines) {
             let centre = point(centre.x, top + index * line_height_for_font(letter));
             shape = self.add_label(shape, value, centre);
+            obstacles.push(self.label_obstacle(value, centre));
         }
 
         Some(TimedShape {
             time: at.unwrap_or(0)..u32::MAX,
+            obstacles,
             shape,
         })
     }
@@ -704,6 +741,7 @@ impl DiagramPainter<'_> {
         let group = || Group::new().set("class", class);
         labels.push(TimedShape {
             time: sent_at..u32::MAX,
+            obstacles: vec![self.label_obstacle(&arrow.label, middle)],
             shape: self.add_label(group(), &arrow.label, middle),
         });
 
@@ -713,6 +751,7 @@ impl DiagramPainter<'_> {
             .set("d", segment_path_data(start, middle));
         let mut shapes = vec![TimedShape {
             time: sent_at..arrives_at,
+            obstacles: vec![Obstacle::Line(vec![start, middle])],
             shape: group().add(stroke),
         }];
 
@@ -729,10 +768,17 @@ impl DiagramPainter<'_> {
             };
             shapes.push(TimedShape {
                 time: arrives_at..u32::MAX,
+                obstacles: vec![Obstacle::Line(vec![start, end])],
                 shape,
             });
         }
         shapes
+    }
+
+    fn label_obstacle(&self, text: &str, centre: Point) -> Obstacle {
+        let height = self.axis.font_size;
+        let width = measure::regular_text_width(text, height);
+        Obstacle::Label(text_rect(centre, Size { width, height }), text.to_string())
     }
 
     /// Adds a text to a group, on the colour of its value if that has one. A table of

@@ -4,18 +4,15 @@ use crate::draw::arrangement::Arrangement;
 use crate::draw::card::Card;
 use crate::draw::geometry::{Point, Rect, Size};
 use crate::draw::number::format_percent_as_em;
-use crate::draw::value_size::value_width_percent;
+use crate::draw::value_size::{CHIP_HEIGHT, value_width_percent};
 use crate::scene::cast::Actor;
 use crate::scene::picture::palette::{Fill, Mark};
 use crate::scene::{DisplayRegister, Picture};
 use svg::node::element::{Circle, Group, Path, Rectangle, Text};
 
-/// The height of the coloured label behind a value, in percent of the font size.
-const CHIP_HEIGHT: i32 = 136;
-
 /// Returns the square around the ring of a shape, which is a circle.
 pub fn ring_rect(card: &Card) -> Rect {
-    let side = card.radius * 238 / 100;
+    let side = card.radius * 232 / 100;
     let size = Size {
         width: side,
         height: side,
@@ -86,7 +83,7 @@ pub fn draw_chip(register: &DisplayRegister) -> Rectangle {
         .set("y", format_percent_as_em(-CHIP_HEIGHT / 2))
         .set("width", format_percent_as_em(width))
         .set("height", format_percent_as_em(CHIP_HEIGHT))
-        .set("rx", format_percent_as_em(36))
+        .set("rx", format_percent_as_em(28))
 }
 
 /// Draws the headers of all roles. Those that this arrangement does not use are hidden, because

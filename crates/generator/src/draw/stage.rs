@@ -3,12 +3,12 @@
 //! One set of figures serves all screens: its attributes position everything for a wide screen, and
 //! the CSS rules in [`SlidePicture`] move it on a phone and beside an open panel.
 
-use crate::draw::arrangement::{Arrangement, Connection};
+use crate::draw::arrangement::Arrangement;
 use crate::draw::bounds::room_for_frames;
 use crate::draw::emphasis::{draw_highlight, draw_lift, draw_panels};
 use crate::draw::for_player::{self, PictureData};
 use crate::draw::geometry::Rect;
-use crate::draw::headings::{draw_role_names, title_rect};
+use crate::draw::headings::draw_role_names;
 use crate::draw::look::RoleLooks;
 use crate::draw::place::frame::{Frame, place_frame};
 use crate::draw::place::occupied::Kind;
@@ -16,15 +16,15 @@ use crate::draw::place::placer::Layer;
 use crate::draw::sequence_diagram::draw_sequence_diagram;
 use crate::draw::stage_css::{self, VIEW_BOX_SIDE};
 use crate::draw::viewport::{BESIDE_PANEL, TALL, Viewport, WIDE};
-use crate::draw::{connection, figure, layout, shape_parts, to_inline_svg};
+use crate::draw::wiring::{self, Purpose};
+use crate::draw::{figure, layout, shape_parts, to_inline_svg};
 use crate::frame::key_frames::{KeyFrame, build_key_frames};
 use crate::frame::moment::Opening;
 use crate::frame::preview::build_preview;
 use crate::scene::cast::Actor;
-use crate::scene::diagram::DiagramKind;
 use crate::scene::play::Play;
 use crate::scene::{Picture, Scene};
-use svg::node::element::{Group, Path, Rectangle, SVG, Text};
+use svg::node::element::{Group, SVG};
 
 /// The viewports of a page, each with the class of the parts that belong to it.
 pub const PAGE_VIEWPORTS: [(&str, Viewport); 3] =
@@ -35,9 +35,6 @@ pub const PAGE_VIEWPORTS: [(&str, Viewport); 3] =
 const FALLBACK_HEIGHT: &str = "33vw";
 /// The width of other pictures if the CSS is blocked.
 pub(super) const FALLBACK_WIDTH: &str = "80vmin";
-
-/// The most routes that are shown while no message is.
-const IDLE_ROUTES_MAX: usize = 6;
 
 /// The picture of a slide.
 #[derive(Debug)]
@@ -67,10 +64,25 @@ pub struct ArrangementStyle {
 struct Staged {
     class: &'static str,
     arrangement: Arrangement,
-    /// The parts that belong to it, from the bottom up.
-    layers: Vec<Group>,
-    /// The height that notes and the key need below it.
+    layers: Layers,
+    /// The height that notes need below it.
     footer: i32,
+}
+
+/// The parts of a picture that belong to one arrangement, from the bottom up.
+struct Layers {
+    below_actors: Vec<Group>,
+    above_actors: Vec<Group>,
+}
+
+/// Moves the parts of one arrangement into the picture, marked by its class.
+fn add_layers(mut world: Group, class: &str, layers: &mut Vec<Group>) -> Group {
+    for mut layer in layers.drain(..) {
+        let own = layer.get_attributes_mut().remove("class");
+        let classes = own.map_or(class.to_string(), |own| format!("{own} {class}"));
+        world = world.add(layer.set("class", classes));
+    }
+    world
 }
 
 /// Places the moments of a scene in one viewport, and adds them to the `data` for the player.
@@ -94,11 +106,11 @@ fn stage_picture(
         .collect();
     let items = frames.iter().flat_map(|it| &it.occupied.items);
     let plates = items.filter(|it| it.kind == Kind::Plate);
-    let mut bottom = plates
+    let bottom = plates
         .map(|it| it.area.bottom())
         .fold(bounds.bottom(), i32::max);
     if let Some((data, play)) = data {
-        let (layout, key_bottom) = for_player::describe_layout(
+        let layout = for_player::describe_layout(
             (picture, play),
             looks,
             (&arrangement, bounds),
@@ -107,7 +119,6 @@ fn stage_picture(
             &mut data.parts,
         );
         data.layouts.insert(class, layout);
-        bottom = key_bottom.map_or(bottom, |it| it.max(bottom));
     }
     // Half of it is a whole number.
     let footer = (bottom - bounds.bottom() + 1) / 2 * 2;
@@ -148,11 +159,7 @@ pub fn draw_slide_picture(scene: &Scene, looks: &RoleLooks, caption_height: i32)
     // Lines and messages differ in shape between arrangements, so each arrangement gets its own
     // copy, marked by its class. Actors and names are drawn once, and moved by CSS.
     for Staged { class, layers, .. } in &mut staged {
-        for mut layer in layers.drain(..) {
-            let own = layer.get_attributes_mut().remove("class");
-            let classes = own.map_or(class.to_string(), |own| format!("{own} {class}"));
-            world = world.add(layer.set("class", classes));
-        }
+        world = add_layers(world, class, &mut layers.below_actors);
     }
     let wide = &staged[0].arrangement;
     world = world.add(draw_role_names(picture, looks, wide));
@@ -163,6 +170,9 @@ pub fn draw_slide_picture(scene: &Scene, looks: &RoleLooks, caption_height: i32)
     for actor in picture.cast.actors() {
         let figure = draw_positioned_actor(picture, looks, wide, actor);
         world = world.add(figure::add_data_and_aria_attributes(figure, picture, actor));
+    }
+    for Staged { class, layers, .. } in &mut staged {
+        world = add_layers(world, class, &mut layers.above_actors);
     }
     let square = Rect {
         x: 0,
@@ -209,9 +219,17 @@ fn draw_layers(
     looks: &RoleLooks,
     arrangement: &Arrangement,
     opening: &Frame,
-) -> Vec<Group> {
+) -> Layers {
     let plays = picture.plays();
-    let mut background = draw_cluster_box_and_connections(picture, arrangement, plays);
+    let mut background = wiring::draw(
+        picture,
+        arrangement,
+        if plays {
+            Purpose::Player
+        } else {
+            Purpose::Opening
+        },
+    );
     background.get_attributes_mut().remove("class");
     // The player shows the panels of the rows that a sentence is about.
     let lifts =
@@ -234,10 +252,19 @@ fn draw_layers(
 
     // Without a script, a sequence diagram is whole.
     let history = picture.sequence_diagram.as_ref();
-    layers.extend(history.map(|it| draw_sequence_diagram(picture, it, looks, arrangement)));
+    if let Some(history) = history {
+        let (whole, _) = draw_sequence_diagram(picture, history, looks, arrangement);
+        layers.push(whole);
+    }
+    let mut above_actors = Vec::new();
     for (layer, group) in &opening.layers {
+        let level = if layer.is_below_actors() {
+            &mut layers
+        } else {
+            &mut above_actors
+        };
         let outer = Group::new().add(group.clone());
-        layers.push(match layer {
+        level.push(match layer {
             Layer::Diagram if history.is_some() => continue,
             Layer::Diagram => group.clone(),
             Layer::Messages if !plays => outer,
@@ -249,7 +276,10 @@ fn draw_layers(
             _ => outer.set("class", "opening"),
         });
     }
-    layers
+    Layers {
+        below_actors: layers,
+        above_actors,
+    }
 }
 
 /// Creates the empty group that will contain everything.
@@ -258,105 +288,6 @@ pub(super) fn root_group(arrangement: &Arrangement) -> Group {
     Group::new()
         .set("class", if has_shapes { "world shapes" } else { "world" })
         .set("font-size", arrangement.font.value_size)
-}
-
-/// Draws the box around a cluster, and the lines along which messages travel. Only the player
-/// needs those that are invisible, and the names of their ends.
-pub(super) fn draw_cluster_box_and_connections(
-    picture: &Picture,
-    arrangement: &Arrangement,
-    is_for_player: bool,
-) -> Group {
-    let mut group = Group::new().set("class", "wide");
-    let cluster = arrangement.cluster.zip(picture.cluster.as_ref());
-
-    if let Some((area, _)) = cluster {
-        let boundary = Rectangle::new()
-            .set("class", "cluster")
-            .set("x", area.left())
-            .set("y", area.top())
-            .set("width", area.width)
-            .set("height", area.height)
-            .set("rx", arrangement.font.value_size);
-        group = group.add(boundary);
-    }
-
-    let idle = routes_shown_at_rest(picture, arrangement);
-    for Connection {
-        from,
-        to,
-        corners,
-        is_drawn,
-        ..
-    } in &arrangement.connections
-    {
-        if !is_drawn && !is_for_player {
-            continue;
-        }
-        let is_cut = picture.blocked_connections.contains(&(*from, *to));
-        let is_idle = !is_drawn && idle.contains(&(*from, *to));
-        let class = if is_idle {
-            "route idle"
-        } else if !is_drawn {
-            "route"
-        } else if is_cut {
-            "connection cut"
-        } else {
-            "connection"
-        };
-
-        let mut line = Path::new()
-            .set("class", class)
-            .set("d", connection::curve_path_data(corners));
-
-        if is_for_player {
-            let ends = format!(
-                "{}, {}",
-                picture.cast.actor_name(*from),
-                picture.cast.actor_name(*to)
-            );
-            line = line.set("data-between", ends);
-        }
-
-        group = group.add(line);
-    }
-
-    // The title comes last so that no line crosses it.
-    if let Some((area, cluster)) = cluster {
-        let (title, place) = (
-            cluster.title.as_str(),
-            title_rect(&cluster.title, area, arrangement.font),
-        );
-        let title = Text::new(title).set("class", "title").set("dy", ".35em");
-        group = group.add(figure::draw_rounded_rect("behind-title", place, 0));
-        group = group.add(title.set("x", place.x).set("y", place.y));
-    }
-    group
-}
-
-/// Returns the routes that show who talks to whom while no message is seen, unless they are a
-/// tangle.
-fn routes_shown_at_rest(picture: &Picture, arrangement: &Arrangement) -> Vec<(Actor, Actor)> {
-    let hidden = &picture.options.hidden_roles;
-    // Arcs between the rows of a table would look like messages.
-    let routes = arrangement.connections.iter();
-    let routes = routes.filter(|it| it.from.role != it.to.role || it.corners.len() == 2);
-    let mut ends: Vec<_> = routes.map(|it| (it.from, it.to)).collect();
-    ends.retain(|(a, b)| !hidden.contains(&a.role) && !hidden.contains(&b.role));
-    let has_lanes = ends.iter().any(|(a, b)| a.role != b.role);
-    // Those that pass a lane would cross the others.
-    ends.retain(|(a, b)| !has_lanes || b.role == a.role + 1);
-
-    let has_own_layout = picture.diagram.as_ref().is_some_and(|it| {
-        picture.options.is_exercise
-            || matches!(*it.kind, DiagramKind::Ring(_) | DiagramKind::Bars(_))
-    });
-    // On a phone, the values of peers are inside their circle.
-    let crosses_values = !has_lanes && arrangement.is_tall && ends.len() > 1;
-    if crosses_values || has_own_layout || ends.len() > IDLE_ROUTES_MAX {
-        ends.clear();
-    }
-    ends
 }
 
 /// Draws an actor at its position.

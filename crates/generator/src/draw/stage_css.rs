@@ -45,7 +45,11 @@ pub(super) fn picture_size_css(arrangement: &Arrangement, footer: i32) -> String
     let least = min_legible_size(arrangement, footer).height;
     // Copies of earlier players and style sheets read the font size of labels from `--name`.
     let label = arrangement.font.label_font_size();
-    format!(".stage{{--ratio:{width}/{height};--least:{least}px}}.world{{--name:{label}px}}")
+    format!(
+        ".stage{{--ratio:{width}/{height};--least:{least}px;--with-notes:{height}/{}}}\
+         .world{{--name:{label}px}}",
+        arrangement.size.height
+    )
 }
 
 /// Returns the CSS rules that move everything to its position in this arrangement.
@@ -89,14 +93,6 @@ pub(super) fn css_to_apply_arrangement(
         ));
 
         let card = arrangement.card(*actor);
-        if *card != arrangement.cards[actor.role] {
-            for (selector, declarations) in card_css_rules(card, font) {
-                style.push_str(&format!(
-                    "[data-actor=\"{name}\"] {selector}{{{declarations}}}"
-                ));
-            }
-        }
-
         let Some(says) = picture.bubbles.get(actor) else {
             continue;
         };
@@ -113,7 +109,10 @@ pub(super) fn css_to_apply_arrangement(
 fn card_css_rules(card: &Card, font: FontMetrics) -> Vec<(String, String)> {
     let mut rules = Vec::new();
     let body = if card.is_shape {
-        (".area", (card::outline_rect(card, 0), 0))
+        (
+            ".area",
+            (card::outline_rect(card, 0), figure::corner_radius(font)),
+        )
     } else {
         (".panel", figure::ring_geometry(card, 0, font))
     };
@@ -132,7 +131,7 @@ fn card_css_rules(card: &Card, font: FontMetrics) -> Vec<(String, String)> {
     );
     let badge = format!("transform:{position} scale({scale});font-size:{size}px");
     rules.push((".badge".to_string(), badge));
-    let position = css_translate(state_tag::tag_position(card, font));
+    let position = css_translate(state_tag::tag_position(card));
     let tags = format!("transform:{position};font-size:{}px", font.tag_font_size());
     rules.push((".tags".to_string(), tags));
 

@@ -13,8 +13,6 @@ use svg::node::element::{Group, Text};
 
 /// The height of a tag, in percent of its font size.
 const HEIGHT: i32 = 104;
-/// The font size of a tally, in the same unit, as in `tokens.css`.
-const TALLY_FONT: i32 = 86;
 
 /// Lists the tags for the faults, each with its state and its text.
 fn list_faults(picture: &Picture) -> [(&'static str, &str); 2] {
@@ -57,13 +55,12 @@ pub fn tag_rect(width_percent: i32, radius: i32, font: FontMetrics) -> Rect {
         width: width_percent * font_size / 100,
         height: HEIGHT * font_size / 100,
     };
-    Rect::from_centre(point(0, radius * 94 / 100 + size.height / 2), size)
+    Rect::from_centre(point(0, radius * 106 / 100 + size.height / 2), size)
 }
 
 /// Returns the centre of the tags of a card.
-pub fn tag_position(card: &Card, font: FontMetrics) -> Point {
-    let below = (tag_rect(0, card.radius, font).centre()).plus(point(0, card.tag_drop));
-    card.badge.plus(card.tag_offset.unwrap_or(below))
+pub fn tag_position(card: &Card) -> Point {
+    card.badge.plus(card.tag_offset)
 }
 
 /// Lists the tags that an actor may get, each with its state and its text.
@@ -93,7 +90,7 @@ pub fn current_text(picture: &Picture, actor: Actor) -> Option<&str> {
 
 /// Returns the width of a tally, in percent of its font size. Each box takes one of its letters.
 pub fn tally_width_percent(tally: &Tally) -> i32 {
-    measure::regular_text_width(&tally.label, TALLY_FONT) + 15 + tally.needed * TALLY_FONT
+    measure::regular_text_width(&tally.label, 100) + 15 + tally.needed * 100
 }
 
 /// Draws the tags of an actor. A picture that plays needs them all, even while they are hidden.
@@ -114,5 +111,5 @@ pub fn draw_tags(picture: &Picture, actor: Actor, card: &Card, font: FontMetrics
     }
     let group = group?.set("class", "tags");
     let group = group.set("font-size", font.tag_font_size());
-    Some(group.set("transform", tag_position(card, font).to_svg_translate()))
+    Some(group.set("transform", tag_position(card).to_svg_translate()))
 }

@@ -9,6 +9,7 @@ use crate::draw::look::RoleLooks;
 use crate::draw::place::frame::{Frame, place_frame};
 use crate::draw::stage::{self, FALLBACK_WIDTH};
 use crate::draw::viewport::{BESIDE_PANEL, PRINT_FRAME, TALL, Viewport, WIDE};
+use crate::draw::wiring::{self, Purpose};
 use crate::draw::{layout, markup, shape_parts, to_inline_svg};
 use crate::frame::key_frames::{self, KeyFrame};
 use crate::frame::moment::Moment;
@@ -221,11 +222,13 @@ impl Painter<'_> {
             .map(|actor| draw_highlight(picture, looks, arrangement, *actor));
         let behind = draw_panels(arrangement).into_iter().chain(highlights);
         let mut world = behind.fold(stage::root_group(arrangement), Group::add);
-        world = world.add(stage::draw_cluster_box_and_connections(
-            picture,
-            arrangement,
-            false,
-        ));
+        let is_step = !moment.flights.is_empty() || !moment.subjects.is_empty();
+        let purpose = if is_step && picture.still.flights.is_empty() {
+            Purpose::Step
+        } else {
+            Purpose::Opening
+        };
+        world = world.add(wiring::draw(picture, arrangement, purpose));
 
         let (below, above): (Vec<_>, Vec<_>) = frame
             .layers

@@ -3,7 +3,7 @@
 
 use crate::draw::arrangement::Arrangement;
 use crate::draw::connection::{cut_corners, measure_message_pill};
-use crate::draw::geometry::{Point, Rect, Size};
+use crate::draw::geometry::{Point, Rect};
 use crate::draw::place::slots::SlotFinder;
 use crate::draw::place::{wall, wires};
 use crate::draw::polyline::{self, Polyline, point_at};
@@ -31,8 +31,8 @@ pub struct Trajectory {
     pub wire: Polyline,
     /// The positions of its token.
     pub waypoints: Vec<Waypoint>,
-    /// The size and the positions of its label, unless another one is in the way.
-    pub label: Option<(Size, Vec<Waypoint>)>,
+    /// The positions of its label, unless another one is in the way.
+    pub label: Option<Vec<Waypoint>>,
 }
 
 /// Computes the trajectories of all messages, in the order of sending.
@@ -72,7 +72,7 @@ pub fn plan_trajectories(
             };
             taken.iter().all(is_free).then(|| {
                 taken.push((room, time.clone()));
-                (size, waypoints)
+                waypoints
             })
         });
         planned.push(Trajectory {

@@ -1,6 +1,7 @@
 //! The viewports that pictures are laid out for: one for each kind of window, and one for paper.
 
 use crate::draw::geometry::Size;
+use crate::draw::layout::scale::{HUGE, LARGE, MEDIUM, NARROW, SMALL, Scale, TINY};
 
 /// The smallest font size on a screen, in pixels. If a picture would have to get smaller, the page
 /// scrolls instead.
@@ -17,18 +18,13 @@ pub struct Viewport {
     pub control_row_height: i32,
     /// Whether roles are arranged in bands rather than lanes.
     pub is_tall: bool,
-    /// The scale of sizes for actors, in the order of preference: the font size of values, and the
-    /// radius of shapes.
-    pub sizes: &'static [(i32, i32)],
-    /// The sizes that small casts try first.
-    pub large_sizes: &'static [(i32, i32)],
+    /// The sizes that actors try, largest first.
+    pub scales: &'static [Scale],
     /// The heights that diagrams try, in percent of `height`, with their costs. A cost of 1 is
     /// about as bad as text that is 1 % smaller.
     pub heights: &'static [(i32, i32)],
     /// The font sizes that diagrams try, largest first, with their costs.
     pub fonts: &'static [(i32, i32)],
-    /// The height in pixels that is visible without scrolling, if taller pictures scroll.
-    pub visible_height: Option<i32>,
 }
 
 impl Viewport {
@@ -47,34 +43,9 @@ pub const WIDE: Viewport = Viewport {
     height: 456,
     control_row_height: 60,
     is_tall: false,
-    large_sizes: &[(38, 66), (34, 60), (30, 52), (28, 56), (26, 52)],
-    sizes: &[
-        (34, 50),
-        (34, 42),
-        (30, 50),
-        (30, 42),
-        (30, 34),
-        (26, 42),
-        (26, 34),
-        (22, 34),
-        (26, 30),
-        (22, 30),
-        (26, 26),
-        (22, 26),
-    ],
+    scales: &[HUGE, LARGE, MEDIUM, SMALL],
     heights: &[(100, 0)],
-    fonts: &[
-        (34, 13),
-        (30, 25),
-        (26, 38),
-        (22, 53),
-        (20, 62),
-        (18, 85),
-        (16, 120),
-        (14, 200),
-        (11, 400),
-    ],
-    visible_height: None,
+    fonts: &[(33, 13), (27, 35), (22, 53), (17, 95), (14, 200), (11, 400)],
 };
 
 /// A slide with a panel open beside the picture, a cover, and windows that are neither wide nor
@@ -84,8 +55,7 @@ pub const BESIDE_PANEL: Viewport = Viewport {
     height: 500,
     control_row_height: 66,
     is_tall: false,
-    large_sizes: &[(28, 54)],
-    sizes: &[(26, 50), (24, 40), (22, 34), (18, 28), (18, 22)],
+    scales: &[LARGE, MEDIUM, SMALL],
     heights: &[(100, 0)],
     fonts: &[
         (26, 24),
@@ -97,17 +67,15 @@ pub const BESIDE_PANEL: Viewport = Viewport {
         (13, 120),
         (10, 400),
     ],
-    visible_height: None,
 };
 
 /// A portrait window. On a phone, a unit is about a pixel.
 pub const TALL: Viewport = Viewport {
-    width: 353,
-    height: 370,
-    control_row_height: 0,
+    width: 362,
+    height: 400,
+    control_row_height: 35,
     is_tall: true,
-    large_sizes: &[(20, 38)],
-    sizes: &[(19, 32), (17, 27), (15, 23), (14, 20)],
+    scales: &[MEDIUM, SMALL, NARROW, TINY],
     heights: &[
         (100, 0),
         (110, 5),
@@ -133,7 +101,6 @@ pub const TALL: Viewport = Viewport {
         (13, 150),
         (11, 400),
     ],
-    visible_height: Some(440),
 };
 
 /// A quarter of a sheet of paper of 1280 by 900 pixels, where a unit is a pixel.
@@ -142,8 +109,7 @@ pub const PRINT_FRAME: Viewport = Viewport {
     height: 320,
     control_row_height: 0,
     is_tall: false,
-    large_sizes: &[(18, 34)],
-    sizes: &[(17, 30), (15, 25), (14, 20)],
+    scales: &[SMALL, TINY],
     heights: &[(100, 0)],
     fonts: &[
         (18, 0),
@@ -154,5 +120,4 @@ pub const PRINT_FRAME: Viewport = Viewport {
         (12, 52),
         (10, 400),
     ],
-    visible_height: None,
 };

@@ -8,13 +8,11 @@ use crate::frame::overlay::{Overlay, OverlayFinder, find_partition};
 use crate::frame::reason::{find_reason, may_need_reason};
 use crate::frame::resting::{Rest, RestingMessage};
 use crate::protocol::format::replace_none_with_dash;
-use crate::protocol::value::Value;
 use crate::scene::cast::Actor;
 use crate::scene::diagram::DiagramKind;
 use crate::scene::picture::flight::{Flight, FlightStatus, Origin, Weight};
 use crate::scene::picture::labels;
 use crate::scene::picture::labels::message_label;
-use crate::scene::picture::palette::find_word;
 use crate::scene::picture::sequence_diagram::SequenceDiagram;
 use crate::scene::picture::still::StillPicture;
 use crate::scene::play::Play;
@@ -237,11 +235,10 @@ fn find_replaced_values([before, after]: [&Picture; 2]) -> Vec<ReplacedValue> {
             .zip(after.visible_registers(actor));
         for ((index, old), _) in pairs.filter(|((_, old), (_, new))| old.value != new.value) {
             let text = replace_none_with_dash(&old.value);
-            // Struck out, a 0 would look like θ.
-            let is_empty = text.split(", ").all(|it| EMPTY_VALUES.contains(&it))
-                || old.raw == "none"
-                || text == "0";
-            if matches!(old.form, ValueForm::Text(_)) && !is_empty {
+            let is_empty =
+                text.split(", ").all(|entry| EMPTY_VALUES.contains(&entry)) || old.raw == "none";
+            // That the count of a set has grown by one goes without saying.
+            if matches!(old.form, ValueForm::Text(_)) && !is_empty && !old.is_set {
                 replaced.push(ReplacedValue { actor, index, text });
             }
         }
@@ -262,21 +259,14 @@ pub(crate) fn envelope_to_flight(
     let to = play.actor_id_to_cast_actor(&picture.cast, envelope.to)?;
     let is_shown = (picture.diagram.iter()).all(|it| it.shows_messages());
     let is_visible = |it: Actor| is_shown && !picture.options.hidden_roles.contains(&it.role);
-    // A number that the label leaves out would be a riddle.
-    let number = envelope
-        .message
-        .carries
-        .iter()
-        .find_map(|value| match value {
-            Value::Number(number @ 0..100) => {
-                find_word(&label, &number.to_string()).map(|_| *number)
-            }
-            _ => None,
-        });
     let (name, nth) = (envelope.message.name, envelope.nth);
     (is_visible(from) || is_visible(to)).then(|| Flight {
         weight: Weight::Main,
-        origin: Some(Origin { name, nth, number }),
+        origin: Some(Origin {
+            id: envelope.id,
+            name,
+            nth,
+        }),
         from,
         to,
         is_refusal: picture.options.refusals.contains(&envelope.message.name),

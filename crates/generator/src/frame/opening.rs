@@ -70,6 +70,7 @@ pub fn build_opening_picture(
         still,
         drive: play.map(|it| it.drive),
         words: scene.words.clone(),
+        neighbours: None,
     }
 }
 

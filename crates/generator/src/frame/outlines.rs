@@ -135,7 +135,8 @@ fn list_members(picture: &Picture, play: &Play, value: &Value) -> Vec<Actor> {
         .collect()
 }
 
-/// Returns the label of a register. One such as `"votes {count(votes)}/2"` keeps its count.
+/// Returns the label of a register. One such as `"votes {count(votes)}/2"` keeps its count,
+/// unless the card of its owner shows that.
 fn name_with_count(picture: &Picture, owner: Option<Actor>, register: &Register) -> String {
     let name = register.picture_label().unwrap_or(&register.name);
     let has_text = register
@@ -146,7 +147,9 @@ fn name_with_count(picture: &Picture, owner: Option<Actor>, register: &Register)
         .and_then(|it| picture.registers.get(&it))
         .into_iter()
         .flatten();
-    match shown.find(|it| has_text && it.register == register.name && !it.value.is_empty()) {
+    match shown
+        .find(|it| has_text && it.is_hidden && it.register == register.name && !it.value.is_empty())
+    {
         Some(shown) => format!("{name}: {}", shown.value),
         None => name.to_string(),
     }

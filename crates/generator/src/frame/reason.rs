@@ -10,6 +10,7 @@ use crate::scene::Picture;
 use crate::scene::cast::Actor;
 use crate::scene::play::Play;
 use crate::simulation::timeline::Event;
+use crate::simulation::world::EnvelopeId;
 use crate::story::Beat;
 
 /// Why an actor has refused a message.
@@ -21,6 +22,21 @@ pub struct Reason {
     pub registers: Vec<String>,
     /// The comparison in two halves: `serial 1` and `< promised 2`.
     pub halves: [String; 2],
+    /// What it has sent in reply, and last the message that it has refused.
+    pub messages: Vec<EnvelopeId>,
+}
+
+impl Reason {
+    /// Returns the comparison as the second line of a label. A value from the first needs no name.
+    pub fn below_label(&self, label: &str) -> String {
+        let [left, right] = &self.halves;
+        match left.rsplit_once(' ') {
+            Some((_, value)) if label.split([' ', ':', ',']).any(|word| word == value) => {
+                format!("{value} {right}")
+            }
+            _ => format!("{left} {right}"),
+        }
+    }
 }
 
 /// Returns whether an event may turn out to need a reason.
@@ -103,6 +119,13 @@ fn explain(picture: &Picture, play: &Play, event: &Event, trace: &Trace) -> Opti
     Some(Reason {
         actor: play.actor_id_to_cast_actor(&picture.cast, me)?,
         registers: registers.iter().map(|it| all[*it].name.clone()).collect(),
+        messages: event
+            .outcome
+            .sent
+            .iter()
+            .copied()
+            .chain(event.outcome.envelope.iter().map(|refused| refused.id))
+            .collect(),
         halves: [left, format!("{sign} {right}")],
     })
 }

@@ -206,7 +206,7 @@ pub fn render_front_page(
 ) -> Option<Contents> {
     let language = cards.first().map_or("", |(_, card)| &card.language);
     let mut sheets = vec![
-        "stage", "history", "moving", "values", "shapes", "emphasis", "tokens",
+        "stage", "history", "moving", "values", "shapes", "emphasis", "tokens", "cards",
     ];
     sheets.extend(diagram::KINDS.iter().map(|(name, _)| *name));
     sheets.extend(["front", "progress"]);

@@ -6,6 +6,8 @@
 
 use crate::deck::caption::Caption;
 use crate::deck::slides::Slide;
+use crate::draw::layout::arrange_picture;
+use crate::draw::viewport::{Viewport, WIDE};
 use crate::page::fit;
 use crate::scene::Scene;
 
@@ -36,8 +38,25 @@ pub struct LongCaption {
 }
 
 impl LongCaption {
-    /// Returns `None` if the caption is short. `plays`: a run has its sentences above it.
-    pub fn measure(caption: &Caption, plays: bool) -> Option<LongCaption> {
+    /// Returns `None` if the caption below a scene is short.
+    pub fn measure(caption: &Caption, scene: &Scene) -> Option<LongCaption> {
+        let can_spare = |extra_height: i32| {
+            let viewport = Viewport {
+                height: WIDE.height - extra_height,
+                ..WIDE
+            };
+            arrange_picture(&scene.picture, viewport).size.width == WIDE.width
+        };
+        LongCaption::choose_size(caption, scene.run.is_some(), can_spare)
+    }
+
+    /// If the scene `plays`, its sentences are above the caption. `can_spare` tells whether the
+    /// picture can give up a height without being scaled down.
+    fn choose_size(
+        caption: &Caption,
+        plays: bool,
+        can_spare: impl Fn(i32) -> bool,
+    ) -> Option<LongCaption> {
         if caption.text.split_whitespace().count() <= SHORT_WORDS_MAX {
             return None;
         }
@@ -48,7 +67,9 @@ impl LongCaption {
                 continue;
             };
             let extra_height = (sentence + height / 2 + SLACK - USUAL_BAND_HEIGHT).max(0);
-            if extra_height <= EXTRA_HEIGHT_MAX {
+            if extra_height <= EXTRA_HEIGHT_MAX
+                && (font_size == FONT_SIZE_MIN || can_spare(extra_height))
+            {
                 return Some(LongCaption {
                     font_size,
                     extra_height,
@@ -76,8 +97,7 @@ pub fn share_extra_heights(slides: &[Slide], scenes: &[Option<&Scene>]) -> Vec<i
     for neighbours in scenes.chunk_by(have_same_cast) {
         let mut shared = 0;
         for (slide, scene) in slides[heights.len()..].iter().zip(neighbours) {
-            let long =
-                scene.and_then(|scene| LongCaption::measure(&slide.caption, scene.run.is_some()));
+            let long = scene.and_then(|scene| LongCaption::measure(&slide.caption, scene));
             shared = shared.max(long.map_or(0, |long| long.extra_height));
         }
         heights.resize(heights.len() + neighbours.len(), shared);
@@ -93,12 +113,18 @@ mod tests {
     #[test]
     fn the_picture_gives_way_before_the_caption_gets_smaller() {
         let sentence = "Every replica applies the same requests in the same order. ";
-        let measure = |count| LongCaption::measure(&render_for_test(&sentence.repeat(count)), true);
+        let measure = |count| {
+            LongCaption::choose_size(&render_for_test(&sentence.repeat(count)), true, |_| true)
+        };
         assert_eq!(measure(4), None);
 
         let all = [5, 14, 19, 40].map(|count| measure(count).expect("it is long"));
         assert!(all[0].extra_height < all[1].extra_height);
         assert_eq!(all.map(|long| long.font_size), [18, 18, 16, 16]);
         assert_eq!(all.map(|long| long.overflows), [false, false, false, true]);
+
+        let crowded =
+            LongCaption::choose_size(&render_for_test(&sentence.repeat(5)), true, |_| false);
+        assert_eq!(crowded.map(|long| long.font_size), Some(16));
     }
 }

@@ -23,6 +23,7 @@ pub mod picture;
 pub mod player_parts;
 pub mod print;
 pub mod reading;
+mod repeated_elements;
 mod screen;
 pub mod scripts;
 pub mod search;

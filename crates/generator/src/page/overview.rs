@@ -22,7 +22,7 @@ pub fn render_overview(
     let mut images = deck.slides.iter().flat_map(text::list_images);
     let text = images.next().map_or("", |_| "text");
     let mut names = vec![
-        "stage", "history", "values", "shapes", "emphasis", "tokens", text, "overview",
+        "stage", "history", "values", "shapes", "emphasis", "tokens", "cards", text, "overview",
     ];
     names.extend(styles::diagram_styles(scenes.iter().flatten().copied()));
 

@@ -24,7 +24,7 @@ pub fn render_animated_svg(
 
     let stylesheets = [
         "font", "theme", "roles", "stage", "history", "moving", "picture", "values", "shapes",
-        "emphasis", "tokens",
+        "emphasis", "tokens", "cards",
     ];
     let stylesheets = stylesheets
         .into_iter()

@@ -18,6 +18,7 @@ use crate::page::context::{
 use crate::page::csp::{FinishedPage, insert_csp};
 use crate::page::exercise::build_variant_context;
 use crate::page::homework::build_goal_table;
+use crate::page::repeated_elements::replace_with_references;
 use crate::page::shared_images::SharedImages;
 use crate::page::slide::{self, PageRenderer};
 use crate::page::styles;
@@ -99,6 +100,7 @@ impl PageRenderer<'_> {
             "shapes",
             "emphasis",
             "tokens",
+            "cards",
             text,
             "paper",
             "cover-sheet",
@@ -157,12 +159,27 @@ impl PageRenderer<'_> {
     /// attributes redundant.
     pub(super) fn build_minified_print_sheet(&self, index: usize, scene: &Scene) -> Sheet<'_> {
         let mut sheet = self.build_print_sheet(index, Some(scene));
-        sheet.picture = sheet.picture.as_deref().map(strip_redundant_attributes);
+        let frames = sheet
+            .play
+            .iter_mut()
+            .flat_map(|play| play.frames.iter_mut().flatten().chain(&mut play.only));
+        let pictures: Vec<&mut String> = sheet
+            .picture
+            .iter_mut()
+            .chain(frames.map(|frame| &mut frame.picture))
+            .collect();
 
-        if let Some(play) = &mut sheet.play {
-            for frame in play.frames.iter_mut().flatten().chain(&mut play.only) {
-                frame.picture = strip_redundant_attributes(&frame.picture);
-            }
+        let mut minified: Vec<String> = pictures
+            .iter()
+            .map(|svg| strip_redundant_attributes(svg))
+            .collect();
+        // A deck's own template may leave out a picture, and its own script knows no references.
+        if !self.templates.has_custom_code && scene.parsed.algorithm.is_none() {
+            minified =
+                replace_with_references(&Vec::from_iter(minified.iter().map(String::as_str)));
+        }
+        for (picture, shorter) in pictures.into_iter().zip(minified) {
+            *picture = shorter;
         }
         sheet
     }
@@ -218,7 +235,10 @@ pub(super) fn list_sheet_html<'s>(sheets: &'s mut [Sheet<'_>]) -> Vec<&'s mut St
 }
 
 /// The SVG attributes that CSS overrides, or that only scripts read.
-const REDUNDANT_ATTRIBUTES: [&str; 6] = [
+const REDUNDANT_ATTRIBUTES: [&str; 9] = [
+    "data-from",
+    "data-nth",
+    "data-to",
     "data-between",
     "data-register",
     "data-value",

@@ -101,7 +101,7 @@ impl PageRenderer<'_> {
         let pairs = self.deck.slides.iter().zip(scenes);
         let texts = pairs.map(|(slide, scene)| text::TextStyles::of_slide(slide, *scene));
         let mut names = vec![
-            "stage", "history", "player", "values", "shapes", "emphasis", "tokens",
+            "stage", "history", "player", "values", "shapes", "emphasis", "tokens", "cards",
         ];
         names.extend(texts.collect::<text::TextStyles>().names());
         names.extend(styles::diagram_styles(scenes.iter().flatten().copied()));

@@ -25,9 +25,9 @@ use serde::Serialize;
 use tera::Value;
 
 /// The style sheets of the page. Those for paper are left out, because it looks like the screen.
-const STYLES: [&str; 15] = [
+const STYLES: [&str; 16] = [
     "font", "theme", "page", "roles", "logo", "stage", "history", "player", "values", "shapes",
-    "emphasis", "tokens", "text", "plain", "blocks",
+    "emphasis", "tokens", "cards", "text", "plain", "blocks",
 ];
 
 /// The data for `screen.html`.

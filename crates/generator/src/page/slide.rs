@@ -12,6 +12,7 @@ use crate::draw::number::format_two_decimals_max;
 use crate::draw::space_time_diagram;
 use crate::draw::stage::{self, SlidePicture};
 use crate::draw::still;
+use crate::draw::viewport::WIDE;
 use crate::frame::describe;
 use crate::frame::poster::find_poster;
 use crate::frame::preview::{build_preview, opening_alt_text};
@@ -493,6 +494,16 @@ impl<'a> PageRenderer<'a> {
             ("shapes", is_drawn),
             ("emphasis", is_drawn),
             ("tokens", is_drawn),
+            (
+                "earlier-players",
+                is_drawn && self.templates.has_custom_code,
+            ),
+            ("cards", is_drawn),
+            (
+                "neighbours",
+                !self.is_cover(index)
+                    && scene.is_some_and(|scene| scene.picture.neighbours.is_some()),
+            ),
             ("queue", scene.is_some_and(player_parts::has_queues)),
             (diagram.unwrap_or_default(), diagram.is_some()),
             (
@@ -797,7 +808,13 @@ fn fitting_font_size_css(
         let band = units(long_caption::USUAL_BAND_HEIGHT + caption_height);
         css += &format!(".under{{--shared-height:{band}}}");
     }
-    if let Some(long) = LongCaption::measure(&slide.caption, scene.run.is_some()) {
+    if scene.picture.neighbours.is_some() {
+        // Its place must not depend on the texts around it; see `neighbours.css`.
+        let for_controls = scene.picture.count_control_rows() * WIDE.control_row_height;
+        let height = units(WIDE.height - for_controls - caption_height);
+        css += &format!("main{{--picture-height:{height}}}");
+    }
+    if let Some(long) = LongCaption::measure(&slide.caption, scene) {
         css += &format!(".under{{--long-size:calc({}/{UNIT_PX})}}", long.font_size);
     }
     let variants = scene.exercise_variants().iter();

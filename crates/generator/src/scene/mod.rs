@@ -112,6 +112,8 @@ pub struct DisplayRegister {
     pub form: ValueForm,
     /// Whether the key `show` leaves it out. It can still fill its actor.
     pub is_hidden: bool,
+    /// Whether it holds a set of actors.
+    pub is_set: bool,
 }
 
 /// The way in which a picture displays the value of a register, with the space reserved for it.

@@ -109,6 +109,8 @@ scene_keys! {
     Picture picture: Text, Optional, Setup, Picture, "kind of picture", NoText;
     /// The registers that the picture shows. Without the key, it shows all that have a label.
     Show show: Option<Strings>, Optional, Setup, Picture, "registers shown", NoText;
+    /// The registers whose names end with the number of their actor.
+    Numbered numbered: Strings, Required, Setup, Picture, "numbered registers", NoText;
     /// The register that gives the actors of a role their colour.
     Fill fill: RawFills, Optional, Setup, Picture, "colour of actors", NoText;
     /// The registers whose sets of actors are drawn as outlines around them.

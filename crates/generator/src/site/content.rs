@@ -9,6 +9,7 @@ use crate::deck::settings::{self, RoleSettings, Settings};
 use crate::deck::slide_scenes::SceneNames;
 use crate::deck::{self, Deck};
 use crate::diagnostic::{Diagnostic, Diagnostics, Source, Span, has_errors, suggest};
+use crate::draw::layout::neighbours::link_neighbours;
 use crate::draw::look::RoleLooks;
 use crate::page::deprecations;
 use crate::page::{built_in, templates};
@@ -61,9 +62,23 @@ pub struct Content {
 }
 
 impl Content {
+    /// Applies what depends on the slides to their scenes: whether they have stories, and which
+    /// pictures follow each other.
+    pub(super) fn adapt_scenes_to_slides(&mut self) {
+        self.apply_story_setting();
+
+        let names = self.scenes.iter().map(|scene| &scene.parsed.name);
+        let indices: BTreeMap<&String, usize> = names.zip(0..).collect();
+        let slides = self.deck.iter().flat_map(|deck| &deck.slides);
+        let order: Vec<_> = slides
+            .map(|slide| indices.get(slide.scene.as_ref()?).copied())
+            .collect();
+        link_neighbours(&mut self.scenes, &order);
+    }
+
     /// Removes the stories and guesses from the scenes if the deck turns them off. This is only for
     /// its slides: the stories are still checked, and can be edited and exported as pictures.
-    pub(super) fn apply_story_setting(&mut self) {
+    fn apply_story_setting(&mut self) {
         let Some(deck) = self.deck.as_mut().filter(|it| !it.settings.has_stories) else {
             return;
         };

@@ -23,6 +23,7 @@ use crate::protocol::value::{ActorId, Value};
 use crate::scene::Scene;
 use crate::scene::exercise::Exercise;
 use crate::scene::exercise::variant::Variant;
+use crate::scene::picture::labels::{MESSAGE_CHARS_MAX, message_label};
 use crate::scene::picture::palette::Fill;
 use crate::scene::play::Play;
 use crate::scene::run::JudgedAnswer;
@@ -171,6 +172,7 @@ pub fn run_optional_lints(
         }
         if let Some(run) = &scene.run {
             lint_story(&run.play, diagnostics);
+            warn_about_cut_labels(&run.play, diagnostics);
             warn_about_long_correct_answer(&run.answers, diagnostics);
         }
     }
@@ -181,8 +183,29 @@ pub fn run_optional_lints(
     }
 }
 
-/// The smallest font size that an audience in a room can read, in pixels at 1280×720.
-const FONT_SIZE_MIN: i32 = 16;
+/// Warns about each kind of message whose label is cut short in the story.
+fn warn_about_cut_labels(play: &Play, diagnostics: &mut Diagnostics) {
+    let end = play.world_after_story();
+    let handled = play
+        .story
+        .events()
+        .iter()
+        .filter_map(|event| event.outcome.envelope.as_ref());
+    let mut reported = BTreeSet::new();
+    for envelope in handled.chain(end.flying.iter()) {
+        let label = message_label(&play.program, &play.cluster, envelope);
+        if label.chars().count() > MESSAGE_CHARS_MAX && reported.insert(envelope.message.name) {
+            let name = &play.program.messages[envelope.message.name];
+            let message = format!("the label of `{name}` is cut to “{label}”");
+            let help =
+                format!("write up to {MESSAGE_CHARS_MAX} characters after `as` in its `send`");
+            diagnostics.push(Diagnostic::warning(play.span.clone(), message).help(help));
+        }
+    }
+}
+
+/// The font size of values, in pixels at 1280×720, below which their names are no longer legible.
+const FONT_SIZE_MIN: i32 = 14;
 
 /// Warns if a picture is too crowded to be legible.
 fn warn_if_picture_text_too_small(scene: &Scene, diagnostics: &mut Diagnostics) {
@@ -520,9 +543,7 @@ fn warn_about_long_headline(slide: &Slide, diagnostics: &mut Diagnostics) {
 fn warn_about_long_caption(slide: &Slide, scene: Option<&Scene>, diagnostics: &mut Diagnostics) {
     let caption = &slide.caption;
     let fits = match scene {
-        Some(scene) => {
-            LongCaption::measure(caption, scene.run.is_some()).is_none_or(|long| !long.overflows)
-        }
+        Some(scene) => LongCaption::measure(caption, scene).is_none_or(|long| !long.overflows),
         None => fit::fits_below_headline(caption, !caption.images.figures.is_empty()),
     };
 

@@ -295,7 +295,7 @@ fn build_one_language(
     let files = content::merge_with_built_in_templates(&inputs.templates, diagnostics);
     let mut content =
         content::parse_and_model_check(inputs, translation, &files, on_progress, diagnostics);
-    content.apply_story_setting();
+    content.adapt_scenes_to_slides();
     let Content {
         deck,
         looks,

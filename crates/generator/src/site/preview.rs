@@ -96,7 +96,7 @@ impl PreviewDeck {
             on_progress,
             &mut diagnostics,
         );
-        content.apply_story_setting();
+        content.adapt_scenes_to_slides();
         let templates = Templates::new(&files, &settings.theme, &content.words, &mut diagnostics);
 
         (!has_errors(&diagnostics)).then(|| PreviewDeck {
@@ -139,7 +139,7 @@ impl PreviewDeck {
         );
 
         self.content.deck = deck;
-        self.content.apply_story_setting();
+        self.content.adapt_scenes_to_slides();
         (!has_errors(&diagnostics)).then_some(self)
     }
 

@@ -27,7 +27,7 @@ pub fn render_screen_page(
     diagnostics: &mut Diagnostics,
 ) -> Option<String> {
     let (mut content, files) = content::parse_for_export(inputs, selection.language, diagnostics)?;
-    content.apply_story_setting();
+    content.adapt_scenes_to_slides();
     let deck = content.deck.as_ref().filter(|_| !has_errors(diagnostics))?;
 
     let scenes = scenes_by_slide(deck, &content.scenes);

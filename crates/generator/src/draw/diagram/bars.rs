@@ -9,7 +9,8 @@ use crate::draw::arrangement::{Arrangement, Connection, ShapeLayout};
 use crate::draw::card::{self, Card, FontMetrics};
 use crate::draw::connection::{self, CLEARANCE};
 use crate::draw::diagram::Canvas;
-use crate::draw::geometry::{Rect, Size, point};
+use crate::draw::geometry::{Point, Rect, Side, Size, point};
+use crate::draw::obstacle::Obstacle;
 use crate::draw::sequence_diagram::{fill_of_label, with_value_colour};
 use crate::draw::viewport::Viewport;
 use crate::scene::Picture;
@@ -21,7 +22,7 @@ use svg::node::element::{Circle, Group, Path, Text};
 
 /// The margin at the edges.
 const MARGIN: i32 = 8;
-const FONT_SIZE_MAX: i32 = 30;
+const FONT_SIZE_MAX: i32 = 33;
 /// The highest cost of a font that is still easy to read (see [`Viewport::fonts`]).
 const FONT_COST_MAX: i32 = 120;
 /// The distance between two lanes, in percent of the font size.
@@ -79,12 +80,12 @@ fn arrange_lanes(
 ) -> Option<Arrangement> {
     let em = |percent: i32| font.percent_of_value_size(percent);
     let n_lanes = i32::try_from(bars.lanes.len()).ok()? + i32::from(bars.has_shared_band());
-    let pitch = ((viewport.height - MARGIN - em(AXIS_HEIGHT)) / n_lanes).min(em(PITCH_MAX));
+    let pitch = ((viewport.height - 2 * MARGIN - em(AXIS_HEIGHT)) / n_lanes).min(em(PITCH_MAX));
     let (pitch_min, radius_max, message_lines) = match viewport.is_tall {
         true => (PITCH_MIN_WITH_TWO_LINES, 125, 2),
         false => (PITCH_MIN, 150, 1),
     };
-    let radius = (pitch * 42 / 100).min(em(radius_max));
+    let radius = (pitch * 37 / 100).min(em(radius_max));
     // The ring around an actor is a quarter larger than its shape.
     let extent = radius * 5 / 4;
 
@@ -133,7 +134,6 @@ fn arrange_lanes(
     Some(Arrangement {
         font,
         cards: vec![card; picture.cast.roles.len()],
-        own_cards: BTreeMap::new(),
         connections: connections.collect(),
         actor_rects,
         name_positions: Vec::new(),
@@ -357,6 +357,12 @@ impl Painter<'_> {
             return group;
         }
         let word = format!("{} →", self.canvas.picture.words.text("time"));
+        self.canvas.report_text(
+            &word,
+            self.canvas.arrangement.font.label_font_size(),
+            to_point(end, bottom),
+            Some(Side::Left),
+        );
         let word = text(&word, end, bottom).set("class", "axis");
         group.add(word.set("text-anchor", "end"))
     }
@@ -380,6 +386,8 @@ impl Painter<'_> {
             let (x, y) = (self.axis.x(effect.at), edge(bar, effect.lane));
             let end = effect.lane.map_or(y, |lane| self.lanes[lane]);
             let data = format!("M{} {y}H{x}V{end}", x.min(self.axis.right_end(bar)));
+            self.canvas
+                .report(Obstacle::Line(vec![to_point(x, y), to_point(x, end)]));
             group = group.add(self.line("link", "ink", data).set("fill", "none"));
         }
         for bar in visible() {
@@ -388,6 +396,10 @@ impl Painter<'_> {
         for (bar, effect) in effects() {
             let (x, y) = (self.axis.x(effect.at), edge(bar, effect.lane));
             let radius = self.axis.metrics.font * if effect.order.is_some() { 5 } else { 3 } / 10;
+            self.canvas.report(Obstacle::Dot(Rect::from_corners(
+                to_point(x - radius, y - radius),
+                to_point(x + radius, y + radius),
+            )));
             let dot = Circle::new().set("cx", x).set("cy", y).set("r", radius);
             let mut point = Group::new().set("class", "effect").add(dot);
             if let Some(order) = effect.order {
@@ -413,8 +425,15 @@ impl Painter<'_> {
         for time in (0..=self.axis.length / stride).map(|n| self.axis.first + n * stride) {
             let x = self.axis.x(time);
             let data = format!("M{x} {top}V{}", bottom - font * 3 / 4);
+            let number = (time / unit).to_string();
+            self.canvas.report_text(
+                &number,
+                self.canvas.arrangement.font.label_font_size(),
+                to_point(x, bottom),
+                None,
+            );
             group = (group.add(self.line("tick", "line", data)))
-                .add(text(&(time / unit).to_string(), x, bottom).set("class", "axis"));
+                .add(text(&number, x, bottom).set("class", "axis"));
         }
         group
     }
@@ -425,6 +444,10 @@ impl Painter<'_> {
         let (left, right) = (self.axis.x(bar.from), self.axis.right_end(bar));
         let (y, half) = (self.lanes[bar.lane], metrics.half_height(bar));
         let (top, bottom) = (y - half, y + half);
+        self.canvas.report(Obstacle::Surface(Rect::from_corners(
+            to_point(left, top),
+            to_point(right, bottom),
+        )));
         let r = if bar.is_band { 0 } else { metrics.font / 4 };
         // An operation that has not returned points into the future.
         let end = match bar.to {
@@ -496,4 +519,10 @@ impl Painter<'_> {
 
 fn text(content: &str, x: i64, y: i64) -> Text {
     (Text::new(content).set("x", x).set("y", y)).set("dy", ".35em")
+}
+
+/// Converts a place on the axis, which lies inside the picture.
+fn to_point(x: i64, y: i64) -> Point {
+    let narrow = |coordinate| i32::try_from(coordinate).unwrap_or(0);
+    point(narrow(x), narrow(y))
 }

@@ -7,13 +7,15 @@ use crate::draw::arrangement::Arrangement;
 use crate::draw::card::FontMetrics;
 use crate::draw::diagram::Canvas;
 use crate::draw::geometry::{Point, Rect, Size, point};
-use crate::draw::layout::attempt::{DiagramRequest, DiagramSize};
 use crate::draw::layout::lanes;
+use crate::draw::layout::needs::{DiagramRequest, DiagramSize};
+use crate::draw::obstacle::Obstacle;
 use crate::draw::shape_parts::with_fill;
 use crate::draw::viewport::Viewport;
 use crate::measure;
 use crate::protocol::format::with_minus_sign;
 use crate::scene::Picture;
+use crate::scene::diagram::DiagramKind;
 use crate::scene::diagram::chart::{Chart, Sample};
 use svg::node::element::{Group, Path, Rectangle, Text};
 
@@ -31,8 +33,11 @@ const STEP_LABELS: usize = 6;
 const DESCRIBED_MAX: usize = 12;
 
 /// Places the actors, and the chart after them.
-pub fn arrange(picture: &Picture, chart: &Chart, viewport: Viewport) -> Arrangement {
-    let measure = |font: FontMetrics| {
+pub fn arrange(picture: &Picture, _: &Chart, viewport: Viewport) -> Arrangement {
+    let measure = |picture: &Picture, font: FontMetrics| {
+        let DiagramKind::Chart(chart) = &*picture.diagram.as_ref()?.kind else {
+            return None;
+        };
         let em = |percent| font.percent_of_value_size(percent);
         let words = chart.title.split_whitespace();
         let longest = words.map(|word| measure::bold_text_width(word, font.label_font_size()));
@@ -44,7 +49,7 @@ pub fn arrange(picture: &Picture, chart: &Chart, viewport: Viewport) -> Arrangem
             [450, 1200]
         };
         let padding = em(2 * PADDING);
-        DiagramSize {
+        Some(DiagramSize {
             min: Size {
                 width: width + padding,
                 height: header + em(lowest) + padding,
@@ -54,7 +59,7 @@ pub fn arrange(picture: &Picture, chart: &Chart, viewport: Viewport) -> Arrangem
                 height: header + em(highest) + padding,
             },
             footer: 0,
-        }
+        })
     };
     let request = DiagramRequest {
         measure: &measure,
@@ -152,6 +157,9 @@ impl Curve {
 
 /// Draws the chart at the time of the canvas.
 pub fn draw(chart: &Chart, canvas: Canvas<'_>) -> Group {
+    if let Some(area) = canvas.arrangement.diagram_area {
+        canvas.report(Obstacle::Surface(area));
+    }
     let (font, Some(area)) = (canvas.arrangement.font, canvas.arrangement.diagram_area) else {
         return Group::new();
     };

@@ -6,14 +6,16 @@
 use crate::draw::arrangement::Arrangement;
 use crate::draw::card::FontMetrics;
 use crate::draw::diagram::Canvas;
-use crate::draw::geometry::{Point, Rect, Size, point};
-use crate::draw::layout::attempt::{DiagramRequest, DiagramSize};
+use crate::draw::geometry::{Point, Rect, Side, Size, point};
 use crate::draw::layout::lanes;
+use crate::draw::layout::needs::{DiagramRequest, DiagramSize};
+use crate::draw::obstacle::Obstacle;
 use crate::draw::shape_parts::with_fill;
 use crate::draw::state_tag;
 use crate::draw::viewport::{Viewport, WIDE};
 use crate::measure;
 use crate::scene::cast::Actor;
+use crate::scene::diagram::DiagramKind;
 use crate::scene::diagram::grid::{CELLS_MIN, Entry, EntryColour, Grid, Row, fill_of_number};
 use crate::scene::picture::palette::Fill;
 use crate::scene::{DisplayRegister, Picture, ValueForm};
@@ -70,12 +72,20 @@ pub fn arrange(picture: &Picture, grid: &Grid, viewport: Viewport) -> Arrangemen
 
 fn arrange_as(picture: &Picture, grid: &Grid, viewport: Viewport) -> Arrangement {
     let contents = Contents::measure(picture, grid, viewport.size(), viewport.is_tall);
-    let needed = match grid.cells {
-        Some(cells) if viewport.width == WIDE.width => cells,
-        Some(cells) => cells.min(CELLS_MAX[0]),
-        None => grid.longest_in_story().clamp(CELLS_MIN, CELLS_MAX[0]),
+    let measure = |picture: &Picture, font| {
+        let DiagramKind::Grid(grid) = &*picture.diagram.as_ref()?.kind else {
+            return None;
+        };
+        let n_cells_min = match grid.cells {
+            Some(cells) if viewport.width == WIDE.width => cells,
+            Some(cells) => cells.min(CELLS_MAX[0]),
+            None => grid.longest_in_story().clamp(CELLS_MIN, CELLS_MAX[0]),
+        };
+        Some(
+            Contents::measure(picture, grid, viewport.size(), viewport.is_tall)
+                .sizes(font, n_cells_min),
+        )
     };
-    let measure = |font| contents.sizes(font, needed);
     let request = DiagramRequest {
         measure: &measure,
         role: Some(grid.role).filter(|_| !needs_circle(picture, grid)),
@@ -436,12 +446,23 @@ impl Layout {
         let pitches =
             [n_cells, n_cells - 1].map(|it| (room - contents.note_width(font)) / to_i32(it));
         let find = |least: i32| pitches.into_iter().find(|it| *it >= least);
-        let with_note = find(narrow * 4 / 3).or(find(narrow));
+        let with_note = find(narrow * 7 / 4)
+            .or(find(narrow * 4 / 3))
+            .or(find(narrow));
         let cell_pitch = (room / to_i32(n_cells)).min(with_note.unwrap_or(wide).min(wide));
 
         // Rounding must not make the bounds smaller than what they contain.
         let top = heading_y - head / 2;
-        let bottom = row_ys[row_ys.len() - 1] + pitch / 2 + footer + 2;
+        let mut rows_bottom = row_ys[row_ys.len() - 1] + pitch / 2;
+        if let Some(last) = picture
+            .cast
+            .actors_of_role(contents.grid.role)
+            .last()
+            .filter(|_| !contents.is_table)
+        {
+            rows_bottom = rows_bottom.max(arrangement.whole_rect(last).bottom());
+        }
+        let bottom = rows_bottom + footer + 2;
         Some(Layout {
             bounds: Rect {
                 y: (top + bottom) / 2,
@@ -507,6 +528,17 @@ impl Painter<'_> {
         }
     }
 
+    /// Draws a text of the head or the legend, which is centred or reaches to one side.
+    fn draw_heading(&self, text: &str, anchor: Point, side: Option<Side>) -> Text {
+        self.canvas.report_text(
+            text,
+            self.canvas.arrangement.font.label_font_size(),
+            anchor,
+            side,
+        );
+        text_at(text, anchor)
+    }
+
     /// Draws the title, the legend, the labels of the columns, and the indices.
     fn draw_head(&self) -> Group {
         let (layout, font) = (&self.layout, self.canvas.arrangement.font);
@@ -524,7 +556,9 @@ impl Painter<'_> {
             true => ("", format!("{} #", self.grid.title)),
             false => (self.grid.title.as_str(), "#".to_string()),
         };
-        let title = text_at(title, title_end).set("text-anchor", "end");
+        let title = self
+            .draw_heading(title, title_end, Some(Side::Left))
+            .set("text-anchor", "end");
         let mut legend = Group::new()
             .set("class", "legend")
             .set("text-anchor", "start");
@@ -535,6 +569,8 @@ impl Painter<'_> {
                 width: side,
                 height: side,
             };
+            self.canvas
+                .report(Obstacle::Surface(Rect::from_centre(centre, size)));
             let swatch = |kind| {
                 let group = Group::new().set("class", format!("entry {kind}"));
                 group.add(self.draw_box(centre, size, kind, None))
@@ -545,7 +581,7 @@ impl Painter<'_> {
                 Sign::Pointer(index) => legend.add(self.draw_pointer(index, centre)),
             };
             let start = offset.plus(point(left + self.em(LEGEND_SPACING[0]), legend_y));
-            legend = legend.add(text_at(text, start));
+            legend = legend.add(self.draw_heading(text, start, Some(Side::Right)));
         }
 
         let mut head = Group::new()
@@ -565,7 +601,7 @@ impl Painter<'_> {
         for (register, (x, _)) in
             (first.iter().flat_map(|it| self.columns(*it))).zip(&layout.columns)
         {
-            head = head.add(text_at(&register.name, point(*x, index_y)));
+            head = head.add(self.draw_heading(&register.name, point(*x, index_y), None));
         }
         for position in 0..layout.n_cells {
             let index = match self.is_overflow_sign(position) {
@@ -573,7 +609,7 @@ impl Painter<'_> {
                 // A bare number would look like an entry, or like a part of the title.
                 false => format!("{prefix}{}", self.first_index + position),
             };
-            let text = text_at(&index, point(layout.cell_x(position), index_y));
+            let text = self.draw_heading(&index, point(layout.cell_x(position), index_y), None);
             head = head.add(text.set("class", "index"));
         }
         head
@@ -606,7 +642,10 @@ impl Painter<'_> {
                 .set("class", format!("{class} grid-row dead"))
                 .set("fill-opacity", 0.4);
         }
+        let y = self.layout.row_ys[index];
         if let Some(x) = self.layout.name_x {
+            self.canvas
+                .report_text(name, self.em(100), point(x, y), None);
             group = group.add(text_at(name, point(x, 0)).set("class", "row-name"));
         }
 
@@ -621,6 +660,8 @@ impl Painter<'_> {
                 width: *width,
                 height: self.em(130),
             };
+            self.canvas
+                .report(Obstacle::Surface(Rect::from_centre(point(*x, y), size)));
             let chip = rectangle(point(*x, 0), size)
                 .set("rx", size.height / 2)
                 .set("fill", self.value_colour(fill, "paper"));
@@ -629,13 +670,13 @@ impl Painter<'_> {
             group = group.add(with_fill(column, fill));
         }
         group =
-            (0..self.layout.n_cells).fold(group, |group, it| group.add(self.draw_cell(row, it)));
-        self.draw_note(row).into_iter().fold(group, Group::add)
+            (0..self.layout.n_cells).fold(group, |group, it| group.add(self.draw_cell(row, y, it)));
+        self.draw_note(row, y).into_iter().fold(group, Group::add)
     }
 
     /// Draws the note after a list that ends in a provisional entry, or else below its end. The
     /// player needs it anyway.
-    fn draw_note(&self, row: &Row) -> Option<Text> {
+    fn draw_note(&self, row: &Row, y: i32) -> Option<Text> {
         let is_shown = matches!(row.entries.last(), Some(Some(it)) if !it.is_solid);
         let note = self.contents.note.as_ref();
         let note = note.filter(|_| is_shown || self.canvas.picture.plays())?;
@@ -644,19 +685,25 @@ impl Painter<'_> {
         let x = layout.cell_x(n_filled) - layout.cell.width / 2 + NOTE_GAP;
         let last = layout.bounds.right() - self.contents.note_width(font) + 5 * NOTE_GAP / 2;
         let below = layout.cell.height / 2 + font.tag_font_size() * 3 / 5;
-        let text = text_at(
-            note,
-            if x <= last {
-                point(x, 0)
-            } else {
-                point(last.min(x - layout.cell_pitch), below)
-            },
-        )
-        .set("data-places", format!("{last} {below}"))
-        .set("class", "note")
-        .set("text-anchor", "start")
-        .set("font-weight", 400)
-        .set("font-size", font.tag_font_size());
+        let start = if x <= last {
+            point(x, 0)
+        } else {
+            point(last.min(x - layout.cell_pitch), below)
+        };
+        if is_shown {
+            self.canvas.report_text(
+                note,
+                font.tag_font_size(),
+                start.plus(point(0, y)),
+                Some(Side::Right),
+            );
+        }
+        let text = text_at(note, start)
+            .set("data-places", format!("{last} {below}"))
+            .set("class", "note")
+            .set("text-anchor", "start")
+            .set("font-weight", 400)
+            .set("font-size", font.tag_font_size());
         Some(if is_shown {
             text
         } else {
@@ -683,7 +730,7 @@ impl Painter<'_> {
         parts.join("; ")
     }
 
-    fn draw_cell(&self, row: &Row, position: usize) -> Group {
+    fn draw_cell(&self, row: &Row, y: i32, position: usize) -> Group {
         let index = self.first_index + position;
         let entry = row.entries.get(index - 1).and_then(Option::as_ref);
         let (kind, text, fill) = match entry {
@@ -698,6 +745,12 @@ impl Painter<'_> {
         };
 
         let (x, size) = (self.layout.cell_x(position), self.layout.cell);
+        let area = Rect::from_centre(point(x, y), size);
+        self.canvas.report(if text.is_empty() && entry.is_none() {
+            Obstacle::Background(area)
+        } else {
+            Obstacle::Surface(area)
+        });
         let mut cell = Group::new()
             .set("class", format!("entry {kind}"))
             .add(self.draw_box(point(x, 0), size, kind, fill));

@@ -6,12 +6,15 @@ mod grid;
 mod ring;
 
 use crate::draw::arrangement::Arrangement;
-use crate::draw::geometry::Rect;
+use crate::draw::geometry::{Point, Rect, Side, Size, text_rect};
 use crate::draw::look::RoleLooks;
+use crate::draw::obstacle::Obstacle;
 use crate::draw::viewport::Viewport;
+use crate::measure;
 use crate::scene::Picture;
 use crate::scene::cast::Actor;
 use crate::scene::diagram::{Diagram, DiagramKind, with_kinds};
+use std::cell::RefCell;
 use svg::node::element::Group;
 
 /// Everything that a diagram is drawn from, besides its own data.
@@ -23,6 +26,26 @@ struct Canvas<'a> {
     arrangement: &'a Arrangement,
     /// The time in the story, in milliseconds. `None` before anything has happened.
     now_ms: Option<u32>,
+    /// The parts that have been drawn so far.
+    obstacles: &'a RefCell<Vec<Obstacle>>,
+}
+
+impl Canvas<'_> {
+    fn report(self, obstacle: Obstacle) {
+        self.obstacles.borrow_mut().push(obstacle);
+    }
+
+    /// Reports a text that is centred on a point, or that reaches from there to one side.
+    fn report_text(self, text: &str, font_size: i32, anchor: Point, side: Option<Side>) {
+        let size = Size {
+            width: measure::regular_text_width(text, font_size),
+            height: font_size,
+        };
+        let centre = side.map_or(anchor, |side| anchor.moved(side, size.width / 2));
+        if !text.is_empty() {
+            self.report(Obstacle::Text(text_rect(centre, size), text.to_string()));
+        }
+    }
 }
 
 macro_rules! dispatch {
@@ -53,12 +76,9 @@ pub(super) fn draw(
     looks: &RoleLooks,
     arrangement: &Arrangement,
 ) -> Option<Group> {
-    draw_at(
-        picture,
-        looks,
-        arrangement,
-        picture.diagram.as_ref()?.now_ms,
-    )
+    let diagram = picture.diagram.as_ref()?;
+    let (drawn, _) = draw_at(picture, diagram, looks, arrangement, diagram.now_ms);
+    Some(drawn)
 }
 
 /// Returns the area in a grid that shows an actor's register with this index, or an entry of that.
@@ -76,19 +96,22 @@ pub(super) fn find_in_grid(
     }
 }
 
-/// Draws it as it is at another time of the story.
+/// Draws a diagram as it is at some time of the story, and lists its obstacles.
 pub(super) fn draw_at(
     picture: &Picture,
+    diagram: &Diagram,
     looks: &RoleLooks,
     arrangement: &Arrangement,
     now_ms: Option<u32>,
-) -> Option<Group> {
-    let diagram = picture.diagram.as_ref()?;
+) -> (Group, Vec<Obstacle>) {
+    let obstacles = RefCell::default();
     let canvas = Canvas {
         picture,
         looks,
         arrangement,
         now_ms,
+        obstacles: &obstacles,
     };
-    Some(draw_kind(&diagram.kind, canvas).set("data-diagram", diagram.name()))
+    let drawn = draw_kind(&diagram.kind, canvas).set("data-diagram", diagram.name());
+    (drawn, obstacles.into_inner())
 }

@@ -8,8 +8,11 @@ use crate::draw::card::{Card, FontMetrics};
 use crate::draw::diagram::Canvas;
 use crate::draw::figure::draw_rounded_rect;
 use crate::draw::geometry::{Point, Rect, Size, point};
-use crate::draw::layout::figure::{Contents, FigureBuilder, Placement, count_to_i32, shape_extent};
-use crate::draw::layout::spacing::Spacing;
+use crate::draw::layout::contents::Contents;
+use crate::draw::layout::figure::{self, Form, count_to_i32, shape_extent};
+use crate::draw::layout::scale::Scale;
+use crate::draw::obstacle::Obstacle;
+use crate::draw::polyline;
 use crate::draw::shape_parts::with_fill;
 use crate::draw::viewport::Viewport;
 use crate::frame::describe;
@@ -168,22 +171,15 @@ impl Planner<'_> {
         shape_extent(self.shape_radius())
     }
 
-    /// Lays out an actor of a role, with a column of labelled values beside its shape or below it.
-    /// `side` is 1 for the right, and -1 for the left.
-    fn card(&self, role: usize, is_beside: bool, side: i32) -> Card {
-        let contents = &self.contents[role];
-        let builder = FigureBuilder {
-            spacing: Spacing::Normal,
-            contents,
+    fn card(&self, role: usize, form: Form) -> Card {
+        let scale = Scale {
             font: self.font,
             radius: self.shape_radius(),
-            name_width: 0,
+            padding_x: self.font.percent_of_value_size(40),
+            padding_y: self.font.percent_of_value_size(20),
+            card_gap: GAP,
         };
-        let placement = match is_beside {
-            true => Placement::ListBeside(side),
-            false => Placement::ListBelow(1),
-        };
-        builder.lay_out(placement).card
+        figure::lay_out(&self.contents[role], form, scale, 0).card
     }
 
     /// Returns the arrangement with the largest ring that fits.
@@ -235,10 +231,6 @@ impl Planner<'_> {
         let shift_rect = |it: Rect| Rect::from_centre(shift(it.centre()), it.size());
         let first_card = |role| actors[&Actor { role, number: 1 }].card.clone();
         let cards: Vec<Card> = (0..self.picture.cast.roles.len()).map(first_card).collect();
-        let mirrored = (actors.iter()).filter(|(actor, it)| it.card != cards[actor.role]);
-        let own_cards = mirrored
-            .map(|(actor, it)| (*actor, it.card.clone()))
-            .collect();
         let shapes = ShapeLayout {
             obstacles: self.obstacles(oval).map(shift_rect).collect(),
             // `draw` expects the ring first.
@@ -270,7 +262,6 @@ impl Planner<'_> {
             shapes: Some(shapes),
             diagram_area: None,
             cards,
-            own_cards,
         })
     }
 
@@ -294,9 +285,14 @@ impl Planner<'_> {
         let angles = spread_angles(self.ring, gap);
 
         let place = |angle: i32| {
-            let side = if polar(angle, orbit).x < 0 { -1 } else { 1 };
-            let is_at_side = polar(angle, 100).x.abs() > 60;
-            let card = self.card(self.ring.role, !(self.is_tall && is_at_side), side);
+            let card = self.card(
+                self.ring.role,
+                if self.is_tall {
+                    Form::Upright
+                } else {
+                    Form::Wide
+                },
+            );
             let mut placed = RingActor {
                 card,
                 shape: oval.at(angle, orbit),
@@ -325,10 +321,10 @@ impl Planner<'_> {
         let mut names = Vec::new();
         for (role, (name, count)) in self.picture.cast.roles.iter().enumerate().rev() {
             let name = describe::role_display_name(self.picture, name, *count);
-            let width = measure::bold_text_width(&name, self.font.name_font_size());
+            let width = measure::bold_text_width(&name, self.font.label_font_size());
             let mut centre = CENTRE;
             if role != self.ring.role {
-                let card = self.card(role, false, 1);
+                let card = self.card(role, Form::Stacked);
                 let (count, step) = (i32::from(*count), card.size());
                 for (index, actor) in (0..).zip(self.picture.cast.actors_of_role(role)) {
                     let along = |length: i32| (2 * index + 1 - count) * (length + GAP) / 2;
@@ -529,8 +525,12 @@ impl Painter<'_> {
         let Ring { size, .. } = *self.ring;
         let (outer, inner) = (self.radius, self.radius * HOLE / 100);
         let [start, end] = [place + size - 1, place].map(|it| self.end_of_place(it % size));
-        let [a, b, c, d] = [(start, outer), (end, outer), (end, inner), (start, inner)]
-            .map(|(angle, distance)| coordinates(self.at(angle, distance)));
+        let corners = [(start, outer), (end, outer), (end, inner), (start, inner)]
+            .map(|(angle, distance)| self.at(angle, distance));
+        self.canvas.report(Obstacle::Background(
+            polyline::bounds(&corners).shifted(self.centre),
+        ));
+        let [a, b, c, d] = corners.map(coordinates);
         let [wide, narrow] = [outer, inner].map(|it| it + self.stretch);
         let (group, fill) = self.group_of("ring-place", &self.state.owners[place]);
         let data = format!("M{a}A{wide} {outer} 0 0 1 {b}L{c}A{narrow} {inner} 0 0 0 {d}z");
@@ -552,8 +552,12 @@ impl Painter<'_> {
             return None;
         }
         let at = self.at(angle_of_place(self.ring, place), distance);
-        let number = Text::new(self.ring.number_of_place(place).to_string());
-        let number = number.set("data-obstacle", "").set("dy", ".35em");
+        let number = self.ring.number_of_place(place).to_string();
+        self.canvas
+            .report_text(&number, letter, at.plus(self.centre), None);
+        let number = Text::new(number)
+            .set("data-obstacle", "")
+            .set("dy", ".35em");
         let (group, _) = self.group_of("ring-number", &self.state.owners[place]);
         let group = group.set("data-place", place);
         Some(group.add(number.set("x", at.x).set("y", at.y)))
@@ -603,6 +607,11 @@ impl Painter<'_> {
         }
 
         let area = self.pin_rect(place);
+        if !holders.is_empty() {
+            self.canvas.report(Obstacle::Dot(
+                area.shifted(self.centre).grown(-area.width / 7),
+            ));
+        }
         let (at, radius) = (area.centre(), area.width / 2);
         let (group, fill) = self.group_of("ring-pin", &holders);
         let circle = Circle::new().set("r", radius).set("fill", fill);

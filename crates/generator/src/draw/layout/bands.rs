@@ -1,252 +1,253 @@
-//! Places the roles one below the other, each in a band that has its name at the left.
+//! Places the roles one below the other: on a phone, and where a single role has a row to itself.
 
-use crate::draw::connection::CLEARANCE;
-use crate::draw::geometry::{Rect, point};
-use crate::draw::layout::attempt::{Attempt, BlockLayout};
-use crate::draw::layout::panels::panel_padding;
-use crate::draw::layout::spacing::Spacing;
+use crate::draw::bracket;
+use crate::draw::geometry::{Rect, Size, point};
+use crate::draw::layout::circle;
+use crate::draw::layout::figure::{Form, count_to_i32};
+use crate::draw::layout::needs::Needs;
+use crate::draw::layout::plan::{self, Block, Formation, Plan};
+use crate::draw::layout::scale::{SMALL, Scale, TINY};
 
-use crate::draw::layout::block::{ACTOR_GAP, Block, BlockBuilder, Formation};
-use crate::draw::layout::figure::{Placement, count_to_i32};
-use std::collections::BTreeMap;
+// These lengths are in percent of the font size.
+/// What an arrow needs besides its label.
+const ARROW_ROOM: i32 = 130;
+/// The most that a gap gets of the spare height.
+const EXTRA_GAP_MAX: i32 = 600;
+/// The room beside a column for the wires that lead to its actors.
+const SIDE_ROOM: i32 = 250;
 
-/// Returns the blocks and the area of the diagram, and the height that they need. Returns `None` if
-/// they are too wide.
-pub(super) fn place(attempt: Attempt<'_>) -> Option<(BlockLayout, i32)> {
-    let Attempt { problem, frame, .. } = attempt;
-    let diagram = problem.diagram.map(|it| (it.measure)(attempt.font));
-    if diagram.is_some_and(|it| it.min.width > frame.width) {
+/// Returns the plan for one size, which may be higher than `frame`. Returns `None` if it is wider.
+pub(super) fn place(needs: &Needs<'_>, scale: Scale, frame: Rect) -> Option<Plan> {
+    let diagram = needs.diagram_size(scale.font);
+    if diagram.is_some_and(|diagram| diagram.min.width > frame.width) {
         return None;
     }
-    let lanes = 0..problem.roles.len();
-    let blocks: Option<Vec<Block>> = lanes.map(|it| build_band(attempt, it)).collect();
-    let mut blocks = blocks?;
-    align_single_actors(attempt, &mut blocks);
-    align_rows(attempt, &mut blocks);
-
-    let mut gaps = measure_gaps(attempt, &blocks);
-    let diagram_gap = attempt.font.value_size;
-    let heights = blocks.iter().map(|it| it.bounds().height);
-    let needed = heights.chain(gaps.iter().copied()).sum::<i32>()
-        + diagram.map_or(0, |it| diagram_gap + it.min.height);
-
-    let spare = (frame.height - needed).max(0);
-    let growth = diagram.map_or(0, |it| (spare / 2).min(it.max.height - it.min.height));
-    let n_gaps = count_to_i32(gaps.len()) - 1;
-    let extra = ((spare - growth) / n_gaps.max(1)).min(2 * attempt.radius);
-    gaps[1..].iter_mut().for_each(|gap| *gap += extra);
-    let height = needed + growth + n_gaps * extra;
-
-    let mut y = frame.y - height / 2;
-    for (block, gap) in blocks.iter_mut().zip(gaps) {
-        block.shift(point(0, y + gap - block.bounds().top()));
-        y = block.bounds().bottom();
-    }
-    if !problem.is_tall {
-        place_between_hidden_roles(attempt, &mut blocks);
-    }
-    let diagram_area = diagram.map(|it| {
-        let height = it.min.height + growth;
-        Rect {
-            y: y + diagram_gap + height / 2,
-            width: frame.width.min(it.max.width),
-            height,
-            ..frame
-        }
-    });
-    Some(((blocks, diagram_area), height))
-}
-
-/// Moves hidden roles to the edges, and the only other one to the middle. It backs away from a
-/// hidden role with several actors, whose routes need room to cross.
-fn place_between_hidden_roles(attempt: Attempt<'_>, blocks: &mut [Block]) {
-    let (frame, roles) = (attempt.frame, &attempt.problem.roles);
-    let side = |block: &Block| (block.bounds().y - frame.y).signum();
-    let groups = (blocks.iter().zip(roles)).filter(|(_, role)| role.is_hidden && role.count > 1);
-    let away = -groups.map(|(block, _)| side(block)).sum::<i32>().signum();
-    for (block, role) in blocks.iter_mut().zip(roles) {
-        let gap = (frame.height - block.bounds().height).max(0) / 2;
-        let offset = match role.is_hidden {
-            true => side(block) * frame.height / 2,
-            false => away * (frame.height * 3 / 8 - gap).clamp(0, gap * 4 / 5),
-        };
-        block.shift(point(0, frame.y + offset - block.bounds().y));
-    }
-}
-
-/// Returns the space before each band.
-fn measure_gaps(attempt: Attempt<'_>, blocks: &[Block]) -> Vec<i32> {
-    let mut gaps = attempt.message_gaps(|it| it.height);
-    let (padding, title) = attempt.box_padding();
-    for (lane, (gap, block)) in gaps.iter_mut().zip(blocks).enumerate() {
-        let arcs = block.bounds().top() - block.bounds_with_gutter().top();
-        // Messages cannot rest where the labels of outlines are.
-        *gap += i32::from(*gap > 0 && !attempt.problem.roles[lane].has_peers) * arcs;
-        // Panels reach a little beyond their actors.
-        let least = attempt.font.percent_of_value_size(50) + attempt.radius / 2;
-        let least = i32::from(lane > 0) * least;
-        *gap = least.max(arcs).max(*gap);
-        *gap += match attempt.problem.boxed_lanes() {
-            Some((first, _)) if lane > 0 && first == lane => title.height,
-            Some((_, last)) if last + 1 == lane => padding,
-            _ => 0,
-        };
-    }
-    gaps
-}
-
-/// Returns the first form of a role that is narrow enough.
-fn build_band(attempt: Attempt<'_>, lane: usize) -> Option<Block> {
-    let Attempt { problem, frame, .. } = attempt;
-    let builder = attempt.block_builder(lane);
-    if problem.is_circle() && !builder.role.is_hidden {
-        // A diagram and the messages of hidden roles need some of the height.
-        let diagram = problem.diagram.map(|it| (it.measure)(attempt.font).min);
-        let others = 3 * attempt.font.value_size * (count_to_i32(problem.roles.len()) - 1);
-        let mut room = frame.size();
-        room.height -= others + diagram.map_or(0, |it| it.height + attempt.font.value_size);
-        let mut circle = builder.circle(room, true)?;
-        circle.shift(point(-circle.bounds().x, 0));
-        return Some(circle);
-    }
-
-    let placements = match builder.role.count {
-        1 if problem.is_tall => [Placement::ListBeside(1), Placement::ListBelow(1)],
-        1 => [Placement::ListBelow(1), Placement::ListBeside(1)],
-        2 if !problem.is_tall => [Placement::ListBelow(1), Placement::Column],
-        _ if builder.role.cards.is_some() => [Placement::ListBelow(1), Placement::Column],
-        _ => [Placement::Column, Placement::ListBelow(1)],
+    let for_diagram = diagram.map_or(0, |diagram| scale.em(100) + diagram.min.height);
+    let bands = Bands {
+        needs,
+        scale,
+        room: Size {
+            width: frame.width,
+            height: frame.height - for_diagram,
+        },
     };
-    let mut rows = (placements.into_iter()).flat_map(|it| [(it, true), (it, false)]);
-    let row = rows.find_map(|(it, is_beside)| build_row(attempt, builder, it, is_beside));
-    let columns = [Placement::Row(1), Placement::ListBeside(1)].into_iter();
-    let mut columns = columns.skip(usize::from(builder.role.count == 1));
-    let may_be_column = (attempt.spacing == Spacing::Tight) || !problem.is_tall;
-    row.or_else(|| {
-        columns.find_map(|it| build_column(attempt, builder, it).filter(|_| may_be_column))
+    let mut blocks: Vec<Block> = (0..needs.lanes.len())
+        .map(|index| bands.build(index))
+        .collect::<Option<_>>()?;
+
+    let mut gaps: Vec<i32> = (0..=blocks.len())
+        .map(|index| bands.measure_gap(index, &blocks))
+        .collect();
+    let cards_height: i32 = blocks.iter().map(|block| block.bounds().height).sum();
+    let mut height = cards_height + gaps.iter().sum::<i32>() + for_diagram;
+
+    // The diagram gets up to half of the spare height, and the gaps with wires share the rest.
+    let spare = (frame.height - height).max(0);
+    let growth = diagram.map_or(0, |diagram| {
+        (spare / 2).min(diagram.max.height - diagram.min.height)
+    });
+    let weight = |index: usize| {
+        if needs.has_wires_before(index) || needs.lanes[index - 1].n_brackets > 0 {
+            3
+        } else {
+            1
+        }
+    };
+    let total_weight: i32 = (1..blocks.len()).map(weight).sum();
+    for (index, gap) in gaps.iter_mut().enumerate().take(blocks.len()).skip(1) {
+        let mut extra = (spare - growth) * weight(index) / total_weight;
+        if !needs.is_inner_gap(index) {
+            extra /= 4;
+        }
+        *gap += extra.min(scale.em(EXTRA_GAP_MAX));
+    }
+    height = cards_height + gaps.iter().sum::<i32>() + for_diagram + growth;
+
+    // A phone has better uses for the rest, apart from a line for notes at each end.
+    let filled = if needs.is_tall {
+        frame.height.min(height + scale.em(400))
+    } else {
+        frame.height
+    };
+    let size = Size {
+        width: frame.width,
+        height: filled.max(height),
+    };
+    let mut y = frame.y - height / 2;
+    for (index, block) in blocks.iter_mut().enumerate() {
+        block.shift(point(frame.x, y + gaps[index] - block.bounds().top()));
+        y = block.bounds().bottom();
+        if !needs.is_visible(index) {
+            let outwards = if index < needs.visible_lanes()[0] {
+                -1
+            } else {
+                1
+            };
+            block.shift(point(0, frame.y + outwards * size.height / 2 - y));
+        }
+    }
+    let diagram_area = diagram.map(|diagram| Rect {
+        x: frame.x,
+        y: frame.y + (height - diagram.min.height - growth) / 2,
+        width: frame.width.min(diagram.max.width),
+        height: diagram.min.height + growth,
+    });
+    Some(Plan {
+        scale,
+        blocks,
+        diagram_area,
+        size,
+        message_lines: 1,
     })
 }
 
-/// Spreads a role across the frame, with its name beside its shapes or above them.
-fn build_row(
-    attempt: Attempt<'_>,
-    builder: BlockBuilder<'_>,
-    placement: Placement,
-    is_name_beside: bool,
-) -> Option<Block> {
-    let (frame, role) = (attempt.frame, builder.role);
-    let figure = builder.figure(placement);
-    let name = builder.name_size();
-    let padding = panel_padding(attempt, Formation::Row);
-    let tight = builder.row(&figure, 0, padding);
-    let headers = tight.actor_bounds().left() - tight.bounds().left();
-    let inset = headers.max(i32::from(is_name_beside && name.width > 0) * (name.width + CLEARANCE));
-    let room = frame.width - inset - figure.card.width;
-
-    let is_pair = role.count == 2 && role.has_peers;
-    let between = i32::from(is_pair) * (builder.message.width + 2 * CLEARANCE);
-    // On a slide, that may be above the lists.
-    let is_above = figure.card.has_list_below() && !attempt.problem.is_tall;
-    let beside = if is_above {
-        3 * attempt.radius
-    } else {
-        figure.card.width
-    };
-    let least = (beside + between).max(figure.card.width + i32::from(is_above) * attempt.radius);
-    let least = least + ACTOR_GAP + CLEARANCE;
-    if room < least * (role.count - 1) || name.width > frame.width {
-        return None;
-    }
-    // However much room there is, actors stay close enough to be seen as a group.
-    let wanted = match is_pair {
-        false if !attempt.problem.is_tall => least.max(frame.width / (role.count + 1) * 11 / 10),
-        true if !attempt.problem.is_tall => (room - attempt.radius)
-            .min(frame.width * 72 / 100)
-            .max(least),
-        true => least + 4 * attempt.radius,
-        false => least + 2 * attempt.radius,
-    };
-    let mut block = builder.row(&figure, wanted.min(room / (role.count - 1).max(1)), padding);
-
-    let actors = block.actor_bounds();
-    let centred = if name.width > 0 { 0 } else { -block.bounds().x };
-    let x = centred.min(frame.right() - actors.right());
-    block.shift(point(x.max(frame.left() + inset - actors.left()), 0));
-    let above = block.bounds_with_gutter().top() - name.height / 2;
-    let y = if is_name_beside { 0 } else { above };
-    block.name = Rect::from_centre(point(frame.left() + name.width / 2, y), name);
-    Some(block)
+struct Bands<'a> {
+    needs: &'a Needs<'a>,
+    scale: Scale,
+    /// What the diagram leaves.
+    room: Size,
 }
 
-/// Puts the actors of a role that is too wide for a row below each other. Routes run beside them.
-fn build_column(
-    attempt: Attempt<'_>,
-    builder: BlockBuilder<'_>,
-    placement: Placement,
-) -> Option<Block> {
-    let figure = builder.figure(placement);
-    let pitch = figure.card.height + ACTOR_GAP + CLEARANCE;
-    let top = builder.column(&figure, pitch, 0, -1).actor_bounds().top();
-    let mut block = builder.column(&figure, pitch, top - attempt.font.heading_height() / 2, -1);
-    let is_alone = attempt.problem.roles.len() == 1;
-    block.gutter = block.gutter.max(i32::from(!is_alone) * attempt.radius);
+impl Bands<'_> {
+    /// Returns the first formation of a lane that is narrow enough.
+    fn build(&self, index: usize) -> Option<Block> {
+        let Bands {
+            needs,
+            scale,
+            mut room,
+        } = *self;
+        if needs.is_circle() && needs.is_visible(index) {
+            let n_hidden = count_to_i32(needs.lanes.len()) - 1;
+            room.height -= n_hidden * scale.em(350) + scale.em(120);
+            return circle::place(needs, index, scale, room);
+        }
 
-    let spare = attempt.frame.width - block.bounds_with_gutter().width;
-    // Routes need room to turn towards their actors.
-    block.gutter += i32::from(!is_alone) * (spare - CLEARANCE).clamp(0, 3 * attempt.radius);
-    let bounds = block.bounds_with_gutter();
-    block.shift(point(-bounds.x, 0));
-    (bounds.width <= attempt.frame.width).then_some(block)
-}
-
-/// Lines up the shapes of all single actors, if their values leave room for that.
-fn align_single_actors(attempt: Attempt<'_>, blocks: &mut [Block]) {
-    let is_single = |it: &Block| it.formation == Formation::Row && it.actors.len() == 1;
-    let singles = blocks.iter().filter(|it| is_single(it));
-    let x = singles.map(|it| it.actors[0].anchor.x).min().unwrap_or(0);
-    for block in blocks.iter_mut().filter(|it| is_single(it)) {
-        let (actor, name) = (block.actor_bounds(), block.name);
-        let is_name_beside = name.width > 0 && name.bottom() > actor.top() + 1;
-        let left = match is_name_beside {
-            true => name.right() + CLEARANCE,
-            false => attempt.frame.left(),
+        // A phone is short of height, and a slide is not.
+        let forms: &[Form] = match (needs.is_tall, needs.lanes[index].n_values()) {
+            (true, 1) => &[Form::Wide, Form::Compact, Form::Upright, Form::TableColumn],
+            (true, _) => &[Form::Wide, Form::Stacked, Form::TableColumn, Form::Upright],
+            (false, 1) => &[Form::Stacked, Form::Upright, Form::TableColumn],
+            (false, _) => &[Form::Stacked, Form::TableColumn],
         };
-        let anchor = &mut block.actors[0].anchor;
-        anchor.x += (x - anchor.x).max(left - actor.left()).min(0);
-    }
-}
+        let row = forms.iter().find_map(|form| self.build_row(index, *form));
 
-/// Puts the actors of equally long rows below each other, if their values leave room for that.
-fn align_rows(attempt: Attempt<'_>, blocks: &mut [Block]) {
-    let mut groups = BTreeMap::<(i32, bool), Vec<&mut Block>>::new();
-    for (block, role) in blocks.iter_mut().zip(&attempt.problem.roles) {
-        // Two peers stand as far apart as their messages need.
-        let is_free = role.count > 1 + i32::from(role.has_peers) && !role.is_hidden;
-        if is_free && block.formation == Formation::Row {
-            // A row that has its name above it needs the whole width.
-            let key = (role.count, block.name.y == block.actors[0].anchor.y);
-            groups.entry(key).or_default().push(block);
+        // Wires from other roles are hard to follow to a column, so smaller cards come first.
+        let is_alone = needs.visible_lanes().len() == 1;
+        let may_be_column =
+            scale.font == TINY.font || is_alone && scale.font.value_size <= SMALL.font.value_size;
+        if row.is_some() || !may_be_column {
+            return row;
         }
+        [Form::TableRow, Form::Wide, Form::Stacked]
+            .into_iter()
+            .find_map(|form| self.build_column(index, form))
     }
-    for ((count, _), rows) in groups {
-        let (mut first, mut last, mut limit, mut width) = (i32::MIN, i32::MIN, i32::MAX, 0);
-        for row in &rows {
-            let end = row.actors[row.actors.len() - 1].anchor.x;
-            first = first.max(row.actors[0].anchor.x);
-            last = last.max(end);
-            limit = limit.min(end + attempt.frame.right() - row.actor_bounds().right());
-            width = width.max(row.actors[0].card.width);
+
+    fn build_row(&self, index: usize, form: Form) -> Option<Block> {
+        let Bands { needs, scale, room } = *self;
+        let lane = &needs.lanes[index];
+        let cell = lane.cell(form, scale);
+        let headings = lane.figures(form, scale).flat_map(|figure| figure.headings);
+        let indent = cell.left() - headings.fold(cell, Rect::union).left();
+        let width = room.width - indent;
+
+        // Two peers send straight across the gap between them, if a label has room there.
+        let is_pair = lane.n_actors == 2 && needs.has_peers(index);
+        let label = needs.label_size((index, index), scale.font, 2);
+        let pair_gap = label.width + 2 * scale.em(ARROW_ROOM);
+        let is_straight = is_pair && (!needs.is_tall || 2 * cell.width + pair_gap <= width);
+        let gap = if is_straight {
+            pair_gap
+        } else {
+            scale.card_gap
+        };
+        let is_too_few_for_table = form == Form::TableColumn && lane.n_actors < 3;
+        if lane.n_actors * cell.width + (lane.n_actors - 1) * gap > width || is_too_few_for_table {
+            return None;
         }
-        let pitch = (last.min(limit) - first) / (count - 1);
-        if rows.len() == 1 || pitch < width + ACTOR_GAP {
-            continue;
+
+        let wanted = if is_straight {
+            cell.width + pair_gap.max(width * 2 / 5)
+        } else if needs.is_tall {
+            (width + gap) / lane.n_actors
+        } else {
+            (cell.width + 2 * gap).max(width / (lane.n_actors + 1))
+        };
+        let pitch = wanted.min((width - cell.width) / (lane.n_actors - 1).max(1));
+        let mut block = Block::line(Formation::Row, form, cell, lane.n_actors, pitch);
+        block.shift(point(indent / 2, 0));
+        if needs.has_peers(index) && !is_straight {
+            let label = needs.label_size((index, index), scale.font, 1);
+            block.arc_room = plan::arc_room(lane.n_actors, label.height, scale);
         }
-        for row in rows {
-            let shift = first - row.actors[0].anchor.x;
-            row.headers.iter_mut().for_each(|it| it.x += shift);
-            for (actor, index) in row.actors.iter_mut().zip(0..) {
-                actor.anchor.x = first + index * pitch;
+        Some(block)
+    }
+
+    fn build_column(&self, index: usize, form: Form) -> Option<Block> {
+        let Bands { needs, scale, room } = *self;
+        let lane = &needs.lanes[index];
+        let cell = lane.cell(form, scale);
+        let label = needs.label_size((index, index), scale.font, 2);
+        let side_room = if needs.has_peers(index) {
+            plan::arc_room(lane.n_actors, label.width * 3 / 4, scale)
+        } else if needs.links.is_empty() {
+            0
+        } else {
+            scale.em(SIDE_ROOM)
+        };
+        if side_room + cell.width > room.width || form == Form::TableRow && lane.n_actors == 1 {
+            return None;
+        }
+
+        let pitch = cell.height + 2 * scale.card_gap;
+        let mut block = Block::line(Formation::Column, form, cell, lane.n_actors, pitch);
+        block.arc_room = (2 * side_room).min(room.width - cell.width);
+        block.shift(point(block.arc_room / 2, 0));
+        Some(block)
+    }
+
+    /// Returns the space before a band. One more gap follows the last band.
+    fn measure_gap(&self, index: usize, blocks: &[Block]) -> i32 {
+        let Bands { needs, scale, .. } = *self;
+        let font = scale.font;
+        let mut gap = scale.card_gap;
+
+        if let Some(block) = blocks.get(index).filter(|_| needs.is_visible(index)) {
+            // A tag may interrupt the upper border of a card.
+            gap = needs.lanes[index]
+                .name_size(font)
+                .height
+                .max(font.tag_font_size() / 2);
+            if block.form == Form::TableRow {
+                gap = font.heading_height();
+            } else if block.formation == Formation::Row {
+                gap = gap.max(block.arc_room);
             }
+        }
+        if needs.has_wires_before(index) {
+            let label = needs.label_size((index - 1, index), font, 1);
+            let for_reason = if needs.has_refusals() && needs.busiest_gap(font) == Some(index) {
+                scale.em(240)
+            } else {
+                0
+            };
+            gap = gap.max(label.height + for_reason + scale.em(ARROW_ROOM));
+        }
+        if index > 0 && needs.is_visible(index - 1) && !needs.is_circle() {
+            let above = &needs.lanes[index - 1];
+            // On a phone, notes move below the picture if they have to.
+            gap = if needs.is_tall {
+                gap.max(bracket::depth(above.n_brackets, font) + gap / 2)
+            } else {
+                gap.max(above.notes_size(font, font.message_font_size(), 1).height)
+            };
+        }
+
+        let (padding, title) = needs.box_padding(scale);
+        match needs.boxed_lanes() {
+            Some((first, _)) if index > 0 && first == index => gap + title.height,
+            Some((_, last)) if last + 1 == index => gap + padding,
+            _ => gap,
         }
     }
 }

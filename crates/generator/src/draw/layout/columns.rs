@@ -1,149 +1,302 @@
-//! Places the roles side by side, under one row of headings.
+//! Places the roles side by side, each in a lane with its name above it.
 
-use crate::draw::geometry::point;
-use crate::draw::layout::attempt::{Attempt, BlockLayout, DiagramSize};
-use crate::draw::layout::block::{ACTOR_GAP, Block, PlacedActor};
-use crate::draw::layout::figure::{Figure, Placement};
-use crate::draw::layout::spacing::Spacing;
-use crate::draw::layout::widths::{self, diagram_gap};
-use crate::scene::View;
+use crate::draw::geometry::{Rect, Side, Size, point};
+use crate::draw::layout::figure::{Form, count_to_i32};
+use crate::draw::layout::needs::{DiagramSize, Lane, Needs};
+use crate::draw::layout::plan::{self, Block, Formation, Plan, TRUNK_PITCH};
+use crate::draw::layout::scale::{SMALL, Scale};
+use crate::draw::layout::{circle, gaps};
 
-/// Returns the blocks and the area of the diagram, or `None` if they do not fit.
-pub(super) fn place(attempt: Attempt<'_>) -> Option<BlockLayout> {
-    let diagram = (attempt.problem.diagram).map(|it| (it.measure)(attempt.font));
-    let continues_rows = attempt.problem.continued_role().is_some();
-    if diagram.is_some_and(|it| !continues_rows && it.min.height > attempt.frame.height) {
+/// With this many actors, a lane becomes a table rather than make the whole picture smaller.
+const TABLE_ACTORS_MIN: i32 = 4;
+/// The most values that have their names above them. More would read as one long list.
+const PAIRS_MAX: usize = 2;
+
+/// Returns the plan for one size, or `None` if the actors do not fit into `frame`.
+pub(super) fn place(needs: &Needs<'_>, scale: Scale, frame: Rect) -> Option<Plan> {
+    let diagram = needs.diagram_size(scale.font);
+    let is_table = needs.has_continued_rows();
+    if diagram.is_some_and(|diagram| !is_table && diagram.min.height > frame.height) {
         return None;
     }
-
-    let mut blocks = if attempt.problem.is_circle() {
-        build_circle(attempt, diagram)?
-    } else {
-        build_columns(attempt, diagram.map_or(0, |it| it.footer))?
+    let columns = Columns {
+        needs,
+        scale,
+        frame,
+        diagram,
     };
-    let diagram_area = widths::spread(attempt, &mut blocks, diagram)?;
-    Some((blocks, diagram_area))
-}
+    if needs.is_circle() {
+        return gaps::spread(needs, scale, frame, columns.build_circle()?, diagram);
+    }
 
-/// Returns the block of the role that stands in a circle, among those of hidden roles.
-fn build_circle(attempt: Attempt<'_>, diagram: Option<DiagramSize>) -> Option<Vec<Block>> {
-    let mut room = attempt.frame.size();
-    let for_messages: i32 = attempt.message_gaps(|it| it.width).iter().sum();
-    room.width -= diagram.map_or(0, |it| diagram_gap(attempt) + it.min.width);
-    room.width -= for_messages + attempt.radius;
-
-    let build = |lane: usize| {
-        let builder = attempt.block_builder(lane);
-        let mut block = match builder.role.is_hidden {
-            true => builder.column(&builder.figure(Placement::Column), 2 * attempt.radius, 0, 1),
-            false => builder.circle(room, false)?,
-        };
-        block.shift(point(0, attempt.frame.y - block.bounds().y));
-        Some(block)
-    };
-    (0..attempt.problem.roles.len()).map(build).collect()
-}
-
-/// Returns how far a figure reaches above its anchor, and below it.
-fn vertical_extents(figure: &Figure) -> (i32, i32) {
-    let (anchor, card) = (point(0, 0), figure.card.clone());
-    let actor = PlacedActor { anchor, card };
-    let rect = actor.rect().union(actor.symmetric_body());
-    (-rect.top(), rect.bottom())
-}
-
-/// Returns the column of each role at its height. All shapes are at x = 0.
-fn build_columns(attempt: Attempt<'_>, footer: i32) -> Option<Vec<Block>> {
-    let Attempt { problem, frame, .. } = attempt;
-    let lanes = 0..problem.roles.len();
-    let busiest = problem.busiest_gap();
-    let continued = problem.continued_role();
-    let value_side = |lane: usize| if lane < busiest { -1 } else { 1 };
-
-    // A single actor has the height to itself, and a header would be far from its value.
-    let are_single = problem.has_only_singles();
-    // Their names stand below them, because routes pass above.
-    let has_names_below = are_single && continued.is_none() && problem.picture.view == View::Shapes;
-    let figure = |lane: usize| {
-        let role = &problem.roles[lane];
-        let has_list = role.count == 1 && Some(role.index) != continued;
-        let placement = match has_list {
-            true if has_names_below => Placement::BelowName,
-            true => Placement::ListBelow(1),
-            false => Placement::Row(value_side(lane)),
-        };
-        attempt.block_builder(lane).figure(placement)
-    };
-    let figures: Vec<Figure> = lanes.clone().map(figure).collect();
-
-    let has_headings = problem.visible_roles().len() > 1
-        || continued.is_some()
-        || figures.iter().any(|it| !it.headers.is_empty());
-    let heading = i32::from(has_headings && !has_names_below) * attempt.font.heading_height();
-    let is_passed = are_single && lanes.clone().any(|it| attempt.is_passed(it));
-    // Otherwise, the panel behind the first row keeps away from the headings.
-    let headroom = match is_passed {
-        true => attempt.radius * 3 / 4,
-        false => i32::from(has_headings && attempt.spacing < Spacing::Tight) * attempt.radius / 6,
-    };
-    let height = frame.height - heading - headroom - footer;
-
-    let pitches = choose_pitches(attempt, &figures, height)?;
-    let extents: Vec<(i32, i32)> = (lanes.clone())
-        .map(|lane| {
-            let half = pitches[lane] * (problem.roles[lane].count - 1) / 2;
-            let (up, down) = vertical_extents(&figures[lane]);
-            (half + up, half + down)
-        })
+    let forms: Vec<Vec<Form>> = needs
+        .lanes
+        .iter()
+        .map(|lane| columns.list_forms(lane))
         .collect();
-    let (up, down) = (extents.iter()).fold((0, 1), |(a, b), (c, d)| (a.max(*c), b.max(*d)));
-    let spare = (height - up - down).max(0);
-
-    // Single shapes stay level, even if one has a longer list.
-    if has_names_below && up + down > height {
+    if forms.iter().any(Vec::is_empty) {
         return None;
     }
 
-    // The headings stay at the top, unless they would be far from everything.
-    let slack = attempt.radius;
-    let top = frame.top() + (spare / 2 - slack).max(0);
-    let first = top + heading + headroom;
-    let last = frame.bottom() - footer;
-    let middle = first + (spare / 2).min(slack) + up.min(height * up / (up + down));
+    // If the width is short, the cards with the fewest values are the first to turn narrow. Among
+    // many groups they do so anyway, because crossing wires need every unit.
+    let mut by_values: Vec<usize> = (0..forms.len())
+        .filter(|index| forms[*index].len() > 1)
+        .collect();
+    by_values.sort_by_key(|index| needs.lanes[*index].n_values());
+    let is_crowded = needs.visible_lanes().len() > 3 && !needs.has_only_singles();
+    let n_narrow_min = by_values
+        .partition_point(|index| is_crowded && needs.lanes[*index].n_values() <= PAIRS_MAX);
 
-    let column = |lane: usize| {
-        let (up, down) = extents[lane];
-        let y = middle.min(last - down).max(first + up);
-        let builder = attempt.block_builder(lane);
-        let mut heading_y = top + builder.name_size().height / 2 - y;
-        if problem.stands_apart(lane) {
-            heading_y = heading_y.max(-up - attempt.radius / 6 - heading * 3 / 4);
+    // Notes are best in the margins, where no wires are. Many lanes need that width themselves.
+    let may_use_gaps = needs.visible_lanes().len() > 2;
+    for has_margins in [true, false]
+        .into_iter()
+        .filter(|has_margins| *has_margins || may_use_gaps)
+    {
+        for n_narrow in n_narrow_min..=by_values.len() {
+            let (narrow, wide) = by_values.split_at(n_narrow);
+            if narrow
+                .last()
+                .zip(wide.first())
+                .is_some_and(|(one, other)| look_alike(&needs.lanes[*one], &needs.lanes[*other]))
+            {
+                continue;
+            }
+            let chosen = forms.iter().enumerate().map(|(index, forms)| {
+                if narrow.contains(&index) {
+                    forms[forms.len() - 1]
+                } else {
+                    forms[0]
+                }
+            });
+            let mut blocks = columns.build_columns(&chosen.collect::<Vec<_>>());
+            for (index, block) in blocks.iter_mut().enumerate() {
+                columns.choose_sides(index, block, has_margins);
+            }
+            if let Some(plan) = gaps::spread(needs, scale, frame, blocks, diagram) {
+                return Some(plan);
+            }
         }
-        let mut block = builder.column(&figures[lane], pitches[lane], heading_y, -value_side(lane));
-        block.shift(point(0, y));
-        block
-    };
-    Some(lanes.map(column).collect())
+    }
+    None
 }
 
-/// Returns the distance between the rows of each lane. Lanes with equally many actors share it.
-fn choose_pitches(attempt: Attempt<'_>, figures: &[Figure], height: i32) -> Option<Vec<i32>> {
-    let roles = &attempt.problem.roles;
-    let pitch = |count: i32| {
-        let alike = (figures.iter().zip(roles)).filter(|(_, role)| role.count == count);
-        // Unless room is short, a panel can enclose a row with its tag.
-        let height_of = |figure: &Figure| match vertical_extents(figure) {
-            (up, down) if attempt.spacing < Spacing::Tight => up + down + ACTOR_GAP,
-            _ => figure.card.height,
+/// Returns whether two lanes are such similar groups that their cards should have the same form.
+fn look_alike(one: &Lane<'_>, other: &Lane<'_>) -> bool {
+    one.n_actors > 2 && one.n_actors == other.n_actors && one.n_values() == other.n_values()
+}
+
+struct Columns<'a> {
+    needs: &'a Needs<'a>,
+    scale: Scale,
+    frame: Rect,
+    diagram: Option<DiagramSize>,
+}
+
+impl Columns<'_> {
+    /// Returns the block of the role that stands in a circle, among those of hidden roles.
+    fn build_circle(&self) -> Option<Vec<Block>> {
+        let Columns {
+            needs,
+            scale,
+            frame,
+            ..
+        } = *self;
+        let for_diagram = self.diagram.map_or(0, |diagram| {
+            gaps::before_diagram(needs, scale) + diagram.min.width
+        });
+        let for_hidden = (count_to_i32(needs.lanes.len()) - 1) * scale.em(gaps::HIDDEN_GAP + 50);
+        let room = Size {
+            width: frame.width - for_diagram - for_hidden - scale.card_gap,
+            height: frame.height - 2 * scale.card_gap,
         };
-        let own = alike.clone().map(|(figure, _)| height_of(figure)).max()?;
-        let own = own.max(2 * attempt.radius);
-        let extents = alike.map(|(figure, _)| vertical_extents(figure));
-        let room = height - extents.map(|(up, down)| up + down).fold(own, i32::max);
-        // However much room there is, actors stay close enough to be seen as a group.
-        let wanted = (own + attempt.radius).max(height * if count == 2 { 50 } else { 36 } / 100);
-        let pitch = wanted.min(room / (count - 1).max(1));
-        (room >= 0 && (count == 1 || pitch >= own + ACTOR_GAP)).then_some(pitch)
-    };
-    roles.iter().map(|role| pitch(role.count)).collect()
+
+        let mut blocks = Vec::new();
+        for (index, lane) in needs.lanes.iter().enumerate() {
+            let mut block = if lane.is_hidden {
+                let cell = lane.cell(Form::Wide, scale);
+                Block::line(
+                    Formation::Column,
+                    Form::Wide,
+                    cell,
+                    lane.n_actors,
+                    2 * scale.radius,
+                )
+            } else {
+                circle::place(needs, index, scale, room)?
+            };
+            block.shift(point(0, frame.y));
+            blocks.push(block);
+        }
+        Some(blocks)
+    }
+
+    /// Returns the area for cards: below the headings, and above the trunks or the legend.
+    fn room(&self) -> Rect {
+        let n_trunks = count_to_i32(self.needs.list_trunks().len());
+        let for_trunks = if n_trunks > 0 {
+            self.scale.em(TRUNK_PITCH) * n_trunks + self.scale.em(20)
+        } else {
+            0
+        };
+        let below = for_trunks + self.diagram.map_or(0, |diagram| diagram.footer);
+        let above = self.scale.font.heading_height()
+            + if n_trunks > 0 {
+                self.scale.padding_y
+            } else {
+                0
+            };
+        Rect {
+            y: self.frame.y + (above - below) / 2,
+            height: self.frame.height - above - below,
+            ..self.frame
+        }
+    }
+
+    fn card_gap(&self, form: Form) -> i32 {
+        if form == Form::TableRow {
+            self.scale.card_gap / 2
+        } else {
+            self.scale.card_gap
+        }
+    }
+
+    /// Lists the forms in which a lane is low enough: the best one, and then ever narrower ones.
+    fn list_forms(&self, lane: &Lane<'_>) -> Vec<Form> {
+        let height_max = self.room().height;
+        let fits = |form: Form, cell: Rect| {
+            lane.n_actors * cell.height + (lane.n_actors - 1) * self.card_gap(form) <= height_max
+        };
+        let cards: &[Form] = match (self.needs.has_only_singles(), lane.n_values() <= PAIRS_MAX) {
+            _ if lane.is_continued => &[],
+            (true, true) => &[Form::Stacked, Form::Upright],
+            (true, false) => &[Form::Stacked, Form::Wide],
+            (false, true) => &[Form::Wide, Form::Compact, Form::Stacked, Form::Upright],
+            (false, false) => &[Form::Wide, Form::Stacked],
+        };
+
+        let mut forms = Vec::new();
+        let mut narrowest = i32::MAX;
+        for &form in cards {
+            let cell = lane.cell(form, self.scale);
+            if fits(form, cell) && cell.width < narrowest {
+                forms.push(form);
+                narrowest = cell.width;
+            }
+        }
+
+        // Alone, a table has all the width that it wants.
+        let is_alone = self.needs.visible_lanes().len() == 1;
+        let is_hopeless =
+            self.scale.font.value_size <= SMALL.font.value_size && lane.n_values() > 4;
+        let may_be_table =
+            lane.is_continued || is_alone || is_hopeless || lane.n_actors >= TABLE_ACTORS_MIN;
+        if forms.is_empty()
+            && may_be_table
+            && fits(Form::TableRow, lane.cell(Form::TableRow, self.scale))
+        {
+            forms.push(Form::TableRow);
+        }
+        forms
+    }
+
+    /// Returns the column of each lane at its height.
+    fn build_columns(&self, forms: &[Form]) -> Vec<Block> {
+        let (lanes, room) = (&self.needs.lanes, self.room());
+        let cells: Vec<Rect> = lanes
+            .iter()
+            .zip(forms)
+            .map(|(lane, form)| lane.cell(*form, self.scale))
+            .collect();
+        let all_cells = cells.iter().copied().fold(cells[0], Rect::union);
+
+        let mut blocks = Vec::new();
+        for (index, lane) in lanes.iter().enumerate() {
+            // Lanes with equally many actors have the same rows.
+            let alike = lanes
+                .iter()
+                .zip(&cells)
+                .filter(|(other, _)| other.n_actors == lane.n_actors);
+            let height = alike.map(|(_, cell)| cell.height).fold(0, i32::max);
+            let pitch = self.choose_pitch(lane, height, room.height);
+            let mut block = Block::line(
+                Formation::Column,
+                forms[index],
+                cells[index],
+                lane.n_actors,
+                pitch,
+            );
+
+            // Single shapes stay level, even if one has a longer list.
+            let is_level = self.needs.has_only_singles() && all_cells.height <= room.height;
+            let drop = if is_level {
+                cells[index].y - all_cells.y
+            } else if lane.n_values() == 0 {
+                // The tag of a bare shape must not tilt its wires.
+                cells[index]
+                    .y
+                    .clamp(0, (room.height - block.bounds().height).max(0) / 2)
+            } else {
+                0
+            };
+            block.shift(point(0, room.y + drop));
+            blocks.push(block);
+        }
+        blocks
+    }
+
+    /// Returns the distance from one actor to the next. They stay close enough to be seen as a
+    /// group, unless the queues of a game need the height.
+    fn choose_pitch(&self, lane: &Lane<'_>, cell_height: i32, height: i32) -> i32 {
+        let is_game = !self.needs.picture().traffic.queued_labels.is_empty();
+        let share = if is_game {
+            height / lane.n_actors
+        } else {
+            height * 2 / (2 * lane.n_actors + 1)
+        };
+        let wanted = share.max(cell_height + self.scale.card_gap * 3 / 2);
+        wanted.min((height - cell_height) / (lane.n_actors - 1).max(1))
+    }
+
+    /// Puts the arcs and the notes of a lane on the sides where they are least in the way.
+    fn choose_sides(&self, index: usize, block: &mut Block, has_margins: bool) {
+        let Columns { needs, scale, .. } = *self;
+        let lane = &needs.lanes[index];
+        let (is_first, is_last) = (!needs.is_inner_gap(index), !needs.is_inner_gap(index + 1));
+
+        if needs.has_peers(index) {
+            let label = needs.label_size((index, index), scale.font, 2);
+            // The table of an exercise matters more than the runs that explain it.
+            let label_width = if needs.picture().options.is_exercise {
+                label.width / 2
+            } else {
+                label.width
+            };
+            block.arc_room = plan::arc_room(lane.n_actors, label_width, scale);
+            block.arc_side = if is_first || lane.is_continued {
+                Side::Left
+            } else {
+                Side::Right
+            };
+        }
+
+        let is_left = match (is_first, is_last) {
+            (true, true) => false,
+            (true, false) => has_margins,
+            (false, true) => !has_margins || index > 1 && !needs.has_wires_before(index),
+            (false, false) => needs.has_wires_before(index + 1) && !needs.has_wires_before(index),
+        };
+        block.note_side = if is_left { Side::Left } else { Side::Right };
+
+        let room_below = self.frame.bottom() - block.bounds().bottom();
+        if lane.n_actors == 1
+            && room_below
+                >= lane
+                    .notes_size(scale.font, scale.font.message_font_size(), 1)
+                    .height
+        {
+            block.note_side = Side::Below;
+        }
+    }
 }

@@ -1,65 +1,38 @@
-//! Places the values of an actor around its shape, and the headers that label them.
+//! Lays out one actor: a card that holds its shape, its state and its values, or a bare shape.
+//!
+//! Positions here are relative to the centre of the shape.
 
-use crate::draw::card::{self, Card, FontMetrics, RegisterSlot};
-use crate::draw::geometry::{Point, Rect, Size, point};
-use crate::draw::layout::spacing::Spacing;
+use crate::draw::card::{self, Card, CardForm, RegisterSlot};
+use crate::draw::geometry::{ORIGIN, Point, Rect, Size, point};
+use crate::draw::layout::contents::{Contents, ValueWidths};
+use crate::draw::layout::scale::{MEDIUM, Scale};
 use crate::draw::state_tag;
-use crate::draw::value_size::{is_short_number, value_width_percent};
-use crate::measure;
-use crate::scene::{DisplayRegister, Picture, ValueForm};
 
-/// The distance from one value of a list to the next, in percent of the font size.
-const ROW_PITCH: i32 = 152;
-/// The space around the centre of a shape, in percent of its radius. It includes its timer.
+/// The space around the centre of a shape, in percent of its radius. It includes its ring.
 const SHAPE_EXTENT: i32 = 114;
-/// The space around the centre of a shape that outlines may enclose, in the same unit.
-pub const OUTLINE_EXTENT: i32 = 142;
+/// The radius of shapes in a table, in percent of the font size. Its letters matter more.
+const TABLE_RADIUS: i32 = 100;
+/// The distance between two columns of a table, in the same unit. Their headings must not read as
+/// one phrase.
+const COLUMN_GAP: i32 = 100;
+/// The least distance from a shape or a tag to the border of its card.
+const BORDER_GAP: i32 = 3;
 
-/// The measurements of what the actors of a role show, independent of the font size.
-#[derive(Clone, Debug)]
-pub struct Contents {
-    /// The visible registers.
-    pub values: Vec<ValueSize>,
-    /// The index in `values` of the one that needs no label in front of it: it is a word that fills
-    /// the shape, it is the only value, and the label would be repeated.
-    unlabelled: Option<usize>,
-    /// Whether all actors have the same registers, so that headers can label them.
-    pub is_uniform: bool,
-    /// The width of the widest tag that names a state, in percent of its font size; 0 for none.
-    tag_width: i32,
-    /// Whether a tally may take the place of that.
-    has_tally: bool,
-    /// Whether outlines may enclose its shapes.
-    pub is_outlined: bool,
-    /// The width of the widest speech bubble, in percent of the font size.
-    bubble_width: i32,
-}
-
-/// The widths of a label and of its value, in percent of their font sizes.
-#[derive(Clone, Copy, Debug, Default)]
-pub struct ValueSize {
-    label: i32,
-    /// The width of the value.
-    pub value: i32,
-    /// Whether it is a row of cells.
-    pub is_list: bool,
-    is_number: bool,
-}
-
-/// Where the values of an actor are, and their labels. Each has a side: 1 is to the right of the
-/// shape or below it, and -1 is to the left or above.
+/// How the parts of an actor are arranged.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Placement {
-    /// In a row, with headers above the first actor.
-    Row(i32),
-    /// In a list beside the shape, each with its label.
-    ListBeside(i32),
-    /// In a list below or above the shape, each with its label.
-    ListBelow(i32),
-    /// In a list below the shape and the name of its role.
-    BelowName,
-    /// In a column below the shape, with headers to the left of the first actor.
-    Column,
+pub enum Form {
+    /// The shape, and beside it a list of names and values.
+    Wide,
+    /// The shape, and beside it each name above its value.
+    Compact,
+    /// The shape, and below it a list of names and values.
+    Stacked,
+    /// The shape, and below it each name above its value.
+    Upright,
+    /// The shape and the values in a row. Their names are above the first actor.
+    TableRow,
+    /// The shape and the values in a column. Their names are before the first actor.
+    TableColumn,
 }
 
 /// The layout of one actor.
@@ -67,54 +40,55 @@ pub enum Placement {
 pub struct Figure {
     /// The positions of its parts.
     pub card: Card,
-    /// The header of each value, if labels are not part of the figure. Above a row, only `x` counts
-    /// and is relative to the shape; beside a column, only `y` does.
-    pub headers: Vec<Rect>,
-    /// How far below the shape the name of its role stands, unless that is a heading.
-    pub name_y: Option<i32>,
+    /// The heading of each value, if it is the first actor of a table.
+    pub headings: Vec<Rect>,
 }
 
-impl Contents {
-    /// Measures the role at this index of the cast.
-    pub fn measure(picture: &Picture, role: usize) -> Contents {
-        let mut values: Vec<ValueSize> = Vec::new();
-        let mut labels: Vec<Vec<&str>> = Vec::new();
-        let mut bubble_width = 0;
-        for actor in picture.cast.actors_of_role(role) {
-            let registers: Vec<&DisplayRegister> =
-                picture.visible_registers(actor).map(|(_, it)| it).collect();
-            values.resize(values.len().max(registers.len()), ValueSize::default());
-            for (size, register) in values.iter_mut().zip(&registers) {
-                size.label = size
-                    .label
-                    .max(measure::regular_text_width(&register.name, 100));
-                size.value = size.value.max(value_width_percent(register));
-                size.is_number |= is_short_number(register);
-                size.is_list |= matches!(register.form, ValueForm::Cells { .. });
-            }
-            labels.push(registers.iter().map(|it| it.name.as_str()).collect());
-            let bubble = picture.bubbles.get(&actor);
-            bubble_width =
-                bubble_width.max(bubble.map_or(0, |it| card::speech_bubble_width_percent(it)));
-        }
-
-        let longest = labels.iter().max_by_key(|it| it.len());
-        let source = (picture.palette.sources.get(&role))
-            .filter(|it| !it.is_by_equality && labels.len() > 1 && values.len() == 1);
-        let first = picture.cast.actors_of_role(role).next();
-        let mut visible = first
-            .into_iter()
-            .flat_map(|it| picture.visible_registers(it));
-        Contents {
-            unlabelled: source.and_then(|it| visible.position(|(index, _)| index == it.index)),
-            values,
-            is_uniform: (labels.iter()).all(|it| longest.is_some_and(|all| all.starts_with(it))),
-            tag_width: state_tag::reserved_width_percent(picture, role),
-            has_tally: (picture.traffic.tallies.iter()).any(|it| it.role == role),
-            is_outlined: picture.options.outlined_roles.contains(&role),
-            bubble_width,
-        }
+impl Figure {
+    /// Returns its bounding box, with its speech bubble.
+    pub fn bounds(&self) -> Rect {
+        Rect::from_centre(ORIGIN.minus(self.card.badge), self.card.size())
     }
+
+    /// Returns its bounding box without that.
+    pub fn body(&self) -> Rect {
+        card::outline_rect(&self.card, 0).shifted(self.bounds().centre())
+    }
+}
+
+/// Lays out an actor. In a table, headings keep away from the role's name, which is `name_width`
+/// wide.
+pub fn lay_out(contents: &Contents, form: Form, mut scale: Scale, name_width: i32) -> Figure {
+    if let Some(classic) = &contents.classic {
+        let form = match form {
+            Form::Wide | Form::Compact | Form::TableRow => CardForm::Rows,
+            Form::Stacked => CardForm::Stack,
+            Form::Upright | Form::TableColumn => CardForm::Tower,
+        };
+        let font = card::FontMetrics::for_size(scale.font.value_size);
+        return Figure {
+            card: card::lay_out_card(classic, form, font),
+            headings: Vec::new(),
+        };
+    }
+
+    if form == Form::TableRow {
+        scale.radius = scale.em(TABLE_RADIUS);
+    }
+    let builder = Builder { contents, scale };
+    let parts = match form {
+        Form::TableRow if contents.values.len() == 1 && !contents.is_continued => {
+            builder.low_card()
+        }
+        Form::TableRow if contents.is_uniform => builder.table_row(name_width),
+        _ if contents.values.is_empty() => builder.bare_shape(),
+        Form::TableColumn if contents.is_uniform => builder.table_column(),
+        Form::Wide | Form::TableRow => builder.beside_shape(builder.list()),
+        Form::Compact => builder.beside_shape(builder.pairs()),
+        Form::Stacked => builder.below_shape(builder.list()),
+        Form::Upright | Form::TableColumn => builder.below_shape(builder.pairs()),
+    };
+    builder.finish(parts)
 }
 
 /// Returns the distance from the centre of a shape to the edge of its space.
@@ -122,234 +96,291 @@ pub fn shape_extent(radius: i32) -> i32 {
     radius * SHAPE_EXTENT / 100
 }
 
-/// Lays out figures with one font and one radius.
-#[derive(Clone, Copy)]
-pub struct FigureBuilder<'a> {
-    /// What the figures show.
-    pub contents: &'a Contents,
-    /// The font.
-    pub font: FontMetrics,
-    /// The radius of their shapes.
-    pub radius: i32,
-    /// The width of the name above the shapes, which headers keep away from.
-    pub name_width: i32,
-    /// How far apart columns are.
-    pub spacing: Spacing,
-}
-
-impl FigureBuilder<'_> {
-    /// Lays out a figure.
-    pub fn lay_out(self, placement: Placement) -> Figure {
-        // Until the end, positions are relative to the centre of the shape.
-        let (shape, tag_offset) = self.shape_bounds(placement);
-        let (slots, areas, headers) = match placement {
-            Placement::Row(side) => self.place_row(side, tag_offset.map(|_| shape)),
-            _ => self.place_list(placement, shape, tag_offset),
-        };
-        let name = (placement == Placement::BelowName).then(|| self.name_rect(shape));
-        let bounds = areas.into_iter().fold(shape, Rect::union);
-
-        let shift = |it: Point| point(it.x - bounds.x, it.y - bounds.y);
-        let slots = slots.iter().map(|slot| RegisterSlot {
-            name: slot.name.map(shift),
-            value: shift(slot.value),
-        });
-        let card = Card {
-            width: bounds.width,
-            body_width: bounds.width,
-            height: bounds.height,
-            badge: shift(point(0, 0)),
-            slots: slots.collect(),
-            tag_offset,
-            tag_drop: self.tag_drop(),
-            is_shape: true,
-            ..card::badge_only_card(self.radius)
-        };
-        let card = card::add_bubble_above(card, self.contents.bubble_width, self.font);
-        Figure {
-            card,
-            headers,
-            name_y: name.map(|it| it.y),
-        }
-    }
-
-    /// Returns the distance from the centre of the shape within which no value may stand.
-    fn extent(self) -> i32 {
-        match self.contents.is_outlined {
-            true => self.radius * OUTLINE_EXTENT / 100,
-            false => shape_extent(self.radius),
-        }
-    }
-
-    /// A tally keeps clear of the ring around an actor that can be clicked.
-    fn tag_drop(self) -> i32 {
-        i32::from(self.contents.has_tally) * self.radius / 4
-    }
-
-    /// Returns the space of the shape with its tags, and their offset unless they are below it.
-    fn shape_bounds(self, placement: Placement) -> (Rect, Option<Point>) {
-        let extent = self.extent();
-        let shape = Rect::from_corners(point(-extent, -extent), point(extent, extent));
-        let tag = state_tag::tag_rect(self.contents.tag_width, self.radius, self.font);
-        let tag = tag.shifted(point(0, self.tag_drop()));
-        match placement {
-            _ if tag.width == 0 => (shape, None),
-            Placement::Row(side) if self.spacing <= Spacing::Roomy => {
-                let x = side * (extent + tag.width / 2 + self.radius / 8);
-                (shape.union(Rect { x, y: 0, ..tag }), Some(point(x, 0)))
-            }
-            // Below a shape in a circle, a tag would be in the way of messages. It heads the list.
-            Placement::ListBeside(side) if self.contents.values.len() <= 2 => {
-                let list = self.font.percent_of_value_size(ROW_PITCH)
-                    * count_to_i32(self.contents.values.len());
-                let x = side * (extent + self.font.percent_of_value_size(30) + tag.width / 2);
-                let place = point(x, -list / 2);
-                (
-                    shape.union(Rect::from_centre(place, tag.size())),
-                    Some(place),
-                )
-            }
-            // At the top of an upright circle, it is on the outside, above the cross of a crash.
-            Placement::ListBelow(-1) => {
-                let y = -extent.max(self.radius * 8 / 5) - tag.height / 2;
-                (shape.union(Rect { y, ..tag }), Some(point(0, y)))
-            }
-            _ => (shape.union(tag), None),
-        }
-    }
-
-    /// Returns the line below a shape for the name of its role. The label of a reply passes above.
-    fn name_rect(self, shape: Rect) -> Rect {
-        let top = shape.bottom() + self.radius / 4;
-        Rect::from_corners(point(0, top), point(0, top + self.font.heading_height()))
-    }
-
-    fn label_size(self, value: ValueSize) -> Size {
-        let font_size = self.font.label_font_size();
-        Size {
-            width: font_size * value.label / 100,
-            height: font_size * 118 / 100,
-        }
-    }
-
-    /// Returns the slots, the areas that they cover, and their headers. `tagged` is the space of
-    /// the shape if its tags are beside it.
-    fn place_row(
-        self,
-        side: i32,
-        tagged: Option<Rect>,
-    ) -> (Vec<RegisterSlot>, Vec<Rect>, Vec<Rect>) {
-        let em = |percent| self.font.percent_of_value_size(percent);
-        let mut values = self.contents.values.clone();
-        // They are added outwards, but read from left to right.
-        if side < 0 {
-            values.reverse();
-        }
-
-        // A header may reach over the edge of a shape, and a value under that of the role's name.
-        let is_roomy = self.spacing <= Spacing::Roomy;
-        let [gap, header_gap] = self.spacing.column_gaps().map(em);
-        let mut edge = tagged.map_or(self.extent(), |it| it.width - self.extent()) - gap / 2;
-        let mut header_edge = self.name_width / 2;
-        let mut columns = Vec::new();
-        for value in values {
-            let (width, label) = (em(value.value), self.label_size(value));
-            let replaced = i32::from(is_roomy && value.is_number && side > 0) * width / 2;
-            // Two headers must not read as one phrase.
-            let header_x = header_edge + label.width / 2 + header_gap;
-            let x = (edge + replaced + width / 2 + gap).max(header_x);
-            (edge, header_edge) = (x + width / 2, x + label.width / 2);
-            let (centre, height) = (point(side * x, 0), em(ROW_PITCH));
-            let area = Rect::from_centre(centre, Size { width, height });
-            columns.push((area, Rect::from_centre(centre, label)));
-        }
-        if side < 0 {
-            columns.reverse();
-        }
-
-        let (areas, headers): (Vec<Rect>, _) = columns.into_iter().unzip();
-        let slots = areas.iter().map(|it| RegisterSlot {
-            name: None,
-            value: it.centre(),
-        });
-        (slots.collect(), areas, headers)
-    }
-
-    fn place_list(
-        self,
-        placement: Placement,
-        shape: Rect,
-        tag_offset: Option<Point>,
-    ) -> (Vec<RegisterSlot>, Vec<Rect>, Vec<Rect>) {
-        let em = |percent| self.font.percent_of_value_size(percent);
-        let Contents {
-            values, unlabelled, ..
-        } = self.contents;
-        let has_label = |index: usize| {
-            let is_needless = *unlabelled == Some(index) && !values[index].is_list;
-            placement != Placement::Column && !is_needless && values[index].label > 0
-        };
-        let labelled = (0..values.len()).filter(|it| has_label(*it));
-        let label_width = labelled.map(|it| self.label_size(values[it]).width + em(40));
-        let label_width = label_width.max().unwrap_or(0);
-        // A number has room before it for the one that it has replaced.
-        let has_labels = label_width > 0 && placement != Placement::ListBeside(-1);
-        // Values share their middle. Rows of cells would push that far from the labels.
-        let shares_middle = |it: &&ValueSize| !it.is_list || label_width == 0;
-        let column = values.iter().filter(shares_middle).map(|it| it.value).max();
-        let numbers = values.iter().filter(|it| it.is_number && has_labels);
-        let for_replaced = numbers.map(|it| em(it.value) * 5 / 4).max().unwrap_or(0);
-        // Beside a shape, that would tear a number from its label, so the room comes after it.
-        let [before, after] = match placement {
-            Placement::ListBeside(_) => [0, for_replaced],
-            _ => [for_replaced, 0],
-        };
-        let indent = |it: &ValueSize| match column.filter(|_| shares_middle(&it)) {
-            Some(column) => (em(column) / 2).max(before),
-            None => em(it.value) / 2,
-        };
-        let room = |it: &ValueSize| indent(it) + (em(it.value) / 2).max(after);
-        let value_width = values.iter().map(room).max().unwrap_or(0);
-
-        let pitch = em(ROW_PITCH);
-        let size = Size {
-            width: label_width + value_width,
-            height: pitch * count_to_i32(values.len()),
-        };
-        let centre = match placement {
-            Placement::ListBeside(side) => {
-                let (edge, y) = match tag_offset {
-                    Some(_) => (self.extent(), self.font.tag_font_size() * 3 / 5),
-                    None => (shape.right(), 0),
-                };
-                point(side * (edge + em(30) + size.width / 2), y)
-            }
-            Placement::ListBelow(-1) => point(0, shape.top() - size.height / 2),
-            Placement::BelowName => {
-                point(0, self.name_rect(shape).bottom() + em(15) + size.height / 2)
-            }
-            _ => point(0, shape.bottom() + self.radius / 5 + size.height / 2),
-        };
-        let area = Rect::from_centre(centre, size);
-
-        let y = |index: usize| area.top() + pitch / 2 + count_to_i32(index) * pitch;
-        let slots = (0..values.len()).map(|index| RegisterSlot {
-            // A label ends close to its value.
-            name: has_label(index).then(|| {
-                let own = self.label_size(values[index]).width + em(40);
-                point(area.left() + label_width - own, y(index))
-            }),
-            value: point(area.left() + label_width + indent(&values[index]), y(index)),
-        });
-        let headers = (values.iter().enumerate())
-            .filter(|_| placement == Placement::Column)
-            .map(|(index, it)| Rect::from_centre(point(0, y(index)), self.label_size(*it)));
-        let areas = Vec::from_iter((!values.is_empty()).then_some(area));
-        (slots.collect(), areas, headers.collect())
-    }
-}
-
 /// Converts a number of values or actors.
 pub fn count_to_i32(count: usize) -> i32 {
     i32::try_from(count).expect("a scene limits what it shows")
+}
+
+/// Names and values, relative to their upper left corner.
+struct TextBlock {
+    size: Size,
+    slots: Vec<RegisterSlot>,
+}
+
+struct Parts {
+    border: Rect,
+    tag: Point,
+    slots: Vec<RegisterSlot>,
+    headings: Vec<Rect>,
+}
+
+fn shift_slots(slots: Vec<RegisterSlot>, by: Point) -> Vec<RegisterSlot> {
+    let shift = |slot: RegisterSlot| RegisterSlot {
+        name: slot.name.map(|name| name.plus(by)),
+        value: slot.value.plus(by),
+    };
+    slots.into_iter().map(shift).collect()
+}
+
+#[derive(Clone, Copy)]
+struct Builder<'a> {
+    contents: &'a Contents,
+    scale: Scale,
+}
+
+impl Builder<'_> {
+    fn extent(self) -> i32 {
+        shape_extent(self.scale.radius)
+    }
+
+    /// Returns the area of the widest tag, if that is below the shape.
+    fn tag(self) -> Rect {
+        state_tag::tag_rect(self.contents.tag_width, self.scale.radius, self.scale.font)
+    }
+
+    fn name_size(self, widths: &ValueWidths) -> Size {
+        Size {
+            width: widths.name,
+            height: 118,
+        }
+        .scaled(self.scale.font.label_font_size())
+    }
+
+    /// Returns the room before a value for the one that it has replaced.
+    fn old_value_width(self, widths: &ValueWidths) -> i32 {
+        if self.scale.is_tiny() {
+            return 0;
+        }
+        widths.old_value * self.scale.font.tag_font_size() / 100
+    }
+
+    /// Puts names at the left, and values in a column at the right.
+    fn list(self) -> TextBlock {
+        let (scale, values) = (self.scale, &self.contents.values);
+        let texts = values.iter().filter(|widths| !widths.is_list);
+        let column_width = texts.map(|widths| widths.value).max().unwrap_or(0);
+        // The distance from the middle of a value to the right edge.
+        let inset = |widths: &ValueWidths| scale.em(widths.value.max(column_width)) / 2;
+
+        let mut width = 0;
+        for widths in values {
+            let name = self.name_size(widths).width + scale.padding_x * 3 / 4;
+            // Below a wider value, a number has most of the room for its old one anyway.
+            let spare = scale.em(column_width - widths.value).max(0) / 3;
+            let value = (self.old_value_width(widths) - spare).max(0)
+                + scale.em(widths.value) / 2
+                + inset(widths);
+            width = width.max(name + value);
+        }
+
+        let mut slots = Vec::new();
+        let mut height = 0;
+        for widths in values {
+            let y = height + scale.font.row_height / 2;
+            slots.push(RegisterSlot {
+                name: Some(point(0, y)),
+                value: point(width - inset(widths), y),
+            });
+            height += scale.font.row_height;
+        }
+        TextBlock {
+            size: Size { width, height },
+            slots,
+        }
+    }
+
+    /// Centres each name above its value.
+    fn pairs(self) -> TextBlock {
+        let (scale, values) = (self.scale, &self.contents.values);
+        let widest = |widths| self.name_size(widths).width.max(scale.em(widths.value));
+        let width = values.iter().map(widest).max().unwrap_or(0);
+
+        let mut slots = Vec::new();
+        let mut height = 0;
+        for widths in values {
+            // A name must be nearer to its own value than to the one above.
+            if height > 0 {
+                height += scale.padding_y;
+            }
+            let name = self.name_size(widths);
+            slots.push(RegisterSlot {
+                name: Some(point((width - name.width) / 2, height + name.height / 2)),
+                value: point(width / 2, height + name.height + scale.font.row_height / 2),
+            });
+            height += name.height + scale.font.row_height;
+        }
+        TextBlock {
+            size: Size { width, height },
+            slots,
+        }
+    }
+
+    fn bare_shape(self) -> Parts {
+        let shape = Rect::from_centre(ORIGIN, Size::square(2 * self.extent()));
+        let tag = self.tag();
+        Parts {
+            border: if tag.width > 0 {
+                shape.union(tag)
+            } else {
+                shape
+            },
+            tag: tag.centre(),
+            slots: Vec::new(),
+            headings: Vec::new(),
+        }
+    }
+
+    fn beside_shape(self, texts: TextBlock) -> Parts {
+        let Scale {
+            padding_x,
+            padding_y,
+            ..
+        } = self.scale;
+        let shape = self.bare_shape();
+        let with_tag = shape.border.grown(BORDER_GAP);
+        let height =
+            (texts.size.height.max(2 * self.extent()) + 2 * padding_y).max(with_tag.height);
+
+        // The shape leaves the middle only as far as its tag needs that.
+        let middle = (with_tag.bottom() - height / 2).max(0);
+        let half_width = (self.extent() + padding_x * 9 / 10).max(with_tag.right() + 1);
+        let right = half_width + texts.size.width + padding_x;
+        Parts {
+            border: Rect::from_corners(
+                point(-half_width, middle - height / 2),
+                point(right, middle + height / 2),
+            ),
+            slots: shift_slots(
+                texts.slots,
+                point(half_width, middle - texts.size.height / 2),
+            ),
+            ..shape
+        }
+    }
+
+    fn below_shape(self, texts: TextBlock) -> Parts {
+        let Scale {
+            padding_x,
+            padding_y,
+            ..
+        } = self.scale;
+        let mut tag = self.tag();
+        let half_width = texts.size.width.max(2 * self.extent()).max(tag.width) / 2 + padding_x;
+        let top = -self.extent() - padding_y;
+
+        let mut texts_top = self.extent() + padding_y / 3;
+        if tag.width > 0 && self.scale.font.value_size > MEDIUM.font.value_size {
+            texts_top = tag.bottom();
+        } else {
+            // A crowded picture has no line to spare for a tag, which then interrupts the upper
+            // border.
+            tag.y = top.min(-self.scale.radius - tag.height / 2);
+        }
+        let bottom = texts_top + texts.size.height + padding_y;
+        Parts {
+            border: Rect::from_corners(point(-half_width, top), point(half_width, bottom)),
+            tag: tag.centre(),
+            slots: shift_slots(texts.slots, point(-texts.size.width / 2, texts_top)),
+            headings: Vec::new(),
+        }
+    }
+
+    fn table_row(self, name_width: i32) -> Parts {
+        let scale = self.scale;
+        let half_height = self.extent() + scale.padding_y / 3;
+        let left = -self.extent() - scale.padding_x;
+        let heading_y = -half_height - scale.font.heading_height() / 2;
+        let tag = point(self.extent() + BORDER_GAP + self.tag().width / 2, 0);
+
+        let mut right = tag.x + self.tag().width / 2;
+        let mut headings_right = left + name_width;
+        let (mut slots, mut headings) = (Vec::new(), Vec::new());
+        for widths in &self.contents.values {
+            let (name, value_width) = (self.name_size(widths), scale.em(widths.value));
+            let gap = self.old_value_width(widths).max(scale.padding_x);
+            let after_heading = headings_right + scale.em(COLUMN_GAP) + name.width / 2;
+            let x = after_heading.max(right + gap + value_width / 2);
+
+            slots.push(RegisterSlot {
+                name: None,
+                value: point(x, 0),
+            });
+            headings.push(Rect::from_centre(point(x, heading_y), name));
+            (right, headings_right) = (x + value_width / 2, x + name.width / 2);
+        }
+
+        let right = (right + scale.padding_x).max(headings_right);
+        let border = Rect::from_corners(point(left, -half_height), point(right, half_height));
+        Parts {
+            border,
+            tag,
+            slots,
+            headings,
+        }
+    }
+
+    /// Returns a row with a single value, whose heading would read as one phrase with the role's
+    /// name.
+    fn low_card(self) -> Parts {
+        let (row, texts) = (self.table_row(0), self.list());
+        let left = row.tag.x + self.tag().width / 2 + self.scale.padding_x / 2;
+        let right = left + texts.size.width + self.scale.padding_x;
+        Parts {
+            border: Rect::from_corners(
+                point(row.border.left(), row.border.top()),
+                point(right, row.border.bottom()),
+            ),
+            tag: row.tag,
+            slots: shift_slots(texts.slots, point(left, -texts.size.height / 2)),
+            headings: Vec::new(),
+        }
+    }
+
+    fn table_column(self) -> Parts {
+        let (scale, values) = (self.scale, &self.contents.values);
+        let mut texts = self.list();
+        texts.size.width = scale.em(values.iter().map(|widths| widths.value).max().unwrap_or(0));
+        for slot in &mut texts.slots {
+            slot.name = None;
+            slot.value.x = texts.size.width / 2;
+        }
+
+        let mut parts = self.below_shape(texts);
+        for (slot, widths) in parts.slots.iter().zip(values) {
+            let name = self.name_size(widths);
+            let x = parts.border.left() - scale.padding_x - name.width / 2;
+            parts
+                .headings
+                .push(Rect::from_centre(point(x, slot.value.y), name));
+        }
+        parts
+    }
+
+    fn finish(self, parts: Parts) -> Figure {
+        let badge = ORIGIN.minus(parts.border.centre());
+        let card = Card {
+            width: parts.border.width,
+            body_width: parts.border.width,
+            height: parts.border.height,
+            bubble_height: 0,
+            badge,
+            radius: self.scale.radius,
+            has_border: !parts.slots.is_empty() && !self.contents.is_continued,
+            slots: shift_slots(parts.slots, badge),
+            tag_offset: parts.tag,
+            is_shape: true,
+        };
+        let card = card::add_bubble_above(card, self.contents.bubble_width, self.scale.font);
+
+        // Headings make way for a speech bubble.
+        let mut headings = parts.headings;
+        for heading in &mut headings {
+            if heading.y < parts.border.top() {
+                heading.y -= card.bubble_height;
+            } else {
+                heading.x -= (card.width - card.body_width) / 2;
+            }
+        }
+        Figure { card, headings }
+    }
 }

@@ -1,271 +1,242 @@
-//! Routes the messages between actors. A route leaves and arrives level, and curves in between. It
-//! passes other roles between their actors, and peers in a line reach each other in arcs.
+//! Routes the wires between actors. They are straight between neighbouring lanes and in a circle.
+//! Peers in a line reach each other in arcs, and wires that skip a lane share a trunk around it.
 
-use crate::draw::arrangement::Connection;
-use crate::draw::connection::{CLEARANCE, cut_corners};
-use crate::draw::geometry::{Point, Rect, point};
-use crate::draw::layout::block::{Block, Formation, PlacedActor};
-use crate::draw::layout::figure::{count_to_i32, shape_extent};
-use crate::draw::layout::panels::Panels;
+use crate::draw::connection::cut_corners;
+use crate::draw::geometry::{Point, Rect, Side, Size, point};
+use crate::draw::layout::figure::{Figure, Form, count_to_i32, shape_extent};
+use crate::draw::layout::needs::Needs;
+use crate::draw::layout::plan::{Formation, Plan, TRUNK_PITCH};
+use crate::draw::polyline::Polyline;
 use crate::scene::cast::Actor;
 
-/// The part of a gap in which a route keeps its direction at each end, in percent.
-const LEVEL: i32 = 32;
+/// The distance between an actor and the end of a wire.
+const END_GAP: i32 = 3;
+/// How far the end of a wire leans towards the other one, in percent of their offset. This keeps
+/// arrowheads apart.
+const LEAN: i32 = 9;
 
-/// Finds the routes in one arrangement.
-pub struct Router<'a> {
-    /// The blocks, in the order of their lanes.
-    pub blocks: &'a [Block],
-    /// Their panels, at whose edges routes end.
-    pub panels: &'a [Panels],
-    /// The area that routes stay in.
-    pub frame: Rect,
-    /// Whether roles follow each other downwards.
-    pub is_in_bands: bool,
+/// Finds the routes in one plan.
+pub(super) struct Router<'a> {
+    pub needs: &'a Needs<'a>,
+    pub plan: &'a Plan,
+    /// The figure of each lane.
+    pub figures: &'a [Figure],
+}
+
+/// An actor at which a wire ends.
+#[derive(Clone, Copy)]
+struct End {
+    lane: usize,
+    /// Its position in that lane.
+    index: usize,
+    /// Its card, or its shape with its tag.
+    body: Rect,
+    /// The point that wires aim at.
+    centre: Point,
+    /// The radius of its shape, if it has no card.
+    bare_radius: Option<i32>,
+}
+
+impl End {
+    /// Returns the point on one of its sides at which a wire to `target` begins.
+    fn port(self, side: Side, target: Point) -> Point {
+        if self.bare_radius.is_some() && side != Side::Below {
+            return self.exit_towards(target);
+        }
+        let leaning = self.centre.part_way(target, LEAN, 100);
+        let inner = Rect::from_centre(self.body.centre(), self.body.size().scaled(75));
+        self.body
+            .grown(END_GAP)
+            .project(side, inner.nearest_to(leaning))
+    }
+
+    /// Returns the point at which the straight line to `target` leaves it.
+    fn exit_towards(self, target: Point) -> Point {
+        match self.bare_radius {
+            Some(radius) => self.centre.towards(target, radius + END_GAP),
+            None => self.body.grown(END_GAP).exit(self.centre, target),
+        }
+    }
 }
 
 impl Router<'_> {
-    /// Routes the messages between two actors, which are given in the order of the cast.
-    pub fn connect(&self, actors: [Actor; 2], lanes: [usize; 2], is_drawn: bool) -> Connection {
-        let ends = [0, 1].map(|it| (lanes[it], usize::from(actors[it].number) - 1));
-        let (first, last) = (ends[0].min(ends[1]), ends[0].max(ends[1]));
-        let mut corners = match first.0 == last.0 {
-            true => route_between_peers(&self.blocks[first.0], first.1, last.1),
-            false => self.route_between_lanes(first, last),
-        };
-        if first.0 == last.0 && corners.len() > 2 {
-            // An arc begins at the edge of a panel, too.
-            let inner = [corners[1], corners[corners.len() - 2]];
-            for ((index, end), inner) in [(0, first), (corners.len() - 1, last)]
-                .into_iter()
-                .zip(inner)
-            {
-                let panel = self
-                    .panel_around(end)
-                    .filter(|it| it.nearest_to(inner) != inner);
-                corners[index] = panel.map_or(corners[index], |it| it.grown(1).nearest_to(inner));
-            }
+    /// Returns the corners of the route from one actor to another.
+    pub fn route(&self, from: Actor, to: Actor) -> Polyline {
+        let (start, end) = (self.find_end(from), self.find_end(to));
+        if start.lane > end.lane {
+            return self.route(to, from).into_iter().rev().collect();
         }
-        if first != ends[0] {
-            corners.reverse();
+        if start.lane == end.lane {
+            return self.route_between_peers(start, end);
         }
-        Connection {
-            from: actors[0],
-            to: actors[1],
-            corners: cut_corners(&corners),
-            is_drawn,
-        }
+        self.route_along_trunk(start, end)
+            .unwrap_or_else(|| self.route_straight(start, end))
     }
 
-    /// Returns the panel of an actor, if that encloses its shape.
-    fn panel_around(&self, (lane, index): (usize, usize)) -> Option<Rect> {
-        let anchor = self.blocks[lane].actors[index].anchor;
-        let panel = self.panels[lane].quiet.get(index).copied();
-        panel.filter(|it| it.nearest_to(anchor) == anchor)
-    }
-
-    /// Swaps the axes in bands, so that `x` runs along the roles and `y` across them.
-    fn swap(&self, it: Point) -> Point {
-        if self.is_in_bands {
-            point(it.y, it.x)
-        } else {
-            it
-        }
-    }
-
-    /// Returns the first and the last corner of a rectangle, on the swapped axes.
-    fn span(&self, it: Rect) -> [Point; 2] {
-        [point(it.left(), it.top()), point(it.right(), it.bottom())].map(|it| self.swap(it))
-    }
-
-    /// Each end is a lane, and the index of an actor in it.
-    fn route_between_lanes(&self, from: (usize, usize), to: (usize, usize)) -> Vec<Point> {
-        if let Some(arch) = self.arch(&self.blocks[from.0..=to.0]) {
-            return arch;
-        }
-        let anchor =
-            |(lane, index): (usize, usize)| self.swap(self.blocks[lane].actors[index].anchor);
-        let mut corners = self.way_out(from, 1, anchor(to));
-        let mut way_in = self.way_out(to, -1, anchor(from));
-        // A single actor that is hidden is nowhere in particular, so its messages come in level.
-        if matches!(&self.blocks[from.0].actors[..], [it] if it.card.radius == 1) {
-            way_in = self.way_out(to, -1, anchor(to));
-            corners = vec![point(corners[0].x, anchor(to).y)];
-        }
-        way_in.reverse();
-
-        let target = way_in[0];
-        for block in &self.blocks[from.0 + 1..to.0] {
-            if block.actors[0].card.radius > 1 {
-                let passage = self.pass(block, corners[corners.len() - 1], target);
-                curve_to(&mut corners, &passage);
-            }
-        }
-        curve_to(&mut corners, &way_in);
-
-        // Points on a straight stretch would only make the data longer.
-        let is_level = |three: &[Point]| three.iter().all(|it| it.y == three[0].y);
-        let inner = corners
-            .windows(3)
-            .filter(|it| !is_level(it))
-            .map(|it| it[1]);
-        let all = [corners[0]].into_iter().chain(inner);
-        let all = all.chain([corners[corners.len() - 1]]);
-        all.map(|it| self.swap(it)).collect()
-    }
-
-    /// Returns the route from the first of some single actors to the last, above the others.
-    fn arch(&self, blocks: &[Block]) -> Option<Vec<Point>> {
-        let actors: Vec<&PlacedActor> = blocks.iter().flat_map(|it| &it.actors).collect();
-        let [first, second, .., last] = actors[..] else {
-            return None;
-        };
-        let is_level = |it: &&PlacedActor| it.card.is_shape && it.anchor.y == first.anchor.y;
-        if self.is_in_bands || actors.len() > blocks.len() || !actors.iter().all(is_level) {
-            return None;
-        }
-        let y = second.rect().top() - second.card.radius * 2 / 5;
-        let [start, end] = [(first, 10), (last, -10)].map(|(it, x)| port(it, point(x, -8)));
-        let [left, right] = [second, actors[actors.len() - 2]].map(|it| it.anchor.x);
-        let xs = [
-            (2 * start.x + left) / 3,
-            left,
-            right,
-            (2 * end.x + right) / 3,
-        ];
-        Some([&[start], &xs.map(|x| point(x, y))[..], &[end]].concat())
-    }
-
-    /// Returns the points that lead from an actor past its own values, towards later lanes if
-    /// `direction` is 1, or else towards earlier ones.
-    fn way_out(&self, (lane, index): (usize, usize), direction: i32, target: Point) -> Vec<Point> {
-        let block = &self.blocks[lane];
-        let actor = &block.actors[index];
-        if self.is_in_bands && block.formation == Formation::Column {
-            let bounds = block.bounds();
-            let x = block.actor_bounds().left() - block.gutter / 2;
-            let end = point(x, bounds.y + direction * bounds.height / 2);
-            let corners = [port(actor, point(-1, 0)), point(x, actor.anchor.y), end];
-            return corners.map(|it| self.swap(it)).into();
-        }
-
-        let anchor = self.swap(actor.anchor);
-        let towards = self.swap(point(direction, 0));
-        let edge = self.span(actor.body())[usize::from(direction > 0)].x + direction * 2;
-        let is_in_the_way = |value: Point| {
-            let offset = self.swap(value.minus(actor.card.badge));
-            offset.x * direction > 0 && offset.y.abs() < actor.card.radius
-        };
-        let tag = actor.card.tag_offset.unwrap_or(point(0, actor.card.radius));
-        let has_tag = self.is_in_bands || actor.card.tag_offset.is_some();
-        let texts = actor.card.slots.iter().map(|it| it.value);
-        let mut texts = texts.chain(has_tag.then_some(actor.card.badge.plus(tag)));
-        let x = match self.panel_around((lane, index)) {
-            Some(panel) => self.span(panel)[usize::from(direction > 0)].x + direction * 2,
-            None if texts.any(is_in_the_way) => edge,
-            None => self.swap(port(actor, towards)).x,
-        };
-        // Routes fan out from one point, and end side by side, where arrowheads can be told apart.
-        let spread = i32::from(direction < 0) * actor.card.radius / 2;
-        let y = anchor.y + ((target.y - anchor.y) / 7).clamp(-spread, spread);
-        // A route that turns towards a list of values first gets past it.
-        let reaches_list = !self.is_in_bands && target.y > anchor.y + actor.card.radius;
-        let is_list_wider = (edge - x) * direction > actor.card.radius;
-        let past = (reaches_list && is_list_wider).then_some(point(x + (edge - x) * 2 / 3, y));
-        [point(x, y)].into_iter().chain(past).collect()
-    }
-
-    /// Returns the two points between which a route passes a block: in the opening that is nearest
-    /// to the straight line.
-    fn pass(&self, block: &Block, from: Point, to: Point) -> [Point; 2] {
-        let [start, end] = self.span(block.actor_bounds());
-        let straight = (from.y + to.y) / 2;
-        let room = block.actors[0].card.radius * 2 / 5;
-
-        let mut openings = Vec::new();
-        if self.is_in_bands && block.formation == Formation::Column {
-            openings.push(start.y - block.gutter / 2);
-        } else {
-            let spans: Vec<_> = block.actors.iter().map(|it| self.span(it.rect())).collect();
-            openings.extend(spans.windows(2).map(|it| (it[0][1].y + it[1][0].y) / 2));
-            // Before the first of several actors are their headers.
-            if spans.len() == 1 {
-                let [first, last] = self.span(self.frame);
-                let outside = [start.y - room, end.y + room];
-                openings.extend(outside.map(|y| y.clamp(first.y + 2, last.y - 2)));
-            }
-        }
-        let y = openings.into_iter().min_by_key(|y| (y - straight).abs());
-        [start.x, end.x].map(|x| point(x, y.unwrap_or(straight)))
-    }
-}
-
-/// Continues a route to some more points, with a curve that begins and ends level.
-fn curve_to(corners: &mut Vec<Point>, next: &[Point]) {
-    let (from, to) = (corners[corners.len() - 1], next[0]);
-    let level = (to.x - from.x) * LEVEL / 100;
-    corners.extend([point(from.x + level, from.y), point(to.x - level, to.y)]);
-    corners.extend(next);
-}
-
-/// Returns the point at which a line in some direction leaves an actor's shape, or its card.
-fn port(actor: &PlacedActor, direction: Point) -> Point {
-    let PlacedActor { anchor, card } = actor;
-    if card.is_shape {
-        let far = point(direction.x * 10, direction.y * 10);
-        return anchor.towards(anchor.plus(far), shape_extent(card.radius) + 2);
-    }
-    // The direction is scaled so that it reaches the nearer of the two borders.
-    let body = actor.body();
-    let (x, y) = (direction.x.abs(), direction.y.abs());
-    let (reach, length) = match x * body.height > y * body.width {
-        true => (body.width / 2, x),
-        false => (body.height / 2, y.max(1)),
-    };
-    anchor.plus(point(
-        direction.x * reach / length,
-        direction.y * reach / length,
-    ))
-}
-
-/// Routes between two actors of a block, which are given by their indices.
-fn route_between_peers(block: &Block, first: usize, last: usize) -> Vec<Point> {
-    let [a, b] = [first, last].map(|it| &block.actors[it]);
-    if block.gutter == 0 {
-        let direction = b.anchor.minus(a.anchor);
-        return vec![port(a, direction), port(b, point(0, 0).minus(direction))];
-    }
-
-    // The further apart the peers are, the deeper their arc. The shallowest leaves room for a label
-    // beside it.
-    let distance = count_to_i32(last - first);
-    let n_arcs = count_to_i32(block.actors.len()) - 1;
-    let shallowest = (block.gutter / 2).min(a.card.radius * 7 / 4);
-    let step = ((block.gutter - shallowest - CLEARANCE) / n_arcs).min(a.card.radius * 3 / 2);
-    let depth = shallowest + step * (distance - 1);
-    let bounds = block.actor_bounds();
-    let [(start, out), (end, back)] = [(a, b), (b, a)].map(|(own, other)| {
-        // Shorter arcs leave more steeply, so that they stay inside the longer ones.
-        let steepness = 4 * (n_arcs - distance) / (n_arcs - 1).max(1) - 4;
-        let along = other.anchor.minus(own.anchor);
-        let (x, y) = (along.x.signum() * steepness, along.y.signum() * steepness);
-        let is_row = block.formation == Formation::Row;
-        let start = port(
-            own,
-            if is_row {
-                point(x, -10)
-            } else {
-                point(10 * block.free_side, y)
-            },
+    fn find_end(&self, actor: Actor) -> End {
+        let (lane, index) = (
+            self.needs.lane_of(actor.role),
+            usize::from(actor.number) - 1,
         );
-        let corner = match is_row {
-            true => point(start.x, bounds.top() - depth),
-            false => point(
-                bounds.x + block.free_side * (bounds.width / 2 + depth),
-                start.y,
-            ),
+        let (block, figure) = (&self.plan.blocks[lane], &self.figures[lane]);
+        let (anchor, card) = (block.anchors[index], &figure.card);
+        let mut body = figure.body().shifted(anchor);
+        // A neighbouring slide may have a higher card, whose wires stay level here.
+        let middle = point(body.x, anchor.y + block.cell.y);
+        let middle = body.grown(-card.radius).nearest_to(middle);
+        // An arrow from above stops before a tag on the upper border.
+        if self.needs.lanes[lane].has_tags() && card.tag_offset.y < 0 {
+            let tag = Size::square(self.plan.scale.font.tag_font_size());
+            body = body.union(Rect::from_centre(anchor.plus(card.tag_offset), tag));
+        }
+
+        let is_bare = card.slots.is_empty() && block.form != Form::TableRow;
+        // Between single actors, wires are level with their shapes, and leave the rest to notes.
+        let is_level = self.needs.has_only_singles() && !self.needs.is_in_bands();
+        End {
+            lane,
+            index,
+            body,
+            centre: if is_bare || is_level { anchor } else { middle },
+            bare_radius: is_bare.then_some(shape_extent(card.radius)),
+        }
+    }
+
+    /// Returns the side on which the next lane is, and the one on which trunks run.
+    fn sides(&self) -> (Side, Side) {
+        if self.needs.is_in_bands() {
+            (Side::Below, Side::Right)
+        } else {
+            (Side::Right, Side::Below)
+        }
+    }
+
+    fn route_straight(&self, mut start: End, end: End) -> Polyline {
+        let (forwards, _) = self.sides();
+        // A single actor that is hidden is nowhere in particular, so its messages come in level.
+        let lane = &self.needs.lanes[start.lane];
+        if lane.is_hidden && lane.n_actors == 1 {
+            start.centre = start.body.project(forwards, end.centre);
+            start.body = Rect::from_centre(start.centre, start.body.size());
+        }
+
+        let mut corners = self.leave(start, forwards, end.centre);
+        corners.extend(
+            self.leave(end, forwards.opposite(), start.centre)
+                .into_iter()
+                .rev(),
+        );
+        round_corners(&corners, self.plan.scale.em(100))
+    }
+
+    /// Returns the points by which a wire leaves its lane on one side.
+    fn leave(&self, end: End, side: Side, target: Point) -> Polyline {
+        let block = &self.plan.blocks[end.lane];
+        match block.formation {
+            Formation::Circle => vec![end.exit_towards(target)],
+            // In a band, the wires of a column run beside it.
+            Formation::Column if self.needs.is_in_bands() => {
+                let turn = point(block.bounds().left() - block.arc_room / 2, end.centre.y);
+                vec![
+                    end.port(Side::Left, turn),
+                    turn,
+                    block.bounds().project(side, turn),
+                ]
+            }
+            _ => vec![end.port(side, target)],
+        }
+    }
+
+    /// Returns the way around the lanes between two actors, unless there are none. A phone may have
+    /// no room for it, and then the wire passes behind their cards.
+    fn route_along_trunk(&self, start: End, end: End) -> Option<Polyline> {
+        let Plan {
+            scale,
+            blocks,
+            size,
+            ..
+        } = self.plan;
+        let (forwards, outwards) = self.sides();
+        let trunks = self.needs.list_trunks();
+        let level = 1 + count_to_i32(
+            trunks
+                .iter()
+                .position(|link| *link == (start.lane, end.lane))?,
+        );
+        let passed = blocks[start.lane..=end.lane]
+            .iter()
+            .map(|block| block.bounds())
+            .reduce(Rect::union)?;
+
+        // With room to spare, trunks are far enough apart for labels.
+        let spare = if outwards == Side::Below {
+            size.height / 2 - passed.bottom()
+        } else {
+            size.width / 2 - passed.right()
         };
-        (start, corner)
-    });
-    vec![start, out, back, end]
+        let pitch =
+            (spare / (count_to_i32(trunks.len()) + 1)).clamp(scale.em(TRUNK_PITCH), scale.em(120));
+        if self.needs.is_in_bands() && level * pitch > spare {
+            return None;
+        }
+        let trunk = passed.grown(level * pitch);
+
+        let join = |end: End, side: Side| {
+            let lane = &self.needs.lanes[end.lane];
+            if lane.n_actors == 1 || lane.is_hidden {
+                // The longer trunk is the outer one, so they do not cross.
+                let inset = (count_to_i32(trunks.len()) - level) * scale.em(100);
+                let foot = trunk.project(outwards, end.centre.moved(side, inset));
+                return vec![end.body.grown(END_GAP).project(outwards, foot), foot];
+            }
+            // The branch stays near its own lane, and below the straight wires.
+            let branch = blocks[end.lane].bounds().grown(scale.em(100));
+            let turn = branch.project(side, end.centre.moved(outwards, scale.radius * 2 / 3));
+            vec![
+                end.body.grown(END_GAP).project(side, turn),
+                turn,
+                trunk.project(outwards, turn),
+            ]
+        };
+        let mut corners = join(start, forwards);
+        corners.extend(join(end, forwards.opposite()).into_iter().rev());
+        Some(round_corners(&corners, scale.em(100)))
+    }
+
+    fn route_between_peers(&self, start: End, end: End) -> Polyline {
+        let (block, scale) = (&self.plan.blocks[start.lane], self.plan.scale);
+        if block.arc_room == 0 {
+            return vec![
+                start.exit_towards(end.centre),
+                end.exit_towards(start.centre),
+            ];
+        }
+
+        // The further apart the peers are, the deeper their arc.
+        let n_between = count_to_i32(start.index.abs_diff(end.index)) - 1;
+        let n_arcs = count_to_i32(block.anchors.len()) - 1;
+        let shallowest = (block.arc_room / 2).min(scale.em(260));
+        let depth =
+            shallowest + n_between * ((block.arc_room - shallowest) / n_arcs).min(scale.em(150));
+
+        let [[first, out], [last, back]] = [(start, end), (end, start)].map(|(own, other)| {
+            // Shorter arcs begin nearer to each other, so that they stay inside the longer ones.
+            let inset = scale.radius * (n_arcs - 1 - n_between) / n_arcs * 2 / 3;
+            let level = own.centre.towards(other.centre, inset);
+            [END_GAP, depth].map(|distance| own.body.grown(distance).project(block.arc_side, level))
+        });
+        cut_corners(&[first, out, back, last])
+    }
+}
+
+/// Adds a point before and after each corner, so that the curve of a route is straight elsewhere.
+fn round_corners(corners: &[Point], reach: i32) -> Polyline {
+    let mut rounded = vec![corners[0]];
+    for three in corners.windows(3) {
+        let corner = three[1];
+        let near = |other: Point| corner.towards(other, reach.min(corner.distance_to(other) / 2));
+        rounded.extend([near(three[0]), corner, near(three[2])]);
+    }
+    rounded.push(corners[corners.len() - 1]);
+    rounded
 }

@@ -1,28 +1,21 @@
-//! Turns the cause of a violation into marks around its values, and a line that joins its actors.
+//! Turns the cause of a violation into marks around its values, and a bracket that joins its
+//! actors.
 
 use crate::draw::arrangement::Arrangement;
+use crate::draw::figure::draw_rounded_rect;
 use crate::draw::geometry::{Point, Rect, Size, point};
-use crate::draw::place::occupied::Kind;
+use crate::draw::place::occupied::{Kind, value_rect};
 use crate::draw::place::placer::{Layer, Placer};
-use crate::draw::shape_parts::{draw_chip, ring_rect};
-use crate::draw::{polyline, state_tag};
+use crate::draw::polyline::Polyline;
+use crate::draw::shape_parts::ring_rect;
+use crate::draw::value_size::CHIP_HEIGHT;
+use crate::draw::{bracket, state_tag};
 use crate::scene::Picture;
 use crate::scene::cast::Actor;
-use std::fmt::Write;
 use svg::node::element::{Circle, Group, Path, Text};
 
-/// The room that the stroke of a mark needs on each side.
-const STROKE_MARGIN: i32 = 4;
-/// The diameter of the sign, in percent of the font size of labels.
-const SIGN_SIZE: i32 = 170;
-/// That of a sign at the corner of a shape.
-const CORNER_SIGN_SIZE: i32 = 130;
-
-/// The lines that join actors, and the place of their sign.
-struct Joint {
-    lines: Vec<[Point; 2]>,
-    sign: Point,
-}
+/// The diameter of the sign, in percent of the font size of messages.
+const SIGN_SIZE: i32 = 130;
 
 impl Placer<'_> {
     pub(super) fn place_blame(&mut self) {
@@ -43,20 +36,18 @@ impl Placer<'_> {
             marks.into_iter().for_each(|it| self.add(Layer::Blame, it));
         }
 
-        let joint = self.find_joint(&actors);
-        for [a, b] in joint.iter().flat_map(|it| &it.lines) {
-            let _ = write!(path, "M{} {}L{} {}", a.x, a.y, b.x, b.y);
-            self.occupied.add_line(vec![*a, *b], false);
-        }
-        self.add(Layer::Blame, Path::new().set("d", path));
-        let text = if blame.is_disagreement { "≠" } else { "!" };
-        let signs = match joint {
-            Some(joint) => vec![sign_rect(joint.sign, arrangement)],
+        let signs = match self.join_with_bracket(&actors) {
+            Some((lines, sign)) => {
+                path += &bracket::path_data(&lines);
+                vec![sign]
+            }
             None => actors
                 .iter()
-                .filter_map(|it| self.find_corner(*it))
+                .filter_map(|actor| self.find_corner(*actor))
                 .collect(),
         };
+        self.add(Layer::Blame, Path::new().set("d", path));
+        let text = if blame.is_disagreement { "≠" } else { "!" };
         for area in signs {
             self.occupied.add(area, Kind::Shape, "");
             let sign = Group::new()
@@ -74,56 +65,30 @@ impl Placer<'_> {
             self.arrangement.shape_centre(actor),
             self.arrangement.card(actor).radius,
         );
-        let size = Size::square(self.letter * CORNER_SIGN_SIZE / 100);
-        let corners = [(-1, -1), (-1, 1), (1, 1), (1, -1)].into_iter();
-        let areas = corners
+        let size = Size::square(self.letter * SIGN_SIZE / 100);
+        let corners = [(-1, -1), (-1, 1), (1, 1), (1, -1), (-1, 0), (0, 0)].into_iter();
+        let mut areas = corners
             .map(|(x, y)| Rect::from_centre(centre.plus(point(x * radius, y * radius)), size));
-        areas.min_by_key(|area| {
-            let mut texts = self
-                .occupied
-                .items
-                .iter()
-                .filter(|it| it.kind != Kind::Shape);
-            texts.any(|it| it.area.overlaps(*area, 0))
-        })
+        areas.find(|area| !self.occupied.covers_text(*area))
     }
 
-    /// Finds a way to join actors that covers nothing: a bracket if they stand in a line, or else
-    /// spokes. Lines to many actors of several roles would cross everything.
-    fn find_joint(&self, actors: &[Actor]) -> Option<Joint> {
-        let (arrangement, gap) = (self.arrangement, self.letter);
-        let is_scattered = actors.len() > 2 && actors.iter().any(|it| it.role != actors[0].role);
-        if actors.len() < 2 || is_scattered {
+    /// Returns a bracket beside several actors of a lane, and the place for its sign.
+    fn join_with_bracket(&mut self, actors: &[Actor]) -> Option<(Vec<Polyline>, Rect)> {
+        let side = self.bracket_side(actors).filter(|_| actors.len() > 1)?;
+        let cards = actors
+            .iter()
+            .map(|actor| self.arrangement.whole_rect(*actor))
+            .reduce(Rect::union)?;
+        let depth = bracket::depth(
+            1 + self.count_brackets(actors[0].role),
+            self.arrangement.font,
+        );
+        let centre = cards.grown(depth).project(side, cards.centre());
+        let sign = Rect::from_centre(centre, Size::square(self.letter * SIGN_SIZE / 100));
+        if !self.occupied.is_free(sign, -1) {
             return None;
         }
-        let rings: Vec<Rect> = (actors.iter().map(|it| ring_of_actor(*it, arrangement))).collect();
-        let areas = actors
-            .iter()
-            .map(|it| arrangement.actor_rect_without_bubble(*it));
-        let area = areas
-            .chain(rings.iter().copied())
-            .fold(rings[0], Rect::union);
-
-        // In a circle there is room towards its centre. Elsewhere it may be on any side.
-        let middle = mean_centre(&rings);
-        let centre = mean_centre(&Vec::from_iter(arrangement.actor_rects.values().copied()));
-        let inwards = (0..4).map(|it| middle.towards(centre, middle.distance_to(centre) * it / 3));
-        let around = [2 * gap, 4 * gap].into_iter().flat_map(|far| {
-            [(0, far), (0, -far), (far, 0), (-far, 0)].map(|(x, y)| middle.plus(point(x, y)))
-        });
-        let spokes = inwards.chain(around).map(|sign| {
-            let spoke = |ring: &Rect| [ring.centre().towards(sign, ring.width / 2), sign];
-            let lines = rings.iter().map(spoke).collect();
-            Joint { lines, sign }
-        });
-        let mut joints = list_brackets(&rings, area, gap).into_iter().chain(spokes);
-        joints.find(|Joint { lines, sign }| {
-            let others = self.occupied.items.iter().map(|it| it.area);
-            let mut others =
-                others.filter(|it| !rings.iter().any(|ring| ring.centre() == it.centre()));
-            self.occupied.is_free(sign_rect(*sign, arrangement), -1)
-                && !others.any(|area| lines.iter().any(|it| polyline::crosses(it, area)))
-        })
+        Some((self.add_bracket(actors)?, sign))
     }
 }
 
@@ -144,62 +109,18 @@ fn ring_of_actor(actor: Actor, arrangement: &Arrangement) -> Rect {
     move_to_actor(ring_rect(arrangement.card(actor)), actor, arrangement)
 }
 
-fn sign_rect(centre: Point, arrangement: &Arrangement) -> Rect {
-    let side = arrangement.font.label_font_size() * SIGN_SIZE / 100;
-    Rect::from_centre(
-        centre,
-        Size {
-            width: side,
-            height: side,
-        },
-    )
-}
-
 /// Draws the mark around the value of a register, unless the picture leaves that out.
 fn draw_value_mark(
     picture: &Picture,
     (actor, index): (Actor, usize),
     arrangement: &Arrangement,
 ) -> Option<Group> {
-    let mut visible = picture.visible_registers(actor).enumerate();
-    let (slot, (_, register)) = visible.find(|(_, (other, _))| *other == index)?;
-    let place = Rect::from_centre(arrangement.card(actor).slots[slot].value, Size::ZERO);
-    let centre = move_to_actor(place, actor, arrangement).centre();
-    let mark = Group::new()
-        .set("class", "value blamed")
-        .set("transform", centre.to_svg_translate());
-    Some(mark.add(draw_chip(register)))
-}
-
-fn mean_centre(rects: &[Rect]) -> Point {
-    let count = i32::try_from(rects.len()).expect("a cast has few actors");
-    let mean = |of: fn(&Rect) -> i32| rects.iter().map(of).sum::<i32>() / count;
-    point(mean(|it| it.x), mean(|it| it.y))
-}
-
-/// Returns the brackets on both sides of an area, if the rings in it form a column or a row.
-fn list_brackets(rings: &[Rect], area: Rect, gap: i32) -> Vec<Joint> {
-    let is_column = rings.iter().all(|it| (it.x - rings[0].x).abs() < gap);
-    if !is_column && rings.iter().any(|it| (it.y - rings[0].y).abs() >= gap) {
-        return Vec::new();
-    }
-    // With the axes swapped for a row, `x` runs away from the actors and `y` along them.
-    let swap = |it: Point| if is_column { it } else { point(it.y, it.x) };
-    let places: Vec<i32> = rings.iter().map(|it| swap(it.centre()).y).collect();
-    let [first, last] = [i32::min, i32::max].map(|it| places.iter().copied().fold(places[0], it));
-    let half = swap(point(area.width, area.height)).x / 2 + STROKE_MARGIN;
-
-    let bracket = |(side, depth): (i32, i32)| {
-        let edge = swap(area.centre()).x + side * half;
-        let back = edge + side * depth;
-        let teeth = places.iter().map(|y| [point(edge, *y), point(back, *y)]);
-        let lines = teeth.chain([[point(back, first), point(back, last)]]);
-        Joint {
-            lines: lines.map(|line| line.map(swap)).collect(),
-            sign: swap(point(back, (first + last) / 2)),
-        }
-    };
-    [(1, gap), (1, gap / 2), (-1, gap), (-1, gap / 2)]
-        .map(bracket)
-        .into()
+    let area = value_rect(picture, arrangement, actor, index)?;
+    let least = Size::square(arrangement.font.percent_of_value_size(CHIP_HEIGHT));
+    let area = Rect::from_centre(area.centre(), area.size().max(least));
+    Some(
+        Group::new()
+            .set("class", "value blamed")
+            .add(draw_rounded_rect("chip", area, least.height / 4)),
+    )
 }

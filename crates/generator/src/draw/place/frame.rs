@@ -30,14 +30,14 @@ pub fn place_frame(
     placer.place_outlines();
     let wall = placer.place_wall();
     let wires = placer.place_wires();
-    placer.place_replaced_values();
-    placer.place_blame();
     let targets = placer.mark_targets();
-    placer.place_messages(&wires);
-    placer.place_reason();
+    placer.place_blame();
+    let has_comparison = placer.place_messages(&wires);
+    placer.place_reason(has_comparison);
     placer.place_callouts(targets);
     placer.label_outlines();
     placer.label_wall(&wall);
+    placer.place_replaced_values();
     placer.place_notes();
     Frame {
         layers: placer.layers,

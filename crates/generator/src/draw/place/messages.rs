@@ -1,9 +1,8 @@
 //! Places the messages of a frame. Each is an arrow, and has a label on its wire or right beside
 //! it. Copies share one label, and those that are still on their way are tokens.
 
-use crate::draw::connection::measure_message_pill;
 use crate::draw::geometry::{Point, Rect, Size, point};
-use crate::draw::messages::{draw_message_pill, draw_token, draw_trail, token_size, with_style};
+use crate::draw::messages::{Pill, draw_token, draw_trail, token_size, with_style};
 use crate::draw::place::occupied::Kind;
 use crate::draw::place::placer::{Layer, Placer};
 use crate::draw::polyline::{self, Polyline, point_at};
@@ -16,16 +15,20 @@ const STEPS: i32 = 20;
 const WIRE_GAP: i32 = 8;
 const GAP: i32 = 3;
 /// The sizes of labels in percent, with their costs. It costs 2 to be off by 1 % of a wire.
-const SCALES: [(i32, i32); 3] = [(112, 0), (100, 120), (85, 700)];
+const SCALES: [(i32, i32); 2] = [(100, 0), (86, 500)];
 /// What it costs to take one more line, to leave the wire, and to be a step further from it.
 const WRAPS: i32 = 200;
-const LEAVES: i32 = 160;
+const LEAVES: i32 = 420;
 const STRAYS: i32 = 900;
 /// What it costs to hide all of a wire, its arrowhead, another wire, and the edge of a panel.
 const HIDES: i32 = 1800;
 const HIDES_HEAD: i32 = 500;
-const HIDES_OTHER: i32 = 700;
+const HIDES_OTHER: i32 = 600;
 const STRADDLES: i32 = 260;
+
+/// What it costs to hide the wire of a copy, and to stand next to an actor that takes no part.
+const HIDES_COPY: i32 = 60;
+const MISLEADS: i32 = 500;
 
 /// The place of a label.
 #[derive(Clone, Copy)]
@@ -40,36 +43,83 @@ struct Label {
 }
 
 impl Placer<'_> {
-    pub(super) fn place_messages(&mut self, wires: &[Polyline]) {
+    /// Returns whether a label has the reason for the refusal of the moment.
+    pub(super) fn place_messages(&mut self, wires: &[Polyline]) -> bool {
         let flights = self.moment.flights;
         let mut marks: Vec<Option<(i32, Group)>> = vec![None; flights.len()];
-        let groups = self.group_copies();
-        for copies in &groups {
-            let flight = &flights[copies[0]];
-            let text = match flight.status {
-                FlightStatus::Lost => format!("✕\u{a0}{}", flight.label),
-                _ => flight.label.clone(),
-            };
-            let may_be_large = groups.len() <= 2 && !self.arrangement.is_tall;
-            let Some(label) = self.find_label(&text, copies, wires, may_be_large) else {
-                self.add_message_note(
-                    &Vec::from_iter(copies.iter().map(|it| &flights[*it])),
-                    &text,
-                );
-                continue;
-            };
-            self.occupied.add(label.area, Kind::Plate, &text);
-            let pill =
-                draw_message_pill(&text, label.area, label.scale, label.n_lines, self.letter);
+        let mut groups = self.group_copies();
+
+        let explained = self.place_explained_label(wires);
+        let has_comparison = explained.is_some();
+        if let Some((label, pill)) = explained {
             marks[label.index] = Some((label.percent, pill));
+            groups.retain(|copies| !copies.contains(&label.index));
+        }
+        for copies in groups {
+            if let Some((label, pill)) = self.place_label(&copies, None, wires) {
+                marks[label.index] = Some((label.percent, pill));
+            } else {
+                let copies: Vec<&Flight> = copies.iter().map(|index| &flights[*index]).collect();
+                self.add_message_note(&copies, &text_of(copies[0]));
+            }
         }
 
+        self.draw_messages(wires, marks);
+        has_comparison
+    }
+
+    /// Places the label that has the reason for a refusal: that of the reply, or else that of the
+    /// message which is refused.
+    fn place_explained_label(&mut self, wires: &[Polyline]) -> Option<(Label, Group)> {
+        // In a game, the player shows buttons instead of labels.
+        if !self.picture.traffic.queued_labels.is_empty() {
+            return None;
+        }
+        let (reason, flights) = (self.moment.overlay.reason.as_ref()?, self.moment.flights);
+        let index = reason.messages.iter().find_map(|id| {
+            flights.iter().position(|flight| {
+                flight.weight != Weight::Aside
+                    && flight.origin.is_some_and(|origin| origin.id == *id)
+            })
+        })?;
+        self.place_label(
+            &[index],
+            Some(&reason.below_label(&flights[index].label)),
+            wires,
+        )
+    }
+
+    fn place_label(
+        &mut self,
+        copies: &[usize],
+        reason: Option<&str>,
+        wires: &[Polyline],
+    ) -> Option<(Label, Group)> {
+        let text = text_of(&self.moment.flights[copies[0]]);
+        let mut pill = Pill {
+            text: &text,
+            n_lines: 1,
+            reason,
+            font: self.arrangement.font,
+        };
+        let label = self.find_label(pill, copies, wires)?;
+        self.occupied.add(label.area, Kind::Plate, &text);
+        pill.n_lines = label.n_lines;
+        Some((label, pill.draw(label.area.centre(), label.scale)))
+    }
+
+    /// Draws the arrows. `marks` has each label, with the percentage of its wire at which it is.
+    fn draw_messages(&mut self, wires: &[Polyline], marks: Vec<Option<(i32, Group)>>) {
+        let flights = self.moment.flights;
         let texts = self.occupied.list_bare_texts();
         let (mut trails, mut pills) = (Group::new(), Group::new());
         for (index, (flight, mark)) in flights.iter().zip(marks).enumerate() {
             let needs_token = !flight.status.is_at_receiver();
-            let mark = mark.or_else(|| needs_token.then(|| self.place_token(index, wires)));
-            let percent = mark.as_ref().filter(|_| needs_token).map_or(100, |it| it.0);
+            let mark = mark.or_else(|| needs_token.then(|| self.place_token(index, wires))?);
+            let percent = mark
+                .as_ref()
+                .filter(|_| needs_token)
+                .map_or(if needs_token { 50 } else { 100 }, |(percent, _)| *percent);
             let style = |group| with_style(group, self.picture, self.looks, flight);
             let trail = draw_trail(&wires[index], percent, flight, &texts, self.letter);
             let ends = [flight.from, flight.to].map(|it| self.picture.cast.actor_name(it));
@@ -90,8 +140,8 @@ impl Placer<'_> {
         let Some(origin) = flight.origin else {
             return mark;
         };
-        let kind = self.picture.traffic.kind(origin.name);
-        mark.set("data-message", kind.map_or("", |it| &it.name))
+        let kind = self.picture.traffic.kinds.get(&origin.name);
+        mark.set("data-message", kind.map_or("", String::as_str))
             .set("data-from", self.picture.cast.actor_name(flight.from))
             .set("data-to", self.picture.cast.actor_name(flight.to))
             .set("data-nth", origin.nth)
@@ -142,18 +192,16 @@ impl Placer<'_> {
     }
 
     /// Finds the cheapest place for the label of some copies.
-    fn find_label(
-        &self,
-        text: &str,
-        copies: &[usize],
-        wires: &[Polyline],
-        may_be_large: bool,
-    ) -> Option<Label> {
+    fn find_label(&self, pill: Pill<'_>, copies: &[usize], wires: &[Polyline]) -> Option<Label> {
         let samples: Vec<Vec<Point>> = copies.iter().map(|it| sample(&wires[*it])).collect();
-        let size_in = |n_lines| measure_message_pill(text, self.arrangement.font, n_lines);
+        let size_in = |n_lines| Pill { n_lines, ..pill }.size();
+        // A label with a reason also speaks for the message that is refused.
+        let related: Vec<usize> = match pill.reason {
+            Some(_) => (0..wires.len()).collect(),
+            None => copies.to_vec(),
+        };
         let mut best: Option<(i32, Label)> = None;
-        let scales = SCALES.iter().skip(usize::from(!may_be_large));
-        for (&(scale, scale_cost), n_lines) in scales.flat_map(|it| [(it, 1), (it, 2)]) {
+        for (&(scale, scale_cost), n_lines) in SCALES.iter().flat_map(|it| [(it, 1), (it, 2)]) {
             let is_wrapped = n_lines == 2;
             if is_wrapped && size_in(2) == size_in(1) {
                 continue;
@@ -173,7 +221,12 @@ impl Placer<'_> {
                     if cost >= enough || !self.occupied.is_free(area, GAP) {
                         continue;
                     }
-                    let cost = cost + self.cost_of_covering(area, points, &wires[index]);
+                    let cost = cost + self.cost_of_covering(area, points, &wires[index])
+                        - (HIDES_OTHER - HIDES_COPY) * count_crossing(&related, index, wires, area)
+                        + MISLEADS
+                            * i32::from(
+                                shift != point(0, 0) && self.is_near_bystander(area, index),
+                            );
                     if cost < enough {
                         let label = Label {
                             index,
@@ -196,7 +249,7 @@ impl Placer<'_> {
         let n_hidden: i32 = points.iter().map(|it| i32::from(covers(it, GAP))).sum();
         let is_on_wire = polyline::crosses(wire, area);
         let n_others = self.occupied.count_lines(area, false) - i32::from(is_on_wire);
-        HIDES * (n_hidden - STEPS * 3 / 10).max(0) / STEPS
+        HIDES * (n_hidden - STEPS * 6 / 10).max(0) / STEPS
             + HIDES_HEAD
                 * i32::from(covers(
                     &wire[wire.len() - 1],
@@ -208,8 +261,19 @@ impl Placer<'_> {
                 * i32::from((self.occupied.backgrounds.iter()).any(|it| it.overlaps(area, 0)))
     }
 
-    /// Puts the token of a message on its wire, and returns the percentage at which it is.
-    fn place_token(&mut self, index: usize, wires: &[Polyline]) -> (i32, Group) {
+    fn is_near_bystander(&self, area: Rect, index: usize) -> bool {
+        let Flight { from, to, .. } = self.moment.flights[index];
+        let mut others = self
+            .arrangement
+            .actor_rects
+            .iter()
+            .filter(|(actor, _)| ![from, to].contains(actor));
+        others.any(|(_, rect)| rect.overlaps(area, self.letter))
+    }
+
+    /// Puts the token of a message on its wire, and returns the percentage at which it is. If
+    /// texts take all of that wire, the arrow has to do.
+    fn place_token(&mut self, index: usize, wires: &[Polyline]) -> Option<(i32, Group)> {
         let size = token_size(self.letter);
         let area = |percent| Rect::from_centre(point_at(&wires[index], percent), size);
         let preferred = self.preferred_percent(index);
@@ -218,12 +282,37 @@ impl Placer<'_> {
             let n_lines = self.occupied.count_lines(area, false);
             (!self.occupied.is_free(area, 1), off + 15 * n_lines)
         };
-        let percent = (10..=90).step_by(5).min_by_key(cost).unwrap_or(preferred);
+        let clear = (5..=95)
+            .step_by(5)
+            .filter(|percent| !self.occupied.covers_text(area(*percent)));
+        let percent = clear.min_by_key(cost)?;
         self.occupied.add(area(percent), Kind::Shape, "");
-        let token = draw_token(self.picture, &self.moment.flights[index], self.letter);
+        let direction =
+            point_at(&wires[index], percent + 5).minus(point_at(&wires[index], percent - 5));
+        let flight = &self.moment.flights[index];
+        let token = draw_token(
+            flight,
+            (flight.weight == Weight::Aside).then_some(direction),
+            self.letter,
+        );
         let place = area(percent).centre().to_svg_translate();
-        (percent, token.set("transform", place))
+        Some((percent, token.set("transform", place)))
     }
+}
+
+/// Counts the wires with these indices that pass through an area, apart from its `own`.
+fn count_crossing(indices: &[usize], own: usize, wires: &[Polyline], area: Rect) -> i32 {
+    let others = indices.iter().filter(|index| **index != own);
+    others
+        .map(|index| i32::from(polyline::crosses(&wires[*index], area)))
+        .sum()
+}
+
+fn text_of(flight: &Flight) -> String {
+    if flight.status == FlightStatus::Lost {
+        return format!("✕\u{a0}{}", flight.label);
+    }
+    flight.label.clone()
 }
 
 fn sample(wire: &[Point]) -> Vec<Point> {

@@ -1,18 +1,18 @@
 //! Writes the texts that have no room in the picture below it, each with the actors it is about.
 
 use crate::draw::bounds::used_bounds;
-use crate::draw::figure::{draw_rounded_rect, initial_of};
-use crate::draw::geometry::point;
+use crate::draw::figure::initial_of;
+use crate::draw::geometry::{Rect, point};
+use crate::draw::note::{Plate, list_forms};
 use crate::draw::place::occupied::Kind;
 use crate::draw::place::placer::Note;
 use crate::draw::place::placer::{Layer, Placer};
-use crate::draw::place::plate::{Plate, list_forms};
 use crate::scene::cast::Actor;
 use crate::scene::picture::flight::Flight;
 use svg::node::element::Group;
 
 /// The gap between two notes.
-const GAP: i32 = 5;
+const GAP: i32 = 10;
 
 impl Placer<'_> {
     fn list_names(&self, actors: impl IntoIterator<Item = Actor>) -> String {
@@ -27,7 +27,11 @@ impl Placer<'_> {
             names if names.is_empty() => text.to_string(),
             names => format!("{names}: {text}"),
         };
-        self.notes.push(Note { text, class });
+        let cards = actors
+            .iter()
+            .map(|actor| self.arrangement.whole_rect(*actor));
+        let x = cards.reduce(Rect::union).map_or(0, |cards| cards.x);
+        self.notes.push(Note { text, class, x });
     }
 
     pub(super) fn add_message_note(&mut self, copies: &[&Flight], text: &str) {
@@ -42,12 +46,13 @@ impl Placer<'_> {
 
     /// Fills rows below everything else.
     pub(super) fn place_notes(&mut self) {
-        let notes = std::mem::take(&mut self.notes);
+        let mut notes = std::mem::take(&mut self.notes);
+        notes.sort_by_key(|note| note.x);
         if notes.is_empty() {
             return;
         }
         let (font_size, width) = (
-            self.arrangement.font.tag_font_size(),
+            self.arrangement.font.label_font_size(),
             self.arrangement.size.width,
         );
         let mut rows: Vec<Vec<(Plate<'_>, &Note)>> = Vec::new();
@@ -65,20 +70,26 @@ impl Placer<'_> {
             }
         }
 
-        let mut top = self.occupied.extent(used_bounds(self.arrangement)).bottom() + GAP;
+        let mut top = self.occupied.extent(used_bounds(self.arrangement)).bottom();
         for row in rows {
             let mut left = (GAP - width_of(&row)) / 2;
+            // Below another actor, it would seem to be about that one.
+            if let [(plate, note)] = &row[..] {
+                let spare = (width - plate.area.width).max(0) / 2;
+                left += note.x.clamp(-spare, spare);
+            }
             let height = row.iter().map(|it| it.0.area.height).max().unwrap_or(0);
             for (mut plate, note) in row {
                 plate.area =
                     (plate.area).shifted(point(left + plate.area.width / 2, top + height / 2));
                 left += plate.area.width + GAP;
                 self.occupied.add(plate.area, Kind::Plate, &note.text);
-                let backing = draw_rounded_rect("backing", plate.area, font_size * 2 / 5);
-                let group = Group::new().set("class", note.class).add(backing);
-                self.add(Layer::Notes, plate.write(group));
+                self.add(
+                    Layer::Notes,
+                    plate.draw(Group::new().set("class", note.class)),
+                );
             }
-            top += height + GAP;
+            top += height;
         }
     }
 }

@@ -5,15 +5,12 @@ use crate::draw::geometry::text_rect;
 use crate::draw::geometry::{Rect, Size, point};
 use crate::draw::headings::{list_headings, title_rect};
 use crate::draw::polyline::{self, Polyline};
-use crate::draw::value_size::{is_short_number, value_width_percent};
-use crate::draw::{card, connection, figure, shape_parts, state_tag};
+use crate::draw::value_size::{CHIP_HEIGHT, value_width_percent};
+use crate::draw::{card, figure, shape_parts, state_tag, wiring};
 use crate::measure;
 use crate::protocol::format::replace_none_with_dash;
 use crate::scene::cast::Actor;
 use crate::scene::{Picture, ValueForm};
-
-/// The height of a value with a colour, in percent of its font size.
-const CHIP_HEIGHT: i32 = 136;
 
 /// Something that nothing may cover.
 #[derive(Clone, Debug)]
@@ -29,8 +26,10 @@ pub struct Item {
 /// A kind of item.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Kind {
-    /// An actor, a token or a part of a diagram.
+    /// An actor, a token or a sign.
     Shape,
+    /// Something with texts of its own on it: a card, a cell or a bar.
+    Surface,
     /// A text through which a line would strike.
     Text,
     /// A text on a background that interrupts lines.
@@ -99,8 +98,12 @@ impl Occupied {
         {
             occupied.add_actor(picture, arrangement, actor);
         }
-        for line in arrangement.connections.iter().filter(|it| it.is_drawn) {
-            occupied.add_line(connection::cut_corners(&line.corners), true);
+        // These pass behind cards, and behind the halos of other texts.
+        let texts = occupied.list_bare_texts();
+        for wire in wiring::list_staying(picture, arrangement) {
+            for piece in polyline::interrupt(wire.corners.clone(), &texts) {
+                occupied.add_line(piece, true);
+            }
         }
         occupied
     }
@@ -120,12 +123,15 @@ impl Occupied {
         if !card.is_shape {
             return;
         }
+        if card.has_border {
+            self.add(arrangement.whole_rect(actor), Kind::Surface, &name);
+        }
         if let Some(text) = state_tag::current_text(picture, actor) {
             let tag = state_tag::tag_rect(measure::bold_text_width(text, 100), 0, font);
-            let place = centre.plus(state_tag::tag_position(card, font));
+            let place = centre.plus(state_tag::tag_position(card));
             self.add(text_rect(place, tag.size()), Kind::Text, text);
         }
-        if shape_parts::has_crown(picture, actor) {
+        if shape_parts::has_crown(picture, actor) && !picture.dead.contains(&actor) {
             let above = arrangement
                 .shape_centre(actor)
                 .minus(point(0, card.radius * 6 / 5));
@@ -167,6 +173,15 @@ impl Occupied {
         self.bounds.contains(area) && !self.items.iter().any(|it| it.area.overlaps(area, gap))
     }
 
+    /// Returns whether something in this area would hide a part of a text.
+    pub(super) fn covers_text(&self, area: Rect) -> bool {
+        let mut texts = self
+            .items
+            .iter()
+            .filter(|item| matches!(item.kind, Kind::Text | Kind::Plate));
+        texts.any(|text| text.area.overlaps(area, 0))
+    }
+
     /// Lists the areas of the texts that wires must leave a gap for.
     pub(super) fn list_bare_texts(&self) -> Vec<Rect> {
         let texts = self.items.iter().filter(|it| it.kind == Kind::Text);
@@ -206,10 +221,8 @@ pub(super) fn value_rect(
     let mut percents = [value_width_percent(register), CHIP_HEIGHT];
     let is_text = matches!(register.form, ValueForm::Text(_));
     if is_text && (picture.palette.fill_of_register(picture, actor, index)).is_none() {
-        // A number that has just changed is larger.
-        let size = if is_short_number(register) { 150 } else { 100 };
-        let width = measure::bold_text_width(&replace_none_with_dash(&register.value), size);
-        percents = [percents[0].min(width + 10), size * 9 / 10];
+        let width = measure::bold_text_width(&replace_none_with_dash(&register.value), 100);
+        percents = [percents[0].min(width + 15), 95];
     }
     let [width, height] = percents.map(|it| arrangement.font.percent_of_value_size(it));
     let centre = arrangement.actor_rects[&actor].centre().plus(slot.value);

@@ -6,6 +6,7 @@ use crate::draw::look::RoleLooks;
 use crate::draw::place::occupied::Occupied;
 use crate::frame::moment::Moment;
 use crate::scene::Picture;
+use crate::scene::cast::Actor;
 use std::collections::BTreeMap;
 use svg::node::element::Group;
 
@@ -37,6 +38,8 @@ impl Layer {
 pub(super) struct Note {
     pub text: String,
     pub class: &'static str,
+    /// The middle of the actors that it is about.
+    pub x: i32,
 }
 
 /// Builds a frame.
@@ -45,11 +48,13 @@ pub(super) struct Placer<'a> {
     pub picture: &'a Picture,
     pub looks: &'a RoleLooks,
     pub arrangement: &'a Arrangement,
-    /// The font size of labels.
+    /// The font size of messages and notes.
     pub letter: i32,
     pub occupied: Occupied,
     pub layers: BTreeMap<Layer, Group>,
     pub notes: Vec<Note>,
+    /// The members of each bracket so far.
+    pub brackets: Vec<Vec<Actor>>,
 }
 
 impl<'a> Placer<'a> {
@@ -64,10 +69,11 @@ impl<'a> Placer<'a> {
             picture: moment.picture,
             looks,
             arrangement,
-            letter: arrangement.font.label_font_size(),
+            letter: arrangement.font.message_font_size(),
             occupied: Occupied::by_actors(moment.picture, arrangement, bounds),
             layers: BTreeMap::new(),
             notes: Vec::new(),
+            brackets: Vec::new(),
         }
     }
 

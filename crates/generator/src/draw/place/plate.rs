@@ -1,177 +1,144 @@
-//! Finds the place for a few words beside what they are about.
+//! Finds the place for a few words. Beside a lane, the layout has reserved it. In circles and
+//! diagrams, it is the cheapest of the free places around their target.
 
-use crate::draw::geometry::{Point, Rect, Size, point};
+use crate::draw::geometry::{Point, Rect, Side, Size, point};
+use crate::draw::note::{self, Plate, list_forms};
 use crate::draw::place::occupied::{Item, Kind};
 use crate::draw::place::placer::Placer;
 use crate::draw::polyline;
-use crate::measure;
-use svg::node::element::{Group, Text};
 
-/// The distance from one line of a plate to the next, in percent of its font size.
-const LINE_HEIGHT: i32 = 115;
-/// The most characters in a text that is never broken.
-const ONE_LINE_MAX: usize = 12;
 /// The gaps between a plate and its target that are tried, in percent of a letter. A cost of 100 is
 /// as bad as one letter more.
-const GAPS: [i32; 9] = [20, 55, 95, 140, 200, 270, 360, 470, 600];
+const GAPS: [i32; 8] = [55, 95, 140, 200, 270, 360, 470, 600];
 /// What it costs to take a second line, and to be 1 % smaller.
 const WRAPS: i32 = 150;
 const SHRINKS: i32 = 8;
 /// What it costs if a pointer crosses a wire, and to cover a faint line, a cell or a panel's edge.
 const CROSSES: i32 = 500;
-const COVERS: i32 = 150;
+const COVERS: i32 = 260;
 const FILLS: i32 = 110;
-const STRADDLES: i32 = 90;
-/// What it costs to be close to something, and to be nearer to another actor than to its own.
+const STRADDLES: i32 = 240;
+/// What it costs to be close to something.
 const CROWDS: i32 = 80;
-const STRAYS: i32 = 400;
+/// What it costs to be nearer to another card than to the target.
+const MISLEADS: i32 = 600;
 
-/// A few words that need a place.
-pub(super) struct Request<'a, 't> {
-    /// The ways to write them: in one line, and perhaps in two.
-    pub forms: Vec<Vec<&'t str>>,
-    /// What they are about.
-    pub targets: &'a [Rect],
-    /// Whether they point at that. Otherwise they have to be close to it.
-    pub has_pointer: bool,
-}
-
-/// A few words at their place.
-pub(super) struct Plate<'a> {
-    pub area: Rect,
-    pub font_size: i32,
-    lines: Vec<&'a str>,
-    pub cost: i32,
-}
-
-impl<'a> Plate<'a> {
-    pub fn new(lines: Vec<&'a str>, font_size: i32) -> Plate<'a> {
-        let widths = lines
-            .iter()
-            .map(|it| measure::bold_text_width(it, font_size));
-        let height = 45 + LINE_HEIGHT * if lines.len() > 1 { 2 } else { 1 };
-        let size = Size {
-            width: widths.max().unwrap_or(0) + font_size * 9 / 10,
-            height: font_size * height / 100,
-        };
-        Plate {
-            area: Rect::from_centre(point(0, 0), size),
-            font_size,
-            lines,
-            cost: 0,
-        }
-    }
-
-    /// Adds its text to a group.
-    pub fn write(&self, group: Group) -> Group {
-        let step = self.font_size * LINE_HEIGHT / 100;
-        let top = self.area.y - if self.lines.len() > 1 { step / 2 } else { 0 };
-        let lines = (0..).zip(&self.lines).map(|(row, line)| {
-            let text = Text::new(*line).set("dy", ".35em");
-            text.set("x", self.area.x).set("y", top + row * step)
-        });
-        lines.fold(group.set("font-size", self.font_size), Group::add)
-    }
-}
-
-/// Returns a text in one line, and in two of similar length if it has a space for that.
-pub(super) fn list_forms(text: &str) -> Vec<Vec<&str>> {
-    let spaces = text.match_indices(' ').map(|(offset, _)| offset);
-    // A sign at the start stays with its word.
-    let spaces = spaces.filter(|it| text[..*it].chars().count() > 1);
-    let middle = spaces.min_by_key(|it| (2 * it).abs_diff(text.len()));
-    let middle = middle.filter(|_| text.chars().count() > ONE_LINE_MAX);
-    let halves = middle.map(|it| vec![&text[..it], &text[it + 1..]]);
-    [vec![text]].into_iter().chain(halves).collect()
-}
-
-/// Returns the ends of a pointer. It begins inside the plate, which hides its base.
+/// Returns the ends of the line from a plate to its target.
 pub(super) fn pointer_ends(plate: Rect, target: Rect, letter: i32) -> [Point; 2] {
-    let aim = target.grown(-2 * letter).nearest_to(plate.centre());
-    let base = plate.grown(-letter * 4 / 5).nearest_to(aim);
-    let way = base.minus(aim);
-    let room = target.nearest_to(base).minus(aim);
-    // It ends at the first edge of the target that it meets on its way from there.
-    let percent = |room: i32, way: i32| if way == 0 { 100 } else { 100 * room / way };
-    let percent = percent(room.x, way.x).min(percent(room.y, way.y));
-    [base, aim.part_way(base, percent, 100)]
+    let aim = target.grown(-letter).nearest_to(plate.centre());
+    let base = plate.grown(-letter).nearest_to(aim);
+    [plate.exit(base, aim), target.exit(aim, base)]
 }
 
 impl Placer<'_> {
-    /// Finds the cheapest place and form, if there is any. Rather than become a note, it makes the
-    /// picture higher.
-    pub(super) fn find_plate<'t>(&mut self, request: &Request<'_, 't>) -> Option<Plate<'t>> {
-        self.find_plate_in_bounds(request).or_else(|| {
-            let bounds = self.occupied.bounds;
-            let below = point(bounds.x, bounds.bottom() + 5 * self.letter / 2);
-            self.occupied.bounds = bounds.union(Rect::from_centre(below, Size::ZERO));
-            let plate = self.find_plate_in_bounds(request);
-            self.occupied.bounds = bounds;
-            plate
+    /// Lists the ways to write a text, the best first.
+    fn list_plates<'t>(&self, text: &'t str) -> Vec<Plate<'t>> {
+        let font = self.arrangement.font;
+        let sizes = [self.letter, font.label_font_size(), font.tag_font_size()];
+        let in_sizes = |lines: Vec<&'t str>| sizes.map(|size| Plate::new(lines.clone(), size));
+        list_forms(text).into_iter().flat_map(in_sizes).collect()
+    }
+
+    /// Puts a text on one side of an area, as near to the middle of that as there is room.
+    pub(super) fn find_plate_beside<'t>(
+        &self,
+        text: &'t str,
+        area: Rect,
+        side: Side,
+    ) -> Option<Plate<'t>> {
+        let plates = self.list_plates(text).into_iter();
+        let free = plates.filter_map(|plate| self.slide_beside(plate, area, side));
+        // Far from the middle, it may seem to belong to a neighbour. A second line is better.
+        let middle = area.project(side, area.centre());
+        free.min_by_key(|plate| {
+            !plate
+                .area
+                .grown(self.letter / 2)
+                .contains(Rect::from_centre(middle, Size::default()))
         })
     }
 
-    fn find_plate_in_bounds<'t>(&self, request: &Request<'_, 't>) -> Option<Plate<'t>> {
-        let mut best: Option<Plate<'t>> = None;
-        let smallest = self.arrangement.font.tag_font_size();
-        let largest = (self.letter * if request.has_pointer { 112 } else { 100 } / 100).min(30);
-        let mut sizes = vec![largest, self.letter.min(largest), smallest.min(largest)];
-        sizes.dedup();
-        for font_size in sizes {
-            for lines in &request.forms {
-                let mut plate = Plate::new(lines.clone(), font_size);
-                let extra = WRAPS * i32::from(lines.len() > 1)
-                    + SHRINKS * 100 * (largest - font_size) / largest;
-                let enough = best.as_ref().map_or(i32::MAX, |it| it.cost - extra);
-                if let Some((cost, area)) = self.find_area(plate.area.size(), request, enough) {
-                    (plate.cost, plate.area) = (cost + extra, area);
-                    best = Some(plate);
-                }
+    /// Does the same for one way to write it.
+    pub(super) fn slide_beside<'t>(
+        &self,
+        plate: Plate<'t>,
+        area: Rect,
+        side: Side,
+    ) -> Option<Plate<'t>> {
+        let size = plate.area.size();
+        let middle = area
+            .project(side, area.centre())
+            .moved(side, note::GAP + size.towards(side) / 2);
+        let step = self.letter / 2;
+        let n_steps = area.size().towards(side.along()) / 2 / step;
+        let offsets = (0..=n_steps).flat_map(|nth| [nth * step, -nth * step]);
+        let mut places =
+            offsets.map(|offset| Rect::from_centre(middle.moved(side.along(), offset), size));
+        // On a wire, it would look like a message.
+        let is_free =
+            |place: &Rect| self.is_clear(*place) && self.occupied.count_lines(*place, true) == 0;
+        Some(Plate {
+            area: places.find(is_free)?,
+            ..plate
+        })
+    }
+
+    /// Finds the cheapest place and form from which a text can point at its targets.
+    pub(super) fn find_plate_around<'t>(
+        &self,
+        text: &'t str,
+        targets: &[Rect],
+    ) -> Option<Plate<'t>> {
+        let mut best = None;
+        let mut best_cost = i32::MAX;
+        for plate in self.list_plates(text) {
+            let mut form_cost = SHRINKS * 100 * (self.letter - plate.font_size) / self.letter;
+            if plate.lines.len() > 1 {
+                form_cost += WRAPS;
+            }
+            if let Some((cost, area)) =
+                self.find_area(plate.area.size(), targets, best_cost - form_cost)
+            {
+                best_cost = cost + form_cost;
+                best = Some(Plate { area, ..plate });
             }
         }
         best
     }
 
-    /// Finds the cheapest place of this size that costs less than `enough`.
-    pub(super) fn find_area(
-        &self,
-        size: Size,
-        request: &Request<'_, '_>,
-        mut enough: i32,
-    ) -> Option<(i32, Rect)> {
-        let (letter, targets) = (self.letter, request.targets);
+    /// Finds the cheapest place of this size that costs less than `limit`, and its cost.
+    fn find_area(&self, size: Size, targets: &[Rect], mut limit: i32) -> Option<(i32, Rect)> {
+        let (letter, bounds) = (self.letter, self.occupied.bounds);
         let whole = targets.iter().copied().reduce(Rect::union)?;
-        let origins = targets
-            .iter()
-            .chain([&whole].into_iter().filter(|_| targets.len() > 1));
-        let (gaps, gap_min) = match request.has_pointer {
-            true => (&GAPS[1..], letter / 2),
-            false => (&GAPS[..6], 0),
+        let origins = targets.iter().chain((targets.len() > 1).then_some(&whole));
+        let centres = Rect {
+            width: bounds.width - size.width - 2,
+            height: bounds.height - size.height - 2,
+            ..bounds
         };
-        let room = Rect {
-            width: self.occupied.bounds.width - size.width - 2,
-            height: self.occupied.bounds.height - size.height - 2,
-            ..self.occupied.bounds
-        };
+
         let mut best = None;
-        for &gap in gaps {
-            if gap >= enough {
+        for gap in GAPS {
+            if gap >= limit {
                 break;
             }
-            let around = |it: &Rect| list_around(*it, size, gap * letter / 100);
-            let between = (targets.len() > 1).then_some(whole.centre());
-            for centre in origins.clone().flat_map(around).chain(between) {
-                let area = Rect::from_centre(room.nearest_to(centre), size);
-                let distances = targets.iter().map(|it| it.gap_to(area));
+            let around = origins
+                .clone()
+                .flat_map(|origin| list_around(*origin, size, gap * letter / 100));
+            for centre in around.chain([whole.centre()]) {
+                let area = Rect::from_centre(centres.nearest_to(centre), size);
+                let distances = targets.iter().map(|target| target.gap_to(area));
                 // It looks placed on purpose if it lines up with its target.
                 let skew = ((area.x - whole.x).abs() / 2).min((area.y - whole.y).abs());
-                let least = 100 * (distances.clone().max()? + skew) / letter;
-                if least >= enough || distances.min()? < gap_min || !self.is_clear(area) {
+                let distance_cost = 100 * (distances.clone().max()? + skew) / letter;
+                if distance_cost >= limit || distances.min()? < letter / 3 || !self.is_clear(area) {
                     continue;
                 }
-                let cost = self.cost_of_plate(area, request).map(|it| it + least);
-                if let Some(cost) = cost.filter(|it| *it < enough) {
-                    (enough, best) = (cost, Some((cost, area)));
+                if let Some(cost) = self.cost_of_plate(area, targets)
+                    && cost + distance_cost < limit
+                {
+                    limit = cost + distance_cost;
+                    best = Some((limit, area));
                 }
             }
         }
@@ -179,46 +146,68 @@ impl Placer<'_> {
     }
 
     fn is_clear(&self, area: Rect) -> bool {
-        self.occupied.is_free(area, self.letter / 5)
-            && self
-                .occupied
-                .count_lines(area.grown(self.letter / 4), false)
-                == 0
+        self.occupied.is_free(area, 1) && self.occupied.count_lines(area.grown(1), false) == 0
     }
 
     /// Returns what a free place costs apart from its distance, unless a pointer from there would
     /// strike something out.
-    fn cost_of_plate(&self, area: Rect, request: &Request<'_, '_>) -> Option<i32> {
-        let (occupied, targets) = (&self.occupied, request.targets);
-        let is_part = |item: &Item, target: &Rect| match item.kind {
-            Kind::Shape => target.overlaps(item.area, -4),
-            _ => target.contains(item.area.grown(-4)),
-        };
-        let others =
-            (occupied.items.iter()).filter(|it| !targets.iter().any(|target| is_part(it, target)));
+    fn cost_of_plate(&self, area: Rect, targets: &[Rect]) -> Option<i32> {
+        let occupied = &self.occupied;
         let mut cost = 0;
-        for target in targets.iter().filter(|_| request.has_pointer) {
+        for target in targets {
             let pointer = pointer_ends(area, *target, self.letter);
-            let mut obstacles = occupied.items.iter().filter(|it| !is_part(it, target));
-            if obstacles.any(|it| polyline::crosses(&pointer, it.area.grown(1))) {
-                return None;
+            for item in occupied
+                .items
+                .iter()
+                .filter(|item| !is_part_of(item, *target))
+            {
+                if polyline::crosses(&pointer, item.area.grown(1)) {
+                    return None;
+                }
+                if item.area.gap_to(area) < self.letter / 2 {
+                    cost += CROWDS;
+                }
             }
-            let middle = pointer[0].part_way(pointer[1], 2, 3);
-            let reach = pointer[0].distance_to(pointer[1]) / 2;
-            cost += CROSSES
-                * occupied
-                    .count_lines(Rect::from_centre(middle, Size::square(reach)), false)
-                    .min(1);
+            if occupied.count_lines(polyline::bounds(&pointer), false) > 0 {
+                cost += CROSSES;
+            }
         }
-        let own_gap = targets.iter().map(|it| it.gap_to(area)).min()?;
-        for other in others {
-            let gap = other.area.gap_to(area);
-            let is_nearer = other.kind == Kind::Shape && gap < own_gap && !request.has_pointer;
-            cost += CROWDS * i32::from(gap < self.letter / 2) + STRAYS * i32::from(is_nearer);
+
+        let filled = occupied
+            .backgrounds
+            .iter()
+            .filter(|background| background.overlaps(area, 0));
+        cost += filled.take(3).map(|_| FILLS).sum::<i32>();
+        cost += COVERS * occupied.count_lines(area, true).min(2);
+        if self.is_nearer_to_another_card(area, targets) {
+            cost += MISLEADS;
         }
-        let filled = (occupied.backgrounds.iter()).map(|it| i32::from(it.overlaps(area, 0)));
-        cost += FILLS * filled.sum::<i32>().min(3) + COVERS * occupied.count_lines(area, true);
-        Some(cost + STRADDLES * i32::from(occupied.is_on_edge(area)))
+        if occupied.is_on_edge(area) {
+            cost += STRADDLES;
+        }
+        Some(cost)
+    }
+
+    fn is_nearer_to_another_card(&self, area: Rect, targets: &[Rect]) -> bool {
+        let arrangement = self.arrangement;
+        let middle = Rect::from_centre(area.centre(), Size::default());
+        let actors = arrangement
+            .actor_rects
+            .keys()
+            .filter(|actor| arrangement.card(**actor).has_border);
+        let nearest = actors
+            .map(|actor| arrangement.whole_rect(*actor))
+            .min_by_key(|card| card.gap_to(middle));
+        nearest.is_some_and(|card| !targets.iter().any(|target| target.overlaps(card, 0)))
+    }
+}
+
+fn is_part_of(item: &Item, target: Rect) -> bool {
+    // Rounding and frames make areas differ by a few units.
+    const TOLERANCE: i32 = 4;
+    match item.kind {
+        Kind::Shape | Kind::Surface => target.overlaps(item.area, -TOLERANCE),
+        Kind::Text | Kind::Plate => target.contains(item.area),
     }
 }
 

@@ -1,72 +1,116 @@
-//! Writes each value that a sentence has replaced beside its successor, or else above it. It only
-//! repeats the picture before, so it is left out where there is no room.
+//! Shows each value that a sentence has replaced: before its successor, or else beside its card. It
+//! only repeats the picture before, so it is left out where there is no room.
 
-use crate::draw::geometry::text_rect;
-use crate::draw::geometry::{Rect, Size, point};
+use crate::draw::geometry::{Rect, Side, Size, point, text_rect};
+use crate::draw::note::{self, Plate};
 use crate::draw::place::occupied::{Kind, value_rect};
 use crate::draw::place::placer::{Layer, Placer};
 use crate::frame::key_frames::ReplacedValue;
 use crate::measure;
-use svg::node::element::Text;
+use svg::node::element::{Group, Text};
 
 impl Placer<'_> {
     pub(super) fn place_replaced_values(&mut self) {
         for replaced in self.moment.replaced {
-            // Struck out, a single character would look like another one, so it leads to the new
-            // one.
-            let leads = replaced.text.chars().count() == 1;
-            let text = format!("{}{}", replaced.text, if leads { "→" } else { "" });
-            let Some(area) = self.find_beside_successor(replaced, &text, leads) else {
+            let Some(value) = value_rect(
+                self.picture,
+                self.arrangement,
+                replaced.actor,
+                replaced.index,
+            ) else {
                 continue;
             };
-            self.occupied.add(area, Kind::Text, &text);
-            let drawn = Text::new(text).set("dy", ".35em");
-            let drawn = drawn.set("x", area.x).set("y", area.y);
-            self.add(
-                Layer::Replaced,
-                if leads {
-                    drawn.set("class", "leads")
-                } else {
-                    drawn
-                },
-            );
+            let drawn = self
+                .write_before_value(replaced, value)
+                .or_else(|| self.write_beside_card(replaced, value));
+            if let Some(group) = drawn {
+                self.add(Layer::Replaced, group.set("class", "old"));
+            }
         }
     }
 
-    fn find_beside_successor(
-        &self,
-        replaced: &ReplacedValue,
-        text: &str,
-        leads: bool,
-    ) -> Option<Rect> {
-        let (arrangement, actor) = (self.arrangement, replaced.actor);
-        let value = value_rect(self.picture, arrangement, actor, replaced.index)?;
-        let height = arrangement.font.value_size;
-        let width = measure::regular_text_width(text, height);
-        let reach = (value.width + width) / 2;
-        // In front of another value, it would seem to be what that has replaced.
-        let is_last = (self.picture.visible_registers(actor))
-            .filter_map(|(index, _)| value_rect(self.picture, arrangement, actor, index))
-            .all(|it| it.y != value.y || it.x <= value.x);
-        let offsets = [
-            Some(point(-reach - if leads { 3 } else { 10 }, 0)),
-            (is_last && !leads).then_some(point(reach + 10, 0)),
-            (!leads).then_some(point(0, -(value.height + height) / 2)),
-        ];
-        let row = (arrangement.shapes.as_ref()).and_then(|it| it.rows.get(&actor));
-        let row = row.unwrap_or(&arrangement.actor_rects[&actor]);
-        let places = offsets.into_iter().flatten();
-        let mut places =
-            places.map(|it| text_rect(value.centre().plus(it), Size { width, height }));
-        places.find(|it| {
-            // It must not seem to be part of a label.
-            let with_gaps = Rect {
-                width: it.width + 4,
-                ..*it
-            };
-            row.contains(*it)
-                && self.occupied.is_free(with_gaps, 0)
-                && self.occupied.count_lines(*it, false) == 0
-        })
+    fn write_before_value(&mut self, replaced: &ReplacedValue, value: Rect) -> Option<Group> {
+        let text = format!("{}→", replaced.text);
+        let font_size = self.arrangement.font.tag_font_size();
+        let width = measure::regular_text_width(&text, font_size);
+        let centre = point(value.left() - font_size / 4 - width / 2, value.y);
+        let area = text_rect(
+            centre,
+            Size {
+                width,
+                height: font_size,
+            },
+        );
+
+        let mut others = self
+            .occupied
+            .items
+            .iter()
+            .filter(|item| item.kind != Kind::Surface);
+        let card = self.arrangement.whole_rect(replaced.actor);
+        let is_struck = self.occupied.lines.iter().any(|line| line.crosses(area));
+        if !card.contains(area.grown(3))
+            || is_struck
+            || others.any(|item| {
+                item.area
+                    .overlaps(area.shifted(point(-font_size / 6, 0)), 1)
+            })
+        {
+            return None;
+        }
+        self.occupied.add(area, Kind::Text, &text);
+        let drawn = Text::new(text)
+            .set("dy", ".35em")
+            .set("x", area.x)
+            .set("y", area.y);
+        Some(Group::new().set("font-size", font_size).add(drawn))
+    }
+
+    fn write_beside_card(&mut self, replaced: &ReplacedValue, value: Rect) -> Option<Group> {
+        let arrangement = self.arrangement;
+        // In a table, it would not say which of the values in its row it belongs to. And a
+        // callout says more.
+        let slots = &arrangement.card(replaced.actor).slots;
+        let has_callout = self
+            .moment
+            .overlay
+            .callouts
+            .iter()
+            .any(|callout| callout.actors.contains(&replaced.actor));
+        if has_callout
+            || slots
+                .windows(2)
+                .any(|pair| pair[0].value.y == pair[1].value.y)
+        {
+            return None;
+        }
+
+        let text = self
+            .picture
+            .words
+            .format_text("was", &[("value", &replaced.text)]);
+        let card = arrangement
+            .actor_rect_without_bubble(replaced.actor)
+            .grown(note::GAP);
+        let row = Rect {
+            y: value.y,
+            height: value.height,
+            ..card
+        };
+        let mut places = vec![(row, Side::Right), (row, Side::Left)];
+        if slots.len() == 1 && arrangement.note_side(replaced.actor.role) == Some(Side::Below) {
+            places.insert(0, (card, Side::Below));
+        }
+        let plate = note::list_forms(&text).into_iter().find_map(|lines| {
+            places.iter().find_map(|&(area, side)| {
+                self.slide_beside(
+                    Plate::new(lines.clone(), arrangement.font.tag_font_size()),
+                    area,
+                    side,
+                )
+            })
+        })?;
+        self.occupied.add(plate.area, Kind::Plate, &text);
+        Some(plate.draw(Group::new()))
     }
 }

@@ -1,5 +1,5 @@
-//! Finds the slots that any run fills: for the label on each wire, for the reason at each actor,
-//! and for the messages that wait in a game. They are free whatever the actors hold.
+//! Finds the slots that any run fills: for the label on each wire, and for the messages that
+//! wait in a game. They are free whatever the actors hold.
 
 use crate::draw::arrangement::Arrangement;
 use crate::draw::connection::{cut_corners, measure_message_pill};
@@ -8,10 +8,9 @@ use crate::draw::geometry::{Point, Rect, Size, point};
 use crate::draw::look::RoleLooks;
 use crate::draw::place::occupied::{Kind, Occupied};
 use crate::draw::place::placer::Placer;
-use crate::draw::place::plate::Request;
 use crate::draw::place::wires;
 use crate::draw::polyline::point_at;
-use crate::draw::value_size::value_width_percent;
+use crate::draw::value_size::{CHIP_HEIGHT, value_width_percent};
 use crate::draw::{queue, state_tag};
 use crate::frame::moment::Moment;
 use crate::frame::overlay::Overlay;
@@ -23,8 +22,11 @@ use ts_rs::TS;
 
 /// The number of steps from one end of a wire to the other.
 const STEPS: i32 = 20;
-/// The sizes of a reason, in percent of a letter: in one line, and in two.
-const REASON_SIZES: [(i32, i32); 3] = [(1100, 150), (720, 270), (560, 230)];
+/// The size of a label with the reason for a refusal, in percent of its font size.
+const REFUSAL_SIZE: Size = Size {
+    width: 820,
+    height: 260,
+};
 /// The most messages in a queue.
 const QUEUE_MAX: i32 = 4;
 
@@ -90,7 +92,12 @@ impl<'a> SlotFinder<'a> {
     }
 
     /// Finds the slot for the labels between two actors. If the widest has no room, others may.
-    pub fn find_label_between(&self, from: Actor, to: Actor) -> Option<LabelSlot> {
+    pub fn find_label_between(
+        &self,
+        from: Actor,
+        to: Actor,
+        may_refuse: bool,
+    ) -> Option<LabelSlot> {
         let Placer {
             picture,
             arrangement,
@@ -103,26 +110,22 @@ impl<'a> SlotFinder<'a> {
             width: in_lines(1).width * percent / 100,
             ..in_lines(1)
         });
-        let sizes = (arrangement.message_lines_max..=2).map(in_lines);
-        (sizes.chain(narrow)).find_map(|it| self.find_label(&wire, it))
-    }
+        let sizes = [in_lines(1), in_lines(2)];
+        let with_reason = sizes.map(|size| size.max(REFUSAL_SIZE.scaled(self.0.letter)));
 
-    /// Finds the slot for the reason why an actor refuses a message.
-    pub fn find_reason(&self, actor: Actor) -> Option<Rect> {
-        let letter = self.0.arrangement.font.tag_font_size();
-        let request = Request {
-            forms: Vec::new(),
-            targets: &[self.0.arrangement.actor_rect_without_bubble(actor)],
-            has_pointer: false,
-        };
-        let places = (0..)
-            .zip(REASON_SIZES)
-            .filter_map(|(rank, (width, height))| {
-                let size = Size { width, height }.scaled(letter);
-                let (cost, area) = self.0.find_area(size, &request, 350)?;
-                Some((cost + 100 * rank, area))
-            });
-        places.min_by_key(|it| it.0).map(|it| it.1)
+        // On its wire, a label is best even if it takes two lines.
+        let whole = with_reason.into_iter().filter(|_| may_refuse).chain(sizes);
+        let slots = whole.filter_map(|size| self.find_label(&wire, size));
+        let on_wire = slots.clone().find(|slot| slot.area.centre() == point(0, 0));
+        on_wire.or_else(|| {
+            slots
+                .chain(
+                    narrow
+                        .into_iter()
+                        .filter_map(|size| self.find_label(&wire, size)),
+                )
+                .next()
+        })
     }
 
     /// Finds the slots in which messages wait at each actor. All of a role have equally many, which
@@ -179,18 +182,15 @@ impl<'a> SlotFinder<'a> {
         };
         let mut placed: Vec<(Actor, Rect, i32)> = Vec::new();
         for actor in picture.cast.actors_of_role(role) {
-            let shape = arrangement.shape_rect(actor);
-            let mut panels = arrangement.shapes.iter().flat_map(|it| &it.panels);
-            let panel = panels.find(|it| it.contains(shape.grown(-4)));
-            let body = panel.copied().unwrap_or(shape.grown(shape.width / 8));
+            let body = arrangement.whole_rect(actor);
             let side = self.side_of_arrivals(actor);
             let beside = [side, -side].into_iter().flat_map(|side| {
                 let x = body.x + side * ((body.width + size.width) / 2 + queue::GAP);
-                let leeway = (size.height - shape.height).max(0) / 2;
-                [0, -leeway, leeway].map(|it| point(x, shape.y + it))
+                let leeway = (size.height - body.height).max(0) / 2;
+                [0, -leeway, leeway].map(|it| point(x, body.y + it))
             });
             let reach = (body.height + size.height) / 2 + queue::GAP;
-            let ends = [-1, 1].map(|it| point(shape.x, body.y + it * reach));
+            let ends = [-1, 1].map(|it| point(body.x, body.y + it * reach));
             let places = beside
                 .chain(ends)
                 .take(if is_anywhere { usize::MAX } else { 3 });
@@ -219,7 +219,7 @@ impl<'a> SlotFinder<'a> {
         let senders = roles.flat_map(|it| picture.cast.actors_of_role(*it));
         let sides = senders.filter(|it| *it != actor).map(|sender| {
             let middle = point_at(&wires::route(arrangement, sender, actor), 50);
-            middle.x - arrangement.shape_centre(actor).x
+            middle.x - arrangement.whole_rect(actor).x
         });
         if sides.sum::<i32>() > 0 { 1 } else { -1 }
     }
@@ -242,11 +242,11 @@ fn reserve_for_actor(
         font,
     );
     if tag.width > 0 {
-        let place = centre.plus(state_tag::tag_position(card, font));
+        let place = centre.plus(state_tag::tag_position(card));
         occupied.add(text_rect(place, tag.size()), Kind::Text, "");
     }
     for (slot, (_, register)) in card.slots.iter().zip(picture.visible_registers(actor)) {
-        let (width, height) = (value_width_percent(register), 136);
+        let (width, height) = (value_width_percent(register), CHIP_HEIGHT);
         let size = Size { width, height }.scaled(font.value_size);
         occupied.add(
             Rect::from_centre(centre.plus(slot.value), size),

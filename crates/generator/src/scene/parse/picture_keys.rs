@@ -357,6 +357,7 @@ fn parse_registers(reader: &Reader, entries: &NamedStrings) -> Vec<DisplayRegist
             value,
             raw,
             is_hidden: false,
+            is_set: false,
         });
     }
     registers

@@ -1,4 +1,5 @@
-//! Resolves the keys that choose what a picture shows of its registers: `show` and `fill`.
+//! Resolves the keys that choose what a picture shows of its registers: `show`, `numbered` and
+//! `fill`.
 
 use crate::diagnostic::reader::Reader;
 use crate::diagnostic::suggest;
@@ -10,10 +11,13 @@ use std::collections::BTreeSet;
 /// The value of `fill` for a role whose actors stay empty.
 const NO_FILL: &str = "none";
 
-/// Applies `show` and `fill` to a scene that has its registers. Errors go to `reader`.
+/// Applies these keys to a scene that has its registers. Errors go to `reader`.
 pub(crate) fn apply_view_keys(scene: &mut ParsedScene, raw: &RawScene, reader: &Reader) {
     if let Some(names) = &raw.show {
         hide_unlisted_registers(scene, names, reader);
+    }
+    for name in &raw.numbered {
+        add_actor_numbers(scene, name, reader);
     }
     for (role, register) in &raw.fill.0 {
         let Some(index) = scene.cast.role_index(&role.value) else {
@@ -41,6 +45,28 @@ pub(crate) fn apply_view_keys(scene: &mut ParsedScene, raw: &RawScene, reader: &
     }
 }
 
+/// Appends each actor's number to the label of a register: "request 1", "request 2".
+fn add_actor_numbers(scene: &mut ParsedScene, name: &Spanned<String>, reader: &Reader) {
+    let mut known = BTreeSet::new();
+    for (actor, registers) in &mut scene.registers {
+        for shown in registers {
+            let spellings = list_spellings(scene.cast.role_name(*actor), &shown.register);
+            if spellings.contains(&name.value) {
+                shown.name = format!("{} {}", shown.name, actor.number);
+            }
+            known.extend(spellings);
+        }
+    }
+    if !known.contains(&name.value) {
+        report_unknown_register(name, &known, reader);
+    }
+}
+
+/// Returns the two ways to name a register in a key.
+fn list_spellings(role: &str, register: &str) -> [String; 2] {
+    [format!("{role}.{register}"), register.to_string()]
+}
+
 /// Returns the names of the registers of a role that have a label.
 fn register_names(scene: &ParsedScene, role: usize) -> Vec<&str> {
     let all = (scene.cast.actors_of_role(role)).filter_map(|actor| scene.registers.get(&actor));
@@ -58,10 +84,7 @@ fn hide_unlisted_registers(scene: &mut ParsedScene, names: &[Spanned<String>], r
             ..
         } in registers
         {
-            let spellings = [
-                format!("{}.{register}", scene.cast.role_name(*actor)),
-                register.clone(),
-            ];
+            let spellings = list_spellings(scene.cast.role_name(*actor), register);
             *is_hidden = !names.iter().any(|name| spellings.contains(&name.value));
             known.extend(spellings);
         }

@@ -3,7 +3,7 @@
 use crate::protocol::program::MessageId;
 use crate::scene::cast::Actor;
 use crate::scene::picture::palette::Fill;
-use crate::simulation::world::Envelope;
+use crate::simulation::world::{Envelope, EnvelopeId};
 
 /// A message of a story, and what has become of it by the end of a sentence.
 pub type Arrow = (Envelope, FlightStatus);
@@ -32,12 +32,12 @@ pub struct Flight {
 /// A message as a part of a run.
 #[derive(Clone, Copy, Debug)]
 pub struct Origin {
+    /// Its number in the run.
+    pub id: EnvelopeId,
     /// Its kind.
     pub name: MessageId,
     /// The number of earlier messages between the same actors.
     pub nth: u32,
-    /// The number on its token, such as its serial or term.
-    pub number: Option<i32>,
 }
 
 /// How much a message has to do with a sentence.

@@ -16,7 +16,7 @@ use crate::simulation::world::{Envelope, World};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The maximum number of characters that a message shows in flight.
-const MESSAGE_CHARS_MAX: usize = 28;
+pub const MESSAGE_CHARS_MAX: usize = 28;
 
 /// Returns the connections on which no message gets through in a world.
 pub fn find_blocked_connections(
@@ -114,6 +114,7 @@ pub fn displayed_registers_of_actor(
             ),
             register: register.name.clone(),
             is_hidden: false,
+            is_set: matches!(values[register_id], Value::Set(_)),
         })
         .collect()
 }

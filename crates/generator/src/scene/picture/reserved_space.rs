@@ -154,32 +154,15 @@ impl ReservedSpace {
 
     /// Notes the label of a message of some kind, between two roles.
     pub fn note_kind(&mut self, id: MessageId, roles: (usize, usize), label: &str) {
-        let words = label.split(|it: char| !it.is_alphabetic() && !" -’".contains(it));
-        let words = words.take(1).collect::<String>();
-        self.note_words_of_kind(id, words.trim(), [(&roles, label)]);
-    }
-
-    fn note_words_of_kind<'l>(
-        &mut self,
-        id: MessageId,
-        words: &str,
-        labels: impl IntoIterator<Item = (&'l (usize, usize), &'l str)>,
-    ) {
-        let index = self.kinds.iter().position(|it| it.id == id);
+        let index = self.kinds.iter().position(|kind| kind.id == id);
         let index = index.unwrap_or_else(|| {
-            let (words, widest) = (words.to_string(), BTreeMap::new());
-            self.kinds.push(SeenKind { id, words, widest });
+            self.kinds.push(SeenKind {
+                id,
+                widest: BTreeMap::new(),
+            });
             self.kinds.len() - 1
         });
-        let kind = &mut self.kinds[index];
-        if kind.words != words {
-            let pairs = kind.words.split(' ').zip(words.split(' '));
-            let common = pairs.map_while(|(one, other)| (one == other).then_some(one));
-            kind.words = common.collect::<Vec<_>>().join(" ");
-        }
-        for (roles, label) in labels {
-            keep_wider_text(kind.widest.entry(*roles).or_default(), label);
-        }
+        keep_wider_text(self.kinds[index].widest.entry(roles).or_default(), label);
     }
 
     /// Reserves everything that `other` has reserved.
@@ -198,9 +181,10 @@ impl ReservedSpace {
         for (roles, label) in &other.widest_messages {
             keep_wider_text(self.widest_messages.entry(*roles).or_default(), label);
         }
-        for SeenKind { id, words, widest } in &other.kinds {
-            let labels = widest.iter().map(|(roles, label)| (roles, label.as_str()));
-            self.note_words_of_kind(*id, words, labels);
+        for SeenKind { id, widest } in &other.kinds {
+            for (roles, label) in widest {
+                self.note_kind(*id, *roles, label);
+            }
         }
         self.message_labels
             .extend(other.message_labels.iter().cloned());

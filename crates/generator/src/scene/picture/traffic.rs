@@ -1,5 +1,5 @@
-//! Finds out from a protocol how its messages and their progress are shown: the form of each kind
-//! of token, and the sets that get a tally.
+//! Finds out from a protocol how its messages and their progress are shown: the queues of a
+//! game, and the sets that get a tally or a bracket.
 
 use crate::protocol::ast::Operator;
 use crate::protocol::eval_expr::EvalContext;
@@ -17,8 +17,10 @@ const TALLY_BOXES_MAX: i32 = 5;
 /// The messages of a scene, as far as they are known before any run.
 #[derive(Clone, Debug, Default)]
 pub struct Traffic {
-    /// The kinds of messages that readers may see, in the order in which they are first sent.
-    pub kinds: Vec<MessageKind>,
+    /// The names of the kinds of messages that readers may see.
+    pub kinds: BTreeMap<MessageId, String>,
+    /// The names of the sets that get brackets.
+    pub outline_names: Vec<String>,
     /// The sets whose progress is shown at their owners.
     pub tallies: Vec<Tally>,
     /// For each role of the cast, the widest label that waits for readers to deliver it.
@@ -27,21 +29,6 @@ pub struct Traffic {
     pub queued_senders: BTreeMap<usize, BTreeSet<usize>>,
     /// Whether actors send by their own timers, and so never come to rest.
     pub is_endless: bool,
-}
-
-/// A kind of message.
-#[derive(Clone, Debug)]
-pub struct MessageKind {
-    /// Its index in the program.
-    pub id: MessageId,
-    /// Its name in the protocol.
-    pub name: String,
-    /// Its name for readers.
-    pub label: String,
-    /// The number of the shape of its tokens. A reply has that of its request.
-    pub shape: usize,
-    /// Whether it answers a message. Its tokens are then hollow.
-    pub is_reply: bool,
 }
 
 /// A set that has to reach a certain size, such as the votes for a candidate.
@@ -57,19 +44,10 @@ pub struct Tally {
     pub needed: i32,
 }
 
-impl Traffic {
-    /// Returns the kind of a message.
-    pub fn kind(&self, id: MessageId) -> Option<&MessageKind> {
-        self.kinds.iter().find(|it| it.id == id)
-    }
-}
-
 /// What runs have shown about a kind of message.
 #[derive(Clone, Debug)]
 pub(crate) struct SeenKind {
     pub id: MessageId,
-    /// The words with which all its labels begin.
-    pub words: String,
     /// The widest label from each role to each other.
     pub widest: BTreeMap<(usize, usize), String>,
 }
@@ -77,7 +55,11 @@ pub(crate) struct SeenKind {
 /// Describes the traffic of a scene in whose runs these kinds have been seen.
 pub(crate) fn describe_traffic(scene: &ParsedScene, play: &Play, seen: &[SeenKind]) -> Traffic {
     let mut traffic = Traffic {
-        kinds: describe_kinds(play, seen),
+        kinds: seen
+            .iter()
+            .map(|kind| (kind.id, play.program.messages[kind.id].clone()))
+            .collect(),
+        outline_names: list_outline_names(scene, play),
         tallies: find_tallies(scene, play),
         is_endless: is_endless(play),
         ..Traffic::default()
@@ -93,45 +75,20 @@ pub(crate) fn describe_traffic(scene: &ParsedScene, play: &Play, seen: &[SeenKin
     traffic
 }
 
-fn describe_kinds(play: &Play, seen: &[SeenKind]) -> Vec<MessageKind> {
-    let mut requests = BTreeMap::new();
-    let mut unasked = BTreeSet::new();
-    for rule in play.full_program.roles.iter().flat_map(|it| &it.rules) {
-        visit::walk_sends(&rule.body, &mut |sent, _, to| match (&rule.trigger, to) {
-            // The sender comes after the values of the message.
-            (
-                Trigger::Message {
-                    message, carries, ..
-                },
-                Expr::Local(local),
-            ) if local == carries => drop(requests.entry(sent).or_insert(*message)),
-            _ => drop(unasked.insert(sent)),
-        });
-    }
-
-    let mut kinds: Vec<MessageKind> = Vec::new();
-    for SeenKind { id, words, .. } in seen {
-        let request = requests.get(id).filter(|_| !unasked.contains(id));
-        let is_reply = request.is_some();
-        let is_vacant =
-            |shape: &usize| !(kinds.iter()).any(|it| it.is_reply == is_reply && it.shape == *shape);
-        let asked = kinds.iter().find(|it| Some(&it.id) == request);
-        let mut shapes = asked.map(|it| it.shape).into_iter().chain(0..);
-        let shape = shapes.find(is_vacant).unwrap_or_default();
-        let name = play.program.messages[*id].clone();
-        let is_distinct = seen.iter().filter(|it| it.words == *words).count() == 1;
-        kinds.push(MessageKind {
-            id: *id,
-            label: match words.is_empty() || !is_distinct || words.starts_with(&name) {
-                true => name.replace('_', " "),
-                false => words.clone(),
-            },
-            name,
-            shape,
-            is_reply,
-        });
-    }
-    kinds
+fn list_outline_names(scene: &ParsedScene, play: &Play) -> Vec<String> {
+    let registers = scene
+        .options
+        .outlines
+        .iter()
+        .map(|(role, id)| &play.program.roles[*role].registers[*id]);
+    registers
+        .map(|register| {
+            register
+                .picture_label()
+                .unwrap_or(&register.name)
+                .to_string()
+        })
+        .collect()
 }
 
 fn is_endless(play: &Play) -> bool {

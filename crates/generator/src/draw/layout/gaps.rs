@@ -1,0 +1,336 @@
+//! Divides the width that cards leave among the gaps between lanes, the margins and the diagram.
+//!
+//! Each gap gets what its labels, arcs, notes and queues need. The rest goes mostly to the gaps in
+//! which wires cross.
+
+use crate::draw::geometry::{Rect, Side, point};
+use crate::draw::layout::needs::{DiagramSize, Needs};
+use crate::draw::layout::plan::{Block, Formation, Plan};
+use crate::draw::layout::scale::Scale;
+use crate::draw::{bracket, queue};
+use crate::scene::Picture;
+
+// These lengths are in percent of the font size.
+/// The narrowest gap between two lanes. A trunk can turn in it.
+const GAP_MIN: i32 = 170;
+/// What an arrow needs besides its label.
+const ARROW_ROOM: i32 = 180;
+/// The narrowest gap in which crossing wires can be followed, and a refusal has room for its
+/// reason.
+const BUSY_GAP: i32 = 950;
+/// The room in which the messages of a hidden role come in.
+pub(super) const HIDDEN_GAP: i32 = 220;
+/// The widest gap, in percent of the picture.
+const GAP_MAX: i32 = 44;
+
+// The shares of the spare width.
+const MARGIN_WEIGHT: i32 = 1;
+const EMPTY_WEIGHT: i32 = 3;
+const WIRES_WEIGHT: i32 = 4;
+const BUSY_WEIGHT: i32 = 10;
+const DIAGRAM_WEIGHT: i32 = 16;
+
+/// A gap or a diagram, as far as its width is concerned.
+#[derive(Clone, Copy)]
+struct Span {
+    min: i32,
+    max: i32,
+    weight: i32,
+}
+
+/// Moves the blocks into their lanes. Returns `None` if they leave too little room.
+pub(super) fn spread(
+    needs: &Needs<'_>,
+    scale: Scale,
+    frame: Rect,
+    mut blocks: Vec<Block>,
+    diagram: Option<DiagramSize>,
+) -> Option<Plan> {
+    let lane_widths: Vec<i32> = (0..blocks.len())
+        .map(|index| measure_lane(needs, scale, index, &blocks[index]))
+        .collect();
+    let room = frame.width - lane_widths.iter().sum::<i32>();
+    let has_messages = needs.links.keys().any(|(first, last)| first != last);
+    if has_messages
+        && !needs.is_circle()
+        && !needs.picture().options.is_exercise
+        && room < frame.width / 4
+    {
+        return None;
+    }
+
+    let gaps = Gaps {
+        needs,
+        scale,
+        blocks: &blocks,
+        width: frame.width,
+    };
+    let diagram_gap = before_diagram(needs, scale);
+    let diagram_span = diagram.map(|diagram| Span {
+        min: diagram_gap + diagram.min.width,
+        max: diagram_gap + diagram.max.width,
+        weight: DIAGRAM_WEIGHT,
+    });
+    let (message_lines, widths) = [1, 2].into_iter().find_map(|n_lines| {
+        let spans = (0..=blocks.len()).map(|index| gaps.measure(index, n_lines));
+        let spans: Vec<Span> = spans.chain(diagram_span).collect();
+        Some((n_lines, divide(room, &spans)?))
+    })?;
+
+    // Beside a diagram, the notes of its rows come last.
+    let after_diagram = if needs.has_continued_rows() {
+        widths[blocks.len()]
+    } else {
+        0
+    };
+    let mut x = frame.left() + (room - widths.iter().sum::<i32>()) / 2;
+    let first_visible = needs.visible_lanes()[0];
+    for (index, block) in blocks.iter_mut().enumerate() {
+        x += widths[index];
+        let centre = if needs.is_visible(index) {
+            x + lane_widths[index] / 2
+        } else if index < first_visible {
+            frame.left()
+        } else {
+            frame.right()
+        };
+        block.shift(point(centre - block.bounds().x, 0));
+        x += lane_widths[index];
+    }
+
+    let diagram_area = diagram.map(|diagram| {
+        let left = x + widths[blocks.len()] - after_diagram + diagram_gap;
+        let width = widths[blocks.len() + 1] - diagram_gap;
+        Rect {
+            x: left + width / 2,
+            y: frame.y,
+            width,
+            height: (frame.height - 2 * scale.card_gap)
+                .min(diagram.max.height)
+                .max(diagram.min.height),
+        }
+    });
+    Some(Plan {
+        scale,
+        blocks,
+        diagram_area,
+        size: frame.size(),
+        message_lines,
+    })
+}
+
+/// Returns the gap between the last lane and the diagram.
+pub(super) fn before_diagram(needs: &Needs<'_>, scale: Scale) -> i32 {
+    scale.em(if needs.has_continued_rows() { 30 } else { 160 })
+}
+
+/// Returns the width of a lane with its name, and with the title of a box around it.
+fn measure_lane(needs: &Needs<'_>, scale: Scale, index: usize, block: &Block) -> i32 {
+    let width = block
+        .bounds()
+        .width
+        .max(needs.lanes[index].name_size(scale.font).width);
+    if needs.boxed_lanes() == Some((index, index)) {
+        let (_, title) = needs.box_padding(scale);
+        return width.max(title.width);
+    }
+    width
+}
+
+/// Returns widths that are in proportion to their weights as far as their limits allow, and that
+/// fill as much of `total` as they can. Returns `None` if they do not fit.
+fn divide(total: i32, spans: &[Span]) -> Option<Vec<i32>> {
+    // A share is counted in eighths of a unit, which keeps the rounding error small.
+    let widths = |share: i32| {
+        spans
+            .iter()
+            .map(move |span| (span.weight * share / 8).min(span.max).max(span.min))
+    };
+    let fits = |share: i32| widths(share).sum::<i32>() <= total;
+    if !fits(0) {
+        return None;
+    }
+
+    // A binary search for the largest share that fits.
+    let (mut fitting, mut too_large) = (0, 8 * total + 1);
+    while fitting + 1 < too_large {
+        let middle = (fitting + too_large) / 2;
+        if fits(middle) {
+            fitting = middle;
+        } else {
+            too_large = middle;
+        }
+    }
+    Some(widths(fitting).collect())
+}
+
+/// Measures gaps. Each has the index of the lane after it, and one more follows the last lane.
+struct Gaps<'a> {
+    needs: &'a Needs<'a>,
+    scale: Scale,
+    blocks: &'a [Block],
+    /// The width of the picture.
+    width: i32,
+}
+
+impl Gaps<'_> {
+    /// Measures a gap for labels and notes of up to `n_lines`.
+    fn measure(&self, gap: usize, n_lines: usize) -> Span {
+        let Gaps { needs, scale, .. } = *self;
+        let before = gap.checked_sub(1);
+        let for_left_lane = before.map_or(0, |index| self.room_beside(index, Side::Right, n_lines));
+        let for_right_lane = self.room_beside(gap, Side::Left, n_lines);
+        let mut min = for_left_lane
+            .max(for_right_lane)
+            .max(self.room_for_queues(gap))
+            .max(self.room_for_wires(gap, n_lines));
+
+        if !needs.is_inner_gap(gap) {
+            let is_margin =
+                needs.is_visible(gap) || before.is_some_and(|index| needs.is_visible(index));
+            let has_share = is_margin && needs.visible_lanes().len() <= 3;
+            return Span {
+                min,
+                max: self.width,
+                weight: if has_share { MARGIN_WEIGHT } else { 0 },
+            };
+        }
+
+        min = min.max(scale.em(GAP_MIN));
+        if needs
+            .boxed_lanes()
+            .is_some_and(|(first, last)| gap == first || gap == last + 1)
+        {
+            let (padding, _) = needs.box_padding(scale);
+            min += padding;
+        }
+        let weight = if self.is_busy(gap)
+            || needs.visible_lanes().len() == 2 && needs.has_wires_before(gap)
+        {
+            BUSY_WEIGHT
+        } else if needs.has_wires_before(gap) {
+            WIRES_WEIGHT
+        } else {
+            EMPTY_WEIGHT
+        };
+        // While labels have to wrap, no gap takes more than it needs.
+        let max = if n_lines > 1 && !self.is_busy(gap) {
+            self.measure(gap, 1).min
+        } else {
+            self.width * GAP_MAX / 100
+        };
+        Span { min, max, weight }
+    }
+
+    /// Returns whether a gap has the most wires, and these cross or carry the reasons for refusals.
+    fn is_busy(&self, gap: usize) -> bool {
+        let needs = self.needs;
+        needs.busiest_gap(self.scale.font) == Some(gap)
+            && (needs.has_refusals()
+                || needs.lanes[gap - 1].n_actors > 1 && needs.lanes[gap].n_actors > 1)
+    }
+
+    fn room_for_wires(&self, gap: usize, n_lines: usize) -> i32 {
+        let Gaps { needs, scale, .. } = *self;
+        if !needs.has_wires_before(gap) {
+            return 0;
+        }
+        let label = needs.label_size((gap - 1, gap), scale.font, n_lines);
+        // The messages of hidden roles are rarely drawn, and those of exercises only explain.
+        let is_aside = !needs.is_inner_gap(gap) || needs.picture().options.is_exercise;
+        if is_aside && (n_lines > 1 || needs.is_circle()) {
+            return scale.em(HIDDEN_GAP);
+        }
+
+        // Slanted wires show above and below their labels.
+        let arrow_room = if needs.has_only_singles() || n_lines == 1 {
+            ARROW_ROOM
+        } else {
+            ARROW_ROOM / 4
+        };
+        let for_label = label.width + scale.em(arrow_room);
+        if self.is_busy(gap) {
+            return for_label.max(scale.em(BUSY_GAP));
+        }
+        for_label
+    }
+
+    /// Returns the room for the arcs and the notes on one side of a lane.
+    fn room_beside(&self, index: usize, side: Side, n_lines: usize) -> i32 {
+        if !self.needs.is_visible(index) || self.blocks[index].formation == Formation::Circle {
+            return 0;
+        }
+        let (lane, block) = (&self.needs.lanes[index], &self.blocks[index]);
+        let for_arcs = if block.arc_side == side {
+            block.arc_room
+        } else {
+            0
+        };
+        let for_notes = if block.note_side != side {
+            0
+        } else if lane.is_continued && n_lines > 1 {
+            // The empty cells of a grid have room for words.
+            bracket::depth(lane.n_brackets, self.scale.font)
+        } else {
+            // Notes take two lines, and then smaller letters, before labels have to wrap.
+            let font = self.scale.font;
+            let font_size = if n_lines == 1 {
+                font.label_font_size()
+            } else {
+                font.tag_font_size()
+            };
+            lane.notes_size(font, font_size, 2).width
+        };
+        let for_panel = if lane.is_continued && side == Side::Right {
+            self.scale.padding_x
+        } else {
+            0
+        };
+        for_arcs.max(for_notes) + for_panel
+    }
+
+    /// Returns the room for the queues of a game. Each is on the side of a sender.
+    fn room_for_queues(&self, gap: usize) -> i32 {
+        let Gaps { needs, scale, .. } = *self;
+        let room_in_picture = |picture: &&Picture| {
+            let mut room = 0;
+            for (&role, senders) in &picture.traffic.queued_senders {
+                let index = needs.lane_of(role);
+                let mut lanes = senders.iter().map(|sender| needs.lane_of(*sender));
+                let is_right = match lanes.find(|lane| *lane != index) {
+                    Some(sender) => sender > index,
+                    None => self.blocks[index].arc_side == Side::Right,
+                };
+                if index + usize::from(is_right) == gap && !needs.is_circle() {
+                    room += queue::slot_size(picture, role, scale.font).width + scale.em(100);
+                }
+            }
+            room
+        };
+        needs
+            .pictures
+            .iter()
+            .map(room_in_picture)
+            .max()
+            .unwrap_or(0)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{Span, divide};
+
+    #[test]
+    fn a_span_has_its_share_unless_it_needs_more() {
+        let span = |min, weight| Span {
+            min,
+            max: 500,
+            weight,
+        };
+        let divided = |min| divide(400, &[span(min, 1), span(0, 2), span(0, 1)]);
+        assert_eq!(divided(10), Some(vec![100, 200, 100]));
+        assert_eq!(divided(100), divided(10));
+        assert_eq!(divided(250), Some(vec![250, 100, 50]));
+        assert_eq!(divided(401), None);
+    }
+}

@@ -1,0 +1,170 @@
+//! Tests the rules of the layout: its sizes, neighbouring slides, wires and the names in a picture.
+
+use crate::course::lessons::shared_content;
+use crate::pictures::colours::{KITCHEN, kitchen, make_deck, pictures};
+use support::deck::{build_or_panic, page_html, try_build};
+use synod::draw::layout::arrange_picture;
+use synod::draw::layout::neighbours::link_neighbours;
+use synod::draw::viewport::{TALL, WIDE};
+use synod::scene::Scene;
+use synod::site::content::parse_for_export;
+
+fn parse_neighbours(scenes: &str) -> Vec<Scene> {
+    let inputs = make_deck("", scenes, "");
+    let (mut content, _) = parse_for_export(&inputs, None, &mut Vec::new()).expect("it parses");
+    let order: Vec<_> = (0..content.scenes.len()).map(Some).collect();
+    link_neighbours(&mut content.scenes, &order);
+    content.scenes
+}
+
+#[test]
+fn the_last_paxos_slides_have_the_third_size_and_no_wire_touches_a_card() {
+    for name in ["large", "automatic"] {
+        let mut scenes = shared_content("paxos").scenes.iter();
+        let scene = scenes
+            .find(|scene| scene.parsed.name == name)
+            .expect("it exists");
+        let arrangement = arrange_picture(&scene.picture, WIDE);
+        assert_eq!(
+            (arrangement.font.value_size, arrangement.size),
+            (22, WIDE.size())
+        );
+
+        for piece in arrangement
+            .connections
+            .iter()
+            .flat_map(|wire| wire.corners.windows(2))
+        {
+            for place in (0..=20).map(|step| piece[0].part_way(piece[1], step, 20)) {
+                let mut cards = arrangement.actor_rects.values();
+                assert!(
+                    cards.all(|card| card.nearest_to(place) != place),
+                    "{name}: {place:?}"
+                );
+            }
+        }
+    }
+}
+
+#[test]
+fn neighbours_hold_still_unless_that_costs_two_sizes() {
+    let scene = |name: &str, registers: &str| {
+        format!(
+            "[scene.{name}]\ncast = {{ guest = 1, cook = 2 }}\nregisters.cook = {{ {registers} }}\n"
+        )
+    };
+    let six = ["a", "b", "c", "d", "e", "f"].map(|name| format!("{name} = \"mushroom soup\""));
+    let scenes = parse_neighbours(
+        &[
+            scene("a", "n = 1"),
+            scene("b", "dish = \"soup\""),
+            scene("c", &six.join(", ")),
+        ]
+        .concat(),
+    );
+
+    for viewport in [WIDE, TALL] {
+        let [first, second] = [0, 1].map(|index| arrange_picture(&scenes[index].picture, viewport));
+        for actor in scenes[0].picture.cast.actors() {
+            assert_eq!(first.shape_centre(actor), second.shape_centre(actor));
+        }
+    }
+    let sizes = [0, 1, 2].map(|index| {
+        arrange_picture(&scenes[index].picture, WIDE)
+            .font
+            .value_size
+    });
+    assert!(matches!(sizes, [33, 33, ..=22]), "{sizes:?}");
+}
+
+#[test]
+fn a_few_wires_are_in_every_printed_step_and_many_only_in_the_first() {
+    for (n_cooks, expected) in [(2, [4, 4]), (5, [10, 0])] {
+        let scene =
+            kitchen("a", ["soup", "pie"], "").replace("cook = 2", &format!("cook = {n_cooks}"));
+        let printed = pictures(
+            &build_or_panic(&make_deck(KITCHEN, &scene, "")),
+            "print.html",
+        );
+        let counts: Vec<usize> = printed
+            .iter()
+            .map(|svg| svg.matches("class=\"route ").count())
+            .collect();
+        assert_eq!(counts, expected);
+    }
+}
+
+#[test]
+fn numbered_labels_end_with_the_number_of_their_actor() {
+    let deck = |name: &str| {
+        make_deck(
+            KITCHEN,
+            &kitchen("a", ["soup", "pie"], &format!("numbered = [\"{name}\"]")),
+            "",
+        )
+    };
+    let page = page_html(&build_or_panic(&deck("guest.wants")), "index.html");
+    assert!(page.contains(">wants 1<") && page.contains(">wants 2<"));
+
+    let (site, messages) = try_build(&deck("want"));
+    assert!(site.is_none() && messages.contains("`wants`"), "{messages}");
+}
+
+const PINGS: &str = r#"role shop
+    sent = 0
+    action ping by hand
+        when sent < 20
+        sent = sent + 1
+        send ping() to servers as "ping {sent}"
+role server
+    seen = no or yes
+    on ping()
+        seen = yes
+"#;
+
+fn ping_scene(n_pings: usize) -> String {
+    let story = "{ say = \"Ping.\", do = \"shop 1\", until = \"rest\" },".repeat(n_pings);
+    format!(
+        "[scene.a]\nprotocol = \"p\"\ncast = {{ shop = 1, server = 1 }}\n\
+             picture = \"lines\"\nstory = [{story}]\n"
+    )
+}
+
+#[test]
+fn each_printed_step_of_long_time_lines_has_its_own_arrow() {
+    let printed = pictures(
+        &build_or_panic(&make_deck(PINGS, &ping_scene(14), "")),
+        "print.html",
+    );
+    assert_eq!(printed.len(), 15);
+    for (number, svg) in printed.iter().enumerate().skip(1) {
+        assert!(
+            svg.contains(&format!(">ping {number}<")),
+            "sentence {number}"
+        );
+    }
+}
+
+#[test]
+fn lifelines_with_the_same_initial_get_a_second_letter() {
+    let page = page_html(
+        &build_or_panic(&make_deck(PINGS, &ping_scene(1), "")),
+        "index.html",
+    );
+    assert!(page.contains(">Sh<") && page.contains(">Se<"));
+}
+
+#[test]
+fn a_label_that_is_cut_gets_a_warning() {
+    for (label, is_cut) in [("ping", false), ("POST /api/v2/orders/42/payments", true)] {
+        let mut deck = make_deck(&PINGS.replace("ping {sent}", label), &ping_scene(2), "");
+        deck.extras.advice = true;
+        let (site, messages) = try_build(&deck);
+        assert!(site.is_some(), "{messages}");
+        assert_eq!(
+            messages.matches("`ping` is cut").count(),
+            usize::from(is_cut),
+            "{messages}"
+        );
+    }
+}
