@@ -164,9 +164,9 @@ pub async fn slides_fit_every_screen(browser: &mut Browser) {
     browser
         .wait_for("document.querySelector('.stage').dataset.moving > 0")
         .await;
-    // With eleven columns of values, the picture runs out of width first.
+    // Eleven cards run out of width or of height first, depending on the window.
     let crowded = LayoutRequirements {
-        min_fill: [(0.75, 0.37), CROWDED.min_fill[1]],
+        min_fill: [(0.7, 0.37), CROWDED.min_fill[1]],
         ..SLIDE
     };
     assert_layout(browser, "23.html during a run", crowded).await;
