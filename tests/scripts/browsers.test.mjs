@@ -49,7 +49,7 @@ const HARMLESS_IN_STYLES = {
     contain:style, cursor:default, cursor:none, cursor:pointer, forced-color-adjust,
     forced-color-adjust:none, justify-content:end, justify-content:start, overflow-wrap:anywhere,
     overflow-x:clip, overscroll-behavior-x, overscroll-behavior-x:none, resize, resize:none, rotate,
-    rx, text-wrap, text-wrap-style, text-wrap-style:auto,
+    text-wrap, text-wrap-style, text-wrap-style:auto,
     text-wrap:balance, text-wrap:pretty, text-wrap:wrap, word-break:auto-phrase`,
   "they only matter on paper, as the manual says": `@page, break-after:avoid, break-before:avoid,
     orphans, page, size, white-space-collapse, white-space-collapse:preserve, widows, zoom`,

@@ -187,7 +187,10 @@ test("a reader chooses among all actions by hand, and then among actors", () => 
     { words: "node 2", what: ["do", 1] }, { words: "node 3", what: ["do", 1, 1] }] };
   assert.deepEqual(itemsFor(named("rest")), ["act", []]);
   assert.deepEqual(itemsFor(named("give_up"), named("help", others)), ["menu", [
-    { words: "give up", what: ["do", 0] }, helps]]);
+    { words: "give up", what: ["do", 0], group: undefined }, helps]]);
   assert.deepEqual(itemsFor(named("pay", numbers)), ["menu", [
-    { words: "pay 2", what: ["do", 0] }, { words: "pay 3", what: ["do", 0, 1] }]]);
+    { words: "pay 2", what: ["do", 0], group: undefined },
+    { words: "pay 3", what: ["do", 0, 1], group: undefined }]]);
+  const [, many] = itemsFor(named("pay", call("Range", 1, 8)));
+  assert.deepEqual(many.map(({ group }) => group), Array(8).fill("pay"));
 });
