@@ -454,7 +454,8 @@ labels: Array<LabelSlot | null>,
  */
 note: Rect,
 /**
- * The index of each layer among the parts: when the slide opens, and after each sentence of its story.
+ * The index of each layer among the parts: when the slide opens, and after each sentence of
+ * its story.
  */
 frames: Array<{ [key in Layer]?: number }>, };
 
