@@ -469,6 +469,13 @@ fn the_server_answers_to_its_own_name_and_from_its_own_pages_only() {
 }
 
 #[test]
+fn the_thumbnail_of_a_removed_slide_is_empty() {
+    let watched = WatchProcess::start(create_temp_deck(), &[]);
+    let answer = watched.fetch_page("/.preview/removed.html?thumbnail");
+    assert!(answer.starts_with("HTTP/1.1 204"), "{answer}");
+}
+
+#[test]
 fn two_hundred_open_tabs_stall_nothing() {
     let watched = WatchProcess::start(create_temp_deck(), &[]);
     let tabs: Vec<TcpStream> = (0..200).map(|_| open_event_stream(&watched)).collect();

@@ -369,13 +369,16 @@ async fn serve_page(State(state): State<ServerState>, request: Request) -> Respo
     let token = if is_page { &state.token } else { "" };
 
     let deck = state.deck_updates.borrow().clone();
+    let is_thumbnail = request.uri().query() == Some(THUMBNAIL_QUERY);
     match deck.render_page(path, request.uri().query(), token) {
         Some(page) => {
-            if request.uri().query() != Some(THUMBNAIL_QUERY) {
+            if !is_thumbnail {
                 state.open.mark_most_recently_served(path);
             }
             text_response("text/html; charset=utf-8", page)
         }
+        // An edit can remove a slide while its thumbnail is being requested, which is no error.
+        None if is_thumbnail => StatusCode::NO_CONTENT.into_response(),
         None => (StatusCode::NOT_FOUND, "page not found\n").into_response(),
     }
 }
