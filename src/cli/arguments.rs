@@ -10,12 +10,16 @@ use generator::page::context::ExitLink;
 use generator::page::series::SITE_SEARCH_PAGE;
 use generator::run::link::{self, RunLink};
 use generator::site::exam::SHEETS_MAX;
+use generator::site::is_slide_table;
 use std::path::{Component, Path, PathBuf};
 use std::str::FromStr;
 use workspace::deck_files::table_format;
 
 /// The first port that a server tries, unless `--port` names another.
 pub const DEFAULT_PORT: u16 = 4680;
+
+/// The [`Options::table_name`] of `slides.tsv`, in any format.
+pub const USUAL_TABLE_NAME: &str = "slides";
 
 const TABLE_HELP: &str = "A table of slides: TSV, CSV, Excel or ODS. Images, scenes and settings \
                           come from its folder, or from `--content` [default: content/slides.tsv]";
@@ -93,8 +97,8 @@ pub enum Command {
     Site(SiteOptions),
     /// Pack the deck or the course into a ZIP archive for offline use
     Zip {
-        /// The archive to write, or a table of slides to pack [default: TITLE.zip]
-        file: Option<PathBuf>,
+        #[command(flatten)]
+        files: ExportFiles,
         /// Pack the whole course in course.toml; the default if the folder has no deck
         #[arg(long)]
         course: bool,
@@ -104,9 +108,8 @@ pub enum Command {
     },
     /// Export the deck or exam sheets as PDF (needs Chromium, Chrome or Edge)
     Pdf {
-        /// The file to write, or a table of slides to export [default: TITLE.pdf, or TITLE-exam.pdf
-        /// with `--exam`]
-        file: Option<PathBuf>,
+        #[command(flatten)]
+        files: ExportFiles,
         /// The layout: slides with their stories, slides only, 2, 4 or 6 slides per page, a quiz,
         /// slides with notes, or one 16:9 page per sentence
         #[arg(long, value_name = "LAYOUT", default_value = "stories",
@@ -128,8 +131,8 @@ pub enum Command {
     },
     /// Export the deck to PowerPoint, one slide per sentence (needs Chromium, Chrome or Edge)
     Pptx {
-        /// The file to write, or a table of slides to export [default: TITLE.pptx]
-        file: Option<PathBuf>,
+        #[command(flatten)]
+        files: ExportFiles,
         /// Export only this scene's slide
         #[arg(long, value_name = "NAME")]
         scene: Option<String>,
@@ -235,12 +238,37 @@ impl Command {
             Command::Build { table, .. }
             | Command::Watch { table, .. }
             | Command::Check { table, .. } => table.take(),
-            // These write their file, but nobody wants a table to be replaced with an export.
-            Command::Zip { file, .. } | Command::Pdf { file, .. } | Command::Pptx { file, .. } => {
-                file.take_if(|it| table_format(it).is_some())
-            }
+            _ => self.export_files()?.0.take_table(),
+        }
+    }
+
+    /// Returns the files that an export names, and the extension of its format.
+    pub fn export_files(&mut self) -> Option<(&mut ExportFiles, &'static str)> {
+        match self {
+            Command::Zip { files, .. } => Some((files, "zip")),
+            Command::Pdf { files, .. } => Some((files, "pdf")),
+            Command::Pptx { files, .. } => Some((files, "pptx")),
             _ => None,
         }
+    }
+}
+
+/// The files that `zip`, `pdf` and `pptx` name. Each is optional, so their extensions tell them
+/// apart.
+#[derive(Args, Debug)]
+pub struct ExportFiles {
+    #[arg(value_name = "TABLE", help = TABLE_HELP)]
+    pub first: Option<PathBuf>,
+    /// The file to write, with or without a table before it [default: named after the deck's title]
+    pub file: Option<PathBuf>,
+}
+
+impl ExportFiles {
+    fn take_table(&mut self) -> Option<PathBuf> {
+        let is_table = |path: &mut PathBuf| table_format(path).is_some();
+        self.first
+            .take_if(is_table)
+            .or_else(|| self.file.take_if(is_table))
     }
 }
 
@@ -470,11 +498,14 @@ pub struct Options {
     /// among any number of unrelated ones.
     #[arg(skip)]
     pub table: Option<PathBuf>,
+    /// The folder of translations inside `content`, if the usual one is that of another table.
+    #[arg(skip)]
+    pub own_translations: Option<String>,
     /// A folder of custom templates, which override the built-in ones by name [default:
     /// templates, if it exists]
     #[arg(long, global = true, value_name = "DIR")]
     pub templates: Option<PathBuf>,
-    /// The output folder
+    /// The output folder; for `zip`, `pdf` and `pptx`, the file to write
     #[arg(long, global = true, value_name = "DIR", default_value = "dist")]
     pub out: PathBuf,
     /// Print only errors
@@ -489,6 +520,14 @@ impl Options {
     /// The table of slides if the user has named one, or else the folder of the deck.
     pub fn deck_path(&self) -> &Path {
         self.table.as_ref().unwrap_or(&self.content)
+    }
+
+    /// The name by which an output folder remembers which table it was built from.
+    pub fn table_name(&self) -> String {
+        let name = self.table.as_ref().and_then(|path| path.file_name());
+        let name = name.map(|name| name.to_string_lossy().replace(char::is_control, " "));
+        name.filter(|name| !is_slide_table(name))
+            .unwrap_or_else(|| USUAL_TABLE_NAME.to_string())
     }
 
     /// The folder of templates. The default one need not exist.
@@ -508,7 +547,7 @@ pub fn clap_command(lessons: &[&'static str]) -> clap::Command {
 }
 
 const AFTER_HELP: &str = "\
-To turn a table with the columns `title` and `subtitle` into slides, run `synod build talk.tsv`.
+To turn a table of titles and texts into slides, run `synod build talk.tsv`.
 To start a lesson with scenes, run `synod new lesson`, `cd lesson` and `synod watch --open`.
 `synod help formats` prints a compact reference of every file format.
 

@@ -4,7 +4,7 @@ use crate::cli::arguments::Options;
 use crate::cli::failure::Failure;
 use crate::cli::fs::output::{OutputChanges, OutputKind, StagedOutput};
 use crate::cli::terminal::print::{
-    eprint_escaped, print_diagnostics, print_unless_quiet, print_warning,
+    eprint_escaped, print_diagnostics, print_note, print_unless_quiet, print_warning,
 };
 use crate::cli::terminal::progress::{ProgressLine, VerdictFilter};
 use crate::cli::{fs, render};
@@ -40,7 +40,23 @@ pub fn build_and_write_deck(options: &Options, mut extras: BuildOptions) -> Resu
 
 /// Writes the pages of a deck to its output folder, and warns about those that somebody has edited.
 pub fn write_site(options: &Options, site: &Site) -> Result<OutputChanges, Failure> {
-    commit_staged_output(options, stage_site_files(options, site)?)
+    let mut output = stage_site_files(options, site)?;
+    output.set_table(options.table_name());
+    let changes = commit_staged_output(options, output)?;
+
+    if let Some(other) = changes
+        .replaced_table
+        .as_ref()
+        .filter(|_| !changes.written.is_empty())
+    {
+        let note = format!(
+            "this has replaced the pages of the table `{other}` in `{}`; to keep both, give each \
+             its own folder with `--out NAME`",
+            options.out.display()
+        );
+        print_note(options, &note);
+    }
+    Ok(changes)
 }
 
 /// Writes drafts of the pages of a deck, and of its translations, which have a folder each.
@@ -113,7 +129,16 @@ pub fn build_among_and_print_diagnostics(
 
     progress.finish()?;
     print_diagnostics(options, &diagnostics);
+    print_column_uses(options, &inputs);
     Ok(site.map(|site| (site, inputs.checks)))
+}
+
+/// Says how the columns of the table are read, unless they have our own names.
+pub fn print_column_uses(options: &Options, inputs: &Inputs) {
+    let table = site::content::parse_slide_table(&inputs.content);
+    if let Some(line) = table.and_then(|table| table.describe_columns()) {
+        print_note(options, &line);
+    }
 }
 
 fn print_build_summary(

@@ -3,6 +3,7 @@
 mod arguments;
 mod build;
 pub mod commands;
+mod export_file;
 mod failure;
 pub mod fs;
 mod lsp;
@@ -33,16 +34,18 @@ use crate::cli::terminal::print::{
 };
 use crate::cli::terminal::progress::{ProgressLine, VerdictFilter};
 use clap::FromArgMatches;
-use clap::error::ErrorKind as UsageError;
+use clap::error::{ContextKind, ContextValue, ErrorKind as UsageError};
 use clap::parser::ValueSource;
 use diagnostic::escape::escape_for_terminal;
 use diagnostic::{Diagnostics, has_errors};
 use generator::site::course::COURSE_FILE;
 use generator::site::{self, BuildOptions};
 use include_dir::Dir;
+use std::ffi::OsString;
 use std::io::IsTerminal;
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
+use workspace::deck_files::looks_like_table;
 use workspace::ide::hover_docs::LANGUAGE_PAGE;
 use workspace::starter::{Lesson, embedded_lessons};
 
@@ -57,7 +60,7 @@ pub fn run(content: &'static Dir<'static>, lessons: &'static Dir<'static>) -> Ex
     let mut command =
         arguments::clap_command(&lessons.iter().map(|lesson| lesson.name).collect::<Vec<_>>());
 
-    let matches = command.get_matches_mut();
+    let matches = parse_command_line(&mut command);
     let cli = arguments::Cli::from_arg_matches(&matches)
         .unwrap_or_else(|error| error.format(&mut command).exit());
     let mut subcommand = cli.command.unwrap_or(Command::Build {
@@ -66,8 +69,14 @@ pub fn run(content: &'static Dir<'static>, lessons: &'static Dir<'static>) -> Ex
         notes: false,
     });
 
-    let has_content = matches.value_source("content") == Some(ValueSource::CommandLine);
-    let options = &fs::locate::locate_deck(&cli.options, subcommand.take_table(), has_content);
+    let is_given = |option| matches.value_source(option) == Some(ValueSource::CommandLine);
+    let table = subcommand.take_table();
+    let options = &fs::locate::locate_deck(&cli.options, table, is_given("content"));
+    if let Some((files, extension)) = subcommand.export_files()
+        && let Err(failure) = export_file::settle_name(options, files, extension, is_given("out"))
+    {
+        return report_and_get_exit_code(Err(failure));
+    }
     if was_started_by_double_click(options) {
         return report_and_get_exit_code(commands::welcome::serve_welcome_page(options, &lessons));
     }
@@ -75,6 +84,32 @@ pub fn run(content: &'static Dir<'static>, lessons: &'static Dir<'static>) -> Ex
         print_warning(options, &hint);
     }
     report_and_get_exit_code(run_subcommand(subcommand, options, &lessons, command))
+}
+
+/// Parses the arguments of the process, or exits. A table without a command is built.
+fn parse_command_line(command: &mut clap::Command) -> clap::ArgMatches {
+    let mut words: Vec<OsString> = std::env::args_os().collect();
+    let is_table = |word: &OsString| looks_like_table(&word.to_string_lossy());
+    let n_tables = words.iter().filter(|word| is_table(word)).count();
+
+    let mut parsed = command.try_get_matches_from_mut(&words);
+    if let Err(error) = &parsed
+        && let Some(unknown) = error.get(ContextKind::InvalidSubcommand)
+        && looks_like_table(&unknown.to_string())
+    {
+        words.insert(1, "build".into());
+        parsed = command.try_get_matches_from_mut(&words);
+    }
+    parsed.unwrap_or_else(|mut error| {
+        if error.kind() == UsageError::UnknownArgument && n_tables > 1 {
+            let tip = "`synod site` builds several tables, each into a folder of its own";
+            error.insert(
+                ContextKind::Suggested,
+                ContextValue::StyledStrs(vec![tip.into()]),
+            );
+        }
+        error.exit()
+    })
 }
 
 /// Runs a subcommand. `command` describes the whole command line, for help and usage errors.
@@ -99,10 +134,10 @@ fn run_subcommand(
         Command::Completions { shell } => print_shell_completions(command, shell),
         Command::Lsp { .. } => lsp::serve(options),
         Command::Zip {
-            file,
+            files,
             course,
             notes,
-        } => zip_deck_or_course(options, file, course, notes),
+        } => zip_deck_or_course(options, files.file, course, notes),
         Command::Grade(grade) => commands::grade::grade_homework(options, &grade),
         Command::Check { json: false, .. } => commands::check::check_deck(options),
         Command::Check { json: true, .. } => commands::check::check_deck_as_json(options),
@@ -120,7 +155,7 @@ fn run_subcommand(
             language,
         } => export_scene_picture(options, &scene, language.as_deref(), file.as_deref()),
         Command::Pdf {
-            file,
+            files,
             exam: Some(n_sheets),
             seed,
             language,
@@ -131,20 +166,25 @@ fn run_subcommand(
                 seed,
                 language: language.as_deref(),
             };
-            render::exam::print_exam(options, file, exam)
+            render::exam::print_exam(options, files.file, exam)
         }
         Command::Pdf {
-            file,
+            files,
             print,
             scene,
             language,
             ..
-        } => print_deck(options, file, &print, [scene, language]),
+        } => print_deck(options, files.file, &print, [scene, language]),
         Command::Pptx {
-            file,
+            files,
             scene,
             language,
-        } => export_for_screen(options, file, ScreenFormat::PowerPoint, [scene, language]),
+        } => export_for_screen(
+            options,
+            files.file,
+            ScreenFormat::PowerPoint,
+            [scene, language],
+        ),
         Command::Import { file, dir, slide } => import_lecture(options, &file, dir, slide),
         Command::Translate { language } => add_missing_translation_rows(options, &language),
         Command::Theme { name } => copy_or_print_default_theme(options, name.as_deref()),
@@ -207,7 +247,7 @@ fn print_deck(
         export_for_screen(options, file, ScreenFormat::Pdf, [scene, language])
     } else if scene.is_some() {
         let message = "`--scene` only works with `--print screen`";
-        Err(Failure::System(message.to_string()))
+        Err(Failure::Usage(message.to_string()))
     } else {
         print_deck_to_pdf(options, file, layout, language.as_deref())
     }
@@ -239,17 +279,17 @@ fn was_started_by_double_click(options: &Options) -> bool {
 
 /// Prints a failure that has not been reported yet, and returns its exit code.
 fn report_and_get_exit_code(result: Result<(), Failure>) -> ExitCode {
-    match result {
-        Ok(()) => ExitCode::SUCCESS,
-        Err(Failure::Content) => ExitCode::from(1),
-        Err(Failure::System(message)) => {
-            eprint_styled(&format!(
-                "\x1b[1;31merror\x1b[0m: {}\n",
-                escape_for_terminal(&message)
-            ));
-            ExitCode::from(3)
-        }
-    }
+    let (message, code) = match result {
+        Ok(()) => return ExitCode::SUCCESS,
+        Err(Failure::Content) => return ExitCode::from(1),
+        Err(Failure::Usage(message)) => (message, 2),
+        Err(Failure::System(message)) => (message, 3),
+    };
+    eprint_styled(&format!(
+        "\x1b[1;31merror\x1b[0m: {}\n",
+        escape_for_terminal(&message)
+    ));
+    ExitCode::from(code)
 }
 
 /// Prints a script that completes commands in a shell.

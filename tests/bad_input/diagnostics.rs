@@ -14,7 +14,10 @@ fn every_error_in_slides_has_a_location_and_a_hint() {
     for (name, table) in [
         ("slides-empty", String::new()),
         ("slides-header-only", h.to_string()),
-        ("slides-title-above", format!("My slides\t\t\n{row}")),
+        (
+            "slides-title-above",
+            "My slides\t\t\n0\tTides\tThey rise.\t1\t0\t1\t0\n".to_string(),
+        ),
         (
             "slides-short-row",
             format!("{h}{row}1\tTitle\tCaption\t1\n"),
@@ -92,13 +95,13 @@ fn every_error_in_slides_has_a_location_and_a_hint() {
             "slides-unknown-column",
             format!(
                 "{}0\tA\tB\t1\t0\t1\t0\tC\n",
-                h.replace('\n', "\tnote:string\n")
+                h.replace('\n', "\tnotess:string\n")
             ),
         ),
         (
             "slides-quoted-cells",
             format!(
-                "{h}0\t\"A \"\"title\"\"\"\t\"It says \"\"no\"\",\nand <big>stops</big>.\"\t\"2,5\"\t0\t1\t0\n"
+                "{h}0\t\"A \"\"title\"\"\"\t\"It says \"\"no\"\",\nand <svg>stops</svg>.\"\t\"2,5\"\t0\t1\t0\n"
             ),
         ),
         (
@@ -107,11 +110,11 @@ fn every_error_in_slides_has_a_location_and_a_hint() {
         ),
         (
             "slides-wide-characters",
-            format!("{h}0\t漢字\t\t\tかな <big>x</big>\t1\t0\n"),
+            format!("{h}0\t漢字\t\t\tかな <svg>x</svg>\t1\t0\n"),
         ),
         (
             "slides-caption-after-tabs",
-            format!("{h}0\t漢字と🙂\tかな <big>太字</big>\t1\t0\t1\t0\n"),
+            format!("{h}0\t漢字と🙂\tかな <svg>太字</svg>\t1\t0\t1\t0\n"),
         ),
         (
             "captions",
@@ -122,7 +125,7 @@ fn every_error_in_slides_has_a_location_and_a_hint() {
         (
             "all-at-once",
             format!(
-                "{h}x\tA\t<big>B</big>\t2\t3\t1\t0\n1\tA\t<script>alert(1)</script>\t1\t1\t1\t0\n1\tA\tB\n"
+                "{h}x\tA\t<svg>B</svg>\t2\t3\t1\t0\n1\tA\t<script>alert(1)</script>\t1\t1\t1\t0\n1\tA\tB\n"
             ),
         ),
     ] {
@@ -677,8 +680,11 @@ fn every_golden_message_belongs_to_a_test() {
 }
 
 #[test]
-fn the_fix_for_a_space_in_a_file_name_keeps_the_title_apart() {
+fn a_file_name_with_a_space_ends_before_the_title_of_its_image() {
     let slides = b"title\tsubtitle\nA\t![a](a b.png \"A title\")\n";
     let (_, messages) = try_build(&make_inputs(slides, ""));
-    assert!(messages.contains("`(<a b.png> \"A title\")`"), "{messages}");
+    assert!(
+        messages.contains("cannot find the image `a b.png`"),
+        "{messages}"
+    );
 }

@@ -114,11 +114,11 @@ fn errors_name_the_real_file_and_a_remedy() {
         (&["build", "art/wrong.tsv"][..], 1, "--> art/wrong.tsv:2:3"),
         (&["build", "art/wrong.tsv"], 1, "`my wheat.svg`"),
         (&["build", "tlak.tsv"], 3, "did you mean `talk.tsv`?"),
-        (&["build", "talk.xls"], 3, "Excel workbook"),
-        (&["build", "scan.png"], 3, "`synod import`"),
+        (&["build", "talk.xls"], 2, "Excel workbook"),
+        (&["build", "scan.png"], 2, "`synod import`"),
         (
             &["build", "talk.tsv", "--out", "."],
-            3,
+            2,
             "overlaps the input file",
         ),
         (&["zip"], 3, "--content"),
@@ -155,10 +155,12 @@ fn a_numbered_table_is_told_how_to_get_the_scenes_of_the_deck() {
     write(folder, "mine (1).csv", "state,title,subtitle\n1,Mine,a\n");
     let hint = run(folder, &["build", "mine (1).csv"], 0).replace('"', "'");
     assert!(hint.contains("build 'mine (1).csv' --content"), "{hint}");
-    assert_eq!(
-        run(folder, &["build", "mine.csv", "--content", "content"], 0),
-        ""
+    let note = run(folder, &["build", "mine.csv", "--content", "content"], 0);
+    assert!(
+        note.starts_with("note: this has replaced the pages"),
+        "{note}"
     );
+    assert_eq!(note.lines().count(), 1, "{note}");
     let page = read(folder, "dist/index.html");
     assert!(page.contains("Mine") && page.contains("id=\"picture\""));
 }
@@ -221,4 +223,74 @@ fn the_editor_changes_the_named_table_and_no_unrelated_file() {
     for name in ["deck.toml", "rye-2.svg", "slides.tsv"] {
         assert!(!folder.join(name).exists(), "{name}");
     }
+}
+
+#[test]
+fn an_image_that_is_there_is_found() {
+    let temporary = TempDir::new().expect("a folder can be made");
+    let folder = temporary.path();
+    let full_path = folder.join("bed.svg").to_string_lossy().replace('\\', "/");
+    for (file, written) in [
+        ("Map.png (1).svg", "Map.png (1).svg"),
+        ("my_fig.svg", "my\\_fig.svg"),
+        ("Q&A.svg", "Q&amp;A.svg"),
+        ("U\u{308}bung/a.svg", "%C3%9Cbung/a.svg"),
+        ("9.05\u{202f}PM.svg", "<9.05 PM.svg>"),
+        ("bed.svg", &full_path),
+    ] {
+        write(folder, file, DRAWING);
+        write(
+            folder,
+            "talk.tsv",
+            &format!("title\tsubtitle\nA\t![B]({written})\n"),
+        );
+        run(folder, &["talk.tsv"], 0);
+        assert!(
+            read(folder, "dist/index.html").contains("alt=\"B\""),
+            "{written}"
+        );
+    }
+}
+
+#[test]
+fn two_tables_in_one_folder_are_two_decks() {
+    let temporary = TempDir::new().expect("a folder can be made");
+    let folder = temporary.path();
+    write(
+        folder,
+        "a.csv",
+        "title,subtitle,notes\nBotany,Roots,Smile\n",
+    );
+    write(
+        folder,
+        "b.csv",
+        "title,subtitle,notes\nBotany,Leaves,Rhubarb\n",
+    );
+
+    assert_eq!(run(folder, &["zip", "a.csv"], 0), "");
+    assert!(run(folder, &["zip", "b.csv"], 0).contains("synod zip b.csv b.zip"));
+    run(folder, &["translate", "de", "--content", "a.csv"], 0);
+    run(folder, &["a.csv"], 0);
+    assert!(folder.join("dist/de").is_dir());
+    assert!(run(folder, &["b.csv"], 0).contains("replaced the pages of the table `a.csv`"));
+    assert!(!folder.join("dist/de").exists());
+    run(folder, &["translate", "de", "--content", "b.csv"], 0);
+    assert!(read(folder, "translations/b/de.tsv").contains("Leaves"));
+
+    run(folder, &["build", "a.csv", "--notes"], 0);
+    let watched = WatchProcess::start(temporary, &["b.csv"]);
+    let page = read(watched.folder.path(), "dist/print.html");
+    assert!(page.contains("Leaves") && !page.contains("Rhubarb"));
+}
+
+#[test]
+fn an_export_is_named_by_an_argument_or_by_out() {
+    let downloads = create_downloads("talk.tsv");
+    let folder = downloads.path();
+    run(folder, &["zip", "talk.tsv", "a.zip"], 0);
+    run(folder, &["zip", "talk.tsv", "--out", "b.zip"], 0);
+    assert!(folder.join("a.zip").is_file() && folder.join("b.zip").is_file());
+    run(folder, &["zip", "talk.tsv", "other.tsv"], 2);
+    run(folder, &["pdf", "talk.tsv", "--scene", "one"], 2);
+    assert!(run(folder, &["build", "talk.tsv", "b.tsv"], 2).contains("synod site"));
 }

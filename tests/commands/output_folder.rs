@@ -74,7 +74,7 @@ fn an_output_folder_that_holds_inputs_is_refused() {
     for out in [".", "content", "content/dist", "..", "dist/../content"] {
         let before = list_file_names(folder.path());
         let output = run_synod(folder.path(), &["--out", out]);
-        assert_eq!(output.status.code(), Some(3), "{out}");
+        assert_eq!(output.status.code(), Some(2), "{out}");
         assert!(
             stdout_and_stderr(&output)
                 .1

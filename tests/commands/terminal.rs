@@ -73,12 +73,12 @@ fn diagnostics_escape_control_characters() {
 #[test]
 fn carets_stay_aligned_after_escaped_characters() {
     let table =
-        format!("{HEADER}0\tA\u{9b}\u{1b}\tone \u{202e}\u{9b} <big>two</big>\t1\t0\t1\t0\n");
+        format!("{HEADER}0\tA\u{9b}\u{1b}\tone \u{202e}\u{9b} <svg>two</svg>\t1\t0\t1\t0\n");
     let (_, messages) = support::deck::try_build(&make_inputs(table.as_bytes(), ""));
     let lines: Vec<&str> = messages.lines().collect();
     let at = lines
         .iter()
-        .position(|line| line.contains("`<big>`"))
+        .position(|line| line.contains("`<svg>`"))
         .expect("it is told");
     let (text, carets) = (lines[at + 3], lines[at + 4]);
     let column = |line: &str, what: char| line.chars().position(|letter| letter == what);

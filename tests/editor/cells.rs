@@ -221,3 +221,31 @@ fn a_key_replaces_nobody_elses_value() {
     save(&mut workspace, &request("A"));
     assert_eq!(read_all(&workspace)["deck.toml"], "title = \"Mine\"\n");
 }
+
+#[test]
+fn an_outline_keeps_its_header_and_its_columns() {
+    let table = "No.\tTitle\tBullet 1\tBullet 2\tImage\n1\tA\ta\tb\ta sunny day\n2\tB\tc\t\t\n";
+    let mut workspace = workspace_with_table(table);
+    let slide = read_slide(&mut workspace, 0);
+    assert_eq!(slide["cells"]["subtitle"], "- a\n- b");
+    save(
+        &mut workspace,
+        &set_cell_request(&slide, "subtitle", "- a\n- new"),
+    );
+    assert_eq!(
+        read_all(&workspace)["slides.tsv"],
+        table.replace("\tb\t", "\tnew\t")
+    );
+
+    // A paragraph needs a column of its own, which must not change how the others are read.
+    let slide = read_slide(&mut workspace, 0);
+    save(
+        &mut workspace,
+        &set_cell_request(&slide, "subtitle", "Text\n\n- a"),
+    );
+    assert_eq!(
+        read_slide(&mut workspace, 0)["cells"]["subtitle"],
+        "Text\n\n- a"
+    );
+    assert_eq!(read_slide(&mut workspace, 1)["cells"]["subtitle"], "- c");
+}

@@ -283,7 +283,7 @@ fn shared_scripts_and_styles_stay_small() {
         (
             "player/core.js",
             built_in::player_bundles()[0].1.text.clone(),
-            58,
+            59,
         ),
         ("player.js", text("bundles/player.js"), 73),
         ("exercise.js", text("bundles/exercise.js"), 41),

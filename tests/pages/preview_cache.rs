@@ -24,7 +24,7 @@ fn previews_equal_the_full_build_after_every_change() {
     // Each change costs a full build in two languages, so the quick suite keeps two slides.
     let table = String::from_utf8_lossy(&files["slides.tsv"]).into_owned();
     let is_needed = |row: &&str| {
-        ["state", "0\t", "22\t"]
+        ["page", "0\t", "22\t"]
             .iter()
             .any(|start| row.starts_with(start))
     };

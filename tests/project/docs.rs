@@ -290,8 +290,11 @@ fn both_references_list_every_key_that_the_parsers_accept() {
     let in_manual: BTreeSet<&str> = first_cells.flat_map(code_spans).collect();
 
     let compact = include_str!("../../docs/llms.txt");
-    let is_missing =
-        |key: &&String| !in_manual.contains(key.as_str()) || !compact.contains(&format!("`{key}`"));
+    // The keys of `[columns]` include the names of columns, which are listed with their types.
+    let is_missing = |key: &&String| {
+        let is_column = COLUMNS.iter().any(|column| column.name == key.as_str());
+        !is_column && (!in_manual.contains(key.as_str()) || !compact.contains(&format!("`{key}`")))
+    };
     assert_eq!(keys.iter().filter(is_missing).collect::<Vec<_>>(), [""; 0]);
     for column in COLUMNS {
         assert!(

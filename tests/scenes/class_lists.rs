@@ -148,7 +148,8 @@ fn a_hyperlink_counts_whatever_its_cell_shows() {
         format!("<table:table-row>{}</table:table-row>", cells.concat())
     };
     let anchor = format!("<text:a xlink:href='{link}'>Mine</text:a>");
-    let rows = row(["id", "link"]) + &row(["s1", &anchor]);
+    let linked_id = "<text:a xlink:href='https://example.org/profile'>s1</text:a>";
+    let rows = row(["id", "link"]) + &row([linked_id, &anchor]);
     let book = build_ods(&format!("<table:table>{rows}</table:table>"));
     assert_reached(&book, ["id", "link"]);
 }

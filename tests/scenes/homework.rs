@@ -201,6 +201,23 @@ fn an_id_survives_a_spreadsheet() {
 }
 
 #[test]
+fn leading_zeros_tell_two_students_of_one_list_apart() {
+    let link = FROZEN_LINKS
+        .lines()
+        .find_map(|line| line.strip_prefix("0042,"));
+    let link = link.expect("it is there");
+    let rows = grade(
+        &make_deck(&[]),
+        &format!("id,link\n0042,{link}\n42,{link}\n"),
+    );
+    assert!(
+        rows[0].starts_with("0042,reached,") && !rows[0].contains("2 rows"),
+        "{rows:?}"
+    );
+    assert!(rows[1].starts_with("42,another student's,"), "{rows:?}");
+}
+
+#[test]
 fn a_name_may_be_spelled_with_plain_letters() {
     let text = "1/two-logs/s_c3_b8ren//0";
     let link = format!("#homework={text}/{:08x}", checksum(text));

@@ -55,6 +55,9 @@ const HARMLESS_IN_STYLES = {
     orphans, page, size, white-space-collapse, white-space-collapse:preserve, widows, zoom`,
 };
 
+/** The newer syntax of regular expressions, by MDN's names. */
+const PATTERN_SYNTAX = { lookbehind_assertion: /\(\?<[=!]/, modifier: /\(\?[ims-]+:/ };
+
 const compare = (one, other) => one.localeCompare(other, "en", { numeric: true });
 
 /** Whether all browsers have a feature, under this name. */
@@ -91,12 +94,19 @@ function findNewInScripts(scripts, browsers) {
       const plain = name.replace(/_static$/, "").replace(/^(.*)_event$/, "on$1");
       return [[`.${plain}`, feature], [`${owner}.${plain}`, feature]];
     }));
+  const patterns = listFeatures(data.javascript.regular_expressions);
   const isNew = findNewNames([...classes, ...members], browsers);
+  const isNewInPattern = findNewNames(patterns, browsers);
 
   const found = new Set();
   for (const script of scripts) {
     const tokens = [...acorn.tokenizer(script, { ecmaVersion: "latest", sourceType: "module" })];
     tokens.forEach(({ type, value }, nth) => {
+      // esbuild turns a pattern that is too new into a string, which then fails at run time.
+      const text = `${value?.pattern ?? value}`;
+      for (const [name, syntax] of Object.entries(PATTERN_SYNTAX)) {
+        if (isNewInPattern(name) && syntax.test(text)) found.add(name);
+      }
       if (type.label !== "name") return;
       const isMember = /^\??\.$/.test(tokens[nth - 1]?.type.label);
       const names = isMember ? [`.${value}`, `${tokens[nth - 2].value}.${value}`] : [value];
@@ -171,6 +181,9 @@ test("newer features are found", () => {
   const script = "structuredClone(a.toSpliced(1)); Object.groupBy(a.map(b), c)";
   assert.deepEqual(findNewInScripts([script], READERS),
     [".groupBy", ".toSpliced", "Object.groupBy", "structuredClone"]);
+  for (const pattern of ["a = /(?<=b)c/", 'new RegExp("(?<!b)c")']) {
+    assert.deepEqual(findNewInScripts([pattern], READERS), ["lookbehind_assertion"]);
+  }
   const style = "@layer a { b { overflow: clip; top: round(1lh, 2px); & c { color: red } } }";
   assert.deepEqual(findNewInStyles([style], READERS),
     ["1lh", ":nesting", "@layer", "overflow:clip", "round()"]);

@@ -173,3 +173,11 @@ test("three dots are a pause only if something follows them", () => {
   const longer = original.doc.copy(original.doc.content.addToEnd(text));
   assert.equal(serialize(longer, original), "a\n\n\\. . .\n\na");
 });
+
+test("signs and numbers that rich text would change are edited as they are typed", () => {
+  const typeOf = (text) => parse(text, "block").doc.firstChild.type.name;
+  for (const text of [">80%", "- >= 6", "3. Mai\n17. Juni", "1. Mai\n1. Juni", "![A](a b.png)"]) {
+    assert.equal(typeOf(text), "source_block", text);
+  }
+  assert.equal(typeOf("1. one\n1. two"), "ordered_list");
+});

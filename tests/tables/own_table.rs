@@ -73,17 +73,17 @@ fn deleted_rows_get_one_warning_and_links_to_them_become_text() {
 #[test]
 fn a_moved_row_gets_a_remedy_that_works() {
     let pages = |site: &Site| [11, 12].map(|it| site.slides[it].page.clone());
-    let (site, messages) = build_edited_paxos(|rows| rows.swap(12, 13));
+    let (site, messages) = build_edited_paxos(|rows| {
+        rows.swap(12, 13);
+        rows[0] = rows[0].replacen("page", "state", 1);
+    });
     assert_eq!(pages(&site), ["11.html", "12.html"]);
     assert!(
         messages.contains("rename the column `state` to `page`"),
         "{messages}"
     );
 
-    let (site, messages) = build_edited_paxos(|rows| {
-        rows.swap(12, 13);
-        rows[0] = rows[0].replacen("state", "page", 1);
-    });
+    let (site, messages) = build_edited_paxos(|rows| rows.swap(12, 13));
     assert_eq!(
         (pages(&site), &*messages),
         (["12.html", "11.html"].map(String::from), "")
@@ -168,12 +168,6 @@ fn without_stories_each_row_is_one_slide() {
 fn a_table_as_people_first_write_it_gets_the_right_remedy() {
     for (table, expected) in [
         (
-            "Title,Text,Speaker notes\nA,B,C",
-            "perhaps `Text`, to `subtitle`",
-        ),
-        ("title;text\nA;B", "perhaps `text`, to `subtitle`"),
-        ("Slide,Heading\n1,A", "at least `title` and `subtitle`"),
-        (
             "title,subtitle\nA,IMG_1.JPG",
             "write `![description](IMG_1.JPG)`",
         ),
@@ -185,10 +179,7 @@ fn a_table_as_people_first_write_it_gets_the_right_remedy() {
             "title,subtitle\nA,\"- One\n<br><br>![B](b.svg)\"",
             "an empty line before it",
         ),
-        (
-            "title,subtitle,Photo\nA,B,b.svg",
-            "into the `subtitle` column",
-        ),
+        ("title,subtitle,Photo\nA,B,b.svg", "[columns]"),
         (
             "title,subtitle\nA,![B](screenshot.png)",
             "its whole file name",

@@ -320,7 +320,7 @@ fn a_link_leads_to_a_slide_by_its_page_its_number_or_its_scene() {
         ("3.html", Some("index.html")),
         ("vote", Some("5.html")),
         ("vote.html#beat=2", Some("5.html#beat=2")),
-        ("05.html", None),
+        ("05.html", Some("5.html")),
         ("6.html", None),
         ("5.htm", None),
         ("/5.html", None),

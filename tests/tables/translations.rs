@@ -135,7 +135,7 @@ fn a_text_that_has_changed_is_translated_again() {
     fs::create_dir(table.parent().expect("it has one")).expect("it is new");
     fs::write(
         &table,
-        "text,translation\nPayin,Payer\nLook.,Voir <big>là</big>\n",
+        "text,translation\nPayin,Payer\nLook.,Voir <svg>là</svg>\n",
     )
     .expect("written");
     let (_, advice) = stdout_and_stderr(&run_synod(folder.path(), &["check"]));

@@ -15,7 +15,7 @@ function addressOf(scene, run) {
   const embed = document.documentElement.dataset.embed === "" ? "#embed" : "";
   const story = run.told();
   const isOpening = run.isWhole() && (!run.clicks.length || (story && !run.beat()));
-  if (isOpening) return location.pathname + location.search + embed;
+  if (isOpening) return location.href.split("#")[0] + embed;
   // The number of a beat in the address stands for its end, so it is only used at the end of a
   // beat, or while the beat is playing.
   const isBeat = run.isWhole() && story && story === scene.stories[0] &&

@@ -11,7 +11,7 @@ import { find, make } from "../make.js";
 import { DO } from "../reader/actions.js";
 import { panel } from "../reader/panels.js";
 import { say } from "../reader/say.js";
-import { hereName } from "../reader/talk.js";
+import { hereName, isAbove, tellTalk } from "../reader/talk.js";
 import { stored } from "../stored.js";
 import { normalizeId, readHandIn, versionIndex, writeHandIn } from "./hand_in.js";
 import { keptMovesOf } from "./kept_moves.js";
@@ -31,7 +31,19 @@ const keepId = (id) => stored(`synod-student ${COURSE}`, id, "localStorage") ??
 
 /** A deck in one file shows its slides in a frame, which has no address. */
 const isSingle = location.href.startsWith("about:srcdoc");
-const owner = isSingle ? parent : window;
+
+/** Returns the window that has the address. In a sandbox, a frame cannot look into its parent. */
+function findOwner() {
+  try {
+    return isSingle && parent.history ? parent : window;
+  } catch {
+    return window;
+  }
+}
+const owner = findOwner();
+
+/** A frame without an address still knows that which its parent had when it was loaded. */
+const readHref = () => (isSingle && owner === window ? document.baseURI : owner.location.href);
 
 /** After *Clear my progress*, the browser's Back button must not bring the homework back. */
 function readOwnId() {
@@ -44,6 +56,7 @@ function readOwnId() {
 
 /** Notes that the address holds the work of whoever uses this browser. @param {string} id */
 function markAddress(id) {
+  if (isAbove && id === keepId()) tellTalk({ do: "homework" });
   const { history } = owner;
   if (history.state?.isOwnHomework || id !== keepId()) return;
   history.replaceState({ ...history.state, isOwnHomework: true }, "");
@@ -85,8 +98,9 @@ function offerLink(link, id, isDone) {
  */
 function readAddress(ownId, fingerprintOf) {
   owner.onhashchange = ({ newURL }) => /#homework=/.test(newURL) && owner.location.reload();
-  if (!owner.location.hash.includes("#homework=")) return undefined;
-  const link = readHandIn(owner.location.hash, MOVE_MS);
+  const { hash } = new URL(readHref());
+  if (!hash.includes("#homework=")) return undefined;
+  const link = readHandIn(hash, MOVE_MS);
   if (!link) say(word("damaged_link"));
   else if (link.fingerprint !== fingerprintOf(link.id)) say(word("other_version"));
   else if (link.id !== ownId) say(fill(word("run_of_student"), link));
@@ -167,7 +181,7 @@ export function homeworkOf(scene, run) {
   const writeMoves = () => fragment(scene, { ...run, clicks: made() });
   // Students copy the address as often as they use the button.
   run.address = () => id && writeHandIn(task, id, writeMoves(), versionOf(id)[3]);
-  const page = () => owner.location.href.replace(/#.*/, "") + (isSingle ? `#${hereName()}` : "");
+  const page = () => readHref().replace(/#.*/, "") + (isSingle ? `#${hereName()}` : "");
   DO.handIn = () => offerLink(page() + run.address(), id, run.isWon());
 
   // The player first draws the opening, which must not replace the moves that were kept.

@@ -7,6 +7,7 @@
 import { FOLDER } from "../links.js";
 import { LEAVING } from "../reader/go.js";
 import { say } from "../reader/say.js";
+import { isStaying } from "../reader/stay.js";
 import { HEAR, hereName, tellTalk } from "../reader/talk.js";
 import { stored } from "../stored.js";
 import { word } from "../words.js";
@@ -56,7 +57,12 @@ function openFragment(scene, run, hash) {
 function keepAcrossSlides(scene, run) {
   // Homework keeps its own moves, and a preview of the next slide has none.
   if (scene.homework || window.name.startsWith("synod-preview")) return "";
-  const key = `synod-run ${FOLDER}${hereName()}`;
+  // Several decks of one file each can be in the same folder.
+  const deck = location.protocol === "about:" ? document.baseURI.split("#")[0] : FOLDER;
+  const key = `synod-run ${deck}${hereName()}`;
+  // The browser can go back to this page as it was left, and then it still has the run itself.
+  const forget = () => isStaying() || stored(key, "");
+  for (const type of ["pageshow", "popstate"]) addEventListener(type, forget);
   LEAVING.push(() => {
     const last = run.branches.at(-1);
     const earlier = last && fragment(scene, { ...run, ...last, now: 0 });

@@ -11,6 +11,9 @@ import { knownToken, newToken, stored } from "../stored.js";
 import { DECK, isPage, nameFrame, pageNamed } from "./frame.js";
 import { relayInk } from "./ink.js";
 
+/** One tab may show several decks, one after the other. */
+const RUNS_KEY = `synod-shown ${location.pathname}`;
+
 const BUTTONS_VISIBLE_MS = 2000;
 
 function toggleFullScreen() {
@@ -115,12 +118,12 @@ export function startAudience(hash) {
    * browser goes back.
    * @type {Record<string, string>}
    */
-  const runs = JSON.parse(stored("synod-shown") || "{}");
+  const runs = JSON.parse(stored(RUNS_KEY) || "{}");
 
   /** @type {(now: Shown, wanted: Wanted) => void} */
   const show = (now, wanted) => {
     runs[now.name] = now.run;
-    stored("synod-shown", JSON.stringify(runs));
+    stored(RUNS_KEY, JSON.stringify(runs));
     ink.update();
     updateSlide(now, wanted, isTalk(), tellRun);
   };

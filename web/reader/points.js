@@ -43,7 +43,7 @@ export function startPoints() {
     const hash = seen ? `#beat=${seen}` : "";
     if (isAbove) tellTalk({ do: "moved", hash });
     else if (!inTalk && !isStaying()) {
-      history.replaceState(history.state, "", location.pathname + location.search + hash);
+      history.replaceState(history.state, "", location.href.split("#")[0] + hash);
     }
   };
   /** @param {number} by */

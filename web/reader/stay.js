@@ -53,7 +53,8 @@ export function shouldStay(page) {
 /** @param {"pushState" | "replaceState"} how */
 function writeAddress(how) {
   const isOnDisk = location.protocol === "file:";
-  history[how]({ name: shown.name }, "", `${isOnDisk ? "#" : ""}${shown.name}${hash}`);
+  const state = { ...(how === "replaceState" && history.state), name: shown.name };
+  history[how](state, "", `${isOnDisk ? "#" : ""}${shown.name}${hash}`);
 }
 
 /** The part of the page that says which slide is shown. */
@@ -115,7 +116,7 @@ export function stay(page) {
     // The player writes its run into the address, so that the browser can go back to it.
     dispatchEvent(new Event("pagehide"));
     own = { name: hereName(), title: document.title, data: { ...main().dataset } };
-    history.replaceState({ name: own.name }, "");
+    history.replaceState({ ...history.state, name: own.name }, "");
   }
 
   for (const dialog of findAll("dialog")) dialog.close();
@@ -174,6 +175,11 @@ const DOES = {
   moved(said) {
     hash = said.hash;
     writeAddress("replaceState");
+  },
+  homework() {
+    // The mark that player/homework.js looks for belongs to the entry that has the address.
+    const { state } = history;
+    if (!state?.isOwnHomework) history.replaceState({ ...state, isOwnHomework: true }, "");
   },
   follow: ({ page, to }) => (document.fullscreenElement && page ? stay(page) : replaceBy(to)),
   fullscreen: toggleFullscreen,

@@ -129,7 +129,7 @@ function close() {
   say();
   document.body.className = "";
   document.title = "Synod";
-  if (location.hash) history.replaceState(null, "", location.pathname);
+  if (location.hash) history.replaceState(null, "", location.href.split(/[?#]/)[0]);
   list();
   drawPictures();
 }

@@ -5,7 +5,7 @@
 //! slide settings in the right columns. Comma-separated tables are never in doubt: text is full of
 //! commas, so quotes there are taken to be CSV quoting.
 
-use crate::header::Column;
+use crate::schema::Column;
 
 /// The words that people type for a boolean in a numeric column.
 const BOOLEAN_WORDS: [&str; 5] = ["x", "yes", "no", "true", "false"];

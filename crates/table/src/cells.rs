@@ -38,6 +38,14 @@ impl RawCell {
         }
     }
 
+    /// Creates a cell with another text than the source has in its range.
+    pub fn with_text(range: Range<usize>, text: String) -> RawCell {
+        RawCell {
+            range,
+            decoded: Some(text),
+        }
+    }
+
     /// Returns its text, without the quotes around it.
     pub fn text<'a>(&'a self, source_text: &'a str) -> &'a str {
         self.decoded

@@ -1,26 +1,20 @@
 //! Finds and parses the header of a table, and detects the separator.
 
 use crate::cells::{self, RawCell};
+use crate::schema::{Column, FoundColumn, Schema};
 use diagnostic::reader::Reader;
 use diagnostic::{Diagnostic, Source, Span, suggest, truncate_for_message};
-
-/// A column that the caller wants to read.
-#[derive(Clone, Copy, Debug)]
-pub struct Column {
-    /// The name before the colon.
-    pub name: &'static str,
-    /// The type after it: `int`, `float` or `string`.
-    pub kind: &'static str,
-    /// Whether a table may omit it.
-    pub optional: bool,
-}
+use std::collections::BTreeSet;
 
 /// Maps the requested columns to the columns of a header.
 pub struct Header {
     /// The cell separator of the whole table.
     pub separator: char,
-    /// The header cells in lower case, including types. Empty for an unnamed column.
+    /// The names under which the columns are read: in lower case, including types, and empty for an
+    /// unnamed column.
     pub names: Vec<String>,
+    /// The columns as they are in the file.
+    pub found: Vec<FoundColumn>,
     /// The position of each requested column.
     pub positions: Vec<Option<usize>>,
     /// Whether all required columns are present.
@@ -66,39 +60,91 @@ pub fn declared_separator(source_text: &str) -> Option<(char, usize)> {
 
 /// Returns the separator of a text table, and the offset at which to start parsing.
 ///
-/// The separator is a tab, unless the header has none and another separator splits off a column
-/// name. A [`declared_separator`] overrides this. A title above the header is skipped.
-pub fn detect_separator_and_start(source_text: &str, columns: &[Column]) -> (char, usize) {
+/// The separator is a tab, unless the header has none, but has another separator. A
+/// [`declared_separator`] overrides this. A title above the header is skipped.
+pub fn detect_separator_and_start(source_text: &str, schema: &dyn Schema) -> (char, usize) {
     if let Some(declared) = declared_separator(source_text) {
         return declared;
     }
 
-    let mut rows = source_text
-        .lines()
-        .filter(|line| !line.trim().is_empty())
-        .take(1 + TITLE_ROWS_MAX);
-    let mut header = rows.next().unwrap_or_default();
-    let mut start = 0;
+    let lines = source_text.lines().filter(|line| !line.trim().is_empty());
+    let lines = lines.skip_while(|line| is_anki_setting(line));
+    let lines: Vec<&str> = lines.take(1 + TITLE_ROWS_MAX).collect();
+    let separators: Vec<char> = lines
+        .iter()
+        .map(|line| likely_separator(line, schema))
+        .collect();
+    let counts: Vec<NameCount> = (lines.iter().zip(&separators))
+        .map(|(line, separator)| NameCount::in_cells(line.split(*separator), schema))
+        .collect();
 
-    // A first row without column names is a title if a later row has several.
-    if count_column_names_with_best_separator(header, columns) == 0
-        && let Some(below) =
-            rows.find(|line| count_column_names_with_best_separator(line, columns) > 1)
-    {
-        header = below;
-        // `below` is a slice of the text, so the distance between their addresses is its offset.
-        start = below.as_ptr() as usize - source_text.as_ptr() as usize;
-    }
+    let index = choose_header_row(&counts);
+    let Some(header) = lines.get(index) else {
+        return ('\t', 0);
+    };
+    // `header` is a slice of the text, so the distance between their addresses is its offset.
+    let start = header.as_ptr() as usize - source_text.as_ptr() as usize;
+    (separators[index], start)
+}
 
-    if header.contains('\t') {
-        return ('\t', start);
+/// Whether a line is one of those with which Anki begins a file of flash cards.
+fn is_anki_setting(line: &str) -> bool {
+    let setting = line.strip_prefix('#').and_then(|rest| rest.split_once(':'));
+    setting.is_some_and(|(key, _)| {
+        ["separator", "html", "tags", "deck", "notetype"].contains(&key) || key.ends_with(" column")
+    })
+}
+
+/// Returns the separator that splits off the most column names, or else the most cells.
+fn likely_separator(line: &str, schema: &dyn Schema) -> char {
+    if line.contains('\t') {
+        return '\t';
     }
-    // One name is enough: the other columns may be misnamed, which deserves its own error.
-    let plausible = OTHER_SEPARATORS.into_iter().filter(|candidate| {
-        header.contains(*candidate) && count_column_names(header, *candidate, columns) > 0
+    let present = OTHER_SEPARATORS
+        .into_iter()
+        .filter(|separator| line.contains(*separator));
+    let best = present.max_by_key(|separator| {
+        let names = NameCount::in_cells(line.split(*separator), schema);
+        (names.n_known, cells::split_row(line, 0, *separator).len())
     });
-    let best = plausible.max_by_key(|candidate| count_column_names(header, *candidate, columns));
-    (best.unwrap_or('\t'), start)
+    best.unwrap_or('\t')
+}
+
+/// How much a row looks like a header.
+struct NameCount {
+    /// The number of requested columns that it calls by their own names.
+    n_own: usize,
+    /// The number of its cells that are such a name, or an alias.
+    n_known: usize,
+}
+
+impl NameCount {
+    fn in_cells<'a>(cells: impl Iterator<Item = &'a str>, schema: &dyn Schema) -> NameCount {
+        let mut own_names = BTreeSet::new();
+        let mut n_aliases = 0;
+        for cell in cells.take(cells::COLUMNS_MAX) {
+            if is_column_name(cell, schema.columns()) {
+                own_names.insert(bare_name(cell));
+            } else if schema.is_alias(cell) {
+                n_aliases += 1;
+            }
+        }
+        NameCount {
+            n_own: own_names.len(),
+            n_known: own_names.len() + n_aliases,
+        }
+    }
+}
+
+/// Returns the index of the header among the first rows. A later row than the first needs two
+/// names, because a title or a slide may match one by chance.
+fn choose_header_row(rows: &[NameCount]) -> usize {
+    if rows.first().is_some_and(|first| first.n_own > 0) {
+        return 0;
+    }
+    let with_own_names = rows.iter().position(|row| row.n_own > 1);
+    let with_aliases = rows.iter().position(|row| row.n_known > 1);
+    with_own_names.or(with_aliases).unwrap_or(0)
 }
 
 /// Counts the cells of `line` that are column names when it is split at `separator`.
@@ -117,26 +163,17 @@ pub fn count_column_names_with_best_separator(line: &str, columns: &[Column]) ->
 }
 
 /// Returns the offset of a spreadsheet's header, skipping any title above it.
-pub fn find_header_in_sheet(source: &Source, columns: &[Column]) -> usize {
-    let mut start = 0;
-    for n_skipped in 0..=TITLE_ROWS_MAX {
-        let row = cells::split_sheet_row(source, start);
+pub fn find_header_in_sheet(source: &Source, schema: &dyn Schema) -> usize {
+    let mut starts = vec![0];
+    let mut counts = Vec::new();
+    for index in 0..=TITLE_ROWS_MAX {
+        let row = cells::split_sheet_row(source, starts[index]);
         let Some(last) = row.last() else { break };
-        let names = row
-            .iter()
-            .filter(|cell| is_column_name(cell.text(&source.text), columns))
-            .count();
-
-        // The first row is the header unless it names no column. A later row needs two names,
-        // because a title may match one by chance.
-        let names_min = if n_skipped == 0 { 1 } else { 2 };
-        if names >= names_min {
-            return start;
-        }
-        start = last.range.end + 1;
+        starts.push(last.range.end + 1);
+        let texts = row.iter().map(|cell| cell.text(&source.text));
+        counts.push(NameCount::in_cells(texts, schema));
     }
-    // Without a header, start at the top, where parsing reports the missing one.
-    0
+    starts[choose_header_row(&counts)]
 }
 
 /// Returns whether a cell names one of `columns`, ignoring case, quotes and the type.
@@ -186,34 +223,54 @@ pub fn separator_in_cell_help(separator: char, row: &str) -> String {
 pub fn parse(
     reader: &Reader,
     cells: &[RawCell],
+    found: Vec<FoundColumn>,
     separator: char,
-    columns: &[Column],
+    schema: &dyn Schema,
 ) -> Option<Header> {
-    if !check_columns_are_separated(reader, cells, columns) {
+    let columns = schema.columns();
+    if !check_columns_are_separated(reader, cells, schema) {
         return None;
     }
 
+    let renamed = schema.rename_columns(reader, &found)?;
+    let is_renamed = renamed.iter().any(Option::is_some);
     // Some programs capitalize each cell automatically.
-    let names: Vec<String> = cells
-        .iter()
-        .map(|cell| cell.text(&reader.source.text).trim().to_lowercase())
+    let names: Vec<String> = (renamed.iter().zip(&found))
+        .map(|(name, column)| name.clone().unwrap_or_else(|| column.header.to_lowercase()))
         .collect();
-    if !names
-        .iter()
-        .any(|name| columns.iter().any(|column| name.starts_with(column.name)))
-    {
+    let is_known = |name: &String| columns.iter().any(|column| name.starts_with(column.name));
+    if !is_renamed && !names.iter().any(is_known) {
         report_missing_header(reader, cells, columns);
         return None;
     }
 
     let mut header = Header {
         separator,
+        positions: find_positions(reader, cells, &names, &renamed, columns),
         names,
-        positions: vec![None; columns.len()],
+        found,
         has_required_columns: true,
     };
-    for (position, text) in header.names.iter().enumerate() {
-        if text.is_empty() {
+    for (column_index, column) in columns.iter().enumerate() {
+        if header.positions[column_index].is_none() && !column.optional && !is_renamed {
+            report_missing_column(reader, cells, &header, columns, column_index);
+            header.has_required_columns = false;
+        }
+    }
+    Some(header)
+}
+
+/// Returns the position of each requested column. Reports unknown and repeated names.
+fn find_positions(
+    reader: &Reader,
+    cells: &[RawCell],
+    names: &[String],
+    renamed: &[Option<String>],
+    columns: &[Column],
+) -> Vec<Option<usize>> {
+    let mut positions: Vec<Option<usize>> = vec![None; columns.len()];
+    for (position, text) in names.iter().enumerate() {
+        if text.is_empty() || renamed[position].is_some() && !is_column_name(text, columns) {
             continue;
         }
 
@@ -233,8 +290,8 @@ pub fn parse(
         };
 
         check_column_type(reader, &columns[column_index], kind, &span);
-        let Some(first) = header.positions[column_index] else {
-            header.positions[column_index] = Some(position);
+        let Some(first) = positions[column_index] else {
+            positions[column_index] = Some(position);
             continue;
         };
         let message = format!("column `{name}` appears twice in the header");
@@ -244,14 +301,7 @@ pub fn parse(
         );
         reader.report(error.help("keep one of them"));
     }
-
-    for (column_index, column) in columns.iter().enumerate() {
-        if header.positions[column_index].is_none() && !column.optional {
-            report_missing_column(reader, cells, &header, columns, column_index);
-            header.has_required_columns = false;
-        }
-    }
-    Some(header)
+    positions
 }
 
 /// Reports that the first row is not a header.
@@ -325,11 +375,13 @@ fn check_column_type(reader: &Reader, column: &Column, kind: Option<&str>, span:
 
 /// Reports the first header cell that seems to hold several columns, and returns whether there is
 /// none.
-fn check_columns_are_separated(reader: &Reader, cells: &[RawCell], columns: &[Column]) -> bool {
+fn check_columns_are_separated(reader: &Reader, cells: &[RawCell], schema: &dyn Schema) -> bool {
+    let columns = schema.columns();
     let merged = cells.iter().find(|cell| {
         let words = || cell.text(&reader.source.text).split([' ', ',', ';']);
-        let n_typed = words().filter(|word| word.contains(':')).count();
-        let n_named = words().filter(|word| is_column_name(word, columns)).count();
+        let names = || words().filter(|word| is_column_name(word, columns));
+        let n_typed = names().filter(|word| word.contains(':')).count();
+        let n_named = names().count();
         // Several untyped names only count if the whole row is one cell. Otherwise, the separators
         // evidently work.
         n_typed > 1 || cells.len() == 1 && n_named > 1

@@ -1,7 +1,7 @@
 //! Decodes text that need not be Unicode, such as a plain CSV file from Excel.
 
 use chardetng::{EncodingDetector, Iso2022JpDetection, Utf8Detection};
-use encoding_rs::{Encoding, UTF_16LE};
+use encoding_rs::{Encoding, MACINTOSH, UTF_16LE};
 
 /// Decodes a file. If any of it is not Unicode, also returns the name of the encoding that is
 /// guessed for that part.
@@ -24,7 +24,18 @@ pub fn decode(bytes: &[u8]) -> (String, Option<&'static str>) {
     for line in lines().filter(|line| !is_mostly_utf_8(line)) {
         detector.feed(line, false);
     }
-    let guess = detector.guess(None, Utf8Detection::Deny);
+    let mut guess = detector.guess(None, Utf8Detection::Deny);
+    let legacy_lines: Vec<&[u8]> = lines().filter(|line| !is_mostly_utf_8(line)).collect();
+    if is_mac_roman(&legacy_lines.concat(), guess) {
+        guess = MACINTOSH;
+    }
+
+    // With two bytes for each letter, a whole name can be valid UTF-8 by chance.
+    if !guess.is_single_byte()
+        && let Some(text) = guess.decode_without_bom_handling_and_without_replacement(bytes)
+    {
+        return (text.into(), Some(guess.name()));
+    }
 
     let mut text = String::with_capacity(bytes.len());
     for line in lines() {
@@ -35,6 +46,25 @@ pub fn decode(bytes: &[u8]) -> (String, Option<&'static str>) {
         }
     }
     (text, Some(guess.name()))
+}
+
+/// Whether a text is from Excel for Mac, whose encoding the detector does not know. Its small
+/// letters are capitals or symbols in the others, as in `MŸller`.
+fn is_mac_roman(bytes: &[u8], guess: &'static Encoding) -> bool {
+    let count_odd_letters = |encoding: &'static Encoding| {
+        let text = encoding.decode_without_bom_handling(bytes).0;
+        let pairs = text.chars().zip(text.chars().skip(1));
+        let is_odd = |letter: char| !letter.is_ascii() && !letter.is_lowercase() && letter != '’';
+        pairs
+            .filter(|(before, letter)| before.is_alphabetic() && is_odd(*letter))
+            .count()
+    };
+    let n_ascii_letters = bytes
+        .iter()
+        .filter(|byte| byte.is_ascii_alphabetic())
+        .count();
+    let is_latin = n_ascii_letters > 2 * bytes.iter().filter(|byte| !byte.is_ascii()).count();
+    is_latin && count_odd_letters(MACINTOSH) == 0 && count_odd_letters(guess) > 0
 }
 
 /// A line of UTF-8 may have a stray byte, where a program has cut off a cell inside a letter. In
@@ -61,7 +91,8 @@ mod tests {
             (WINDOWS_1251, "Иван Петров\nМария Соколова"),
             (WINDOWS_1254, "Ayşe Yılmaz\nÇağrı Doğan\nİpek Şahin"),
             (SHIFT_JIS, "佐藤 さくら\n鈴木 太郎"),
-            (GBK, "王伟\n李娜\n张秀英"),
+            (GBK, "王伟\n李娜\n张秀英\n谢强\n郑伟"),
+            (encoding_rs::MACINTOSH, "Zoë Müller\nRené García"),
         ] {
             let text = format!("name\n{names}\n");
             let bytes = encoding.encode(&text).0;

@@ -12,6 +12,7 @@ mod legacy_text;
 mod merge_leftovers;
 pub mod patch;
 pub mod rows;
+pub mod schema;
 pub mod sheet;
 pub mod toml_patch;
 pub mod toml_reader;

@@ -1,7 +1,8 @@
 //! Recognizes the rows that are left behind when tables are joined or merged.
 
 use crate::cells::RawCell;
-use crate::header::{self, Column, Header};
+use crate::header::{self, Header};
+use crate::schema::Column;
 use diagnostic::reader::Reader;
 
 /// The lines that version control puts around both sides of a conflict.
@@ -77,13 +78,16 @@ pub fn report_start_of_other_table(
         let kind = text.split_once(':').map(|(_, it)| it.trim().to_lowercase());
         kind.is_none_or(|kind| columns.iter().any(|it| it.kind == kind))
     };
-    if !required.all(|column| names().any(|it| it == column.name))
-        || !texts.iter().all(is_typed_name)
-    {
+    let own = header
+        .found
+        .iter()
+        .map(|column| header::bare_name(&column.header));
+    let is_header = required.all(|column| names().any(|name| name == column.name))
+        || texts.len() > 1 && names().eq(own.clone());
+    if !is_header || !texts.iter().all(is_typed_name) {
         return false;
     }
 
-    let own = header.names.iter().map(|it| header::bare_name(it));
     let mut pairs = names().zip(own.chain(std::iter::repeat(String::new())));
     if pairs.all(|(name, own)| name == own || name.is_empty()) {
         let message = "this row repeats the header, so it is ignored";

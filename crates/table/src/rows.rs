@@ -24,16 +24,18 @@ pub struct Rows {
 
 impl Rows {
     /// Reads a spreadsheet or a text file, and returns its table with the positions of the columns
-    /// with these names. If no header has all of them, adds an error to `diagnostics`.
-    pub fn read<const N: usize>(
+    /// of IDs and of links. If no header has both names, adds an error to `diagnostics`.
+    pub fn read(
         path: &str,
         bytes: &[u8],
-        names: [&str; N],
+        names: [&str; 2],
         diagnostics: &mut Diagnostics,
-    ) -> Option<(Rows, [usize; N])> {
+    ) -> Option<(Rows, [usize; 2])> {
         let start = Source::new(path, "").span(0..0);
         let mut table = if sheet::is_spreadsheet(path, bytes) {
-            let sheets = sheet::read_stored_values(path, bytes, diagnostics)?;
+            let [_, link_name] = names;
+            let is_link_header = |cell: &str| find_column(&[cell.into()], link_name).is_some();
+            let sheets = sheet::read_stored_values(path, bytes, &is_link_header, diagnostics)?;
             let sheets = sheets.into_iter().rev();
             let best = sheets.max_by_key(|rows| find_header(rows, &names).1);
             Rows {

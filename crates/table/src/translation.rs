@@ -4,7 +4,7 @@
 //! Lookups are recorded, so that missing and obsolete translations can be reported after a build.
 
 use crate::change::Change;
-use crate::header::Column;
+use crate::schema::Column;
 use crate::toml_reader::Spanned;
 use crate::tsv::{self, Cell};
 use crate::{apostrophe, cells};
@@ -15,7 +15,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 /// The columns of the table. `slide` is only context for the translator.
-pub const COLUMNS: &[Column] = &[
+pub const COLUMNS: &[Column; 3] = &[
     Column {
         name: "slide",
         kind: "string",

@@ -6,8 +6,9 @@
 
 use crate::ambiguous_quotes;
 use crate::cells::{self, COLUMNS_MAX, RawCell};
-use crate::header::{self, Column, Header};
+use crate::header::{self, Header};
 use crate::merge_leftovers;
+use crate::schema::{Column, FoundColumn, Schema};
 use diagnostic::reader::{self, Reader};
 use diagnostic::{Diagnostic, Diagnostics, Source, Span, format_count_with_noun};
 use std::ops::Range;
@@ -24,13 +25,18 @@ pub const ROWS_MAX: usize = 100_000;
 /// The maximum number of bytes in a cell.
 pub const CELL_BYTES_MAX: usize = 65_536;
 
+/// The number of rows that a schema sees when it decides what the columns mean.
+const SAMPLE_ROWS_MAX: usize = 30;
+
 /// The rows of a table, each with one cell per requested column.
 #[derive(Debug)]
 pub struct Table {
     /// The text that the cells point into.
     pub source: Arc<Source>,
-    /// The cells of the header, in lower case and with their types, if any.
+    /// The names under which the columns are read, in lower case and with their types, if any.
     pub columns: Vec<String>,
+    /// The columns as they are in the file.
+    pub found: Vec<FoundColumn>,
     /// The rows, in file order.
     pub rows: Vec<Row>,
     /// The cell separator. Meaningless for a spreadsheet.
@@ -52,6 +58,13 @@ pub struct Row {
     pub is_hidden: bool,
 }
 
+impl Row {
+    /// Replaces its cell in the requested column at `column_index`.
+    pub fn replace_cell(&mut self, column_index: usize, cell: RawCell) {
+        self.cells[column_index] = Some(cell);
+    }
+}
+
 /// The text of a cell, with its span.
 #[derive(Clone, Debug)]
 pub struct Cell<'a> {
@@ -69,8 +82,9 @@ impl Cell<'_> {
             range: cell_range,
         } = &self.span;
         // Equal lengths mean that nothing is quoted or escaped, so the offsets carry over.
-        if self.text.len() == cell_range.len() {
-            return source.span(cell_range.start + range.start..cell_range.start + range.end);
+        let shifted = cell_range.start + range.start..cell_range.start + range.end;
+        if self.text.len() == cell_range.len() && source.text.get(shifted.clone()).is_some() {
+            return source.span(shifted);
         }
 
         // The source has quotes or escape sequences that the text lacks, so offsets differ. Align
@@ -132,6 +146,38 @@ impl Table {
         }
     }
 
+    /// Returns the columns of a header row, with the first cells below it.
+    fn sample_columns(&self, header: &[RawCell]) -> Vec<FoundColumn> {
+        let source_text = &self.source.text;
+        let mut columns: Vec<FoundColumn> = (header.iter())
+            .map(|cell| FoundColumn {
+                header: cell.text(source_text).trim().to_string(),
+                span: self.source.span(cell.range.clone()),
+                samples: Vec::new(),
+            })
+            .collect();
+
+        let mut offset = next_row_start(header);
+        for _ in 0..SAMPLE_ROWS_MAX {
+            if offset >= source_text.len() {
+                break;
+            }
+            let cells = self.raw_cells_of_row_at(offset);
+            offset = next_row_start(&cells);
+            if is_markdown_delimiter_row(source_text, &cells) {
+                continue;
+            }
+            for (column, cell) in columns.iter_mut().zip(&cells) {
+                if !cell.is_blank(source_text) {
+                    column
+                        .samples
+                        .push(cell.text(source_text).trim().to_string());
+                }
+            }
+        }
+        columns
+    }
+
     /// Returns the source text of a multi-line row if each of its lines could also be a whole row.
     fn row_text_if_lines_look_like_rows(&self, cells: &[RawCell]) -> Option<&str> {
         let row = &self.source.text[cells[0].range.start..cells[cells.len() - 1].range.end];
@@ -152,32 +198,45 @@ impl Table {
 }
 
 /// Parses a table. Rows that do not match the header are reported and skipped.
-pub fn parse(source: &Arc<Source>, columns: &[Column], diagnostics: &mut Diagnostics) -> Table {
-    reader::with_reader(source, diagnostics, |reader| parse_table(reader, columns))
+pub fn parse(source: &Arc<Source>, schema: &dyn Schema, diagnostics: &mut Diagnostics) -> Table {
+    reader::with_reader(source, diagnostics, |reader| parse_table(reader, schema))
+}
+
+/// The next row begins after the line ending, which is normalized to one byte.
+fn next_row_start(row: &[RawCell]) -> usize {
+    row[row.len() - 1].range.end + 1
+}
+
+/// Returns a table that has no header and no rows yet, but knows where to find them.
+fn locate_table(source: &Arc<Source>, schema: &dyn Schema) -> Table {
+    let (separator, header_start) = if source.cells.is_empty() {
+        header::detect_separator_and_start(&source.text, schema)
+    } else {
+        ('\t', header::find_header_in_sheet(source, schema))
+    };
+    Table {
+        source: source.clone(),
+        columns: Vec::new(),
+        found: Vec::new(),
+        rows: Vec::new(),
+        separator,
+        header_start,
+        layout: Vec::new(),
+    }
 }
 
 /// Parses the header and the rows, and reports errors to `reader`.
-fn parse_table(reader: &Reader, columns: &[Column]) -> Table {
+fn parse_table(reader: &Reader, schema: &dyn Schema) -> Table {
     let source_text = &reader.source.text;
     let is_sheet = !reader.source.cells.is_empty();
-    let (separator, mut offset) = if is_sheet {
-        ('\t', header::find_header_in_sheet(&reader.source, columns))
-    } else {
-        header::detect_separator_and_start(source_text, columns)
-    };
+    let columns = schema.columns();
+    let mut table = locate_table(&reader.source, schema);
+    let (separator, mut offset) = (table.separator, table.header_start);
 
     let mut n_rows = 0;
     let mut space_separated = Vec::new();
     let mut first_unnamed = None;
     let mut header: Option<Header> = None;
-    let mut table = Table {
-        source: reader.source.clone(),
-        columns: Vec::new(),
-        rows: Vec::new(),
-        separator,
-        header_start: offset,
-        layout: Vec::new(),
-    };
     if merge_leftovers::report_conflict(reader) {
         return table;
     }
@@ -187,8 +246,7 @@ fn parse_table(reader: &Reader, columns: &[Column]) -> Table {
         if report_if_too_large(reader, &cells) {
             return table;
         }
-        // The next row begins after the line ending, which is normalized to one byte.
-        offset = cells[cells.len() - 1].range.end + 1;
+        offset = next_row_start(&cells);
 
         // This comes before blank rows are skipped: a formula without a result looks blank, but
         // needs its warning.
@@ -201,9 +259,16 @@ fn parse_table(reader: &Reader, columns: &[Column]) -> Table {
 
         // The first row with content is the header. Without one, no other row can be read.
         let Some(header) = &header else {
-            header = header::parse(reader, &cells, separator, columns);
+            header = header::parse(
+                reader,
+                &cells,
+                table.sample_columns(&cells),
+                separator,
+                schema,
+            );
             let Some(header) = &header else { return table };
             table.columns.clone_from(&header.names);
+            table.found.clone_from(&header.found);
             table.layout = header.columns_by_position(columns);
             table.header_start = cells[0].range.start;
             continue;
@@ -223,6 +288,7 @@ fn parse_table(reader: &Reader, columns: &[Column]) -> Table {
         if !is_sheet && is_space_separated(source_text, header, &cells) {
             space_separated.push(cells[0].range.clone());
         } else {
+            warn_if_row_continues_a_cell(reader, &table, &cells);
             table
                 .rows
                 .extend(parse_row(reader, header, columns, &cells));
@@ -362,6 +428,22 @@ fn is_space_separated(source_text: &str, header: &Header, cells: &[RawCell]) -> 
     header.separator == '\t' && (is_single_cell || has_gaps)
 }
 
+/// The remedy for a cell of several lines that has no quotes around it.
+const LINE_BREAK_HELP: &str = "if it belongs to the row above, put that whole cell in double \
+                               quotes, or replace its line breaks with `<br>`";
+
+/// Warns about a line without separators that begins as no slide would.
+fn warn_if_row_continues_a_cell(reader: &Reader, table: &Table, cells: &[RawCell]) {
+    let [only] = cells else { return };
+    let is_text_file = table.source.cells.is_empty();
+    let text = only.text(&table.source.text).trim_start();
+    let is_mid_text = text.starts_with(|first: char| first.is_lowercase() || "-•".contains(first));
+    if is_text_file && is_mid_text && table.columns.len() > 1 && !table.rows.is_empty() {
+        let message = "this line has only one cell, but is read as a row of its own";
+        reader.warning(&reader.span(only.range.clone()), message, LINE_BREAK_HELP);
+    }
+}
+
 /// Reports all space-separated rows as one error.
 fn report_space_separated_rows(reader: &Reader, rows: &[Range<usize>]) {
     let Some(first) = rows.first() else { return };
@@ -370,10 +452,28 @@ fn report_space_separated_rows(reader: &Reader, rows: &[Range<usize>]) {
         more => format!("and {more} more in this file"),
     };
 
-    let message = "this row uses spaces instead of tabs";
+    let tabs_help = "separate cells with tabs; some editors insert spaces instead";
+    let (message, help) = if reader.source.text[first.start..]
+        .lines()
+        .take(1)
+        .any(has_gap)
+    {
+        (
+            "this row uses spaces instead of tabs",
+            tabs_help.to_string(),
+        )
+    } else {
+        (
+            "this line has no tabs",
+            format!("{LINE_BREAK_HELP}; otherwise, {tabs_help}"),
+        )
+    };
     let error = Diagnostic::error(reader.span(first.clone()), message).label(label);
-    let help = "separate cells with tabs; some editors insert spaces instead";
     reader.report(error.help(help));
+}
+
+fn has_gap(line: &str) -> bool {
+    line.trim().contains("  ")
 }
 
 /// Returns the range of the first non-blank cell that is in an unnamed column.
@@ -452,6 +552,8 @@ fn parse_row(
 
     let mut row = Vec::with_capacity(columns.len());
     for (column, position) in columns.iter().zip(&header.positions) {
+        // A required column is only missing if the schema has accepted that.
+        let position = position.or((!column.optional).then_some(cells.len()));
         row.push(position.map(|position| match cells.get(position).cloned() {
             // An omitted cell gets the offset where the last cell ends. Looking up a stored number
             // there would find that of the last cell.

@@ -6,8 +6,9 @@
 use crate::slice::SCENES_FILE;
 use generator::archive::Files;
 use generator::deck::image;
-use generator::site::content::{TABLE_EXTENSIONS, TRANSLATIONS_DIR};
-use generator::site::{Inputs, TABLE_PATH_ENTRY, is_slide_table};
+use generator::site::TRANSLATIONS_DIR;
+use generator::site::content::TABLE_EXTENSIONS;
+use generator::site::{Inputs, TABLE_PATH_ENTRY, TRANSLATIONS_PATH_ENTRY, is_slide_table};
 use std::path::Path;
 
 /// The folder of the deck in a project.
@@ -151,6 +152,7 @@ pub fn to_project_files(inputs: &Inputs) -> Files {
 
     // The table now has its usual name, and a path on the author's machine is nobody's business.
     files.remove(&format!("{CONTENT_FOLDER}{TABLE_PATH_ENTRY}"));
+    files.remove(&format!("{CONTENT_FOLDER}{TRANSLATIONS_PATH_ENTRY}"));
 
     if !inputs.checks.is_empty() {
         let path = format!("{CONTENT_FOLDER}{SEARCH_CACHE_FILE}");

@@ -170,7 +170,7 @@ impl SlideTable {
     fn from_source(files: &Folder, source: &Arc<Source>) -> Option<SlideTable> {
         Some(SlideTable {
             file: content::find_table_file(files, "slides")?,
-            rows: slides::parse_raw_slides(source),
+            rows: slides::parse_raw_slides(source, &files.files),
         })
     }
 }

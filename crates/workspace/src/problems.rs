@@ -9,10 +9,10 @@ use diagnostic::report::{self, RENDERED_MAX};
 use diagnostic::{Diagnostic, Diagnostics, Severity, Span};
 use generator::authoring::story_source::CHANGES;
 use generator::deck::columns::COLUMNS;
+use generator::deck::slide_table::JoinedTable;
 use generator::scene::schema::SceneKey;
 use generator::site::{Folder, is_slide_table};
 use table::toml_patch::{find_keys_at, find_toml_strings};
-use table::tsv;
 
 /// Describes as many diagnostics as a terminal would show, errors first.
 pub fn describe_all(files: &Folder, diagnostics: &[Diagnostic]) -> Vec<Problem> {
@@ -54,7 +54,9 @@ pub fn describe(files: &Folder, diagnostic: &Diagnostic) -> Problem {
         is_warning: diagnostic.severity != Severity::Error,
         file: Some(file.to_string()),
         line: Some(line),
-        row: is_slide_table(file).then(|| find_row(span)).flatten(),
+        row: is_slide_table(file)
+            .then(|| find_row(files, span))
+            .flatten(),
         setting,
         sentence: in_story.first().and_then(|it| it.parse().ok()),
         can_accept: in_story.get(1).is_some_and(|key| key == CHANGES),
@@ -95,8 +97,8 @@ fn find_path_in_story(span: &Span) -> Vec<String> {
         .collect()
 }
 
-fn find_row(span: &Span) -> Option<usize> {
-    let table = tsv::parse(&span.source, COLUMNS, &mut Diagnostics::new());
+fn find_row(files: &Folder, span: &Span) -> Option<usize> {
+    let table = JoinedTable::parse(&span.source, &files.files, &mut Diagnostics::new()).table;
     table.rows.iter().position(|row| {
         let mut cells = (0..COLUMNS.len()).filter_map(|column| table.cell(row, column));
         cells.any(|cell| (cell.span.range.start..=cell.span.range.end).contains(&span.range.start))

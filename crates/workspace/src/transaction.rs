@@ -16,8 +16,8 @@ use std::collections::BTreeMap;
 use std::mem;
 use std::sync::Arc;
 use table::change::Change;
-use table::header::Column;
 use table::patch::apply_change;
+use table::schema::Schema;
 use table::toml_patch::{Edit, KeyValue, edit_to_set_key};
 
 /// Changes to the files of a deck. Dropping it without [`Transaction::commit`] rolls them back.
@@ -149,10 +149,10 @@ impl<'w> Transaction<'w> {
     pub fn change_table(
         &mut self,
         file: &str,
-        columns: &[Column],
+        schema: &dyn Schema,
         change: &Change,
     ) -> Result<(), EditError> {
-        let table = apply_change(file, self.read_bytes(file)?, columns, change);
+        let table = apply_change(file, self.read_bytes(file)?, schema, change);
         let name = self.inputs.content.display_name(file);
         let table = table.map_err(|it| EditError::from_message(it.replace(file, name)))?;
         self.overwrite_file(file, Some(table));

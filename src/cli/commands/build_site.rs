@@ -11,7 +11,7 @@ use crate::cli::fs::course::read_course;
 use crate::cli::fs::disk;
 use crate::cli::fs::files;
 use crate::cli::fs::locate;
-use crate::cli::fs::named_images::searchable_text;
+use crate::cli::fs::named_images::images_in_file;
 use crate::cli::fs::output::{self, OutputChanges, OutputKind, StagedOutput};
 use crate::cli::fs::studio::read_studio_files;
 use crate::cli::fs::withdrawn::find_stray_lessons;
@@ -31,7 +31,6 @@ use generator::site::content::translation_languages;
 use generator::site::course::{Course, build_redirects};
 use generator::site::screen::Selection;
 use generator::site::{self, BuildOptions, Folder, Inputs, Site};
-use percent_encoding::percent_decode_str;
 use std::collections::BTreeMap;
 use std::env;
 use std::path::Path;
@@ -394,16 +393,12 @@ fn build_deck_for_publishing(
 /// Removes what a deck does not need, because `lesson.zip` is public: the images that no text
 /// names, such as the solutions of an exam, and the empty stand-ins for files that were not read.
 fn remove_unused_images_and_stubs(files: &mut BTreeMap<String, Vec<u8>>) {
-    let texts = files
-        .iter()
-        .map(|(path, bytes)| searchable_text(path, bytes));
-    let texts: String = texts.collect();
-    let is_named = |path: &str| {
-        let name = path.rsplit('/').next().unwrap_or_default();
-        texts.contains(&*percent_decode_str(name).decode_utf8_lossy())
-    };
+    let names = files.keys().flat_map(|path| images_in_file(path, files));
+    let used: Vec<String> = names
+        .filter_map(|name| image::look_up_image(&name, files).cloned())
+        .collect();
     files.retain(|path, bytes| {
-        !bytes.is_empty() && (!image::has_image_extension(path) || is_named(path))
+        !bytes.is_empty() && (!image::has_image_extension(path) || used.contains(path))
     });
 }
 
@@ -433,7 +428,7 @@ mod tests {
             ("a/b/exam.png", "x"),
             ("a/b/my figure.png", "x"),
             ("exam.png", "x"),
-            ("slides.tsv", "![x](a/b/my%20figure.png)"),
+            ("slides.tsv", "text\n![x](a/b/my%20figure.png)"),
             ("todo.txt", ""),
         ];
         let mut files = files.map(|(path, text)| (path.into(), text.into())).into();

@@ -78,9 +78,8 @@ pub fn check_deck(options: &Options) -> Result<(), Failure> {
 /// Checks a deck, and prints one JSON object to standard output, even if it cannot be read.
 pub fn check_deck_as_json(options: &Options) -> Result<(), Failure> {
     let inputs = read_inputs(options).or_else(|failure| {
-        let message = failure.into_message();
-        print_report(&Report::from_system_error(&message))?;
-        Err(Failure::System(message))
+        print_report(&Report::from_system_error(&failure.clone().into_message()))?;
+        Err(failure)
     })?;
 
     let mut diagnostics = Diagnostics::new();

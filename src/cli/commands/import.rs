@@ -32,19 +32,20 @@ pub fn import_lecture(
     part: Option<SlidePart>,
 ) -> Result<(), Failure> {
     let fail = |message: &str| Failure::System(format!("`{}` {message}", file.display()));
+    let refuse = |message: &str| Failure::Usage(fail(message).into_message());
     let extension = file
         .extension()
         .unwrap_or_default()
         .to_string_lossy()
         .to_lowercase();
     if EXPORTING_FORMATS.contains(&extension.as_str()) {
-        return Err(fail(
+        return Err(refuse(
             "is in an unsupported format; export it as PDF and import that",
         ));
     }
     if TABLE_EXTENSIONS.contains(&extension.as_str()) {
         let table = shell_quote(&file.to_string_lossy());
-        return Err(fail(&format!(
+        return Err(refuse(&format!(
             "is a table, which needs no import; run `synod build {table}`"
         )));
     }
@@ -56,7 +57,7 @@ pub fn import_lecture(
     let default_dir = || PathBuf::from(file.file_stem().unwrap_or_default());
     if extension != "pdf" && !bytes.starts_with(b"%PDF-") {
         if part.is_some() {
-            return Err(fail("is not a PDF; leave out `--slide`"));
+            return Err(refuse("is not a PDF; leave out `--slide`"));
         }
         let lecture =
             LectureFiles::new(file).map_err(|it| fail(&format!("cannot be read: {it}")))?;

@@ -4,10 +4,11 @@
 use crate::cli::arguments::Options;
 use crate::cli::failure::Failure;
 use crate::cli::fs::disk;
-use crate::cli::fs::files;
+use crate::cli::fs::{files, locate};
 use crate::cli::terminal::print::{print_bytes, print_diagnostics, print_unless_quiet};
 use diagnostic::{Diagnostics, Segment, Source, format_count_with_noun, has_errors};
-use generator::site::content::{TABLE_EXTENSIONS, TRANSLATIONS_DIR};
+use generator::site::TRANSLATIONS_DIR;
+use generator::site::content::TABLE_EXTENSIONS;
 use generator::site::{self, Inputs};
 use generator::verify::SearchMode;
 
@@ -38,7 +39,7 @@ pub fn add_missing_translation_rows(options: &Options, language: &str) -> Result
     let name = existing
         .clone()
         .unwrap_or_else(|| name(TABLE_EXTENSIONS[0]));
-    let path = options.content.join(&name);
+    let path = locate::path_on_disk(options, &name);
     let display_path = path.display();
 
     if texts.n_texts == 0 {
@@ -59,7 +60,7 @@ pub fn add_missing_translation_rows(options: &Options, language: &str) -> Result
 
         let before = inputs.content.files.get(&name);
         let before = before.map_or(texts.header.as_bytes(), Vec::as_slice);
-        disk::create_folder_if_missing(&options.content.join(TRANSLATIONS_DIR))?;
+        disk::create_folder_if_missing(disk::parent_folder(&path))?;
         disk::overwrite_keeping_permissions(&path, &append_rows(before, &texts.rows))?;
     }
 

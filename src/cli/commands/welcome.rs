@@ -224,6 +224,7 @@ async fn list_lessons(State(state): State<ServerState>) -> Response {
             let options = Options {
                 content: entry.path().join("content"),
                 table: None,
+                own_translations: None,
                 templates: None,
                 out: PathBuf::new(),
                 quiet: true,

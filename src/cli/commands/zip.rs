@@ -3,6 +3,7 @@
 use crate::cli::arguments::Options;
 use crate::cli::build::{build_and_print_diagnostics, check_safe_to_overwrite, read_build_inputs};
 use crate::cli::commands::build_site::build_course_as_one_site;
+use crate::cli::export_file::default_file;
 use crate::cli::failure::Failure;
 use crate::cli::fs::course::is_course_folder;
 use crate::cli::fs::{disk, files};
@@ -24,7 +25,7 @@ pub fn zip_deck_or_course(
     };
 
     let folder = archive::folder_name_for_title(&site.title);
-    let file = file.unwrap_or_else(|| PathBuf::from(format!("{folder}.zip")));
+    let file = file.unwrap_or_else(|| default_file(options, &folder, "zip"));
     let bytes = archive::pack_with_guide(&folder, &site.title, site.all_bytes())
         .map_err(|error| Failure::System(format!("cannot create the archive: {error}")))?;
 

@@ -12,9 +12,12 @@ use generator::deck::columns::SlideColumn;
 use generator::deck::image;
 use generator::deck::raster_image;
 use generator::deck::settings::is_language_tag;
-use generator::site::content::{TABLE_EXTENSIONS, TRANSLATIONS_DIR};
+use generator::site::TRANSLATIONS_DIR;
+use generator::site::content::TABLE_EXTENSIONS;
 use generator::site::course::COURSE_FILE;
-use generator::site::{BuildOptions, Folder, Inputs, SLIDE_TABLES, TABLE_PATH_ENTRY};
+use generator::site::{
+    BuildOptions, Folder, Inputs, SLIDE_TABLES, TABLE_PATH_ENTRY, TRANSLATIONS_PATH_ENTRY,
+};
 use generator::verify::SearchMode;
 use std::collections::BTreeMap;
 use std::fs;
@@ -45,14 +48,17 @@ const TEMPLATE_DEPTH_MAX: usize = 9;
 /// Reads a deck. The content folder must exist. The template folder must exist only if it was given
 /// explicitly.
 pub fn read_deck(options: &Options) -> Result<Inputs, Failure> {
-    read_deck_and_mentioned_images(options, "")
+    read_deck_and_mentioned_images(options, &[])
 }
 
-/// Like [`read_deck`]. A named table only gets the images that its deck or `text` mentions.
-pub fn read_deck_and_mentioned_images(options: &Options, text: &str) -> Result<Inputs, Failure> {
+/// Like [`read_deck`]. A named table only gets the images that its deck or `texts` mention.
+pub fn read_deck_and_mentioned_images(
+    options: &Options,
+    texts: &[String],
+) -> Result<Inputs, Failure> {
     let mut inputs = read_deck_without_images(options)?;
     if options.table.is_some() {
-        named_images::add_mentioned_images(&options.content, &mut inputs.content.files, text)?;
+        named_images::add_mentioned_images(&options.content, &mut inputs.content.files, texts)?;
         return Ok(inputs);
     }
 
@@ -132,22 +138,7 @@ pub fn read_deck_without_images(options: &Options) -> Result<Inputs, Failure> {
         );
     }
 
-    for (folder, kind, max) in [
-        (PROTOCOLS_FOLDER, FileKind::Protocol, TEXT_BYTES_MAX),
-        (TRANSLATIONS_DIR, FileKind::Translation, LARGE_BYTES_MAX),
-    ] {
-        let is_wanted = |name: &str| {
-            let is_related = options.table.is_none()
-                || kind == FileKind::Protocol
-                || name.split('.').next().is_some_and(is_short_language_tag);
-            is_related && classify_file(&format!("{folder}{name}")) == Some(kind)
-        };
-        let path = content.join(folder.trim_end_matches('/'));
-        if options.table.is_none() || path.is_dir() {
-            let texts = read_matching_files(&path, 1, &is_wanted, max)?.into_iter();
-            files.extend(texts.map(|(name, text)| (format!("{folder}{name}"), text)));
-        }
-    }
+    add_protocols_and_translations(options, &mut files)?;
     if options.table.is_none() {
         add_misnamed_tables(content, &mut files);
     }
@@ -179,6 +170,38 @@ pub fn read_deck_without_images(options: &Options) -> Result<Inputs, Failure> {
         searches: SearchMode::Run,
         series: None,
     })
+}
+
+fn add_protocols_and_translations(
+    options: &Options,
+    files: &mut BTreeMap<String, Vec<u8>>,
+) -> Result<(), Failure> {
+    for (folder, kind, max) in [
+        (PROTOCOLS_FOLDER, FileKind::Protocol, TEXT_BYTES_MAX),
+        (TRANSLATIONS_DIR, FileKind::Translation, LARGE_BYTES_MAX),
+    ] {
+        let is_wanted = |name: &str| {
+            let is_related = options.table.is_none()
+                || kind == FileKind::Protocol
+                || name.split('.').next().is_some_and(is_short_language_tag);
+            is_related && classify_file(&format!("{folder}{name}")) == Some(kind)
+        };
+        let own = options
+            .own_translations
+            .as_deref()
+            .filter(|_| kind == FileKind::Translation);
+        let path = options
+            .content
+            .join(own.unwrap_or(folder).trim_end_matches('/'));
+        if options.table.is_none() || path.is_dir() {
+            let texts = read_matching_files(&path, 1, &is_wanted, max)?.into_iter();
+            files.extend(texts.map(|(name, text)| (format!("{folder}{name}"), text)));
+        }
+    }
+    if let Some(folder) = &options.own_translations {
+        files.insert(TRANSLATIONS_PATH_ENTRY.into(), folder.clone().into_bytes());
+    }
+    Ok(())
 }
 
 fn display_name(path: &Path) -> String {
@@ -245,7 +268,7 @@ fn add_misnamed_tables(content: &Path, files: &mut BTreeMap<String, Vec<u8>>) {
 }
 
 /// Returns the names of the files in a folder that look like tables.
-fn list_tables(folder: &Path) -> Vec<String> {
+pub fn list_tables(folder: &Path) -> Vec<String> {
     let mut names: Vec<String> = fs::read_dir(folder)
         .into_iter()
         .flatten()

@@ -4,7 +4,8 @@
 use crate::cli::arguments::Options;
 use crate::cli::failure::Failure;
 use crate::cli::fs::disk;
-use generator::site::content::TRANSLATIONS_DIR;
+use crate::cli::fs::sibling_tables::find_own_translations;
+use generator::site::TRANSLATIONS_DIR;
 use generator::site::course::COURSE_FILE;
 use generator::site::{SLIDE_TABLES, is_slide_table};
 use std::path::{Path, PathBuf};
@@ -36,6 +37,7 @@ pub fn options_for_deck(options: &Options, path: &Path) -> Options {
     let mut options = Options {
         content: path.to_path_buf(),
         table: None,
+        own_translations: None,
         ..options.clone()
     };
 
@@ -43,6 +45,7 @@ pub fn options_for_deck(options: &Options, path: &Path) -> Options {
     if path.is_file() || !path.exists() && looks_like_table(&file_name(path)) {
         options.content = disk::parent_folder(path).to_path_buf();
         options.table = Some(path.to_path_buf());
+        options.own_translations = find_own_translations(path);
     } else if !path.join(SETTINGS_FILE).is_file() && is_deck_folder(&inner) {
         let templates = Some(path.join("templates")).filter(|templates| templates.is_dir());
         options.templates = options.templates.or(templates);
@@ -80,13 +83,18 @@ pub fn table_entry_name(path: &Path) -> Result<String, Failure> {
         "name a TSV, CSV, Excel or ODS file; to convert a PDF or Markdown, use `synod import`"
     };
     let path = path.display();
-    Err(Failure::System(format!(
+    Err(Failure::Usage(format!(
         "cannot read `{path}` as a table; {remedy}"
     )))
 }
 
 /// Returns the path on the disk of a file of the deck.
 pub fn path_on_disk(options: &Options, name: &str) -> PathBuf {
+    if let Some(folder) = &options.own_translations
+        && let Some(translation) = name.strip_prefix(TRANSLATIONS_DIR)
+    {
+        return options.content.join(folder).join(translation);
+    }
     let table = options.table.clone().filter(|_| is_slide_table(name));
     table.unwrap_or_else(|| options.content.join(name))
 }

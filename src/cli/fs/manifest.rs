@@ -1,5 +1,6 @@
 //! The manifest of the files that Synod has written to a folder. Its first line names the format.
-//! Each other line holds the checksum of a file's contents, and its name.
+//! Each other line holds the checksum of a file's contents, and its name, or names the table of
+//! slides. Earlier versions skip that line.
 
 use sha2::{Digest, Sha256};
 use std::collections::BTreeSet;
@@ -12,14 +13,22 @@ const CURRENT_FORMAT: &str = "format 3";
 /// The one before, whose checksums are SHA-256.
 const SHA256_FORMAT: &str = "format 2";
 
-/// Pairs of name and checksum. While a command replaces files, a name can have two of them.
+/// The start of the line that names the table.
+const TABLE_PREFIX: &str = "table ";
+
+/// What Synod has written to a folder.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Manifest(BTreeSet<(String, String)>);
+pub struct Manifest {
+    /// Pairs of name and checksum. While a command replaces files, a name can have two of them.
+    entries: BTreeSet<(String, String)>,
+    /// The name of the table from which they were built, if that is known.
+    pub table: Option<String>,
+}
 
 impl Manifest {
     /// Adds a file with these bytes.
     pub fn add_file(&mut self, name: &str, bytes: &[u8]) {
-        self.0.insert((name.to_string(), checksum(bytes)));
+        self.entries.insert((name.to_string(), checksum(bytes)));
     }
 
     /// Parses a manifest. Malformed lines are skipped, and so is a whole manifest whose format is
@@ -34,22 +43,32 @@ impl Manifest {
         let entries = text
             .lines()
             .filter_map(|line| parse_name_and_checksum(line, is_first_format));
-        Manifest(entries.collect())
+        let table = text
+            .lines()
+            .find_map(|line| line.strip_prefix(TABLE_PREFIX));
+        Manifest {
+            entries: entries.collect(),
+            table: table.map(String::from),
+        }
     }
 
     /// Serializes the manifest in the current format.
     pub fn serialize(&self) -> String {
         let lines: String = self
-            .0
+            .entries
             .iter()
             .map(|(name, checksum)| format!("{checksum} {name}\n"))
             .collect();
-        format!("{CURRENT_FORMAT}\n{lines}")
+        let table = self
+            .table
+            .as_ref()
+            .map(|name| format!("{TABLE_PREFIX}{name}\n"));
+        format!("{CURRENT_FORMAT}\n{lines}{}", table.unwrap_or_default())
     }
 
     /// Returns whether Synod wrote this file with these bytes.
     pub fn has_file_with_contents(&self, name: &str, bytes: &[u8]) -> bool {
-        let is_known = |checksum| self.0.contains(&(name.to_string(), checksum));
+        let is_known = |checksum| self.entries.contains(&(name.to_string(), checksum));
         // A manifest in an older format has SHA-256, which is slower, so it is tried second.
         is_known(checksum(bytes))
             || is_known(sha256_hex(bytes))
@@ -62,36 +81,41 @@ impl Manifest {
     pub fn has_file(&self, name: &str) -> bool {
         // The empty checksum sorts before all entries with this name.
         let from = (name.to_string(), String::new());
-        let next = self.0.range(from..).next();
+        let next = self.entries.range(from..).next();
         next.is_some_and(|(known, _)| known == name)
     }
 
     /// Returns the names of all files.
     pub fn file_names(&self) -> BTreeSet<&str> {
-        self.0.iter().map(|(name, _)| name.as_str()).collect()
+        self.entries.iter().map(|(name, _)| name.as_str()).collect()
     }
 
     /// Returns the entries of both manifests.
     pub fn union(&self, other: &Manifest) -> Manifest {
-        Manifest(self.0.union(&other.0).cloned().collect())
+        self.with_entries(self.entries.union(&other.entries))
     }
 
     /// Returns the entries of the files with these names.
     pub fn only_files(&self, names: &[String]) -> Manifest {
-        let entries = self.0.iter().filter(|(name, _)| names.contains(name));
-        Manifest(entries.cloned().collect())
+        let entries = self.entries.iter().filter(|(name, _)| names.contains(name));
+        self.with_entries(entries)
     }
 
     /// Returns the manifest without the files whose names are also in the other one.
     pub fn without_files_in(&self, other: &Manifest) -> Manifest {
         let others = other.file_names();
-        Manifest(
-            self.0
+        self.with_entries(
+            self.entries
                 .iter()
-                .filter(|(name, _)| !others.contains(name.as_str()))
-                .cloned()
-                .collect(),
+                .filter(|(name, _)| !others.contains(name.as_str())),
         )
+    }
+
+    fn with_entries<'a>(&self, entries: impl Iterator<Item = &'a (String, String)>) -> Manifest {
+        Manifest {
+            entries: entries.cloned().collect(),
+            table: self.table.clone(),
+        }
     }
 }
 

@@ -7,5 +7,6 @@ pub(crate) mod locate;
 pub(crate) mod manifest;
 pub(crate) mod named_images;
 pub(crate) mod output;
+pub(crate) mod sibling_tables;
 pub(crate) mod studio;
 pub(crate) mod withdrawn;

@@ -3,131 +3,182 @@
 
 use crate::cli::failure::Failure;
 use crate::cli::fs::disk;
-use diagnostic::{Diagnostics, Source};
+use diagnostic::{Diagnostics, Source, suggest};
+use generator::deck::column_uses::SlideSchema;
+use generator::deck::image_uses::list_image_names;
 use generator::deck::{image, raster_image};
-use percent_encoding::percent_decode_str;
-use std::collections::{BTreeMap, BTreeSet};
+use generator::site::TRANSLATIONS_DIR;
+use generator::site::is_slide_table;
+use std::collections::BTreeMap;
 use std::fs;
 use std::path::{Path, PathBuf};
-use table::sheet;
+use table::schema::Schema;
+use table::toml_patch::find_toml_strings;
+use table::{sheet, translation, tsv};
 
-/// The maximum length of the path of an image in a text, in bytes.
-const PATH_BYTES_MAX: usize = 300;
-
-/// Adds the images in `folder` that `files` or `text` mention to `files`. Names are compared
-/// loosely, so that the error for `Photo.JPG` can suggest `photo.jpg`.
+/// Adds the images in `folder` that `files` or `texts` mention to `files`. For a name that no image
+/// has, it adds the most similar one, so that the error can suggest it.
 pub fn add_mentioned_images(
     folder: &Path,
     files: &mut BTreeMap<String, Vec<u8>>,
-    text: &str,
+    texts: &[String],
 ) -> Result<(), Failure> {
-    let mut texts = vec![(String::new(), text.to_string())];
-    texts.extend(
-        files
-            .iter()
-            .map(|(path, bytes)| (String::new(), searchable_text(path, bytes))),
-    );
+    let mut names: Vec<String> = texts.iter().flat_map(|text| images_in_text(text)).collect();
+    names.extend(files.keys().flat_map(|path| images_in_file(path, files)));
     let mut listings = Listings::default();
     let mut n_bytes = 0;
 
-    while let Some((base, text)) = texts.pop() {
-        for mention in list_possible_paths(&text) {
-            // An SVG links to images from its own folder.
-            let paths = BTreeSet::from([format!("{base}{mention}"), mention]);
-            for (name, path) in paths.iter().flat_map(|it| listings.find_images(folder, it)) {
-                if files.contains_key(&name) {
-                    continue;
-                }
-                let read = disk::read_file_with_limit(&path, image::FILE_BYTES_MAX as u64)?;
-                let Some(bytes) = read else { continue };
-                n_bytes += bytes.len();
-                if n_bytes > image::TOTAL_BYTES_MAX {
-                    return Err(too_many_images_failure(&path));
-                }
-                let base = name[..name.rfind('/').map_or(0, |slash| slash + 1)].to_string();
-                texts.push((base, searchable_text(&name, &bytes)));
-                files.insert(name, bytes);
+    while let Some(mention) = names.pop() {
+        for wanted in image::possible_paths(&mention) {
+            let found = listings.find_image(folder, &wanted);
+            let Some((name, path)) = found.filter(|(name, _)| !files.contains_key(name)) else {
+                continue;
+            };
+            let read = disk::read_file_with_limit(&path, image::FILE_BYTES_MAX as u64);
+            let is_mentioned = image::comparable_path(&name) == image::comparable_path(&wanted);
+            let read = if is_mentioned {
+                read?
+            } else {
+                read.unwrap_or(None)
+            };
+            let Some(bytes) = read else { continue };
+            n_bytes += bytes.len();
+            if n_bytes > image::TOTAL_BYTES_MAX {
+                return Err(too_many_images_failure(&path));
             }
+            files.insert(name.clone(), bytes);
+            names.extend(images_in_file(&name, files));
         }
     }
     Ok(())
 }
 
-/// Returns the text of a file in which it may mention images. An SVG is such a text, too.
-pub fn searchable_text(path: &str, bytes: &[u8]) -> String {
-    let ignored = &mut Diagnostics::new();
-    let source = if sheet::EXTENSIONS.iter().any(|it| path.ends_with(it)) {
-        sheet::read_spreadsheet(path, bytes, words::DEFAULT_LANGUAGE, ignored)
-    } else if !image::has_image_extension(path) || path.ends_with(".svg") {
-        Some(Source::from_bytes(path, bytes, ignored))
+/// Returns the names of the images that one of a deck's files mentions.
+pub fn images_in_file(path: &str, files: &BTreeMap<String, Vec<u8>>) -> Vec<String> {
+    let bytes = &files[path];
+    let decode = || Source::from_bytes(path, bytes, &mut Diagnostics::new());
+    let texts = if is_slide_table(path) {
+        list_cells(path, bytes, &SlideSchema::for_deck(files))
+    } else if path.starts_with(TRANSLATIONS_DIR) {
+        list_cells(path, bytes, translation::COLUMNS)
+    } else if path.ends_with(".toml") {
+        let strings = find_toml_strings(&decode()).into_iter();
+        strings.map(|string| string.text.value).collect()
+    } else if path.ends_with(".protocol") {
+        vec![decode().text.clone()]
+    } else if path.to_lowercase().ends_with(".svg") {
+        return images_in_drawing(path, &decode().text);
     } else {
-        None
+        Vec::new()
     };
-    // Markdown and SVG may write a name as `my%20figure.png`.
-    source.map_or(String::new(), |source| {
-        raster_image::normalize_to_nfc(&percent_decode_str(&source.text).decode_utf8_lossy())
-    })
+    texts.iter().flat_map(|text| images_in_text(text)).collect()
 }
 
-/// Lists every part of a text that could be the path of an image. A name may have spaces and
-/// brackets, so each possible start counts, whatever the syntax around it.
-fn list_possible_paths(text: &str) -> BTreeSet<String> {
-    let mut paths = BTreeSet::new();
-    let mut previous_end = 0;
-    for (dot, _) in text.match_indices('.') {
-        let letters = text[dot + 1..]
-            .bytes()
-            .take_while(u8::is_ascii_alphanumeric);
-        let end = dot + 1 + letters.count();
-        // Windows makes names such as `photo.jpg.png`.
-        if !image::has_image_extension(&text[dot..end]) || text[end..].starts_with('.') {
-            continue;
-        }
-        let first = text.ceil_char_boundary(previous_end.max(end.saturating_sub(PATH_BYTES_MAX)));
-        let delimiters = text[first.min(dot)..dot].match_indices(|it| "(<\"'=:\t\n ".contains(it));
-        let starts = delimiters.map(|(offset, _)| first + offset + 1);
-        paths.extend(starts.map(|start| image::path_in_deck(&text[start..end])));
-        previous_end = end;
+/// Returns the texts of all cells below the header of a table.
+pub fn list_cells(path: &str, bytes: &[u8], schema: &dyn Schema) -> Vec<String> {
+    let ignored = &mut Diagnostics::new();
+    let source = if sheet::is_spreadsheet(path, bytes) {
+        sheet::read_spreadsheet(path, bytes, words::DEFAULT_LANGUAGE, ignored)
+    } else {
+        Some(Source::from_bytes(path, bytes, ignored))
+    };
+    let Some(source) = source else {
+        return Vec::new();
+    };
+
+    let table = tsv::parse(&source, schema, ignored);
+    let cells = table
+        .rows
+        .iter()
+        .flat_map(|row| table.raw_cells_of_row_at(row.start));
+    cells
+        .map(|cell| cell.text(&source.text).to_string())
+        .collect()
+}
+
+/// A text is Markdown, or just the name of an image, as for a logo.
+fn images_in_text(text: &str) -> Vec<String> {
+    let mut names = list_image_names(text);
+    if text.contains('.') && image::has_image_extension(text.trim()) {
+        names.push(text.trim().to_string());
     }
-    paths
+    names
 }
 
-/// The images of the folders that have been listed: by folder, and by their simplified names.
+/// An SVG links to images from its own folder, in the values of attributes.
+fn images_in_drawing(path: &str, svg: &str) -> Vec<String> {
+    let folder = &path[..path.rfind('/').map_or(0, |slash| slash + 1)];
+    let values = svg
+        .split(['"', '\''])
+        .filter(|value| image::has_image_extension(value));
+    let links = values.map(|value| image::path_in_deck(&value.replace("&amp;", "&")));
+    links
+        .flat_map(|link| {
+            [
+                format!("{folder}{link}"),
+                link.trim_start_matches("../").to_string(),
+            ]
+        })
+        .collect()
+}
+
+/// The names in the folders that have been listed, each by its comparable form.
 #[derive(Default)]
-struct Listings(BTreeMap<String, BTreeMap<String, Vec<String>>>);
+struct Listings(BTreeMap<PathBuf, BTreeMap<String, Vec<String>>>);
 
 impl Listings {
-    /// Returns the images that resemble `path`, each with its name in the deck and its real path.
-    fn find_images(&mut self, root: &Path, path: &str) -> Vec<(String, PathBuf)> {
-        let (folder, name) = path.split_at(path.rfind('/').map_or(0, |slash| slash + 1));
-        let is_outside = folder.starts_with('/') || folder.contains(':');
-        if is_outside || folder.split('/').any(|part| part.starts_with('.')) {
-            return Vec::new();
+    /// Returns the image that is most like `path`: its name in the deck, and its real path. Only
+    /// listed names are followed, so no path leads out of `root`.
+    fn find_image(&mut self, root: &Path, path: &str) -> Option<(String, PathBuf)> {
+        let mut real = root.to_path_buf();
+        let mut names = Vec::new();
+        let n_parts = path.split('/').count();
+        for part in path.split('/') {
+            let listing = self
+                .0
+                .entry(real.clone())
+                .or_insert_with(|| list_folder(&real));
+            let is_file = names.len() + 1 == n_parts;
+            let name = match listing.get(&image::comparable_path(part)) {
+                Some(alike) => alike.iter().find(|name| *name == part).unwrap_or(&alike[0]),
+                None if is_file => most_similar_image(part, listing.values().flatten())?,
+                None => return None,
+            };
+            names.push(raster_image::normalize_to_nfc(name));
+            real.push(name);
         }
-
-        let listing = self.0.entry(folder.to_string()).or_insert_with(|| {
-            let mut images: BTreeMap<String, Vec<String>> = BTreeMap::new();
-            let entries = fs::read_dir(root.join(folder))
-                .into_iter()
-                .flatten()
-                .flatten();
-            let names = entries.filter_map(|entry| entry.file_name().into_string().ok());
-            for name in names.filter(|it| image::has_image_extension(it) && !it.starts_with('.')) {
-                images.entry(simplify_name(&name)).or_default().push(name);
-            }
-            images
-        });
-        let similar = listing.get(&simplify_name(name)).into_iter().flatten();
-        let mut similar: Vec<(String, &String)> = similar
-            .map(|it| (raster_image::normalize_to_nfc(it), it))
-            .collect();
-        similar.sort();
-        if similar.iter().any(|it| it.0 == name) {
-            similar.retain(|it| it.0 == name);
-        }
-        let locate = |(name, real)| (format!("{folder}{name}"), root.join(folder).join(real));
-        similar.into_iter().map(locate).collect()
+        let name = names.join("/");
+        image::has_image_extension(&name).then_some((name, real))
     }
+}
+
+fn list_folder(folder: &Path) -> BTreeMap<String, Vec<String>> {
+    let entries = fs::read_dir(folder).into_iter().flatten().flatten();
+    let mut names: Vec<String> = entries
+        .filter_map(|entry| entry.file_name().into_string().ok())
+        .collect();
+    names.sort();
+
+    let mut listing: BTreeMap<String, Vec<String>> = BTreeMap::new();
+    for name in names.into_iter().filter(|name| !name.starts_with('.')) {
+        listing
+            .entry(image::comparable_path(&name))
+            .or_default()
+            .push(name);
+    }
+    listing
+}
+
+fn most_similar_image<'a>(
+    wanted: &str,
+    names: impl Iterator<Item = &'a String> + Clone,
+) -> Option<&'a str> {
+    let images = names
+        .map(String::as_str)
+        .filter(|name| image::has_image_extension(name));
+    let letters = simplify_name(wanted);
+    let with_same_letters = images.clone().find(|name| simplify_name(name) == letters);
+    with_same_letters.or_else(|| suggest::closest_match(wanted, images))
 }
 
 /// Keeps only the letters and digits of a name, in lower case and without its extension.
@@ -144,23 +195,4 @@ fn too_many_images_failure(last: &Path) -> Failure {
         image::TOTAL_BYTES_MAX >> 20,
         last.display()
     ))
-}
-
-#[cfg(test)]
-mod tests {
-    use super::list_possible_paths;
-
-    #[test]
-    fn a_path_is_found_in_any_syntax() {
-        for (text, path) in [
-            ("![A](a.png)", "a.png"),
-            ("![A](<my photo (1).JPG> \"Title\")", "my photo (1).JPG"),
-            ("![A](a.png)![B](.\\more\\b.svg){width=50%}", "more/b.svg"),
-            ("[ref]: photo.jpg.png", "photo.jpg.png"),
-            ("logo = 'größer.svg'", "größer.svg"),
-        ] {
-            assert!(list_possible_paths(text).contains(path), "{text}");
-        }
-        assert!(list_possible_paths("(a.pngx) 3.5 (b.txt)").is_empty());
-    }
 }

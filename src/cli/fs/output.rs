@@ -69,6 +69,8 @@ pub struct OutputChanges {
     pub removed: Vec<String>,
     /// Files that are no longer needed but are kept, because somebody has edited them.
     pub kept: Vec<String>,
+    /// The other table whose pages were in the folder.
+    pub replaced_table: Option<String>,
 }
 
 impl OutputChanges {
@@ -195,6 +197,13 @@ impl StagedOutput {
                 .changes
                 .classify_stale_files(&self.folder, earlier, &others),
         }
+    }
+
+    /// Records the table from which the pages are built.
+    pub fn set_table(&mut self, name: String) {
+        let [earlier, next] = &mut self.manifests;
+        self.changes.replaced_table = earlier.table.clone().filter(|other| *other != name);
+        next.table = Some(name);
     }
 
     /// Leaves the earlier files alone that another output replaces in the meantime.
@@ -387,7 +396,7 @@ pub fn check_output_disjoint_from_inputs(folder: &Path, inputs: &[PathBuf]) -> R
     for input in inputs {
         let real = canonicalize_existing_prefix(input)?;
         if input.exists() && (out.starts_with(&real) || real.starts_with(&out)) {
-            return Err(Failure::System(format!(
+            return Err(Failure::Usage(format!(
                 "the output folder `{}` overlaps the input {} `{}`; choose another folder \
                  with --out",
                 folder.display(),

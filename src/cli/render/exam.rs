@@ -2,6 +2,7 @@
 
 use crate::cli::arguments::Options;
 use crate::cli::build::{build_and_print_diagnostics, check_safe_to_overwrite};
+use crate::cli::export_file::default_file;
 use crate::cli::failure::Failure;
 use crate::cli::fs::{disk, files};
 use crate::cli::render::pdf::{missing_translation_error, print_page};
@@ -26,7 +27,7 @@ pub fn print_exam(options: &Options, file: Option<PathBuf>, exam: Exam<'_>) -> R
     }
 
     let name = archive::folder_name_for_title(&site.title);
-    let file = file.unwrap_or_else(|| format!("{name}-exam.pdf").into());
+    let file = file.unwrap_or_else(|| default_file(options, &format!("{name}-exam"), "pdf"));
     let stem = file.file_stem().unwrap_or_default().to_string_lossy();
     let paths = [
         file.clone(),

@@ -2,6 +2,7 @@
 
 use crate::cli::arguments::Options;
 use crate::cli::build::{build_and_print_diagnostics, check_safe_to_overwrite, read_build_inputs};
+use crate::cli::export_file::default_file;
 use crate::cli::failure::Failure;
 use crate::cli::fs::disk;
 use crate::cli::fs::files;
@@ -44,8 +45,9 @@ pub fn print_deck_to_pdf(
             .ok_or_else(|| missing_translation_error(language))?;
     }
 
-    let file = file
-        .unwrap_or_else(|| format!("{}.pdf", archive::folder_name_for_title(&site.title)).into());
+    let file = file.unwrap_or_else(|| {
+        default_file(options, &archive::folder_name_for_title(&site.title), "pdf")
+    });
     check_safe_to_overwrite(&file, "a document", has_valid_checksum_trailer)?;
 
     let document = print_site(&site, layout, &file)?;
@@ -128,7 +130,7 @@ fn paper_size_for_locale(locale: &str) -> &'static str {
 
 /// Returns the error for a language that the deck does not have.
 pub fn missing_translation_error(language: &str) -> Failure {
-    Failure::System(format!(
+    Failure::Usage(format!(
         "the deck has no translation into `{language}`; run `synod translate {language}` to start \
          one"
     ))

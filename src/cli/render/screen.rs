@@ -3,6 +3,7 @@
 
 use crate::cli::arguments::Options;
 use crate::cli::build::{build_and_print_diagnostics, check_safe_to_overwrite};
+use crate::cli::export_file::default_file;
 use crate::cli::failure::Failure;
 use crate::cli::fs::{disk, files};
 use crate::cli::render::browser::Browser;
@@ -96,7 +97,7 @@ pub fn export_for_screen(
     let page = render_page_of_built_deck(options, inputs, &site, selection)?;
 
     let name = archive::folder_name_for_title(selection.scene.unwrap_or(title));
-    let file = file.unwrap_or_else(|| format!("{name}.{}", format.extension()).into());
+    let file = file.unwrap_or_else(|| default_file(options, &name, format.extension()));
     let is_ours = match format {
         ScreenFormat::PowerPoint => pptx::package::is_unchanged,
         ScreenFormat::Pdf => has_valid_checksum_trailer,

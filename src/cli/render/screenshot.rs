@@ -42,7 +42,7 @@ fn find_slide(site: &Site, number: u32) -> Result<&SlidePage, Failure> {
     slide.ok_or_else(|| {
         let [first, last] = [site.slides.first(), site.slides.last()];
         let [first, last] = [first, last].map(|slide| slide.map_or(0, |it| it.number));
-        Failure::System(format!(
+        Failure::Usage(format!(
             "there is no slide {number}; the slides are numbered {first} to {last}"
         ))
     })
@@ -51,7 +51,7 @@ fn find_slide(site: &Site, number: u32) -> Result<&SlidePage, Failure> {
 /// Returns the fragment of the URL that shows a slide after this many steps, or after all.
 fn fragment_for_step(slide: &SlidePage, step: Option<usize>) -> Result<String, Failure> {
     match step.unwrap_or(slide.n_steps) {
-        step if step > slide.n_steps => Err(Failure::System(format!(
+        step if step > slide.n_steps => Err(Failure::Usage(format!(
             "slide {} has no sentence {step}; use a number from 0 to {}",
             slide.number, slide.n_steps
         ))),

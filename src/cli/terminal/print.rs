@@ -24,6 +24,16 @@ pub fn print_warning(options: &Options, warning: &str) {
     }
 }
 
+/// Writes a remark that needs no action to standard error, unless `--quiet` is set.
+pub fn print_note(options: &Options, note: &str) {
+    if !options.quiet {
+        eprint_styled(&format!(
+            "\x1b[1mnote\x1b[0m: {}\n",
+            escape_for_terminal(note)
+        ));
+    }
+}
+
 /// Writes to standard output with control characters escaped, unless `--quiet` is set.
 pub fn print_unless_quiet(options: &Options, text: &str) -> Result<(), Failure> {
     if options.quiet {

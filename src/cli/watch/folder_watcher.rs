@@ -8,7 +8,8 @@
 use crate::cli::watch::save::EditorRequest;
 use notify::event::{AccessKind, AccessMode};
 use notify::{Event, EventKind, RecommendedWatcher, RecursiveMode, Watcher};
-use std::path::PathBuf;
+use std::collections::BTreeMap;
+use std::path::{Path, PathBuf};
 use std::sync::mpsc::{Receiver, RecvTimeoutError, Sender, channel};
 use std::sync::{Arc, PoisonError, RwLock};
 use std::time::{Duration, Instant};
@@ -124,18 +125,25 @@ impl FolderWatcher {
             return;
         };
 
-        let mut is_watched = true;
-        for folder in &paths {
-            // The parent folder reports when this one is created, removed or replaced.
-            let parent = folder.parent().unwrap_or(folder);
-
-            let _ = watcher.unwatch(folder);
-            let _ = watcher.unwatch(parent);
-
-            is_watched &= watcher.watch(parent, RecursiveMode::NonRecursive).is_ok();
-            is_watched &=
-                !folder.is_dir() || watcher.watch(folder, RecursiveMode::Recursive).is_ok();
+        // A parent reports when its file or folder is created, removed or replaced.
+        let parents = paths.iter().map(|path| path.parent().unwrap_or(path));
+        let mut folders: BTreeMap<&Path, RecursiveMode> = parents
+            .map(|parent| (parent, RecursiveMode::NonRecursive))
+            .collect();
+        for folder in paths.iter().filter(|path| path.is_dir()) {
+            folders.insert(folder, RecursiveMode::Recursive);
         }
+
+        // On macOS, each change of the watched paths drops the waiting events, so we make only one.
+        let mut batch = watcher.paths_mut();
+        for folder in folders.keys() {
+            let _ = batch.remove(folder);
+        }
+        let mut is_watched = true;
+        for (folder, mode) in folders {
+            is_watched &= batch.add(folder, mode).is_ok();
+        }
+        is_watched &= batch.commit().is_ok();
 
         self.interval = if is_watched {
             RESCAN_INTERVAL

@@ -9,8 +9,8 @@ mod folder_watcher;
 pub mod save;
 pub mod serve;
 
-use crate::cli::arguments::{Options, WatchOptions};
-use crate::cli::build::write_site;
+use crate::cli::arguments::{Options, USUAL_TABLE_NAME, WatchOptions};
+use crate::cli::build::{print_column_uses, write_site};
 use crate::cli::commands::trace_deck::TraceDeck;
 use crate::cli::failure::Failure;
 use crate::cli::fs::disk;
@@ -28,6 +28,7 @@ use diagnostic::{Diagnostic, format_count_with_noun, report};
 use generator::deck::image::has_image_extension;
 use generator::page::talk;
 use generator::site::{BuildOptions, Folder, Inputs, Site};
+use serde_json::Value;
 use std::path::PathBuf;
 use std::sync::Arc;
 use std::sync::mpsc::Sender;
@@ -96,6 +97,7 @@ pub fn watch_and_serve_with_callback(
     // Build before announcing the address, so that the first visitor finds a deck there.
     watcher.set_paths(&watch.list_watched_paths());
     watch.rebuild_if_changed();
+    print_column_uses(options, watch.workspace.inputs());
     let _ = print_unless_quiet(
         options,
         &format!("watching {}; {address}\n", options.deck_path().display()),
@@ -248,8 +250,13 @@ impl Watch<'_> {
 
     fn read_inputs(&self, request: &str) -> Result<Inputs, String> {
         // An image that no text mentions any more stays in the deck, because undo may need it.
-        let mut mentions: String = self.loaded_images().map(|it| format!("\n{it}")).collect();
-        mentions.push_str(request);
+        let mut mentions: Vec<String> = self.loaded_images().cloned().collect();
+        if self.options.table.is_some() {
+            collect_strings(
+                serde_json::from_str(request).unwrap_or_default(),
+                &mut mentions,
+            );
+        }
         let inputs = files::read_deck_and_mentioned_images(self.options, &mentions);
         let mut inputs = inputs.map_err(Failure::into_message)?;
         inputs.extras = BuildOptions {
@@ -366,11 +373,28 @@ fn warning_key(warning: &Diagnostic) -> WarningKey {
     (warning.message.clone(), text.to_string())
 }
 
-/// Returns whether the last command that wrote the output folder included the speaker's notes. Then
-/// so does the next build. `.synod` only lists names and checksums, so the page itself has to tell.
+/// Returns whether the last command that built this table into the output folder included the
+/// speaker's notes. Then so does the next build.
 fn output_has_speaker_notes(options: &Options) -> bool {
+    let table = output::read_deck_manifest(&options.out).table;
+    if table.as_deref().unwrap_or(USUAL_TABLE_NAME) != options.table_name() {
+        return false;
+    }
     let page = disk::read_non_symlink_file(&options.out.join("present.html"));
     talk::page_includes_speaker_notes(&page.ok().flatten().unwrap_or_default())
+}
+
+fn collect_strings(json: Value, strings: &mut Vec<String>) {
+    match json {
+        Value::String(text) => strings.push(text),
+        Value::Array(items) => items
+            .into_iter()
+            .for_each(|item| collect_strings(item, strings)),
+        Value::Object(fields) => fields
+            .into_values()
+            .for_each(|field| collect_strings(field, strings)),
+        _ => {}
+    }
 }
 
 /// Returns whether no file seems to be in the middle of a save: compared with `before`, none has

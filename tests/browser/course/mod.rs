@@ -1,5 +1,6 @@
 //! Tests the built-in lessons, and the site that they make.
 
+mod addresses;
 pub mod demos;
 pub mod hosts;
 pub mod lessons;
@@ -15,6 +16,10 @@ fn all_slides_pass_the_sweep() {
 
 in_engine! { chromium, CHROMIUM:
     hosts::course_works_however_a_host_writes_addresses,
+    addresses::address_follows_a_run_after_a_double_slash,
+    addresses::homework_in_one_file_starts_in_a_sandbox,
+    addresses::homework_above_another_slide_stays_cleared,
+    addresses::kept_run_stays_with_its_file,
     hosts::pages_do_without_frames_or_say_why_not,
     hosts::trimmed_page_plays_and_minified_one_says_why_not,
     lessons::front_page_links_to_every_lesson,

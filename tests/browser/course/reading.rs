@@ -11,12 +11,12 @@ use support::browser::decks::{
 };
 use support::browser::engine::Browser;
 
-async fn enter_frame(browser: &Browser) {
+pub(super) async fn enter_frame(browser: &Browser) {
     let frame = browser.find_element("iframe").await;
     frame.enter_frame().await.expect("the frame has a page");
 }
 
-async fn leave_frame(browser: &Browser) {
+pub(super) async fn leave_frame(browser: &Browser) {
     let left = browser.client.enter_parent_frame().await;
     left.expect("there is a page around it");
 }
@@ -150,7 +150,7 @@ fn read_kept(path: &str) -> String {
     fs::read_to_string(kept.join(path)).expect("it is frozen")
 }
 
-fn build_homework(name: &str) -> PathBuf {
+pub(super) fn build_homework(name: &str) -> PathBuf {
     let files = [
         "deck.toml",
         "slides.tsv",
@@ -159,7 +159,7 @@ fn build_homework(name: &str) -> PathBuf {
     ];
     let [settings, slides, scenes, protocol] = files.map(|it| read_kept(&format!("content/{it}")));
     let protocols = [("copies", protocol.as_str())];
-    build_with_settings(name, &settings, &slides, &scenes, &protocols, &[])
+    build_with_settings(name, &settings, &slides, &scenes, &protocols, &["--single"])
 }
 
 /// Neither another ID nor a copy of the deck gets a solution, and a single file has a link to it.

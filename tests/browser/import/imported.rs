@@ -198,7 +198,7 @@ pub async fn clicks_do_what_they_do_in_other_programs(browser: &mut Browser) {
 
     let talk = file_url(&watched.folder.path().join("dist"), "present.html");
     browser.open(&format!("{talk}#2.html")).await;
-    let beat = "JSON.parse(sessionStorage['synod-shown'])['2.html']";
+    let beat = "JSON.parse(sessionStorage['synod-shown ' + location.pathname])['2.html']";
     let frame = browser.find_element("#slide").await;
     frame.enter_frame().await.expect("the frame has a page");
     browser.wait_for_slide(2).await;

@@ -23,6 +23,12 @@ import { tokenizeBlocks, tokenizeInline } from "./tokenize.js";
  * @property {string} tail The text after the last block.
  */
 
+const LITERAL_SIGN = /^ *(([-*+]|\d+[.)]) +)?(>=|>[$€£¥.−-]?\d|>>> |# of )|^\+ \d/m;
+const DATE_AT_START = /^ *(([-*+]|\d+[.)]) +)?(?!1\. 1\. \D)\d\d?\. \d\d?\.(\s|$)/m;
+const IMAGE_WITH_SPACE =
+  /(?<![\\`])!\[[^\]\n]*\]\([^<"\s)]+ [^"\n]*\.(avif|gif|jpe?g|png|svg|webp)/i;
+const MONTH = /^(jan|feb|mär|march|apr|ma[iy]\b|ju[nl]|aug|sep|o[ck]t|nov|dez|decem)/i;
+
 /** The mark of each HTML tag that Synod allows, except for `<span>`. */
 const TAG_MARKS = new Map([
   ["b", marks.strong], ["strong", marks.strong], ["i", marks.em], ["em", marks.em],
@@ -49,7 +55,7 @@ export function parse(text, format) {
     const [first, end] = tokens[0].map ?? [0, 0];
     const start = lineStarts[first];
     const source = text.slice(start, lineStarts[end]).replace(/[\r\n]\s*$/, "");
-    const node = buildBlock(tokens)
+    const node = (isShownAsTyped(source, tokens) ? undefined : buildBlock(tokens))
       ?? nodes.source_block.create(null, createText(source.replace(/\r\n?/g, "\n")));
 
     flat.push({ node, source, gap: text.slice(done, start) });
@@ -64,6 +70,33 @@ export function parse(text, format) {
 /** @param {string} text */
 export function parseInline(text) {
   return buildInline(tokenizeInline(text));
+}
+
+/**
+ * Whether a slide keeps a sign, a number or a file name of this block that Markdown would not; see
+ * `crates/generator/src/deck/as_typed.rs`. Rich text would lose it when it is saved.
+ *
+ * @param {string} source @param {Token[]} tokens
+ */
+function isShownAsTyped(source, tokens) {
+  if (tokens[0].type === "fence") return false;
+  const patterns = [LITERAL_SIGN, DATE_AT_START, IMAGE_WITH_SPACE];
+  return patterns.some((pattern) => pattern.test(source)) || hasOwnNumbers(tokens);
+}
+
+/** Whether a list would get other numbers if its items were counted. @param {Token[]} tokens */
+function hasOwnNumbers(tokens) {
+  /** The number of the last item at each level. @type {Map<number, number>} */
+  const lastNumbers = new Map();
+  return tokens.some(({ type, level, info }, index) => {
+    if (type === "ordered_list_open") lastNumbers.delete(level + 1);
+    if (type !== "list_item_open" || !info) return false;
+
+    const [number, last] = [Number(info), lastNumbers.get(level)];
+    lastNumbers.set(level, number);
+    const isAutomatic = number === last && number <= 1 && !MONTH.test(tokens[index + 2]?.content);
+    return last !== undefined && number !== last + 1 && !isAutomatic;
+  });
 }
 
 /** @param {Token[]} tokens */

@@ -89,7 +89,7 @@ class Recorder {
       ? text(parts, { scene, me, registers, locals: [] }, "\0")
       : show(registers[source]);
     if (label === "none" || label.includes("\0")) return undefined;
-    return { isBand: true, label: label.replace(/(?<=^|, )none(?=$|, )/g, "–") };
+    return { isBand: true, label: label.replace(/(^|, )none(?=$|, )/g, "$1–") };
   }
 
   /**

@@ -3,7 +3,7 @@
 //! The header parser, messages, completion, translation, the editor and the test of
 //! `docs/decks.md` all read this table. Messages list the columns in its order.
 
-use crate::table::header::Column;
+use crate::table::schema::Column;
 use serde::{Deserialize, Serialize};
 
 /// The part of the editor in which a column, a scene key or another text appears.
@@ -147,7 +147,7 @@ pub enum TextUse {
 /// Whether a table may leave a column out.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Presence {
-    /// It must be in the header, though its cells may be empty.
+    /// A table that is written for Synod has it. In any other, it is read as empty.
     Required,
     /// It may be missing.
     Optional,

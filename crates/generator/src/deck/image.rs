@@ -10,6 +10,7 @@ use crate::diagnostic::help::Help;
 use crate::diagnostic::suggest;
 use base64::Engine;
 use base64::prelude::BASE64_STANDARD;
+use percent_encoding::percent_decode_str;
 use std::borrow::Cow;
 use std::collections::BTreeMap;
 
@@ -44,8 +45,8 @@ pub struct Image {
 impl Image {
     /// Loads the image `name` from the files of a deck, or returns an error message and a hint.
     pub fn load(name: &str, files: &BTreeMap<String, Vec<u8>>) -> Result<Image, (String, Help)> {
-        let path = &path_in_deck(name);
-        let bytes = find_image_file(name, path, files)?;
+        let path = find_image_file(name, files)?;
+        let bytes = &files[path];
         let image =
             detect_image_format_and_size(bytes, path, files).map_err(|error| match error {
                 SvgError::Invalid => (
@@ -58,6 +59,15 @@ impl Image {
                 ),
             })?;
 
+        let mut warnings = image.collect_warnings(name);
+        if is_full_path(&path_in_deck(name)) {
+            let message = format!("this full path is read as `{path}` in the deck's folder");
+            warnings.push((
+                message,
+                "if that is the right image, write this shorter name",
+            ));
+        }
+
         let data = BASE64_STANDARD.encode(&image.bytes);
         Ok(Image {
             data_url: format!("data:image/{};base64,{data}", image.media_subtype),
@@ -65,7 +75,7 @@ impl Image {
             height: image.height,
             path: path.clone(),
             is_photo: ["avif", "jpeg", "webp"].contains(&image.media_subtype),
-            warnings: image.collect_warnings(name),
+            warnings,
         })
     }
 
@@ -107,13 +117,58 @@ pub fn path_in_deck(name: &str) -> String {
     path.trim_start_matches("./").to_string()
 }
 
-/// Returns the contents of the image at the normalized `path`. Errors use `name`, as the author
-/// wrote it.
-fn find_image_file<'f>(
+/// Returns the form in which two paths are equal if they look the same, or are the same as URLs.
+/// macOS has a narrow space in the name of each screenshot.
+pub fn comparable_path(path: &str) -> String {
+    let decoded = percent_decode_str(path).decode_utf8_lossy();
+    path_in_deck(&decoded).replace(char::is_whitespace, " ")
+}
+
+/// Whether a path begins at the root of a disk, of a home folder, or with `file:`.
+fn is_full_path(path: &str) -> bool {
+    let has_drive = path.get(1..3) == Some(":/");
+    has_drive
+        || ["/", "~/", "file:"]
+            .iter()
+            .any(|root| path.starts_with(root))
+            && !path.starts_with("//")
+}
+
+/// Returns the paths in a deck that a name may stand for, the best first. A deck must build the
+/// same wherever its folder is, so a full path stands for each of its ends.
+pub fn possible_paths(name: &str) -> Vec<String> {
+    let path = path_in_deck(name);
+    if !is_full_path(&path) {
+        return vec![path];
+    }
+    let slashes = path.rmatch_indices('/').take(DEPTH_MAX + 1);
+    let mut ends: Vec<String> = slashes
+        .map(|(slash, _)| path[slash + 1..].to_string())
+        .collect();
+    ends.reverse();
+    ends
+}
+
+/// Returns the path of the image that a text calls `name`, if the deck has it.
+pub fn look_up_image<'f>(name: &str, files: &'f BTreeMap<String, Vec<u8>>) -> Option<&'f String> {
+    let found = possible_paths(name).into_iter().find_map(|path| {
+        let exact = files.get_key_value(&path).map(|(known, _)| known);
+        let wanted = comparable_path(&path);
+        exact.or_else(|| files.keys().find(|known| comparable_path(known) == wanted))
+    });
+    found.filter(|path| has_image_extension(path) && path.matches('/').count() <= DEPTH_MAX)
+}
+
+/// Like [`look_up_image`], but fails with a message and a hint.
+pub fn find_image_file<'f>(
     name: &str,
-    path: &str,
     files: &'f BTreeMap<String, Vec<u8>>,
-) -> Result<&'f [u8], (String, Help)> {
+) -> Result<&'f String, (String, Help)> {
+    if let Some(path) = look_up_image(name, files) {
+        return Ok(path);
+    }
+
+    let path = &path_in_deck(name);
     let error = |message: &str, help: &str| Err((format!("`{name}` {message}"), help.into()));
 
     if path.contains("//") || path.starts_with("data:") {
@@ -138,24 +193,21 @@ fn find_image_file<'f>(
         return error(&message, "move it closer to the table of slides");
     }
 
-    files.get(path).map(Vec::as_slice).ok_or_else(|| {
-        let names = files.keys().map(String::as_str);
-        let mut hint =
-            suggest::unknown_name_help(path, names.filter(|name| has_image_extension(name)));
-        // Other images may be in the folder without having been read.
-        if (hint.instead.as_ref()).is_none_or(|it| it.meant.is_none()) {
-            hint.text = "write its whole file name, and save it next to the table of slides".into();
-        }
-        // Nested folders may hold anything, so files beyond the limits are skipped there.
-        if depth > 1 {
-            hint.text += &format!(
-                " (in nested folders, Synod skips images over {} MB and stops at {} MB in total)",
-                FILE_BYTES_MAX >> 20,
-                TOTAL_BYTES_MAX >> 20
-            );
-        }
-        (format!("cannot find the image `{name}`"), hint)
-    })
+    let names = files.keys().map(String::as_str);
+    let mut hint = suggest::unknown_name_help(path, names.filter(|name| has_image_extension(name)));
+    // Other images may be in the folder without having been read.
+    if (hint.instead.as_ref()).is_none_or(|it| it.meant.is_none()) {
+        hint.text = "write its whole file name, and save it next to the table of slides".into();
+    }
+    // Nested folders may hold anything, so files beyond the limits are skipped there.
+    if depth > 1 {
+        hint.text += &format!(
+            " (in nested folders, Synod skips images over {} MB and stops at {} MB in total)",
+            FILE_BYTES_MAX >> 20,
+            TOTAL_BYTES_MAX >> 20
+        );
+    }
+    Err((format!("cannot find the image `{name}`"), hint))
 }
 
 /// Returns whether a file has the extension of an image that browsers can show.

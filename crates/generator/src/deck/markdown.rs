@@ -13,6 +13,7 @@
 //! Where neighbouring characters decide this, we insert filler characters that the parser takes for
 //! a letter or a space, and remove them from the result.
 
+use crate::deck::as_typed;
 use crate::deck::filler::SPACE;
 use crate::deck::links;
 use crate::deck::markers;
@@ -38,6 +39,7 @@ impl PreparedMarkdown {
         let lines = expand_line_ending_br_tags(cell);
         let lines = pasted::convert_latex_delimiters(&lines);
         let mut markdown = PreparedMarkdown::with_capacity(lines.len());
+        let is_only_line = !lines.trim().contains('\n');
 
         for line in pasted::convert_lines(&normalize_list_marker_spaces(&lines)) {
             markdown.append_synthetic_text(line.around.0);
@@ -46,7 +48,7 @@ impl PreparedMarkdown {
             if line.is_code {
                 markdown.text.push_str(&line.text);
             } else {
-                markdown.append_with_fillers(&line.text);
+                markdown.append_line(&line.text, is_only_line);
             }
             markdown.append_synthetic_text(line.around.1);
         }
@@ -68,6 +70,25 @@ impl PreparedMarkdown {
             text: String::with_capacity(capacity),
             inserted_offsets: Vec::new(),
         }
+    }
+
+    /// Appends a line, with what keeps its first sign and the names of its images as they are
+    /// typed.
+    fn append_line(&mut self, line: &str, is_only_line: bool) {
+        let mut done = 0;
+        if let Some(sign) = as_typed::find_literal_sign(line, is_only_line) {
+            self.text.push_str(&line[..sign]);
+            self.append_synthetic_text(LETTER_THEN_SPACE);
+            done = sign;
+        }
+        for name in as_typed::find_image_names_with_spaces(line) {
+            self.append_with_fillers(&line[done..name.start]);
+            self.append_synthetic_text("<");
+            self.text.push_str(&line[name.clone()]);
+            self.append_synthetic_text(">");
+            done = name.end;
+        }
+        self.append_with_fillers(&line[done..]);
     }
 
     /// Appends source text, with fillers around the asterisks and dollar signs that need them.

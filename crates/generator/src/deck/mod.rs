@@ -4,17 +4,22 @@
 //! This module knows nothing of scenes but their names. Invalid rows become diagnostics, never
 //! panics.
 
+mod as_typed;
 pub mod caption;
 mod cells;
 pub mod code;
+mod column_names;
+pub mod column_uses;
 pub mod columns;
 mod filler;
 mod foreign_markup;
 mod formula;
 pub mod highlight;
+mod html_tags;
+mod html_to_markdown;
 pub mod image;
 mod image_options;
-mod image_uses;
+pub mod image_uses;
 pub(crate) mod links;
 pub mod macros;
 pub mod markdown;
@@ -30,6 +35,7 @@ mod row_order;
 mod sanitizer;
 pub mod settings;
 pub mod slide_scenes;
+pub mod slide_table;
 pub mod slides;
 mod svg_image;
 pub(crate) mod title;

@@ -1,7 +1,9 @@
 //! Gives each row of the table a unique number, and puts the rows in the order of the slides.
 
-use crate::deck::cells::{STATE_MAX, non_empty_cell, parse_whole_number, quote_cell_text};
-use crate::deck::columns::SlideColumn;
+use crate::deck::cells::{
+    STATE_MAX, non_empty_cell, parse_flag, parse_whole_number, quote_cell_text,
+};
+use crate::deck::columns::{CellType, SlideColumn};
 use crate::diagnostic::{Diagnostic, Diagnostics, is_diagnostic_limit_reached};
 use crate::table::toml_reader::Spanned;
 use crate::table::tsv::{Cell, Row, Table};
@@ -72,6 +74,16 @@ pub fn number_and_sort_rows<'t>(
         });
     }
 
+    // A first row without text is the cover.
+    let is_slide =
+        |numbered: &NumberedRow<'_>| numbered.index == 0 || has_content(table, numbered.row);
+    let (mut rows, skipped): (Vec<_>, Vec<_>) = rows.into_iter().partition(is_slide);
+    diagnostics.extend(
+        skipped
+            .iter()
+            .find_map(|numbered| skipped_text_warning(table, numbered.row)),
+    );
+
     if let Some(copy) = copies.first() {
         diagnostics.push(repeated_number_warning(
             column,
@@ -84,6 +96,28 @@ pub fn number_and_sort_rows<'t>(
         rows.sort_by_key(|row| row.state);
     }
     rows
+}
+
+/// Whether a row is a slide. People fill more rows than they need with a running number, which is
+/// in none of our columns, or with tick boxes.
+fn has_content(table: &Table, row: &Row) -> bool {
+    SlideColumn::ALL
+        .iter()
+        .any(|column| match column.spec().cell_type {
+            CellType::Flag => parse_flag(table, row, *column, &mut Vec::new()) == Some(true),
+            _ => non_empty_cell(table, row, *column).is_some(),
+        })
+}
+
+/// Returns a warning if a row that is no slide has several words in a column that is ignored.
+fn skipped_text_warning(table: &Table, row: &Row) -> Option<Diagnostic> {
+    let cells = table.raw_cells_of_row_at(row.start);
+    let cell = cells
+        .iter()
+        .find(|cell| cell.text(&table.source.text).trim().contains(' '))?;
+    let message = "rows like this one get no slide, because their only text is in ignored columns";
+    let help = "give them a title, or name this column under `[columns]` in deck.toml";
+    Some(Diagnostic::warning(table.source.span(cell.range.clone()), message).help(help))
 }
 
 /// Returns a warning if sorting changes the order, because moving a row then has no effect.

@@ -1,6 +1,7 @@
 //! Parses `deck.toml` into the settings of a deck: its title, language, author and theme, its logo
 //! and footer, and the names and looks of its roles.
 
+use crate::deck::column_uses::SlideSchema;
 use crate::deck::macros::Macros;
 use crate::diagnostic::reader::Reader;
 use crate::diagnostic::{Diagnostics, Source, suggest, truncate_for_message};
@@ -176,6 +177,8 @@ fn parse_settings_table(
         .take_table("value")
         .map(TableReader::into_string_entries);
     let values = values.into_iter().flatten();
+    // The table is also read without valid settings, so this only checks `[columns]`.
+    SlideSchema::take(&mut keys);
     keys.report_unknown_keys();
 
     for text in [&title, &description, &author, &footer]

@@ -1,18 +1,19 @@
 //! Turns the table of slides into slides, in their order.
 
-use crate::deck::caption::{self, Caption, CaptionContext, LinkTarget};
+use crate::deck::caption::{self, Caption, CaptionContext, LinkTarget, Reveal};
 use crate::deck::cells::{cell_in_column, non_empty_cell, parse_flag, quote_cell_text};
-use crate::deck::columns::{COLUMNS, SlideColumn, TextFormat};
+use crate::deck::columns::{SlideColumn, TextFormat};
 use crate::deck::image_uses;
 use crate::deck::page_names::PageNames;
 use crate::deck::pdf_page;
 use crate::deck::row_order::{NUMBER_COLUMNS, NumberedRow, number_and_sort_rows};
 use crate::deck::slide_scenes::{self, SceneNames};
+use crate::deck::slide_table::JoinedTable;
 use crate::diagnostic::{
     Diagnostic, Diagnostics, Source, Span, has_errors, is_diagnostic_limit_reached,
 };
 use crate::table::translation::Translation;
-use crate::table::tsv::{self, Cell, Row, Table};
+use crate::table::tsv::{Cell, Row, Table};
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
@@ -142,8 +143,8 @@ pub fn parse_slides(
     has_numbered_pages: bool,
     diagnostics: &mut Diagnostics,
 ) -> Slides {
-    let table = tsv::parse(source, COLUMNS, diagnostics);
-    explain_image_columns(diagnostics);
+    let joined = JoinedTable::parse(source, captions.files, diagnostics);
+    let (has_answers, table) = (joined.has_answers(), joined.table);
     warn_about_hidden_columns(&table, diagnostics);
     let last_state = scenes.last_state.as_ref().map(|it| it.value);
     let rows = number_and_sort_rows(&table, last_state, diagnostics);
@@ -166,7 +167,10 @@ pub fn parse_slides(
         let name = name.strip_suffix(".html").unwrap_or(name);
         let is_plain = |it: char| it.is_alphanumeric() || matches!(it, '-' | '_');
         let is_slide_name = !name.is_empty() && name.chars().all(is_plain);
-        (targets.get(name).cloned()).or(is_slide_name.then_some(LinkTarget::Unknown))
+        // The page of a row with the number `007` is `7.html`.
+        let by_number = || targets.get(&name.parse::<u32>().ok()?.to_string());
+        (targets.get(name).or_else(by_number).cloned())
+            .or(is_slide_name.then_some(LinkTarget::Unknown))
     };
     let captions = CaptionContext {
         resolve_page: &page,
@@ -183,7 +187,7 @@ pub fn parse_slides(
             break;
         }
         let n_before = diagnostics.len();
-        slides.push(order.build_slide(index, &captions, diagnostics));
+        slides.push(order.build_slide(index, has_answers, &captions, diagnostics));
         has_failed |= has_errors(&diagnostics[n_before..]);
     }
 
@@ -332,6 +336,7 @@ impl<'t> OrderedRows<'t> {
     fn build_slide(
         &self,
         index: usize,
+        has_answer: bool,
         captions: &CaptionContext<'_>,
         diagnostics: &mut Diagnostics,
     ) -> Slide {
@@ -347,9 +352,15 @@ impl<'t> OrderedRows<'t> {
         let former = name.as_ref().filter(|_| index > 0);
         let is_one_by_one =
             parse_flag(table, row, SlideColumn::OneByOne, diagnostics) == Some(true);
+        let has = |column| non_empty_cell(table, row, column).is_some();
+        let reveal = Reveal {
+            is_one_by_one,
+            begins_with_pause: has_answer
+                && (has(SlideColumn::Title) || has(SlideColumn::Headline)),
+        };
         let mut render = |column| {
             let cell = cell_unless_column_hidden(table, row, column);
-            let render = |cell| render_cell(&cell, column, is_one_by_one, captions, diagnostics);
+            let render = |cell| render_cell(&cell, column, reveal, captions, diagnostics);
             cell.map(render).unwrap_or_default()
         };
 
@@ -405,9 +416,9 @@ impl RawSlide {
 }
 
 /// Returns all rows of a table in the order of the slides, including hidden ones. Ignores errors.
-pub fn parse_raw_slides(source: &Arc<Source>) -> Vec<RawSlide> {
+pub fn parse_raw_slides(source: &Arc<Source>, files: &BTreeMap<String, Vec<u8>>) -> Vec<RawSlide> {
     let mut ignored = Diagnostics::new();
-    let table = tsv::parse(source, COLUMNS, &mut ignored);
+    let table = JoinedTable::parse(source, files, &mut ignored).table;
     let rows = number_and_sort_rows(&table, None, &mut ignored);
     let slide = |numbered: NumberedRow<'_>| {
         let is_flagged = parse_flag(
@@ -435,15 +446,13 @@ pub fn parse_raw_slides(source: &Arc<Source>) -> Vec<RawSlide> {
 fn render_cell(
     cell: &Cell<'_>,
     column: SlideColumn,
-    is_one_by_one: bool,
+    reveal: Reveal,
     captions: &CaptionContext<'_>,
     diagnostics: &mut Diagnostics,
 ) -> Caption {
     match column.text_format().expect("it is a text column") {
         TextFormat::Line => caption::render_inline_markdown(cell, captions, diagnostics),
-        TextFormat::Caption => {
-            caption::render_slide_text(cell, is_one_by_one, captions, diagnostics)
-        }
+        TextFormat::Caption => caption::render_slide_text(cell, reveal, captions, diagnostics),
         TextFormat::Block => caption::render_caption(cell, captions, diagnostics),
         TextFormat::Notes => caption::render_speaker_notes(cell, captions, diagnostics),
     }
@@ -461,23 +470,6 @@ fn parse_navigation(table: &Table, row: &Row, diagnostics: &mut Diagnostics) -> 
         back,
         next: on,
         reset,
-    }
-}
-
-/// Gives the warning about an unknown column a better remedy if that column is for images.
-fn explain_image_columns(diagnostics: &mut Diagnostics) {
-    let is_for_images = |it: &&mut Diagnostic| {
-        let column = it
-            .message
-            .strip_prefix("unknown column `")
-            .unwrap_or_default();
-        ["image", "photo", "picture"]
-            .iter()
-            .any(|name| column.starts_with(name))
-    };
-    for warning in diagnostics.iter_mut().filter(is_for_images) {
-        let help = "write an image into the `subtitle` column, as `![description](photo.jpg)`";
-        warning.help = Some(help.into());
     }
 }
 

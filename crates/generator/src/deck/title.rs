@@ -5,6 +5,7 @@ use crate::deck::markdown::br_tags_to_newlines;
 use crate::deck::slides::parse_raw_slides;
 use crate::diagnostic::{Diagnostic, Diagnostics, Source};
 use pulldown_cmark::{Event, Parser};
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
 /// The maximum length of such a title, in characters. Every page repeats it.
@@ -12,8 +13,12 @@ const LENGTH_MAX: usize = 200;
 
 /// Returns the title of the first slide. If that is a cover, which has none, returns the name of
 /// the table's file, with a warning.
-pub fn derive_title(table: &Arc<Source>, diagnostics: &mut Diagnostics) -> String {
-    let rows = parse_raw_slides(table);
+pub fn derive_title(
+    table: &Arc<Source>,
+    files: &BTreeMap<String, Vec<u8>>,
+    diagnostics: &mut Diagnostics,
+) -> String {
+    let rows = parse_raw_slides(table, files);
     let first = rows.iter().find(|row| !row.is_hidden);
     let columns = [SlideColumn::Title, SlideColumn::Headline];
     let texts = columns.iter().filter_map(|it| first?.non_empty_cell(*it));
@@ -28,7 +33,7 @@ pub fn derive_title(table: &Arc<Source>, diagnostics: &mut Diagnostics) -> Strin
     let title: String = capital.chain(letters).collect();
     if let Some(first) = first {
         let message = format!("the deck has no title, so its cover says “{title}”");
-        let help = "write one in this row's `title` cell, or as `title = \"…\"` in deck.toml";
+        let help = "give this row a title, or write `title = \"…\"` in deck.toml";
         diagnostics.push(Diagnostic::warning(first.span.clone(), message).help(help));
     }
     title
@@ -61,7 +66,11 @@ mod tests {
         ] {
             let text = format!("title\tsubtitle\n{cell}\tText\n");
             let mut warnings = Vec::new();
-            let title = derive_title(&Source::new("a.b/our_talk.tsv", text), &mut warnings);
+            let title = derive_title(
+                &Source::new("a.b/our_talk.tsv", text),
+                &[].into(),
+                &mut warnings,
+            );
             assert_eq!((&*title, warnings.len()), (expected, n_warnings));
         }
     }

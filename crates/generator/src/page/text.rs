@@ -101,7 +101,10 @@ pub fn is_section_opener(index: usize, slide: &Slide) -> bool {
 
     let blocks = visible_blocks(slide);
     let n_headings = blocks.iter().filter(|it| it.kind == Kind::Heading).count();
-    let is_short = || slide.caption.text.split_whitespace().count() <= OPENING_WORDS_MAX;
+    // The first of some flash cards is short, too.
+    let is_answer = blocks.first().is_some_and(|block| block.step > 0);
+    let is_short =
+        || slide.caption.text.split_whitespace().count() <= OPENING_WORDS_MAX && !is_answer;
     (blocks.iter().all(is_subtitle) && n_headings < 2 || index == 0 && is_short())
         && !blocks.iter().any(|it| it.has(&is_more_than_lines))
 }

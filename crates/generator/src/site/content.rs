@@ -7,6 +7,7 @@ use crate::deck::caption::{self, Caption, CaptionContext, CaptionRoles};
 use crate::deck::macros::Macros;
 use crate::deck::settings::{self, RoleSettings, Settings};
 use crate::deck::slide_scenes::SceneNames;
+use crate::deck::slide_table::JoinedTable;
 use crate::deck::{self, Deck};
 use crate::diagnostic::{Diagnostic, Diagnostics, Source, Span, has_errors, suggest};
 use crate::draw::layout::neighbours::link_neighbours;
@@ -21,7 +22,7 @@ use crate::scene::play::{Play, Protocols};
 use crate::scene::run::Run;
 use crate::scene::texts::SceneTexts;
 use crate::scene::{ParsedScene, Scene};
-use crate::site::inputs::{Folder, Inputs, Progress, ProgressCallback};
+use crate::site::inputs::{Folder, Inputs, Progress, ProgressCallback, TRANSLATIONS_DIR};
 use crate::table::sheet;
 use crate::table::toml_reader::Spanned;
 use crate::table::translation::Translation;
@@ -39,8 +40,6 @@ use std::sync::Arc;
 const READER_COMMENT_PREFIX: &str = "#:";
 /// The file extensions of tables, in order of precedence.
 pub const TABLE_EXTENSIONS: [&str; 5] = ["tsv", "csv", "xlsx", "xlsm", "ods"];
-/// The folder with the texts in other languages.
-pub const TRANSLATIONS_DIR: &str = "translations/";
 
 /// A parsed deck with the results of its searches.
 #[derive(Debug)]
@@ -418,7 +417,7 @@ pub(super) fn fill_in_title(
     if settings.title.trim().is_empty()
         && let Some(table) = load_table(content, "slides", &settings.language, &mut Vec::new())
     {
-        settings.title = deck::title::derive_title(&table, diagnostics);
+        settings.title = deck::title::derive_title(&table, &content.files, diagnostics);
     }
 }
 
@@ -736,6 +735,13 @@ pub fn find_table_file(content: &Folder, name: &str) -> Option<String> {
     table_file_candidates(name)
         .into_iter()
         .find(|file| content.files.contains_key(file))
+}
+
+/// Parses only the table of slides, and ignores its errors.
+pub fn parse_slide_table(content: &Folder) -> Option<JoinedTable> {
+    let ignored = &mut Diagnostics::new();
+    let source = load_table(content, "slides", words::DEFAULT_LANGUAGE, ignored)?;
+    Some(JoinedTable::parse(&source, &content.files, ignored))
 }
 
 /// Loads the table `name`, and warns about other files that seem to be the same table. Spreadsheet

@@ -7,6 +7,9 @@ use crate::verify::session::SearchEvent;
 use std::collections::BTreeMap;
 use std::ops::ControlFlow;
 
+/// The folder with the texts in other languages.
+pub const TRANSLATIONS_DIR: &str = "translations/";
+
 /// The contents of a folder: files by their relative path, with `/` between folders.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Folder {
@@ -19,11 +22,18 @@ pub struct Folder {
 /// The entry of a [`Folder`] that has the real path of its table of slides, if the author has named
 /// one. The table itself is always entered as `slides` with the extension of its format.
 pub const TABLE_PATH_ENTRY: &str = ".table-path";
+/// The entry that has the real folder of its translations, if that is not the usual one.
+pub const TRANSLATIONS_PATH_ENTRY: &str = ".translations-path";
 
 #[doc(hidden)]
 impl Folder {
     /// Returns the path that messages show for one of its files.
     pub fn display_path(&self, file: &str) -> String {
+        if let Some(folder) = self.files.get(TRANSLATIONS_PATH_ENTRY)
+            && let Some(name) = file.strip_prefix(TRANSLATIONS_DIR)
+        {
+            return format!("{}/{}{name}", self.name, String::from_utf8_lossy(folder));
+        }
         match self.table_path() {
             Some(path) if is_slide_table(file) => path.into(),
             _ => format!("{}/{file}", self.name),

@@ -10,7 +10,9 @@ pub mod preview;
 pub mod screen;
 
 pub use inputs::{BuildOptions, Folder, Inputs, Progress, ProgressCallback};
-pub use inputs::{SLIDE_TABLES, TABLE_PATH_ENTRY, is_slide_table};
+pub use inputs::{
+    SLIDE_TABLES, TABLE_PATH_ENTRY, TRANSLATIONS_DIR, TRANSLATIONS_PATH_ENTRY, is_slide_table,
+};
 
 use crate::checker::threads;
 use crate::deck::slides::Slide;
@@ -190,7 +192,7 @@ fn build_translation(
         site
     });
 
-    let folder = format!("{}/{}", inputs.content.name, content::TRANSLATIONS_DIR);
+    let folder = format!("{}/{}", inputs.content.name, TRANSLATIONS_DIR);
     diagnostics.extend(all_diagnostics.into_iter().filter(|diagnostic| {
         diagnostic.severity == Severity::Error || diagnostic.place.source.path.starts_with(&folder)
     }));

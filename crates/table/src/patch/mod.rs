@@ -14,13 +14,13 @@ mod xml;
 
 use crate::cells;
 use crate::change::Change;
-use crate::header::Column;
+use crate::schema::Schema;
 use crate::sheet;
 use crate::tsv::{self, Table};
 use diagnostic::Source;
 
-/// Applies `change` to a table file and returns its new bytes. `columns` are the columns that the
-/// table is parsed with.
+/// Applies `change` to a table file and returns its new bytes. The change names columns as
+/// `schema` does, and the header keeps the names that it has.
 ///
 /// A line break becomes `<br>` in a table that has one line per row, and a tab becomes a space.
 ///
@@ -30,7 +30,7 @@ use diagnostic::Source;
 pub fn apply_change(
     path: &str,
     bytes: &[u8],
-    columns: &[Column],
+    schema: &dyn Schema,
     change: &Change,
 ) -> Result<Vec<u8>, String> {
     if path.ends_with(".ods") {
@@ -40,7 +40,7 @@ pub fn apply_change(
         ));
     }
 
-    let Some(table) = parse_table_file(path, bytes, columns) else {
+    let Some(table) = parse_table_file(path, bytes, schema) else {
         return Err(format!("fix the errors in the header of `{path}` first"));
     };
     let before = TableContent::from_table(&table);
@@ -57,7 +57,7 @@ pub fn apply_change(
         let task = WriteTask {
             path,
             bytes,
-            columns,
+            schema,
             table: &table,
             before: &before,
             after: &after,
@@ -82,7 +82,7 @@ pub fn apply_change(
 struct WriteTask<'a> {
     path: &'a str,
     bytes: &'a [u8],
-    columns: &'a [Column],
+    schema: &'a dyn Schema,
     table: &'a Table,
     before: &'a TableContent,
     after: &'a TableContent,
@@ -92,13 +92,17 @@ struct WriteTask<'a> {
 impl WriteTask<'_> {
     /// Returns whether `candidate` parses to exactly the expected content.
     fn has_expected_content(&self, candidate: &[u8]) -> bool {
-        let table = parse_table_file(self.path, candidate, self.columns);
+        let table = parse_table_file(self.path, candidate, self.schema);
         table.is_some_and(|table| TableContent::from_table(&table) == *self.after)
     }
 
     /// Returns the type of a column, which is `string` if it is unknown.
     fn column_type(&self, column: &str) -> &'static str {
-        let known = self.columns.iter().find(|known| known.name == column);
+        let known = self
+            .schema
+            .columns()
+            .iter()
+            .find(|known| known.name == column);
         known.map_or("string", |known| known.kind)
     }
 
@@ -121,7 +125,8 @@ impl WriteTask<'_> {
                 None if old.is_empty() && has_types => format!(":{}", self.column_type(name)),
                 None => String::new(),
             };
-            changed.push((index, format!("{name}{kind}")));
+            let header = self.schema.header_for_new_column(name);
+            changed.push((index, format!("{header}{kind}")));
         }
         changed
     }
@@ -262,7 +267,7 @@ fn trim_trailing_empty(mut texts: Vec<String>) -> Vec<String> {
 }
 
 /// Parses a table file of any format, ignoring diagnostics. Returns `None` if it has no header.
-fn parse_table_file(path: &str, bytes: &[u8], columns: &[Column]) -> Option<Table> {
+fn parse_table_file(path: &str, bytes: &[u8], schema: &dyn Schema) -> Option<Table> {
     let mut diagnostics = Vec::new();
     let source = if is_workbook(path) {
         sheet::read_spreadsheet(path, bytes, COMPARISON_LANGUAGE, &mut diagnostics)?
@@ -270,7 +275,7 @@ fn parse_table_file(path: &str, bytes: &[u8], columns: &[Column]) -> Option<Tabl
         Source::from_bytes(path, bytes, &mut diagnostics)
     };
 
-    let table = tsv::parse(&source, columns, &mut diagnostics);
+    let table = tsv::parse(&source, schema, &mut diagnostics);
     (!table.columns.is_empty()).then_some(table)
 }
 
@@ -383,7 +388,7 @@ fn map_cell_texts(change: &Change, transform: impl Fn(&str) -> String) -> Change
 #[cfg(test)]
 mod tests {
     use super::{Change, TableContent, apply_change, parse_table_file};
-    use crate::header::Column;
+    use crate::schema::Column;
 
     pub const COLUMNS: [Column; 4] = [
         column("title", "string", false),

@@ -45,18 +45,22 @@ pub enum Link {
 }
 
 impl DisplayedCell {
-    /// Returns what the cell holds: its number with all digits, or its text and the addresses
-    /// behind it.
-    pub fn stored_value(&self, sheet: &Sheet) -> String {
+    /// Returns what the cell holds: its number with all digits, or its text. In a column of links,
+    /// the addresses behind it follow.
+    pub fn stored_value(&self, sheet: &Sheet, is_link: bool) -> String {
         // A format such as `"S"0000` makes a name of a number.
         let is_name = self.text.starts_with(char::is_alphabetic)
-            || self.text.starts_with('0') && self.text.bytes().all(|it| it.is_ascii_digit());
+            || self.text.starts_with('0')
+                && self
+                    .text
+                    .bytes()
+                    .all(|byte| byte.is_ascii_digit() || b"- /".contains(&byte));
         let number = (self.number.as_ref()).filter(|_| !self.is_date && !is_name);
         let addresses = self.links.iter().filter_map(|link| match link {
             Link::Address(address) => Some(address),
             Link::InCell(row, column) => Some(&sheet.cells.get(&(*row, *column))?.text),
         });
-        let unseen = addresses.filter(|it| !self.text.contains(*it));
+        let unseen = addresses.filter(|address| is_link && !self.text.contains(*address));
         let parts = [number.unwrap_or(&self.text)].into_iter().chain(unseen);
         let parts: Vec<&str> = parts.map(|it| it.trim()).collect();
         parts.join(" ").trim().to_string()
@@ -115,7 +119,16 @@ pub fn text_style_warning() -> CellWarning {
     CellWarning {
         message: "superscript, subscript and strikethrough appear as plain text on the slide"
             .to_string(),
-        help: "use a formula, `$n^2$`, or a Unicode character, `n²`".to_string(),
+        help: "use a formula, `$n^2$`, a Unicode character, `n²`, or `~~struck out~~`".to_string(),
+    }
+}
+
+/// Returns the warning for a cell whose own format has strikethrough.
+pub fn struck_out_warning() -> CellWarning {
+    CellWarning {
+        message: "this cell is struck out, but the slide shows it as ordinary text".to_string(),
+        help: "delete or hide the row; to strike out words on the slide, write `~~words~~`"
+            .to_string(),
     }
 }
 

@@ -6,7 +6,7 @@
 
 use crate::sheet::displayed_cell::{
     DisplayedCell, Link, Sheet, find_link_in_formula, lost_link_warning, merged_cell_warning,
-    text_style_warning, uncalculated_formula_warning,
+    struck_out_warning, text_style_warning, uncalculated_formula_warning,
 };
 use crate::sheet::limits::Size;
 use crate::sheet::package::{Package, ReadError, parse_xml};
@@ -105,6 +105,10 @@ fn read_cells(
         }
         let mut cell = format_cell(&value.clone().into(), styles.get(position), locale);
         size.add_cell(&cell.text)?;
+        let font = styles.get(position).and_then(|style| style.font.as_ref());
+        if font.is_some_and(|font| font.strikethrough) {
+            cell.warning = Some(struck_out_warning());
+        }
         let link = links
             .iter()
             .find(|link| link.contains(position.0, position.1));

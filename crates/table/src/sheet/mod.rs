@@ -8,11 +8,12 @@ mod limits;
 mod open_document;
 pub(crate) mod package;
 
+use crate::header::TITLE_ROWS_MAX;
 use crate::sheet::displayed_cell::Sheet;
 use crate::sheet::limits::{Size, check_unpacked_size};
 use crate::sheet::package::ReadError;
 use diagnostic::{Diagnostic, Diagnostics, SheetCell, Source};
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::io::Cursor;
 use std::ops::Range;
 use std::sync::Arc;
@@ -83,29 +84,39 @@ pub fn is_spreadsheet(path: &str, bytes: &[u8]) -> bool {
         || bytes.starts_with(OLE_SIGNATURE)
 }
 
-/// Reads the values that each visible sheet stores, as its rows that are not blank. Reports an
-/// error and returns `None` if any part of the file is unreadable.
+/// Reads the values that each visible sheet stores, as its rows that are not blank. Hyperlinks
+/// count only below a cell that passes `is_link_header`: Excel also links every email address.
+/// Reports an error and returns `None` if any part of the file is unreadable.
 pub fn read_stored_values(
     path: &str,
     bytes: &[u8],
+    is_link_header: &dyn Fn(&str) -> bool,
     diagnostics: &mut Diagnostics,
 ) -> Option<Vec<Vec<Vec<String>>>> {
     let read = read_sheets(bytes, "en").and_then(|sheets| {
         let mut size = Size::default();
         let visible = sheets.iter().filter(|sheet| !sheet.is_hidden);
         visible
-            .map(|it| list_stored_values(it, &mut size))
+            .map(|sheet| list_stored_values(sheet, is_link_header, &mut size))
             .collect()
     });
     let report = |error| diagnostics.push(unreadable_file_error(path, bytes, &error));
     read.map_err(report).ok()
 }
 
-fn list_stored_values(sheet: &Sheet, size: &mut Size) -> Result<Vec<Vec<String>>, ReadError> {
+fn list_stored_values(
+    sheet: &Sheet,
+    is_link_header: &dyn Fn(&str) -> bool,
+    size: &mut Size,
+) -> Result<Vec<Vec<String>>, ReadError> {
     let left = sheet.cells.keys().map(|(_, column)| *column).min();
     let mut rows: BTreeMap<u32, Vec<String>> = BTreeMap::new();
+    let mut link_columns = BTreeSet::new();
     for ((row, column), cell) in &sheet.cells {
-        let value = cell.stored_value(sheet);
+        let value = cell.stored_value(sheet, link_columns.contains(column));
+        if rows.len() <= 1 + TITLE_ROWS_MAX && is_link_header(&value) {
+            link_columns.insert(column);
+        }
         size.add_cell(&value)?;
         if value.is_empty() {
             continue;

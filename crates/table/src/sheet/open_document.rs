@@ -159,7 +159,7 @@ fn read_cell(node: Node<'_, '_>, styled_names: &[&str]) -> Option<DisplayedCell>
         Some(merged_cell_warning())
     } else if node
         .descendants()
-        .any(|part| is_span_with_style(part, styled_names))
+        .any(|part| has_text_style(part, styled_names))
     {
         Some(text_style_warning())
     } else {
@@ -183,8 +183,8 @@ fn read_cell(node: Node<'_, '_>, styled_names: &[&str]) -> Option<DisplayedCell>
     })
 }
 
-fn is_span_with_style(node: Node<'_, '_>, style_names: &[&str]) -> bool {
-    has_tag_name(node, "span")
+fn has_text_style(node: Node<'_, '_>, style_names: &[&str]) -> bool {
+    (has_tag_name(node, "span") || has_tag_name(node, "table-cell") && node.has_children())
         && attribute_by_local_name(node, "style-name")
             .is_some_and(|name| style_names.contains(&name))
 }

@@ -5,6 +5,7 @@ use crate::edit::scenes::{
     append_scene_copy, find_scene_name, find_unused_name, import_scene, keep_role_looks,
     release_scene,
 };
+use crate::edit::slide_table::change_slides;
 use crate::edit::{Edit, EditOutcome};
 use crate::error::EditError;
 use crate::parsed::ParsedDeck;
@@ -12,7 +13,7 @@ use crate::slice::SCENES_FILE;
 use crate::starter::Lesson;
 use crate::transaction::Transaction;
 use diagnostic::Source;
-use generator::deck::columns::{COLUMNS, SlideColumn};
+use generator::deck::columns::SlideColumn;
 use generator::scene::algorithm::list_rules;
 use generator::scene::schema::SceneKey;
 use generator::site::Inputs;
@@ -109,9 +110,9 @@ impl Edit for AnimationEdit {
         for (column, text) in cells {
             if row.non_empty_cell(column).unwrap_or_default() != text {
                 let (row, column) = (row.row, column.name().to_string());
-                transaction.change_table(
+                change_slides(
+                    transaction,
                     &table.file,
-                    COLUMNS,
                     &Change::SetCell { row, column, text },
                 )?;
             }

@@ -1,13 +1,14 @@
 //! Writes a cell of a slide, or a text of `deck.toml`. Both work while the deck has errors.
 
 use crate::deck_files::SETTINGS_FILE;
+use crate::edit::slide_table::change_slides;
 use crate::edit::text::write_translation;
 use crate::edit::{Edit, EditOutcome, check_unchanged};
 use crate::error::EditError;
 use crate::outline::{cell_text, translate};
 use crate::parsed::ParsedDeck;
 use crate::transaction::Transaction;
-use generator::deck::columns::{COLUMNS, SlideColumn};
+use generator::deck::columns::SlideColumn;
 use serde::Deserialize;
 use table::change::Change;
 use table::toml_patch::{KeyValue, find_toml_strings};
@@ -71,7 +72,7 @@ impl Edit for CellEdit {
             column: column.name().to_string(),
             text: text.clone(),
         };
-        transaction.change_table(&table.file, COLUMNS, &change)?;
+        change_slides(transaction, &table.file, &change)?;
         let file = transaction.inputs().content.display_name(&table.file);
         Ok(EditOutcome::new(format!(
             "{file}, column {}",

@@ -2,12 +2,13 @@
 
 use crate::edit::claims::has_key;
 use crate::edit::scenes::{append_scene_copy, find_unused_name};
+use crate::edit::slide_table::change_slides;
 use crate::edit::slides::insert_scene_slide;
 use crate::edit::{Edit, EditOutcome};
 use crate::error::EditError;
 use crate::parsed::ParsedDeck;
 use crate::transaction::Transaction;
-use generator::deck::columns::{COLUMNS, SlideColumn};
+use generator::deck::columns::SlideColumn;
 use generator::scene::schema::SceneKey;
 use protocol::lexer::{SpannedToken, Token, tokenize};
 use protocol::program::Program;
@@ -111,7 +112,11 @@ fn update_generated_title(
         _ => return Ok(()),
     };
     let (row, column) = (row.row, SlideColumn::Title.name().to_string());
-    transaction.change_table(&table.file, COLUMNS, &Change::SetCell { row, column, text })
+    change_slides(
+        transaction,
+        &table.file,
+        &Change::SetCell { row, column, text },
+    )
 }
 
 fn tokenize_line(program: &Program, number: usize) -> Vec<SpannedToken> {

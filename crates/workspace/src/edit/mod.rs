@@ -17,6 +17,7 @@ pub mod protocols;
 pub mod question;
 mod scenes;
 pub mod shortest_path;
+mod slide_table;
 pub mod slides;
 pub mod story;
 pub mod suggest;

@@ -1,11 +1,11 @@
 //! Adds the pages of a PDF to a deck, or updates those of its earlier version.
 
+use crate::edit::slide_table::change_slides;
 use crate::edit::{Edit, EditOutcome};
 use crate::error::EditError;
 use crate::import::pdf::{PdfDocument, plan_import};
 use crate::parsed::ParsedDeck;
 use crate::transaction::Transaction;
-use generator::deck::columns::COLUMNS;
 use generator::deck::image::{FILE_BYTES_MAX, TOTAL_BYTES_MAX, has_image_extension};
 
 /// A PDF, and the index of the slide after which new pages go. Without one, they come last.
@@ -33,7 +33,7 @@ impl Edit for PdfEdit {
             transaction.replace_file(&file, bytes);
         }
         for change in &plan.changes {
-            transaction.change_table(&table.file, COLUMNS, change)?;
+            change_slides(transaction, &table.file, change)?;
         }
 
         let files = transaction.inputs().content.files.iter();

@@ -4,11 +4,12 @@ use crate::deck_files::protocol_path;
 use crate::edit::scenes::{
     find_scene_name, keep_role_looks, list_scenes_of_protocol, remove_scene,
 };
+use crate::edit::slide_table::change_slides;
 use crate::edit::{Edit, EditOutcome};
 use crate::error::EditError;
 use crate::parsed::ParsedDeck;
 use crate::transaction::Transaction;
-use generator::deck::columns::{COLUMNS, SlideColumn};
+use generator::deck::columns::SlideColumn;
 use generator::scene::schema::SceneKey;
 use serde::Deserialize;
 use table::change::Change;
@@ -91,7 +92,7 @@ impl Edit for DeleteProtocolRequest {
                     column: SlideColumn::Scene.name().to_string(),
                     text: String::new(),
                 };
-                transaction.change_table(&table.file, COLUMNS, &change)?;
+                change_slides(transaction, &table.file, &change)?;
             }
         }
         keep_role_looks(transaction, deck)?;

@@ -3,6 +3,7 @@
 use crate::edit::scenes::{
     append_scene_copy, find_scene_name, import_scene, keep_role_looks, release_scene,
 };
+use crate::edit::slide_table::change_slides;
 use crate::edit::{Edit, EditOutcome};
 use crate::error::EditError;
 use crate::parsed::{ParsedDeck, SlideTable};
@@ -11,7 +12,7 @@ use crate::slide_tracker::SlideMove;
 use crate::starter::Lesson;
 use crate::transaction::Transaction;
 use diagnostic::Source;
-use generator::deck::columns::{COLUMNS, SlideColumn};
+use generator::deck::columns::SlideColumn;
 use generator::deck::image::has_image_extension;
 use generator::deck::slides::RawSlide;
 use generator::scene::schema::SceneKey;
@@ -206,7 +207,7 @@ impl Edit for SlideEdit {
             }
         };
         for change in &changes {
-            transaction.change_table(&table.file, COLUMNS, change)?;
+            change_slides(transaction, &table.file, change)?;
         }
         if matches!(action, SlideAction::Take { .. } | SlideAction::Remove) {
             keep_role_looks(transaction, deck)?;
@@ -263,9 +264,9 @@ pub(super) fn insert_scene_slide(
         (SlideColumn::Scene.name(), scene),
         (SlideColumn::Title.name(), title),
     ];
-    transaction.change_table(
+    change_slides(
+        transaction,
         &table.file,
-        COLUMNS,
         &row_insertion_change(row, cells.into()),
     )
 }
@@ -293,8 +294,8 @@ fn changes_to_move_slide(table: &SlideTable, from: usize, to: usize) -> Vec<Chan
     // If `state` sorts the slides, moving a row has no effect. So the rows are sorted first, and
     // the column becomes `page`, which keeps the numbers in the URLs but does not sort.
     let has_state = |row: &RawSlide| row.non_empty_cell(SlideColumn::State).is_some();
+    let mut rows: Vec<usize> = table.rows.iter().map(|slide| slide.row).collect();
     if table.rows.iter().all(has_state) {
-        let mut rows: Vec<usize> = table.rows.iter().map(|it| it.row).collect();
         for index in 0..rows.len() {
             let row = rows[index];
             if row != index {
@@ -310,7 +311,12 @@ fn changes_to_move_slide(table: &SlideTable, from: usize, to: usize) -> Vec<Chan
             name: SlideColumn::Page.name().to_string(),
         });
     }
-    changes.push(Change::MoveRow { row: from, to });
+    // The table may have rows that are no slides.
+    let to = rows.get(to).copied().unwrap_or(to);
+    changes.push(Change::MoveRow {
+        row: rows[from],
+        to,
+    });
     changes
 }
 

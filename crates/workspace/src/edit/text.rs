@@ -3,14 +3,15 @@
 use crate::edit::fields::{
     TextField, TextLocation, find_possibly_moved_field, list_editable_fields,
 };
+use crate::edit::slide_table::change_slides;
 use crate::edit::{Edit, EditOutcome, check_unchanged};
 use crate::error::EditError;
 use crate::ide::rename::rename_symbol_at;
 use crate::parsed::{ParsedDeck, split_page_path};
 use crate::transaction::Transaction;
 use diagnostic::{Diagnostics, Source};
-use generator::deck::columns::COLUMNS;
-use generator::site::content::{self, TRANSLATIONS_DIR};
+use generator::site::TRANSLATIONS_DIR;
+use generator::site::content;
 use serde::Deserialize;
 use std::sync::Arc;
 use table::change::Change;
@@ -71,7 +72,7 @@ pub(super) fn write_text_field(
                 column: column.name().to_string(),
                 text: text.to_string(),
             };
-            transaction.change_table(file, COLUMNS, &change)
+            change_slides(transaction, file, &change)
         }
         TextLocation::String { file, offset, .. } => {
             let edit = edit_to_replace_string_literal(&transaction.read_text(file)?, *offset, text);

@@ -7,7 +7,9 @@ mod verdict;
 pub use verdict::Verdict;
 
 use crate::authoring::grade::likely_cause::find_likely_cause;
-use crate::authoring::grade::student_id::{Agreement, compare_ids, normalize_id};
+use crate::authoring::grade::student_id::{
+    Agreement, compare_ids, normalize_id, normalize_id_keeping_zeros,
+};
 use crate::authoring::grade::verdict::{Grade, Submission};
 use crate::diagnostic::{Diagnostic, Diagnostics, Source, format_count_with_noun, suggest};
 use crate::run::homework::describe_moves_without_numbers;
@@ -47,6 +49,8 @@ pub struct Grades {
 struct Task<'a> {
     name: &'a str,
     versions: Vec<(Play, String)>,
+    /// The IDs in the class list, with their leading zeros.
+    students: BTreeSet<String>,
 }
 
 impl Task<'_> {
@@ -82,7 +86,9 @@ impl Task<'_> {
             "" => Agreement::Probable,
             _ => compare_ids(&link.student, student),
         };
-        if agreement == Agreement::Different {
+        let [typed, listed] = [&link.student, student].map(normalize_id_keeping_zeros);
+        let differs_in_zeros = typed != listed && normalize_id(&typed) == normalize_id(&listed);
+        if agreement == Agreement::Different || differs_in_zeros && self.students.contains(&typed) {
             let note = format!("made with the ID “{}”", link.student);
             return Grade::without_run(Verdict::AnotherStudents, note);
         }
@@ -145,6 +151,7 @@ fn find_task<'a>(
         (version, fingerprint)
     });
     Some(Task {
+        students: BTreeSet::new(),
         name: &homework.task,
         versions: versions.collect(),
     })
@@ -160,7 +167,10 @@ pub fn grade_table(
 ) -> Option<Grades> {
     let task = find_task(scenes, request.scene, request.scenes_path, diagnostics);
     let read = Rows::read(request.table_path, table, request.columns, diagnostics);
-    let (task, (Rows { cells, separator }, [id_column, link_column])) = (task?, read?);
+    let (mut task, (Rows { cells, separator }, [id_column, link_column])) = (task?, read?);
+
+    let ids = cells.iter().filter_map(|row| row.get(id_column));
+    task.students = ids.map(|id| normalize_id_keeping_zeros(id)).collect();
 
     let mut rows = cells.into_iter();
     let mut header = rows.next()?;
@@ -176,7 +186,7 @@ pub fn grade_table(
         let id = others[id_column + n_split * usize::from(id_column > link_column)].clone();
         let text: Vec<String> = others.drain(link_column..=link_column + n_split).collect();
         let text = text.join(",");
-        let (grade, id) = (task.grade_row(&id, &text), normalize_id(&id));
+        let (grade, id) = (task.grade_row(&id, &text), normalize_id_keeping_zeros(&id));
         submissions.push(Submission {
             id,
             text,

@@ -50,6 +50,16 @@ pub fn compare_ids(typed: &str, listed: &str) -> Agreement {
 
 /// Removes the differences that typing, platforms and spreadsheets make.
 pub fn normalize_id(id: &str) -> String {
+    let id = normalize_id_keeping_zeros(id);
+    if !id.is_empty() && id.bytes().all(|byte| byte.is_ascii_digit()) {
+        format!("{:0>1}", id.trim_start_matches('0'))
+    } else {
+        id
+    }
+}
+
+/// Like [`normalize_id`], for the IDs within one list, where `042` and `42` are two students.
+pub fn normalize_id_keeping_zeros(id: &str) -> String {
     // Brightspace writes `#4100001`. Others keep a number text with `="0042"` or `'0042`.
     let id = id.trim_matches(|it: char| "#='\"".contains(it) || it.is_whitespace());
     let is_ignored = |it: char| {
@@ -66,7 +76,7 @@ pub fn normalize_id(id: &str) -> String {
     let whole = endings.filter_map(|it| id.strip_suffix(it)).next();
     let digits = whole.unwrap_or(&id).replace([',', '.', '-'], "");
     match digits.bytes().all(|it| it.is_ascii_digit()) && !digits.is_empty() {
-        true => format!("{:0>1}", digits.trim_start_matches('0')),
+        true => digits,
         false => id,
     }
 }

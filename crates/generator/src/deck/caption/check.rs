@@ -1,9 +1,10 @@
 //! Reports what a text must not contain, and what its author has probably not meant.
 
+use crate::deck::as_typed::{starts_with_amount, up_to_closing_parenthesis};
 use crate::deck::caption::context::LinkTarget;
 use crate::deck::caption::formulas;
 use crate::deck::caption::input::{Input, TextKind};
-use crate::deck::caption::tags::{HtmlTag, suggest_tag_replacement};
+use crate::deck::caption::tags::HtmlTag;
 use crate::deck::foreign_markup::{self, MarkupWarning};
 use crate::deck::{links, markdown, markers};
 use crate::diagnostic::suggest;
@@ -13,9 +14,6 @@ use std::ops::Range;
 /// The maximum nesting depth of lists, quotes, links and so on. It bounds all recursion over the
 /// tree.
 const NESTING_DEPTH_MAX: usize = 16;
-
-/// How many characters are scanned for the end of an image's file name.
-const FILE_NAME_MAX: usize = 500;
 
 /// Checks the Markdown events of one text, in their order.
 #[derive(Default)]
@@ -28,6 +26,8 @@ pub struct Checker {
     unparsed_markers: [Option<usize>; 2],
     /// The offset at which the last table cell ended.
     cell_end: usize,
+    /// Whether there is a warning about the lines of the text. Its remedy applies to all of them.
+    has_warned_about_lines: bool,
 }
 
 impl Checker {
@@ -115,8 +115,12 @@ impl Checker {
             ),
             Event::Text(_) => {
                 warn_about_other_tools_markup(input, range.clone());
+                self.check_written_line_break(input, range.clone());
                 self.check_malformed_math_and_images(input, range);
             }
+            Event::SoftBreak | Event::HardBreak => self.check_lost_indentation(input, range.start),
+            Event::Start(Tag::BlockQuote(_)) => check_accidental_quotation(input, range.start),
+            Event::Start(Tag::Strong) => check_accidental_bold(input, range),
             Event::End(TagEnd::Paragraph) => self.report_unclosed_tags_and_reset(input),
             Event::Start(Tag::Emphasis) => check_accidental_emphasis(input, range.start),
             Event::Start(Tag::List(None)) => check_mixed_list_markers(input, range.start),
@@ -134,6 +138,41 @@ impl Checker {
             input.report_error(range, message, "reduce the nesting");
         }
         is_allowed
+    }
+
+    /// Warns about the `\n` that scripts write for a line break.
+    fn check_written_line_break(&mut self, input: &mut Input<'_>, range: Range<usize>) {
+        let Some(offset) = input.text[range.clone()].find("\\n") else {
+            return;
+        };
+        let (before, rest) = input.text.split_at(range.start + offset);
+        let word = before.rsplit([' ', '\n']).next().unwrap_or_default();
+        let is_path = word.ends_with('\\') || word.get(1..2) == Some(":");
+        // That command of LaTeX has its own warning.
+        if !is_path && !rest.starts_with("\\note") && !self.has_warned_about_lines {
+            self.has_warned_about_lines = true;
+            let help =
+                "for a line break, replace each `\\n` with `<br>`; to show it, write `\\\\n`";
+            let start = before.len();
+            input.report_warning(start..start + 2, "`\\n` is shown as it is written", help);
+        }
+    }
+
+    /// Warns if the line after `line_end` is indented like code, which a paragraph does not show.
+    fn check_lost_indentation(&mut self, input: &mut Input<'_>, line_end: usize) {
+        let (above, rest) = input.text.split_at(line_end);
+        let (_, below) = rest.split_once('\n').unwrap_or_default();
+        let opens_block = above.trim_end().ends_with([':', '{', '(', '[', ')']);
+        let is_indented =
+            below.starts_with(if opens_block { "  " } else { "    " }) || below.starts_with('\t');
+        // At depth 1, only a paragraph is open.
+        let is_on_slide = self.depth == 1 && input.kind == TextKind::SlideText;
+        if is_indented && is_on_slide && !self.has_warned_about_lines {
+            self.has_warned_about_lines = true;
+            let start = input.text.len() - below.len();
+            let help = "if this is code, put a line with three backticks (```) above and below it";
+            input.report_warning(start..start + 1, "this line loses its indentation", help);
+        }
     }
 
     /// Warns about the cells that the parser drops from a row that is longer than the header.
@@ -204,7 +243,17 @@ impl Checker {
                 if roles.is_complete && !roles.classes.contains_key(class) {
                     let remedy =
                         suggest::unknown_name_help(class, roles.classes.keys().map(String::as_str));
-                    input.report_error(range.clone(), format!("unknown role `{class}`"), remedy);
+                    let message = format!("unknown role `{class}`");
+                    // Unless it is a typo, the class comes from somebody else's style sheet.
+                    if remedy
+                        .instead
+                        .as_ref()
+                        .is_some_and(|fix| fix.meant.is_some())
+                    {
+                        input.report_error(range.clone(), message, remedy);
+                    } else {
+                        input.report_warning(range.clone(), message, remedy);
+                    }
                 }
                 self.open_tags.push(("span", range));
             }
@@ -216,10 +265,14 @@ impl Checker {
             }
             None => {
                 let message = format!("`{}` is not allowed in a caption", html.trim());
-                let help = suggest_tag_replacement(html).unwrap_or(
-                    "use Markdown; the only HTML allowed is `<span class='proposer'>`, `<b>`, \
-                     `<sub>` and the like. For a `<`, write `&lt;`",
-                );
+                let help = if ["<!--", "notes", "hidden"]
+                    .iter()
+                    .any(|sign| html.contains(sign))
+                {
+                    foreign_markup::MOVE_NOTES_HINT
+                } else {
+                    "remove it, or put it between backticks to show it as code"
+                };
                 input.report_error(range, message, help);
             }
         }
@@ -278,6 +331,30 @@ fn check_accidental_emphasis(input: &mut Input<'_>, start: usize) {
     }
 }
 
+/// Warns about `> 80 %`, which may be a quotation or a comparison.
+fn check_accidental_quotation(input: &mut Input<'_>, start: usize) {
+    let quoted = input.text[start..].strip_prefix("> ").unwrap_or_default();
+    if starts_with_amount(quoted) && !quoted.starts_with("1. ") {
+        let message = "this `>` starts a quotation, so it is not shown";
+        let help =
+            "for “more than”, remove the space after it; for a quotation, add quotation marks";
+        input.report_warning(start..start + 1, message, help);
+    }
+}
+
+/// Warns about a name such as `__init__`, which would lose its underscores.
+fn check_accidental_bold(input: &mut Input<'_>, range: Range<usize>) {
+    let typed = &input.text[range.clone()];
+    if typed
+        .bytes()
+        .all(|byte| byte == b'_' || byte.is_ascii_lowercase())
+    {
+        let message = "these underscores make the word bold, so they are not shown";
+        let help = "put a name from code between backticks; for bold text, write `**word**`";
+        input.report_warning(range, message, help);
+    }
+}
+
 /// Warns about pros and cons: a list with `-` right after one with `+`, or the other way round.
 fn check_mixed_list_markers(input: &mut Input<'_>, start: usize) {
     let (before, list) = input.text.split_at(start);
@@ -324,15 +401,4 @@ fn check_link_target(input: &mut Input<'_>, target: &str, range: Range<usize>) -
 
     input.report_error(range, message, help);
     false
-}
-
-/// Returns `text` up to the parenthesis that closes one that was opened before it.
-fn up_to_closing_parenthesis(text: &str) -> Option<&str> {
-    let mut open = 1;
-    let mut letters = text.char_indices().take(FILE_NAME_MAX);
-    let end = letters.find(|(_, letter)| {
-        open += i32::from(*letter == '(') - i32::from(*letter == ')');
-        open == 0
-    });
-    Some(&text[..end?.0])
 }

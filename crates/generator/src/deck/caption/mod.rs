@@ -17,15 +17,17 @@ pub mod images;
 mod input;
 mod parse;
 mod steps;
-mod tags;
+pub(super) mod tags;
 pub mod tree;
 
 pub use context::{CaptionContext, CaptionRoles, LinkTarget};
+pub use steps::Reveal;
 
 use crate::deck::caption::images::SlideImages;
 use crate::deck::caption::input::{Input, TextKind};
 use crate::deck::caption::tree::{Kind, Node, Tree};
 use crate::deck::foreign_markup;
+use crate::deck::html_to_markdown::{convert_html_in_blocks, convert_obvious_html};
 use crate::deck::markdown::{self, PreparedMarkdown};
 use crate::diagnostic::{Diagnostic, Diagnostics};
 use crate::table::tsv::Cell;
@@ -80,12 +82,12 @@ impl Caption {
 /// place of their own, and it can appear in steps.
 pub fn render_slide_text(
     cell: &Cell<'_>,
-    is_one_by_one: bool,
+    reveal: Reveal,
     context: &CaptionContext<'_>,
     diagnostics: &mut Diagnostics,
 ) -> Caption {
     let (mut tree, images) = parse_blocks(cell, TextKind::SlideText, context, diagnostics);
-    let n_steps = steps::number_steps(&mut tree, is_one_by_one);
+    let n_steps = steps::number_steps(&mut tree, reveal);
     Caption {
         images,
         n_steps,
@@ -119,7 +121,9 @@ pub fn render_inline_markdown(
     context: &CaptionContext<'_>,
     diagnostics: &mut Diagnostics,
 ) -> Caption {
-    let cell = &context.translate_cell(cell);
+    let Cell { text, span } = context.translate_cell(cell);
+    let text = &convert_obvious_html(text, false);
+    let cell = &Cell { text, span };
     let markdown = PreparedMarkdown::from_single_line(cell.text);
     let line = parse_markdown(cell, &markdown, TextKind::Line, context, diagnostics);
     // The parser makes a paragraph of any text, but a line goes inside another element.
@@ -134,10 +138,11 @@ pub fn render_speaker_notes(
     context: &CaptionContext<'_>,
     diagnostics: &mut Diagnostics,
 ) -> Caption {
-    let cell = context.translate_cell(cell);
+    let Cell { text, span } = context.translate_cell(cell);
+    let text = convert_obvious_html(text, true);
     let cell = Cell {
-        text: cell.text.trim(),
-        span: cell.span.clone(),
+        text: text.trim(),
+        span,
     };
 
     let markdown = PreparedMarkdown::from_cell(cell.text);
@@ -156,7 +161,9 @@ fn parse_blocks(
     context: &CaptionContext<'_>,
     diagnostics: &mut Diagnostics,
 ) -> (Tree, SlideImages) {
-    let cell = &context.translate_cell(cell);
+    let Cell { text, span } = context.translate_cell(cell);
+    let text = &convert_html_in_blocks(text);
+    let cell = &Cell { text, span };
     let lines = markdown::expand_line_ending_br_tags(cell.text);
     let (public, warnings) = foreign_markup::blank_hidden_blocks(&lines);
     diagnostics.extend(warnings.into_iter().map(|warning| {
@@ -229,7 +236,9 @@ mod tests {
 
     fn render_in_language(language: &str, text: &str, kind: TextKind) -> (Caption, Diagnostics) {
         render_with(language, text, |cell, captions, diagnostics| match kind {
-            TextKind::SlideText => super::render_slide_text(cell, false, captions, diagnostics),
+            TextKind::SlideText => {
+                super::render_slide_text(cell, super::Reveal::default(), captions, diagnostics)
+            }
             _ => super::render_caption(cell, captions, diagnostics),
         })
     }
@@ -287,7 +296,8 @@ mod tests {
             ),
             (
                 "[A paper](https://example.org/a?b&c), <ada@example.org>",
-                "<p><a target=\"_blank\" rel=\"noreferrer\" href=\"https://example.org/a?b&amp;c\">A \
+                "<p><a target=\"_blank\" rel=\"noreferrer\" \
+                 href=\"https://example.org/a?b&amp;c\">A \
                  paper</a>, <a href=\"mailto:ada@example.org\">ada@example.org</a></p>",
             ),
             (
@@ -347,6 +357,49 @@ mod tests {
     }
 
     #[test]
+    fn a_text_says_what_its_cell_says() {
+        for (text, expected) in [
+            ("3. Mai<br>17. Juni", "3. Mai 17. Juni"),
+            ("4. a<br>3. b<br>2. c", "4. a 3. b 2. c"),
+            ("17. 05. 2026", "17. 05. 2026"),
+            (">80%<br>>$5", ">80% >$5"),
+            ("- >= 6 hours<br>- > 7", ">= 6 hours > 7"),
+            ("# of users", "# of users"),
+            ("+ 5 %", "+ 5 %"),
+            ("-", "-"),
+            ("Dear <name>,", "Dear <name>,"),
+            ("<span class='proposer' onclick='x'>b</span>", "b"),
+            ("![a](my ledger.svg) ![a](my\u{202f}ledger.svg)", ""),
+            ("C:\\new, `\\n`", "C:\\new, \\n"),
+        ] {
+            let (caption, diagnostics) = render_in_language("en", text, TextKind::SlideText);
+            assert_eq!((caption.text.as_str(), diagnostics.len()), (expected, 0));
+            assert!(!caption.html.contains("onclick"));
+        }
+        let n_lists = |text| render_html_and_messages(text).0.matches("<ol").count();
+        assert_eq!(n_lists("1. a<br>1. b<br>1. c"), 1);
+        assert_eq!(n_lists("1. Mai<br>1. Juni"), 2);
+    }
+
+    #[test]
+    fn a_text_that_may_say_something_else_gets_one_warning() {
+        for (text, expected) in [
+            ("> 80% of them", "starts a quotation"),
+            ("- Dig\\n- Sow\\n- Water", "`\\n` is shown"),
+            ("if a:<br>  b()<br>  c()", "loses its indentation"),
+            ("Call __init__ first", "underscores"),
+            ("<span class='fancy'>a</span>", "unknown role"),
+        ] {
+            let (_, diagnostics) = render_in_language("en", text, TextKind::SlideText);
+            assert!(
+                diagnostics.len() == 1 && !has_errors(&diagnostics),
+                "{text}"
+            );
+            assert!(diagnostics[0].message.contains(expected), "{text}");
+        }
+    }
+
+    #[test]
     fn a_line_has_markup_and_whatever_else_is_in_it_stays_text() {
         for (text, html, plain) in [
             (
@@ -395,7 +448,8 @@ mod tests {
     fn a_table_has_the_same_cells_however_its_lines_are_broken() {
         let table = "| | Messages |<br>|---|--:|<br>| Paxos | **4** |";
         let expected = "<table><thead><tr><td></td><th class=\"right\">Messages</th></tr></thead>\
-                        <tbody>\n<tr><td>Paxos</td><td class=\"right\"><strong>4</strong></td></tr>\n\
+                        <tbody>\n<tr><td>Paxos</td>\
+                        <td class=\"right\"><strong>4</strong></td></tr>\n\
                         </tbody></table>";
         for text in [table.to_string(), table.replace("<br>", "\n")] {
             assert_eq!(
@@ -621,19 +675,18 @@ mod tests {
             ("<script>alert(1)</script>", "is not allowed in a caption"),
             (
                 "a <img src=x onerror=alert(1)>",
-                "is not allowed in a caption",
+                "not in a supported image format",
             ),
             (
-                "a <span class='proposer' onclick='x'>b</span>",
-                "is not allowed in a caption",
+                "<a href='javascript:alert(1)'>a</a>",
+                "is not a page of this deck",
             ),
             (
-                "a <span style='color:red'>b</span>",
+                "a <span style='display: none'>b</span>",
                 "is not allowed in a caption",
             ),
             ("a <span class='propser'>b</span>", "unknown role `propser`"),
             ("a <!-- b --> c", "is not allowed in a caption"),
-            ("a <h1>c</h1>", "is not allowed in a caption"),
             ("a <b>c", "this `<b>` is never closed"),
             ("<iframe src='x'></iframe>", "is not allowed in a caption"),
             ("[a](javascript:alert(1))", "is not a page of this deck"),
@@ -654,12 +707,8 @@ mod tests {
             ("![a](../a.svg)", "`../a.svg` is outside the deck's folder"),
             ("![a](//example.org/a.svg)", "is a URL"),
             (
-                "![a](my ledger.svg)",
-                "the file name `my ledger.svg` contains a space",
-            ),
-            (
                 "![a](ledger (1).svg)",
-                "the file name `ledger (1).svg` contains a space",
+                "cannot find the image `ledger (1).svg`",
             ),
             ("Title\n===", "into a heading"),
             ("---", "a caption cannot contain a horizontal line"),

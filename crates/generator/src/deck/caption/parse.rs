@@ -1,5 +1,6 @@
 //! Turns the events of the Markdown parser into the tree of a text.
 
+use crate::deck::as_typed::ListNumbers;
 use crate::deck::caption::builder::TreeBuilder;
 use crate::deck::caption::check::{self, Checker};
 use crate::deck::caption::images::{RawImage, SlideImages};
@@ -41,6 +42,7 @@ pub fn parse_text(mut input: Input<'_>) -> Option<(Tree, SlideImages)> {
         punctuation: PunctuationTracker::default(),
         footnotes: Vec::new(),
         open_footnotes: Vec::new(),
+        lists: Vec::new(),
         alignments: Vec::new(),
         column: 0,
         skipped_until: 0,
@@ -60,6 +62,8 @@ struct TextParser<'a> {
     footnotes: Vec<String>,
     /// The numbers of those whose definitions are being read.
     open_footnotes: Vec<usize>,
+    /// The open lists, with their numbers if they have any.
+    lists: Vec<Option<ListNumbers>>,
     /// The alignment of each column of the current table.
     alignments: Vec<Alignment>,
     /// The index of the next cell in its row.
@@ -145,8 +149,14 @@ impl<'a> TextParser<'a> {
                 self.open_footnotes.push(number);
                 Kind::Quote(None)
             }
-            Tag::List(first) => Kind::List(first),
-            Tag::Item => Kind::Item,
+            Tag::List(first) => {
+                self.lists.push(first.map(ListNumbers::starting_at));
+                Kind::List(first)
+            }
+            Tag::Item => {
+                self.keep_item_number(range);
+                Kind::Item
+            }
             Tag::Table(alignments) => {
                 self.alignments = alignments;
                 Kind::Table
@@ -181,6 +191,16 @@ impl<'a> TextParser<'a> {
         self.tree.open(kind);
     }
 
+    /// Begins a new list if an item would otherwise show another number than it has been given.
+    fn keep_item_number(&mut self, item: Range<usize>) {
+        if let Some(Some(numbers)) = self.lists.last_mut()
+            && let Some(typed) = numbers.count_item(&self.input.text[item])
+        {
+            self.tree.close_block();
+            self.tree.open(Kind::List(Some(typed)));
+        }
+    }
+
     fn end_element(&mut self, tag: TagEnd) {
         self.column = match tag {
             TagEnd::TableCell => self.column + 1,
@@ -194,6 +214,10 @@ impl<'a> TextParser<'a> {
             TagEnd::Link => self.tree.close_inline("a"),
             TagEnd::FootnoteDefinition => {
                 (self.tree).close_footnote(self.open_footnotes.pop().unwrap_or_default());
+            }
+            TagEnd::List(_) => {
+                self.lists.pop();
+                self.tree.close_block();
             }
             TagEnd::HtmlBlock => {}
             _ => self.tree.close_block(),

@@ -2,11 +2,20 @@
 
 use crate::deck::caption::tree::{Kind, Marker, Node, Tree};
 
-/// Gives each block that is hidden at first its step, and returns the number of steps. With
-/// `is_one_by_one`, each point of a list is a step, and so is a text after a list.
-pub fn number_steps(tree: &mut Tree, is_one_by_one: bool) -> usize {
+/// The steps that a text has besides its own pauses.
+#[derive(Clone, Copy, Debug, Default)]
+pub struct Reveal {
+    /// Whether each point of a list is a step, and so is a text after a list.
+    pub is_one_by_one: bool,
+    /// Whether all of it is hidden at first, like the answer on a flash card.
+    pub begins_with_pause: bool,
+}
+
+/// Gives each block that is hidden at first its step, and returns the number of steps.
+pub fn number_steps(tree: &mut Tree, reveal: Reveal) -> usize {
     let mut steps = Steps {
-        is_one_by_one,
+        is_one_by_one: reveal.is_one_by_one,
+        is_paused: reveal.begins_with_pause,
         ..Steps::default()
     };
     steps.number(&mut tree.0, 0, false);

@@ -1,10 +1,8 @@
 //! Recognizes the few HTML tags that authors may write.
 
-use crate::deck::foreign_markup;
-
 /// The inline HTML tags that authors may write.
-const INLINE_TAGS: [&str; 11] = [
-    "b", "del", "em", "i", "mark", "s", "small", "strong", "sub", "sup", "u",
+const INLINE_TAGS: [&str; 12] = [
+    "b", "code", "del", "em", "i", "mark", "s", "small", "strong", "sub", "sup", "u",
 ];
 
 /// A tag that authors may write.
@@ -31,31 +29,6 @@ impl HtmlTag<'_> {
             },
         }
     }
-}
-
-/// Returns a hint on what to write instead of a common HTML tag.
-pub fn suggest_tag_replacement(tag: &str) -> Option<&'static str> {
-    let tag = tag.trim_start();
-    if tag.starts_with("<!--") || tag.contains("aside") && tag.contains("notes") {
-        return Some(foreign_markup::MOVE_NOTES_HINT);
-    }
-    let name = tag
-        .trim_start_matches(['<', '/'])
-        .split(|letter: char| !letter.is_ascii_alphanumeric())
-        .next()?;
-    Some(match name.to_lowercase().as_str() {
-        "sub" => "use a formula, `$e_1$`, or a Unicode subscript, `e₁`",
-        "sup" => "use a formula, `$n^2$`, or a Unicode superscript, `n²`",
-        "b" | "strong" => "write bold text in Markdown: `**word**`",
-        "i" | "em" => "write italics in Markdown: `*word*`",
-        "code" | "tt" => "write code in Markdown: `` `word` ``",
-        "a" => "write a link in Markdown: `[the paper](https://…)`",
-        "img" => "write an image in Markdown: `![what it shows](picture.png)`",
-        "ul" | "ol" | "li" => "write a list in Markdown: start each item with `- `",
-        "h1" | "h2" | "h3" | "h4" => "write a heading in Markdown: `## Heading`",
-        "p" | "div" => "separate paragraphs with a blank line",
-        _ => return None,
-    })
 }
 
 /// Returns the class in `class='…'`. A word processor may have replaced the quotation marks.
