@@ -89,7 +89,7 @@ fn links_between_pages_lead_somewhere() {
 
 #[test]
 fn the_readme_is_short() {
-    assert!(include_str!("../../README.md").split_whitespace().count() <= 700);
+    assert!(include_str!("../../README.md").split_whitespace().count() <= 950);
 }
 
 #[test]

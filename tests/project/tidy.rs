@@ -7,8 +7,9 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 
 /// The modules of the generator. Each may use the layers before its own, and other packages.
-const LAYERS: [&[&str]; 9] = [
-    &["deck", "measure"],
+const LAYERS: [&[&str]; 10] = [
+    &["measure"],
+    &["deck"],
     &["scene"],
     &["pseudocode", "run"],
     &["frame"],

@@ -3,6 +3,7 @@
 pub mod class_lists;
 pub mod dares;
 pub mod exercises;
+pub mod first_animations;
 pub mod found_runs;
 pub mod guesses;
 pub mod homework;

@@ -193,7 +193,7 @@ fn count_reproduced_beats(name: &str, play: &Play, parts: &[RecordedBeat]) -> us
     let beats = (wordings.iter()).map(|it| placeholder_beat(&it.does, &it.until, &play.span));
     let beats: Vec<RawBeat> = beats.collect();
     let reader = Reader::new(&play.span.source);
-    let (solved, _) = find_run_for_story(&beats, play.run_config(0), goes_on, &reader)
+    let (solved, _) = find_run_for_story(&beats, play.run_config(0), goes_on, &play.words, &reader)
         .expect("it has been solved");
 
     let recorded = parts

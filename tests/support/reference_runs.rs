@@ -355,6 +355,7 @@ fn assemble_scenes(
 ) -> BTreeMap<String, Scene> {
     let source = Source::from_bytes("scenes.toml", scenes_toml, &mut diagnostics);
     let deck = DeckContext {
+        value_names: &Default::default(),
         protocols,
         words: &Arc::new(words),
         role_names: &role_names,

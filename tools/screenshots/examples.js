@@ -4,7 +4,7 @@
  * @import { Camera } from "./camera.js"
  * @import { Sandbox } from "./sandbox.js"
  */
-import { appendFileSync, existsSync, readFileSync, writeFileSync } from "node:fs";
+import { appendFileSync, existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 
@@ -24,7 +24,10 @@ const SCENES = {
     ["rush", "Who is first?", 0],
     ["summary", "The server"],
   ],
-  "stories.md": [["turns", "Taking turns"]],
+  "stories.md": [
+    ["pay", "A payment"],
+    ["turns", "Taking turns"],
+  ],
   "questions.md": [["second", "Locks", 1]],
   "games.md": [["game", "Can you make both clients work?", 0]],
   "breaking.md": [
@@ -146,4 +149,30 @@ export async function captureTrace(sandbox, camera) {
   const page = await camera.open(href, 1280, 720, 0.7);
   await camera.save(page, "trace");
   await page.context().close();
+}
+
+/**
+ * Pictures the diagram and the protocol with which the tutorial ends.
+ * @type {(sandbox: Sandbox, camera: Camera) => Promise<void>}
+ */
+export async function captureFirstAnimations(sandbox, camera) {
+  const tutorial = readFileSync(join(sandbox.root, "docs/tutorial.md"), "utf8");
+  const [diagram, protocol] = [...tutorial.matchAll(/^```text\n(.*?)^```/gms)].slice(-2);
+  const files = {
+    "talk.csv": "title,subtitle,scene\nPaying,,\nA payment,![A payment](pay.mmd),\nA payment,,pay",
+    "scenes.toml": '[scene.pay]\nprotocol = "pay"\ncast = { shop = 1, bank = 1 }\n',
+    "pay.mmd": diagram[1],
+    "protocols/pay.protocol": protocol[1],
+  };
+  const folder = join(sandbox.folder, "first-animations");
+  mkdirSync(join(folder, "protocols"), { recursive: true });
+  for (const [name, text] of Object.entries(files)) writeFileSync(join(folder, name), text);
+  sandbox.run(["build", "talk.csv"], folder);
+
+  const pages = { "sequence-diagram": "2.html#beat=99", "first-protocol": "pay.html" };
+  for (const [name, address] of Object.entries(pages)) {
+    const page = await camera.open(`${pathToFileURL(folder)}/dist/${address}`, 1280, 720, 0.4);
+    await camera.save(page, name);
+    await page.context().close();
+  }
 }

@@ -10,7 +10,13 @@ import { delimiter, join, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 import { chromium } from "playwright-core";
 import { Camera } from "./camera.js";
-import { captureError, captureScenes, captureTable, captureTrace } from "./examples.js";
+import {
+  captureError,
+  captureFirstAnimations,
+  captureScenes,
+  captureTable,
+  captureTrace,
+} from "./examples.js";
 import { captureEditor, captureFirstScreen, captureSlides, captureTalk } from "./lessons.js";
 import { Sandbox } from "./sandbox.js";
 import { followTutorial } from "./tutorial.js";
@@ -45,6 +51,7 @@ try {
   await captureTalk(sandbox, camera);
   await captureSlides(sandbox, camera);
   await captureTable(sandbox, camera);
+  await captureFirstAnimations(sandbox, camera);
   await captureError(sandbox, camera);
   await captureTrace(sandbox, camera);
   await captureScenes(sandbox, camera);

@@ -191,7 +191,8 @@ export class SlideFrame extends EventTarget {
       event.preventDefault();
       // Stepping through a story must not carry its author off to another slide.
       const slide = this.deck.slides.find(({ page }) => page === link.getAttribute("href"));
-      if (slide && !this.deck.slide?.protocol) this.deck.select(slide.key);
+      const plays = this.deck.slide?.protocol || this.deck.sceneKey("story")?.value;
+      if (slide && !plays) this.deck.select(slide.key);
     });
   }
 }

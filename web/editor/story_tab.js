@@ -20,6 +20,8 @@ import { startQuestion } from "./question.js";
 import { RECORDING, startRecorder } from "./recorder.js";
 import { button, fold, hint, labelled, redrawer, section, toast } from "./widgets.js";
 
+const WITHOUT_PROTOCOL = "This story has no protocol. Its steps are written in scenes.toml.";
+
 /** @type {StoryBeat} */
 const NEW_BEAT = { say: "…", does: [], until: [], changes: [], is_unchecked: false, happens: [] };
 
@@ -77,7 +79,9 @@ export function makeStoryTab(editor) {
     const resume = () => button("Continue your exercise", () => open("exercise"), { class: "row" });
     redraw([slide.key, steps, answers, keys, isUnfinished, hasDraft, listAdvice(editor)], () => [
       ...(hasDraft ? [resume()] : []),
-      ...drawStory(editor, slide, current.story, isUnfinished, open),
+      ...(slide.protocol
+        ? drawStory(editor, slide, current.story, isUnfinished, open)
+        : [section("Story", drawBeats(editor, current.story), hint(WITHOUT_PROTOCOL))]),
     ]);
     markBeat();
   };
@@ -111,7 +115,7 @@ function makeHomework({ deck }) {
 /** Says why the selected slide cannot have a story, or nothing. @param {Editor} editor */
 function explainMissingStory({ deck }) {
   if (deck.slide?.hidden) return "Show this slide to edit its story.";
-  if (!deck.slide?.protocol || !deck.slide.page)
+  if (!deck.slide?.page || !(deck.slide.protocol || deck.sceneKey("story")?.value))
     return "Nothing plays on this slide, so it has no story.";
   const isChallenge = ["dare", "exercise"].some((key) => deck.sceneKey(key)?.value);
   return deck.outline?.has_stories === false && !isChallenge

@@ -41,6 +41,7 @@
  * @property {string[]} words
  * @property {Role[]} roles
  * @property {string[]} messages
+ * @property {boolean} [generated] whether Synod has written it for a story
  * @property {number} [crash] the message that tells an actor of a crash, if there is a rule for it
  * @property {[role: number, register: number] | null} outcome the register that distinguishes the
  *   outcomes of runs
@@ -89,6 +90,7 @@
  * @property {Click[]} [start]
  * @property {Story} [told]
  * @property {boolean} [found] whether a search has found the run that it tells
+ * @property {boolean} [scripted] whether it has only a story, in which readers click nothing
  * @property {boolean} [guided] whether readers can only make the clicks of the story
  * @property {[claim: Expr, yes: string, no: string][]} [judges]
  * @property {[condition: Expr, say: Part[], isFinal: boolean][]} [conclusions] what the page says

@@ -22,6 +22,10 @@ const NARROWEST = 0.4;
 const SHRINKING = 1.5;
 /** Lines of code that would have to be smaller than this are broken instead. */
 const CODE_NARROWEST = 0.6;
+/** The part of the room that an image within a text may fill. */
+const IMAGE_HEIGHT = 0.92;
+/** Before diagrams get less than this part of the room, the words around them shrink. */
+const DIAGRAMS_LEAST = 0.65;
 
 /**
  * Arranges this slide, and again whenever its room changes.
@@ -59,7 +63,7 @@ export function fitText(main, text, room) {
   if (isEmpty(text)) return show(slide, "alone", 0);
 
   // Lines with formulas or with indentation must not wrap.
-  const isProse = !text.querySelector("pre, table, math, img, h2, [data-box], .columns")
+  const isProse = !text.querySelector("pre, table, math, img, h2, [data-box], .columns, figure")
     && !/\n[\u00a0\u2003]/.test(`${text.textContent}`);
   const sizes = sizesOf(slide);
   for (const [nth, size] of sizes.entries()) {
@@ -80,7 +84,7 @@ export const isEmpty = (text) => !text.textContent?.trim() && !text.querySelecto
 export function measureRoom(/** @type {Text} */ { main, text }, /** @type {() => Size} */ room) {
   main.dataset.room ||= "long";
   const place = room();
-  text.style.setProperty("--height", `${0.92 * place.height}px`);
+  text.style.setProperty("--height", `${IMAGE_HEIGHT * place.height}px`);
   return place;
 }
 
@@ -159,9 +163,22 @@ export function set({ main, text }, size, width, columns = 1) {
       part.style.fontSize = `${letters * Math.max(NARROWEST, 0.98 * scale)}px`;
     }
   }
+  if (find(".mermaid", text)) leaveRoomForDiagrams(text);
   const isTooNarrow = findAll(".columns :is(p, li, h2)", text).some((block) =>
     block.scrollWidth > block.clientWidth + 1);
   return isTooNarrow ? Infinity : text.offsetHeight;
+}
+
+/** Gives sequence diagrams the height that the words leave. @param {HTMLElement} text */
+function leaveRoomForDiagrams(text) {
+  const diagrams = findAll(".mermaid", text);
+  const height = parseFloat(text.style.getPropertyValue("--height")) / IMAGE_HEIGHT;
+  const rows = new Set(diagrams.map((diagram) => diagram.closest(".columns") ?? diagram));
+  text.style.setProperty("--room", `${height}px`);
+  const excess = text.offsetHeight - height;
+  const highest = Math.max(...diagrams.map((diagram) => diagram.offsetHeight));
+  const room = Math.max(highest - excess / rows.size - 2, (DIAGRAMS_LEAST * height) / rows.size);
+  text.style.setProperty("--room", `${room}px`);
 }
 
 /** The width of the block around an element. @type {(part: Element) => number} */

@@ -20,6 +20,15 @@ function markLines(code, step) {
   }
 }
 
+/** Scrolls a long diagram to its latest row, but not the page. @param {HTMLElement} diagram */
+function followDiagram(diagram) {
+  const row = findAll("g.seen", diagram).findLast((shapes) => shapes.parentNode.clientHeight);
+  if (!row) return diagram.scrollTo(0, 0);
+  const [frame, box] = [diagram.getBoundingClientRect(), row.getBoundingClientRect()];
+  const sideways = (box.left + box.right - frame.left - frame.right) / 2;
+  diagram.scrollBy(sideways, box.bottom - frame.bottom + frame.height / 8);
+}
+
 /** Starts the steps of this slide, if it has any. */
 export function startPoints() {
   const blocks = findAll("[data-points] :is(li, [data-step])");
@@ -33,6 +42,7 @@ export function startPoints() {
       block.classList.toggle("seen", !block.classList.toggle("later", stepOf(block) > seen));
     }
     for (const code of codes) markLines(code, seen);
+    findAll("[data-points] .mermaid").forEach(followDiagram);
     markWay("next", seen < count);
     markWay("prev", seen > 0);
     find("main").dataset.beat = `${seen}`;
@@ -63,6 +73,8 @@ export function startPoints() {
   };
   Object.assign(WITHIN, { next: () => move(1), prev: () => move(-1) });
   HEAR.run = open;
+  // Fitting the text again may have moved a diagram.
+  for (const diagram of findAll(".mermaid")) new ResizeObserver(draw).observe(diagram);
   addEventListener("hashchange", ({ newURL }) => open(newURL));
   open(location.href);
 }

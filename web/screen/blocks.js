@@ -168,7 +168,7 @@ function measureContents(block) {
 /** The shapes of a block, from back to front. @type {(block: Element) => Shape[]} */
 export function measureBlock(block) {
   if (!block.getClientRects().length) return [];
-  if (block.matches(".drawing")) return measureDrawing(block);
+  if (block.matches(".drawing, .mermaid")) return measureDrawing(block);
   if (block.matches(".backdrop")) return measureBackdrop(block);
   if (block instanceof HTMLImageElement) return measureImage(block);
   if (block instanceof HTMLTableElement) return [measureTable(block), ...measureObjects(block)];

@@ -4,7 +4,7 @@
  *
  * @import { Frame, Line, Point, Segment, Shape } from "./types.js"
  */
-import { find } from "../make.js";
+import { findAll } from "../make.js";
 import { colourOf, group, originOf, union } from "./measure.js";
 import { mapPoints, parsePath } from "./path.js";
 import { styleOf } from "./text.js";
@@ -139,6 +139,8 @@ function measureElement(element, inherited) {
 /** @type {(drawing: Element) => Shape[]} */
 export function measureDrawing(drawing) {
   const description = `${drawing.getAttribute("aria-label")}`;
-  const shapes = group("Picture", measureElement(find("svg", drawing), 1));
+  // A sequence diagram consists of strips, and has them once more for another width.
+  const parts = findAll("svg:not(svg *)", drawing).filter((svg) => svg.getClientRects().length);
+  const shapes = group("Picture", parts.flatMap((svg) => measureElement(svg, 1)));
   return shapes.map((shape) => ({ ...shape, name: "Picture", description }));
 }

@@ -89,8 +89,9 @@ impl<'a> EvalContext<'a> {
 
             // Functions of one value and of two.
             Expr::Function(function, inner) => {
-                let inner = self.eval_borrowed(inner)?;
-                self.apply_unary(*function, &inner)?
+                let value = self.eval_borrowed(inner)?;
+                self.apply_unary(*function, &value)
+                    .map_err(|error| self.blame_empty_register(inner).unwrap_or(error))?
             }
             Expr::Conditional(condition, a, b) => {
                 if self.eval_bool(condition)? {
@@ -281,6 +282,18 @@ impl<'a> EvalContext<'a> {
         };
 
         Ok(&registers[register])
+    }
+
+    /// Returns an error that names the argument of a function, if that is a register without a
+    /// value.
+    #[cold]
+    fn blame_empty_register(&self, argument: &Expr) -> Option<String> {
+        let Expr::Register(register) = argument else {
+            return None;
+        };
+        let name = &self.program.roles[self.cluster.role_of(self.me?)].registers[*register].name;
+        (self.registers[*register] == Value::None)
+            .then(|| format!("`{name}` is `none` here, but this line needs a value"))
     }
 
     fn apply_unary(&self, function: Function, value: &Value) -> Result<Value, String> {

@@ -193,8 +193,14 @@ fn lex_name(rest: &str, follows_role_keyword: bool) -> (usize, Token) {
 
     let suggestion = foreign_syntax::to_snake_case(word);
     let help = if suggestion.chars().all(is_allowed) && !suggestion.is_empty() {
+        let is_capitalized = word.starts_with(char::is_uppercase);
+        let display = if is_capitalized {
+            "; deck.toml can give a role or a value another `name` for readers"
+        } else {
+            ""
+        };
         Help::from(format!(
-            "names consist of lower-case letters, digits and `_`: `{suggestion}`"
+            "names consist of lower-case letters, digits and `_`: `{suggestion}`{display}"
         ))
         .with_replacement(word, suggestion)
     } else if follows_role_keyword {

@@ -22,6 +22,7 @@ pub mod outline;
 pub mod parse;
 pub mod phrases;
 pub mod program;
+pub mod sole_actors;
 pub mod step_sentence;
 pub mod value;
 pub mod visit;
@@ -51,7 +52,14 @@ pub fn compile(source: &Arc<Source>) -> Result<Program, Diagnostics> {
     }
 
     // After a syntax error, nothing else is checked: the broken line may declare a name.
-    analysis::check_protocol(source, &Arc::new(parse::parse_protocol(source)?))
+    let program = analysis::check_protocol(source, &Arc::new(parse::parse_protocol(source)?))?;
+    for search in &program.searches {
+        let ambiguous = sole_actors::find_ambiguous_uses(&program, &search.cast);
+        if !ambiguous.is_empty() {
+            return Err(ambiguous);
+        }
+    }
+    Ok(program)
 }
 
 /// Resolves the names in a protocol, in source order. Lines with syntax errors are skipped.
@@ -133,11 +141,16 @@ pub fn compile_conditions(
         program.source.text.len() + 1,
         (*program.ast).clone(),
     );
-    let errors = match tree.and_then(|tree| analysis::check_protocol(&source, &Arc::new(tree))) {
+    let extended = tree.and_then(|tree| analysis::check_protocol(&source, &Arc::new(tree)));
+    let errors = match extended {
         Ok(mut extended) => {
-            return Ok(extended
-                .claims
-                .split_off(extended.claims.len() - conditions.len()));
+            let ambiguous = sole_actors::find_ambiguous_uses(&extended, &program.scene_cast);
+            if ambiguous.is_empty() {
+                return Ok(extended
+                    .claims
+                    .split_off(extended.claims.len() - conditions.len()));
+            }
+            ambiguous
         }
         Err(errors) => errors,
     };

@@ -18,6 +18,15 @@ use std::sync::Arc;
 // They are parts of `Expr`, but are defined next to the table that describes them.
 pub use crate::builtin::{BinaryFunction, Function};
 
+/// A place where the name of a role stands for its only actor.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct SoleActorUse {
+    /// The role.
+    pub role: RoleId,
+    /// The range of its name in the source.
+    pub range: Range<usize>,
+}
+
 /// A whole protocol.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Program {
@@ -38,6 +47,15 @@ pub struct Program {
     /// Their translations, if the deck is in another language than the protocol. Otherwise empty.
     #[serde(skip)]
     pub translated_words: Vec<String>,
+    /// The places where the name of a role stands for its only actor.
+    #[serde(skip)]
+    pub sole_actor_uses: Vec<SoleActorUse>,
+    /// The number of actors of each role, if this is the program of a scene. Otherwise empty.
+    #[serde(skip)]
+    pub scene_cast: Vec<u8>,
+    /// Whether Synod has written it for a story, so that the names of its actions mean nothing.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub generated: bool,
     /// The roles, in the order written.
     pub roles: Vec<Role>,
     /// The records.

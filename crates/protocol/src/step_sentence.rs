@@ -51,7 +51,7 @@ pub fn describe_step(program: &Program, cluster: &Cluster, step: &TakenStep<'_>)
             ];
             Some(fill(&phrases.gets, &parts))
         }
-        (None, Some(action)) if rule.register_chosen_at_start().is_none() => {
+        (None, Some(action)) if !program.generated && rule.register_chosen_at_start().is_none() => {
             let parameter = step.effect.parameter.iter();
             let parameter = parameter.map(|it| format_parameter(program, cluster, it));
             let words: Vec<String> = [action.replace('_', " ")]

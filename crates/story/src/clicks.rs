@@ -59,7 +59,7 @@ pub fn parse_click(click: &Spanned<String>, rules: Rules<'_>, reader: &Reader) -
         }
         // A synonym for a fault gets a correction, unless it is the name of an actor.
         _ if let Some(intended) = Fault::find_by_synonym(verb)
-            && !rules.actor_names().any(|(_, name)| name == command) =>
+            && find_actor(command, rules).is_none() =>
         {
             let message = format!("unknown fault `{verb}`");
             let help = format!("write \"{}\"", click.value.replacen(verb, intended.name, 1));
@@ -228,13 +228,23 @@ pub fn resolve_actor(
     rules: Rules<'_>,
     reader: &Reader,
 ) -> Option<ActorId> {
-    let mut names = rules.actor_names();
-    match names.find(|(_, known)| known == name) {
-        Some((actor, _)) => Some(actor),
-        None => reader
-            .report(unknown_actor_error(name, context, rules))
-            .into_none(),
+    if let Some(actor) = find_actor(name, rules) {
+        return Some(actor);
     }
+    reader
+        .report(unknown_actor_error(name, context, rules))
+        .into_none()
+}
+
+/// Looks up an actor by its name, or by that of its role if that has no other.
+fn find_actor(name: &str, rules: Rules<'_>) -> Option<ActorId> {
+    if let Some(role) = rules.program.find_role(name) {
+        let mut actors = rules.cluster.actors_of_role(role);
+        return actors.next().filter(|_| actors.next().is_none());
+    }
+    rules
+        .actor_names()
+        .find_map(|(actor, known)| (known == name).then_some(actor))
 }
 
 /// Builds the error for a name that no actor of the scene has.
@@ -328,6 +338,7 @@ pub fn explain_failed_guard(rules: Rules<'_>, world: &World, act: &RawClickActio
 /// Returns whether `text` is how a scene writes `value`.
 pub fn parameter_matches_text(rules: Rules<'_>, value: &Value, text: &str) -> bool {
     format::format_parameter(rules.program, rules.cluster, value) == format::with_minus_sign(text)
+        || matches!(value, Value::Actor(actor) if find_actor(text, rules) == Some(*actor))
 }
 
 /// Returns the clicks that are available on an actor, as a scene writes them: `node 1` or, if there

@@ -1,14 +1,18 @@
 //! Builds the diagnostics for a story or a click that cannot be played.
 
 use crate::clicks::RawClickAction;
+use crate::sentences::describe_event;
 use crate::{Intervention, Until, clicks};
 use diagnostic::{Diagnostic, Span, format_count_with_noun, format_thousands};
 use protocol::claim::ClaimKind;
 use protocol::evaluate::RuntimeError;
+use protocol::format::actor_source_name;
 use protocol::program::Program;
 use simulation::settle::ENDLESS_LOOP_MESSAGE;
-use simulation::world::{Rules, World};
+use simulation::timeline::{Event, RunConfig};
+use simulation::world::{Rules, Step, World};
 use table::toml_reader::Spanned;
+use words::Words;
 
 /// A condition that an earlier beat waited for, kept so that a later failure can be traced to it.
 #[derive(Clone)]
@@ -27,6 +31,69 @@ pub(super) struct AwaitedCondition {
 const LINE_MAX: usize = 100;
 /// How many clicks per actor a long list shows.
 const CLICKS_PER_ACTOR_MAX: usize = 3;
+
+/// How many of the last events of each sentence an error shows.
+const EVENTS_PER_SENTENCE_MAX: usize = 8;
+
+/// The words that follow the remedy for a story that fails.
+pub const WITHOUT_STORY_HELP: &str = "\nto go on without the story, \
+ delete the scene's `story` and `guess`; \
+                                      readers can still click the picture";
+
+/// Adds the way out, and the run that has led there, to the error of a story.
+pub(super) fn with_run(mut error: Diagnostic, run: &str) -> Diagnostic {
+    if let Some(help) = &mut error.help {
+        help.text.extend([WITHOUT_STORY_HELP, run]);
+    }
+    error
+}
+
+/// Lists what has happened in each sentence, and the messages that are still on their way. The
+/// cause of an error is often that an earlier sentence no longer does what it says.
+pub(super) fn describe_run<'a>(
+    words: &Words,
+    RunConfig { rules, opening, .. }: RunConfig<'_>,
+    steps_by_sentence: impl Iterator<Item = &'a [Step]>,
+) -> String {
+    let mut world = opening.clone();
+    let mut lines = Vec::new();
+    for (number, steps) in (1..).zip(steps_by_sentence) {
+        let events = steps.iter().filter_map(|step| {
+            let outcome = world.apply(rules, *step).ok()??;
+            describe_event(
+                words,
+                rules,
+                &Event {
+                    time_ms: 0,
+                    step: *step,
+                    outcome,
+                },
+            )
+        });
+        let events: Vec<String> = events.collect();
+        let n_skipped = events.len().saturating_sub(EVENTS_PER_SENTENCE_MAX);
+        match n_skipped {
+            _ if events.is_empty() => {}
+            0 => lines.push(format!("sentence {number}:")),
+            _ => lines.push(format!(
+                "sentence {number}, after {}:",
+                format_count_with_noun(n_skipped, "event")
+            )),
+        }
+        lines.extend(events[n_skipped..].iter().map(|event| format!("  {event}")));
+    }
+
+    for envelope in world.flying.iter().take(EVENTS_PER_SENTENCE_MAX) {
+        let [from, to] = [envelope.from, envelope.to]
+            .map(|actor| actor_source_name(rules.program, rules.cluster, actor));
+        let message = &rules.program.messages[envelope.message.name];
+        lines.push(format!("on its way: `{message}` from `{from}` to `{to}`"));
+    }
+    if lines.is_empty() {
+        return String::new();
+    }
+    format!("\nthe run up to here:\n  {}", lines.join("\n  "))
+}
 
 /// Why a search did not reach a beat's condition.
 pub(super) enum SearchFailure {

@@ -23,6 +23,7 @@ use simulation::world::{
     Activity, Envelope, Rules, Step, StepOutcome, World, is_queued_on_arrival,
 };
 use std::collections::{BTreeMap, BTreeSet, HashSet};
+use words::Words;
 
 /// The maximum number of states that the search for one condition may visit.
 const STATES_MAX: usize = 30_000;
@@ -47,18 +48,29 @@ pub fn find_run_for_story(
     story: &[RawBeat],
     config: RunConfig<'_>,
     run_continues: bool,
+    words: &Words,
     reader: &Reader,
 ) -> Option<(Beats, Option<LivenessViolation>)> {
     let parsed_beats = parse::parse_story(story, config.rules, reader)?;
     let mut solver = Solver::new(config);
 
-    let mut beats = Vec::new();
+    let mut beats = Beats::new();
     for (beat_number, (raw, parsed)) in (1..).zip(story.iter().zip(parsed_beats)) {
         let parsed = parsed?;
         let before = solver.steps.len();
         let is_last = beat_number == story.len() && !run_continues;
-        let played = solver.play_beat(beat_number, raw, &parsed, is_last, reader);
-        played.ok()?;
+        let beat_reader = Reader::new(&reader.source);
+        if solver
+            .play_beat(beat_number, raw, &parsed, is_last, &beat_reader)
+            .is_err()
+        {
+            let earlier = beats.iter().map(|(_, steps)| &steps[..]);
+            let run = errors::describe_run(words, config, earlier.chain([&solver.steps[before..]]));
+            let failures = beat_reader.into_diagnostics().into_iter();
+            return reader
+                .report_all(failures.map(|error| errors::with_run(error, &run)))
+                .into_none();
+        }
 
         // Keep explicit deliveries as conditions too: if a line of the protocol is left out, the
         // message may no longer exist.

@@ -37,6 +37,14 @@ pub struct Spanned<T> {
 /// The strings of a list, which have no keys, or of a table, with their keys.
 pub type NamedStrings = Vec<(Option<Spanned<String>>, Spanned<String>)>;
 
+/// A value that has a short form and a long one.
+pub enum StringOrTable<'a> {
+    /// The short form.
+    String(Spanned<String>),
+    /// The long form.
+    Table(TableReader<'a>),
+}
+
 /// A TOML table whose keys are removed as they are read.
 pub struct TableReader<'a> {
     /// The reader of the file, for reporting errors in values.
@@ -401,6 +409,14 @@ impl<'a> TableReader<'a> {
 
             let named = entry.read_table()?.into_string_entries().into_iter();
             Some(named.map(|(name, text)| (Some(name), text)).collect())
+        })
+    }
+
+    /// Reads each remaining key as either a string or a table, in source order.
+    pub fn into_string_or_table_entries(self) -> Vec<(Spanned<String>, StringOrTable<'a>)> {
+        self.read_remaining_entries(|entry| match entry.value.get_ref().as_table() {
+            Some(_) => entry.read_table().map(StringOrTable::Table),
+            None => entry.read_string().map(StringOrTable::String),
         })
     }
 

@@ -12,6 +12,7 @@ use generator::deck::columns::COLUMNS;
 use generator::deck::slide_table::JoinedTable;
 use generator::scene::schema::SceneKey;
 use generator::site::{Folder, is_slide_table};
+use story::errors::WITHOUT_STORY_HELP;
 use table::toml_patch::{find_keys_at, find_toml_strings};
 
 /// Describes as many diagnostics as a terminal would show, errors first.
@@ -43,6 +44,8 @@ pub fn describe(files: &Folder, diagnostic: &Diagnostic) -> Problem {
     };
 
     let help = diagnostic.help.as_ref();
+    // The run of a story that fails is too long for a remedy, and the details have it.
+    let remedy = help.and_then(|help| help.text.split(WITHOUT_STORY_HELP).next());
     let suggestion = help.and_then(|help| help.instead.as_ref());
     let replacement = suggestion.map(|suggestion| Replacement {
         word: suggestion.of.clone(),
@@ -50,7 +53,7 @@ pub fn describe(files: &Folder, diagnostic: &Diagnostic) -> Problem {
     });
     Problem {
         message: diagnostic.message.clone(),
-        remedy: (help.map(|help| help.text.clone())).filter(|text| !text.is_empty()),
+        remedy: remedy.filter(|text| !text.is_empty()).map(String::from),
         is_warning: diagnostic.severity != Severity::Error,
         file: Some(file.to_string()),
         line: Some(line),

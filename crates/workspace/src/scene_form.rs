@@ -84,12 +84,9 @@ pub enum Control {
 /// Lists the keys of a scene, what its sentences draw, and the keys of `deck.toml` about its roles
 /// and values.
 pub fn build_form(inputs: &Inputs, deck: &ParsedDeck, name: &str) -> Vec<FormKey> {
-    let read = |file, path: &[&str]| {
-        decode_text_file(inputs, file).map_or(KeyValue::Nothing, |it| read_value(&it, path))
-    };
     let scene = deck.content.scenes.iter().find(|it| it.parsed.name == name);
     let names = Names::collect(inputs, deck, scene);
-    let KeyValue::Table { entries } = read(SCENES_FILE, &["scene", name]) else {
+    let KeyValue::Table { entries } = read_key(inputs, SCENES_FILE, &["scene", name]) else {
         return Vec::new();
     };
     let value_of = |key: SceneKey| {
@@ -142,12 +139,19 @@ pub fn build_form(inputs: &Inputs, deck: &ParsedDeck, name: &str) -> Vec<FormKey
         })
     });
 
+    keys.chain(of_sentences)
+        .chain(list_deck_keys(inputs, &names))
+        .collect()
+}
+
+/// Lists the keys of `deck.toml` about the roles and values of a scene.
+fn list_deck_keys(inputs: &Inputs, names: &Names) -> Vec<FormKey> {
     let setting = |path: &[&str], label: String, control| FormKey {
         path: path.iter().map(ToString::to_string).collect(),
         label,
         group: Group::Deck,
         control,
-        value: read(SETTINGS_FILE, path),
+        value: read_key(inputs, SETTINGS_FILE, path),
     };
     let looks = names.cast.iter().flat_map(|role| {
         let controls = [
@@ -160,10 +164,24 @@ pub fn build_form(inputs: &Inputs, deck: &ParsedDeck, name: &str) -> Vec<FormKey
     });
     let mut styles = Fill::ALL.map(Fill::name).to_vec();
     styles.extend(Mark::ALL.map(Mark::name).into_iter().chain(["plain"]));
-    let values = (names.words.iter())
-        .map(|word| setting(&["value", word], word.replace('_', " "), choice(&styles)));
-    let keys = keys.chain(of_sentences);
-    keys.chain(looks).chain(values).collect()
+    let values = (names.words.iter()).map(|word| {
+        // A value with a display name has a table.
+        let is_table = matches!(
+            read_key(inputs, SETTINGS_FILE, &["value", word]),
+            KeyValue::Table { .. }
+        );
+        let path: &[&str] = if is_table {
+            &["value", word, "colour"]
+        } else {
+            &["value", word]
+        };
+        setting(path, word.replace('_', " "), choice(&styles))
+    });
+    looks.chain(values).collect()
+}
+
+fn read_key(inputs: &Inputs, file: &str, path: &[&str]) -> KeyValue {
+    decode_text_file(inputs, file).map_or(KeyValue::Nothing, |text| read_value(&text, path))
 }
 
 /// The names that the keys of a scene can refer to.

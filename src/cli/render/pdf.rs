@@ -52,9 +52,14 @@ pub fn print_deck_to_pdf(
 
     let document = print_site(&site, layout, &file)?;
     disk::write_atomically(&file, &document)?;
+    let hint = if layout == "stories" {
+        " (a handout; `--print screen` gives the slides as presented)"
+    } else {
+        ""
+    };
     print_unless_quiet(
         options,
-        &format!("{}, {} kB\n", file.display(), document.len() / 1000),
+        &format!("{}, {} kB{hint}\n", file.display(), document.len() / 1000),
     )
 }
 

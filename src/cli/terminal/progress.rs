@@ -3,7 +3,7 @@
 
 use crate::cli::arguments::Options;
 use crate::cli::failure::Failure;
-use crate::cli::terminal::print::{eprint_escaped, eprint_styled, print_unless_quiet};
+use crate::cli::terminal::print::{eprint_escaped, eprint_styled, print_note, print_unless_quiet};
 use crate::cli::terminal::verdict_report;
 use diagnostic::escape::escape_single_line;
 use diagnostic::{format_count_with_noun, format_thousands};
@@ -45,6 +45,7 @@ pub struct ProgressLine<'a> {
     search_durations: BTreeMap<String, Duration>,
     /// The subject of the last verdict, whose heading has been printed.
     last_subject: String,
+    has_suggested_watch: bool,
     /// The first failure to write the output.
     write_result: Result<(), Failure>,
 }
@@ -61,6 +62,7 @@ impl<'a> ProgressLine<'a> {
             search: None,
             search_durations: BTreeMap::new(),
             last_subject: String::new(),
+            has_suggested_watch: false,
             write_result: Ok(()),
         }
     }
@@ -75,6 +77,7 @@ impl<'a> ProgressLine<'a> {
             }
             Progress::Searches(SearchEvent::Search { of, .. }) => {
                 self.switch_search_timer(Some(of));
+                self.suggest_watch_if_slow();
                 self.print_status_if_due(progress);
             }
             Progress::Searched { .. } => self.switch_search_timer(None),
@@ -92,6 +95,16 @@ impl<'a> ProgressLine<'a> {
     pub fn finish(mut self) -> Result<(), Failure> {
         self.clear();
         self.write_result
+    }
+
+    fn suggest_watch_if_slow(&mut self) {
+        let waits_for_slides = self.verdicts == VerdictFilter::Uncached;
+        if waits_for_slides && !self.has_suggested_watch && self.started.elapsed() > LOG_INTERVAL {
+            self.has_suggested_watch = true;
+            self.clear();
+            let note = "the searches take a while; `synod watch` shows the slides in the meantime";
+            print_note(self.options, note);
+        }
     }
 
     /// Stops the clock of the previous search and starts that of the next one.

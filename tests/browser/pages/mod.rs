@@ -2,6 +2,7 @@
 
 pub mod accessibility;
 pub mod errors;
+mod first_animations;
 pub mod keys;
 pub mod navigation;
 pub mod older_browsers;
@@ -14,6 +15,8 @@ pub mod slow_loading;
 in_engine! { chromium, CHROMIUM:
     accessibility::shipped_deck_passes_axe,
     errors::page_errors_are_detected,
+    first_animations::long_diagram_scrolls_to_each_new_message,
+    first_animations::story_without_a_protocol_plays,
     keys::every_key_in_the_help_works,
     keys::keys_pressed_while_loading_are_not_lost,
     keys::no_key_is_lost_in_full_screen,

@@ -133,7 +133,7 @@ function findLead(ready, { past, world, flying }) {
 export function offersOf(scene, run, soon) {
   const [moment, preview] = [run.shownMoment(), run.preview()];
   const later = soon && run.played.at(soon);
-  const story = run.isOwn() ? undefined : run.story();
+  const story = run.isOwn() || scene.scripted ? undefined : run.story();
   const time = preview?.now ?? run.steps[run.position() - 1]?.end ?? 0;
   const next = story && nextInStory(scene, story, time);
 
@@ -164,7 +164,7 @@ export function offersOf(scene, run, soon) {
  */
 function findSigned(scene, moment) {
   const ready = scene.actors.filter((me) =>
-    isAction(doable(scene, moment, me)[0]) && !onlyAsksAgain(scene, moment, me));
+    !scene.scripted && isAction(doable(scene, moment, me)[0]) && !onlyAsksAgain(scene, moment, me));
   const lead = scene.drive === "step" ? findLead(ready, moment) : undefined;
   const signed = lead ?? (ready.length <= SIGNS_MAX ? ready[0] : undefined);
   return signed && doable(scene, moment, signed)[0] === "act" ? signed : undefined;

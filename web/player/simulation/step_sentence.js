@@ -38,7 +38,7 @@ export function describeStep(scene, { me, envelope, sent, rule = 0, locals = [] 
   if (envelope && envelope.name !== scene.program.crash) {
     const parts = { message: textOf(envelope), from: envelope.from.name };
     clauses.unshift(fill(word("step_gets"), parts));
-  } else if (action && action.begins === undefined) {
+  } else if (action && action.begins === undefined && !scene.program.generated) {
     const parameter = action.choices ? ` ${chosen(scene, locals[0], "written")}` : "";
     clauses.unshift(fill(word("step_runs"), { action: withSpaces(action.name) + parameter }));
   }

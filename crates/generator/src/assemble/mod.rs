@@ -129,7 +129,9 @@ impl Scene {
 
     /// Returns it without its story and its guess. It then plays only when it is clicked.
     pub(crate) fn without_story(mut self) -> Scene {
-        let Some(run) = self.run.as_mut().filter(|_| self.parsed.exercise.is_none()) else {
+        let can_be_clicked =
+            |run: &&mut Run| self.parsed.exercise.is_none() && !run.play.is_scripted();
+        let Some(run) = self.run.as_mut().filter(can_be_clicked) else {
             return self;
         };
         let had_story = !run.play.story.beats.is_empty();

@@ -3,11 +3,12 @@
 
 use crate::diagnostic::help::Help;
 use crate::diagnostic::reader::Reader;
-use crate::diagnostic::{Diagnostics, Source, Span, suggest};
+use crate::diagnostic::{Diagnostics, Source, Span, has_errors, suggest};
 use crate::frame::arrows::resolve_arrows;
 use crate::frame::preview::{resolve_ask, resolve_preview};
 use crate::measure;
 use crate::run::homework;
+use crate::run::script::{self, Script};
 use crate::run::setup::{DeckContext, PlayResolver};
 use crate::scene::algorithm::Algorithm;
 use crate::scene::cast::{ACTORS_PER_ROLE_MAX, Actor, Cast, ROLES_MAX, RoleNames};
@@ -18,12 +19,14 @@ use crate::scene::parse::emphasis_keys::apply_emphasis_keys;
 use crate::scene::parse::numbers::{self, Combination};
 use crate::scene::parse::options::warn_about_ignored_keys;
 use crate::scene::parse::picture_keys::{build_scene_without_play, inherit_from_earlier_scene};
+use crate::scene::parse::switches::warn_about_omitted_blocks;
 use crate::scene::parse::view_keys;
 use crate::scene::picture::labels::displayed_registers_of_actor;
 use crate::scene::picture::sequence_diagram::SequenceDiagramSettings;
 use crate::scene::play::Play;
 use crate::scene::schema::{CAST_HELP, ProtocolUse, RawCast, RawScene, SceneKey};
 use crate::scene::{ParsedScene, View};
+use crate::simulation::fault::FaultSet;
 use crate::table::toml_reader::{self, Spanned, TableReader};
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -43,6 +46,9 @@ pub fn parse_scenes(
         if let Some(translation) = deck.translation {
             let span = scene.span.clone();
             scene = scene.translated(&|text| translation.translate_at(text, &span));
+        }
+        if !deck.value_names.is_empty() {
+            scene = scene.translated(&|text| deck.value_names.replace_in(text));
         }
         if deck.needs_cards {
             scene.into_cards()
@@ -124,9 +130,11 @@ fn parse_scene(
     let raw = RawScene::parse(keys);
     if has_protocol_key {
         check_keys_that_forbid_protocol(&raw, &filled_keys, reader);
+    } else if !raw.story.is_empty() {
+        return build_scripted_scene(name, &raw, &filled_keys, deck, reader);
     }
     if raw.protocol.is_none() {
-        check_keys_that_need_protocol(&filled_keys, reader);
+        check_keys_that_need_protocol(&filled_keys, deck, reader);
     } else if raw.exercise.is_some() {
         report_conflicting_keys(&filled_keys, reader);
     }
@@ -145,6 +153,56 @@ fn parse_scene(
         );
     }
 
+    build_scene(name, &raw, deck, earlier_scenes, reader)
+}
+
+/// Builds a scene that has a story, but no protocol.
+fn build_scripted_scene(
+    name: &Spanned<String>,
+    raw: &RawScene,
+    filled_keys: &[Spanned<String>],
+    deck: DeckContext<'_>,
+    reader: &Reader,
+) -> Option<ParsedScene> {
+    // The keys are first read as those of a still picture, which gives the opening.
+    let first_reader = Reader::new(&reader.source);
+    script::check_keys(raw, filled_keys, &first_reader);
+    let script = resolve_cast(&raw.cast, name, None, deck, &first_reader).and_then(|cast| {
+        let opening = build_scene_without_play(name, raw, cast, deck.words, &first_reader);
+        Script::write(raw, &opening, deck, &first_reader)
+    });
+    let diagnostics = first_reader.into_diagnostics();
+    if has_errors(&diagnostics) {
+        return reader.report_all(diagnostics).into_none();
+    }
+
+    let script = script?;
+    let deck = DeckContext {
+        protocols: &script.protocols,
+        role_names: &script.role_names,
+        ..deck
+    };
+    let second_reader = Reader::new(&reader.source);
+    let scene = build_scene(name, &script.raw, deck, &[], &second_reader);
+    reader.report_all(script::in_authors_words(
+        second_reader.into_diagnostics(),
+        raw,
+    ));
+
+    // Readers cannot even undo the faults of this story.
+    let mut scene = scene?;
+    scene.play.as_mut()?.faults = FaultSet::default();
+    Some(scene)
+}
+
+/// Builds a scene whose keys fit together.
+fn build_scene(
+    name: &Spanned<String>,
+    raw: &RawScene,
+    deck: DeckContext<'_>,
+    earlier_scenes: &[ParsedScene],
+    reader: &Reader,
+) -> Option<ParsedScene> {
     let after = raw.after.as_ref();
     let previous =
         after.and_then(|after| resolve_continued_scene_index(reader, after, earlier_scenes));
@@ -170,14 +228,14 @@ fn parse_scene(
         resolve_and_attach_play(&mut scene, raw, deck, reader)?;
         Some(scene)
     };
-    let mut scene = build(&raw, cast, reader)?;
-    scene.options.callouts = resolve_callouts(&raw, &scene, reader);
-    scene.options.arrows = resolve_arrows(&raw, &scene, reader).into();
-    scene.options.preview = resolve_preview(&raw, reader);
-    scene.options.ask = resolve_ask(&raw, reader);
+    let mut scene = build(raw, cast, reader)?;
+    scene.options.callouts = resolve_callouts(raw, &scene, reader);
+    scene.options.arrows = resolve_arrows(raw, &scene, reader).into();
+    scene.options.preview = resolve_preview(raw, reader);
+    scene.options.ask = resolve_ask(raw, reader);
 
     let build_variant = |combination: &Combination, reader: &Reader| {
-        let (raw, cast) = numbers::variant_with_numbers(combination, &raw, &scene.cast);
+        let (raw, cast) = numbers::variant_with_numbers(combination, raw, &scene.cast);
         build(&raw, cast, reader)
     };
     scene.number_variants = numbers::build_number_variants(&scene, build_variant, reader);
@@ -229,6 +287,7 @@ fn resolve_and_attach_play(
         play.story_states().check(&raw.story, &scene.name, reader);
     }
     warn_about_ignored_keys(raw, &play.program, reader);
+    warn_about_omitted_blocks(raw, &play, reader);
     add_opening_state(scene, &play, reader);
     (scene.play, scene.switch_variants) = (Some(play), switch_variants);
     view_keys::apply_view_keys(scene, raw, reader);
@@ -335,7 +394,7 @@ fn validate_sequence_diagram_key(
     let (message, help) = if raw.protocol.is_none() {
         (
             "this scene has no protocol, so its timelines would be empty",
-            "add one: `protocol = \"clock\"`",
+            "give it a `story` or a `protocol`",
         )
     } else if drive.is_some_and(|drive| drive.value == "network") {
         (
@@ -412,13 +471,22 @@ fn check_keys_that_forbid_protocol(
 }
 
 /// Reports the keys that need a protocol, in a scene that has none.
-fn check_keys_that_need_protocol(filled_keys: &[Spanned<String>], reader: &Reader) {
+fn check_keys_that_need_protocol(
+    filled_keys: &[Spanned<String>],
+    deck: DeckContext<'_>,
+    reader: &Reader,
+) {
     let keys_with = |protocol: ProtocolUse| {
         filled_keys.iter().filter(move |filled| {
             SceneKey::from_name(&filled.value).is_some_and(|key| key.spec().protocol == protocol)
         })
     };
-    let help = "add one: `protocol = \"paxos\"`";
+    let help = &*match deck.protocols.keys().next() {
+        Some(name) => format!("add one, such as `protocol = \"{name}\"`, or remove this key"),
+        None => "remove this key, or write protocols/NAME.protocol and add `protocol = \"NAME\"`; \
+                 a `story` also plays without one"
+            .to_string(),
+    };
 
     // All of them have the same remedy, so one error is enough.
     if let Some(key) = keys_with(ProtocolUse::Required).next() {

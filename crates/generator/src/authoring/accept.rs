@@ -20,7 +20,7 @@ pub struct OutdatedSentence {
 
 /// Lists the sentences of a scene whose `changes` are missing, incomplete or wrong.
 pub fn find_outdated_sentences(scene: &Scene) -> Vec<OutdatedSentence> {
-    let Some(play) = scene.play() else {
+    let Some(play) = scene.play().filter(|play| !play.is_scripted()) else {
         return Vec::new();
     };
     let states = play.story_states();

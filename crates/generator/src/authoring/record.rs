@@ -113,7 +113,7 @@ fn play_scripts<'a>(
         .map(|script| record::placeholder_beat(&script.does, &script.until, &play.span))
         .collect();
     let reader = Reader::new(&play.span.source);
-    let (beats, _) = find_run_for_story(&story, config, run_continues, &reader)?;
+    let (beats, _) = find_run_for_story(&story, config, run_continues, &play.words, &reader)?;
     let steps = beats.into_iter().map(|(_, steps)| steps);
     StoryStates::replay(config.rules, config.opening, steps).ok()
 }

@@ -77,6 +77,7 @@ pub fn format_transcript(run: &Run) -> String {
         for event in play.story.events_of_beat(index) {
             if let Some(description) = describe_event(&play.words, play.rules(), event) {
                 let phrase = phrase_for_event(play.rules(), event)
+                    .filter(|_| !play.is_scripted())
                     .map_or(String::new(), |it| format!("  `{}`", it.text));
                 text.push_str(&format!("      - {description}{phrase}\n"));
             }

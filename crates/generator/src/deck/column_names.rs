@@ -31,7 +31,10 @@ const NAMES: [(Meaning, &str); 11] = [
     (Meaning::Topic, "topic name"),
     (Meaning::Headline, "headline"),
     (Meaning::Question, "question q front term word"),
-    (Meaning::Answer, "answer back definition meaning"),
+    (
+        Meaning::Answer,
+        "answer back definition meaning translation",
+    ),
     (
         Meaning::Text,
         "subtitle content text body caption description",

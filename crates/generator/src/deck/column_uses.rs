@@ -400,7 +400,7 @@ impl Assignment<'_> {
 
         let mut help = "if this row is already a slide, insert one above it that names each \
                         column: `title` and `subtitle`, or `question` and `answer`, \
-                        and any word for the others"
+                        then `point 1`, `point 2` and so on for a list, and any word for the rest"
             .to_string();
         let has_sentence = self
             .found

@@ -14,8 +14,8 @@ use percent_encoding::percent_decode_str;
 use std::borrow::Cow;
 use std::collections::BTreeMap;
 
-/// The file extensions of images that all browsers show.
-pub const EXTENSIONS: [&str; 7] = ["avif", "gif", "jpeg", "jpg", "png", "svg", "webp"];
+/// The file extensions of images that all browsers show, and of Mermaid's diagrams.
+pub const EXTENSIONS: [&str; 8] = ["avif", "gif", "jpeg", "jpg", "mmd", "png", "svg", "webp"];
 
 /// The maximum size of an image file, in bytes.
 pub const FILE_BYTES_MAX: usize = 16 << 20;

@@ -39,6 +39,7 @@ pub mod slide_table;
 pub mod slides;
 mod svg_image;
 pub(crate) mod title;
+pub mod value_names;
 
 pub use columns::Group;
 pub use sanitizer::ROLES;

@@ -7,7 +7,7 @@ use crate::diagnostic::reader::Reader;
 use crate::diagnostic::{Diagnostics, Source, suggest, truncate_for_message};
 use crate::protocol::analysis::names::default_plural;
 use crate::protocol::program::RoleName;
-use crate::table::toml_reader::{self, Spanned, TableReader};
+use crate::table::toml_reader::{self, Spanned, StringOrTable, TableReader};
 use crate::table::translation::Translation;
 use crate::words;
 use std::sync::Arc;
@@ -63,7 +63,9 @@ pub struct ValueSetting {
     /// The word.
     pub word: Spanned<String>,
     /// The name of its colour or form.
-    pub style: Spanned<String>,
+    pub style: Option<Spanned<String>>,
+    /// Its display name.
+    pub name: Option<String>,
 }
 
 /// The maximum number of characters in the name of a role, so that it fits the picture.
@@ -175,7 +177,7 @@ fn parse_settings_table(
         .collect();
     let values = keys
         .take_table("value")
-        .map(TableReader::into_string_entries);
+        .map(TableReader::into_string_or_table_entries);
     let values = values.into_iter().flatten();
     // The table is also read without valid settings, so this only checks `[columns]`.
     SlideSchema::take(&mut keys);
@@ -213,8 +215,40 @@ fn parse_settings_table(
         has_stories,
         roles,
         values: values
-            .map(|(word, style)| ValueSetting { word, style })
+            .map(|(word, entry)| parse_value_setting(word, entry, reader))
             .collect(),
+    }
+}
+
+fn parse_value_setting(
+    word: Spanned<String>,
+    entry: StringOrTable<'_>,
+    reader: &Reader,
+) -> ValueSetting {
+    let (name, style) = match entry {
+        // No colour has a digit, unless somebody tries `#ff0000`.
+        StringOrTable::String(text)
+            if text.value.contains(char::is_numeric) && !text.value.contains(['#', '(']) =>
+        {
+            (Some(text), None)
+        }
+        StringOrTable::String(style) => (None, Some(style)),
+        StringOrTable::Table(mut keys) => {
+            let taken = (keys.take_string("name"), keys.take_string("colour"));
+            keys.report_unknown_keys();
+            taken
+        }
+    };
+    if let Some(name) = &name
+        && !(1..=NAME_MAX).contains(&name.value.trim().chars().count())
+    {
+        let message = format!("the name of a value must have 1 to {NAME_MAX} characters");
+        reader.error(&name.span, message, "use a word or two, like `Request 1`");
+    }
+    ValueSetting {
+        word,
+        style,
+        name: name.map(|name| name.value),
     }
 }
 

@@ -7,6 +7,7 @@
 
 use crate::deck::caption::CaptionRoles;
 use crate::deck::settings::RoleSettings;
+use crate::deck::value_names::ValueNames;
 use crate::diagnostic::{Diagnostic, Diagnostics, suggest};
 use crate::draw::geometry::{Point, point};
 use crate::draw::theme;
@@ -227,8 +228,13 @@ impl RoleLooks {
     }
 
     /// Returns the colour class of each role, for highlighting role names in captions.
-    pub fn to_caption_roles(&self, are_all_roles_known: bool) -> CaptionRoles {
+    pub fn to_caption_roles(
+        &self,
+        are_all_roles_known: bool,
+        value_names: ValueNames,
+    ) -> CaptionRoles {
         let mut roles = CaptionRoles {
+            value_names,
             is_complete: are_all_roles_known,
             ..CaptionRoles::default()
         };

@@ -74,7 +74,8 @@ fn parse_styles(
     diagnostics: &mut Diagnostics,
 ) -> BTreeMap<String, Style> {
     let mut styles = BTreeMap::new();
-    for ValueSetting { word, style } in settings {
+    for ValueSetting { word, style, .. } in settings {
+        let Some(style) = style else { continue };
         if let Some(style) = parse_style(&style.value) {
             styles.insert(with_spaces(&word.value), style);
             continue;
@@ -85,7 +86,9 @@ fn parse_styles(
             style.value
         );
         let help = format!(
-            "use a colour ({}), a form ({}), one of each, like \"yellow crown\", or `{PLAIN}`",
+            "use a colour ({}), a form ({}), one of each, like \"yellow crown\", \
+             or `{PLAIN}`; for a \
+             display name, write `{{ name = \"…\", colour = \"yellow\" }}`",
             quote(&Fill::ALL.map(Fill::name)),
             quote(&Mark::ALL.map(Mark::name)),
         );
@@ -160,9 +163,10 @@ fn list_vocabulary(
     let mut words: BTreeSet<_> = programs
         .flat_map(|program| names_and_texts(program))
         .collect();
-    for name in settings.iter().map(|it| with_spaces(&it.word.value)) {
+    for setting in settings {
+        let name = with_spaces(&setting.word.value);
         if words.iter().all(|(known, _)| *known != name) {
-            words.insert((name.clone(), name));
+            words.insert((name.clone(), setting.name.clone().unwrap_or(name)));
         }
     }
     words

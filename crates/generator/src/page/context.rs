@@ -589,6 +589,8 @@ pub struct PlayContext {
     pub numbers: Vec<NumberContext>,
     /// The pictures for the other casts that readers may choose.
     pub casts: Vec<CastVariant>,
+    /// Whether the scene has only a story, and so no rules or source to show.
+    pub scripted: bool,
     /// The number of seeds.
     pub seeds: usize,
     /// The wire form of the scene, as JSON.

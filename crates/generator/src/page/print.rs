@@ -80,7 +80,7 @@ impl PageRenderer<'_> {
 
     /// Returns the CSS for the print version of the whole deck.
     pub(super) fn print_css(&self, scenes: &[Option<&Scene>]) -> String {
-        let [text, blocks] = self.find_text_style_names(scenes);
+        let [text, blocks, mermaid] = self.find_text_style_names(scenes);
         let has_backdrop = self
             .deck
             .slides
@@ -110,6 +110,7 @@ impl PageRenderer<'_> {
             "homework",
             "plain",
             blocks,
+            mermaid,
             if has_backdrop { "backdrop" } else { "" },
         ];
         let diagrams = styles::diagram_styles(scenes.iter().flatten().copied());
@@ -118,7 +119,7 @@ impl PageRenderer<'_> {
     }
 
     /// Returns the names of the style sheets that any text in the deck needs.
-    fn find_text_style_names(&self, scenes: &[Option<&Scene>]) -> [&'static str; 2] {
+    fn find_text_style_names(&self, scenes: &[Option<&Scene>]) -> [&'static str; 3] {
         let slides = self.deck.slides.iter().zip(scenes);
         let texts = slides.map(|(slide, scene)| TextStyles::of_slide(slide, *scene));
         let notes = (self.deck.slides.iter()).map(|slide| TextStyles::of_text(&slide.notes));

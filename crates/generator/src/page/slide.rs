@@ -461,7 +461,7 @@ impl<'a> PageRenderer<'a> {
 
         let diagram = scene.and_then(|scene| Some(scene.picture.diagram.as_ref()?.name()));
 
-        let [rich_text, blocks] = TextStyles::of_slide(slide, scene).names();
+        let [rich_text, blocks, mermaid] = TextStyles::of_slide(slide, scene).names();
 
         let beside_answers = scene.and_then(|it| fit_beside_answers(slide, it));
         if let Some(fit::BesideAnswers { is_low }) = beside_answers {
@@ -483,6 +483,7 @@ impl<'a> PageRenderer<'a> {
             ("plain", !is_drawn),
             (rich_text, true),
             (blocks, true),
+            (mermaid, true),
             ("backdrop", text::find_backdrop(slide, scene).is_some()),
             ("stage", is_drawn),
             (
@@ -953,6 +954,13 @@ fn build_play_context(
         .filter_map(label)
         .collect();
     let switches: Vec<LabelId> = play.switchable_labels().filter_map(label).collect();
+    let (listing, rules) = if play.is_scripted() {
+        Default::default()
+    } else {
+        let listing =
+            listing::render_protocol_listing(&play.full_program, &disabled, &switches, looks);
+        (listing, view::render_rules(run))
+    };
     let dare = run.findings.dare.as_ref();
 
     PlayContext {
@@ -962,8 +970,8 @@ fn build_play_context(
         told: story_sentences_html(scene, play),
         causes: list_earlier_violations(&play.story),
         about: run.texts.introduction.html.clone(),
-        listing: listing::render_protocol_listing(&play.full_program, &disabled, &switches, looks),
-        rules: view::render_rules(run),
+        listing,
+        rules,
         algorithm: (run.algorithm.iter())
             .map(|it| AlgorithmFigure::new(it, &play.words).render_whole(looks))
             .collect(),
@@ -982,6 +990,7 @@ fn build_play_context(
         }),
         numbers: build_number_contexts(play),
         casts,
+        scripted: play.is_scripted(),
         seeds: play.timings.len(),
         scene: embed::to_script_safe_json(wire),
     }

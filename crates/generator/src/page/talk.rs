@@ -38,8 +38,8 @@ impl PageRenderer<'_> {
             .iter()
             .filter(|_| has_notes)
             .map(|it| TextStyles::of_text(&it.notes));
-        let [rich_text, blocks] = notes.collect::<TextStyles>().names();
-        let style = (templates.styles).concat_with_common(&[rich_text, blocks, "present"]);
+        let [rich_text, blocks, mermaid] = notes.collect::<TextStyles>().names();
+        let style = (templates.styles).concat_with_common(&[rich_text, blocks, mermaid, "present"]);
 
         let mut talk = json!({ "hasNotes": has_notes });
         talk["pages"] = self.slide_list_json(scenes, has_notes, |_| None).into();

@@ -16,6 +16,7 @@ const OPENING_WORDS_MAX: usize = 20;
 pub struct TextStyles {
     text: bool,
     blocks: bool,
+    mermaid: bool,
 }
 
 impl TextStyles {
@@ -24,6 +25,7 @@ impl TextStyles {
         TextStyles {
             text: caption.tree.has(needs_text_style) || !caption.images.figures.is_empty(),
             blocks: caption.tree.has(needs_blocks_style),
+            mermaid: caption.tree.has(|kind| matches!(kind, Kind::Diagram(_))),
         }
     }
 
@@ -41,9 +43,13 @@ impl TextStyles {
     }
 
     /// Returns the names of the style sheets. A name is empty if that one is not needed.
-    pub fn names(self) -> [&'static str; 2] {
+    pub fn names(self) -> [&'static str; 3] {
         let name = |name, is_needed| if is_needed { name } else { "" };
-        [name("text", self.text), name("blocks", self.blocks)]
+        [
+            name("text", self.text),
+            name("blocks", self.blocks),
+            name("mermaid", self.mermaid),
+        ]
     }
 }
 
@@ -52,6 +58,7 @@ impl FromIterator<TextStyles> for TextStyles {
         let add = |all: TextStyles, one: TextStyles| TextStyles {
             text: all.text || one.text,
             blocks: all.blocks || one.blocks,
+            mermaid: all.mermaid || one.mermaid,
         };
         styles.into_iter().fold(TextStyles::default(), add)
     }
@@ -88,7 +95,7 @@ pub fn visible_blocks(slide: &Slide) -> &[Node] {
 pub fn is_section_opener(index: usize, slide: &Slide) -> bool {
     let is_more_than_lines = |kind: &Kind| match kind {
         Kind::Item | Kind::Table | Kind::Code(_) | Kind::Image(_) => true,
-        Kind::Columns | Kind::Quote(Some(_)) => true,
+        Kind::Columns | Kind::Quote(Some(_)) | Kind::Diagram(_) => true,
         Kind::Formula(formula) => formula.is_block,
         _ => false,
     };

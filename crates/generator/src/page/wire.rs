@@ -251,6 +251,7 @@ fn serialize_run_without_variants(Run { play, findings, .. }: &Run) -> Map<Strin
         "start": serialize_clicks(&play.start),
         "found": play.find.is_some().then_some(true),
         "guided": is_guided.then_some(true),
+        "scripted": play.is_scripted().then_some(true),
         "conclusions": serialize_conclusions(play),
         "judges": judges.collect::<Vec<_>>(),
         "claims": serialize_state_claims(play, &judged_by.claims),

@@ -8,6 +8,7 @@ pub mod homework;
 pub mod link;
 pub(crate) mod narration;
 pub mod random_runs;
+pub(crate) mod script;
 pub mod search_results;
 pub(crate) mod setup;
 pub mod variants;

@@ -187,7 +187,8 @@ impl Play {
         reader: &Reader,
     ) -> Option<()> {
         let has_find = self.find.is_some();
-        let (beats, missing) = find_run_for_story(story, self.run_config(0), has_find, reader)?;
+        let (beats, missing) =
+            find_run_for_story(story, self.run_config(0), has_find, &self.words, reader)?;
 
         if has_find {
             self.scripted_steps = beats.iter().map(|(_, steps)| steps.clone()).collect();

@@ -1,6 +1,7 @@
 //! Resolves the keys of a scene against its protocol, and turns them into a [`Play`]: the cast, the
 //! world in which the slide opens, the seeds, and the story.
 
+use crate::deck::value_names::ValueNames;
 use crate::diagnostic::help::Help;
 use crate::diagnostic::reader::Reader;
 use crate::diagnostic::{Span, suggest, with_article};
@@ -9,6 +10,7 @@ use crate::protocol::cluster::Cluster;
 use crate::protocol::evaluate::EvalResult;
 use crate::protocol::phrases::Phrases;
 use crate::protocol::program::{Program, RoleId};
+use crate::protocol::sole_actors::find_ambiguous_uses;
 use crate::protocol::value::{ACTORS_MAX, ActorId};
 use crate::scene::answer;
 use crate::scene::cast::{Actor, Cast, RoleNames};
@@ -45,6 +47,8 @@ pub struct DeckContext<'a> {
     pub words: &'a Arc<Words>,
     /// The display names that it gives to roles.
     pub role_names: &'a RoleNames,
+    /// Those that it gives to values.
+    pub value_names: &'a ValueNames,
     /// The translation of its texts, unless it is built in its own language.
     pub translation: Option<&'a Translation>,
     /// Whether it has a player of its own that can only draw cards.
@@ -205,14 +209,15 @@ impl PlayResolver<'_> {
             sets: phrase("step_sets"),
             sends: phrase("step_sends"),
         };
-        if program.and_template != and || *program.phrases != phrases || !deck.role_names.is_empty()
-        {
-            let program = Arc::make_mut(&mut program);
-            program.and_template = and.to_string();
-            program.phrases = phrases.into();
-            for role in &mut program.roles {
-                role.called = deck.role_names.get(&role.name).cloned();
-            }
+        let own = Arc::make_mut(&mut program);
+        own.and_template = and.to_string();
+        own.phrases = phrases.into();
+        for role in &mut own.roles {
+            role.called = deck.role_names.get(&role.name).cloned();
+            // A role that the cast leaves out has no actors.
+            let index = self.cast.role_index(&role.name);
+            own.scene_cast
+                .push(index.map_or(0, |index| self.cast.roles[index].1));
         }
 
         // `registers = {}` hides the registers of the protocol.
@@ -283,15 +288,11 @@ impl PlayResolver<'_> {
             }
         }
 
-        // A role that the cast leaves out has no actors.
-        let counts: Vec<u8> = program
-            .roles
-            .iter()
-            .map(|role| {
-                cast.role_index(&role.name)
-                    .map_or(0, |index| cast.roles[index].1)
-            })
-            .collect();
+        let counts = &program.scene_cast;
+        for error in find_ambiguous_uses(program, counts) {
+            reader.report(error.with_related_span(place.clone(), "in this scene"));
+            is_valid = false;
+        }
         let actors: usize = counts.iter().map(|count| usize::from(*count)).sum();
 
         if actors > ACTORS_MAX {
@@ -301,7 +302,7 @@ impl PlayResolver<'_> {
         }
 
         let limits = resolve_limits(raw, program, reader);
-        is_valid.then(|| Cluster::new(&counts, limits))
+        is_valid.then(|| Cluster::new(counts, limits))
     }
 
     fn dead_actor_ids(self, rules: Rules<'_>) -> Vec<ActorId> {

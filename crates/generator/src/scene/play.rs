@@ -25,6 +25,9 @@ use std::sync::Arc;
 /// All protocols of a deck, by name. A protocol with errors is `None`.
 pub type Protocols = BTreeMap<String, Option<Arc<Program>>>;
 
+/// The name of the protocol that is written for a story without one. No file has this name.
+pub const SCRIPTED_PROTOCOL: &str = "";
+
 /// The part of a scene that can be played: a protocol with a cast, an opening state and a story.
 #[derive(Clone, Debug)]
 pub struct Play {
@@ -105,6 +108,11 @@ pub struct AdjustableNumber {
 }
 
 impl Play {
+    /// Whether the author has written only a story. Its protocol is then never shown or searched.
+    pub fn is_scripted(&self) -> bool {
+        self.protocol == SCRIPTED_PROTOCOL
+    }
+
     /// Whether the protocol is unmodified: no line is left out, and none is put in.
     pub fn is_protocol_unmodified(&self) -> bool {
         self.without.is_empty() && self.with.is_empty()

@@ -8,6 +8,7 @@ use crate::deck::macros::Macros;
 use crate::deck::settings::{self, RoleSettings, Settings};
 use crate::deck::slide_scenes::SceneNames;
 use crate::deck::slide_table::JoinedTable;
+use crate::deck::value_names::ValueNames;
 use crate::deck::{self, Deck};
 use crate::diagnostic::{Diagnostic, Diagnostics, Source, Span, has_errors, suggest};
 use crate::draw::layout::neighbours::link_neighbours;
@@ -137,15 +138,15 @@ pub fn parse_and_model_check(
     let settings = load_settings(content, template_files, translation, diagnostics);
     let language = settings
         .as_ref()
-        .map_or(words::DEFAULT_LANGUAGE, |deck_settings| {
-            &deck_settings.language
-        })
+        .map_or(words::DEFAULT_LANGUAGE, |deck| &deck.language)
         .to_string();
     let mut words = built_in::load_words_for_language(&language, template_files, diagnostics);
     let slides = load_table(content, "slides", &language, diagnostics);
 
     let n_earlier_diagnostics = diagnostics.len();
-    let protocols = load_protocols(content, translation, diagnostics);
+    let value_settings = settings.as_ref().map_or(Vec::new(), |it| it.values.clone());
+    let value_names = ValueNames::new(&value_settings, translation);
+    let protocols = load_protocols(content, translation, &value_names, diagnostics);
     add_protocol_value_translations(&mut words, &protocols);
     let words = Arc::new(words);
 
@@ -157,6 +158,7 @@ pub fn parse_and_model_check(
         protocols: &protocols,
         words: &words,
         role_names: &called,
+        value_names: &value_names,
         translation,
         needs_cards: deprecations::needs_cards(template_files),
     };
@@ -173,10 +175,8 @@ pub fn parse_and_model_check(
     )
     .with_theme_colours(theme_css(settings.as_ref(), template_files));
 
-    let value_settings = settings.as_ref().map_or(Vec::new(), |it| it.values.clone());
-
     // Texts can colour the names of roles, so they are rendered only once all roles are known.
-    let roles = looks.to_caption_roles(is_complete);
+    let roles = looks.to_caption_roles(is_complete, value_names);
     let macros = settings
         .as_ref()
         .map(|it| it.macros.clone())
@@ -243,7 +243,9 @@ pub(super) fn reparse_slides(
         has_neighbours: inputs.series.is_some(),
     };
 
-    let roles = previous.looks.to_caption_roles(true);
+    let roles = previous
+        .looks
+        .to_caption_roles(true, ValueNames::new(&settings.values, translation));
     let captions = caption_context(content, &roles, &language, &macros, translation);
     parse_deck(Some(settings), &slides, files, &captions, diagnostics)
 }
@@ -615,6 +617,7 @@ fn render_scene_markdown(
 fn load_protocols(
     content: &Folder,
     translation: Option<&Translation>,
+    value_names: &ValueNames,
     diagnostics: &mut Diagnostics,
 ) -> Protocols {
     let mut protocols = Protocols::new();
@@ -630,6 +633,7 @@ fn load_protocols(
             None => protocol::compile(&source),
         };
 
+        let program = program.map(|program| value_names.apply_to(program));
         let program = program.map_err(|errors| diagnostics.extend(errors));
         protocols.insert(name.to_string(), program.ok().map(Arc::new));
     }

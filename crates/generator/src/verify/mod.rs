@@ -128,7 +128,7 @@ fn search_scene_and_variants(
     session: &mut Session<'_, '_>,
     scene: &ParsedScene,
 ) -> SceneSearchResults {
-    let Some(play) = &scene.play else {
+    let Some(play) = scene.play.as_ref().filter(|play| !play.is_scripted()) else {
         return SceneSearchResults::default();
     };
     let own = match scene.exercise {

@@ -144,6 +144,12 @@ impl Converter<'_> {
     }
 
     fn convert_diagram(&mut self, language: &str, code: String, context: Context) -> Vec<Block> {
+        if language == "mermaid" && mermaid::parse(&code).is_ok() {
+            return vec![Block::Code {
+                info: language.to_string(),
+                code,
+            }];
+        }
         let is_short = code.lines().count() <= DIAGRAM_LINES_MAX || context.is_in_notes;
         let place = if is_short {
             "on the slide"

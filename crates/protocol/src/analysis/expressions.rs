@@ -7,7 +7,9 @@ use crate::analysis::names::{
 use crate::analysis::types::{self, Container, Type, TypeId};
 use crate::ast::{self, ExprKind, ExprNode, Ident, MessagePattern, Operator, Quantifier, Text};
 use crate::builtin::{BUILTINS, Builtin, Signature, ValueType, find_builtin};
-use crate::program::{BinaryFunction, Expr, Function, MessageId, RegisterId, RoleId, TextPart};
+use crate::program::{
+    BinaryFunction, Expr, Function, MessageId, RegisterId, RoleId, SoleActorUse, TextPart,
+};
 use crate::value::Value;
 use diagnostic::reader::ErrorReported;
 use diagnostic::{Span, format_count_with_noun};
@@ -445,11 +447,35 @@ impl Analyzer {
             return Some((word, self.types.new_variable_with_type(Type::Word, span)));
         }
 
-        // The name is unknown. Try the specific explanations before suggesting a similar one.
         if self.report_if_name_has_no_witness(name, scope) {
             return None;
         }
+        match index_by_name(&self.roles, &name.text) {
+            Some(role) => self.resolve_sole_actor(RoleId(index_to_u8(role)?), name),
+            None => self.report_unknown_name_of_value(name, scope),
+        }
+    }
 
+    /// Resolves the name of a role to its first actor. Each cast checks that there is no other.
+    fn resolve_sole_actor(&mut self, role: RoleId, name: &Ident) -> CheckedExpr {
+        self.record_name_use("role", name, &self.roles[role].0.range);
+        let used = SoleActorUse {
+            role,
+            range: name.range.clone(),
+        };
+        if !self.sole_actor_uses.contains(&used) {
+            self.sole_actor_uses.push(used);
+        }
+        let first = Expr::Actor(role, Box::new(Expr::Value(Value::Number(1))));
+        Some((
+            first,
+            self.types
+                .new_variable_with_type(Type::Actor, self.span(&name.range)),
+        ))
+    }
+
+    fn report_unknown_name_of_value(&mut self, name: &Ident, scope: &Scope) -> CheckedExpr {
+        let span = self.span(&name.range);
         if name.text == "others" {
             let help = "name both actors instead: `all a, b in servers: a = b or …`";
             let message = "`others` only works in rules, because a claim does not belong to an \
@@ -477,10 +503,11 @@ impl Analyzer {
         field: &Ident,
         scope: &mut Scope,
     ) -> CheckedExpr {
-        // Only a variable can come before the dot. Any other name is taken for an actor that the
-        // author has not introduced.
+        // Only a variable or a role can come before the dot. Any other name is taken for an actor
+        // that the author has not introduced.
         if let ExprKind::Name(name) = &owner.kind
             && !self.is_variable(name, scope)
+            && index_by_name(&self.roles, name).is_none()
         {
             let named = Ident {
                 text: name.clone(),

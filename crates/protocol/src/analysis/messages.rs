@@ -249,7 +249,9 @@ fn check_action_is_guarded(program: &Program, rule: &Rule, analyzer: &Analyzer) 
 
     let message = format!("`{name}` has no guard, so it can repeat forever");
     let help = if *by_hand {
-        "add a guard, `when …`, or limit the number of clicks in the search: `clicks 4`"
+        "give the role a register `sent = 0`, and begin the action with the lines \
+         `when sent < 3` and \
+         `sent = sent + 1`; or end a `search` line with `, clicks 4`"
     } else {
         "add a guard: `when …`"
     };

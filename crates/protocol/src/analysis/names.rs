@@ -5,7 +5,7 @@ use crate::analysis::uses::SymbolIndex;
 use crate::ast::{Ast, Ident, Label, RecordNode, RegisterNode, RoleNode, STATEMENT_KEYWORDS};
 use crate::builtin::{Signature, find_builtin};
 use crate::foreign_syntax;
-use crate::program::{LabelId, MessageId, RegisterId, RoleId, index};
+use crate::program::{LabelId, MessageId, RegisterId, RoleId, SoleActorUse, index};
 use diagnostic::help::Help;
 use diagnostic::reader::ErrorReported;
 use diagnostic::{Diagnostic, Diagnostics, Source, Span, has_errors, suggest, with_article};
@@ -170,6 +170,8 @@ pub struct Analyzer {
     pub crash: Option<MessageId>,
     /// Whether a claim asks what is under way.
     pub observes_messages: bool,
+    /// The places where the name of a role stands for its only actor.
+    pub sole_actor_uses: Vec<SoleActorUse>,
     /// The words that registers hold.
     pub words: Vec<Ident>,
     /// The limits.
@@ -209,6 +211,7 @@ impl Analyzer {
             messages: Vec::new(),
             crash: None,
             observes_messages: false,
+            sole_actor_uses: Vec::new(),
             words: Vec::new(),
             limits: idents_of(&tree.limits).into_iter().cloned().collect(),
             labels: Vec::new(),

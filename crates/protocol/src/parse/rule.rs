@@ -157,13 +157,19 @@ fn parse_guard(line: &mut Cursor<'_>) -> ReadResult<GuardNode> {
 
 fn parse_block(parent: &Cursor<'_>, nodes: &[OutlineNode]) -> Vec<StatementNode> {
     let mut statements: Vec<StatementNode> = Vec::new();
+    let mut follows_error = false;
     for node in nodes {
         let mut line = cursor::line_cursor(parent.reader, node);
         if line.eat_word("else") {
-            parse_else(&line, node, &mut statements);
-        } else if let Ok(statement) = parse_statement(line, node) {
-            statements.push(statement);
+            // The line with the error may be its `if`.
+            if !follows_error {
+                parse_else(&line, node, &mut statements);
+            }
+            continue;
         }
+        let statement = parse_statement(line, node);
+        follows_error = statement.is_err();
+        statements.extend(statement);
     }
     statements
 }
@@ -338,7 +344,10 @@ fn parse_optional_index(line: &mut Cursor<'_>) -> ReadResult<Option<ExprNode>> {
 fn report_unknown_statement(line: &Cursor<'_>, name: &Ident) -> ErrorReported {
     let remedy =
         suggest::unknown_name_help(&name.text, STATEMENT_KEYWORDS.into_iter().chain(["when"]));
-    let help = if remedy.starts_with("did you") {
+    let help = if name.text == "clicks" {
+        "it belongs at the end of a `search` line; to limit this action, give it a guard: `when …`"
+            .into()
+    } else if remedy.starts_with("did you") {
         remedy
     } else if line.is_at_symbol("(") {
         format!("to send a message, write `send {}(…) to …`", name.text).into()

@@ -46,6 +46,17 @@ impl TreeBuilder {
         self.nodes.push(Node::new(kind, Vec::new()));
     }
 
+    /// Adds a block that is written like running text. A paragraph goes on after it.
+    pub fn push_block_amid_text(&mut self, block: Kind) {
+        let around = self.open.iter().rfind(|(kind, _)| kind.is_block());
+        if !matches!(around, Some((Kind::Paragraph, _))) {
+            return self.push(block);
+        }
+        self.close_block();
+        self.push(block);
+        self.open(Kind::Paragraph);
+    }
+
     /// Adds a text of the prepared Markdown, with the markers in it.
     pub fn push_text(&mut self, text: &str) {
         // Other spaces indent a line.
@@ -105,7 +116,7 @@ impl TreeBuilder {
     pub fn has_words(&self) -> bool {
         let is_read = |kind: &Kind| match kind {
             Kind::Text(_) => !kind.is_blank(),
-            kind => matches!(kind, Kind::Formula(_) | Kind::Code(_)),
+            kind => matches!(kind, Kind::Formula(_) | Kind::Code(_) | Kind::Diagram(_)),
         };
         self.nodes.iter().any(|node| node.has(&is_read))
     }

@@ -12,7 +12,7 @@ use pulldown_cmark::CodeBlockKind;
 use std::ops::Range;
 
 /// The languages of code blocks that other programs draw as diagrams.
-const DIAGRAM_LANGUAGES: [&str; 6] = ["d2", "dot", "graphviz", "mermaid", "plantuml", "puml"];
+const DIAGRAM_LANGUAGES: [&str; 5] = ["d2", "dot", "graphviz", "plantuml", "puml"];
 /// The languages of code blocks that can have formulas.
 const PSEUDOCODE_LANGUAGES: [&str; 2] = ["algorithm", "pseudocode"];
 

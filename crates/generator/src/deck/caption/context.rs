@@ -2,6 +2,7 @@
 
 use crate::deck::macros::Macros;
 use crate::deck::sanitizer::ROLES;
+use crate::deck::value_names::ValueNames;
 use crate::table::translation::Translation;
 use crate::table::tsv::Cell;
 use std::collections::BTreeMap;
@@ -13,6 +14,8 @@ pub struct CaptionRoles {
     pub classes: BTreeMap<String, &'static str>,
     /// Whether the list is complete. It may not be if the files that declare roles have errors.
     pub is_complete: bool,
+    /// The display names that replace values in bold.
+    pub value_names: ValueNames,
 }
 
 impl Default for CaptionRoles {
@@ -22,6 +25,7 @@ impl Default for CaptionRoles {
         CaptionRoles {
             classes: classes.into(),
             is_complete: true,
+            value_names: ValueNames::default(),
         }
     }
 }

@@ -9,6 +9,7 @@
 use crate::deck::caption::tree::{Figure, Kind, Node, Tree};
 use crate::deck::highlight::escape_html;
 use crate::deck::{links, sanitizer};
+use crate::measure::bold_text_width;
 
 /// Returns the name of the colour for a bold text that is a value.
 pub type FindFill<'a> = &'a dyn Fn(&str) -> Option<&'static str>;
@@ -135,6 +136,10 @@ impl Writer<'_> {
         match &node.kind {
             Kind::Rule => return self.html.push('\n'),
             Kind::Code(code) => (self.html).extend(["<code>", &code.lines.join("\n"), "</code>"]),
+            Kind::Diagram(figure) => {
+                self.html +=
+                    &mermaid::to_html(&figure.diagram, figure.n_steps_before, bold_text_width);
+            }
             Kind::Quote(_) | Kind::List(_) => self.html.push('\n'),
             _ => {}
         }

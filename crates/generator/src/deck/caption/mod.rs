@@ -11,6 +11,7 @@ mod builder;
 mod check;
 mod code_blocks;
 mod context;
+mod diagrams;
 mod formulas;
 mod html;
 pub mod images;

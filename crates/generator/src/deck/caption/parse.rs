@@ -6,10 +6,11 @@ use crate::deck::caption::check::{self, Checker};
 use crate::deck::caption::images::{RawImage, SlideImages};
 use crate::deck::caption::input::{Input, TextKind};
 use crate::deck::caption::tags::HtmlTag;
-use crate::deck::caption::tree::{Kind, Tree};
-use crate::deck::caption::{code_blocks, formulas};
+use crate::deck::caption::tree::{Kind, Node, Tree};
+use crate::deck::caption::{code_blocks, diagrams, formulas};
 use crate::deck::punctuation::PunctuationTracker;
 use crate::deck::quotes::QuoteLocalizer;
+use crate::deck::value_names::ValueNames;
 use crate::deck::{foreign_markup, markers};
 use crate::diagnostic::is_forbidden_control_char;
 use pulldown_cmark::{Alignment, Event, LinkType, OffsetIter, Options, Parser, Tag, TagEnd};
@@ -91,7 +92,9 @@ impl<'a> TextParser<'a> {
         }
 
         self.checker.report_unclosed_tags_and_reset(&mut self.input);
-        Some((self.tree.finish(), self.images))
+        let mut tree = self.tree.finish();
+        rename_bold_values(&mut tree.0, &self.input.context.roles.value_names);
+        Some((tree, self.images))
     }
 
     /// Adds invalid markup as it is written.
@@ -182,6 +185,11 @@ impl<'a> TextParser<'a> {
             } => return self.add_image(&dest_url, &title, range),
             Tag::CodeBlock(kind) => {
                 let code = self.consume_element_text();
+                if diagrams::is_mermaid(&kind) {
+                    return self
+                        .tree
+                        .push(diagrams::convert_block(&mut self.input, code, &range));
+                }
                 let block = code_blocks::render_code_block(&mut self.input, &kind, code, &range);
                 return self.tree.push(Kind::Code(Box::new(block)));
             }
@@ -267,6 +275,12 @@ impl<'a> TextParser<'a> {
             // At depth 1, only its paragraph is open.
             is_on_slide: self.input.kind == TextKind::SlideText && self.checker.depth == 1,
         };
+        if raw.name.to_lowercase().ends_with(".mmd") {
+            let diagram = diagrams::convert_file(&mut self.input, raw.name, &raw.range);
+            return diagram
+                .into_iter()
+                .for_each(|block| self.tree.push_block_amid_text(block));
+        }
         self.skipped_until = self.images.place(&mut self.input, &raw, &mut self.tree);
     }
 
@@ -315,6 +329,15 @@ impl<'a> TextParser<'a> {
         }
 
         markers::restore_source(&text).into_owned()
+    }
+}
+
+fn rename_bold_values(nodes: &mut [Node], names: &ValueNames) {
+    for node in nodes {
+        match node.as_bold_text().and_then(|text| names.find(text)) {
+            Some(name) => node.children[0].kind = Kind::Text(name.to_string()),
+            None => rename_bold_values(&mut node.children, names),
+        }
     }
 }
 

@@ -62,6 +62,10 @@ impl Steps {
                 code.first_stage_step = Some(self.last);
                 self.last += code.n_stages - 1;
             }
+            if let Kind::Diagram(figure) = &mut node.kind {
+                figure.n_steps_before = Some(self.last);
+                self.last += figure.diagram.n_steps();
+            }
             self.number(&mut node.children, self.current, is_in_point || is_item);
         }
     }
@@ -69,9 +73,9 @@ impl Steps {
 
 /// Whether a node can appear at a step. Lists and columns appear with their parts.
 fn can_appear(kind: &Kind) -> bool {
-    use Kind::{BoxTitle, Code, Heading, Item, Paragraph, Quote, Table};
+    use Kind::{BoxTitle, Code, Diagram, Heading, Item, Paragraph, Quote, Table};
     matches!(
         kind,
-        Paragraph | Heading | Quote(_) | BoxTitle | Item | Table | Code(_)
+        Paragraph | Heading | Quote(_) | BoxTitle | Item | Table | Code(_) | Diagram(_)
     )
 }

@@ -68,6 +68,8 @@ pub enum Kind {
     Cell(Option<&'static str>),
     /// A block of code.
     Code(Box<CodeBlock>),
+    /// A sequence diagram.
+    Diagram(Box<DiagramFigure>),
     /// Columns side by side.
     Columns,
     /// One of them, with its share of the width.
@@ -94,6 +96,15 @@ pub struct Formula {
     pub mathml: String,
     /// Whether it stands on a line of its own.
     pub is_block: bool,
+}
+
+/// A sequence diagram that has been parsed.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct DiagramFigure {
+    /// Its participants and messages.
+    pub diagram: mermaid::diagram::Diagram,
+    /// The number of steps before its first message, if its text appears in steps.
+    pub n_steps_before: Option<usize>,
 }
 
 /// An image that has been loaded.
@@ -208,6 +219,7 @@ impl Node {
             Kind::Text(words) => text.push_str(words),
             Kind::Formula(formula) => text.push_str(&html_to_plain_text(&formula.mathml)),
             Kind::Code(code) => text.push_str(&code.source),
+            Kind::Diagram(figure) => text.push_str(&figure.diagram.describe_steps().join("\n")),
             Kind::HeadRow | Kind::Row => text.push('\n'),
             Kind::Break | Kind::SoftBreak | Kind::Item | Kind::Cell(_) => text.push(' '),
             Kind::Paragraph | Kind::Heading | Kind::BoxTitle => text.push(' '),
@@ -239,7 +251,7 @@ impl Kind {
             Kind::HeadRow | Kind::Row => "tr",
             Kind::Cell(_) => "td",
             Kind::Code(_) => "pre",
-            Kind::Columns | Kind::Column(_) => "div",
+            Kind::Columns | Kind::Column(_) | Kind::Diagram(_) => "div",
         }
     }
 

@@ -21,7 +21,7 @@ use std::sync::Arc;
 /// so that it fits the picture.
 const LABEL_CHARS_MAX: usize = 32;
 /// The maximum number of registers that an actor shows.
-const REGISTERS_MAX: usize = 6;
+pub(crate) const REGISTERS_MAX: usize = 6;
 
 /// Builds a scene from the keys that need no protocol.
 pub(crate) fn build_scene_without_play(
@@ -363,7 +363,7 @@ fn parse_registers(reader: &Reader, entries: &NamedStrings) -> Vec<DisplayRegist
     registers
 }
 
-fn report_too_many_registers(reader: &Reader, span: &Span) {
+pub(crate) fn report_too_many_registers(reader: &Reader, span: &Span) {
     let message = format!("more than {REGISTERS_MAX} registers");
     reader.error(
         span,

@@ -7,7 +7,8 @@
 
 use crate::diagnostic::reader::Reader;
 use crate::diagnostic::suggest;
-use crate::protocol::program::{LabelId, Program};
+use crate::protocol::program::{Instruction, LabelId, Program};
+use crate::protocol::visit::walk_statements;
 use crate::scene::play::Play;
 use crate::scene::schema::RawScene;
 use crate::table::toml_reader::Spanned;
@@ -39,6 +40,45 @@ pub(crate) fn build_switch_variants(
         .filter_map(|label| build_switch_variant(raw, play, label, &build_play, reader));
     let restoring = restoring.into_iter().map(|label| label.value);
     (variants.collect(), restoring.collect())
+}
+
+/// Warns if a story leaves out an `if` and shows nothing going wrong. Its author probably wanted to
+/// leave out only the condition, as happens with a `when`.
+pub(crate) fn warn_about_omitted_blocks(raw: &RawScene, play: &Play, reader: &Reader) {
+    let story = &play.story;
+    let has_verdict = story.verdict.is_some() || story.liveness_verdict.is_some();
+    // Whoever has accepted the changes of a story has seen what it does.
+    let is_accepted = raw.story.iter().any(|beat| !beat.changes.is_empty());
+    if story.beats.is_empty() || has_verdict || is_accepted || play.find.is_some() {
+        return;
+    }
+
+    let program = &play.full_program;
+    let mut labels_of_ifs = Vec::new();
+    for rule in program.roles.iter().flat_map(|role| &role.rules) {
+        walk_statements(&rule.body, &mut |statement| {
+            labels_of_ifs.extend(
+                statement
+                    .label
+                    .filter(|_| matches!(statement.does, Instruction::If(..))),
+            );
+        });
+    }
+    for Spanned { value: label, span } in &raw.without {
+        if program
+            .find_label(label)
+            .is_some_and(|id| labels_of_ifs.contains(&id))
+        {
+            let message = format!(
+                "without `{label}`, the whole block of its `if` is left out, \
+                 and this story breaks no claim"
+            );
+            let help = "to leave out only the condition, write it as a labelled `when`; \
+             if the story \
+                        is right, confirm it with `synod tell --accept`";
+            reader.warning(span, message, help);
+        }
+    }
 }
 
 /// Builds the variant in which the lines with this label are switched.

@@ -1,0 +1,236 @@
+//! Parses the `do` of a story without a protocol into steps.
+
+use crate::diagnostic::Span;
+use crate::diagnostic::reader::Reader;
+use crate::scene::cast::{Actor, Cast};
+use crate::scene::parse::picture_keys::{ActorResolver, validate_label};
+use crate::simulation::fault::{Fault, FaultTarget};
+use crate::story::RawBeat;
+use crate::table::toml_reader::Spanned;
+
+/// The maximum number of steps, each of which becomes a rule.
+const STEPS_MAX: usize = 60;
+
+/// One thing that happens.
+pub struct Step {
+    /// The index of its sentence.
+    pub beat: usize,
+    pub span: Span,
+    pub action: Action,
+}
+
+pub enum Action {
+    /// `shop > api: pay $5`
+    Send(Route, String),
+    /// `api: status = paid, tries = 2`
+    Set(Vec<Actor>, Vec<Assignment>),
+    /// `kill api`. Without actors, it hits all.
+    ActorFault(Fault, Vec<Actor>),
+    /// `drop shop > api`
+    MessageFault(Fault, Route),
+    /// `api gets pay $5`, for a message that is held back.
+    Deliver(Vec<Actor>, String),
+}
+
+/// The senders and the receivers of a message: one actor or one role each.
+#[derive(Clone)]
+pub struct Route {
+    pub from: Vec<Actor>,
+    pub to: Vec<Actor>,
+}
+
+pub struct Assignment {
+    pub name: String,
+    pub value: String,
+}
+
+impl Route {
+    /// Returns each sender with each receiver. Only an actor that is named twice sends to itself.
+    pub fn pairs(&self) -> Vec<(Actor, Actor)> {
+        let is_single = self.from.len() == 1 && self.to.len() == 1;
+        let all = self
+            .from
+            .iter()
+            .flat_map(|from| self.to.iter().map(|to| (*from, *to)));
+        all.filter(|(from, to)| from != to || is_single).collect()
+    }
+}
+
+/// Parses all steps of a story. Returns `None` after reporting all errors.
+pub fn parse_steps(story: &[RawBeat], cast: &Cast, reader: &Reader) -> Option<Vec<Step>> {
+    let mut steps = Vec::new();
+    let mut is_valid = true;
+    for (beat, raw) in story.iter().enumerate() {
+        for Spanned { value, span } in &raw.does {
+            let actions = StepParser { cast, reader, span }.parse(value.trim());
+            is_valid &= actions.is_some();
+            steps.extend(actions.into_iter().flatten().map(|action| Step {
+                beat,
+                span: span.clone(),
+                action,
+            }));
+            if steps.len() > STEPS_MAX {
+                let message = format!("this story has more than {STEPS_MAX} steps");
+                return reader
+                    .error(span, message, "split it across two slides")
+                    .into_none();
+            }
+        }
+    }
+    is_valid.then_some(steps)
+}
+
+struct StepParser<'a> {
+    cast: &'a Cast,
+    reader: &'a Reader,
+    span: &'a Span,
+}
+
+impl StepParser<'_> {
+    fn parse(&self, step: &str) -> Option<Vec<Action>> {
+        let (first_word, rest) = step.split_once(' ').unwrap_or((step, ""));
+        let fault = Fault::find_by_name(first_word).or_else(|| Fault::find_by_synonym(first_word));
+        if let Some(info) = fault.filter(|_| self.cast.role_index(first_word).is_none()) {
+            return match info.target {
+                FaultTarget::Actor => Some(vec![Action::ActorFault(
+                    info.fault,
+                    self.parse_actors(rest)?,
+                )]),
+                FaultTarget::Message => self.parse_message_fault(info.fault, rest),
+            };
+        }
+
+        let (who, text) = step.split_once(':').unwrap_or((step, ""));
+        let action = if let Some((who, label)) =
+            step.split_once(" gets ").filter(|_| who.contains(" gets "))
+        {
+            Action::Deliver(self.parse_actors(who)?, label.trim().to_string())
+        } else if who.contains('>') && !text.trim().is_empty() {
+            return Some(
+                self.parse_routes(who)?
+                    .into_iter()
+                    .map(self.send(text))
+                    .collect(),
+            );
+        } else if let Some(assignments) = self.parse_assignments(text).filter(|_| !who.is_empty()) {
+            Action::Set(self.parse_actors(who)?, assignments)
+        } else {
+            return self.report_unknown_form();
+        };
+        Some(vec![action])
+    }
+
+    /// Parses `a > b` for the message that has just been sent, or `a > b: text`, which also sends
+    /// it.
+    fn parse_message_fault(&self, fault: Fault, message: &str) -> Option<Vec<Action>> {
+        let (ends, label) = message.split_once(':').unwrap_or((message, ""));
+        let routes = self.parse_routes(ends)?;
+        let sends = routes
+            .iter()
+            .filter(|_| !label.trim().is_empty())
+            .cloned()
+            .map(self.send(label));
+        let faults = routes
+            .iter()
+            .map(|route| Action::MessageFault(fault, route.clone()));
+        Some(sends.chain(faults).collect())
+    }
+
+    fn send(&self, label: &str) -> impl Fn(Route) -> Action {
+        let label = self.parse_label(label);
+        move |route| Action::Send(route, label.clone())
+    }
+
+    /// Parses `a > b`, in which each side may be a list. Mermaid's arrows mean the same.
+    fn parse_routes(&self, ends: &str) -> Option<Vec<Route>> {
+        let Some((from, to)) = ends.split_once('>') else {
+            return self.report_unknown_form();
+        };
+        let sides = [from.trim_end_matches('-'), to.trim_start_matches('>')];
+        let [senders, receivers] = sides.map(|side| self.parse_groups(side));
+        let (senders, receivers) = (senders?, receivers?);
+        let routes = senders.iter().flat_map(|from| {
+            receivers.iter().map(|to| Route {
+                from: from.clone(),
+                to: to.clone(),
+            })
+        });
+        Some(routes.take(STEPS_MAX + 1).collect())
+    }
+
+    /// Returns the actors for each name in a list.
+    fn parse_groups(&self, names: &str) -> Option<Vec<Vec<Actor>>> {
+        let resolver = ActorResolver {
+            reader: self.reader,
+            cast: self.cast,
+        };
+        let groups: Vec<_> = names
+            .split(',')
+            .map(|name| resolver.resolve_actors(&self.spanned(name)))
+            .collect();
+        groups
+            .iter()
+            .all(|actors| !actors.is_empty())
+            .then_some(groups)
+    }
+
+    fn parse_actors(&self, names: &str) -> Option<Vec<Actor>> {
+        if names.trim().is_empty() {
+            return Some(Vec::new());
+        }
+        let mut actors = self.parse_groups(names)?.concat();
+        actors.sort();
+        actors.dedup();
+        Some(actors)
+    }
+
+    /// Parses `a = 1, b = x, y`. A comma begins another assignment only if that has its own `=`.
+    fn parse_assignments(&self, text: &str) -> Option<Vec<Assignment>> {
+        let sign = if text.contains(" = ") { " = " } else { "=" };
+        let mut parts: Vec<(&str, String)> = Vec::new();
+        for part in text.split(',') {
+            match part
+                .split_once(sign)
+                .filter(|(name, _)| !name.trim().is_empty())
+            {
+                Some((name, value)) => parts.push((name, value.to_string())),
+                None => parts
+                    .last_mut()
+                    .map(|(_, value)| value.extend([",", part]))?,
+            }
+        }
+        let assignments = parts.iter().map(|(name, value)| Assignment {
+            name: self.parse_label(name),
+            value: self.parse_label(value),
+        });
+        Some(assignments.collect())
+    }
+
+    fn parse_label(&self, text: &str) -> String {
+        validate_label(self.reader, &self.spanned(text))
+    }
+
+    fn spanned(&self, text: &str) -> Spanned<String> {
+        Spanned {
+            value: text.trim().to_string(),
+            span: self.span.clone(),
+        }
+    }
+
+    fn report_unknown_form<T>(&self) -> Option<T> {
+        let names: Vec<String> = (self.cast.actors())
+            .map(|actor| match &self.cast.roles[actor.role] {
+                (role, 1) => role.clone(),
+                _ => self.cast.actor_name(actor),
+            })
+            .collect();
+        let (first, last) = (names.first()?, names.last()?);
+        let help = format!(
+            "write \"{first} > {last}: hello\", \"drop {first} > {last}: hello\", \
+             \"{last}: status = done\" \
+             or \"kill {last}\"; to click an actor, give the scene a `protocol`"
+        );
+        let message = "this step is not a message, a new value or a fault";
+        self.reader.error(self.span, message, help).into_none()
+    }
+}

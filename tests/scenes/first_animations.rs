@@ -1,0 +1,147 @@
+//! Tests what new authors write first: a story without a protocol, a Mermaid diagram, and a small
+//! protocol.
+
+use support::deck::{make_inputs, page_html, try_build};
+
+const ASK: &str = "role a\n    asked = no or yes\n    action ask by hand\n        when asked = no\n        \
+                   asked = yes\n        send ask() to b as \"add 10\"\n\
+                   role b\n    got = nothing or add_10 \"got\"\n    on ask()\n        got = add_10\n";
+
+/// Builds one slide, and returns its page, which is empty after errors, and the messages.
+fn build(caption: &str, scene: &str, files: &[(&str, &str)]) -> (String, String) {
+    let (name, header) = if scene.is_empty() {
+        ("", "")
+    } else {
+        ("ab", "[scene.ab]\n")
+    };
+    let table = format!("title\tsubtitle\tscene\nA\t{caption}\t{name}\n");
+    let mut inputs = make_inputs(table.as_bytes(), &format!("{header}{scene}"));
+    for (path, text) in files {
+        inputs
+            .content
+            .files
+            .insert(path.to_string(), text.as_bytes().into());
+    }
+    let (site, messages) = try_build(&inputs);
+    (
+        site.map(|site| page_html(&site, "index.html"))
+            .unwrap_or_default(),
+        messages,
+    )
+}
+
+fn build_story(steps: &[&str]) -> (String, String) {
+    build(
+        "",
+        &format!("cast = {{ a = 1, b = 2 }}\nstory = [{{ say = 'Look.', do = {steps:?} }}]"),
+        &[],
+    )
+}
+
+#[test]
+fn every_kind_of_step_plays_without_a_protocol() {
+    for steps in [
+        &["a > b: GET /Cart"][..],
+        &["b > a: GET /Cart"],
+        &["drop a > b 1: GET /Cart"],
+        &["a > b: GET /Cart", "drop a > b 2"],
+        &["duplicate a > b 1: GET /Cart"],
+        &["hold a > b 1: GET /Cart", "kill a", "b 1 gets GET /Cart"],
+        &["kill b 1", "a > b: GET /Cart", "restart b 1"],
+        &["a: last = GET /Cart, tries = 2"],
+    ] {
+        let (page, messages) = build_story(steps);
+        assert_eq!(messages, "", "{steps:?}");
+        assert!(page.contains("GET /Cart"), "{steps:?}");
+        assert!(
+            !page.contains("id=\"code\"") && !page.contains("“step "),
+            "{steps:?}"
+        );
+    }
+}
+
+#[test]
+fn a_wrong_step_is_reported_in_the_authors_words() {
+    for (steps, expected) in [
+        (&["kill a", "a > b: X"][..], "has crashed"),
+        (&["a > c: X"], "`c`"),
+        (&["a sends X"], "not a message, a new value or a fault"),
+        (&["drop a > b 1"], "no message is on this way"),
+        (&["a > b: X"; 61], "more than 60 steps"),
+    ] {
+        let (_, messages) = build_story(steps);
+        assert!(
+            messages.contains(expected) && messages.contains("scenes.toml:3:"),
+            "{messages}"
+        );
+        assert!(
+            !messages.contains("step_") && !messages.contains(".protocol"),
+            "{messages}"
+        );
+    }
+}
+
+#[test]
+fn a_sequence_diagram_is_drawn_from_a_cell_or_a_file_and_its_labels_stay_text() {
+    let diagram = "sequenceDiagram\nA->>B: <marquee>\n";
+    let block = format!("\"```mermaid\n{diagram}```\"");
+    for (page, messages) in [
+        build(&block, "", &[]),
+        build("![A call](call.mmd)", "", &[("call.mmd", diagram)]),
+    ] {
+        assert_eq!(messages, "");
+        assert!(page.contains("class=\"mermaid") && page.contains("&lt;marquee"));
+        assert!(!page.contains("<marquee"));
+    }
+}
+
+#[test]
+fn a_diagram_that_cannot_be_drawn_stays_code_with_a_warning_at_its_line() {
+    for (diagram, position) in [
+        ("flowchart LR\nA-->B", "tsv:3:1"),
+        ("sequenceDiagram\nA ? B", "tsv:4:1"),
+    ] {
+        let (page, messages) = build(&format!("\"```mermaid\n{diagram}\n```\""), "", &[]);
+        assert!(
+            messages.starts_with("warning") && messages.contains(position),
+            "{messages}"
+        );
+        assert!(page.contains("<pre") && !page.contains("class=\"mermaid"));
+    }
+}
+
+#[test]
+fn a_role_stands_for_its_actor_only_if_it_has_no_other() {
+    let files = [("protocols/ask.protocol", ASK)];
+    let scene = "protocol = 'ask'\ncast = { a = 1, b = 1 }\nstory = [{ say = 'Look.', do = ['a', 'b gets ask'] }]";
+    assert_eq!(build("", scene, &files).1, "");
+    let (_, messages) = build("", &scene.replace("b = 1", "b = 2"), &files);
+    assert!(messages.contains("`b` could be any of 2"), "{messages}");
+}
+
+#[test]
+fn a_display_name_replaces_a_value_in_the_picture_and_in_bold_text() {
+    let settings = "title = 'A'\n[value]\nadd_10 = { name = 'Deposit' }";
+    let files = [("protocols/ask.protocol", ASK), ("deck.toml", settings)];
+    let scene = "protocol = 'ask'\ncast = { a = 1, b = 1 }";
+    for caption in ["", "It is **add 10**."] {
+        let (page, messages) = build(caption, scene, &files);
+        assert!(
+            page.contains("Deposit") && !page.contains(">add 10<"),
+            "{messages}"
+        );
+    }
+}
+
+#[test]
+fn a_story_that_fails_shows_its_run_and_a_way_out() {
+    let scene = "protocol = 'ask'\ncast = { a = 1, b = 1 }\n\
+                 story = [{ say = 'One.', do = 'a' }, { say = 'Two.', do = 'a' }]";
+    let (_, messages) = build("", scene, &[("protocols/ask.protocol", ASK)]);
+    for expected in [
+        "to go on without the story",
+        "on its way: `ask` from `a 1` to `b 1`",
+    ] {
+        assert!(messages.contains(expected), "{messages}");
+    }
+}
