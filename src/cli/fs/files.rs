@@ -6,6 +6,7 @@ use crate::cli::failure::Failure;
 use crate::cli::fs::disk::{self, io_failure};
 use crate::cli::fs::locate::{self, DEFAULT_FOLDER};
 use crate::cli::fs::named_images;
+use crate::cli::fs::sibling_tables::list_tables;
 use crate::cli::terminal::print::shell_quote;
 use diagnostic::{Source, format_thousands, suggest};
 use generator::deck::columns::SlideColumn;
@@ -20,13 +21,12 @@ use generator::site::{
 };
 use generator::verify::SearchMode;
 use std::collections::BTreeMap;
-use std::fs;
 use std::io::{self, ErrorKind};
 use std::path::{MAIN_SEPARATOR, Path};
 use walkdir::{DirEntry, WalkDir};
 use workspace::deck_files::{
     FileKind, PROTOCOLS_FOLDER, SEARCH_CACHE_FILE, SETTINGS_FILE, classify_file,
-    is_dotfile_or_node_modules, is_main_file, is_template_path, looks_like_table,
+    is_dotfile_or_node_modules, is_main_file, is_template_path,
 };
 use workspace::parsed::SlideTable;
 use workspace::slice::SCENES_FILE;
@@ -265,19 +265,6 @@ fn add_misnamed_tables(content: &Path, files: &mut BTreeMap<String, Vec<u8>>) {
                 .or_default();
         }
     }
-}
-
-/// Returns the names of the files in a folder that look like tables.
-pub fn list_tables(folder: &Path) -> Vec<String> {
-    let mut names: Vec<String> = fs::read_dir(folder)
-        .into_iter()
-        .flatten()
-        .flatten()
-        .filter_map(|entry| entry.file_name().into_string().ok())
-        .filter(|name| looks_like_table(name))
-        .collect();
-    names.sort();
-    names
 }
 
 fn is_misnamed_table(folder: &Path, name: &str) -> bool {

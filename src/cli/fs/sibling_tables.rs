@@ -4,19 +4,32 @@
 //! gets `translations/NAME/de.tsv`. Only its texts tell which table the first one is for.
 
 use crate::cli::fs::disk;
-use crate::cli::fs::files::list_tables;
 use crate::cli::fs::named_images::list_cells;
 use generator::deck::column_uses::SlideSchema;
 use generator::site::TRANSLATIONS_DIR;
 use std::collections::BTreeSet;
+use std::fs;
 use std::path::{Path, PathBuf};
 use table::schema::Schema;
 use table::translation;
-use workspace::deck_files::{SETTINGS_FILE, table_format};
+use workspace::deck_files::{SETTINGS_FILE, looks_like_table, table_format};
 
 /// The folder may be *Downloads*, so only this many tables of this size are compared.
 const COMPARED_TABLES_MAX: usize = 100;
 const COMPARED_BYTES_MAX: u64 = 1 << 20;
+
+/// Returns the names of the files in a folder that look like tables.
+pub fn list_tables(folder: &Path) -> Vec<String> {
+    let mut names: Vec<String> = fs::read_dir(folder)
+        .into_iter()
+        .flatten()
+        .flatten()
+        .filter_map(|entry| entry.file_name().into_string().ok())
+        .filter(|name| looks_like_table(name))
+        .collect();
+    names.sort();
+    names
+}
 
 /// Returns the other tables in the folder of a table.
 pub fn list_sibling_tables(table: &Path) -> Vec<PathBuf> {

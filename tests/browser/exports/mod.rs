@@ -12,6 +12,7 @@ in_engine! { chromium, CHROMIUM:
     files::pdf_has_the_chosen_pages_and_bookmarks,
     files::link_preview_shows_the_whole_slide,
     powerpoint::texts_stay_text,
+    powerpoint::sequence_diagram_is_drawn_once,
     powerpoint::text_slides_keep_their_design,
     powerpoint::formulas_and_addresses_keep_their_meaning,
     powerpoint::story_has_a_slide_per_sentence,

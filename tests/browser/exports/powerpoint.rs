@@ -144,6 +144,18 @@ pub async fn text_slides_keep_their_design(_: &mut Browser) {
     assert!(number_in_body(&image, "cx") >= WIDTH * 1184 / 1280 * 2 / 5);
 }
 
+/// A page has it for two widths, and only its styles hide one of them.
+pub async fn sequence_diagram_is_drawn_once(_: &mut Browser) {
+    let project = create_project(&[
+        ("deck.toml", "title = \"A\""),
+        ("slides.tsv", "title\tsubtitle\nA\t![A call](call.mmd)\n"),
+        ("call.mmd", "sequenceDiagram\nA->>B: hello\n"),
+    ]);
+    run_synod(&project, "pptx deck.pptx");
+    let parts = read_parts(&project.path().join("deck.pptx"));
+    assert_eq!(slide(&parts, 1).matches("<a:t>hello<").count(), 1);
+}
+
 /// Titles, lists, tables, code and notes are text, links work, and images have descriptions.
 pub async fn texts_stay_text(_: &mut Browser) {
     let project = create_project_with_texts();
