@@ -184,7 +184,7 @@ const ERROR_CASES: &[(&str, &str, &str)] = &[
         "    seen = {}\n",
         "    seen = {}\n    log = 0\n",
     ),
-    ("unknown-role", "to servers", "to server"),
+    ("unknown-role", "to servers", "to servrs"),
     ("unknown-register", "last = v", "lats = v"),
     ("unknown-name", "append v to log", "append w to log"),
     ("unknown-word", "sent = yes", "sent = yess"),

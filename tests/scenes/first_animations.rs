@@ -145,3 +145,25 @@ fn a_story_that_fails_shows_its_run_and_a_way_out() {
         assert!(messages.contains(expected), "{messages}");
     }
 }
+
+#[test]
+fn a_quoted_value_is_pointed_to_display_names() {
+    let protocol = "role a\n    address = \"192.0.2.80\"\n";
+    let (_, messages) = build("", "", &[("protocols/a.protocol", protocol)]);
+    assert!(messages.contains("under `[value]`"), "{messages}");
+}
+
+#[test]
+fn a_story_that_leaves_out_a_whole_if_gets_a_warning() {
+    let protocol = ASK.replace(
+        "got = add_10",
+        "if got = nothing  @once\n            got = add_10",
+    );
+    let scene = "protocol = 'ask'\ncast = { a = 1, b = 1 }\nwithout = ['once']\n\
+                 story = [{ say = 'Look.', do = ['a', 'b gets ask'] }]";
+    let (_, messages) = build("", scene, &[("protocols/ask.protocol", &protocol)]);
+    assert!(
+        messages.contains("the whole block of its `if`"),
+        "{messages}"
+    );
+}

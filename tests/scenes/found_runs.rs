@@ -962,6 +962,8 @@ fn every_key_is_reported_where_the_schema_does_not_allow_it() {
     for key in SceneKey::ALL {
         let (protocol, expected, builds) = match key.spec().protocol {
             ProtocolUse::Optional => continue,
+            // A story plays without one, but its clicks do not.
+            _ if *key == SceneKey::Story => ("", "give the scene a `protocol`", false),
             ProtocolUse::Required => ("", "this key needs a protocol", false),
             ProtocolUse::Expected => ("", "` is ignored", true),
             ProtocolUse::Forbidden => ("protocol = \"p\"\n", "only for static pictures", false),

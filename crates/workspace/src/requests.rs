@@ -409,7 +409,7 @@ mod tests {
         let slides = "state\ttitle\tsubtitle\n1\tOne\tText\n2\tTwo\t\n";
         let mut workspace = workspace(slides);
         workspace.update_inputs(|deck| {
-            let table = "text\ttranslation\nText\tWort\nOther\t<svg>\n";
+            let table = "text\ttranslation\nText\tWort\nOther\t<svg>a</svg>\n";
             (deck.content.files).insert("translations/de.tsv".into(), table.into());
         });
         let badly_translated = slides.replace("Text", "Other");
@@ -443,7 +443,7 @@ mod tests {
             &slides.replace("Text", "Other")
         ));
         translated.update_inputs(|deck| {
-            let table = "text\ttranslation\nText\t<svg>\n";
+            let table = "text\ttranslation\nText\t<svg>a</svg>\n";
             (deck.content.files).insert("translations/de.tsv".into(), table.into());
         });
         assert!(!undo(&mut translated));

@@ -239,6 +239,11 @@ fn help_for_unexpected_token(
     ends_line: bool,
 ) -> Option<String> {
     match (previous, found) {
+        (Some(Token::Symbol("=")), Token::Text(_)) => Some(
+            "a value is a number or a bare word, as in `address = old or new`; to show another \
+             text, write `old = { name = \"192.0.2.1\" }` under `[value]` in deck.toml"
+                .to_string(),
+        ),
         (_, Token::Name(word)) if matches!(word.as_str(), "then" | "do" | "begin") => {
             Some(foreign_syntax::INDENTATION_HELP.to_string())
         }

@@ -49,7 +49,7 @@ pub(crate) fn warn_about_omitted_blocks(raw: &RawScene, play: &Play, reader: &Re
     let has_verdict = story.verdict.is_some() || story.liveness_verdict.is_some();
     // Whoever has accepted the changes of a story has seen what it does.
     let is_accepted = raw.story.iter().any(|beat| !beat.changes.is_empty());
-    if story.beats.is_empty() || has_verdict || is_accepted || play.find.is_some() {
+    if raw.story.is_empty() || has_verdict || is_accepted || play.find.is_some() {
         return;
     }
 
@@ -74,8 +74,7 @@ pub(crate) fn warn_about_omitted_blocks(raw: &RawScene, play: &Play, reader: &Re
                  and this story breaks no claim"
             );
             let help = "to leave out only the condition, write it as a labelled `when`; \
-             if the story \
-                        is right, confirm it with `synod tell --accept`";
+                        if the story is right, confirm it with `synod tell --accept`";
             reader.warning(span, message, help);
         }
     }
