@@ -595,7 +595,7 @@ const ERROR_CASES: &[(&str, &str, &str)] = &[
     (
         "claim-role-as-actor",
         "s.last != none",
-        "server.last != none",
+        "servr.last != none",
     ),
     (
         "claim-without-name",

@@ -27,14 +27,7 @@ fn build_lamp(name: &str) -> PathBuf {
         "role lamp\n    light = 0 \"light\"\n    action raise by hand\n        light = 7\n";
     let slides = "title\tsubtitle\tscene\nA\tB\tone\nC\tD\t\n";
     let scene = "[scene.one]\nprotocol = 'lamp'\ncast = { lamp = 1 }\n";
-    build_with_settings(
-        name,
-        "",
-        slides,
-        scene,
-        &[("lamp", protocol)],
-        &["--single"],
-    )
+    build_with_settings(name, "", slides, scene, &[("lamp", protocol)], &[])
 }
 
 async fn begin_homework(browser: &Browser) {
