@@ -159,7 +159,7 @@ pub(super) fn build_homework(name: &str) -> PathBuf {
     ];
     let [settings, slides, scenes, protocol] = files.map(|it| read_kept(&format!("content/{it}")));
     let protocols = [("copies", protocol.as_str())];
-    build_with_settings(name, &settings, &slides, &scenes, &protocols, &["--single"])
+    build_with_settings(name, &settings, &slides, &scenes, &protocols, &[])
 }
 
 /// Neither another ID nor a copy of the deck gets a solution, and a single file has a link to it.
