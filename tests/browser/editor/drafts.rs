@@ -86,16 +86,16 @@ pub async fn changes_from_elsewhere_lose_no_text(browser: &mut Browser) {
     let editor = open_editor(browser, &watched, 3).await;
 
     editor.focus_end(TEXT).await;
-    change_table("\t\tReads", "\t\tNew\t<div>Wrong</div>\t\n\t\tReads");
+    change_table("\t\tReads", "\t\tNew\t<svg>Wrong</svg>\t\n\t\tReads");
     editor.wait_for_text(".checks", "problem").await;
     editor.type_text(" two").await;
     assert_saved(editor, &watched, "slides.tsv", "Writes\tTell two\t").await;
     editor.wait_for_selection(4).await;
     editor.click_on(".checks").await;
-    editor.wait_for_text("dialog .problem", "div").await;
+    editor.wait_for_text("dialog .problem", "svg").await;
     editor.click_control("Slide 2: New").await;
     editor.wait_for_selection(2).await;
-    change_table("\t\tNew\t<div>Wrong</div>\t\n", "");
+    change_table("\t\tNew\t<svg>Wrong</svg>\t\n", "");
     editor.wait_for_text(".checks", "All checks pass").await;
 
     // While the table is locked, a text stays a draft, and the other program can change it, too.
