@@ -9,7 +9,7 @@ use crate::cli::terminal::print::{
 use crate::cli::terminal::progress::{ProgressLine, VerdictFilter};
 use crate::cli::{fs, render};
 use diagnostic::{Diagnostics, format_count_with_noun};
-use generator::page::series::SiteDeck;
+use generator::page::course::series::SiteDeck;
 use generator::site::{self, BuildOptions, Inputs, Site};
 use std::path::Path;
 use std::time::{Duration, Instant};

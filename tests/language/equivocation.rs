@@ -7,8 +7,8 @@ use synod::authoring::transcript;
 use synod::checker::finding::Violation;
 use synod::diagnostic::{Diagnostics, Source, report};
 use synod::protocol::value::ActorId;
-use synod::run::link;
 use synod::scene::play::Play;
+use synod::scene::run::link;
 use synod::simulation::timeline::{ClickAction, Until, play_run};
 
 #[test]

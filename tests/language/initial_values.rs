@@ -6,8 +6,8 @@ use support::reference_runs::{self, INITIAL_VALUES};
 use synod::authoring::transcript;
 use synod::protocol::format;
 use synod::protocol::value::ActorId;
-use synod::run::link;
 use synod::scene::play::Play;
+use synod::scene::run::link;
 use synod::simulation::moves::Move;
 use synod::simulation::timeline::{Until, play_run};
 

@@ -11,8 +11,8 @@ use support::deck::{
     HEADER, build_or_panic, make_inputs, page_html, paxos_without_searches, try_build,
 };
 use synod::diagnostic::Source;
-use synod::page::built_in;
-use synod::page::styles::Styles;
+use synod::page::templates::built_in;
+use synod::page::templates::styles::Styles;
 use synod::protocol::program::Program;
 use synod::protocol::{self, ablation};
 use synod::site::{BuildOptions, Folder, Inputs};
@@ -494,7 +494,7 @@ fn no_script_makes_markup_of_texts() {
         "createContextualFragment",
     ];
     let live = include_str!("../../web/bundles/live.js");
-    let files = synod::page::built_in::template_files();
+    let files = synod::page::templates::built_in::template_files();
     let scripts = files.iter().filter(|(path, _)| path.ends_with(".js"));
     let scripts = scripts.map(|(path, source)| (path.as_str(), source.text.as_str()));
     for (path, text) in scripts.chain([("live.js", live)]) {
@@ -589,10 +589,10 @@ fn a_link_may_ask_for_what_a_reader_could_click() {
         ("0/0x0-2-0", false),
         ("0/700000a0", false),
     ] {
-        let (_, clicks) = synod::run::link::decode_run(run).expect("it is a run");
+        let (_, clicks) = synod::scene::run::link::decode_run(run).expect("it is a run");
         let allowed = clicks
             .iter()
-            .all(|click| synod::run::link::is_click_allowed_for_reader(play, click));
+            .all(|click| synod::scene::run::link::is_click_allowed_for_reader(play, click));
         assert_eq!(allowed, expected, "{run}");
     }
 }

@@ -2,7 +2,7 @@
 
 use support::deck::{HEADER, make_inputs, try_build};
 use synod::diagnostic::{Diagnostics, Source};
-use synod::page::built_in;
+use synod::page::templates::built_in;
 use synod::site::Inputs;
 use synod::words::{self, Words};
 

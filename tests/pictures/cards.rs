@@ -3,9 +3,9 @@
 use crate::course::lessons::shared_content;
 use crate::pictures::colours::{KITCHEN, kitchen, make_deck, pictures};
 use support::deck::{build_or_panic, page_html, try_build};
-use synod::draw::layout::arrange_picture;
+use synod::draw::layout::arrange::arrange_picture;
 use synod::draw::layout::neighbours::link_neighbours;
-use synod::draw::viewport::{TALL, WIDE};
+use synod::draw::layout::viewport::{TALL, WIDE};
 use synod::scene::Scene;
 use synod::site::content::parse_for_export;
 

@@ -3,7 +3,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 use support::deck::{build_or_panic, make_inputs, page_html, try_build};
-use synod::draw::theme::{DEFAULT_VALUE_COLOURS, parse_theme_colours};
+use synod::draw::style::theme::{DEFAULT_VALUE_COLOURS, parse_theme_colours};
 use synod::scene::picture::palette::Fill;
 use synod::site::{self, Inputs, Site};
 

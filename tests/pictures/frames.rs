@@ -1,17 +1,17 @@
 //! Tests that nothing covers anything, at the end of every sentence of every lesson.
 
 use crate::course::lessons::{deck_folders, shared_content};
-use synod::draw::bounds::room_for_frames;
-use synod::draw::layout::arrange_picture;
+use synod::draw::frame::occupied::{Item, ItemKind, Occupied};
+use synod::draw::frame::place_frame;
+use synod::draw::frame::placer::Layer;
+use synod::draw::layout::arrange::arrange_picture;
+use synod::draw::layout::bounds::room_for_frames;
 use synod::draw::layout::neighbours::link_neighbours;
-use synod::draw::place::frame::place_frame;
-use synod::draw::place::occupied::{Item, Kind, Occupied};
-use synod::draw::place::placer::Layer;
-use synod::draw::viewport::{BESIDE_PANEL, PRINT_FRAME, TALL, WIDE};
-use synod::frame::key_frames::build_key_frames;
-use synod::frame::moment::Moment;
-use synod::frame::moment::Opening;
-use synod::frame::preview::build_preview;
+use synod::draw::layout::viewport::{BESIDE_PANEL, PRINT_FRAME, TALL, WIDE};
+use synod::moment::Moment;
+use synod::moment::OpeningMoment;
+use synod::moment::key_frames::build_key_frames;
+use synod::moment::preview::build_preview;
 use synod::site::content::Content;
 
 /// Describes each text that another text, a shape or a token covers, and each that a line strikes
@@ -20,16 +20,16 @@ fn list_faults(Occupied { items, lines, .. }: &Occupied) -> Vec<String> {
     let mut faults = Vec::new();
     let texts: Vec<&Item> = items
         .iter()
-        .filter(|it| matches!(it.kind, Kind::Text | Kind::Plate))
+        .filter(|it| matches!(it.kind, ItemKind::Text | ItemKind::Plate))
         .collect();
     for (index, Item { area, kind, text }) in texts.iter().enumerate() {
         let covered = (texts[..index].iter()).filter(|it| it.area.overlaps(*area, -1));
         faults.extend(covered.map(|it| format!("“{text}” covers “{}”", it.text)));
-        let shapes = items.iter().filter(|item| item.kind == Kind::Shape);
+        let shapes = items.iter().filter(|item| item.kind == ItemKind::Shape);
         for shape in shapes.filter(|shape| shape.area.overlaps(*area, -1)) {
             faults.push(format!("the shape “{}” covers “{text}”", shape.text));
         }
-        if *kind == Kind::Text && lines.iter().any(|it| it.crosses(area.grown(-1))) {
+        if *kind == ItemKind::Text && lines.iter().any(|it| it.crosses(area.grown(-1))) {
             faults.push(format!("a line strikes through “{text}”"));
         }
     }
@@ -53,7 +53,7 @@ fn check_deck(content: &Content) -> (Vec<String>, [[usize; 2]; 4]) {
     for scene in scenes.iter().filter(|it| it.parsed.algorithm.is_none()) {
         let variant = scene.first_variant_as_still_picture();
         let scene = variant.as_ref().unwrap_or(scene);
-        let opening = Opening::of(scene);
+        let opening = OpeningMoment::of(scene);
         let told = scene
             .play()
             .into_iter()
@@ -75,7 +75,7 @@ fn check_deck(content: &Content) -> (Vec<String>, [[usize; 2]; 4]) {
                 let mut found = list_faults(&frame.occupied);
                 let is_written = |text: &str| {
                     let mut items = frame.occupied.items.iter();
-                    items.any(|it| it.kind == Kind::Plate && it.text.ends_with(text))
+                    items.any(|it| it.kind == ItemKind::Plate && it.text.ends_with(text))
                 };
                 let lost = (moment.overlay.callouts.iter()).filter(|it| !is_written(&it.text));
                 found.extend(lost.map(|it| format!("“{}” is lost", it.text)));
@@ -100,7 +100,7 @@ fn a_token_on_a_text_is_a_fault() {
     let arrangement = arrange_picture(&scene.picture, WIDE);
     let bounds = room_for_frames(&arrangement);
     let mut occupied = place_frame(
-        Opening::of(scene).moment(),
+        OpeningMoment::of(scene).moment(),
         &content.looks,
         &arrangement,
         bounds,
@@ -109,7 +109,7 @@ fn a_token_on_a_text_is_a_fault() {
     assert!(list_faults(&occupied).is_empty());
 
     let token = Item {
-        kind: Kind::Shape,
+        kind: ItemKind::Shape,
         text: "token".into(),
         ..occupied.items[0].clone()
     };

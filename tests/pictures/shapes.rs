@@ -10,8 +10,8 @@ use support::deck::{build_or_panic, page_html};
 use support::suite::quick_or_full;
 use synod::diagnostic::{has_errors, report};
 use synod::draw::geometry::{Rect, point};
-use synod::draw::layout::arrange_picture;
-use synod::draw::viewport::{BESIDE_PANEL, PRINT_FRAME, TALL, WIDE};
+use synod::draw::layout::arrange::arrange_picture;
+use synod::draw::layout::viewport::{BESIDE_PANEL, PRINT_FRAME, TALL, WIDE};
 use synod::site;
 
 const ROLES: [&str; 5] = ["client", "coordinator", "x", "replica", "learner"];

@@ -3,8 +3,8 @@
 
 use crate::pictures::colours::{KITCHEN, kitchen, make_deck, pictures};
 use support::deck::{build_or_panic, page_html};
-use synod::draw::layout::arrange_picture;
-use synod::draw::viewport::WIDE;
+use synod::draw::layout::arrange::arrange_picture;
+use synod::draw::layout::viewport::WIDE;
 use synod::site::content::parse_for_export;
 
 #[test]

@@ -6,8 +6,8 @@ use crate::tables::spreadsheets::{
 };
 use std::ops::ControlFlow;
 use synod::archive;
-use synod::authoring::grade::{GradeRequest, grade_table};
 use synod::diagnostic::{Diagnostics, report};
+use synod::scene::homework::grade::{GradeRequest, grade_table};
 use synod::site;
 
 /// Returns the graded table as it is written, and the messages.

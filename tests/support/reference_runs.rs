@@ -7,23 +7,24 @@ use serde_json::{Value, json};
 use std::collections::BTreeMap;
 use std::ops::ControlFlow;
 use std::sync::Arc;
-use synod::assemble::{self, DeckContext};
+use synod::assemble::{self, SceneEnvironment};
 use synod::diagnostic::{Diagnostics, Source, has_errors, report};
-use synod::draw::look::RoleLooks;
-use synod::draw::space_time_diagram;
-use synod::frame::describe;
-use synod::page::{built_in, wire};
+use synod::draw::diagram::space_time_diagram;
+use synod::draw::style::look::RoleLooks;
+use synod::moment::describe;
+use synod::page::player::wire;
+use synod::page::templates::built_in;
 use synod::protocol;
 use synod::protocol::evaluate::{ActionChoice, RuntimeError};
 use synod::protocol::format;
 use synod::protocol::program::RoleName;
 use synod::protocol::value::ActorId;
-use synod::run::link;
-use synod::run::verdict;
 use synod::scene::Scene;
 use synod::scene::cast::RoleNames;
 use synod::scene::play::{Play, Protocols};
 use synod::scene::run::Run;
+use synod::scene::run::link;
+use synod::scene::run::verdict;
 use synod::scene::texts::SceneTexts;
 use synod::simulation::fault::Fault;
 use synod::simulation::rng::SeededRng;
@@ -354,7 +355,7 @@ fn assemble_scenes(
     mut diagnostics: Diagnostics,
 ) -> BTreeMap<String, Scene> {
     let source = Source::from_bytes("scenes.toml", scenes_toml, &mut diagnostics);
-    let deck = DeckContext {
+    let deck = SceneEnvironment {
         value_names: &Default::default(),
         protocols,
         words: &Arc::new(words),

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use support::deck::{HEADER, build_or_panic, make_inputs, page_html, try_build};
 use synod::deck::caption::{CaptionContext, CaptionRoles};
-use synod::deck::slide_scenes::SceneNames;
+use synod::deck::slides::slide_scenes::SceneNames;
 use synod::deck::slides::{self, Slide};
 use synod::diagnostic::{Diagnostics, Source};
 

@@ -64,7 +64,7 @@ function markAddress(id) {
 
 /**
  * Renumbers each `server(2)` in the goal, like `renumber_actors` in
- * crates/generator/src/run/homework/renumber.rs.
+ * crates/generator/src/scene/homework/renumber.rs.
  * @type {(scene: Scene, goal: string, permutation: number[]) => Partial<WireScene>}
  */
 const renumberGoal = ({ actors }, goal, permutation) => JSON.parse(goal, (key, value) => {

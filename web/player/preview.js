@@ -1,6 +1,6 @@
 /**
  * Opens a slide on a later moment of its story: the one that its question is about.
- * crates/generator/src/frame/preview.rs finds the same for still pictures.
+ * crates/generator/src/moment/preview.rs finds the same for still pictures.
  *
  * @import { Poster, Run, Scene } from "./types.js"
  */

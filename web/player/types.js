@@ -1,7 +1,7 @@
 /**
  * The types that the player's modules share.
  *
- * `WireScene` is what a page contains: crates/generator/src/page/wire.rs writes it. The types up to
+ * `WireScene` is what a page contains: crates/generator/src/page/player/wire.rs writes it. The types up to
  * `Program` are those of crates/protocol/src/program.rs, with the same names, as far as the player
  * uses them. All values of other types are created by the player and are never stored.
  *

@@ -51,7 +51,7 @@ pub mod diagnostic {
 pub mod site {
     pub use generator::page::chunks::Contents;
     pub use generator::page::context::Card;
-    pub use generator::page::series::Series;
+    pub use generator::page::course::series::Series;
     pub use generator::site::{
         BuildOptions, Folder, Inputs, Progress, ProgressCallback, Site, build,
     };
@@ -66,7 +66,7 @@ pub mod site {
 
 #[doc(hidden)]
 pub mod page {
-    pub use generator::page::{chunks as contents, *};
+    pub use generator::page::{chunks as contents, course::series, *};
 }
 
 #[doc(hidden)]

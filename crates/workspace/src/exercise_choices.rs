@@ -1,7 +1,7 @@
 //! Turns a scene into the choices that the editor offers for a new exercise, in the words of its
 //! picture.
 
-use generator::frame::space::reserve_space;
+use generator::moment::space::reserve_space;
 use generator::scene::Scene;
 use generator::scene::exercise::resolve::name_of_action;
 use generator::scene::picture::reserved_space::ReservedSpace;

@@ -11,7 +11,7 @@ use crate::problems;
 use crate::rebuild::{Build, ErrorReport, SearchStatus};
 use anstream::adapter::strip_str;
 use diagnostic::report;
-use generator::deck::highlight::escape_html;
+use generator::deck::code::highlight::escape_html;
 use generator::page::chunks::Contents;
 use generator::page::csp;
 use generator::site::preview::{self, Preview};

@@ -9,7 +9,7 @@ use diagnostic::report::{self, RENDERED_MAX};
 use diagnostic::{Diagnostic, Diagnostics, Severity, Span};
 use generator::authoring::story_source::CHANGES;
 use generator::deck::columns::COLUMNS;
-use generator::deck::slide_table::JoinedTable;
+use generator::deck::slides::slide_table::JoinedTable;
 use generator::scene::schema::SceneKey;
 use generator::site::{Folder, is_slide_table};
 use story::errors::WITHOUT_STORY_HELP;

@@ -6,7 +6,7 @@ use crate::exercise_choices::{ExerciseChoices, list_exercise_choices};
 use crate::parsed::ParsedDeck;
 use crate::slice::{SCENES_FILE, decode_text_file};
 use generator::deck::Group;
-use generator::draw::look::{COLOURS, SHAPES};
+use generator::draw::style::look::{COLOURS, SHAPES};
 use generator::scene::Scene;
 use generator::scene::algorithm::{Algorithm, list_bookkeeping_names, list_rules};
 use generator::scene::picture::palette::{Fill, Mark};

@@ -48,7 +48,7 @@ fn generate() -> String {
     declarations.visit::<crate::studio::api::StudioEvent>();
     declarations.visit::<crate::starter::LessonChoice>();
     declarations.visit::<crate::starter::LessonList>();
-    declarations.visit::<generator::draw::for_player::PictureData>();
+    declarations.visit::<generator::draw::stage::for_player::PictureData>();
     declarations.visit::<generator::scene::controls::AimedFault>();
 
     let texts = declarations.by_name.into_values().map(|(_, text)| text);

@@ -24,7 +24,7 @@ use diagnostic::{Diagnostic, Diagnostics, Source, format_count_with_noun};
 use generator::archive::{self, Files};
 use generator::deck::image;
 use generator::page::context::Card;
-use generator::page::series::{
+use generator::page::course::series::{
     SOURCE_ARCHIVE, STUDIO_FOLDER, Series, SiteDeck, url_to_copy_deck_in_studio,
 };
 use generator::site::content::translation_languages;

@@ -6,7 +6,7 @@ use crate::cli::fs::files;
 use crate::cli::terminal::print::{print_diagnostics, print_unless_quiet};
 use diagnostic::{Diagnostic, Diagnostics, has_errors};
 use generator::authoring::record::{RecordingStop, story_from_recorded_run};
-use generator::run::link::RunLink;
+use generator::scene::run::link::RunLink;
 use generator::site::{self, content::find_playable_scene};
 use generator::verify::SearchMode;
 use std::ops::ControlFlow;

@@ -11,7 +11,7 @@ use crate::cli::terminal::print::shell_quote;
 use diagnostic::{Source, format_thousands, suggest};
 use generator::deck::columns::SlideColumn;
 use generator::deck::image;
-use generator::deck::raster_image;
+use generator::deck::image::raster_image;
 use generator::deck::settings::is_language_tag;
 use generator::site::TRANSLATIONS_DIR;
 use generator::site::content::TABLE_EXTENSIONS;

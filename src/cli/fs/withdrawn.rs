@@ -2,7 +2,7 @@
 
 use crate::cli::fs::disk;
 use crate::cli::fs::output::read_deck_manifest;
-use generator::page::series::STUDIO_FOLDER;
+use generator::page::course::series::STUDIO_FOLDER;
 use percent_encoding::percent_decode;
 use same_file::is_same_file;
 use std::fs;

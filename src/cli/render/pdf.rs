@@ -10,7 +10,7 @@ use crate::cli::render::browser::Browser;
 use crate::cli::render::picture::{append_checksum_trailer, has_valid_checksum_trailer};
 use crate::cli::terminal::print::print_unless_quiet;
 use generator::archive;
-use generator::page::links;
+use generator::page::documents::links;
 use generator::site::{BuildOptions, Site};
 use std::path::{Path, PathBuf};
 

@@ -6,7 +6,7 @@ use crate::cli::fs::disk;
 use crate::cli::render::browser::{Browser, Size};
 use crate::cli::terminal::print::print_warning;
 use generator::page::chunks::Contents;
-use generator::page::link_preview::{self, HEIGHT, WIDTH};
+use generator::page::slide::link_preview::{self, HEIGHT, WIDTH};
 use generator::site::Site;
 
 /// How many slides are drawn at once.

@@ -26,7 +26,7 @@ use crate::cli::watch::serve::Server;
 use diagnostic::escape::escape_for_terminal;
 use diagnostic::{Diagnostic, format_count_with_noun, report};
 use generator::deck::image::has_image_extension;
-use generator::page::talk;
+use generator::page::documents::talk;
 use generator::site::{BuildOptions, Folder, Inputs, Site};
 use serde_json::Value;
 use std::path::PathBuf;

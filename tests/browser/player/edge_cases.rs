@@ -13,7 +13,8 @@ use support::browser::decks::{self, HEADER, file_url, isolate_single_file, repos
 use support::browser::engine::Browser;
 use support::reference_runs::{self, ENDLESS_SCENES, LIMITS};
 use support::suite::quick_or_full;
-use synod::page::{embed, wire};
+use synod::page::embed;
+use synod::page::player::wire;
 
 const STATUS: &str = "[role=status]";
 

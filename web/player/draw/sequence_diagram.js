@@ -1,5 +1,5 @@
 /**
- * Draws a run as the picture of a slide, like crates/generator/src/draw/sequence_diagram.rs: a line
+ * Draws a run as the picture of a slide, like crates/generator/src/draw/diagram/sequence_diagram.rs: a line
  * for each actor, along which time runs, with the values that change at each event, and an arrow
  * for each message.
  *

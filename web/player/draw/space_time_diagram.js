@@ -1,5 +1,5 @@
 /**
- * Draws events as a space-time diagram, like crates/generator/src/draw/space_time_diagram.rs does
+ * Draws events as a space-time diagram, like crates/generator/src/draw/diagram/space_time_diagram.rs does
  * for the demo.
  *
  * @import { Actor, Envelope, Happening, Held, Scene, Told, Verdict } from "../types.js"

@@ -22,7 +22,7 @@ import { changedRegisters } from "./milestones.js";
 
 /**
  * The time between two moves where readers deliver messages; the same as in
- * crates/generator/src/run/dare.rs.
+ * crates/generator/src/scene/run/dare.rs.
  */
 export const MOVE_MS = 1000;
 /**

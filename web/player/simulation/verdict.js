@@ -1,6 +1,6 @@
 /**
  * Finds the claims that a run violates and the goals that it reaches, like
- * crates/generator/src/run/verdict.rs.
+ * crates/generator/src/scene/run/verdict.rs.
  *
  * @import { Actor, Constant, Envelope, Expr, Happening, Moment, Never, Register, Scene, Value,
  *   Verdict, World } from "../types.js"

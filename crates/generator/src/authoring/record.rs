@@ -4,10 +4,10 @@ use crate::authoring::story_source::{self, Sentence};
 use crate::diagnostic::reader::Reader;
 use crate::protocol::ablation;
 use crate::protocol::program::Program;
-use crate::run::link::{self, RunLink};
 use crate::scene::Scene;
 use crate::scene::parse::options::RunQuery;
 use crate::scene::play::Play;
+use crate::scene::run::link::{self, RunLink};
 use crate::simulation::timeline::{
     self, Click, ClickAction, Event, RUN_MS_MAX, RunConfig, Timeline, Until,
 };

@@ -4,50 +4,24 @@
 //! This module knows nothing of scenes but their names. Invalid rows become diagnostics, never
 //! panics.
 
-mod as_typed;
 pub mod caption;
-mod cells;
 pub mod code;
-mod column_names;
-pub mod column_uses;
 pub mod columns;
-mod filler;
-mod foreign_markup;
-mod formula;
-pub mod highlight;
-mod html_tags;
-mod html_to_markdown;
+pub mod formula;
 pub mod image;
-mod image_options;
-pub mod image_uses;
-pub(crate) mod links;
-pub mod macros;
 pub mod markdown;
-mod markers;
-mod page_names;
-mod pasted;
-pub mod pdf_page;
-mod pseudocode;
-mod punctuation;
-mod quotes;
-pub mod raster_image;
-mod row_order;
-mod sanitizer;
 pub mod settings;
-pub mod slide_scenes;
-pub mod slide_table;
 pub mod slides;
-mod svg_image;
 pub(crate) mod title;
 pub mod value_names;
 
-pub use columns::Group;
-pub use sanitizer::ROLES;
+pub use crate::deck::caption::sanitizer::ROLES;
+pub use crate::deck::columns::Group;
 
 use crate::deck::caption::{Caption, CaptionContext};
 use crate::deck::image::Image;
 use crate::deck::settings::Settings;
-use crate::deck::slide_scenes::SceneNames;
+use crate::deck::slides::slide_scenes::SceneNames;
 use crate::deck::slides::{Slide, Slides};
 use crate::diagnostic::{Diagnostic, Diagnostics, Source};
 use crate::table::toml_reader::Spanned;

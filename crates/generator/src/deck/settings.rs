@@ -1,8 +1,8 @@
 //! Parses `deck.toml` into the settings of a deck: its title, language, author and theme, its logo
 //! and footer, and the names and looks of its roles.
 
-use crate::deck::column_uses::SlideSchema;
-use crate::deck::macros::Macros;
+use crate::deck::columns::uses::SlideSchema;
+use crate::deck::formula::macros::Macros;
 use crate::diagnostic::reader::Reader;
 use crate::diagnostic::{Diagnostics, Source, suggest, truncate_for_message};
 use crate::protocol::analysis::names::default_plural;

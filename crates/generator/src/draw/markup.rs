@@ -2,7 +2,7 @@
 //! hosts whose security policy blocks the CSS of the page, and in programs such as PowerPoint,
 //! which do not support CSS variables. Where the CSS applies, it overrides all of them.
 
-use crate::draw::look::RoleLooks;
+use crate::draw::style::look::RoleLooks;
 use rustc_hash::FxHashMap;
 use std::borrow::Cow;
 use std::fmt::Write;
@@ -41,7 +41,7 @@ const FALLBACK_ATTRIBUTES: &[(&str, &str, Attributes)] = &[
         "behind-title",
         &[("fill", "--paper"), ("stroke", "none")],
     ),
-    // The arrangements for other screens, and the rings around actors that can be clicked.
+    // The layouts for other screens, and the rings around actors that can be clicked.
     ("", "beside", &[("display", "none")]),
     ("", "tall", &[("display", "none")]),
     ("", "ring", &[("display", "none")]),
@@ -617,7 +617,7 @@ fn matching_fallback_attributes(
 #[cfg(test)]
 mod tests {
     use super::serialize_svg_with_fallbacks;
-    use crate::draw::look::RoleLooks;
+    use crate::draw::style::look::RoleLooks;
     use svg::node::element::{Group, Rectangle, Text};
 
     #[test]

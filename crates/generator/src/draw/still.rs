@@ -1,21 +1,21 @@
 //! Paints frames as pictures that do not move: for the overview, for paper, and for exports.
 
-use crate::draw::arrangement::Arrangement;
-use crate::draw::bounds::{content_bounds, room_for_frames};
-use crate::draw::emphasis::{draw_highlight, draw_panels};
+use crate::draw::frame::{Frame, place_frame};
 use crate::draw::geometry::{Rect, point};
-use crate::draw::headings::draw_role_names;
-use crate::draw::look::RoleLooks;
-use crate::draw::place::frame::{Frame, place_frame};
+use crate::draw::layout::bounds::{content_bounds, room_for_frames};
+use crate::draw::layout::viewport::{BESIDE_PANEL, PRINT_FRAME, TALL, Viewport, WIDE};
+use crate::draw::layout::{Layout, arrange};
+use crate::draw::parts::emphasis::{draw_highlight, draw_panels};
+use crate::draw::parts::headings::draw_role_names;
+use crate::draw::parts::shape_parts;
+use crate::draw::parts::wiring::{self, WirePurpose};
 use crate::draw::stage::{self, FALLBACK_WIDTH};
-use crate::draw::viewport::{BESIDE_PANEL, PRINT_FRAME, TALL, Viewport, WIDE};
-use crate::draw::wiring::{self, Purpose};
-use crate::draw::{layout, markup, shape_parts, to_inline_svg};
-use crate::frame::key_frames::{self, KeyFrame};
-use crate::frame::moment::Moment;
-use crate::frame::moment::Opening;
-use crate::frame::overlay::Overlay;
-use crate::frame::preview::build_preview;
+use crate::draw::style::look::RoleLooks;
+use crate::draw::{markup, to_inline_svg};
+use crate::moment::key_frames::{self, KeyFrame};
+use crate::moment::overlay::Overlay;
+use crate::moment::preview::build_preview;
+use crate::moment::{Moment, OpeningMoment};
 use crate::scene::cast::Actor;
 use crate::scene::picture::palette::Fill;
 use crate::scene::{DisplayRegister, Picture, Scene};
@@ -32,7 +32,7 @@ pub fn draw_thumbnail(scene: &Scene, looks: &RoleLooks) -> String {
     let variant = scene.first_variant_as_still_picture();
     let scene = variant.as_ref().unwrap_or(scene);
     let picture = &scene.picture;
-    let wide = layout::arrange_picture(picture, WIDE);
+    let wide = arrange::arrange_picture(picture, WIDE);
     let shows_end = wide.shapes.is_some() && picture.sequence_diagram.is_none();
     let end = shows_end.then(|| key_frames::build_final_frame(scene));
     let (end, nothing) = (end.flatten(), Overlay::EMPTY);
@@ -53,7 +53,7 @@ pub fn draw_thumbnail(scene: &Scene, looks: &RoleLooks) -> String {
 
 /// Draws a frame or the initial picture for print, cropped to its contents.
 pub fn draw_print_picture(scene: &Scene, frame: Option<&KeyFrame>, looks: &RoleLooks) -> String {
-    let wide = layout::arrange_picture(&scene.picture, WIDE);
+    let wide = arrange::arrange_picture(&scene.picture, WIDE);
     draw_one((scene, frame), looks, &wide, |used| used)
 }
 
@@ -65,19 +65,18 @@ pub fn draw_reading_pictures(
     frame: Option<&KeyFrame>,
     looks: &RoleLooks,
 ) -> (String, Option<String>) {
-    let [beside, tall] = [BESIDE_PANEL, TALL].map(|it| layout::arrange_picture(&scene.picture, it));
-    let draw = |arrangement: &Arrangement| {
-        let whole = Rect::from_centre(point(0, 0), arrangement.size);
-        draw_one((scene, frame), looks, arrangement, |used| {
+    let [beside, tall] =
+        [BESIDE_PANEL, TALL].map(|it| arrange::arrange_picture(&scene.picture, it));
+    let draw = |layout: &Layout| {
+        let whole = Rect::from_centre(point(0, 0), layout.size);
+        draw_one((scene, frame), looks, layout, |used| {
             match used.bottom() - whole.bottom() {
-                notes if notes > arrangement.font.value_size => {
-                    whole.union(Rect { width: 0, ..used })
-                }
+                notes if notes > layout.font.value_size => whole.union(Rect { width: 0, ..used }),
                 _ => whole,
             }
         })
     };
-    let font_on_phone = |it: &Arrangement| {
+    let font_on_phone = |it: &Layout| {
         let font = 100 * it.font.value_size;
         (font * TALL.width / it.size.width).min(font * TALL.height / it.size.height)
     };
@@ -89,13 +88,13 @@ pub fn draw_reading_pictures(
 fn draw_one(
     (scene, frame): (&Scene, Option<&KeyFrame>),
     looks: &RoleLooks,
-    arrangement: &Arrangement,
+    layout: &Layout,
     choose_view: impl Fn(Rect) -> Rect,
 ) -> String {
-    let opening = Opening::of(scene);
+    let opening = OpeningMoment::of(scene);
     let moment = frame.map_or(opening.moment(), Moment::from);
     serialize(
-        paint(&[moment], looks, arrangement, choose_view),
+        paint(&[moment], looks, layout, choose_view),
         FALLBACK_WIDTH,
         looks,
     )
@@ -104,10 +103,10 @@ fn draw_one(
 
 /// Draws the moment that a cover shows, for where no script does.
 pub fn draw_poster(frame: &KeyFrame, looks: &RoleLooks) -> String {
-    let mut arrangement = layout::arrange_picture(&frame.picture, BESIDE_PANEL);
+    let mut layout = arrange::arrange_picture(&frame.picture, BESIDE_PANEL);
     // As on the page, where `cover.css` hides them.
-    (arrangement.shapes.iter_mut()).for_each(|it| it.panels.clear());
-    let pictures = paint(&[frame.into()], looks, &arrangement, |used| used);
+    (layout.shapes.iter_mut()).for_each(|it| it.panels.clear());
+    let pictures = paint(&[frame.into()], looks, &layout, |used| used);
     serialize(pictures, FALLBACK_WIDTH, looks).concat()
 }
 
@@ -118,10 +117,10 @@ pub fn draw_key_frames_for_print(frames: &[KeyFrame], looks: &RoleLooks) -> Vec<
     };
     // A single frame is printed below the picture of its slide, and so has the same layout.
     let viewport = if frames.len() == 1 { WIDE } else { PRINT_FRAME };
-    let arrangement = layout::arrange_picture(&first.picture, viewport);
+    let layout = arrange::arrange_picture(&first.picture, viewport);
     let moments: Vec<Moment<'_>> = frames.iter().map(Moment::from).collect();
     serialize(
-        paint(&moments, looks, &arrangement, |used| used),
+        paint(&moments, looks, &layout, |used| used),
         FALLBACK_WIDTH,
         looks,
     )
@@ -134,16 +133,16 @@ pub fn draw_frames_for_screen(
     frames: &[KeyFrame],
     viewport: Viewport,
 ) -> Vec<String> {
-    let arrangement = layout::arrange_picture(&scene.picture, viewport);
-    let (preview, opening) = (build_preview(scene), Opening::of(scene));
+    let layout = arrange::arrange_picture(&scene.picture, viewport);
+    let (preview, opening) = (build_preview(scene), OpeningMoment::of(scene));
     let first = preview.as_ref().map_or(opening.moment(), Moment::from);
     let moments: Vec<Moment<'_>> = [first]
         .into_iter()
         .chain(frames.iter().map(Moment::from))
         .collect();
     // The minimum width keeps a small cast from being blown up.
-    let pictures = paint(&moments, looks, &arrangement, |used| Rect {
-        width: used.width.max(arrangement.size.width),
+    let pictures = paint(&moments, looks, &layout, |used| Rect {
+        width: used.width.max(layout.size.width),
         ..used
     });
     (pictures
@@ -154,7 +153,7 @@ pub fn draw_frames_for_screen(
 
 /// Returns the font size of values on a 1280 by 720 screen, in pixels.
 pub fn value_font_size_px(picture: &Picture) -> i32 {
-    let wide = layout::arrange_picture(picture, WIDE);
+    let wide = arrange::arrange_picture(picture, WIDE);
     wide.font.value_size * WIDE.width / wide.size.width
 }
 
@@ -163,27 +162,27 @@ fn serialize(pictures: Vec<SVG>, width: &str, looks: &RoleLooks) -> Vec<String> 
     sized.map(|it| to_inline_svg(it.into(), looks)).collect()
 }
 
-/// Paints some moments in one arrangement and with one view, so that actors stay in place.
+/// Paints some moments in one layout and with one view, so that actors stay in place.
 /// `choose_view` gets the area that they use.
 fn paint(
     moments: &[Moment<'_>],
     looks: &RoleLooks,
-    arrangement: &Arrangement,
+    layout: &Layout,
     choose_view: impl Fn(Rect) -> Rect,
 ) -> Vec<SVG> {
-    let bounds = room_for_frames(arrangement);
-    let place = |moment: &Moment<'_>| place_frame(*moment, looks, arrangement, bounds);
+    let bounds = room_for_frames(layout);
+    let place = |moment: &Moment<'_>| place_frame(*moment, looks, layout, bounds);
     let frames: Vec<Frame> = moments.iter().map(place).collect();
-    let least = content_bounds(arrangement);
+    let least = content_bounds(layout);
     let view = choose_view(
         frames
             .iter()
             .fold(least, |used, it| it.occupied.extent(used)),
     );
 
-    let mut painter = Painter {
+    let mut painter = FramePainter {
         looks,
-        arrangement,
+        layout,
         figures: BTreeMap::new(),
     };
     let pictures = moments.iter().zip(frames).map(|(moment, frame)| {
@@ -197,9 +196,9 @@ fn paint(
 }
 
 /// Paints the frames of one scene.
-struct Painter<'a> {
+struct FramePainter<'a> {
     looks: &'a RoleLooks,
-    arrangement: &'a Arrangement,
+    layout: &'a Layout,
     /// The markup of each actor in the previous picture, cached because most do not change.
     figures: BTreeMap<Actor, (ActorAppearance, Blob)>,
 }
@@ -214,21 +213,21 @@ struct ActorAppearance {
     registers: Option<Vec<DisplayRegister>>,
 }
 
-impl Painter<'_> {
+impl FramePainter<'_> {
     fn paint(&mut self, moment: Moment<'_>, frame: Frame) -> Group {
-        let (picture, looks, arrangement) = (moment.picture, self.looks, self.arrangement);
+        let (picture, looks, layout) = (moment.picture, self.looks, self.layout);
         let highlights = (moment.subjects.iter().chain(&picture.highlighted))
-            .filter(|_| arrangement.shapes.is_some())
-            .map(|actor| draw_highlight(picture, looks, arrangement, *actor));
-        let behind = draw_panels(arrangement).into_iter().chain(highlights);
-        let mut world = behind.fold(stage::root_group(arrangement), Group::add);
+            .filter(|_| layout.shapes.is_some())
+            .map(|actor| draw_highlight(picture, looks, layout, *actor));
+        let behind = draw_panels(layout).into_iter().chain(highlights);
+        let mut world = behind.fold(stage::root_group(layout), Group::add);
         let is_step = !moment.flights.is_empty() || !moment.subjects.is_empty();
         let purpose = if is_step && picture.still.flights.is_empty() {
-            Purpose::Step
+            WirePurpose::Step
         } else {
-            Purpose::Opening
+            WirePurpose::Opening
         };
-        world = world.add(wiring::draw(picture, arrangement, purpose));
+        world = world.add(wiring::draw(picture, layout, purpose));
 
         let (below, above): (Vec<_>, Vec<_>) = frame
             .layers
@@ -239,10 +238,10 @@ impl Painter<'_> {
             world = world.add(self.draw_actor_cached(picture, actor));
         }
         // Names go on top because the ring around an isolated actor would cross that of its role.
-        let names = draw_role_names(picture, looks, arrangement);
+        let names = draw_role_names(picture, looks, layout);
         let headings = [names]
             .into_iter()
-            .chain(shape_parts::draw_headers(picture, arrangement));
+            .chain(shape_parts::draw_headers(picture, layout));
         (headings.chain(above.into_iter().map(|it| it.1))).fold(world, Group::add)
     }
 
@@ -263,7 +262,7 @@ impl Painter<'_> {
             return figure.clone();
         }
 
-        let figure = stage::draw_positioned_actor(picture, self.looks, self.arrangement, actor);
+        let figure = stage::draw_positioned_actor(picture, self.looks, self.layout, actor);
         let figure = Blob::new(markup::serialize_svg_with_fallbacks(&figure, self.looks));
         self.figures.insert(actor, (appearance, figure.clone()));
         figure

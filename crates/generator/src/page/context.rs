@@ -5,8 +5,8 @@
 //! so that it is copied only into the finished page.
 
 use crate::draw::animation::Subtitle;
-use crate::page::exercise::{ExerciseContext, VariantContext};
-use crate::page::homework::GoalTable;
+use crate::page::slide::exercise::{ExerciseContext, VariantContext};
+use crate::page::slide::homework::GoalTable;
 use crate::table::toml_reader::Spanned;
 use crate::words;
 use serde::Serialize;
@@ -52,7 +52,7 @@ pub struct LinkPreview {
 
 /// The data for `page.html`.
 #[derive(Debug, Serialize)]
-pub struct SlidePage<'a> {
+pub struct SlidePageContext<'a> {
     /// The data that every page needs.
     #[serde(flatten)]
     pub head: PageHead<'a>,

@@ -1,41 +1,14 @@
 //! Turns the texts and pictures of a deck into self-contained HTML pages.
 
-pub mod built_in;
 pub mod chunks;
 pub mod context;
+pub mod course;
 pub mod csp;
-pub mod css_fallbacks;
-mod dedup;
-pub mod deprecations;
+pub mod documents;
 pub mod embed;
-pub mod exam;
-pub mod exercise;
-pub mod fit;
-pub mod front_page;
-pub mod homework;
-pub mod link_preview;
-pub mod links;
-pub mod listing;
-pub mod long_caption;
-mod order;
-pub mod overview;
-pub mod picture;
-pub mod player_parts;
-pub mod print;
-pub mod reading;
-mod repeated_elements;
-mod screen;
-pub mod scripts;
-pub mod search;
-pub mod series;
-mod shared_images;
+pub mod player;
 pub mod slide;
-mod slide_keys;
-pub mod styles;
-pub mod talk;
 pub mod templates;
-mod text;
-pub mod wire;
 
 /// The media query for portrait, narrow or short windows, where the roles of a picture are laid out
 /// in rows. `style/slide.css` has the same breakpoints. None of these queries uses `or` or `not`,

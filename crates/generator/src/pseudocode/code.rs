@@ -1,7 +1,7 @@
 //! Turns a part of a protocol's source into pseudocode as a textbook prints it: `≥` for `>=`, `←`
 //! for an assignment, and spaces in names.
 
-use crate::deck::highlight::escape_html;
+use crate::deck::code::highlight::escape_html;
 use crate::diagnostic::Source;
 use crate::protocol::lexer::{Token, tokenize};
 use std::ops::Range;
@@ -17,10 +17,10 @@ const OPERATOR_WORDS: [&str; 5] = ["by", "from", "in", "mod", "to"];
 
 /// A line of pseudocode, or a part of one.
 #[derive(Clone, Debug, Default)]
-pub struct Code(Vec<Piece>);
+pub struct Code(Vec<CodePiece>);
 
 #[derive(Clone, Debug)]
-enum Piece {
+enum CodePiece {
     Keyword(String),
     Text(String),
     /// The name of the sender, which gives way to the actor when the rule runs.
@@ -39,12 +39,12 @@ pub struct Spelling<'a> {
 
 impl Code {
     pub fn keyword(mut self, word: &str) -> Code {
-        self.0.push(Piece::Keyword(word.to_string()));
+        self.0.push(CodePiece::Keyword(word.to_string()));
         self
     }
 
     pub fn text(mut self, text: &str) -> Code {
-        self.0.push(Piece::Text(text.to_string()));
+        self.0.push(CodePiece::Text(text.to_string()));
         self
     }
 
@@ -77,10 +77,10 @@ impl Code {
 
             let is_field = previous.is_some_and(|it| it.token == Token::Symbol("."));
             self.0.push(match &it.token {
-                Token::Name(name) if is_field => Piece::Text(with_spaces(name)),
+                Token::Name(name) if is_field => CodePiece::Text(with_spaces(name)),
                 Token::Name(name) => spelling.piece_for_name(name),
-                Token::Symbol(symbol) => Piece::Text(printed_symbol(symbol).to_string()),
-                _ => Piece::Text(spelling.source.text[it.range.clone()].to_string()),
+                Token::Symbol(symbol) => CodePiece::Text(printed_symbol(symbol).to_string()),
+                _ => CodePiece::Text(spelling.source.text[it.range.clone()].to_string()),
             });
         }
         self
@@ -90,7 +90,7 @@ impl Code {
     pub fn unbroken(mut self) -> Code {
         let is_short = self.to_plain().chars().count() <= UNBROKEN_LENGTH_MAX;
         for piece in &mut self.0 {
-            if let (Piece::Text(text), true) = (piece, is_short) {
+            if let (CodePiece::Text(text), true) = (piece, is_short) {
                 *text = text.replace(' ', FIXED_SPACE);
             }
         }
@@ -107,7 +107,9 @@ impl Code {
     /// Returns it without markup.
     pub fn to_plain(&self) -> String {
         let texts = self.0.iter().map(|piece| match piece {
-            Piece::Keyword(text) | Piece::Text(text) | Piece::Sender(text) => text.as_str(),
+            CodePiece::Keyword(text) | CodePiece::Text(text) | CodePiece::Sender(text) => {
+                text.as_str()
+            }
         });
         texts.collect()
     }
@@ -115,24 +117,26 @@ impl Code {
     /// Returns it as HTML, with the actor `sender` in place of its name if one is given.
     pub fn to_html(&self, sender: Option<&str>) -> String {
         let pieces = self.0.iter().map(|piece| match piece {
-            Piece::Keyword(word) => format!("<b>{}</b>", escape_html(word)),
-            Piece::Text(text) => escape_html(text),
-            Piece::Sender(name) => format!("<var>{}</var>", escape_html(sender.unwrap_or(name))),
+            CodePiece::Keyword(word) => format!("<b>{}</b>", escape_html(word)),
+            CodePiece::Text(text) => escape_html(text),
+            CodePiece::Sender(name) => {
+                format!("<var>{}</var>", escape_html(sender.unwrap_or(name)))
+            }
         });
         pieces.collect()
     }
 }
 
 impl Spelling<'_> {
-    fn piece_for_name(self, name: &str) -> Piece {
+    fn piece_for_name(self, name: &str) -> CodePiece {
         let renamed = self.renamed.iter().find(|(old, _)| *old == name);
         let name = renamed.map_or(name, |(_, new)| new);
         if self.sender == Some(name) {
-            Piece::Sender(with_spaces(name))
+            CodePiece::Sender(with_spaces(name))
         } else if CONNECTIVES.contains(&name) {
-            Piece::Keyword(name.to_string())
+            CodePiece::Keyword(name.to_string())
         } else {
-            Piece::Text(with_spaces(name))
+            CodePiece::Text(with_spaces(name))
         }
     }
 }

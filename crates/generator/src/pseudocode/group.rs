@@ -14,7 +14,7 @@ use crate::words::Words;
 use std::ops::Range;
 
 /// An action, or all rules for one message or for a restart.
-pub struct Group<'p> {
+pub struct RuleGroup<'p> {
     /// Its first line: `on accept(serial, request) from proposer`.
     pub heading: Code,
     /// The names of the values that it gets.
@@ -27,11 +27,11 @@ pub struct Alternative<'p> {
     /// Its index among the rules of its role.
     pub rule: usize,
     pub node: &'p RuleNode,
-    pub lines: Vec<Line<'p>>,
+    pub lines: Vec<RuleLine<'p>>,
 }
 
 /// A guard or a statement, or a line that only stands between them.
-pub struct Line<'p> {
+pub struct RuleLine<'p> {
     pub kind: LineKind,
     /// The offset in the source of its guard or statement.
     pub offset: Option<usize>,
@@ -42,7 +42,7 @@ pub struct Line<'p> {
     /// Whether it changes a register that pictures do not show.
     pub is_internal: bool,
     /// A condition has a row for each operand of `and` and `or`. Other lines have one.
-    pub rows: Vec<Row>,
+    pub rows: Vec<RuleRow>,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -57,7 +57,7 @@ pub enum LineKind {
     Other,
 }
 
-pub struct Row {
+pub struct RuleRow {
     pub code: Code,
     pub depth: usize,
     /// If it is a comparison, the names of both sides. A constant has none.
@@ -79,7 +79,7 @@ pub struct Printer<'p> {
 
 impl<'p> Printer<'p> {
     /// Returns the groups of a role, in the order of their first rules.
-    pub fn groups(self, role: RoleId) -> Vec<Group<'p>> {
+    pub fn groups(self, role: RoleId) -> Vec<RuleGroup<'p>> {
         let node = &self.program.ast.roles[usize::from(role.0)];
         let rules = node.rules.iter().enumerate();
         let mut members: Vec<Vec<(usize, &RuleNode)>> = Vec::new();
@@ -93,7 +93,12 @@ impl<'p> Printer<'p> {
         groups.collect()
     }
 
-    fn group(self, id: RoleId, role: &'p RoleNode, rules: &[(usize, &'p RuleNode)]) -> Group<'p> {
+    fn group(
+        self,
+        id: RoleId,
+        role: &'p RoleNode,
+        rules: &[(usize, &'p RuleNode)],
+    ) -> RuleGroup<'p> {
         let first = &rules[0].1.head;
         let parameters = parameters_of(first);
         let sender = rules.iter().find_map(|(_, it)| sender_of(&it.head));
@@ -122,7 +127,7 @@ impl<'p> Printer<'p> {
                 lines: writer.rule(node, nth > 0),
             }
         });
-        Group {
+        RuleGroup {
             heading: self.heading(first, sender),
             alternatives: alternatives.collect(),
             parameters,
@@ -214,9 +219,14 @@ struct Position<'p> {
 
 impl<'p> Position<'p> {
     /// Creates a line without rows here.
-    fn line(&self, kind: LineKind, offset: Option<usize>, label: Option<&'p Label>) -> Line<'p> {
+    fn line(
+        &self,
+        kind: LineKind,
+        offset: Option<usize>,
+        label: Option<&'p Label>,
+    ) -> RuleLine<'p> {
         let own = label.map(|it| it.name.text.as_str());
-        Line {
+        RuleLine {
             kind,
             offset,
             labels: own.into_iter().chain(self.labels.clone()).collect(),
@@ -226,15 +236,15 @@ impl<'p> Position<'p> {
         }
     }
 
-    fn plain_line(&self, kind: LineKind, code: Code) -> Line<'p> {
-        Line {
+    fn plain_line(&self, kind: LineKind, code: Code) -> RuleLine<'p> {
+        RuleLine {
             rows: vec![self.row(code)],
             ..self.line(kind, None, None)
         }
     }
 
-    fn row(&self, code: Code) -> Row {
-        Row {
+    fn row(&self, code: Code) -> RuleRow {
+        RuleRow {
             code,
             depth: self.depth,
             operands: None,
@@ -244,7 +254,7 @@ impl<'p> Position<'p> {
 }
 
 impl<'p> RuleWriter<'p, '_> {
-    fn rule(&self, rule: &'p RuleNode, is_alternative: bool) -> Vec<Line<'p>> {
+    fn rule(&self, rule: &'p RuleNode, is_alternative: bool) -> Vec<RuleLine<'p>> {
         let words = self.printer.words;
         let mut position = Position {
             depth: 0,
@@ -259,7 +269,7 @@ impl<'p> RuleWriter<'p, '_> {
         // Several guards read as one condition.
         let outer = (guards.len() > 1).then_some(Operator::And);
 
-        let mut lines: Vec<Line<'p>> = Vec::new();
+        let mut lines: Vec<RuleLine<'p>> = Vec::new();
         for (guard, condition) in guards {
             let keyword = match (lines.is_empty(), is_alternative) {
                 (true, true) => "otherwise, when",
@@ -267,7 +277,7 @@ impl<'p> RuleWriter<'p, '_> {
                 (false, _) => "and",
             };
             let offset = Some(guard.range.start);
-            lines.push(Line {
+            lines.push(RuleLine {
                 rows: self.clauses(&condition, begin_row(keyword, 0), outer, 0),
                 ..position.line(LineKind::Guard, offset, guard.label.as_ref())
             });
@@ -293,7 +303,7 @@ impl<'p> RuleWriter<'p, '_> {
         lines
     }
 
-    fn block(&self, statements: &'p [StatementNode], position: &Position<'p>) -> Vec<Line<'p>> {
+    fn block(&self, statements: &'p [StatementNode], position: &Position<'p>) -> Vec<RuleLine<'p>> {
         let present = (statements.iter()).filter(|it| !self.printer.is_absent(it.label.as_ref()));
         (present.flat_map(|it| self.statement(it, position, "if"))).collect()
     }
@@ -304,7 +314,7 @@ impl<'p> RuleWriter<'p, '_> {
         statement: &'p StatementNode,
         position: &Position<'p>,
         if_keyword: &str,
-    ) -> Vec<Line<'p>> {
+    ) -> Vec<RuleLine<'p>> {
         let offset = Some(statement.range.start);
         let mut line = position.line(LineKind::Other, offset, statement.label.as_ref());
         let inside = Position {
@@ -360,7 +370,7 @@ impl<'p> RuleWriter<'p, '_> {
         then: &'p [StatementNode],
         otherwise: &'p [StatementNode],
         inside: &Position<'p>,
-    ) -> Vec<Line<'p>> {
+    ) -> Vec<RuleLine<'p>> {
         let beside = Position {
             depth: inside.depth - 1,
             ..inside.clone()
@@ -427,10 +437,10 @@ impl<'p> RuleWriter<'p, '_> {
     fn clauses(
         &self,
         node: &ExprNode,
-        mut start: Row,
+        mut start: RuleRow,
         outer: Option<Operator>,
         depth: usize,
-    ) -> Vec<Row> {
+    ) -> Vec<RuleRow> {
         let ExprKind::Binary(operator @ (Operator::And | Operator::Or), left, right) = &node.kind
         else {
             let is_further = start.code.to_plain() == "and\u{a0}" && depth == 0;
@@ -496,8 +506,8 @@ impl<'p> RuleWriter<'p, '_> {
     }
 }
 
-fn begin_row(keyword: &str, depth: usize) -> Row {
-    Row {
+fn begin_row(keyword: &str, depth: usize) -> RuleRow {
+    RuleRow {
         code: Code::default().keyword(keyword).text("\u{a0}"),
         depth,
         operands: None,

@@ -25,7 +25,7 @@ pub struct Trace {
     /// The last of them, if its guards held.
     pub ran: Option<usize>,
     /// The marks on the rows of each line that was reached, by its offset in the source.
-    pub marks: BTreeMap<usize, Vec<Option<Mark>>>,
+    pub marks: BTreeMap<usize, Vec<Option<RowMark>>>,
     /// The conditions that were evaluated, in order.
     pub conditions: Vec<Condition>,
     /// The values of the message, or the parameter of the action.
@@ -78,7 +78,7 @@ pub struct Comparison {
 
 /// What happened in a row.
 #[derive(Clone)]
-pub struct Mark {
+pub struct RowMark {
     /// The value of its condition; `None` for a statement.
     pub holds: Option<bool>,
     /// The values that it saw or made.
@@ -225,7 +225,7 @@ impl Tracer<'_> {
                 }
                 _ => {}
             }
-            let mark = Mark {
+            let mark = RowMark {
                 holds: None,
                 note,
                 comparison: None,
@@ -276,7 +276,7 @@ impl Tracer<'_> {
             let (words, which) = (&self.play.words, members.join(", "));
             let mark = |note| {
                 let holds = Some(!members.is_empty());
-                Some(Mark {
+                Some(RowMark {
                     holds,
                     note,
                     comparison: None,
@@ -301,7 +301,12 @@ impl Tracer<'_> {
 
     /// Adds an item to `marks` for each operand of `and` and `or`. Those that are not reached have
     /// no mark.
-    fn test_clauses(&self, expr: &Expr, is_reached: bool, marks: &mut Vec<Option<Mark>>) -> bool {
+    fn test_clauses(
+        &self,
+        expr: &Expr,
+        is_reached: bool,
+        marks: &mut Vec<Option<RowMark>>,
+    ) -> bool {
         if let Expr::Binary(operator @ (Operator::And | Operator::Or), left, right) = expr {
             let first = self.test_clauses(left, is_reached, marks);
             let is_decided = first == (*operator == Operator::Or);
@@ -312,7 +317,7 @@ impl Tracer<'_> {
         let holds = is_reached && self.eval(expr) == Value::Truth(true);
         marks.push(is_reached.then(|| {
             let note = with_verdict(holds, &self.describe_values(expr, holds));
-            Mark {
+            RowMark {
                 holds: Some(holds),
                 note,
                 comparison: self.compare(expr, holds),

@@ -1,15 +1,15 @@
 //! Turns the chosen rules of a protocol into a figure like those in papers: the state and the rules
 //! of each role, in columns. On a slide, it has a step for each role, or for each part of one.
 
-use crate::deck::highlight::escape_html;
+use crate::deck::code::highlight::escape_html;
 use crate::deck::slides::Slide;
-use crate::draw::look::RoleLooks;
+use crate::draw::style::look::RoleLooks;
 use crate::measure::WordWidths;
 use crate::protocol::ast::{RegisterNode, RuleHead};
 use crate::protocol::lexer::tokenize;
 use crate::protocol::program::RoleId;
 use crate::pseudocode::code::{Code, Spelling, with_spaces};
-use crate::pseudocode::group::{Alternative, Group, Line, LineKind, Printer};
+use crate::pseudocode::group::{Alternative, LineKind, Printer, RuleGroup, RuleLine};
 use crate::rules::view::DEPTH_MAX;
 use crate::scene::Scene;
 use crate::scene::algorithm::Algorithm;
@@ -26,27 +26,27 @@ const SHORT_COLUMN_LINES: usize = 8;
 
 /// The figure, divided into steps.
 pub struct AlgorithmFigure {
-    steps: Vec<Step>,
+    steps: Vec<FigureStep>,
     /// How to read it, as HTML.
     key: String,
 }
 
 /// What a slide shows at once.
-struct Step {
+struct FigureStep {
     role: String,
     /// The role as readers know it.
     title: String,
-    columns: Vec<Vec<Block>>,
+    columns: Vec<Vec<Paragraph>>,
 }
 
 /// Lines that stay together: the state, or a rule.
 #[derive(Default)]
-struct Block {
+struct Paragraph {
     html: String,
     /// The number of lines that it takes on a slide.
     height: usize,
     /// The heading that it needs at the top of a column, if it continues the block before it.
-    continued: Option<Box<Block>>,
+    continued: Option<Box<Paragraph>>,
 }
 
 impl AlgorithmFigure {
@@ -82,7 +82,7 @@ impl AlgorithmFigure {
         let steps = algorithm.roles.iter().flat_map(|(role, rules)| {
             let steps = fill_steps(role_blocks(printer, *role, rules), column_lines);
             let role = &program.roles[*role];
-            steps.into_iter().map(|columns| Step {
+            steps.into_iter().map(|columns| FigureStep {
                 role: role.name.clone(),
                 title: role.display_name().to_string(),
                 columns,
@@ -163,7 +163,7 @@ impl AlgorithmFigure {
     }
 }
 
-impl Step {
+impl FigureStep {
     fn render_title(&self, part: &str, looks: &RoleLooks) -> String {
         let class = looks.look_of_role(&self.role).class;
         format!(
@@ -173,7 +173,7 @@ impl Step {
     }
 }
 
-impl Block {
+impl Paragraph {
     fn add(&mut self, tag: &str, depth: usize, code: &Code, comment: &str) {
         let text = format!("{} {comment}", code.to_plain());
         let width = COLUMN_PX - INDENT_PX * (depth.min(DEPTH_MAX) as i32 + 1);
@@ -195,7 +195,7 @@ impl Block {
 }
 
 /// Returns the state of a role, and then the rules with these indices.
-fn role_blocks(printer: Printer<'_>, role: RoleId, rules: &[usize]) -> Vec<Block> {
+fn role_blocks(printer: Printer<'_>, role: RoleId, rules: &[usize]) -> Vec<Paragraph> {
     let mut groups = printer.groups(role);
     for group in &mut groups {
         group.alternatives.retain(|it| rules.contains(&it.rule));
@@ -218,12 +218,12 @@ fn role_blocks(printer: Printer<'_>, role: RoleId, rules: &[usize]) -> Vec<Block
 }
 
 fn does_nothing(rule: &Alternative<'_>) -> bool {
-    let is_statement = |it: &Line<'_>| it.offset.is_some() && it.kind != LineKind::Guard;
+    let is_statement = |it: &RuleLine<'_>| it.offset.is_some() && it.kind != LineKind::Guard;
     !rule.lines.iter().any(is_statement)
 }
 
 /// Lists the registers that these rules use.
-fn state_block(printer: Printer<'_>, role: RoleId, groups: &[Group<'_>]) -> Option<Block> {
+fn state_block(printer: Printer<'_>, role: RoleId, groups: &[RuleGroup<'_>]) -> Option<Paragraph> {
     let source = &printer.program.source;
     let lines = groups.iter().flat_map(|it| &it.alternatives);
     let offsets: Vec<usize> = lines
@@ -239,7 +239,7 @@ fn state_block(printer: Printer<'_>, role: RoleId, groups: &[Group<'_>]) -> Opti
     let all = &printer.program.ast.roles[usize::from(role.0)].registers;
     let registers: Vec<&RegisterNode> = all.iter().filter(is_used).collect();
 
-    let mut block = Block::default();
+    let mut block = Paragraph::default();
     let heading = Code::default().keyword(printer.words.text("algorithm_state"));
     block.add("h3", 0, &heading, "");
     for register in &registers {
@@ -270,14 +270,14 @@ fn state_block(printer: Printer<'_>, role: RoleId, groups: &[Group<'_>]) -> Opti
     (!registers.is_empty()).then_some(block)
 }
 
-fn group_blocks(printer: Printer<'_>, group: &Group<'_>) -> Vec<Block> {
+fn group_blocks(printer: Printer<'_>, group: &RuleGroup<'_>) -> Vec<Paragraph> {
     let blocks = group.alternatives.iter().enumerate().map(|(nth, rule)| {
-        let mut block = Block::default();
+        let mut block = Paragraph::default();
         block.add("h3", 0, &group.heading, "");
         if nth > 0 {
-            block = Block {
+            block = Paragraph {
                 continued: Some(block.into()),
-                ..Block::default()
+                ..Paragraph::default()
             };
         }
         if let RuleHead::Action {
@@ -310,7 +310,7 @@ fn group_blocks(printer: Printer<'_>, group: &Group<'_>) -> Vec<Block> {
 }
 
 /// Divides blocks into steps of two columns. The rules for a message stay in one, if they fit.
-fn fill_steps(mut blocks: Vec<Block>, column_lines: usize) -> Vec<Vec<Vec<Block>>> {
+fn fill_steps(mut blocks: Vec<Paragraph>, column_lines: usize) -> Vec<Vec<Vec<Paragraph>>> {
     let mut steps = Vec::new();
     while !blocks.is_empty() {
         let fits = |count: &usize| find_even_split(&blocks[..*count]).0 <= 3 * column_lines;
@@ -322,7 +322,7 @@ fn fill_steps(mut blocks: Vec<Block>, column_lines: usize) -> Vec<Vec<Vec<Block>
         let is_long = find_even_split(&blocks[whole..end_of_next]).0 > 3 * column_lines;
         let count = if is_long { most } else { whole };
 
-        let mut left: Vec<Block> = blocks.drain(..count).collect();
+        let mut left: Vec<Paragraph> = blocks.drain(..count).collect();
         let right = left.split_off(find_even_split(&left).1);
         steps.push(
             [left, right]
@@ -336,8 +336,8 @@ fn fill_steps(mut blocks: Vec<Block>, column_lines: usize) -> Vec<Vec<Vec<Block>
 
 /// Returns the least height of the higher of two columns, and how many blocks the first then has.
 /// Heights are in thirds of lines, because that is about the gap above a heading.
-fn find_even_split(blocks: &[Block]) -> (usize, usize) {
-    let height = |column: &[Block]| {
+fn find_even_split(blocks: &[Paragraph]) -> (usize, usize) {
+    let height = |column: &[Paragraph]| {
         let heading = column
             .first()
             .and_then(|it| it.continued.as_ref())

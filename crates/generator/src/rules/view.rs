@@ -3,15 +3,16 @@
 //!
 //! `web/player/simulation/subject.js` and `web/player/rule_card.js` choose and mark likewise.
 
-use crate::deck::highlight::escape_html;
-use crate::frame::beats::{find_subject, play_events};
+use crate::deck::code::highlight::escape_html;
+use crate::moment::beats::{find_subject, play_events};
 use crate::protocol::program::{Program, RoleId, Rule, Trigger};
 use crate::protocol::value::Value;
 use crate::protocol::visit;
 use crate::pseudocode::code::with_spaces;
-use crate::pseudocode::group::{Alternative, Group, Line, LineKind, Row, source_lines_of};
-use crate::pseudocode::group::{absent_labels, printer};
-use crate::pseudocode::trace::{Mark, Trace, abbreviate};
+use crate::pseudocode::group::{
+    Alternative, LineKind, RuleGroup, RuleLine, RuleRow, absent_labels, printer, source_lines_of,
+};
+use crate::pseudocode::trace::{RowMark, Trace, abbreviate};
 use crate::scene::Scene;
 use crate::scene::algorithm::Algorithm;
 use crate::scene::picture::palette::Palette;
@@ -102,7 +103,7 @@ fn render_heading(
     palette: &Palette,
     event: &Event,
     trace: &Trace,
-    group: &Group<'_>,
+    group: &RuleGroup<'_>,
 ) -> String {
     let name = |actor| escape_html(&abbreviate(play, &Value::Actor(actor)));
     let named = group.parameters.iter().zip(&trace.arguments);
@@ -160,7 +161,7 @@ struct ViewWriter<'a> {
 }
 
 impl ViewWriter<'_> {
-    fn alternatives(&self, role: RoleId, group: &Group<'_>) -> String {
+    fn alternatives(&self, role: RoleId, group: &RuleGroup<'_>) -> String {
         let all = group.alternatives.iter();
         let mut html: String = all.map(|it| self.alternative(role, it)).collect();
 
@@ -215,8 +216,8 @@ impl ViewWriter<'_> {
         };
 
         // If a rule is folded, the line that says most about it stays.
-        let is_statement = |it: &Line<'_>| !matches!(it.kind, LineKind::Guard | LineKind::Else);
-        let is_plain_send = |it: &Line<'_>| it.kind == LineKind::Send && it.rows[0].depth <= 1;
+        let is_statement = |it: &RuleLine<'_>| !matches!(it.kind, LineKind::Guard | LineKind::Else);
+        let is_plain_send = |it: &RuleLine<'_>| it.kind == LineKind::Send && it.rows[0].depth <= 1;
         let gist = (lines.iter().rposition(is_plain_send)).or(lines.iter().position(is_statement));
 
         let offsets = offsets_in_player(&self.play.switchable_program, role, *rule);
@@ -228,7 +229,7 @@ impl ViewWriter<'_> {
     }
 
     /// Whether the figure of the protocol leaves out a condition, which can go without a gap.
-    fn is_bookkeeping(&self, row: &Row) -> bool {
+    fn is_bookkeeping(&self, row: &RuleRow) -> bool {
         let names = self.algorithm.iter().flat_map(|it| &it.bookkeeping);
         let names: Vec<&str> = names.map(String::as_str).collect();
         let mut ranges = row.further_condition.iter();
@@ -236,7 +237,7 @@ impl ViewWriter<'_> {
     }
 
     /// Writes the rows of a line. `node` is the index by which the player knows it.
-    fn line(&self, rule: usize, line: &Line<'_>, node: Option<usize>, is_gist: bool) -> String {
+    fn line(&self, rule: usize, line: &RuleLine<'_>, node: Option<usize>, is_gist: bool) -> String {
         let play = self.play;
         let is_struck = (line.labels.iter()).any(|it| play.omits_labelled_lines(&it.to_string()));
         let trace = self.event.map(|(_, trace)| trace);
@@ -305,10 +306,10 @@ impl ViewWriter<'_> {
     }
 }
 
-fn mark_of_row(trace: &Trace, rule: usize, line: &Line<'_>, nth: usize) -> Option<Mark> {
+fn mark_of_row(trace: &Trace, rule: usize, line: &RuleLine<'_>, nth: usize) -> Option<RowMark> {
     match line.offset {
         Some(offset) => trace.marks.get(&offset)?.get(nth)?.clone(),
-        None => (trace.ran == Some(rule) && line.kind == LineKind::Idle).then(|| Mark {
+        None => (trace.ran == Some(rule) && line.kind == LineKind::Idle).then(|| RowMark {
             holds: None,
             note: String::new(),
             comparison: None,
@@ -316,7 +317,7 @@ fn mark_of_row(trace: &Trace, rule: usize, line: &Line<'_>, nth: usize) -> Optio
     }
 }
 
-fn state_of(mark: &Mark) -> &'static str {
+fn state_of(mark: &RowMark) -> &'static str {
     match mark.holds {
         Some(true) => "yes",
         Some(false) => "no",

@@ -22,10 +22,10 @@ pub mod run;
 pub mod schema;
 pub mod texts;
 
-pub use parsed::ParsedScene;
-pub use picture::Picture;
+pub use crate::scene::parsed::ParsedScene;
+pub use crate::scene::picture::Picture;
 
-use crate::deck::highlight::escape_html;
+use crate::deck::code::highlight::escape_html;
 use crate::deck::slides::Slide;
 use crate::scene::cast::Actor;
 use crate::scene::exercise::variant::Variant;

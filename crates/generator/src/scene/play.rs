@@ -9,7 +9,7 @@ use crate::protocol::visit;
 use crate::scene::answer::Answer;
 use crate::scene::cast::{Actor, Cast};
 use crate::scene::controls::Controls;
-use crate::scene::homework::Homework;
+use crate::scene::homework::task::Homework;
 use crate::scene::parse::options::{RunQuery, SearchBudget};
 use crate::simulation::fault::{Fault, FaultSet};
 use crate::simulation::settle::Drive;

@@ -1,24 +1,24 @@
 //! Parses the files of a deck into slides, scenes and words, searches its protocols, and merges its
 //! templates with the built-in ones.
 
-use crate::assemble::{self, DeckContext};
 use crate::deck::caption::tree::Kind;
 use crate::deck::caption::{self, Caption, CaptionContext, CaptionRoles};
-use crate::deck::macros::Macros;
+use crate::deck::formula::macros::Macros;
 use crate::deck::settings::{self, RoleSettings, Settings};
-use crate::deck::slide_scenes::SceneNames;
-use crate::deck::slide_table::JoinedTable;
+use crate::deck::slides::slide_scenes::SceneNames;
+use crate::deck::slides::slide_table::JoinedTable;
 use crate::deck::value_names::ValueNames;
 use crate::deck::{self, Deck};
 use crate::diagnostic::{Diagnostic, Diagnostics, Source, Span, has_errors, suggest};
 use crate::draw::layout::neighbours::link_neighbours;
-use crate::draw::look::RoleLooks;
-use crate::page::deprecations;
-use crate::page::{built_in, templates};
-use crate::protocol;
+use crate::draw::style::look::RoleLooks;
+use crate::page::templates;
+use crate::page::templates::{built_in, deprecations};
 use crate::protocol::analysis::names::legacy_plural;
 use crate::protocol::program::{Program, RoleName};
 use crate::scene::cast::RoleNames;
+use crate::scene::parse::parse_scenes;
+use crate::scene::parse::setup::SceneEnvironment;
 use crate::scene::play::{Play, Protocols};
 use crate::scene::run::Run;
 use crate::scene::texts::SceneTexts;
@@ -29,10 +29,10 @@ use crate::table::toml_reader::Spanned;
 use crate::table::translation::Translation;
 use crate::table::tsv::Cell;
 use crate::verify::cache::ResultCache;
-use crate::verify::coverage;
 use crate::verify::session::{SearchEvent, Verdict};
-use crate::verify::{self, Verification, outside};
+use crate::verify::{self, Verification, coverage, outside};
 use crate::words::{self, Words};
+use crate::{assemble, protocol};
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::ControlFlow;
 use std::sync::Arc;
@@ -154,7 +154,7 @@ pub fn parse_and_model_check(
         .as_ref()
         .map_or(&[][..], |settings| &settings.roles);
     let called = role_display_names(role_settings, &protocols, translation);
-    let context = DeckContext {
+    let context = SceneEnvironment {
         protocols: &protocols,
         words: &words,
         role_names: &called,
@@ -163,7 +163,7 @@ pub fn parse_and_model_check(
         needs_cards: deprecations::needs_cards(template_files),
     };
     let source = load_optional_file(content, "scenes.toml", diagnostics);
-    let scenes = assemble::parse_scenes(&source, context, diagnostics);
+    let scenes = parse_scenes(&source, context, diagnostics);
 
     // After an error, some roles may be missing, because the error may be in their declaration.
     let is_complete = !has_errors(&diagnostics[n_earlier_diagnostics..]);

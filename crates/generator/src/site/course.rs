@@ -4,8 +4,8 @@
 use crate::diagnostic::reader::Reader;
 use crate::diagnostic::{Diagnostic, Diagnostics, Source, suggest};
 use crate::page::chunks::Contents;
-use crate::page::front_page;
-use crate::page::series::encode_path_segment;
+use crate::page::course::front_page;
+use crate::page::course::series::encode_path_segment;
 use crate::site::{Folder, Site, load_site_templates};
 use crate::table::toml_reader::{self, Spanned, TableReader};
 use std::collections::{BTreeMap, BTreeSet};

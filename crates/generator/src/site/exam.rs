@@ -1,12 +1,12 @@
 //! Turns the exercises of a deck and a seed into pages with exam sheets and their answer key.
 
 use crate::diagnostic::{Diagnostic, Diagnostics, Source, format_count_with_noun, has_errors};
-use crate::page::exam::Task;
-use crate::page::links;
+use crate::page::documents::exam::ExamTask;
+use crate::page::documents::links;
 use crate::page::slide::PageRenderer;
 use crate::page::templates::Templates;
-use crate::run::variants::VariantBuilder;
 use crate::scene::Scene;
+use crate::scene::run::variants::VariantBuilder;
 use crate::site::{Inputs, content, scenes_by_slide};
 use crate::verify::exercise::{Request, generate_variants};
 use std::collections::BTreeSet;
@@ -43,7 +43,7 @@ pub fn render_exam(
     // A build gives these warnings. Here, they would hide those about the exam.
     diagnostics.clear();
 
-    let mut tasks: Vec<Task> = Vec::new();
+    let mut tasks: Vec<ExamTask> = Vec::new();
     for (slide, scene) in scenes_by_slide(deck, &content.scenes)
         .into_iter()
         .enumerate()
@@ -66,7 +66,7 @@ pub fn render_exam(
             for Diagnostic { message, .. } in &mut diagnostics[first..] {
                 *message = format!("question {}: {message}", tasks.len() + 1);
             }
-            tasks.push(Task {
+            tasks.push(ExamTask {
                 slide,
                 scene: scene.ok()?,
             });

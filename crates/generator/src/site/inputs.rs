@@ -1,6 +1,6 @@
 //! The files and options that a build gets, and the progress that it reports.
 
-use crate::page::series::Series;
+use crate::page::course::series::Series;
 use crate::verify::SearchMode;
 use crate::verify::cache::ResultCache;
 use crate::verify::session::SearchEvent;

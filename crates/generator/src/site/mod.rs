@@ -9,8 +9,8 @@ mod lint;
 pub mod preview;
 pub mod screen;
 
-pub use inputs::{BuildOptions, Folder, Inputs, Progress, ProgressCallback};
-pub use inputs::{
+pub use crate::site::inputs::{BuildOptions, Folder, Inputs, Progress, ProgressCallback};
+pub use crate::site::inputs::{
     SLIDE_TABLES, TABLE_PATH_ENTRY, TRANSLATIONS_DIR, TRANSLATIONS_PATH_ENTRY, is_slide_table,
 };
 
@@ -19,17 +19,14 @@ use crate::deck::slides::Slide;
 use crate::deck::{self, Deck, settings};
 use crate::diagnostic::{Diagnostic, Diagnostics, Severity, Source, has_errors, suggest};
 use crate::draw::animation::{self, AnimatedSvg};
-use crate::page::built_in;
 use crate::page::chunks::Contents;
 use crate::page::context::{Card, ExitLink, OtherLanguage};
+use crate::page::course::front_page;
+use crate::page::course::series::{SITE_SEARCH_PAGE, SiteDeck, url_from_translation};
 use crate::page::csp::FinishedPage;
-use crate::page::deprecations;
-use crate::page::front_page;
-use crate::page::overview;
-use crate::page::picture;
-use crate::page::series::{SITE_SEARCH_PAGE, SiteDeck, url_from_translation};
+use crate::page::documents::{overview, picture};
 use crate::page::slide::{PageRenderer, count_text_steps};
-use crate::page::templates::{self, Templates};
+use crate::page::templates::{self, Templates, built_in, deprecations};
 use crate::scene::Scene;
 use crate::scene::play::Play;
 use crate::site::content::Content;

@@ -5,11 +5,11 @@
 //! here: the whole build follows, and reports them.
 
 use crate::diagnostic::{Diagnostics, has_errors};
-use crate::page::built_in::TemplateFiles;
 use crate::page::chunks::Contents;
+use crate::page::player::wire::SceneMode;
 use crate::page::slide::PageRenderer;
 use crate::page::templates::Templates;
-use crate::page::wire::SceneMode;
+use crate::page::templates::built_in::TemplateFiles;
 use crate::site::content::{self, Content};
 use crate::site::{Inputs, Progress, other_language_links, scenes_by_slide};
 use crate::table::translation::Translation;

@@ -2,7 +2,7 @@
 //! screens are made.
 
 use crate::diagnostic::{Diagnostic, Diagnostics, Source, has_errors, suggest};
-use crate::page::links;
+use crate::page::documents::links;
 use crate::page::slide::PageRenderer;
 use crate::page::templates::Templates;
 use crate::scene::Scene;

@@ -8,19 +8,6 @@
 //! searches in full. A protocol that violates a claim is not searched any further, because its
 //! author has something to fix first.
 
-use crate::diagnostic::Diagnostics;
-use crate::protocol::ablation;
-use crate::protocol::ast::Runs;
-use crate::protocol::program::ClaimId;
-use crate::run::search_results::SceneSearchResults;
-use crate::scene::ParsedScene;
-use crate::scene::answer::Answer;
-use crate::scene::play::Protocols;
-use crate::verify::cache::ResultCache;
-use crate::verify::protocols::SearchJob;
-use crate::verify::session::{SearchCallback, Session, Verdict};
-use std::collections::BTreeSet;
-
 pub mod cache;
 mod costs;
 mod counterexample_scene;
@@ -31,6 +18,19 @@ mod protocols;
 mod scenes;
 pub mod session;
 mod violations;
+
+use crate::diagnostic::Diagnostics;
+use crate::protocol::ablation;
+use crate::protocol::ast::Runs;
+use crate::protocol::program::ClaimId;
+use crate::scene::ParsedScene;
+use crate::scene::answer::Answer;
+use crate::scene::play::Protocols;
+use crate::scene::run::search_results::SceneSearchResults;
+use crate::verify::cache::ResultCache;
+use crate::verify::protocols::SearchJob;
+use crate::verify::session::{SearchCallback, Session, Verdict};
+use std::collections::BTreeSet;
 
 /// The state limit for the first, short pass of each exhaustive search.
 const FIRST_PASS_STATES_MAX: usize = 60_000;

@@ -12,11 +12,10 @@ use crate::simulation::settle::Drive;
 use crate::simulation::world::{Rules, World};
 use crate::story::errors;
 use crate::verify::cache::cache_key;
-use crate::verify::counterexample_scene;
 use crate::verify::session::{
     BYTES_MAX, STATES_MAX, Session, default_resource_limits, describe_bounds,
 };
-use crate::verify::{costs, violations};
+use crate::verify::{costs, counterexample_scene, violations};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The memory limit in bytes for a search with an explicit `states` limit, which is meant to be

@@ -7,11 +7,11 @@ use crate::error::EditError;
 use crate::parsed::ParsedDeck;
 use crate::slice::decode_text_file;
 use diagnostic::{Span, has_errors};
+use generator::deck::code::highlight::escape_html;
 use generator::deck::columns::SlideColumn;
-use generator::deck::highlight::escape_html;
 use generator::deck::slides::Slide;
 use generator::deck::{Deck, Group, markdown};
-use generator::frame::describe;
+use generator::moment::describe;
 use generator::scene::Scene;
 use generator::scene::parse::picture_keys::{
     split_register_name_and_value, split_sender_receiver_label,

@@ -6,8 +6,8 @@ use crate::parsed::ParsedDeck;
 use crate::transaction::Transaction;
 use base64::Engine;
 use base64::prelude::BASE64_STANDARD;
+use generator::deck::image::raster_image::normalize_to_nfc;
 use generator::deck::image::{EXTENSIONS, FILE_BYTES_MAX, TOTAL_BYTES_MAX, has_image_extension};
-use generator::deck::raster_image::normalize_to_nfc;
 use generator::site::Folder;
 use serde::Deserialize;
 

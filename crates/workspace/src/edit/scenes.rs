@@ -8,7 +8,7 @@ use crate::transaction::Transaction;
 use diagnostic::Source;
 use generator::deck::columns::SlideColumn;
 use generator::deck::slides::RawSlide;
-use generator::draw::look::SHAPES;
+use generator::draw::style::look::SHAPES;
 use generator::scene::schema::SceneKey;
 use generator::site::Inputs;
 use std::collections::BTreeSet;

@@ -5,8 +5,8 @@
 
 use diagnostic::{Diagnostic, Severity, Source, format_count_with_noun};
 use generator::deck::caption::{CaptionContext, CaptionRoles, render_caption};
+use generator::deck::formula::macros::Macros;
 use generator::deck::image::{self, Image};
-use generator::deck::macros::Macros;
 use generator::site::{self, Inputs};
 use importer::host::{CopiedImage, Host, TEXT_BYTES_MAX, count_text_bytes, is_too_long};
 use importer::{Deck, Slide, escape_line};

@@ -1,6 +1,6 @@
 //! Finds out which pages of a newer PDF are which pages of the earlier one.
 
-use generator::deck::pdf_page::{self, PageText};
+use generator::deck::image::pdf_page::{self, PageText};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The similarity from which two pages in the same order are versions of each other, in percent.

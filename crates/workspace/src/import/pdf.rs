@@ -5,10 +5,10 @@
 
 use crate::import::page_matching::{PageMatch, match_pages};
 use generator::deck::columns::SlideColumn;
-use generator::deck::pdf_page::{self, PageText};
+use generator::deck::image::pdf_page::{self, PageText};
 use generator::deck::settings;
 use generator::deck::slides::RawSlide;
-use generator::page::built_in;
+use generator::page::templates::built_in;
 use serde::Deserialize;
 use std::collections::{BTreeMap, BTreeSet};
 use table::apostrophe::escape_formula;

@@ -25,7 +25,7 @@ use crate::starter::{self, Lesson};
 use crate::studio::api::{StudioEvent, StudioRequest, StudioResponse};
 use crate::transaction::FileChange;
 use generator::archive::{self, Files};
-use generator::deck::raster_image;
+use generator::deck::image::raster_image;
 use generator::site::{self, Inputs, Progress};
 use generator::verify::session::SearchEvent;
 use std::ops::ControlFlow;

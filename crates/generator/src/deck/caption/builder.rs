@@ -5,8 +5,8 @@
 
 use crate::deck::caption::blocks;
 use crate::deck::caption::tree::{Kind, Marker, Node, Tree};
-use crate::deck::filler::strip_filler_chars;
-use crate::deck::markers::{self, Piece};
+use crate::deck::markdown::filler::strip_filler_chars;
+use crate::deck::markdown::markers::{self, Piece};
 
 /// A tree that is being read.
 #[derive(Default)]

@@ -1,12 +1,13 @@
 //! Reports what a text must not contain, and what its author has probably not meant.
 
-use crate::deck::as_typed::{starts_with_amount, up_to_closing_parenthesis};
 use crate::deck::caption::context::LinkTarget;
-use crate::deck::caption::formulas;
 use crate::deck::caption::input::{Input, TextKind};
 use crate::deck::caption::tags::HtmlTag;
-use crate::deck::foreign_markup::{self, MarkupWarning};
-use crate::deck::{links, markdown, markers};
+use crate::deck::caption::{formulas, links};
+use crate::deck::markdown;
+use crate::deck::markdown::as_typed::{starts_with_amount, up_to_closing_parenthesis};
+use crate::deck::markdown::foreign_markup::{self, MarkupWarning};
+use crate::deck::markdown::markers;
 use crate::diagnostic::suggest;
 use pulldown_cmark::{Event, LinkType, Tag, TagEnd};
 use std::ops::Range;

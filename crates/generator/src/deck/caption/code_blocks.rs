@@ -3,10 +3,9 @@
 use crate::deck::caption::context::CaptionRoles;
 use crate::deck::caption::formulas;
 use crate::deck::caption::input::Input;
-use crate::deck::code::{self, CodeBlock};
-use crate::deck::filler::strip_filler_chars;
-use crate::deck::highlight::highlight_protocol_line;
-use crate::deck::pseudocode;
+use crate::deck::code::highlight::highlight_protocol_line;
+use crate::deck::code::{self, CodeBlock, pseudocode};
+use crate::deck::markdown::filler::strip_filler_chars;
 use crate::diagnostic::Source;
 use pulldown_cmark::CodeBlockKind;
 use std::ops::Range;

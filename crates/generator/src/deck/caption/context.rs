@@ -1,7 +1,7 @@
 //! What the texts of a deck are rendered with: its pages, roles, files and language.
 
-use crate::deck::macros::Macros;
-use crate::deck::sanitizer::ROLES;
+use crate::deck::caption::sanitizer::ROLES;
+use crate::deck::formula::macros::Macros;
 use crate::deck::value_names::ValueNames;
 use crate::table::translation::Translation;
 use crate::table::tsv::Cell;

@@ -1,8 +1,10 @@
 //! Converts the formulas of a text, and reports their errors at the right place.
 
 use crate::deck::caption::input::Input;
-use crate::deck::caption::tree::Formula;
-use crate::deck::{formula, markers, sanitizer};
+use crate::deck::caption::sanitizer;
+use crate::deck::caption::tree::ConvertedFormula;
+use crate::deck::formula;
+use crate::deck::markdown::markers;
 use math_core::MathDisplay;
 use std::ops::Range;
 
@@ -12,7 +14,7 @@ pub fn convert_formula(
     latex: &str,
     is_block: bool,
     range: Range<usize>,
-) -> Option<Formula> {
+) -> Option<ConvertedFormula> {
     let (display, n_dollars) = if is_block {
         (MathDisplay::Block, 2)
     } else {
@@ -20,7 +22,7 @@ pub fn convert_formula(
     };
     let source = markers::restore_source(latex);
     match formula::latex_to_mathml(&source, display, input.context.macros) {
-        Ok(mathml) => Some(Formula { mathml, is_block }),
+        Ok(mathml) => Some(ConvertedFormula { mathml, is_block }),
         Err(error) => {
             // The error's range applies only if the parser has passed on the formula unchanged.
             let start = range.start + n_dollars;

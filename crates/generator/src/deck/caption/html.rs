@@ -6,9 +6,9 @@
 //! A block that is hidden at first gets `data-step`, the step at which it appears. Code whose
 //! highlighted lines change gets `data-from`, the step at which it still has its first ones.
 
-use crate::deck::caption::tree::{Figure, Kind, Node, Tree};
-use crate::deck::highlight::escape_html;
-use crate::deck::{links, sanitizer};
+use crate::deck::caption::tree::{Kind, LoadedImage, Node, Tree};
+use crate::deck::caption::{links, sanitizer};
+use crate::deck::code::highlight::escape_html;
 use crate::measure::bold_text_width;
 
 /// Returns the name of the colour for a bold text that is a value.
@@ -16,7 +16,7 @@ pub type FindFill<'a> = &'a dyn Fn(&str) -> Option<&'static str>;
 
 /// Returns the HTML of a text, which is expected to have about `capacity` bytes.
 pub fn write_html(tree: &Tree, capacity: usize, find_fill: FindFill<'_>) -> String {
-    let mut writer = Writer {
+    let mut writer = HtmlWriter {
         html: String::with_capacity(capacity),
         find_fill,
     };
@@ -28,12 +28,12 @@ pub fn write_html(tree: &Tree, capacity: usize, find_fill: FindFill<'_>) -> Stri
     html
 }
 
-struct Writer<'a> {
+struct HtmlWriter<'a> {
     html: String,
     find_fill: FindFill<'a>,
 }
 
-impl Writer<'_> {
+impl HtmlWriter<'_> {
     fn write_nodes(&mut self, mut nodes: &[Node]) {
         let is_image = |kind: &Kind| matches!(kind, Kind::Image(_));
         let is_text = |node: &&Node| !node.kind.is_block() && !node.has(&is_image);
@@ -106,7 +106,7 @@ impl Writer<'_> {
     }
 
     /// Wraps an image with a width, so that the style can apply that.
-    fn write_image(&mut self, figure: &Figure) {
+    fn write_image(&mut self, figure: &LoadedImage) {
         let Some(style) = &figure.sizing else {
             return self.html.push_str(&figure.image);
         };

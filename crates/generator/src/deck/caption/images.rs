@@ -2,12 +2,12 @@
 
 use crate::deck::caption::builder::TreeBuilder;
 use crate::deck::caption::input::{Input, TextKind};
-use crate::deck::caption::tree::{Figure, Kind};
-use crate::deck::highlight::escape_html;
+use crate::deck::caption::links;
+use crate::deck::caption::tree::{Kind, LoadedImage};
+use crate::deck::code::highlight::escape_html;
 use crate::deck::image::Image;
-use crate::deck::image_options::{ImageOptions, Width};
-use crate::deck::links;
-use crate::deck::pdf_page::PageText;
+use crate::deck::image::options::{ImageOptions, Width};
+use crate::deck::image::pdf_page::PageText;
 use std::ops::Range;
 
 /// The proportions of a photo that can be cropped to those of a screen without losing its subject.
@@ -17,7 +17,7 @@ const CROPPED_RATIOS: Range<f64> = 1.3..2.2;
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct SlideImages {
     /// Those that take the place of a picture.
-    pub figures: Vec<Figure>,
+    pub figures: Vec<LoadedImage>,
     /// Whether they come after the text.
     pub follow_text: bool,
     /// The side of the text on which the author wants them: `left` or `right`.
@@ -55,7 +55,7 @@ impl SlideImages {
     /// Returns the HTML of the figures.
     pub fn figures_html(&self) -> String {
         let mut html = String::new();
-        for Figure { image, title, .. } in &self.figures {
+        for LoadedImage { image, title, .. } in &self.figures {
             if title.is_empty() {
                 html.push_str(image);
             } else {
@@ -84,7 +84,7 @@ impl SlideImages {
             return end;
         }
 
-        let mut figure = Figure {
+        let mut figure = LoadedImage {
             image: image.to_img_tag(description),
             title: raw.title.to_string(),
             sizing: None,

@@ -16,20 +16,22 @@ mod formulas;
 mod html;
 pub mod images;
 mod input;
+pub(crate) mod links;
 mod parse;
+pub(crate) mod quotes;
+pub(crate) mod sanitizer;
 mod steps;
 pub(super) mod tags;
 pub mod tree;
 
-pub use context::{CaptionContext, CaptionRoles, LinkTarget};
-pub use steps::Reveal;
+pub use crate::deck::caption::context::{CaptionContext, CaptionRoles, LinkTarget};
+pub use crate::deck::caption::steps::Reveal;
 
 use crate::deck::caption::images::SlideImages;
 use crate::deck::caption::input::{Input, TextKind};
 use crate::deck::caption::tree::{Kind, Node, Tree};
-use crate::deck::foreign_markup;
-use crate::deck::html_to_markdown::{convert_html_in_blocks, convert_obvious_html};
-use crate::deck::markdown::{self, PreparedMarkdown};
+use crate::deck::markdown::html_to_markdown::{convert_html_in_blocks, convert_obvious_html};
+use crate::deck::markdown::{self, PreparedMarkdown, foreign_markup};
 use crate::diagnostic::{Diagnostic, Diagnostics};
 use crate::table::tsv::Cell;
 use std::borrow::Cow;
@@ -221,7 +223,7 @@ pub fn render_for_test(text: &str) -> Caption {
 #[cfg(test)]
 mod tests {
     use super::{Caption, CaptionContext, CaptionRoles, TextKind};
-    use crate::deck::macros::Macros;
+    use crate::deck::formula::macros::Macros;
     use crate::diagnostic::{Diagnostics, Source, has_errors};
     use crate::table::tsv::Cell;
     use std::collections::BTreeMap;

@@ -1,17 +1,17 @@
 //! Turns the events of the Markdown parser into the tree of a text.
 
-use crate::deck::as_typed::ListNumbers;
 use crate::deck::caption::builder::TreeBuilder;
 use crate::deck::caption::check::{self, Checker};
 use crate::deck::caption::images::{RawImage, SlideImages};
 use crate::deck::caption::input::{Input, TextKind};
+use crate::deck::caption::quotes::QuoteLocalizer;
 use crate::deck::caption::tags::HtmlTag;
 use crate::deck::caption::tree::{Kind, Node, Tree};
 use crate::deck::caption::{code_blocks, diagrams, formulas};
-use crate::deck::punctuation::PunctuationTracker;
-use crate::deck::quotes::QuoteLocalizer;
+use crate::deck::markdown::as_typed::ListNumbers;
+use crate::deck::markdown::punctuation::PunctuationTracker;
+use crate::deck::markdown::{foreign_markup, markers};
 use crate::deck::value_names::ValueNames;
-use crate::deck::{foreign_markup, markers};
 use crate::diagnostic::is_forbidden_control_char;
 use pulldown_cmark::{Alignment, Event, LinkType, OffsetIter, Options, Parser, Tag, TagEnd};
 use std::ops::Range;

@@ -1,7 +1,7 @@
 //! The tree into which a text is parsed, and the questions that it answers.
 
 use crate::deck::code::CodeBlock;
-use crate::deck::highlight::html_to_plain_text;
+use crate::deck::code::highlight::html_to_plain_text;
 
 /// A parsed text. It has blocks at the top, or running text if it is a single line.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -38,9 +38,9 @@ pub enum Kind {
     /// The number of a footnote.
     FootnoteMark(usize),
     /// A formula.
-    Formula(Box<Formula>),
+    Formula(Box<ConvertedFormula>),
     /// An image that stays where it is written.
-    Image(Box<Figure>),
+    Image(Box<LoadedImage>),
     /// A mark that says how to arrange the nodes around it, and is not shown.
     Marker(Marker),
 
@@ -91,7 +91,7 @@ pub enum Marker {
 
 /// A formula that has been converted.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Formula {
+pub struct ConvertedFormula {
     /// Its `<math>` element.
     pub mathml: String,
     /// Whether it stands on a line of its own.
@@ -109,7 +109,7 @@ pub struct DiagramFigure {
 
 /// An image that has been loaded.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Figure {
+pub struct LoadedImage {
     /// Its `<img>`.
     pub image: String,
     /// The words below it; may be empty.

@@ -5,14 +5,14 @@
 //! scrolls out. Times from registers are drawn to scale. `web/player/diagram/bars.js` has the same
 //! axis and the same shapes.
 
-use crate::draw::arrangement::{Arrangement, Connection, ShapeLayout};
-use crate::draw::card::{self, Card, FontMetrics};
-use crate::draw::connection::{self, CLEARANCE};
 use crate::draw::diagram::Canvas;
+use crate::draw::diagram::obstacle::Obstacle;
+use crate::draw::diagram::sequence_diagram::{fill_of_label, with_value_colour};
+use crate::draw::geometry::connection::{self, CLEARANCE};
 use crate::draw::geometry::{Point, Rect, Side, Size, point};
-use crate::draw::obstacle::Obstacle;
-use crate::draw::sequence_diagram::{fill_of_label, with_value_colour};
-use crate::draw::viewport::Viewport;
+use crate::draw::layout::card::{self, ActorCard, FontMetrics};
+use crate::draw::layout::viewport::Viewport;
+use crate::draw::layout::{Connection, Layout, ShapeLayout};
 use crate::scene::Picture;
 use crate::scene::cast::Actor;
 use crate::scene::diagram::bars::{Bar, Bars};
@@ -36,7 +36,7 @@ const TICKS_MAX: i64 = 10;
 
 /// Arranges the lanes with the cheapest font and height at which the whole story fits, or else with
 /// the smallest legible font.
-pub fn arrange(picture: &Picture, bars: &Bars, mut viewport: Viewport) -> Arrangement {
+pub fn arrange(picture: &Picture, bars: &Bars, mut viewport: Viewport) -> Layout {
     let story = bars.at(Some(u32::MAX), &picture.palette);
     loop {
         let fonts = viewport.fonts.iter();
@@ -48,7 +48,7 @@ pub fn arrange(picture: &Picture, bars: &Bars, mut viewport: Viewport) -> Arrang
         }
         candidates.sort_by_key(|(cost, ..)| *cost);
 
-        let mut smallest: Option<Arrangement> = None;
+        let mut smallest: Option<Layout> = None;
         for (_, font, percent) in candidates {
             let height = viewport.height * percent / 100;
             let Some(lanes) = arrange_lanes(picture, bars, font, Viewport { height, ..viewport })
@@ -77,7 +77,7 @@ fn arrange_lanes(
     bars: &Bars,
     font: FontMetrics,
     viewport: Viewport,
-) -> Option<Arrangement> {
+) -> Option<Layout> {
     let em = |percent: i32| font.percent_of_value_size(percent);
     let n_lanes = i32::try_from(bars.lanes.len()).ok()? + i32::from(bars.has_shared_band());
     let pitch = ((viewport.height - 2 * MARGIN - em(AXIS_HEIGHT)) / n_lanes).min(em(PITCH_MAX));
@@ -105,7 +105,7 @@ fn arrange_lanes(
         return None;
     }
 
-    let card = Card {
+    let card = ActorCard {
         is_shape: true,
         ..card::badge_only_card(radius)
     };
@@ -131,7 +131,7 @@ fn arrange_lanes(
             is_drawn: false,
         }
     });
-    Some(Arrangement {
+    Some(Layout {
         font,
         cards: vec![card; picture.cast.roles.len()],
         connections: connections.collect(),
@@ -153,7 +153,7 @@ fn arrange_lanes(
     })
 }
 
-/// The measurements that the bars of an arrangement share.
+/// The measurements that the bars of a layout share.
 #[derive(Clone, Copy)]
 struct Metrics {
     /// The ends of the axis, and the height at which its numbers stand.
@@ -166,16 +166,16 @@ struct Metrics {
 }
 
 impl Metrics {
-    fn new(arrangement: &Arrangement) -> Metrics {
+    fn new(layout: &Layout) -> Metrics {
         let whole = Rect::from_centre(point(0, 0), Size::ZERO);
-        let area = arrangement.diagram_area.unwrap_or(whole);
-        let axis_height = arrangement.font.percent_of_value_size(AXIS_HEIGHT);
+        let area = layout.diagram_area.unwrap_or(whole);
+        let axis_height = layout.font.percent_of_value_size(AXIS_HEIGHT);
         Metrics {
             start: area.left().into(),
             end: area.right().into(),
             bottom: (area.bottom() - axis_height / 2).into(),
-            font: arrangement.font.value_size.into(),
-            is_narrow: arrangement.is_tall,
+            font: layout.font.value_size.into(),
+            is_narrow: layout.is_tall,
         }
     }
 
@@ -278,23 +278,21 @@ impl Axis {
 /// Draws the lanes, and the bars as they are at the time of the canvas.
 pub fn draw(settings: &Bars, canvas: Canvas<'_>) -> Group {
     let Canvas {
-        picture,
-        arrangement,
-        ..
+        picture, layout, ..
     } = canvas;
-    let metrics = Metrics::new(arrangement);
+    let metrics = Metrics::new(layout);
     let story = settings.at(Some(u32::MAX), &picture.palette);
     let story_length = Axis::new(metrics, settings, &story, 0).front;
     let bars = settings.at(canvas.now_ms, &picture.palette);
 
     let actors = settings.lanes.iter();
-    let mut lanes: Vec<i64> = (actors.map(|it| arrangement.actor_rects[&it.0].y.into())).collect();
-    let top = arrangement.diagram_area.map_or(0, Rect::top);
+    let mut lanes: Vec<i64> = (actors.map(|it| layout.actor_rects[&it.0].y.into())).collect();
+    let top = layout.diagram_area.map_or(0, Rect::top);
     let (first, last) = (lanes.iter().min(), lanes.iter().max());
     let below = (first.zip(last)).map(|(first, last)| last + 2 * (first - i64::from(top)));
     lanes.extend(below.filter(|_| settings.has_shared_band()));
 
-    let painter = Painter {
+    let painter = BarsPainter {
         settings,
         canvas,
         axis: Axis::new(metrics, settings, &bars, story_length),
@@ -332,7 +330,7 @@ pub fn draw(settings: &Bars, canvas: Canvas<'_>) -> Group {
 }
 
 /// Draws the parts of the diagram. Its attributes stand in where the style sheet does not apply.
-struct Painter<'a> {
+struct BarsPainter<'a> {
     settings: &'a Bars,
     canvas: Canvas<'a>,
     axis: Axis,
@@ -341,7 +339,7 @@ struct Painter<'a> {
     lanes: &'a [i64],
 }
 
-impl Painter<'_> {
+impl BarsPainter<'_> {
     fn line(&self, class: &str, colour: &str, data: String) -> Path {
         let colour = self.canvas.looks.light_mode_colour(colour);
         (Path::new().set("class", class).set("d", data)).set("stroke", colour.unwrap_or("gray"))
@@ -359,7 +357,7 @@ impl Painter<'_> {
         let word = format!("{} →", self.canvas.picture.words.text("time"));
         self.canvas.report_text(
             &word,
-            self.canvas.arrangement.font.label_font_size(),
+            self.canvas.layout.font.label_font_size(),
             to_point(end, bottom),
             Some(Side::Left),
         );
@@ -428,7 +426,7 @@ impl Painter<'_> {
             let number = (time / unit).to_string();
             self.canvas.report_text(
                 &number,
-                self.canvas.arrangement.font.label_font_size(),
+                self.canvas.layout.font.label_font_size(),
                 to_point(x, bottom),
                 None,
             );

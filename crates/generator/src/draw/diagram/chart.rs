@@ -3,15 +3,14 @@
 //! The time axis ends at the last change. The current value reaches a little beyond the present,
 //! so a change can be seen at once. `web/player/diagram/chart.js` computes the same curve.
 
-use crate::draw::arrangement::Arrangement;
-use crate::draw::card::FontMetrics;
 use crate::draw::diagram::Canvas;
+use crate::draw::diagram::obstacle::Obstacle;
 use crate::draw::geometry::{Point, Rect, Size, point};
-use crate::draw::layout::lanes;
+use crate::draw::layout::card::FontMetrics;
 use crate::draw::layout::needs::{DiagramRequest, DiagramSize};
-use crate::draw::obstacle::Obstacle;
-use crate::draw::shape_parts::with_fill;
-use crate::draw::viewport::Viewport;
+use crate::draw::layout::viewport::Viewport;
+use crate::draw::layout::{Layout, lanes};
+use crate::draw::parts::shape_parts::with_fill;
 use crate::measure;
 use crate::protocol::format::with_minus_sign;
 use crate::scene::Picture;
@@ -33,7 +32,7 @@ const STEP_LABELS: usize = 6;
 const DESCRIBED_MAX: usize = 12;
 
 /// Places the actors, and the chart after them.
-pub fn arrange(picture: &Picture, _: &Chart, viewport: Viewport) -> Arrangement {
+pub fn arrange(picture: &Picture, _: &Chart, viewport: Viewport) -> Layout {
     let measure = |picture: &Picture, font: FontMetrics| {
         let DiagramKind::Chart(chart) = &*picture.diagram.as_ref()?.kind else {
             return None;
@@ -65,16 +64,14 @@ pub fn arrange(picture: &Picture, _: &Chart, viewport: Viewport) -> Arrangement 
         measure: &measure,
         role: None,
     };
-    let mut arrangement = lanes::arrange(picture, viewport, Some(request));
-    let padding = arrangement.font.percent_of_value_size(2 * PADDING);
-    if let Some((area, shapes)) =
-        (arrangement.diagram_area.as_mut()).zip(arrangement.shapes.as_mut())
-    {
+    let mut layout = lanes::arrange(picture, viewport, Some(request));
+    let padding = layout.font.percent_of_value_size(2 * PADDING);
+    if let Some((area, shapes)) = (layout.diagram_area.as_mut()).zip(layout.shapes.as_mut()) {
         shapes.panels.push(*area);
         shapes.used_areas.push(*area);
         (area.width, area.height) = (area.width - padding, area.height - padding);
     }
-    arrangement
+    layout
 }
 
 fn number_width(font: FontMetrics) -> i32 {
@@ -157,10 +154,10 @@ impl Curve {
 
 /// Draws the chart at the time of the canvas.
 pub fn draw(chart: &Chart, canvas: Canvas<'_>) -> Group {
-    if let Some(area) = canvas.arrangement.diagram_area {
+    if let Some(area) = canvas.layout.diagram_area {
         canvas.report(Obstacle::Surface(area));
     }
-    let (font, Some(area)) = (canvas.arrangement.font, canvas.arrangement.diagram_area) else {
+    let (font, Some(area)) = (canvas.layout.font, canvas.layout.diagram_area) else {
         return Group::new();
     };
     let samples = chart.samples_until(canvas.now_ms);
@@ -230,7 +227,7 @@ fn draw_header(chart: &Chart, current: Option<i32>, font: FontMetrics, area: Rec
 
 /// Draws the curve and its axes. Colours are attributes, too, for programs that ignore CSS.
 fn draw_plot(chart: &Chart, canvas: Canvas<'_>, size: Size, fill: &str) -> Group {
-    let letter = canvas.arrangement.font.label_font_size();
+    let letter = canvas.layout.font.label_font_size();
     let curve = Curve::new(chart, canvas.now_ms, size, letter);
     let colour = |name: &str| canvas.looks.light_mode_colour(name).unwrap_or("gray");
     let stroke = |class: &str, data: String, name: &str| {

@@ -1,18 +1,17 @@
-//! Turns a grid of lists into an arrangement, and into SVG.
+//! Turns a grid of lists into a layout, and into SVG.
 //!
 //! Each list continues the row of its actor. If a phone is too narrow for that, or the actors stand
 //! in a circle, the grid is a table, whose rows begin with their names.
 
-use crate::draw::arrangement::Arrangement;
-use crate::draw::card::FontMetrics;
 use crate::draw::diagram::Canvas;
+use crate::draw::diagram::obstacle::Obstacle;
 use crate::draw::geometry::{Point, Rect, Side, Size, point};
-use crate::draw::layout::lanes;
+use crate::draw::layout::card::FontMetrics;
 use crate::draw::layout::needs::{DiagramRequest, DiagramSize};
-use crate::draw::obstacle::Obstacle;
-use crate::draw::shape_parts::with_fill;
-use crate::draw::state_tag;
-use crate::draw::viewport::{Viewport, WIDE};
+use crate::draw::layout::viewport::{Viewport, WIDE};
+use crate::draw::layout::{Layout, lanes};
+use crate::draw::parts::shape_parts::with_fill;
+use crate::draw::parts::state_tag;
 use crate::measure;
 use crate::scene::cast::Actor;
 use crate::scene::diagram::DiagramKind;
@@ -50,7 +49,7 @@ const TWO_LINES_MAX: usize = 4;
 const CELLS_MAX: [usize; 2] = [6, 12];
 
 /// Places the actors, and leaves the area that the grid fills.
-pub fn arrange(picture: &Picture, grid: &Grid, viewport: Viewport) -> Arrangement {
+pub fn arrange(picture: &Picture, grid: &Grid, viewport: Viewport) -> Layout {
     // Even a phone may have room for rows, and then no actor is drawn twice.
     let in_rows = (viewport.is_tall
         && picture.cast.roles.len() == 1
@@ -70,8 +69,8 @@ pub fn arrange(picture: &Picture, grid: &Grid, viewport: Viewport) -> Arrangemen
     in_rows.unwrap_or_else(|| arrange_as(picture, grid, viewport))
 }
 
-fn arrange_as(picture: &Picture, grid: &Grid, viewport: Viewport) -> Arrangement {
-    let contents = Contents::measure(picture, grid, viewport.size(), viewport.is_tall);
+fn arrange_as(picture: &Picture, grid: &Grid, viewport: Viewport) -> Layout {
+    let contents = GridContents::measure(picture, grid, viewport.size(), viewport.is_tall);
     let measure = |picture: &Picture, font| {
         let DiagramKind::Grid(grid) = &*picture.diagram.as_ref()?.kind else {
             return None;
@@ -82,7 +81,7 @@ fn arrange_as(picture: &Picture, grid: &Grid, viewport: Viewport) -> Arrangement
             None => grid.longest_in_story().clamp(CELLS_MIN, CELLS_MAX[0]),
         };
         Some(
-            Contents::measure(picture, grid, viewport.size(), viewport.is_tall)
+            GridContents::measure(picture, grid, viewport.size(), viewport.is_tall)
                 .sizes(font, n_cells_min),
         )
     };
@@ -90,20 +89,20 @@ fn arrange_as(picture: &Picture, grid: &Grid, viewport: Viewport) -> Arrangement
         measure: &measure,
         role: Some(grid.role).filter(|_| !needs_circle(picture, grid)),
     };
-    let mut arrangement = lanes::arrange(picture, viewport, Some(request));
-    arrangement.diagram_area = Layout::new(picture, &contents, &arrangement).map(|it| it.bounds);
-    arrangement
+    let mut layout = lanes::arrange(picture, viewport, Some(request));
+    layout.diagram_area = GridLayout::new(picture, &contents, &layout).map(|it| it.bounds);
+    layout
 }
 
 /// Draws the grid at one time of its story.
 pub fn draw(grid: &Grid, canvas: Canvas<'_>) -> Group {
-    let Arrangement { size, is_tall, .. } = *canvas.arrangement;
-    let contents = Contents::measure(canvas.picture, grid, size, is_tall);
-    let Some(layout) = Layout::new(canvas.picture, &contents, canvas.arrangement) else {
+    let Layout { size, is_tall, .. } = *canvas.layout;
+    let contents = GridContents::measure(canvas.picture, grid, size, is_tall);
+    let Some(layout) = GridLayout::new(canvas.picture, &contents, canvas.layout) else {
         return Group::new();
     };
     let rows = grid.rows_at(canvas.now_ms);
-    let painter = Painter {
+    let painter = GridPainter {
         grid,
         canvas,
         first_index: first_index(rows, layout.n_cells),
@@ -115,7 +114,7 @@ pub fn draw(grid: &Grid, canvas: Canvas<'_>) -> Group {
     let obstacle = rectangle(area.centre(), area.size())
         .set("fill", "none")
         .set("data-obstacle", "");
-    // The group of an arrangement has the colours of lines, which must not be inherited.
+    // The group of a layout has the colours of lines, which must not be inherited.
     let mut group = Group::new()
         .set("stroke", "none")
         .set("fill", painter.theme_colour("ink"))
@@ -133,17 +132,17 @@ pub fn draw(grid: &Grid, canvas: Canvas<'_>) -> Group {
 pub fn find(
     picture: &Picture,
     grid: &Grid,
-    arrangement: &Arrangement,
+    layout: &Layout,
     actor: Actor,
     (index, entry): (usize, Option<usize>),
 ) -> Option<Rect> {
-    let contents = Contents::measure(picture, grid, arrangement.size, arrangement.is_tall);
-    let layout = Layout::new(picture, &contents, arrangement)?;
+    let contents = GridContents::measure(picture, grid, layout.size, layout.is_tall);
+    let positions = GridLayout::new(picture, &contents, layout)?;
     let row = usize::from(actor.number) - 1;
-    let y = *layout.row_ys.get(row)?;
+    let y = *positions.row_ys.get(row)?;
     if let Some(column) = grid.columns.iter().position(|it| it.displayed == index) {
-        let (x, width) = *layout.columns.get(column)?;
-        let height = arrangement.font.percent_of_value_size(130);
+        let (x, width) = *positions.columns.get(column)?;
+        let height = layout.font.percent_of_value_size(130);
         return Some(Rect {
             x,
             y,
@@ -153,9 +152,9 @@ pub fn find(
     }
     let rows = grid.rows_at(picture.diagram.as_ref()?.now_ms);
     let entry = entry.unwrap_or(rows.get(row)?.entries.len());
-    let position = entry.saturating_sub(first_index(rows, layout.n_cells));
-    let x = layout.cell_x(position.min(layout.n_cells - 1));
-    Some(Rect::from_centre(point(x, y), layout.cell))
+    let position = entry.saturating_sub(first_index(rows, positions.n_cells));
+    let x = positions.cell_x(position.min(positions.n_cells - 1));
+    Some(Rect::from_centre(point(x, y), positions.cell))
 }
 
 /// Returns whether peers need a circle for their messages. Their lists are then a table beside it.
@@ -180,7 +179,7 @@ fn to_i32(count: usize) -> i32 {
 }
 
 /// The measurements of what a grid shows, in percent of the font size.
-struct Contents<'a> {
+struct GridContents<'a> {
     grid: &'a Grid,
     name_width: i32,
     /// The widths of the value and of the label of each column.
@@ -199,8 +198,8 @@ struct Contents<'a> {
     note: Option<String>,
 }
 
-impl<'a> Contents<'a> {
-    fn measure(picture: &Picture, grid: &'a Grid, room: Size, is_tall: bool) -> Contents<'a> {
+impl<'a> GridContents<'a> {
+    fn measure(picture: &Picture, grid: &'a Grid, room: Size, is_tall: bool) -> GridContents<'a> {
         let is_table = is_tall || needs_circle(picture, grid);
         let register = |index: usize| {
             let first = picture.cast.actors_of_role(grid.role).next()?;
@@ -240,7 +239,7 @@ impl<'a> Contents<'a> {
             room.width >= WIDE.width && !is_table && grid.names.len().max(n_cells) <= TWO_LINES_MAX;
         let details = grid.entries_in_story().filter_map(|it| it.lines.as_ref());
         let details = details.map(|[_, detail]| measure::regular_text_width(detail, 100));
-        Contents {
+        GridContents {
             grid,
             is_table,
             is_first_heading: !is_table
@@ -380,7 +379,7 @@ enum Sign {
 }
 
 /// The positions of the parts of a grid, in units.
-struct Layout {
+struct GridLayout {
     bounds: Rect,
     /// The middle of the line with the title and the indices.
     heading_y: i32,
@@ -397,14 +396,10 @@ struct Layout {
     n_cells: usize,
 }
 
-impl Layout {
-    /// Fits a grid into the area of an arrangement. It is the same if that area is its `bounds`.
-    fn new(
-        picture: &Picture,
-        contents: &Contents<'_>,
-        arrangement: &Arrangement,
-    ) -> Option<Layout> {
-        let (area, font) = (arrangement.diagram_area?, arrangement.font);
+impl GridLayout {
+    /// Fits a grid into the area of a layout. It is the same if that area is its `bounds`.
+    fn new(picture: &Picture, contents: &GridContents<'_>, layout: &Layout) -> Option<GridLayout> {
+        let (area, font) = (layout.diagram_area?, layout.font);
         let em = |percent| font.percent_of_value_size(percent);
         let (head, footer) = (font.heading_height(), contents.legend_height(font));
         let n_rows = to_i32(contents.grid.names.len()).max(1);
@@ -417,16 +412,16 @@ impl Layout {
             (ys.collect(), pitch, first - (pitch + head) / 2)
         } else {
             let actors = picture.cast.actors_of_role(contents.grid.role);
-            let ys: Vec<i32> = actors.map(|it| arrangement.shape_centre(it).y).collect();
+            let ys: Vec<i32> = actors.map(|it| layout.shape_centre(it).y).collect();
             // A note needs room below the cells.
             let tenths = if contents.note.is_some() { 14 } else { 17 };
-            let height = (arrangement.cards[contents.grid.role].radius * tenths / 10).max(em(180));
+            let height = (layout.cards[contents.grid.role].radius * tenths / 10).max(em(180));
             let for_two_lines = contents
                 .detail_width
                 .map_or(0, |_| em(170) + font.tag_font_size());
             let shape = height.max(for_two_lines) + contents.row_gap(font);
             let pitch = ys.get(1).map_or(highest, |second| second - ys[0]);
-            let heading_y = arrangement.name_positions[contents.grid.role].y;
+            let heading_y = layout.name_positions[contents.grid.role].y;
             (ys, pitch.min(shape), heading_y)
         };
 
@@ -460,10 +455,10 @@ impl Layout {
             .last()
             .filter(|_| !contents.is_table)
         {
-            rows_bottom = rows_bottom.max(arrangement.whole_rect(last).bottom());
+            rows_bottom = rows_bottom.max(layout.whole_rect(last).bottom());
         }
         let bottom = rows_bottom + footer + 2;
-        Some(Layout {
+        Some(GridLayout {
             bounds: Rect {
                 y: (top + bottom) / 2,
                 height: bottom - top,
@@ -504,17 +499,17 @@ fn text_at(text: &str, at: Point) -> Text {
 }
 
 /// Draws the parts of a grid. Their colours are attributes, too, for where the CSS is blocked.
-struct Painter<'a> {
+struct GridPainter<'a> {
     grid: &'a Grid,
     canvas: Canvas<'a>,
-    contents: Contents<'a>,
-    layout: Layout,
+    contents: GridContents<'a>,
+    layout: GridLayout,
     first_index: usize,
 }
 
-impl Painter<'_> {
+impl GridPainter<'_> {
     fn em(&self, percent: i32) -> i32 {
-        self.canvas.arrangement.font.percent_of_value_size(percent)
+        self.canvas.layout.font.percent_of_value_size(percent)
     }
 
     fn theme_colour(&self, name: &str) -> &str {
@@ -532,7 +527,7 @@ impl Painter<'_> {
     fn draw_heading(&self, text: &str, anchor: Point, side: Option<Side>) -> Text {
         self.canvas.report_text(
             text,
-            self.canvas.arrangement.font.label_font_size(),
+            self.canvas.layout.font.label_font_size(),
             anchor,
             side,
         );
@@ -541,7 +536,7 @@ impl Painter<'_> {
 
     /// Draws the title, the legend, the labels of the columns, and the indices.
     fn draw_head(&self) -> Group {
-        let (layout, font) = (&self.layout, self.canvas.arrangement.font);
+        let (layout, font) = (&self.layout, self.canvas.layout.font);
         let index_y = layout.heading_y;
         let legend_y = layout.bounds.bottom() - self.em(LINE_HEIGHT * 2 / 5);
         let (items, width) = self.contents.legend(font);
@@ -680,7 +675,7 @@ impl Painter<'_> {
         let is_shown = matches!(row.entries.last(), Some(Some(it)) if !it.is_solid);
         let note = self.contents.note.as_ref();
         let note = note.filter(|_| is_shown || self.canvas.picture.plays())?;
-        let (layout, font) = (&self.layout, self.canvas.arrangement.font);
+        let (layout, font) = (&self.layout, self.canvas.layout.font);
         let n_filled = (row.entries.len() + 1).saturating_sub(self.first_index);
         let x = layout.cell_x(n_filled) - layout.cell.width / 2 + NOTE_GAP;
         let last = layout.bounds.right() - self.contents.note_width(font) + 5 * NOTE_GAP / 2;
@@ -761,7 +756,7 @@ impl Painter<'_> {
                 .filter(|_| kind != "earlier")
                 .and_then(|it| it.lines.clone());
             let [first, second] = lines.unwrap_or([text, String::new()]);
-            let letter = self.canvas.arrangement.font.tag_font_size();
+            let letter = self.canvas.layout.font.tag_font_size();
             let first = self.fitted_text(&first, x, size.width);
             let second = text_at(&second, point(x, self.em(50))).set("class", "detail");
             cell = cell.add(first.set("y", -letter * 2 / 3));

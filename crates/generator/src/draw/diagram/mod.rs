@@ -1,15 +1,18 @@
-//! Turns the diagram of a picture into an arrangement, and into SVG.
+//! Turns the diagram of a picture into a layout, and into SVG.
 
 mod bars;
 mod chart;
 mod grid;
+pub(crate) mod obstacle;
 mod ring;
+pub(crate) mod sequence_diagram;
+pub mod space_time_diagram;
 
-use crate::draw::arrangement::Arrangement;
+use crate::draw::diagram::obstacle::Obstacle;
 use crate::draw::geometry::{Point, Rect, Side, Size, text_rect};
-use crate::draw::look::RoleLooks;
-use crate::draw::obstacle::Obstacle;
-use crate::draw::viewport::Viewport;
+use crate::draw::layout::Layout;
+use crate::draw::layout::viewport::Viewport;
+use crate::draw::style::look::RoleLooks;
 use crate::measure;
 use crate::scene::Picture;
 use crate::scene::cast::Actor;
@@ -23,7 +26,7 @@ struct Canvas<'a> {
     /// The actors at the time that is drawn.
     picture: &'a Picture,
     looks: &'a RoleLooks,
-    arrangement: &'a Arrangement,
+    layout: &'a Layout,
     /// The time in the story, in milliseconds. `None` before anything has happened.
     now_ms: Option<u32>,
     /// The parts that have been drawn so far.
@@ -55,7 +58,7 @@ macro_rules! dispatch {
             picture: &Picture,
             diagram: &Diagram,
             viewport: Viewport,
-        ) -> Arrangement {
+        ) -> Layout {
             match &*diagram.kind {
                 $(DiagramKind::$kind(it) => $name::arrange(picture, it, viewport)),+
             }
@@ -71,26 +74,22 @@ macro_rules! dispatch {
 with_kinds!(dispatch);
 
 /// Draws the diagram of a picture, if it has one.
-pub(super) fn draw(
-    picture: &Picture,
-    looks: &RoleLooks,
-    arrangement: &Arrangement,
-) -> Option<Group> {
+pub(super) fn draw(picture: &Picture, looks: &RoleLooks, layout: &Layout) -> Option<Group> {
     let diagram = picture.diagram.as_ref()?;
-    let (drawn, _) = draw_at(picture, diagram, looks, arrangement, diagram.now_ms);
+    let (drawn, _) = draw_at(picture, diagram, looks, layout, diagram.now_ms);
     Some(drawn)
 }
 
 /// Returns the area in a grid that shows an actor's register with this index, or an entry of that.
 pub(super) fn find_in_grid(
     picture: &Picture,
-    arrangement: &Arrangement,
+    layout: &Layout,
     actor: Actor,
     value: (usize, Option<usize>),
 ) -> Option<Rect> {
     match &*picture.diagram.as_ref()?.kind {
         DiagramKind::Grid(it) if it.role == actor.role => {
-            grid::find(picture, it, arrangement, actor, value)
+            grid::find(picture, it, layout, actor, value)
         }
         _ => None,
     }
@@ -101,14 +100,14 @@ pub(super) fn draw_at(
     picture: &Picture,
     diagram: &Diagram,
     looks: &RoleLooks,
-    arrangement: &Arrangement,
+    layout: &Layout,
     now_ms: Option<u32>,
 ) -> (Group, Vec<Obstacle>) {
     let obstacles = RefCell::default();
     let canvas = Canvas {
         picture,
         looks,
-        arrangement,
+        layout,
         now_ms,
         obstacles: &obstacles,
     };

@@ -3,20 +3,19 @@
 //! Each actor stands at its first place; its other places get a pin. Messages between neighbours
 //! go around the ring, and others through its middle. Other roles stand before the ring.
 
-use crate::draw::arrangement::{Arrangement, Connection, ShapeLayout};
-use crate::draw::card::{Card, FontMetrics};
 use crate::draw::diagram::Canvas;
-use crate::draw::figure::draw_rounded_rect;
-use crate::draw::geometry::{Point, Rect, Size, point};
-use crate::draw::layout::contents::Contents;
+use crate::draw::diagram::obstacle::Obstacle;
+use crate::draw::geometry::{Point, Rect, Size, point, polyline};
+use crate::draw::layout::card::{ActorCard, FontMetrics};
+use crate::draw::layout::contents::RoleContents;
 use crate::draw::layout::figure::{self, Form, count_to_i32, shape_extent};
 use crate::draw::layout::scale::Scale;
-use crate::draw::obstacle::Obstacle;
-use crate::draw::polyline;
-use crate::draw::shape_parts::with_fill;
-use crate::draw::viewport::Viewport;
-use crate::frame::describe;
+use crate::draw::layout::viewport::Viewport;
+use crate::draw::layout::{Connection, Layout, ShapeLayout};
+use crate::draw::parts::figure::draw_rounded_rect;
+use crate::draw::parts::shape_parts::with_fill;
 use crate::measure;
+use crate::moment::describe;
 use crate::scene::Picture;
 use crate::scene::cast::Actor;
 use crate::scene::diagram::ring::{Ring, RingState};
@@ -103,12 +102,14 @@ fn square(centre: Point, side: i32) -> Rect {
 }
 
 /// Places the actors of a picture around its ring, with the largest font that fits.
-pub fn arrange(picture: &Picture, ring: &Ring, viewport: Viewport) -> Arrangement {
+pub fn arrange(picture: &Picture, ring: &Ring, viewport: Viewport) -> Layout {
     // The smallest fonts are only for pictures that cannot grow.
     let mut fonts = &viewport.fonts[..viewport.fonts.len() - 2];
     let mut size = viewport.size();
     let roles = 0..picture.cast.roles.len();
-    let contents: Vec<Contents> = roles.map(|role| Contents::measure(picture, role)).collect();
+    let contents: Vec<RoleContents> = roles
+        .map(|role| RoleContents::measure(picture, role))
+        .collect();
     loop {
         for &(value_size, _) in fonts {
             let planner = Planner {
@@ -119,8 +120,8 @@ pub fn arrange(picture: &Picture, ring: &Ring, viewport: Viewport) -> Arrangemen
                 size,
                 is_tall: viewport.is_tall,
             };
-            if let Some(arrangement) = planner.arrange() {
-                return arrangement;
+            if let Some(layout) = planner.arrange() {
+                return layout;
             }
         }
         // Nothing fits, so the picture gets more units, and is scaled down.
@@ -132,7 +133,7 @@ pub fn arrange(picture: &Picture, ring: &Ring, viewport: Viewport) -> Arrangemen
 
 /// An actor at its position, relative to the centre of the ring.
 struct RingActor {
-    card: Card,
+    card: ActorCard,
     shape: Point,
     /// Its angle, if it stands at the ring.
     angle: Option<i32>,
@@ -150,7 +151,7 @@ struct Planner<'a> {
     picture: &'a Picture,
     ring: &'a Ring,
     /// What the actors of each role show.
-    contents: &'a [Contents],
+    contents: &'a [RoleContents],
     font: FontMetrics,
     size: Size,
     is_tall: bool,
@@ -171,7 +172,7 @@ impl Planner<'_> {
         shape_extent(self.shape_radius())
     }
 
-    fn card(&self, role: usize, form: Form) -> Card {
+    fn card(&self, role: usize, form: Form) -> ActorCard {
         let scale = Scale {
             font: self.font,
             radius: self.shape_radius(),
@@ -182,8 +183,8 @@ impl Planner<'_> {
         figure::lay_out(&self.contents[role], form, scale, 0).card
     }
 
-    /// Returns the arrangement with the largest ring that fits.
-    fn arrange(&self) -> Option<Arrangement> {
+    /// Returns the layout with the largest ring that fits.
+    fn arrange(&self) -> Option<Layout> {
         let smallest = self.font.percent_of_value_size(RING_RADIUS_MIN);
         let cross = match self.is_tall {
             true => self.size.width,
@@ -209,7 +210,7 @@ impl Planner<'_> {
     }
 
     /// `gap` is the smallest angle between two actors.
-    fn arrange_around(&self, oval: Oval, gap: i32) -> Option<Arrangement> {
+    fn arrange_around(&self, oval: Oval, gap: i32) -> Option<Layout> {
         let mut actors = self.place_members(oval, gap);
         let around = oval.bounds(self.orbit(oval.radius) + self.shape_radius());
         let rects = actors.values().map(RingActor::rect);
@@ -230,7 +231,7 @@ impl Planner<'_> {
         let shift = |it: Point| point(it.x - bounds.x, it.y - bounds.y);
         let shift_rect = |it: Rect| Rect::from_centre(shift(it.centre()), it.size());
         let first_card = |role| actors[&Actor { role, number: 1 }].card.clone();
-        let cards: Vec<Card> = (0..self.picture.cast.roles.len()).map(first_card).collect();
+        let cards: Vec<ActorCard> = (0..self.picture.cast.roles.len()).map(first_card).collect();
         let shapes = ShapeLayout {
             obstacles: self.obstacles(oval).map(shift_rect).collect(),
             // `draw` expects the ring first.
@@ -246,7 +247,7 @@ impl Planner<'_> {
                 is_drawn: false,
             }
         });
-        Some(Arrangement {
+        Some(Layout {
             font: self.font,
             actor_rects: (actors
                 .keys()
@@ -419,11 +420,11 @@ fn spread_angles(ring: &Ring, gap: i32) -> Vec<i32> {
 
 /// Draws the ring at the time of the canvas.
 pub fn draw(ring: &Ring, canvas: Canvas<'_>) -> Group {
-    let shapes = canvas.arrangement.shapes.as_ref();
+    let shapes = canvas.layout.shapes.as_ref();
     let Some(area) = shapes.and_then(|it| it.used_areas.first()) else {
         return Group::new();
     };
-    let painter = Painter {
+    let painter = RingPainter {
         ring,
         canvas,
         state: ring.state_at(canvas.now_ms),
@@ -436,7 +437,7 @@ pub fn draw(ring: &Ring, canvas: Canvas<'_>) -> Group {
         .set("role", "img")
         .set("stroke", "none")
         .set("aria-label", ring.describe(painter.state))
-        .set("font-size", canvas.arrangement.font.label_font_size())
+        .set("font-size", canvas.layout.font.label_font_size())
         .set("font-weight", 700)
         .set("transform", area.centre().to_svg_translate());
     let places = 0..ring.size;
@@ -463,7 +464,7 @@ pub fn draw(ring: &Ring, canvas: Canvas<'_>) -> Group {
 
 /// Draws the parts of a ring around (0, 0). Colours are attributes, too, for programs that ignore
 /// CSS.
-struct Painter<'a> {
+struct RingPainter<'a> {
     ring: &'a Ring,
     canvas: Canvas<'a>,
     state: &'a RingState,
@@ -472,7 +473,7 @@ struct Painter<'a> {
     stretch: i32,
 }
 
-impl Painter<'_> {
+impl RingPainter<'_> {
     fn at(&self, angle: i32, distance: i32) -> Point {
         let (radius, stretch) = (self.radius, self.stretch);
         Oval { radius, stretch }.at(angle, distance)
@@ -543,7 +544,7 @@ impl Painter<'_> {
         let Ring { size, .. } = *self.ring;
         // If not all numbers fit, every second, fourth or eighth is written.
         let distance = self.radius * NUMBERS / 100;
-        let letter = self.canvas.arrangement.font.label_font_size();
+        let letter = self.canvas.layout.font.label_font_size();
         let needed = measure::bold_text_width(&size.to_string(), letter) + letter / 4;
         let room = distance * 628 / 100 / count_to_i32(size);
         let step = usize::try_from((needed - 1) / room.max(1) + 1).unwrap_or(1);
@@ -577,8 +578,8 @@ impl Painter<'_> {
 
     /// Draws the line that joins an actor to the place at which it stands, while it has that place.
     fn draw_stem(&self, member: usize) -> Path {
-        let (arrangement, actor) = (self.canvas.arrangement, self.actor(member));
-        let (rect, card) = (arrangement.actor_rects[&actor], arrangement.card(actor));
+        let (layout, actor) = (self.canvas.layout, self.actor(member));
+        let (rect, card) = (layout.actor_rects[&actor], layout.card(actor));
         let x = rect.x + card.badge.x - self.centre.x;
         let shape = point(x, rect.y + card.badge.y - self.centre.y);
         let home = self.ring.members[member].home;
@@ -593,7 +594,7 @@ impl Painter<'_> {
 
     fn pin_rect(&self, place: usize) -> Rect {
         let (radius, stretch) = (self.radius, self.stretch);
-        let font = self.canvas.arrangement.font;
+        let font = self.canvas.layout.font;
         Oval { radius, stretch }.pin_rect(angle_of_place(self.ring, place), font)
     }
 

@@ -1,12 +1,12 @@
 //! Places the roles one below the other: on a phone, and where a single role has a row to itself.
 
-use crate::draw::bracket;
 use crate::draw::geometry::{Rect, Size, point};
 use crate::draw::layout::circle;
 use crate::draw::layout::figure::{Form, count_to_i32};
 use crate::draw::layout::needs::Needs;
 use crate::draw::layout::plan::{self, Block, Formation, Plan};
 use crate::draw::layout::scale::{SMALL, Scale, TINY};
+use crate::draw::parts::bracket;
 
 // These lengths are in percent of the font size.
 /// What an arrow needs besides its label.

@@ -1,11 +1,10 @@
 //! Places peers around an ellipse, so that each has a straight wire to every other.
 
-use crate::draw::geometry::{Rect, Side, Size, point, points_on_ellipse};
+use crate::draw::geometry::{Rect, Side, Size, point, points_on_ellipse, polyline};
 use crate::draw::layout::figure::Form;
 use crate::draw::layout::needs::Needs;
 use crate::draw::layout::plan::{Block, Formation};
 use crate::draw::layout::scale::Scale;
-use crate::draw::polyline;
 
 /// The step by which a circle grows until its wires are long enough.
 const STEP: usize = 16;

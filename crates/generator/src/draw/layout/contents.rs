@@ -1,8 +1,8 @@
 //! Measures what the actors of a role show, independent of the size at which they are drawn.
 
-use crate::draw::card::{self, CardContents};
-use crate::draw::state_tag;
-use crate::draw::value_size::{is_short_number, value_width_percent};
+use crate::draw::layout::card::{self, CardContents};
+use crate::draw::layout::value_size::{is_short_number, value_width_percent};
+use crate::draw::parts::state_tag;
 use crate::measure;
 use crate::scene::{Picture, ValueForm, View};
 
@@ -11,7 +11,7 @@ const ARROW_WIDTH: i32 = 120;
 
 /// What the actors of a role show. Each width is in percent of its own font size.
 #[derive(Clone, Debug)]
-pub struct Contents {
+pub struct RoleContents {
     /// The visible registers.
     pub values: Vec<ValueWidths>,
     /// Whether all actors have the same registers, so that headings can name them.
@@ -39,9 +39,9 @@ pub struct ValueWidths {
     pub is_list: bool,
 }
 
-impl Contents {
+impl RoleContents {
     /// Measures the role at this index of the cast.
-    pub fn measure(picture: &Picture, role: usize) -> Contents {
+    pub fn measure(picture: &Picture, role: usize) -> RoleContents {
         let may_change = !picture.traffic.kinds.is_empty() && !picture.options.is_exercise;
         let mut values: Vec<ValueWidths> = Vec::new();
         let mut names_by_actor: Vec<Vec<&str>> = Vec::new();
@@ -76,7 +76,7 @@ impl Contents {
             .diagram
             .as_ref()
             .and_then(|diagram| diagram.continued_role());
-        Contents {
+        RoleContents {
             values,
             is_uniform: names_by_actor
                 .windows(2)

@@ -2,11 +2,11 @@
 //!
 //! Positions here are relative to the centre of the shape.
 
-use crate::draw::card::{self, Card, CardForm, RegisterSlot};
 use crate::draw::geometry::{ORIGIN, Point, Rect, Size, point};
-use crate::draw::layout::contents::{Contents, ValueWidths};
+use crate::draw::layout::card::{self, ActorCard, CardForm, RegisterSlot};
+use crate::draw::layout::contents::{RoleContents, ValueWidths};
 use crate::draw::layout::scale::{MEDIUM, Scale};
-use crate::draw::state_tag;
+use crate::draw::parts::state_tag;
 
 /// The space around the centre of a shape, in percent of its radius. It includes its ring.
 const SHAPE_EXTENT: i32 = 114;
@@ -39,7 +39,7 @@ pub enum Form {
 #[derive(Clone, Debug)]
 pub struct Figure {
     /// The positions of its parts.
-    pub card: Card,
+    pub card: ActorCard,
     /// The heading of each value, if it is the first actor of a table.
     pub headings: Vec<Rect>,
 }
@@ -58,7 +58,7 @@ impl Figure {
 
 /// Lays out an actor. In a table, headings keep away from the role's name, which is `name_width`
 /// wide.
-pub fn lay_out(contents: &Contents, form: Form, mut scale: Scale, name_width: i32) -> Figure {
+pub fn lay_out(contents: &RoleContents, form: Form, mut scale: Scale, name_width: i32) -> Figure {
     if let Some(classic) = &contents.classic {
         let form = match form {
             Form::Wide | Form::Compact | Form::TableRow => CardForm::Rows,
@@ -124,7 +124,7 @@ fn shift_slots(slots: Vec<RegisterSlot>, by: Point) -> Vec<RegisterSlot> {
 
 #[derive(Clone, Copy)]
 struct Builder<'a> {
-    contents: &'a Contents,
+    contents: &'a RoleContents,
     scale: Scale,
 }
 
@@ -358,7 +358,7 @@ impl Builder<'_> {
 
     fn finish(self, parts: Parts) -> Figure {
         let badge = ORIGIN.minus(parts.border.centre());
-        let card = Card {
+        let card = ActorCard {
             width: parts.border.width,
             body_width: parts.border.width,
             height: parts.border.height,

@@ -6,8 +6,9 @@
 use crate::draw::geometry::{Rect, Side, point};
 use crate::draw::layout::needs::{DiagramSize, Needs};
 use crate::draw::layout::plan::{Block, Formation, Plan};
+use crate::draw::layout::queue;
 use crate::draw::layout::scale::Scale;
-use crate::draw::{bracket, queue};
+use crate::draw::parts::bracket;
 use crate::scene::Picture;
 
 // These lengths are in percent of the font size.

@@ -1,15 +1,14 @@
 //! Arranges the roles of a picture one after the other, at the largest size that leaves the
 //! messages their room.
 
-use crate::draw::arrangement::{Arrangement, Connection, ShapeLayout};
 use crate::draw::geometry::{ORIGIN, Point, Rect, Size, point};
 use crate::draw::layout::figure::{Figure, Form};
 use crate::draw::layout::needs::{DiagramRequest, Needs, list_pairs};
 use crate::draw::layout::plan::{Block, Formation, Plan};
 use crate::draw::layout::route::Router;
 use crate::draw::layout::scale::{HUGE, Scale};
-use crate::draw::layout::{bands, columns};
-use crate::draw::viewport::Viewport;
+use crate::draw::layout::viewport::Viewport;
+use crate::draw::layout::{Connection, Layout, ShapeLayout, bands, columns};
 use crate::scene::cast::Actor;
 use crate::scene::{Picture, View};
 use std::collections::BTreeMap;
@@ -28,7 +27,7 @@ pub fn arrange(
     picture: &Picture,
     viewport: Viewport,
     diagram: Option<DiagramRequest<'_>>,
-) -> Arrangement {
+) -> Layout {
     let mut pictures = vec![picture];
     pictures.extend(
         picture
@@ -115,7 +114,7 @@ fn try_scale(needs: &Needs<'_>, mut scale: Scale, viewport: Viewport) -> Option<
 }
 
 /// Puts the picture's own cards at the places of a plan, and connects them.
-fn assemble(needs: &Needs<'_>, plan: &Plan) -> Arrangement {
+fn assemble(needs: &Needs<'_>, plan: &Plan) -> Layout {
     let picture = needs.picture();
     let figures: Vec<Figure> = needs
         .lanes
@@ -165,7 +164,7 @@ fn assemble(needs: &Needs<'_>, plan: &Plan) -> Arrangement {
     }
     shapes.used_areas.extend(lane_areas.values());
 
-    Arrangement {
+    Layout {
         font: plan.scale.font,
         cards,
         actor_rects,

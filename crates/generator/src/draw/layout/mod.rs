@@ -1,10 +1,13 @@
-//! Turns a picture into an arrangement: the position of every actor, and the routes between them.
+//! Turns a picture into a layout: the position of every actor, and the routes between them.
 //!
 //! `needs` measures what a picture and its [`neighbours`] have to show, and [`figure`] lays out one
 //! actor. `columns` and `bands` make a `plan` of where the actors stand at one [`scale`], or fail.
 //! [`lanes`] takes the largest scale that works, and `route` adds the wires.
 
+pub mod arrange;
 mod bands;
+pub mod bounds;
+pub mod card;
 mod circle;
 mod columns;
 pub mod contents;
@@ -14,31 +17,117 @@ pub mod lanes;
 pub mod needs;
 pub mod neighbours;
 mod plan;
+pub(crate) mod queue;
 mod route;
 pub mod scale;
+pub mod value_size;
+pub mod viewport;
 
-use crate::draw::arrangement::Arrangement;
-use crate::draw::viewport::{Viewport, WIDE};
-use crate::draw::{diagram, sequence_diagram};
-use crate::scene::Picture;
+use crate::draw::geometry::{Point, Rect, Side, Size};
+use crate::draw::layout::card::{ActorCard, FontMetrics};
+use crate::scene::cast::Actor;
+use std::collections::BTreeMap;
 
-/// Arranges a picture for a viewport.
-pub fn arrange_picture(picture: &Picture, mut viewport: Viewport) -> Arrangement {
-    viewport.height -= picture.count_control_rows() * viewport.control_row_height;
+/// The position of everything in a picture, relative to its centre (0, 0).
+#[derive(Clone, Debug)]
+pub struct Layout {
+    /// The font size and the row height.
+    pub font: FontMetrics,
+    /// The card of each role.
+    pub cards: Vec<ActorCard>,
+    /// The bounding box of each actor, including its speech bubble.
+    pub actor_rects: BTreeMap<Actor, Rect>,
+    /// The lines along which messages travel.
+    pub connections: Vec<Connection>,
+    /// The centre of each role's name.
+    pub name_positions: Vec<Point>,
+    /// The box around some roles, if there is one.
+    pub cluster: Option<Rect>,
+    /// The maximum number of lines in a message.
+    pub message_lines_max: usize,
+    /// The size of the picture: that of its viewport, or more if the cast does not fit there.
+    pub size: Size,
+    /// Whether roles are arranged in rows.
+    pub is_tall: bool,
+    /// The parts that only shapes have. `None` for cards.
+    pub shapes: Option<ShapeLayout>,
+    /// The area of the scene's diagram, if it has one of its own.
+    pub diagram_area: Option<Rect>,
+}
 
-    // Diagrams that place their own actors hold still if they have the same font.
-    if let Some(neighbours) = &picture.neighbours
-        && viewport.width == WIDE.width
-    {
-        let n_larger = (viewport.fonts).partition_point(|(size, _)| *size > neighbours.font_size);
-        viewport.fonts = &viewport.fonts[n_larger..];
+/// The positions of the parts that only shapes have.
+#[derive(Clone, Debug, Default)]
+pub struct ShapeLayout {
+    /// The side of each role that has room for its notes and brackets. A circle has none.
+    pub note_sides: BTreeMap<usize, Side>,
+    /// The panels behind diagrams, and behind the rows that go on in one.
+    pub panels: Vec<Rect>,
+    /// The panel behind each actor that a sentence is about. Without one, it gets a halo.
+    pub rows: BTreeMap<Actor, Rect>,
+    /// The bounding boxes of the headers, by role and by position among its visible registers.
+    pub headers: BTreeMap<(usize, usize), Rect>,
+    /// The parts of a diagram that messages must not cover, if it has no area of its own.
+    pub obstacles: Vec<Rect>,
+    /// Rectangles that together contain everything in the picture.
+    pub used_areas: Vec<Rect>,
+}
+
+impl Layout {
+    /// Returns the card of an actor.
+    pub fn card(&self, actor: Actor) -> &ActorCard {
+        &self.cards[actor.role]
     }
 
-    if let Some(history) = &picture.sequence_diagram {
-        return sequence_diagram::arrange_lifelines(picture, history, viewport);
+    /// Returns the centre of an actor's shape.
+    pub fn shape_centre(&self, actor: Actor) -> Point {
+        self.actor_rects[&actor]
+            .centre()
+            .plus(self.card(actor).badge)
     }
-    match &picture.diagram {
-        Some(diagram) => diagram::arrange(picture, diagram, viewport),
-        None => lanes::arrange(picture, viewport, None),
+
+    /// Returns the area of an actor with its values, and with its panel if it has one.
+    pub fn whole_rect(&self, actor: Actor) -> Rect {
+        let own = self.actor_rect_without_bubble(actor);
+        let shapes = self.shapes.as_ref();
+        let panel = shapes.and_then(|it| it.rows.get(&actor).filter(|row| it.panels.contains(row)));
+        panel.map_or(own, |it| it.union(own))
     }
+
+    /// Returns the side of a role on which its notes stand.
+    pub fn note_side(&self, role: usize) -> Option<Side> {
+        self.shapes.as_ref()?.note_sides.get(&role).copied()
+    }
+
+    /// Returns the square around an actor's shape, or its card.
+    pub fn shape_rect(&self, actor: Actor) -> Rect {
+        let card = self.card(actor);
+        match card.is_shape {
+            true => Rect::from_centre(self.shape_centre(actor), Size::square(2 * card.radius)),
+            false => self.actor_rect_without_bubble(actor),
+        }
+    }
+
+    /// Returns the bounding box of an actor without its speech bubble.
+    pub fn actor_rect_without_bubble(&self, actor: Actor) -> Rect {
+        let rect = self.actor_rects[&actor];
+        let body = card::outline_rect(self.card(actor), 0);
+        Rect {
+            x: rect.x + body.x,
+            y: rect.y + body.y,
+            ..body
+        }
+    }
+}
+
+/// A line between two actors.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Connection {
+    /// The actor that comes first in the cast.
+    pub from: Actor,
+    /// The other actor.
+    pub to: Actor,
+    /// Its corners, including the two ends.
+    pub corners: Vec<Point>,
+    /// Whether it is drawn even while no message travels on it.
+    pub is_drawn: bool,
 }

@@ -1,14 +1,14 @@
 //! Turns pictures that share a layout into what they need room for: their lanes, the messages
 //! between these, and their notes.
 
-use crate::draw::card::{self, FontMetrics};
-use crate::draw::connection::measure_message_pill;
+use crate::draw::geometry::connection::measure_message_pill;
 use crate::draw::geometry::{Rect, Size};
-use crate::draw::headings::role_name;
-use crate::draw::layout::contents::Contents;
+use crate::draw::layout::card::{self, FontMetrics};
+use crate::draw::layout::contents::RoleContents;
 use crate::draw::layout::figure::{self, Figure, Form, count_to_i32};
 use crate::draw::layout::scale::Scale;
-use crate::draw::{bracket, note};
+use crate::draw::parts::headings::role_name;
+use crate::draw::parts::{bracket, note};
 use crate::measure;
 use crate::scene::Picture;
 use crate::scene::cast::Actor;
@@ -58,7 +58,7 @@ pub(super) struct Lane<'a> {
     pub role: usize,
     pub n_actors: i32,
     /// What they show in each picture.
-    contents: Vec<Contents>,
+    contents: Vec<RoleContents>,
     /// The width of the role's name, in percent of its font size; 0 if it has none.
     name_width: i32,
     /// The words that stand beside them at some time.
@@ -288,7 +288,7 @@ impl<'a> Lane<'a> {
             n_actors: i32::from(pictures[0].cast.roles[role].1),
             contents: pictures
                 .iter()
-                .map(|picture| Contents::measure(picture, role))
+                .map(|picture| RoleContents::measure(picture, role))
                 .collect(),
             name_width: measure::bold_text_width(&role_name(pictures[0], role), 100),
             notes: BTreeSet::new(),

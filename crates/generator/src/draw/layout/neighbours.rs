@@ -1,8 +1,8 @@
 //! Finds the consecutive slides whose pictures share a layout, so that their actors hold still.
 
-use crate::draw::layout::arrange_picture;
+use crate::draw::layout::arrange::arrange_picture;
 use crate::draw::layout::needs::Needs;
-use crate::draw::viewport::WIDE;
+use crate::draw::layout::viewport::WIDE;
 use crate::scene::picture::Neighbours;
 use crate::scene::{Picture, Scene};
 use std::collections::BTreeSet;
@@ -12,7 +12,7 @@ use std::sync::Arc;
 const GROUP_MAX: usize = 12;
 
 /// Scenes that follow each other, and can share a layout.
-struct Group {
+struct SceneGroup {
     /// Their indices.
     members: Vec<usize>,
     /// The largest size that one of them has alone, as an index into the scales of a slide.
@@ -90,8 +90,8 @@ fn have_same_kind(one: &Picture, other: &Picture) -> bool {
 }
 
 /// Adds each scene to the group before it, unless that costs one of them more than one size.
-fn split_into_groups(scenes: &[Scene], alike: impl Iterator<Item = usize>) -> Vec<Group> {
-    let mut groups: Vec<Group> = Vec::new();
+fn split_into_groups(scenes: &[Scene], alike: impl Iterator<Item = usize>) -> Vec<SceneGroup> {
+    let mut groups: Vec<SceneGroup> = Vec::new();
     for index in alike {
         let own_rank = rank_of(&scenes[index].picture);
         let joined = groups
@@ -100,7 +100,7 @@ fn split_into_groups(scenes: &[Scene], alike: impl Iterator<Item = usize>) -> Ve
         if joined.is_some() {
             groups.pop();
         }
-        groups.push(joined.unwrap_or(Group {
+        groups.push(joined.unwrap_or(SceneGroup {
             members: vec![index],
             best_rank: own_rank,
             rank: own_rank,
@@ -109,8 +109,8 @@ fn split_into_groups(scenes: &[Scene], alike: impl Iterator<Item = usize>) -> Ve
     groups
 }
 
-impl Group {
-    fn join(&self, scenes: &[Scene], index: usize, own_rank: usize) -> Option<Group> {
+impl SceneGroup {
+    fn join(&self, scenes: &[Scene], index: usize, own_rank: usize) -> Option<SceneGroup> {
         let smallest = WIDE.scales.len() - 1;
         let least_rank = self.rank.max(own_rank);
         if self.members.len() == GROUP_MAX || least_rank > smallest {
@@ -128,7 +128,7 @@ impl Group {
 
         // The smallest size is hard to read in a room, so no picture takes it for another.
         let is_acceptable = rank == best_rank || rank == best_rank + 1 && rank < smallest;
-        is_acceptable.then_some(Group {
+        is_acceptable.then_some(SceneGroup {
             members,
             best_rank,
             rank,
@@ -148,8 +148,8 @@ fn collect(scenes: &[Scene], members: &[usize], rank: usize) -> Arc<Neighbours> 
 
 /// Counts the sizes that are too large for a picture on a slide.
 fn rank_of(picture: &Picture) -> usize {
-    let arrangement = arrange_picture(picture, WIDE);
-    let font_size = arrangement.font.value_size * WIDE.width / arrangement.size.width;
+    let layout = arrange_picture(picture, WIDE);
+    let font_size = layout.font.value_size * WIDE.width / layout.size.width;
     WIDE.scales
         .partition_point(|scale| scale.font.value_size > font_size)
 }

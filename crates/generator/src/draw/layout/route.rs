@@ -1,12 +1,12 @@
 //! Routes the wires between actors. They are straight between neighbouring lanes and in a circle.
 //! Peers in a line reach each other in arcs, and wires that skip a lane share a trunk around it.
 
-use crate::draw::connection::cut_corners;
+use crate::draw::geometry::connection::cut_corners;
+use crate::draw::geometry::polyline::Polyline;
 use crate::draw::geometry::{Point, Rect, Side, Size, point};
 use crate::draw::layout::figure::{Figure, Form, count_to_i32, shape_extent};
 use crate::draw::layout::needs::Needs;
 use crate::draw::layout::plan::{Formation, Plan, TRUNK_PITCH};
-use crate::draw::polyline::Polyline;
 use crate::scene::cast::Actor;
 
 /// The distance between an actor and the end of a wire.

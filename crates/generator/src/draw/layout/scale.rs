@@ -1,7 +1,7 @@
 //! The sizes at which actors are drawn. A picture that does not fit takes the next smaller one, and
 //! never gives up its padding.
 
-use crate::draw::card::FontMetrics;
+use crate::draw::layout::card::FontMetrics;
 
 /// The measures of cards at one size, in units.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -1,13 +1,12 @@
 //! Turns the conditions, values and texts of an exercise into expressions, and evaluates them for
 //! one member in one state.
 
-use crate::deck::highlight::escape_html;
+use crate::deck::code::highlight::escape_html;
 use crate::diagnostic::reader::Reader;
 use crate::protocol::ast::Operator;
-use crate::protocol::compile_conditions;
-use crate::protocol::format;
 use crate::protocol::program::{Condition, Expr, Program};
 use crate::protocol::value::Value;
+use crate::protocol::{compile_conditions, format};
 use crate::simulation::claims::Observation;
 use crate::simulation::world::{Rules, World};
 use crate::table::toml_reader::Spanned;

@@ -4,39 +4,36 @@
 use crate::diagnostic::Span;
 use crate::table::toml_reader::{Spanned, TableReader};
 
-type Text = Option<Spanned<String>>;
-type Strings = Vec<Spanned<String>>;
-
 /// The key `exercise` as it is written.
 #[derive(Clone, Debug)]
 pub(crate) struct RawExercise {
     /// The span of the table.
     pub span: Span,
-    pub ask: Text,
+    pub ask: Option<Spanned<String>>,
     /// The key `for`.
-    pub members: Text,
-    pub can: Text,
-    pub value: Text,
-    pub once: Text,
-    pub occur: Strings,
-    pub change: Strings,
-    pub label: Text,
+    pub members: Option<Spanned<String>>,
+    pub can: Option<Spanned<String>>,
+    pub value: Option<Spanned<String>>,
+    pub once: Option<Spanned<String>>,
+    pub occur: Vec<Spanned<String>>,
+    pub change: Vec<Spanned<String>>,
+    pub label: Option<Spanned<String>>,
     pub why: Vec<RawReason>,
     pub because: Vec<RawReason>,
     pub steps: Vec<Spanned<u32>>,
-    pub before: Option<Strings>,
-    pub after: Option<Strings>,
-    pub messages: Text,
-    pub given: Text,
+    pub before: Option<Vec<Spanned<String>>>,
+    pub after: Option<Vec<Spanned<String>>>,
+    pub messages: Option<Spanned<String>>,
+    pub given: Option<Spanned<String>>,
     /// The condition of the tricky case, and its answer.
-    pub tricky: (Text, Text),
+    pub tricky: (Option<Spanned<String>>, Option<Spanned<String>>),
     pub variants: Option<Spanned<u32>>,
 }
 
 /// An item of `why` or `because`.
 #[derive(Clone, Debug)]
 pub(crate) struct RawReason {
-    pub when: Text,
+    pub when: Option<Spanned<String>>,
     pub say: Spanned<String>,
 }
 
@@ -95,7 +92,9 @@ fn take_reasons(keys: &mut TableReader<'_>, name: &'static str) -> Vec<RawReason
         .collect()
 }
 
-fn take_tricky_case(keys: &mut TableReader<'_>) -> (Text, Text) {
+fn take_tricky_case(
+    keys: &mut TableReader<'_>,
+) -> (Option<Spanned<String>>, Option<Spanned<String>>) {
     if !keys.has_table("tricky") {
         return (keys.take_string("tricky"), None);
     }

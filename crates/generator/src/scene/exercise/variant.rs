@@ -18,7 +18,7 @@ pub struct Variant {
     /// The things to decide or to fill in.
     pub parts: Vec<Part>,
     /// The runs that explain them.
-    pub runs: Vec<Run>,
+    pub runs: Vec<ExampleRun>,
 }
 
 impl Variant {
@@ -71,7 +71,7 @@ pub struct Blank {
 
 /// A run to watch.
 #[derive(Clone, Debug)]
-pub struct Run {
+pub struct ExampleRun {
     /// Its timing. The first beat leads to where it begins, and is not shown.
     pub schedule: StorySchedule,
     /// The sentences of the other beats.

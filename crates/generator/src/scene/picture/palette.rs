@@ -1,7 +1,7 @@
 //! The colours of the values in a scene, and the lookups that turn a text into a colour.
 //!
 //! Everything is keyed by the text that readers see, so one table serves registers, messages,
-//! speech bubbles and sentences, in any language. [`crate::frame::colouring`] fills it.
+//! speech bubbles and sentences, in any language. [`crate::moment::colouring`] fills it.
 //! `web/player/draw/palette.js` has the same lookups.
 
 use crate::deck::caption::Caption;

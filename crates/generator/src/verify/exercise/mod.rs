@@ -9,18 +9,18 @@ mod solve;
 use crate::checker::result::{SearchResult, SolvedState};
 use crate::diagnostic::{Diagnostic, Diagnostics, format_count_with_noun};
 use crate::protocol::value::Value;
-use crate::run::variants::VariantBuilder;
 use crate::scene::ParsedScene;
 use crate::scene::exercise::variant::Variant;
 use crate::scene::exercise::{Exercise, MEMBERS_MAX, Question};
 use crate::scene::play::Play;
+use crate::scene::run::variants::VariantBuilder;
 use crate::scene::texts::SceneTexts;
 use crate::simulation::moves;
 use crate::simulation::rng::SeededRng;
 use crate::verify::cache::cache_key;
 use crate::verify::exercise::random_state::{RandomState, pick};
 use crate::verify::exercise::select::Traits;
-use crate::verify::exercise::solve::{Answer, Solver};
+use crate::verify::exercise::solve::{ProvenAnswer, Solver};
 use crate::verify::scenes::faults_of_scene;
 use crate::verify::session::Session;
 use std::collections::{BTreeMap, BTreeSet};
@@ -57,10 +57,10 @@ pub struct Request<'a> {
 }
 
 /// A state that has been solved.
-struct Candidate {
+struct SolvedCandidate {
     state: RandomState,
     picture: String,
-    answer: Answer,
+    answer: ProvenAnswer,
     is_tricky: bool,
 }
 
@@ -78,7 +78,7 @@ struct Generator<'a> {
     n_repeats: usize,
     /// The pictures that have been left out because they have several answers, with the reason.
     ambiguous: BTreeMap<String, ErrorText>,
-    candidates: Vec<Candidate>,
+    candidates: Vec<SolvedCandidate>,
 }
 
 impl Session<'_, '_> {
@@ -299,7 +299,7 @@ impl Generator<'_> {
                 }
                 continue;
             }
-            self.candidates.push(Candidate {
+            self.candidates.push(SolvedCandidate {
                 is_tricky: self.is_tricky(&state, &answer),
                 state,
                 picture,
@@ -309,7 +309,7 @@ impl Generator<'_> {
         Ok(())
     }
 
-    fn is_tricky(&self, state: &RandomState, answer: &Answer) -> bool {
+    fn is_tricky(&self, state: &RandomState, answer: &ProvenAnswer) -> bool {
         let problem = &self.exercise.problem;
         let Some(tricky) = &problem.tricky else {
             return false;
@@ -425,7 +425,7 @@ impl Generator<'_> {
 
         let (play, rules) = (self.play, self.exercise.problem.setup_rules(self.play));
         let variants = chosen.into_iter().map(|index| {
-            let Candidate { state, answer, .. } = &self.candidates[index];
+            let SolvedCandidate { state, answer, .. } = &self.candidates[index];
             let setup = moves::encode_moves(rules, &play.opening, play.drive, &state.moves);
             let has_reasons = !self.exercise.why.is_empty();
             SolvedState {

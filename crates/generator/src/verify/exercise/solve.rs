@@ -8,8 +8,9 @@ use crate::checker::spec::{ResourceLimits, SearchBounds, SearchMethod, SearchSpe
 use crate::protocol::ablation;
 use crate::protocol::ast::{Operator, Quantifier};
 use crate::protocol::claim::ClaimKind;
-use crate::protocol::program::{Claim, ClaimId, Condition, Expr, LabelId, Program};
-use crate::protocol::program::{RegisterId, RoleId};
+use crate::protocol::program::{
+    Claim, ClaimId, Condition, Expr, LabelId, Program, RegisterId, RoleId,
+};
 use crate::protocol::value::Value;
 use crate::scene::exercise::formula::Formula;
 use crate::scene::exercise::{Problem, Question};
@@ -26,7 +27,7 @@ const SEARCH_COST: u64 = 200;
 const OBSTACLE_STATES_MAX: usize = 3_000;
 
 /// The answer to a question about one state.
-pub(super) struct Answer {
+pub(super) struct ProvenAnswer {
     /// The runs that prove it; the setup is still empty.
     pub proof: SolvedState,
     /// For each part, its value, or whether it is possible.
@@ -47,7 +48,7 @@ pub(super) struct Solver<'a> {
 
 impl Solver<'_> {
     /// Returns the answer for each state that has one.
-    pub fn solve_all(&mut self, worlds: &[&World]) -> Vec<Option<Answer>> {
+    pub fn solve_all(&mut self, worlds: &[&World]) -> Vec<Option<ProvenAnswer>> {
         let (play, problem) = (self.play, self.problem);
         let Question::Occur(registers) = &problem.question else {
             return worlds.iter().map(|world| self.solve(world)).collect();
@@ -61,7 +62,7 @@ impl Solver<'_> {
     }
 
     /// Returns for each "no" the label of a line without which it would be a "yes".
-    pub fn find_obstacles(&mut self, world: &World, answer: &Answer) -> Vec<Option<LabelId>> {
+    pub fn find_obstacles(&mut self, world: &World, answer: &ProvenAnswer) -> Vec<Option<LabelId>> {
         let (play, problem) = (self.play, self.problem);
         let mut obstacles = vec![None; answer.values.len()];
         let (start, goals) = match &problem.question {
@@ -91,7 +92,7 @@ impl Solver<'_> {
         obstacles
     }
 
-    fn solve(&mut self, world: &World) -> Option<Answer> {
+    fn solve(&mut self, world: &World) -> Option<ProvenAnswer> {
         match &self.problem.question {
             Question::Can(can) => self.reach_for_each_member(can, world),
             Question::Value { value, once } => self.solve_value(value, once.as_ref(), world),
@@ -99,7 +100,7 @@ impl Solver<'_> {
         }
     }
 
-    fn reach_for_each_member(&mut self, goal: &Formula, world: &World) -> Option<Answer> {
+    fn reach_for_each_member(&mut self, goal: &Formula, world: &World) -> Option<ProvenAnswer> {
         let goals = self.bind_each(&goal.0.body, world)?;
         let indices = 0..goals.len();
         let finding = self.search(world, ClaimKind::Goal, goals)?;
@@ -111,12 +112,12 @@ impl Solver<'_> {
         value: &Formula,
         once: Option<&Formula>,
         world: &World,
-    ) -> Option<Answer> {
+    ) -> Option<ProvenAnswer> {
         let (play, rules) = (self.play, self.problem.search_rules(self.play));
         let members = self.problem.members_in(play, world)?;
         let mut answer = match once {
             Some(once) => self.reach_for_each_member(once, world)?,
-            None => Answer {
+            None => ProvenAnswer {
                 proof: SolvedState::default(),
                 values: Vec::new(),
             },
@@ -165,7 +166,7 @@ impl Solver<'_> {
         finding: &Finding,
         start: &World,
         goals: std::ops::Range<usize>,
-    ) -> Option<Answer> {
+    ) -> Option<ProvenAnswer> {
         let rules = self.problem.search_rules(self.play);
         let mut witnesses = Vec::new();
         for goal in goals {
@@ -179,7 +180,7 @@ impl Solver<'_> {
                 None => return None,
             });
         }
-        Some(Answer {
+        Some(ProvenAnswer {
             values: witnesses
                 .iter()
                 .map(|it| Value::Truth(it.is_some()))

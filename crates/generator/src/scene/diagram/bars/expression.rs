@@ -38,13 +38,13 @@ impl ActorExpr {
 /// A text with expressions in braces. It is filled in as late as possible, because scenes are
 /// translated after their stories have been recorded.
 #[derive(Clone, Debug, Default)]
-pub struct Template {
+pub struct BarText {
     text: String,
     /// Each expression, as written with its braces, and compiled.
     holes: Vec<(String, ActorExpr)>,
 }
 
-impl Template {
+impl BarText {
     /// Returns the text of each expression.
     pub fn evaluate(&self, rules: Rules<'_>, world: &World, actor: ActorId) -> Vec<String> {
         let show = |expr: &ActorExpr| match expr.evaluate(rules, world, actor) {
@@ -54,7 +54,7 @@ impl Template {
         self.holes.iter().map(|(_, expr)| show(expr)).collect()
     }
 
-    /// Fills in the results of [`Template::evaluate`].
+    /// Fills in the results of [`BarText::evaluate`].
     pub fn fill_in(&self, values: &[String]) -> String {
         let holes = self.holes.iter().zip(values);
         holes.fold(self.text.clone(), |text, ((hole, _), value)| {
@@ -76,13 +76,13 @@ impl Template {
 }
 
 /// Compiles expressions about the actors of one role. Errors go to `reader`.
-pub struct Compiler<'a> {
+pub struct BarCompiler<'a> {
     pub program: &'a Program,
     pub role: RoleId,
     pub reader: &'a Reader,
 }
 
-impl Compiler<'_> {
+impl BarCompiler<'_> {
     pub fn condition(&self, text: &Spanned<String>) -> Option<ActorExpr> {
         let body = format!("({})", self.qualify_registers(&text.value));
         self.compile_body(&body, &text.span).map(ActorExpr)
@@ -102,9 +102,9 @@ impl Compiler<'_> {
     }
 
     /// Compiles a text. One that is left out is empty.
-    pub fn template(&self, text: Option<&Spanned<String>>) -> Option<Template> {
+    pub fn template(&self, text: Option<&Spanned<String>>) -> Option<BarText> {
         let Some(Spanned { value: text, span }) = text else {
-            return Some(Template::default());
+            return Some(BarText::default());
         };
         let mut holes = Vec::new();
         let (mut depth, mut start) = (0_usize, 0);
@@ -127,7 +127,7 @@ impl Compiler<'_> {
             return self.reader.error(span, message, help).into_none();
         }
         let text = text.clone();
-        Some(Template { text, holes })
+        Some(BarText { text, holes })
     }
 
     fn compile_body(&self, body: &str, span: &Span) -> Option<Condition> {

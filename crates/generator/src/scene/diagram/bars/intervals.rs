@@ -4,7 +4,7 @@
 use crate::protocol::format::replace_none_with_dash;
 use crate::protocol::program::RoleId;
 use crate::protocol::value::{ActorId, Value};
-use crate::scene::diagram::bars::expression::{ActorExpr, Template};
+use crate::scene::diagram::bars::expression::{ActorExpr, BarText};
 use crate::scene::picture::labels::displayed_registers_of_actor;
 use crate::scene::play::Play;
 use crate::simulation::world::{StepOutcome, World};
@@ -17,8 +17,8 @@ const TIME_MAX: i64 = 1_000_000;
 pub struct Operation {
     /// Holds from its call to its return.
     pub condition: ActorExpr,
-    pub label: Template,
-    pub result: Template,
+    pub label: BarText,
+    pub result: BarText,
     pub effect: Option<Trigger>,
 }
 
@@ -36,11 +36,11 @@ pub enum Trigger {
 pub struct Schedule {
     pub from: ActorExpr,
     pub to: ActorExpr,
-    pub label: Template,
+    pub label: BarText,
     /// The place of an operation in the order in which they take effect.
     pub order: Option<ActorExpr>,
     /// The shared value before the first operation, and after each.
-    pub band: Option<[Template; 2]>,
+    pub band: Option<[BarText; 2]>,
 }
 
 /// What an interval shows.
@@ -69,7 +69,7 @@ pub struct Interval {
 
 /// An operation of a schedule in one state.
 #[derive(Clone, Debug)]
-pub struct Entry {
+pub struct ScheduleEntry {
     pub actor: ActorId,
     pub from: i64,
     pub to: i64,
@@ -187,7 +187,7 @@ impl Trigger {
 
 impl Schedule {
     /// Returns the operations in a world. An actor has none unless both of its times are numbers.
-    pub fn entries(&self, play: &Play, world: &World, role: RoleId) -> Vec<Entry> {
+    pub fn entries(&self, play: &Play, world: &World, role: RoleId) -> Vec<ScheduleEntry> {
         let rules = play.rules();
         let entry = |actor: ActorId| {
             let number = |expr: &ActorExpr| match expr.evaluate(rules, world, actor) {
@@ -199,7 +199,7 @@ impl Schedule {
                 template.map_or(Vec::new(), |it| it.evaluate(rules, world, actor))
             };
             let from = number(&self.from)?;
-            Some(Entry {
+            Some(ScheduleEntry {
                 actor,
                 from,
                 to: number(&self.to)?.max(from + 1),

@@ -5,13 +5,11 @@ use crate::diagnostic::{Span, suggest};
 use crate::protocol::program::{Program, RoleId};
 use crate::protocol::value::Value;
 use crate::scene::cast::Cast;
-use crate::scene::diagram::bars::expression::{Compiler, count_registers};
+use crate::scene::diagram::bars::expression::{BarCompiler, count_registers};
 use crate::scene::diagram::bars::intervals::{Operation, Schedule, Trigger};
 use crate::scene::diagram::keys::RawBars;
 use crate::scene::play::Play;
 use crate::table::toml_reader::Spanned;
-
-type Text = Spanned<String>;
 
 const FORMS_HELP: &str = "write `while = \"phase = waiting\"` to draw the operations of a run, or \
                           `from = \"begins\", to = \"ends\"` to draw times stored in registers";
@@ -31,12 +29,12 @@ impl RawBars {
         let texts = (self.conditions.iter().chain(&self.from)).chain(&self.to);
         let roles = (cast.roles.iter()).filter_map(|(name, _)| play.program.find_role(name));
         roles.rev().max_by_key(|role| -> usize {
-            let count = |text: &Text| count_registers(&play.program, *role, &text.value);
+            let count = |text: &Spanned<String>| count_registers(&play.program, *role, &text.value);
             texts.clone().map(count).sum()
         })
     }
 
-    pub(super) fn operations(&self, cast: &Cast, compiler: &Compiler) -> Option<Vec<Operation>> {
+    pub(super) fn operations(&self, cast: &Cast, compiler: &BarCompiler) -> Option<Vec<Operation>> {
         let reader = compiler.reader;
         let others = [&self.from, &self.to, &self.order, &self.before, &self.after];
         if let Some(text) = others.into_iter().flatten().next() {
@@ -56,7 +54,7 @@ impl RawBars {
             return reader.error(&list[0].span, message, help).into_none();
         }
 
-        let operation = |(index, condition): (usize, &Text)| {
+        let operation = |(index, condition): (usize, &Spanned<String>)| {
             let [label, result, effect] = lists.map(|list| {
                 let text = list.get(index).or(list.first());
                 text.filter(|it| !it.value.trim().is_empty())
@@ -74,7 +72,7 @@ impl RawBars {
         self.conditions.iter().enumerate().map(operation).collect()
     }
 
-    pub(super) fn schedule(&self, play: &Play, compiler: &Compiler) -> Option<Schedule> {
+    pub(super) fn schedule(&self, play: &Play, compiler: &BarCompiler) -> Option<Schedule> {
         let reader = compiler.reader;
         let (Some(from), Some(to)) = (&self.from, &self.to) else {
             let message = "these bars need either `while`, or both `from` and `to`";
@@ -100,7 +98,7 @@ impl RawBars {
             }
         };
 
-        let number = |text: &Text| {
+        let number = |text: &Spanned<String>| {
             let expr = compiler.value(&text.value, &text.span)?;
             let mut values = (play.cluster.actors_of_role(compiler.role))
                 .map(|actor| expr.evaluate(play.rules(), &play.opening, actor));
@@ -125,7 +123,7 @@ impl RawBars {
 }
 
 /// Parses `ROLE gets MESSAGE`, or else a condition.
-fn parse_trigger(text: &Text, cast: &Cast, compiler: &Compiler) -> Option<Trigger> {
+fn parse_trigger(text: &Spanned<String>, cast: &Cast, compiler: &BarCompiler) -> Option<Trigger> {
     let (program, reader) = (compiler.program, compiler.reader);
     let words: Vec<&str> = text.value.split_whitespace().collect();
     let [role, "gets", name] = words[..] else {

@@ -1,0 +1,181 @@
+//! Converts LaTeX formulas to MathML, which both browsers and screen readers understand.
+
+pub mod macros;
+
+use crate::deck::formula::macros::Macros;
+use cssparser::color::{parse_hash_color, parse_named_color};
+use math_core::{LatexToMathML, MathDisplay};
+use std::ops::Range;
+
+/// The maximum length of a formula, in bytes. It bounds the depth of the recursive parser.
+const BYTES_MAX: usize = 1_000;
+/// The maximum number of groups in braces around a part of a formula.
+const DEPTH_MAX: usize = 50;
+
+/// What the macro `\boxed` begins with.
+const BOX_AS_STRIKE: &str = "<menclose notation=\"updiagonalstrike\"><mrow><mtext>\u{25ad}</mtext>";
+
+/// An error in a formula.
+pub struct FormulaError {
+    /// The range of the error in the formula.
+    pub range: Range<usize>,
+    /// The error message.
+    pub message: String,
+    /// What the author can do about it.
+    pub help: &'static str,
+}
+
+/// Converts a formula to inline or block MathML.
+pub fn latex_to_mathml(
+    latex: &str,
+    display: MathDisplay,
+    macros: &Macros,
+) -> Result<String, FormulaError> {
+    let range = 0..latex.len();
+    let error = |message, help| FormulaError {
+        range: range.clone(),
+        message,
+        help,
+    };
+    let expanded = (macros.expand(latex))
+        .map_err(|message| error(message, "compare the macro's definition with its use here"))?;
+    if expanded.len() > BYTES_MAX {
+        let counted = match expanded == latex {
+            true => "this formula",
+            false => "with its macros expanded, this formula",
+        };
+        let message = format!("{counted} is longer than {BYTES_MAX} bytes");
+        return Err(error(message, "split it into several formulas"));
+    }
+    if nesting_depth(&expanded) > DEPTH_MAX {
+        let message = format!("this formula has more than {DEPTH_MAX} nested braces");
+        return Err(error(message, "give its inner parts formulas of their own"));
+    }
+    let rewritten = rewrite_web_colours(&expanded);
+    // Positions in a rewritten formula mean nothing to its author.
+    convert(&rewritten, display).map_err(|error| match rewritten == latex {
+        true => error,
+        false => FormulaError { range, ..error },
+    })
+}
+
+fn nesting_depth(latex: &str) -> usize {
+    let (mut depth, mut deepest) = (0_usize, 0);
+    let mut bytes = latex.bytes();
+    while let Some(byte) = bytes.next() {
+        match byte {
+            // `\{` is a literal brace.
+            b'\\' => drop(bytes.next()),
+            b'{' => depth += 1,
+            b'}' => depth = depth.saturating_sub(1),
+            _ => {}
+        }
+        deepest = deepest.max(depth);
+    }
+    deepest
+}
+
+/// Rewrites the colours of CSS, which MathJax and KaTeX accept, in the form of LaTeX.
+fn rewrite_web_colours(latex: &str) -> String {
+    let mut parts = latex.split("\\color");
+    let mut output = parts.next().unwrap_or_default().to_string();
+    for part in parts {
+        output += "\\color";
+        let argument = part
+            .trim_start()
+            .strip_prefix('{')
+            .and_then(|it| it.split_once('}'));
+        match argument.and_then(|(name, rest)| Some((parse_web_colour(name.trim())?, rest))) {
+            Some(((red, green, blue), rest)) => {
+                output += &format!("[RGB]{{{red},{green},{blue}}}{rest}");
+            }
+            None => output += part,
+        }
+    }
+    output
+}
+
+/// Parses `#e64173`, or a name that LaTeX does not have.
+fn parse_web_colour(name: &str) -> Option<(u8, u8, u8)> {
+    if let Some(digits) = name.strip_prefix('#') {
+        let (red, green, blue, alpha) = parse_hash_color(digits.as_bytes()).ok()?;
+        return (alpha >= 1.0).then_some((red, green, blue));
+    }
+    let is_unknown = || convert(&format!("\\color{{{name}}}x"), MathDisplay::Inline).is_err();
+    parse_named_color(name).ok().filter(|_| is_unknown())
+}
+
+fn convert(latex: &str, display: MathDisplay) -> Result<String, FormulaError> {
+    let whole = 0..latex.len();
+    match LatexToMathML::default().convert_with_local_state(latex, display) {
+        Ok(converted) => Ok(converted
+            .mathml
+            .replace(BOX_AS_STRIKE, "<menclose notation=\"box\"><mrow>")),
+        Err(error) => {
+            // Callers slice with this range, so use the library's only if it is valid.
+            let range = latex
+                .get(error.0.clone())
+                .map_or(whole, |_| error.0.clone());
+            let message = normalize_latex_error_message(&error.error_message());
+            let help = if message.starts_with("unknown command") {
+                "check the spelling, or add `\\newcommand{\\name}{…}` to `macros` in deck.toml"
+            } else {
+                "formulas are written in LaTeX, like `$\\frac{n}{2}$`; for a dollar sign, write \
+                 `\\$`"
+            };
+            Err(FormulaError {
+                range,
+                message,
+                help,
+            })
+        }
+    }
+}
+
+/// Converts a message of the library to our style: `Unknown command "\x".` becomes "unknown command
+/// `\x`".
+fn normalize_latex_error_message(message: &str) -> String {
+    let message = message.trim_end_matches('.').replace('"', "`");
+    let (first, rest) = message.split_at(message.chars().next().map_or(0, char::len_utf8));
+    first.to_lowercase() + rest
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{BYTES_MAX, DEPTH_MAX, latex_to_mathml};
+    use crate::deck::formula::macros::Macros;
+    use math_core::MathDisplay;
+
+    fn error_for(latex: &str) -> Option<String> {
+        let converted = latex_to_mathml(latex, MathDisplay::Inline, &Macros::default());
+        converted.err().map(|error| error.message)
+    }
+
+    #[test]
+    fn length_counts_bytes_after_expansion() {
+        let long = "é".repeat(BYTES_MAX / 2 + 1);
+        let expected = "this formula is longer than 1000 bytes";
+        assert_eq!(error_for(&long).as_deref(), Some(expected));
+        let doubled = format!("\\def\\a{{{}}}\\a\\a", "x".repeat(BYTES_MAX / 2 + 1));
+        let expected = format!("with its macros expanded, {expected}");
+        assert_eq!(error_for(&doubled), Some(expected));
+    }
+
+    #[test]
+    fn braces_nest_up_to_a_limit() {
+        let nest = |depth| format!("{}x{}", "{".repeat(depth), "}".repeat(depth));
+        assert_eq!(error_for(&nest(DEPTH_MAX)), None);
+        assert_eq!(error_for(&"\\{".repeat(2 * DEPTH_MAX)), None);
+        assert!(error_for(&nest(490)).is_some_and(|it| it.contains("nested braces")));
+    }
+
+    #[test]
+    fn nesting_without_braces_fits_the_stack() {
+        for command in [
+            "\\hat", "\\sqrt", "\\frac1", "\\left(", "\\sqrt[", "\\not", "\\rm",
+        ] {
+            let latex = command.repeat(BYTES_MAX / command.len() - 1) + " x";
+            assert!(error_for(&latex).is_none_or(|it| !it.contains("longer than")));
+        }
+    }
+}

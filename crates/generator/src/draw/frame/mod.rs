@@ -1,0 +1,60 @@
+//! Turns a moment and a layout into a frame, in which every shape, wire and text has its
+//! place. Pages, handouts and exports all paint frames.
+//!
+//! Actors and diagrams come first, and everything else takes the room that is left, according to
+//! one record of what is [`occupied`]. A text without room becomes a note below the picture.
+//! [`slots`] has the places for runs that are not known ahead.
+
+mod blame;
+mod callouts;
+mod diagram;
+mod messages;
+mod notes;
+pub mod occupied;
+mod outline;
+pub mod placer;
+mod plate;
+mod replaced;
+pub mod slots;
+pub(super) mod wall;
+pub(super) mod wires;
+
+use crate::draw::frame::occupied::Occupied;
+use crate::draw::frame::placer::{Layer, Placer};
+use crate::draw::geometry::Rect;
+use crate::draw::layout::Layout;
+use crate::draw::style::look::RoleLooks;
+use crate::moment::Moment;
+use std::collections::BTreeMap;
+use svg::node::element::Group;
+
+/// A moment with a place for everything.
+pub struct Frame {
+    /// Its shapes, wires and texts, apart from the actors, whose places never change.
+    pub layers: BTreeMap<Layer, Group>,
+    /// Where all of them are, the actors included.
+    pub occupied: Occupied,
+}
+
+/// Places a moment. Everything but the notes stays inside `bounds`.
+pub fn place_frame(moment: Moment<'_>, looks: &RoleLooks, layout: &Layout, bounds: Rect) -> Frame {
+    let mut placer = Placer::new(moment, looks, layout, bounds);
+    // Whatever has the fewest places to choose from comes first.
+    placer.place_diagram();
+    placer.place_outlines();
+    let wall = placer.place_wall();
+    let wires = placer.place_wires();
+    let targets = placer.mark_targets();
+    placer.place_blame();
+    let has_comparison = placer.place_messages(&wires);
+    placer.place_reason(has_comparison);
+    placer.place_callouts(targets);
+    placer.label_outlines();
+    placer.label_wall(&wall);
+    placer.place_replaced_values();
+    placer.place_notes();
+    Frame {
+        layers: placer.layers,
+        occupied: placer.occupied,
+    }
+}

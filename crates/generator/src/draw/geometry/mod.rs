@@ -1,0 +1,345 @@
+//! Points, sizes and rectangles, in SVG user units. The origin is the centre of the picture.
+
+pub mod connection;
+pub(crate) mod polyline;
+
+/// A point in a picture.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, serde::Serialize, ts_rs::TS)]
+pub struct Point {
+    /// The horizontal position; it grows to the right.
+    pub x: i32,
+    /// The vertical position; it grows downwards.
+    pub y: i32,
+}
+
+/// Shorthand for `Point { x, y }`.
+#[inline]
+pub const fn point(x: i32, y: i32) -> Point {
+    Point { x, y }
+}
+
+/// The centre of a picture.
+pub const ORIGIN: Point = point(0, 0);
+
+/// A side of a rectangle, or the direction in which it faces.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[allow(missing_docs, reason = "the names say it")]
+pub enum Side {
+    Left,
+    Right,
+    Above,
+    Below,
+}
+
+impl Side {
+    /// Returns the side that faces the other way.
+    pub fn opposite(self) -> Side {
+        match self {
+            Side::Left => Side::Right,
+            Side::Right => Side::Left,
+            Side::Above => Side::Below,
+            Side::Below => Side::Above,
+        }
+    }
+
+    /// Returns the direction that runs along it: downwards, or to the right.
+    pub fn along(self) -> Side {
+        match self {
+            Side::Left | Side::Right => Side::Below,
+            Side::Above | Side::Below => Side::Right,
+        }
+    }
+}
+
+impl Point {
+    /// Returns the point at this distance on one side of it.
+    pub fn moved(self, side: Side, distance: i32) -> Point {
+        match side {
+            Side::Left => point(self.x - distance, self.y),
+            Side::Right => point(self.x + distance, self.y),
+            Side::Above => point(self.x, self.y - distance),
+            Side::Below => point(self.x, self.y + distance),
+        }
+    }
+
+    /// Returns the SVG `transform` that moves the origin to this point.
+    pub fn to_svg_translate(self) -> String {
+        format!("translate({} {})", self.x, self.y)
+    }
+
+    /// Returns the sum of two vectors.
+    pub fn plus(self, other: Point) -> Point {
+        point(self.x + other.x, self.y + other.y)
+    }
+
+    /// Returns the vector from `other` to this point.
+    pub fn minus(self, other: Point) -> Point {
+        point(self.x - other.x, self.y - other.y)
+    }
+
+    /// Returns the point after `part` of `whole` equal steps to `target`.
+    pub fn part_way(self, target: Point, part: i32, whole: i32) -> Point {
+        let Point { x, y } = target.minus(self);
+        self.plus(point(x * part / whole, y * part / whole))
+    }
+
+    /// Returns the distance to another point, rounded down.
+    pub fn distance_to(self, other: Point) -> i32 {
+        // Unlike `hypot`, these operations give the same result on every system.
+        let [x, y] = [other.x - self.x, other.y - self.y].map(f64::from);
+        (x * x + y * y).sqrt() as i32
+    }
+
+    /// Returns the point at this distance in the direction of `target`.
+    pub fn towards(self, target: Point, distance: i32) -> Point {
+        let length = self.distance_to(target).max(1);
+        let step = |from: i32, to: i32| from + (to - from) * distance / length;
+        point(step(self.x, target.x), step(self.y, target.y))
+    }
+}
+
+/// A width and a height.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Size {
+    /// The distance from the left edge to the right.
+    pub width: i32,
+    /// The distance from the top edge to the bottom.
+    pub height: i32,
+}
+
+impl Size {
+    /// The size of a point.
+    pub const ZERO: Size = Size {
+        width: 0,
+        height: 0,
+    };
+
+    /// Returns a percentage of it.
+    pub fn scaled(self, percent: i32) -> Size {
+        Size {
+            width: self.width * percent / 100,
+            height: self.height * percent / 100,
+        }
+    }
+
+    /// Returns the smallest size that holds either.
+    pub fn max(self, other: Size) -> Size {
+        Size {
+            width: self.width.max(other.width),
+            height: self.height.max(other.height),
+        }
+    }
+
+    /// Returns its length in a direction.
+    pub fn towards(self, side: Side) -> i32 {
+        match side {
+            Side::Left | Side::Right => self.width,
+            Side::Above | Side::Below => self.height,
+        }
+    }
+
+    /// Returns the size of a square.
+    pub fn square(side: i32) -> Size {
+        Size {
+            width: side,
+            height: side,
+        }
+    }
+}
+
+/// A rectangle given by its centre and size.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, serde::Serialize, ts_rs::TS)]
+pub struct Rect {
+    /// The horizontal position of the centre.
+    pub x: i32,
+    /// The vertical position of the centre; it grows downwards.
+    pub y: i32,
+    /// The distance from the left edge to the right.
+    pub width: i32,
+    /// The distance from the top edge to the bottom.
+    pub height: i32,
+}
+
+impl Rect {
+    /// Creates a rectangle from its centre and its size.
+    #[inline]
+    pub fn from_centre(Point { x, y }: Point, Size { width, height }: Size) -> Rect {
+        Rect {
+            x,
+            y,
+            width,
+            height,
+        }
+    }
+
+    /// Creates a rectangle from two corners.
+    pub fn from_corners(top_left: Point, bottom_right: Point) -> Rect {
+        Rect {
+            x: (top_left.x + bottom_right.x) / 2,
+            y: (top_left.y + bottom_right.y) / 2,
+            width: bottom_right.x - top_left.x,
+            height: bottom_right.y - top_left.y,
+        }
+    }
+
+    /// Its centre.
+    pub fn centre(self) -> Point {
+        point(self.x, self.y)
+    }
+
+    /// Returns the same rectangle, moved by a vector.
+    pub fn shifted(self, by: Point) -> Rect {
+        Rect::from_centre(self.centre().plus(by), self.size())
+    }
+
+    /// Returns it with each edge moved outwards. It shrinks no further than to its centre.
+    pub fn grown(self, by: i32) -> Rect {
+        Rect {
+            width: (self.width + 2 * by).max(0),
+            height: (self.height + 2 * by).max(0),
+            ..self
+        }
+    }
+
+    /// Returns the point in it that is nearest to another.
+    pub fn nearest_to(self, Point { x, y }: Point) -> Point {
+        let (x, y) = (x.min(self.right()), y.min(self.bottom()));
+        point(x.max(self.left()), y.max(self.top()))
+    }
+
+    /// Moves a point straight onto the line through one of its sides.
+    pub fn project(self, side: Side, Point { x, y }: Point) -> Point {
+        match side {
+            Side::Left => point(self.left(), y),
+            Side::Right => point(self.right(), y),
+            Side::Above => point(x, self.top()),
+            Side::Below => point(x, self.bottom()),
+        }
+    }
+
+    /// Returns the point at which the line from `inside` to `outside` leaves it.
+    pub fn exit(self, inside: Point, outside: Point) -> Point {
+        let (way, room) = (
+            outside.minus(inside),
+            self.nearest_to(outside).minus(inside),
+        );
+        let per_mille = |room: i32, way: i32| if way == 0 { 1000 } else { 1000 * room / way };
+        inside.part_way(
+            outside,
+            per_mille(room.x, way.x).min(per_mille(room.y, way.y)),
+            1000,
+        )
+    }
+
+    /// Returns the distance between two rectangles.
+    pub fn gap_to(self, other: Rect) -> i32 {
+        let x = (self.x - other.x).abs() - (self.width + other.width) / 2;
+        let y = (self.y - other.y).abs() - (self.height + other.height) / 2;
+        match (x.max(0), y.max(0)) {
+            (0, gap) | (gap, 0) => gap,
+            (x, y) => point(x, y).distance_to(point(0, 0)),
+        }
+    }
+
+    /// Its size.
+    pub fn size(self) -> Size {
+        Size {
+            width: self.width,
+            height: self.height,
+        }
+    }
+
+    /// Returns the `viewBox` that shows exactly this rectangle.
+    pub fn to_view_box(self) -> String {
+        format!(
+            "{} {} {} {}",
+            self.left(),
+            self.top(),
+            self.width,
+            self.height
+        )
+    }
+
+    /// The left edge.
+    pub fn left(self) -> i32 {
+        self.x - self.width / 2
+    }
+
+    /// The right edge.
+    pub fn right(self) -> i32 {
+        self.x + self.width / 2
+    }
+
+    /// The top edge.
+    pub fn top(self) -> i32 {
+        self.y - self.height / 2
+    }
+
+    /// The bottom edge.
+    pub fn bottom(self) -> i32 {
+        self.y + self.height / 2
+    }
+
+    /// Whether the rectangles overlap or are less than `margin` apart.
+    #[inline]
+    pub fn overlaps(self, other: Rect, margin: i32) -> bool {
+        // Both sides are doubled, so that halving the sizes does not round.
+        2 * (self.x - other.x).abs() < self.width + other.width + 2 * margin
+            && 2 * (self.y - other.y).abs() < self.height + other.height + 2 * margin
+    }
+
+    /// Whether `other` lies completely inside.
+    #[inline]
+    pub fn contains(self, other: Rect) -> bool {
+        self.left() <= other.left()
+            && other.right() <= self.right()
+            && self.top() <= other.top()
+            && other.bottom() <= self.bottom()
+    }
+
+    /// Returns the bounding box of both rectangles.
+    pub fn union(self, other: Rect) -> Rect {
+        let (left, top) = (self.left().min(other.left()), self.top().min(other.top()));
+        // An odd size would lose a unit when it is halved, again with every union.
+        let half_width = (self.right().max(other.right()) - left + 1) / 2;
+        let half_height = (self.bottom().max(other.bottom()) - top + 1) / 2;
+        Rect {
+            x: left + half_width,
+            y: top + half_height,
+            width: 2 * half_width,
+            height: 2 * half_height,
+        }
+    }
+}
+
+/// Places `count` points on an ellipse stretched to fill the square from −1000 to 1000, clockwise
+/// from the top. An even number has none in the middle, where values would be in the way of
+/// messages.
+pub fn points_on_ellipse(count: i32) -> Vec<(i32, i32)> {
+    let turn = std::f64::consts::TAU / f64::from(count);
+    // Angles count from the right, and clockwise because y grows downwards.
+    let start = -0.25 * std::f64::consts::TAU - turn / 2.0 * f64::from(1 - count % 2);
+
+    let points = (0..count).map(|index| (start + turn * f64::from(index)).sin_cos());
+    let x: Vec<f64> = points.clone().map(|(_, x)| x).collect();
+    let y: Vec<f64> = points.map(|(y, _)| y).collect();
+    normalize_to_thousandths(&x)
+        .zip(normalize_to_thousandths(&y))
+        .collect()
+}
+
+/// Scales numbers to fill the range from −1000 to 1000. The last digits of a sine differ between
+/// machines, and rounding removes them.
+fn normalize_to_thousandths(values: &[f64]) -> impl Iterator<Item = i32> {
+    let min = values.iter().copied().fold(f64::MAX, f64::min);
+    let max = values.iter().copied().fold(f64::MIN, f64::max);
+    values
+        .iter()
+        .map(move |value| ((2.0 * value - min - max) / (max - min) * 1000.0).round() as i32)
+}
+
+/// Returns the area of a line of text, without the space above and below its letters.
+pub(super) fn text_rect(centre: Point, Size { width, height }: Size) -> Rect {
+    let height = height * 9 / 10;
+    Rect::from_centre(centre, Size { width, height })
+}

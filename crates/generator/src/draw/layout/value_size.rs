@@ -1,0 +1,27 @@
+//! Measures the values that stand beside shapes.
+
+use crate::draw::layout::card;
+use crate::scene::{DisplayRegister, ValueForm};
+
+/// The padding around the text of a value, both sides together, in percent of the font size.
+const CHIP_PADDING: i32 = 50;
+/// The least width of a value, in the same unit, so that one letter shows enough colour.
+const CHIP_WIDTH_MIN: i32 = 150;
+/// The height of the colour behind a value, in the same unit.
+pub const CHIP_HEIGHT: i32 = 120;
+
+/// Returns the width that a value needs, in percent of the font size.
+pub fn value_width_percent(register: &DisplayRegister) -> i32 {
+    let width = card::max_value_width_percent(register);
+    match register.form {
+        ValueForm::Text(_) => (width + CHIP_PADDING).max(CHIP_WIDTH_MIN),
+        _ => width,
+    }
+}
+
+/// Returns whether a register holds numbers of a few digits.
+pub fn is_short_number(register: &DisplayRegister) -> bool {
+    let is_digit = |it: char| it.is_ascii_digit() || "−–".contains(it);
+    let is_short = |text: &str| text.chars().count() <= 3 && text.chars().all(is_digit);
+    matches!(&register.form, ValueForm::Text(text) if is_short(text))
+}

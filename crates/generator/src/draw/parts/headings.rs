@@ -1,0 +1,90 @@
+//! The names of roles, the headers of values and the title of a box.
+
+use crate::draw::geometry::{Rect, Size, point, text_rect};
+use crate::draw::layout::Layout;
+use crate::draw::layout::card::FontMetrics;
+use crate::draw::parts::shape_parts;
+use crate::draw::style::look::RoleLooks;
+use crate::measure;
+use crate::moment::describe;
+use crate::scene::{Picture, View};
+use svg::node::element::{Group, Text};
+
+/// Returns the gap for a title in the upper edge of a box. In the middle, it would seem to belong
+/// to the role there.
+pub(crate) fn title_rect(title: &str, area: Rect, font: FontMetrics) -> Rect {
+    let em = font.value_size;
+    let width = measure::bold_text_width(title, em) + em * 2 / 3;
+    let x = (area.left() + em + width / 2).min(area.x);
+    Rect::from_centre(point(x, area.top()), Size { width, height: em })
+}
+
+/// Returns the name above a role. That of a hidden one is empty, and so is that of the only one
+/// left.
+pub(crate) fn role_name(picture: &Picture, index: usize) -> String {
+    let hidden = &picture.options.hidden_roles;
+    if hidden.contains(&index) || hidden.len() + 1 >= picture.cast.roles.len() {
+        return String::new();
+    }
+    let (role, n_actors) = &picture.cast.roles[index];
+    let name = describe::role_display_name(picture, role, *n_actors);
+
+    // A name with capitals of its own, such as "iPhone", stays as it is.
+    if picture.view == View::Cards || name.chars().any(char::is_uppercase) {
+        return name;
+    }
+    let mut letters = name.chars();
+    letters
+        .next()
+        .into_iter()
+        .flat_map(char::to_uppercase)
+        .chain(letters)
+        .collect()
+}
+
+fn role_names(picture: &Picture) -> impl Iterator<Item = String> {
+    (0..picture.cast.roles.len()).map(|index| role_name(picture, index))
+}
+
+/// Lists the names of the roles and the headers of their values, each with its area.
+pub(crate) fn list_headings(picture: &Picture, layout: &Layout) -> Vec<(Rect, String)> {
+    let height = layout.font.label_font_size();
+    let names = role_names(picture).zip(&layout.name_positions);
+    let names = names
+        .filter(|_| layout.name_positions.len() > 1)
+        .map(|(text, centre)| {
+            let width = measure::bold_text_width(&text, height);
+            (text_rect(*centre, Size { width, height }), text)
+        });
+    let headers = shape_parts::header_labels(picture)
+        .into_iter()
+        .filter_map(|(key, text)| {
+            let area = layout.shapes.as_ref()?.headers.get(&key)?;
+            let size = Size {
+                height: layout.font.label_font_size(),
+                ..area.size()
+            };
+            Some((text_rect(area.centre(), size), text.to_string()))
+        });
+    names.chain(headers).filter(|it| !it.1.is_empty()).collect()
+}
+
+/// Draws the name of each role once, above its actors.
+pub(crate) fn draw_role_names(picture: &Picture, looks: &RoleLooks, layout: &Layout) -> Group {
+    let mut group = Group::new()
+        .set("class", "roles")
+        .set("aria-hidden", "true");
+    if layout.name_positions.len() < 2 {
+        return group;
+    }
+
+    let names = role_names(picture).zip(&picture.cast.roles);
+    for ((name, (role, _)), position) in names.zip(&layout.name_positions) {
+        let text = Text::new(name)
+            .set("class", looks.look_of_role(role).class)
+            .set("transform", position.to_svg_translate())
+            .set("dy", ".35em");
+        group = group.add(text);
+    }
+    group
+}

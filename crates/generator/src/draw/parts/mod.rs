@@ -1,0 +1,11 @@
+//! Draws the single parts of a picture, at the positions that a layout or a frame gives them.
+
+pub(crate) mod bracket;
+pub(crate) mod emphasis;
+pub mod figure;
+pub(crate) mod headings;
+pub(crate) mod messages;
+pub(crate) mod note;
+pub(crate) mod shape_parts;
+pub(crate) mod state_tag;
+pub(crate) mod wiring;

@@ -1,0 +1,506 @@
+//! Turns the roles of a deck into looks: a colour and a shape, the same in every picture. Each role
+//! has its own shape, for readers who cannot tell colours apart. A primary has the colour of
+//! servers because it is one.
+//!
+//! Authors choose among the accent colours of the theme instead of defining their own, because a
+//! theme defines each accent for light and for dark mode, and its contrast is checked.
+
+use crate::deck::caption::CaptionRoles;
+use crate::deck::settings::RoleSettings;
+use crate::deck::value_names::ValueNames;
+use crate::diagnostic::{Diagnostic, Diagnostics, suggest};
+use crate::draw::geometry::{Point, point};
+use crate::draw::style::theme;
+use crate::scene::cast::{Actor, Cast};
+use crate::table::toml_reader::Spanned;
+use std::collections::BTreeMap;
+use svg::node::element::{Circle, Element, Group, Path, Rectangle};
+
+/// The colour and the shape of a role's actors.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct RoleLook {
+    /// The class that carries the role's colour in pictures and captions.
+    pub class: &'static str,
+    /// The shape of the role's actors.
+    pub shape: Shape,
+    /// Whether the colour is that of a single actor.
+    pub is_individual: bool,
+}
+
+impl RoleLook {
+    const fn new(class: &'static str, shape: Shape) -> RoleLook {
+        RoleLook {
+            class,
+            shape,
+            is_individual: false,
+        }
+    }
+}
+
+/// The shape of an actor.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[allow(missing_docs, reason = "the names say it all")]
+pub enum Shape {
+    Disc,
+    Square,
+    Frame,
+    Drum,
+    Arrow,
+    Hexagon,
+    Diamond,
+}
+
+/// The available looks. A role named like one of these classes gets that look; roles with other
+/// names take the remaining ones in this order.
+const DEFAULT_LOOKS: [RoleLook; 7] = [
+    RoleLook::new("server", Shape::Square),
+    RoleLook::new("replica", Shape::Drum),
+    RoleLook::new("proposer", Shape::Arrow),
+    RoleLook::new("acceptor", Shape::Hexagon),
+    RoleLook::new("learner", Shape::Diamond),
+    RoleLook::new("primary", Shape::Frame),
+    RoleLook::new("client", Shape::Disc),
+];
+
+/// The accent colours of a theme, by their names in `deck.toml`.
+pub const COLOURS: [&str; 6] = [
+    "client", "server", "replica", "proposer", "acceptor", "learner",
+];
+
+/// The shapes, by their names in `deck.toml`.
+pub const SHAPES: [(&str, Shape); 7] = [
+    ("disc", Shape::Disc),
+    ("square", Shape::Square),
+    ("frame", Shape::Frame),
+    ("drum", Shape::Drum),
+    ("arrow", Shape::Arrow),
+    ("hexagon", Shape::Hexagon),
+    ("diamond", Shape::Diamond),
+];
+
+/// The colour and the shape that `deck.toml` sets for a role.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+struct LookOverride {
+    class: Option<&'static str>,
+    shape: Option<Shape>,
+}
+
+/// The looks of all roles of a deck.
+#[derive(Clone, Debug, Default)]
+pub struct RoleLooks {
+    by_role: BTreeMap<String, RoleLook>,
+    /// The colours of individual actors, by role and in the order of their numbers.
+    actor_colours: BTreeMap<String, Vec<&'static str>>,
+    /// The colours of the theme in light mode, by name.
+    light_colours: BTreeMap<String, String>,
+}
+
+impl RoleLooks {
+    /// Assigns each role a look: the one in `settings`, or else the default for its name, or else
+    /// an unused one. Adds problems with the settings to `diagnostics`. A setting for a role that
+    /// is not in `roles` is reported only if `are_all_roles_known`.
+    pub fn assign_to_roles(
+        roles: &[String],
+        are_all_roles_known: bool,
+        settings: &[RoleSettings],
+        diagnostics: &mut Diagnostics,
+    ) -> RoleLooks {
+        let mut overrides: BTreeMap<&str, LookOverride> = BTreeMap::new();
+        for role in settings {
+            let name = role.role.value.as_str();
+            if are_all_roles_known && !roles.iter().any(|known| known == name) {
+                let span = role.role.span.clone();
+                let message = format!("this deck has no role `{name}`");
+                let remedy = suggest::unknown_name_help(name, roles.iter().map(String::as_str));
+                diagnostics.push(Diagnostic::error(span, message).help(remedy));
+            }
+
+            let colour = role.colour.as_ref();
+            let shape = role.shape.as_ref();
+            let requested = LookOverride {
+                class: colour.and_then(|colour| parse_colour_name(colour, diagnostics)),
+                shape: shape.and_then(|shape| parse_shape_name(shape, diagnostics)),
+            };
+            overrides.insert(name, requested);
+        }
+
+        let mut by_role: BTreeMap<String, RoleLook> = BTreeMap::new();
+        let requested = |role: &str| overrides.get(role).copied().unwrap_or_default();
+
+        // Roles whose look is fully determined come first, so that no other role takes it.
+
+        for role in roles {
+            let LookOverride { class, shape } = requested(role);
+            let known = DEFAULT_LOOKS.iter().find(|look| look.class == role);
+            let class = class.or(known.map(|look| look.class));
+            let shape = shape.or(known.map(|look| look.shape));
+
+            if let (Some(class), Some(shape)) = (class, shape) {
+                by_role.insert(role.clone(), RoleLook::new(class, shape));
+            }
+        }
+
+        // Then come those with a partial override, and each group is sorted by name. The order of
+        // scenes must not matter, or a new one would swap the colours of roles on other slides.
+        let mut others: Vec<&String> = roles.iter().collect();
+        others.sort_by_key(|role| (requested(role) == LookOverride::default(), *role));
+
+        for role in others {
+            if !by_role.contains_key(role) {
+                let look = pick_unused_look(requested(role), &by_role);
+                by_role.insert(role.clone(), look);
+            }
+        }
+
+        warn_about_identical_looks(settings, &by_role, diagnostics);
+
+        let mut of_actors = BTreeMap::new();
+
+        for role in settings {
+            let colours = role
+                .colours
+                .iter()
+                .filter_map(|colour| parse_colour_name(colour, diagnostics));
+            of_actors.insert(role.role.value.clone(), colours.collect());
+        }
+
+        RoleLooks {
+            by_role,
+            actor_colours: of_actors,
+            light_colours: BTreeMap::new(),
+        }
+    }
+
+    /// Records the light colours of the theme, which become attributes for hosts that block CSS.
+    pub fn with_theme_colours(self, theme_css: &str) -> RoleLooks {
+        // The theme may override the colours of values, which have their defaults in a style sheet.
+        let defaults = theme::parse_theme_colours(theme::DEFAULT_VALUE_COLOURS);
+        let light = (defaults
+            .into_iter()
+            .chain(theme::parse_theme_colours(theme_css)))
+        .map(|(name, colour)| (name.to_string(), colour.modes[0].clone()));
+        let light = light.flat_map(|(name, colour)| {
+            let tones = [
+                ("line", theme::darken(&colour)),
+                ("tint", theme::lighten(&colour)),
+            ];
+            let tones = tones.map(|(tone, colour)| (format!("{name}-{tone}"), colour));
+            tones.into_iter().chain([(name, colour)])
+        });
+        RoleLooks {
+            light_colours: light.collect(),
+            ..self
+        }
+    }
+
+    /// Looks up a colour of the theme in light mode.
+    pub fn light_mode_colour(&self, name: &str) -> Option<&str> {
+        self.light_colours.get(name).map(String::as_str)
+    }
+
+    /// Returns the accent colour of a role's CSS class in light mode, or `None` for other classes.
+    pub fn accent_colour_of_class(&self, class: &str) -> Option<&str> {
+        // A primary is a server with another shape, and has no colour of its own.
+        let colour = if class == "primary" { "server" } else { class };
+        COLOURS
+            .contains(&colour)
+            .then(|| self.light_mode_colour(colour))?
+    }
+
+    /// Returns the look of a role, or the first default if the role is unknown.
+    pub fn look_of_role(&self, role: &str) -> RoleLook {
+        self.by_role.get(role).copied().unwrap_or(DEFAULT_LOOKS[0])
+    }
+
+    /// Returns the look of an actor: that of its role, in its individual colour if it has one.
+    pub fn look_of_actor(&self, cast: &Cast, actor: Actor) -> RoleLook {
+        let role = cast.role_name(actor);
+        let own = self
+            .actor_colours
+            .get(role)
+            .and_then(|all| all.get(usize::from(actor.number) - 1));
+        let look = self.look_of_role(role);
+        RoleLook {
+            class: own.copied().unwrap_or(look.class),
+            is_individual: own.is_some(),
+            ..look
+        }
+    }
+
+    /// Returns the colour class of each role, for highlighting role names in captions.
+    pub fn to_caption_roles(
+        &self,
+        are_all_roles_known: bool,
+        value_names: ValueNames,
+    ) -> CaptionRoles {
+        let mut roles = CaptionRoles {
+            value_names,
+            is_complete: are_all_roles_known,
+            ..CaptionRoles::default()
+        };
+        let classes = self
+            .by_role
+            .iter()
+            .map(|(role, look)| (role.clone(), look.class));
+        roles.classes.extend(classes);
+        roles
+    }
+}
+
+/// Picks a look that no role has yet and that satisfies `requested`: preferably one whose colour
+/// and shape are both unused, then one whose shape is unused, then any unused combination.
+fn pick_unused_look(requested: LookOverride, taken: &BTreeMap<String, RoleLook>) -> RoleLook {
+    // All combinations, those of `DEFAULT_LOOKS` first.
+    let mut pairs: Vec<RoleLook> = (0..DEFAULT_LOOKS.len())
+        .flat_map(|shift| {
+            (0..DEFAULT_LOOKS.len()).map(move |index| RoleLook {
+                class: DEFAULT_LOOKS[(index + shift) % DEFAULT_LOOKS.len()].class,
+                ..DEFAULT_LOOKS[index]
+            })
+        })
+        .collect();
+    pairs.retain(|look| {
+        requested.class.is_none_or(|class| class == look.class)
+            && requested.shape.is_none_or(|shape| shape == look.shape)
+    });
+
+    let mut unused = pairs
+        .iter()
+        .filter(|look| taken.values().all(|other| other != *look));
+    let mut new_shape = unused.clone().filter(|look| {
+        requested.shape.is_some() || taken.values().all(|other| other.shape != look.shape)
+    });
+    let best = new_shape
+        .clone()
+        .find(|look| {
+            requested.class.is_some() || taken.values().all(|other| other.class != look.class)
+        })
+        .or_else(|| new_shape.next());
+    // If every combination is taken, two roles have to look the same.
+    *best.or_else(|| unused.next()).unwrap_or(&pairs[0])
+}
+
+/// Warns if the settings make a role look like another.
+fn warn_about_identical_looks(
+    settings: &[RoleSettings],
+    looks: &BTreeMap<String, RoleLook>,
+    diagnostics: &mut Diagnostics,
+) {
+    for (index, role) in settings.iter().enumerate() {
+        let name = &role.role.value;
+        let Some(look) = looks.get(name) else {
+            continue;
+        };
+
+        // Of two roles with settings, only the later one gets a warning.
+        let is_earlier = |other: &str| {
+            settings[..index]
+                .iter()
+                .any(|earlier| earlier.role.value == other)
+        };
+        let mut others = looks
+            .iter()
+            .filter(|(other, other_look)| *other != name && *other_look == look);
+
+        if let Some((other, _)) = others.find(|(other, _)| !is_earlier(other)) {
+            let message = format!("`{name}` and `{other}` look the same");
+            let help = "give one of them a different colour or shape";
+            diagnostics.push(Diagnostic::warning(role.role.span.clone(), message).help(help));
+        }
+    }
+}
+
+fn parse_colour_name(
+    colour: &Spanned<String>,
+    diagnostics: &mut Diagnostics,
+) -> Option<&'static str> {
+    let known = COLOURS.into_iter().find(|known| *known == colour.value);
+
+    if known.is_none() {
+        let message = format!("`{}` is not a valid role colour", colour.value);
+        let help = format!(
+            "use one of the theme's colours, which are named after roles: {}",
+            COLOURS.map(|colour| format!("`{colour}`")).join(", ")
+        );
+        diagnostics.push(Diagnostic::error(colour.span.clone(), message).help(help));
+    }
+    known
+}
+
+fn parse_shape_name(shape: &Spanned<String>, diagnostics: &mut Diagnostics) -> Option<Shape> {
+    let known = SHAPES.iter().find(|(name, _)| *name == shape.value);
+    if known.is_none() {
+        let message = format!("unknown shape `{}`", shape.value);
+        let remedy = suggest::unknown_name_help(&shape.value, SHAPES.map(|(name, _)| name));
+        diagnostics.push(Diagnostic::error(shape.span.clone(), message).help(remedy));
+    }
+    known.map(|(_, shape)| *shape)
+}
+
+/// Returns how far to move the initial down from the centre of the shape, so that it looks centred.
+pub fn initial_letter_offset_y(look: RoleLook, radius: i32) -> i32 {
+    match look.shape {
+        // The lid takes up the top of a drum, so the letter is centred on the part below it.
+        Shape::Drum => radius * 22 / 100,
+        _ => 0,
+    }
+}
+
+/// Draws the shape of a look, centred on (0, 0).
+pub fn draw_role_shape(look: RoleLook, radius: i32) -> Element {
+    // The corners of polygons are in percent of the radius.
+    let points: &[(i32, i32)] = match look.shape {
+        Shape::Disc => return Circle::new().set("r", radius).into(),
+        Shape::Square => return draw_rounded_square(radius * 92 / 100, radius * 2 / 5).into(),
+        Shape::Frame => {
+            let inner = draw_rounded_square(radius * 76 / 100, radius / 5).set("class", "inset");
+            let outer = draw_rounded_square(radius * 96 / 100, radius * 2 / 5);
+            return Group::new().add(outer).add(inner).into();
+        }
+        Shape::Drum => return draw_cylinder(radius).into(),
+        Shape::Arrow => &[(-96, -90), (46, -90), (118, 0), (46, 90), (-96, 90)],
+        Shape::Hexagon => &[
+            (-58, -98),
+            (58, -98),
+            (116, 0),
+            (58, 98),
+            (-58, 98),
+            (-116, 0),
+        ],
+        Shape::Diamond => &[(0, -130), (130, 0), (0, 130), (-130, 0)],
+    };
+
+    let corners = points
+        .iter()
+        .map(|(x, y)| point(x * radius / 100, y * radius / 100));
+    draw_rounded_polygon(&corners.collect::<Vec<_>>()).into()
+}
+
+fn draw_rounded_polygon(corners: &[Point]) -> Path {
+    let parts = corners.iter().enumerate().map(|(index, corner)| {
+        let [from, to] = [corners.len() - 1, 1]
+            .map(|step| corner.part_way(corners[(index + step) % corners.len()], 1, 5));
+        format!(
+            "{} {}Q{} {} {} {}",
+            from.x, from.y, corner.x, corner.y, to.x, to.y
+        )
+    });
+    Path::new().set("d", format!("M{}z", parts.collect::<Vec<_>>().join("L")))
+}
+
+fn draw_rounded_square(half_side: i32, corner_radius: i32) -> Rectangle {
+    Rectangle::new()
+        .set("x", -half_side)
+        .set("y", -half_side)
+        .set("width", 2 * half_side)
+        .set("height", 2 * half_side)
+        .set("rx", corner_radius)
+}
+
+/// Draws a cylinder, the usual symbol for storage.
+fn draw_cylinder(radius: i32) -> Group {
+    // Half the width, half the height of the straight sides, and the vertical radius of the
+    // ellipses at both ends.
+    let (w, top, lid) = (radius * 96 / 100, radius * 72 / 100, radius * 26 / 100);
+    let (left, wide) = (-w, 2 * w);
+    // `ring` is the front edge of the lid. `body` runs down, around the bottom and up, and is
+    // closed below by the back edge of the lid.
+    let ring = format!("M{left} {}a{w} {lid} 0 0 0 {wide} 0", -top);
+    let body = format!(
+        "M{left} {}v{}a{w} {lid} 0 0 0 {wide} 0v{}",
+        -top,
+        2 * top,
+        -2 * top
+    );
+
+    Group::new()
+        .add(Path::new().set("d", format!("{body}a{w} {lid} 0 0 0 {} 0", -2 * w)))
+        .add(Path::new().set("d", ring).set("class", "inset"))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{COLOURS, DEFAULT_LOOKS, RoleLooks};
+    use crate::deck::ROLES;
+
+    fn default_looks_for(roles: &[&str]) -> RoleLooks {
+        let roles: Vec<String> = roles.iter().map(ToString::to_string).collect();
+        RoleLooks::assign_to_roles(&roles, true, &[], &mut Vec::new())
+    }
+
+    #[test]
+    fn every_role_that_a_caption_can_colour_has_a_look() {
+        for role in ROLES {
+            assert!(
+                DEFAULT_LOOKS.iter().any(|look| look.class == role),
+                "{role}"
+            );
+            assert_eq!(
+                default_looks_for(&["voter", role]).look_of_role(role).class,
+                role
+            );
+        }
+        assert!(COLOURS.iter().all(|colour| ROLES.contains(colour)));
+    }
+
+    #[test]
+    fn roles_look_different_whatever_they_are_called_and_however_many_they_are() {
+        let names = [
+            "voter",
+            "acceptor",
+            "leader",
+            "client",
+            "judge",
+            "clock",
+            "disk",
+            "lock",
+            "auditor",
+            "coordinator",
+            "participant",
+            "witness",
+            "learner",
+            "tail",
+        ];
+        let all = default_looks_for(&names);
+        for (index, name) in names.iter().enumerate() {
+            let look = all.look_of_role(name);
+            assert!(
+                names[..index]
+                    .iter()
+                    .all(|other| all.look_of_role(other) != look),
+                "{name}: {look:?}"
+            );
+        }
+        assert_eq!(all.look_of_role("acceptor").class, "acceptor");
+    }
+
+    #[test]
+    fn roles_keep_their_looks_when_scenes_name_them_in_another_order() {
+        let [one, other] =
+            [["boss", "node"], ["node", "boss"]].map(|names| default_looks_for(&names));
+        assert_eq!(one.look_of_role("boss"), other.look_of_role("boss"));
+        assert_eq!(one.look_of_role("node"), other.look_of_role("node"));
+    }
+
+    #[test]
+    fn the_first_roles_differ_in_colour_and_in_shape() {
+        let names = [
+            "client",
+            "auditor",
+            "coordinator",
+            "participant",
+            "witness",
+            "judge",
+        ];
+        let all = default_looks_for(&names);
+        for (index, name) in names.iter().enumerate() {
+            for other in &names[..index] {
+                let (one, other) = (all.look_of_role(name), all.look_of_role(other));
+                assert!(
+                    one.class != other.class && one.shape != other.shape,
+                    "{one:?} {other:?}"
+                );
+            }
+        }
+    }
+}

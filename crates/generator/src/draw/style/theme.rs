@@ -1,0 +1,94 @@
+//! Parses the colours out of a theme's CSS.
+
+use crate::draw::style::css;
+use std::collections::BTreeMap;
+use std::ops::Range;
+
+/// The style sheet with the colours of values, for themes that do not set them.
+pub const DEFAULT_VALUE_COLOURS: &str = include_str!(concat!(
+    env!("CARGO_MANIFEST_DIR"),
+    "/",
+    env!("SYNOD_FILES"),
+    "/templates/style/values.css"
+));
+
+/// A colour of a theme.
+#[derive(Debug)]
+pub struct ThemeColour {
+    /// Its CSS value in light and in dark mode.
+    pub modes: [String; 2],
+    /// The byte range of its declaration in the theme.
+    pub range: Range<usize>,
+}
+
+/// Parses the custom properties of a theme, by name without the `--`.
+pub fn parse_theme_colours(css: &str) -> BTreeMap<&str, ThemeColour> {
+    let mut colours = BTreeMap::new();
+    for block in css::parse_css_rules(css)
+        .into_iter()
+        .filter_map(|rule| rule.block)
+    {
+        for (name, value) in css::parse_css_declarations(block) {
+            let Some(bare_name) = name.strip_prefix("--") else {
+                continue;
+            };
+
+            // Both are slices of the theme, so the pointers give their offsets.
+            let start = name.as_ptr() as usize - css.as_ptr() as usize;
+            let end = value.as_ptr() as usize + value.len() - css.as_ptr() as usize;
+            let colour = ThemeColour {
+                modes: resolve_light_dark(value),
+                range: start..end,
+            };
+            colours.insert(bare_name, colour);
+        }
+    }
+    colours
+}
+
+/// Returns the tone in which lines have a colour, as `values.css` mixes it.
+pub fn darken(colour: &str) -> String {
+    map_channels(colour, |it| it * 7 / 10)
+}
+
+/// Returns the tint of a colour.
+pub fn lighten(colour: &str) -> String {
+    map_channels(colour, |it| 255 - (255 - it) * 3 / 10)
+}
+
+/// Changes each channel of `#rrggbb`. A colour in another notation stays as it is.
+fn map_channels(colour: &str, change: fn(u32) -> u32) -> String {
+    let digits = colour.strip_prefix('#').filter(|it| it.len() == 6);
+    let Some(rgb) = digits.and_then(|it| u32::from_str_radix(it, 16).ok()) else {
+        return colour.to_string();
+    };
+    let [red, green, blue] = [16, 8, 0].map(|shift| change(rgb >> shift & 255));
+    format!("#{red:02x}{green:02x}{blue:02x}")
+}
+
+/// Resolves `light-dark()` in a CSS value, for light and for dark mode.
+pub fn resolve_light_dark(value: &str) -> [String; 2] {
+    let mode =
+        |pick: fn(&[String]) -> String| css::replace_function_calls(value, "light-dark", pick);
+    [
+        mode(|arguments| arguments[0].clone()),
+        // Taking the last argument, not the second, also copes with a call that has only one.
+        mode(|arguments| arguments[arguments.len() - 1].clone()),
+    ]
+}
+
+#[cfg(test)]
+mod tests {
+    use super::parse_theme_colours;
+
+    #[test]
+    fn a_colour_may_have_brackets_and_comments_around_it() {
+        let theme = "/* --ink: red; */ :root { /* text: */ --ink: light-dark(rgb(0, 0, 0), #eee); \
+                     --paper: white }";
+        let colours = parse_theme_colours(theme);
+        assert_eq!(colours["ink"].modes, ["rgb(0, 0, 0)", "#eee"]);
+        assert_eq!(colours["paper"].modes, ["white", "white"]);
+        let at = colours["ink"].range.clone();
+        assert_eq!(&theme[at], "--ink: light-dark(rgb(0, 0, 0), #eee)");
+    }
+}

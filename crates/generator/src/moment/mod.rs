@@ -1,0 +1,134 @@
+//! Turns a scene into what is visible at one moment of its run: colours, values, messages,
+//! outlines and walls, and their description in words. `draw` places all that.
+
+pub(crate) mod beats;
+pub mod colouring;
+pub mod describe;
+pub(crate) mod equality;
+pub mod exercise;
+mod fill_source;
+pub mod key_frames;
+pub(crate) mod opening;
+pub mod outlines;
+pub mod overlay;
+pub mod poster;
+pub mod preview;
+pub mod reason;
+pub mod resting;
+pub mod sequence_diagram;
+pub mod space;
+
+use crate::moment::key_frames::{KeyFrame, ReplacedValue};
+use crate::moment::outlines::find_opening_outlines;
+use crate::moment::overlay::{Overlay, find_partition};
+use crate::moment::preview::list_opening_flights;
+use crate::scene::cast::Actor;
+use crate::scene::picture::flight::Flight;
+use crate::scene::picture::sequence_diagram::SequenceDiagram;
+use crate::scene::{Picture, Scene};
+
+/// What a picture shows.
+#[derive(Clone, Copy)]
+pub struct Moment<'a> {
+    /// The actors with their values.
+    pub picture: &'a Picture,
+    /// The messages.
+    pub flights: &'a [Flight],
+    /// The sequence diagram, which is drawn instead of the messages.
+    pub history: Option<&'a SequenceDiagram>,
+    /// The actors that its sentence is about.
+    pub subjects: &'a [Actor],
+    /// The values that this has replaced.
+    pub replaced: &'a [ReplacedValue],
+    /// The time at which this began.
+    pub since_ms: Option<u32>,
+    /// What is drawn across the actors.
+    pub overlay: &'a Overlay,
+}
+
+impl<'a> Moment<'a> {
+    /// Returns a moment that no sentence is about.
+    pub fn without_sentence(
+        picture: &'a Picture,
+        flights: &'a [Flight],
+        overlay: &'a Overlay,
+    ) -> Moment<'a> {
+        Moment {
+            picture,
+            flights,
+            history: picture.sequence_diagram.as_ref(),
+            subjects: &[],
+            replaced: &[],
+            since_ms: None,
+            overlay,
+        }
+    }
+}
+
+impl<'a> From<&'a KeyFrame> for Moment<'a> {
+    fn from(frame: &'a KeyFrame) -> Moment<'a> {
+        Moment {
+            picture: &frame.picture,
+            flights: &frame.flights,
+            history: frame.picture.sequence_diagram.as_ref(),
+            subjects: &frame.subjects,
+            replaced: &frame.replaced,
+            since_ms: frame.since_ms,
+            overlay: &frame.overlay,
+        }
+    }
+}
+
+/// The moment before a story begins, which is all that a still picture has.
+pub struct OpeningMoment<'a> {
+    /// The picture on which the scene opens.
+    pub picture: &'a Picture,
+    /// The same if it has a wall. Actors behind one are not also marked as isolated.
+    walled: Option<Picture>,
+    flights: Vec<Flight>,
+    history: Option<SequenceDiagram>,
+    overlay: Overlay,
+}
+
+impl<'a> OpeningMoment<'a> {
+    /// Finds that of a scene.
+    pub fn of(scene: &'a Scene) -> OpeningMoment<'a> {
+        let (picture, play) = (&scene.picture, scene.play());
+        let mut history = picture.sequence_diagram.clone();
+        // That of a still picture is whole.
+        (history.iter_mut().filter(|_| picture.plays())).for_each(|it| it.now = 0);
+        // The callouts of a preview are about another moment.
+        let callouts = picture.options.callouts.after(0).iter();
+        let overlay = Overlay {
+            partition: play.and_then(|it| find_partition(picture, it, &it.opening)),
+            outlines: find_opening_outlines(picture, play),
+            callouts: callouts
+                .filter(|_| picture.options.preview.is_none())
+                .cloned()
+                .collect(),
+            ..Overlay::EMPTY
+        };
+        let flights = list_opening_flights(scene);
+        let walled = overlay.partition.as_ref().map(|[split_off, _]| {
+            let mut walled = picture.clone();
+            walled.isolated.retain(|it| !split_off.contains(it));
+            walled
+        });
+        OpeningMoment {
+            picture,
+            walled,
+            flights,
+            history,
+            overlay,
+        }
+    }
+
+    /// Returns it as a moment to be placed.
+    pub fn moment(&self) -> Moment<'_> {
+        let picture = self.walled.as_ref().unwrap_or(self.picture);
+        Moment {
+            history: self.history.as_ref(),
+            ..Moment::without_sentence(picture, &self.flights, &self.overlay)
+        }
+    }
+}

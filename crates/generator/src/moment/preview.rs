@@ -1,0 +1,49 @@
+//! Finds the later moment of its story that a slide's question is about. With `ask = true`, the
+//! question waits for it. With `preview = true`, the slide opens on it, as in
+//! `web/player/preview.js`.
+
+use crate::moment::describe;
+use crate::moment::key_frames::{KeyFrame, build_first_key_frames, messages_to_flights};
+use crate::moment::resting::list_pending;
+use crate::scene::Scene;
+use crate::scene::picture::flight::Flight;
+
+/// Returns the picture that goes with the question on paper, unless that is the opening.
+pub fn build_asked_frame(scene: &Scene) -> Option<KeyFrame> {
+    match scene.play().zip(scene.picture.options.ask) {
+        Some((play, number)) => build_first_key_frames(&scene.picture, play, number).pop(),
+        None => build_preview(scene),
+    }
+}
+
+/// Returns the picture at the end of the preview's sentence, with the callouts of the opening.
+pub fn build_preview(scene: &Scene) -> Option<KeyFrame> {
+    let (play, number) = scene.play().zip(scene.picture.options.preview)?;
+    let mut frame = build_first_key_frames(&scene.picture, play, number).pop()?;
+    frame.overlay.callouts = scene.picture.options.callouts.after(0).to_vec();
+    frame.overlay.reason = None;
+    Some(frame)
+}
+
+/// Returns the messages that are on their way before anything has happened.
+pub fn list_opening_flights(scene: &Scene) -> Vec<Flight> {
+    match scene.play() {
+        Some(play)
+            if !scene.picture.options.is_exercise && scene.picture.sequence_diagram.is_none() =>
+        {
+            messages_to_flights(&scene.picture, play, list_pending(&play.opening))
+        }
+        _ => scene.picture.still.flights.clone(),
+    }
+}
+
+/// Returns the text alternative of the picture on which a slide opens.
+pub fn opening_alt_text(scene: &Scene) -> String {
+    frame_alt_text(scene, build_preview(scene).as_ref())
+}
+
+/// Returns the text alternative of a frame, or else of the scene before its story.
+pub fn frame_alt_text(scene: &Scene, frame: Option<&KeyFrame>) -> String {
+    let frame = frame.filter(|_| scene.picture.description.is_none());
+    describe::picture_alt_text(frame.map_or(&scene.picture, |it| &it.picture))
+}

@@ -1,0 +1,248 @@
+//! Turns the cards of several decks into the pages that they share: the front page, the search, and
+//! redirects from one deck to another.
+
+use crate::diagnostic::{Diagnostic, Diagnostics};
+use crate::draw::animation::{self, InlineAnimation};
+use crate::draw::still;
+use crate::page::chunks::Contents;
+use crate::page::context::{
+    Card, DeckContext, ExitLink, FrontPage, FrontPageEntry, PageHead, Prerequisite, RedirectPage,
+    TextDirection,
+};
+use crate::page::course::search::{SearchedDeck, render_search_page};
+use crate::page::course::series::{SITE_SEARCH_PAGE, STUDIO_FOLDER, encode_path_segment};
+use crate::page::csp::{POLICY_PLACEHOLDER, insert_csp};
+use crate::page::slide::PageRenderer;
+use crate::page::templates::Templates;
+use crate::scene::{Scene, diagram};
+use crate::story::reading_time_ms;
+use crate::table::toml_reader::Spanned;
+use tera::Value;
+
+impl PageRenderer<'_> {
+    /// Builds the deck's card for the front page. `scenes` has one entry per slide, and `featured`
+    /// is the scene to animate.
+    pub fn build_front_page_card(
+        &self,
+        scenes: &[Option<&Scene>],
+        featured: Option<&Scene>,
+    ) -> Card {
+        let settings = &self.deck.settings;
+        let words = &self.templates.words;
+        let minutes = self.reading_minutes(scenes);
+
+        let picture = self.series.and_then(|series| {
+            let playable = featured.and_then(|scene| Some((scene, scene.play()?)));
+            let animated = playable.map(|(scene, play)| {
+                // All cards share one page, so their animations need distinct names.
+                let name = format!("d{}", series.nth);
+                animation::draw_inline_animation(&scene.picture, play, self.looks, &name)
+            });
+
+            animated.or_else(|| {
+                let svg = still::draw_thumbnail(scenes.iter().find_map(|it| *it)?, self.looks);
+                Some(InlineAnimation {
+                    svg,
+                    ..InlineAnimation::default()
+                })
+            })
+        });
+        let InlineAnimation {
+            svg,
+            subtitles: said,
+            style,
+        } = picture.unwrap_or_default();
+
+        Card {
+            title: settings.title.clone(),
+            change: !self.deck_context.studio.is_empty(),
+            description: settings.description.clone(),
+            learn: settings.learn.clone(),
+            learn_heading: words.text("you_will_understand").to_string(),
+            needs_heading: words.text("read_first").to_string(),
+            needs: settings.prerequisites.clone(),
+            language: settings.language.clone(),
+            time: words.format_plural("minutes_to_read", minutes, &minutes.to_string()),
+            picture: Some(svg).filter(|svg| !svg.is_empty()),
+            said,
+            style,
+            part: String::new(),
+            read: self.deck_context.read.clone(),
+            pages: self.list_pages(),
+            keys: self.slide_keys.join(" "),
+            first: self.deck_context.first,
+            search_index: (self.series.map(|_| self.build_search_index(scenes)))
+                .unwrap_or_default(),
+            theme: settings.theme.clone(),
+            n_slides: self.deck.slides.len(),
+            downloads: Vec::new(),
+        }
+    }
+
+    /// Estimates the time to read every slide and watch every story, in minutes.
+    fn reading_minutes(&self, scenes: &[Option<&Scene>]) -> u64 {
+        let slides = self.deck.slides.iter().zip(scenes).map(|(slide, scene)| {
+            let play = scene.and_then(Scene::play);
+            let story_ms = play
+                .and_then(|play| play.story.schedule.beat_ends_ms.last())
+                .copied()
+                .unwrap_or(0);
+
+            // A caption asks a question, and thinking about it takes as long as reading it.
+            reading_time_ms(slide.heading_text())
+                + 2 * reading_time_ms(&slide.caption.text)
+                + story_ms
+        });
+        slides.map(u64::from).sum::<u64>().div_ceil(60_000)
+    }
+}
+
+/// Returns the URL of the first page of the deck in `folder`.
+fn first_page_url(folder: &str) -> String {
+    format!("{}/index.html", encode_path_segment(folder))
+}
+
+/// Returns the links to the files of the deck in `folder` that readers can download.
+fn link_to_downloads(folder: &str, card: &Card) -> Vec<ExitLink> {
+    let links = card.downloads.iter().map(|(format, file)| ExitLink {
+        page: [folder, file].map(encode_path_segment).join("/"),
+        words: format.to_string(),
+    });
+    links.collect()
+}
+
+/// Looks up the prerequisites of `card` among `earlier_decks`, and warns about each one that is
+/// missing.
+fn resolve_prerequisites<'a>(
+    card: &Card,
+    earlier_decks: &'a [(String, Card)],
+    diagnostics: &mut Diagnostics,
+) -> Vec<Prerequisite<'a>> {
+    let mut prerequisites = Vec::new();
+    for Spanned { value: name, span } in &card.needs {
+        let Some((folder, deck)) = earlier_decks.iter().find(|(folder, _)| folder == name) else {
+            let message = format!("`{name}` does not come before this deck");
+            let help = format!("list `{name}` earlier, or remove it from `needs`");
+            diagnostics.push(Diagnostic::warning(span.clone(), message).help(help));
+            continue;
+        };
+
+        prerequisites.push(Prerequisite {
+            title: &deck.title,
+            language: &deck.language,
+            page: first_page_url(folder),
+        });
+    }
+    prerequisites
+}
+
+/// Returns the context of a page that belongs to a site, and to none of its decks.
+fn build_site_context(templates: &Templates, title: &str, language: &str) -> Value {
+    Value::from_serializable(&DeckContext {
+        title: title.to_string(),
+        language: language.to_string(),
+        direction: TextDirection::for_language(language),
+        search: SITE_SEARCH_PAGE.to_string(),
+        reports_blocked_code: !templates.has_custom_code,
+        ..DeckContext::default()
+    })
+}
+
+/// Renders a page that leads to `url`, which is a slide of the deck with this card. `is_index` says
+/// whether the page itself is the first of its folder.
+pub fn render_redirect(
+    templates: &Templates,
+    card: &Card,
+    url: &str,
+    is_index: bool,
+    diagnostics: &mut Diagnostics,
+) -> Option<Contents> {
+    let head = PageHead {
+        deck: &build_site_context(templates, &card.title, &card.language),
+        title: card.title.clone(),
+        policy: POLICY_PLACEHOLDER,
+        style: "".into(),
+        first: "".into(),
+        is_index,
+        preview: None,
+    };
+    let page = templates.render("moved.html", &RedirectPage::new(head, url), diagnostics)?;
+    Some(insert_csp(page).html)
+}
+
+/// Renders the page that searches all decks.
+pub fn render_site_search(
+    templates: &Templates,
+    title: &str,
+    cards: &[(String, Card)],
+    diagnostics: &mut Diagnostics,
+) -> Option<Contents> {
+    let language = cards.first().map_or("", |(_, card)| &card.language);
+    let indexed = cards
+        .iter()
+        .filter(|(_, card)| !card.search_index.is_empty());
+    let decks = indexed.map(|(folder, card)| SearchedDeck {
+        folder: format!("{}/", encode_path_segment(folder)),
+        title: &card.title,
+        read: &card.read,
+        index: &card.search_index,
+    });
+    let (site, decks) = (
+        build_site_context(templates, title, language),
+        decks.collect::<Vec<_>>(),
+    );
+    Some(render_search_page(templates, (title, &site), &decks, diagnostics)?.html)
+}
+
+/// Renders the front page from the folder and the card of each deck. If rendering fails, adds the
+/// error to `diagnostics` and returns `None`.
+pub fn render_front_page(
+    templates: &Templates,
+    title: &str,
+    links: &[ExitLink],
+    cards: &[(String, Card)],
+    diagnostics: &mut Diagnostics,
+) -> Option<Contents> {
+    let language = cards.first().map_or("", |(_, card)| &card.language);
+    let mut sheets = vec![
+        "stage", "history", "moving", "values", "shapes", "emphasis", "tokens", "cards",
+    ];
+    sheets.extend(diagram::KINDS.iter().map(|(name, _)| *name));
+    sheets.extend(["front", "progress"]);
+    let mut style = templates.styles.concat_with_common(&sheets);
+    style.extend(cards.iter().map(|(_, card)| card.style.as_str()));
+
+    let decks = cards
+        .iter()
+        .enumerate()
+        .map(|(index, (folder, card))| FrontPageEntry {
+            number: index + 1,
+            page: first_page_url(folder),
+            folder: format!("{}/", encode_path_segment(folder)),
+            needs: resolve_prerequisites(card, &cards[..index], diagnostics),
+            downloads: link_to_downloads(folder, card),
+            direction: TextDirection::for_language(&card.language),
+            card,
+        });
+    let context = FrontPage {
+        head: PageHead {
+            deck: &build_site_context(templates, title, language),
+            title: title.to_string(),
+            policy: POLICY_PLACEHOLDER,
+            style: Value::safe_string(&style),
+            first: templates.scripts.get("first"),
+            is_index: true,
+            preview: None,
+        },
+        studio: if cards.iter().any(|(_, card)| card.change) {
+            format!("{STUDIO_FOLDER}/index.html")
+        } else {
+            String::new()
+        },
+        links,
+        decks: decks.collect(),
+        has_parts: cards.iter().any(|(_, card)| !card.part.is_empty()),
+        script: templates.scripts.get("progress"),
+    };
+    Some(insert_csp(templates.render("front.html", &context, diagnostics)?).html)
+}

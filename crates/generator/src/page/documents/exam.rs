@@ -1,0 +1,93 @@
+//! Turns variants of exercises into exam sheets and their answer key.
+
+use crate::diagnostic::Diagnostics;
+use crate::draw::still;
+use crate::page::context::PageHead;
+use crate::page::csp::{FinishedPage, insert_csp};
+use crate::page::slide::PageRenderer;
+use crate::page::slide::exercise::{VariantContext, build_variant_context};
+use crate::scene::Scene;
+use serde::Serialize;
+use sha2::{Digest, Sha256};
+use tera::Value;
+
+/// An exercise of an exam.
+pub struct ExamTask {
+    /// The index of its slide.
+    pub slide: usize,
+    /// Its scene, with the variants of this exam.
+    pub scene: Scene,
+}
+
+/// The variables of `exam.html`.
+#[derive(Serialize)]
+struct ExamPage<'a> {
+    #[serde(flatten)]
+    head: PageHead<'a>,
+    /// Whether this is the answer key.
+    is_key: bool,
+    /// A short code that the sheets share with their key, and with no other.
+    code: &'a str,
+    tasks: &'a [TaskContext<'a>],
+    /// For each sheet, the index of its variant of each task.
+    sheets: &'a [Vec<usize>],
+}
+
+#[derive(Serialize)]
+struct TaskContext<'a> {
+    /// The headline and the caption of its slide, as HTML.
+    heading: &'a str,
+    caption: &'a str,
+    variants: Vec<VariantContext>,
+}
+
+impl PageRenderer<'_> {
+    /// Renders the sheets, and the answer key.
+    pub fn render_exam(
+        &self,
+        tasks: &[ExamTask],
+        sheets: &[Vec<usize>],
+        diagnostics: &mut Diagnostics,
+    ) -> Option<[FinishedPage; 2]> {
+        let scenes: Vec<_> = tasks.iter().map(|task| Some(&task.scene)).collect();
+        let style = self.print_css(&scenes) + self.templates.styles.get("exam");
+        let contexts: Vec<_> = tasks.iter().map(|it| self.build_task_context(it)).collect();
+        // The seed is secret, and would stay the same when an exercise changes.
+        let mut hash = Sha256::new();
+        for variant in contexts.iter().flat_map(|it| &it.variants) {
+            hash.update(format!("{}{}", variant.described, variant.answer));
+        }
+        let code: String = hash.finalize()[..3]
+            .iter()
+            .map(|it| format!("{it:02X}"))
+            .collect();
+        let [questions, answers] = [false, true].map(|is_key| {
+            let title = self.deck_context.title.clone();
+            let context = ExamPage {
+                head: self.build_page_head(title, Value::safe_string(&style), "".into()),
+                is_key,
+                code: &code,
+                tasks: &contexts,
+                sheets,
+            };
+            let page = self.templates.render("exam.html", &context, diagnostics);
+            page.map(insert_csp)
+        });
+        Some([questions?, answers?])
+    }
+
+    fn build_task_context(&self, ExamTask { slide, scene }: &ExamTask) -> TaskContext<'_> {
+        let slide = &self.deck.slides[*slide];
+        let variants = scene.exercise_variants().iter();
+        let variants = variants.filter_map(|variant| {
+            let shown = scene.variant_as_still_picture(variant)?;
+            let picture = still::draw_print_picture(&shown, None, self.looks);
+            Some(build_variant_context(scene, variant, &shown, picture))
+        });
+        TaskContext {
+            heading: &slide.heading().html,
+            caption: &slide.caption.html,
+            variants: variants.collect(),
+        }
+    }
+}

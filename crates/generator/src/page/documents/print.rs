@@ -1,0 +1,381 @@
+//! Turns slides into their print version: each slide, and its story as one picture per sentence.
+//!
+//! The page of a slide with a scene contains its own print version. `print.html` contains that of
+//! the whole deck, with every step of each story as a space-time diagram. At its top, readers can
+//! choose slides only, several per sheet, or with notes; CSS does the rest.
+
+use crate::diagnostic::Diagnostics;
+use crate::draw::diagram::space_time_diagram::{self, DiagramSlice};
+use crate::draw::still;
+use crate::draw::style::look::RoleLooks;
+use crate::moment::poster::find_poster;
+use crate::moment::preview::{build_asked_frame, frame_alt_text};
+use crate::moment::{describe, key_frames};
+use crate::page::context::{
+    DiagramPart, PrintPage, PrintedFrame, PrintedScene, PrintedStory, Sheet,
+};
+use crate::page::csp::{FinishedPage, insert_csp};
+use crate::page::documents::repeated_elements::replace_with_references;
+use crate::page::documents::shared_images::SharedImages;
+use crate::page::slide::exercise::build_variant_context;
+use crate::page::slide::homework::build_goal_table;
+use crate::page::slide::text::{self, TextStyles};
+use crate::page::slide::{self, PageRenderer};
+use crate::page::templates::styles;
+use crate::rules::algorithm::AlgorithmFigure;
+use crate::rules::view;
+use crate::scene::Scene;
+use crate::scene::play::Play;
+use memchr::memmem;
+use std::sync::Arc;
+use tera::Value;
+
+/// The maximum number of beats per sheet; more would be too small to read.
+const FRAMES_PER_SHEET_MAX: usize = 4;
+/// If a story has a single beat and at most this many steps, its picture is enough and the diagram
+/// is left out.
+const SHORT_STORY_STEPS_MAX: usize = 5;
+
+impl PageRenderer<'_> {
+    /// Renders the printable document, with speaker notes if `has_notes`. `scenes` has one entry
+    /// per slide.
+    pub fn render_print_page(
+        &self,
+        scenes: &[Option<&Scene>],
+        has_notes: bool,
+        diagnostics: &mut Diagnostics,
+    ) -> Option<FinishedPage> {
+        let words = &self.templates.words;
+        let title = words.format_text("on_paper", &[("deck", &self.deck_context.title)]);
+        let mut sheets = self.build_print_sheets(scenes, has_notes);
+        let style =
+            self.print_css(scenes) + &SharedImages::extract_repeated(list_sheet_html(&mut sheets));
+        let words = PrintPage {
+            head: self.build_page_head(title, Value::safe_string(&style), "".into()),
+            sheets,
+            algorithms: self.render_offered_algorithms(scenes),
+            has_notes,
+            script: self.templates.scripts.get("paper"),
+        };
+
+        let page = self.templates.render("print.html", &words, diagnostics)?;
+        Some(insert_csp(page))
+    }
+
+    /// Renders the figures that slides offer, unless a slide shows them.
+    pub(crate) fn render_offered_algorithms(&self, scenes: &[Option<&Scene>]) -> Vec<String> {
+        let scenes = || scenes.iter().flatten();
+        let mut printed: Vec<_> = scenes().flat_map(|it| &it.parsed.algorithm).collect();
+        let mut figures = Vec::new();
+        for offered in scenes().flat_map(|it| &it.run).flat_map(|it| &it.algorithm) {
+            if !printed.iter().any(|it| Arc::ptr_eq(it, offered)) {
+                printed.push(offered);
+                let figure = AlgorithmFigure::new(offered, &self.templates.words);
+                figures.push(figure.render_whole(self.looks));
+            }
+        }
+        figures
+    }
+
+    /// Returns the CSS for the print version of the whole deck.
+    pub(crate) fn print_css(&self, scenes: &[Option<&Scene>]) -> String {
+        let [text, blocks, mermaid] = self.find_text_style_names(scenes);
+        let has_backdrop = self
+            .deck
+            .slides
+            .iter()
+            .any(|it| it.caption.images.backdrop.is_some());
+        let logo = if self.deck.logo.is_empty() {
+            ""
+        } else {
+            "logo"
+        };
+        let names = [
+            logo,
+            "stage",
+            "history",
+            "player",
+            "values",
+            "shapes",
+            "emphasis",
+            "tokens",
+            "cards",
+            text,
+            "paper",
+            "cover-sheet",
+            "handouts",
+            "rule",
+            "algorithm",
+            "homework",
+            "plain",
+            blocks,
+            mermaid,
+            if has_backdrop { "backdrop" } else { "" },
+        ];
+        let diagrams = styles::diagram_styles(scenes.iter().flatten().copied());
+        let names: Vec<&str> = names.into_iter().chain(diagrams).collect();
+        self.templates.styles.concat_with_common(&names) + &self.deck.logo
+    }
+
+    /// Returns the names of the style sheets that any text in the deck needs.
+    fn find_text_style_names(&self, scenes: &[Option<&Scene>]) -> [&'static str; 3] {
+        let slides = self.deck.slides.iter().zip(scenes);
+        let texts = slides.map(|(slide, scene)| TextStyles::of_slide(slide, *scene));
+        let notes = (self.deck.slides.iter()).map(|slide| TextStyles::of_text(&slide.notes));
+        texts.chain(notes).collect::<TextStyles>().names()
+    }
+
+    /// Builds the print version of every slide, with the diagrams of their stories.
+    pub(crate) fn build_print_sheets(
+        &self,
+        scenes: &[Option<&Scene>],
+        has_notes: bool,
+    ) -> Vec<Sheet<'_>> {
+        scenes
+            .iter()
+            .enumerate()
+            .map(|(index, scene)| {
+                let mut sheet = self.build_print_sheet(index, *scene);
+                let slide = &self.deck.slides[index];
+                if has_notes {
+                    sheet.notes.clone_from(&slide.notes.text);
+                    sheet.notes_html.clone_from(&slide.notes.html);
+                }
+
+                // The one picture of a short story is enough.
+                if let (Some(story), Some(play)) =
+                    (&mut sheet.play, scene.and_then(play_if_it_has_story))
+                    && story.only.is_none()
+                {
+                    story.parts = draw_print_diagram_parts(slide.number, play, self.looks);
+                }
+                sheet
+            })
+            .collect()
+    }
+
+    /// Like [`PageRenderer::build_print_sheet`], but smaller, for the slide's own page. That page
+    /// shows the sheet only while its script runs, and so with its CSS, which makes presentation
+    /// attributes redundant.
+    pub(crate) fn build_minified_print_sheet(&self, index: usize, scene: &Scene) -> Sheet<'_> {
+        let mut sheet = self.build_print_sheet(index, Some(scene));
+        let frames = sheet
+            .play
+            .iter_mut()
+            .flat_map(|play| play.frames.iter_mut().flatten().chain(&mut play.only));
+        let pictures: Vec<&mut String> = sheet
+            .picture
+            .iter_mut()
+            .chain(frames.map(|frame| &mut frame.picture))
+            .collect();
+
+        let mut minified: Vec<String> = pictures
+            .iter()
+            .map(|svg| strip_redundant_attributes(svg))
+            .collect();
+        // A deck's own template may leave out a picture, and its own script knows no references.
+        if !self.templates.has_custom_code && scene.parsed.algorithm.is_none() {
+            minified =
+                replace_with_references(&Vec::from_iter(minified.iter().map(String::as_str)));
+        }
+        for (picture, shorter) in pictures.into_iter().zip(minified) {
+            *picture = shorter;
+        }
+        sheet
+    }
+
+    /// Builds the print version of a slide, with a picture for each sentence of its story.
+    pub(crate) fn build_print_sheet(&self, index: usize, scene: Option<&Scene>) -> Sheet<'_> {
+        let slide = &self.deck.slides[index];
+        let (caption, images) = text::caption_and_standalone_images(slide, scene);
+
+        // The page of a slide and the printable document show the same pictures.
+        let printed = scene.map(|scene| {
+            self.print_cache[index]
+                .get_or_init(|| draw_printed_scene(scene, self.looks, self.is_cover(index)))
+                .clone()
+        });
+        let PrintedScene {
+            picture,
+            description: described,
+            play,
+            exercise,
+        } = printed.unwrap_or_default();
+
+        Sheet {
+            page: &slide.page,
+            state: slide.number,
+            headings: self.build_heading_context(index, scene),
+            answers: slide::build_answer_contexts(slide, scene),
+            cover: self.is_cover(index),
+            plain: scene.is_none() && !self.is_cover(index),
+            opens: self.is_opening(index, scene),
+            text_cover: self.is_text_cover(index, scene),
+            caption: caption.into_owned()
+                + &scene.and_then(write_asking_sentence).unwrap_or_default(),
+            length: slide::word_count_class(&slide.caption.text),
+            picture: picture.or(images),
+            filled: text::find_backdrop(slide, scene).is_some(),
+            described,
+            notes: String::new(),
+            notes_html: String::new(),
+            exercise,
+            play,
+            goal: scene.and_then(|it| build_goal_table(it.play()?)),
+        }
+    }
+}
+
+/// Returns the parts of sheets that can have images.
+pub(crate) fn list_sheet_html<'s>(sheets: &'s mut [Sheet<'_>]) -> Vec<&'s mut String> {
+    let parts = sheets.iter_mut();
+    parts
+        .flat_map(|it| [&mut it.caption].into_iter().chain(&mut it.picture))
+        .collect()
+}
+
+/// The SVG attributes that CSS overrides, or that only scripts read.
+const REDUNDANT_ATTRIBUTES: [&str; 9] = [
+    "data-from",
+    "data-nth",
+    "data-to",
+    "data-between",
+    "data-register",
+    "data-value",
+    "fill",
+    "stroke",
+    "text-anchor",
+];
+
+/// Removes [`REDUNDANT_ATTRIBUTES`] from an SVG picture.
+fn strip_redundant_attributes(svg: &str) -> String {
+    let mut output = String::with_capacity(svg.len());
+    let mut copied_until = 0;
+
+    for offset in memmem::find_iter(svg.as_bytes(), "=\"") {
+        // A match can also be the end of a value that was just removed, so the range may be
+        // reversed.
+        let before = svg.get(copied_until..offset).unwrap_or_default();
+        if let Some((kept, name)) = before.rsplit_once(' ')
+            && REDUNDANT_ATTRIBUTES.contains(&name)
+            && let Some(length) = svg[offset + 2..].find('"')
+        {
+            output.push_str(kept);
+            // Skips `="`, the value and its closing quote.
+            copied_until = offset + 2 + length + 1;
+        }
+    }
+
+    output + &svg[copied_until..]
+}
+
+/// Draws the print version of a scene.
+fn draw_printed_scene(scene: &Scene, looks: &RoleLooks, is_cover: bool) -> PrintedScene {
+    if let Some(algorithm) = &scene.parsed.algorithm {
+        return PrintedScene {
+            picture: Some(
+                AlgorithmFigure::new(algorithm, &scene.picture.words).render_whole(looks),
+            ),
+            ..PrintedScene::default()
+        };
+    }
+    let still = scene.first_variant_as_still_picture();
+    let shown = still.as_ref().unwrap_or(scene);
+    let variant = scene.exercise_variants().first();
+    let poster = is_cover.then(|| find_poster(scene)).flatten();
+    let poster = poster.map(|it| still::draw_poster(&it.frame, looks));
+    let asked = build_asked_frame(shown);
+    PrintedScene {
+        exercise: variant.map(|it| build_variant_context(scene, it, shown, String::new()).into()),
+        picture: poster.or_else(|| Some(still::draw_print_picture(shown, asked.as_ref(), looks))),
+        description: frame_alt_text(shown, asked.as_ref()),
+        play: play_if_it_has_story(scene).map(|play| draw_story_frames(scene, play, looks)),
+    }
+}
+
+/// Returns the sentence that leads to the question. Without it, a quiz could not be answered.
+fn write_asking_sentence(scene: &Scene) -> Option<String> {
+    let (play, number) = scene.play().zip(scene.picture.options.ask)?;
+    Some(slide::sentence_html_with_unsaid_verdict(
+        scene,
+        play,
+        number - 1,
+    ))
+}
+
+/// Returns the play of a scene if it has a story.
+fn play_if_it_has_story(scene: &Scene) -> Option<&Play> {
+    let play = scene.play();
+    play.filter(|play| !play.story.beats.is_empty())
+}
+
+/// Draws a story as one picture per beat.
+fn draw_story_frames(scene: &Scene, play: &Play, looks: &RoleLooks) -> PrintedStory {
+    let pictures = still::draw_key_frames_for_print(
+        &key_frames::build_key_frames(&scene.picture, play),
+        looks,
+    );
+    let mut rules = view::render_rule_of_each_beat(scene).into_iter();
+    let mut frames: Vec<PrintedFrame> = pictures
+        .into_iter()
+        .enumerate()
+        .map(|(index, picture)| PrintedFrame {
+            number: index + 1,
+            told: slide::sentence_html_with_verdict(scene, play, index),
+            rule: rules.next().unwrap_or_default(),
+            picture,
+        })
+        .collect();
+
+    let is_short =
+        frames.len() == 1 && describe::describe_story_events(play).len() <= SHORT_STORY_STEPS_MAX;
+    let only = if is_short { frames.pop() } else { None };
+    PrintedStory {
+        only,
+        frames: distribute_over_sheets(frames),
+        parts: Vec::new(),
+    }
+}
+
+/// Draws every step of a story as a space-time diagram, split over sheets.
+fn draw_print_diagram_parts(slide_number: u32, play: &Play, looks: &RoleLooks) -> Vec<DiagramPart> {
+    let story = describe::describe_story_events(play);
+    let pieces = space_time_diagram::draw_diagram_in_page_slices(
+        play,
+        looks,
+        &story,
+        &format!("lanes-{slide_number}"),
+    );
+
+    pieces
+        .into_iter()
+        .map(
+            |DiagramSlice {
+                 svg,
+                 sentences: told,
+             }| {
+                let from = told.start + 1;
+                let told = story[told].iter().map(|moment| moment.sentence.clone());
+                DiagramPart {
+                    lanes: svg,
+                    from,
+                    told: told.collect(),
+                }
+            },
+        )
+        .collect()
+}
+
+/// Distributes key frames evenly over sheets: their counts differ by at most one.
+fn distribute_over_sheets(frames: Vec<PrintedFrame>) -> Vec<Vec<PrintedFrame>> {
+    let (n_frames, n_sheets) = (frames.len(), frames.len().div_ceil(FRAMES_PER_SHEET_MAX));
+    let mut frames = frames.into_iter();
+    let mut sheets = Vec::with_capacity(n_sheets);
+    for index in 0..n_sheets {
+        // The numerator shrinks by one per sheet, so the first sheets take the remainder: 7 frames
+        // become 4 and 3.
+        let count = (n_frames + n_sheets - 1 - index) / n_sheets;
+        sheets.push(frames.by_ref().take(count).collect());
+    }
+    sheets
+}

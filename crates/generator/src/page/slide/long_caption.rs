@@ -1,0 +1,130 @@
+//! Divides a wide slide between its picture and a long caption, which has two columns below it.
+//!
+//! When space runs out, the picture gets lower and keeps its width. Then the caption takes its
+//! smaller size. Beyond that, the browser scales the picture down, and finally scrolls. The
+//! measures are pixels at 1280 by 720, as in `pictured.css` and `narration.css`.
+
+use crate::deck::caption::Caption;
+use crate::deck::slides::Slide;
+use crate::draw::layout::arrange::arrange_picture;
+use crate::draw::layout::viewport::{Viewport, WIDE};
+use crate::page::slide::fit;
+use crate::scene::Scene;
+
+/// A caption with more words is long.
+pub const SHORT_WORDS_MAX: usize = 40;
+
+const FONT_SIZE: i32 = 18;
+const FONT_SIZE_MIN: i32 = 16;
+const COLUMN_WIDTH: i32 = 556;
+/// The height of the band below a picture with a short caption.
+pub const USUAL_BAND_HEIGHT: i32 = 104;
+/// The room above the caption for the sentences of a run.
+const SENTENCE_HEIGHT: i32 = 52;
+/// The padding of the band, and the half line by which the first column may be longer.
+const SLACK: i32 = 24;
+/// The most that a picture gives up, which leaves room for three rows of actors.
+const EXTRA_HEIGHT_MAX: i32 = 170;
+
+/// How a long caption is set.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct LongCaption {
+    /// Its font size.
+    pub font_size: i32,
+    /// The height that it takes from the picture.
+    pub extra_height: i32,
+    /// Whether it needs even more.
+    pub overflows: bool,
+}
+
+impl LongCaption {
+    /// Returns `None` if the caption below a scene is short.
+    pub fn measure(caption: &Caption, scene: &Scene) -> Option<LongCaption> {
+        let can_spare = |extra_height: i32| {
+            let viewport = Viewport {
+                height: WIDE.height - extra_height,
+                ..WIDE
+            };
+            arrange_picture(&scene.picture, viewport).size.width == WIDE.width
+        };
+        LongCaption::choose_size(caption, scene.run.is_some(), can_spare)
+    }
+
+    /// If the scene `plays`, its sentences are above the caption. `can_spare` tells whether the
+    /// picture can give up a height without being scaled down.
+    fn choose_size(
+        caption: &Caption,
+        plays: bool,
+        can_spare: impl Fn(i32) -> bool,
+    ) -> Option<LongCaption> {
+        if caption.text.split_whitespace().count() <= SHORT_WORDS_MAX {
+            return None;
+        }
+
+        let sentence = if plays { SENTENCE_HEIGHT } else { 0 };
+        for font_size in [FONT_SIZE, FONT_SIZE_MIN] {
+            let Some(height) = fit::text_height(&caption.tree.0, COLUMN_WIDTH, font_size) else {
+                continue;
+            };
+            let extra_height = (sentence + height / 2 + SLACK - USUAL_BAND_HEIGHT).max(0);
+            if extra_height <= EXTRA_HEIGHT_MAX
+                && (font_size == FONT_SIZE_MIN || can_spare(extra_height))
+            {
+                return Some(LongCaption {
+                    font_size,
+                    extra_height,
+                    overflows: false,
+                });
+            }
+        }
+        Some(LongCaption {
+            font_size: FONT_SIZE_MIN,
+            extra_height: EXTRA_HEIGHT_MAX,
+            overflows: true,
+        })
+    }
+}
+
+/// Returns the height that each slide's picture gives up. Neighbours with the same cast give up the
+/// same, so that the length of a caption moves no actor.
+pub fn share_extra_heights(slides: &[Slide], scenes: &[Option<&Scene>]) -> Vec<i32> {
+    let have_same_cast = |one: &Option<&Scene>, other: &Option<&Scene>| {
+        let both = one.zip(*other);
+        both.is_some_and(|(one, other)| one.picture.cast.roles == other.picture.cast.roles)
+    };
+
+    let mut heights = Vec::new();
+    for neighbours in scenes.chunk_by(have_same_cast) {
+        let mut shared = 0;
+        for (slide, scene) in slides[heights.len()..].iter().zip(neighbours) {
+            let long = scene.and_then(|scene| LongCaption::measure(&slide.caption, scene));
+            shared = shared.max(long.map_or(0, |long| long.extra_height));
+        }
+        heights.resize(heights.len() + neighbours.len(), shared);
+    }
+    heights
+}
+
+#[cfg(test)]
+mod tests {
+    use super::LongCaption;
+    use crate::deck::caption::render_for_test;
+
+    #[test]
+    fn the_picture_gives_way_before_the_caption_gets_smaller() {
+        let sentence = "Every replica applies the same requests in the same order. ";
+        let measure = |count| {
+            LongCaption::choose_size(&render_for_test(&sentence.repeat(count)), true, |_| true)
+        };
+        assert_eq!(measure(4), None);
+
+        let all = [5, 14, 19, 40].map(|count| measure(count).expect("it is long"));
+        assert!(all[0].extra_height < all[1].extra_height);
+        assert_eq!(all.map(|long| long.font_size), [18, 18, 16, 16]);
+        assert_eq!(all.map(|long| long.overflows), [false, false, false, true]);
+
+        let crowded =
+            LongCaption::choose_size(&render_for_test(&sentence.repeat(5)), true, |_| false);
+        assert_eq!(crowded.map(|long| long.font_size), Some(16));
+    }
+}

@@ -1,0 +1,331 @@
+//! Turns the files of `templates/` into parsed templates, styles and scripts.
+
+pub mod built_in;
+pub mod css_fallbacks;
+pub mod deprecations;
+pub mod scripts;
+pub mod styles;
+
+use crate::diagnostic::{Diagnostic, Diagnostics, Source, Span, truncate_for_message};
+use crate::page::chunks::{self, ChunkWriter, Contents};
+use crate::page::csp::{self, HashCache, PageResources, PageWithoutPolicy};
+use crate::page::documents::links;
+use crate::page::templates::built_in::TemplateFiles;
+use crate::page::templates::scripts::Scripts;
+use crate::page::templates::styles::Styles;
+use crate::words::{self, Words};
+use serde::Serialize;
+use std::sync::{Arc, OnceLock};
+use tera::{Context, ErrorKind, Kwargs, State, Tera, TeraResult, Value};
+
+/// The template variables that hold styles.
+const STYLE_VARIABLES: &[&str] = &["style"];
+/// The template variables that hold scripts.
+const SCRIPT_VARIABLES: &[&str] = &["first", "script", "present_script"];
+/// The fields of `deck` that list its slides.
+const SLIDE_LIST_FIELDS: &[&str] = &["states", "pages"];
+
+/// The number of URLs in a style sheet that can get a warning.
+const CHECKED_URLS_MAX: usize = 200;
+
+/// The templates, styles, scripts and translations that pages are rendered from.
+pub struct Templates {
+    tera: Tera,
+    files: TemplateFiles,
+    /// Whether the deck overrides any HTML template.
+    has_custom_html: bool,
+    /// Whether it overrides any HTML template or script.
+    pub has_custom_code: bool,
+    /// The styles.
+    pub styles: Styles,
+    /// The scripts.
+    pub scripts: Scripts,
+    hash_cache: HashCache,
+    /// The built-in texts of pages.
+    pub words: Arc<Words>,
+}
+
+/// Lists the themes among `files`: `theme/calm.css` is `calm`.
+pub fn list_theme_names(files: &TemplateFiles) -> Vec<&str> {
+    files
+        .keys()
+        .filter_map(|file| file.strip_prefix("theme/")?.strip_suffix(".css"))
+        .collect()
+}
+
+/// Returns the path of a theme, relative to `templates/`.
+pub fn theme_file_path(name: &str) -> String {
+    format!("theme/{name}.css")
+}
+
+/// Fills the placeholders of a sentence, for the filter `filled`: `words.slide_n | filled(n=3)`.
+fn fill_placeholders(sentence: &str, arguments: &Kwargs) -> String {
+    let arguments: Vec<(String, String)> = arguments
+        .iter()
+        .map(|(name, value)| (name.to_string(), value.to_string()))
+        .collect();
+
+    let arguments: Vec<(&str, &str)> = arguments
+        .iter()
+        .map(|(name, value)| (&**name, &**value))
+        .collect();
+    words::fill_placeholders(sentence, &arguments)
+}
+
+fn parse_html(files: &TemplateFiles, diagnostics: &mut Diagnostics) -> Tera {
+    let mut tera = Tera::new();
+    let filled = |sentence: &str, parts: Kwargs, _: &State| -> TeraResult<String> {
+        Ok(fill_placeholders(sentence, &parts))
+    };
+    tera.register_filter("filled", filled);
+    let linked = |sheets: &str, _: Kwargs, _: &State| {
+        Value::safe_string(&links::slide_links_to_local_anchors(sheets))
+    };
+    tera.register_filter("linked", linked);
+
+    let html = files.iter().filter(|(path, _)| path.ends_with(".html"));
+    let texts = html.map(|(path, source)| (path.as_str(), source.text.as_str()));
+    if let Err(error) = tera.add_raw_templates(texts) {
+        diagnostics.push(tera_error_to_diagnostic(&error, files, "page.html"));
+    }
+    tera
+}
+
+impl Templates {
+    /// Parses the templates. Adds problems to `diagnostics`.
+    pub fn new(
+        files: &TemplateFiles,
+        theme: &str,
+        words: &Arc<Words>,
+        diagnostics: &mut Diagnostics,
+    ) -> Templates {
+        deprecations::warn_about_unknown_word_keys(files, words, diagnostics);
+        let scripts = Scripts::new(files, words, diagnostics);
+
+        // The built-in templates are the same for every deck of a site, and for every rebuild.
+        static BUILT_IN: OnceLock<Tera> = OnceLock::new();
+        let has_own = custom_html_templates(files).next().is_some();
+        let mut tera = if has_own {
+            parse_html(files, diagnostics)
+        } else {
+            BUILT_IN
+                .get_or_init(|| parse_html(files, diagnostics))
+                .clone()
+        };
+        tera.global_context().insert("words", &words.to_json());
+
+        for (path, file) in files {
+            if path.ends_with(".css") && !built_in::is_built_in_template(file) {
+                warn_about_external_css_urls(file, diagnostics);
+            }
+        }
+
+        let has_scripts = files
+            .iter()
+            .any(|(path, file)| path.ends_with(".js") && !built_in::is_built_in_template(file));
+        Templates {
+            tera,
+            files: files.clone(),
+            has_custom_html: has_own,
+            has_custom_code: has_own || has_scripts,
+            styles: Styles::new(files, &self::theme_file_path(theme)),
+            scripts,
+            hash_cache: HashCache::default(),
+            words: words.clone(),
+        }
+    }
+
+    /// Warns if a page rendered from `template` has no content security policy. Anything injected
+    /// into such a page could run freely, which is unlikely to be intended.
+    fn warn_if_csp_missing(&self, template: &str, page: &Contents, diagnostics: &mut Diagnostics) {
+        if page.unshared_chunks().any(csp::has_csp_meta_placeholder) {
+            return;
+        }
+
+        // Every built-in template gets its policy from this one.
+        let head = self
+            .files
+            .get("partials/head.html")
+            .filter(|source| !source.text.contains("policy"));
+        let Some(source) = head.or_else(|| self.files.get(template)) else {
+            return;
+        };
+
+        let message = "pages made with this template have no content security policy";
+        let help = "add `<meta http-equiv=\"Content-Security-Policy\" content=\"{{ policy }}\">` \
+                    to its head, before the title";
+        let warning = Diagnostic::warning(source.span(0..0), message).help(help);
+        // Every slide is rendered from the same template, but one warning is enough.
+        let is_same = |other: &Diagnostic| other.message == message && other.place == warning.place;
+        if !diagnostics.iter().any(is_same) {
+            diagnostics.push(warning);
+        }
+    }
+
+    /// Collects the scripts and styles of a page that was rendered with `context`.
+    fn collect_csp_resources(&self, page: &Contents, context: &Context) -> PageResources {
+        // Custom templates may contain anything, so the page has to be parsed.
+        if self.has_custom_html {
+            return PageResources::from_html(&page.text());
+        }
+
+        // The built-in ones contain only these variables and the texts of the deck.
+        let hashes = |names: &[&str]| {
+            let texts = names
+                .iter()
+                .filter_map(|name| context.get(name))
+                .filter(|text| !chunks::as_str_or_empty(text).is_empty());
+            texts
+                .map(|text| self.hash_cache.get_or_compute(text))
+                .collect()
+        };
+        let mut resources = PageResources {
+            styles: hashes(STYLE_VARIABLES),
+            scripts: hashes(SCRIPT_VARIABLES),
+            ..PageResources::default()
+        };
+
+        page.unshared_chunks()
+            .for_each(|chunk| resources.add_style_attributes(chunk));
+        resources
+    }
+
+    /// Warns about each URL that a custom template tries to load, because the policy blocks it.
+    fn warn_about_external_urls(
+        &self,
+        template: &str,
+        urls: &[String],
+        diagnostics: &mut Diagnostics,
+    ) {
+        for url in urls {
+            let span = custom_html_templates(&self.files).find_map(|file| {
+                let start = file.text.find(url)?;
+                Some(file.span(start..start + url.len()))
+            });
+            let span = span.unwrap_or_else(|| self::template_start_span(&self.files, template));
+
+            let warning = blocked_url_warning(url, span);
+            if !diagnostics.contains(&warning) {
+                diagnostics.push(warning);
+            }
+        }
+    }
+
+    /// Renders `template`. On failure, adds the error to `diagnostics` and returns `None`.
+    pub fn render(
+        &self,
+        template: &str,
+        variables: &impl Serialize,
+        diagnostics: &mut Diagnostics,
+    ) -> Option<PageWithoutPolicy> {
+        let context = Context::from_serialize(variables);
+        let context =
+            context.expect("words, numbers and lists of them are what a template can hold");
+        self.render_context(template, &context, diagnostics)
+    }
+
+    /// This is not generic, so it is compiled once instead of once for each kind of page.
+    fn render_context(
+        &self,
+        template: &str,
+        context: &Context,
+        diagnostics: &mut Diagnostics,
+    ) -> Option<PageWithoutPolicy> {
+        // Most of a page is scripts and styles, which it shares with other pages.
+        let code = STYLE_VARIABLES.iter().chain(SCRIPT_VARIABLES);
+        let code = code.filter_map(|template| context.get(template));
+        let deck = context.get("deck");
+        let lists = SLIDE_LIST_FIELDS
+            .iter()
+            .filter_map(|template| deck?.get_from_path(template));
+
+        let mut writer = ChunkWriter::with_shared_values(code.chain(lists));
+        let rendered = self.tera.render_to(template, context, &mut writer);
+        let rendered =
+            rendered.map_err(|error| tera_error_to_diagnostic(&error, &self.files, template));
+        rendered.map_err(|failure| diagnostics.push(failure)).ok()?;
+        let html = writer.into_contents();
+
+        self.warn_if_csp_missing(template, &html, diagnostics);
+        let code = self.collect_csp_resources(&html, context);
+        self.warn_about_external_urls(template, &code.external_urls, diagnostics);
+        Some(PageWithoutPolicy {
+            html,
+            resources: code,
+        })
+    }
+}
+
+/// Warns about each external URL in a style sheet.
+fn warn_about_external_css_urls(style: &Arc<Source>, diagnostics: &mut Diagnostics) {
+    let text = &style.text;
+    let starts = ["url(", "@import "].map(|start| text.match_indices(start));
+    for (offset, start) in starts.into_iter().flatten().take(CHECKED_URLS_MAX) {
+        let rest = &text[offset + start.len()..];
+        let url = rest
+            .split([')', ';', '\n'])
+            .next()
+            .unwrap_or_default()
+            .trim_matches(['"', '\'', ' ']);
+
+        // Fragments and data URLs load nothing. `@import url(…)` is reported by its `url(`.
+        if !url.starts_with(['#']) && !url.starts_with("data:") && !url.contains('(') {
+            // `url` is a slice of `text`, so the pointers give its offset.
+            let start = url.as_ptr() as usize - text.as_ptr() as usize;
+            let span = style.span(start..start + url.len());
+            diagnostics.push(blocked_url_warning(url, span));
+        }
+    }
+}
+
+fn blocked_url_warning(url: &str, span: Span) -> Diagnostic {
+    let message = format!(
+        "browsers will not load `{}`, because pages must be self-contained",
+        truncate_for_message(url)
+    );
+    let help = "inline scripts and styles in the template, and embed images and fonts as \
+                `data:…;base64,…`";
+    Diagnostic::warning(span, message).help(help)
+}
+
+/// Returns the HTML templates that the deck adds or overrides.
+fn custom_html_templates(files: &TemplateFiles) -> impl Iterator<Item = &Arc<Source>> {
+    let custom = files
+        .iter()
+        .filter(|(path, file)| path.ends_with(".html") && !built_in::is_built_in_template(file));
+    custom.map(|(_, file)| file)
+}
+
+/// Returns the start of a template, for errors that have no better span.
+fn template_start_span(files: &TemplateFiles, template: &str) -> Span {
+    let source = files
+        .get(template)
+        .cloned()
+        .unwrap_or_else(|| Source::new(format!("templates/{template}"), ""));
+    source.span(0..0)
+}
+
+fn tera_error_to_diagnostic(
+    error: &tera::Error,
+    files: &TemplateFiles,
+    template: &str,
+) -> Diagnostic {
+    let help = "templates are written in Tera 2: https://keats.github.io/tera/";
+    if let ErrorKind::SyntaxError(report) | ErrorKind::RenderingError(report) = error.kind()
+        && let Some(source) = files.get(report.filename())
+    {
+        // Tera's range is not trusted to be ordered or to lie on character boundaries.
+        let range = report.span().range.clone();
+        let end = source.text.floor_char_boundary(range.end);
+        let start = source.text.floor_char_boundary(range.start.min(range.end));
+        let message = report.message().trim_end_matches('.');
+        return Diagnostic::error(source.span(start..end), message).help(help);
+    }
+
+    let message = error.to_string();
+    let message = message
+        .strip_prefix("error: ")
+        .unwrap_or(&message)
+        .trim_end();
+    Diagnostic::error(template_start_span(files, template), message).help(help)
+}

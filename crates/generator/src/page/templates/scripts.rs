@@ -1,0 +1,189 @@
+//! Prepares the scripts of pages. They are bundles that `npm run bundle` makes from the modules in
+//! `web/`. A deck can override them with files of the same names.
+//!
+//! Each script is prefixed with the translations that it uses: `words.undo` is `"Undo"`. The script
+//! that runs before the first paint and that of the printable document need none.
+
+use crate::diagnostic::{Diagnostic, Diagnostics, Source};
+use crate::page::chunks::as_str_or_empty;
+use crate::page::embed;
+use crate::page::templates::built_in::{self, TemplateFiles};
+use crate::words::Words;
+use rustc_hash::FxHashSet;
+use std::collections::BTreeMap;
+use std::sync::{Arc, Mutex, OnceLock, PoisonError};
+use tera::Value;
+
+/// Sequences that close a script early or hide its end tag, even inside a string, each with a safe
+/// equivalent.
+const UNSAFE_SEQUENCES: [(&str, &str); 2] = [("</script", "<\\/script"), ("<!--", "\\x3c!--")];
+
+/// The scripts that use translations, apart from those that are added to another one.
+const LOCALIZED_SCRIPTS: [&str; 10] = [
+    "reader",
+    "text",
+    "basic",
+    "lists",
+    "player",
+    "player/core",
+    "game",
+    "exercise",
+    "present",
+    "search",
+];
+
+/// The scripts by name: `reader` is `bundles/reader.js`. Each is prepared when the first page uses
+/// it.
+#[derive(Debug)]
+pub struct Scripts {
+    words: Arc<Words>,
+    files: BTreeMap<String, (Arc<Source>, OnceLock<Value>)>,
+    /// The scripts of pages, by the names of their bundles.
+    joined: Mutex<BTreeMap<Vec<&'static str>, Value>>,
+}
+
+impl Scripts {
+    /// Collects the scripts among `files`, and adds errors in custom scripts to `diagnostics`.
+    pub fn new(
+        files: &TemplateFiles,
+        words: &Arc<Words>,
+        diagnostics: &mut Diagnostics,
+    ) -> Scripts {
+        let mut scripts = BTreeMap::new();
+        for (path, file) in files {
+            let name = path.strip_prefix("bundles/");
+            let Some(name) = name.and_then(|name| name.strip_suffix(".js")) else {
+                continue;
+            };
+
+            if !built_in::is_built_in_template(file) {
+                report_script_closing_sequences(file, diagnostics);
+            }
+            scripts.insert(name.to_string(), (file.clone(), OnceLock::new()));
+        }
+
+        for (name, file) in built_in::player_bundles() {
+            scripts.insert(name.to_string(), (file.clone(), OnceLock::new()));
+        }
+
+        Scripts {
+            words: words.clone(),
+            files: scripts,
+            joined: Mutex::default(),
+        }
+    }
+
+    /// Returns the script with this name, ready to be inlined. It has no white space around it,
+    /// because a host that trims that would change the hash in the page's policy.
+    pub fn get(&self, name: &str) -> Value {
+        let (file, script) = &self.files[name];
+        let script = script.get_or_init(|| {
+            let (text, words) = (file.text.trim(), || {
+                used_translations(&file.text, &self.words)
+            });
+            if LOCALIZED_SCRIPTS.contains(&name) {
+                Value::safe_string(&format!("globalThis.words={};{text}", words()))
+            } else if name.starts_with("player/") {
+                Value::safe_string(&format!("Object.assign(words,{});{text}", words()))
+            } else if name == "progress" {
+                // It may follow a deck's own script, which may lack its last semicolon, or stand
+                // alone.
+                let words = words();
+                Value::safe_string(&format!(
+                    ";Object.assign(globalThis.words??={{}},{words});{text}"
+                ))
+            } else {
+                Value::safe_string(text)
+            }
+        });
+        script.clone()
+    }
+
+    /// Whether the deck has a script of its own with this name.
+    pub fn is_custom(&self, name: &str) -> bool {
+        let file = self.files.get(name);
+        file.is_some_and(|(file, _)| !built_in::is_built_in_template(file))
+    }
+
+    /// Concatenates scripts once, so that all pages with these share one string.
+    pub fn join(&self, names: Vec<&'static str>) -> Value {
+        let mut cache = self.joined.lock().unwrap_or_else(PoisonError::into_inner);
+        let script = cache.entry(names).or_insert_with_key(|names| {
+            let parts: Vec<Value> = names.iter().map(|name| self.get(name)).collect();
+            // A deck's own script may end in a comment.
+            let parts: Vec<&str> = parts.iter().map(as_str_or_empty).collect();
+            Value::safe_string(&parts.join("\n"))
+        });
+        script.clone()
+    }
+
+    /// Returns all scripts that pages have used so far.
+    pub fn used_scripts(&self) -> impl Iterator<Item = &str> {
+        let scripts = self.files.values();
+        scripts.filter_map(|(_, script)| script.get()?.as_str())
+    }
+}
+
+/// Returns the translations whose keys occur in a script, as JSON.
+fn used_translations(script: &str, words: &Words) -> String {
+    let mut words = words.to_json();
+
+    // Most identifiers in a minified script are shorter than any key, and need not be hashed.
+    let shortest = words.keys().map(String::len).min().unwrap_or(0);
+    let is_name_byte = |byte: &u8| byte.is_ascii_alphanumeric() || *byte == b'_';
+    let names = script.as_bytes().split(|byte| !is_name_byte(byte));
+    let mentioned: FxHashSet<&[u8]> = names.filter(|name| name.len() >= shortest).collect();
+
+    words.retain(|name, _| mentioned.contains(name.as_bytes()));
+    embed::to_script_safe_json(&words)
+}
+
+/// Reports [`UNSAFE_SEQUENCES`] in a script.
+fn report_script_closing_sequences(source: &Arc<Source>, diagnostics: &mut Diagnostics) {
+    // Browsers match end tags in any case. Lowering only ASCII keeps the byte offsets.
+    let text = source.text.to_ascii_lowercase();
+    for (sequence, replacement) in UNSAFE_SEQUENCES {
+        if let Some(offset) = text.find(sequence) {
+            let span = source.span(offset..offset + sequence.len());
+            let message = format!("browsers end a script at `{sequence}`, even inside a string");
+            let error = Diagnostic::error(span, message);
+            diagnostics.push(error.help(format!("write `{replacement}`")));
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::report_script_closing_sequences;
+    use crate::diagnostic::Source;
+    use crate::page::templates::built_in;
+
+    #[test]
+    fn an_unsafe_sequence_is_an_error_with_a_span() {
+        for (text, positions) in [
+            ("let a = '</script>';", vec![(1, 10)]),
+            ("\n  a('</SCRIPT x <!-- <script>')", vec![(2, 6), (2, 17)]),
+            ("let a = '<\\/script> \\x3c!-- <script>';", vec![]),
+        ] {
+            let source = Source::new("a", text);
+            let mut diagnostics = Vec::new();
+            report_script_closing_sequences(&source, &mut diagnostics);
+            let diagnostics = diagnostics
+                .iter()
+                .map(|diagnostic| diagnostic.place.line_and_column());
+            assert_eq!(diagnostics.collect::<Vec<_>>(), positions, "{text}");
+        }
+    }
+
+    #[test]
+    fn built_in_scripts_have_no_unsafe_sequences() {
+        let mut diagnostics = Vec::new();
+        let player = built_in::player_bundles().iter().map(|it| it.1.clone());
+        for source in built_in::template_files().into_values().chain(player) {
+            if source.path.ends_with(".js") {
+                report_script_closing_sequences(&source, &mut diagnostics);
+            }
+        }
+        assert_eq!(diagnostics, []);
+    }
+}

@@ -1,0 +1,253 @@
+//! Turns a table of students' IDs and links into the same table with a verdict for each row.
+
+mod likely_cause;
+mod student_id;
+mod verdict;
+
+pub use verdict::LinkVerdict;
+
+use crate::diagnostic::{Diagnostic, Diagnostics, Source, format_count_with_noun, suggest};
+use crate::scene::Scene;
+use crate::scene::homework::describe_moves_without_numbers;
+use crate::scene::homework::grade::likely_cause::find_likely_cause;
+use crate::scene::homework::grade::student_id::{
+    Agreement, compare_ids, normalize_id, normalize_id_keeping_zeros,
+};
+use crate::scene::homework::grade::verdict::{Grade, Submission};
+use crate::scene::homework::hand_in::{self, HandIn};
+use crate::scene::homework::replay::{Outcome, replay};
+use crate::scene::play::Play;
+use crate::table::rows::{Rows, normalize_name};
+use std::collections::{BTreeMap, BTreeSet};
+
+/// The columns that are added before that of the links, which becomes the last.
+const RESULT_COLUMNS: [&str; 4] = ["verdict", "moves", "same run", "note"];
+
+/// What to grade.
+#[derive(Clone, Copy, Debug)]
+pub struct GradeRequest<'a> {
+    /// The name of the homework's scene.
+    pub scene: &'a str,
+    /// The path of `scenes.toml`, for errors.
+    pub scenes_path: &'a str,
+    /// The path of the table, for messages.
+    pub table_path: &'a str,
+    /// The names of the columns with the IDs and with the links.
+    pub columns: [&'a str; 2],
+}
+
+/// The graded table.
+#[derive(Debug)]
+pub struct Grades {
+    /// The header, and a row for each row that was read.
+    pub table: Rows,
+    /// The number of rows with each verdict.
+    pub counts: BTreeMap<LinkVerdict, usize>,
+}
+
+/// The versions of a task, each with its fingerprint.
+struct HomeworkTask<'a> {
+    name: &'a str,
+    versions: Vec<(Play, String)>,
+    /// The IDs in the class list, with their leading zeros.
+    students: BTreeSet<String>,
+}
+
+impl HomeworkTask<'_> {
+    fn grade_row(&self, student: &str, text: &str) -> Grade {
+        if is_blank(text) {
+            return Grade::without_run(LinkVerdict::NotHandedIn, String::new());
+        }
+        let links = hand_in::find_links(text);
+        let grades = links.iter().map(|link| match link {
+            Ok(link) => self.grade_link(student, link),
+            Err(damage) => Grade::without_run(LinkVerdict::Damaged, damage.clone()),
+        });
+        let mut best = grades.min_by_key(|it| it.verdict).expect("there is one");
+        if links.len() > 1 {
+            add_note(
+                &mut best.note,
+                &format!("the best of {} links", links.len()),
+            );
+        }
+        best
+    }
+
+    fn grade_link(&self, student: &str, link: &HandIn) -> Grade {
+        let index = hand_in::version_index(&link.student, self.versions.len());
+        let (play, fingerprint) = &self.versions[index];
+        // A scene that has only been renamed is still the same task.
+        let is_same_task = link.fingerprint == *fingerprint;
+        if !is_same_task && link.task != self.name {
+            let note = format!("made for the task “{}”", link.task);
+            return Grade::without_run(LinkVerdict::AnotherTask, note);
+        }
+        let agreement = match student {
+            "" => Agreement::Probable,
+            _ => compare_ids(&link.student, student),
+        };
+        let [typed, listed] = [&link.student, student].map(normalize_id_keeping_zeros);
+        let differs_in_zeros = typed != listed && normalize_id(&typed) == normalize_id(&listed);
+        if agreement == Agreement::Different || differs_in_zeros && self.students.contains(&typed) {
+            let note = format!("made with the ID “{}”", link.student);
+            return Grade::without_run(LinkVerdict::AnotherStudents, note);
+        }
+        if !is_same_task {
+            let note = "made for other rules, another start or another goal".to_string();
+            return Grade::without_run(LinkVerdict::TaskChanged, note);
+        }
+
+        let (verdict, n_moves) = match replay(play, &link.moves) {
+            Outcome::Reached(n_moves) => (LinkVerdict::Reached, n_moves),
+            Outcome::NotReached => (LinkVerdict::NotReached, link.moves.len()),
+            Outcome::Impossible(index) => {
+                let note = format!("move {} cannot be made on the slide", index + 1);
+                return Grade::without_run(LinkVerdict::Damaged, note);
+            }
+        };
+        let run = describe_moves_without_numbers(play, &link.moves[..n_moves]);
+        Grade {
+            verdict,
+            note: match agreement {
+                Agreement::Probable => format!("made with the ID “{}”", link.student),
+                _ => String::new(),
+            },
+            run: Some((n_moves, run)),
+        }
+    }
+}
+
+/// Whether a cell is empty, or has what platforms write for no answer: a dash, or empty HTML.
+fn is_blank(text: &str) -> bool {
+    const EMPTY_HTML: [&str; 6] = ["<p>", "</p>", "<br>", "<br/>", "<br />", "&nbsp;"];
+    let text = (EMPTY_HTML.iter()).fold(text.to_string(), |text, tag| text.replace(tag, ""));
+    !text.contains(char::is_alphanumeric) || text.eq_ignore_ascii_case("n/a")
+}
+
+fn add_note(notes: &mut String, note: &str) {
+    *notes += if notes.is_empty() { "" } else { "; " };
+    *notes += note;
+}
+
+/// Finds the homework in the scene `name`. `scenes_path` is the file of the scenes, for the error.
+fn find_task<'a>(
+    scenes: &'a [Scene],
+    name: &str,
+    scenes_path: &str,
+    diagnostics: &mut Diagnostics,
+) -> Option<HomeworkTask<'a>> {
+    let plays = scenes.iter().filter_map(Scene::play);
+    let tasks = plays.filter_map(|play| Some((play, play.homework.as_ref()?)));
+    let Some((play, homework)) = tasks.clone().find(|(_, it)| it.task == name) else {
+        let message = format!("there is no scene `{name}` with `homework = true`");
+        let help = suggest::unknown_name_help(name, tasks.map(|(_, it)| it.task.as_str()));
+        let error = Diagnostic::error(Source::new(scenes_path, "").span(0..0), message);
+        diagnostics.push(error.help(help));
+        return None;
+    };
+    let versions = homework.versions.iter().map(|version| {
+        let version = play.with_version(version);
+        let fingerprint = hand_in::fingerprint(&version);
+        (version, fingerprint)
+    });
+    Some(HomeworkTask {
+        students: BTreeSet::new(),
+        name: &homework.task,
+        versions: versions.collect(),
+    })
+}
+
+/// Grades the links in the file `table`. No row can be an error.
+/// Returns `None` after adding one about the task or the header to `diagnostics`.
+pub fn grade_table(
+    scenes: &[Scene],
+    request: GradeRequest<'_>,
+    table: &[u8],
+    diagnostics: &mut Diagnostics,
+) -> Option<Grades> {
+    let task = find_task(scenes, request.scene, request.scenes_path, diagnostics);
+    let read = Rows::read(request.table_path, table, request.columns, diagnostics);
+    let (mut task, (Rows { cells, separator }, [id_column, link_column])) = (task?, read?);
+
+    let ids = cells.iter().filter_map(|row| row.get(id_column));
+    task.students = ids.map(|id| normalize_id_keeping_zeros(id)).collect();
+
+    let mut rows = cells.into_iter();
+    let mut header = rows.next()?;
+    let repeats_header = |row: &[String]| {
+        let cell = row.get(link_column).map(|it| normalize_name(it));
+        cell == Some(normalize_name(&header[link_column]))
+    };
+    let mut submissions = Vec::new();
+    for mut others in rows.filter(|row| !repeats_header(row)) {
+        // A separator in the text around a link has split its cell.
+        let n_split = others.len().saturating_sub(header.len());
+        others.resize(header.len() + n_split, String::new());
+        let id = others[id_column + n_split * usize::from(id_column > link_column)].clone();
+        let text: Vec<String> = others.drain(link_column..=link_column + n_split).collect();
+        let text = text.join(",");
+        let (grade, id) = (task.grade_row(&id, &text), normalize_id_keeping_zeros(&id));
+        submissions.push(Submission {
+            id,
+            text,
+            others,
+            grade,
+        });
+    }
+    let link_header = header.remove(link_column);
+    if let Some((message, help)) = find_likely_cause(&header, &submissions) {
+        let start = Source::new(request.table_path, "").span(0..0);
+        diagnostics.push(Diagnostic::warning(start, message).help(help));
+    }
+
+    header.extend(RESULT_COLUMNS.map(String::from));
+    header.push(link_header);
+    let (mut cells, mut counts) = (vec![header], BTreeMap::new());
+    for (results, row) in format_grades(&submissions).into_iter().zip(submissions) {
+        *counts.entry(row.grade.verdict).or_default() += 1;
+        cells.push([row.others, results.into(), vec![row.text]].concat());
+    }
+    let table = Rows { cells, separator };
+    Some(Grades { table, counts })
+}
+
+/// Returns the cells of [`RESULT_COLUMNS`] for each row.
+fn format_grades(submissions: &[Submission]) -> Vec<[String; 4]> {
+    let mut n_rows: BTreeMap<&str, usize> = BTreeMap::new();
+    let mut students: BTreeMap<&str, BTreeSet<&str>> = BTreeMap::new();
+    for Submission { id, grade, .. } in submissions {
+        *n_rows.entry(id).or_default() += 1;
+        for (_, run) in grade.run.iter().filter(|(n_moves, _)| *n_moves > 0) {
+            students.entry(run).or_default().insert(id);
+        }
+    }
+
+    let mut groups: BTreeMap<&str, usize> = BTreeMap::new();
+    let mut rows = Vec::new();
+    for Submission { id, grade, .. } in submissions {
+        let (moves, run) = grade.run.as_ref().map(|(n, run)| (n, run.as_str())).unzip();
+        let shared = run.and_then(|run| Some((run, students.get(run)?.len())));
+        let group = shared.filter(|(_, size)| *size > 1).map(|(run, size)| {
+            let next = groups.len() + 1;
+            let number = groups.entry(run).or_insert(next);
+            format!(
+                "group {number} ({})",
+                format_count_with_noun(size, "student")
+            )
+        });
+        let mut note = grade.note.clone();
+        match n_rows[id.as_str()] {
+            _ if id.is_empty() => add_note(&mut note, "this row has no ID"),
+            1 => {}
+            count => add_note(&mut note, &format!("this ID has {count} rows")),
+        }
+        let moves = moves.map_or(String::new(), usize::to_string);
+        rows.push([
+            grade.verdict.name().into(),
+            moves,
+            group.unwrap_or_default(),
+            note,
+        ]);
+    }
+    rows
+}

@@ -1,0 +1,307 @@
+//! Turns the steps of a story into a protocol.
+//!
+//! Its source has only numbered names, so no text of the author's can break it. Those texts are put
+//! into the program after it is compiled.
+
+use crate::diagnostic::Source;
+use crate::diagnostic::reader::Reader;
+use crate::protocol;
+use crate::protocol::analysis::names::default_plural;
+use crate::protocol::program::{Instruction, Program, RegisterText, TextPart};
+use crate::scene::ParsedScene;
+use crate::scene::cast::Actor;
+use crate::scene::parse::picture_keys::{REGISTERS_MAX, report_too_many_registers};
+use crate::scene::parse::script::steps::{Action, Assignment, Route, Step};
+use std::collections::BTreeSet;
+
+/// The value of a register that the story has not set yet.
+const NO_VALUE: &str = "none";
+/// How many words one line of the source declares.
+const WORDS_PER_LINE: usize = 30;
+
+/// Returns the name of the action that takes the step with this index.
+pub fn action_name(step: usize) -> String {
+    format!("step_{}", step + 1)
+}
+
+/// Returns the name of the message with this text.
+pub fn message_name(steps: &[Step], label: &str) -> String {
+    let first = steps
+        .iter()
+        .position(|step| matches!(&step.action, Action::Send(_, sent) if sent == label));
+    format!("message_{}", first.unwrap_or_default() + 1)
+}
+
+/// Compiles the protocol of a story. Returns `None` after reporting that it is too large.
+pub fn write_program(
+    steps: &[Step],
+    opening: &ParsedScene,
+    translate: &dyn Fn(&str) -> String,
+    reader: &Reader,
+) -> Option<Program> {
+    let writer = ProgramWriter::new(steps, opening);
+    if writer
+        .registers
+        .iter()
+        .any(|registers| registers.len() > REGISTERS_MAX)
+    {
+        report_too_many_registers(reader, &opening.span);
+        return None;
+    }
+
+    let source: String = (0..opening.cast.roles.len())
+        .map(|role| writer.write_role(role))
+        .collect();
+    let Ok(mut program) = protocol::compile(&Source::new("", source)) else {
+        let message = "this story has too many different messages and values";
+        return reader
+            .error(&opening.span, message, "split it across two slides")
+            .into_none();
+    };
+    writer.insert_texts(&mut program, translate);
+    Some(program)
+}
+
+struct ProgramWriter<'a> {
+    steps: &'a [Step],
+    opening: &'a ParsedScene,
+    /// The registers of each role, in the order of their first mention.
+    registers: Vec<Vec<StoryRegister<'a>>>,
+    /// The values of the registers that hold more than numbers.
+    words: Vec<&'a str>,
+}
+
+struct StoryRegister<'a> {
+    name: &'a str,
+    values: Vec<&'a str>,
+}
+
+impl StoryRegister<'_> {
+    /// Whether all its values look the same as numbers, unlike `007`.
+    fn holds_numbers(&self) -> bool {
+        let is_number = |value: &&str| {
+            value
+                .parse::<i16>()
+                .is_ok_and(|number| number.to_string() == *value)
+        };
+        self.values.iter().all(is_number)
+    }
+}
+
+impl<'a> ProgramWriter<'a> {
+    fn new(steps: &'a [Step], opening: &'a ParsedScene) -> ProgramWriter<'a> {
+        let mut writer = ProgramWriter {
+            steps,
+            opening,
+            registers: opening.cast.roles.iter().map(|_| Vec::new()).collect(),
+            words: Vec::new(),
+        };
+        for (actor, registers) in &opening.registers {
+            for register in registers {
+                writer.add_value(*actor, &register.name, &register.raw);
+            }
+        }
+        for step in steps {
+            let Action::Set(actors, assignments) = &step.action else {
+                continue;
+            };
+            for Assignment { name, value } in assignments {
+                actors
+                    .iter()
+                    .for_each(|actor| writer.add_value(*actor, name, value));
+            }
+        }
+
+        let with_words = writer
+            .registers
+            .iter()
+            .flatten()
+            .filter(|register| !register.holds_numbers());
+        let mut seen = BTreeSet::new();
+        let words = with_words.flat_map(|register| register.values.iter().copied());
+        writer.words = words.filter(|word| seen.insert(*word)).collect();
+        writer
+    }
+
+    fn add_value(&mut self, actor: Actor, name: &'a str, value: &'a str) {
+        let index = self.find_register(actor.role, name).unwrap_or_else(|| {
+            self.registers[actor.role].push(StoryRegister {
+                name,
+                values: Vec::new(),
+            });
+            self.registers[actor.role].len() - 1
+        });
+        if !value.is_empty() && value != NO_VALUE {
+            self.registers[actor.role][index].values.push(value);
+        }
+    }
+
+    fn find_register(&self, role: usize, name: &str) -> Option<usize> {
+        self.registers[role]
+            .iter()
+            .position(|register| register.name == name)
+    }
+
+    fn write_value(&self, register: &StoryRegister<'_>, value: &str) -> String {
+        match self.words.iter().position(|word| *word == value) {
+            _ if !register.values.contains(&value) => NO_VALUE.to_string(),
+            Some(index) if !register.holds_numbers() => format!("w{index}"),
+            _ => value.to_string(),
+        }
+    }
+
+    fn write_role(&self, role: usize) -> String {
+        let mut lines = Vec::new();
+        for (index, register) in self.registers[role].iter().enumerate() {
+            lines.push(format!(
+                "v{index} = {} durable \"v\"",
+                self.write_initial_value(role, register)
+            ));
+        }
+        lines.push("done = 0 durable".to_string());
+        // Words must be declared by some register, and at least two at a time.
+        for first in (0..self.words.len())
+            .step_by(WORDS_PER_LINE)
+            .filter(|_| role == 0)
+        {
+            let indices = first..self.words.len().min(first + WORDS_PER_LINE);
+            let words: String = indices.map(|index| format!(" or w{index}")).collect();
+            lines.push(format!("words{first} = unused{words}"));
+        }
+
+        let mut received = BTreeSet::new();
+        for (index, step) in self.steps.iter().enumerate() {
+            lines.extend(self.write_action(role, index));
+            if let Action::Send(route, label) = &step.action
+                && route.to[0].role == role
+                && received.insert(label)
+            {
+                lines.push(format!("on {}()", message_name(self.steps, label)));
+            }
+        }
+        format!("role r{role}, all{role}\n    {}\n", lines.join("\n    "))
+    }
+
+    fn write_initial_value(&self, role: usize, register: &StoryRegister<'_>) -> String {
+        let actors = self
+            .opening
+            .registers
+            .iter()
+            .filter(|(actor, _)| actor.role == role);
+        let choices = actors.filter_map(|(actor, shown)| {
+            let value = &shown.iter().find(|shown| shown.name == register.name)?.raw;
+            Some(format!(
+                "{} if number(self) = {} else ",
+                self.write_value(register, value),
+                actor.number
+            ))
+        });
+        choices.collect::<String>() + NO_VALUE
+    }
+
+    /// Returns the lines of the action for a step, if an actor of this role takes it.
+    fn write_action(&self, role: usize, index: usize) -> Vec<String> {
+        let (actors, statements) = match &self.steps[index].action {
+            Action::Send(route, label) => {
+                let message = message_name(self.steps, label);
+                (
+                    &route.from,
+                    vec![format!(
+                        "send {message}() to {} as \"m\"",
+                        write_receivers(route)
+                    )],
+                )
+            }
+            Action::Set(actors, assignments) => {
+                let statements = assignments.iter().filter_map(|Assignment { name, value }| {
+                    let register = self.find_register(role, name)?;
+                    Some(format!(
+                        "v{register} = {}",
+                        self.write_value(&self.registers[role][register], value)
+                    ))
+                });
+                (actors, statements.collect())
+            }
+            _ => return Vec::new(),
+        };
+        let own = actors.iter().filter(|actor| actor.role == role);
+        let is_one_of: Vec<String> = own
+            .map(|actor| format!("number(self) = {}", actor.number))
+            .collect();
+        if is_one_of.is_empty() {
+            return Vec::new();
+        }
+
+        // Each action runs only once, so that the run has ended when the story has.
+        let mut lines = vec![
+            format!("action {} by hand", action_name(index)),
+            format!("    when {}", is_one_of.join(" or ")),
+            format!("    when done <= {index}"),
+            format!("    done = {}", index + 1),
+        ];
+        lines.extend(
+            statements
+                .iter()
+                .map(|statement| format!("    {statement}")),
+        );
+        lines
+    }
+
+    /// Replaces the numbered names that readers or other keys of the scene would see.
+    fn insert_texts(&self, program: &mut Program, translate: &dyn Fn(&str) -> String) {
+        program.generated = true;
+        for word in &mut program.words {
+            let index = word
+                .strip_prefix('w')
+                .and_then(|digits| digits.parse::<usize>().ok());
+            *word = index.map_or(String::new(), |index| translate(self.words[index]));
+        }
+
+        let roles = program
+            .roles
+            .iter_mut()
+            .zip(&self.opening.cast.roles)
+            .zip(&self.registers);
+        for ((role, (name, _)), registers) in roles {
+            role.name.clone_from(name);
+            role.plural = default_plural(name);
+            for (register, StoryRegister { name, .. }) in role.registers.iter_mut().zip(registers) {
+                register.name = name.to_string();
+                register.shown = Some(RegisterText {
+                    name: translate(name),
+                    value: Vec::new(),
+                });
+            }
+
+            for statement in role.rules.iter_mut().flat_map(|rule| &mut rule.body) {
+                if let Instruction::Send(message, _, _, texts) = &mut statement.does
+                    && let [(_, text)] = &mut texts[..]
+                {
+                    *text = vec![TextPart::Words(translate(
+                        self.label_of(&program.messages[*message]),
+                    ))];
+                }
+            }
+        }
+    }
+
+    fn label_of(&self, message: &str) -> &str {
+        let label = self.steps.iter().find_map(|step| match &step.action {
+            Action::Send(_, label) if message_name(self.steps, label) == message => Some(label),
+            _ => None,
+        });
+        label.expect("each message is named after a step that sends it")
+    }
+}
+
+/// Returns an expression for the receivers that [`Route::pairs`] gives each sender.
+fn write_receivers(Route { from, to }: &Route) -> String {
+    let Actor { role, number } = to[0];
+    let is_own_role = from[0].role == role;
+    match to.len() {
+        1 if is_own_role && from.len() > 1 => format!("{{r{role}({number})}} - self"),
+        1 => format!("r{role}({number})"),
+        _ if is_own_role => "others".to_string(),
+        _ => format!("all{role}"),
+    }
+}

@@ -1,0 +1,290 @@
+//! Turns a parsed scene and the results of its searches into its [`Run`]: the story that it asks
+//! for, the endings of its runs, and the claims that break in its variants.
+
+use crate::checker::finding::Unit;
+use crate::checker::result::SearchResult;
+use crate::deck::caption::tree::Kind;
+use crate::diagnostic::{Diagnostic, Diagnostics, format_thousands};
+use crate::protocol::claim::ClaimKind;
+use crate::protocol::program::ClaimId;
+use crate::scene::ParsedScene;
+use crate::scene::parse::options::RunQuery;
+use crate::scene::play::Play;
+use crate::scene::run::guess::AnswerShuffler;
+use crate::scene::run::variants::VariantBuilder;
+use crate::scene::run::{Findings, JudgedAnswer, Run, verdict};
+use crate::scene::texts::SceneTexts;
+use crate::simulation::claims::condition_holds_in_world;
+use crate::simulation::moves::{self, Move};
+use crate::story::errors;
+
+/// The search results for a scene. A result is missing if its search has been deferred.
+#[derive(Debug, Default)]
+pub struct SceneSearchResults {
+    /// The result for the scene itself.
+    pub own: Option<SearchResult>,
+    /// The result for each variant with a switched line.
+    pub switches: Vec<Option<SearchResult>>,
+    /// The result for each combination of the numbers that readers may change.
+    pub number_variants: Vec<Option<SearchResult>>,
+    /// The result for each claim on which an answer depends.
+    pub answers: Vec<(ClaimId, SearchResult)>,
+}
+
+/// Builds the run of each scene that plays. It is an error if one asks for a run that does not
+/// exist. `results` may be empty, if nothing was searched.
+pub(crate) fn build_runs(
+    scenes: &[ParsedScene],
+    texts: Vec<SceneTexts>,
+    results: &[SceneSearchResults],
+    diagnostics: &mut Diagnostics,
+) -> Vec<Option<Run>> {
+    let mut shuffler = AnswerShuffler::default();
+    let postponed = SceneSearchResults::default();
+    let build_run = |(index, (scene, texts)): (usize, (&ParsedScene, SceneTexts))| {
+        let results = results.get(index).unwrap_or(&postponed);
+        let own = results.own.as_ref();
+        let play = with_plain_sentences(scene.play.as_ref()?, &texts);
+        // The result for an exercise has only its variants.
+        let (play, findings) = match own.filter(|_| scene.exercise.is_none()) {
+            Some(result) => apply_result(play, result, diagnostics),
+            None => (play, Findings::default()),
+        };
+
+        // A story that ends with a `find` is incomplete if its search was postponed.
+        let is_complete = own.is_some() || play.find.as_ref().is_none_or(|it| it.is_dare);
+        let verdicts = is_complete.then(|| play.judge_answers(&results.answers, diagnostics));
+        let verdicts = verdicts.flatten().unwrap_or_default();
+        let answers = play
+            .answers
+            .iter()
+            .enumerate()
+            .map(|(index, answer)| JudgedAnswer {
+                say: answer.say.clone(),
+                html: texts.html_of(&answer.say).to_string(),
+                is_right: verdicts.get(index).copied().flatten(),
+            });
+
+        let builder = VariantBuilder::new(scene, &texts);
+        let variants = own.and_then(|it| builder?.build_all(&it.variants));
+        let switches = scene.switch_variants.iter().enumerate();
+        let switches = switches.map(|(index, it)| build_variant_run(it, &results.switches, index));
+        let mut algorithms = scenes.iter().filter_map(|it| it.algorithm.as_ref());
+        Some(Run {
+            answers: shuffler.shuffle(&scene.name, answers.collect()),
+            exercise_variants: variants.unwrap_or_default(),
+            switch_variants: switches.collect(),
+            algorithm: algorithms.find(|it| it.protocol == play.protocol).cloned(),
+            play,
+            findings,
+            texts,
+        })
+    };
+    scenes
+        .iter()
+        .zip(texts)
+        .enumerate()
+        .map(build_run)
+        .collect()
+}
+
+/// Returns the play with the plain text of each sentence. The source serves as that unless the two
+/// really differ: a formula becomes its characters, images and speaker notes are left out, and a
+/// translation replaces it.
+fn with_plain_sentences(play: &Play, texts: &SceneTexts) -> Play {
+    let mut play = play.clone();
+    for beat in &mut play.story.beats {
+        let Some((say, sentence)) = beat.say.as_ref().zip(texts.sentence_of(beat)) else {
+            continue;
+        };
+        let has_other_text =
+            (sentence.tree).has(|it| matches!(it, Kind::Formula(_) | Kind::Image(_)));
+        if has_other_text || say.value.contains(":::") || texts.is_translated {
+            beat.text.clone_from(&sentence.text);
+        }
+    }
+    play
+}
+
+/// Returns the play with the run that it asks for, and what else its search has found.
+fn apply_result(
+    mut play: Play,
+    result: &SearchResult,
+    diagnostics: &mut Diagnostics,
+) -> (Play, Findings) {
+    let mut dare = None;
+    let found = play
+        .find
+        .as_ref()
+        .map(|it| (it, play.decode_found_run(result)));
+    match found {
+        None => {}
+        Some((_, run)) if play.homework.is_some() => {
+            let clicks = run.and_then(|it| play.moves_to_clicks(&it));
+            let moves: Vec<_> = clicks.iter().flatten().map(|it| it.action).collect();
+            play.prove_with_search(&moves, result, diagnostics);
+        }
+        Some((find, run)) if find.is_dare => dare = Some(play.solve_dare(run.as_deref(), result)),
+        Some((find, None)) => diagnostics.push(run_not_found_error(&play, find, result)),
+        Some((_, Some(run))) => {
+            if let Err(fault) = play.append_found_run_to_story(&run, result.repeats_from) {
+                diagnostics.push(errors::runtime_error_diagnostic(
+                    &play.program,
+                    &fault,
+                    &play.span,
+                ));
+            }
+        }
+    }
+    let findings = Findings {
+        outcomes: result.outcomes.clone(),
+        endings: result.endings.clone(),
+        dare,
+        ..Findings::default()
+    };
+    (play, findings)
+}
+
+/// Builds the run of the variant that has this index in `results`. It shows the claim that breaks,
+/// or says how much was searched if none does.
+pub(crate) fn build_variant_run(
+    variant: &Play,
+    results: &[Option<SearchResult>],
+    index: usize,
+) -> Run {
+    let Some(Some(result)) = results.get(index) else {
+        return variant.clone().into();
+    };
+    let claim = result.violated_claim(&variant.program);
+    let mut play = Play {
+        judges_steps: !claim.is_some_and(|it| variant.program.claims[it].is_invariant()),
+        ..variant.clone()
+    };
+    let run = play.decode_found_run(result);
+    // A variant keeps `find` only for a dare, where readers look for the run themselves.
+    let dare = (play.find.is_some()).then(|| play.solve_dare(run.as_deref(), result));
+    if dare.is_none() {
+        // There is nothing to show if the page cannot judge it, as when a goal is merely out of
+        // reach.
+        let is_shown = run.is_some_and(|run| play.append_found_run_to_story(&run, None).is_ok());
+        if !is_shown || play.story.verdict.is_none() {
+            play.story.clone_from(&variant.story);
+            play.story.verdict = verdict::find_first_violation_or_goal(&play, play.story.events());
+        }
+    }
+    Run {
+        findings: Findings {
+            summary: summarize_search_result(&play, result),
+            holds: result.broken.is_empty(),
+            dare,
+            ..Findings::default()
+        },
+        ..play.into()
+    }
+}
+
+impl Play {
+    /// Decodes the moves of the run in a search result, if it has one.
+    fn decode_found_run(&self, result: &SearchResult) -> Option<Vec<Move>> {
+        let run = moves::decode_moves(
+            self.rules(),
+            &self.search_start_world(),
+            self.drive,
+            &result.run,
+        );
+        run.filter(|run| !run.is_empty())
+    }
+}
+
+/// Describes for readers which claim is broken, or how much was searched without breaking one.
+fn summarize_search_result(play: &Play, result: &SearchResult) -> String {
+    let (words, program) = (&play.words, &play.program);
+    let holds = |name| words.format_plural(name, result.states, &format_thousands(result.states));
+
+    if result.broken.is_empty() {
+        return match (result.counted, result.complete) {
+            (Unit::Walks, _) => holds("holds_in_walks"),
+            (Unit::Runs, _) => holds("holds_in_runs"),
+            (Unit::States, true) => holds("holds_in_all"),
+            (Unit::States, false) => holds("holds_in_first"),
+        };
+    }
+
+    // A runtime error stops a run without breaking a claim.
+    let Some(claim) = result.violated_claim(program) else {
+        return words.format_text("some_run_stops", &[("why", &result.broken)]);
+    };
+
+    let claim = &program.claims[claim];
+    let name = verdict::quote_claim_name(words, &claim.name);
+    match claim.kind {
+        ClaimKind::Never(_) => verdict::describe_broken_step_claim(words, program, claim),
+        ClaimKind::Possible => words.format_text("is_out_of_reach", &[("claim", &name)]),
+        _ => words.format_text("is_broken", &[("claim", &name)]),
+    }
+}
+
+/// Returns the error for a `find` whose search has produced no run.
+fn run_not_found_error(play: &Play, find: &RunQuery, result: &SearchResult) -> Diagnostic {
+    let (name, claim) = (&find.name, &play.program.claims[find.claim]);
+    let is_goal = claim.kind == ClaimKind::Goal;
+    let is_at_start = (is_goal || claim.is_invariant())
+        && condition_holds_in_world(play.rules(), &claim.condition, &play.world_after_script())
+            == Ok(is_goal);
+
+    let begins = if play.scripted_steps.is_empty() {
+        "when the slide opens"
+    } else {
+        "when the story ends"
+    };
+
+    // The first arm that matches wins. A claim that is broken although there is no run was broken
+    // without a single move.
+    let (message, help) = match (&claim.kind, result.complete) {
+        (ClaimKind::Possible, _) if !result.broken.is_empty() => (
+            format!("`{name}` is already unreachable when the slide opens"),
+            "start the scene earlier, or remove `find`",
+        ),
+        (ClaimKind::Possible, true) => (
+            format!("`{name}` always stays possible in this scene"),
+            "disable the line that keeps it possible with `without = [\"LABEL\"]`, or remove \
+             `find`",
+        ),
+
+        _ if is_at_start => {
+            let is_so = if is_goal { "reached" } else { "broken" };
+            (
+                format!("`{name}` is already {is_so} {begins}"),
+                "start the scene earlier, for example with `drive = \"step\"`, or remove `find`",
+            )
+        }
+
+        (ClaimKind::Eventually, _) if !result.broken.is_empty() => (
+            format!("nothing has to happen in this scene, so `{name}` may never happen"),
+            "remove `find`, or let something happen before the slide opens: `start = …`",
+        ),
+        (ClaimKind::Eventually, true) => (
+            format!("`{name}` always happens in this scene"),
+            "disable the line that makes it happen with `without = [\"LABEL\"]`, or remove `find`",
+        ),
+        (ClaimKind::Eventually, false) => (
+            format!("the search could not determine whether `{name}` happens"),
+            "use a smaller cast, or lower a limit",
+        ),
+
+        (_, true) => (
+            format!("no run of this scene leads to `{name}`"),
+            "use a larger cast, or remove the line that prevents it",
+        ),
+        (_, false) => {
+            let states = format_thousands(result.states);
+            let orders = format_thousands(play.budget.orders.into());
+            (
+                format!("`{name}` was not found in {states} states or in {orders} random runs"),
+                "use a smaller cast, or lower a limit",
+            )
+        }
+    };
+
+    Diagnostic::error(find.span.clone(), message).help(help)
+}
