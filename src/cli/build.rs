@@ -10,28 +10,22 @@ use crate::cli::terminal::progress::{ProgressLine, VerdictFilter};
 use crate::cli::{fs, render};
 use diagnostic::{Diagnostics, format_count_with_noun};
 use generator::page::course::series::SiteDeck;
+use generator::site::read::parse_slide_table;
 use generator::site::{self, BuildOptions, Inputs, Site};
 use std::path::Path;
 use std::time::{Duration, Instant};
 
-/// The last line of a build with errors.
-pub const BUILD_FAILED: &str = "build failed; no files were written\n";
-
+/// Reads a deck from disk, builds it, and writes its pages. This is what `cargo run` does.
 pub fn build_and_write_deck(options: &Options, mut extras: BuildOptions) -> Result<(), Failure> {
     let started = Instant::now();
     fs::output::check_output_disjoint_from_inputs(&options.out, &fs::locate::input_paths(options))?;
     // Once `deck.html` exists, it must not become stale.
     extras.single |= fs::output::has_single_file_deck(&options.out);
 
-    let (mut site, previous_cache) =
-        build_and_print_diagnostics(options, read_build_inputs(options, extras)?)?.ok_or_else(
-            || {
-                eprint_escaped(BUILD_FAILED);
-                Failure::Content
-            },
-        )?;
+    let inputs = read_build_inputs(options, extras)?;
+    let mut site = build_and_report(options, &inputs, None).inspect_err(print_if_build_failed)?;
 
-    fs::files::save_search_cache(&options.content, &previous_cache, &site.checks);
+    fs::files::save_search_cache(&options.content, &inputs.checks, &site.checks);
     render::previews::add_link_preview_images(options, &mut site, true)?;
 
     let changes = write_site(options, &site)?;
@@ -103,25 +97,16 @@ pub fn read_build_inputs(options: &Options, extras: BuildOptions) -> Result<Inpu
     })
 }
 
-/// Builds the site in memory, and returns it with the search cache from before the build. Returns
-/// `None` if there are errors, which have then been reported.
-pub fn build_and_print_diagnostics(
+/// Calls [`site::build`], and prints its progress, errors and warnings. Writes no files.
+pub fn build_and_report(
     options: &Options,
-    inputs: Inputs,
-) -> Result<Option<(Site, String)>, Failure> {
-    build_among_and_print_diagnostics(options, inputs, None)
-}
-
-/// Like [`build_and_print_diagnostics`], with the `decks` of [`site::build_among`].
-pub fn build_among_and_print_diagnostics(
-    options: &Options,
-    inputs: Inputs,
+    inputs: &Inputs,
     decks: Option<&[SiteDeck]>,
-) -> Result<Option<(Site, String)>, Failure> {
+) -> Result<Site, Failure> {
     let mut diagnostics = Diagnostics::new();
     let mut progress = ProgressLine::new(options, VerdictFilter::Uncached);
-    let site = site::build_among(
-        &inputs,
+    let site = site::build(
+        inputs,
         decks,
         &mut |event| progress.update(event),
         &mut diagnostics,
@@ -129,13 +114,20 @@ pub fn build_among_and_print_diagnostics(
 
     progress.finish()?;
     print_diagnostics(options, &diagnostics);
-    print_column_uses(options, &inputs);
-    Ok(site.map(|site| (site, inputs.checks)))
+    print_column_uses(options, inputs);
+    site.ok_or(Failure::Content)
+}
+
+/// Prints the last line of a build whose deck has errors.
+pub fn print_if_build_failed(failure: &Failure) {
+    if matches!(failure, Failure::Content) {
+        eprint_escaped("build failed; no files were written\n");
+    }
 }
 
 /// Says how the columns of the table are read, unless they have our own names.
 pub fn print_column_uses(options: &Options, inputs: &Inputs) {
-    let table = site::content::parse_slide_table(&inputs.content);
+    let table = parse_slide_table(&inputs.content);
     if let Some(line) = table.and_then(|table| table.describe_columns()) {
         print_note(options, &line);
     }

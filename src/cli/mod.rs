@@ -120,7 +120,7 @@ fn run_subcommand(
     command: clap::Command,
 ) -> Result<(), Failure> {
     match subcommand {
-        Command::Build { single, notes, .. } => build_deck_or_course(options, single, notes),
+        Command::Build { single, notes, .. } => run_build_command(options, single, notes),
         Command::Watch {
             options: watch_options,
             ..
@@ -199,24 +199,22 @@ fn run_subcommand(
     }
 }
 
-fn build_deck_or_course(options: &Options, single: bool, notes: bool) -> Result<(), Failure> {
+/// In the folder of a course, `synod build` does the same as `synod site`.
+fn run_build_command(options: &Options, single: bool, notes: bool) -> Result<(), Failure> {
     if is_course_folder(options) && !single {
-        return build_multi_deck_site(
-            options,
-            &SiteOptions {
-                notes,
-                ..SiteOptions::default()
-            },
-        );
-    }
-    build_and_write_deck(
-        options,
-        BuildOptions {
+        let site = SiteOptions {
+            notes,
+            ..SiteOptions::default()
+        };
+        build_multi_deck_site(options, &site)
+    } else {
+        let extras = BuildOptions {
             single,
             notes,
             ..BuildOptions::default()
-        },
-    )
+        };
+        build_and_write_deck(options, extras)
+    }
 }
 
 fn check_and_build_site(

@@ -15,6 +15,9 @@ use support::deck::{build_or_panic, make_inputs};
 use synod::diagnostic::{Diagnostic, Diagnostics, report};
 use synod::page::course::series::Series;
 use synod::page::templates::built_in;
+use synod::site::animation::render_scene_animation;
+use synod::site::front_page::build_front_page;
+use synod::site::read::templates::merge_with_built_in_templates;
 use synod::site::{self, BuildOptions, Inputs, Site, content};
 use synod::verify::SearchMode;
 use tempfile::TempDir;
@@ -203,7 +206,7 @@ fn collect_page_text(deck: &Inputs, site: &Site) -> String {
         )
     }));
     let cards = [("one".to_string(), site.card.clone())];
-    let front = site::build_front_page(
+    let front = build_front_page(
         &deck.templates,
         "All decks",
         &[],
@@ -224,7 +227,7 @@ fn collect_page_text(deck: &Inputs, site: &Site) -> String {
 /// Runs the player in Node, and returns the events of the runs in `links.tsv` and the effects of
 /// the keys in `keys.tsv`.
 fn replay_links_and_keys(folder: &Path, deck: &Inputs, site: &Site) -> String {
-    let files = content::merge_with_built_in_templates(&deck.templates, &mut Diagnostics::new());
+    let files = merge_with_built_in_templates(&deck.templates, &mut Diagnostics::new());
     let words = built_in::load_words_for_language("en", &files, &mut Diagnostics::new()).to_json();
     let scene = |page: &str| {
         let (_, scene) = page.split_once("<script type=\"application/json\" id=\"scene\">")?;
@@ -309,10 +312,10 @@ fn kept_styles_scripts_and_themes_have_an_effect() {
     {
         let deck = load_frozen_deck(&folder);
         let site = build_or_panic(&deck);
-        let picture = site::render_scene_animation(&deck, ("loans", None), &mut Diagnostics::new());
+        let picture = render_scene_animation(&deck, "loans", None, &mut Diagnostics::new());
         let mut all: String = named_page_texts(&site).map(|(_, page)| page).collect();
         all.extend(picture.map(|picture| picture.svg));
-        let front = site::build_front_page(
+        let front = build_front_page(
             &deck.templates,
             "A",
             &[],

@@ -7,11 +7,11 @@ use synod::draw::layout::arrange::arrange_picture;
 use synod::draw::layout::neighbours::link_neighbours;
 use synod::draw::layout::viewport::{TALL, WIDE};
 use synod::scene::Scene;
-use synod::site::content::parse_for_export;
+use synod::site::content::load_for_export;
 
 fn parse_neighbours(scenes: &str) -> Vec<Scene> {
     let inputs = make_deck("", scenes, "");
-    let (mut content, _) = parse_for_export(&inputs, None, &mut Vec::new()).expect("it parses");
+    let (mut content, _) = load_for_export(&inputs, None, &mut Vec::new()).expect("it parses");
     let order: Vec<_> = (0..content.scenes.len()).map(Some).collect();
     link_neighbours(&mut content.scenes, &order);
     content.scenes

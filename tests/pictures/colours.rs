@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use support::deck::{build_or_panic, make_inputs, page_html, try_build};
 use synod::draw::style::theme::{DEFAULT_VALUE_COLOURS, parse_theme_colours};
 use synod::scene::picture::palette::Fill;
+use synod::site::animation::render_scene_animation;
 use synod::site::{self, Inputs, Site};
 
 /// Two guests order different dishes, and each cook makes the first that it hears about.
@@ -350,7 +351,7 @@ fn a_translation_has_the_same_colours() {
 }
 
 fn animate(inputs: &Inputs) -> String {
-    let picture = site::render_scene_animation(inputs, ("a", None), &mut Vec::new());
+    let picture = render_scene_animation(inputs, "a", None, &mut Vec::new());
     picture.expect("the deck is valid").svg
 }
 

@@ -5,7 +5,7 @@ use crate::pictures::colours::{KITCHEN, kitchen, make_deck, pictures};
 use support::deck::{build_or_panic, page_html};
 use synod::draw::layout::arrange::arrange_picture;
 use synod::draw::layout::viewport::WIDE;
-use synod::site::content::parse_for_export;
+use synod::site::content::load_for_export;
 
 #[test]
 fn time_lines_on_paper_show_the_run_that_a_search_has_found() {
@@ -23,7 +23,7 @@ fn no_actor_moves_in_a_translated_series() {
     let mut inputs = make_deck(KITCHEN, scenes, "");
     let table = "text\ttranslation\nsoup\tHochzeitssuppe mit Nudeln\n";
     (inputs.content.files).insert("translations/de.tsv".into(), table.into());
-    let (content, _) = parse_for_export(&inputs, Some("de"), &mut Vec::new()).expect("it parses");
+    let (content, _) = load_for_export(&inputs, Some("de"), &mut Vec::new()).expect("it parses");
     let [a, b] = [0, 1].map(|it| arrange_picture(&content.scenes[it].picture, WIDE));
     assert_eq!(format!("{a:?}"), format!("{b:?}"));
 }

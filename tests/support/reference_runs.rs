@@ -12,7 +12,9 @@ use synod::diagnostic::{Diagnostics, Source, has_errors, report};
 use synod::draw::diagram::space_time_diagram;
 use synod::draw::style::look::RoleLooks;
 use synod::moment::describe;
-use synod::page::player::wire;
+use synod::page::player::wire::json::to_non_empty_fields;
+use synod::page::player::wire::scene::{SceneMode, WireScene};
+use synod::page::player::wire::story::WireClick;
 use synod::page::templates::built_in;
 use synod::protocol;
 use synod::protocol::evaluate::{ActionChoice, RuntimeError};
@@ -494,7 +496,7 @@ pub fn reference_runs_in_language(language: &str) -> (String, u32) {
 /// show.
 fn scene_header_json(scene: &Scene) -> Value {
     let play = scene.play().expect("it plays");
-    let wire = wire::serialize_scene_for_player(scene, wire::SceneMode::Playing);
+    let wire = to_non_empty_fields(&WireScene::new(scene, SceneMode::Playing).expect("it plays"));
     json!({ "scene": wire, "diagram": diagram_elements(play), "beats": generated_beat_texts(play) })
 }
 
@@ -593,7 +595,6 @@ fn record_random_run(name: &str, base_scene: &Play, scene: &Play, run_index: u32
         None
     };
     let events: Vec<String> = format_events(scene, &run);
-    let wire = |clicks: &[Click]| clicks.iter().map(wire::serialize_click).collect::<Vec<_>>();
     let allowed: Vec<Click> = clicks
         .iter()
         .filter(|click| link::is_click_allowed_for_reader(scene, click))
@@ -618,10 +619,10 @@ fn record_random_run(name: &str, base_scene: &Play, scene: &Play, run_index: u32
         )
     });
     let run = json!({
-        "name": name, "seed": seed, "clicks": wire(&clicks), "until": until.unwrap_or(600_000),
+        "name": name, "seed": seed, "clicks": WireClick::list(&clicks), "until": until.unwrap_or(600_000),
         "events": events, "idle": run.ignored_clicks, "fault": fault.as_ref().map(player_error_text), "end": end,
         "verdict": verdict,
-        "link": link::encode_run(seed as usize, &clicks), "allowed": wire(&allowed), "story": story,
+        "link": link::encode_run(seed as usize, &clicks), "allowed": WireClick::list(&allowed), "story": story,
     });
     format!("{run}\n")
 }

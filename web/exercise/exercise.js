@@ -25,6 +25,7 @@ export class Exercise {
   focus = 0;
   #nth = 0;
   #variants;
+  /** @type {import("../player/types.js").WireScene & import("../api.js").WireExercise} */
   #wire = JSON.parse(find("#scene").textContent);
   #overlay = new Overlay();
   #caption = [...find("[role=status]").childNodes];

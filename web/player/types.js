@@ -1,9 +1,10 @@
 /**
  * The types that the player's modules share.
  *
- * `WireScene` is what a page contains: crates/generator/src/page/player/wire.rs writes it. The types up to
- * `Program` are those of crates/protocol/src/program.rs, with the same names, as far as the player
- * uses them. All values of other types are created by the player and are never stored.
+ * `WireScene` is what a page contains; the types from api.js are generated from the Rust that
+ * writes it. The types up to `Program` are those of crates/protocol/src/program.rs, with the same
+ * names, as far as the player uses them. All values of other types are created by the player and
+ * are never stored.
  *
  * @typedef {any} Expr `"Me"`, or an object with the kind of the expression as its only key
  * @typedef {any} Constant `"None"`, or an object with the type of the value as its only key
@@ -53,96 +54,23 @@
  *
  * @typedef {string} Act `act`, `do` (a certain rule), `deliver` (a message), `leave` (the story),
  *   or the name of a fault
- * @typedef {[at: number, what: Act, ...about: number[]]} Click
- *
- * @typedef {[from: number, to: number, nth: number, ms: number][]} Times
- * @typedef {[what: "gets" | "does" | "holds", who: any, about: any, more?: any]} Until a condition
- *   that holds when a beat ends; `more` is the sender of the message, or the action's parameter
- * @typedef {[end: number, look: number[], until: Until[]]} Beat
+ * @typedef {import("../api.js").WireClick} Click
+ * @typedef {import("../api.js").WireLatency[]} Times
+ * @typedef {import("../api.js").WireUntil} Until
+ * @typedef {import("../api.js").WireBeat} Beat
+ * @typedef {import("../api.js").WireStory} Story
+ * @typedef {import("../api.js").WireLivenessVerdict} Endless
+ * @typedef {import("../api.js").WireDare} Dare
+ * @typedef {import("../api.js").WireHomework} Homework
+ * @typedef {import("../api.js").WireSwitch} Switch
+ * @typedef {import("../api.js").WirePalette} WirePalette
  * @typedef {[run: Timeline, time: number, beat?: number]} Poster the later moment on which a slide
  *   opens
- * @typedef {[clicks: Click[], times: Times, beats: Beat[], isSaid: boolean, endless?: Endless]}
- *   Story `isSaid`: whether the author has written the sentences
- * @typedef {[words: string, last: number, at: number, first: number | null, beat: number | null]}
- *   Endless the verdict on a story that shows that something need not happen, the index and time
- *   of its last event, and the event and the beat from which on everything repeats
- * @typedef {[way: Click[] | null, states: number, areAll: boolean]} Dare a shortest run that does
- *   what readers are dared to do, if there is one; how many states were tried, and whether these
- *   are all
- * @typedef {[task: string, versions: [permutation: number[], dead: number[], start: Click[],
- *   fingerprint: string][]]} Homework the name of a task, and the versions from which an ID picks
- * @typedef {[label: string, found: string, isOfStates?: boolean, told?: Story | null,
- *   dare?: Dare | null, numbers?: Partial<WireScene>]} Switch a line that readers may strike out,
- *   with the run that then violates a claim; or the numbers that they may choose, with everything
- *   in the scene that is then different
  *
- * @typedef {object} WireScene the scene as contained in the page; empty lists are left out
- * @property {Program} program
- * @property {number[]} cast the number of actors of each role
- * @property {"auto" | "step" | "network"} drive `network`: readers deliver messages
- * @property {number[]} [arrives] the messages that then arrive at once
- * @property {Dare} [dare] what readers are dared to do
- * @property {Homework} [homework] what students are to hand in, instead of a dare
- * @property {[name: Act, letter: string, isOfMessage: boolean, isOffered: boolean, does: string,
- *   sentence: string][]} faults all possible faults, and whether readers may cause them
- * @property {string[]} seeds
- * @property {number[]} [dead]
- * @property {Click[]} [start]
- * @property {Story} [told]
- * @property {boolean} [found] whether a search has found the run that it tells
- * @property {boolean} [scripted] whether it has only a story, in which readers click nothing
- * @property {boolean} [guided] whether readers can only make the clicks of the story
- * @property {[claim: Expr, yes: string, no: string][]} [judges]
- * @property {[condition: Expr, say: Part[], isFinal: boolean][]} [conclusions] what the page says
- *   when a run ends. `isFinal`: the condition ends a run that rests, even if clicks are left
- * @property {[words: string, isGoal: boolean, body: Expr, say: Part[]][]} [claims] the invariants
- *   and goals that are judged
- * @property {[words: string, never: Never, register: [role: number, register: number] | null,
- *   value?: Expr, combinations?: Constant[][]][]} [steps] the step invariants that are judged; one
- *   about a value applies to each of these combinations of locals
- * @property {string} [endings] the word before the outcome of a run, if the page lists outcomes
- * @property {[actor: number, register: number]} [reveal]
- * @property {Click[][]} [buttons] what each button below the picture does
- * @property {import("../api.js").AimedFault[][]} [aimed] its faults for whoever holds a word
- * @property {[role: number, register: number][]} [values] the registers in the table of values
- * @property {string[][]} [carried] what each message calls its values
- * @property {Switch[]} [switches]
- * @property {string[]} [lacks] the labels of the lines that are struck out when the slide opens
- * @property {string[]} [off] the labels of the lines that the protocol has only in some scenes
- * @property {[name: string, number: number][]} [limits] the limits of the protocol
- * @property {string[]} [initials] the short names of all actors, if some have names of their own
- * @property {WirePalette} [palette] the colours of values, unless actors are drawn as cards
- * @property {[sets: [role: number, register: number][], rolesOfMembers: number[]]} [outlines]
- * @property {Record<string, import("../api.js").PictureData>} pictures those of each cast, by the
- *   sizes of its roles
- * @property {number} [ask] the beat at whose end the slide asks its question
- * @property {number} [preview] the beat at whose end the slide opens
- * @property {number[]} [refusals] the messages that are drawn in red
- * @property {any} [diagram] the settings of the diagram, which only its own script knows
- * @property {Constants} constants
- *
- * @typedef {object} WirePalette see crates/generator/src/scene/picture/palette.rs
- * @property {[text: string, fill: string][]} words
- * @property {[text: string, mark: string][]} marks
- * @property {([register: number, isByEquality: boolean] | null)[]} sources by role
- * @property {[role: number, register: number][]} labelled
- * @property {[text: string, fill: string | null][]} compared
- * @property {[message: number, index: number][]} carriers
- * @property {string[]} fills the names of all colours
- * @property {[low: number, high: number, entryMax: number] | null} [shades] the lightest and the
- *   darkest counter, and the highest entry in a table of them
- *
- * @typedef {object} Constants the bounds of a run, and its times in milliseconds
- * @property {number} runMs
- * @property {number} events
- * @property {number} messages
- * @property {number} acts how often actors may act at one moment
- * @property {number} values of a list
- * @property {number} sends how many messages a rule may send
- * @property {[least: number, most: number]} latencyMs how long messages travel
- * @property {number} inOrderMs the least time between two arrivals on a channel that keeps order
- * @property {number} travelMs how long a message travels while a story is told
- * @property {number} waitMs how long a timer is shown while a story is told
+ * @typedef {import("../api.js").WireScene} WholeScene
+ * @typedef {"program" | "cast" | "drive" | "faults" | "seeds" | "pictures" | "constants"} NotEmpty
+ * @typedef {Partial<WholeScene> & Required<Pick<WholeScene, NotEmpty>>} WireScene the scene as
+ *   contained in the page, which leaves out empty lists
  *
  * @typedef {object} Prepared the additional properties of a prepared scene: its actors, its opening
  *   world, and what depends on the lines that are struck out

@@ -52,14 +52,23 @@ pub mod site {
     pub use generator::page::chunks::Contents;
     pub use generator::page::context::Card;
     pub use generator::page::course::series::Series;
-    pub use generator::site::{
-        BuildOptions, Folder, Inputs, Progress, ProgressCallback, Site, build,
-    };
+    pub use generator::site::{BuildOptions, Folder, Inputs, Progress, ProgressCallback, Site};
     #[doc(hidden)]
     pub use generator::site::{BuildOptions as Extras, ProgressCallback as OnBuild, *};
     pub use generator::verify::SearchMode;
     pub use generator::verify::cache::ResultCache;
     pub use generator::verify::session::{SearchEvent, Verdict};
+
+    /// Builds a deck in all its languages and reports to `on_progress` regularly. Adds errors and
+    /// warnings to `diagnostics`; returns `None` if there is an error.
+    pub fn build(
+        inputs: &Inputs,
+        on_progress: &mut ProgressCallback<'_>,
+        diagnostics: &mut generator::diagnostic::Diagnostics,
+    ) -> Option<Site> {
+        let other_decks = None;
+        generator::site::build(inputs, other_decks, on_progress, diagnostics)
+    }
 }
 
 // The earlier paths of types that are now in `site`.

@@ -7,7 +7,7 @@ use crate::slice::SCENES_FILE;
 use generator::archive::Files;
 use generator::deck::image;
 use generator::site::TRANSLATIONS_DIR;
-use generator::site::content::TABLE_EXTENSIONS;
+use generator::site::read::files::TABLE_EXTENSIONS;
 use generator::site::{Inputs, TABLE_PATH_ENTRY, TRANSLATIONS_PATH_ENTRY, is_slide_table};
 use std::path::Path;
 

@@ -4,7 +4,8 @@
 use crate::problems;
 use crate::rebuild::Build;
 use generator::archive::{self, Files};
-use generator::site::{self, BuildOptions, Inputs, Site};
+use generator::site::read::parse_deck_title;
+use generator::site::{BuildOptions, Inputs, Site};
 use serde::Deserialize;
 use std::ops::ControlFlow;
 use std::sync::Arc;
@@ -76,8 +77,7 @@ pub fn export_slides(inputs: Inputs, format: ExportFormat) -> Exported {
 ///
 /// If they are too large for an archive.
 pub fn export_editable_copy(inputs: &Inputs, files: &Files) -> Exported {
-    let folder =
-        archive::folder_name_for_title(&site::parse_deck_title(inputs).unwrap_or_default());
+    let folder = archive::folder_name_for_title(&parse_deck_title(inputs).unwrap_or_default());
     archive::pack(&folder, files)
         .map(|bytes| (format!("{folder}-editable.zip"), bytes))
         .map_err(|error| error.to_string())

@@ -12,7 +12,7 @@ use generator::deck::markdown;
 use generator::deck::slides::RawSlide;
 use generator::scene::schema::SceneKey;
 use generator::site::Inputs;
-use generator::site::content::translation_languages;
+use generator::site::read::files::translation_languages;
 use serde::Serialize;
 use std::collections::BTreeMap;
 use table::toml_patch::{KeyedString, find_toml_strings};

@@ -5,7 +5,11 @@ use diagnostic::{Diagnostics, Source};
 use generator::deck::slides::{self, RawSlide, Slide};
 use generator::scene::Scene;
 use generator::scene::play::Play;
-use generator::site::content::{self, Content};
+use generator::site::content::Content;
+use generator::site::read::files::find_table_file;
+use generator::site::read::files::load_table;
+use generator::site::read::load_translation;
+use generator::site::read::templates::merge_with_built_in_templates;
 use generator::site::{Folder, Inputs};
 use generator::verify::SearchMode;
 use std::mem;
@@ -73,13 +77,11 @@ impl ParsedDeck {
         let extras = mem::take(&mut inputs.extras);
 
         let mut diagnostics = Diagnostics::new();
-        let translation = language.and_then(|language| {
-            content::load_translation(&inputs.content, language, &mut diagnostics)
-        });
+        let translation = language
+            .and_then(|language| load_translation(&inputs.content, language, &mut diagnostics));
         // No edit changes a template, so their errors must not block one.
-        let templates =
-            content::merge_with_built_in_templates(&inputs.templates, &mut Diagnostics::new());
-        let content = content::parse_and_model_check(
+        let templates = merge_with_built_in_templates(&inputs.templates, &mut Diagnostics::new());
+        let content = Content::load(
             inputs,
             translation.as_ref(),
             &templates,
@@ -158,7 +160,7 @@ impl ParsedDeck {
 impl SlideTable {
     /// Parses only the table of slides of a deck.
     pub fn parse(files: &Folder) -> Option<SlideTable> {
-        let source = content::load_table(
+        let source = load_table(
             files,
             "slides",
             words::DEFAULT_LANGUAGE,
@@ -169,7 +171,7 @@ impl SlideTable {
 
     fn from_source(files: &Folder, source: &Arc<Source>) -> Option<SlideTable> {
         Some(SlideTable {
-            file: content::find_table_file(files, "slides")?,
+            file: find_table_file(files, "slides")?,
             rows: slides::parse_raw_slides(source, &files.files),
         })
     }

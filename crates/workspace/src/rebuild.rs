@@ -82,7 +82,7 @@ impl Build {
         };
 
         let mut diagnostics = Diagnostics::new();
-        let site = site::build(&inputs, &mut collect, &mut diagnostics);
+        let site = site::build(&inputs, None, &mut collect, &mut diagnostics);
         let build = Build {
             inputs,
             site,

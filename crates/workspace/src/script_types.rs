@@ -1,7 +1,8 @@
-//! Generates `web/api.d.ts`, the scripts' view of our requests, responses and pictures, from the
+//! Generates `web/api.d.ts`, the scripts' view of our requests, responses and scenes, from the
 //! Rust types, and `web/diagram_kinds.js` from the table of diagrams.
 
 use generator::deck;
+use generator::page::player::wire;
 use generator::scene::diagram::KINDS;
 use std::any::TypeId;
 use std::collections::BTreeMap;
@@ -12,6 +13,10 @@ const HEADER: &str = "\
 // Generated from the Rust types. After changing one, run:
 //     UPDATE_EXPECT=1 cargo test --lib script_types
 ";
+
+/// A compiled protocol is a stored format, and is declared by hand as far as the player uses it.
+const PROGRAM_TYPES: &str =
+    "import type { Constant, Expr, Never, Part, Program } from \"./player/types.js\";\n";
 
 /// The part of the editor in which a column, a scene key or another text appears.
 #[derive(TS)]
@@ -48,11 +53,14 @@ fn generate() -> String {
     declarations.visit::<crate::studio::api::StudioEvent>();
     declarations.visit::<crate::starter::LessonChoice>();
     declarations.visit::<crate::starter::LessonList>();
-    declarations.visit::<generator::draw::stage::for_player::PictureData>();
-    declarations.visit::<generator::scene::controls::AimedFault>();
+    declarations.visit::<wire::scene::WireScene>();
+    declarations.visit::<wire::exercise::WireExercise>();
 
     let texts = declarations.by_name.into_values().map(|(_, text)| text);
-    let text = format!("{HEADER}\n{}", texts.collect::<Vec<_>>().join("\n"));
+    let text = format!(
+        "{HEADER}\n{PROGRAM_TYPES}\n{}",
+        texts.collect::<Vec<_>>().join("\n")
+    );
     // ts-rs leaves a space in front of each doc comment.
     text.replace(" \n", "\n")
 }

@@ -15,7 +15,7 @@ use diagnostic::{Diagnostic, Diagnostics, Severity, Span, has_errors};
 use generator::deck::slides::Slide;
 use generator::scene::Scene;
 use generator::site::Inputs;
-use generator::site::content::translation_languages;
+use generator::site::read::files::translation_languages;
 use simulation::world::World;
 
 /// Parses the patched deck and checks it. `page` is the file name of the page being edited.

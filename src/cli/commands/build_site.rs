@@ -3,7 +3,7 @@
 
 use crate::cli::arguments::{DeckFolder, Options, SiteOptions};
 use crate::cli::build::{
-    BUILD_FAILED, build_among_and_print_diagnostics, commit_staged_output, format_changed_files,
+    build_and_report, commit_staged_output, format_changed_files, print_if_build_failed,
     read_build_inputs, stage_site_files,
 };
 use crate::cli::failure::Failure;
@@ -17,9 +17,7 @@ use crate::cli::fs::studio::read_studio_files;
 use crate::cli::fs::withdrawn::find_stray_lessons;
 use crate::cli::render::previews;
 use crate::cli::render::screen::{ScreenFormat, render_page_of_built_deck};
-use crate::cli::terminal::print::{
-    eprint_escaped, print_diagnostics, print_unless_quiet, print_warning,
-};
+use crate::cli::terminal::print::{print_diagnostics, print_unless_quiet, print_warning};
 use diagnostic::{Diagnostic, Diagnostics, Source, format_count_with_noun};
 use generator::archive::{self, Files};
 use generator::deck::image;
@@ -27,10 +25,12 @@ use generator::page::context::Card;
 use generator::page::course::series::{
     SOURCE_ARCHIVE, STUDIO_FOLDER, Series, SiteDeck, url_to_copy_deck_in_studio,
 };
-use generator::site::content::translation_languages;
 use generator::site::course::{Course, build_redirects};
+use generator::site::front_page::build_front_page;
+use generator::site::read::files::translation_languages;
+use generator::site::read::parse_deck_title;
 use generator::site::screen::Selection;
-use generator::site::{self, BuildOptions, Folder, Inputs, Site};
+use generator::site::{BuildOptions, Folder, Inputs, Site};
 use std::collections::BTreeMap;
 use std::env;
 use std::path::Path;
@@ -129,7 +129,7 @@ fn build_in_memory(
     let title = title.map_or(DEFAULT_TITLE, String::as_str);
     let mut diagnostics = Diagnostics::new();
     let redirects = build_redirects(&course, &named, &templates, &mut diagnostics);
-    let front = site::build_front_page(&templates, title, &site.links, &cards, &mut diagnostics);
+    let front = build_front_page(&templates, title, &site.links, &cards, &mut diagnostics);
     print_diagnostics(options, &diagnostics);
     let mut front = front.ok_or(Failure::Content)?;
 
@@ -283,7 +283,7 @@ fn read_series_inputs(
         })
         .collect::<Result<Vec<Inputs>, Failure>>()?;
 
-    let titles: Vec<Option<String>> = inputs.iter().map(site::parse_deck_title).collect();
+    let titles: Vec<Option<String>> = inputs.iter().map(parse_deck_title).collect();
     for (index, inputs) in inputs.iter_mut().enumerate() {
         let next = decks
             .get(index + 1)
@@ -337,11 +337,7 @@ fn build_all_decks(
     let sites: Vec<Result<Site, Failure>> = sites.collect();
 
     let sites: Result<Vec<Site>, Failure> = sites.into_iter().collect();
-    let mut sites = sites.inspect_err(|failure| {
-        if matches!(failure, Failure::Content) {
-            eprint_escaped(BUILD_FAILED);
-        }
-    })?;
+    let mut sites = sites.inspect_err(print_if_build_failed)?;
 
     for ((options, inputs), site) in deck_options.iter().zip(originals).zip(&mut sites) {
         add_downloads(options, &inputs, site)?;
@@ -372,12 +368,11 @@ fn build_deck_for_publishing(
     inputs: Inputs,
     decks: &[SiteDeck],
 ) -> Result<Site, Failure> {
-    let mut public = inputs.clone();
-    let (mut site, previous_cache) =
-        build_among_and_print_diagnostics(options, inputs, Some(decks))?.ok_or(Failure::Content)?;
-    files::save_search_cache(&options.content, &previous_cache, &site.checks);
+    let mut site = build_and_report(options, &inputs, Some(decks))?;
+    files::save_search_cache(&options.content, &inputs.checks, &site.checks);
 
     if site.card.change {
+        let mut public = inputs;
         remove_unused_images_and_stubs(&mut public.content.files);
         let archive = archive::pack(
             &archive::folder_name_for_title(&site.title),

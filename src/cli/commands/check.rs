@@ -1,7 +1,7 @@
 //! Checks a deck without writing anything, and prints its diagnostics for people or as JSON.
 
 use crate::cli::arguments::Options;
-use crate::cli::build::{build_and_print_diagnostics, read_build_inputs};
+use crate::cli::build::{build_and_report, read_build_inputs};
 use crate::cli::failure::Failure;
 use crate::cli::terminal::print::{print_bytes, print_unless_quiet};
 use diagnostic::{Diagnostic, Diagnostics, Severity, Span, report};
@@ -71,7 +71,7 @@ struct Related {
 
 /// Checks a deck, and prints the result for people.
 pub fn check_deck(options: &Options) -> Result<(), Failure> {
-    build_and_print_diagnostics(options, read_inputs(options)?)?.ok_or(Failure::Content)?;
+    build_and_report(options, &read_inputs(options)?, None)?;
     print_unless_quiet(options, "no errors\n")
 }
 
@@ -85,6 +85,7 @@ pub fn check_deck_as_json(options: &Options) -> Result<(), Failure> {
     let mut diagnostics = Diagnostics::new();
     let site = site::build(
         &inputs,
+        None,
         &mut |_| ControlFlow::Continue(()),
         &mut diagnostics,
     );

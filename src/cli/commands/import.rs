@@ -10,7 +10,7 @@ use crate::cli::watch::save::save_files;
 use diagnostic::format_count_with_noun;
 use generator::deck::image;
 use generator::site::Inputs;
-use generator::site::content::TABLE_EXTENSIONS;
+use generator::site::read::files::TABLE_EXTENSIONS;
 use std::cell::RefCell;
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};

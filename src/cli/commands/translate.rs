@@ -7,9 +7,10 @@ use crate::cli::fs::disk;
 use crate::cli::fs::{files, locate};
 use crate::cli::terminal::print::{print_bytes, print_diagnostics, print_unless_quiet};
 use diagnostic::{Diagnostics, Segment, Source, format_count_with_noun, has_errors};
+use generator::site::Inputs;
 use generator::site::TRANSLATIONS_DIR;
-use generator::site::content::TABLE_EXTENSIONS;
-use generator::site::{self, Inputs};
+use generator::site::read::files::TABLE_EXTENSIONS;
+use generator::site::translations::find_missing_translations;
 use generator::verify::SearchMode;
 
 /// The byte order mark. Without it, Excel takes a table for text in a legacy encoding.
@@ -24,7 +25,7 @@ pub fn add_missing_translation_rows(options: &Options, language: &str) -> Result
     };
 
     let mut diagnostics = Diagnostics::new();
-    let texts = site::find_missing_translations(&inputs, language, &mut diagnostics);
+    let texts = find_missing_translations(&inputs, language, &mut diagnostics);
 
     if has_errors(&diagnostics) {
         print_diagnostics(options, &diagnostics);

@@ -1,7 +1,7 @@
 //! Packs a deck or a course into an archive, without touching the output folder.
 
 use crate::cli::arguments::Options;
-use crate::cli::build::{build_and_print_diagnostics, check_safe_to_overwrite, read_build_inputs};
+use crate::cli::build::{build_and_report, check_safe_to_overwrite, read_build_inputs};
 use crate::cli::commands::build_site::build_course_as_one_site;
 use crate::cli::export_file::default_file;
 use crate::cli::failure::Failure;
@@ -43,8 +43,8 @@ fn build_deck(options: &Options, notes: bool) -> Result<Site, Failure> {
         notes,
         ..BuildOptions::default()
     };
-    let built = build_and_print_diagnostics(options, read_build_inputs(options, extras)?)?;
-    let (site, previous_cache) = built.ok_or(Failure::Content)?;
-    files::save_search_cache(&options.content, &previous_cache, &site.checks);
+    let inputs = read_build_inputs(options, extras)?;
+    let site = build_and_report(options, &inputs, None)?;
+    files::save_search_cache(&options.content, &inputs.checks, &site.checks);
     Ok(site)
 }

@@ -14,8 +14,8 @@ use generator::deck::image;
 use generator::deck::image::raster_image;
 use generator::deck::settings::is_language_tag;
 use generator::site::TRANSLATIONS_DIR;
-use generator::site::content::TABLE_EXTENSIONS;
 use generator::site::course::COURSE_FILE;
+use generator::site::read::files::TABLE_EXTENSIONS;
 use generator::site::{
     BuildOptions, Folder, Inputs, SLIDE_TABLES, TABLE_PATH_ENTRY, TRANSLATIONS_PATH_ENTRY,
 };

@@ -1,7 +1,7 @@
 //! Prints exam sheets and their answer key to two PDF files.
 
 use crate::cli::arguments::Options;
-use crate::cli::build::{build_and_print_diagnostics, check_safe_to_overwrite};
+use crate::cli::build::{build_and_report, check_safe_to_overwrite};
 use crate::cli::export_file::default_file;
 use crate::cli::failure::Failure;
 use crate::cli::fs::{disk, files};
@@ -16,9 +16,8 @@ use std::path::PathBuf;
 /// Writes the sheets to `file`, and the answer key beside it.
 pub fn print_exam(options: &Options, file: Option<PathBuf>, exam: Exam<'_>) -> Result<(), Failure> {
     let mut inputs = files::read_deck(options)?;
-    let (site, previous_cache) =
-        build_and_print_diagnostics(options, inputs.clone())?.ok_or(Failure::Content)?;
-    files::save_search_cache(&options.content, &previous_cache, &site.checks);
+    let site = build_and_report(options, &inputs, None)?;
+    files::save_search_cache(&options.content, &inputs.checks, &site.checks);
     if let Some(tag) = exam
         .language
         .filter(|it| !site.translations.contains_key(*it))

@@ -1,7 +1,7 @@
 //! Prints the deck to a PDF file, with a browser that is installed on this machine.
 
 use crate::cli::arguments::Options;
-use crate::cli::build::{build_and_print_diagnostics, check_safe_to_overwrite, read_build_inputs};
+use crate::cli::build::{build_and_report, check_safe_to_overwrite, read_build_inputs};
 use crate::cli::export_file::default_file;
 use crate::cli::failure::Failure;
 use crate::cli::fs::disk;
@@ -33,10 +33,9 @@ pub fn print_deck_to_pdf(
         notes: layout == "notes",
         ..BuildOptions::default()
     };
-    let (mut site, previous_cache) =
-        build_and_print_diagnostics(options, read_build_inputs(options, extras)?)?
-            .ok_or(Failure::Content)?;
-    files::save_search_cache(&options.content, &previous_cache, &site.checks);
+    let inputs = read_build_inputs(options, extras)?;
+    let mut site = build_and_report(options, &inputs, None)?;
+    files::save_search_cache(&options.content, &inputs.checks, &site.checks);
 
     if let Some(language) = language {
         site = site

@@ -11,7 +11,7 @@ use crate::cli::render::pixels::{Animation, Pixels};
 use crate::cli::terminal::print::{print_bytes, print_diagnostics, print_unless_quiet};
 use diagnostic::Diagnostics;
 use generator::draw::animation::AnimatedSvg;
-use generator::site;
+use generator::site::animation::render_scene_animation;
 use generator::verify::SearchMode;
 use std::path::Path;
 
@@ -39,7 +39,7 @@ pub fn export_scene_picture(
     let mut inputs = files::read_deck(options)?;
     inputs.searches = SearchMode::CachedOnly;
     let mut diagnostics = Diagnostics::new();
-    let picture = site::render_scene_animation(&inputs, (scene, language), &mut diagnostics);
+    let picture = render_scene_animation(&inputs, scene, language, &mut diagnostics);
     print_diagnostics(options, &diagnostics);
     let picture = picture.ok_or(Failure::Content)?;
 

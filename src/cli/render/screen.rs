@@ -2,7 +2,7 @@
 //! a PowerPoint file or a PDF file. A browser on this machine lays out the slides for both.
 
 use crate::cli::arguments::Options;
-use crate::cli::build::{build_and_print_diagnostics, check_safe_to_overwrite};
+use crate::cli::build::{build_and_report, check_safe_to_overwrite};
 use crate::cli::export_file::default_file;
 use crate::cli::failure::Failure;
 use crate::cli::fs::{disk, files};
@@ -84,9 +84,8 @@ pub fn export_for_screen(
         notes: format == ScreenFormat::PowerPoint,
     };
     let inputs = files::read_deck(options)?;
-    let (site, previous_cache) =
-        build_and_print_diagnostics(options, inputs.clone())?.ok_or(Failure::Content)?;
-    files::save_search_cache(&options.content, &previous_cache, &site.checks);
+    let site = build_and_report(options, &inputs, None)?;
+    files::save_search_cache(&options.content, &inputs.checks, &site.checks);
 
     let translated = |tag| {
         site.translations

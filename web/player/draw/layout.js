@@ -2,10 +2,10 @@
  * Looks up the layout that the picture has at the moment. All places come from the build:
  * see crates/generator/src/draw/stage/for_player.rs.
  *
- * @import { Layout, PictureData, Point, Rect } from "../../api.js"
+ * @import { PlayerLayout, PictureData, Point, Rect } from "../../api.js"
  * @import { Actor } from "../types.js"
  *
- * @typedef {Layout & { wires: Wires, diagram?: SVGGElement }} Shown
+ * @typedef {PlayerLayout & { wires: Wires, diagram?: SVGGElement }} Shown
  */
 import { findAll } from "../../make.js";
 
@@ -28,7 +28,7 @@ export const toCorner = ({ x, y, width, height }) =>
 export class Wire {
   /** The path in the picture, unless its author has left it out. @type {Element | undefined} */
   path;
-  /** The slot for a label, in parts of this direction. @type {Layout["labels"][0] | undefined} */
+  /** The slot for a label, in parts of this direction. @type {PlayerLayout["labels"][0] | undefined} */
   label;
   length = 0;
 
@@ -64,7 +64,7 @@ export class Wires {
   /** @type {Set<Element | undefined>} */
   #busy = new Set();
 
-  /** @param {SVGPathElement[]} paths @param {Layout} layout */
+  /** @param {SVGPathElement[]} paths @param {PlayerLayout} layout */
   constructor(paths, layout) {
     this.#paths = paths;
     this.#layout = layout;
@@ -132,7 +132,7 @@ export class Wires {
 export function findLayout(svg, { layouts }) {
   const groups = findAll("[data-lines]", svg);
   const group = groups.find(isDrawn) ?? groups[0];
-  const [, layout] = /** @type {[string, Layout]} */ (
+  const [, layout] = /** @type {[string, PlayerLayout]} */ (
     Object.entries(layouts).find(([name]) => group.classList.contains(name)));
   return {
     ...layout,

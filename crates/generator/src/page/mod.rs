@@ -7,6 +7,7 @@ pub mod csp;
 pub mod documents;
 pub mod embed;
 pub mod player;
+pub mod renderer;
 pub mod slide;
 pub mod templates;
 

@@ -3,11 +3,13 @@
 use crate::diagnostic::{Diagnostic, Diagnostics, Source, format_count_with_noun, has_errors};
 use crate::page::documents::exam::ExamTask;
 use crate::page::documents::links;
-use crate::page::slide::PageRenderer;
+use crate::page::renderer::PageRenderer;
 use crate::page::templates::Templates;
 use crate::scene::Scene;
 use crate::scene::run::variants::VariantBuilder;
-use crate::site::{Inputs, content, scenes_by_slide};
+use crate::site::content;
+use crate::site::content::scenes_by_slide;
+use crate::site::inputs::Inputs;
 use crate::verify::exercise::{Request, generate_variants};
 use std::collections::BTreeSet;
 
@@ -38,7 +40,7 @@ pub fn render_exam(
     exam: Exam<'_>,
     diagnostics: &mut Diagnostics,
 ) -> Option<[String; 2]> {
-    let (content, files) = content::parse_for_export(inputs, exam.language, diagnostics)?;
+    let (content, files) = content::load_for_export(inputs, exam.language, diagnostics)?;
     let deck = content.deck.as_ref().filter(|_| !has_errors(diagnostics))?;
     // A build gives these warnings. Here, they would hide those about the exam.
     diagnostics.clear();

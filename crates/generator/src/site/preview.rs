@@ -6,12 +6,17 @@
 
 use crate::diagnostic::{Diagnostics, has_errors};
 use crate::page::chunks::Contents;
-use crate::page::player::wire::SceneMode;
-use crate::page::slide::PageRenderer;
+use crate::page::player::wire::scene::SceneMode;
+use crate::page::renderer::PageRenderer;
 use crate::page::templates::Templates;
 use crate::page::templates::built_in::TemplateFiles;
-use crate::site::content::{self, Content};
-use crate::site::{Inputs, Progress, other_language_links, scenes_by_slide};
+use crate::site::content::{Content, scenes_by_slide};
+use crate::site::inputs::{Inputs, Progress};
+use crate::site::parse::slides::reparse_slides;
+use crate::site::read::files::find_table_file;
+use crate::site::read::templates::merge_with_built_in_templates;
+use crate::site::read::{load_settings, load_translation};
+use crate::site::translations::other_language_links;
 use crate::table::translation::Translation;
 use std::collections::BTreeMap;
 use std::ops::ControlFlow;
@@ -77,26 +82,23 @@ impl PreviewDeck {
     fn parse(inputs: &Inputs, language: Option<&str>) -> Option<PreviewDeck> {
         let mut diagnostics = Diagnostics::new();
         let translation = match language {
-            Some(tag) => Some(content::load_translation(
-                &inputs.content,
-                tag,
-                &mut diagnostics,
-            )?),
+            Some(tag) => Some(load_translation(&inputs.content, tag, &mut diagnostics)?),
             None => None,
         };
 
-        let files = content::merge_with_built_in_templates(&inputs.templates, &mut diagnostics);
+        let files = merge_with_built_in_templates(&inputs.templates, &mut diagnostics);
         // Without the translation, the settings have the language of the original.
-        let settings = content::load_settings(&inputs.content, &files, None, &mut diagnostics)?;
+        let settings = load_settings(&inputs.content, &files, None, &mut diagnostics)?;
         let on_progress = &mut |_: Progress<'_>| ControlFlow::Continue(());
-        let mut content = content::parse_and_model_check(
+        let mut content = Content::load(
             inputs,
             translation.as_ref(),
             &files,
             on_progress,
             &mut diagnostics,
         );
-        content.adapt_scenes_to_slides();
+        content.apply_story_setting();
+        content.share_layouts();
         let templates = Templates::new(&files, &settings.theme, &content.words, &mut diagnostics);
 
         (!has_errors(&diagnostics)).then(|| PreviewDeck {
@@ -111,7 +113,7 @@ impl PreviewDeck {
 
     /// Returns whether `inputs` only need their table of slides to be parsed again.
     fn differs_only_in_slides(&self, inputs: &Inputs, language: Option<&str>) -> bool {
-        let table = content::find_table_file(&inputs.content, "slides");
+        let table = find_table_file(&inputs.content, "slides");
         let [before, now] = [&self.inputs, inputs].map(|inputs| {
             let files = inputs.content.files.iter();
             files.filter(|(name, _)| Some(*name) != table.as_ref())
@@ -129,17 +131,19 @@ impl PreviewDeck {
         // A translation records every lookup, so reusing ours would make it grow with every change.
         let translation = self
             .language()
-            .and_then(|tag| content::load_translation(&inputs.content, tag, &mut diagnostics));
-        let deck = content::reparse_slides(
+            .and_then(|tag| load_translation(&inputs.content, tag, &mut diagnostics));
+        let deck = reparse_slides(
             inputs,
             translation.as_ref(),
             &self.files,
-            &self.content,
+            &self.content.scenes,
+            &self.content.looks,
             &mut diagnostics,
         );
 
         self.content.deck = deck;
-        self.content.adapt_scenes_to_slides();
+        self.content.apply_story_setting();
+        self.content.share_layouts();
         (!has_errors(&diagnostics)).then_some(self)
     }
 

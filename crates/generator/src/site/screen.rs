@@ -3,10 +3,12 @@
 
 use crate::diagnostic::{Diagnostic, Diagnostics, Source, has_errors, suggest};
 use crate::page::documents::links;
-use crate::page::slide::PageRenderer;
+use crate::page::renderer::PageRenderer;
 use crate::page::templates::Templates;
 use crate::scene::Scene;
-use crate::site::{Inputs, content, scenes_by_slide};
+use crate::site::content;
+use crate::site::content::scenes_by_slide;
+use crate::site::inputs::Inputs;
 
 /// What to export.
 #[derive(Clone, Copy, Debug, Default)]
@@ -26,8 +28,9 @@ pub fn render_screen_page(
     selection: Selection<'_>,
     diagnostics: &mut Diagnostics,
 ) -> Option<String> {
-    let (mut content, files) = content::parse_for_export(inputs, selection.language, diagnostics)?;
-    content.adapt_scenes_to_slides();
+    let (mut content, files) = content::load_for_export(inputs, selection.language, diagnostics)?;
+    content.apply_story_setting();
+    content.share_layouts();
     let deck = content.deck.as_ref().filter(|_| !has_errors(diagnostics))?;
 
     let scenes = scenes_by_slide(deck, &content.scenes);

@@ -6,7 +6,7 @@ use crate::transaction::Transaction;
 use generator::deck::columns::SlideColumn;
 use generator::deck::columns::uses::SlideSchema;
 use generator::site::Folder;
-use generator::site::content::parse_slide_table;
+use generator::site::read::parse_slide_table;
 use table::change::Change;
 
 /// Applies a change that names columns as [`SlideColumn`] does.

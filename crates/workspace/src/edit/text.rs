@@ -11,7 +11,8 @@ use crate::parsed::{ParsedDeck, split_page_path};
 use crate::transaction::Transaction;
 use diagnostic::{Diagnostics, Source};
 use generator::site::TRANSLATIONS_DIR;
-use generator::site::content;
+use generator::site::read::files::find_table_file;
+use generator::site::read::files::load_table;
 use serde::Deserialize;
 use std::sync::Arc;
 use table::change::Change;
@@ -155,12 +156,12 @@ pub(super) fn write_translation(
 ) -> Result<(), EditError> {
     let files = &transaction.inputs().content;
     let name = format!("{TRANSLATIONS_DIR}{language}");
-    let file = content::find_table_file(files, &name).ok_or_else(|| {
+    let file = find_table_file(files, &name).ok_or_else(|| {
         EditError::from_message(format!(
             "there is no table `{name}`; to create it, run `synod translate {language}`"
         ))
     })?;
-    let table = content::load_table(files, &name, language, &mut Diagnostics::new())
+    let table = load_table(files, &name, language, &mut Diagnostics::new())
         .ok_or_else(|| EditError::from_message(format!("fix the errors in `{file}` first")))?;
 
     let change = translation::set_translation_change(&table, original, translated);

@@ -266,7 +266,14 @@ fn build_and_repair(deck: &mut Deck, inputs: &mut Inputs) -> Result<(), String> 
             .files
             .insert("deck.toml".to_string(), settings.clone().into_bytes());
         let mut diagnostics = Vec::new();
-        if site::build(inputs, &mut |_| ControlFlow::Continue(()), &mut diagnostics).is_some() {
+        if site::build(
+            inputs,
+            None,
+            &mut |_| ControlFlow::Continue(()),
+            &mut diagnostics,
+        )
+        .is_some()
+        {
             return Ok(());
         }
 

@@ -26,7 +26,8 @@ use crate::studio::api::{StudioEvent, StudioRequest, StudioResponse};
 use crate::transaction::FileChange;
 use generator::archive::{self, Files};
 use generator::deck::image::raster_image;
-use generator::site::{self, Inputs, Progress};
+use generator::site::read::parse_deck_title;
+use generator::site::{Inputs, Progress};
 use generator::verify::session::SearchEvent;
 use std::ops::ControlFlow;
 use std::sync::Arc;
@@ -206,7 +207,7 @@ impl Studio {
         };
         let response = StudioResponse::Build {
             status: Box::new(status),
-            title: site::parse_deck_title(self.workspace.inputs()),
+            title: parse_deck_title(self.workspace.inputs()),
             job: self.workspace.search_job().map(|job| job.id),
         };
         (response, files)

@@ -12,7 +12,7 @@ use crate::page::context::{
 use crate::page::course::search::{SearchedDeck, render_search_page};
 use crate::page::course::series::{SITE_SEARCH_PAGE, STUDIO_FOLDER, encode_path_segment};
 use crate::page::csp::{POLICY_PLACEHOLDER, insert_csp};
-use crate::page::slide::PageRenderer;
+use crate::page::renderer::PageRenderer;
 use crate::page::templates::Templates;
 use crate::scene::{Scene, diagram};
 use crate::story::reading_time_ms;

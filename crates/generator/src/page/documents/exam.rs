@@ -4,7 +4,7 @@ use crate::diagnostic::Diagnostics;
 use crate::draw::still;
 use crate::page::context::PageHead;
 use crate::page::csp::{FinishedPage, insert_csp};
-use crate::page::slide::PageRenderer;
+use crate::page::renderer::PageRenderer;
 use crate::page::slide::exercise::{VariantContext, build_variant_context};
 use crate::scene::Scene;
 use serde::Serialize;

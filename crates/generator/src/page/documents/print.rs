@@ -17,10 +17,15 @@ use crate::page::context::{
 use crate::page::csp::{FinishedPage, insert_csp};
 use crate::page::documents::repeated_elements::replace_with_references;
 use crate::page::documents::shared_images::SharedImages;
+use crate::page::renderer::PageRenderer;
+use crate::page::slide::controls::build_answer_contexts;
 use crate::page::slide::exercise::build_variant_context;
 use crate::page::slide::homework::build_goal_table;
+use crate::page::slide::sentences::{
+    sentence_html_with_unsaid_verdict, sentence_html_with_verdict,
+};
+use crate::page::slide::style::word_count_class;
 use crate::page::slide::text::{self, TextStyles};
-use crate::page::slide::{self, PageRenderer};
 use crate::page::templates::styles;
 use crate::rules::algorithm::AlgorithmFigure;
 use crate::rules::view;
@@ -206,14 +211,14 @@ impl PageRenderer<'_> {
             page: &slide.page,
             state: slide.number,
             headings: self.build_heading_context(index, scene),
-            answers: slide::build_answer_contexts(slide, scene),
+            answers: build_answer_contexts(slide, scene),
             cover: self.is_cover(index),
             plain: scene.is_none() && !self.is_cover(index),
             opens: self.is_opening(index, scene),
             text_cover: self.is_text_cover(index, scene),
             caption: caption.into_owned()
                 + &scene.and_then(write_asking_sentence).unwrap_or_default(),
-            length: slide::word_count_class(&slide.caption.text),
+            length: word_count_class(&slide.caption.text),
             picture: picture.or(images),
             filled: text::find_backdrop(slide, scene).is_some(),
             described,
@@ -296,11 +301,7 @@ fn draw_printed_scene(scene: &Scene, looks: &RoleLooks, is_cover: bool) -> Print
 /// Returns the sentence that leads to the question. Without it, a quiz could not be answered.
 fn write_asking_sentence(scene: &Scene) -> Option<String> {
     let (play, number) = scene.play().zip(scene.picture.options.ask)?;
-    Some(slide::sentence_html_with_unsaid_verdict(
-        scene,
-        play,
-        number - 1,
-    ))
+    Some(sentence_html_with_unsaid_verdict(scene, play, number - 1))
 }
 
 /// Returns the play of a scene if it has a story.
@@ -321,7 +322,7 @@ fn draw_story_frames(scene: &Scene, play: &Play, looks: &RoleLooks) -> PrintedSt
         .enumerate()
         .map(|(index, picture)| PrintedFrame {
             number: index + 1,
-            told: slide::sentence_html_with_verdict(scene, play, index),
+            told: sentence_html_with_verdict(scene, play, index),
             rule: rules.next().unwrap_or_default(),
             picture,
         })

@@ -13,10 +13,11 @@ use crate::page::context::{ExitLink, HeadingContext, PageHead};
 use crate::page::csp::{FinishedPage, insert_csp_allowing_frames};
 use crate::page::documents::links::{LINK_PREFIX, rewrite_links};
 use crate::page::documents::shared_images::SharedImages;
+use crate::page::renderer::PageRenderer;
+use crate::page::slide::controls::build_answer_contexts;
 use crate::page::slide::homework::{GoalTable, build_goal_table};
-use crate::page::slide::{
-    PageRenderer, build_answer_contexts, sentence_html_with_unsaid_verdict, text,
-};
+use crate::page::slide::sentences::sentence_html_with_unsaid_verdict;
+use crate::page::slide::text;
 use crate::page::templates::styles;
 use crate::rules::algorithm::AlgorithmFigure;
 use crate::scene::Scene;

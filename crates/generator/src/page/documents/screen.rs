@@ -12,9 +12,12 @@ use crate::moment::preview::opening_alt_text;
 use crate::moment::{describe, key_frames};
 use crate::page::context::{HeadingContext, PageHead};
 use crate::page::csp::{FinishedPage, insert_csp};
+use crate::page::renderer::PageRenderer;
+use crate::page::slide::controls::build_answer_contexts;
 use crate::page::slide::exercise::build_variant_context;
 use crate::page::slide::homework::build_goal_table;
-use crate::page::slide::{self, PageRenderer, text};
+use crate::page::slide::sentences::sentence_html_with_unsaid_verdict;
+use crate::page::slide::text;
 use crate::page::templates::styles;
 use crate::rules::algorithm::AlgorithmFigure;
 use crate::rules::view;
@@ -239,7 +242,7 @@ impl PageRenderer<'_> {
 
         let mut rules = view::render_rule_of_each_beat(scene).into_iter();
         for (index, (picture, frame)) in pictures.into_iter().zip(&frames).enumerate() {
-            let sentence = slide::sentence_html_with_unsaid_verdict(scene, play, index);
+            let sentence = sentence_html_with_unsaid_verdict(scene, play, index);
             sheets.push(ScreenSheet {
                 beat: index + 1,
                 text: sentence,
@@ -254,7 +257,7 @@ impl PageRenderer<'_> {
             sheets.push(sheets[0].clone());
         }
 
-        let answers = slide::build_answer_contexts(slide, Some(scene)).into_iter();
+        let answers = build_answer_contexts(slide, Some(scene)).into_iter();
         let ask = scene.picture.options.ask.unwrap_or(0);
         sheets[ask].answers = answers.map(|answer| answer.say).collect();
         for sheet in sheets.iter_mut().rev().skip(1) {

@@ -8,8 +8,9 @@ use crate::page::documents::dedup::SharedStrings;
 use crate::page::documents::print::list_sheet_html;
 use crate::page::documents::shared_images::{SharedImages, image_selector};
 use crate::page::embed;
+use crate::page::renderer::PageRenderer;
+use crate::page::slide::steps::count_steps;
 use crate::page::slide::text::TextStyles;
-use crate::page::slide::{self, PageRenderer};
 use crate::scene::Scene;
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
@@ -148,7 +149,7 @@ impl PageRenderer<'_> {
                     "title": self.window_title(slide),
                     "heading": self.heading_text(slide),
                     "place": format!("{} / {}", slide.number, self.deck_context.last),
-                    "beats": slide::count_steps(slide, *scene),
+                    "beats": count_steps(slide, *scene),
                 });
 
                 if has_notes {

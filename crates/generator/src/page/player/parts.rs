@@ -1,9 +1,13 @@
 //! Decides which parts of the player a page embeds. They are the modules in `web/player/parts/`.
 
 use crate::deck::slides::Slide;
+use crate::page::player::wire::json::Fields;
+use crate::page::player::wire::scene::WireScene;
+use crate::protocol::program::{Program, Trigger};
 use crate::scene::Scene;
-use crate::scene::play::Play;
 use crate::scene::run::Run;
+use crate::simulation::fault::Fault;
+use crate::simulation::timeline::ClickAction;
 use serde_json::Value;
 
 /// The names of all program nodes that need `lists.js`, as they are serialized.
@@ -16,35 +20,35 @@ const LIST_NODE_NAMES: [&str; 19] = [
 pub fn select_bundles(
     slide: &Slide,
     scene: &Scene,
-    play: &Play,
-    wire: &Value,
+    wire: &WireScene<'_>,
+    has_lists: bool,
     is_cover: bool,
 ) -> Vec<&'static str> {
-    let has = |field: &str| wire.get(field).is_some();
-    let asks = !slide.question.html.is_empty() || !play.answers.is_empty();
-    let is_timed = |it: &Value| !it["Action"]["after"].is_null();
+    let WireScene { run, picture, .. } = wire;
+    let has_answers = scene.play().is_some_and(|play| !play.answers.is_empty());
+    let has_numbers = scene.play().is_some_and(|play| !play.numbers.is_empty());
+    let asks = has_answers || !slide.question.html.is_empty();
+    let has_switches = !wire.switches.is_empty() || !run.lacks.is_empty() || !run.off.is_empty();
+
     let bundles = [
         ("player/core", true),
-        ("player/buttons", has("buttons")),
+        ("player/buttons", !run.buttons.is_empty()),
         ("player/cover", is_cover),
-        ("player/dare", has("dare")),
-        ("player/endings", has("endings")),
+        ("player/dare", run.dare.is_some()),
+        ("player/endings", run.endings.is_some()),
         ("player/guess", asks),
         ("player/history", scene.picture.sequence_diagram.is_some()),
-        ("player/homework", has("homework")),
-        ("player/lists", contains(wire, is_list_node)),
-        ("player/numbers", !play.numbers.is_empty()),
-        ("player/outlines", has("outlines")),
-        ("player/preview", has("preview") && !is_cover),
+        ("player/homework", wire.homework.is_some()),
+        ("player/lists", has_lists),
+        ("player/numbers", has_numbers),
+        ("player/outlines", picture.outlines.is_some()),
+        ("player/preview", picture.preview.is_some() && !is_cover),
         ("player/queues", has_queues(scene)),
-        (
-            "player/switches",
-            has("switches") || has("lacks") || has("off"),
-        ),
+        ("player/switches", has_switches),
         ("player/tallies", !scene.picture.traffic.tallies.is_empty()),
-        ("player/timers", contains(wire, is_timed)),
-        ("player/values", has("values")),
-        ("player/wall", contains(wire, is_partition)),
+        ("player/timers", has_timers(run.program)),
+        ("player/values", !run.values.is_empty()),
+        ("player/wall", can_be_partitioned(wire)),
     ];
     let used = bundles.into_iter().filter(|(_, is_used)| *is_used);
     used.map(|(name, _)| name).collect()
@@ -52,46 +56,55 @@ pub fn select_bundles(
 
 /// Returns the name under which a deck's own script replaces the player only on slides like this
 /// one. Earlier versions had a built-in player of each name.
-pub fn custom_player_name(scene: &Scene, wire: &Value) -> &'static str {
-    if wire.get("dare").or(wire.get("homework")).is_some() {
+pub fn custom_player_name(scene: &Scene, wire: &WireScene<'_>, has_lists: bool) -> &'static str {
+    if wire.run.dare.is_some() || wire.homework.is_some() {
         "game"
     } else if has_extra_controls(scene) {
         "player"
-    } else if contains(wire, is_list_node) {
+    } else if has_lists {
         "lists"
     } else {
         "basic"
     }
 }
 
-/// Looks at the data and not at the program, because a page gets only some of the claims, and
-/// conditions and clicks from its story and its variants as well.
-fn contains(wire: &Value, is_wanted: fn(&Value) -> bool) -> bool {
-    is_wanted(wire)
-        || match wire {
-            Value::Array(items) => items.iter().any(|it| contains(it, is_wanted)),
-            // The places in pictures are many, and need no part.
-            Value::Object(fields) => {
-                (fields.iter()).any(|(name, it)| name != "pictures" && contains(it, is_wanted))
-            }
-            _ => false,
-        }
+/// Whether any expression in a serialized scene needs `lists.js`. Expressions are in rules, texts,
+/// claims, stories, variants and diagrams. A search for their names cannot overlook one of these.
+pub fn has_list_nodes(fields: &Fields) -> bool {
+    fields.iter().any(|(name, value)| match name.as_str() {
+        // The places in pictures are many, and have no expressions.
+        "pictures" => false,
+        name => LIST_NODE_NAMES.contains(&name) || contains_list_node(value),
+    })
 }
 
-fn is_list_node(value: &Value) -> bool {
-    let mut names = value.as_object().into_iter().flat_map(|it| it.keys());
-    names.any(|name| LIST_NODE_NAMES.contains(&name.as_str()))
+fn contains_list_node(value: &Value) -> bool {
+    match value {
+        Value::Array(items) => items.iter().any(contains_list_node),
+        Value::Object(fields) => has_list_nodes(fields),
+        _ => false,
+    }
 }
 
-/// Whether this is a click that splits the network, or the fault with which readers may do so.
-fn is_partition(value: &Value) -> bool {
-    value[1] == "split" || value[0] == "split" && value[3] == true
+fn has_timers(program: &Program) -> bool {
+    let mut rules = program.roles.iter().flat_map(|role| &role.rules);
+    rules.any(|rule| matches!(rule.trigger, Trigger::Action { after: Some(_), .. }))
+}
+
+/// Whether readers may split the network, or the page has a click that does.
+fn can_be_partitioned(wire: &WireScene<'_>) -> bool {
+    let mut offered = wire.run.faults.iter().filter(|fault| fault.is_offered);
+    let mut clicks = wire.list_clicks().into_iter();
+    offered.any(|fault| fault.name == Fault::Split.info().name)
+        || clicks.any(|click| matches!(click.action, ClickAction::ActorFault(Fault::Split, _)))
 }
 
 /// Whether messages wait for readers to deliver them.
 pub fn has_queues(scene: &Scene) -> bool {
-    let play = scene.play().filter(|_| !scene.picture.options.is_exercise);
-    play.is_some_and(|it| it.drive.has_manual_delivery())
+    !scene.picture.options.is_exercise
+        && scene
+            .play()
+            .is_some_and(|play| play.drive.has_manual_delivery())
 }
 
 /// Whether a scene has any of the controls that `parts.css` styles.

@@ -1,10 +1,8 @@
 //! Turns the variants of an exercise into what its page and its sheets show.
 
 use crate::deck::code::highlight::escape_html;
-use crate::draw::stage::for_player::PictureData;
 use crate::moment::describe;
 use crate::moment::exercise::blank_name;
-use crate::page::player::wire;
 use crate::protocol::format;
 use crate::protocol::value::Value;
 use crate::scene::Scene;
@@ -12,7 +10,6 @@ use crate::scene::exercise::variant::{Part, Solution, Variant};
 use crate::scene::exercise::{Exercise, Question};
 use crate::scene::run::Run;
 use serde::Serialize;
-use serde_json::json;
 use std::collections::BTreeSet;
 
 /// An exercise on the page of its slide.
@@ -176,46 +173,4 @@ pub fn list_choices(exercise: &Exercise, run: &Run) -> BTreeSet<String> {
         choices.clear();
     }
     choices
-}
-
-/// Serializes the scene of an exercise, with the diagram and the runs of each variant.
-pub fn serialize_exercise(
-    scene: &Scene,
-    variants: &[(&Variant, Scene)],
-    pictures: &[Option<PictureData>],
-) -> serde_json::Value {
-    let mut json =
-        wire::serialize_scene_for_player(scene, wire::SceneMode::Playing).unwrap_or_default();
-    let variants = variants.iter().map(|(variant, shown)| {
-        let runs = variant.runs.iter().map(|run| {
-            let beats = run
-                .schedule
-                .beat_ends_ms
-                .iter()
-                .map(|end| json!([end, [], []]));
-            let [clicks, latencies] = wire::serialize_schedule(&run.schedule);
-            json!([
-                [clicks, latencies, beats.collect::<Vec<_>>(), false],
-                run.sentences
-            ])
-        });
-        json!([
-            shown.picture.diagram.as_ref().map(|it| it.to_wire()),
-            runs.collect::<Vec<_>>()
-        ])
-    });
-    if let Some(fields) = json.as_object_mut() {
-        // The search has ignored the claims, so its runs must not stop at them.
-        fields.retain(|name, _| !["claims", "steps", "judges"].contains(&name.as_str()));
-        fields.insert("variants".to_string(), variants.collect());
-        // Most variants have the same layout, and one without runs needs none.
-        let all: Vec<_> = pictures.iter().map(|it| json!(it)).collect();
-        let first = |it: &serde_json::Value| all.iter().position(|other| other == it);
-        let shared = (all.iter().enumerate()).map(|(index, it)| match first(it) {
-            Some(earlier) if earlier < index => json!(earlier),
-            _ => it.clone(),
-        });
-        fields.insert("variantPictures".to_string(), shared.collect());
-    }
-    json
 }

@@ -1,18 +1,14 @@
-//! Turns homework into what its page shows and plays: the table of its goal, and its versions.
-//! Neither depends on how the task is solved.
+//! Turns the goal of homework into the table on its page. That does not give the solution away.
 
 use crate::deck::code::highlight::escape_html;
-use crate::page::player::wire::serialize_click;
 use crate::protocol::ast::Operator;
 use crate::protocol::claim::ClaimKind;
 use crate::protocol::program::{Condition, Expr, Register, RegisterId, TextPart};
 use crate::protocol::value::{ActorId, Value};
 use crate::protocol::{format, visit};
-use crate::scene::homework::hand_in::fingerprint;
 use crate::scene::play::Play;
 use crate::simulation::claims::Observation;
 use serde::Serialize;
-use serde_json::json;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The values that a goal asks for. Without rows if it asks for none in particular.
@@ -153,19 +149,4 @@ fn collect_equations(
         }
         _ => {}
     }
-}
-
-/// Serializes the name of the task and its versions, for `web/player/homework.js`.
-pub fn serialize_homework(play: &Play) -> Option<serde_json::Value> {
-    let homework = play.homework.as_ref()?;
-    let versions = homework.versions.iter().map(|it| {
-        let start: Vec<_> = it.start.iter().map(serialize_click).collect();
-        json!([
-            it.permutation,
-            it.dead,
-            start,
-            fingerprint(&play.with_version(it))
-        ])
-    });
-    Some(json!([homework.task, versions.collect::<Vec<_>>()]))
 }

@@ -3,7 +3,7 @@
 
 use crate::deck::slides::Slide;
 use crate::page::context::LinkPreview;
-use crate::page::slide::PageRenderer;
+use crate::page::renderer::PageRenderer;
 
 /// The width of preview images, in pixels. The large networks recommend 1200 by 630.
 pub const WIDTH: u32 = 1200;

@@ -1,0 +1,207 @@
+//! What all pages of a deck are rendered with. Each kind of page adds its methods in its own file.
+
+use crate::deck::Deck;
+use crate::draw::style::look::RoleLooks;
+use crate::page::context::{
+    DeckContext, ExitLink, OtherLanguage, PageHead, PrintedScene, TextDirection,
+};
+use crate::page::course::series::{
+    SITE_SEARCH_PAGE, Series, SiteDeck, encode_path_segment, url_from_translation,
+};
+use crate::page::csp::POLICY_PLACEHOLDER;
+use crate::page::player::wire::scene::SceneMode;
+use crate::page::slide::{order, slide_keys};
+use crate::page::templates::Templates;
+use std::collections::BTreeMap;
+use std::sync::{Mutex, OnceLock, PoisonError};
+use tera::Value;
+
+/// Renders the pages of one deck.
+pub struct PageRenderer<'a> {
+    pub(crate) deck: &'a Deck,
+    pub(crate) looks: &'a RoleLooks,
+    pub(crate) deck_context: DeckContext,
+    /// `deck_context`, serialized once for all pages.
+    pub(crate) deck_value: Value,
+    pub(crate) templates: &'a Templates,
+    pub(crate) series: Option<&'a Series>,
+    /// The URL and the title of the next deck of the series.
+    next_deck: Option<(String, String)>,
+    /// The key of each slide for a reader's progress.
+    pub(crate) slide_keys: Vec<String>,
+    /// The print version of each slide's scene, drawn on first use.
+    pub(crate) print_cache: Vec<OnceLock<PrintedScene>>,
+    /// What long captions take from each picture, measured on first use.
+    pub(crate) caption_heights: OnceLock<Vec<i32>>,
+    /// The CSS of the slides so far. Many slides have the same.
+    css_cache: Mutex<BTreeMap<SlideStyle, Value>>,
+    pub(crate) scene_mode: SceneMode,
+}
+
+/// The parts of a slide's CSS that vary within a deck.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+pub(super) struct SlideStyle {
+    /// The names of the style sheets that it needs.
+    pub stylesheets: Vec<&'static str>,
+    /// The generated rules for its texts.
+    pub text_css: String,
+    /// The generated rules for its picture.
+    pub picture_css: String,
+}
+
+impl<'a> PageRenderer<'a> {
+    /// Creates a renderer for `deck`. `series` is its position if it is one of several decks, and
+    /// `languages` are its translations.
+    pub fn new(
+        deck: &'a Deck,
+        looks: &'a RoleLooks,
+        templates: &'a Templates,
+        series: Option<&'a Series>,
+        languages: Vec<OtherLanguage>,
+    ) -> PageRenderer<'a> {
+        let settings = &deck.settings;
+        // A deck's own templates and scripts may read these lists, so they get the long form.
+        let encoding = if templates.has_custom_code {
+            order::ListEncoding::Long
+        } else {
+            order::ListEncoding::Short
+        };
+        let context = DeckContext {
+            title: settings.title.clone(),
+            description: settings.description.clone(),
+            author: settings.author.clone(),
+            language: settings.language.clone(),
+            direction: TextDirection::for_language(&settings.language),
+            states: order::encode_slide_states_as_ranges(&deck.slides, encoding),
+            pages: order::encode_page_names(&deck.slides, encoding),
+            last: deck.slides.last().map_or(0, |slide| slide.number),
+            footer: deck.footer.html.clone(),
+            logo: !deck.logo.is_empty(),
+            keeps_captions: !settings.has_stories,
+            above: series.is_some(),
+            front: series.map_or(String::new(), |_| "../index.html".to_string()),
+            reports_blocked_code: !templates.has_custom_code,
+            read: unused_page_name(deck, "read"),
+            search: match series {
+                Some(_) => format!("../{SITE_SEARCH_PAGE}"),
+                None => unused_page_name(deck, "search"),
+            },
+            first: deck.slides.first().map_or(0, |slide| slide.number),
+            studio: series
+                .filter(|_| settings.is_editable)
+                .map(|series| series.studio.clone())
+                .unwrap_or_default(),
+            languages,
+        };
+
+        let next_in_series = series.and_then(|series| series.next.as_ref());
+        PageRenderer {
+            deck,
+            looks,
+            deck_value: Value::from_serializable(&context),
+            deck_context: context,
+            templates,
+            series,
+            next_deck: next_in_series.map(|(folder, title)| {
+                let url = format!("../{}/index.html", encode_path_segment(folder));
+                (url, title.clone())
+            }),
+            slide_keys: slide_keys::list_slide_keys(&deck.slides),
+            print_cache: deck.slides.iter().map(|_| OnceLock::new()).collect(),
+            caption_heights: OnceLock::new(),
+            css_cache: Mutex::default(),
+            scene_mode: SceneMode::Playing,
+        }
+    }
+
+    /// Links a translation to the front page and to the next deck of `series`.
+    pub fn with_links_from_translation(mut self, series: &Series, decks: &[SiteDeck]) -> Self {
+        let language = &self.deck.settings.language;
+        self.next_deck = series.next.as_ref().map(|(folder, title)| {
+            let url = url_from_translation(decks, language, folder, "index.html");
+            (url, title.clone())
+        });
+        self.deck_context.front = "../../index.html".to_string();
+        self.deck_value = Value::from_serializable(&self.deck_context);
+        self
+    }
+
+    /// Sets how the scenes of slides are played.
+    pub fn with_scene_mode(self, scene_mode: SceneMode) -> PageRenderer<'a> {
+        PageRenderer { scene_mode, ..self }
+    }
+
+    pub(crate) fn build_page_head(
+        &self,
+        title: String,
+        style: Value,
+        early_script: Value,
+    ) -> PageHead<'_> {
+        PageHead {
+            deck: &self.deck_value,
+            title,
+            policy: POLICY_PLACEHOLDER,
+            style,
+            first: early_script,
+            is_index: false,
+            preview: None,
+        }
+    }
+
+    /// Returns the file names of all slides, separated by spaces.
+    pub(crate) fn list_pages(&self) -> String {
+        let pages: Vec<&str> = self.deck.slides.iter().map(|slide| &*slide.page).collect();
+        pages.join(" ")
+    }
+
+    /// Returns the link to the start of the next deck, if there is one.
+    pub(crate) fn next_deck_link(&self) -> Option<ExitLink> {
+        let (url, title) = self.next_deck.as_ref()?;
+        let words = &self.templates.words;
+        Some(ExitLink {
+            page: url.clone(),
+            words: words.format_text("next_lesson", &[("title", title)]),
+        })
+    }
+
+    /// Returns the link to the front page, if there is one.
+    pub(super) fn front_page_link(&self) -> Option<ExitLink> {
+        let words = self.templates.words.text("all_lessons").to_string();
+        let page = self.deck_context.front.clone();
+        (!page.is_empty()).then_some(ExitLink { page, words })
+    }
+
+    /// Returns the name of the script for a page with only text. A deck's own templates may add
+    /// anything to it.
+    pub(crate) fn script_for_text(&self) -> &'static str {
+        if self.templates.has_custom_code {
+            "reader"
+        } else {
+            "text"
+        }
+    }
+
+    /// Concatenates the CSS for `style` once, so that all slides with this style share one string.
+    pub(super) fn cached_css(&self, style: SlideStyle) -> Value {
+        let mut cache = self
+            .css_cache
+            .lock()
+            .unwrap_or_else(PoisonError::into_inner);
+        let text = cache.entry(style).or_insert_with_key(|style| {
+            let parts = self.templates.styles.concat_with_common(&style.stylesheets);
+            Value::safe_string(&(parts + &style.text_css + &self.deck.logo + &style.picture_css))
+        });
+        text.clone()
+    }
+}
+
+/// Returns the file name of a generated page. Slides had names before these pages did, so a slide
+/// keeps its own.
+fn unused_page_name(deck: &Deck, name: &str) -> String {
+    let names = (1..).map(|number| match number {
+        1 => format!("{name}.html"),
+        _ => format!("{name}-{number}.html"),
+    });
+    let mut unused = names.filter(|name| deck.slides.iter().all(|slide| slide.page != *name));
+    unused.next().expect("there are more names than slides")
+}

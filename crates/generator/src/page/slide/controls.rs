@@ -1,0 +1,222 @@
+//! Turns a run into the texts and controls around its picture.
+
+use crate::deck::code::highlight::escape_html;
+use crate::deck::slides::Slide;
+use crate::draw::diagram::space_time_diagram;
+use crate::draw::style::look::RoleLooks;
+use crate::moment::describe;
+use crate::page::context::{
+    AnswerContext, CastVariant, DareContext, EndingContext, NumberContext, PlayContext,
+};
+use crate::page::slide::sentences::{list_earlier_violations, story_sentences_html};
+use crate::page::slide::{homework, listing};
+use crate::protocol::format;
+use crate::protocol::program::{Claim, LabelId};
+use crate::rules::algorithm::AlgorithmFigure;
+use crate::rules::view;
+use crate::scene::Scene;
+use crate::scene::play::Play;
+use crate::scene::run::{DareSolution, Run, link};
+use crate::simulation::claims;
+use crate::words::Words;
+use std::collections::BTreeMap;
+
+/// Builds the template variables of a scene that plays. `json` is the data for the player.
+pub(super) fn build_play_context(
+    scene: &Scene,
+    run: &Run,
+    answers: Vec<AnswerContext>,
+    casts: Vec<CastVariant>,
+    looks: &RoleLooks,
+    json: String,
+) -> PlayContext {
+    let play = &run.play;
+    let story = describe::describe_story_events(play);
+    let judged = play
+        .displayed_judge_claims()
+        .map(|(claim, yes, no)| initial_verdict_text(play, claim, yes, no).to_string());
+
+    let label = |label: &String| play.full_program.find_label(label);
+    let disabled: Vec<LabelId> = play
+        .full_program
+        .labels
+        .iter()
+        .filter(|label| play.omits_labelled_lines(label))
+        .filter_map(label)
+        .collect();
+    let switches: Vec<LabelId> = play.switchable_labels().filter_map(label).collect();
+    let (listing, rules) = if play.is_scripted() {
+        Default::default()
+    } else {
+        let listing =
+            listing::render_protocol_listing(&play.full_program, &disabled, &switches, looks);
+        (listing, view::render_rules(run))
+    };
+    let dare = run.findings.dare.as_ref();
+
+    PlayContext {
+        judged: judged.collect(),
+        lanes: space_time_diagram::draw_space_time_diagram(play, looks, &story),
+        story: story.into_iter().map(|moment| moment.sentence).collect(),
+        told: story_sentences_html(scene, play),
+        causes: list_earlier_violations(&play.story),
+        about: run.texts.introduction.html.clone(),
+        listing,
+        rules,
+        algorithm: run
+            .algorithm
+            .iter()
+            .map(|algorithm| AlgorithmFigure::new(algorithm, &play.words).render_whole(looks))
+            .collect(),
+        opens_rule: play.controls.opens_rule,
+        answers,
+        controls: control_html_by_key(run),
+        values: !play.controls.values.is_empty(),
+        opens_values: play.controls.opens_values,
+        network: play.drive.has_manual_delivery(),
+        dare: dare.map(|dare| build_dare_context(run, dare)),
+        goal: homework::build_goal_table(play),
+        endings: build_ending_contexts(run),
+        reveal: play.controls.reveal.map(|(actor, register)| {
+            let value = &play.opening.actors[usize::from(actor.0)].registers[register];
+            format::format_value(&play.program, &play.cluster, value)
+        }),
+        numbers: build_number_contexts(play),
+        casts,
+        scripted: play.is_scripted(),
+        seeds: play.timings.len(),
+        scene: json,
+    }
+}
+
+/// Lists the answers from which readers choose.
+pub(crate) fn build_answer_contexts(slide: &Slide, scene: Option<&Scene>) -> Vec<AnswerContext> {
+    scene
+        .iter()
+        .flat_map(|scene| scene.answers_on(slide))
+        .map(|answer| AnswerContext {
+            say: answer.html.clone(),
+            right: answer.is_right == Some(true),
+        })
+        .collect()
+}
+
+/// Returns the HTML of the controls of a scene, by the name of their key.
+fn control_html_by_key(run: &Run) -> BTreeMap<&'static str, Vec<String>> {
+    let mut controls = BTreeMap::new();
+    for (key, texts) in run.play.controls.texts_by_key() {
+        let html = texts.iter().map(|text| run.texts.html_of(text).to_string());
+        controls.insert(key.name(), html.collect());
+    }
+    controls
+}
+
+/// Lists the numbers that readers may change.
+fn build_number_contexts(play: &Play) -> Vec<NumberContext> {
+    play.numbers
+        .iter()
+        .map(|number| NumberContext {
+            name: number.label.clone(),
+            values: number.values.clone(),
+            now: number.initial,
+        })
+        .collect()
+}
+
+/// Returns the verdict on a claim in the initial state, as displayed beside the picture: `yes` or
+/// `no`. An isolated actor is up but cannot answer; if counting it as down changes the verdict,
+/// there is none. `web/player/judges.js` does the same for later states.
+fn initial_verdict_text<'p>(play: &Play, claim: &Claim, yes: &'p str, no: &'p str) -> &'p str {
+    let mut reachable = play.opening.clone();
+    for actor in reachable.actors.iter_mut() {
+        actor.alive &= !actor.is_disconnected();
+    }
+
+    let [holds, holds_without_isolated] = [&play.opening, &reachable]
+        .map(|world| claims::condition_holds_in_world(play.rules(), &claim.condition, world).ok());
+
+    match holds {
+        _ if holds != holds_without_isolated => "",
+        Some(true) => yes,
+        Some(false) => no,
+        None => format::MISSING,
+    }
+}
+
+fn build_dare_context(Run { play, texts, .. }: &Run, dare: &DareSolution) -> DareContext {
+    let fewest_moves = dare.run.as_ref().map(|run| run.len().to_string());
+    let never = play
+        .controls
+        .never
+        .as_ref()
+        .map(|text| texts.html_of(text).to_string());
+    let fewest_moves = fewest_moves.map(|n| play.words.format_text("possible_in", &[("n", &n)]));
+    DareContext {
+        least: fewest_moves.unwrap_or_default(),
+        never: never.unwrap_or_else(|| escape_html(play.words.text("nobody_can"))),
+    }
+}
+
+fn build_ending_contexts(Run { play, findings, .. }: &Run) -> Vec<EndingContext> {
+    let Some(word) = &play.endings else {
+        return Vec::new();
+    };
+
+    let runs = findings
+        .endings
+        .iter()
+        .filter(|(_, run)| is_playable_run(play, run));
+    runs.map(|(outcome, run)| EndingContext {
+        words: format_outcome(&play.words, word, outcome),
+        run: run.clone(),
+        outcome: outcome.clone(),
+    })
+    .collect()
+}
+
+/// Whether the page would play a run. The runs come from the cache of search results, a file that
+/// anyone could have edited.
+fn is_playable_run(play: &Play, run_fragment: &str) -> bool {
+    link::decode_run(run_fragment).is_some_and(|(seed, clicks)| {
+        seed < play.timings.len()
+            && clicks
+                .iter()
+                .all(|click| link::is_click_allowed_for_reader(play, click))
+    })
+}
+
+/// Formats an outcome from [`claims::format_world_outcome`] in the language of the page: `learnt 1
+/// and 2`.
+fn format_outcome(words: &Words, label: &str, outcome: &str) -> String {
+    if outcome == claims::NO_VALUE {
+        return words.format_text("ends_with_none", &[("word", label)]);
+    }
+
+    let values = outcome
+        .split(claims::VALUE_SEPARATOR)
+        .map(|value| words.translate_register_value(value).to_string());
+    format!("{label} {}", words.join_with_and(values))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::page::templates::built_in;
+    use crate::words;
+    use std::sync::Arc;
+
+    #[test]
+    fn an_outcome_is_formatted_in_the_language_of_its_page() {
+        let sources = built_in::template_files();
+        let source = |language| Arc::clone(&sources[&words::language_file_path(language)]);
+        let label = |language, word, outcome| {
+            let mut diagnostics = Diagnostics::new();
+            let words = Words::parse(language, &source(language), &source("en"), &mut diagnostics);
+            format_outcome(&words, word, outcome)
+        };
+        assert_eq!(label("en", "learnt", "none"), "nothing learnt");
+        assert_eq!(label("en", "learnt", "1 and 2"), "learnt 1 and 2");
+        assert_eq!(label("de", "gelernt", "none"), "nichts gelernt");
+        assert_eq!(label("de", "gelernt", "1 and 2"), "gelernt 1 und 2");
+    }
+}

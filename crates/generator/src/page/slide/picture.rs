@@ -1,0 +1,242 @@
+//! Draws the pictures on a slide's page, with the CSS that chooses among their layouts.
+
+use crate::draw::stage::SlidePicture;
+use crate::draw::stage::for_player::PictureData;
+use crate::draw::style::css;
+use crate::draw::{stage, still};
+use crate::moment::describe;
+use crate::moment::poster::find_poster;
+use crate::moment::preview::{build_preview, opening_alt_text};
+use crate::page::context::{CastVariant, PosterContext};
+use crate::page::player::wire::exercise::WireExercise;
+use crate::page::player::wire::json::to_non_empty_fields;
+use crate::page::player::wire::scene::name_cast;
+use crate::page::renderer::PageRenderer;
+use crate::page::slide::exercise::ExerciseContext;
+use crate::page::slide::{exercise, long_caption};
+use crate::page::{
+    MEDIA_PORTRAIT, MEDIA_SHORT, MEDIA_SIDE_PANEL, MEDIA_SQUARE, MEDIA_WIDE, MEDIA_ZOOMED, csp,
+    embed,
+};
+use crate::rules::algorithm::AlgorithmFigure;
+use crate::scene::Scene;
+use std::collections::BTreeMap;
+use std::mem::take;
+
+/// Everything that is drawn for the scene of a slide.
+#[derive(Default)]
+pub(super) struct DrawnScene {
+    /// The picture that the slide opens with, or the figure of its algorithm.
+    pub html: Option<String>,
+    /// Its text alternative.
+    pub description: String,
+    /// Its rules for the style sheet of the page.
+    pub css: String,
+    /// The pictures of the other casts that readers may choose.
+    pub casts: Vec<CastVariant>,
+    /// What the player needs to paint each cast, by the name of that.
+    pub data: BTreeMap<String, PictureData>,
+    pub exercise: Option<ExerciseContext>,
+}
+
+impl PageRenderer<'_> {
+    /// Draws the scene of the slide at `index`, if it has one. The hashes of any `<style>` elements
+    /// in its pictures are added to `style_hashes`.
+    pub(super) fn draw_scene(
+        &self,
+        index: usize,
+        scenes: &[Option<&Scene>],
+        style_hashes: &mut Vec<String>,
+    ) -> DrawnScene {
+        let mut drawn = DrawnScene::default();
+        let Some(scene) = scenes[index] else {
+            return drawn;
+        };
+        let caption_height = self.caption_height(index, scenes);
+        drawn.casts = self.draw_cast_variants(scene, caption_height, style_hashes, &mut drawn.data);
+
+        drawn.exercise = self.build_exercise_context(scene, style_hashes);
+        if let Some(exercise) = &mut drawn.exercise {
+            // The slide opens with the first variant.
+            let first = &mut exercise.variants[0];
+            drawn.html = Some(take(&mut first.picture));
+            drawn.description = first.described.clone();
+            return drawn;
+        }
+
+        drawn.description = opening_alt_text(scene);
+        if let Some(figure) = AlgorithmFigure::on_slide(&self.deck.slides[index], Some(scene)) {
+            drawn.html = Some(figure.render_in_steps(self.looks));
+            return drawn;
+        }
+
+        let picture = stage::draw_slide_picture(scene, self.looks, caption_height);
+        let css = responsive_layout_css(&picture, self.is_cover(index), scene.run.is_some());
+        if drawn.casts.is_empty() {
+            drawn.html = Some(picture.svg);
+            drawn.css = css;
+        } else {
+            // The player may swap the picture for that of another cast, so its CSS must go with it.
+            drawn.html = Some(embed_style_in_svg(&picture.svg, &css, style_hashes));
+        }
+        if let Some(play) = scene.play()
+            && let Some(data) = picture.data
+        {
+            drawn.data.insert(name_cast(play), data);
+        }
+        drawn
+    }
+
+    /// Returns the height that long captions take from the picture of a slide.
+    pub(super) fn caption_height(&self, index: usize, scenes: &[Option<&Scene>]) -> i32 {
+        let share = || long_caption::share_extra_heights(&self.deck.slides, scenes);
+        self.caption_heights.get_or_init(share)[index]
+    }
+
+    /// Draws the later moment on which a slide opens: the poster of a cover, or a story's preview.
+    pub(super) fn build_poster_context(
+        &self,
+        scene: &Scene,
+        is_cover: bool,
+    ) -> Option<PosterContext> {
+        if is_cover {
+            let poster = find_poster(scene)?;
+            return Some(PosterContext {
+                time_ms: poster.time_ms,
+                picture: still::draw_poster(&poster.frame, self.looks),
+            });
+        }
+
+        let beat_index = scene.picture.options.preview? - 1;
+        Some(PosterContext {
+            time_ms: *scene.play()?.story.schedule.beat_ends_ms.get(beat_index)?,
+            picture: still::draw_print_picture(scene, build_preview(scene).as_ref(), self.looks),
+        })
+    }
+
+    /// Draws the variants of an exercise. Returns `None` if the scene has none, or none yet.
+    fn build_exercise_context(
+        &self,
+        scene: &Scene,
+        style_hashes: &mut Vec<String>,
+    ) -> Option<ExerciseContext> {
+        let exercise = scene.parsed.exercise.as_ref()?;
+        if scene.exercise_variants().is_empty() {
+            return None;
+        }
+
+        let mut wire = WireExercise::new(scene)?;
+        let mut variants = Vec::new();
+        for variant in scene.exercise_variants() {
+            let shown = scene.scene_of_variant(variant)?;
+            let picture = stage::draw_slide_picture(&shown, self.looks, 0);
+            let style = responsive_layout_css(&picture, false, true);
+            let svg = embed_style_in_svg(&picture.svg, &style, style_hashes);
+            variants.push(exercise::build_variant_context(scene, variant, &shown, svg));
+            wire.add_variant(variant, &shown, picture.data.as_ref());
+        }
+
+        // Most variants have the same layout.
+        style_hashes.sort();
+        style_hashes.dedup();
+        Some(ExerciseContext {
+            variants,
+            choices: exercise::list_choices(exercise, scene.run.as_ref()?),
+            scene: embed::to_script_safe_json(&to_non_empty_fields(&wire)),
+        })
+    }
+
+    /// Draws the scene with each other cast that readers may choose.
+    fn draw_cast_variants(
+        &self,
+        scene: &Scene,
+        caption_height: i32,
+        style_hashes: &mut Vec<String>,
+        pictures: &mut BTreeMap<String, PictureData>,
+    ) -> Vec<CastVariant> {
+        let drawn = scene
+            .parsed
+            .variant_indices_with_new_cast()
+            .into_iter()
+            .filter_map(|index| {
+                let variant = &scene.number_variants[index];
+                let cast = name_cast(variant.play()?);
+                let mut picture = stage::draw_slide_picture(variant, self.looks, caption_height);
+                pictures.insert(cast.clone(), picture.data.take()?);
+                Some(CastVariant {
+                    cast,
+                    picture: embed_style_in_svg(
+                        &picture.svg,
+                        &responsive_layout_css(&picture, false, true),
+                        style_hashes,
+                    ),
+                    described: describe::picture_alt_text(&variant.picture),
+                })
+            });
+        drawn.collect()
+    }
+}
+
+/// Inserts a `<style>` as the first child of `svg`, and adds its hash to `style_hashes`.
+fn embed_style_in_svg(svg: &str, style: &str, style_hashes: &mut Vec<String>) -> String {
+    style_hashes.push(csp::csp_hash(style));
+    // The first `>` ends the opening `<svg>` tag.
+    svg.replacen('>', &format!("><style>{style}</style>"), 1)
+}
+
+/// Returns the media queries that choose among a picture's layouts by the shape of the window. Each
+/// layout is used only from the width at which its text is legible. A cover or an open panel leaves
+/// less space.
+fn responsive_layout_css(picture: &SlidePicture, is_cover: bool, plays: bool) -> String {
+    let SlidePicture {
+        wide, beside, tall, ..
+    } = picture;
+    let rules = |name: &str, layout_css: &str| {
+        format!(
+            ".stage .wide,.stage .beside,.stage .tall{{display:none}}\
+             .stage .{name}{{display:inline}}{layout_css}"
+        )
+    };
+
+    // The picture gets the width of the window without its margins, which is about 25/27 of it. A
+    // cover never has room for the wide layout.
+    let wide_breakpoint = if is_cover {
+        i32::MAX
+    } else {
+        wide.width_min * 27 / 25
+    };
+
+    // In a short window, `pictured.css` gives the picture up to 72 % of the width, from 33rem (528
+    // pixels) on. Text may shrink to 90 % there, so that more of the picture is visible.
+    let short_breakpoint = (beside.width_min * 90 / 72).max(528);
+
+    let narrower = if is_cover {
+        format!("@media {MEDIA_WIDE}{{{}}}", rules("beside", &beside.style))
+    } else {
+        // A slide that plays always has the panel. With `:has`, Chromium would restyle all of the
+        // page whenever a message comes or goes.
+        let has_panel = if plays { "" } else { ":has(#explore)" };
+        let parent = format!(
+            ":is([data-tab]:not([data-tab=closed],[data-embed]) main{has_panel},\
+             main.ruled:not(.cropped))"
+        );
+        let in_panel = css::limit_to_descendants(&rules("beside", &beside.style), &parent);
+        let parent = ":root:not([data-embed],[data-talk]) main";
+        let zoomed = css::limit_to_descendants(&rules("beside", &beside.style), parent);
+        format!("@media {MEDIA_SIDE_PANEL}{{{in_panel}}}@media {MEDIA_ZOOMED}{{{zoomed}}}")
+    };
+
+    // Print always uses the wide layout, so the others are under `@media screen`. A bare picture
+    // lies over one on the page to read, and needs the same layout.
+    format!(
+        "{}@media screen{{@media {MEDIA_PORTRAIT}{{{}}}\
+         @media {MEDIA_SQUARE} and (max-aspect-ratio: 29/20), \
+         {MEDIA_WIDE} and (max-width: {wide_breakpoint}px), \
+         {MEDIA_SHORT} and (min-width: {short_breakpoint}px){{{}}}\
+         {narrower}{}}}",
+        wide.style,
+        rules("tall", &tall.style),
+        rules("beside", &beside.style),
+        css::limit_to_descendants(&rules("beside", &beside.style), "[data-bare=wide] main")
+    )
+}

@@ -1,0 +1,81 @@
+//! Chooses the smallest script that can show a slide, and serializes its scene for that.
+
+use crate::draw::stage::for_player::PictureData;
+use crate::page::embed;
+use crate::page::player::parts;
+use crate::page::player::wire::earlier::EarlierFields;
+use crate::page::player::wire::json::to_non_empty_fields;
+use crate::page::player::wire::scene::WireScene;
+use crate::page::renderer::PageRenderer;
+use crate::page::slide::text;
+use crate::scene::Scene;
+use std::collections::BTreeMap;
+use tera::Value;
+
+/// What plays the scene of one slide.
+pub(super) struct Player {
+    /// The names of its scripts.
+    pub bundles: Vec<&'static str>,
+    /// The scene, safe inside a `<script>` element.
+    pub json: String,
+}
+
+impl PageRenderer<'_> {
+    /// Returns the player for the slide at `index`, if its scene plays. `pictures` has the data of
+    /// each cast.
+    pub(super) fn prepare_player(
+        &self,
+        index: usize,
+        scene: &Scene,
+        pictures: BTreeMap<String, PictureData>,
+    ) -> Option<Player> {
+        let mut wire = WireScene::new(scene, self.scene_mode)?;
+        wire.pictures = Some(pictures);
+        let mut fields = to_non_empty_fields(&wire);
+        let has_lists = parts::has_list_nodes(&fields);
+
+        let scripts = &self.templates.scripts;
+        let names = [parts::custom_player_name(scene, &wire, has_lists), "player"];
+        let bundles = match names.into_iter().find(|name| scripts.is_custom(name)) {
+            Some(custom) => {
+                fields.extend(to_non_empty_fields(&EarlierFields::new(scene)?));
+                vec![custom]
+            }
+            None => {
+                let slide = &self.deck.slides[index];
+                parts::select_bundles(slide, scene, &wire, has_lists, self.is_cover(index))
+            }
+        };
+        Some(Player {
+            bundles,
+            json: embed::to_script_safe_json(&fields),
+        })
+    }
+
+    /// Joins the scripts that the slide at `index` needs.
+    pub(super) fn select_script(
+        &self,
+        index: usize,
+        scene: Option<&Scene>,
+        player: Option<&Player>,
+        is_exercise: bool,
+    ) -> Value {
+        let diagram = scene.and_then(|scene| Some(scene.picture.diagram.as_ref()?.name()));
+        let has_figure = scene.is_some_and(|scene| scene.parsed.algorithm.is_some());
+
+        let mut names = Vec::from_iter(diagram);
+        if let Some(player) = player {
+            names.extend(&player.bundles);
+        } else if is_exercise {
+            names.push("exercise");
+        } else if text::has_only_text(&self.deck.slides[index]) && !has_figure {
+            names.push(self.script_for_text());
+        } else {
+            names.push("reader");
+        }
+        if self.shows_progress(index) {
+            names.push("progress");
+        }
+        self.templates.scripts.join(names)
+    }
+}

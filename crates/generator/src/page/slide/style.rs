@@ -1,0 +1,216 @@
+//! Chooses the style sheets of a slide, and writes the CSS that fits its texts into their places.
+
+use crate::deck::code::highlight::html_to_plain_text;
+use crate::deck::slides::Slide;
+use crate::draw::layout::viewport::WIDE;
+use crate::draw::number::format_two_decimals_max;
+use crate::page::player::parts;
+use crate::page::renderer::{PageRenderer, SlideStyle};
+use crate::page::slide::fit::UNIT_PX;
+use crate::page::slide::long_caption::{LongCaption, SHORT_WORDS_MAX};
+use crate::page::slide::text::TextStyles;
+use crate::page::slide::{fit, long_caption, text};
+use crate::scene::Scene;
+use crate::scene::run::Run;
+use tera::Value;
+
+impl PageRenderer<'_> {
+    /// Returns the CSS of a slide: the style sheets that it needs, and the generated rules for its
+    /// texts and its picture.
+    pub(super) fn slide_css(
+        &self,
+        index: usize,
+        scenes: &[Option<&Scene>],
+        mut text_css: String,
+        picture_css: String,
+    ) -> Value {
+        let (slide, scene) = (&self.deck.slides[index], scenes[index]);
+        let is_cover = self.is_cover(index);
+        let is_drawn = scene.is_some();
+        let plays = scene.is_some_and(|scene| scene.run.is_some());
+
+        let diagram = scene.and_then(|scene| Some(scene.picture.diagram.as_ref()?.name()));
+
+        let [rich_text, blocks, mermaid] = TextStyles::of_slide(slide, scene).names();
+
+        let beside_answers = scene.and_then(|scene| fit_beside_answers(slide, scene));
+        if let Some(fit::BesideAnswers { is_low }) = beside_answers {
+            // Copies of an earlier `answers.css` read the size of the text, too.
+            text_css += &format!(".said{{--fits-beside:1.75;--is-low:{}}}", u8::from(is_low));
+        }
+
+        // The sheets are concatenated in this order, so later ones win ties in the cascade.
+        let parts: Vec<&str> = [
+            ("logo", !self.deck.logo.is_empty()),
+            ("slide", true),
+            ("cover", is_cover),
+            ("explore", plays || !slide.more.html.is_empty()),
+            ("footer", !self.deck.footer.html.is_empty()),
+            ("pictured", is_drawn || is_cover),
+            ("parts", scene.is_some_and(parts::has_extra_controls)),
+            ("playing", plays),
+            ("answers", beside_answers.is_some()),
+            ("plain", !is_drawn),
+            (rich_text, true),
+            (blocks, true),
+            (mermaid, true),
+            ("backdrop", text::find_backdrop(slide, scene).is_some()),
+            ("stage", is_drawn),
+            (
+                "history",
+                scene.is_some_and(|scene| scene.picture.sequence_diagram.is_some()),
+            ),
+            ("player", plays),
+            ("values", is_drawn),
+            ("shapes", is_drawn),
+            ("emphasis", is_drawn),
+            ("tokens", is_drawn),
+            (
+                "earlier-players",
+                is_drawn && self.templates.has_custom_code,
+            ),
+            ("cards", is_drawn),
+            (
+                "neighbours",
+                !self.is_cover(index)
+                    && scene.is_some_and(|scene| scene.picture.neighbours.is_some()),
+            ),
+            ("queue", scene.is_some_and(parts::has_queues)),
+            (diagram.unwrap_or_default(), diagram.is_some()),
+            (
+                "exercise",
+                scene.is_some_and(|scene| scene.parsed.exercise.is_some()),
+            ),
+            ("homework", scene.is_some_and(is_homework)),
+            ("progress", self.shows_progress(index)),
+            ("embed", is_drawn),
+            ("narration", plays),
+            ("rule", plays),
+            ("algorithm", scene.is_some_and(has_algorithm)),
+            ("hint", self.shows_legend(index, scenes)),
+            ("paper", is_drawn),
+            ("cover-sheet", is_drawn && is_cover),
+        ]
+        .into_iter()
+        .filter(|(_, is_used)| *is_used)
+        .map(|(name, _)| name)
+        .collect();
+
+        if slide.opacity < 1.0 {
+            let opacity = format_two_decimals_max(slide.opacity);
+            text_css.insert_str(0, &format!("[role=status]{{opacity:{opacity}}}"));
+        }
+        self.cached_css(SlideStyle {
+            stylesheets: parts,
+            text_css,
+            picture_css,
+        })
+    }
+}
+
+/// Returns the CSS rules that set `--fits`: the largest font sizes at which the headline and the
+/// sentences below a picture fit, in multiples of `--unit`.
+pub(super) fn fitting_font_size_css(
+    heading: &str,
+    slide: &Slide,
+    scene: Option<&Scene>,
+    caption_height: i32,
+) -> String {
+    let units = |size: i32| format_two_decimals_max(f64::from(size) / f64::from(UNIT_PX));
+    // A question has the place of the headline until it is answered.
+    let sizes = [heading, &slide.question.text].map(fit::largest_fitting_headline_size);
+    let headline = units(sizes[0].min(sizes[1]));
+    let Some(scene) = scene else {
+        return format!("h1{{--fits:{headline}}}");
+    };
+
+    let sentences = scene
+        .run
+        .iter()
+        .flat_map(|run| run.texts.sentences.values());
+    let sentences = sentences.map(|sentence| sentence.tree.0.as_slice());
+    // A longer caption gets its size from its length class, so it must not shrink the sentences.
+    let is_short = word_count_class(&slide.caption.text) == 1;
+    let short = is_short.then(|| text::visible_blocks(slide)).into_iter();
+    let size = units(fit::largest_fitting_sentence_size(short.chain(sentences)));
+    let mut css = format!("h1{{--fits:{headline}}}[role=status],#told{{--fits:{size}}}");
+    if caption_height > 0 {
+        let band = units(long_caption::USUAL_BAND_HEIGHT + caption_height);
+        css += &format!(".under{{--shared-height:{band}}}");
+    }
+    if scene.picture.neighbours.is_some() {
+        // Its place must not depend on the texts around it; see `neighbours.css`.
+        let for_controls = scene.picture.count_control_rows() * WIDE.control_row_height;
+        let height = units(WIDE.height - for_controls - caption_height);
+        css += &format!("main{{--picture-height:{height}}}");
+    }
+    if let Some(long) = LongCaption::measure(&slide.caption, scene) {
+        css += &format!(".under{{--long-size:calc({}/{UNIT_PX})}}", long.font_size);
+    }
+    let variants = scene.exercise_variants().iter();
+    let sizes = variants
+        .map(|variant| fit::largest_fitting_headline_size(&html_to_plain_text(&variant.ask)));
+    if let Some(size) = sizes.min() {
+        css += &format!(".question{{--fits:{}}}", units(size));
+    }
+    let answers = scene.answers_on(slide);
+    if !answers.is_empty() {
+        let texts = answers
+            .iter()
+            .map(|answer| html_to_plain_text(&answer.html));
+        let size = units(fit::largest_fitting_answer_size(&texts.collect::<Vec<_>>()));
+        css += &format!(".guess{{--answers-fit:{size}}}");
+    }
+    css
+}
+
+/// Returns the length class of a text, from 1 to 4, which determines its font size.
+pub fn word_count_class(text: &str) -> usize {
+    let words = text.split_whitespace().count();
+    1 + [25, SHORT_WORDS_MAX, 70]
+        .iter()
+        .filter(|limit| words > **limit)
+        .count()
+}
+
+/// Returns how the text of a slide fits beside its answers, if they have room there. They are seen
+/// with the caption, with the sentence that asks, and with the last one.
+fn fit_beside_answers(slide: &Slide, scene: &Scene) -> Option<fit::BesideAnswers> {
+    let Run {
+        play,
+        findings,
+        texts,
+        ..
+    } = scene.run.as_ref()?;
+    let is_place_taken = play.displayed_judge_claims().next().is_some()
+        || findings.dare.is_some()
+        || word_count_class(&slide.caption.text) > 2
+        || !play.numbers.is_empty()
+        || !play.controls.buttons.is_empty();
+    if is_place_taken {
+        return None;
+    }
+    let beats = &play.story.beats;
+    let asking = scene
+        .picture
+        .options
+        .ask
+        .and_then(|number| beats.get(number - 1));
+    let sentences = asking.into_iter().chain(beats.last());
+    let sentences = sentences.filter_map(|beat| Some(texts.sentence_of(beat)?.tree.0.as_slice()));
+    let texts: Vec<_> = sentences.chain([text::visible_blocks(slide)]).collect();
+    let answers = scene.answers_on(slide).iter();
+    let answers: Vec<String> = answers
+        .map(|answer| html_to_plain_text(&answer.html))
+        .collect();
+    fit::fit_beside_answers(&texts, &answers)
+}
+
+fn is_homework(scene: &Scene) -> bool {
+    scene.play().is_some_and(|play| play.homework.is_some())
+}
+
+/// Whether a scene shows the figure of an algorithm, or offers one.
+fn has_algorithm(scene: &Scene) -> bool {
+    scene.parsed.algorithm.is_some() || scene.run.iter().any(|run| run.algorithm.is_some())
+}

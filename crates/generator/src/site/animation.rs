@@ -1,0 +1,104 @@
+//! Turns a scene of a deck into a picture that moves by itself, and chooses one for the front page.
+
+use crate::deck::Deck;
+use crate::diagnostic::{Diagnostic, Diagnostics, has_errors, suggest};
+use crate::draw::animation;
+use crate::draw::animation::AnimatedSvg;
+use crate::page::documents::picture;
+use crate::page::templates::Templates;
+use crate::scene::Scene;
+use crate::scene::play::Play;
+use crate::site::content::{find_playable_scene, load_for_export};
+use crate::site::inputs::Inputs;
+
+/// The maximum duration of an animation, in seconds.
+const ANIMATION_SECONDS_MAX: u32 = 120;
+
+/// Renders the story of the scene `name` as an animated SVG, translated if `language` is given.
+/// Adds errors to `diagnostics`; returns `None` if there is one.
+pub fn render_scene_animation(
+    inputs: &Inputs,
+    name: &str,
+    language: Option<&str>,
+    diagnostics: &mut Diagnostics,
+) -> Option<AnimatedSvg> {
+    let (content, files) = load_for_export(inputs, language, diagnostics)?;
+    let deck = content.deck.as_ref().filter(|_| !has_errors(diagnostics))?;
+    let (scene, run) = find_playable_scene(&content.scenes, name, &inputs.content, diagnostics)?;
+
+    if let Some((message, help)) = reason_scene_cannot_be_animated(name, &run.play) {
+        diagnostics.push(Diagnostic::error(scene.parsed.span.clone(), message).help(help));
+        return None;
+    }
+
+    let templates = Templates::new(&files, &deck.settings.theme, &content.words, diagnostics);
+    let svg = picture::render_animated_svg(deck, scene, run, &content.looks, &templates);
+    (!has_errors(diagnostics)).then_some(svg)
+}
+
+/// Chooses the scene that represents the deck on the front page: the author's choice, or else the
+/// last of the scenes with the most beats.
+pub(super) fn choose_front_page_scene<'a>(
+    deck: &Deck,
+    scenes: &'a [Scene],
+    diagnostics: &mut Diagnostics,
+) -> Option<&'a Scene> {
+    let longest = || animatable_scenes(scenes).max_by_key(|(_, play)| play.story.beats.len());
+    let Some(chosen) = &deck.settings.picture else {
+        return longest().map(|(scene, _)| scene);
+    };
+
+    let is_chosen = |scene: &Scene| scene.parsed.name == chosen.value;
+    let chosen_scene = animatable_scenes(scenes).find(|(scene, _)| is_chosen(scene));
+    // A scene whose run is still to be found by a search has no story yet, so we do not warn about
+    // it.
+    let is_searched = |scene: &Scene| scene.play().is_some_and(|play| play.find.is_some());
+    let mut scenes_of_name = scenes.iter().filter(|scene| is_chosen(scene));
+
+    if chosen_scene.is_none() && !scenes_of_name.any(is_searched) {
+        let name = &chosen.value;
+        let message = format!("there is no scene `{name}` with a story or demo to show");
+        let names = animatable_scenes(scenes).map(|(scene, _)| scene.parsed.name.as_str());
+        let warning = Diagnostic::warning(chosen.span.clone(), message);
+        diagnostics.push(warning.help(suggest::unknown_name_help(name, names)));
+    }
+
+    chosen_scene.or_else(longest).map(|(scene, _)| scene)
+}
+
+/// Returns an error message and a hint if a scene cannot be animated.
+fn reason_scene_cannot_be_animated(name: &str, play: &Play) -> Option<(String, String)> {
+    let seconds = animation::loop_duration_ms(play).div_ceil(1000);
+    if play.story.beats.is_empty() && play.find.is_some() {
+        Some((
+            format!("the run that `{name}` shows has not been found yet"),
+            "run `synod verify` to find it".to_string(),
+        ))
+    } else if play.story.beats.is_empty() {
+        Some((
+            format!("nothing happens in `{name}` until a reader clicks"),
+            "give it a `story` or a `demo`".to_string(),
+        ))
+    } else if seconds > ANIMATION_SECONDS_MAX {
+        Some((
+            format!(
+                "`{name}` takes {seconds} s, but a picture can last at most \
+                 {ANIMATION_SECONDS_MAX} s"
+            ),
+            format!("shorten the story; run `synod tell {name}` to see what happens in it"),
+        ))
+    } else {
+        None
+    }
+}
+
+/// Returns the scenes that have a story or a demo that is short enough to animate.
+fn animatable_scenes(scenes: &[Scene]) -> impl Iterator<Item = (&Scene, &Play)> + Clone {
+    let plays = scenes
+        .iter()
+        .filter_map(|scene| Some((scene, scene.play()?)));
+    plays.filter(|(_, play)| {
+        let seconds = animation::loop_duration_ms(play).div_ceil(1000);
+        !play.story.beats.is_empty() && seconds <= ANIMATION_SECONDS_MAX
+    })
+}

@@ -1,0 +1,88 @@
+//! The result of a build: the files of a deck, and what commands need to know about them.
+
+use crate::deck::slides::Slide;
+use crate::page::chunks::Contents;
+use crate::page::context::Card;
+use crate::page::slide::steps::count_text_steps;
+use crate::scene::Scene;
+use std::borrow::Cow;
+use std::collections::{BTreeMap, BTreeSet};
+
+/// A finished deck.
+#[derive(Debug, Default)]
+pub struct Site {
+    /// The title of the deck.
+    pub title: String,
+    /// Its card on the front page.
+    pub card: Card,
+    /// The files, by name.
+    pub files: BTreeMap<String, Contents>,
+    /// The new contents of `.checks`, to pass to the next build.
+    pub checks: String,
+    /// The number of searches that were postponed.
+    pub unsearched: usize,
+    /// The URL at which the deck will be published, or empty.
+    pub address: String,
+    /// The pages that refer to a preview image of their slide, which the caller still has to
+    /// render.
+    pub previews: Vec<String>,
+    /// The pages with a list that appears one point at a time. Their previews show all points.
+    #[doc(hidden)]
+    pub pages_with_points: BTreeSet<String>,
+    /// The slides in order.
+    #[doc(hidden)]
+    pub slides: Vec<SlidePage>,
+    /// The same deck in other languages, by language tag. The tag is also the name of its folder.
+    pub translations: BTreeMap<String, Site>,
+}
+
+/// The page of a slide.
+#[derive(Clone, Debug)]
+pub struct SlidePage {
+    /// The number that readers see.
+    pub number: u32,
+    /// The name of its file.
+    pub page: String,
+    /// How often Next stays on the slide: for a sentence, a point of a list, or an answer.
+    pub n_steps: usize,
+    /// Whether it is an exercise.
+    pub is_exercise: bool,
+}
+
+impl SlidePage {
+    pub(super) fn new(slide: &Slide, scene: Option<&Scene>) -> SlidePage {
+        let is_exercise = scene.is_some_and(|scene| scene.parsed.exercise.is_some());
+        let n_steps = match scene.and_then(Scene::play) {
+            _ if is_exercise => 1,
+            Some(play) => play.story.beats.len(),
+            None => count_text_steps(slide, scene),
+        };
+        SlidePage {
+            number: slide.number,
+            page: slide.page.clone(),
+            n_steps,
+            is_exercise,
+        }
+    }
+}
+
+impl Site {
+    /// Returns all files by path, including those of translations.
+    pub fn all_files(&self) -> BTreeMap<String, &Contents> {
+        let files = self.files.iter();
+        let mut all: BTreeMap<String, &Contents> =
+            files.map(|(name, file)| (name.clone(), file)).collect();
+
+        for (language, site) in &self.translations {
+            let files = site.files.iter();
+            all.extend(files.map(|(name, file)| (format!("{language}/{name}"), file)));
+        }
+        all
+    }
+
+    /// Like [`Site::all_files`], but with the bytes, which are assembled for one file at a time.
+    pub fn all_bytes(&self) -> impl Iterator<Item = (String, Cow<'_, [u8]>)> {
+        let files = self.all_files().into_iter();
+        files.map(|(name, contents)| (name, contents.bytes()))
+    }
+}

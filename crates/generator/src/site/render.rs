@@ -1,0 +1,263 @@
+//! The last stage of a build: turns slides and their scenes into the files of a site.
+
+use crate::checker::threads;
+use crate::deck::{Deck, settings};
+use crate::diagnostic::{Diagnostics, has_errors};
+use crate::draw::style::look::RoleLooks;
+use crate::page::chunks::Contents;
+use crate::page::course::series::{SiteDeck, url_from_translation};
+use crate::page::csp::FinishedPage;
+use crate::page::documents::overview;
+use crate::page::renderer::PageRenderer;
+use crate::page::slide::steps::count_text_steps;
+use crate::page::templates;
+use crate::page::templates::built_in::TemplateFiles;
+use crate::page::templates::{Templates, deprecations};
+use crate::scene::Scene;
+use crate::site::animation::choose_front_page_scene;
+use crate::site::content::{Content, scenes_by_slide};
+use crate::site::inputs::{BuildOptions, Inputs, Progress, ProgressCallback};
+use crate::site::lint;
+use crate::site::output::{Site, SlidePage};
+use crate::site::translations::{Edition, other_language_links};
+use crate::table::translation::Translation;
+use std::collections::BTreeMap;
+
+/// What the pages of a deck depend on besides its content.
+pub(super) struct RenderTarget<'a> {
+    pub inputs: &'a Inputs,
+    /// All decks of the site, if they are known.
+    pub decks: Option<&'a [SiteDeck]>,
+    pub edition: Edition<'a>,
+    pub files: &'a TemplateFiles,
+}
+
+/// Renders all pages of a deck. Returns `None` if this or an earlier stage has found an error.
+pub(super) fn render_site(
+    content: Content,
+    target: &RenderTarget<'_>,
+    on_progress: &mut ProgressCallback<'_>,
+    diagnostics: &mut Diagnostics,
+) -> Option<Site> {
+    // The templates are checked even if the deck has errors, so one build reports both.
+    let theme = content
+        .deck
+        .as_ref()
+        .map_or(settings::DEFAULT_THEME, |deck| &deck.settings.theme);
+    let templates = Templates::new(target.files, theme, &content.words, diagnostics);
+    if has_errors(diagnostics) {
+        return None;
+    }
+
+    let mut deck = content.deck?;
+    link_to_other_decks(&mut deck, target.decks, target.edition.translation());
+    let scenes = scenes_by_slide(&deck, &content.scenes);
+    let options = target.inputs.extras;
+
+    deprecations::warn_about_homework_in_old_templates(target.files, &scenes, diagnostics);
+    lint::warn_about_unseen_content(&deck, &scenes, &content.scenes, diagnostics);
+    if options.advice {
+        let theme = target
+            .files
+            .get(&templates::theme_file_path(&deck.settings.theme));
+        lint::run_optional_lints(&deck, &content.scenes, theme, diagnostics);
+    }
+    let front_page_scene = if deck.settings.has_stories {
+        choose_front_page_scene(&deck, &content.scenes, diagnostics)
+    } else {
+        None
+    };
+
+    let pages = create_renderer(&deck, &content.looks, &templates, target);
+    let mut site = Site {
+        title: deck.settings.title.clone(),
+        address: deck.settings.address.clone(),
+        files: render_all_pages(&pages, &deck, &scenes, options, on_progress, diagnostics)?,
+        card: pages.build_front_page_card(&scenes, front_page_scene),
+        checks: content.search_cache.write(),
+        unsearched: content.n_postponed,
+        ..Site::default()
+    };
+    for (slide, scene) in deck.slides.iter().zip(scenes) {
+        site.slides.push(SlidePage::new(slide, scene));
+        if count_text_steps(slide, scene) > 0 {
+            site.pages_with_points.insert(slide.page.clone());
+        }
+        // Link previews need absolute URLs, so they exist only if the deck has an address.
+        if !site.address.is_empty() {
+            site.previews.push(slide.page.clone());
+        }
+    }
+    (!has_errors(diagnostics)).then_some(site)
+}
+
+fn create_renderer<'a>(
+    deck: &'a Deck,
+    looks: &'a RoleLooks,
+    templates: &'a Templates,
+    target: &RenderTarget<'a>,
+) -> PageRenderer<'a> {
+    let translation = target.edition.translation();
+    let original_language = match target.edition {
+        Edition::Original => &deck.settings.language,
+        Edition::Translated {
+            original_language, ..
+        } => original_language,
+    };
+    let languages =
+        other_language_links(target.inputs, translation, original_language, target.files);
+
+    match target.inputs.series.as_ref() {
+        // A translation has its own search, and no card on the front page.
+        Some(series) if translation.is_some() => {
+            PageRenderer::new(deck, looks, templates, None, languages)
+                .with_links_from_translation(series, target.decks.unwrap_or_default())
+        }
+        series => PageRenderer::new(deck, looks, templates, series, languages),
+    }
+}
+
+/// Makes plain text of the links to decks that the site lacks, and adjusts those of a translation,
+/// which lies one folder deeper.
+fn link_to_other_decks(
+    deck: &mut Deck,
+    decks: Option<&[SiteDeck]>,
+    translation: Option<&Translation>,
+) {
+    deck.change_links_to_other_decks(&|folder, page| {
+        let exists = decks.is_none_or(|all| all.iter().any(|other| other.folder == folder));
+        exists.then(|| match translation {
+            Some(translation) => url_from_translation(
+                decks.unwrap_or_default(),
+                &translation.language,
+                folder,
+                page,
+            ),
+            None => format!("../{folder}/{page}"),
+        })
+    });
+}
+
+/// The file name and contents of a page.
+type NamedPage = (String, FinishedPage);
+
+/// Renders all pages of a deck, and returns them by file name.
+fn render_all_pages(
+    pages: &PageRenderer<'_>,
+    deck: &Deck,
+    scenes: &[Option<&Scene>],
+    options: BuildOptions,
+    on_progress: &mut ProgressCallback<'_>,
+    diagnostics: &mut Diagnostics,
+) -> Option<BTreeMap<String, Contents>> {
+    // The other pages take as long as all slides together, so we render both in parallel.
+    let (slides, others) = run_in_parallel(
+        diagnostics,
+        |diagnostics| render_slide_pages(pages, deck, scenes, on_progress, diagnostics),
+        |diagnostics| render_auxiliary_pages(pages, scenes, options.notes, diagnostics),
+    );
+    let (slides, mut others) = (slides?, others?);
+
+    // The single file contains the other pages, so it has to wait for both threads.
+    if options.single {
+        let overview = others.iter().filter(|(name, _)| name == "overview.html");
+        let inner = slides.iter().chain(overview);
+        let inner = inner.map(|(name, page)| (&**name, page)).collect();
+
+        let single =
+            pages.render_deck_as_single_file(scenes, &inner, options.notes, diagnostics)?;
+        others.push(("deck.html".to_string(), single));
+    }
+
+    let all = slides.into_iter().chain(others);
+    Some(all.map(|(name, page)| (name, page.html)).collect())
+}
+
+/// Renders the page of each slide, and a redirect from its former name if it has one.
+fn render_slide_pages(
+    pages: &PageRenderer<'_>,
+    deck: &Deck,
+    scenes: &[Option<&Scene>],
+    on_progress: &mut ProgressCallback<'_>,
+    diagnostics: &mut Diagnostics,
+) -> Option<Vec<NamedPage>> {
+    let mut rendered = Vec::with_capacity(scenes.len());
+    for (index, slide) in deck.slides.iter().enumerate() {
+        // A template that fails for one slide would fail for the next one too, so stop at the
+        // first.
+        rendered.push((
+            slide.page.clone(),
+            pages.render_slide(index, scenes, diagnostics)?,
+        ));
+        if let Some(former) = &slide.former_page {
+            rendered.push((
+                former.clone(),
+                pages.render_redirect_to_slide(slide, diagnostics)?,
+            ));
+        }
+        // The callback can cancel only searches, so its answer does not matter here.
+        let _ = on_progress(Progress::Pages {
+            pages: index + 1,
+            of: scenes.len(),
+        });
+    }
+    Some(rendered)
+}
+
+/// Renders the overview, the presenter window, the printout, the page to read and the search.
+fn render_auxiliary_pages(
+    pages: &PageRenderer<'_>,
+    scenes: &[Option<&Scene>],
+    with_notes: bool,
+    diagnostics: &mut Diagnostics,
+) -> Option<Vec<NamedPage>> {
+    let mut others = vec![
+        (
+            "overview.html".to_string(),
+            overview::render_overview(pages, scenes, diagnostics)?,
+        ),
+        (
+            "present.html".to_string(),
+            pages.render_presenter_page(scenes, with_notes, diagnostics)?,
+        ),
+        (
+            "print.html".to_string(),
+            pages.render_print_page(scenes, with_notes, diagnostics)?,
+        ),
+        (
+            pages.deck_context.read.clone(),
+            pages.render_reading_page(scenes, diagnostics)?,
+        ),
+    ];
+    // The decks of a site share one search.
+    if !pages.deck_context.above {
+        let search = pages.render_search_page(scenes, diagnostics)?;
+        others.push((pages.deck_context.search.clone(), search));
+    }
+    Some(others)
+}
+
+/// Runs `first` on this thread and `second` on another one. The diagnostics of `first` come first,
+/// so their order does not depend on timing.
+fn run_in_parallel<A, B: Send>(
+    diagnostics: &mut Diagnostics,
+    first: impl FnOnce(&mut Diagnostics) -> A,
+    second: impl FnOnce(&mut Diagnostics) -> B + Send,
+) -> (A, B) {
+    threads::scope(|scope| {
+        let second = scope.spawn(|| {
+            let mut diagnostics = Diagnostics::new();
+            (second(&mut diagnostics), diagnostics)
+        });
+
+        let first = first(diagnostics);
+        let (second, more) = second.join().expect("making pages does not panic");
+        // A problem that both find is reported once.
+        let more: Diagnostics = more
+            .into_iter()
+            .filter(|diagnostic| !diagnostics.contains(diagnostic))
+            .collect();
+        diagnostics.extend(more);
+        (first, second)
+    })
+}
