@@ -2,7 +2,7 @@
 //!
 //! A route is a few corners, and its curve is their quadratic B-spline.
 
-use crate::draw::geometry::{Point, Size, point};
+use crate::draw::geometry::{Point, Size};
 use crate::draw::layout::card::FontMetrics;
 use crate::draw::parts::figure::RING_GAP;
 use crate::measure;
@@ -12,17 +12,29 @@ use std::fmt::Write;
 pub const CLEARANCE: i32 = RING_GAP + 2;
 /// The minimum number of characters in a text that is broken into two lines.
 const WRAP_CHARS_MIN: usize = 12;
+/// The minimum number of characters in a second line. A number alone would lose its meaning.
+const SECOND_LINE_CHARS_MIN: usize = 3;
+const RIGHT_TO_LEFT_MARK: &str = "\u{200F}";
 
-/// Returns the corners of the same curve that are twice as many, and closer to it.
+/// The height of a line of a message, in percent of its font size.
+pub const PILL_LINE_PERCENT: i32 = 120;
+/// The padding above and below the lines of a message, in percent of its font size.
+pub const PILL_PADDING_PERCENT: i32 = 20;
+
+/// Returns about twice as many corners, which have the same curve and are closer to it.
+///
+/// This is one round of Chaikin's algorithm: each segment is replaced by its middle half. The first
+/// and the last one keep their outer halves instead, so that the ends stay in place.
 pub fn cut_corners(corners: &[Point]) -> Vec<Point> {
     let last = corners.len() - 1;
     let mut cut = vec![corners[0]];
-    for (index, ends) in corners.windows(2).enumerate() {
-        let at = |quarters: i32| ends[0].part_way(ends[1], quarters, 4);
-        match (index == 0, index + 1 == last) {
-            (true, true) => {}
-            (false, false) => cut.extend([at(1), at(3)]),
-            _ => cut.push(at(2)),
+    for (index, &[start, end]) in corners.array_windows().enumerate() {
+        let is_first = index == 0;
+        let is_last = index + 1 == last;
+        if !is_first && !is_last {
+            cut.extend([start.part_way(end, 1, 4), start.part_way(end, 3, 4)]);
+        } else if is_first != is_last {
+            cut.push(start.part_way(end, 1, 2));
         }
     }
     cut.push(corners[last]);
@@ -31,12 +43,14 @@ pub fn cut_corners(corners: &[Point]) -> Vec<Point> {
 
 /// Moves a route to the left of its direction.
 pub fn shift_left(corners: &[Point], distance: i32) -> Vec<Point> {
-    let shifted = corners.iter().enumerate().map(|(index, corner)| {
-        let after = corners[(index + 1).min(corners.len() - 1)];
-        let direction = after.minus(corners[index.saturating_sub(1)]);
-        corner.towards(corner.plus(point(direction.y, -direction.x)), distance)
-    });
-    shifted.collect()
+    let mut shifted = Vec::with_capacity(corners.len());
+    for (index, corner) in corners.iter().enumerate() {
+        let previous = corners[index.saturating_sub(1)];
+        let next = corners[(index + 1).min(corners.len() - 1)];
+        let left = next.minus(previous).turned_left();
+        shifted.push(corner.towards(corner.plus(left), distance));
+    }
+    shifted
 }
 
 /// Formats the curve of some corners as SVG path data.
@@ -45,15 +59,21 @@ pub fn shift_left(corners: &[Point], distance: i32) -> Vec<Point> {
 /// end of the last line. They also turn it around by reversing its points, so it begins with a line
 /// as well.
 pub fn curve_path_data(corners: &[Point]) -> String {
-    let (first, last) = (corners[0], corners[corners.len() - 1]);
+    let first = corners[0];
+    let last = corners[corners.len() - 1];
+
     let mut path = format!("M{} {}", first.x, first.y);
-    for (index, three) in corners.windows(3).enumerate() {
+    for (index, &[_, control, next]) in corners.array_windows().enumerate() {
         if index == 0 {
             let _ = write!(path, "L{} {}", first.x, first.y);
         }
         let is_last = index + 3 == corners.len();
-        let end = three[1].part_way(three[2], 1 + i32::from(is_last), 2);
-        let _ = write!(path, "Q{} {} {} {}", three[1].x, three[1].y, end.x, end.y);
+        let end = if is_last {
+            next
+        } else {
+            control.part_way(next, 1, 2)
+        };
+        let _ = write!(path, "Q{} {} {} {}", control.x, control.y, end.x, end.y);
     }
     let _ = write!(path, "L{} {}", last.x, last.y);
     path
@@ -62,28 +82,19 @@ pub fn curve_path_data(corners: &[Point]) -> String {
 /// Breaks the text of a message into at most two lines, after a colon or else near its middle: at a
 /// space, or before a Chinese or Japanese letter.
 pub fn wrap_message_text(text: &str, lines_max: usize) -> Vec<String> {
-    let is_square = |it: char| ('\u{3041}'..='\u{9FFF}').contains(&it);
-    let length = |text: &str| text.chars().map(|it| 1 + usize::from(is_square(it))).sum();
-    let breaks = (text.char_indices().skip(1)).filter(|(_, it)| *it == ' ' || is_square(*it));
-    let halves =
-        breaks.map(|(offset, _)| (&text[..offset], text[offset..].trim_start_matches(' ')));
-    // A number alone on its line would lose its meaning.
-    let halves = halves.filter(|(_, second)| length(second) > 2);
-    let cost = |(first, second): &(&str, &str)| {
-        let longest = usize::max(length(first), length(second));
-        (!first.ends_with(':'), longest)
-    };
-    match halves.min_by_key(cost) {
-        Some((first, second)) if lines_max > 1 && length(text) >= WRAP_CHARS_MIN => {
-            // The second line may begin with a foreign word. If the text is in a right-to-left
-            // script (U+0590 to U+08FF), a right-to-left mark keeps its direction.
-            let letter = text.chars().find(|character| character.is_alphabetic());
-            let is_right_to_left = matches!(letter, Some('\u{590}'..='\u{8FF}'));
-            let mark = if is_right_to_left { "\u{200F}" } else { "" };
-            vec![first.to_string(), format!("{mark}{second}")]
-        }
-        _ => vec![text.to_string()],
+    if lines_max > 1
+        && count_columns(text) >= WRAP_CHARS_MIN
+        && let Some([first, second]) = find_line_break(text)
+    {
+        // The second line may begin with a foreign word. The mark keeps its direction.
+        let mark = if is_right_to_left(text) {
+            RIGHT_TO_LEFT_MARK
+        } else {
+            ""
+        };
+        return vec![first.to_string(), format!("{mark}{second}")];
     }
+    vec![text.to_string()]
 }
 
 /// Returns the size of a message with this text on up to `lines_max` lines.
@@ -93,12 +104,48 @@ pub fn measure_message_pill(text: &str, font: FontMetrics, lines_max: usize) -> 
     let widths = lines
         .iter()
         .map(|line| measure::bold_text_width(line, font_size));
-    let lines_max = i32::try_from(lines.len()).expect("one or two");
-    // The padding is 0.5em at each side and 0.2em above and below, and a line is 1.2em high.
+    let n_lines = i32::try_from(lines.len()).expect("one or two");
+    let text_height = n_lines * font_size * PILL_LINE_PERCENT / 100;
+
+    // The padding at each side is half the font size.
     Size {
         width: widths.max().unwrap_or(0) + font_size,
-        height: lines_max * font_size * 6 / 5 + font_size * 2 / 5,
+        height: text_height + 2 * font_size * PILL_PADDING_PERCENT / 100,
     }
+}
+
+/// Returns the two lines at the best break, if the text has any.
+fn find_line_break(text: &str) -> Option<[&str; 2]> {
+    let mut breaks = Vec::new();
+    for (offset, character) in text.char_indices().skip(1) {
+        if character == ' ' || is_full_width(character) {
+            let second = text[offset..].trim_start_matches(' ');
+            if count_columns(second) >= SECOND_LINE_CHARS_MIN {
+                breaks.push([&text[..offset], second]);
+            }
+        }
+    }
+
+    breaks.into_iter().min_by_key(|[first, second]| {
+        let longest = count_columns(first).max(count_columns(second));
+        (!first.ends_with(':'), longest)
+    })
+}
+
+/// Counts the characters of a text, and those of full width twice.
+fn count_columns(text: &str) -> usize {
+    let columns = |character| if is_full_width(character) { 2 } else { 1 };
+    text.chars().map(columns).sum()
+}
+
+/// Returns whether a character is Chinese or Japanese.
+fn is_full_width(character: char) -> bool {
+    ('\u{3041}'..='\u{9FFF}').contains(&character)
+}
+
+fn is_right_to_left(text: &str) -> bool {
+    let first_letter = text.chars().find(|character| character.is_alphabetic());
+    matches!(first_letter, Some('\u{590}'..='\u{8FF}'))
 }
 
 #[cfg(test)]
@@ -109,8 +156,8 @@ mod tests {
     #[test]
     fn a_request_and_its_reply_keep_apart() {
         let [a, b] = [point(0, 0), point(300, 0)];
-        assert!(shift_left(&[a, b], 5).iter().all(|it| it.y < 0));
-        assert!(shift_left(&[b, a], 5).iter().all(|it| it.y > 0));
+        assert!(shift_left(&[a, b], 5).iter().all(|corner| corner.y < 0));
+        assert!(shift_left(&[b, a], 5).iter().all(|corner| corner.y > 0));
     }
 
     #[test]

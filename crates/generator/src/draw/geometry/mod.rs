@@ -21,6 +21,9 @@ pub const fn point(x: i32, y: i32) -> Point {
 /// The centre of a picture.
 pub const ORIGIN: Point = point(0, 0);
 
+/// The height of the letters of a text, in percent of its line.
+const LETTER_HEIGHT_PERCENT: i32 = 90;
+
 /// A side of a rectangle, or the direction in which it faces.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[allow(missing_docs, reason = "the names say it")]
@@ -77,6 +80,11 @@ impl Point {
         point(self.x - other.x, self.y - other.y)
     }
 
+    /// Returns this vector, turned to the left by a right angle.
+    pub fn turned_left(self) -> Point {
+        point(self.y, -self.x)
+    }
+
     /// Returns the point after `part` of `whole` equal steps to `target`.
     pub fn part_way(self, target: Point, part: i32, whole: i32) -> Point {
         let Point { x, y } = target.minus(self);
@@ -86,7 +94,8 @@ impl Point {
     /// Returns the distance to another point, rounded down.
     pub fn distance_to(self, other: Point) -> i32 {
         // Unlike `hypot`, these operations give the same result on every system.
-        let [x, y] = [other.x - self.x, other.y - self.y].map(f64::from);
+        let x = f64::from(other.x - self.x);
+        let y = f64::from(other.y - self.y);
         (x * x + y * y).sqrt() as i32
     }
 
@@ -113,6 +122,11 @@ impl Size {
         width: 0,
         height: 0,
     };
+
+    /// Shorthand for `Size { width, height }`.
+    pub const fn new(width: i32, height: i32) -> Size {
+        Size { width, height }
+    }
 
     /// Returns a percentage of it.
     pub fn scaled(self, percent: i32) -> Size {
@@ -182,6 +196,16 @@ impl Rect {
         }
     }
 
+    /// Creates a rectangle without width and height.
+    pub fn from_point(centre: Point) -> Rect {
+        Rect::from_centre(centre, Size::ZERO)
+    }
+
+    /// Returns the bounding box of some rectangles, if there are any.
+    pub fn enclosing(rects: &[Rect]) -> Option<Rect> {
+        rects.iter().copied().reduce(Rect::union)
+    }
+
     /// Its centre.
     pub fn centre(self) -> Point {
         point(self.x, self.y)
@@ -203,8 +227,10 @@ impl Rect {
 
     /// Returns the point in it that is nearest to another.
     pub fn nearest_to(self, Point { x, y }: Point) -> Point {
-        let (x, y) = (x.min(self.right()), y.min(self.bottom()));
-        point(x.max(self.left()), y.max(self.top()))
+        point(
+            x.min(self.right()).max(self.left()),
+            y.min(self.bottom()).max(self.top()),
+        )
     }
 
     /// Moves a point straight onto the line through one of its sides.
@@ -219,16 +245,19 @@ impl Rect {
 
     /// Returns the point at which the line from `inside` to `outside` leaves it.
     pub fn exit(self, inside: Point, outside: Point) -> Point {
-        let (way, room) = (
-            outside.minus(inside),
-            self.nearest_to(outside).minus(inside),
-        );
-        let per_mille = |room: i32, way: i32| if way == 0 { 1000 } else { 1000 * room / way };
-        inside.part_way(
-            outside,
-            per_mille(room.x, way.x).min(per_mille(room.y, way.y)),
-            1000,
-        )
+        let line = outside.minus(inside);
+        let room = self.nearest_to(outside).minus(inside);
+
+        // The line leaves on the axis on which it first runs out of room.
+        let per_mille = |part: i32, whole: i32| {
+            if whole == 0 {
+                1000
+            } else {
+                1000 * part / whole
+            }
+        };
+        let inside_per_mille = per_mille(room.x, line.x).min(per_mille(room.y, line.y));
+        inside.part_way(outside, inside_per_mille, 1000)
     }
 
     /// Returns the distance between two rectangles.
@@ -237,7 +266,7 @@ impl Rect {
         let y = (self.y - other.y).abs() - (self.height + other.height) / 2;
         match (x.max(0), y.max(0)) {
             (0, gap) | (gap, 0) => gap,
-            (x, y) => point(x, y).distance_to(point(0, 0)),
+            (x, y) => point(x, y).distance_to(ORIGIN),
         }
     }
 
@@ -299,7 +328,9 @@ impl Rect {
 
     /// Returns the bounding box of both rectangles.
     pub fn union(self, other: Rect) -> Rect {
-        let (left, top) = (self.left().min(other.left()), self.top().min(other.top()));
+        let left = self.left().min(other.left());
+        let top = self.top().min(other.top());
+
         // An odd size would lose a unit when it is halved, again with every union.
         let half_width = (self.right().max(other.right()) - left + 1) / 2;
         let half_height = (self.bottom().max(other.bottom()) - top + 1) / 2;
@@ -328,6 +359,12 @@ pub fn points_on_ellipse(count: i32) -> Vec<(i32, i32)> {
         .collect()
 }
 
+/// Returns the area of a line of text, without the space above and below its letters.
+pub(super) fn text_rect(centre: Point, Size { width, height }: Size) -> Rect {
+    let height = height * LETTER_HEIGHT_PERCENT / 100;
+    Rect::from_centre(centre, Size { width, height })
+}
+
 /// Scales numbers to fill the range from −1000 to 1000. The last digits of a sine differ between
 /// machines, and rounding removes them.
 fn normalize_to_thousandths(values: &[f64]) -> impl Iterator<Item = i32> {
@@ -336,10 +373,4 @@ fn normalize_to_thousandths(values: &[f64]) -> impl Iterator<Item = i32> {
     values
         .iter()
         .map(move |value| ((2.0 * value - min - max) / (max - min) * 1000.0).round() as i32)
-}
-
-/// Returns the area of a line of text, without the space above and below its letters.
-pub(super) fn text_rect(centre: Point, Size { width, height }: Size) -> Rect {
-    let height = height * 9 / 10;
-    Rect::from_centre(centre, Size { width, height })
 }

@@ -1,6 +1,9 @@
 //! Measures and cuts lines with corners.
 
-use crate::draw::geometry::{Point, Rect, point};
+use crate::draw::geometry::{ORIGIN, Point, Rect, point};
+
+/// The longest step in which a line is followed to find the ends of a gap, in units.
+const CUT_STEP: i32 = 3;
 
 /// The corners of a line, including both ends.
 pub type Polyline = Vec<Point>;
@@ -20,70 +23,95 @@ pub fn point_at(line: &[Point], percent: i32) -> Point {
 
 /// Formats a line as SVG path data.
 pub fn path_data(line: &[Point]) -> String {
-    let corners: Vec<String> = line.iter().map(|it| format!("{} {}", it.x, it.y)).collect();
+    let corners: Vec<String> = line
+        .iter()
+        .map(|Point { x, y }| format!("{x} {y}"))
+        .collect();
     format!("M{}", corners.join(" "))
 }
 
 /// Returns the length of a line.
 pub fn length(line: &[Point]) -> i32 {
-    line.windows(2).map(|it| it[0].distance_to(it[1])).sum()
+    line.windows(2)
+        .map(|ends| ends[0].distance_to(ends[1]))
+        .sum()
 }
 
 /// Returns the start of a line, up to a percentage of its length.
 pub fn truncate(line: &[Point], percent: i32) -> Polyline {
-    let wanted = length(line) * percent / 100;
-    let before = (0..line.len()).take_while(|it| length(&line[..=*it]) < wanted);
-    let before = before.map(|it| line[it]);
-    before.chain([point_at(line, percent)]).collect()
+    let wanted_length = length(line) * percent / 100;
+    let mut start = Vec::new();
+    for (index, corner) in line.iter().enumerate() {
+        if length(&line[..=index]) >= wanted_length {
+            break;
+        }
+        start.push(*corner);
+    }
+    start.push(point_at(line, percent));
+    start
 }
 
 /// Returns the pieces of a line that are outside of some areas.
 pub fn interrupt(line: Polyline, areas: &[Rect]) -> Vec<Polyline> {
-    let crossed: Vec<&Rect> = areas.iter().filter(|it| crosses(&line, **it)).collect();
-    if crossed.is_empty() {
+    let obstacles: Vec<&Rect> = areas.iter().filter(|area| crosses(&line, **area)).collect();
+    if obstacles.is_empty() {
         return vec![line];
     }
-    let n_steps = |ends: &[Point]| ends[0].distance_to(ends[1]) / 3 + 1;
+    let is_blocked = |segment: &[Point]| obstacles.iter().any(|area| crosses(segment, **area));
+
     let mut pieces = vec![vec![line[0]]];
-    for ends in line.windows(2) {
-        let count = if crossed.iter().any(|it| crosses(ends, **it)) {
-            n_steps(ends)
+    for &[start, end] in line.array_windows() {
+        // A blocked segment is divided into short steps, and loses only those that are blocked.
+        let n_steps = if is_blocked(&[start, end]) {
+            start.distance_to(end) / CUT_STEP + 1
         } else {
             1
         };
-        for step in 0..count {
-            let piece = [step, step + 1].map(|it| ends[0].part_way(ends[1], it, count));
+        for step in 0..n_steps {
+            let from = start.part_way(end, step, n_steps);
+            let to = start.part_way(end, step + 1, n_steps);
             match pieces.last_mut() {
-                Some(last) if !crossed.iter().any(|it| crosses(&piece, **it)) => {
-                    last.push(piece[1]);
-                }
-                _ => pieces.push(vec![piece[1]]),
+                Some(piece) if !is_blocked(&[from, to]) => piece.push(to),
+                _ => pieces.push(vec![to]),
             }
         }
     }
-    pieces.retain(|it| it.len() > 1);
+
+    pieces.retain(|piece| piece.len() > 1);
     pieces
 }
 
 /// Returns the bounding box of some points.
 pub fn bounds(points: &[Point]) -> Rect {
-    let corner = |choose: fn(i32, i32) -> i32| {
-        let choose = |a: Point, b: Point| point(choose(a.x, b.x), choose(a.y, b.y));
-        points.iter().copied().reduce(choose).unwrap_or(point(0, 0))
-    };
-    Rect::from_corners(corner(i32::min), corner(i32::max))
+    let mut top_left = points.first().copied().unwrap_or(ORIGIN);
+    let mut bottom_right = top_left;
+    for &Point { x, y } in points {
+        top_left = point(top_left.x.min(x), top_left.y.min(y));
+        bottom_right = point(bottom_right.x.max(x), bottom_right.y.max(y));
+    }
+    Rect::from_corners(top_left, bottom_right)
 }
 
 /// Returns whether a line passes through a rectangle.
 pub fn crosses(line: &[Point], area: Rect) -> bool {
-    line.windows(2).any(|ends| {
-        let (step, middle) = (ends[1].minus(ends[0]), area.centre().minus(ends[0]));
-        // They are apart if they are on one of the axes, or at a right angle to the line.
-        (2 * middle.x - step.x).abs() < area.width + step.x.abs()
-            && (2 * middle.y - step.y).abs() < area.height + step.y.abs()
-            && 2 * (step.x * middle.y - step.y * middle.x).abs()
-                <= area.width * step.y.abs() + area.height * step.x.abs()
-    })
+    line.windows(2)
+        .any(|ends| segment_crosses(ends[0], ends[1], area))
+}
+
+/// The separating axis test: a segment misses a rectangle if their projections are apart on the x
+/// axis, on the y axis, or at a right angle to the segment. Lengths are doubled to avoid rounding.
+fn segment_crosses(start: Point, end: Point, area: Rect) -> bool {
+    let segment = end.minus(start);
+    let centre = area.centre().minus(start);
+    if (2 * centre.x - segment.x).abs() >= area.width + segment.x.abs()
+        || (2 * centre.y - segment.y).abs() >= area.height + segment.y.abs()
+    {
+        return false;
+    }
+
+    let distance_across = (segment.x * centre.y - segment.y * centre.x).abs();
+    let size_across = area.width * segment.y.abs() + area.height * segment.x.abs();
+    2 * distance_across <= size_across
 }
 
 #[cfg(test)]
