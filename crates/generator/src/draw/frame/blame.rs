@@ -1,123 +1,143 @@
 //! Turns the cause of a violation into marks around its values, and a bracket that joins its
 //! actors.
 
-use crate::draw::frame::occupied::{ItemKind, value_rect};
+use crate::draw::frame::actors::value_rect;
+use crate::draw::frame::occupied::ItemKind;
 use crate::draw::frame::placer::{Layer, Placer};
 use crate::draw::geometry::polyline::Polyline;
 use crate::draw::geometry::{Point, Rect, Size, point};
-use crate::draw::layout::Layout;
 use crate::draw::layout::value_size::CHIP_HEIGHT;
 use crate::draw::parts::figure::draw_rounded_rect;
 use crate::draw::parts::shape_parts::ring_rect;
 use crate::draw::parts::{bracket, state_tag};
-use crate::scene::Picture;
+use crate::moment::overlay::Blame;
 use crate::scene::cast::Actor;
 use svg::node::element::{Circle, Group, Path, Text};
 
 /// The diameter of the sign, in percent of the font size of messages.
-const SIGN_SIZE: i32 = 130;
+const SIGN_PERCENT: i32 = 130;
+/// How far the sign on a bracket may overlap other things.
+const SIGN_OVERLAP_MAX: i32 = 1;
+/// The places for the sign of one actor, in radii from the centre of its shape, the best first. The
+/// upper right corner comes late, because it is for the cross of a crash.
+const SIGN_OFFSETS: [Point; 6] = [
+    point(-1, -1),
+    point(-1, 1),
+    point(1, 1),
+    point(1, -1),
+    point(-1, 0),
+    point(0, 0),
+];
+
+/// A bracket that joins the actors of a violation.
+struct BlameBracket {
+    lines: Vec<Polyline>,
+    sign: Rect,
+}
 
 impl Placer<'_> {
     pub(super) fn place_blame(&mut self) {
         let Some(blame) = &self.moment.overlay.blame else {
             return;
         };
-        let (picture, layout) = (self.picture, self.layout);
         let mut actors = blame.actors.clone();
-        actors.retain(|it| !picture.options.hidden_roles.contains(&it.role));
+        actors.retain(|actor| !self.picture.options.hidden_roles.contains(&actor.role));
+
+        // An actor gets a ring unless a value or a tag shows what is wrong with it.
         let mut path = String::new();
         for &actor in &actors {
-            let values = blame.values.iter().filter(|it| it.0 == actor);
-            let marks: Vec<_> =
-                (values.filter_map(|it| draw_value_mark(picture, *it, layout))).collect();
-            if marks.is_empty() && state_tag::current_text(picture, actor).is_none() {
-                path += &circle_path(ring_of_actor(actor, layout));
+            let values = self.list_blamed_values(blame, actor);
+            if values.is_empty() && state_tag::current_text(self.picture, actor).is_none() {
+                let centre = self.layout.actor_rects[&actor].centre();
+                path += &circle_path(ring_rect(self.layout.card(actor)).shifted(centre));
             }
-            marks.into_iter().for_each(|it| self.add(Layer::Blame, it));
+            for value in values {
+                self.add(Layer::Blame, self.draw_value_mark(value));
+            }
         }
 
-        let signs = match self.join_with_bracket(&actors) {
-            Some((lines, sign)) => {
-                path += &bracket::path_data(&lines);
-                vec![sign]
-            }
-            None => actors
-                .iter()
-                .filter_map(|actor| self.find_corner(*actor))
-                .collect(),
-        };
+        // The actors share one sign on a bracket, or else each has its own.
+        let mut signs = Vec::new();
+        if let Some(BlameBracket { lines, sign }) = self.join_with_bracket(&actors) {
+            path += &bracket::path_data(&lines);
+            signs.push(sign);
+        } else {
+            signs.extend(actors.iter().filter_map(|actor| self.find_corner(*actor)));
+        }
         self.add(Layer::Blame, Path::new().set("d", path));
-        let text = if blame.is_disagreement { "≠" } else { "!" };
+
+        let symbol = if blame.is_disagreement { "≠" } else { "!" };
         for area in signs {
             self.occupied.add(area, ItemKind::Shape, "");
-            let sign = Group::new()
-                .set("class", "sign")
-                .set("transform", area.centre().to_svg_translate())
-                .add(Circle::new().set("r", area.width / 2))
-                .add(Text::new(text).set("dy", ".35em"));
-            self.add(Layer::Blame, sign);
+            self.add(Layer::Blame, draw_sign(symbol, area));
         }
     }
 
-    /// Finds a corner of a shape for its own sign. The upper right one is for the cross of a crash.
-    fn find_corner(&self, actor: Actor) -> Option<Rect> {
-        let (centre, radius) = (
-            self.layout.shape_centre(actor),
-            self.layout.card(actor).radius,
-        );
-        let size = Size::square(self.letter * SIGN_SIZE / 100);
-        let corners = [(-1, -1), (-1, 1), (1, 1), (1, -1), (-1, 0), (0, 0)].into_iter();
-        let mut areas = corners
-            .map(|(x, y)| Rect::from_centre(centre.plus(point(x * radius, y * radius)), size));
-        areas.find(|area| !self.occupied.covers_text(*area))
+    /// Lists the areas of an actor's values that break the claim, as far as the picture shows them.
+    fn list_blamed_values(&self, blame: &Blame, actor: Actor) -> Vec<Rect> {
+        let mut areas = Vec::new();
+        for &(owner, index) in &blame.values {
+            if owner == actor {
+                areas.extend(value_rect(self.picture, self.layout, actor, index));
+            }
+        }
+        areas
     }
 
-    /// Returns a bracket beside several actors of a lane, and the place for its sign.
-    fn join_with_bracket(&mut self, actors: &[Actor]) -> Option<(Vec<Polyline>, Rect)> {
-        let side = self.bracket_side(actors).filter(|_| actors.len() > 1)?;
-        let cards = actors
-            .iter()
-            .map(|actor| self.layout.whole_rect(*actor))
-            .reduce(Rect::union)?;
-        let depth = bracket::depth(1 + self.count_brackets(actors[0].role), self.layout.font);
-        let centre = cards.grown(depth).project(side, cards.centre());
-        let sign = Rect::from_centre(centre, Size::square(self.letter * SIGN_SIZE / 100));
-        if !self.occupied.is_free(sign, -1) {
+    fn draw_value_mark(&self, value: Rect) -> Group {
+        let chip_height = self.layout.font.percent_of_value_size(CHIP_HEIGHT);
+        let corner_radius = chip_height / 4;
+        let area = Rect::from_centre(value.centre(), value.size().max(Size::square(chip_height)));
+        Group::new()
+            .set("class", "value blamed")
+            .add(draw_rounded_rect("chip", area, corner_radius))
+    }
+
+    /// Reserves a bracket beside several actors of a lane, if its sign has room.
+    fn join_with_bracket(&mut self, actors: &[Actor]) -> Option<BlameBracket> {
+        if actors.len() < 2 {
             return None;
         }
-        Some((self.add_bracket(actors)?, sign))
+        let side = self.bracket_side(actors)?;
+        let cards = self.bounds_of(actors)?;
+
+        let depth = bracket::depth(1 + self.count_brackets(actors[0].role), self.layout.font);
+        let sign = self.sign_rect(cards.grown(depth).project(side, cards.centre()));
+        if !self.occupied.is_free(sign, -SIGN_OVERLAP_MAX) {
+            return None;
+        }
+        let lines = self.add_bracket(actors)?;
+        Some(BlameBracket { lines, sign })
     }
+
+    /// Finds a corner of a shape at which its own sign covers no text.
+    fn find_corner(&self, actor: Actor) -> Option<Rect> {
+        let centre = self.layout.shape_centre(actor);
+        let radius = self.layout.card(actor).radius;
+        SIGN_OFFSETS
+            .into_iter()
+            .map(|Point { x, y }| self.sign_rect(centre.plus(point(x * radius, y * radius))))
+            .find(|sign| !self.occupied.covers_text(*sign))
+    }
+
+    fn sign_rect(&self, centre: Point) -> Rect {
+        Rect::from_centre(centre, Size::square(self.percent_of_font(SIGN_PERCENT)))
+    }
+}
+
+fn draw_sign(symbol: &str, area: Rect) -> Group {
+    Group::new()
+        .set("class", "sign")
+        .set("transform", area.centre().to_svg_translate())
+        .add(Circle::new().set("r", area.width / 2))
+        .add(Text::new(symbol).set("dy", ".35em"))
 }
 
 /// Returns the path of the circle inside a square.
 fn circle_path(square: Rect) -> String {
     let radius = square.width / 2;
-    let half = |x: i32| format!("a{radius} {radius} 0 0 1 {x} 0");
-    let (top, bottom) = (half(2 * radius), half(-2 * radius));
+    let half_circle = |x: i32| format!("a{radius} {radius} 0 0 1 {x} 0");
+    let top = half_circle(2 * radius);
+    let bottom = half_circle(-2 * radius);
     format!("M{} {}{top}{bottom}", square.left(), square.y)
-}
-
-fn move_to_actor(rect: Rect, actor: Actor, layout: &Layout) -> Rect {
-    let Point { x, y } = layout.actor_rects[&actor].centre();
-    Rect::from_centre(point(rect.x + x, rect.y + y), rect.size())
-}
-
-fn ring_of_actor(actor: Actor, layout: &Layout) -> Rect {
-    move_to_actor(ring_rect(layout.card(actor)), actor, layout)
-}
-
-/// Draws the mark around the value of a register, unless the picture leaves that out.
-fn draw_value_mark(
-    picture: &Picture,
-    (actor, index): (Actor, usize),
-    layout: &Layout,
-) -> Option<Group> {
-    let area = value_rect(picture, layout, actor, index)?;
-    let least = Size::square(layout.font.percent_of_value_size(CHIP_HEIGHT));
-    let area = Rect::from_centre(area.centre(), area.size().max(least));
-    Some(
-        Group::new()
-            .set("class", "value blamed")
-            .add(draw_rounded_rect("chip", area, least.height / 4)),
-    )
 }

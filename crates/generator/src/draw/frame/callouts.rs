@@ -1,308 +1,179 @@
-//! Places the words that explain a moment: its callouts, and the reason for a refusal.
+//! Places the words of each callout, and the pointers from there to its targets.
+//!
+//! A callout first tries the room that the layout has reserved beside its bracket or its card, and
+//! then any place around its targets. If none is free, it becomes a note.
 
-use crate::draw::diagram;
-use crate::draw::frame::occupied::{ItemKind, value_rect};
-use crate::draw::frame::outline::draw_bracket;
-use crate::draw::frame::placer::{Layer, Placer};
+use crate::draw::frame::brackets::draw_bracket;
+use crate::draw::frame::occupied::ItemKind;
+use crate::draw::frame::placer::{Layer, NoteTone, Placer};
 use crate::draw::frame::plate::pointer_ends;
-use crate::draw::geometry::polyline::{self, Polyline};
-use crate::draw::geometry::{Rect, Side, Size};
-use crate::draw::layout::card;
-use crate::draw::layout::figure::count_to_i32;
+use crate::draw::frame::targets::Targets;
+use crate::draw::geometry::{Rect, Side, polyline};
 use crate::draw::parts::bracket;
-use crate::draw::parts::figure::draw_rounded_rect;
 use crate::draw::parts::note::Plate;
-use crate::scene::ValueForm;
 use crate::scene::cast::Actor;
-use crate::scene::diagram::DiagramKind;
 use crate::scene::picture::callout::Callout;
 use svg::node::element::Group;
 
-/// The gap between a target and the frame around it.
-const FRAME_GAP: i32 = 3;
-/// The widest frame around several cells, in letters.
-const JOINED_MAX: i32 = 7;
-
-/// What a callout points at.
-pub(super) struct Targets {
-    areas: Vec<Rect>,
-    /// The values that get a frame.
-    frames: Vec<Rect>,
-    /// The lines of its bracket, if it has one. They are empty if a set has drawn the same.
-    bracket: Option<Vec<Polyline>>,
+/// The words of a callout in their place.
+struct CalloutPlace<'t> {
+    plate: Plate<'t>,
+    /// The areas to which pointers lead from there.
+    pointed_at: Vec<Rect>,
 }
 
-/// Returns the classes of a callout. One that begins with a sign has its colour.
-pub(super) fn class_of_callout(text: &str) -> &'static str {
-    match text.chars().next() {
-        Some('✕') => "callout bad",
-        Some('✓') => "callout good",
-        _ => "callout",
-    }
+/// A part of a card, and the side of it on which a callout may stand.
+struct CalloutAnchor {
+    area: Rect,
+    side: Side,
 }
 
 impl Placer<'_> {
-    /// Finds the targets of each callout, and reserves their frames and brackets.
-    pub(super) fn mark_targets(&mut self) -> Vec<Targets> {
-        let mut all = Vec::new();
-        for callout in &self.moment.overlay.callouts {
-            let targets = self.find_targets(callout);
-            for frame in &targets.frames {
-                self.occupied.add(*frame, ItemKind::Surface, "");
-            }
-            all.push(targets);
-        }
-        all
-    }
-
-    fn find_targets(&mut self, callout: &Callout) -> Targets {
-        let layout = self.layout;
-        let (mut areas, mut frames) = (Vec::new(), Vec::new());
-        for &actor in &callout.actors {
-            let value = callout
-                .register
-                .as_ref()
-                .and_then(|name| self.find_value(actor, name, callout.entry));
-            frames.extend(value.map(|value| self.frame_around(actor, value)));
-
-            // No pointer crosses a card.
-            let shape = layout.shape_rect(actor);
-            let area = if layout.card(actor).has_border {
-                layout.whole_rect(actor)
-            } else {
-                value
-                    .or_else(|| self.find_last_event(shape))
-                    .unwrap_or(shape)
-            };
-            areas.push(area.grown(FRAME_GAP));
-        }
-
-        let mut bracket = None;
-        if areas.len() > 1 && areas != frames {
-            let is_drawn = self.brackets.contains(&callout.actors);
-            bracket = if is_drawn {
-                Some(Vec::new())
-            } else {
-                self.add_bracket(&callout.actors)
-            };
-        }
-        if let Some(whole) = self.join_neighbours(&areas).filter(|_| areas == frames) {
-            (areas, frames) = (vec![whole], vec![whole]);
-        }
-        Targets {
-            areas,
-            frames,
-            bracket,
-        }
-    }
-
-    fn frame_around(&self, actor: Actor, value: Rect) -> Rect {
-        let mut frame = value.grown(FRAME_GAP);
-        // On a card, the next line is too close for a gap.
-        if self.layout.card(actor).has_border {
-            frame.height = value.height;
-        }
-        frame
-    }
-
-    /// Returns one frame around the cells of several rows, unless it would enclose something else.
-    fn join_neighbours(&self, cells: &[Rect]) -> Option<Rect> {
-        let whole = cells.iter().copied().reduce(Rect::union)?;
-        let is_between = |area: Rect| {
-            area.overlaps(whole, -2) && !cells.iter().any(|cell| cell.overlaps(area, -2))
-        };
-        let is_clean = !self.occupied.items.iter().any(|item| is_between(item.area));
-        (is_clean && whole.width < JOINED_MAX * self.letter).then_some(whole)
-    }
-
     pub(super) fn place_callouts(&mut self, targets: Vec<Targets>) {
         for (callout, targets) in self.moment.overlay.callouts.iter().zip(targets) {
-            let (text, class) = (&callout.text, class_of_callout(&callout.text));
-            let mut group = Group::new().set("class", class);
-            for frame in &targets.frames {
-                group = group.add(draw_rounded_rect("frame", *frame, self.letter / 3));
-            }
-
-            let mut lines = targets.bracket.clone().unwrap_or_default();
-            if let Some((plate, pointed_at)) = self.find_callout_plate(callout, &targets) {
-                for target in pointed_at {
-                    let pointer = pointer_ends(plate.area, target, self.letter).to_vec();
-                    self.occupied.add_line(pointer.clone(), false);
-                    lines.push(pointer);
-                }
-                self.occupied.add(plate.area, ItemKind::Plate, text);
-
-                let names = callout
-                    .actors
-                    .iter()
-                    .map(|actor| self.picture.cast.display_name(*actor));
-                let label = format!("{}: {text}", names.collect::<Vec<_>>().join(", "));
-                group = plate
-                    .draw(group)
-                    .set("role", "img")
-                    .set("aria-label", label);
-            } else {
-                self.add_note(&callout.actors, text, class);
-            }
-            self.add(Layer::Callouts, group.add(draw_bracket(&lines)));
+            self.place_callout(callout, targets);
         }
     }
 
-    /// Returns the place of a callout's words, and the areas to which lines lead from there.
-    fn find_callout_plate<'t>(
+    fn place_callout(&mut self, callout: &Callout, targets: Targets) {
+        let text = &callout.text;
+        let tone = NoteTone::from_text(text);
+        let mut group = Group::new().set("class", tone.class());
+        for frame in &targets.frames {
+            group = group.add(self.draw_value_frame("frame", *frame));
+        }
+
+        let place = self.find_callout_place(callout, &targets);
+        let mut lines = targets.bracket.unwrap_or_default();
+        if let Some(CalloutPlace { plate, pointed_at }) = place {
+            for target in pointed_at {
+                let pointer = pointer_ends(plate.area, target, self.font_size).to_vec();
+                self.occupied.add_line(pointer.clone());
+                lines.push(pointer);
+            }
+            self.occupied.add(plate.area, ItemKind::Plate, text);
+            group = plate
+                .draw(group)
+                .set("role", "img")
+                .set("aria-label", self.alt_text(callout));
+        } else {
+            self.add_note(&callout.actors, text, tone);
+        }
+        self.add(Layer::Callouts, group.add(draw_bracket(&lines)));
+    }
+
+    fn alt_text(&self, callout: &Callout) -> String {
+        let name_of = |actor: &Actor| self.picture.cast.display_name(*actor);
+        let names: Vec<String> = callout.actors.iter().map(name_of).collect();
+        format!("{}: {}", names.join(", "), callout.text)
+    }
+
+    fn find_callout_place<'t>(
         &self,
         callout: &'t Callout,
         targets: &Targets,
-    ) -> Option<(Plate<'t>, Vec<Rect>)> {
+    ) -> Option<CalloutPlace<'t>> {
         let text = &callout.text;
+
+        // A bracket takes the place of pointers.
         if targets.bracket.is_some() {
-            if let Some(plate) = self.find_plate_at_bracket(text, &callout.actors) {
-                return Some((plate, Vec::new()));
-            }
-            let whole = targets.areas.iter().copied().reduce(Rect::union)?;
-            return Some((self.find_plate_around(text, &[whole])?, Vec::new()));
+            let plate = match self.find_plate_at_bracket(text, &callout.actors) {
+                Some(plate) => plate,
+                None => self.find_plate_around(text, &[Rect::enclosing(&targets.areas)?])?,
+            };
+            return Some(CalloutPlace {
+                plate,
+                pointed_at: Vec::new(),
+            });
         }
 
-        let reserved = match callout.actors[..] {
-            [actor] => self.find_plate_at_card(text, actor, targets.frames.first().copied()),
-            _ => None,
-        };
-        match reserved {
-            Some((plate, area)) => Some((plate, vec![area])),
-            None => Some((
-                self.find_plate_around(text, &targets.areas)?,
-                targets.areas.clone(),
-            )),
+        let value = targets.frames.first().copied();
+        if let [actor] = callout.actors[..]
+            && let Some(place) = self.find_place_at_card(text, actor, value)
+        {
+            return Some(place);
         }
+
+        Some(CalloutPlace {
+            plate: self.find_plate_around(text, &targets.areas)?,
+            pointed_at: targets.areas.clone(),
+        })
     }
 
     /// Finds the place beside an actor of a lane, level with one of its values if that is given.
-    /// Also returns the part of the actor that it is next to.
-    fn find_plate_at_card<'t>(
+    fn find_place_at_card<'t>(
         &self,
         text: &'t str,
         actor: Actor,
         value: Option<Rect>,
-    ) -> Option<(Plate<'t>, Rect)> {
-        let (card, side) = (
-            self.layout.actor_rect_without_bubble(actor),
-            self.layout.note_side(actor.role)?,
-        );
-        // The far end of a row in a grid would be nowhere near.
+    ) -> Option<CalloutPlace<'t>> {
+        let card = self.layout.actor_rect_without_bubble(actor);
+        // If its row goes on in a grid, the far end of that would be nowhere near.
         if card != self.layout.whole_rect(actor) {
             return None;
         }
+        let anchors = self.list_anchors(card, value, self.layout.note_side(actor.role)?);
 
-        let mut places = Vec::new();
-        let row = value.map(|value| Rect {
-            y: value.y,
-            height: 0,
-            ..card
-        });
-        if let Some((value, row)) = value.zip(row) {
-            places.extend([(row, Side::Right), (row, Side::Left)]);
-            if side == Side::Below && card.bottom() - value.bottom() < self.letter {
-                places.push((
-                    Rect {
-                        x: value.x,
-                        width: value.width,
-                        ..card
-                    },
-                    side,
-                ));
-            }
-            places.sort_by_key(|(_, other)| *other != side);
-        }
-        places.extend([(card, side), (card, side.opposite())]);
-
+        // Without room for a pointer, the plate touches its card.
         let depth = bracket::depth(self.count_brackets(actor.role).max(1), self.layout.font);
-        // Without room for a pointer, it touches its card.
-        let mut tries = [depth, 0]
-            .into_iter()
-            .flat_map(|gap| places.iter().map(move |place| (*place, gap)));
-        tries.find_map(|((area, side), gap)| {
-            let beyond = Rect::from_centre(area.centre().moved(side, gap), area.size());
-            let plate = self.find_plate_beside(text, beyond, side)?;
-            let target = row
-                .filter(|_| matches!(side, Side::Left | Side::Right))
-                .map_or(area, |row| {
-                    Rect::from_centre(row.project(side, row.centre()), Size::default())
-                });
-            let pointer = polyline::bounds(&pointer_ends(plate.area, target, self.letter));
-            (!self.occupied.covers_text(pointer)).then_some((plate, target))
-        })
-    }
+        for gap in [depth, 0] {
+            for &CalloutAnchor { area, side } in &anchors {
+                let beyond_gap = Rect::from_centre(area.centre().moved(side, gap), area.size());
+                let Some(plate) = self.find_plate_beside(text, beyond_gap, side) else {
+                    continue;
+                };
 
-    /// Returns the area of a register, or of one of its entries.
-    fn find_value(&self, actor: Actor, name: &str, entry: Option<usize>) -> Option<Rect> {
-        let (picture, layout) = (self.picture, self.layout);
-        let mut registers = picture.registers.get(&actor)?.iter().enumerate();
-        let (index, register) = registers.find(|it| it.1.register == name)?;
-        let Some(area) = value_rect(picture, layout, actor, index) else {
-            return diagram::find_in_grid(picture, layout, actor, (index, entry));
-        };
-        let ValueForm::Cells { items, .. } = &register.form else {
-            return Some(Rect {
-                width: area.width.max(area.height),
-                ..area
-            });
-        };
-
-        let n_cells = card::visible_list_cell_count(&register.form).max(1);
-        let n_hidden = items.len().saturating_sub(n_cells);
-        let nth = entry
-            .unwrap_or(items.len())
-            .saturating_sub(n_hidden)
-            .clamp(1, n_cells);
-        let width = area.width / count_to_i32(n_cells);
-        let x = area.left() + count_to_i32(nth) * width - width / 2;
-        Some(Rect { x, width, ..area })
-    }
-
-    /// On a line of time, a callout is about what has happened last.
-    fn find_last_event(&self, shape: Rect) -> Option<Rect> {
-        let has_bars =
-            (self.picture.diagram.iter()).any(|it| matches!(*it.kind, DiagramKind::Bars(_)));
-        let is_vertical = self.layout.is_tall && !has_bars;
-        let items = self.occupied.items.iter();
-        let parts = items.filter(|it| it.text.is_empty());
-        let own = parts.map(|it| it.area).filter(|it| match is_vertical {
-            true => (it.x - shape.x).abs() < 3,
-            false => (it.y - shape.y).abs() < 3,
-        });
-        (own.filter(|_| has_bars || self.moment.history.is_some())).max_by_key(|it| it.x + it.y)
-    }
-
-    /// Marks the values for which an actor has refused a message. Unless the label of a message
-    /// already `has_comparison`, it is a note beside the actor.
-    pub(super) fn place_reason(&mut self, has_comparison: bool) {
-        let hidden = &self.picture.options.hidden_roles;
-        let reason = self.moment.overlay.reason.as_ref();
-        let Some(reason) = reason.filter(|reason| !hidden.contains(&reason.actor.role)) else {
-            return;
-        };
-        for name in &reason.registers {
-            if let Some(value) = self.find_value(reason.actor, name, None) {
-                self.add(
-                    Layer::Reason,
-                    draw_rounded_rect(
-                        "decisive",
-                        self.frame_around(reason.actor, value),
-                        self.letter / 3,
-                    ),
-                );
+                // From the left or right, the pointer meets the card at the height of the value.
+                let target = match value {
+                    Some(value) if matches!(side, Side::Left | Side::Right) => {
+                        Rect::from_point(card.project(side, value.centre()))
+                    }
+                    _ => area,
+                };
+                let pointer = pointer_ends(plate.area, target, self.font_size);
+                if !self.occupied.covers_text(polyline::bounds(&pointer)) {
+                    return Some(CalloutPlace {
+                        plate,
+                        pointed_at: vec![target],
+                    });
+                }
             }
         }
-        if has_comparison {
-            return;
+        None
+    }
+
+    /// Lists where a callout may stand at a card. Places next to the value come before those for
+    /// the whole card, and within each kind, the side that has room for notes comes first.
+    fn list_anchors(&self, card: Rect, value: Option<Rect>, note_side: Side) -> Vec<CalloutAnchor> {
+        let mut anchors = Vec::new();
+        if let Some(value) = value {
+            let row = Rect {
+                y: value.y,
+                height: 0,
+                ..card
+            };
+            for side in [Side::Right, Side::Left] {
+                anchors.push(CalloutAnchor { area: row, side });
+            }
+
+            let is_in_last_row = card.bottom() - value.bottom() < self.font_size;
+            if note_side == Side::Below && is_in_last_row {
+                let column = Rect {
+                    x: value.x,
+                    width: value.width,
+                    ..card
+                };
+                anchors.push(CalloutAnchor {
+                    area: column,
+                    side: Side::Below,
+                });
+            }
+            anchors.sort_by_key(|anchor| anchor.side != note_side);
         }
 
-        let text = reason.halves.join(" ");
-        let card = self.layout.actor_rect_without_bubble(reason.actor);
-        let Some(plate) = self.find_plate_around(&text, &[card]) else {
-            return self.add_note(&[reason.actor], &text, "callout bad");
-        };
-        self.occupied.add(plate.area, ItemKind::Plate, &text);
-        self.add(Layer::Reason, plate.draw(Group::new()));
+        for side in [note_side, note_side.opposite()] {
+            anchors.push(CalloutAnchor { area: card, side });
+        }
+        anchors
     }
 }

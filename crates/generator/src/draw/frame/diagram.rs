@@ -9,7 +9,12 @@ use crate::scene::diagram::DiagramKind;
 
 impl Placer<'_> {
     pub(super) fn place_diagram(&mut self) {
-        let (picture, looks, layout) = (self.picture, self.looks, self.layout);
+        let Placer {
+            picture,
+            looks,
+            layout,
+            ..
+        } = *self;
         let (drawn, mut obstacles) = match (self.moment.history, &picture.diagram) {
             (Some(history), _) => {
                 sequence_diagram::draw_sequence_diagram(picture, history, looks, layout)
@@ -38,8 +43,8 @@ impl Placer<'_> {
                 Obstacle::Text(area, text) => self.occupied.add(area, ItemKind::Text, &text),
                 Obstacle::Label(area, text) => self.occupied.add(area, ItemKind::Plate, &text),
                 Obstacle::Background(area) => self.occupied.backgrounds.push(area),
-                Obstacle::Line(points) => self.occupied.add_line(points, false),
-                Obstacle::FaintLine(points) => self.occupied.add_line(points, true),
+                Obstacle::Line(points) => self.occupied.add_line(points),
+                Obstacle::FaintLine(points) => self.occupied.add_faint_line(points),
             }
         }
         self.add(Layer::Diagram, drawn);

@@ -1,137 +1,190 @@
 //! Places the messages of a frame. Each is an arrow, and has a label on its wire or right beside
 //! it. Copies share one label, and those that are still on their way are tokens.
+//!
+//! A message is identified by its index, which is the same among the flights and among the wires.
 
+use crate::draw::frame::labels::MIDDLE_PERCENT;
 use crate::draw::frame::occupied::ItemKind;
 use crate::draw::frame::placer::{Layer, Placer};
-use crate::draw::geometry::polyline::{self, Polyline, point_at};
-use crate::draw::geometry::{Point, Rect, Size, point};
+use crate::draw::geometry::Rect;
+use crate::draw::geometry::polyline::{Polyline, point_at};
 use crate::draw::parts::messages::{Pill, draw_token, draw_trail, token_size, with_style};
 use crate::scene::picture::flight::{Flight, FlightStatus, Weight};
+use std::collections::BTreeMap;
 use svg::node::element::Group;
 
-/// The number of steps from one end of a wire to the other.
-const STEPS: i32 = 20;
-/// The gap between a label and the wire beside it, and that to other things.
-const WIRE_GAP: i32 = 8;
-const GAP: i32 = 3;
-/// The sizes of labels in percent, with their costs. It costs 2 to be off by 1 % of a wire.
-const SCALES: [(i32, i32); 2] = [(100, 0), (86, 500)];
-/// What it costs to take one more line, to leave the wire, and to be a step further from it.
-const WRAPS: i32 = 200;
-const LEAVES: i32 = 420;
-const STRAYS: i32 = 900;
-/// What it costs to hide all of a wire, its arrowhead, another wire, and the edge of a panel.
-const HIDES: i32 = 1800;
-const HIDES_HEAD: i32 = 500;
-const HIDES_OTHER: i32 = 600;
-const STRADDLES: i32 = 260;
+/// The distance between the places that are tried for a token, in percent of its wire.
+const TOKEN_STEP_PERCENT: i32 = 5;
+/// The gap that a token keeps to other things if it can.
+const TOKEN_GAP: i32 = 1;
+/// A line under a token is as bad as being this far from the preferred place, in percent of a wire.
+const TOKEN_ON_LINE_COST: i32 = 15;
 
-/// What it costs to hide the wire of a copy, and to stand next to an actor that takes no part.
-const HIDES_COPY: i32 = 60;
-const MISLEADS: i32 = 500;
-
-/// The place of a label.
-#[derive(Clone, Copy)]
-struct LabelPlace {
-    /// The index of the message on whose wire it is.
+/// The label or the token of a message.
+struct WireMark {
+    /// The index of the message.
     index: usize,
-    /// How far along that wire, in percent.
+    /// How far along its wire it is.
     percent: i32,
-    area: Rect,
-    scale: i32,
-    n_lines: usize,
+    drawing: Group,
 }
 
 impl Placer<'_> {
-    /// Returns whether a label has the reason for the refusal of the moment.
+    /// Draws all messages, and returns whether a label shows the reason for the moment's refusal.
     pub(super) fn place_messages(&mut self, wires: &[Polyline]) -> bool {
         let flights = self.moment.flights;
-        let mut marks: Vec<Option<(i32, Group)>> = vec![None; flights.len()];
         let mut groups = self.group_copies();
+        let mut labels = BTreeMap::new();
 
-        let explained = self.place_explained_label(wires);
-        let has_comparison = explained.is_some();
-        if let Some((label, pill)) = explained {
-            marks[label.index] = Some((label.percent, pill));
+        let with_reason = self.place_label_with_reason(wires);
+        let is_reason_shown = with_reason.is_some();
+        if let Some(label) = with_reason {
             groups.retain(|copies| !copies.contains(&label.index));
+            labels.insert(label.index, label);
         }
+
         for copies in groups {
-            if let Some((label, pill)) = self.place_label(&copies, None, wires) {
-                marks[label.index] = Some((label.percent, pill));
+            if let Some(label) = self.place_label(&copies, None, wires) {
+                labels.insert(label.index, label);
             } else {
                 let copies: Vec<&Flight> = copies.iter().map(|index| &flights[*index]).collect();
-                self.add_message_note(&copies, &text_of(copies[0]));
+                self.add_message_note(&copies, &label_text(copies[0]));
             }
         }
 
-        self.draw_messages(wires, marks);
-        has_comparison
+        self.draw_messages(wires, labels);
+        is_reason_shown
+    }
+
+    /// Lists the indices of the messages that share each label.
+    fn group_copies(&self) -> Vec<Vec<usize>> {
+        let flights = self.moment.flights;
+        let mut groups: Vec<Vec<usize>> = Vec::new();
+        for (index, flight) in flights.iter().enumerate() {
+            if flight.weight == Weight::Aside || flight.label.is_empty() {
+                continue;
+            }
+
+            // Messages that readers have to pick among need labels of their own.
+            let is_choice = flight.status == FlightStatus::Held
+                || (self.picture.options.is_exercise && flight.status == FlightStatus::InFlight);
+            let group = groups
+                .iter_mut()
+                .find(|copies| are_copies(&flights[copies[0]], flight));
+            match group {
+                Some(copies) if !is_choice => copies.push(index),
+                _ => groups.push(vec![index]),
+            }
+        }
+        groups
     }
 
     /// Places the label that has the reason for a refusal: that of the reply, or else that of the
     /// message which is refused.
-    fn place_explained_label(&mut self, wires: &[Polyline]) -> Option<(LabelPlace, Group)> {
+    fn place_label_with_reason(&mut self, wires: &[Polyline]) -> Option<WireMark> {
         // In a game, the player shows buttons instead of labels.
         if !self.picture.traffic.queued_labels.is_empty() {
             return None;
         }
-        let (reason, flights) = (self.moment.overlay.reason.as_ref()?, self.moment.flights);
+
+        let reason = self.moment.overlay.reason.as_ref()?;
+        let flights = self.moment.flights;
         let index = reason.messages.iter().find_map(|id| {
             flights.iter().position(|flight| {
                 flight.weight != Weight::Aside
                     && flight.origin.is_some_and(|origin| origin.id == *id)
             })
         })?;
-        self.place_label(
-            &[index],
-            Some(&reason.below_label(&flights[index].label)),
-            wires,
-        )
+        let text = reason.below_label(&flights[index].label);
+        self.place_label(&[index], Some(&text), wires)
     }
 
+    /// Reserves and draws the label that some copies share, if it has room.
     fn place_label(
         &mut self,
         copies: &[usize],
         reason: Option<&str>,
         wires: &[Polyline],
-    ) -> Option<(LabelPlace, Group)> {
-        let text = text_of(&self.moment.flights[copies[0]]);
+    ) -> Option<WireMark> {
+        let text = label_text(&self.moment.flights[copies[0]]);
         let mut pill = Pill {
             text: &text,
             n_lines: 1,
             reason,
             font: self.layout.font,
         };
-        let label = self.find_label(pill, copies, wires)?;
-        self.occupied.add(label.area, ItemKind::Plate, &text);
-        pill.n_lines = label.n_lines;
-        Some((label, pill.draw(label.area.centre(), label.scale)))
+        let place = self.find_label(pill, copies, wires)?;
+        self.occupied.add(place.area, ItemKind::Plate, &text);
+
+        pill.n_lines = place.form.n_lines;
+        Some(WireMark {
+            index: place.index,
+            percent: place.percent,
+            drawing: pill.draw(place.area.centre(), place.form.scale_percent),
+        })
     }
 
-    /// Draws the arrows. `marks` has each label, with the percentage of its wire at which it is.
-    fn draw_messages(&mut self, wires: &[Polyline], marks: Vec<Option<(i32, Group)>>) {
+    /// Draws the arrows, and on top of them the labels and tokens.
+    fn draw_messages(&mut self, wires: &[Polyline], mut labels: BTreeMap<usize, WireMark>) {
         let flights = self.moment.flights;
+        if flights.is_empty() {
+            return;
+        }
+
         let texts = self.occupied.list_bare_texts();
-        let (mut trails, mut pills) = (Group::new(), Group::new());
-        for (index, (flight, mark)) in flights.iter().zip(marks).enumerate() {
-            let needs_token = !flight.status.is_at_receiver();
-            let mark = mark.or_else(|| needs_token.then(|| self.place_token(index, wires))?);
-            let percent = mark
-                .as_ref()
-                .filter(|_| needs_token)
-                .map_or(if needs_token { 50 } else { 100 }, |(percent, _)| *percent);
+        let mut trails = Group::new();
+        let mut marks = Group::new();
+        for (index, flight) in flights.iter().enumerate() {
+            // A message that has not arrived has come as far as its label or its token.
+            let mut mark = labels.remove(&index);
+            let mut percent = 100;
+            if !flight.status.is_at_receiver() {
+                mark = mark.or_else(|| self.place_token(index, wires));
+                percent = mark.as_ref().map_or(MIDDLE_PERCENT, |mark| mark.percent);
+            }
+
             let style = |group| with_style(group, self.picture, self.looks, flight);
-            let trail = draw_trail(&wires[index], percent, flight, &texts, self.letter);
-            let ends = [flight.from, flight.to].map(|it| self.picture.cast.actor_name(it));
+            let trail = draw_trail(&wires[index], percent, flight, &texts, self.font_size);
+            let ends = [flight.from, flight.to].map(|actor| self.picture.cast.actor_name(actor));
             trails = trails.add(style(trail).set("data-between", ends.join(", ")));
-            if let Some((_, mark)) = mark {
-                pills = pills.add(self.identify(style(mark), flight));
+            if let Some(mark) = mark {
+                marks = marks.add(self.identify(style(mark.drawing), flight));
             }
         }
-        if !flights.is_empty() {
-            self.add(Layer::Messages, trails);
-            self.add(Layer::Messages, pills.set("stroke", "none"));
-        }
+
+        self.add(Layer::Messages, trails);
+        self.add(Layer::Messages, marks.set("stroke", "none"));
+    }
+
+    /// Puts the token of a message on its wire. If texts take all of that, the arrow has to do.
+    fn place_token(&mut self, index: usize, wires: &[Polyline]) -> Option<WireMark> {
+        let wire = &wires[index];
+        let size = token_size(self.font_size);
+        let area_at = |percent| Rect::from_centre(point_at(wire, percent), size);
+        let preferred = self.preferred_percent(index);
+
+        let percents = (1..100 / TOKEN_STEP_PERCENT).map(|step| step * TOKEN_STEP_PERCENT);
+        let candidates = percents.filter(|percent| !self.occupied.covers_text(area_at(*percent)));
+        let percent = candidates.min_by_key(|&percent| {
+            let area = area_at(percent);
+            let is_blocked = !self.occupied.is_free(area, TOKEN_GAP);
+            let line_cost = TOKEN_ON_LINE_COST * self.occupied.count_lines(area);
+            (is_blocked, (percent - preferred).abs() + line_cost)
+        })?;
+        let area = area_at(percent);
+        self.occupied.add(area, ItemKind::Shape, "");
+
+        // On a wire without an arrowhead, the token shows the direction.
+        let flight = &self.moment.flights[index];
+        let ahead = point_at(wire, percent + TOKEN_STEP_PERCENT);
+        let behind = point_at(wire, percent - TOKEN_STEP_PERCENT);
+        let direction = (flight.weight == Weight::Aside).then_some(ahead.minus(behind));
+        let token = draw_token(flight, direction, self.font_size);
+        Some(WireMark {
+            index,
+            percent,
+            drawing: token.set("transform", area.centre().to_svg_translate()),
+        })
     }
 
     /// Adds the attributes by which scripts find a message.
@@ -146,202 +199,18 @@ impl Placer<'_> {
             .set("data-to", self.picture.cast.actor_name(flight.to))
             .set("data-nth", origin.nth)
     }
-
-    /// Lists the indices of the messages that share each label: the copies of a broadcast, and
-    /// equal messages to one actor. Those that readers have to pick among share none.
-    fn group_copies(&self) -> Vec<Vec<usize>> {
-        let flights = self.moment.flights;
-        let mut groups: Vec<Vec<usize>> = Vec::new();
-        for (index, flight) in flights.iter().enumerate() {
-            let is_picked = flight.status == FlightStatus::Held
-                || self.picture.options.is_exercise && flight.status == FlightStatus::InFlight;
-            let is_copy = |other: &Flight| {
-                let is_lost = |it: &Flight| it.status == FlightStatus::Lost;
-                (is_lost(other), &other.label) == (is_lost(flight), &flight.label)
-                    && (other.from == flight.from) != (other.to == flight.to)
-            };
-            let copies = groups.iter_mut().find(|it| is_copy(&flights[it[0]]));
-            match copies.filter(|_| !is_picked) {
-                _ if flight.weight == Weight::Aside || flight.label.is_empty() => {}
-                Some(copies) => copies.push(index),
-                None => groups.push(vec![index]),
-            }
-        }
-        groups
-    }
-
-    /// Returns the percentage of its wire at which a message would rest if it were alone.
-    fn preferred_percent(&self, index: usize) -> i32 {
-        let flights = self.moment.flights;
-        let own = &flights[index];
-        let count = |others: &[Flight], is: &dyn Fn(bool, bool) -> bool| -> i32 {
-            let is = |it: &Flight| is(it.from == own.from, it.to == own.to);
-            others.iter().map(|it| i32::from(is(it))).sum()
-        };
-        // On one wire, an earlier message has come further.
-        let [n_later, n_all] = [&flights[index..], flights].map(|it| count(it, &|a, b| a && b));
-        match own.status {
-            _ if n_all > 1 => 100 * n_later / (n_all + 1),
-            FlightStatus::Lost if self.moment.overlay.partition.is_some() => 80,
-            // It keeps away from an end that it shares with others.
-            _ if own.from.role == own.to.role => 50,
-            _ if count(flights, &|from, to| from && !to) > 0 => 65,
-            _ if count(flights, &|from, to| to && !from) > 0 => 35,
-            _ => 50,
-        }
-    }
-
-    /// Finds the cheapest place for the label of some copies.
-    fn find_label(
-        &self,
-        pill: Pill<'_>,
-        copies: &[usize],
-        wires: &[Polyline],
-    ) -> Option<LabelPlace> {
-        let samples: Vec<Vec<Point>> = copies.iter().map(|it| sample(&wires[*it])).collect();
-        let size_in = |n_lines| Pill { n_lines, ..pill }.size();
-        // A label with a reason also speaks for the message that is refused.
-        let related: Vec<usize> = match pill.reason {
-            Some(_) => (0..wires.len()).collect(),
-            None => copies.to_vec(),
-        };
-        let mut best: Option<(i32, LabelPlace)> = None;
-        for (&(scale, scale_cost), n_lines) in SCALES.iter().flat_map(|it| [(it, 1), (it, 2)]) {
-            let is_wrapped = n_lines == 2;
-            if is_wrapped && size_in(2) == size_in(1) {
-                continue;
-            }
-            let size = size_in(n_lines).scaled(scale);
-            for (&index, points) in copies.iter().zip(&samples) {
-                let preferred = self.preferred_percent(index);
-                // The label belongs to the copy that has come furthest.
-                let has_arrived = self.moment.flights[index].status.is_at_receiver();
-                let least =
-                    scale_cost + WRAPS * i32::from(is_wrapped) - WRAPS * i32::from(has_arrived);
-                for (step, shift, cost) in list_offsets(points, size) {
-                    let percent = 100 * i32::try_from(step).unwrap_or(0) / STEPS;
-                    let cost = least + cost + 2 * (percent - preferred).abs();
-                    let area = Rect::from_centre(points[step].plus(shift), size);
-                    let enough = best.map_or(i32::MAX, |it| it.0);
-                    if cost >= enough || !self.occupied.is_free(area, GAP) {
-                        continue;
-                    }
-                    let cost = cost + self.cost_of_covering(area, points, &wires[index])
-                        - (HIDES_OTHER - HIDES_COPY) * count_crossing(&related, index, wires, area)
-                        + MISLEADS
-                            * i32::from(
-                                shift != point(0, 0) && self.is_near_bystander(area, index),
-                            );
-                    if cost < enough {
-                        let label = LabelPlace {
-                            index,
-                            percent,
-                            area,
-                            scale,
-                            n_lines,
-                        };
-                        best = Some((cost, label));
-                    }
-                }
-            }
-        }
-        best.map(|it| it.1)
-    }
-
-    /// Returns what it costs that a label hides a part of its own wire, or of other lines.
-    fn cost_of_covering(&self, area: Rect, points: &[Point], wire: &[Point]) -> i32 {
-        let covers = |it: &Point, gap| area.overlaps(Rect::from_centre(*it, Size::ZERO), gap);
-        let n_hidden: i32 = points.iter().map(|it| i32::from(covers(it, GAP))).sum();
-        let is_on_wire = polyline::crosses(wire, area);
-        let n_others = self.occupied.count_lines(area, false) - i32::from(is_on_wire);
-        HIDES * (n_hidden - STEPS * 6 / 10).max(0) / STEPS
-            + HIDES_HEAD
-                * i32::from(covers(
-                    &wire[wire.len() - 1],
-                    if is_on_wire { self.letter } else { WIRE_GAP },
-                ))
-            + HIDES_OTHER * n_others.max(0)
-            + STRADDLES * i32::from(self.occupied.is_on_edge(area))
-            + STRADDLES
-                * i32::from((self.occupied.backgrounds.iter()).any(|it| it.overlaps(area, 0)))
-    }
-
-    fn is_near_bystander(&self, area: Rect, index: usize) -> bool {
-        let Flight { from, to, .. } = self.moment.flights[index];
-        let mut others = self
-            .layout
-            .actor_rects
-            .iter()
-            .filter(|(actor, _)| ![from, to].contains(actor));
-        others.any(|(_, rect)| rect.overlaps(area, self.letter))
-    }
-
-    /// Puts the token of a message on its wire, and returns the percentage at which it is. If
-    /// texts take all of that wire, the arrow has to do.
-    fn place_token(&mut self, index: usize, wires: &[Polyline]) -> Option<(i32, Group)> {
-        let size = token_size(self.letter);
-        let area = |percent| Rect::from_centre(point_at(&wires[index], percent), size);
-        let preferred = self.preferred_percent(index);
-        let cost = |percent: &i32| {
-            let (area, off) = (area(*percent), (percent - preferred).abs());
-            let n_lines = self.occupied.count_lines(area, false);
-            (!self.occupied.is_free(area, 1), off + 15 * n_lines)
-        };
-        let clear = (5..=95)
-            .step_by(5)
-            .filter(|percent| !self.occupied.covers_text(area(*percent)));
-        let percent = clear.min_by_key(cost)?;
-        self.occupied.add(area(percent), ItemKind::Shape, "");
-        let direction =
-            point_at(&wires[index], percent + 5).minus(point_at(&wires[index], percent - 5));
-        let flight = &self.moment.flights[index];
-        let token = draw_token(
-            flight,
-            (flight.weight == Weight::Aside).then_some(direction),
-            self.letter,
-        );
-        let place = area(percent).centre().to_svg_translate();
-        Some((percent, token.set("transform", place)))
-    }
 }
 
-/// Counts the wires with these indices that pass through an area, apart from its `own`.
-fn count_crossing(indices: &[usize], own: usize, wires: &[Polyline], area: Rect) -> i32 {
-    let others = indices.iter().filter(|index| **index != own);
-    others
-        .map(|index| i32::from(polyline::crosses(&wires[*index], area)))
-        .sum()
+/// Returns whether two messages are copies of a broadcast, or equal messages to one actor.
+fn are_copies(one: &Flight, other: &Flight) -> bool {
+    let is_lost = |flight: &Flight| flight.status == FlightStatus::Lost;
+    let share_one_end = (one.from == other.from) != (one.to == other.to);
+    share_one_end && one.label == other.label && is_lost(one) == is_lost(other)
 }
 
-fn text_of(flight: &Flight) -> String {
+fn label_text(flight: &Flight) -> String {
     if flight.status == FlightStatus::Lost {
         return format!("✕\u{a0}{}", flight.label);
     }
     flight.label.clone()
-}
-
-fn sample(wire: &[Point]) -> Vec<Point> {
-    let percents = (0..=STEPS).map(|it| 100 * it / STEPS);
-    percents.map(|it| point_at(wire, it)).collect()
-}
-
-/// Lists the places for a label: the index of a point of its wire, the way from there, and the
-/// cost. Beside the wire, it stands at a right angle to it, and above it rather than below.
-fn list_offsets(points: &[Point], size: Size) -> impl Iterator<Item = (usize, Point, i32)> {
-    (1..points.len() - 1).flat_map(move |step| {
-        let along = points[step + 1].minus(points[step - 1]);
-        let length = along.distance_to(point(0, 0)).max(1) * if along.x < 0 { -1 } else { 1 };
-        let reach = (along.y.abs() * size.width + along.x.abs() * size.height) / (2 * length.abs());
-        let beside = |side: i32, gap: i32| {
-            let far = side * (reach + gap);
-            point(along.y * far / length, -along.x * far / length)
-        };
-        [
-            (step, point(0, 0), 0),
-            (step, beside(1, WIRE_GAP), LEAVES),
-            (step, beside(-1, WIRE_GAP), LEAVES + 10),
-            (step, beside(1, size.height * 2 / 3), STRAYS),
-            (step, beside(-1, size.height * 2 / 3), STRAYS),
-        ]
-    })
 }

@@ -5,17 +5,23 @@
 //! one record of what is [`occupied`]. A text without room becomes a note below the picture.
 //! [`slots`] has the places for runs that are not known ahead.
 
+mod actors;
 mod blame;
+mod brackets;
 mod callouts;
 mod diagram;
+mod labels;
 mod messages;
 mod notes;
 pub mod occupied;
 mod outline;
 pub mod placer;
 mod plate;
+mod queues;
+mod reason;
 mod replaced;
 pub mod slots;
+mod targets;
 pub(super) mod wall;
 pub(super) mod wires;
 
@@ -46,8 +52,8 @@ pub fn place_frame(moment: Moment<'_>, looks: &RoleLooks, layout: &Layout, bound
     let wires = placer.place_wires();
     let targets = placer.mark_targets();
     placer.place_blame();
-    let has_comparison = placer.place_messages(&wires);
-    placer.place_reason(has_comparison);
+    let is_reason_shown = placer.place_messages(&wires);
+    placer.place_reason(is_reason_shown);
     placer.place_callouts(targets);
     placer.label_outlines();
     placer.label_wall(&wall);

@@ -1,10 +1,10 @@
 //! Writes the texts that have no room in the picture below it, each with the actors it is about.
 
 use crate::draw::frame::occupied::ItemKind;
-use crate::draw::frame::placer::{Layer, Note, Placer};
-use crate::draw::geometry::{Rect, point};
+use crate::draw::frame::placer::{Layer, Note, NoteTone, Placer};
+use crate::draw::geometry::point;
 use crate::draw::layout::bounds::used_bounds;
-use crate::draw::parts::figure::initial_of;
+use crate::draw::parts::badge::initial_of;
 use crate::draw::parts::note::{Plate, list_forms};
 use crate::scene::cast::Actor;
 use crate::scene::picture::flight::Flight;
@@ -13,77 +13,102 @@ use svg::node::element::Group;
 /// The gap between two notes.
 const GAP: i32 = 10;
 
+/// A note with its plate, which is still at the origin.
+struct MeasuredNote<'a> {
+    note: &'a Note,
+    plate: Plate<'a>,
+}
+
 impl Placer<'_> {
-    fn list_names(&self, actors: impl IntoIterator<Item = Actor>) -> String {
-        let name = |it| initial_of(self.picture, it, self.layout.card(it)).0;
-        let mut names: Vec<String> = actors.into_iter().map(name).collect();
-        names.dedup();
-        names.join(", ")
-    }
-
-    pub(super) fn add_note(&mut self, actors: &[Actor], text: &str, class: &'static str) {
-        let text = match self.list_names(actors.iter().copied()) {
-            names if names.is_empty() => text.to_string(),
-            names => format!("{names}: {text}"),
+    /// Adds a note that begins with the initials of its actors.
+    pub(super) fn add_note(&mut self, actors: &[Actor], text: &str, tone: NoteTone) {
+        let names = self.join_initials(actors.iter().copied());
+        let text = if names.is_empty() {
+            text.to_string()
+        } else {
+            format!("{names}: {text}")
         };
-        let cards = actors.iter().map(|actor| self.layout.whole_rect(*actor));
-        let x = cards.reduce(Rect::union).map_or(0, |cards| cards.x);
-        self.notes.push(Note { text, class, x });
+        let x = self.bounds_of(actors).map_or(0, |cards| cards.x);
+        self.notes.push(Note { text, tone, x });
     }
 
-    pub(super) fn add_message_note(&mut self, copies: &[&Flight], text: &str) {
-        let senders = self.list_names(copies.iter().map(|it| it.from));
-        let receivers = self.list_names(copies.iter().map(|it| it.to));
-        self.add_note(
-            &[],
-            &format!("{senders} → {receivers}: {text}"),
-            "callout quiet",
-        );
+    /// Adds a note in place of the label that some messages share.
+    pub(super) fn add_message_note(&mut self, copies: &[&Flight], label: &str) {
+        let senders = self.join_initials(copies.iter().map(|flight| flight.from));
+        let receivers = self.join_initials(copies.iter().map(|flight| flight.to));
+        let text = format!("{senders} → {receivers}: {label}");
+        self.add_note(&[], &text, NoteTone::Quiet);
     }
 
-    /// Fills rows below everything else.
+    /// Draws the notes in rows below everything else, in the order of their actors.
     pub(super) fn place_notes(&mut self) {
-        let mut notes = std::mem::take(&mut self.notes);
-        notes.sort_by_key(|note| note.x);
-        if notes.is_empty() {
+        if self.notes.is_empty() {
             return;
         }
-        let (font_size, width) = (self.layout.font.label_font_size(), self.layout.size.width);
-        let mut rows: Vec<Vec<(Plate<'_>, &Note)>> = Vec::new();
-        let width_of =
-            |row: &[(Plate<'_>, &Note)]| row.iter().map(|it| it.0.area.width + GAP).sum::<i32>();
-        for note in &notes {
-            let forms = list_forms(&note.text).into_iter();
-            let forms = forms.map(|it| Plate::new(it, font_size));
-            let Some(plate) = forms.min_by_key(|it| (it.area.width - width).max(0)) else {
-                continue;
-            };
-            match rows.last_mut() {
-                Some(row) if width_of(row) + plate.area.width <= width => row.push((plate, note)),
-                _ => rows.push(vec![(plate, note)]),
-            }
-        }
+        let mut notes = std::mem::take(&mut self.notes);
+        notes.sort_by_key(|note| note.x);
 
         let mut top = self.occupied.extent(used_bounds(self.layout)).bottom();
-        for row in rows {
-            let mut left = (GAP - width_of(&row)) / 2;
-            // Below another actor, it would seem to be about that one.
-            if let [(plate, note)] = &row[..] {
-                let spare = (width - plate.area.width).max(0) / 2;
-                left += note.x.clamp(-spare, spare);
-            }
-            let height = row.iter().map(|it| it.0.area.height).max().unwrap_or(0);
-            for (mut plate, note) in row {
-                plate.area =
-                    (plate.area).shifted(point(left + plate.area.width / 2, top + height / 2));
-                left += plate.area.width + GAP;
-                self.occupied.add(plate.area, ItemKind::Plate, &note.text);
-                self.add(
-                    Layer::Notes,
-                    plate.draw(Group::new().set("class", note.class)),
-                );
-            }
+        for row in self.break_into_rows(&notes) {
+            let heights = row.iter().map(|note| note.plate.area.height);
+            let height = heights.max().unwrap_or(0);
+            self.place_row(row, top + height / 2);
             top += height;
         }
     }
+
+    /// Fills each row with as many notes as fit.
+    fn break_into_rows<'n>(&self, notes: &'n [Note]) -> Vec<Vec<MeasuredNote<'n>>> {
+        let font_size = self.layout.font.label_font_size();
+        let width_max = self.layout.size.width;
+
+        let mut rows: Vec<Vec<MeasuredNote<'n>>> = Vec::new();
+        for note in notes {
+            // A note takes a second line only if it is wider than the picture.
+            let forms = list_forms(&note.text).into_iter();
+            let plates = forms.map(|lines| Plate::new(lines, font_size));
+            let overflow = |plate: &Plate<'_>| (plate.area.width - width_max).max(0);
+            let Some(plate) = plates.min_by_key(overflow) else {
+                continue;
+            };
+
+            let width = plate.area.width;
+            let measured = MeasuredNote { note, plate };
+            match rows.last_mut() {
+                Some(row) if row_width(row) + width <= width_max => row.push(measured),
+                _ => rows.push(vec![measured]),
+            }
+        }
+        rows
+    }
+
+    fn place_row(&mut self, row: Vec<MeasuredNote<'_>>, y: i32) {
+        let mut left = (GAP - row_width(&row)) / 2;
+        // A single note moves to its actors. Below another one, it would seem to be about that.
+        if let [MeasuredNote { note, plate }] = &row[..] {
+            let leeway = (self.layout.size.width - plate.area.width).max(0) / 2;
+            left += note.x.clamp(-leeway, leeway);
+        }
+
+        for MeasuredNote { note, mut plate } in row {
+            plate.area = plate.area.shifted(point(left + plate.area.width / 2, y));
+            left += plate.area.width + GAP;
+
+            self.occupied.add(plate.area, ItemKind::Plate, &note.text);
+            let group = Group::new().set("class", note.tone.class());
+            self.add(Layer::Notes, plate.draw(group));
+        }
+    }
+
+    fn join_initials(&self, actors: impl Iterator<Item = Actor>) -> String {
+        let initial = |actor| initial_of(self.picture, actor, self.layout.card(actor)).text;
+        let mut initials: Vec<String> = actors.map(initial).collect();
+        initials.dedup();
+        initials.join(", ")
+    }
+}
+
+/// Returns the width of a row, with a gap after each note.
+fn row_width(row: &[MeasuredNote<'_>]) -> i32 {
+    row.iter().map(|note| note.plate.area.width + GAP).sum()
 }

@@ -1,21 +1,18 @@
 //! Marks sets of actors: with a bracket if they stand in one lane, and else with a halo behind
 //! each.
 
+use crate::draw::frame::brackets::draw_bracket;
 use crate::draw::frame::occupied::ItemKind;
-use crate::draw::frame::placer::{Layer, Placer};
-use crate::draw::geometry::polyline::Polyline;
-use crate::draw::geometry::{Rect, Side};
+use crate::draw::frame::placer::{Layer, NoteTone, Placer};
 use crate::draw::layout::figure::count_to_i32;
-use crate::draw::parts::bracket;
 use crate::draw::parts::figure::{corner_radius, draw_rounded_rect};
-use crate::draw::parts::note::Plate;
 use crate::draw::parts::shape_parts::{ring_rect, with_fill};
 use crate::moment::outlines::Outline;
 use crate::scene::cast::Actor;
-use svg::node::element::{Group, Path};
+use svg::node::element::{Group, Rectangle};
 
-/// The width of a halo.
-const HALO: i32 = 6;
+/// The width that each set adds to the halo of a member.
+const HALO_WIDTH: i32 = 6;
 
 impl Placer<'_> {
     pub(super) fn place_outlines(&mut self) {
@@ -31,125 +28,61 @@ impl Placer<'_> {
                         .iter()
                         .filter(|other| other.members.contains(member))
                         .count();
-                    let (area, radius) = self.halo_of(*member, HALO * count_to_i32(n_sets));
-                    group = group.add(draw_rounded_rect("member-halo", area, radius));
+                    group = group.add(self.draw_halo(*member, HALO_WIDTH * count_to_i32(n_sets)));
                 }
             }
             self.add(Layer::Outlines, group);
         }
     }
 
-    /// Returns the area of an actor's halo, and the radius of its corners.
-    fn halo_of(&self, actor: Actor, width: i32) -> (Rect, i32) {
-        let (layout, card) = (self.layout, self.layout.card(actor));
-        if card.has_border {
-            return (
-                layout.whole_rect(actor).grown(width),
-                corner_radius(layout.font) + width,
-            );
-        }
-        let area = ring_rect(card)
-            .shifted(layout.actor_rects[&actor].centre())
-            .grown(width);
-        (area, area.width / 2)
-    }
-
-    /// Returns the side on which a bracket can join these actors.
-    pub(super) fn bracket_side(&self, members: &[Actor]) -> Option<Side> {
-        let role = members.first()?.role;
-        let is_one_lane = members.iter().all(|member| member.role == role);
-        self.layout.note_side(role).filter(|_| is_one_lane)
-    }
-
-    /// Reserves a bracket outside of the earlier ones of its lane, and returns its lines.
-    pub(super) fn add_bracket(&mut self, members: &[Actor]) -> Option<Vec<Polyline>> {
-        let side = self.bracket_side(members)?;
-        let mut members = members.to_vec();
-        members.sort_unstable();
-        let level = 1 + self.count_brackets(members[0].role);
-        let lines = bracket::trace(&self.list_runs(&members), side, level, self.layout.font);
-
-        self.brackets.push(members);
-        for line in &lines {
-            self.occupied.add_line(line.clone(), false);
-        }
-        Some(lines)
-    }
-
-    /// Groups the cards of those members that stand next to each other.
-    fn list_runs(&self, members: &[Actor]) -> Vec<Vec<Rect>> {
-        let card_of = |member: &Actor| self.layout.whole_rect(*member);
-        let runs = members.chunk_by(|one, next| one.number + 1 == next.number);
-        runs.map(|run| run.iter().map(card_of).collect()).collect()
-    }
-
-    pub(super) fn count_brackets(&self, role: usize) -> i32 {
-        count_to_i32(
-            self.brackets
-                .iter()
-                .filter(|members| members[0].role == role)
-                .count(),
-        )
-    }
-
-    /// Finds the place for a text beyond the brackets, level with some of their members.
-    pub(super) fn find_plate_at_bracket<'t>(
-        &self,
-        text: &'t str,
-        members: &[Actor],
-    ) -> Option<Plate<'t>> {
-        let side = self.bracket_side(members)?;
-        // Beside an actor that the bracket skips, it would seem to be about that one.
-        let longest = self.list_runs(members).into_iter().max_by_key(Vec::len)?;
-        let cards = longest.into_iter().reduce(Rect::union)?;
-        let depth = bracket::depth(self.count_brackets(members[0].role), self.layout.font);
-        self.find_plate_beside(text, cards.grown(depth), side)
-            .or_else(|| self.find_plate_beside(text, cards.grown(HALO), side.opposite()))
-    }
-
+    /// Writes the names of the sets, and points out an actor that is the only one they share.
     pub(super) fn label_outlines(&mut self) {
-        let shared = self.list_shared();
+        let actors = self.picture.cast.actors();
+        let shared: Vec<Actor> = actors.filter(|actor| self.is_shared(*actor)).collect();
         if shared.len() == 1 {
             let group = Group::new().set("class", "set-label");
             self.label_members(self.picture.words.text("in_both"), &shared, &shared, group);
         }
 
-        for outline in self
-            .moment
-            .overlay
-            .outlines
-            .iter()
-            .filter(|outline| !outline.label.is_empty())
-        {
+        let overlay = self.moment.overlay;
+        for outline in &overlay.outlines {
             // An author's own words take the place of the name.
-            if self
-                .moment
-                .overlay
-                .callouts
-                .iter()
-                .any(|callout| callout.actors == outline.members)
-            {
+            let mut callouts = overlay.callouts.iter();
+            let has_callout = callouts.any(|callout| callout.actors == outline.members);
+            if outline.label.is_empty() || has_callout {
                 continue;
             }
+
             // The label keeps away from where sets overlap.
-            let mut own = outline.members.clone();
-            if own.iter().any(|member| !shared.contains(member)) {
-                own.retain(|member| !shared.contains(member));
+            let mut near = outline.members.clone();
+            if near.iter().any(|member| !shared.contains(member)) {
+                near.retain(|member| !shared.contains(member));
             }
             let group = self.group_for(outline, "set-label");
-            self.label_members(&outline.label, &outline.members, &own, group);
+            self.label_members(&outline.label, &outline.members, &near, group);
         }
+    }
+
+    /// Draws a halo behind an actor's card, or behind its shape if the card has no border.
+    fn draw_halo(&self, actor: Actor, width: i32) -> Rectangle {
+        let layout = self.layout;
+        let card = layout.card(actor);
+        if card.has_border {
+            let area = layout.whole_rect(actor).grown(width);
+            return draw_rounded_rect("member-halo", area, corner_radius(layout.font) + width);
+        }
+
+        let centre = layout.actor_rects[&actor].centre();
+        let circle = ring_rect(card).shifted(centre).grown(width);
+        draw_rounded_rect("member-halo", circle, circle.width / 2)
     }
 
     /// Without a colour of its own, a set has that of its members' role.
     fn group_for(&self, outline: &Outline, class: &str) -> Group {
-        let role = self
-            .looks
-            .look_of_actor(&self.picture.cast, outline.members[0]);
-        with_fill(
-            Group::new().set("class", format!("{} {class}", role.class)),
-            outline.fill,
-        )
+        let member = outline.members[0];
+        let look = self.looks.look_of_actor(&self.picture.cast, member);
+        let group = Group::new().set("class", format!("{} {class}", look.class));
+        with_fill(group, outline.fill)
     }
 
     /// Writes the name of a set beside those of its members that are `near`.
@@ -160,31 +93,19 @@ impl Placer<'_> {
             .find_plate_at_bracket(text, near)
             .or_else(|| near.iter().find_map(around));
         let Some(plate) = plate else {
-            return self.add_note(members, text, "callout quiet");
+            return self.add_note(members, text, NoteTone::Quiet);
         };
         self.occupied.add(plate.area, ItemKind::Plate, text);
         self.add(Layer::OutlineLabels, plate.draw(group));
     }
 
-    /// Lists the actors in different sets. Equal sets have no overlap to point out.
-    fn list_shared(&self) -> Vec<Actor> {
-        let is_shared = |actor: &Actor| {
-            let sets = self
-                .moment
-                .overlay
-                .outlines
-                .iter()
-                .map(|outline| &outline.members);
-            let mut sets = sets.filter(|members| members.contains(actor));
-            sets.next()
-                .is_some_and(|first| sets.any(|other| other != first))
+    /// Returns whether an actor is in different sets. Equal sets have no overlap to point out.
+    fn is_shared(&self, actor: Actor) -> bool {
+        let outlines = self.moment.overlay.outlines.iter();
+        let mut sets = outlines.filter(|outline| outline.members.contains(&actor));
+        let Some(first) = sets.next() else {
+            return false;
         };
-        self.picture.cast.actors().filter(is_shared).collect()
+        sets.any(|other| other.members != first.members)
     }
-}
-
-pub(super) fn draw_bracket(lines: &[Polyline]) -> Path {
-    Path::new()
-        .set("class", "bracket")
-        .set("d", bracket::path_data(lines))
 }

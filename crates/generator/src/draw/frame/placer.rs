@@ -1,5 +1,6 @@
 //! A frame while it is being built. The other modules here add one kind of part each.
 
+use crate::draw::frame::actors::record_actors;
 use crate::draw::frame::occupied::Occupied;
 use crate::draw::geometry::Rect;
 use crate::draw::layout::Layout;
@@ -8,6 +9,7 @@ use crate::moment::Moment;
 use crate::scene::Picture;
 use crate::scene::cast::Actor;
 use std::collections::BTreeMap;
+use svg::Node;
 use svg::node::element::Group;
 
 /// The parts of a frame, from the bottom up. The actors lie on top of the messages.
@@ -32,14 +34,57 @@ impl Layer {
     pub fn is_below_actors(self) -> bool {
         self <= Layer::Messages
     }
+
+    fn empty_group(self) -> Group {
+        let class = match self {
+            Layer::Diagram | Layer::Messages => return Group::new(),
+            Layer::Outlines | Layer::OutlineLabels => "sets",
+            Layer::Wall => "wall",
+            Layer::Blame => "blame",
+            Layer::Replaced => "replaced",
+            Layer::Reason => "reason",
+            Layer::Callouts => "callouts",
+            Layer::Notes => "callouts below",
+        };
+        Group::new().set("class", class)
+    }
 }
 
-/// A text without room.
+/// A text that has no room in the picture, and goes below it.
 pub(super) struct Note {
     pub text: String,
-    pub class: &'static str,
+    pub tone: NoteTone,
     /// The middle of the actors that it is about.
     pub x: i32,
+}
+
+/// Decides the colour of a note or a callout.
+#[derive(Clone, Copy)]
+pub(super) enum NoteTone {
+    Neutral,
+    Good,
+    Bad,
+    Quiet,
+}
+
+impl NoteTone {
+    /// Returns the tone of a callout. One that begins with a sign has the colour of that sign.
+    pub fn from_text(text: &str) -> NoteTone {
+        match text.chars().next() {
+            Some('✕') => NoteTone::Bad,
+            Some('✓') => NoteTone::Good,
+            _ => NoteTone::Neutral,
+        }
+    }
+
+    pub fn class(self) -> &'static str {
+        match self {
+            NoteTone::Neutral => "callout",
+            NoteTone::Good => "callout good",
+            NoteTone::Bad => "callout bad",
+            NoteTone::Quiet => "callout quiet",
+        }
+    }
 }
 
 /// Builds a frame.
@@ -49,7 +94,7 @@ pub(super) struct Placer<'a> {
     pub looks: &'a RoleLooks,
     pub layout: &'a Layout,
     /// The font size of messages and notes.
-    pub letter: i32,
+    pub font_size: i32,
     pub occupied: Occupied,
     pub layers: BTreeMap<Layer, Group>,
     pub notes: Vec<Note>,
@@ -69,27 +114,31 @@ impl<'a> Placer<'a> {
             picture: moment.picture,
             looks,
             layout,
-            letter: layout.font.message_font_size(),
-            occupied: Occupied::by_actors(moment.picture, layout, bounds),
+            font_size: layout.font.message_font_size(),
+            occupied: record_actors(moment.picture, layout, bounds),
             layers: BTreeMap::new(),
             notes: Vec::new(),
             brackets: Vec::new(),
         }
     }
 
-    pub fn add(&mut self, layer: Layer, part: impl svg::Node) {
-        let class = match layer {
-            Layer::Diagram | Layer::Messages => None,
-            Layer::Outlines | Layer::OutlineLabels => Some("sets"),
-            Layer::Wall => Some("wall"),
-            Layer::Blame => Some("blame"),
-            Layer::Replaced => Some("replaced"),
-            Layer::Reason => Some("reason"),
-            Layer::Callouts => Some("callouts"),
-            Layer::Notes => Some("callouts below"),
-        };
-        let with_class = |group: Group, class| group.set("class", class);
-        let new = || class.into_iter().fold(Group::new(), with_class);
-        svg::Node::append(self.layers.entry(layer).or_insert_with(new), part);
+    /// Adds a part on top of a layer.
+    pub fn add(&mut self, layer: Layer, part: impl Node) {
+        let group = self
+            .layers
+            .entry(layer)
+            .or_insert_with(|| layer.empty_group());
+        group.append(part);
+    }
+
+    /// Returns a percentage of the font size, in units.
+    pub fn percent_of_font(&self, percent: i32) -> i32 {
+        self.font_size * percent / 100
+    }
+
+    /// Returns the bounding box of some actors with their values, if there are any.
+    pub fn bounds_of(&self, actors: &[Actor]) -> Option<Rect> {
+        let cards = actors.iter().map(|actor| self.layout.whole_rect(*actor));
+        cards.reduce(Rect::union)
     }
 }

@@ -1,13 +1,20 @@
 //! Shows each value that a sentence has replaced: before its successor, or else beside its card. It
 //! only repeats the picture before, so it is left out where there is no room.
 
-use crate::draw::frame::occupied::{ItemKind, value_rect};
+use crate::draw::frame::actors::value_rect;
+use crate::draw::frame::occupied::ItemKind;
 use crate::draw::frame::placer::{Layer, Placer};
 use crate::draw::geometry::{Rect, Side, Size, point, text_rect};
 use crate::draw::parts::note::{self, Plate};
 use crate::measure;
 use crate::moment::key_frames::ReplacedValue;
+use crate::scene::cast::Actor;
 use svg::node::element::{Group, Text};
+
+/// The gap between an old value and the edge of its card.
+const CARD_GAP: i32 = 3;
+/// The gap between an old value and other things on its card.
+const ITEM_GAP: i32 = 1;
 
 impl Placer<'_> {
     pub(super) fn place_replaced_values(&mut self) {
@@ -29,31 +36,13 @@ impl Placer<'_> {
         let text = format!("{}→", replaced.text);
         let font_size = self.layout.font.tag_font_size();
         let width = measure::regular_text_width(&text, font_size);
-        let centre = point(value.left() - font_size / 4 - width / 2, value.y);
-        let area = text_rect(
-            centre,
-            Size {
-                width,
-                height: font_size,
-            },
-        );
-
-        let mut others = self
-            .occupied
-            .items
-            .iter()
-            .filter(|item| item.kind != ItemKind::Surface);
-        let card = self.layout.whole_rect(replaced.actor);
-        let is_struck = self.occupied.lines.iter().any(|line| line.crosses(area));
-        if !card.contains(area.grown(3))
-            || is_struck
-            || others.any(|item| {
-                item.area
-                    .overlaps(area.shifted(point(-font_size / 6, 0)), 1)
-            })
-        {
+        let gap = font_size / 4;
+        let centre = point(value.left() - gap - width / 2, value.y);
+        let area = text_rect(centre, Size::new(width, font_size));
+        if !self.has_room_on_card(replaced.actor, area) {
             return None;
         }
+
         self.occupied.add(area, ItemKind::Text, &text);
         let drawn = Text::new(text)
             .set("dy", ".35em")
@@ -62,51 +51,67 @@ impl Placer<'_> {
         Some(Group::new().set("font-size", font_size).add(drawn))
     }
 
+    fn has_room_on_card(&self, actor: Actor, area: Rect) -> bool {
+        let is_inside = self.layout.whole_rect(actor).contains(area.grown(CARD_GAP));
+        if !is_inside || self.occupied.lines.iter().any(|line| line.crosses(area)) {
+            return false;
+        }
+
+        let left_margin = self.layout.font.tag_font_size() / 6;
+        let needed = area.shifted(point(-left_margin, 0));
+        let mut items = self.occupied.items.iter();
+        !items.any(|item| item.kind != ItemKind::Surface && item.area.overlaps(needed, ITEM_GAP))
+    }
+
     fn write_beside_card(&mut self, replaced: &ReplacedValue, value: Rect) -> Option<Group> {
-        let layout = self.layout;
-        // In a table, it would not say which of the values in its row it belongs to. And a
-        // callout says more.
-        let slots = &layout.card(replaced.actor).slots;
-        let has_callout = self
-            .moment
-            .overlay
-            .callouts
-            .iter()
-            .any(|callout| callout.actors.contains(&replaced.actor));
-        if has_callout
-            || slots
-                .windows(2)
-                .any(|pair| pair[0].value.y == pair[1].value.y)
-        {
+        // A callout says more.
+        let mut callouts = self.moment.overlay.callouts.iter();
+        if callouts.any(|callout| callout.actors.contains(&replaced.actor)) {
             return None;
         }
 
-        let text = self
-            .picture
-            .words
-            .format_text("was", &[("value", &replaced.text)]);
-        let card = layout
-            .actor_rect_without_bubble(replaced.actor)
-            .grown(note::GAP);
+        // In a table, it would not say which of the values in its row it belongs to.
+        let mut neighbours = self.layout.card(replaced.actor).slots.array_windows();
+        if neighbours.any(|[slot, next]| slot.value.y == next.value.y) {
+            return None;
+        }
+
+        let words = &self.picture.words;
+        let text = words.format_text("was", &[("value", &replaced.text)]);
+        let plate = self.find_plate_for_old_value(&text, replaced.actor, value)?;
+        self.occupied.add(plate.area, ItemKind::Plate, &text);
+        Some(plate.draw(Group::new()))
+    }
+
+    /// Finds a place that is level with the new value, or below a card that has no other.
+    fn find_plate_for_old_value<'t>(
+        &self,
+        text: &'t str,
+        actor: Actor,
+        value: Rect,
+    ) -> Option<Plate<'t>> {
+        let layout = self.layout;
+        let card = layout.actor_rect_without_bubble(actor).grown(note::GAP);
         let row = Rect {
             y: value.y,
             height: value.height,
             ..card
         };
+
         let mut places = vec![(row, Side::Right), (row, Side::Left)];
-        if slots.len() == 1 && layout.note_side(replaced.actor.role) == Some(Side::Below) {
+        let is_only_value = layout.card(actor).slots.len() == 1;
+        if is_only_value && layout.note_side(actor.role) == Some(Side::Below) {
             places.insert(0, (card, Side::Below));
         }
-        let plate = note::list_forms(&text).into_iter().find_map(|lines| {
-            places.iter().find_map(|&(area, side)| {
-                self.slide_beside(
-                    Plate::new(lines.clone(), layout.font.tag_font_size()),
-                    area,
-                    side,
-                )
-            })
-        })?;
-        self.occupied.add(plate.area, ItemKind::Plate, &text);
-        Some(plate.draw(Group::new()))
+
+        for lines in note::list_forms(text) {
+            for &(area, side) in &places {
+                let plate = Plate::new(lines.clone(), layout.font.tag_font_size());
+                if let Some(placed) = self.slide_beside(plate, area, side) {
+                    return Some(placed);
+                }
+            }
+        }
+        None
     }
 }

@@ -2,55 +2,69 @@
 //!
 //! The wall is as far from the nearest actor on one side as from that on the other. So it winds
 //! between the two groups wherever they stand, and crosses no actor.
+//!
+//! It is traced by marching squares. The difference between the two distances, called the balance,
+//! is sampled on a grid. Where its sign changes along the edge of a cell, linear interpolation
+//! finds the point at which it is zero, and these points of each cell form a piece of the wall.
 
 use crate::draw::frame::occupied::ItemKind;
-use crate::draw::frame::placer::{Layer, Placer};
+use crate::draw::frame::placer::{Layer, NoteTone, Placer};
 use crate::draw::geometry::polyline::{self, Polyline, point_at};
-use crate::draw::geometry::{Point, Rect, Size, point};
+use crate::draw::geometry::{ORIGIN, Point, Rect, Size, point};
 use crate::draw::layout::Layout;
 use crate::draw::layout::bounds::content_bounds;
 use crate::measure;
 use crate::moment::overlay::Partition;
+use crate::scene::cast::Actor;
 use crate::scene::picture::flight::Flight;
 use std::fmt::Write;
 use svg::node::element::{Path, Text};
 
-/// The distance between the points at which the side is looked up.
-const GRID: i32 = 12;
+/// The distance between the lines of the grid.
+const CELL_SIZE: i32 = 12;
+/// The length up to which a line is taken for a piece of the wall, and not for a wire.
+const PIECE_LENGTH_MAX: i32 = 2 * CELL_SIZE;
+/// Balances are measured in this many parts of a unit.
+const SUBUNITS: i32 = 16;
 /// Half the width of the wall, which has to stay inside the picture.
 const HALF_WIDTH: i32 = 5;
+/// How far the wall reaches beyond the actors and their routes, in percent of the font size.
+const OVERHANG_PERCENT: i32 = 150;
+/// The gap between the wall and what interrupts it.
+const ITEM_GAP: i32 = 3;
+/// The gap between its label and other things.
+const LABEL_GAP: i32 = 2;
+/// The number of steps in which a message's line is followed to find the wall.
+const CUT_STEPS: i32 = 50;
 
-/// Returns the distance from a point to the nearest of these rectangles, in 16ths of a unit.
-fn distance_to_nearest(rects: impl Iterator<Item = Rect>, from: Point) -> i32 {
-    let nearest = |rect: Rect| {
-        let Point { x, y } = rect.nearest_to(from).minus(from);
-        point(16 * x, 16 * y).distance_to(point(0, 0))
-    };
-    rects.map(nearest).min().unwrap_or(i32::MAX)
-}
-
-/// Returns a number that is negative on one side of the wall, and grows with the distance from it.
-fn side_of(place: Point, partition: &Partition, layout: &Layout) -> i32 {
-    let [one, other] = partition
-        .each_ref()
-        .map(|side| distance_to_nearest(side.iter().map(|it| layout.whole_rect(*it)), place));
-    one - other
+/// A point of the grid.
+#[derive(Clone, Copy)]
+struct WallSample {
+    place: Point,
+    balance: i32,
 }
 
 /// Returns the part of a message's line before it meets the wall, if that stands between its ends.
 pub fn cut_at_wall(
     line: Polyline,
-    Flight { from, to, .. }: &Flight,
+    flight: &Flight,
     partition: &Partition,
     layout: &Layout,
 ) -> Polyline {
-    let is_between = (partition.iter()).all(|side| side.contains(from) || side.contains(to));
-    let side = |percent| side_of(point_at(&line, percent), partition, layout) < 0;
-    let mut percents = (2..100).step_by(2).filter(|_| is_between);
-    match percents.find(|it| side(*it) != side(0)) {
-        Some(percent) => polyline::truncate(&line, percent),
-        None => line,
+    let has_an_end = |side: &Vec<Actor>| side.contains(&flight.from) || side.contains(&flight.to);
+    if !partition.iter().all(has_an_end) {
+        return line;
     }
+
+    let is_on_first_side = |percent| balance_at(point_at(&line, percent), partition, layout) < 0;
+    let starts_on_first_side = is_on_first_side(0);
+    for step in 1..CUT_STEPS {
+        let percent = 100 * step / CUT_STEPS;
+        if is_on_first_side(percent) != starts_on_first_side {
+            return polyline::truncate(&line, percent);
+        }
+    }
+    line
 }
 
 impl Placer<'_> {
@@ -60,63 +74,25 @@ impl Placer<'_> {
         let Some(partition) = &self.moment.overlay.partition else {
             return Vec::new();
         };
-        let [xs, ys] = self.list_grid_lines(partition);
-        let sample = |at: Point| (at, side_of(at, partition, self.layout));
-        let row = |y: &i32| xs.iter().map(|x| sample(point(*x, *y))).collect::<Vec<_>>();
-        let grid: Vec<_> = ys.iter().map(row).collect();
+        let grid = self.sample_grid(partition);
 
-        let (mut path, mut points) = (String::new(), Vec::<Point>::new());
-        for rows in grid.windows(2) {
-            for (above, below) in rows[0].windows(2).zip(rows[1].windows(2)) {
-                let piece = find_crossings([above[0], above[1], below[1], below[0]]);
-                let mut texts = self.occupied.items.iter().filter(|it| !it.text.is_empty());
-                if piece.is_empty() || texts.any(|it| polyline::crosses(&piece, it.area.grown(3))) {
+        let mut path = String::new();
+        let mut points = Vec::new();
+        for [above, below] in grid.array_windows() {
+            for right in 1..above.len() {
+                let left = right - 1;
+                let piece = find_crossings([above[left], above[right], below[right], below[left]]);
+                if piece.is_empty() || self.is_wall_blocked(&piece) {
                     continue;
                 }
-                for (index, Point { x, y }) in piece.iter().enumerate() {
-                    if index > 0 || !path.ends_with(&format!("L{x} {y}")) {
-                        let _ = write!(path, "{}{x} {y}", if index == 0 { 'M' } else { 'L' });
-                    }
-                }
+                append_piece(&mut path, &piece);
                 points.push(piece[0]);
-                self.occupied.add_line(piece, false);
+                self.occupied.add_line(piece);
             }
         }
+
         self.add(Layer::Wall, Path::new().set("d", path));
         points
-    }
-
-    /// Returns the values of x and of y at which the side is looked up. The wall has to cross every
-    /// route between the sides, and runs between the rows of a grid, too.
-    fn list_grid_lines(&self, partition: &Partition) -> [Vec<i32>; 2] {
-        let layout = self.layout;
-        let side = |actor| partition.iter().position(|side| side.contains(actor));
-        let routes = (layout.connections.iter()).filter(|it| {
-            side(&it.from)
-                .zip(side(&it.to))
-                .is_some_and(|(a, b)| a != b)
-        });
-        let rows = partition.iter().flatten().map(|it| layout.whole_rect(*it));
-        let parts = rows.chain(routes.map(|it| polyline::bounds(&it.corners)));
-        let area = parts.reduce(Rect::union).expect("each side has an actor");
-        let area = area.grown(self.letter * 3 / 2);
-        let frame = content_bounds(layout).grown(-HALF_WIDTH);
-        let ends = [
-            (
-                area.left().max(frame.left()),
-                area.right().min(frame.right()),
-            ),
-            (
-                area.top().max(frame.top()),
-                area.bottom().min(frame.bottom()),
-            ),
-        ];
-        ends.map(|(from, to)| {
-            let steps = ((to - from) / GRID).max(1);
-            (0..=steps)
-                .map(|it| from + (to - from) * it / steps)
-                .collect()
-        })
     }
 
     /// Writes the label of a wall at the first of its points that is free. The ends come first.
@@ -126,38 +102,123 @@ impl Placer<'_> {
         }
         let text = self.picture.words.text("partition");
         let size = Size {
-            width: measure::bold_text_width(text, self.letter) + self.letter / 2,
-            height: self.letter,
+            width: measure::bold_text_width(text, self.font_size) + self.font_size / 2,
+            height: self.font_size,
         };
-        let mut room = self.occupied.bounds;
-        (room.width, room.height) = (room.width - size.width - 2, room.height - size.height - 2);
+
         let ends = points.last().into_iter().chain(points.first());
-        let mut places =
-            (ends.chain(points)).map(|it| Rect::from_centre(room.nearest_to(*it), size));
-        // The pieces of the wall itself are short.
-        let wires =
-            || (self.occupied.lines.iter()).filter(|it| polyline::length(&it.points) > 2 * GRID);
-        let is_free =
-            |area: &Rect| self.occupied.is_free(*area, 2) && !wires().any(|it| it.crosses(*area));
-        let Some(area) = places.find(is_free) else {
-            return self.add_note(&[], &format!("— {text}"), "callout bad");
+        let free_area = ends
+            .chain(points)
+            .map(|centre| self.occupied.fit_inside(*centre, size))
+            .find(|area| self.occupied.is_free(*area, LABEL_GAP) && !self.hides_wire(*area));
+        let Some(area) = free_area else {
+            return self.add_note(&[], &format!("— {text}"), NoteTone::Bad);
         };
+
         self.occupied.add(area, ItemKind::Plate, text);
         let label = Text::new(text).set("dy", ".35em");
         self.add(Layer::Wall, label.set("x", area.x).set("y", area.y));
     }
+
+    /// Returns the rows of the grid, from the top down.
+    fn sample_grid(&self, partition: &Partition) -> Vec<Vec<WallSample>> {
+        let area = self.area_to_divide(partition);
+        let bounds = content_bounds(self.layout).grown(-HALF_WIDTH);
+        let left = area.left().max(bounds.left());
+        let right = area.right().min(bounds.right());
+        let top = area.top().max(bounds.top());
+        let bottom = area.bottom().min(bounds.bottom());
+
+        let mut rows = Vec::new();
+        for y in grid_lines(top, bottom) {
+            let row = grid_lines(left, right).map(|x| WallSample {
+                place: point(x, y),
+                balance: balance_at(point(x, y), partition, self.layout),
+            });
+            rows.push(row.collect());
+        }
+        rows
+    }
+
+    /// Returns the area through which the wall runs. It has to cross every route between the sides,
+    /// and also separates the actors' rows in a diagram.
+    fn area_to_divide(&self, partition: &Partition) -> Rect {
+        let actors = partition.concat();
+        let mut area = self.bounds_of(&actors).expect("each side has an actor");
+
+        let side_of = |actor| partition.iter().position(|side| side.contains(actor));
+        for route in &self.layout.connections {
+            if let Some(from) = side_of(&route.from)
+                && let Some(to) = side_of(&route.to)
+                && from != to
+            {
+                area = area.union(polyline::bounds(&route.corners));
+            }
+        }
+        area.grown(self.percent_of_font(OVERHANG_PERCENT))
+    }
+
+    /// Returns whether a piece of the wall would cross an item with words: a text or an actor.
+    fn is_wall_blocked(&self, piece: &[Point]) -> bool {
+        let items = self.occupied.items.iter();
+        let mut with_words = items.filter(|item| !item.text.is_empty());
+        with_words.any(|item| polyline::crosses(piece, item.area.grown(ITEM_GAP)))
+    }
+
+    fn hides_wire(&self, area: Rect) -> bool {
+        let mut lines = self.occupied.lines.iter();
+        lines.any(|line| polyline::length(&line.points) > PIECE_LENGTH_MAX && line.crosses(area))
+    }
+}
+
+/// Divides a range evenly into cells, and returns their edges.
+fn grid_lines(from: i32, to: i32) -> impl Iterator<Item = i32> {
+    let n_cells = ((to - from) / CELL_SIZE).max(1);
+    (0..=n_cells).map(move |index| from + (to - from) * index / n_cells)
+}
+
+/// Returns a number that is negative on the first side, zero on the wall, and positive beyond it.
+fn balance_at(place: Point, partition: &Partition, layout: &Layout) -> i32 {
+    let [first, second] = partition;
+    distance_to_nearest(place, first, layout) - distance_to_nearest(place, second, layout)
+}
+
+/// Returns the distance from a point to the nearest of these actors, in [`SUBUNITS`].
+fn distance_to_nearest(place: Point, actors: &[Actor], layout: &Layout) -> i32 {
+    let mut nearest = i32::MAX;
+    for &actor in actors {
+        let Point { x, y } = layout.whole_rect(actor).nearest_to(place).minus(place);
+        nearest = nearest.min(point(SUBUNITS * x, SUBUNITS * y).distance_to(ORIGIN));
+    }
+    nearest
 }
 
 /// Returns where the wall enters and leaves a cell: on the edges whose ends are on different sides.
-fn find_crossings(corners: [(Point, i32); 4]) -> Vec<Point> {
-    let edges = (0..4).map(|index| (corners[index], corners[(index + 1) % 4]));
-    edges
-        .filter(|((_, a), (_, b))| (*a < 0) != (*b < 0))
-        .map(|((from, a), (to, b))| {
-            // The two cells that share an edge walk along it in opposite directions, and must
-            // still round alike.
-            let between = |from: i32, to: i32| (to * a - from * b) / (a - b);
-            point(between(from.x, to.x), between(from.y, to.y))
-        })
-        .collect()
+fn find_crossings(corners: [WallSample; 4]) -> Polyline {
+    let mut crossings = Vec::new();
+    for (index, start) in corners.iter().enumerate() {
+        let end = corners[(index + 1) % corners.len()];
+        if (start.balance < 0) == (end.balance < 0) {
+            continue;
+        }
+
+        // The two cells that share an edge walk along it in opposite directions. This formula is
+        // symmetric, so they still round alike.
+        let difference = start.balance - end.balance;
+        let x = (end.place.x * start.balance - start.place.x * end.balance) / difference;
+        let y = (end.place.y * start.balance - start.place.y * end.balance) / difference;
+        crossings.push(point(x, y));
+    }
+    crossings
+}
+
+/// Appends a piece to SVG path data. If it starts where the last one ended, it continues that.
+fn append_piece(path: &mut String, piece: &[Point]) {
+    let Point { x, y } = piece[0];
+    if !path.ends_with(&format!("L{x} {y}")) {
+        let _ = write!(path, "M{x} {y}");
+    }
+    for Point { x, y } in &piece[1..] {
+        let _ = write!(path, "L{x} {y}");
+    }
 }

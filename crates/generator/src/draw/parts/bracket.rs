@@ -1,15 +1,23 @@
-//! The bracket that joins some actors of a lane, with a tick at each of them.
+//! Traces the bracket that joins some actors of a lane, with a tick at each of them.
 //!
 //! `web/player/draw/outlines.js` draws a simpler one in the reader's own runs.
 
 use crate::draw::geometry::polyline::{self, Polyline};
-use crate::draw::geometry::{Point, Rect, Side, point};
+use crate::draw::geometry::{Point, Rect, Side};
 use crate::draw::layout::card::FontMetrics;
 
 /// The gap between a card and its tick.
 const TICK_GAP: i32 = 5;
 /// The distance between the dots beside a card that the bracket skips.
 const DOT_GAP: i32 = 12;
+
+/// A short line from a bracket towards a card.
+struct BracketTick {
+    /// The end on the bracket.
+    base: Point,
+    /// The end at the card.
+    tip: Point,
+}
 
 /// Returns how far this many brackets reach out from their cards.
 pub fn depth(n_brackets: i32, font: FontMetrics) -> i32 {
@@ -22,47 +30,29 @@ pub fn depth(n_brackets: i32, font: FontMetrics) -> i32 {
 /// Returns the lines of a bracket beside runs of adjacent cards. Between two runs it is dotted, so
 /// that it does not seem to include what it skips. `level` counts the brackets there from 1.
 pub fn trace(runs: &[Vec<Rect>], side: Side, level: i32, font: FontMetrics) -> Vec<Polyline> {
+    let tick = |card: Rect, quarters| place_tick(card, quarters, side, level, font);
+
     let mut lines = Vec::new();
     let mut previous_end = None;
     for cards in runs {
-        let (run, [start, end]) = trace_run(cards, side, level, font);
-        lines.extend(run);
-        if let Some(from) = previous_end.replace(end) {
-            let length = (start.x - from.x).abs() + (start.y - from.y).abs();
-            let n_gaps = length / DOT_GAP;
-            for nth in 1..n_gaps {
-                let dot = point(
-                    from.x + (start.x - from.x) * nth / n_gaps,
-                    from.y + (start.y - from.y) * nth / n_gaps,
-                );
-                lines.push(vec![dot, dot.moved(side.along(), 1)]);
+        // The outer ticks are the bent ends of the bracket.
+        let first = tick(cards[0], -1);
+        let last = tick(cards[cards.len() - 1], 1);
+        lines.push(vec![first.tip, first.base, last.base, last.tip]);
+
+        if let [_, inner_cards @ .., _] = &cards[..] {
+            for card in inner_cards {
+                let inner = tick(*card, 0);
+                lines.push(vec![inner.tip, inner.base]);
             }
         }
+
+        if let Some(end) = previous_end {
+            lines.extend(trace_dots(end, first.base, side));
+        }
+        previous_end = Some(last.base);
     }
     lines
-}
-
-/// Returns the lines beside adjacent cards, and the two corners.
-fn trace_run(
-    cards: &[Rect],
-    side: Side,
-    level: i32,
-    font: FontMetrics,
-) -> (Vec<Polyline>, [Point; 2]) {
-    let tick = |card: &Rect, quarters: i32| {
-        // The ticks of two brackets at one card must not lie on each other.
-        let offset =
-            quarters * card.size().towards(side.along()) / 4 + (level - 1) * TICK_GAP * 3 / 2;
-        let place = card.centre().moved(side.along(), offset);
-        [TICK_GAP, depth(level, font)].map(|distance| card.grown(distance).project(side, place))
-    };
-
-    let [first_tip, first_corner] = tick(&cards[0], -1);
-    let [last_tip, last_corner] = tick(&cards[cards.len() - 1], 1);
-    let mut lines = vec![vec![first_tip, first_corner, last_corner, last_tip]];
-    let inner = cards.iter().take(cards.len() - 1).skip(1);
-    lines.extend(inner.map(|card| tick(card, 0).to_vec()));
-    (lines, [first_corner, last_corner])
 }
 
 /// Formats these lines as SVG path data.
@@ -70,9 +60,32 @@ pub fn path_data(lines: &[Polyline]) -> String {
     lines.iter().map(|line| polyline::path_data(line)).collect()
 }
 
+/// Returns the tick that is some quarters of a card's length away from the middle of its side.
+fn place_tick(card: Rect, quarters: i32, side: Side, level: i32, font: FontMetrics) -> BracketTick {
+    // The ticks of two brackets at one card must not lie on each other.
+    let stagger = (level - 1) * TICK_GAP * 3 / 2;
+    let offset = quarters * card.size().towards(side.along()) / 4 + stagger;
+    let place = card.centre().moved(side.along(), offset);
+    BracketTick {
+        base: card.grown(depth(level, font)).project(side, place),
+        tip: card.grown(TICK_GAP).project(side, place),
+    }
+}
+
+/// Returns the dots between two points, each as a line of one unit.
+fn trace_dots(from: Point, to: Point, side: Side) -> impl Iterator<Item = Polyline> {
+    let length = (to.x - from.x).abs() + (to.y - from.y).abs();
+    let n_gaps = length / DOT_GAP;
+    (1..n_gaps).map(move |nth| {
+        let dot = from.part_way(to, nth, n_gaps);
+        vec![dot, dot.moved(side.along(), 1)]
+    })
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::draw::geometry::point;
     use crate::draw::layout::scale::MEDIUM;
 
     #[test]

@@ -8,33 +8,43 @@ use crate::scene::Picture;
 use crate::scene::cast::Actor;
 use svg::node::element::{Group, Rectangle};
 
+/// The radius of the disc that lifts a shape, in percent of the shape's radius.
+const DISC_PERCENT: i32 = 130;
+
 /// Draws the quiet panels behind actors, if there are any.
 pub(crate) fn draw_panels(layout: &Layout) -> Option<Group> {
     let panels = &layout.shapes.as_ref()?.panels;
+    if panels.is_empty() {
+        return None;
+    }
+
     let radius = figure::corner_radius(layout.font);
-    let rects = panels.iter().map(|panel| {
-        let has_diagram = layout.diagram_area.is_some_and(|it| panel.contains(it));
+    let mut group = Group::new();
+    for panel in panels {
+        let has_diagram = layout.diagram_area.is_some_and(|area| panel.contains(area));
         let class = if has_diagram {
             "ground of-diagram"
         } else {
             "ground"
         };
-        figure::draw_rounded_rect(class, *panel, radius)
-    });
-    (!panels.is_empty()).then(|| rects.fold(Group::new(), Group::add))
+        group = group.add(figure::draw_rounded_rect(class, *panel, radius));
+    }
+    Some(group)
 }
 
 /// Draws the panel that lifts the row of an actor off the page, if it has one.
 pub(crate) fn draw_lift(layout: &Layout, actor: Actor) -> Option<Rectangle> {
     let shapes = layout.shapes.as_ref()?;
     let row = *shapes.rows.get(&actor)?;
-    let (card, centre) = (layout.card(actor), layout.shape_centre(actor));
+    let card = layout.card(actor);
+
     // Around a shape alone, a rectangle would look like a second shape.
     if !card.has_border && !shapes.panels.contains(&row) {
-        let radius = card.radius * 13 / 10;
-        let disc = Rect::from_centre(centre, Size::square(2 * radius));
+        let radius = card.radius * DISC_PERCENT / 100;
+        let disc = Rect::from_centre(layout.shape_centre(actor), Size::square(2 * radius));
         return Some(figure::draw_rounded_rect("lift disc", disc, radius));
     }
+
     let radius = figure::corner_radius(layout.font);
     Some(figure::draw_rounded_rect("lift", row.grown(1), radius + 1))
 }
@@ -48,15 +58,16 @@ pub(crate) fn draw_highlight(
     actor: Actor,
 ) -> Group {
     // If all rows of a lane were lifted, none would stand out.
+    let (_, n_actors) = picture.cast.roles[actor.role];
     let mut lane = picture.cast.actors_of_role(actor.role);
-    let is_whole_lane =
-        picture.cast.roles[actor.role].1 > 1 && lane.all(|it| picture.highlighted.contains(&it));
+    let is_whole_lane = n_actors > 1 && lane.all(|other| picture.highlighted.contains(&other));
     if is_whole_lane || picture.options.hidden_roles.contains(&actor.role) {
         return Group::new();
     }
     if let Some(lift) = draw_lift(layout, actor) {
         return Group::new().add(lift);
     }
+
     let card = layout.card(actor);
     let class = if card.is_shape { "halo" } else { "look" };
     let centre = layout.actor_rects[&actor].centre();

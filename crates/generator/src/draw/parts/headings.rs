@@ -1,4 +1,4 @@
-//! The names of roles, the headers of values and the title of a box.
+//! Measures and draws the names of roles, the headers of values and the title of a box.
 
 use crate::draw::geometry::{Rect, Size, point, text_rect};
 use crate::draw::layout::Layout;
@@ -10,13 +10,20 @@ use crate::moment::describe;
 use crate::scene::{Picture, View};
 use svg::node::element::{Group, Text};
 
+/// The name of a role or the header of a value, in its place.
+pub(crate) struct PlacedHeading {
+    pub area: Rect,
+    pub text: String,
+}
+
 /// Returns the gap for a title in the upper edge of a box. In the middle, it would seem to belong
 /// to the role there.
 pub(crate) fn title_rect(title: &str, area: Rect, font: FontMetrics) -> Rect {
-    let em = font.value_size;
-    let width = measure::bold_text_width(title, em) + em * 2 / 3;
-    let x = (area.left() + em + width / 2).min(area.x);
-    Rect::from_centre(point(x, area.top()), Size { width, height: em })
+    let font_size = font.value_size;
+    let padding = font_size * 2 / 3;
+    let width = measure::bold_text_width(title, font_size) + padding;
+    let x = (area.left() + font_size + width / 2).min(area.x);
+    Rect::from_centre(point(x, area.top()), Size::new(width, font_size))
 }
 
 /// Returns the name above a role. That of a hidden one is empty, and so is that of the only one
@@ -34,39 +41,36 @@ pub(crate) fn role_name(picture: &Picture, index: usize) -> String {
         return name;
     }
     let mut letters = name.chars();
-    letters
-        .next()
-        .into_iter()
-        .flat_map(char::to_uppercase)
-        .chain(letters)
-        .collect()
-}
-
-fn role_names(picture: &Picture) -> impl Iterator<Item = String> {
-    (0..picture.cast.roles.len()).map(|index| role_name(picture, index))
+    match letters.next() {
+        Some(first) => first.to_uppercase().chain(letters).collect(),
+        None => name,
+    }
 }
 
 /// Lists the names of the roles and the headers of their values, each with its area.
-pub(crate) fn list_headings(picture: &Picture, layout: &Layout) -> Vec<(Rect, String)> {
-    let height = layout.font.label_font_size();
-    let names = role_names(picture).zip(&layout.name_positions);
-    let names = names
-        .filter(|_| layout.name_positions.len() > 1)
-        .map(|(text, centre)| {
-            let width = measure::bold_text_width(&text, height);
-            (text_rect(*centre, Size { width, height }), text)
-        });
-    let headers = shape_parts::header_labels(picture)
-        .into_iter()
-        .filter_map(|(key, text)| {
-            let area = layout.shapes.as_ref()?.headers.get(&key)?;
-            let size = Size {
-                height: layout.font.label_font_size(),
-                ..area.size()
-            };
-            Some((text_rect(area.centre(), size), text.to_string()))
-        });
-    names.chain(headers).filter(|it| !it.1.is_empty()).collect()
+pub(crate) fn list_headings(picture: &Picture, layout: &Layout) -> Vec<PlacedHeading> {
+    let font_size = layout.font.label_font_size();
+    let mut headings = Vec::new();
+
+    if layout.name_positions.len() > 1 {
+        for (text, centre) in role_names(picture).zip(&layout.name_positions) {
+            let width = measure::bold_text_width(&text, font_size);
+            let area = text_rect(*centre, Size::new(width, font_size));
+            headings.push(PlacedHeading { area, text });
+        }
+    }
+
+    for header in shape_parts::list_headers(picture, layout) {
+        if let Some(area) = header.area {
+            headings.push(PlacedHeading {
+                area: text_rect(area.centre(), Size::new(area.width, font_size)),
+                text: header.text.to_string(),
+            });
+        }
+    }
+
+    headings.retain(|heading| !heading.text.is_empty());
+    headings
 }
 
 /// Draws the name of each role once, above its actors.
@@ -87,4 +91,8 @@ pub(crate) fn draw_role_names(picture: &Picture, looks: &RoleLooks, layout: &Lay
         group = group.add(text);
     }
     group
+}
+
+fn role_names(picture: &Picture) -> impl Iterator<Item = String> {
+    (0..picture.cast.roles.len()).map(|index| role_name(picture, index))
 }

@@ -1,7 +1,8 @@
 //! Draws the parts of a message: its wire, its token and its label.
 
+use crate::draw::geometry::connection::{self, PILL_LINE_PERCENT, PILL_PADDING_PERCENT};
 use crate::draw::geometry::polyline::{self, point_at};
-use crate::draw::geometry::{ORIGIN, Point, Rect, Size, connection, point};
+use crate::draw::geometry::{ORIGIN, Point, Rect, Size, point};
 use crate::draw::layout::card::FontMetrics;
 use crate::draw::number::format_two_decimals_max;
 use crate::draw::parts::figure;
@@ -13,7 +14,16 @@ use crate::scene::picture::flight::{Flight, FlightStatus, Weight};
 use svg::node::element::{Group, Path, Text, Title};
 
 /// The length of an arrowhead and half its width, in percent of the font size of messages.
-const ARROWHEAD: (i32, i32) = (70, 36);
+const ARROWHEAD_LENGTH_PERCENT: i32 = 70;
+const ARROWHEAD_HALF_WIDTH_PERCENT: i32 = 36;
+/// How far before the tip the shaft of an arrow ends, so that its end is inside the arrowhead.
+const SHAFT_INSET: i32 = 8;
+/// The shortest shaft, in percent of its wire.
+const SHAFT_PERCENT_MIN: i32 = 50;
+/// The radius of the corners of a pill, in percent of the font size: half its height with one line.
+const PILL_CORNER_PERCENT: i32 = PILL_LINE_PERCENT / 2 + PILL_PADDING_PERCENT;
+/// The side of the square that a token takes, in percent of the font size.
+const TOKEN_PERCENT: i32 = 80;
 /// The font size for which tokens are drawn, before they are scaled.
 const TOKEN_FONT: i32 = 22;
 /// The outlines of tokens: a dart that flies to the right, and a cross for one that is lost.
@@ -30,18 +40,17 @@ pub(crate) fn with_style(
     flight: &Flight,
 ) -> Group {
     let look = looks.look_of_actor(&picture.cast, flight.from);
-    let sender = look.class;
-    let own = &group.get_attributes_mut()["class"];
-    let refusal = if flight.is_refusal { " refusal" } else { "" };
-    let is_solid = figure::is_solid(picture, look, flight.from);
-    let solid = if is_solid { " of-solid" } else { "" };
-    let recedes = if flight.weight == Weight::Main {
-        ""
-    } else {
-        " recedes"
-    };
-    let class = format!("{sender} {own}{solid}{refusal}{recedes}");
-    with_fill(group.set("class", class), flight.fill)
+    let mut classes = format!("{} {}", look.class, group.get_attributes_mut()["class"]);
+    if figure::is_solid(picture, look, flight.from) {
+        classes += " of-solid";
+    }
+    if flight.is_refusal {
+        classes += " refusal";
+    }
+    if flight.weight != Weight::Main {
+        classes += " recedes";
+    }
+    with_fill(group.set("class", classes), flight.fill)
 }
 
 /// Draws the wire of a message: solid up to a percentage of its length, and dashed from there. It
@@ -51,66 +60,45 @@ pub(crate) fn draw_trail(
     percent: i32,
     flight: &Flight,
     texts: &[Rect],
-    letter: i32,
+    font_size: i32,
 ) -> Group {
-    let path = |class, percent| {
-        let pieces = polyline::interrupt(polyline::truncate(wire, percent), texts);
-        let data: String = pieces.iter().map(|it| polyline::path_data(it)).collect();
-        Path::new().set("class", class).set("d", data)
-    };
-    // It ends inside its arrowhead.
-    let shaft = (100 - 800 / polyline::length(wire).max(1)).max(50);
-    let mut group = Group::new().set("class", "trail");
+    let path = |class, percent| draw_wire_up_to(wire, percent, texts).set("class", class);
+    let mut group = Group::new()
+        .set("class", "trail")
+        .set("data-course", flight.status.name());
     if flight.weight == Weight::Aside {
-        return group
-            .add(path("wire", 100))
-            .set("data-course", flight.status.name());
+        return group.add(path("wire", 100));
     }
+
+    let shaft = percent_before_end(wire, SHAFT_INSET).max(SHAFT_PERCENT_MIN);
     if matches!(flight.status, FlightStatus::InFlight | FlightStatus::Held) {
         group = group.add(path("ahead", shaft));
     }
     group = group.add(path("behind", percent.min(shaft)));
     if flight.status != FlightStatus::Lost {
-        group = group.add(draw_arrowhead(wire, letter));
+        group = group.add(draw_arrowhead(wire, font_size));
     }
-    group.set("data-course", flight.status.name())
-}
-
-/// Draws the arrowhead at the end of a line.
-fn draw_arrowhead(line: &[Point], letter: i32) -> Path {
-    let [length, half] = [ARROWHEAD.0, ARROWHEAD.1].map(|it| letter * it / 100);
-    let percent = (100 - 100 * length / polyline::length(line).max(1)).max(0);
-    let (tip, before) = (line[line.len() - 1], point_at(line, percent));
-    let (base, direction) = (tip.towards(before, length), tip.minus(before));
-    let [left, right] = [1, -1].map(|side| {
-        let across = point(side * direction.y, -side * direction.x);
-        base.towards(base.plus(across), half)
-    });
-    let corners = [tip, left, right].map(|it| format!("{} {}", it.x, it.y));
-    let path = Path::new().set("class", "head");
-    path.set("d", format!("M{}z", corners.join("L")))
+    group
 }
 
 /// Returns the size of a token.
-pub(crate) fn token_size(letter: i32) -> Size {
-    Size::square(letter * 4 / 5)
+pub(crate) fn token_size(font_size: i32) -> Size {
+    Size::square(font_size * TOKEN_PERCENT / 100)
 }
 
-/// Draws a message without a label, as a dart that points in a direction, unless an arrow does.
-pub(crate) fn draw_token(flight: &Flight, direction: Option<Point>, letter: i32) -> Group {
+/// Draws a message without a label, as a cross if it is lost, as a dart if it has to show a
+/// direction, and else as a bead.
+pub(crate) fn draw_token(flight: &Flight, direction: Option<Point>, font_size: i32) -> Group {
     let (outline, direction) = match direction {
         _ if flight.status == FlightStatus::Lost => (CROSS, point(1, 0)),
         Some(direction) => (DART, direction),
         None => (BEAD, point(1, 0)),
     };
-    // Unlike an angle, these ratios are the same on every system.
-    let length = f64::from(ORIGIN.distance_to(direction).max(1) * TOKEN_FONT);
-    let [cos, sin, minus_sin] = [direction.x, direction.y, -direction.y]
-        .map(|part| format_two_decimals_max(f64::from(part * letter) / length));
-    let body = Path::new().set("class", "body").set("d", outline).set(
-        "transform",
-        format!("matrix({cos} {sin} {minus_sin} {cos} 0 0)"),
-    );
+    let body = Path::new()
+        .set("class", "body")
+        .set("d", outline)
+        .set("transform", token_transform(direction, font_size));
+
     let group = Group::new()
         .set("class", "token dart")
         .set("data-message", "");
@@ -133,54 +121,89 @@ impl Pill<'_> {
         let mut size = connection::measure_message_pill(self.text, self.font, self.n_lines);
         if let Some(reason) = self.reason {
             let font_size = self.font.tag_font_size();
-            size.width = size
-                .width
-                .max(measure::bold_text_width(reason, font_size) + font_size);
-            size.height += font_size * 6 / 5;
+            let width = measure::bold_text_width(reason, font_size) + font_size;
+            size.width = size.width.max(width);
+            size.height += line_height(font_size);
         }
         size
     }
 
     pub fn draw(self, centre: Point, scale_percent: i32) -> Group {
-        let (letter, area) = (
-            self.font.message_font_size(),
-            Rect::from_centre(ORIGIN, self.size()),
-        );
         let mut transform = centre.to_svg_translate();
         if scale_percent != 100 {
-            transform += &format!(
-                " scale({})",
-                format_two_decimals_max(f64::from(scale_percent) / 100.0)
-            );
+            let scale = format_two_decimals_max(f64::from(scale_percent) / 100.0);
+            transform += &format!(" scale({scale})");
         }
+
+        let font_size = self.font.message_font_size();
+        let area = Rect::from_centre(ORIGIN, self.size());
+        let corner_radius = font_size * PILL_CORNER_PERCENT / 100;
         let mut group = Group::new()
             .set("class", "pill")
             .set("data-message", "")
             .set("transform", transform)
-            .add(figure::draw_rounded_rect("capsule", area, letter * 4 / 5));
+            .add(figure::draw_rounded_rect("capsule", area, corner_radius));
 
-        // The padding and the line height match `measure_message_pill`.
-        let mut top = area.top() + letter / 5;
+        let mut top = area.top() + font_size * PILL_PADDING_PERCENT / 100;
         for line in connection::wrap_message_text(self.text, self.n_lines) {
-            group = group.add(
-                Text::new(line)
-                    .set("y", top + letter * 3 / 5)
-                    .set("dy", ".35em"),
-            );
-            top += letter * 6 / 5;
+            group = group.add(draw_pill_line(&line, top, font_size));
+            top += line_height(font_size);
         }
         if let Some(reason) = self.reason {
             let font_size = self.font.tag_font_size();
-            let text = Text::new(reason)
-                .set("y", top + font_size * 3 / 5)
-                .set("dy", ".35em");
-            group = group.add(
-                Group::new()
-                    .set("class", "why")
-                    .set("font-size", font_size)
-                    .add(text),
-            );
+            let why = Group::new().set("class", "why").set("font-size", font_size);
+            group = group.add(why.add(draw_pill_line(reason, top, font_size)));
         }
         group
     }
+}
+
+fn line_height(font_size: i32) -> i32 {
+    font_size * PILL_LINE_PERCENT / 100
+}
+
+fn draw_pill_line(text: &str, top: i32, font_size: i32) -> Text {
+    let middle = top + line_height(font_size) / 2;
+    Text::new(text).set("y", middle).set("dy", ".35em")
+}
+
+fn draw_wire_up_to(wire: &[Point], percent: i32, texts: &[Rect]) -> Path {
+    let pieces = polyline::interrupt(polyline::truncate(wire, percent), texts);
+    let data = pieces.iter().map(|piece| polyline::path_data(piece));
+    Path::new().set("d", data.collect::<String>())
+}
+
+/// Draws the arrowhead at the end of a line.
+fn draw_arrowhead(line: &[Point], font_size: i32) -> Path {
+    let length = font_size * ARROWHEAD_LENGTH_PERCENT / 100;
+    let half_width = font_size * ARROWHEAD_HALF_WIDTH_PERCENT / 100;
+
+    // It takes its direction from the whole part of the line that it covers.
+    let tip = line[line.len() - 1];
+    let behind = point_at(line, percent_before_end(line, length).max(0));
+    let base = tip.towards(behind, length);
+    let across = tip.minus(behind).turned_left();
+    let left = base.towards(base.plus(across), half_width);
+    let right = base.towards(base.minus(across), half_width);
+
+    let corners = [tip, left, right].map(|Point { x, y }| format!("{x} {y}"));
+    Path::new()
+        .set("class", "head")
+        .set("d", format!("M{}z", corners.join("L")))
+}
+
+/// Returns the percentage of a line that is this far from its end.
+fn percent_before_end(line: &[Point], distance: i32) -> i32 {
+    100 - 100 * distance / polyline::length(line).max(1)
+}
+
+/// Returns the SVG `transform` that turns a token in a direction and scales it to a font size.
+fn token_transform(direction: Point, font_size: i32) -> String {
+    // Unlike an angle, these ratios are the same on every system.
+    let length = f64::from(ORIGIN.distance_to(direction).max(1) * TOKEN_FONT);
+    let ratio = |part: i32| format_two_decimals_max(f64::from(part * font_size) / length);
+    let cos = ratio(direction.x);
+    let sin = ratio(direction.y);
+    let minus_sin = ratio(-direction.y);
+    format!("matrix({cos} {sin} {minus_sin} {cos} 0 0)")
 }

@@ -1,6 +1,9 @@
 //! Draws the single parts of a picture, at the positions that a layout or a frame gives them.
 
+pub(crate) mod badge;
 pub(crate) mod bracket;
+pub(crate) mod bubble;
+mod collections;
 pub(crate) mod emphasis;
 pub mod figure;
 pub(crate) mod headings;

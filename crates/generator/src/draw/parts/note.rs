@@ -10,6 +10,8 @@ use svg::node::element::{Group, Text};
 pub const GAP: i32 = 3;
 /// The distance from one line to the next, in percent of the font size.
 const LINE_HEIGHT: i32 = 115;
+/// The padding above and below the lines together, in percent of the font size.
+const PADDING: i32 = 15;
 /// The most characters in a text that is never broken.
 const ONE_LINE_MAX: usize = 8;
 
@@ -26,7 +28,7 @@ impl<'a> Plate<'a> {
         let widths = lines.iter().map(|line| bold_text_width(line, font_size));
         let size = Size {
             width: widths.max().unwrap_or(0) + font_size / 2,
-            height: font_size * (15 + LINE_HEIGHT * count_to_i32(lines.len())) / 100,
+            height: font_size * (PADDING + LINE_HEIGHT * count_to_i32(lines.len())) / 100,
         };
         Plate {
             area: Rect::from_centre(ORIGIN, size),
@@ -39,7 +41,9 @@ impl<'a> Plate<'a> {
     pub fn draw(&self, group: Group) -> Group {
         let step = self.font_size * LINE_HEIGHT / 100;
         let top = self.area.y - (count_to_i32(self.lines.len()) - 1) * step / 2;
-        let mut group = group.add(draw_rounded_rect("plate", self.area, self.font_size / 3));
+        let corner_radius = self.font_size / 3;
+
+        let mut group = group.add(draw_rounded_rect("plate", self.area, corner_radius));
         for (row, line) in (0..).zip(&self.lines) {
             let text = Text::new(*line).set("dy", ".35em");
             group = group.add(text.set("x", self.area.x).set("y", top + row * step));

@@ -1,6 +1,6 @@
 //! Draws the parts that only shapes have: marks, the labels behind values, and their headers.
 
-use crate::draw::geometry::{Point, Rect, Size};
+use crate::draw::geometry::{Point, Rect, Size, point};
 use crate::draw::layout::Layout;
 use crate::draw::layout::card::ActorCard;
 use crate::draw::layout::value_size::{CHIP_HEIGHT, value_width_percent};
@@ -10,14 +10,28 @@ use crate::scene::picture::palette::{Fill, Mark};
 use crate::scene::{DisplayRegister, Picture};
 use svg::node::element::{Circle, Group, Path, Rectangle, Text};
 
+/// The diameter of the ring around a shape, in percent of the shape's radius.
+const RING_DIAMETER_PERCENT: i32 = 232;
+/// The radius of the corners of the label behind a value, in percent of the font size.
+const CHIP_CORNER_PERCENT: i32 = 28;
+
+// The marks on a badge whose radius is 30.
+const CROWN_PATH: &str = "M-10-29l-2-11 6.5 4.5 5.5-7 5.5 7 6.5-4.5-2 11z";
+const CROSS_PATH: &str = "M-4-4l8 8m0-8l-8 8";
+const CROSS_CENTRE: Point = point(23, -21);
+const CROSS_RADIUS: i32 = 10;
+
+/// The name of a register, above its values in all actors of a role.
+pub struct RegisterHeader<'a> {
+    pub text: &'a str,
+    /// Its bounding box, or `None` if the layout hides it.
+    pub area: Option<Rect>,
+}
+
 /// Returns the square around the ring of a shape, which is a circle.
 pub fn ring_rect(card: &ActorCard) -> Rect {
-    let side = card.radius * 232 / 100;
-    let size = Size {
-        width: side,
-        height: side,
-    };
-    Rect::from_centre(card.badge, size)
+    let diameter = card.radius * RING_DIAMETER_PERCENT / 100;
+    Rect::from_centre(card.badge, Size::square(diameter))
 }
 
 /// Sets the attribute by which the style sheet colours an element.
@@ -33,12 +47,6 @@ pub fn mark_of_actor(picture: &Picture, actor: Actor) -> Option<Mark> {
     picture.palette.mark_of(picture.registers.get(&actor)?)
 }
 
-/// A tag says more than a crown, and both would crowd the rows.
-fn may_have_crown(picture: &Picture, actor: Actor) -> bool {
-    let is_unnamed = |word: &String| !(picture.hidden_words).contains(&(actor.role, word.clone()));
-    (picture.palette.marks.iter()).any(|(word, it)| *it == Mark::Crown && is_unnamed(word))
-}
-
 /// Returns whether an actor has a crown in this picture.
 pub fn has_crown(picture: &Picture, actor: Actor) -> bool {
     may_have_crown(picture, actor) && mark_of_actor(picture, actor) == Some(Mark::Crown)
@@ -48,28 +56,23 @@ pub fn has_crown(picture: &Picture, actor: Actor) -> bool {
 /// both even while they are hidden.
 pub fn add_marks(mut badge: Group, picture: &Picture, actor: Actor) -> Group {
     let plays = picture.plays();
-    let with_display = |group: Group, is_shown: bool| match is_shown {
-        true => group,
-        false => group.set("display", "none"),
-    };
 
     let is_crowned = mark_of_actor(picture, actor) == Some(Mark::Crown);
     if (is_crowned || plays) && may_have_crown(picture, actor) {
-        let crown = Path::new().set("d", "M-10-29l-2-11 6.5 4.5 5.5-7 5.5 7 6.5-4.5-2 11z");
-        badge = badge.add(with_display(
-            Group::new().set("class", "crown").add(crown),
-            is_crowned,
-        ));
+        let crown = Group::new()
+            .set("class", "crown")
+            .add(Path::new().set("d", CROWN_PATH));
+        badge = badge.add(show_if(crown, is_crowned));
     }
 
     let is_dead = picture.dead.contains(&actor);
     if is_dead || plays {
         let cross = Group::new()
             .set("class", "crashed")
-            .set("transform", "translate(23 -21)")
-            .add(Circle::new().set("r", 10))
-            .add(Path::new().set("d", "M-4-4l8 8m0-8l-8 8"));
-        badge = badge.add(with_display(cross, is_dead));
+            .set("transform", CROSS_CENTRE.to_svg_translate())
+            .add(Circle::new().set("r", CROSS_RADIUS))
+            .add(Path::new().set("d", CROSS_PATH));
+        badge = badge.add(show_if(cross, is_dead));
     }
     badge
 }
@@ -83,55 +86,56 @@ pub fn draw_chip(register: &DisplayRegister) -> Rectangle {
         .set("y", format_percent_as_em(-CHIP_HEIGHT / 2))
         .set("width", format_percent_as_em(width))
         .set("height", format_percent_as_em(CHIP_HEIGHT))
-        .set("rx", format_percent_as_em(28))
+        .set("rx", format_percent_as_em(CHIP_CORNER_PERCENT))
 }
 
 /// Draws the headers of all roles. Those that this layout does not use are hidden, because
 /// another one may need them.
 pub fn draw_headers(picture: &Picture, layout: &Layout) -> Option<Group> {
-    let shapes = layout.shapes.as_ref()?;
+    let headers = list_headers(picture, layout);
+    if headers.is_empty() {
+        return None;
+    }
+
     let mut group = Group::new()
         .set("class", "headers")
         .set("aria-hidden", "true");
-    let mut is_empty = true;
-    for (key, label) in header_labels(picture) {
-        let text = Text::new(label).set("dy", ".35em");
-        let position = shapes.headers.get(&key).map(|rect| rect.centre());
-        group = group.add(place_or_hide(text, position));
-        is_empty = false;
+    for header in headers {
+        let text = Text::new(header.text).set("dy", ".35em");
+        group = group.add(place_or_hide(text, header.area.map(Rect::centre)));
     }
-    (!is_empty).then_some(group)
+    Some(group)
 }
 
-/// Returns the position of each element that [`draw_headers`] draws, or `None` if it is hidden.
-pub fn header_positions(picture: &Picture, layout: &Layout) -> Vec<Option<Point>> {
+/// Lists the headers in the order in which [`draw_headers`] draws them. Cards have none.
+pub fn list_headers<'a>(picture: &'a Picture, layout: &Layout) -> Vec<RegisterHeader<'a>> {
     let Some(shapes) = &layout.shapes else {
         return Vec::new();
     };
-    let keys = header_labels(picture).into_iter().map(|(key, _)| key);
-    keys.map(|key| Some(shapes.headers.get(&key)?.centre()))
-        .collect()
-}
+    let diagram = picture.diagram.as_ref();
+    let continued_role = diagram.and_then(|diagram| diagram.continued_role());
 
-/// Lists the labels of the visible registers, by role and position.
-pub fn header_labels(picture: &Picture) -> Vec<((usize, usize), &str)> {
-    let mut labels = Vec::new();
-    let continued = picture.diagram.as_ref().and_then(|it| it.continued_role());
-    // A single actor has its labels in front of its values.
-    let may_have_headers =
-        |role: &usize| picture.cast.roles[*role].1 > 1 || continued == Some(*role);
-    for role in (0..picture.cast.roles.len()).filter(may_have_headers) {
-        let actors = picture.cast.actors_of_role(role);
-        let fullest = actors.max_by_key(|actor| picture.visible_registers(*actor).count());
-        let registers = fullest
-            .into_iter()
-            .flat_map(|it| picture.visible_registers(it));
-        let named = registers
-            .enumerate()
-            .filter(|(_, (_, it))| !it.name.is_empty());
-        labels.extend(named.map(|(slot, (_, it))| ((role, slot), it.name.as_str())));
+    let mut headers = Vec::new();
+    for (role, (_, n_actors)) in picture.cast.roles.iter().enumerate() {
+        // A single actor has its labels in front of its values.
+        if *n_actors <= 1 && continued_role != Some(role) {
+            continue;
+        }
+        let n_registers = |actor: &Actor| picture.visible_registers(*actor).count();
+        let Some(fullest) = picture.cast.actors_of_role(role).max_by_key(n_registers) else {
+            continue;
+        };
+
+        for (slot, (_, register)) in picture.visible_registers(fullest).enumerate() {
+            if !register.name.is_empty() {
+                headers.push(RegisterHeader {
+                    text: &register.name,
+                    area: shapes.headers.get(&(role, slot)).copied(),
+                });
+            }
+        }
     }
-    labels
+    headers
 }
 
 /// Moves a text to its position. One without a position is hidden but kept, because the style of
@@ -140,5 +144,20 @@ pub fn place_or_hide(text: Text, position: Option<Point>) -> Text {
     match position {
         Some(position) => text.set("transform", position.to_svg_translate()),
         None => text.set("display", "none"),
+    }
+}
+
+/// A tag says more than a crown, and both would crowd the rows.
+fn may_have_crown(picture: &Picture, actor: Actor) -> bool {
+    let has_tag = |word: &String| picture.hidden_words.contains(&(actor.role, word.clone()));
+    let mut marks = picture.palette.marks.iter();
+    marks.any(|(word, mark)| *mark == Mark::Crown && !has_tag(word))
+}
+
+fn show_if(group: Group, is_shown: bool) -> Group {
+    if is_shown {
+        group
+    } else {
+        group.set("display", "none")
     }
 }

@@ -8,89 +8,40 @@ use crate::measure;
 use crate::scene::Picture;
 use crate::scene::cast::Actor;
 use crate::scene::diagram::DiagramKind;
+use crate::scene::picture::palette::Mark;
 use crate::scene::picture::traffic::Tally;
 use svg::node::element::{Group, Text};
 
 /// The height of a tag, in percent of its font size.
-const HEIGHT: i32 = 104;
+const HEIGHT_PERCENT: i32 = 104;
+/// The distance from the centre of a shape to the top of its tag, in percent of its radius.
+const OFFSET_PERCENT: i32 = 106;
+/// The gap between the label of a tally and its boxes, in percent of its font size.
+const TALLY_GAP_PERCENT: i32 = 15;
 
-/// Lists the tags for the faults, each with its state and its text.
-fn list_faults(picture: &Picture) -> [(&'static str, &str); 2] {
-    [("dead", "crashed"), ("isolated", "isolated")]
-        .map(|(state, key)| (state, picture.words.text(key)))
+/// A state of an actor that a tag can name.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum TaggedState {
+    Dead,
+    Isolated,
+    Marked(Mark),
 }
 
-/// Lists the tags for the marks of a role whose words the picture does not show anyway.
-fn list_marks(picture: &Picture, role: usize) -> impl Iterator<Item = (&'static str, &str)> {
-    let marks = &picture.palette.marks;
-    let named = marks.iter().filter(move |(word, mark)| {
-        let is_only_word = marks.iter().filter(|(_, other)| other == mark).count() == 1;
-        is_only_word && picture.hidden_words.contains(&(role, word.clone()))
-    });
-    named.map(|(word, mark)| (mark.name(), word.as_str()))
+/// A state with its name for readers.
+struct StateTag<'a> {
+    state: TaggedState,
+    text: &'a str,
 }
 
-fn width_percent(text: &str) -> i32 {
-    measure::bold_text_width(text, 100)
-}
-
-/// Returns the width of the widest tag that an actor of a role may get, in percent of its font
-/// size.
-pub fn reserved_width_percent(picture: &Picture, role: usize) -> i32 {
-    let faults = list_faults(picture).into_iter();
-    let faults = faults.filter(|_| picture.failing_roles.contains(&role));
-    let tags = (faults.chain(list_marks(picture, role))).map(|(_, text)| width_percent(text));
-    // In the reader's own run, a tally takes the place of a tag.
-    let tallies = picture.traffic.tallies.iter();
-    let tallies = tallies
-        .filter(|it| it.role == role)
-        .map(tally_width_percent);
-    tags.chain(tallies).max().unwrap_or(0)
-}
-
-/// Returns the area of a tag, relative to the centre of its shape.
-pub fn tag_rect(width_percent: i32, radius: i32, font: FontMetrics) -> Rect {
-    let font_size = font.tag_font_size();
-    let size = Size {
-        width: width_percent * font_size / 100,
-        height: HEIGHT * font_size / 100,
-    };
-    Rect::from_centre(point(0, radius * 106 / 100 + size.height / 2), size)
-}
-
-/// Returns the centre of the tags of a card.
-pub fn tag_position(card: &ActorCard) -> Point {
-    card.badge.plus(card.tag_offset)
-}
-
-/// Lists the tags that an actor may get, each with its state and its text.
-fn list_tags(picture: &Picture, actor: Actor) -> impl Iterator<Item = (&'static str, &str)> {
-    // Lines and bars show a crash where it happens.
-    let diagram = picture.diagram.as_ref().map(|it| &*it.kind);
-    let has_tags =
-        picture.sequence_diagram.is_none() && !matches!(diagram, Some(DiagramKind::Bars(_)));
-    let may_fail = picture.failing_roles.contains(&actor.role);
-    let faults = list_faults(picture).into_iter().filter(move |_| may_fail);
-    (faults.chain(list_marks(picture, actor.role))).filter(move |_| has_tags)
-}
-
-fn current_state(picture: &Picture, actor: Actor) -> &'static str {
-    match mark_of_actor(picture, actor) {
-        _ if picture.dead.contains(&actor) => "dead",
-        _ if picture.isolated.contains(&actor) => "isolated",
-        mark => mark.map_or("", |it| it.name()),
+impl TaggedState {
+    /// Returns its name in the attribute `data-for`.
+    fn name(self) -> &'static str {
+        match self {
+            TaggedState::Dead => "dead",
+            TaggedState::Isolated => "isolated",
+            TaggedState::Marked(mark) => mark.name(),
+        }
     }
-}
-
-/// Returns the text of the tag that an actor has in this picture, if any.
-pub fn current_text(picture: &Picture, actor: Actor) -> Option<&str> {
-    let current = current_state(picture, actor);
-    list_tags(picture, actor).find_map(|(state, text)| (state == current).then_some(text))
-}
-
-/// Returns the width of a tally, in percent of its font size. Each box takes one of its letters.
-pub fn tally_width_percent(tally: &Tally) -> i32 {
-    measure::regular_text_width(&tally.label, 100) + 15 + tally.needed * 100
 }
 
 /// Draws the tags of an actor. A picture that plays needs them all, even while they are hidden.
@@ -101,20 +52,119 @@ pub fn draw_tags(
     font: FontMetrics,
 ) -> Option<Group> {
     let current = current_state(picture, actor);
-    let tags = list_tags(picture, actor).filter(|it| picture.plays() || it.0 == current);
+    let mut tags = list_tags(picture, actor.role);
+    tags.retain(|tag| picture.plays() || Some(tag.state) == current);
+    if tags.is_empty() || has_timelines(picture) {
+        return None;
+    }
 
-    let mut group = None;
-    for (state, text) in tags {
-        let mut tag = Text::new(text)
+    let mut group = Group::new()
+        .set("class", "tags")
+        .set("font-size", font.tag_font_size())
+        .set("transform", tag_position(card).to_svg_translate());
+    for tag in tags {
+        let mut text = Text::new(tag.text)
             .set("dy", ".35em")
             .set("class", "tag")
-            .set("data-for", state);
-        if state != current {
-            tag = tag.set("display", "none");
+            .set("data-for", tag.state.name());
+        if Some(tag.state) != current {
+            text = text.set("display", "none");
         }
-        group = Some(group.unwrap_or_else(Group::new).add(tag));
+        group = group.add(text);
     }
-    let group = group?.set("class", "tags");
-    let group = group.set("font-size", font.tag_font_size());
-    Some(group.set("transform", tag_position(card).to_svg_translate()))
+    Some(group)
+}
+
+/// Returns the text of the tag that an actor has in this picture, if any.
+pub fn current_text(picture: &Picture, actor: Actor) -> Option<&str> {
+    if has_timelines(picture) {
+        return None;
+    }
+    let current = current_state(picture, actor)?;
+    let tags = list_tags(picture, actor.role);
+    let tag = tags.iter().find(|tag| tag.state == current)?;
+    Some(tag.text)
+}
+
+/// Returns the width of the widest tag that an actor of a role may get, in percent of its font
+/// size.
+pub fn reserved_width_percent(picture: &Picture, role: usize) -> i32 {
+    let mut widest = 0;
+    for tag in list_tags(picture, role) {
+        widest = widest.max(measure::bold_text_width(tag.text, 100));
+    }
+
+    // In the reader's own run, a tally takes the place of a tag.
+    for tally in &picture.traffic.tallies {
+        if tally.role == role {
+            widest = widest.max(tally_width_percent(tally));
+        }
+    }
+    widest
+}
+
+/// Returns the size of a tag whose width is given in percent of its font size.
+pub fn tag_size(width_percent: i32, font: FontMetrics) -> Size {
+    Size::new(width_percent, HEIGHT_PERCENT).scaled(font.tag_font_size())
+}
+
+/// Returns the area of a tag, relative to the centre of its shape.
+pub fn tag_rect(width_percent: i32, radius: i32, font: FontMetrics) -> Rect {
+    let size = tag_size(width_percent, font);
+    let top = radius * OFFSET_PERCENT / 100;
+    Rect::from_centre(point(0, top + size.height / 2), size)
+}
+
+/// Returns the centre of the tags of a card.
+pub fn tag_position(card: &ActorCard) -> Point {
+    card.badge.plus(card.tag_offset)
+}
+
+/// Returns the width of a tally, in percent of its font size. Each box is one font size wide.
+fn tally_width_percent(tally: &Tally) -> i32 {
+    measure::regular_text_width(&tally.label, 100) + TALLY_GAP_PERCENT + tally.needed * 100
+}
+
+/// Lists the tags that the actors of a role may get.
+fn list_tags(picture: &Picture, role: usize) -> Vec<StateTag<'_>> {
+    let mut tags = Vec::new();
+    if picture.failing_roles.contains(&role) {
+        tags.push(StateTag {
+            state: TaggedState::Dead,
+            text: picture.words.text("crashed"),
+        });
+        tags.push(StateTag {
+            state: TaggedState::Isolated,
+            text: picture.words.text("isolated"),
+        });
+    }
+
+    // A mark gets a tag if it stands for one word, which the picture does not show anyway.
+    let marks = &picture.palette.marks;
+    for (word, mark) in marks {
+        let is_only_word = marks.iter().filter(|(_, other)| other == mark).count() == 1;
+        if is_only_word && picture.hidden_words.contains(&(role, word.clone())) {
+            tags.push(StateTag {
+                state: TaggedState::Marked(*mark),
+                text: word,
+            });
+        }
+    }
+    tags
+}
+
+/// Sequence diagrams and bars need no tags: they show a crash where it happens.
+fn has_timelines(picture: &Picture) -> bool {
+    let kind = picture.diagram.as_ref().map(|diagram| &*diagram.kind);
+    picture.sequence_diagram.is_some() || matches!(kind, Some(DiagramKind::Bars(_)))
+}
+
+fn current_state(picture: &Picture, actor: Actor) -> Option<TaggedState> {
+    if picture.dead.contains(&actor) {
+        Some(TaggedState::Dead)
+    } else if picture.isolated.contains(&actor) {
+        Some(TaggedState::Isolated)
+    } else {
+        mark_of_actor(picture, actor).map(TaggedState::Marked)
+    }
 }

@@ -22,23 +22,6 @@ pub enum WirePurpose {
     Player,
 }
 
-/// Returns whether a wire shows who talks to whom even while no message is on it.
-fn is_idle(picture: &Picture, layout: &Layout, wire: &Connection) -> bool {
-    let hidden = &picture.options.hidden_roles;
-    let has_hidden_end = hidden.contains(&wire.from.role) || hidden.contains(&wire.to.role);
-    // Arcs between the rows of a lane would look like messages.
-    let is_arc = wire.from.role == wire.to.role && wire.corners.len() > 2;
-    let has_own_lines = picture.diagram.as_ref().is_some_and(|diagram| {
-        matches!(*diagram.kind, DiagramKind::Ring(_) | DiagramKind::Bars(_))
-    });
-    // On a phone, those that skip a band would seem to end at its cards.
-    let passes_cards = layout.is_tall
-        && wire.corners.len() == 2
-        && (wire.from.role + 1..wire.to.role).any(|role| !hidden.contains(&role));
-    // An exercise is about what actors hold, and about the messages that it shows.
-    !has_hidden_end && !is_arc && !passes_cards && !has_own_lines && !picture.options.is_exercise
-}
-
 /// Lists the wires that are drawn in every step.
 pub fn list_staying<'a>(picture: &Picture, layout: &'a Layout) -> Vec<&'a Connection> {
     let mut wires: Vec<&Connection> = layout.connections.iter().collect();
@@ -49,10 +32,12 @@ pub fn list_staying<'a>(picture: &Picture, layout: &'a Layout) -> Vec<&'a Connec
     wires
 }
 
+/// Draws the box around a cluster, the wires, and the title of the box.
 pub fn draw(picture: &Picture, layout: &Layout, purpose: WirePurpose) -> Group {
     let mut group = Group::new().set("class", "wide");
-    let cluster = layout.cluster.zip(picture.cluster.as_ref());
-    if let Some((area, _)) = cluster {
+    if let Some(area) = layout.cluster
+        && picture.cluster.is_some()
+    {
         group = group.add(draw_rounded_rect("cluster", area, layout.font.value_size));
     }
 
@@ -83,7 +68,9 @@ pub fn draw(picture: &Picture, layout: &Layout, purpose: WirePurpose) -> Group {
     }
 
     // The title comes last so that no line crosses it.
-    if let Some((area, cluster)) = cluster {
+    if let Some(area) = layout.cluster
+        && let Some(cluster) = &picture.cluster
+    {
         let place = title_rect(&cluster.title, area, layout.font);
         let title = Text::new(cluster.title.as_str())
             .set("class", "title")
@@ -92,4 +79,24 @@ pub fn draw(picture: &Picture, layout: &Layout, purpose: WirePurpose) -> Group {
         group = group.add(title.set("x", place.x).set("y", place.y));
     }
     group
+}
+
+/// Returns whether a wire shows who talks to whom even while no message is on it.
+fn is_idle(picture: &Picture, layout: &Layout, wire: &Connection) -> bool {
+    let hidden = &picture.options.hidden_roles;
+    let has_hidden_end = hidden.contains(&wire.from.role) || hidden.contains(&wire.to.role);
+
+    // Arcs between the rows of a lane would look like messages.
+    let is_arc = wire.from.role == wire.to.role && wire.corners.len() > 2;
+    let has_own_lines = picture.diagram.as_ref().is_some_and(|diagram| {
+        matches!(*diagram.kind, DiagramKind::Ring(_) | DiagramKind::Bars(_))
+    });
+
+    // On a phone, those that skip a band would seem to end at its cards.
+    let passes_cards = layout.is_tall
+        && wire.corners.len() == 2
+        && (wire.from.role + 1..wire.to.role).any(|role| !hidden.contains(&role));
+
+    // An exercise is about what actors hold, and about the messages that it shows.
+    !has_hidden_end && !is_arc && !passes_cards && !has_own_lines && !picture.options.is_exercise
 }

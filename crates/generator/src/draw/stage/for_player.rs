@@ -4,19 +4,26 @@
 use crate::draw::frame::Frame;
 use crate::draw::frame::placer::Layer;
 use crate::draw::frame::slots::{LabelSlot, SlotFinder};
-use crate::draw::geometry::{Point, Rect, Size, point};
+use crate::draw::geometry::{ORIGIN, Point, Rect, Size, point};
 use crate::draw::layout::bounds::used_bounds;
 use crate::draw::layout::{Layout, queue};
 use crate::draw::markup;
 use crate::draw::parts::state_tag;
+use crate::draw::stage::staged::Staged;
 use crate::draw::style::look::RoleLooks;
+use crate::moment::key_frames::KeyFrame;
+use crate::protocol::program::RegisterId;
 use crate::scene::Picture;
 use crate::scene::cast::Actor;
+use crate::scene::picture::traffic::Tally;
 use crate::scene::play::Play;
 use serde::Serialize;
 use std::collections::BTreeMap;
 use svg::node::element::Group;
 use ts_rs::TS;
+
+/// The height of the row for a note, in percent of its font size.
+const NOTE_HEIGHT_PERCENT: i32 = 120;
 
 /// The picture of one cast.
 #[derive(Debug, Serialize, TS)]
@@ -42,11 +49,14 @@ pub struct PictureData {
 #[serde(rename_all = "camelCase")]
 pub struct PlayerLayout {
     /// The font size of labels.
-    pub letter: i32,
+    #[serde(rename = "letter")]
+    pub label_font_size: i32,
     /// The font size of queues.
-    pub small_letter: i32,
+    #[serde(rename = "smallLetter")]
+    pub queue_font_size: i32,
     /// The font size of tags, tallies, reasons and old values.
-    pub tag_letter: i32,
+    #[serde(rename = "tagLetter")]
+    pub tag_font_size: i32,
     /// Whether the messages of a game wait in a list below the picture, instead of in queues.
     pub has_list: bool,
     /// The area that everything stays in.
@@ -97,105 +107,148 @@ pub struct TallyData {
 }
 
 impl PictureData {
-    /// Describes a scene whose sentences involve these actors. It has no layouts yet.
-    pub(crate) fn new<'a>(
+    /// Describes a scene with the key frames of its story, in each of these viewports.
+    pub(super) fn new(
         picture: &Picture,
         play: &Play,
-        involved: impl Iterator<Item = &'a [Actor]>,
+        looks: &RoleLooks,
+        story: &[KeyFrame],
+        viewports: &[Staged],
     ) -> PictureData {
-        let traffic = &picture.traffic;
-        let tallies = traffic.tallies.iter().map(|it| TallyData {
-            role: picture.cast.roles[it.role].0.clone(),
-            register: it.register.0,
-            label: it.label.clone(),
-            needed: it.needed,
-        });
-        let by_id: Vec<Actor> = list_actors_by_id(picture, play).collect();
-        let ids = |actors: &[Actor]| {
-            (0..by_id.len())
-                .filter(|it| actors.contains(&by_id[*it]))
-                .collect()
-        };
+        let tallies = picture.traffic.tallies.iter();
+        let actors = list_actors_by_id(picture, play);
+        let involved = story.iter().map(|frame| list_ids(&frame.involved, &actors));
+
+        let mut layouts = BTreeMap::new();
+        let mut parts = Vec::new();
+        for staged in viewports {
+            let layout = describe_layout(picture, play, looks, staged, &mut parts);
+            layouts.insert(staged.class, layout);
+        }
+
         PictureData {
-            layouts: BTreeMap::new(),
+            layouts,
             tokens: BTreeMap::new(),
-            tallies: tallies.collect(),
-            involved: involved.map(ids).collect(),
-            parts: Vec::new(),
+            tallies: tallies
+                .map(|tally| describe_tally(picture, tally))
+                .collect(),
+            involved: involved.collect(),
+            parts,
         }
     }
 }
 
-fn list_actors_by_id<'a>(picture: &'a Picture, play: &'a Play) -> impl Iterator<Item = Actor> + 'a {
-    (play.cluster.actors()).filter_map(|id| play.actor_id_to_cast_actor(&picture.cast, id))
+/// Describes one layout, and adds the markup of its frames to `parts`.
+fn describe_layout(
+    picture: &Picture,
+    play: &Play,
+    looks: &RoleLooks,
+    staged: &Staged,
+    parts: &mut Vec<String>,
+) -> PlayerLayout {
+    let layout = &staged.layout;
+    let is_game = play.drive.has_manual_delivery() && !picture.options.is_exercise;
+    let has_list = is_game && staged.is_phone;
+    let may_refuse = !picture.options.refusals.is_empty() || play.program.source.text.contains('✕');
+
+    // The messages of a game wait in queues or in a list. All others have labels on their wires.
+    let mut finder = SlotFinder::new(picture, looks, layout, staged.bounds);
+    let mut labels = Vec::new();
+    let mut queues = BTreeMap::new();
+    if !is_game {
+        for wire in &layout.connections {
+            labels.push(finder.find_label_between(wire.from, wire.to, may_refuse));
+        }
+    } else if !has_list {
+        queues = finder.find_queues();
+    }
+
+    let actors = list_actors_by_id(picture, play).into_iter();
+    let actors = actors.map(|actor| describe_actor(picture, layout, actor, queues.remove(&actor)));
+    let frames = staged.frames.iter();
+    let frames = frames.map(|frame| describe_frame(frame, is_game, parts));
+
+    PlayerLayout {
+        label_font_size: layout.font.message_font_size(),
+        queue_font_size: queue::font_size(layout.font),
+        tag_font_size: layout.font.tag_font_size(),
+        has_list,
+        bounds: staged.bounds,
+        actors: actors.collect(),
+        labels,
+        note: note_row(layout),
+        frames: frames.collect(),
+    }
+}
+
+fn describe_actor(
+    picture: &Picture,
+    layout: &Layout,
+    actor: Actor,
+    queue: Option<Vec<Rect>>,
+) -> ActorSlots {
+    let card = layout.card(actor);
+    let centre = layout.actor_rects[&actor].centre();
+    let tallies = &picture.traffic.tallies;
+    let has_tally = card.is_shape && tallies.iter().any(|tally| tally.role == actor.role);
+    let note_side = layout.note_side(actor.role);
+
+    ActorSlots {
+        shape: layout.shape_rect(actor),
+        area: layout.whole_rect(actor),
+        tally: has_tally.then(|| centre.plus(state_tag::tag_position(card))),
+        side: note_side.map(|side| ORIGIN.moved(side, 1)),
+        queue,
+    }
+}
+
+fn describe_tally(picture: &Picture, tally: &Tally) -> TallyData {
+    let (role, _) = &picture.cast.roles[tally.role];
+    let RegisterId(register) = tally.register;
+    TallyData {
+        role: role.clone(),
+        register,
+        label: tally.label.clone(),
+        needed: tally.needed,
+    }
+}
+
+/// Adds the layers of a frame to `parts`, and returns their indices there.
+fn describe_frame(frame: &Frame, is_game: bool, parts: &mut Vec<String>) -> BTreeMap<Layer, usize> {
+    let mut indices = BTreeMap::new();
+    for (&layer, group) in &frame.layers {
+        // The player draws diagrams itself, and the messages of a game wait in its queues.
+        let is_drawn_by_player = layer == Layer::Diagram || (is_game && layer == Layer::Messages);
+        if !is_drawn_by_player {
+            indices.insert(layer, add_part(parts, group));
+        }
+    }
+    indices
 }
 
 /// Adds a part unless it is known, and returns its index.
 fn add_part(parts: &mut Vec<String>, part: &Group) -> usize {
     let markup = markup::serialize_for_script(part);
-    parts
-        .iter()
-        .position(|it| *it == markup)
-        .unwrap_or_else(|| {
-            parts.push(markup);
-            parts.len() - 1
-        })
+    if let Some(index) = parts.iter().position(|known| *known == markup) {
+        return index;
+    }
+    parts.push(markup);
+    parts.len() - 1
 }
 
-/// Describes one layout.
-pub(crate) fn describe_layout(
-    (picture, play): (&Picture, &Play),
-    looks: &RoleLooks,
-    (layout, bounds): (&Layout, Rect),
-    frames: &[Frame],
-    is_phone: bool,
-    parts: &mut Vec<String>,
-) -> PlayerLayout {
-    let mut finder = SlotFinder::new(picture, looks, layout, bounds);
-    let is_game = play.drive.has_manual_delivery() && !picture.options.is_exercise;
-    let may_refuse = !picture.options.refusals.is_empty() || play.program.source.text.contains('✕');
-    let connections = layout.connections.iter().filter(|_| !is_game);
-    let labels = connections
-        .map(|it| finder.find_label_between(it.from, it.to, may_refuse))
-        .collect();
-    let mut queues = (!is_phone && is_game).then(|| finder.find_queues());
+fn note_row(layout: &Layout) -> Rect {
+    let height = layout.font.tag_font_size() * NOTE_HEIGHT_PERCENT / 100;
+    let centre = point(0, used_bounds(layout).bottom() + height / 2);
+    Rect::from_centre(centre, Size::new(layout.size.width, height))
+}
 
-    let actors = list_actors_by_id(picture, play).map(|actor| {
-        let (card, centre) = (layout.card(actor), layout.actor_rects[&actor].centre());
-        let has_tally = (picture.traffic.tallies.iter()).any(|it| it.role == actor.role);
-        let tag = centre.plus(state_tag::tag_position(card));
-        ActorSlots {
-            shape: layout.shape_rect(actor),
-            area: layout.whole_rect(actor),
-            tally: (has_tally && card.is_shape).then_some(tag),
-            side: layout
-                .note_side(actor.role)
-                .map(|side| point(0, 0).moved(side, 1)),
-            queue: queues.as_mut().and_then(|it| it.remove(&actor)),
-        }
-    });
+fn list_actors_by_id(picture: &Picture, play: &Play) -> Vec<Actor> {
+    let to_actor = |id| play.actor_id_to_cast_actor(&picture.cast, id);
+    play.cluster.actors().filter_map(to_actor).collect()
+}
 
-    let letter = layout.font.message_font_size();
-    let size = Size {
-        width: layout.size.width,
-        height: layout.font.tag_font_size() * 6 / 5,
-    };
-    let below = point(0, used_bounds(layout).bottom() + size.height / 2);
-    let write = |frame: &Frame| {
-        // The player draws diagrams itself, and the messages of a game wait in its queues.
-        let is_own = |layer: Layer| layer == Layer::Diagram || is_game && layer == Layer::Messages;
-        let layers = frame.layers.iter().filter(|it| !is_own(*it.0));
-        (layers.map(|(layer, group)| (*layer, add_part(parts, group)))).collect()
-    };
-    PlayerLayout {
-        letter,
-        small_letter: queue::font_size(layout.font),
-        tag_letter: layout.font.tag_font_size(),
-        has_list: is_phone && is_game,
-        bounds,
-        actors: actors.collect(),
-        labels,
-        note: Rect::from_centre(below, size),
-        frames: frames.iter().map(write).collect(),
-    }
+/// Returns the ids of some actors, in ascending order.
+fn list_ids(actors: &[Actor], all_by_id: &[Actor]) -> Vec<usize> {
+    let ids = 0..all_by_id.len();
+    ids.filter(|id| actors.contains(&all_by_id[*id])).collect()
 }

@@ -5,28 +5,19 @@
 
 pub mod for_player;
 pub(crate) mod stage_css;
+mod staged;
 
-use crate::draw::diagram::sequence_diagram::draw_sequence_diagram;
-use crate::draw::frame::occupied::ItemKind;
-use crate::draw::frame::placer::Layer;
-use crate::draw::frame::{Frame, place_frame};
-use crate::draw::geometry::Rect;
-use crate::draw::layout::bounds::room_for_frames;
+use crate::draw::geometry::{ORIGIN, Rect, Size};
+use crate::draw::layout::Layout;
 use crate::draw::layout::viewport::{BESIDE_PANEL, TALL, Viewport, WIDE};
-use crate::draw::layout::{Layout, arrange};
-use crate::draw::parts::emphasis::{draw_highlight, draw_lift, draw_panels};
 use crate::draw::parts::headings::draw_role_names;
-use crate::draw::parts::wiring::{self, WirePurpose};
 use crate::draw::parts::{figure, shape_parts};
 use crate::draw::stage::for_player::PictureData;
 use crate::draw::stage::stage_css::VIEW_BOX_SIDE;
+use crate::draw::stage::staged::{SlideMoments, Staged, stage_picture};
 use crate::draw::style::look::RoleLooks;
 use crate::draw::to_inline_svg;
-use crate::moment::OpeningMoment;
-use crate::moment::key_frames::{KeyFrame, build_key_frames};
-use crate::moment::preview::build_preview;
 use crate::scene::cast::Actor;
-use crate::scene::play::Play;
 use crate::scene::{Picture, Scene};
 use svg::node::element::{Group, SVG};
 
@@ -64,219 +55,37 @@ pub struct ArrangementStyle {
     pub width_min: i32,
 }
 
-/// The picture of a slide in one viewport.
-struct Staged {
-    class: &'static str,
-    layout: Layout,
-    layers: Layers,
-    /// The height that notes need below it.
-    footer: i32,
-}
-
-/// The parts of a picture that belong to one layout, from the bottom up.
-struct Layers {
-    below_actors: Vec<Group>,
-    above_actors: Vec<Group>,
-}
-
-/// Moves the parts of one layout into the picture, marked by its class.
-fn add_layers(mut world: Group, class: &str, layers: &mut Vec<Group>) -> Group {
-    for mut layer in layers.drain(..) {
-        let own = layer.get_attributes_mut().remove("class");
-        let classes = own.map_or(class.to_string(), |own| format!("{own} {class}"));
-        world = world.add(layer.set("class", classes));
-    }
-    world
-}
-
-/// Places the moments of a scene in one viewport, and adds them to the `data` for the player.
-fn stage_picture(
-    (opening, preview, beats): (&OpeningMoment<'_>, Option<&KeyFrame>, &[KeyFrame]),
-    looks: &RoleLooks,
-    (class, viewport): (&'static str, Viewport),
-    data: Option<(&mut PictureData, &Play)>,
-) -> Staged {
-    let picture = opening.picture;
-    let layout = arrange::arrange_picture(picture, viewport);
-    let bounds = room_for_frames(&layout);
-    let place = |moment| place_frame(moment, looks, &layout, bounds);
-    let first = place(opening.moment());
-    let layers = draw_layers(picture, looks, &layout, &first);
-
-    let first = preview.map_or(first, |it| place(it.into()));
-    let frames: Vec<Frame> = [first]
-        .into_iter()
-        .chain(beats.iter().map(|it| place(it.into())))
-        .collect();
-    let items = frames.iter().flat_map(|it| &it.occupied.items);
-    let plates = items.filter(|it| it.kind == ItemKind::Plate);
-    let bottom = plates
-        .map(|it| it.area.bottom())
-        .fold(bounds.bottom(), i32::max);
-    if let Some((data, play)) = data {
-        let layout = for_player::describe_layout(
-            (picture, play),
-            looks,
-            (&layout, bounds),
-            &frames,
-            viewport.is_tall,
-            &mut data.parts,
-        );
-        data.layouts.insert(class, layout);
-    }
-    // Half of it is a whole number.
-    let footer = (bottom - bounds.bottom() + 1) / 2 * 2;
-    Staged {
-        class,
-        layout,
-        layers,
-        footer,
-    }
-}
-
 /// Draws the picture of a slide. On a wide screen, it is lower by `caption_height`, which a long
 /// caption takes.
 pub fn draw_slide_picture(scene: &Scene, looks: &RoleLooks, caption_height: i32) -> SlidePicture {
-    let (picture, play) = (&scene.picture, scene.play());
-    let (opening, preview) = (OpeningMoment::of(scene), build_preview(scene));
-    let told = play.filter(|_| !picture.options.is_exercise);
-    let beats = told.map_or(Vec::new(), |it| build_key_frames(picture, it));
-    let involved = beats.iter().map(|it| &it.involved[..]);
-    let mut data = play.map(|it| PictureData::new(picture, it, involved));
-    let moments = (&opening, preview.as_ref(), &beats[..]);
+    let picture = &scene.picture;
     let mut viewports = PAGE_VIEWPORTS;
-    let [(_, wide), ..] = &mut viewports;
-    wide.height -= caption_height;
-    let mut staged = viewports.map(|it| stage_picture(moments, looks, it, data.as_mut().zip(play)));
+    let [(_, wide_viewport), ..] = &mut viewports;
+    wide_viewport.height -= caption_height;
 
-    let mut world = root_group(&staged[0].layout);
-    let (zoom, footer) = (
-        stage_css::zoom(&staged[0].layout, staged[0].footer),
-        staged[0].footer,
-    );
-    if zoom != "1" || footer > 0 {
-        world = world.set(
-            "transform",
-            format!("scale({zoom}) translate(0 {})", -footer / 2),
-        );
-    }
-    // Lines and messages differ in shape between layouts, so each layout gets its own
-    // copy, marked by its class. Actors and names are drawn once, and moved by CSS.
-    for Staged { class, layers, .. } in &mut staged {
-        world = add_layers(world, class, &mut layers.below_actors);
-    }
-    let wide = &staged[0].layout;
-    world = world.add(draw_role_names(picture, looks, wide));
-    if let Some(headers) = shape_parts::draw_headers(picture, wide) {
-        world = world.add(headers);
-    }
+    let moments = SlideMoments::from_scene(scene);
+    let mut staged =
+        viewports.map(|(class, viewport)| stage_picture(&moments, looks, class, viewport));
+    let data = scene
+        .play()
+        .map(|play| PictureData::new(picture, play, looks, &moments.story, &staged));
 
-    for actor in picture.cast.actors() {
-        let figure = draw_positioned_actor(picture, looks, wide, actor);
-        world = world.add(figure::add_data_and_aria_attributes(figure, picture, actor));
-    }
-    for Staged { class, layers, .. } in &mut staged {
-        world = add_layers(world, class, &mut layers.above_actors);
-    }
-    let square = Rect {
-        x: 0,
-        y: 0,
-        width: VIEW_BOX_SIDE,
-        height: VIEW_BOX_SIDE,
-    };
-
-    let svg = SVG::new()
-        .set("class", "stage")
-        .set("viewBox", square.to_view_box())
-        .set("width", "100%")
-        .set("height", FALLBACK_HEIGHT)
-        .set("role", "group")
-        .set("aria-label", "Picture")
-        .set("aria-describedby", "picture")
-        .set("data-moving", 0)
-        .set("data-time", 0)
-        .add(world);
-    let [wide, beside, tall] = staged.map(|it| ArrangementStyle {
-        style: match it.class {
-            "wide" => stage_css::picture_size_css(&it.layout, it.footer),
-            _ => stage_css::css_to_apply_layout(picture, &it.layout, it.footer),
-        },
-        width_min: stage_css::min_legible_size(&it.layout, it.footer).width,
-    });
-    let mut svg = to_inline_svg(svg.into(), looks);
-    if let Some((data, end)) = data.as_ref().zip(svg.rfind("</svg>")) {
+    let world = draw_world(picture, looks, &mut staged);
+    let mut svg = to_inline_svg(empty_stage().add(world).into(), looks);
+    if let Some(data) = &data
+        && let Some(end) = svg.rfind("</svg>")
+    {
         let template = format!("<template><svg>{}</svg></template>", data.parts.concat());
         svg.insert_str(end, &format!("<foreignObject>{template}</foreignObject>"));
     }
+
+    let [wide, beside, tall] = &staged;
     SlidePicture {
         svg,
-        wide,
-        beside,
-        tall,
+        wide: style_to_resize(wide),
+        beside: style_to_rearrange(picture, beside),
+        tall: style_to_rearrange(picture, tall),
         data,
-    }
-}
-
-/// Draws the parts of a slide's picture that belong to one layout, from the bottom up.
-fn draw_layers(picture: &Picture, looks: &RoleLooks, layout: &Layout, opening: &Frame) -> Layers {
-    let plays = picture.plays();
-    let mut background = wiring::draw(
-        picture,
-        layout,
-        if plays {
-            WirePurpose::Player
-        } else {
-            WirePurpose::Opening
-        },
-    );
-    background.get_attributes_mut().remove("class");
-    // The player shows the panels of the rows that a sentence is about.
-    let lifts = (picture.cast.actors().filter(|_| plays)).filter_map(|it| draw_lift(layout, it));
-    let lifts = lifts.fold(None, |group: Option<Group>, lift| {
-        Some(
-            group
-                .unwrap_or_else(|| Group::new().set("class", "lifts"))
-                .add(lift),
-        )
-    });
-    let lit = picture
-        .highlighted
-        .iter()
-        .filter(|_| layout.shapes.is_some());
-    let lit = lit.map(|it| draw_highlight(picture, looks, layout, *it));
-    let panels = draw_panels(layout).into_iter();
-    let mut layers: Vec<Group> = panels.chain(lit).chain(lifts).collect();
-    layers.push(background.set("data-lines", layout.message_lines_max));
-
-    // Without a script, a sequence diagram is whole.
-    let history = picture.sequence_diagram.as_ref();
-    if let Some(history) = history {
-        let (whole, _) = draw_sequence_diagram(picture, history, looks, layout);
-        layers.push(whole);
-    }
-    let mut above_actors = Vec::new();
-    for (layer, group) in &opening.layers {
-        let level = if layer.is_below_actors() {
-            &mut layers
-        } else {
-            &mut above_actors
-        };
-        let outer = Group::new().add(group.clone());
-        level.push(match layer {
-            Layer::Diagram if history.is_some() => continue,
-            Layer::Diagram => group.clone(),
-            Layer::Messages if !plays => outer,
-            // The script of an exercise removes these before it plays a run.
-            Layer::Messages if picture.options.is_exercise => outer.set("data-given", ""),
-            // Copies of earlier players would leave them in place.
-            Layer::Messages => continue,
-            // The player removes these, and paints its frames.
-            _ => outer.set("class", "opening"),
-        });
-    }
-    Layers {
-        below_actors: layers,
-        above_actors,
     }
 }
 
@@ -298,8 +107,82 @@ pub(super) fn draw_positioned_actor(
     let look = looks.look_of_actor(&picture.cast, actor);
     let card = layout.card(actor);
     let figure = figure::draw_actor(picture, actor, look, card, layout.font);
-    figure.set(
-        "transform",
-        layout.actor_rects[&actor].centre().to_svg_translate(),
-    )
+    let centre = layout.actor_rects[&actor].centre();
+    figure.set("transform", centre.to_svg_translate())
+}
+
+/// Draws everything in the picture, and takes the layers of each viewport for that.
+///
+/// Lines and messages differ in shape between layouts, so each layout gets its own copy, marked by
+/// its class. Actors and names are drawn once, for a wide screen, and moved by CSS.
+fn draw_world(picture: &Picture, looks: &RoleLooks, staged: &mut [Staged; 3]) -> Group {
+    let [wide, ..] = &*staged;
+    let mut world = root_group(&wide.layout);
+    let zoom = stage_css::zoom(&wide.layout, wide.footer);
+    if zoom != "1" || wide.footer > 0 {
+        let rise = -wide.footer / 2;
+        world = world.set("transform", format!("scale({zoom}) translate(0 {rise})"));
+    }
+    let actors = draw_actors_with_headings(picture, looks, &wide.layout);
+
+    for Staged { class, layers, .. } in staged.iter_mut() {
+        world = add_layers(world, class, &mut layers.below_actors);
+    }
+    for part in actors {
+        world = world.add(part);
+    }
+    for Staged { class, layers, .. } in staged.iter_mut() {
+        world = add_layers(world, class, &mut layers.above_actors);
+    }
+    world
+}
+
+fn draw_actors_with_headings(picture: &Picture, looks: &RoleLooks, layout: &Layout) -> Vec<Group> {
+    let mut parts = vec![draw_role_names(picture, looks, layout)];
+    parts.extend(shape_parts::draw_headers(picture, layout));
+    for actor in picture.cast.actors() {
+        let figure = draw_positioned_actor(picture, looks, layout, actor);
+        parts.push(figure::add_data_and_aria_attributes(figure, picture, actor));
+    }
+    parts
+}
+
+/// Moves the parts of one layout into the picture, marked by its class.
+fn add_layers(mut world: Group, class: &str, layers: &mut Vec<Group>) -> Group {
+    for mut layer in layers.drain(..) {
+        let own = layer.get_attributes_mut().remove("class");
+        let classes = own.map_or(class.to_string(), |own| format!("{own} {class}"));
+        world = world.add(layer.set("class", classes));
+    }
+    world
+}
+
+fn empty_stage() -> SVG {
+    let square = Rect::from_centre(ORIGIN, Size::square(VIEW_BOX_SIDE));
+    SVG::new()
+        .set("class", "stage")
+        .set("viewBox", square.to_view_box())
+        .set("width", "100%")
+        .set("height", FALLBACK_HEIGHT)
+        .set("role", "group")
+        .set("aria-label", "Picture")
+        .set("aria-describedby", "picture")
+        .set("data-moving", 0)
+        .set("data-time", 0)
+}
+
+/// Returns the style of the layout whose positions are already in the picture's attributes.
+fn style_to_resize(staged: &Staged) -> ArrangementStyle {
+    ArrangementStyle {
+        style: stage_css::picture_size_css(&staged.layout, staged.footer),
+        width_min: stage_css::min_legible_size(&staged.layout, staged.footer).width,
+    }
+}
+
+/// Returns the style of any other layout.
+fn style_to_rearrange(picture: &Picture, staged: &Staged) -> ArrangementStyle {
+    ArrangementStyle {
+        style: stage_css::css_to_apply_layout(picture, &staged.layout, staged.footer),
+        width_min: stage_css::min_legible_size(&staged.layout, staged.footer).width,
+    }
 }

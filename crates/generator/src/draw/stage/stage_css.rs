@@ -1,12 +1,13 @@
 //! Writes the CSS that scales the picture of a slide, and moves its parts to their places in each
 //! layout. `footer` is the height of what stands below a layout, such as notes.
 
-use crate::draw::geometry::{Point, Size, point};
+use crate::draw::geometry::{Point, Rect, Size, point};
 use crate::draw::layout::Layout;
 use crate::draw::layout::card::{self, ActorCard, FontMetrics};
 use crate::draw::layout::viewport::{LEGIBLE_FONT_PX, WIDE};
 use crate::draw::number::format_two_decimals_max;
-use crate::draw::parts::{figure, shape_parts, state_tag};
+use crate::draw::parts::figure::{self, CardBorder};
+use crate::draw::parts::{badge, bubble, shape_parts, state_tag};
 use crate::scene::Picture;
 
 /// The side of a picture's square view box, in units. A browser fits the square to the shorter side
@@ -22,10 +23,12 @@ pub(crate) fn zoom(layout: &Layout, footer: i32) -> String {
 /// Returns the smallest size in pixels at which all text of a picture is legible.
 pub(crate) fn min_legible_size(layout: &Layout, footer: i32) -> Size {
     // An initial is scaled with its badge. The shapes of a hidden role are points.
-    let font = layout.font;
-    let initial = |it| figure::initial_font_size(it, font) * figure::badge_scale_percent(it) / 100;
-    let initials = layout.cards.iter().filter(|it| it.radius > 1).map(initial);
-    let smallest = initials.fold(font.tag_font_size(), i32::min).max(1);
+    let mut smallest = layout.font.tag_font_size();
+    for card in layout.cards.iter().filter(|card| card.radius > 1) {
+        let font_size = badge::initial_font_size(card, layout.font);
+        smallest = smallest.min(font_size * badge::badge_scale_percent(card) / 100);
+    }
+    let smallest = smallest.max(1);
 
     // Rounds up, so that the text is never smaller than the limit.
     let scale_up = |size: i32| (size * LEGIBLE_FONT_PX + smallest - 1) / smallest;
@@ -37,7 +40,8 @@ pub(crate) fn min_legible_size(layout: &Layout, footer: i32) -> Size {
 
 /// Returns the CSS rule with the aspect ratio and the minimum height of a picture.
 pub(crate) fn picture_size_css(layout: &Layout, footer: i32) -> String {
-    let (width, height) = (layout.size.width, layout.size.height + footer);
+    let width = layout.size.width;
+    let height = layout.size.height + footer;
     let least = min_legible_size(layout, footer).height;
     // Copies of earlier players and style sheets read the font size of labels from `--name`.
     let label = layout.font.label_font_size();
@@ -50,7 +54,8 @@ pub(crate) fn picture_size_css(layout: &Layout, footer: i32) -> String {
 
 /// Returns the CSS rules that move everything to its position in this layout.
 pub(crate) fn css_to_apply_layout(picture: &Picture, layout: &Layout, footer: i32) -> String {
-    let (font, zoom) = (layout.font, zoom(layout, footer));
+    let font = layout.font;
+    let zoom = zoom(layout, footer);
     let rise = css_translate(point(0, -footer / 2));
     let mut style = format!(
         "{}.world{{font-size:{}px;transform:scale({zoom}) {rise}}}",
@@ -58,88 +63,85 @@ pub(crate) fn css_to_apply_layout(picture: &Picture, layout: &Layout, footer: i3
         font.value_size
     );
 
-    for (index, name) in (1..).zip(&layout.name_positions) {
-        let translation = css_translate(*name);
-        style.push_str(&format!(
-            ".roles :nth-child({index}){{transform:{translation}}}"
-        ));
+    for (index, position) in (1..).zip(&layout.name_positions) {
+        let declarations = css_to_place(*position);
+        style += &format!(".roles :nth-child({index}){{{declarations}}}");
     }
 
-    for (index, position) in (1..).zip(shape_parts::header_positions(picture, layout)) {
-        let declarations = css_to_place_or_hide(position);
-        style.push_str(&format!(".headers :nth-child({index}){{{declarations}}}"));
+    for (index, header) in (1..).zip(shape_parts::list_headers(picture, layout)) {
+        let declarations = css_to_place_or_hide(header.area.map(Rect::centre));
+        style += &format!(".headers :nth-child({index}){{{declarations}}}");
     }
 
     for (role, card) in layout.cards.iter().enumerate() {
-        let name = &picture.cast.roles[role].0;
-        for (selector, declarations) in card_css_rules(card, font) {
-            style.push_str(&format!("[data-role={name}] {selector}{{{declarations}}}"));
+        let (name, _) = &picture.cast.roles[role];
+        for rule in card_css_rules(card, font) {
+            style += &format!("[data-role={name}] {rule}");
         }
     }
 
     for (actor, area) in &layout.actor_rects {
-        let name = picture.cast.actor_name(*actor);
-        let translation = css_translate(area.centre());
-        style.push_str(&format!(
-            "[data-actor=\"{name}\"]{{transform:{translation}}}"
-        ));
+        let selector = format!("[data-actor=\"{}\"]", picture.cast.actor_name(*actor));
+        style += &format!("{selector}{{{}}}", css_to_place(area.centre()));
 
-        let card = layout.card(*actor);
-        let Some(says) = picture.bubbles.get(actor) else {
-            continue;
-        };
-
-        let bubble = css_translate(figure::bubble_position(says, card, font));
-        style.push_str(&format!(
-            "[data-actor=\"{name}\"] .bubble{{transform:{bubble}}}"
-        ));
+        if let Some(text) = picture.bubbles.get(actor) {
+            let position = bubble::bubble_position(text, layout.card(*actor), font);
+            style += &format!("{selector} .bubble{{{}}}", css_to_place(position));
+        }
     }
     style
 }
 
-/// Returns a selector and its CSS declarations for each part of a card.
-fn card_css_rules(card: &ActorCard, font: FontMetrics) -> Vec<(String, String)> {
+/// Returns a CSS rule for each part of a card.
+fn card_css_rules(card: &ActorCard, font: FontMetrics) -> Vec<String> {
     let mut rules = Vec::new();
-    let body = if card.is_shape {
-        (
-            ".area",
-            (card::outline_rect(card, 0), figure::corner_radius(font)),
-        )
+    if card.is_shape {
+        let border = CardBorder {
+            area: card::outline_rect(card, 0),
+            corner_radius: figure::corner_radius(font),
+        };
+        rules.push(border_rule(".area", &border));
     } else {
-        (".panel", figure::ring_geometry(card, 0, font))
-    };
-    let ring = (".ring", figure::ring_geometry(card, figure::RING_GAP, font));
-    for (selector, (area, corner)) in [body, ring] {
-        let (x, y, width, height) = (area.left(), area.top(), area.width, area.height);
-        let declarations =
-            format!("x:{x}px;y:{y}px;width:{width}px;height:{height}px;rx:{corner}px");
-        rules.push((selector.to_string(), declarations));
+        rules.push(border_rule(".panel", &figure::ring_geometry(card, 0, font)));
     }
+    let ring = figure::ring_geometry(card, figure::RING_GAP, font);
+    rules.push(border_rule(".ring", &ring));
 
-    let scale = format_two_decimals_max(f64::from(figure::badge_scale_percent(card)) / 100.0);
-    let (position, size) = (
-        css_translate(card.badge),
-        figure::initial_font_size(card, font),
-    );
-    let badge = format!("transform:{position} scale({scale});font-size:{size}px");
-    rules.push((".badge".to_string(), badge));
-    let position = css_translate(state_tag::tag_position(card));
-    let tags = format!("transform:{position};font-size:{}px", font.tag_font_size());
-    rules.push((".tags".to_string(), tags));
+    let position = css_translate(card.badge);
+    let scale = format_two_decimals_max(f64::from(badge::badge_scale_percent(card)) / 100.0);
+    let font_size = badge::initial_font_size(card, font);
+    rules.push(format!(
+        ".badge{{transform:{position} scale({scale});font-size:{font_size}px}}"
+    ));
+
+    let placement = css_to_place(state_tag::tag_position(card));
+    let font_size = font.tag_font_size();
+    rules.push(format!(".tags{{{placement};font-size:{font_size}px}}"));
 
     for (index, slot) in card.slots.iter().enumerate() {
-        rules.push((format!(".n{index}"), css_to_place_or_hide(slot.name)));
-        rules.push((
-            format!(".v{index}"),
-            format!("transform:{}", css_translate(slot.value)),
-        ));
+        rules.push(format!(".n{index}{{{}}}", css_to_place_or_hide(slot.name)));
+        rules.push(format!(".v{index}{{{}}}", css_to_place(slot.value)));
     }
     rules
 }
 
+fn border_rule(selector: &str, border: &CardBorder) -> String {
+    let Rect { width, height, .. } = border.area;
+    let x = border.area.left();
+    let y = border.area.top();
+    let radius = border.corner_radius;
+    format!("{selector}{{x:{x}px;y:{y}px;width:{width}px;height:{height}px;rx:{radius}px}}")
+}
+
+fn css_to_place(position: Point) -> String {
+    format!("transform:{}", css_translate(position))
+}
+
 fn css_to_place_or_hide(position: Option<Point>) -> String {
-    let place = |position| format!("display:inline;transform:{}", css_translate(position));
-    position.map_or("display:none".to_string(), place)
+    match position {
+        Some(position) => format!("display:inline;{}", css_to_place(position)),
+        None => "display:none".to_string(),
+    }
 }
 
 /// Like [`Point::to_svg_translate`], but in CSS syntax.

@@ -1,0 +1,142 @@
+//! Turns the actors of a picture into the areas that they occupy. Every frame starts with these.
+
+use crate::draw::frame::occupied::{ItemKind, Occupied};
+use crate::draw::geometry::{Rect, Side, Size, polyline, text_rect};
+use crate::draw::layout::Layout;
+use crate::draw::layout::value_size::{CHIP_HEIGHT, value_width_percent};
+use crate::draw::parts::headings::{list_headings, title_rect};
+use crate::draw::parts::{bubble, shape_parts, state_tag, wiring};
+use crate::measure;
+use crate::protocol::format::replace_none_with_dash;
+use crate::scene::cast::Actor;
+use crate::scene::{Picture, ValueForm};
+
+/// The distance from the centre of a shape to that of its crown, in percent of its radius.
+const CROWN_OFFSET_PERCENT: i32 = 120;
+/// The padding of a value without a colour, both sides together, in percent of the font size.
+const BARE_VALUE_PADDING_PERCENT: i32 = 15;
+/// The height of such a value, in percent of the font size.
+const BARE_VALUE_HEIGHT_PERCENT: i32 = 95;
+
+/// Records the actors as they are in this picture, with their headings and their wires.
+pub(super) fn record_actors(picture: &Picture, layout: &Layout, bounds: Rect) -> Occupied {
+    let panels = layout.shapes.iter().flat_map(|shapes| &shapes.panels);
+    let mut occupied = Occupied {
+        bounds,
+        items: Vec::new(),
+        lines: Vec::new(),
+        backgrounds: Vec::new(),
+        panels: panels.copied().chain(layout.cluster).collect(),
+    };
+
+    for heading in list_headings(picture, layout) {
+        occupied.add(heading.area, ItemKind::Text, &heading.text);
+    }
+    if let Some(area) = layout.cluster
+        && let Some(cluster) = &picture.cluster
+    {
+        let title = title_rect(&cluster.title, area, layout.font);
+        occupied.add(title, ItemKind::Plate, &cluster.title);
+    }
+    for actor in visible_actors(picture) {
+        record_actor(picture, layout, actor, &mut occupied);
+    }
+
+    // These wires pass behind cards, and behind the halos of other texts.
+    let texts = occupied.list_bare_texts();
+    for wire in wiring::list_staying(picture, layout) {
+        for piece in polyline::interrupt(wire.corners.clone(), &texts) {
+            occupied.add_faint_line(piece);
+        }
+    }
+    occupied
+}
+
+/// Returns the actors whose roles are not hidden.
+pub(super) fn visible_actors(picture: &Picture) -> impl Iterator<Item = Actor> {
+    let hidden = &picture.options.hidden_roles;
+    picture
+        .cast
+        .actors()
+        .filter(|actor| !hidden.contains(&actor.role))
+}
+
+/// Returns the area of the register with this index, if it stands beside a shape.
+pub(super) fn value_rect(
+    picture: &Picture,
+    layout: &Layout,
+    actor: Actor,
+    index: usize,
+) -> Option<Rect> {
+    let card = layout.card(actor);
+    if !card.is_shape {
+        return None;
+    }
+    let mut visible = picture.visible_registers(actor);
+    let position = visible.position(|(other, _)| other == index)?;
+    let slot = card.slots.get(position)?;
+    let register = &picture.registers[&actor][index];
+
+    // A value without a colour may be much narrower than its slot.
+    let mut size_percent = Size::new(value_width_percent(register), CHIP_HEIGHT);
+    let is_text = matches!(register.form, ValueForm::Text(_));
+    let palette = &picture.palette;
+    if is_text && palette.fill_of_register(picture, actor, index).is_none() {
+        let text = replace_none_with_dash(&register.value);
+        let width = measure::bold_text_width(&text, 100) + BARE_VALUE_PADDING_PERCENT;
+        size_percent = Size::new(size_percent.width.min(width), BARE_VALUE_HEIGHT_PERCENT);
+    }
+
+    let centre = layout.actor_rects[&actor].centre().plus(slot.value);
+    let size = size_percent.scaled(layout.font.value_size);
+    Some(Rect::from_centre(centre, size))
+}
+
+fn record_actor(picture: &Picture, layout: &Layout, actor: Actor, occupied: &mut Occupied) {
+    let card = layout.card(actor);
+    let centre = layout.actor_rects[&actor].centre();
+    let name = picture.cast.actor_name(actor);
+
+    occupied.add(layout.shape_rect(actor), ItemKind::Shape, &name);
+    if let Some(text) = picture.bubbles.get(&actor) {
+        let area = bubble::bubble_rect(text, card, layout.font).shifted(centre);
+        occupied.add(area, ItemKind::Plate, text);
+    }
+    if !card.is_shape {
+        return;
+    }
+
+    if card.has_border {
+        occupied.add(layout.whole_rect(actor), ItemKind::Surface, &name);
+    }
+    if let Some(text) = state_tag::current_text(picture, actor) {
+        let size = state_tag::tag_size(measure::bold_text_width(text, 100), layout.font);
+        let place = centre.plus(state_tag::tag_position(card));
+        occupied.add(text_rect(place, size), ItemKind::Text, text);
+    }
+    if shape_parts::has_crown(picture, actor) && !picture.dead.contains(&actor) {
+        let offset = card.radius * CROWN_OFFSET_PERCENT / 100;
+        let place = layout.shape_centre(actor).moved(Side::Above, offset);
+        let crown = Rect::from_centre(place, Size::square(card.radius / 2));
+        occupied.add(crown, ItemKind::Shape, &name);
+    }
+    record_registers(picture, layout, actor, occupied);
+}
+
+fn record_registers(picture: &Picture, layout: &Layout, actor: Actor, occupied: &mut Occupied) {
+    let centre = layout.actor_rects[&actor].centre();
+    let font_size = layout.font.label_font_size();
+    let slots = &layout.card(actor).slots;
+
+    for (slot, (index, register)) in slots.iter().zip(picture.visible_registers(actor)) {
+        if let Some(start) = slot.name {
+            let width = measure::regular_text_width(&register.name, font_size);
+            let middle = centre.plus(start).moved(Side::Right, width / 2);
+            let area = text_rect(middle, Size::new(width, font_size));
+            occupied.add(area, ItemKind::Text, &register.name);
+        }
+        if let Some(area) = value_rect(picture, layout, actor, index) {
+            occupied.add(area, ItemKind::Text, &register.value);
+        }
+    }
+}

@@ -1,0 +1,175 @@
+//! Turns the actors and the register that a callout names into the areas that it points at.
+
+use crate::draw::diagram;
+use crate::draw::frame::actors::value_rect;
+use crate::draw::frame::occupied::ItemKind;
+use crate::draw::frame::placer::Placer;
+use crate::draw::geometry::Rect;
+use crate::draw::geometry::polyline::Polyline;
+use crate::draw::layout::card;
+use crate::draw::layout::figure::count_to_i32;
+use crate::draw::parts::figure::draw_rounded_rect;
+use crate::scene::ValueForm;
+use crate::scene::cast::Actor;
+use crate::scene::diagram::DiagramKind;
+use crate::scene::picture::callout::Callout;
+use svg::node::element::Rectangle;
+
+/// The gap between a target and the frame around it.
+const FRAME_GAP: i32 = 3;
+/// A frame around several cells is narrower than this multiple of the font size.
+const JOINED_WIDTH_LIMIT_EM: i32 = 7;
+/// How far an item may reach into a frame without counting as enclosed.
+const OVERLAP_TOLERANCE: i32 = 2;
+/// An event belongs to an actor if it is nearer than this to the actor's timeline.
+const TIMELINE_TOLERANCE: i32 = 3;
+
+/// What a callout points at.
+pub(super) struct Targets {
+    /// The areas at which its pointers end.
+    pub areas: Vec<Rect>,
+    /// The frames around its values.
+    pub frames: Vec<Rect>,
+    /// The lines of its bracket, if it has one. They are empty if a set has drawn the same.
+    pub bracket: Option<Vec<Polyline>>,
+}
+
+impl Placer<'_> {
+    /// Finds the targets of each callout, and reserves their frames and brackets.
+    pub(super) fn mark_targets(&mut self) -> Vec<Targets> {
+        let mut all = Vec::new();
+        for callout in &self.moment.overlay.callouts {
+            let targets = self.find_targets(callout);
+            for frame in &targets.frames {
+                self.occupied.add(*frame, ItemKind::Surface, "");
+            }
+            all.push(targets);
+        }
+        all
+    }
+
+    /// Returns the area of a register, or of one of its entries.
+    pub(super) fn find_value(
+        &self,
+        actor: Actor,
+        name: &str,
+        entry: Option<usize>,
+    ) -> Option<Rect> {
+        let mut registers = self.picture.registers.get(&actor)?.iter().enumerate();
+        let (index, register) = registers.find(|(_, shown)| shown.register == name)?;
+        let Some(area) = value_rect(self.picture, self.layout, actor, index) else {
+            return diagram::find_in_grid(self.picture, self.layout, actor, (index, entry));
+        };
+        let ValueForm::Cells { items, .. } = &register.form else {
+            let width = area.width.max(area.height);
+            return Some(Rect { width, ..area });
+        };
+
+        // A list shows only its last entries. Entries and cells count from 1.
+        let n_cells = card::visible_list_cell_count(&register.form).max(1);
+        let n_hidden = items.len().saturating_sub(n_cells);
+        let entry = entry.unwrap_or(items.len());
+        let cell = entry.saturating_sub(n_hidden).clamp(1, n_cells);
+
+        let width = area.width / count_to_i32(n_cells);
+        let x = area.left() + count_to_i32(cell) * width - width / 2;
+        Some(Rect { x, width, ..area })
+    }
+
+    pub(super) fn frame_around(&self, actor: Actor, value: Rect) -> Rect {
+        let mut frame = value.grown(FRAME_GAP);
+        // On a card, the next line is too close for a gap.
+        if self.layout.card(actor).has_border {
+            frame.height = value.height;
+        }
+        frame
+    }
+
+    pub(super) fn draw_value_frame(&self, class: &str, frame: Rect) -> Rectangle {
+        let corner_radius = self.font_size / 3;
+        draw_rounded_rect(class, frame, corner_radius)
+    }
+
+    fn find_targets(&mut self, callout: &Callout) -> Targets {
+        let register = callout.register.as_ref();
+        let mut areas = Vec::new();
+        let mut frames = Vec::new();
+        for &actor in &callout.actors {
+            let value = register.and_then(|name| self.find_value(actor, name, callout.entry));
+            if let Some(value) = value {
+                frames.push(self.frame_around(actor, value));
+            }
+            areas.push(self.area_to_point_at(actor, value).grown(FRAME_GAP));
+        }
+
+        // If all targets are framed values, one frame may join them. Otherwise a bracket does.
+        let mut bracket = None;
+        if areas == frames {
+            if let Some(joined) = self.join_neighbours(&frames) {
+                areas = vec![joined];
+                frames = vec![joined];
+            }
+        } else if areas.len() > 1 {
+            let is_drawn = self.brackets.contains(&callout.actors);
+            bracket = if is_drawn {
+                Some(Vec::new())
+            } else {
+                self.add_bracket(&callout.actors)
+            };
+        }
+        Targets {
+            areas,
+            frames,
+            bracket,
+        }
+    }
+
+    fn area_to_point_at(&self, actor: Actor, value: Option<Rect>) -> Rect {
+        // No pointer crosses a card.
+        if self.layout.card(actor).has_border {
+            return self.layout.whole_rect(actor);
+        }
+        let shape = self.layout.shape_rect(actor);
+        value
+            .or_else(|| self.find_last_event(shape))
+            .unwrap_or(shape)
+    }
+
+    /// On the timeline that starts at a shape, a callout is about what has happened last.
+    fn find_last_event(&self, shape: Rect) -> Option<Rect> {
+        let diagram = self.picture.diagram.as_ref();
+        let has_bars = diagram.is_some_and(|diagram| matches!(*diagram.kind, DiagramKind::Bars(_)));
+        if !has_bars && self.moment.history.is_none() {
+            return None;
+        }
+
+        // Events are the items without words. Time runs to the right or downwards.
+        let is_vertical = self.layout.is_tall && !has_bars;
+        let items = self.occupied.items.iter();
+        let events = items
+            .filter(|item| item.text.is_empty())
+            .map(|item| item.area);
+        let on_timeline = events.filter(|event| {
+            let offset = event.centre().minus(shape.centre());
+            let across = if is_vertical { offset.x } else { offset.y };
+            across.abs() < TIMELINE_TOLERANCE
+        });
+        on_timeline.max_by_key(|event| event.x + event.y)
+    }
+
+    /// Returns one frame around the cells of several rows, unless it would enclose something else.
+    fn join_neighbours(&self, cells: &[Rect]) -> Option<Rect> {
+        let joined = Rect::enclosing(cells)?;
+        if joined.width >= JOINED_WIDTH_LIMIT_EM * self.font_size {
+            return None;
+        }
+
+        for item in &self.occupied.items {
+            let encloses_item = |frame: &Rect| frame.overlaps(item.area, -OVERLAP_TOLERANCE);
+            if encloses_item(&joined) && !cells.iter().any(encloses_item) {
+                return None;
+            }
+        }
+        Some(joined)
+    }
+}
