@@ -1,6 +1,10 @@
 //! Turns the messages of a story into trajectories for an animated picture: the position of each
 //! token over time, and of its label. A message that takes long pauses halfway.
+//!
+//! Labels are placed greedily, in the order of sending. Each reserves the area that it sweeps until
+//! its message ends, and a label that would enter a reserved area is left out.
 
+use crate::draw::animation::keyframes::Waypoint;
 use crate::draw::frame::slots::SlotFinder;
 use crate::draw::frame::{wall, wires};
 use crate::draw::geometry::connection::{cut_corners, measure_message_pill};
@@ -19,108 +23,158 @@ use std::ops::Range;
 /// The number of straight steps that approximate each half of a wire.
 const STEPS_PER_HALF: u32 = 4;
 
-/// A position at a time in milliseconds. Between two of them, things move linearly.
-pub type Waypoint = (u32, Point);
+/// The end time of a message that neither arrives nor is lost.
+const NEVER_MS: u32 = u32::MAX;
 
 /// The movement of a message.
 #[derive(Debug)]
-pub struct Trajectory {
+pub(super) struct Trajectory {
     pub flight: Flight,
-    /// When it is sent, and when it arrives or is lost (`u32::MAX` if neither happens).
-    pub time: Range<u32>,
+    /// From when it is sent until it arrives or is lost, or else until [`NEVER_MS`].
+    pub interval: Range<u32>,
     pub wire: Polyline,
-    /// The positions of its token.
-    pub waypoints: Vec<Waypoint>,
-    /// The positions of its label, unless another one is in the way.
-    pub label: Option<Vec<Waypoint>>,
+    pub token_waypoints: Vec<Waypoint>,
+    /// `None` if its label has no room.
+    pub label_waypoints: Option<Vec<Waypoint>>,
 }
 
 /// Computes the trajectories of all messages, in the order of sending.
-pub fn plan_trajectories(
-    (picture, play): (&Picture, &Play),
+pub(super) fn plan_trajectories(
+    picture: &Picture,
+    play: &Play,
     frames: &[KeyFrame],
     layout: &Layout,
     slots: &SlotFinder<'_>,
 ) -> Vec<Trajectory> {
-    let mut planned = Vec::new();
-    // The room that each label passes, and when.
-    let mut taken: Vec<(Rect, Range<u32>)> = Vec::new();
-    let ends_ms = &play.story.schedule.beat_ends_ms;
-    for (flight, time, is_lost) in list_trips(picture, play) {
-        let mut wire = cut_corners(&wires::route(layout, flight.from, flight.to));
-        let frame = frames.get(ends_ms.partition_point(|it| *it < time.end));
-        if let Some(sides) = frame
-            .and_then(|it| it.overlay.partition.as_ref())
-            .filter(|_| is_lost)
-        {
-            wire = wall::cut_at_wall(wire, &flight, sides, layout);
-        }
-        let stops = list_stops(&time);
-        let along = |place: &dyn Fn(i32) -> Point| -> Vec<Waypoint> {
-            stops.iter().map(|it| (it.0, place(it.1))).collect()
-        };
-
-        let n_lines = layout.message_lines_max;
-        let size = measure_message_pill(&flight.label, layout.font, n_lines);
-        let label = slots.find_label(&wire, size).and_then(|slot| {
-            let place = |percent: i32| point_at(&wire, percent.clamp(slot.start, slot.end));
-            let waypoints = along(&|it| place(it).plus(slot.area.centre()));
-            let mut room = polyline::bounds(&Vec::from_iter(waypoints.iter().map(|it| it.1)));
-            (room.width, room.height) = (room.width + size.width, room.height + size.height);
-            let is_free = |(other, until): &(Rect, Range<u32>)| {
-                until.end <= time.start || !other.overlaps(room, 0)
-            };
-            taken.iter().all(is_free).then(|| {
-                taken.push((room, time.clone()));
-                waypoints
-            })
-        });
-        planned.push(Trajectory {
-            waypoints: along(&|it| point_at(&wire, it)),
-            flight,
-            time,
+    let mut trajectories = Vec::new();
+    let mut reservations = Vec::new();
+    for trip in list_trips(picture, play) {
+        let wire = route_trip(&trip, play, frames, layout);
+        let token_waypoints = list_waypoints(&trip.interval, |percent| point_at(&wire, percent));
+        let label_waypoints = plan_label(&trip, &wire, layout, slots, &mut reservations);
+        trajectories.push(Trajectory {
+            flight: trip.flight,
+            interval: trip.interval,
             wire,
-            label,
+            token_waypoints,
+            label_waypoints,
         });
     }
-    planned
+    trajectories
 }
 
-/// Lists times, each with the percentage of its wire that a message has covered by then.
-fn list_stops(time: &Range<u32>) -> Vec<(u32, i32)> {
-    let half_ms = TRAVEL_MS.min(time.end - time.start) / 2;
-    let steps = (0..=STEPS_PER_HALF).map(|step| {
-        let percent = i32::try_from(50 * step / STEPS_PER_HALF).unwrap_or(0);
-        (half_ms * step / STEPS_PER_HALF, percent)
-    });
-    let there = steps
-        .clone()
-        .map(|(ms, percent)| (time.start + ms, percent));
-    there
-        .chain(
-            steps
-                .rev()
-                .map(|(ms, percent)| (time.end - ms, 100 - percent)),
-        )
-        .collect()
+/// A message of the story, before it has a place in the picture.
+struct MessageTrip {
+    flight: Flight,
+    interval: Range<u32>,
+    is_lost: bool,
 }
 
-/// Replays the story, and lists the messages that the picture shows: each with its time, and
-/// whether it is lost.
-fn list_trips(picture: &Picture, play: &Play) -> Vec<(Flight, Range<u32>, bool)> {
+/// The area that a moving label sweeps.
+struct LabelReservation {
+    area: Rect,
+    until_ms: u32,
+}
+
+/// Replays the story, and lists the messages that the picture shows.
+fn list_trips(picture: &Picture, play: &Play) -> Vec<MessageTrip> {
     let ends = sequence_diagram::message_arrivals_and_losses(play);
-    let trip = |envelope: &Envelope| {
-        let (sent_ms, _) = play.story.run.flights.get(&envelope.id)?;
-        let (end_ms, is_lost) = ends.get(&envelope.id).copied().unwrap_or((u32::MAX, false));
-        let flight = envelope_to_flight(picture, play, envelope, FlightStatus::InFlight)?;
-        Some((flight, *sent_ms..end_ms, is_lost))
-    };
-    let mut world = play.opening.clone();
-    let mut trips: Vec<_> = world.flying.iter().filter_map(trip).collect();
-    for event in play.story.events() {
-        let _ = world.apply(play.rules(), event.step);
-        let sent = (world.flying.iter()).filter(|it| event.outcome.sent.contains(&it.id));
-        trips.extend(sent.filter_map(trip));
+    let mut trips = Vec::new();
+    for envelope in list_envelopes(play) {
+        let Some(&(sent_ms, _)) = play.story.run.flights.get(&envelope.id) else {
+            continue;
+        };
+        let (end_ms, is_lost) = ends.get(&envelope.id).copied().unwrap_or((NEVER_MS, false));
+        if let Some(flight) = envelope_to_flight(picture, play, &envelope, FlightStatus::InFlight) {
+            trips.push(MessageTrip {
+                flight,
+                interval: sent_ms..end_ms,
+                is_lost,
+            });
+        }
     }
     trips
+}
+
+/// Lists the messages that are in flight when the story opens, and then those that it sends.
+fn list_envelopes(play: &Play) -> Vec<Envelope> {
+    let mut world = play.opening.clone();
+    let mut envelopes = world.flying.clone();
+    for event in play.story.events() {
+        let _ = world.apply(play.rules(), event.step);
+        for envelope in &world.flying {
+            if event.outcome.sent.contains(&envelope.id) {
+                envelopes.push(envelope.clone());
+            }
+        }
+    }
+    envelopes
+}
+
+/// Returns the wire of a message. If it is lost during a partition, the wire ends at the wall.
+fn route_trip(trip: &MessageTrip, play: &Play, frames: &[KeyFrame], layout: &Layout) -> Polyline {
+    let wire = cut_corners(&wires::route(layout, trip.flight.from, trip.flight.to));
+
+    let beat_ends_ms = &play.story.schedule.beat_ends_ms;
+    let last_beat = beat_ends_ms.partition_point(|end_ms| *end_ms < trip.interval.end);
+    if trip.is_lost
+        && let Some(frame) = frames.get(last_beat)
+        && let Some(sides) = &frame.overlay.partition
+    {
+        return wall::cut_at_wall(wire, &trip.flight, sides, layout);
+    }
+    wire
+}
+
+/// Returns the waypoints of a message's label and reserves their area, if there is room.
+fn plan_label(
+    trip: &MessageTrip,
+    wire: &[Point],
+    layout: &Layout,
+    slots: &SlotFinder<'_>,
+    reservations: &mut Vec<LabelReservation>,
+) -> Option<Vec<Waypoint>> {
+    let size = measure_message_pill(&trip.flight.label, layout.font, layout.message_lines_max);
+    let slot = slots.find_label(wire, size)?;
+
+    // The label follows its token only along the part of the wire where it has room.
+    let waypoints = list_waypoints(&trip.interval, |percent| {
+        let on_wire = point_at(wire, percent.clamp(slot.start, slot.end));
+        on_wire.plus(slot.area.centre())
+    });
+
+    let centres: Vec<Point> = waypoints.iter().map(|waypoint| waypoint.position).collect();
+    let mut area = polyline::bounds(&centres);
+    area.width += size.width;
+    area.height += size.height;
+
+    let is_blocked = reservations
+        .iter()
+        .any(|other| other.until_ms > trip.interval.start && other.area.overlaps(area, 0));
+    if is_blocked {
+        return None;
+    }
+    reservations.push(LabelReservation {
+        area,
+        until_ms: trip.interval.end,
+    });
+    Some(waypoints)
+}
+
+/// Lists the waypoints of a message, which covers half of its wire at the start of `interval` and
+/// the other half at the end. `position_at` maps a percentage of the wire to a position.
+fn list_waypoints(interval: &Range<u32>, position_at: impl Fn(i32) -> Point) -> Vec<Waypoint> {
+    let half_ms = TRAVEL_MS.min(interval.end - interval.start) / 2;
+    let duration_ms = |n_steps: u32| half_ms * n_steps / STEPS_PER_HALF;
+    let percent = |n_steps: u32| i32::try_from(100 * n_steps / (2 * STEPS_PER_HALF)).unwrap_or(0);
+
+    let first_half = (0..=STEPS_PER_HALF).map(|n_steps_done| Waypoint {
+        time_ms: interval.start + duration_ms(n_steps_done),
+        position: position_at(percent(n_steps_done)),
+    });
+    let second_half = (0..=STEPS_PER_HALF).rev().map(|n_steps_left| Waypoint {
+        time_ms: interval.end - duration_ms(n_steps_left),
+        position: position_at(100 - percent(n_steps_left)),
+    });
+    first_half.chain(second_half).collect()
 }
