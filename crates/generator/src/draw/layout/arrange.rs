@@ -10,11 +10,13 @@ use crate::scene::Picture;
 pub fn arrange_picture(picture: &Picture, mut viewport: Viewport) -> Layout {
     viewport.height -= picture.count_control_rows() * viewport.control_row_height;
 
-    // Diagrams that place their own actors hold still if they have the same font.
+    // Diagrams that place their own actors only match their neighbours at the same font size.
     if let Some(neighbours) = &picture.neighbours
         && viewport.width == WIDE.width
     {
-        let n_larger = (viewport.fonts).partition_point(|(size, _)| *size > neighbours.font_size);
+        let n_larger = viewport
+            .fonts
+            .partition_point(|(size, _)| *size > neighbours.font_size);
         viewport.fonts = &viewport.fonts[n_larger..];
     }
 

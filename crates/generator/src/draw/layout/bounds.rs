@@ -9,6 +9,10 @@ const OVERHANG: Size = Size {
     width: 44,
     height: 14,
 };
+/// The margin around the contents of a picture, in percent of the font size.
+const CONTENT_MARGIN: i32 = 40;
+/// Half the height of a role's name, in the same unit.
+const NAME_HALF_HEIGHT: i32 = 60;
 
 /// Returns the area in which the texts of frames may stand.
 pub fn room_for_frames(layout: &Layout) -> Rect {
@@ -26,49 +30,44 @@ pub fn room_for_frames(layout: &Layout) -> Rect {
 
 /// Returns the bounding box of a picture, with a small margin.
 pub(crate) fn content_bounds(layout: &Layout) -> Rect {
-    used_bounds(layout).grown(layout.font.percent_of_value_size(40))
+    used_bounds(layout).grown(layout.font.percent_of_value_size(CONTENT_MARGIN))
 }
 
 /// Returns the bounding box of everything in a picture.
 pub(crate) fn used_bounds(layout: &Layout) -> Rect {
-    let font = layout.font;
-    let size = Size {
-        width: font.value_size,
-        height: font.value_size,
-    };
-
-    let corners = layout
-        .connections
-        .iter()
-        .flat_map(|connection| &connection.corners)
-        .map(|corner| Rect::from_centre(*corner, size));
-
-    let actors = layout.actor_rects.values().copied();
-    let all = actors
-        .chain(corners)
-        .chain(layout.cluster)
-        .chain((layout.cluster).map(|it| Rect::from_centre(point(it.x, it.top()), size)))
-        .chain(layout.diagram_area)
-        .chain(
-            layout
-                .shapes
-                .iter()
-                .flat_map(|it| it.used_areas.iter().chain(&it.panels).copied()),
-        )
-        .reduce(Rect::union)
-        .expect("a cast has an actor");
+    let areas = list_used_areas(layout).into_iter();
+    let bounds = areas.reduce(Rect::union).expect("a cast has an actor");
+    let mut top = bounds.top();
+    let mut bottom = bounds.bottom();
 
     // A single role has no name.
-    let mut top = all.top();
-    let mut bottom = all.bottom();
-
     if layout.name_positions.len() > 1 {
+        let half_height = layout.font.percent_of_value_size(NAME_HALF_HEIGHT);
         for name in &layout.name_positions {
-            // A name is centred on its position, so 0.6em covers half a line.
-            top = top.min(name.y - font.percent_of_value_size(60));
-            bottom = bottom.max(name.y + font.percent_of_value_size(60));
+            top = top.min(name.y - half_height);
+            bottom = bottom.max(name.y + half_height);
         }
     }
 
-    Rect::from_corners(point(all.left(), top), point(all.right(), bottom))
+    Rect::from_corners(point(bounds.left(), top), point(bounds.right(), bottom))
+}
+
+/// Lists the areas of the actors, the wires, the box around roles, the diagram and the panels.
+fn list_used_areas(layout: &Layout) -> Vec<Rect> {
+    let square_around = |centre| Rect::from_centre(centre, Size::square(layout.font.value_size));
+
+    let mut areas: Vec<Rect> = layout.actor_rects.values().copied().collect();
+    for connection in &layout.connections {
+        areas.extend(connection.corners.iter().copied().map(square_around));
+    }
+    if let Some(cluster) = layout.cluster {
+        let title = square_around(point(cluster.x, cluster.top()));
+        areas.extend([cluster, title]);
+    }
+    areas.extend(layout.diagram_area);
+    if let Some(shapes) = &layout.shapes {
+        areas.extend(&shapes.used_areas);
+        areas.extend(&shapes.panels);
+    }
+    areas
 }

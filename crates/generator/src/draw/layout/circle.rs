@@ -1,4 +1,6 @@
 //! Places peers around an ellipse, so that each has a straight wire to every other.
+//!
+//! For each form of card in turn, the ellipse grows in steps until all wires have room.
 
 use crate::draw::geometry::{Rect, Side, Size, point, points_on_ellipse, polyline};
 use crate::draw::layout::figure::Form;
@@ -8,12 +10,36 @@ use crate::draw::layout::scale::Scale;
 
 /// The step by which a circle grows until its wires are long enough.
 const STEP: usize = 16;
-/// Four points of a circle, like those of [`points_on_ellipse`].
-const DIAMOND: [(i32, i32); 4] = [(0, -1000), (1000, 0), (0, 1000), (-1000, 0)];
-/// The least distance between two actors, in percent of the font size.
+/// The radius of the circle on which [`points_on_ellipse`] places its points.
+const UNIT: i32 = 1000;
+/// Four points of that circle.
+const DIAMOND: [(i32, i32); 4] = [(0, -UNIT), (UNIT, 0), (0, UNIT), (-UNIT, 0)];
+/// The most actors whose messages all have labels.
+const FEW_ACTORS_MAX: usize = 4;
+/// The fewest actors that stand at half the usual distance.
+const MANY_ACTORS_MIN: usize = 6;
+
+// These lengths are in percent of the font size.
+/// The least distance between two actors.
 const GAP_MIN: i32 = 220;
-/// The same between three or four, whose messages all have labels.
+/// The same among few actors.
 const GAP_MIN_AMONG_FEW: i32 = 330;
+/// What a level arrow needs besides its label.
+const ARROW_ROOM: i32 = 100;
+
+// These proportions of the ellipse are in percent of its other axis.
+/// The least height on a phone.
+const TALL_HEIGHT_MIN: i32 = 50;
+/// The height that is tried first there.
+const TALL_HEIGHT_PREFERRED: i32 = 120;
+/// The greatest height there, at which the page may scroll.
+const TALL_HEIGHT_MAX: i32 = 200;
+/// The width that is tried first in a wide picture.
+const WIDE_WIDTH_PREFERRED: i32 = 200;
+/// The greatest width there.
+const WIDE_WIDTH_MAX: i32 = 250;
+/// The greatest height there.
+const WIDE_HEIGHT_MAX: i32 = 125;
 
 /// Returns the circle of a lane, centred on the origin. It fills the height of `room`, or its width
 /// on a phone, and grows in the other direction as far as it has to.
@@ -24,7 +50,7 @@ pub(super) fn place(needs: &Needs<'_>, index: usize, scale: Scale, room: Size) -
         4 if !needs.is_tall && lane.n_values() == 0 => DIAMOND.to_vec(),
         count => points_on_ellipse(count),
     };
-    let label = needs.label_size((index, index), scale.font, 2);
+    let label = needs.peer_label_size(index, scale.font, 2);
 
     for form in [Form::Wide, Form::Compact, Form::Stacked, Form::Upright] {
         let cell = lane.cell(form, scale);
@@ -32,9 +58,18 @@ pub(super) fn place(needs: &Needs<'_>, index: usize, scale: Scale, room: Size) -
             width: (room.width - cell.width) / 2,
             height: (room.height - cell.height) / 2,
         };
-        for radii in list_radii(largest, cell, scale, needs.is_tall) {
+        if largest.width <= 0 {
+            continue;
+        }
+
+        let candidates = if needs.is_tall {
+            list_tall_radii(largest, scale)
+        } else {
+            list_wide_radii(largest, cell)
+        };
+        for radii in candidates {
             let anchors = directions.iter().map(|(x, y)| {
-                point(x * radii.width / 1000, y * radii.height / 1000).minus(cell.centre())
+                point(x * radii.width / UNIT, y * radii.height / UNIT).minus(cell.centre())
             });
             let block = Block {
                 formation: Formation::Circle,
@@ -53,25 +88,37 @@ pub(super) fn place(needs: &Needs<'_>, index: usize, scale: Scale, room: Size) -
     None
 }
 
-/// Lists the radii to try, from the most pleasing to the `largest`.
-fn list_radii(largest: Size, cell: Rect, scale: Scale, is_tall: bool) -> Vec<Size> {
-    let Size { width, height } = largest;
-    if width <= 0 {
-        return Vec::new();
-    }
-    if is_tall {
-        // At the smallest size, the page scrolls if it has to.
-        let highest = if scale.is_tiny() { 2 * width } else { height };
-        let heights = (height.clamp(width / 2, width * 6 / 5)..=highest).step_by(STEP);
-        return heights.map(|height| Size { width, height }).collect();
-    }
-    let height = height.max(0);
-    let flattest = width.min(height * 5 / 2 + cell.width / 2);
-    let widths = (flattest.min(height * 2 + cell.width / 4)..=flattest).step_by(STEP);
-    widths
+/// Lists the radii to try on a phone: the `largest` width, and ever greater heights.
+fn list_tall_radii(largest: Size, scale: Scale) -> Vec<Size> {
+    let width = largest.width;
+    let height_min = width * TALL_HEIGHT_MIN / 100;
+    let preferred_height = width * TALL_HEIGHT_PREFERRED / 100;
+    let first_height = largest.height.clamp(height_min, preferred_height);
+    // At the smallest size, the page scrolls if it has to.
+    let last_height = if scale.is_tiny() {
+        width * TALL_HEIGHT_MAX / 100
+    } else {
+        largest.height
+    };
+
+    let heights = (first_height..=last_height).step_by(STEP);
+    heights.map(|height| Size { width, height }).collect()
+}
+
+/// Lists the radii to try in a wide picture: up to the `largest` height, and ever greater widths.
+fn list_wide_radii(largest: Size, cell: Rect) -> Vec<Size> {
+    let height = largest.height.max(0);
+    // The wider the cells are, the flatter the ellipse may be.
+    let preferred_width = height * WIDE_WIDTH_PREFERRED / 100 + cell.width / 4;
+    let width_max = height * WIDE_WIDTH_MAX / 100 + cell.width / 2;
+    let last_width = width_max.min(largest.width);
+    let first_width = preferred_width.min(last_width);
+
+    (first_width..=last_width)
+        .step_by(STEP)
         .map(|width| Size {
             width,
-            height: height.min(width * 5 / 4),
+            height: height.min(width * WIDE_HEIGHT_MAX / 100),
         })
         .collect()
 }
@@ -84,28 +131,33 @@ fn has_room_for_wires(block: &Block, label: Size, scale: Scale) -> bool {
         .map(|anchor| block.cell.shifted(*anchor))
         .collect();
     let gap_min = match cells.len() {
-        ..=4 => scale.em(GAP_MIN_AMONG_FEW),
-        5 => scale.em(GAP_MIN),
-        _ => scale.em(GAP_MIN) / 2,
+        ..=FEW_ACTORS_MAX => scale.em(GAP_MIN_AMONG_FEW),
+        MANY_ACTORS_MIN.. => scale.em(GAP_MIN) / 2,
+        _ => scale.em(GAP_MIN),
     };
 
-    for (index, one) in cells.iter().enumerate() {
-        for other in &cells[..index] {
-            let is_level = one.y == other.y && cells.len() <= 4;
-            let for_label = if is_level {
-                label.width + scale.em(100)
+    for (index, &one) in cells.iter().enumerate() {
+        for &other in &cells[..index] {
+            let has_level_label = one.y == other.y && cells.len() <= FEW_ACTORS_MAX;
+            let needed_gap = if has_level_label {
+                gap_min.max(label.width + scale.em(ARROW_ROOM))
             } else {
-                0
+                gap_min
             };
-            let wire = [one.centre(), other.centre()];
-            let n_touched = cells
-                .iter()
-                .filter(|cell| polyline::crosses(&wire, cell.grown(-scale.radius / 3)))
-                .count();
-            if one.gap_to(*other) < gap_min.max(for_label) || n_touched > 2 {
+            if one.gap_to(other) < needed_gap || crosses_third_cell(one, other, &cells, scale) {
                 return false;
             }
         }
     }
     true
+}
+
+/// Returns whether the wire between two cells crosses a third. It may graze the edge of one.
+fn crosses_third_cell(one: Rect, other: Rect, cells: &[Rect], scale: Scale) -> bool {
+    let wire = [one.centre(), other.centre()];
+    let grazing_depth = scale.radius / 3;
+    let crossed = cells
+        .iter()
+        .filter(|cell| polyline::crosses(&wire, cell.grown(-grazing_depth)));
+    crossed.count() > 2
 }

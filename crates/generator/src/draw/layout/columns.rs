@@ -1,8 +1,12 @@
 //! Places the roles side by side, each in a lane with its name above it.
+//!
+//! The search is first-fit. Each lane starts in the best form that is low enough, and then one lane
+//! after another switches to its narrowest form, until the gaps have the width that they need.
 
 use crate::draw::geometry::{Rect, Side, Size, point};
 use crate::draw::layout::figure::{Form, count_to_i32};
-use crate::draw::layout::needs::{DiagramSize, Lane, Needs};
+use crate::draw::layout::lane_needs::Lane;
+use crate::draw::layout::needs::{DiagramSize, Needs};
 use crate::draw::layout::plan::{self, Block, Formation, Plan, TRUNK_PITCH};
 use crate::draw::layout::scale::{SMALL, Scale};
 use crate::draw::layout::{circle, gaps};
@@ -11,6 +15,16 @@ use crate::draw::layout::{circle, gaps};
 const TABLE_ACTORS_MIN: i32 = 4;
 /// The most values that have their names above them. More would read as one long list.
 const PAIRS_MAX: usize = 2;
+/// With more values than this, any lane may become a table at a small scale.
+const SMALL_CARD_VALUES_MAX: usize = 4;
+/// With this many lanes, cards with few values are narrow from the start.
+const CROWDED_LANES_MIN: usize = 4;
+/// The width that a circle leaves for each hidden role, in percent of the font size.
+const HIDDEN_ROLE_ROOM: i32 = gaps::HIDDEN_GAP + 50;
+/// The margin below the last trunk, in the same unit.
+const TRUNK_MARGIN: i32 = 20;
+/// The gap that cards keep if there is room, in percent of their least gap.
+const PREFERRED_CARD_GAP: i32 = 150;
 
 /// Returns the plan for one size, or `None` if the actors do not fit into `frame`.
 pub(super) fn place(needs: &Needs<'_>, scale: Scale, frame: Rect) -> Option<Plan> {
@@ -29,64 +43,24 @@ pub(super) fn place(needs: &Needs<'_>, scale: Scale, frame: Rect) -> Option<Plan
         return gaps::spread(needs, scale, frame, columns.build_circle()?, diagram);
     }
 
-    let forms: Vec<Vec<Form>> = needs
-        .lanes
-        .iter()
-        .map(|lane| columns.list_forms(lane))
-        .collect();
-    if forms.iter().any(Vec::is_empty) {
-        return None;
-    }
-
-    // If the width is short, the cards with the fewest values are the first to turn narrow. Among
-    // many groups they do so anyway, because crossing wires need every unit.
-    let mut by_values: Vec<usize> = (0..forms.len())
-        .filter(|index| forms[*index].len() > 1)
-        .collect();
-    by_values.sort_by_key(|index| needs.lanes[*index].n_values());
-    let is_crowded = needs.visible_lanes().len() > 3 && !needs.has_only_singles();
-    let n_narrow_min = by_values
-        .partition_point(|index| is_crowded && needs.lanes[*index].n_values() <= PAIRS_MAX);
+    let candidates = columns.list_candidates()?;
 
     // Notes are best in the margins, where no wires are. Many lanes need that width themselves.
-    let may_use_gaps = needs.visible_lanes().len() > 2;
-    for has_margins in [true, false]
-        .into_iter()
-        .filter(|has_margins| *has_margins || may_use_gaps)
-    {
-        for n_narrow in n_narrow_min..=by_values.len() {
-            let (narrow, wide) = by_values.split_at(n_narrow);
-            if narrow
-                .last()
-                .zip(wide.first())
-                .is_some_and(|(one, other)| look_alike(&needs.lanes[*one], &needs.lanes[*other]))
-            {
-                continue;
-            }
-            let chosen = forms.iter().enumerate().map(|(index, forms)| {
-                if narrow.contains(&index) {
-                    forms[forms.len() - 1]
-                } else {
-                    forms[0]
-                }
-            });
-            let mut blocks = columns.build_columns(&chosen.collect::<Vec<_>>());
-            for (index, block) in blocks.iter_mut().enumerate() {
-                columns.choose_sides(index, block, has_margins);
-            }
-            if let Some(plan) = gaps::spread(needs, scale, frame, blocks, diagram) {
-                return Some(plan);
-            }
-        }
+    let plan = columns.find_first_fit(&candidates, OuterNotes::InMargins);
+    if plan.is_none() && needs.visible_lanes().len() > 2 {
+        return columns.find_first_fit(&candidates, OuterNotes::InGaps);
     }
-    None
+    plan
 }
 
-/// Returns whether two lanes are such similar groups that their cards should have the same form.
-fn look_alike(one: &Lane<'_>, other: &Lane<'_>) -> bool {
-    one.n_actors > 2 && one.n_actors == other.n_actors && one.n_values() == other.n_values()
+/// Where the notes of the first and the last lane stand.
+#[derive(Clone, Copy, PartialEq)]
+enum OuterNotes {
+    InMargins,
+    InGaps,
 }
 
+/// Builds the columns of a picture at one scale.
 struct Columns<'a> {
     needs: &'a Needs<'a>,
     scale: Scale,
@@ -95,6 +69,64 @@ struct Columns<'a> {
 }
 
 impl Columns<'_> {
+    /// Lists the choices of a form for each lane, from the widest to the narrowest. Returns `None`
+    /// if a lane is too high in every form.
+    fn list_candidates(&self) -> Option<Vec<Vec<Form>>> {
+        let lanes = &self.needs.lanes;
+        let forms_by_lane: Vec<_> = lanes.iter().map(|lane| self.list_forms(lane)).collect();
+        if forms_by_lane.iter().any(Vec::is_empty) {
+            return None;
+        }
+
+        // The cards with the fewest values are the first to turn narrow.
+        let mut flexible: Vec<usize> = (0..lanes.len())
+            .filter(|index| forms_by_lane[*index].len() > 1)
+            .collect();
+        flexible.sort_by_key(|index| lanes[*index].n_values());
+
+        // Among many groups they do so anyway, because crossing wires need every unit.
+        let is_crowded =
+            self.needs.visible_lanes().len() >= CROWDED_LANES_MIN && !self.needs.has_only_singles();
+        let n_narrow_min = if is_crowded {
+            flexible.partition_point(|index| lanes[*index].n_values() <= PAIRS_MAX)
+        } else {
+            0
+        };
+
+        let mut candidates = Vec::new();
+        for n_narrow in n_narrow_min..=flexible.len() {
+            let (narrow, wide) = flexible.split_at(n_narrow);
+            if let Some(&last_narrow) = narrow.last()
+                && let Some(&first_wide) = wide.first()
+                && look_alike(&lanes[last_narrow], &lanes[first_wide])
+            {
+                continue;
+            }
+
+            let chosen = forms_by_lane.iter().enumerate().map(|(index, forms)| {
+                if narrow.contains(&index) {
+                    forms[forms.len() - 1]
+                } else {
+                    forms[0]
+                }
+            });
+            candidates.push(chosen.collect());
+        }
+        Some(candidates)
+    }
+
+    /// Returns the plan for the first of the candidates that leaves the gaps enough width.
+    fn find_first_fit(&self, candidates: &[Vec<Form>], outer_notes: OuterNotes) -> Option<Plan> {
+        candidates.iter().find_map(|forms| {
+            let mut blocks = self.build_columns(forms);
+            for (index, block) in blocks.iter_mut().enumerate() {
+                self.reserve_arcs(index, block);
+                block.note_side = self.choose_note_side(index, block, outer_notes);
+            }
+            gaps::spread(self.needs, self.scale, self.frame, blocks, self.diagram)
+        })
+    }
+
     /// Returns the block of the role that stands in a circle, among those of hidden roles.
     fn build_circle(&self) -> Option<Vec<Block>> {
         let Columns {
@@ -106,7 +138,8 @@ impl Columns<'_> {
         let for_diagram = self.diagram.map_or(0, |diagram| {
             gaps::before_diagram(needs, scale) + diagram.min.width
         });
-        let for_hidden = (count_to_i32(needs.lanes.len()) - 1) * scale.em(gaps::HIDDEN_GAP + 50);
+        let n_hidden = count_to_i32(needs.lanes.len()) - 1;
+        let for_hidden = n_hidden * scale.em(HIDDEN_ROLE_ROOM);
         let room = Size {
             width: frame.width - for_diagram - for_hidden - scale.card_gap,
             height: frame.height - 2 * scale.card_gap,
@@ -134,19 +167,15 @@ impl Columns<'_> {
 
     /// Returns the area for cards: below the headings, and above the trunks or the legend.
     fn room(&self) -> Rect {
+        let mut above = self.scale.font.heading_height();
+        let mut below = self.diagram.map_or(0, |diagram| diagram.footer);
+
         let n_trunks = count_to_i32(self.needs.list_trunks().len());
-        let for_trunks = if n_trunks > 0 {
-            self.scale.em(TRUNK_PITCH) * n_trunks + self.scale.em(20)
-        } else {
-            0
-        };
-        let below = for_trunks + self.diagram.map_or(0, |diagram| diagram.footer);
-        let above = self.scale.font.heading_height()
-            + if n_trunks > 0 {
-                self.scale.padding_y
-            } else {
-                0
-            };
+        if n_trunks > 0 {
+            above += self.scale.padding_y;
+            below += n_trunks * self.scale.em(TRUNK_PITCH) + self.scale.em(TRUNK_MARGIN);
+        }
+
         Rect {
             y: self.frame.y + (above - below) / 2,
             height: self.frame.height - above - below,
@@ -154,31 +183,24 @@ impl Columns<'_> {
         }
     }
 
-    fn card_gap(&self, form: Form) -> i32 {
-        if form == Form::TableRow {
+    /// Returns the height of a lane whose cells are as close together as they may be.
+    fn packed_height(&self, lane: &Lane<'_>, form: Form, cell: Rect) -> i32 {
+        let gap = if form == Form::TableRow {
             self.scale.card_gap / 2
         } else {
             self.scale.card_gap
-        }
+        };
+        lane.n_actors * cell.height + (lane.n_actors - 1) * gap
     }
 
     /// Lists the forms in which a lane is low enough: the best one, and then ever narrower ones.
     fn list_forms(&self, lane: &Lane<'_>) -> Vec<Form> {
         let height_max = self.room().height;
-        let fits = |form: Form, cell: Rect| {
-            lane.n_actors * cell.height + (lane.n_actors - 1) * self.card_gap(form) <= height_max
-        };
-        let cards: &[Form] = match (self.needs.has_only_singles(), lane.n_values() <= PAIRS_MAX) {
-            _ if lane.is_continued => &[],
-            (true, true) => &[Form::Stacked, Form::Upright],
-            (true, false) => &[Form::Stacked, Form::Wide],
-            (false, true) => &[Form::Wide, Form::Compact, Form::Stacked, Form::Upright],
-            (false, false) => &[Form::Wide, Form::Stacked],
-        };
+        let fits = |form: Form, cell: Rect| self.packed_height(lane, form, cell) <= height_max;
 
         let mut forms = Vec::new();
         let mut narrowest = i32::MAX;
-        for &form in cards {
+        for &form in self.list_card_forms(lane) {
             let cell = lane.cell(form, self.scale);
             if fits(form, cell) && cell.width < narrowest {
                 forms.push(form);
@@ -186,14 +208,9 @@ impl Columns<'_> {
             }
         }
 
-        // Alone, a table has all the width that it wants.
-        let is_alone = self.needs.visible_lanes().len() == 1;
-        let is_hopeless =
-            self.scale.font.value_size <= SMALL.font.value_size && lane.n_values() > 4;
-        let may_be_table =
-            lane.is_continued || is_alone || is_hopeless || lane.n_actors >= TABLE_ACTORS_MIN;
+        // A table is the last resort.
         if forms.is_empty()
-            && may_be_table
+            && self.may_be_table(lane)
             && fits(Form::TableRow, lane.cell(Form::TableRow, self.scale))
         {
             forms.push(Form::TableRow);
@@ -201,9 +218,35 @@ impl Columns<'_> {
         forms
     }
 
+    /// Lists the forms of cards that suit a lane, the best first.
+    fn list_card_forms(&self, lane: &Lane<'_>) -> &'static [Form] {
+        let has_only_singles = self.needs.has_only_singles();
+        let has_few_values = lane.n_values() <= PAIRS_MAX;
+        if lane.is_continued {
+            &[]
+        } else if has_only_singles && has_few_values {
+            &[Form::Stacked, Form::Upright]
+        } else if has_only_singles {
+            &[Form::Stacked, Form::Wide]
+        } else if has_few_values {
+            &[Form::Wide, Form::Compact, Form::Stacked, Form::Upright]
+        } else {
+            &[Form::Wide, Form::Stacked]
+        }
+    }
+
+    fn may_be_table(&self, lane: &Lane<'_>) -> bool {
+        // Alone, a table has all the width that it wants.
+        let is_alone = self.needs.visible_lanes().len() == 1;
+        let is_small = self.scale.font.value_size <= SMALL.font.value_size;
+        let has_too_many_values = is_small && lane.n_values() > SMALL_CARD_VALUES_MAX;
+        lane.is_continued || is_alone || has_too_many_values || lane.n_actors >= TABLE_ACTORS_MIN
+    }
+
     /// Returns the column of each lane at its height.
     fn build_columns(&self, forms: &[Form]) -> Vec<Block> {
-        let (lanes, room) = (&self.needs.lanes, self.room());
+        let lanes = &self.needs.lanes;
+        let room = self.room();
         let cells: Vec<Rect> = lanes
             .iter()
             .zip(forms)
@@ -220,27 +263,22 @@ impl Columns<'_> {
                 .filter(|(other, _)| other.n_actors == lane.n_actors);
             let height = alike.map(|(_, cell)| cell.height).fold(0, i32::max);
             let pitch = self.choose_pitch(lane, height, room.height);
-            let mut block = Block::line(
-                Formation::Column,
-                forms[index],
-                cells[index],
-                lane.n_actors,
-                pitch,
-            );
+            let cell = cells[index];
+            let mut block =
+                Block::line(Formation::Column, forms[index], cell, lane.n_actors, pitch);
 
             // Single shapes stay level, even if one has a longer list.
             let is_level = self.needs.has_only_singles() && all_cells.height <= room.height;
-            let drop = if is_level {
-                cells[index].y - all_cells.y
+            let offset_y = if is_level {
+                cell.y - all_cells.y
             } else if lane.n_values() == 0 {
                 // The tag of a bare shape must not tilt its wires.
-                cells[index]
-                    .y
-                    .clamp(0, (room.height - block.bounds().height).max(0) / 2)
+                let spare_height = (room.height - block.bounds().height).max(0);
+                cell.y.clamp(0, spare_height / 2)
             } else {
                 0
             };
-            block.shift(point(0, room.y + drop));
+            block.shift(point(0, room.y + offset_y));
             blocks.push(block);
         }
         blocks
@@ -253,50 +291,65 @@ impl Columns<'_> {
         let share = if is_game {
             height / lane.n_actors
         } else {
+            // This leaves the height of half an actor free.
             height * 2 / (2 * lane.n_actors + 1)
         };
-        let wanted = share.max(cell_height + self.scale.card_gap * 3 / 2);
-        wanted.min((height - cell_height) / (lane.n_actors - 1).max(1))
+        let preferred = share.max(cell_height + self.scale.card_gap * PREFERRED_CARD_GAP / 100);
+        let pitch_max = (height - cell_height) / (lane.n_actors - 1).max(1);
+        preferred.min(pitch_max)
     }
 
-    /// Puts the arcs and the notes of a lane on the sides where they are least in the way.
-    fn choose_sides(&self, index: usize, block: &mut Block, has_margins: bool) {
+    /// Makes room for the arcs between peers, on the side where they are least in the way.
+    fn reserve_arcs(&self, index: usize, block: &mut Block) {
         let Columns { needs, scale, .. } = *self;
+        if !needs.has_peers(index) {
+            return;
+        }
+
         let lane = &needs.lanes[index];
-        let (is_first, is_last) = (!needs.is_inner_gap(index), !needs.is_inner_gap(index + 1));
-
-        if needs.has_peers(index) {
-            let label = needs.label_size((index, index), scale.font, 2);
-            // The table of an exercise matters more than the runs that explain it.
-            let label_width = if needs.picture().options.is_exercise {
-                label.width / 2
-            } else {
-                label.width
-            };
-            block.arc_room = plan::arc_room(lane.n_actors, label_width, scale);
-            block.arc_side = if is_first || lane.is_continued {
-                Side::Left
-            } else {
-                Side::Right
-            };
+        let mut label_width = needs.peer_label_size(index, scale.font, 2).width;
+        // The table of an exercise matters more than the runs that explain it.
+        if needs.picture().options.is_exercise {
+            label_width /= 2;
         }
+        block.arc_room = plan::arc_room(lane.n_actors, label_width, scale);
 
-        let is_left = match (is_first, is_last) {
-            (true, true) => false,
-            (true, false) => has_margins,
-            (false, true) => !has_margins || index > 1 && !needs.has_wires_before(index),
-            (false, false) => needs.has_wires_before(index + 1) && !needs.has_wires_before(index),
+        let is_first = !needs.is_inner_gap(index);
+        block.arc_side = if is_first || lane.is_continued {
+            Side::Left
+        } else {
+            Side::Right
         };
-        block.note_side = if is_left { Side::Left } else { Side::Right };
-
-        let room_below = self.frame.bottom() - block.bounds().bottom();
-        if lane.n_actors == 1
-            && room_below
-                >= lane
-                    .notes_size(scale.font, scale.font.message_font_size(), 1)
-                    .height
-        {
-            block.note_side = Side::Below;
-        }
     }
+
+    /// Returns the side of a lane on which its notes are least in the way.
+    fn choose_note_side(&self, index: usize, block: &Block, outer_notes: OuterNotes) -> Side {
+        let needs = self.needs;
+        let lane = &needs.lanes[index];
+        if lane.n_actors == 1 {
+            let font = self.scale.font;
+            let notes = lane.notes_size(font, font.message_font_size(), 1);
+            let room_below = self.frame.bottom() - block.bounds().bottom();
+            if room_below >= notes.height {
+                return Side::Below;
+            }
+        }
+
+        let is_first = !needs.is_inner_gap(index);
+        let is_last = !needs.is_inner_gap(index + 1);
+        let is_left_free = !needs.has_wires_before(index);
+        let is_left = if is_first {
+            !is_last && outer_notes == OuterNotes::InMargins
+        } else if is_last {
+            outer_notes == OuterNotes::InGaps || (index > 1 && is_left_free)
+        } else {
+            is_left_free && needs.has_wires_before(index + 1)
+        };
+        if is_left { Side::Left } else { Side::Right }
+    }
+}
+
+/// Returns whether two lanes are such similar groups that their cards should have the same form.
+fn look_alike(one: &Lane<'_>, other: &Lane<'_>) -> bool {
+    one.n_actors > 2 && one.n_actors == other.n_actors && one.n_values() == other.n_values()
 }

@@ -1,10 +1,11 @@
 //! Measures what the actors of a role show, independent of the size at which they are drawn.
 
-use crate::draw::layout::card::{self, CardContents};
+use crate::draw::layout::card;
+use crate::draw::layout::classic_card::CardContents;
 use crate::draw::layout::value_size::{is_short_number, value_width_percent};
 use crate::draw::parts::state_tag;
 use crate::measure;
-use crate::scene::{Picture, ValueForm, View};
+use crate::scene::{DisplayRegister, Picture, ValueForm, View};
 
 /// The width of the arrow from an old value to the new one, in percent of its font size.
 const ARROW_WIDTH: i32 = 120;
@@ -20,7 +21,7 @@ pub struct RoleContents {
     pub tag_width: i32,
     /// The width of the widest speech bubble.
     pub bubble_width: i32,
-    /// Whether their rows go on in a grid, whose panels take the place of cards.
+    /// Whether their rows continue in a grid, whose panels take the place of cards.
     pub is_continued: bool,
     /// What they show instead with `picture = "cards"`.
     pub classic: Option<CardContents>,
@@ -53,15 +54,7 @@ impl RoleContents {
                 if slot == values.len() {
                     values.push(ValueWidths::default());
                 }
-                let widths = &mut values[slot];
-                widths.name = widths
-                    .name
-                    .max(measure::regular_text_width(&register.name, 100));
-                widths.value = widths.value.max(value_width_percent(register));
-                widths.is_list |= matches!(register.form, ValueForm::Cells { .. });
-                if may_change && is_short_number(register) {
-                    widths.old_value = card::max_value_width_percent(register) + ARROW_WIDTH;
-                }
+                values[slot].widen_for(register, may_change);
                 names.push(register.name.as_str());
             }
             names_by_actor.push(names);
@@ -71,20 +64,36 @@ impl RoleContents {
             }
         }
 
-        names_by_actor.sort_by_key(Vec::len);
         let continued_role = picture
             .diagram
             .as_ref()
             .and_then(|diagram| diagram.continued_role());
         RoleContents {
             values,
-            is_uniform: names_by_actor
-                .windows(2)
-                .all(|pair| pair[1].starts_with(&pair[0])),
+            is_uniform: can_share_headings(names_by_actor),
             tag_width: state_tag::reserved_width_percent(picture, role),
             bubble_width,
             is_continued: continued_role == Some(role),
             classic: (picture.view == View::Cards).then(|| CardContents::measure(picture, role)),
         }
     }
+}
+
+impl ValueWidths {
+    /// Makes room for the register of one more actor.
+    fn widen_for(&mut self, register: &DisplayRegister, may_change: bool) {
+        let name_width = measure::regular_text_width(&register.name, 100);
+        self.name = self.name.max(name_width);
+        self.value = self.value.max(value_width_percent(register));
+        self.is_list |= matches!(register.form, ValueForm::Cells { .. });
+        if may_change && is_short_number(register) {
+            self.old_value = card::max_value_width_percent(register) + ARROW_WIDTH;
+        }
+    }
+}
+
+/// Returns whether each actor's list of register names is a prefix of the longest list.
+fn can_share_headings(mut names_by_actor: Vec<Vec<&str>>) -> bool {
+    names_by_actor.sort_by_key(Vec::len);
+    names_by_actor.is_sorted_by(|shorter, longer| longer.starts_with(shorter))
 }

@@ -3,20 +3,27 @@
 //! Positions here are relative to the centre of the shape.
 
 use crate::draw::geometry::{ORIGIN, Point, Rect, Size, point};
-use crate::draw::layout::card::{self, ActorCard, CardForm, RegisterSlot};
+use crate::draw::layout::card::{self, ActorCard, RegisterSlot};
+use crate::draw::layout::classic_card::{self, CardForm};
 use crate::draw::layout::contents::{RoleContents, ValueWidths};
 use crate::draw::layout::scale::{MEDIUM, Scale};
 use crate::draw::parts::state_tag;
 
 /// The space around the centre of a shape, in percent of its radius. It includes its ring.
 const SHAPE_EXTENT: i32 = 114;
-/// The radius of shapes in a table, in percent of the font size. Its letters matter more.
+/// The radius of shapes in a table, in percent of the font size. The text matters more there.
 const TABLE_RADIUS: i32 = 100;
 /// The distance between two columns of a table, in the same unit. Their headings must not read as
 /// one phrase.
 const COLUMN_GAP: i32 = 100;
 /// The least distance from a shape or a tag to the border of its card.
 const BORDER_GAP: i32 = 3;
+/// The height of a register's name, in percent of its font size.
+const NAME_HEIGHT: i32 = 118;
+/// The least gap between a name and its value, in percent of the card's horizontal padding.
+const NAME_GAP: i32 = 75;
+/// The space at each side of a shape that stands beside its values, in the same unit.
+const SHAPE_PADDING: i32 = 90;
 
 /// How the parts of an actor are arranged.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -50,7 +57,7 @@ impl Figure {
         Rect::from_centre(ORIGIN.minus(self.card.badge), self.card.size())
     }
 
-    /// Returns its bounding box without that.
+    /// Returns its bounding box without its speech bubble.
     pub fn body(&self) -> Rect {
         card::outline_rect(&self.card, 0).shifted(self.bounds().centre())
     }
@@ -67,7 +74,7 @@ pub fn lay_out(contents: &RoleContents, form: Form, mut scale: Scale, name_width
         };
         let font = card::FontMetrics::for_size(scale.font.value_size);
         return Figure {
-            card: card::lay_out_card(classic, form, font),
+            card: classic_card::lay_out_card(classic, form, font),
             headings: Vec::new(),
         };
     }
@@ -78,15 +85,15 @@ pub fn lay_out(contents: &RoleContents, form: Form, mut scale: Scale, name_width
     let builder = Builder { contents, scale };
     let parts = match form {
         Form::TableRow if contents.values.len() == 1 && !contents.is_continued => {
-            builder.low_card()
+            builder.single_value_row()
         }
         Form::TableRow if contents.is_uniform => builder.table_row(name_width),
         _ if contents.values.is_empty() => builder.bare_shape(),
         Form::TableColumn if contents.is_uniform => builder.table_column(),
-        Form::Wide | Form::TableRow => builder.beside_shape(builder.list()),
-        Form::Compact => builder.beside_shape(builder.pairs()),
-        Form::Stacked => builder.below_shape(builder.list()),
-        Form::Upright | Form::TableColumn => builder.below_shape(builder.pairs()),
+        Form::Wide | Form::TableRow => builder.beside_shape(builder.names_beside_values()),
+        Form::Compact => builder.beside_shape(builder.names_above_values()),
+        Form::Stacked => builder.below_shape(builder.names_beside_values()),
+        Form::Upright | Form::TableColumn => builder.below_shape(builder.names_above_values()),
     };
     builder.finish(parts)
 }
@@ -107,21 +114,16 @@ struct TextBlock {
     slots: Vec<RegisterSlot>,
 }
 
+/// The parts of a figure, relative to the centre of its shape.
 struct Parts {
     border: Rect,
+    /// The centre of the tag that names its state.
     tag: Point,
     slots: Vec<RegisterSlot>,
     headings: Vec<Rect>,
 }
 
-fn shift_slots(slots: Vec<RegisterSlot>, by: Point) -> Vec<RegisterSlot> {
-    let shift = |slot: RegisterSlot| RegisterSlot {
-        name: slot.name.map(|name| name.plus(by)),
-        value: slot.value.plus(by),
-    };
-    slots.into_iter().map(shift).collect()
-}
-
+/// Arranges the contents of a role in the different forms.
 #[derive(Clone, Copy)]
 struct Builder<'a> {
     contents: &'a RoleContents,
@@ -129,8 +131,14 @@ struct Builder<'a> {
 }
 
 impl Builder<'_> {
+    /// Returns the distance from the centre of the shape to the edge of its space.
     fn extent(self) -> i32 {
         shape_extent(self.scale.radius)
+    }
+
+    /// Returns the padding between the shape and the texts below it, or the edge of a table row.
+    fn tight_padding_y(self) -> i32 {
+        self.scale.padding_y / 3
     }
 
     /// Returns the area of the widest tag, if that is below the shape.
@@ -141,7 +149,7 @@ impl Builder<'_> {
     fn name_size(self, widths: &ValueWidths) -> Size {
         Size {
             width: widths.name,
-            height: 118,
+            height: NAME_HEIGHT,
         }
         .scaled(self.scale.font.label_font_size())
     }
@@ -155,8 +163,9 @@ impl Builder<'_> {
     }
 
     /// Puts names at the left, and values in a column at the right.
-    fn list(self) -> TextBlock {
-        let (scale, values) = (self.scale, &self.contents.values);
+    fn names_beside_values(self) -> TextBlock {
+        let scale = self.scale;
+        let values = &self.contents.values;
         let texts = values.iter().filter(|widths| !widths.is_list);
         let column_width = texts.map(|widths| widths.value).max().unwrap_or(0);
         // The distance from the middle of a value to the right edge.
@@ -164,13 +173,12 @@ impl Builder<'_> {
 
         let mut width = 0;
         for widths in values {
-            let name = self.name_size(widths).width + scale.padding_x * 3 / 4;
+            let name = self.name_size(widths).width + scale.padding_x * NAME_GAP / 100;
             // Below a wider value, a number has most of the room for its old one anyway.
             let spare = scale.em(column_width - widths.value).max(0) / 3;
-            let value = (self.old_value_width(widths) - spare).max(0)
-                + scale.em(widths.value) / 2
-                + inset(widths);
-            width = width.max(name + value);
+            let old_value = (self.old_value_width(widths) - spare).max(0);
+            let value = scale.em(widths.value) / 2 + inset(widths);
+            width = width.max(name + old_value + value);
         }
 
         let mut slots = Vec::new();
@@ -190,8 +198,9 @@ impl Builder<'_> {
     }
 
     /// Centres each name above its value.
-    fn pairs(self) -> TextBlock {
-        let (scale, values) = (self.scale, &self.contents.values);
+    fn names_above_values(self) -> TextBlock {
+        let scale = self.scale;
+        let values = &self.contents.values;
         let widest = |widths| self.name_size(widths).width.max(scale.em(widths.value));
         let width = values.iter().map(widest).max().unwrap_or(0);
 
@@ -215,6 +224,7 @@ impl Builder<'_> {
         }
     }
 
+    /// Returns the shape and its tag, without any values.
     fn bare_shape(self) -> Parts {
         let shape = Rect::from_centre(ORIGIN, Size::square(2 * self.extent()));
         let tag = self.tag();
@@ -230,6 +240,7 @@ impl Builder<'_> {
         }
     }
 
+    /// Puts the texts to the right of the shape.
     fn beside_shape(self, texts: TextBlock) -> Parts {
         let Scale {
             padding_x,
@@ -243,7 +254,8 @@ impl Builder<'_> {
 
         // The shape leaves the middle only as far as its tag needs that.
         let middle = (with_tag.bottom() - height / 2).max(0);
-        let half_width = (self.extent() + padding_x * 9 / 10).max(with_tag.right() + 1);
+        let half_width =
+            (self.extent() + padding_x * SHAPE_PADDING / 100).max(with_tag.right() + 1);
         let right = half_width + texts.size.width + padding_x;
         Parts {
             border: Rect::from_corners(
@@ -258,6 +270,7 @@ impl Builder<'_> {
         }
     }
 
+    /// Centres the texts below the shape.
     fn below_shape(self, texts: TextBlock) -> Parts {
         let Scale {
             padding_x,
@@ -268,7 +281,7 @@ impl Builder<'_> {
         let half_width = texts.size.width.max(2 * self.extent()).max(tag.width) / 2 + padding_x;
         let top = -self.extent() - padding_y;
 
-        let mut texts_top = self.extent() + padding_y / 3;
+        let mut texts_top = self.extent() + self.tight_padding_y();
         if tag.width > 0 && self.scale.font.value_size > MEDIUM.font.value_size {
             texts_top = tag.bottom();
         } else {
@@ -285,18 +298,22 @@ impl Builder<'_> {
         }
     }
 
+    /// Puts the shape, its tag and its values in a row, with a heading above each value.
     fn table_row(self, name_width: i32) -> Parts {
         let scale = self.scale;
-        let half_height = self.extent() + scale.padding_y / 3;
+        let half_height = self.extent() + self.tight_padding_y();
         let left = -self.extent() - scale.padding_x;
         let heading_y = -half_height - scale.font.heading_height() / 2;
         let tag = point(self.extent() + BORDER_GAP + self.tag().width / 2, 0);
 
+        // Each column is as far left as both the previous value and the previous heading allow.
         let mut right = tag.x + self.tag().width / 2;
         let mut headings_right = left + name_width;
-        let (mut slots, mut headings) = (Vec::new(), Vec::new());
+        let mut slots = Vec::new();
+        let mut headings = Vec::new();
         for widths in &self.contents.values {
-            let (name, value_width) = (self.name_size(widths), scale.em(widths.value));
+            let name = self.name_size(widths);
+            let value_width = scale.em(widths.value);
             let gap = self.old_value_width(widths).max(scale.padding_x);
             let after_heading = headings_right + scale.em(COLUMN_GAP) + name.width / 2;
             let x = after_heading.max(right + gap + value_width / 2);
@@ -306,7 +323,8 @@ impl Builder<'_> {
                 value: point(x, 0),
             });
             headings.push(Rect::from_centre(point(x, heading_y), name));
-            (right, headings_right) = (x + value_width / 2, x + name.width / 2);
+            right = x + value_width / 2;
+            headings_right = x + name.width / 2;
         }
 
         let right = (right + scale.padding_x).max(headings_right);
@@ -319,10 +337,11 @@ impl Builder<'_> {
         }
     }
 
-    /// Returns a row with a single value, whose heading would read as one phrase with the role's
-    /// name.
-    fn low_card(self) -> Parts {
-        let (row, texts) = (self.table_row(0), self.list());
+    /// Returns a row whose only value has its name beside it. A heading would read as one phrase
+    /// with the role's name.
+    fn single_value_row(self) -> Parts {
+        let row = self.table_row(0);
+        let texts = self.names_beside_values();
         let left = row.tag.x + self.tag().width / 2 + self.scale.padding_x / 2;
         let right = left + texts.size.width + self.scale.padding_x;
         Parts {
@@ -336,9 +355,11 @@ impl Builder<'_> {
         }
     }
 
+    /// Puts the values below the shape, with a heading to the left of each.
     fn table_column(self) -> Parts {
-        let (scale, values) = (self.scale, &self.contents.values);
-        let mut texts = self.list();
+        let scale = self.scale;
+        let values = &self.contents.values;
+        let mut texts = self.names_beside_values();
         texts.size.width = scale.em(values.iter().map(|widths| widths.value).max().unwrap_or(0));
         for slot in &mut texts.slots {
             slot.name = None;
@@ -356,6 +377,7 @@ impl Builder<'_> {
         parts
     }
 
+    /// Turns the parts into a card, whose positions are relative to its own centre.
     fn finish(self, parts: Parts) -> Figure {
         let badge = ORIGIN.minus(parts.border.centre());
         let card = ActorCard {
@@ -383,4 +405,12 @@ impl Builder<'_> {
         }
         Figure { card, headings }
     }
+}
+
+fn shift_slots(slots: Vec<RegisterSlot>, by: Point) -> Vec<RegisterSlot> {
+    let shifted = slots.into_iter().map(|slot| RegisterSlot {
+        name: slot.name.map(|name| name.plus(by)),
+        value: slot.value.plus(by),
+    });
+    shifted.collect()
 }

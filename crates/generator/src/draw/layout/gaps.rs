@@ -4,7 +4,7 @@
 //! which wires cross.
 
 use crate::draw::geometry::{Rect, Side, point};
-use crate::draw::layout::needs::{DiagramSize, Needs};
+use crate::draw::layout::needs::{DiagramSize, LanePair, Needs};
 use crate::draw::layout::plan::{Block, Formation, Plan};
 use crate::draw::layout::queue;
 use crate::draw::layout::scale::Scale;
@@ -16,13 +16,28 @@ use crate::scene::Picture;
 const GAP_MIN: i32 = 170;
 /// What an arrow needs besides its label.
 const ARROW_ROOM: i32 = 180;
+/// The same for a slanted wire with a wrapped label, above and below which it stays visible.
+const SLANTED_ARROW_ROOM: i32 = ARROW_ROOM / 4;
 /// The narrowest gap in which crossing wires can be followed, and a refusal has room for its
 /// reason.
 const BUSY_GAP: i32 = 950;
 /// The room in which the messages of a hidden role come in.
 pub(super) const HIDDEN_GAP: i32 = 220;
-/// The widest gap, in percent of the picture.
+/// The gap before a diagram.
+const DIAGRAM_GAP: i32 = 160;
+/// The same if it continues the rows of the last lane.
+const CONTINUED_DIAGRAM_GAP: i32 = 30;
+/// What a queue needs besides its slots.
+const QUEUE_MARGIN: i32 = 100;
+
+/// The widest gap, in percent of the picture's width.
 const GAP_MAX: i32 = 44;
+/// The least that lanes must leave free if messages pass between them, in the same unit.
+const MESSAGE_ROOM_MIN: i32 = 25;
+/// With more lanes than this, the margins get none of the spare width.
+const LANES_WITH_MARGINS_MAX: usize = 3;
+/// A share is counted in fractions of a unit, which keeps the rounding error small.
+const SHARES_PER_UNIT: i32 = 8;
 
 // The shares of the spare width.
 const MARGIN_WEIGHT: i32 = 1;
@@ -39,6 +54,14 @@ struct Span {
     weight: i32,
 }
 
+impl Span {
+    /// Returns its width if each unit of weight is worth `share`. Its minimum beats its maximum.
+    fn width(&self, share: i32) -> i32 {
+        let proportional = self.weight * share / SHARES_PER_UNIT;
+        proportional.min(self.max).max(self.min)
+    }
+}
+
 /// Moves the blocks into their lanes. Returns `None` if they leave too little room.
 pub(super) fn spread(
     needs: &Needs<'_>,
@@ -51,12 +74,7 @@ pub(super) fn spread(
         .map(|index| measure_lane(needs, scale, index, &blocks[index]))
         .collect();
     let room = frame.width - lane_widths.iter().sum::<i32>();
-    let has_messages = needs.links.keys().any(|(first, last)| first != last);
-    if has_messages
-        && !needs.is_circle()
-        && !needs.picture().options.is_exercise
-        && room < frame.width / 4
-    {
+    if needs_room_for_messages(needs) && room < frame.width * MESSAGE_ROOM_MIN / 100 {
         return None;
     }
 
@@ -72,18 +90,16 @@ pub(super) fn spread(
         max: diagram_gap + diagram.max.width,
         weight: DIAGRAM_WEIGHT,
     });
+
+    // Labels wrap only if they do not fit on one line. `widths` has the gap before each lane, the
+    // one after the last lane, and then the diagram.
     let (message_lines, widths) = [1, 2].into_iter().find_map(|n_lines| {
         let spans = (0..=blocks.len()).map(|index| gaps.measure(index, n_lines));
         let spans: Vec<Span> = spans.chain(diagram_span).collect();
         Some((n_lines, divide(room, &spans)?))
     })?;
 
-    // Beside a diagram, the notes of its rows come last.
-    let after_diagram = if needs.has_continued_rows() {
-        widths[blocks.len()]
-    } else {
-        0
-    };
+    // The lanes follow each other from left to right, and hidden ones move to the nearer edge.
     let mut x = frame.left() + (room - widths.iter().sum::<i32>()) / 2;
     let first_visible = needs.visible_lanes()[0];
     for (index, block) in blocks.iter_mut().enumerate() {
@@ -99,18 +115,21 @@ pub(super) fn spread(
         x += lane_widths[index];
     }
 
+    // If rows continue in the diagram, the gap with their notes comes after it.
+    if !needs.has_continued_rows() {
+        x += widths[blocks.len()];
+    }
     let diagram_area = diagram.map(|diagram| {
-        let left = x + widths[blocks.len()] - after_diagram + diagram_gap;
         let width = widths[blocks.len() + 1] - diagram_gap;
+        let free_height = frame.height - 2 * scale.card_gap;
         Rect {
-            x: left + width / 2,
+            x: x + diagram_gap + width / 2,
             y: frame.y,
             width,
-            height: (frame.height - 2 * scale.card_gap)
-                .min(diagram.max.height)
-                .max(diagram.min.height),
+            height: free_height.min(diagram.max.height).max(diagram.min.height),
         }
     });
+
     Some(Plan {
         scale,
         blocks,
@@ -122,18 +141,25 @@ pub(super) fn spread(
 
 /// Returns the gap between the last lane and the diagram.
 pub(super) fn before_diagram(needs: &Needs<'_>, scale: Scale) -> i32 {
-    scale.em(if needs.has_continued_rows() { 30 } else { 160 })
+    if needs.has_continued_rows() {
+        scale.em(CONTINUED_DIAGRAM_GAP)
+    } else {
+        scale.em(DIAGRAM_GAP)
+    }
+}
+
+/// Returns whether [`MESSAGE_ROOM_MIN`] applies.
+fn needs_room_for_messages(needs: &Needs<'_>) -> bool {
+    let has_wires_between_lanes = needs.links.keys().any(|link| link.first != link.last);
+    has_wires_between_lanes && !needs.is_circle() && !needs.picture().options.is_exercise
 }
 
 /// Returns the width of a lane with its name, and with the title of a box around it.
 fn measure_lane(needs: &Needs<'_>, scale: Scale, index: usize, block: &Block) -> i32 {
-    let width = block
-        .bounds()
-        .width
-        .max(needs.lanes[index].name_size(scale.font).width);
-    if needs.boxed_lanes() == Some((index, index)) {
-        let (_, title) = needs.box_padding(scale);
-        return width.max(title.width);
+    let name = needs.lanes[index].name_size(scale.font);
+    let width = block.bounds().width.max(name.width);
+    if needs.boxed_lanes() == Some(LanePair::new(index, index)) {
+        return width.max(needs.box_spacing(scale).title.width);
     }
     width
 }
@@ -141,19 +167,15 @@ fn measure_lane(needs: &Needs<'_>, scale: Scale, index: usize, block: &Block) ->
 /// Returns widths that are in proportion to their weights as far as their limits allow, and that
 /// fill as much of `total` as they can. Returns `None` if they do not fit.
 fn divide(total: i32, spans: &[Span]) -> Option<Vec<i32>> {
-    // A share is counted in eighths of a unit, which keeps the rounding error small.
-    let widths = |share: i32| {
-        spans
-            .iter()
-            .map(move |span| (span.weight * share / 8).min(span.max).max(span.min))
-    };
+    let widths = |share: i32| spans.iter().map(move |span| span.width(share));
     let fits = |share: i32| widths(share).sum::<i32>() <= total;
     if !fits(0) {
         return None;
     }
 
     // A binary search for the largest share that fits.
-    let (mut fitting, mut too_large) = (0, 8 * total + 1);
+    let mut fitting = 0;
+    let mut too_large = SHARES_PER_UNIT * total + 1;
     while fitting + 1 < too_large {
         let middle = (fitting + too_large) / 2;
         if fits(middle) {
@@ -189,7 +211,7 @@ impl Gaps<'_> {
         if !needs.is_inner_gap(gap) {
             let is_margin =
                 needs.is_visible(gap) || before.is_some_and(|index| needs.is_visible(index));
-            let has_share = is_margin && needs.visible_lanes().len() <= 3;
+            let has_share = is_margin && needs.visible_lanes().len() <= LANES_WITH_MARGINS_MAX;
             return Span {
                 min,
                 max: self.width,
@@ -198,56 +220,63 @@ impl Gaps<'_> {
         }
 
         min = min.max(scale.em(GAP_MIN));
-        if needs
-            .boxed_lanes()
-            .is_some_and(|(first, last)| gap == first || gap == last + 1)
+        if let Some(boxed) = needs.boxed_lanes()
+            && (gap == boxed.first || gap == boxed.last + 1)
         {
-            let (padding, _) = needs.box_padding(scale);
-            min += padding;
+            min += needs.box_spacing(scale).padding;
         }
-        let weight = if self.is_busy(gap)
-            || needs.visible_lanes().len() == 2 && needs.has_wires_before(gap)
-        {
-            BUSY_WEIGHT
-        } else if needs.has_wires_before(gap) {
-            WIRES_WEIGHT
-        } else {
-            EMPTY_WEIGHT
-        };
+
         // While labels have to wrap, no gap takes more than it needs.
         let max = if n_lines > 1 && !self.is_busy(gap) {
             self.measure(gap, 1).min
         } else {
             self.width * GAP_MAX / 100
         };
+        let weight = self.weigh_inner_gap(gap);
         Span { min, max, weight }
+    }
+
+    /// Returns how much of the spare width a gap between two visible lanes gets.
+    fn weigh_inner_gap(&self, gap: usize) -> i32 {
+        if !self.needs.has_wires_before(gap) {
+            return EMPTY_WEIGHT;
+        }
+        let is_only_gap = self.needs.visible_lanes().len() == 2;
+        if is_only_gap || self.is_busy(gap) {
+            BUSY_WEIGHT
+        } else {
+            WIRES_WEIGHT
+        }
     }
 
     /// Returns whether a gap has the most wires, and these cross or carry the reasons for refusals.
     fn is_busy(&self, gap: usize) -> bool {
         let needs = self.needs;
-        needs.busiest_gap(self.scale.font) == Some(gap)
-            && (needs.has_refusals()
-                || needs.lanes[gap - 1].n_actors > 1 && needs.lanes[gap].n_actors > 1)
+        if needs.busiest_gap(self.scale.font) != Some(gap) {
+            return false;
+        }
+        let has_crossings = needs.lanes[gap - 1].n_actors > 1 && needs.lanes[gap].n_actors > 1;
+        has_crossings || needs.has_refusals()
     }
 
+    /// Returns the room for the arrows that lead straight across a gap, with their labels.
     fn room_for_wires(&self, gap: usize, n_lines: usize) -> i32 {
         let Gaps { needs, scale, .. } = *self;
         if !needs.has_wires_before(gap) {
             return 0;
         }
-        let label = needs.label_size((gap - 1, gap), scale.font, n_lines);
+
         // The messages of hidden roles are rarely drawn, and those of exercises only explain.
-        let is_aside = !needs.is_inner_gap(gap) || needs.picture().options.is_exercise;
-        if is_aside && (n_lines > 1 || needs.is_circle()) {
+        let is_secondary = !needs.is_inner_gap(gap) || needs.picture().options.is_exercise;
+        if is_secondary && (n_lines > 1 || needs.is_circle()) {
             return scale.em(HIDDEN_GAP);
         }
 
-        // Slanted wires show above and below their labels.
+        let label = needs.gap_label_size(gap, scale.font, n_lines);
         let arrow_room = if needs.has_only_singles() || n_lines == 1 {
             ARROW_ROOM
         } else {
-            ARROW_ROOM / 4
+            SLANTED_ARROW_ROOM
         };
         let for_label = label.width + scale.em(arrow_room);
         if self.is_busy(gap) {
@@ -261,26 +290,18 @@ impl Gaps<'_> {
         if !self.needs.is_visible(index) || self.blocks[index].formation == Formation::Circle {
             return 0;
         }
-        let (lane, block) = (&self.needs.lanes[index], &self.blocks[index]);
+
+        let lane = &self.needs.lanes[index];
+        let block = &self.blocks[index];
         let for_arcs = if block.arc_side == side {
             block.arc_room
         } else {
             0
         };
-        let for_notes = if block.note_side != side {
-            0
-        } else if lane.is_continued && n_lines > 1 {
-            // The empty cells of a grid have room for words.
-            bracket::depth(lane.n_brackets, self.scale.font)
+        let for_notes = if block.note_side == side {
+            self.room_for_notes(index, n_lines)
         } else {
-            // Notes take two lines, and then smaller letters, before labels have to wrap.
-            let font = self.scale.font;
-            let font_size = if n_lines == 1 {
-                font.label_font_size()
-            } else {
-                font.tag_font_size()
-            };
-            lane.notes_size(font, font_size, 2).width
+            0
         };
         let for_panel = if lane.is_continued && side == Side::Right {
             self.scale.padding_x
@@ -290,30 +311,47 @@ impl Gaps<'_> {
         for_arcs.max(for_notes) + for_panel
     }
 
-    /// Returns the room for the queues of a game. Each is on the side of a sender.
+    /// Returns the room for the notes of a lane, if labels have up to `n_label_lines`.
+    fn room_for_notes(&self, index: usize, n_label_lines: usize) -> i32 {
+        let lane = &self.needs.lanes[index];
+        let font = self.scale.font;
+
+        // Notes may always take two lines. Once labels have to wrap, they also get a smaller font.
+        if n_label_lines == 1 {
+            lane.notes_size(font, font.label_font_size(), 2).width
+        } else if lane.is_continued {
+            // The empty cells of a grid have room for words.
+            bracket::depth(lane.n_brackets, font)
+        } else {
+            lane.notes_size(font, font.tag_font_size(), 2).width
+        }
+    }
+
+    /// Returns the room for the queues of a game that is enough in every picture.
     fn room_for_queues(&self, gap: usize) -> i32 {
+        let pictures = self.needs.pictures.iter();
+        let rooms = pictures.map(|picture| self.room_for_queues_in(picture, gap));
+        rooms.max().unwrap_or(0)
+    }
+
+    fn room_for_queues_in(&self, picture: &Picture, gap: usize) -> i32 {
         let Gaps { needs, scale, .. } = *self;
-        let room_in_picture = |picture: &&Picture| {
-            let mut room = 0;
-            for (&role, senders) in &picture.traffic.queued_senders {
-                let index = needs.lane_of(role);
-                let mut lanes = senders.iter().map(|sender| needs.lane_of(*sender));
-                let is_right = match lanes.find(|lane| *lane != index) {
-                    Some(sender) => sender > index,
-                    None => self.blocks[index].arc_side == Side::Right,
-                };
-                if index + usize::from(is_right) == gap && !needs.is_circle() {
-                    room += queue::slot_size(picture, role, scale.font).width + scale.em(100);
-                }
+        let mut room = 0;
+        for (&role, senders) in &picture.traffic.queued_senders {
+            // A queue faces its first sender in another lane, or else the arcs of its peers.
+            let receiver = needs.lane_of(role);
+            let mut sender_lanes = senders.iter().map(|sender| needs.lane_of(*sender));
+            let is_right = match sender_lanes.find(|lane| *lane != receiver) {
+                Some(sender) => sender > receiver,
+                None => self.blocks[receiver].arc_side == Side::Right,
+            };
+
+            let queue_gap = if is_right { receiver + 1 } else { receiver };
+            if queue_gap == gap && !needs.is_circle() {
+                room += queue::slot_size(picture, role, scale.font).width + scale.em(QUEUE_MARGIN);
             }
-            room
-        };
-        needs
-            .pictures
-            .iter()
-            .map(room_in_picture)
-            .max()
-            .unwrap_or(0)
+        }
+        room
     }
 }
 

@@ -2,17 +2,26 @@
 //!
 //! `needs` measures what a picture and its [`neighbours`] have to show, and [`figure`] lays out one
 //! actor. `columns` and `bands` make a `plan` of where the actors stand at one [`scale`], or fail.
-//! [`lanes`] takes the largest scale that works, and `route` adds the wires.
+//! [`lanes`] takes the largest scale that works, `assemble` turns its plan into a layout, and
+//! `route` adds the wires.
+//!
+//! A *lane* holds the actors of one role: a column on a slide, a horizontal *band* on a phone. A
+//! *cell* is the room for one actor. *Peers* are actors of one lane that send to each other, and a
+//! *trunk* is the shared path of the wires that skip a lane. The rows of a lane are *continued* if
+//! they extend into a diagram.
 
 pub mod arrange;
+mod assemble;
 mod bands;
 pub mod bounds;
 pub mod card;
 mod circle;
+pub mod classic_card;
 mod columns;
 pub mod contents;
 pub mod figure;
 mod gaps;
+mod lane_needs;
 pub mod lanes;
 pub mod needs;
 pub mod neighbours;
@@ -60,7 +69,7 @@ pub struct Layout {
 pub struct ShapeLayout {
     /// The side of each role that has room for its notes and brackets. A circle has none.
     pub note_sides: BTreeMap<usize, Side>,
-    /// The panels behind diagrams, and behind the rows that go on in one.
+    /// The panels behind diagrams, and behind the rows that continue in one.
     pub panels: Vec<Rect>,
     /// The panel behind each actor that a sentence is about. Without one, it gets a halo.
     pub rows: BTreeMap<Actor, Rect>,
@@ -88,9 +97,13 @@ impl Layout {
     /// Returns the area of an actor with its values, and with its panel if it has one.
     pub fn whole_rect(&self, actor: Actor) -> Rect {
         let own = self.actor_rect_without_bubble(actor);
-        let shapes = self.shapes.as_ref();
-        let panel = shapes.and_then(|it| it.rows.get(&actor).filter(|row| it.panels.contains(row)));
-        panel.map_or(own, |it| it.union(own))
+        if let Some(shapes) = &self.shapes
+            && let Some(row) = shapes.rows.get(&actor)
+            && shapes.panels.contains(row)
+        {
+            return row.union(own);
+        }
+        own
     }
 
     /// Returns the side of a role on which its notes stand.
@@ -101,9 +114,10 @@ impl Layout {
     /// Returns the square around an actor's shape, or its card.
     pub fn shape_rect(&self, actor: Actor) -> Rect {
         let card = self.card(actor);
-        match card.is_shape {
-            true => Rect::from_centre(self.shape_centre(actor), Size::square(2 * card.radius)),
-            false => self.actor_rect_without_bubble(actor),
+        if card.is_shape {
+            Rect::from_centre(self.shape_centre(actor), Size::square(2 * card.radius))
+        } else {
+            self.actor_rect_without_bubble(actor)
         }
     }
 

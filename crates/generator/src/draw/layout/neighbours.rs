@@ -1,4 +1,8 @@
 //! Finds the consecutive slides whose pictures share a layout, so that their actors hold still.
+//!
+//! Runs of similar scenes are grouped greedily: a scene joins the group before it, unless the
+//! shared layout would be too small. Sizes are compared by *rank*, the index into the scales of a
+//! slide, so a higher rank is a smaller picture.
 
 use crate::draw::layout::arrange::arrange_picture;
 use crate::draw::layout::needs::Needs;
@@ -15,9 +19,9 @@ const GROUP_MAX: usize = 12;
 struct SceneGroup {
     /// Their indices.
     members: Vec<usize>,
-    /// The largest size that one of them has alone, as an index into the scales of a slide.
+    /// The lowest rank that one of them has alone.
     best_rank: usize,
-    /// The size that they share.
+    /// The rank of the layout that they share.
     rank: usize,
 }
 
@@ -28,29 +32,41 @@ pub fn link_neighbours(scenes: &mut [Scene], order: &[Option<usize>]) {
         scene.picture.neighbours = None;
     }
 
-    let mut order = order.to_vec();
-    order.dedup();
-    let mut seen = BTreeSet::new();
-    for scene in &mut order {
-        *scene = scene.filter(|index| seen.insert(*index) && may_share(&scenes[*index]));
-    }
-
     let mut groups = Vec::new();
-    let are_alike = |one: &Option<usize>, other: &Option<usize>| {
-        one.zip(*other).is_some_and(|(one, other)| {
-            have_same_kind(&scenes[one].picture, &scenes[other].picture)
-        })
-    };
-    for alike in order.chunk_by(are_alike).filter(|alike| alike.len() > 1) {
-        groups.extend(split_into_groups(scenes, alike.iter().flatten().copied()));
+    for run in list_similar_runs(scenes, order) {
+        groups.extend(split_into_groups(scenes, &run));
     }
 
     for group in groups.into_iter().filter(|group| group.members.len() > 1) {
-        let neighbours = collect(scenes, &group.members, group.rank);
+        let neighbours = collect_neighbours(scenes, &group.members, group.rank);
         for index in group.members {
             scenes[index].picture.neighbours = Some(Arc::clone(&neighbours));
         }
     }
+}
+
+/// Lists the runs of two or more consecutive scenes of the same kind.
+fn list_similar_runs(scenes: &[Scene], order: &[Option<usize>]) -> Vec<Vec<usize>> {
+    let mut order = order.to_vec();
+    order.dedup();
+
+    // A scene that comes back later, or cannot share, ends a run like a slide without a scene.
+    let mut seen = BTreeSet::new();
+    for slide in &mut order {
+        let Some(index) = *slide else { continue };
+        let is_first_use = seen.insert(index);
+        if !is_first_use || !may_share(&scenes[index]) {
+            *slide = None;
+        }
+    }
+
+    let runs = order.chunk_by(|one, other| match (*one, *other) {
+        (Some(one), Some(other)) => have_same_kind(&scenes[one].picture, &scenes[other].picture),
+        _ => false,
+    });
+    runs.filter(|run| run.len() > 1)
+        .map(|run| run.iter().flatten().copied().collect())
+        .collect()
 }
 
 /// Exercises and the figures of algorithms have pages of another form.
@@ -60,56 +76,61 @@ fn may_share(scene: &Scene) -> bool {
         && scene.number_variants.is_empty()
 }
 
+/// Returns whether two pictures have the same actors, and show them in the same way.
 fn have_same_kind(one: &Picture, other: &Picture) -> bool {
-    let kind = |picture: &Picture| {
-        let needs = Needs::measure(vec![picture], None, false);
-        let diagram = picture.diagram.as_ref().map(|diagram| {
-            (
-                diagram.name(),
-                diagram.continued_role(),
-                picture.traffic.is_endless,
-            )
-        });
-        let is_game = !picture.traffic.queued_labels.is_empty();
-        let formation = (
-            needs.is_circle() && diagram.is_none(),
-            needs.is_in_bands(),
-            needs.boxed_lanes(),
-        );
-        (
-            picture.view,
-            picture.sequence_diagram.is_some(),
-            diagram,
-            is_game,
-            formation,
-        )
-    };
+    let is_game = |picture: &Picture| !picture.traffic.queued_labels.is_empty();
     one.cast.roles == other.cast.roles
         && one.options.hidden_roles == other.options.hidden_roles
-        && kind(one) == kind(other)
+        && one.view == other.view
+        && one.sequence_diagram.is_some() == other.sequence_diagram.is_some()
+        && is_game(one) == is_game(other)
+        && have_same_diagram(one, other)
+        && have_same_formation(one, other)
+}
+
+fn have_same_diagram(one: &Picture, other: &Picture) -> bool {
+    match (&one.diagram, &other.diagram) {
+        (Some(diagram), Some(other_diagram)) => {
+            diagram.name() == other_diagram.name()
+                && diagram.continued_role() == other_diagram.continued_role()
+                && one.traffic.is_endless == other.traffic.is_endless
+        }
+        (None, None) => true,
+        _ => false,
+    }
+}
+
+fn have_same_formation(one: &Picture, other: &Picture) -> bool {
+    let one = Needs::measure(vec![one], None, false);
+    let other = Needs::measure(vec![other], None, false);
+    let is_lone_circle = |needs: &Needs<'_>| needs.is_circle() && needs.picture().diagram.is_none();
+    is_lone_circle(&one) == is_lone_circle(&other)
+        && one.is_in_bands() == other.is_in_bands()
+        && one.boxed_lanes() == other.boxed_lanes()
 }
 
 /// Adds each scene to the group before it, unless that costs one of them more than one size.
-fn split_into_groups(scenes: &[Scene], alike: impl Iterator<Item = usize>) -> Vec<SceneGroup> {
+fn split_into_groups(scenes: &[Scene], run: &[usize]) -> Vec<SceneGroup> {
     let mut groups: Vec<SceneGroup> = Vec::new();
-    for index in alike {
+    for &index in run {
         let own_rank = rank_of(&scenes[index].picture);
-        let joined = groups
-            .last()
-            .and_then(|group| group.join(scenes, index, own_rank));
-        if joined.is_some() {
-            groups.pop();
+        if let Some(group) = groups.last_mut()
+            && let Some(joined) = group.join(scenes, index, own_rank)
+        {
+            *group = joined;
+        } else {
+            groups.push(SceneGroup {
+                members: vec![index],
+                best_rank: own_rank,
+                rank: own_rank,
+            });
         }
-        groups.push(joined.unwrap_or(SceneGroup {
-            members: vec![index],
-            best_rank: own_rank,
-            rank: own_rank,
-        }));
     }
     groups
 }
 
 impl SceneGroup {
+    /// Returns the group with one more scene, unless it is full or its pictures would be too small.
     fn join(&self, scenes: &[Scene], index: usize, own_rank: usize) -> Option<SceneGroup> {
         let smallest = WIDE.scales.len() - 1;
         let least_rank = self.rank.max(own_rank);
@@ -117,17 +138,15 @@ impl SceneGroup {
             return None;
         }
 
-        let members = [&self.members[..], &[index]].concat();
-        let neighbours = Some(collect(scenes, &members, least_rank));
-        let rank = rank_of(&Picture {
-            neighbours,
-            ..scenes[index].picture.clone()
-        })
-        .max(least_rank);
+        let mut members = self.members.clone();
+        members.push(index);
+        let mut picture = scenes[index].picture.clone();
+        picture.neighbours = Some(collect_neighbours(scenes, &members, least_rank));
+        let rank = rank_of(&picture).max(least_rank);
         let best_rank = self.best_rank.min(own_rank);
 
         // The smallest size is hard to read in a room, so no picture takes it for another.
-        let is_acceptable = rank == best_rank || rank == best_rank + 1 && rank < smallest;
+        let is_acceptable = rank == best_rank || (rank == best_rank + 1 && rank < smallest);
         is_acceptable.then_some(SceneGroup {
             members,
             best_rank,
@@ -136,7 +155,7 @@ impl SceneGroup {
     }
 }
 
-fn collect(scenes: &[Scene], members: &[usize], rank: usize) -> Arc<Neighbours> {
+fn collect_neighbours(scenes: &[Scene], members: &[usize], rank: usize) -> Arc<Neighbours> {
     Arc::new(Neighbours {
         pictures: members
             .iter()

@@ -8,6 +8,20 @@ use crate::draw::layout::scale::Scale;
 /// The distance between two trunks, and from the cards to the first, in percent of the font size.
 pub(super) const TRUNK_PITCH: i32 = 42;
 
+/// The margin at the edges of a picture, for the borders of cards, in units.
+pub(super) const MARGIN: i32 = 1;
+
+// These lengths are in percent of the font size.
+/// The least room for the labels on the arcs between peers.
+const ARC_LABEL_ROOM_MIN: i32 = 150;
+/// The most room for them. The longest label of all is rare, and can be set a little smaller.
+const ARC_LABEL_ROOM_MAX: i32 = 550;
+/// The room for each arc that passes around a shorter one.
+const NESTED_ARC_ROOM: i32 = 60;
+/// The room that is added once for all arcs of a lane.
+const ARC_MARGIN: i32 = 30;
+
+/// The places of the actors and of the diagram at one scale.
 pub(super) struct Plan {
     pub scale: Scale,
     /// The actors of each lane.
@@ -74,6 +88,7 @@ impl Block {
         cells.reduce(Rect::union).expect("a role has an actor")
     }
 
+    /// Moves all its actors by a vector.
     pub fn shift(&mut self, by: Point) {
         for anchor in &mut self.anchors {
             *anchor = anchor.plus(by);
@@ -83,6 +98,7 @@ impl Block {
 
 /// Returns the room for the arcs between some peers, whose labels take `label_depth` of it.
 pub(super) fn arc_room(n_actors: i32, label_depth: i32, scale: Scale) -> i32 {
-    // The longest label of all is rare, and can be set a little smaller.
-    label_depth.clamp(scale.em(150), scale.em(550)) + scale.em(60) * (n_actors - 2) + scale.em(30)
+    let for_labels = label_depth.clamp(scale.em(ARC_LABEL_ROOM_MIN), scale.em(ARC_LABEL_ROOM_MAX));
+    let n_nested_arcs = n_actors - 2;
+    for_labels + n_nested_arcs * scale.em(NESTED_ARC_ROOM) + scale.em(ARC_MARGIN)
 }

@@ -9,10 +9,13 @@ use crate::scene::Picture;
 pub const GAP: i32 = 4;
 /// The largest font size in a slot.
 const FONT_MAX: i32 = 22;
-/// The room for the sender and the margins, the widest label, and the height of a slot, in percent
-/// of that font size.
+
+// These lengths are in percent of the font size in a slot.
+/// The room for the sender and the margins.
 const SENDER_WIDTH: i32 = 290;
+/// The most room for a label.
 const LABEL_WIDTH_MAX: i32 = 950;
+/// The height of a slot.
 const HEIGHT: i32 = 160;
 
 /// Returns the font size in a slot.
@@ -22,10 +25,12 @@ pub fn font_size(font: FontMetrics) -> i32 {
 
 /// Returns the size that the slots of a role should have. It has no width if nothing waits there.
 pub fn slot_size(picture: &Picture, role: usize, font: FontMetrics) -> Size {
-    let label = picture.traffic.queued_labels.get(&role);
-    let width = |it: &String| SENDER_WIDTH + measure::bold_text_width(it, 100).min(LABEL_WIDTH_MAX);
+    let width = match picture.traffic.queued_labels.get(&role) {
+        Some(label) => SENDER_WIDTH + measure::bold_text_width(label, 100).min(LABEL_WIDTH_MAX),
+        None => 0,
+    };
     let size = Size {
-        width: label.map_or(0, width),
+        width,
         height: HEIGHT,
     };
     size.scaled(font_size(font))
@@ -33,13 +38,15 @@ pub fn slot_size(picture: &Picture, role: usize, font: FontMetrics) -> Size {
 
 /// Divides an area into slots, from the middle outwards, so that the first is beside its actor.
 pub fn divide(area: Rect, count: i32) -> Vec<Rect> {
+    // The key is twice the distance from the middle, which keeps it an integer.
+    let mut indices: Vec<i32> = (0..count).collect();
+    indices.sort_by_key(|index| (2 * index + 1 - count).abs());
+
     let pitch = area.height / count;
-    let slot = |index| Rect {
+    let slots = indices.into_iter().map(|index| Rect {
         y: area.top() + index * pitch + pitch / 2,
         height: pitch - GAP,
         ..area
-    };
-    let mut indices: Vec<i32> = (0..count).collect();
-    indices.sort_by_key(|it| (2 * it + 1 - count).abs());
-    indices.into_iter().map(slot).collect()
+    });
+    slots.collect()
 }

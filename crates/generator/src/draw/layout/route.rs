@@ -5,8 +5,8 @@ use crate::draw::geometry::connection::cut_corners;
 use crate::draw::geometry::polyline::Polyline;
 use crate::draw::geometry::{Point, Rect, Side, Size, point};
 use crate::draw::layout::figure::{Figure, Form, count_to_i32, shape_extent};
-use crate::draw::layout::needs::Needs;
-use crate::draw::layout::plan::{Formation, Plan, TRUNK_PITCH};
+use crate::draw::layout::needs::{LanePair, Needs};
+use crate::draw::layout::plan::{Block, Formation, Plan, TRUNK_PITCH};
 use crate::scene::cast::Actor;
 
 /// The distance between an actor and the end of a wire.
@@ -14,6 +14,22 @@ const END_GAP: i32 = 3;
 /// How far the end of a wire leans towards the other one, in percent of their offset. This keeps
 /// arrowheads apart.
 const LEAN: i32 = 9;
+/// The middle part of a card's side in which wires may end, in percent of that side.
+const PORT_RANGE: i32 = 75;
+
+// These lengths are in percent of the font size.
+/// How far before a corner a wire begins to bend.
+const CORNER_REACH: i32 = 100;
+/// The greatest distance between two trunks, which has room for a label.
+const TRUNK_PITCH_MAX: i32 = 120;
+/// The distance between the trunks that leave a single actor.
+const TRUNK_PORT_PITCH: i32 = 100;
+/// The distance from a lane to the branch that leads from its actors to a trunk.
+const BRANCH_DISTANCE: i32 = 100;
+/// The greatest depth of the arc between two adjacent peers.
+const INNER_ARC_DEPTH_MAX: i32 = 260;
+/// The greatest distance from one arc to the next longer one.
+const ARC_PITCH_MAX: i32 = 150;
 
 /// Finds the routes in one plan.
 pub(super) struct Router<'a> {
@@ -37,6 +53,16 @@ struct End {
     bare_radius: Option<i32>,
 }
 
+/// The path that the wires between two lanes take around the lanes in between.
+struct LaneTrunk {
+    /// The rectangle along which it runs.
+    outline: Rect,
+    /// The side of that rectangle on which it does.
+    side: Side,
+    /// The number of trunks that run further out.
+    n_outer: i32,
+}
+
 impl End {
     /// Returns the point on one of its sides at which a wire to `target` begins.
     fn port(self, side: Side, target: Point) -> Point {
@@ -44,7 +70,7 @@ impl End {
             return self.exit_towards(target);
         }
         let leaning = self.centre.part_way(target, LEAN, 100);
-        let inner = Rect::from_centre(self.body.centre(), self.body.size().scaled(75));
+        let inner = Rect::from_centre(self.body.centre(), self.body.size().scaled(PORT_RANGE));
         self.body
             .grown(END_GAP)
             .project(side, inner.nearest_to(leaning))
@@ -62,28 +88,35 @@ impl End {
 impl Router<'_> {
     /// Returns the corners of the route from one actor to another.
     pub fn route(&self, from: Actor, to: Actor) -> Polyline {
-        let (start, end) = (self.find_end(from), self.find_end(to));
+        let start = self.find_end(from);
+        let end = self.find_end(to);
         if start.lane > end.lane {
             return self.route(to, from).into_iter().rev().collect();
         }
         if start.lane == end.lane {
             return self.route_between_peers(start, end);
         }
-        self.route_along_trunk(start, end)
-            .unwrap_or_else(|| self.route_straight(start, end))
+
+        let corners = match self.find_trunk(LanePair::new(start.lane, end.lane)) {
+            Some(trunk) => self.route_along_trunk(start, end, &trunk),
+            None => self.route_straight(start, end),
+        };
+        round_corners(&corners, self.plan.scale.em(CORNER_REACH))
     }
 
     fn find_end(&self, actor: Actor) -> End {
-        let (lane, index) = (
-            self.needs.lane_of(actor.role),
-            usize::from(actor.number) - 1,
-        );
-        let (block, figure) = (&self.plan.blocks[lane], &self.figures[lane]);
-        let (anchor, card) = (block.anchors[index], &figure.card);
+        let lane = self.needs.lane_of(actor.role);
+        let index = usize::from(actor.number) - 1;
+        let block = &self.plan.blocks[lane];
+        let figure = &self.figures[lane];
+        let card = &figure.card;
+        let anchor = block.anchors[index];
         let mut body = figure.body().shifted(anchor);
+
         // A neighbouring slide may have a higher card, whose wires stay level here.
         let middle = point(body.x, anchor.y + block.cell.y);
         let middle = body.grown(-card.radius).nearest_to(middle);
+
         // An arrow from above stops before a tag on the upper border.
         if self.needs.lanes[lane].has_tags() && card.tag_offset.y < 0 {
             let tag = Size::square(self.plan.scale.font.tag_font_size());
@@ -102,17 +135,18 @@ impl Router<'_> {
         }
     }
 
-    /// Returns the side on which the next lane is, and the one on which trunks run.
-    fn sides(&self) -> (Side, Side) {
+    /// Returns the side on which the next lane is.
+    fn forwards(&self) -> Side {
         if self.needs.is_in_bands() {
-            (Side::Below, Side::Right)
+            Side::Below
         } else {
-            (Side::Right, Side::Below)
+            Side::Right
         }
     }
 
     fn route_straight(&self, mut start: End, end: End) -> Polyline {
-        let (forwards, _) = self.sides();
+        let forwards = self.forwards();
+
         // A single actor that is hidden is nowhere in particular, so its messages come in level.
         let lane = &self.needs.lanes[start.lane];
         if lane.is_hidden && lane.n_actors == 1 {
@@ -121,12 +155,9 @@ impl Router<'_> {
         }
 
         let mut corners = self.leave(start, forwards, end.centre);
-        corners.extend(
-            self.leave(end, forwards.opposite(), start.centre)
-                .into_iter()
-                .rev(),
-        );
-        round_corners(&corners, self.plan.scale.em(100))
+        let from_end = self.leave(end, forwards.opposite(), start.centre);
+        corners.extend(from_end.into_iter().rev());
+        corners
     }
 
     /// Returns the points by which a wire leaves its lane on one side.
@@ -147,64 +178,77 @@ impl Router<'_> {
         }
     }
 
-    /// Returns the way around the lanes between two actors, unless there are none. A phone may have
-    /// no room for it, and then the wire passes behind their cards.
-    fn route_along_trunk(&self, start: End, end: End) -> Option<Polyline> {
-        let Plan {
-            scale,
-            blocks,
-            size,
-            ..
-        } = self.plan;
-        let (forwards, outwards) = self.sides();
+    /// Returns the trunk of a link that skips a lane. A phone may have no room for it, and then the
+    /// wires pass behind the cards.
+    fn find_trunk(&self, link: LanePair) -> Option<LaneTrunk> {
         let trunks = self.needs.list_trunks();
-        let level = 1 + count_to_i32(
-            trunks
-                .iter()
-                .position(|link| *link == (start.lane, end.lane))?,
-        );
-        let passed = blocks[start.lane..=end.lane]
-            .iter()
-            .map(|block| block.bounds())
-            .reduce(Rect::union)?;
+        let n_trunks = count_to_i32(trunks.len());
+        let n_inner = count_to_i32(trunks.iter().position(|other| *other == link)?);
+
+        let blocks = &self.plan.blocks[link.first..=link.last];
+        let passed = blocks.iter().map(Block::bounds).reduce(Rect::union)?;
+        let is_in_bands = self.needs.is_in_bands();
+        let spare = if is_in_bands {
+            self.plan.size.width / 2 - passed.right()
+        } else {
+            self.plan.size.height / 2 - passed.bottom()
+        };
 
         // With room to spare, trunks are far enough apart for labels.
-        let spare = if outwards == Side::Below {
-            size.height / 2 - passed.bottom()
-        } else {
-            size.width / 2 - passed.right()
-        };
-        let pitch =
-            (spare / (count_to_i32(trunks.len()) + 1)).clamp(scale.em(TRUNK_PITCH), scale.em(120));
-        if self.needs.is_in_bands() && level * pitch > spare {
+        let scale = self.plan.scale;
+        let even_pitch = spare / (n_trunks + 1);
+        let pitch = even_pitch.clamp(scale.em(TRUNK_PITCH), scale.em(TRUNK_PITCH_MAX));
+        let distance = (n_inner + 1) * pitch;
+        if is_in_bands && distance > spare {
             return None;
         }
-        let trunk = passed.grown(level * pitch);
 
-        let join = |end: End, side: Side| {
-            let lane = &self.needs.lanes[end.lane];
-            if lane.n_actors == 1 || lane.is_hidden {
-                // The longer trunk is the outer one, so they do not cross.
-                let inset = (count_to_i32(trunks.len()) - level) * scale.em(100);
-                let foot = trunk.project(outwards, end.centre.moved(side, inset));
-                return vec![end.body.grown(END_GAP).project(outwards, foot), foot];
-            }
-            // The branch stays near its own lane, and below the straight wires.
-            let branch = blocks[end.lane].bounds().grown(scale.em(100));
-            let turn = branch.project(side, end.centre.moved(outwards, scale.radius * 2 / 3));
-            vec![
-                end.body.grown(END_GAP).project(side, turn),
-                turn,
-                trunk.project(outwards, turn),
-            ]
-        };
-        let mut corners = join(start, forwards);
-        corners.extend(join(end, forwards.opposite()).into_iter().rev());
-        Some(round_corners(&corners, scale.em(100)))
+        Some(LaneTrunk {
+            outline: passed.grown(distance),
+            side: if is_in_bands {
+                Side::Right
+            } else {
+                Side::Below
+            },
+            n_outer: n_trunks - n_inner - 1,
+        })
     }
 
+    fn route_along_trunk(&self, start: End, end: End, trunk: &LaneTrunk) -> Polyline {
+        let forwards = self.forwards();
+        let mut corners = self.join_trunk(start, forwards, trunk);
+        let from_end = self.join_trunk(end, forwards.opposite(), trunk);
+        corners.extend(from_end.into_iter().rev());
+        corners
+    }
+
+    /// Returns the points from an actor to a trunk, which it follows in `direction`.
+    fn join_trunk(&self, end: End, direction: Side, trunk: &LaneTrunk) -> Polyline {
+        let scale = self.plan.scale;
+        let lane = &self.needs.lanes[end.lane];
+        let border = end.body.grown(END_GAP);
+
+        if lane.n_actors == 1 || lane.is_hidden {
+            // An inner trunk starts further ahead, so that it does not cross the outer ones.
+            let inset = trunk.n_outer * scale.em(TRUNK_PORT_PITCH);
+            let start = end.centre.moved(direction, inset);
+            let junction = trunk.outline.project(trunk.side, start);
+            return vec![border.project(trunk.side, junction), junction];
+        }
+
+        // The branch stays near its own lane, and below the straight wires.
+        let lane_bounds = self.plan.blocks[end.lane].bounds();
+        let branch = lane_bounds.grown(scale.em(BRANCH_DISTANCE));
+        let start = end.centre.moved(trunk.side, off_centre(scale.radius));
+        let turn = branch.project(direction, start);
+        let junction = trunk.outline.project(trunk.side, turn);
+        vec![border.project(direction, turn), turn, junction]
+    }
+
+    /// Returns the arc between two actors of a lane, or a straight wire if the lane has no arcs.
     fn route_between_peers(&self, start: End, end: End) -> Polyline {
-        let (block, scale) = (&self.plan.blocks[start.lane], self.plan.scale);
+        let block = &self.plan.blocks[start.lane];
+        let scale = self.plan.scale;
         if block.arc_room == 0 {
             return vec![
                 start.exit_towards(end.centre),
@@ -215,28 +259,37 @@ impl Router<'_> {
         // The further apart the peers are, the deeper their arc.
         let n_between = count_to_i32(start.index.abs_diff(end.index)) - 1;
         let n_arcs = count_to_i32(block.anchors.len()) - 1;
-        let shallowest = (block.arc_room / 2).min(scale.em(260));
-        let depth =
-            shallowest + n_between * ((block.arc_room - shallowest) / n_arcs).min(scale.em(150));
+        let inner_depth = (block.arc_room / 2).min(scale.em(INNER_ARC_DEPTH_MAX));
+        let pitch = ((block.arc_room - inner_depth) / n_arcs).min(scale.em(ARC_PITCH_MAX));
+        let depth = inner_depth + n_between * pitch;
 
-        let [[first, out], [last, back]] = [(start, end), (end, start)].map(|(own, other)| {
-            // Shorter arcs begin nearer to each other, so that they stay inside the longer ones.
-            let inset = scale.radius * (n_arcs - 1 - n_between) / n_arcs * 2 / 3;
-            let level = own.centre.towards(other.centre, inset);
-            [END_GAP, depth].map(|distance| own.body.grown(distance).project(block.arc_side, level))
-        });
-        cut_corners(&[first, out, back, last])
+        // The ends of shorter arcs are nearer to each other, so that they stay inside longer ones.
+        let n_longer = n_arcs - 1 - n_between;
+        let inset = off_centre(scale.radius * n_longer / n_arcs);
+        let from = start.centre.towards(end.centre, inset);
+        let to = end.centre.towards(start.centre, inset);
+        cut_corners(&[
+            start.body.grown(END_GAP).project(block.arc_side, from),
+            start.body.grown(depth).project(block.arc_side, from),
+            end.body.grown(depth).project(block.arc_side, to),
+            end.body.grown(END_GAP).project(block.arc_side, to),
+        ])
     }
 }
 
 /// Adds a point before and after each corner, so that the curve of a route is straight elsewhere.
 fn round_corners(corners: &[Point], reach: i32) -> Polyline {
     let mut rounded = vec![corners[0]];
-    for three in corners.windows(3) {
-        let corner = three[1];
+    for bend in corners.windows(3) {
+        let corner = bend[1];
         let near = |other: Point| corner.towards(other, reach.min(corner.distance_to(other) / 2));
-        rounded.extend([near(three[0]), corner, near(three[2])]);
+        rounded.extend([near(bend[0]), corner, near(bend[2])]);
     }
     rounded.push(corners[corners.len() - 1]);
     rounded
+}
+
+/// Returns how far a wire starts from the centre of an actor: two thirds of the room that it has.
+fn off_centre(room: i32) -> i32 {
+    room * 2 / 3
 }

@@ -91,7 +91,7 @@ pub const TINY: Scale = Scale {
 };
 
 impl Scale {
-    /// Returns whether no size has smaller letters.
+    /// Returns whether no scale has a smaller font.
     pub fn is_tiny(self) -> bool {
         self.font.value_size <= TINY.font.value_size
     }

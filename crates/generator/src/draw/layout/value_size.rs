@@ -9,6 +9,8 @@ const CHIP_PADDING: i32 = 50;
 const CHIP_WIDTH_MIN: i32 = 150;
 /// The height of the colour behind a value, in the same unit.
 pub const CHIP_HEIGHT: i32 = 120;
+/// The most characters in a short number, its sign included.
+const SHORT_NUMBER_LENGTH_MAX: usize = 3;
 
 /// Returns the width that a value needs, in percent of the font size.
 pub fn value_width_percent(register: &DisplayRegister) -> i32 {
@@ -21,7 +23,9 @@ pub fn value_width_percent(register: &DisplayRegister) -> i32 {
 
 /// Returns whether a register holds numbers of a few digits.
 pub fn is_short_number(register: &DisplayRegister) -> bool {
-    let is_digit = |it: char| it.is_ascii_digit() || "−–".contains(it);
-    let is_short = |text: &str| text.chars().count() <= 3 && text.chars().all(is_digit);
-    matches!(&register.form, ValueForm::Text(text) if is_short(text))
+    let ValueForm::Text(widest) = &register.form else {
+        return false;
+    };
+    let is_digit_or_dash = |character| matches!(character, '0'..='9' | '−' | '–');
+    widest.chars().count() <= SHORT_NUMBER_LENGTH_MAX && widest.chars().all(is_digit_or_dash)
 }
