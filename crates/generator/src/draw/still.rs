@@ -1,7 +1,7 @@
 //! Paints frames as pictures that do not move: for the overview, for paper, and for exports.
 
 use crate::draw::frame::{Frame, place_frame};
-use crate::draw::geometry::{Rect, point};
+use crate::draw::geometry::{ORIGIN, Rect, Size};
 use crate::draw::layout::bounds::{content_bounds, room_for_frames};
 use crate::draw::layout::viewport::{BESIDE_PANEL, PRINT_FRAME, TALL, Viewport, WIDE};
 use crate::draw::layout::{Layout, arrange};
@@ -25,6 +25,15 @@ use svg::node::element::{Group, SVG};
 
 /// The width of thumbnails if the CSS is blocked.
 const FALLBACK_THUMBNAIL_WIDTH: &str = "320";
+/// The aspect ratio of thumbnails.
+const THUMBNAIL_ASPECT: Size = Size {
+    width: 16,
+    height: 9,
+};
+/// The least width that a thumbnail shows, in units. It keeps a small cast from being blown up.
+const THUMBNAIL_VIEW_WIDTH_MIN: i32 = WIDE.width * 3 / 5;
+/// Phones get a picture of their own if its font size exceeds this percentage of the usual one's.
+const PHONE_FONT_THRESHOLD: i32 = 110;
 
 /// Draws a small, purely visual copy of a slide's picture: nothing in it is labelled or focusable.
 /// Shapes show the end of their story, because most stories of a deck begin alike.
@@ -33,79 +42,54 @@ pub fn draw_thumbnail(scene: &Scene, looks: &RoleLooks) -> String {
     let scene = variant.as_ref().unwrap_or(scene);
     let picture = &scene.picture;
     let wide = arrange::arrange_picture(picture, WIDE);
+
     let shows_end = wide.shapes.is_some() && picture.sequence_diagram.is_none();
-    let end = shows_end.then(|| key_frames::build_final_frame(scene));
-    let (end, nothing) = (end.flatten(), Overlay::EMPTY);
-    let start = Moment::without_sentence(picture, &picture.still.flights, &nothing);
-    let moment = end.as_ref().map_or(start, Moment::from);
-    // Thumbnails are 16:9, and the minimum width keeps a small cast from being blown up.
-    let pictures = paint(&[moment], looks, &wide, |used| {
-        let width = used.width.max(used.height * 16 / 9).max(WIDE.width * 3 / 5);
-        let height = width * 9 / 16;
-        Rect {
-            width,
-            height,
-            ..used
-        }
-    });
+    let final_frame = if shows_end {
+        key_frames::build_final_frame(scene)
+    } else {
+        None
+    };
+    let no_overlay = Overlay::EMPTY;
+    let moment = match &final_frame {
+        Some(frame) => Moment::from(frame),
+        None => Moment::without_sentence(picture, &picture.still.flights, &no_overlay),
+    };
+
+    let pictures = paint(&[moment], looks, &wide, thumbnail_view);
     serialize(pictures, FALLBACK_THUMBNAIL_WIDTH, looks).concat()
 }
 
 /// Draws a frame or the initial picture for print, cropped to its contents.
 pub fn draw_print_picture(scene: &Scene, frame: Option<&KeyFrame>, looks: &RoleLooks) -> String {
     let wide = arrange::arrange_picture(&scene.picture, WIDE);
-    draw_one((scene, frame), looks, &wide, |used| used)
+    draw_one(scene, frame, looks, &wide, |used| used)
 }
 
-/// Draws a frame or the initial picture for the page to read, and another for phones if its letters
-/// are larger there. They are not cropped, so that nothing moves when the slide's own picture takes
-/// the place.
+/// Draws a frame or the initial picture for the reading page, and another for phones if its text is
+/// larger there. They are not cropped, so that nothing moves when the slide's own picture replaces
+/// them.
 pub fn draw_reading_pictures(
     scene: &Scene,
     frame: Option<&KeyFrame>,
     looks: &RoleLooks,
 ) -> (String, Option<String>) {
-    let [beside, tall] =
-        [BESIDE_PANEL, TALL].map(|it| arrange::arrange_picture(&scene.picture, it));
-    let draw = |layout: &Layout| {
-        let whole = Rect::from_centre(point(0, 0), layout.size);
-        draw_one((scene, frame), looks, layout, |used| {
-            match used.bottom() - whole.bottom() {
-                notes if notes > layout.font.value_size => whole.union(Rect { width: 0, ..used }),
-                _ => whole,
-            }
-        })
-    };
-    let font_on_phone = |it: &Layout| {
-        let font = 100 * it.font.value_size;
-        (font * TALL.width / it.size.width).min(font * TALL.height / it.size.height)
-    };
-    let is_larger = font_on_phone(&tall) > font_on_phone(&beside) * 11 / 10;
-    (draw(&beside), is_larger.then(|| draw(&tall)))
+    let usual = arrange::arrange_picture(&scene.picture, BESIDE_PANEL);
+    let tall = arrange::arrange_picture(&scene.picture, TALL);
+    let threshold = font_size_on_phone(&usual) * PHONE_FONT_THRESHOLD / 100;
+    let is_tall_better = font_size_on_phone(&tall) > threshold;
+
+    let draw = |layout| draw_one(scene, frame, looks, layout, |used| full_view(layout, used));
+    (draw(&usual), is_tall_better.then(|| draw(&tall)))
 }
 
-/// Draws a frame of the story, or else the moment before it.
-fn draw_one(
-    (scene, frame): (&Scene, Option<&KeyFrame>),
-    looks: &RoleLooks,
-    layout: &Layout,
-    choose_view: impl Fn(Rect) -> Rect,
-) -> String {
-    let opening = OpeningMoment::of(scene);
-    let moment = frame.map_or(opening.moment(), Moment::from);
-    serialize(
-        paint(&[moment], looks, layout, choose_view),
-        FALLBACK_WIDTH,
-        looks,
-    )
-    .concat()
-}
-
-/// Draws the moment that a cover shows, for where no script does.
+/// Draws the moment that a cover shows where scripts do not run.
 pub fn draw_poster(frame: &KeyFrame, looks: &RoleLooks) -> String {
     let mut layout = arrange::arrange_picture(&frame.picture, BESIDE_PANEL);
-    // As on the page, where `cover.css` hides them.
-    (layout.shapes.iter_mut()).for_each(|it| it.panels.clear());
+    // `cover.css` hides the panels on the page, too.
+    if let Some(shapes) = &mut layout.shapes {
+        shapes.panels.clear();
+    }
+
     let pictures = paint(&[frame.into()], looks, &layout, |used| used);
     serialize(pictures, FALLBACK_WIDTH, looks).concat()
 }
@@ -119,11 +103,8 @@ pub fn draw_key_frames_for_print(frames: &[KeyFrame], looks: &RoleLooks) -> Vec<
     let viewport = if frames.len() == 1 { WIDE } else { PRINT_FRAME };
     let layout = arrange::arrange_picture(&first.picture, viewport);
     let moments: Vec<Moment<'_>> = frames.iter().map(Moment::from).collect();
-    serialize(
-        paint(&moments, looks, &layout, |used| used),
-        FALLBACK_WIDTH,
-        looks,
-    )
+    let pictures = paint(&moments, looks, &layout, |used| used);
+    serialize(pictures, FALLBACK_WIDTH, looks)
 }
 
 /// Draws the initial picture and then each beat, as large as on a screen.
@@ -134,21 +115,21 @@ pub fn draw_frames_for_screen(
     viewport: Viewport,
 ) -> Vec<String> {
     let layout = arrange::arrange_picture(&scene.picture, viewport);
-    let (preview, opening) = (build_preview(scene), OpeningMoment::of(scene));
-    let first = preview.as_ref().map_or(opening.moment(), Moment::from);
-    let moments: Vec<Moment<'_>> = [first]
-        .into_iter()
-        .chain(frames.iter().map(Moment::from))
-        .collect();
+
+    let preview = build_preview(scene);
+    let opening = OpeningMoment::of(scene);
+    let mut moments = vec![preview.as_ref().map_or(opening.moment(), Moment::from)];
+    moments.extend(frames.iter().map(Moment::from));
+
     // The minimum width keeps a small cast from being blown up.
     let pictures = paint(&moments, looks, &layout, |used| Rect {
         width: used.width.max(layout.size.width),
         ..used
     });
-    (pictures
+    pictures
         .into_iter()
-        .map(|it| to_inline_svg(it.into(), looks)))
-    .collect()
+        .map(|svg| to_inline_svg(svg.into(), looks))
+        .collect()
 }
 
 /// Returns the font size of values on a 1280 by 720 screen, in pixels.
@@ -157,9 +138,59 @@ pub fn value_font_size_px(picture: &Picture) -> i32 {
     wide.font.value_size * WIDE.width / wide.size.width
 }
 
-fn serialize(pictures: Vec<SVG>, width: &str, looks: &RoleLooks) -> Vec<String> {
-    let sized = pictures.into_iter().map(|it| it.set("width", width));
-    sized.map(|it| to_inline_svg(it.into(), looks)).collect()
+/// Returns the font size of values once a layout is scaled to fit a phone, in hundredths of a unit.
+fn font_size_on_phone(layout: &Layout) -> i32 {
+    let hundredths = 100 * layout.font.value_size;
+    let fitting_width = hundredths * TALL.width / layout.size.width;
+    let fitting_height = hundredths * TALL.height / layout.size.height;
+    fitting_width.min(fitting_height)
+}
+
+/// Grows the used area of a picture to the proportions of a thumbnail.
+fn thumbnail_view(used: Rect) -> Rect {
+    let width_for_height = used.height * THUMBNAIL_ASPECT.width / THUMBNAIL_ASPECT.height;
+    let width = used
+        .width
+        .max(width_for_height)
+        .max(THUMBNAIL_VIEW_WIDTH_MIN);
+    Rect {
+        width,
+        height: width * THUMBNAIL_ASPECT.height / THUMBNAIL_ASPECT.width,
+        ..used
+    }
+}
+
+/// Returns the whole area of a layout, made higher if there are notes below it.
+fn full_view(layout: &Layout, used: Rect) -> Rect {
+    let whole = Rect::from_centre(ORIGIN, layout.size);
+    let has_notes = used.bottom() - whole.bottom() > layout.font.value_size;
+    if has_notes {
+        whole.union(Rect { width: 0, ..used })
+    } else {
+        whole
+    }
+}
+
+/// Draws a frame of the story, or else the moment before the story begins.
+fn draw_one(
+    scene: &Scene,
+    frame: Option<&KeyFrame>,
+    looks: &RoleLooks,
+    layout: &Layout,
+    choose_view: impl Fn(Rect) -> Rect,
+) -> String {
+    let opening = OpeningMoment::of(scene);
+    let moment = frame.map_or(opening.moment(), Moment::from);
+    let pictures = paint(&[moment], looks, layout, choose_view);
+    serialize(pictures, FALLBACK_WIDTH, looks).concat()
+}
+
+/// Serializes pictures, with the width that they have if the CSS is blocked.
+fn serialize(pictures: Vec<SVG>, fallback_width: &str, looks: &RoleLooks) -> Vec<String> {
+    pictures
+        .into_iter()
+        .map(|svg| to_inline_svg(svg.set("width", fallback_width).into(), looks))
+        .collect()
 }
 
 /// Paints some moments in one layout and with one view, so that actors stay in place.
@@ -170,15 +201,15 @@ fn paint(
     layout: &Layout,
     choose_view: impl Fn(Rect) -> Rect,
 ) -> Vec<SVG> {
-    let bounds = room_for_frames(layout);
-    let place = |moment: &Moment<'_>| place_frame(*moment, looks, layout, bounds);
-    let frames: Vec<Frame> = moments.iter().map(place).collect();
-    let least = content_bounds(layout);
-    let view = choose_view(
-        frames
-            .iter()
-            .fold(least, |used, it| it.occupied.extent(used)),
-    );
+    let room = room_for_frames(layout);
+    let mut used = content_bounds(layout);
+    let mut frames = Vec::new();
+    for &moment in moments {
+        let frame = place_frame(moment, looks, layout, room);
+        used = frame.occupied.extent(used);
+        frames.push(frame);
+    }
+    let view = choose_view(used);
 
     let mut painter = FramePainter {
         looks,
@@ -214,35 +245,55 @@ struct ActorAppearance {
 }
 
 impl FramePainter<'_> {
+    /// Paints the actors of a moment between the layers of its frame.
     fn paint(&mut self, moment: Moment<'_>, frame: Frame) -> Group {
-        let (picture, looks, layout) = (moment.picture, self.looks, self.layout);
-        let highlights = (moment.subjects.iter().chain(&picture.highlighted))
-            .filter(|_| layout.shapes.is_some())
-            .map(|actor| draw_highlight(picture, looks, layout, *actor));
-        let behind = draw_panels(layout).into_iter().chain(highlights);
-        let mut world = behind.fold(stage::root_group(layout), Group::add);
+        let picture = moment.picture;
+        let mut world = self.draw_background(moment);
+
+        let (layers_below, layers_above): (Vec<_>, Vec<_>) = frame
+            .layers
+            .into_iter()
+            .partition(|(layer, _)| layer.is_below_actors());
+        for (_, contents) in layers_below {
+            world = world.add(contents);
+        }
+        for actor in picture.cast.actors() {
+            world = world.add(self.draw_actor_cached(picture, actor));
+        }
+
+        // Names go on top because the ring around an isolated actor would cross that of its role.
+        world = world.add(draw_role_names(picture, self.looks, self.layout));
+        if let Some(headers) = shape_parts::draw_headers(picture, self.layout) {
+            world = world.add(headers);
+        }
+        for (_, contents) in layers_above {
+            world = world.add(contents);
+        }
+        world
+    }
+
+    /// Draws the root group with the panels, the highlights and the wiring.
+    fn draw_background(&self, moment: Moment<'_>) -> Group {
+        let FramePainter { looks, layout, .. } = *self;
+        let picture = moment.picture;
+
+        let mut world = stage::root_group(layout);
+        if let Some(panels) = draw_panels(layout) {
+            world = world.add(panels);
+        }
+        if layout.shapes.is_some() {
+            for &actor in moment.subjects.iter().chain(&picture.highlighted) {
+                world = world.add(draw_highlight(picture, looks, layout, actor));
+            }
+        }
+
         let is_step = !moment.flights.is_empty() || !moment.subjects.is_empty();
         let purpose = if is_step && picture.still.flights.is_empty() {
             WirePurpose::Step
         } else {
             WirePurpose::Opening
         };
-        world = world.add(wiring::draw(picture, layout, purpose));
-
-        let (below, above): (Vec<_>, Vec<_>) = frame
-            .layers
-            .into_iter()
-            .partition(|it| it.0.is_below_actors());
-        world = below.into_iter().map(|it| it.1).fold(world, Group::add);
-        for actor in picture.cast.actors() {
-            world = world.add(self.draw_actor_cached(picture, actor));
-        }
-        // Names go on top because the ring around an isolated actor would cross that of its role.
-        let names = draw_role_names(picture, looks, layout);
-        let headings = [names]
-            .into_iter()
-            .chain(shape_parts::draw_headers(picture, layout));
-        (headings.chain(above.into_iter().map(|it| it.1))).fold(world, Group::add)
+        world.add(wiring::draw(picture, layout, purpose))
     }
 
     /// Draws an actor at its position, or reuses its markup if it has not changed.
@@ -254,10 +305,8 @@ impl FramePainter<'_> {
             fill: picture.palette.fill_of_actor(picture, actor),
             registers: picture.registers.get(&actor).cloned(),
         };
-        if let Some((_, figure)) = self
-            .figures
-            .get(&actor)
-            .filter(|(last, _)| *last == appearance)
+        if let Some((cached_appearance, figure)) = self.figures.get(&actor)
+            && *cached_appearance == appearance
         {
             return figure.clone();
         }

@@ -55,12 +55,13 @@ pub fn parse_css_rules(css: &str) -> Vec<Rule<'_>> {
 /// Limits generated rules to the descendants of `parent`, as nesting would in newer browsers. They
 /// have no at-rules, and no commas or braces inside their selectors.
 pub fn limit_to_descendants(rules: &str, parent: &str) -> String {
-    let limit = |rule: &str| {
+    let mut limited = String::new();
+    for rule in rules.split_inclusive('}') {
         let (selectors, block) = rule.split_once('{').unwrap_or_default();
         let selectors = selectors.replace(',', &format!(",{parent} "));
-        format!("{parent} {selectors}{{{block}")
-    };
-    rules.split_inclusive('}').map(limit).collect()
+        limited.extend([parent, " ", &selectors, "{", block]);
+    }
+    limited
 }
 
 /// Parses the declarations in a block into names and values. Nested rules are skipped.
@@ -128,7 +129,7 @@ pub fn replace_function_calls(
         }
 
         let inner = consume_block(&mut parser);
-        let all = parser.slice_from(start);
+        let closing = &parser.slice_from(start)[opening.len() + inner.len()..];
         let recurse = |part| replace_function_calls(part, function, replacement);
 
         match token {
@@ -138,13 +139,8 @@ pub fn replace_function_calls(
                     .map(recurse);
                 text.push_str(&replacement(&arguments.collect::<Vec<_>>()));
             }
-            // Any other bracket is kept, but may contain calls. The last part is its closing
-            // bracket.
-            _ => text.extend([
-                opening,
-                &recurse(inner),
-                &all[opening.len() + inner.len()..],
-            ]),
+            // Any other bracket is kept, but may contain calls.
+            _ => text.extend([opening, &recurse(inner), closing]),
         }
     }
 }
@@ -159,18 +155,18 @@ pub fn replace_unit(value: &str, unit: &str, replacement: &str) -> String {
             return text;
         };
 
-        let written = parser.slice_from(start);
-        let number = written.strip_suffix(unit);
+        let source = parser.slice_from(start);
+        let number = source.strip_suffix(unit);
         match (&token, number) {
             (Token::Dimension { unit: own, .. }, Some(number)) if **own == *unit => {
                 text.extend([number, replacement]);
             }
             _ if opens_block(&token) => {
                 let inner = consume_block(&mut parser);
-                let closing = &parser.slice_from(start)[written.len() + inner.len()..];
-                text.extend([written, &replace_unit(inner, unit, replacement), closing]);
+                let closing = &parser.slice_from(start)[source.len() + inner.len()..];
+                text.extend([source, &replace_unit(inner, unit, replacement), closing]);
             }
-            _ => text.push_str(written),
+            _ => text.push_str(source),
         }
     }
 }
@@ -211,7 +207,7 @@ mod tests {
             ("", None),
         ];
         assert_eq!(parts, expected);
-        let block = parts[0].1.expect("it has one");
+        let block = all[0].block.expect("it has one");
         assert_eq!(
             parse_css_declarations(block),
             [("e", "f(;)"), ("--g", "'}'")]

@@ -9,12 +9,12 @@ use crate::deck::caption::CaptionRoles;
 use crate::deck::settings::RoleSettings;
 use crate::deck::value_names::ValueNames;
 use crate::diagnostic::{Diagnostic, Diagnostics, suggest};
-use crate::draw::geometry::{Point, point};
+use crate::draw::style::shape::Shape;
 use crate::draw::style::theme;
 use crate::scene::cast::{Actor, Cast};
 use crate::table::toml_reader::Spanned;
 use std::collections::BTreeMap;
-use svg::node::element::{Circle, Element, Group, Path, Rectangle};
+use svg::node::element::Element;
 
 /// The colour and the shape of a role's actors.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -35,19 +35,6 @@ impl RoleLook {
             is_individual: false,
         }
     }
-}
-
-/// The shape of an actor.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[allow(missing_docs, reason = "the names say it all")]
-pub enum Shape {
-    Disc,
-    Square,
-    Frame,
-    Drum,
-    Arrow,
-    Hexagon,
-    Diamond,
 }
 
 /// The available looks. A role named like one of these classes gets that look; roles with other
@@ -105,68 +92,30 @@ impl RoleLooks {
         settings: &[RoleSettings],
         diagnostics: &mut Diagnostics,
     ) -> RoleLooks {
-        let mut overrides: BTreeMap<&str, LookOverride> = BTreeMap::new();
-        for role in settings {
-            let name = role.role.value.as_str();
-            if are_all_roles_known && !roles.iter().any(|known| known == name) {
-                let span = role.role.span.clone();
-                let message = format!("this deck has no role `{name}`");
-                let remedy = suggest::unknown_name_help(name, roles.iter().map(String::as_str));
-                diagnostics.push(Diagnostic::error(span, message).help(remedy));
+        let mut overrides = BTreeMap::new();
+        for setting in settings {
+            if are_all_roles_known {
+                check_role_exists(&setting.role, roles, diagnostics);
             }
-
-            let colour = role.colour.as_ref();
-            let shape = role.shape.as_ref();
-            let requested = LookOverride {
-                class: colour.and_then(|colour| parse_colour_name(colour, diagnostics)),
-                shape: shape.and_then(|shape| parse_shape_name(shape, diagnostics)),
-            };
-            overrides.insert(name, requested);
+            let requested = parse_override(setting, diagnostics);
+            overrides.insert(setting.role.value.as_str(), requested);
         }
 
-        let mut by_role: BTreeMap<String, RoleLook> = BTreeMap::new();
-        let requested = |role: &str| overrides.get(role).copied().unwrap_or_default();
-
-        // Roles whose look is fully determined come first, so that no other role takes it.
-
-        for role in roles {
-            let LookOverride { class, shape } = requested(role);
-            let known = DEFAULT_LOOKS.iter().find(|look| look.class == role);
-            let class = class.or(known.map(|look| look.class));
-            let shape = shape.or(known.map(|look| look.shape));
-
-            if let (Some(class), Some(shape)) = (class, shape) {
-                by_role.insert(role.clone(), RoleLook::new(class, shape));
-            }
-        }
-
-        // Then come those with a partial override, and each group is sorted by name. The order of
-        // scenes must not matter, or a new one would swap the colours of roles on other slides.
-        let mut others: Vec<&String> = roles.iter().collect();
-        others.sort_by_key(|role| (requested(role) == LookOverride::default(), *role));
-
-        for role in others {
-            if !by_role.contains_key(role) {
-                let look = pick_unused_look(requested(role), &by_role);
-                by_role.insert(role.clone(), look);
-            }
-        }
-
+        let by_role = choose_looks(roles, &overrides);
         warn_about_identical_looks(settings, &by_role, diagnostics);
 
-        let mut of_actors = BTreeMap::new();
-
-        for role in settings {
-            let colours = role
+        let mut actor_colours = BTreeMap::new();
+        for setting in settings {
+            let colours = setting
                 .colours
                 .iter()
                 .filter_map(|colour| parse_colour_name(colour, diagnostics));
-            of_actors.insert(role.role.value.clone(), colours.collect());
+            actor_colours.insert(setting.role.value.clone(), colours.collect());
         }
 
         RoleLooks {
             by_role,
-            actor_colours: of_actors,
+            actor_colours,
             light_colours: BTreeMap::new(),
         }
     }
@@ -175,20 +124,17 @@ impl RoleLooks {
     pub fn with_theme_colours(self, theme_css: &str) -> RoleLooks {
         // The theme may override the colours of values, which have their defaults in a style sheet.
         let defaults = theme::parse_theme_colours(theme::DEFAULT_VALUE_COLOURS);
-        let light = (defaults
-            .into_iter()
-            .chain(theme::parse_theme_colours(theme_css)))
-        .map(|(name, colour)| (name.to_string(), colour.modes[0].clone()));
-        let light = light.flat_map(|(name, colour)| {
-            let tones = [
-                ("line", theme::darken(&colour)),
-                ("tint", theme::lighten(&colour)),
-            ];
-            let tones = tones.map(|(tone, colour)| (format!("{name}-{tone}"), colour));
-            tones.into_iter().chain([(name, colour)])
-        });
+        let overrides = theme::parse_theme_colours(theme_css);
+
+        let mut light_colours = BTreeMap::new();
+        for (name, colour) in defaults.into_iter().chain(overrides) {
+            let [light, _dark] = colour.modes;
+            light_colours.insert(format!("{name}-line"), theme::darken(&light));
+            light_colours.insert(format!("{name}-tint"), theme::lighten(&light));
+            light_colours.insert(name.to_string(), light);
+        }
         RoleLooks {
-            light_colours: light.collect(),
+            light_colours,
             ..self
         }
     }
@@ -202,9 +148,10 @@ impl RoleLooks {
     pub fn accent_colour_of_class(&self, class: &str) -> Option<&str> {
         // A primary is a server with another shape, and has no colour of its own.
         let colour = if class == "primary" { "server" } else { class };
-        COLOURS
-            .contains(&colour)
-            .then(|| self.light_mode_colour(colour))?
+        if !COLOURS.contains(&colour) {
+            return None;
+        }
+        self.light_mode_colour(colour)
     }
 
     /// Returns the look of a role, or the first default if the role is unknown.
@@ -218,7 +165,7 @@ impl RoleLooks {
         let own = self
             .actor_colours
             .get(role)
-            .and_then(|all| all.get(usize::from(actor.number) - 1));
+            .and_then(|colours| colours.get(usize::from(actor.number) - 1));
         let look = self.look_of_role(role);
         RoleLook {
             class: own.copied().unwrap_or(look.class),
@@ -247,37 +194,98 @@ impl RoleLooks {
     }
 }
 
+/// Returns how far to move the initial down from the centre of the shape, so that it looks centred.
+pub fn initial_letter_offset_y(look: RoleLook, radius: i32) -> i32 {
+    look.shape.initial_offset_y(radius)
+}
+
+/// Draws the shape of a look, centred on (0, 0).
+pub fn draw_role_shape(look: RoleLook, radius: i32) -> Element {
+    look.shape.draw(radius)
+}
+
+/// Gives each role a look, greedily: the roles with the least choice pick first.
+fn choose_looks(
+    roles: &[String],
+    overrides: &BTreeMap<&str, LookOverride>,
+) -> BTreeMap<String, RoleLook> {
+    let requested = |role: &str| overrides.get(role).copied().unwrap_or_default();
+    let mut by_role = BTreeMap::new();
+
+    // Roles whose look is fully determined come first, so that no other role takes it.
+    for role in roles {
+        let LookOverride { class, shape } = requested(role);
+        let default = DEFAULT_LOOKS.iter().find(|look| look.class == role);
+        let class = class.or(default.map(|look| look.class));
+        let shape = shape.or(default.map(|look| look.shape));
+
+        if let (Some(class), Some(shape)) = (class, shape) {
+            by_role.insert(role.clone(), RoleLook::new(class, shape));
+        }
+    }
+
+    // Then come those with a partial override, and each group is sorted by name. The order of
+    // scenes must not matter, or a new one would swap the colours of roles on other slides.
+    let mut sorted_roles: Vec<&String> = roles.iter().collect();
+    sorted_roles.sort_by_key(|role| (requested(role) == LookOverride::default(), *role));
+    for role in sorted_roles {
+        if !by_role.contains_key(role) {
+            let look = pick_unused_look(requested(role), &by_role);
+            by_role.insert(role.clone(), look);
+        }
+    }
+    by_role
+}
+
 /// Picks a look that no role has yet and that satisfies `requested`: preferably one whose colour
 /// and shape are both unused, then one whose shape is unused, then any unused combination.
 fn pick_unused_look(requested: LookOverride, taken: &BTreeMap<String, RoleLook>) -> RoleLook {
-    // All combinations, those of `DEFAULT_LOOKS` first.
-    let mut pairs: Vec<RoleLook> = (0..DEFAULT_LOOKS.len())
-        .flat_map(|shift| {
-            (0..DEFAULT_LOOKS.len()).map(move |index| RoleLook {
-                class: DEFAULT_LOOKS[(index + shift) % DEFAULT_LOOKS.len()].class,
-                ..DEFAULT_LOOKS[index]
-            })
-        })
-        .collect();
-    pairs.retain(|look| {
+    let candidates = list_matching_looks(requested);
+    let mut with_free_shape = None;
+    let mut with_taken_shape = None;
+
+    for &look in &candidates {
+        if taken.values().any(|other| *other == look) {
+            continue;
+        }
+
+        // What the author has asked for counts as free, even if another role has it.
+        let is_shape_free =
+            requested.shape.is_some() || taken.values().all(|other| other.shape != look.shape);
+        let is_colour_free =
+            requested.class.is_some() || taken.values().all(|other| other.class != look.class);
+        if is_shape_free && is_colour_free {
+            return look;
+        }
+        if is_shape_free {
+            with_free_shape.get_or_insert(look);
+        } else {
+            with_taken_shape.get_or_insert(look);
+        }
+    }
+
+    // If every combination is taken, two roles have to look the same.
+    with_free_shape
+        .or(with_taken_shape)
+        .unwrap_or(candidates[0])
+}
+
+/// Lists the combinations of a colour and a shape that satisfy `requested`, the defaults first.
+fn list_matching_looks(requested: LookOverride) -> Vec<RoleLook> {
+    let mut looks = Vec::new();
+    // Each round rotates the colours against the shapes by one more place.
+    for rotation in 0..DEFAULT_LOOKS.len() {
+        for (index, default) in DEFAULT_LOOKS.iter().enumerate() {
+            let class = DEFAULT_LOOKS[(index + rotation) % DEFAULT_LOOKS.len()].class;
+            looks.push(RoleLook::new(class, default.shape));
+        }
+    }
+
+    looks.retain(|look| {
         requested.class.is_none_or(|class| class == look.class)
             && requested.shape.is_none_or(|shape| shape == look.shape)
     });
-
-    let mut unused = pairs
-        .iter()
-        .filter(|look| taken.values().all(|other| other != *look));
-    let mut new_shape = unused.clone().filter(|look| {
-        requested.shape.is_some() || taken.values().all(|other| other.shape != look.shape)
-    });
-    let best = new_shape
-        .clone()
-        .find(|look| {
-            requested.class.is_some() || taken.values().all(|other| other.class != look.class)
-        })
-        .or_else(|| new_shape.next());
-    // If every combination is taken, two roles have to look the same.
-    *best.or_else(|| unused.next()).unwrap_or(&pairs[0])
+    looks
 }
 
 /// Warns if the settings make a role look like another.
@@ -292,21 +300,36 @@ fn warn_about_identical_looks(
             continue;
         };
 
-        // Of two roles with settings, only the later one gets a warning.
-        let is_earlier = |other: &str| {
-            settings[..index]
-                .iter()
-                .any(|earlier| earlier.role.value == other)
-        };
-        let mut others = looks
+        // Of two roles with settings, only the earlier one gets a warning.
+        let earlier = &settings[..index];
+        let is_earlier = |other: &str| earlier.iter().any(|setting| setting.role.value == other);
+        let duplicate = looks
             .iter()
-            .filter(|(other, other_look)| *other != name && *other_look == look);
+            .find(|&(other, other_look)| other != name && other_look == look && !is_earlier(other));
 
-        if let Some((other, _)) = others.find(|(other, _)| !is_earlier(other)) {
+        if let Some((other, _)) = duplicate {
             let message = format!("`{name}` and `{other}` look the same");
             let help = "give one of them a different colour or shape";
             diagnostics.push(Diagnostic::warning(role.role.span.clone(), message).help(help));
         }
+    }
+}
+
+fn check_role_exists(role: &Spanned<String>, roles: &[String], diagnostics: &mut Diagnostics) {
+    let name = &role.value;
+    if !roles.contains(name) {
+        let message = format!("this deck has no role `{name}`");
+        let remedy = suggest::unknown_name_help(name, roles.iter().map(String::as_str));
+        diagnostics.push(Diagnostic::error(role.span.clone(), message).help(remedy));
+    }
+}
+
+fn parse_override(setting: &RoleSettings, diagnostics: &mut Diagnostics) -> LookOverride {
+    let colour = setting.colour.as_ref();
+    let shape = setting.shape.as_ref();
+    LookOverride {
+        class: colour.and_then(|colour| parse_colour_name(colour, diagnostics)),
+        shape: shape.and_then(|shape| parse_shape_name(shape, diagnostics)),
     }
 }
 
@@ -335,87 +358,6 @@ fn parse_shape_name(shape: &Spanned<String>, diagnostics: &mut Diagnostics) -> O
         diagnostics.push(Diagnostic::error(shape.span.clone(), message).help(remedy));
     }
     known.map(|(_, shape)| *shape)
-}
-
-/// Returns how far to move the initial down from the centre of the shape, so that it looks centred.
-pub fn initial_letter_offset_y(look: RoleLook, radius: i32) -> i32 {
-    match look.shape {
-        // The lid takes up the top of a drum, so the letter is centred on the part below it.
-        Shape::Drum => radius * 22 / 100,
-        _ => 0,
-    }
-}
-
-/// Draws the shape of a look, centred on (0, 0).
-pub fn draw_role_shape(look: RoleLook, radius: i32) -> Element {
-    // The corners of polygons are in percent of the radius.
-    let points: &[(i32, i32)] = match look.shape {
-        Shape::Disc => return Circle::new().set("r", radius).into(),
-        Shape::Square => return draw_rounded_square(radius * 92 / 100, radius * 2 / 5).into(),
-        Shape::Frame => {
-            let inner = draw_rounded_square(radius * 76 / 100, radius / 5).set("class", "inset");
-            let outer = draw_rounded_square(radius * 96 / 100, radius * 2 / 5);
-            return Group::new().add(outer).add(inner).into();
-        }
-        Shape::Drum => return draw_cylinder(radius).into(),
-        Shape::Arrow => &[(-96, -90), (46, -90), (118, 0), (46, 90), (-96, 90)],
-        Shape::Hexagon => &[
-            (-58, -98),
-            (58, -98),
-            (116, 0),
-            (58, 98),
-            (-58, 98),
-            (-116, 0),
-        ],
-        Shape::Diamond => &[(0, -130), (130, 0), (0, 130), (-130, 0)],
-    };
-
-    let corners = points
-        .iter()
-        .map(|(x, y)| point(x * radius / 100, y * radius / 100));
-    draw_rounded_polygon(&corners.collect::<Vec<_>>()).into()
-}
-
-fn draw_rounded_polygon(corners: &[Point]) -> Path {
-    let parts = corners.iter().enumerate().map(|(index, corner)| {
-        let [from, to] = [corners.len() - 1, 1]
-            .map(|step| corner.part_way(corners[(index + step) % corners.len()], 1, 5));
-        format!(
-            "{} {}Q{} {} {} {}",
-            from.x, from.y, corner.x, corner.y, to.x, to.y
-        )
-    });
-    Path::new().set("d", format!("M{}z", parts.collect::<Vec<_>>().join("L")))
-}
-
-fn draw_rounded_square(half_side: i32, corner_radius: i32) -> Rectangle {
-    Rectangle::new()
-        .set("x", -half_side)
-        .set("y", -half_side)
-        .set("width", 2 * half_side)
-        .set("height", 2 * half_side)
-        .set("rx", corner_radius)
-}
-
-/// Draws a cylinder, the usual symbol for storage.
-fn draw_cylinder(radius: i32) -> Group {
-    // Half the width, half the height of the straight sides, and the vertical radius of the
-    // ellipses at both ends.
-    let (w, top, lid) = (radius * 96 / 100, radius * 72 / 100, radius * 26 / 100);
-    let (left, wide) = (-w, 2 * w);
-    // `ring` is the front edge of the lid. `body` runs down, around the bottom and up, and is
-    // closed below by the back edge of the lid.
-    let ring = format!("M{left} {}a{w} {lid} 0 0 0 {wide} 0", -top);
-    let body = format!(
-        "M{left} {}v{}a{w} {lid} 0 0 0 {wide} 0v{}",
-        -top,
-        2 * top,
-        -2 * top
-    );
-
-    Group::new()
-        .add(Path::new().set("d", format!("{body}a{w} {lid} 0 0 0 {} 0", -2 * w)))
-        .add(Path::new().set("d", ring).set("class", "inset"))
 }
 
 #[cfg(test)]

@@ -2,4 +2,5 @@
 
 pub mod css;
 pub mod look;
+pub mod shape;
 pub mod theme;

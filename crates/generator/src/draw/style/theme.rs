@@ -12,6 +12,13 @@ pub const DEFAULT_VALUE_COLOURS: &str = include_str!(concat!(
     "/templates/style/values.css"
 ));
 
+/// How much of a colour remains when it is mixed with black for lines, in percent.
+const LINE_STRENGTH: u32 = 70;
+/// How much of it remains when it is mixed with white for a tint, in percent.
+const TINT_STRENGTH: u32 = 30;
+/// The largest value of a colour channel.
+const CHANNEL_MAX: u32 = 255;
+
 /// A colour of a theme.
 #[derive(Debug)]
 pub struct ThemeColour {
@@ -24,10 +31,8 @@ pub struct ThemeColour {
 /// Parses the custom properties of a theme, by name without the `--`.
 pub fn parse_theme_colours(css: &str) -> BTreeMap<&str, ThemeColour> {
     let mut colours = BTreeMap::new();
-    for block in css::parse_css_rules(css)
-        .into_iter()
-        .filter_map(|rule| rule.block)
-    {
+    let rules = css::parse_css_rules(css);
+    for block in rules.iter().filter_map(|rule| rule.block) {
         for (name, value) in css::parse_css_declarations(block) {
             let Some(bare_name) = name.strip_prefix("--") else {
                 continue;
@@ -46,35 +51,45 @@ pub fn parse_theme_colours(css: &str) -> BTreeMap<&str, ThemeColour> {
     colours
 }
 
-/// Returns the tone in which lines have a colour, as `values.css` mixes it.
+/// Returns the darker tone of a colour that is used for lines, as `values.css` mixes it.
 pub fn darken(colour: &str) -> String {
-    map_channels(colour, |it| it * 7 / 10)
+    map_channels(colour, |channel| channel * LINE_STRENGTH / 100)
 }
 
 /// Returns the tint of a colour.
 pub fn lighten(colour: &str) -> String {
-    map_channels(colour, |it| 255 - (255 - it) * 3 / 10)
-}
-
-/// Changes each channel of `#rrggbb`. A colour in another notation stays as it is.
-fn map_channels(colour: &str, change: fn(u32) -> u32) -> String {
-    let digits = colour.strip_prefix('#').filter(|it| it.len() == 6);
-    let Some(rgb) = digits.and_then(|it| u32::from_str_radix(it, 16).ok()) else {
-        return colour.to_string();
-    };
-    let [red, green, blue] = [16, 8, 0].map(|shift| change(rgb >> shift & 255));
-    format!("#{red:02x}{green:02x}{blue:02x}")
+    map_channels(colour, |channel| {
+        CHANNEL_MAX - (CHANNEL_MAX - channel) * TINT_STRENGTH / 100
+    })
 }
 
 /// Resolves `light-dark()` in a CSS value, for light and for dark mode.
 pub fn resolve_light_dark(value: &str) -> [String; 2] {
-    let mode =
-        |pick: fn(&[String]) -> String| css::replace_function_calls(value, "light-dark", pick);
-    [
-        mode(|arguments| arguments[0].clone()),
-        // Taking the last argument, not the second, also copes with a call that has only one.
-        mode(|arguments| arguments[arguments.len() - 1].clone()),
-    ]
+    let light = css::replace_function_calls(value, "light-dark", |arguments| arguments[0].clone());
+    // Taking the last argument, not the second, also copes with a call that has only one.
+    let dark = css::replace_function_calls(value, "light-dark", |arguments| {
+        arguments[arguments.len() - 1].clone()
+    });
+    [light, dark]
+}
+
+/// Changes each channel of `#rrggbb`. A colour in another notation stays as it is.
+fn map_channels(colour: &str, change: fn(u32) -> u32) -> String {
+    let Some(channels) = parse_hex_colour(colour) else {
+        return colour.to_string();
+    };
+    let [red, green, blue] = channels.map(u32::from).map(change);
+    format!("#{red:02x}{green:02x}{blue:02x}")
+}
+
+/// Parses `#rrggbb` into its channels.
+fn parse_hex_colour(colour: &str) -> Option<[u8; 3]> {
+    let digits = colour.strip_prefix('#')?;
+    if digits.len() != "rrggbb".len() {
+        return None;
+    }
+    let [_, red, green, blue] = u32::from_str_radix(digits, 16).ok()?.to_be_bytes();
+    Some([red, green, blue])
 }
 
 #[cfg(test)]
