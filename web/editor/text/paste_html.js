@@ -1,6 +1,7 @@
 /** Turns the HTML that other programs put on the clipboard into HTML that the schema can read. */
 import { removeControlCharacters } from "./escape.js";
-import { convertFormulas, convertSymbols } from "./paste_math.js";
+import { convertFormulas } from "./paste_math.js";
+import { convertSymbols } from "./paste_symbols.js";
 import { EXTERNAL_URL } from "./schema.js";
 import { BULLETS } from "./tokenize.js";
 

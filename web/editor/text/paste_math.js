@@ -1,105 +1,71 @@
-/** Converts the formulas and symbols in pasted HTML, whose letters alone mean something else. */
+/** Converts the formulas in pasted HTML to those of the editor, which are written in LaTeX. */
 import { make } from "../../make.js";
+import { mathmlToLatex } from "./mathml.js";
 
+/** MathJax 2 keeps the source of a formula in a script. */
+const MATHJAX_SOURCE = "script[type^='math/tex']";
+/** What MathJax 2 draws before that script. */
+const MATHJAX_OUTPUT = ".MathJax, .MathJax_Preview, .MathJax_Display, .MathJax_SVG, .MathJax_CHTML";
 /** The outermost elements of a formula in KaTeX, MathJax, Wikipedia and plain MathML. */
-const FORMULAS = ".katex-display, .katex, mjx-container, .mwe-math-element, math, "
-  + "script[type^='math/tex']";
-/** What MathJax 2 draws beside its script. */
-const DRAWN = ".MathJax, .MathJax_Preview, .MathJax_Display, .MathJax_SVG, .MathJax_CHTML";
+const FORMULAS =
+  `.katex-display, .katex, mjx-container, .mwe-math-element, math, ${MATHJAX_SOURCE}`;
 
-/** For each font, runs of symbols by the code of the first one. */
-const SYMBOL_FONTS = /** @type {Record<string, Record<number, string>>} */ ({
-  symbol: {
-    0x21: "!∀#∃%&∋()∗+,−./0123456789:;<=>?≅ΑΒΧΔΕΦΓΗΙϑΚΛΜΝΟΠΘΡΣΤΥςΩΞΨΖ[∴]⊥_‾",
-    0x61: "αβχδεφγηιϕκλμνοπθρστυϖωξψζ{|}∼",
-    0xa1: "ϒ′≤⁄∞ƒ♣♦♥♠↔←↑→↓°±″≥×∝∂•÷≠≡≈…⏐⎯↵ℵℑℜ℘⊗⊕∅∩∪⊃⊇⊄⊂⊆∈∉∠∇®©™∏√⋅¬∧∨⇔⇐⇑⇒⇓◊⟨®©™∑",
-    0xe9: "⌈⎢⌊",
-    0xf1: "⟩∫",
-    0xf9: "⌉⎥⌋",
-  },
-  wingdings: {
-    0x4a: "☺😐☹",
-    0x6c: "●❍■□",
-    0xa7: "▪",
-    0xd8: "➢",
-    0xdf: "←→↑↓↖↗↙↘←→↑↓↖↗↙↘⇦⇨⇧⇩⇔⇕",
-    0xfb: "✗✓☒☑",
-  },
-});
+/** From an unescaped % to the end of the line. It captures the character before the %. */
+const LATEX_COMMENT = /(^|[^\\])%.*/g;
+/** Wikipedia wraps a formula in `{\displaystyle …}` or `{\textstyle …}`. */
+const STYLE_WRAPPER = /^\{\\(?:display|text)style (.*?) ?\}$/;
 
-/** Replaces each formula with one that the editor knows. @param {HTMLElement} body */
+/**
+ * Replaces each formula with one that the editor knows.
+ * @param {HTMLElement} body
+ */
 export function convertFormulas(body) {
-  for (const script of body.querySelectorAll("script[type^='math/tex']")) {
-    while (script.previousElementSibling?.matches(DRAWN)) script.previousElementSibling.remove();
-  }
-  for (const element of body.querySelectorAll(FORMULAS)) {
-    const math = element.closest("math") ?? element.querySelector("math");
-    const source = element.closest("script") ?? math?.querySelector("annotation[encoding$=tex i]");
-    const written = source?.textContent ?? (math && toLatex(math)) ?? "";
-    const latex = written.replace(/(^|[^\\])%.*/g, "$1").replace(/\s+/g, " ").trim()
-      .replace(/^\{\\(?:display|text)style (.*?) ?\}$/, "$1");
-    if (!body.contains(element) || !latex) continue;
-    const isBlock = element.matches(".katex-display, [type*=display]")
-      || math?.getAttribute("display") === "block";
-    const data = { "data-latex": latex, "data-delimiter": isBlock ? "$$" : "$" };
-    element.replaceWith(make("span", { class: "text-formula", ...data }, latex));
+  removeMathJaxOutput(body);
+
+  for (const formula of body.querySelectorAll(FORMULAS)) {
+    // The selectors also match inside a formula that has just been replaced.
+    if (!body.contains(formula)) continue;
+
+    const mathml = formula.closest("math") ?? formula.querySelector("math");
+    const latex = normalizeLatex(readLatex(formula, mathml));
+    if (!latex) continue;
+
+    const isBlock = formula.matches(".katex-display, [type*=display]")
+      || mathml?.getAttribute("display") === "block";
+    const attributes = {
+      class: "text-formula",
+      "data-latex": latex,
+      "data-delimiter": isBlock ? "$$" : "$",
+    };
+    formula.replaceWith(make("span", attributes, latex));
   }
 }
 
-/** For MathML that does not bring its source. @type {(element: Element) => string} */
-function toLatex(element) {
-  const parts = [...element.children].map(toLatex);
-  const [first, second, third] = parts.map((part) => `{${part}}`);
-  const text = `${element.textContent}`.trim().replace(/[\u2061-\u2064]/g, "")
-    .replace(/[{}#$%&_\\]/g, (sign) => (sign === "\\" ? "\\backslash " : `\\${sign}`));
-  switch (element.localName) {
-    case "mi": return /^\p{L}{2}/u.test(text) ? `\\operatorname{${text}}` : text;
-    case "mn": case "mo": return text;
-    case "mtext": return `\\text{${text}}`;
-    case "msub": return `${first}_${second}`;
-    case "msup": return `${first}^${second}`;
-    case "msubsup": case "munderover": return `${first}_${second}^${third}`;
-    case "munder": return `\\underset${second}${first}`;
-    case "mover": {
-      const accent = { "^": "hat", "~": "tilde", "¯": "overline", "―": "overline" }[parts[1]];
-      return `\\${accent ?? `overset${second}`}${first}`;
+/** @param {HTMLElement} body */
+function removeMathJaxOutput(body) {
+  for (const script of body.querySelectorAll(MATHJAX_SOURCE)) {
+    while (script.previousElementSibling?.matches(MATHJAX_OUTPUT)) {
+      script.previousElementSibling.remove();
     }
-    case "mfrac":
-      return parseFloat(`${element.getAttribute("linethickness")}`) === 0
-        ? `\\begin{matrix}${first}\\\\${second}\\end{matrix}` : `\\frac${first}${second}`;
-    case "msqrt": return `\\sqrt{${parts.join("")}}`;
-    case "mroot": return `\\sqrt[${parts[1]}]${first}`;
-    case "mfenced":
-      return [element.getAttribute("open") ?? "(", parts, element.getAttribute("close") ?? ")"]
-        .join("");
-    case "mtable": return `\\begin{matrix}${parts.join("\\\\")}\\end{matrix}`;
-    case "mtr": return parts.join("&");
-    case "annotation-xml": case "mphantom": return "";
-    default: return parts.join("");
   }
 }
 
 /**
- * Office writes a symbol as a Latin letter in a font of symbols, or as that letter plus 0xF000.
- * @type {(body: HTMLElement, notices: Set<string>) => void}
+ * Returns the source that a formula brings with it, or else a translation of its MathML.
+ * @type {(formula: Element, mathml: Element | null) => string}
  */
-export function convertSymbols(body, notices) {
-  const texts = document.createTreeWalker(body, NodeFilter.SHOW_TEXT);
-  while (texts.nextNode()) {
-    const node = texts.currentNode;
-    const font = fontOf(node.parentElement).split(",")[0].replace(/["']/g, "").toLowerCase();
-    if (!/^(symbol|webdings|wingdings( \d)?)$/.test(font)) continue;
-    const runs = Object.entries(SYMBOL_FONTS[font] ?? {});
-    node.nodeValue = `${node.nodeValue}`.replace(/[!-~¡-ÿ\uf021-\uf0ff]/g, (letter) => {
-      const code = letter.charCodeAt(0) & 0xff;
-      const symbol = runs.map(([start, run]) => [...run][code - Number(start)]).find(Boolean);
-      if (!symbol) notices.add("A symbol could not be pasted, and is shown as □.");
-      return symbol ?? "□";
-    });
-  }
+function readLatex(formula, mathml) {
+  const source = formula.closest("script") ?? mathml?.querySelector("annotation[encoding$=tex i]");
+  if (source) return source.textContent;
+  return mathml ? mathmlToLatex(mathml) : "";
 }
 
-/** @type {(element: HTMLElement | null) => string} */
-const fontOf = (element) => (element
-  ? element.style?.fontFamily || element.getAttribute("face") || fontOf(element.parentElement)
-  : "");
+/**
+ * Puts a formula on one line. Its comments have to go first, or they would swallow the rest.
+ * @param {string} latex
+ */
+function normalizeLatex(latex) {
+  const withoutComments = latex.replace(LATEX_COMMENT, "$1");
+  const oneLine = withoutComments.replace(/\s+/g, " ").trim();
+  return oneLine.replace(STYLE_WRAPPER, "$1");
+}
