@@ -1,0 +1,32 @@
+/** Shows the link that a student hands in, with a button that copies it. */
+import { fill, word } from "../words.js";
+import { make } from "../make.js";
+import { panel } from "../reader/panels.js";
+
+/** @type {(link: string, id: string, isGoalReached: boolean) => void} */
+export function showHandInPanel(link, id, isGoalReached) {
+  const outcome = isGoalReached ? `✓ ${word("goal_reached")}` : `✕ ${word("goal_not_reached")}`;
+  const linkField = make("textarea", { readonly: "", rows: "4", "aria-label": word("link") }, link);
+  linkField.onfocus = () => linkField.select();
+
+  const dialog = panel(
+    word("hand_in"),
+    make("p", {}, outcome),
+    make("p", {}, fill(word("send_link"), { id })),
+    linkField,
+    makeCopyButton(linkField),
+  );
+  dialog.className = "hand-in";
+}
+
+/** @param {HTMLTextAreaElement} linkField */
+function makeCopyButton(linkField) {
+  const button = make("button", { class: "copy", "aria-live": "polite" }, word("copy_link"));
+  button.onclick = () => {
+    linkField.select();
+    // Unlike the Clipboard API, this also works on sites without HTTPS, and in frames.
+    if (document.execCommand("copy")) button.textContent = `✓ ${word("link_copied")}`;
+    button.focus();
+  };
+  return button;
+}
