@@ -20,12 +20,12 @@ export const hasManyLanes = (scene) =>
 const figureOf = ({ written }) => find(`.stage [data-actor="${written}"]:not(.offstage)`);
 
 /**
- * The lanes from left to right, with their values, their panels and the reason for a refusal.
+ * The lanes from left to right, with their values and their panels.
  * @type {(scene: Scene) => Lane[]}
  */
 function measureLanes(scene) {
   const whole = find("svg.stage").getBoundingClientRect();
-  const panels = findAll(".stage :is(.area, .ground, .lift, .reason .comparison)")
+  const panels = findAll(".stage :is(.area, .ground, .lift)")
     .map((it) => it.getBoundingClientRect());
   return scene.roles.flatMap((_, role) => {
     const actors = scene.actors.filter((it) => it.role === role);
