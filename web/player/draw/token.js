@@ -6,17 +6,38 @@
  * @import { Envelope, Scene } from "../types.js"
  * @import { Shown, Wire } from "./layout.js"
  * @import { Seen } from "./visible_messages.js"
+ *
+ * @typedef {object} Wrapping a way to write a label
+ * @property {string[]} lines
+ * @property {number} scale shrinks it to fit its slot
+ * @property {number} width before scaling
+ * @property {number} height before scaling
  */
 import { textOf } from "../simulation/story.js";
 import { offerMessage } from "./clickable.js";
 import { toCorner } from "./layout.js";
+import { listWrappings } from "./line_breaks.js";
 import { move, shape, update } from "./shape.js";
 
 /** The font size for which darts and arrowheads are drawn. */
-const TOKEN_FONT = 22;
-const [DART, CROSS] = ["M9 0-8-8-5 0-8 8z", "M-6-6 6 6M6-6-6 6"];
+const BASE_FONT_SIZE = 22;
+const DART = "M9 0-8-8-5 0-8 8z";
+const CROSS = "M-6-6 6 6M6-6-6 6";
 /** On an arrow, a dart would look like a second head. */
 const BEAD = "M-4 0a4 4 0 1 0 0-.1z";
+const ARROWHEAD = "M0 0-15 8v-16z";
+/** The circle that takes clicks, in units. A dart alone is too small to point at. */
+const HIT_RADIUS = 18;
+
+/** The height of a line in a label. An em is the font size. */
+const LINE_HEIGHT_EM = 1.2;
+/** The padding on each side of a label's text. */
+const PADDING_X_EM = 0.5;
+const PADDING_Y_EM = 0.2;
+/** Half the height of a label of one line: the middle of that line, and the corners' radius. */
+const HALF_PILL_EM = 0.8;
+/** By how many units a label may be larger than its slot. */
+const SLOT_TOLERANCE = 2;
 /** The smallest size of a label that is still worth showing. */
 const SCALE_MIN = 0.82;
 
@@ -24,22 +45,10 @@ const SCALE_MIN = 0.82;
  * The widths of texts at a font size of 1. Measuring forces a new layout.
  * @type {Map<string, number>}
  */
-const widths = new Map();
-document.fonts.addEventListener("loadingdone", () => widths.clear());
+const textWidths = new Map();
+document.fonts.addEventListener("loadingdone", () => textWidths.clear());
 
-/**
- * The ways to write a text: in one line, and in two that break after a colon or near its middle.
- */
-function listForms(/** @type {string} */ text) {
-  const rank = (/** @type {number} */ at) =>
-    Math.abs(2 * at - text.length) - (text[at - 1] === ":" ? text.length : 0);
-  const [at] = [...text.matchAll(/ (?=...)|(?!^)(?=[\u3041-\u9fff]..)/g)].map(({ index }) => index)
-    .sort((a, b) => rank(a) - rank(b));
-  // The second line may begin with a foreign word.
-  const mark = /^\P{L}*[\u0590-\u08ff]/u.test(text) ? "\u200f" : "";
-  return at ? [[text], [text.slice(0, at), mark + text.slice(at).trimStart()]] : [[text]];
-}
-
+/** One message on the stage: a mark that moves along a wire, its arrow and its label. */
 export class Token {
   group;
   /** Its whole text. */
@@ -58,8 +67,11 @@ export class Token {
   #arrow = shape("g", {});
   /** The wire that its arrow lies on. @type {Wire | undefined} */
   #arrowWire;
-  /** Its label's size, and what for. @type {{ wire?: Wire, reason?: string, size?: Rect }} */
-  #written = {};
+  /**
+   * The size of its label, with the wire and the reason for which that was rendered.
+   * @type {{ wire?: Wire, reason?: string, size?: Rect }}
+   */
+  #labelCache = {};
   #state = "";
 
   /**
@@ -71,33 +83,33 @@ export class Token {
     this.#scene = scene;
     this.#envelope = envelope;
     this.says = textOf(scene, envelope);
+
     this.group = shape("g", { ...style, class: `${style.class} token dart` });
-    // A dart alone is too small to point at.
-    this.#mark.append(shape("circle", { class: "reach", r: 18 }), this.#body);
+    this.#mark.append(shape("circle", { class: "reach", r: HIT_RADIUS }), this.#body);
     this.group.append(this.#mark);
+
     for (const [name, value] of Object.entries(style)) this.#arrow.setAttribute(name, value);
     this.#arrow.classList.add("trail");
     this.#arrow.dataset.between = `${envelope.from.written}, ${envelope.to.written}`;
   }
 
-  /** @type {(seen: Seen, wire: Wire, letter: number, hasArrow: boolean) => void} */
-  draw({ state, part }, wire, letter, hasArrow) {
+  /** @type {(seen: Seen, wire: Wire, fontSize: number, hasArrow: boolean) => void} */
+  draw({ state, part: progress }, wire, fontSize, hasArrow) {
     if (state !== this.#state) this.#changeState(state);
-    const { x, y, angle } = wire.at(part);
-    const scale = letter / TOKEN_FONT;
+
+    const { x, y, angle } = wire.at(progress);
+    const scale = fontSize / BASE_FONT_SIZE;
+    const outline = hasArrow ? BEAD : DART;
     move(this.#mark, x, y, scale);
     update(this.#body, "transform", `rotate(${state === "lost" ? 0 : angle})`);
-    update(this.#body, "d", state === "lost" ? CROSS : hasArrow ? BEAD : DART);
+    update(this.#body, "d", state === "lost" ? CROSS : outline);
     if (!hasArrow) return this.#arrow.remove();
 
     if (this.#arrowWire !== wire) {
       this.#arrowWire = wire;
-      const d = `M${wire.points.slice(0, -1).map((it) => `${it.x} ${it.y}`).join("L")}`;
-      const end = wire.at(1);
-      const transform = `translate(${end.x} ${end.y}) rotate(${end.angle}) scale(${scale})`;
-      this.#arrow.replaceChildren(shape("path", { class: "behind", d }),
-        shape("path", { class: "head", d: "M0 0-15 8v-16z", transform }));
+      drawArrow(this.#arrow, wire, scale);
     }
+    // As the first child, the arrow lies behind all tokens.
     if (!this.#arrow.isConnected) this.group.parentNode?.prepend(this.#arrow);
   }
 
@@ -107,81 +119,128 @@ export class Token {
   }
 
   /**
-   * Where its label would be, if the slot on its wire is large enough.
-   * On an arrow it rests in the middle, where it is easiest to read.
-   * @type {(part: number, wire: Wire, layout: Shown, reason: string) => Rect | undefined}
+   * Returns where its label would be, if the slot on its wire is large enough.
+   * @param {number} progress how far the message has come, from 0 to 1
+   * @param {Wire} wire
+   * @param {Shown} layout
+   * @param {string} reason why it is refused, or ""
+   * @returns {Rect | undefined}
    */
-  findLabel(part, wire, layout, reason) {
+  findLabel(progress, wire, layout, reason) {
     if (!wire.label) return undefined;
-    const { start, end, area } = wire.label;
-    if (this.#written.wire !== wire || this.#written.reason !== reason) {
-      const size = this.#write(area, layout, reason) ?? this.#write(area, layout, "");
-      this.#written = { wire, reason, size };
+    const { start: startPercent, end: endPercent, area: slot } = wire.label;
+
+    if (this.#labelCache.wire !== wire || this.#labelCache.reason !== reason) {
+      // A reason that does not fit is left out.
+      const size = this.#renderLabel(slot, layout, reason) ?? this.#renderLabel(slot, layout, "");
+      this.#labelCache = { wire, reason, size };
     }
-    const { size } = this.#written;
-    const wanted = this.#arrow.isConnected ? (start + end) / 2 : 100 * part;
-    const { x, y } = wire.at(Math.max(start, Math.min(wanted, end)) / 100);
-    return size && { ...size, x: x + area.x, y: y + area.y };
+    const { size } = this.#labelCache;
+
+    // It follows a dart. On an arrow it rests in the middle, where it is easiest to read.
+    const idealPercent = this.#arrow.isConnected ? (startPercent + endPercent) / 2 : 100 * progress;
+    const percent = Math.max(startPercent, Math.min(idealPercent, endPercent));
+    const { x, y } = wire.at(percent / 100);
+    return size && { ...size, x: x + slot.x, y: y + slot.y };
   }
 
-  /** Shows its label there, or hides it. @param {Rect} [area] */
+  /** Shows its label in an area, or hides it. @param {Rect} [area] */
   showLabel(area) {
     this.labelArea = area;
     if (!area) return this.#label.remove();
+
     move(this.#label, area.x, area.y);
     if (this.#label.isConnected) return;
+
     this.group.append(this.#label);
-    // No other token may cover it.
+    // The token moves in front of all others, unless that would take the focus from it.
     if (document.activeElement !== this.group) this.group.parentNode?.append(this.group);
   }
 
   /** @param {Seen["state"]} state */
   #changeState(state) {
     this.#arrow.dataset.course = state;
-    if (state === "lost") this.#written = {};
+    // The label of a lost message has another text.
+    if (state === "lost") this.#labelCache = {};
     this.#state = state;
     offerMessage(this.#scene, this.group, this.#envelope, state);
   }
 
   /**
-   * Writes its label to fit a slot, and returns its size.
+   * Renders its label to fit a slot. Returns its size, or undefined if it would be too small.
    * @type {(slot: Rect, layout: Shown, reason: string) => Rect | undefined}
    */
-  #write(slot, { letter, tagLetter }, reason) {
+  #renderLabel(slot, { letter: fontSize, tagLetter: reasonFontSize }, reason) {
     const text = this.#state === "lost" ? `✕\u00a0${this.says}` : this.says;
-    const reasonWidth = (this.#measure(reason, letter) + 1) * tagLetter;
-    const forms = listForms(text).map((lines) => {
-      const lineWidths = lines.map((line) => (this.#measure(line, letter) + 1) * letter);
-      const width = Math.max(reasonWidth, ...lineWidths);
-      const height = (1.2 * lines.length + 0.4) * letter + (reason ? 1.2 * tagLetter : 0);
-      const scale = Math.min(1, (slot.width + 2) / width, (slot.height + 2) / height);
-      return { lines, scale, width, height };
-    });
     const { lines, scale, width, height } =
-      forms.reduce((best, form) => (form.scale > best.scale ? form : best));
+      chooseWrapping(this.group, slot, text, fontSize, reason, reasonFontSize);
     if (scale < SCALE_MIN) return undefined;
 
+    // The label is centred on the origin.
     const size = { x: 0, y: 0, width: width * scale, height: height * scale };
     const style = { dy: ".35em", transform: `scale(${scale.toFixed(2)})` };
-    const texts = lines.map((line, nth) =>
-      shape("text", { ...style, y: (1.2 * nth + 0.8) * letter - height / 2 }, line));
-    this.#label.replaceChildren(shape("rect", { ...toCorner(size), rx: 0.8 * letter }), ...texts);
+    const texts = lines.map((line, index) => {
+      const y = (LINE_HEIGHT_EM * index + HALF_PILL_EM) * fontSize - height / 2;
+      return shape("text", { ...style, y }, line);
+    });
+    const background = shape("rect", { ...toCorner(size), rx: HALF_PILL_EM * fontSize });
+    this.#label.replaceChildren(background, ...texts);
+
     if (reason) {
-      const y = height / 2 - 0.2 * letter - 0.6 * tagLetter;
-      this.#label.appendChild(shape("g", { class: "why", "font-size": tagLetter }))
-        .append(shape("text", { ...style, y }, reason));
+      const y = height / 2 - PADDING_Y_EM * fontSize - (LINE_HEIGHT_EM / 2) * reasonFontSize;
+      const reasonGroup = shape("g", { class: "why", "font-size": reasonFontSize });
+      this.#label.appendChild(reasonGroup).append(shape("text", { ...style, y }, reason));
     }
     this.reason = reason;
     return size;
   }
+}
 
-  /** @type {(line: string, letter: number) => number} */
-  #measure(line, letter) {
-    if (!widths.has(line)) {
-      const text = /** @type {SVGTextElement} */ (this.group.appendChild(shape("text", {}, line)));
-      widths.set(line, text.getComputedTextLength() / letter);
-      text.remove();
-    }
-    return widths.get(line) ?? 0;
+/** @type {(arrow: Element, wire: Wire, scale: number) => void} */
+function drawArrow(arrow, wire, scale) {
+  const shaft = `M${wire.points.slice(0, -1).map((point) => `${point.x} ${point.y}`).join("L")}`;
+  const tip = wire.at(1);
+  const transform = `translate(${tip.x} ${tip.y}) rotate(${tip.angle}) scale(${scale})`;
+  arrow.replaceChildren(
+    shape("path", { class: "behind", d: shaft }),
+    shape("path", { class: "head", d: ARROWHEAD, transform }),
+  );
+}
+
+/**
+ * Returns the wrapping of a text that has to shrink least to fit a slot. In a tie, one line wins.
+ * @param {Element} group the token, in which texts are measured
+ * @param {Rect} slot
+ * @param {string} text
+ * @param {number} fontSize
+ * @param {string} reason another line below the text, or ""
+ * @param {number} reasonFontSize
+ * @returns {Wrapping}
+ */
+function chooseWrapping(group, slot, text, fontSize, reason, reasonFontSize) {
+  const reasonWidth = measureLineEm(group, reason, fontSize) * reasonFontSize;
+  const reasonHeight = reason ? LINE_HEIGHT_EM * reasonFontSize : 0;
+
+  const wrappings = listWrappings(text).map((lines) => {
+    const lineWidths = lines.map((line) => measureLineEm(group, line, fontSize) * fontSize);
+    const width = Math.max(reasonWidth, ...lineWidths);
+    const height = (LINE_HEIGHT_EM * lines.length + 2 * PADDING_Y_EM) * fontSize + reasonHeight;
+    const scale =
+      Math.min(1, (slot.width + SLOT_TOLERANCE) / width, (slot.height + SLOT_TOLERANCE) / height);
+    return { lines, scale, width, height };
+  });
+  return wrappings.reduce((best, wrapping) => (wrapping.scale > best.scale ? wrapping : best));
+}
+
+/**
+ * Returns the width of a line with its padding. `fontSize` is that of the group.
+ * @type {(group: Element, line: string, fontSize: number) => number}
+ */
+function measureLineEm(group, line, fontSize) {
+  if (!textWidths.has(line)) {
+    const probe = /** @type {SVGTextElement} */ (group.appendChild(shape("text", {}, line)));
+    textWidths.set(line, probe.getComputedTextLength() / fontSize);
+    probe.remove();
   }
+  return (textWidths.get(line) ?? 0) + 2 * PADDING_X_EM;
 }

@@ -2,11 +2,21 @@
  * The run of a slide, its steps, and the reader's place among them. A story is a run whose steps
  * the author has written; a click branches off from it.
  *
+ * A run is a seed and a list of clicks, from which the simulation computes a timeline. The clicks
+ * also say what kind of run it is:
+ *
+ * - Without any, the slide is at its opening, or its actors have begun by themselves.
+ * - While a story is *told*, the only click leaves it after the end of any run; see
+ *   ../simulation/story_timing.js. The steps of a story are called beats, and count from 1.
+ * - Any other clicks are the reader's *own* run. If it began in a story, the first one leaves that.
+ *
+ * Whether time passes is a separate matter, for which mode.js has a state machine.
+ *
  * This knows nothing of the page, and reads no clock: time passes only in `tick`.
  *
- * @import { Branch, Click, Linked, Scene, Timeline } from "../types.js"
- * @import { Move } from "./clicks.js"
- * @import { Start, Trigger } from "./mode.js"
+ * @import { Branch, Click, Linked, Scene, Story, Timeline } from "../types.js"
+ * @import { Move, PlayedRun } from "./clicks.js"
+ * @import { Playing, Start, Stepping, Trigger } from "./mode.js"
  * @import { Step } from "./steps.js"
  */
 import { strike } from "../simulation/scene.js";
@@ -18,8 +28,12 @@ import { chosenMode, nextMode, PAUSED } from "./mode.js";
 import { leapAhead, moveAhead } from "./pace.js";
 import { planSteps, stepsOfStory } from "./steps.js";
 
+/** The speeds through which `faster` cycles. */
 export const SPEEDS = [1, 2, 4, 0.5];
+/** How many earlier runs are remembered. */
 const BRANCHES_MAX = 8;
+/** How much of the future one tick simulates, in events and messages. */
+const WORK_PER_TICK = WORK_MAX / 4;
 
 export class Run {
   seed = 0;
@@ -27,8 +41,9 @@ export class Run {
   clicks = [];
   /** The reader's place, in milliseconds of the run. */
   now = 0;
+  /** The timeline, as far as it has been simulated. */
   played;
-  /** The labels of the lines that are struck out, and of the numbers if these are others. */
+  /** The labels of the lines that are struck out, and of any other numbers that were chosen. */
   without;
   /** The earlier runs that this one branched off from. @type {Branch[]} */
   branches = [];
@@ -41,12 +56,12 @@ export class Run {
   #onChange;
   #mode = PAUSED;
   /** The story up to its preview. @type {Timeline | undefined} */
-  #previewed;
+  #previewTimeline;
   /**
    * The steps, and what they were planned from. For `passed`, see `planSteps`.
-   * @type {{ passed: number, from: unknown[], steps: Step[] }}
+   * @type {{ passed: number, inputs: unknown[], steps: Step[] }}
    */
-  #plan = { passed: 0, from: [], steps: [] };
+  #plan = { passed: 0, inputs: [], steps: [] };
 
   /**
    * @param {Scene} scene
@@ -88,36 +103,38 @@ export class Run {
   get steps() {
     const { played, clicks } = this;
     const { passed } = this.#plan;
-    const from = [played, played.work, played.rests];
-    if (from.some((input, nth) => input !== this.#plan.from[nth])) {
-      const steps = !clicks.length && this.story() ? stepsOfStory(this.story())
+    const inputs = [played, played.work, played.rests];
+    const isStale = inputs.some((input, index) => input !== this.#plan.inputs[index]);
+    if (isStale) {
+      const steps = !clicks.length && this.story()
+        ? stepsOfStory(this.story())
         : planSteps(this.#scene, this, passed);
-      this.#plan = { passed, from, steps };
+      this.#plan = { passed, inputs, steps };
     }
     return this.#plan.steps;
   }
 
   /** Lets the steps go on past any verdict or stall before a time. @param {number} time */
   #planPast(time) {
-    this.#plan = { passed: time, from: [], steps: [] };
+    this.#plan = { passed: time, inputs: [], steps: [] };
   }
 
   /** The time that decides which sentence is shown. A step that is played shows it at once. */
-  #place() {
+  #sentenceTime() {
     return Math.max(this.now, this.#singleStep()?.start ?? 0);
   }
 
   /** The number of the current step. Before the first, it is 0. */
   position() {
     // A beat begins right after the one before has ended.
-    const place = this.isOwn() ? this.#place() : Math.ceil(this.#place());
-    return this.steps.findLastIndex(({ start }) => start <= place) + 1;
+    const time = this.isOwn() ? this.#sentenceTime() : Math.ceil(this.#sentenceTime());
+    return this.steps.findLastIndex(({ start }) => start <= time) + 1;
   }
 
   /** The current sentence of the reader's own run, even if the picture has moved on. */
   sentence() {
-    const place = this.#place();
-    return this.steps[this.position() - 1]?.sentences.findLast(({ at }) => at <= place);
+    const time = this.#sentenceTime();
+    return this.steps[this.position() - 1]?.sentences.findLast(({ at }) => at <= time);
   }
 
   /** The story with which it begins; before the first click, that of the slide. */
@@ -130,6 +147,11 @@ export class Run {
     return isTold(this.#scene, this.clicks) ? this.story() : undefined;
   }
 
+  /** Whether the slide has a story, and neither that nor any other run has been loaded. */
+  #isBeforeStory() {
+    return !this.clicks.length && !!this.story();
+  }
+
   /** The current beat of the story that is being told, or else 0. */
   beat() {
     return this.told() ? this.position() : 0;
@@ -137,7 +159,8 @@ export class Run {
 
   /** Whether the reader has a run of their own. Actors may also have begun by themselves. */
   isOwn() {
-    return this.clicks.length ? !this.told() : !this.story() && (this.now > 0 || this.moves);
+    if (this.clicks.length) return !this.told();
+    return !this.story() && (this.now > 0 || this.moves);
   }
 
   /** Whether the protocol has exactly the lines that it has when the slide opens. */
@@ -163,12 +186,16 @@ export class Run {
 
   /** The time at which it ends, as far as that is known. */
   latest() {
-    const last = this.steps.at(-1);
-    const { events, now, rests } = this.played;
-    if (last?.sentences.at(-1)?.isEnding || this.told()) return last?.end ?? 0;
-    return Math.max(last?.end ?? 0, rests ? events.at(-1)?.at ?? 0 : now);
+    const lastStep = this.steps.at(-1);
+    const endOfSteps = lastStep?.end ?? 0;
+    if (lastStep?.sentences.at(-1)?.isEnding || this.told()) return endOfSteps;
+
+    const { events, now: simulatedUntil, rests } = this.played;
+    const lastEventAt = events.at(-1)?.at ?? 0;
+    return Math.max(endOfSteps, rests ? lastEventAt : simulatedUntil);
   }
 
+  /** Whether the reader is at its end, and nothing is left to simulate. */
   isOver() {
     return this.played.rests && this.now >= this.latest();
   }
@@ -178,8 +205,9 @@ export class Run {
     const { verdict } = this.played;
     const story = this.told();
     if (!verdict || this.now < verdict.at) return undefined;
-    // A claim may already be broken when the slide opens, and then no step is about it.
-    const isCurrent = story ? this.beat() === beatAt(story, Math.max(1, verdict.at))
+
+    const isCurrent = story
+      ? this.beat() === beatOfVerdict(story, verdict)
       : this.sentence()?.words === verdict.words;
     return isCurrent ? verdict : undefined;
   }
@@ -209,26 +237,34 @@ export class Run {
   /** The step that Next leads to. Undefined if it turns the slide. */
   upcoming() {
     if (!this.isOwn()) return this.story() && this.steps[this.position()];
-    const later = this.steps.slice(this.position());
-    if (!this.plays) return later[0];
-    return this.played.cut && !this.played.verdict ? undefined : later.at(-1);
+
+    const laterSteps = this.steps.slice(this.position());
+    if (!this.plays) return laterSteps[0];
+
+    const hasNoOutcome = this.played.cut && !this.played.verdict;
+    return hasNoOutcome ? undefined : laterSteps.at(-1);
   }
 
   /** Plays the next step, or jumps to the outcome of a run that plays. Returns whether it did. */
   next() {
     const step = this.upcoming();
-    if (step && this.isOwn() && this.plays) this.to(Infinity);
-    else if (step) this.#playStep(step);
-    return !!step;
+    if (!step) return false;
+
+    if (this.isOwn() && this.plays) this.to(Infinity);
+    else this.#playStep(step);
+    return true;
   }
 
   /** Goes to the end of the previous step. Returns whether there is one. */
   back() {
     const position = this.position();
+
+    // If the reader's run has led to this beat, the way back leads to that run.
     if (position <= (this.runBeforeStory()?.leadsToBeat ?? -1)) {
       this.turn(this.branches.length - 1);
       return true;
     }
+
     if (position || this.isOwn()) this.toStep(position - 1);
     return position > 0;
   }
@@ -239,27 +275,33 @@ export class Run {
    */
   toStep(position) {
     const step = this.steps[Math.min(position, this.steps.length) - 1];
-    if (this.isOwn() && (!step || step.beat)) this.#rejoin(step?.beat);
-    else if (this.isOwn()) this.to(step === this.steps.at(-1) ? Infinity : step.end);
-    else this.toBeat(step?.beat ?? 0);
+    if (!this.isOwn()) return this.toBeat(step?.beat ?? 0);
+    if (!step || step.beat) return this.#rejoin(step?.beat);
+
+    const isLast = step === this.steps.at(-1);
+    this.to(isLast ? Infinity : step.end);
   }
 
   /** Goes to the end of a beat of the story. @param {number} beat */
   toBeat(beat) {
     const story = this.story();
-    if (story && !this.clicks.length) this.#load(0, telling(this.#scene), 0);
+    if (this.#isBeforeStory()) this.#loadStory();
     this.to(story ? endOf(story, beat) : 0);
   }
 
   /** Goes back to the reader's first step, from which Next walks through the run. */
   explain() {
-    const first = this.steps.find(({ beat }) => !beat);
-    if (first) this.#playStep(first);
+    const step = this.#firstOwnStep();
+    if (step) this.#playStep(step);
+  }
+
+  #firstOwnStep() {
+    return this.steps.find(({ beat }) => !beat);
   }
 
   /** The number of the story's sentences that the reader has seen before their first click. */
   beatsBeforeBranch() {
-    const isFromPreview = this.clicks[0]?.[0] === this.#previewTime();
+    const isFromPreview = timeOf(this.clicks[0]) === this.#previewTime();
     if (isFromPreview || this.story() !== this.#scene.stories[0]) return 0;
     return this.steps.filter(({ beat }) => beat).length;
   }
@@ -267,8 +309,8 @@ export class Run {
   /** Goes from the reader's run to the story, at the sentence where they have left it. */
   goOnToStory() {
     const beat = Math.max(1, this.beatsBeforeBranch());
-    this.#branch({ leadsToBeat: beat });
-    this.#load(0, telling(this.#scene), 0);
+    this.#saveBranch({ leadsToBeat: beat });
+    this.#loadStory();
     this.#playStep(this.steps[beat - 1]);
   }
 
@@ -280,25 +322,28 @@ export class Run {
 
   /** @param {Step} step */
   #playStep(step) {
-    if (!this.clicks.length && this.story()) this.#load(0, telling(this.#scene), 0);
+    if (this.#isBeforeStory()) this.#loadStory();
     this.played.advance(step.end, WORK_MAX);
+
     // A milestone is a single moment, so the arrival that leads to it is played, too.
-    const previous = this.steps[this.steps.indexOf(step) - 1]?.end ?? 0;
-    const arrives = step.sentences[0]?.event?.envelope && step.start === step.end;
-    const leadIn = arrives && this.#scene.drive === "auto" ? this.#scene.constants.travelMs : 0;
-    this.now = step.beat ? previous : Math.max(previous, step.start - leadIn);
-    this.#go({ name: "step", step });
+    const { drive, constants } = this.#scene;
+    const isArrival = step.sentences[0]?.event?.envelope && step.start === step.end;
+    const leadInMs = isArrival && drive === "auto" ? constants.travelMs : 0;
+
+    const previousEnd = this.steps[this.steps.indexOf(step) - 1]?.end ?? 0;
+    this.now = step.beat ? previousEnd : Math.max(previousEnd, step.start - leadInMs);
+    this.#start({ name: "step", step });
   }
 
   /** Goes back to the end of a beat of the story that the reader has left, or to the opening. */
   #rejoin(beat = 0) {
-    const [[left, , nth] = []] = this.clicks;
+    const [leftAt, , storyIndex] = this.clicks[0] ?? [];
     const story = this.clicks.length ? this.story() : undefined;
     const { preview } = this.#scene;
-    const wasPreview = story && preview === beat && left === this.#previewTime();
+    const wasPreview = story && preview === beat && leftAt === this.#previewTime();
 
-    this.#branch();
-    if (story && beat && !wasPreview) this.#load(0, telling(this.#scene, nth), endOf(story, beat));
+    this.#saveBranch();
+    if (story && beat && !wasPreview) this.#loadStory(storyIndex, endOf(story, beat));
     else this.#load(this.seed, [], 0);
     this.to(this.now);
   }
@@ -314,12 +359,15 @@ export class Run {
 
   /** The later moment of its story that the slide shows, as long as nothing has happened. */
   preview() {
-    const [scene, now] = [this.#scene, this.#previewTime()];
+    const scene = this.#scene;
+    const previewTime = this.#previewTime();
     const isUntouched = !this.clicks.length || this.told() === scene.stories[0];
-    if (!now || !isUntouched || !this.isWhole() || this.now || this.moves) return undefined;
+    const hasBegun = this.now || this.moves;
+    if (!previewTime || !isUntouched || !this.isWhole() || hasBegun) return undefined;
+
     const clicks = telling(scene);
-    this.#previewed ??= playRun(scene, 0, clicks, now + 1);
-    return { seed: 0, clicks, played: this.#previewed, now };
+    this.#previewTimeline ??= playRun(scene, 0, clicks, previewTime + 1);
+    return { seed: 0, clicks, played: this.#previewTimeline, now: previewTime };
   }
 
   /** The moment that the picture shows. */
@@ -328,9 +376,21 @@ export class Run {
     return played.at(now);
   }
 
-  /** @type {(seed: number, clicks: Click[], now: number, ...known: any[]) => void} */
-  #load(seed, clicks, now, earlier, known) {
-    this.played = playRun(this.#scene, seed, clicks, earlier ? now : 0, earlier, known);
+  /** Replaces the run with one of the scene's stories, paused at a time. */
+  #loadStory(storyIndex = 0, now = 0) {
+    this.#load(0, telling(this.#scene, storyIndex), now);
+  }
+
+  /**
+   * Replaces the run with another, paused at a time.
+   * @param {number} seed
+   * @param {Click[]} clicks
+   * @param {number} now
+   * @param {Timeline} [reusable] a timeline whose beginning need not be simulated again
+   * @param {number} [nSharedClicks] the number of clicks in that beginning
+   */
+  #load(seed, clicks, now, reusable, nSharedClicks) {
+    this.played = playRun(this.#scene, seed, clicks, reusable ? now : 0, reusable, nSharedClicks);
     Object.assign(this, { seed, clicks, now });
     this.#planPast(0);
     this.#switchMode({ name: "pause" });
@@ -340,18 +400,18 @@ export class Run {
    * Remembers the reader's run before another one takes its place.
    * @param {Pick<Branch, "isReplaced" | "leadsToBeat">} [successor]
    */
-  #branch(successor) {
+  #saveBranch(successor) {
     const { branches, seed, clicks, without } = this;
     if (!clicks.length || this.told()) return;
     this.branches = [...branches, { seed, clicks, without, ...successor }].slice(-BRANCHES_MAX);
   }
 
   /** @param {string[]} without */
-  #strike(without) {
+  #applyStrikes(without) {
     if (`${without}` === `${this.without}`) return;
     strike(this.#scene, without);
     this.without = this.#scene.without;
-    this.#previewed = undefined;
+    this.#previewTimeline = undefined;
   }
 
   /**
@@ -360,41 +420,66 @@ export class Run {
    * @param {...Move} moves
    */
   click(...moves) {
-    const scene = this.#scene;
     if (this.isWon()) return false;
-    const from = this.preview() ?? this;
-    const nBeats = from === this ? this.#countMatchingBeats(this.beat(), moves) : 0;
+
+    const preview = this.preview();
+    if (preview) return this.#branchOff(preview, moves);
+
+    const nBeats = this.#countMatchingBeats(this.beat(), moves);
     if (nBeats === 1) return this.next();
     // A reader who knows the story clicks to see other delays.
-    if (nBeats && !this.isStorySeen) return this.#playBeats(nBeats);
+    if (!nBeats || this.isStorySeen) return this.#branchOff(this, moves);
 
-    const time = (moves[0][0] === "act" && this.#endOfPlayingBeat()) || Math.floor(from.now);
-    const all = addMoves(scene, from, time, moves);
-    const [at] = all[all.length - 1];
-    const nKnown = all.length - moves.length;
-
-    // Leaving a story changes its messages in flight, so that is tried on a run of its own.
-    const isLeaving = !time || all[0] !== this.clicks[0];
-    const dropsClicks = this.clicks.some(([it]) => it > time);
-    const earlier = isLeaving || dropsClicks ? undefined : this.played;
-    const { idle } = playRun(scene, from.seed, all, at, earlier, nKnown);
-    const clicks = all.filter((_, nth) => nth < nKnown || !idle.includes(nth));
-    if (clicks.length === nKnown) return false;
-
-    // Whoever has gone back, and then clicks, may want to return to what came later.
-    if (dropsClicks || (!this.moves && !this.isOver())) this.#branch({ isReplaced: true });
-    // The picture keeps its messages in place if they are the same objects as before.
-    const isContinued = time && from === this && at === time + 1 && this.told();
-    this.#load(from.seed, clicks, at, isContinued ? this.played : earlier, isLeaving ? 0 : nKnown);
-    this.played.advance(at);
-    this.#go();
+    this.#playBeats(nBeats);
     return true;
   }
 
-  /** @type {(beat: number, moves: Move[]) => number} */
+  /**
+   * Plays a run that continues with these moves. Returns false if none of them has an effect.
+   * @param {PlayedRun & { now: number }} shown this run, or the preview
+   * @param {Move[]} moves
+   */
+  #branchOff(shown, moves) {
+    const [firstAct] = moves[0];
+    const beatEnd = firstAct === "act" ? this.#endOfPlayingBeat() : undefined;
+    const branchTime = beatEnd || Math.floor(shown.now);
+    const candidates = addMoves(this.#scene, shown, branchTime, moves);
+    const [clickTime] = candidates[candidates.length - 1];
+    const nOldClicks = candidates.length - moves.length;
+
+    // Leaving a story changes its messages in flight, so that is tried on a run of its own.
+    const isLeaving = !branchTime || candidates[0] !== this.clicks[0];
+    const dropsClicks = this.clicks.some(([at]) => at > branchTime);
+    let reusable = isLeaving || dropsClicks ? undefined : this.played;
+
+    // A trial run shows which of the moves have no effect.
+    const { idle } = playRun(this.#scene, shown.seed, candidates, clickTime, reusable, nOldClicks);
+    const clicks = candidates.filter((_, index) => index < nOldClicks || !idle.includes(index));
+    if (clicks.length === nOldClicks) return false;
+
+    // A reader who has gone back, and then clicks, may want to return to what came later.
+    const hasGoneBack = dropsClicks || (!this.moves && !this.isOver());
+    if (hasGoneBack) this.#saveBranch({ isReplaced: true });
+
+    // The picture keeps its messages in place if they are the same objects as before.
+    const isImmediate = branchTime && clickTime === branchTime + 1;
+    if (isImmediate && shown === this && this.told()) reusable = this.played;
+
+    this.#load(shown.seed, clicks, clickTime, reusable, isLeaving ? 0 : nOldClicks);
+    this.played.advance(clickTime);
+    this.#start();
+    return true;
+  }
+
+  /**
+   * The number of beats after this one that do just what the moves would do.
+   * @type {(beat: number, moves: Move[]) => number}
+   */
   #countMatchingBeats(beat, moves) {
-    const [scene, story] = [this.#scene, this.story()];
+    const scene = this.#scene;
+    const story = this.story();
     if (!story || this.isOwn() || !this.isWhole()) return 0;
+
     const clicks = this.clicks.length ? this.clicks : telling(scene);
     const played = this.clicks.length ? this.played : playRun(scene, 0, clicks, 0);
     return countMatchingBeats(scene, story, { seed: 0, clicks, played }, beat, moves);
@@ -403,24 +488,25 @@ export class Run {
   /** Whether a click plays the story's step after this one. @param {number} beat */
   isClickedAfter(beat) {
     const story = this.story();
-    const actor = story && beat >= 0 && nextInStory(this.#scene, story, endOf(story, beat));
+    if (!story || beat < 0) return false;
+
+    const actor = nextInStory(this.#scene, story, endOf(story, beat));
     return !!actor && this.#countMatchingBeats(beat, [["act", actor.id]]) > 0;
   }
 
   /** @param {number} count */
   #playBeats(count) {
     const beat = this.beat();
-    if (!this.clicks.length) this.#load(0, telling(this.#scene), 0);
+    if (!this.clicks.length) this.#loadStory();
     this.now = this.steps[beat].start;
-    this.#go({ name: "play", until: this.steps[beat + count - 1].end });
-    return true;
+    this.#start({ name: "play", until: this.steps[beat + count - 1].end });
   }
 
-  /** Lets time pass, to the end of one step or of the run. @param {Start} start */
-  #go(start = { name: "play" }, isNews = true) {
+  /** Lets time pass, to the end of one step or of the run. @param {Start} trigger */
+  #start(trigger = { name: "play" }, isNews = true) {
     this.played.advance(Infinity, WORK_MAX);
-    const isDone = (start.name === "step" && this.now >= start.step.end) || this.isOver();
-    this.#switchMode(isDone ? { name: "pause" } : start);
+    const isDone = (trigger.name === "step" && this.now >= trigger.step.end) || this.isOver();
+    this.#switchMode(isDone ? { name: "pause" } : trigger);
     this.#onChange(isNews);
   }
 
@@ -453,48 +539,68 @@ export class Run {
       this.#approach(mode.time);
       return this.#onChange(false);
     }
+
     // The future is simulated bit by bit, so that clicks never have to wait for it.
-    if (!this.played.rests) this.played.advance(Infinity, WORK_MAX / 4);
+    if (!this.played.rests) this.played.advance(Infinity, WORK_PER_TICK);
     if (mode.name === "paused") return this.#onChange(false);
 
-    const [position, since] = [this.position(), this.sentence()?.at];
-    const ms = realMs * this.speed;
-    const isStepping = mode.name === "stepping";
-    const end = isStepping ? mode.step.end
-      : Math.min(mode.until, this.#pauseOfStory() ?? this.latest());
-    const reading = { place: this.#place(), readMs: mode.readMs };
-    const next = !leaps ? moveAhead(this.#scene, this, reading, ms)
-      : isStepping ? end : leapAhead(this, reading, ms);
-    this.now = Math.max(this.now, Math.min(next, end));
-
-    const isAnother = this.position() !== position || this.sentence()?.at !== since;
-    this.#switchMode(isAnother ? { name: "newSentence" } : { name: "read", elapsedMs: ms });
-    if (this.now >= end && (this.played.rests || isStepping)) this.#switchMode({ name: "pause" });
-    // The other window of a talk plays a story one beat at a time, so it must hear of each.
-    if (!this.moves || isAnother) this.#onChange(isAnother && !!this.told());
+    this.#passTime(mode, realMs * this.speed, leaps);
   }
 
-  /**
-   * A question waits for the reader. A violation should stay visible, unless the author's own
-   * sentences continue the story.
-   */
+  /** @type {(mode: Playing | Stepping, elapsedMs: number, leaps: boolean) => void} */
+  #passTime(mode, elapsedMs, leaps) {
+    const oldPosition = this.position();
+    const oldSentenceAt = this.sentence()?.at;
+    const isStepping = mode.name === "stepping";
+    const end = isStepping
+      ? mode.step.end
+      : Math.min(mode.until, this.#pauseOfStory() ?? this.latest());
+
+    const reading = { place: this.#sentenceTime(), readMs: mode.readMs };
+    let target;
+    if (!leaps) target = moveAhead(this.#scene, this, reading, elapsedMs);
+    else if (isStepping) target = end;
+    else target = leapAhead(this, reading, elapsedMs);
+    this.now = Math.max(this.now, Math.min(target, end));
+
+    const isNewSentence = this.position() !== oldPosition || this.sentence()?.at !== oldSentenceAt;
+    this.#switchMode(isNewSentence ? { name: "newSentence" } : { name: "read", elapsedMs });
+    if (this.now >= end && (this.played.rests || isStepping)) this.#switchMode({ name: "pause" });
+
+    // The other window of a talk plays a story one beat at a time, so it must hear about each.
+    if (isNewSentence) this.#onChange(!!this.told());
+    else if (!this.moves) this.#onChange(false);
+  }
+
+  /** The next time at which the story that is being told pauses by itself, if any. */
   #pauseOfStory() {
-    const [story, { verdict }, { ask, stories }] = [this.told(), this.played, this.#scene];
-    if (story && story === stories[0] && ask && this.now < endOf(story, ask)) {
-      return endOf(story, ask);
+    const story = this.told();
+    if (!story) return undefined;
+
+    // A question waits for the reader.
+    const { ask: questionBeat, stories } = this.#scene;
+    if (story === stories[0] && questionBeat) {
+      const questionTime = endOf(story, questionBeat);
+      if (this.now < questionTime) return questionTime;
     }
-    if (!story || !verdict || (story[3] && this.isWhole())) return undefined;
-    const end = endOf(story, beatAt(story, Math.max(1, verdict.at)));
+
+    // A violation should stay visible, unless the author's own sentences continue the story.
+    const { verdict } = this.played;
+    const [, , , hasAuthorsSentences] = story;
+    if (!verdict || (hasAuthorsSentences && this.isWhole())) return undefined;
+
+    const end = endOf(story, beatOfVerdict(story, verdict));
     return this.now < end ? end : undefined;
   }
 
   /** Plays or pauses. At a verdict, it plays on; at any other end, it starts over. */
   toggle() {
     if (this.plays) return this.to(this.now);
-    if (!this.clicks.length && this.story()) this.#load(0, telling(this.#scene), 0);
+
+    if (this.#isBeforeStory()) this.#loadStory();
     else if (this.canGoOn()) this.#planPast(this.now + 1);
-    else if (this.isOver()) this.now = this.steps.find(({ beat }) => !beat)?.start ?? 0;
-    this.#go();
+    else if (this.isOver()) this.now = this.#firstOwnStep()?.start ?? 0;
+    this.#start();
   }
 
   /** Whether it has stopped at a verdict, although more would happen. */
@@ -509,47 +615,62 @@ export class Run {
    * to another moment since.
    */
   wait() {
-    const { moves, now } = this;
+    const { moves: wasMoving, now: pausedAt } = this;
     const step = this.#singleStep();
-    if (moves) this.to(now);
-    return () => moves && this.now === now && this.#go(step && { name: "step", step });
+    if (wasMoving) this.to(pausedAt);
+    return () => wasMoving && this.now === pausedAt && this.#start(step && { name: "step", step });
   }
 
-  /** Goes to the next or the previous moment at which something happens. @param {boolean} isOn */
-  toEvent(isOn) {
-    if (!this.clicks.length && this.story()) this.#load(0, telling(this.#scene), 0);
-    const before = this.played.events.findLast(({ at }) => at < Math.floor(this.now))?.at ?? 0;
-    if (isOn && this.canGoOn()) this.#planPast(this.now + 1);
-    this.to(isOn ? (this.following() ?? Infinity) : before);
+  /**
+   * Goes to the next or the previous moment at which something happens.
+   * @param {boolean} isForward
+   */
+  toEvent(isForward) {
+    if (this.#isBeforeStory()) this.#loadStory();
+
+    if (isForward) {
+      if (this.canGoOn()) this.#planPast(this.now + 1);
+      this.to(this.following() ?? Infinity);
+    } else {
+      const previous = this.played.events.findLast(({ at }) => at < Math.floor(this.now));
+      this.to(previous?.at ?? 0);
+    }
   }
 
   /** Takes back the last click. */
   undo() {
-    const { clicks } = this;
-    const own = clicks.filter(([, what]) => what !== "leave");
-    if (!this.isOwn()) return void this.back();
-    if (own.length < 2) return this.#rejoin(this.steps.findLast(({ beat }) => beat)?.beat);
+    if (!this.isOwn()) {
+      this.back();
+      return;
+    }
 
-    const [[previous], [last]] = own.slice(-2);
-    this.#load(this.seed, clicks.slice(0, -1), Math.min(this.now, Math.max(previous, last - 1)));
+    const ownClicks = this.clicks.filter(([, act]) => act !== "leave");
+    if (ownClicks.length < 2) {
+      const lastStoryStep = this.steps.findLast(({ beat }) => beat);
+      return this.#rejoin(lastStoryStep?.beat);
+    }
+
+    const [previousAt, lastAt] = ownClicks.slice(-2).map(([at]) => at);
+    const justBeforeLast = Math.max(previousAt, lastAt - 1);
+    this.#load(this.seed, this.clicks.slice(0, -1), Math.min(this.now, justBeforeLast));
     this.to(this.now);
   }
 
   /** Plays these clicks from the last one on. @type {(clicks: Click[]) => void} */
   replay(clicks) {
-    const now = clicks.at(-1)?.[0] || 0;
-    const isOther = this.clicks.some((it, nth) => `${it.slice(1)}` !== `${clicks[nth]?.slice(1)}`);
-    if (isOther) this.#branch({ isReplaced: true });
-    this.#load(0, clicks, now);
-    this.#go();
+    const continuesRun = this.clicks.every((click, index) => isSameMove(click, clicks[index]));
+    if (!continuesRun) this.#saveBranch({ isReplaced: true });
+
+    this.#load(0, clicks, timeOf(clicks.at(-1)) || 0);
+    this.#start();
   }
 
   /** Repeats the same clicks with the next seed. */
   again() {
-    this.#branch();
-    const from = this.story() && this.isOwn() ? this.clicks[0][0] : 0;
-    this.#load(this.#nextSeed(), this.clicks, from);
-    this.#go();
+    this.#saveBranch();
+    const leftStoryAt = this.story() && this.isOwn() ? timeOf(this.clicks[0]) : undefined;
+    this.#load(this.#nextSeed(), this.clicks, leftStoryAt ?? 0);
+    this.#start();
   }
 
   #nextSeed() {
@@ -560,7 +681,7 @@ export class Run {
   reset() {
     const seed = this.isOwn() ? this.#nextSeed() : this.seed;
     this.branches = [];
-    this.#strike(this.#scene.lacks);
+    this.#applyStrikes(this.#scene.lacks);
     this.#load(seed, [], 0);
     this.to(0);
   }
@@ -568,31 +689,33 @@ export class Run {
   /** Switches to an earlier run, which the current one replaces in the list. @param {number} nth */
   turn(nth) {
     const [{ seed, clicks, without }] = this.branches.splice(nth, 1);
-    this.#branch();
-    this.#strike(without);
+    this.#saveBranch();
+    this.#applyStrikes(without);
     this.#load(seed, clicks, 0);
     this.to(Infinity);
   }
 
-  /** @param {Linked} linked */
-  open({ seed, clicks, now, moves, without }) {
+  /** Opens the run of a link, or of the other window of a talk. @param {Linked} linked */
+  open({ seed, clicks, now, moves: isMoving, without }) {
     // The other window of a talk has gone on to the story, or back to it.
     if (!clicks.length || isTold(this.#scene, clicks)) {
-      this.#branch(moves ? { leadsToBeat: Math.max(1, this.beatsBeforeBranch()) } : {});
+      this.#saveBranch(isMoving ? { leadsToBeat: Math.max(1, this.beatsBeforeBranch()) } : {});
     }
-    this.#strike(without);
+
+    this.#applyStrikes(without);
     this.#load(seed, clicks, 0);
     this.#planPast(now);
     this.#seek(now);
+
     const step = this.told() && this.steps.find(({ end }) => end > this.now);
-    if (moves && !this.isOver()) this.#go(step && { name: "step", step }, false);
+    if (isMoving && !this.isOver()) this.#start(step && { name: "step", step }, false);
     else this.#onChange(false);
   }
 
   /** The run as the other window of a talk should show it, which cannot play a single step. */
   shared() {
-    const now = this.isOwn() ? this.#singleStep()?.end : undefined;
-    return { ...this, now: now ?? this.now, moves: this.moves && now === undefined };
+    const stepEnd = this.isOwn() ? this.#singleStep()?.end : undefined;
+    return { ...this, now: stepEnd ?? this.now, moves: this.moves && stepEnd === undefined };
   }
 
   /**
@@ -600,27 +723,51 @@ export class Run {
    * @type {(without: string[]) => void}
    */
   strike(without) {
-    const isSame = this.without.find(isOfNumbers) === without.find(isOfNumbers);
-    const { seed, clicks, now } = isSame ? this : { seed: 0, clicks: [], now: 0 };
-    const wasOver = isSame && this.hasEnded();
-    this.#strike(without);
+    const hasSameNumbers = this.without.find(isOfNumbers) === without.find(isOfNumbers);
+    const { seed, clicks, now } = hasSameNumbers ? this : { seed: 0, clicks: [], now: 0 };
+    const hadEnded = hasSameNumbers && this.hasEnded();
+    this.#applyStrikes(without);
+
     // A run that a search found without some line does not apply to this protocol.
-    const isFound = clicks[0]?.[1] === "leave" && !this.#scene.stories[clicks[0][2]];
-    this.#load(seed, isFound ? [] : clicks, 0);
+    const [, firstAct] = clicks[0] ?? [];
+    const isStoryGone = firstAct === "leave" && !storyOf(this.#scene, clicks);
+    if (isStoryGone) {
+      this.#load(seed, [], 0);
+      return this.to(0);
+    }
+
+    this.#load(seed, clicks, 0);
     // Where actors act by themselves, they begin at once.
-    if (!isSame && !this.clicks.length && !this.story() && this.following()) this.toggle();
-    else this.to(isFound ? 0 : wasOver ? Infinity : now);
+    if (!hasSameNumbers && !this.story() && this.following()) this.toggle();
+    else this.to(hadEnded ? Infinity : now);
   }
 
   /** Plays a story from its start: the slide's, or the run that a search found without a line. */
-  tell(nth = 0) {
-    this.#branch();
-    this.#load(0, telling(this.#scene, nth), 0);
-    this.#go();
+  tell(storyIndex = 0) {
+    this.#saveBranch();
+    this.#loadStory(storyIndex);
+    this.#start();
   }
 
+  /** Switches to the next speed. */
   faster() {
     this.speed = SPEEDS[(SPEEDS.indexOf(this.speed) + 1) % SPEEDS.length];
     this.#onChange(true);
   }
 }
+
+/** @param {Click | undefined} click */
+const timeOf = (click) => click?.[0];
+
+/**
+ * Whether two clicks are the same apart from their times.
+ * @type {(click: Click, other: Click | undefined) => boolean}
+ */
+const isSameMove = (click, other) => `${click.slice(1)}` === `${other?.slice(1)}`;
+
+/**
+ * The beat that shows a verdict. If a claim is already broken when the slide opens, no step is
+ * about it, and the first beat shows it.
+ * @type {(story: Story, verdict: { at: number }) => number}
+ */
+const beatOfVerdict = (story, verdict) => beatAt(story, Math.max(1, verdict.at));
