@@ -38,7 +38,30 @@ impl Cast {
 
     /// Returns the actors of the role with this index.
     pub fn actors_of_role(&self, role: usize) -> impl Iterator<Item = Actor> + use<> {
-        (1..=self.roles[role].1).map(move |number| Actor { role, number })
+        (1..=self.role_size(role)).map(move |number| Actor { role, number })
+    }
+
+    /// Returns the number of actors of the role with this index.
+    pub fn role_size(&self, role: usize) -> u8 {
+        let (_, size) = self.roles[role];
+        size
+    }
+
+    /// Returns the name of the role with this index.
+    pub fn name_of_role(&self, role: usize) -> &str {
+        let (name, _) = &self.roles[role];
+        name
+    }
+
+    /// Returns the names of all roles, in order.
+    pub fn role_names(&self) -> impl DoubleEndedIterator<Item = &str> + Clone {
+        self.roles.iter().map(|(name, _)| name.as_str())
+    }
+
+    /// Returns the name that readers see for a role.
+    pub fn role_display_name<'a>(&'a self, role: &'a str) -> &'a str {
+        let called = self.display_names.get(role);
+        called.map_or(role, |called| &called.one)
     }
 
     /// Looks up the index of a role by its name.
@@ -48,7 +71,7 @@ impl Cast {
 
     /// Returns the name of an actor's role.
     pub fn role_name(&self, actor: Actor) -> &str {
-        &self.roles[actor.role].0
+        self.name_of_role(actor.role)
     }
 
     /// Returns the name of an actor as authors write it: `acceptor 2`.
@@ -68,11 +91,11 @@ impl Cast {
     pub fn is_abbreviation(&self, actor: Actor, short: &str) -> bool {
         let called = self.display_names.get(self.role_name(actor));
         let short = short.to_lowercase();
-        if let Some(own) = called.and_then(|it| abbreviate_custom_name(it, actor.number)) {
+        if let Some(own) = called.and_then(|called| abbreviate_custom_name(called, actor.number)) {
             return own.to_lowercase() == short;
         }
         let initial = uppercase_initial(&self.display_name(actor)).to_lowercase();
-        let is_alone = self.roles[actor.role].1 == 1;
+        let is_alone = self.role_size(actor.role) == 1;
         short == format!("{initial}{}", actor.number) || is_alone && short == initial
     }
 

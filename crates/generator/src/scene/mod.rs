@@ -1,8 +1,8 @@
 //! Parses the keys of `scenes.toml`, and defines what becomes of them. Each stage has a type of its
 //! own, and only reads those before it:
 //!
-//! 1. A [`ParsedScene`] is what the keys say. Searches start from it.
-//! 2. Its [`Run`] has their results, and the story as readers see it.
+//! 1. A [`ParsedScene`] is what the keys say; [`parse`] builds it. Searches start from it.
+//! 2. Its [`Run`] has their results, and the story as readers see it; [`run`] builds it.
 //! 3. A [`Picture`] is what there is to draw at one moment of that.
 //!
 //! [`schema`] lists the keys. Invalid scenes become diagnostics, never panics.
@@ -66,13 +66,16 @@ impl Scene {
 
     /// Returns the answers that readers choose from on a slide: none, unless it asks a question.
     pub fn answers_on(&self, slide: &Slide) -> &[JudgedAnswer] {
-        let run = self.run.as_ref().filter(|_| slide.asks_question());
-        run.map_or(&[], |it| &it.answers)
+        match &self.run {
+            Some(run) if slide.asks_question() => &run.answers,
+            _ => &[],
+        }
     }
 
     /// Returns the sentence of a beat as HTML. Generated sentences are plain text.
     pub fn sentence_html(&self, beat: &Beat) -> String {
-        match self.run.as_ref().and_then(|it| it.texts.sentence_of(beat)) {
+        let run = self.run.as_ref();
+        match run.and_then(|run| run.texts.sentence_of(beat)) {
             Some(sentence) => self.picture.palette.colour_bold_values(sentence).into(),
             None => escape_html(&beat.text),
         }
@@ -83,17 +86,22 @@ impl Scene {
         let Some(Run { play, texts, .. }) = &self.run else {
             return Vec::new();
         };
-        let beats = play.story.beats.iter();
-        let sentences = beats.filter_map(|it| Some((it.say.as_ref()?, self.sentence_html(it))));
-        let others = play
-            .answer_and_control_texts()
-            .map(|it| (it, texts.html_of(it).to_string()));
-        sentences.chain(others).collect()
+
+        let mut list = Vec::new();
+        for beat in &play.story.beats {
+            if let Some(sentence) = &beat.say {
+                list.push((sentence, self.sentence_html(beat)));
+            }
+        }
+        for text in play.answer_and_control_texts() {
+            list.push((text, texts.html_of(text).to_string()));
+        }
+        list
     }
 
     /// Returns the variants of its exercise.
     pub fn exercise_variants(&self) -> &[Variant] {
-        self.run.as_ref().map_or(&[], |it| &it.exercise_variants)
+        self.run.as_ref().map_or(&[], |run| &run.exercise_variants)
     }
 }
 

@@ -69,9 +69,14 @@ pub struct ParsedScene {
 }
 
 impl ParsedScene {
+    /// Returns the settings of its diagram, if it has one.
+    pub(super) fn diagram_kind(&self) -> Option<&DiagramKind> {
+        Some(&self.diagram.as_ref()?.kind)
+    }
+
     /// Whether its picture shows the run so far, and not only the present state.
     pub fn shows_history(&self) -> bool {
-        let diagram = self.diagram.as_ref().map(|it| &*it.kind);
+        let diagram = self.diagram_kind();
         self.sequence_diagram.is_some()
             || matches!(diagram, Some(DiagramKind::Chart(_)))
             || matches!(diagram, Some(DiagramKind::Bars(bars)) if bars.subdivisions().is_none())
@@ -83,13 +88,14 @@ impl ParsedScene {
         for (actor, registers) in &self.registers {
             let role = self.cast.role_name(*actor);
             for register in registers {
+                let name = register.register.as_str();
                 let is_hidden = match &self.sequence_diagram {
-                    Some(lines) => {
-                        (lines.hidden).contains(&format!("{role}.{}", register.register))
-                    }
+                    Some(lines) => lines.hidden.contains(&format!("{role}.{name}")),
                     None => register.is_hidden,
                 };
-                names.extend((!is_hidden).then_some((role, register.register.as_str())));
+                if !is_hidden {
+                    names.insert((role, name));
+                }
             }
         }
         names
@@ -98,12 +104,15 @@ impl ParsedScene {
     /// Returns the indices of the number variants that need a picture of their own: the first one
     /// with each other cast.
     pub fn variant_indices_with_new_cast(&self) -> Vec<usize> {
-        let variants = &self.number_variants;
-        let is_new = |index: &usize| {
-            let mut before = std::iter::once(self).chain(&variants[..*index]);
-            before.all(|other| other.cast != variants[*index].cast)
-        };
-        (0..variants.len()).filter(is_new).collect()
+        let mut seen_casts = vec![&self.cast];
+        let mut indices = Vec::new();
+        for (index, variant) in self.number_variants.iter().enumerate() {
+            if !seen_casts.contains(&&variant.cast) {
+                seen_casts.push(&variant.cast);
+                indices.push(index);
+            }
+        }
+        indices
     }
 
     /// Returns it with the roles that the key `hide` leaves out, so that readers can click them.
@@ -145,7 +154,10 @@ impl ParsedScene {
         for flight in &mut self.still.flights {
             flight.label = translate_text(&flight.label);
         }
-        let variants = self.number_variants.iter_mut().map(|it| &mut it.diagram);
+        let variants = self
+            .number_variants
+            .iter_mut()
+            .map(|variant| &mut variant.diagram);
         for diagram in variants.chain([&mut self.diagram]).flatten() {
             diagram.translate(translate_text);
         }

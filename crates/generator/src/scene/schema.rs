@@ -401,7 +401,9 @@ trait KeyType: Default {
 
 /// The key `fill` as it is written: roles with the names of registers.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct RawFills(pub Table<Spanned<String>>);
+pub(crate) struct RawFills {
+    pub by_role: Table<Spanned<String>>,
+}
 
 /// Takes a table. The error for any other value shows a table with these entries.
 fn take_table_like<'a>(
@@ -454,7 +456,7 @@ key_types! {
         |keys, name| take_table_like(keys, name, "ask = \"…\"").map(RawExercise::parse);
     RawFills, Table, |keys, name| {
         let table = take_table_like(keys, name, "server = \"balance\"");
-        RawFills(table.map(TableReader::into_string_entries).unwrap_or_default())
+        RawFills { by_role: table.map(TableReader::into_string_entries).unwrap_or_default() }
     };
     NamesOrAll, StringsOrTrue, |keys, name| parse_names_or_all(keys, name);
     Vec<RawBeat>, Tables, |keys, name| parse_array_of_tables(keys, name, parse_beat);

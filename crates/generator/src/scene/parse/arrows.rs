@@ -1,9 +1,13 @@
-//! Finds the messages that belong to a sentence: all that travel during it, or those that its key
-//! `arrows` names.
+//! Turns the key `arrows` of each sentence into the messages that its picture shows.
+//!
+//! The story is replayed beat by beat, to learn which messages travel in each. An entry of `arrows`
+//! is a pattern, which picks its matches from the latest beat that has any.
 
+use crate::diagnostic::Span;
 use crate::diagnostic::reader::Reader;
-use crate::diagnostic::suggest;
-use crate::scene::cast::Actor;
+use crate::protocol::value::ActorId;
+use crate::scene::cast::{Actor, Cast};
+use crate::scene::parse::options::resolve_message;
 use crate::scene::parse::picture_keys::ActorResolver;
 use crate::scene::picture::flight::{Arrow, FlightStatus};
 use crate::scene::play::Play;
@@ -14,34 +18,6 @@ use crate::simulation::world::{Envelope, Step, World};
 use crate::table::toml_reader::Spanned;
 use std::collections::BTreeMap;
 
-/// Advances `world` from the start of a beat to its end. Returns the messages that have travelled,
-/// in the order of sending.
-fn play_beat(play: &Play, beat_index: usize, world: &mut World) -> Vec<Arrow> {
-    let mut travelled = BTreeMap::new();
-    for event in play.story.events_of_beat(beat_index) {
-        let ends = matches!(
-            event.step,
-            Step::Deliver(_) | Step::MessageFault(Fault::Drop, _)
-        );
-        if let Some(envelope) = event.outcome.envelope.as_ref().filter(|_| ends) {
-            let status = match event.outcome.lost {
-                true => FlightStatus::Lost,
-                false => FlightStatus::Arrived,
-            };
-            travelled.insert(envelope.id, (envelope.clone(), status));
-        }
-        // This cannot fail: the same steps have been applied when the story was built.
-        let _ = world.apply(play.rules(), event.step);
-    }
-    for envelope in &world.flying {
-        travelled.insert(
-            envelope.id,
-            (envelope.clone(), FlightStatus::on_its_way(envelope)),
-        );
-    }
-    travelled.into_values().collect()
-}
-
 /// Resolves `arrows`, by the index of each sentence that has the key. Errors go to `reader`.
 pub(crate) fn resolve_arrows(
     raw: &RawScene,
@@ -49,15 +25,19 @@ pub(crate) fn resolve_arrows(
     reader: &Reader,
 ) -> BTreeMap<usize, Vec<Arrow>> {
     let mut chosen = BTreeMap::new();
-    let has_key = raw.story.iter().any(|it| it.arrows.is_some());
-    let Some(play) = scene.play.as_ref().filter(|_| has_key) else {
+    let Some(play) = &scene.play else {
         return chosen;
     };
+    if raw.story.iter().all(|sentence| sentence.arrows.is_none()) {
+        return chosen;
+    }
 
-    let (mut world, mut beats) = (play.opening.clone(), Vec::new());
+    let mut world = play.opening.clone();
+    let mut beats = Vec::new();
     // A story that could not be told has no beats, and has been reported.
     for (index, sentence) in raw.story.iter().take(play.story.beats.len()).enumerate() {
         beats.push(play_beat(play, index, &mut world));
+
         let Some(entries) = &sentence.arrows else {
             continue;
         };
@@ -67,31 +47,91 @@ pub(crate) fn resolve_arrows(
             reader.error(span, message, "remove `arrows`");
             continue;
         }
-        let found = entries.iter().filter_map(|entry| {
-            Pattern::resolve(entry, scene, play, reader)?.find(&beats, entry, reader)
-        });
-        let by_id: BTreeMap<_, _> = found.flatten().map(|it| (it.0.id, it)).collect();
-        chosen.insert(index, by_id.into_values().collect());
+        chosen.insert(index, choose_arrows(entries, &beats, scene, play, reader));
     }
     chosen
 }
 
+/// Advances `world` from the start of a beat to its end. Returns the messages that have travelled,
+/// in the order of sending.
+fn play_beat(play: &Play, beat_index: usize, world: &mut World) -> Vec<Arrow> {
+    let mut travelled = BTreeMap::new();
+    for event in play.story.events_of_beat(beat_index) {
+        let ends_flight = matches!(
+            event.step,
+            Step::Deliver(_) | Step::MessageFault(Fault::Drop, _)
+        );
+        if ends_flight && let Some(envelope) = &event.outcome.envelope {
+            let status = if event.outcome.lost {
+                FlightStatus::Lost
+            } else {
+                FlightStatus::Arrived
+            };
+            travelled.insert(envelope.id, (envelope.clone(), status));
+        }
+        // This cannot fail: the same steps have been applied when the story was built.
+        let _ = world.apply(play.rules(), event.step);
+    }
+
+    for envelope in &world.flying {
+        let status = FlightStatus::on_its_way(envelope);
+        travelled.insert(envelope.id, (envelope.clone(), status));
+    }
+    travelled.into_values().collect()
+}
+
+/// Returns the messages that the entries of one sentence pick from the beats so far, each once and
+/// in the order of sending.
+fn choose_arrows(
+    entries: &[Spanned<String>],
+    beats: &[Vec<Arrow>],
+    scene: &ParsedScene,
+    play: &Play,
+    reader: &Reader,
+) -> Vec<Arrow> {
+    let mut by_id = BTreeMap::new();
+    for entry in entries {
+        let Some(pattern) = ArrowPattern::resolve(entry, &scene.cast, play, reader) else {
+            continue;
+        };
+
+        let matches = pattern.latest_matches(beats);
+        if matches.is_empty() {
+            let message = "the story has no such message up to the end of this sentence";
+            let name = &scene.name;
+            let help = format!("remove it; `synod tell {name}` lists what happens");
+            reader.error(&entry.span, message, help);
+        }
+        for (envelope, status) in matches {
+            by_id.insert(envelope.id, (envelope, status));
+        }
+    }
+    by_id.into_values().collect()
+}
+
 /// An entry of `arrows`: `vote`, `server 1 > server`, or `server 1 > server: vote`.
-struct Pattern<'a> {
-    scene: &'a ParsedScene,
+struct ArrowPattern<'a> {
+    cast: &'a Cast,
     play: &'a Play,
-    /// The possible senders and receivers.
-    ends: Option<[Vec<Actor>; 2]>,
+    /// Between whom the message travels; `None` for anyone.
+    ends: Option<PatternEnds>,
+    /// The name of the message; `None` for any.
     name: Option<&'a str>,
 }
 
-impl<'a> Pattern<'a> {
+/// The actors that the two sides of `sender > receiver` stand for.
+struct PatternEnds {
+    senders: Vec<Actor>,
+    receivers: Vec<Actor>,
+}
+
+impl<'a> ArrowPattern<'a> {
     fn resolve(
         entry: &'a Spanned<String>,
-        scene: &'a ParsedScene,
+        cast: &'a Cast,
         play: &'a Play,
         reader: &Reader,
-    ) -> Option<Pattern<'a>> {
+    ) -> Option<ArrowPattern<'a>> {
         if entry.value.contains(['→', ',']) || entry.value.contains("->") {
             let message = format!(
                 "`{}` is not the name or the route of a message",
@@ -101,71 +141,76 @@ impl<'a> Pattern<'a> {
                         `sender > receiver: name`";
             return reader.error(&entry.span, message, help).into_none();
         }
+
         let (route, name) = match entry.value.split_once(':') {
             Some((route, name)) => (Some(route), Some(name.trim())),
             None if entry.value.contains('>') => (Some(entry.value.as_str()), None),
             None => (None, Some(entry.value.trim())),
         };
-        let names = play.program.messages.iter().map(String::as_str);
-        if let Some(name) = name.filter(|name| names.clone().all(|it| it != *name)) {
-            let message = format!("the protocol has no message `{name}`");
-            let help = suggest::unknown_name_help(name, names);
-            return reader.error(&entry.span, message, help).into_none();
+        if let Some(name) = name {
+            resolve_message(&play.program, name, &entry.span, reader)?;
         }
-
-        let cast = &scene.cast;
-        let resolve_end = |text: &str| {
-            let (value, span) = (text.trim().to_string(), entry.span.clone());
-            let actors = ActorResolver { reader, cast }.resolve_actors(&Spanned { value, span });
-            Some(actors).filter(|it| !it.is_empty())
-        };
-        let ends = match route.map(|it| it.split_once('>')) {
+        let ends = match route {
+            Some(route) => Some(resolve_ends(route, &entry.span, cast, reader)?),
             None => None,
-            Some(Some((from, to))) => Some([resolve_end(from)?, resolve_end(to)?]),
-            Some(None) => {
-                let message = "this names no sender and receiver";
-                let help = "write it like `client > server 1: request`, or only `request`";
-                return reader.error(&entry.span, message, help).into_none();
-            }
         };
-        Some(Pattern {
-            scene,
+        Some(ArrowPattern {
+            cast,
             play,
             ends,
             name,
         })
     }
 
-    fn matches(&self, envelope: &Envelope) -> bool {
-        let is_among = |id, actors: &[Actor]| {
-            let actor = self.play.actor_id_to_cast_actor(&self.scene.cast, id);
-            actor.is_some_and(|it| actors.contains(&it))
-        };
-        let name = &self.play.program.messages[envelope.message.name];
-        self.name.is_none_or(|it| it == name)
-            && (self.ends.iter())
-                .all(|[from, to]| is_among(envelope.from, from) && is_among(envelope.to, to))
-    }
-
     /// Returns the messages that match in the last of these beats that has any. Between two actors,
     /// that is only the latest, because they share a route.
-    fn find(
-        &self,
-        beats: &[Vec<Arrow>],
-        entry: &Spanned<String>,
-        reader: &Reader,
-    ) -> Option<Vec<Arrow>> {
-        let found = beats.iter().rev().find_map(|arrows| {
-            let matching = arrows.iter().filter(|(it, _)| self.matches(it));
-            let by_route: BTreeMap<_, _> = matching.map(|it| ((it.0.from, it.0.to), it)).collect();
-            (!by_route.is_empty()).then(|| by_route.into_values().cloned().collect())
-        });
-        if found.is_none() {
-            let message = "the story has no such message up to the end of this sentence";
-            let name = &self.scene.name;
-            let help = format!("remove it; `synod tell {name}` lists what happens");
-            reader.error(&entry.span, message, help);
+    fn latest_matches(&self, beats: &[Vec<Arrow>]) -> Vec<Arrow> {
+        for arrows in beats.iter().rev() {
+            let mut by_route = BTreeMap::new();
+            for arrow in arrows {
+                let (envelope, _) = arrow;
+                if self.matches(envelope) {
+                    by_route.insert((envelope.from, envelope.to), arrow);
+                }
+            }
+            if !by_route.is_empty() {
+                return by_route.into_values().cloned().collect();
+            }
         }
-        found
+        Vec::new()
     }
+
+    fn matches(&self, envelope: &Envelope) -> bool {
+        let name = &self.play.program.messages[envelope.message.name];
+        if self.name.is_some_and(|wanted| wanted != name) {
+            return false;
+        }
+        let Some(ends) = &self.ends else { return true };
+        self.is_among(envelope.from, &ends.senders) && self.is_among(envelope.to, &ends.receivers)
+    }
+
+    fn is_among(&self, id: ActorId, actors: &[Actor]) -> bool {
+        let actor = self.play.actor_id_to_cast_actor(self.cast, id);
+        actor.is_some_and(|actor| actors.contains(&actor))
+    }
+}
+
+/// Resolves `sender > receiver`. Returns `None` after the first error.
+fn resolve_ends(route: &str, span: &Span, cast: &Cast, reader: &Reader) -> Option<PatternEnds> {
+    let Some((from, to)) = route.split_once('>') else {
+        let message = "this names no sender and receiver";
+        let help = "write it like `client > server 1: request`, or only `request`";
+        return reader.error(span, message, help).into_none();
+    };
+
+    let resolver = ActorResolver { reader, cast };
+    let senders = resolver.resolve_actors_at(from, span);
+    if senders.is_empty() {
+        return None;
+    }
+    let receivers = resolver.resolve_actors_at(to, span);
+    if receivers.is_empty() {
+        return None;
+    }
+    Some(PatternEnds { senders, receivers })
 }

@@ -34,7 +34,9 @@ pub(crate) fn resolve_adjustable_numbers(
 
     let values = numbers.iter().map(|number| number.values.len());
     let combinations: usize = values.product();
-    if let Some(last) = numbers.last().filter(|_| combinations > COMBINATIONS_MAX) {
+    if combinations > COMBINATIONS_MAX
+        && let Some(last) = numbers.last()
+    {
         let message = format!("there are {combinations} combinations of these numbers");
         let help =
             format!("offer fewer values: the build searches up to {COMBINATIONS_MAX} combinations");
@@ -53,14 +55,15 @@ fn resolve_adjustable_number(
     reader: &Reader,
 ) -> Option<AdjustableNumber> {
     let limits = play.program.limits.iter().map(|(limit, _)| limit.as_str());
-    let role = play
-        .program
-        .find_role(&name.value)
-        .zip(cast.role_index(&name.value));
 
-    let (label, initial) = if let Some((role, index)) = role {
+    let (label, initial) = if let Some(role) = play.program.find_role(&name.value)
+        && let Some(index) = cast.role_index(&name.value)
+    {
         let n_max = u32::from(ACTORS_PER_ROLE_MAX);
-        if let Some(invalid) = values.iter().find(|it| !(1..=n_max).contains(&it.value)) {
+        if let Some(invalid) = values
+            .iter()
+            .find(|size| !(1..=n_max).contains(&size.value))
+        {
             let message = format!("a cast must have 1 to {n_max} actors per role");
             return reader
                 .error(&invalid.span, message, "remove it")
@@ -68,10 +71,8 @@ fn resolve_adjustable_number(
         }
         let role = &play.program.roles[role];
         let called = role.called.as_ref().map(|called| &called.many);
-        (
-            called.unwrap_or(&role.plural).clone(),
-            cast.roles[index].1.into(),
-        )
+        let label = called.unwrap_or(&role.plural).clone();
+        (label, cast.role_size(index).into())
     } else if let Some(index) = limits.clone().position(|limit| limit == name.value) {
         let initial = play.cluster.limits[index].unsigned_abs();
         (name.value.replace('_', " "), initial)
@@ -80,13 +81,17 @@ fn resolve_adjustable_number(
             "`{}` is neither a role of this cast nor a limit of `{}`",
             name.value, play.protocol
         );
-        let roles = cast.roles.iter().map(|(role, _)| role.as_str());
+        let roles = cast.role_names();
         let remedy = suggest::unknown_name_help(&name.value, roles.chain(limits));
         return reader.error(&name.span, message, remedy).into_none();
     };
 
     // The scene's own value is always on offer, whether or not the author lists it.
-    let mut values: Vec<u32> = values.iter().map(|it| it.value).chain([initial]).collect();
+    let mut values: Vec<u32> = values
+        .iter()
+        .map(|choice| choice.value)
+        .chain([initial])
+        .collect();
     values.sort_unstable();
     values.dedup();
 
@@ -121,14 +126,7 @@ pub(crate) fn build_number_variants(
     let mut variants = Vec::new();
     for combination in all_combinations(&play.numbers) {
         let Some(mut other) = build_scene(&combination, &Reader::new(&reader.source)) else {
-            // The error is put on the first number that differs from the scene's own.
-            let all = combination.iter().zip(&play.numbers);
-            let mut new = all.filter(|((_, value), number)| *value != number.initial);
-            let ((name, value), _) = new.next().expect("the scene itself has been read");
-
-            let message = format!("this scene cannot start with `{} = {value}`", name.value);
-            let help = "remove that value, or stop referring to individual actors in this scene";
-            reader.error(&name.span, message, help);
+            report_impossible_combination(&combination, &play.numbers, reader);
             break;
         };
 
@@ -154,17 +152,36 @@ pub(crate) fn build_number_variants(
     variants
 }
 
+/// Puts an error on the first number that differs from the scene's own.
+fn report_impossible_combination(
+    combination: &Combination,
+    numbers: &[AdjustableNumber],
+    reader: &Reader,
+) {
+    let mut choices = combination.iter().zip(numbers);
+    let changed = choices.find(|((_, value), number)| *value != number.initial);
+    let ((name, value), _) = changed.expect("the scene itself has been read");
+
+    let message = format!("this scene cannot start with `{} = {value}`", name.value);
+    let help = "remove that value, or stop referring to individual actors in this scene";
+    reader.error(&name.span, message, help);
+}
+
 /// Returns the Cartesian product of the values of these numbers; empty if there are no numbers.
 fn all_combinations(numbers: &[AdjustableNumber]) -> Vec<Combination> {
-    let mut all = vec![Vec::new()];
+    let mut all = vec![Combination::new()];
     for AdjustableNumber { name, values, .. } in numbers {
-        let longer = all.iter().flat_map(|combination: &Combination| {
-            values
-                .iter()
-                .map(|value| [&combination[..], &[(name.clone(), *value)]].concat())
-        });
-        all = longer.collect();
+        let mut extended = Vec::new();
+        for combination in &all {
+            for value in values {
+                let mut longer = combination.clone();
+                longer.push((name.clone(), *value));
+                extended.push(longer);
+            }
+        }
+        all = extended;
     }
+
     // The product of no numbers is one empty combination, which is not a variant.
     all.retain(|combination| !combination.is_empty());
     all
@@ -176,10 +193,14 @@ pub(crate) fn variant_with_numbers(
     raw: &RawScene,
     cast: &Cast,
 ) -> (RawScene, Cast) {
-    let (mut raw, mut cast) = (raw.clone_without_run_specific_keys(), cast.clone());
+    let mut raw = raw.clone_without_run_specific_keys();
+    let mut cast = cast.clone();
     for (name, value) in combination {
         match cast.role_index(&name.value) {
-            Some(role) => cast.roles[role].1 = u8::try_from(*value).expect("a role has few actors"),
+            Some(role) => {
+                let (_, size) = &mut cast.roles[role];
+                *size = u8::try_from(*value).expect("a role has few actors");
+            }
             // Of two values for a limit, the later one counts.
             None => raw.limits.push((name.clone(), *value)),
         }

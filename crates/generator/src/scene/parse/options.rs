@@ -53,9 +53,24 @@ impl Default for SearchBudget {
     }
 }
 
+/// A run that the build has to find.
+#[derive(Clone, Debug)]
+pub struct RunQuery {
+    /// The goal that it reaches, or the claim that it breaks.
+    pub claim: ClaimId,
+    /// The name of that claim.
+    pub name: String,
+    /// The span of the name in the scene.
+    pub span: Span,
+    /// Whether readers are dared to find it themselves. Then it need not exist.
+    pub is_dare: bool,
+}
+
 /// Warns about keys that have no effect with the other keys of a scene, or with its protocol.
 pub(crate) fn warn_about_ignored_keys(raw: &RawScene, program: &Program, reader: &Reader) {
-    if let Some(click) = raw.demo.first().filter(|_| !raw.story.is_empty()) {
+    if !raw.story.is_empty()
+        && let Some(click) = raw.demo.first()
+    {
         let message = "this scene has a `story`, so `demo` is ignored";
         reader.warning(&click.span, message, "remove one of them");
     }
@@ -112,11 +127,8 @@ pub(crate) fn resolve_limits(raw: &RawScene, program: &Program, reader: &Reader)
             (None, _) => {
                 let message = format!("the protocol has no limit `{}`", name.value);
                 let all = program.limits.iter().map(|(limit, _)| limit.as_str());
-                reader.error(
-                    &name.span,
-                    message,
-                    suggest::unknown_name_help(&name.value, all),
-                );
+                let help = suggest::unknown_name_help(&name.value, all);
+                reader.error(&name.span, message, help);
             }
         }
     }
@@ -124,17 +136,20 @@ pub(crate) fn resolve_limits(raw: &RawScene, program: &Program, reader: &Reader)
     limits
 }
 
-/// A run that the build has to find.
-#[derive(Clone, Debug)]
-pub struct RunQuery {
-    /// The goal that it reaches, or the claim that it breaks.
-    pub claim: ClaimId,
-    /// The name of that claim.
-    pub name: String,
-    /// The span of the name in the scene.
-    pub span: Span,
-    /// Whether readers are dared to find it themselves. Then it need not exist.
-    pub is_dare: bool,
+/// Returns the index of the message with this name, and reports an error if there is none.
+pub(super) fn resolve_message(
+    program: &Program,
+    name: &str,
+    span: &Span,
+    reader: &Reader,
+) -> Option<usize> {
+    let index = program.messages.iter().position(|known| known == name);
+    if index.is_none() {
+        let message = format!("the protocol has no message `{name}`");
+        let known = program.messages.iter().map(String::as_str);
+        reader.error(span, message, suggest::unknown_name_help(name, known));
+    }
+    index
 }
 
 /// Returns the drive, and checks that the keys that need `network` have it.
@@ -143,7 +158,7 @@ pub(crate) fn resolve_drive(raw: &RawScene, program: &Program, reader: &Reader) 
     let is_network = drive.is_some_and(|drive| drive.value == "network");
 
     let network_key = raw.waits.first().or(raw.dare.as_ref());
-    if let Some(other) = network_key.filter(|_| !is_network) {
+    if !is_network && let Some(other) = network_key {
         let message = "this key only works when readers decide which message arrives next";
         let help = "write `drive = \"network\"`";
         reader.error(&other.span, message, help);
@@ -199,18 +214,8 @@ fn resolve_network_drive(
     let mut waits = if raw.waits.is_empty() { !0 } else { 0 };
 
     for name in &raw.waits {
-        let mut known = program.messages.iter();
-        match known.position(|known| *known == name.value) {
-            Some(index) => waits |= 1 << index,
-            None => {
-                let message = format!("the protocol has no message `{}`", name.value);
-                let all = program.messages.iter().map(String::as_str);
-                reader.error(
-                    &name.span,
-                    message,
-                    suggest::unknown_name_help(&name.value, all),
-                );
-            }
+        if let Some(index) = resolve_message(program, &name.value, &name.span, reader) {
+            waits |= 1 << index;
         }
     }
 
@@ -289,17 +294,11 @@ pub(crate) fn resolve_timings(raw: &RawScene, program: &Program, reader: &Reader
 fn resolve_delays(raw: &RawScene, program: &Program, reader: &Reader) -> Option<(u32, u32)> {
     let span = &raw.delays.first()?.span;
     // Timed searches use the default delays, so their verdict would not apply to this scene.
-    if program
-        .searches
-        .iter()
-        .any(|it| matches!(it.runs, Runs::Timed(_)))
-    {
+    let mut searches = program.searches.iter();
+    if searches.any(|search| matches!(search.runs, Runs::Timed(_))) {
         let message = "this protocol is checked by timed runs, which assume the default delays";
-        reader.error(
-            span,
-            message,
-            "remove `delays`, and change the protocol's timers instead",
-        );
+        let help = "remove `delays`, and change the protocol's timers instead";
+        reader.error(span, message, help);
         return None;
     }
 
@@ -330,20 +329,18 @@ pub(crate) fn add_goal_for_dare(
     reader: &Reader,
 ) -> Option<()> {
     let compiled = compile_conditions(program, &[(&condition.value, condition.span.clone())]);
-    let mut goal = compiled.map_err(|it| reader.report_all(it)).ok()?.pop()?;
-    visit::walk_expressions(&goal.condition.body, &mut |expr| {
-        if let Expr::Actor(role, number) = expr
-            && let Expr::Value(Value::Number(number)) = **number
-            && cluster.find_actor(*role, number).is_none()
-        {
-            let message = format!("this scene has no {} {number}", program.roles[*role].name);
-            reader.error(
-                &condition.span,
-                message,
-                "use a smaller number, or a larger cast",
-            );
-        }
-    });
+    let mut goal = compiled
+        .map_err(|errors| reader.report_all(errors))
+        .ok()?
+        .pop()?;
+    report_missing_actors(
+        &goal.condition.body,
+        &condition.span,
+        program,
+        cluster,
+        reader,
+    );
+
     goal.name.clone_from(&condition.value);
     goal.span = condition.span.clone();
     // It has no place in the source of the protocol.
@@ -351,6 +348,25 @@ pub(crate) fn add_goal_for_dare(
     goal.say = vec![TextPart::Words(words.text("goal_reached").to_string())];
     program.claims.push(goal);
     Some(())
+}
+
+/// Reports each `server(4)` in a condition that the cast is too small for.
+fn report_missing_actors(
+    condition: &Expr,
+    span: &Span,
+    program: &Program,
+    cluster: &Cluster,
+    reader: &Reader,
+) {
+    visit::walk_expressions(condition, &mut |expr| {
+        if let Expr::Actor(role, number) = expr
+            && let Expr::Value(Value::Number(number)) = **number
+            && cluster.find_actor(*role, number).is_none()
+        {
+            let message = format!("this scene has no {} {number}", program.roles[*role].name);
+            reader.error(span, message, "use a smaller number, or a larger cast");
+        }
+    });
 }
 
 /// Returns the run that `find` or `dare` asks for, and checks the keys that conflict with them.
@@ -370,7 +386,7 @@ pub(crate) fn resolve_find_or_dare(
         reader.report(twice.help(help));
     }
 
-    if let Some(never) = raw.never.as_ref().filter(|_| !is_dare) {
+    if !is_dare && let Some(never) = &raw.never {
         let message =
             "`never` is the text shown when a dare is impossible, but this scene has no `dare`";
         let help = "add `dare`, or remove `never`";
@@ -380,25 +396,7 @@ pub(crate) fn resolve_find_or_dare(
     let name = raw.dare.as_ref().or(raw.find.as_ref());
     let name = name.filter(|name| !name.value.is_empty())?;
 
-    // A `find` may continue a story, but a dare may not.
-    let story_span = raw
-        .story
-        .first()
-        .map(|beat| &beat.say.span)
-        .filter(|_| is_dare);
-
-    if let Some(click) = raw.demo.first().map(|click| &click.span).or(story_span) {
-        let key = if is_dare {
-            SceneKey::Dare
-        } else {
-            SceneKey::Find
-        };
-        let key = key.name();
-        let message = format!("a scene cannot have both `{key}` and a scripted run");
-        let error = Diagnostic::error(click.clone(), message)
-            .with_related_span(name.span.clone(), "requested here");
-        reader.report(error.help("remove one of them"));
-    }
+    report_conflict_with_scripted_run(raw, &name.span, reader);
 
     let claims = program.claims_with_ids().filter(|(_, candidate)| {
         // Readers cannot see for themselves that something is no longer possible.
@@ -419,6 +417,28 @@ pub(crate) fn resolve_find_or_dare(
         span: name.span.clone(),
         is_dare,
     })
+}
+
+/// Reports a `demo` or a `story` that the `find` or `dare` at `query_span` would replace.
+fn report_conflict_with_scripted_run(raw: &RawScene, query_span: &Span, reader: &Reader) {
+    let is_dare = raw.dare.is_some();
+    let script_span = match (raw.demo.first(), raw.story.first()) {
+        (Some(click), _) => &click.span,
+        // A `find` may continue a story, but a dare may not.
+        (None, Some(sentence)) if is_dare => &sentence.say.span,
+        _ => return,
+    };
+
+    let key = if is_dare {
+        SceneKey::Dare
+    } else {
+        SceneKey::Find
+    };
+    let key = key.name();
+    let message = format!("a scene cannot have both `{key}` and a scripted run");
+    let error = Diagnostic::error(script_span.clone(), message)
+        .with_related_span(query_span.clone(), "requested here");
+    reader.report(error.help("remove one of them"));
 }
 
 #[cfg(test)]

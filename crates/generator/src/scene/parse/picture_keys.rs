@@ -23,6 +23,14 @@ const LABEL_CHARS_MAX: usize = 32;
 /// The maximum number of registers that an actor shows.
 pub(crate) const REGISTERS_MAX: usize = 6;
 
+/// The scene that the key `after` names.
+#[derive(Clone, Copy)]
+pub(crate) struct ContinuedScene<'a> {
+    pub scene: &'a ParsedScene,
+    /// Its index among the scenes of the deck.
+    pub index: usize,
+}
+
 /// Builds a scene from the keys that need no protocol.
 pub(crate) fn build_scene_without_play(
     name: &Spanned<String>,
@@ -69,13 +77,13 @@ pub(crate) fn build_scene_without_play(
 
 /// Lets a scene inherit from the one that it continues, and checks that the registers still fit.
 pub(crate) fn inherit_from_earlier_scene(
-    reader: &Reader,
     scene: &mut ParsedScene,
-    earlier: &ParsedScene,
-    earlier_index: usize,
-    has_own_dead_list: bool,
+    raw: &RawScene,
+    earlier: ContinuedScene<'_>,
+    reader: &Reader,
 ) {
-    still::inherit_picture(scene, earlier, earlier_index, has_own_dead_list);
+    let has_own_dead_list = raw.dead.is_some();
+    still::inherit_picture(scene, earlier.scene, earlier.index, has_own_dead_list);
 
     let mut cards = scene.registers.values();
     if cards.any(|shown| shown.len() > REGISTERS_MAX) {
@@ -116,6 +124,14 @@ impl ActorResolver<'_> {
         actors
     }
 
+    /// Like [`Self::resolve_actors`], for a name that is a part of the longer text at `span`.
+    pub fn resolve_actors_at(self, name: &str, span: &Span) -> Vec<Actor> {
+        self.resolve_actors(&Spanned {
+            value: name.trim().to_string(),
+            span: span.clone(),
+        })
+    }
+
     /// Suggests an actor for an unknown name that looks like one, and otherwise a role.
     fn help_for_unknown_name(self, unknown: &str) -> Help {
         let cast = self.cast;
@@ -128,7 +144,7 @@ impl ActorResolver<'_> {
         let is_shown = shown.any(|shown| shown == unknown.to_lowercase());
 
         let mut role_names = cast.display_names.values();
-        let is_role = role_names.any(|it| it.one.to_lowercase() == unknown.to_lowercase());
+        let is_role = role_names.any(|name| name.one.to_lowercase() == unknown.to_lowercase());
 
         if unknown.contains(' ') && !is_role || is_shown {
             return suggest::unknown_actor_help(unknown, &actors);
@@ -136,21 +152,20 @@ impl ActorResolver<'_> {
 
         let meant = cast
             .actors()
-            .filter(|it| cast.is_abbreviation(*it, unknown));
-        match &meant.map(|it| cast.actor_name(it)).collect::<Vec<_>>()[..] {
+            .filter(|actor| cast.is_abbreviation(*actor, unknown));
+        match &meant
+            .map(|actor| cast.actor_name(actor))
+            .collect::<Vec<_>>()[..]
+        {
             [] => {}
             [name] => return suggest::shown_name_help(unknown, unknown, name),
             // Roles can have the same initial.
             names => return format!("write `{}`", names.join("` or `")).into(),
         }
 
-        let roles = cast.roles.iter().map(|(name, _)| {
-            let shown = cast
-                .display_names
-                .get(name)
-                .map_or(name, |called| &called.one);
-            (name.clone(), shown.clone())
-        });
+        let roles = cast
+            .role_names()
+            .map(|name| (name.to_string(), cast.role_display_name(name).to_string()));
         suggest::unknown_actor_help(unknown, &roles.collect::<Vec<_>>())
     }
 
@@ -176,13 +191,13 @@ impl ActorResolver<'_> {
         all
     }
 
-    fn resolve_role(self, name: &str, span: &Span) -> Option<usize> {
+    /// Returns the index of the role with this name.
+    pub fn resolve_role(self, name: &str, span: &Span) -> Option<usize> {
         let role = self.cast.role_index(name);
 
         if role.is_none() {
-            let all = self.cast.roles.iter().map(|(role, _)| role.as_str());
             let message = format!("this scene has no role `{name}`");
-            let remedy = suggest::unknown_name_help(name, all);
+            let remedy = suggest::unknown_name_help(name, self.cast.role_names());
             self.reader.error(span, message, remedy);
         }
 
@@ -196,8 +211,9 @@ impl ActorResolver<'_> {
             .map(|title| validate_label(self.reader, title));
 
         let actors = Vec::from_iter(self.resolve_actor_list(&raw.actors));
-        let is_mixed = !raw.roles.is_empty() || actors.iter().any(|it| it.role != actors[0].role);
-        if let Some(first) = raw.actors.first().filter(|_| is_mixed) {
+        let is_mixed =
+            !raw.roles.is_empty() || actors.iter().any(|actor| actor.role != actors[0].role);
+        if is_mixed && let Some(first) = raw.actors.first() {
             let message = "an outline can only be around actors of one role";
             let help = "list either whole roles in `roles`, or actors of one role in `actors`";
             self.reader.error(&first.span, message, help);

@@ -1,12 +1,13 @@
 //! Resolves the keys `preview` and `ask`, which tie a slide's question to a sentence of its story.
 
+use crate::diagnostic::Span;
 use crate::diagnostic::reader::Reader;
 use crate::scene::schema::RawScene;
+use crate::story::RawBeat;
 
 /// Returns the number of the sentence that is the preview, from 1. Errors go to `reader`.
 pub(crate) fn resolve_preview(raw: &RawScene, reader: &Reader) -> Option<usize> {
-    let sentences = (1..).zip(&raw.story);
-    let mut previews = sentences.filter_map(|(number, it)| Some((number, it.preview.as_ref()?)));
+    let mut previews = sentences_with_key(raw, |sentence| sentence.preview.as_ref());
     let (number, _) = previews.next()?;
     for (_, span) in previews {
         let message = format!("sentence {number} is already the preview");
@@ -18,14 +19,14 @@ pub(crate) fn resolve_preview(raw: &RawScene, reader: &Reader) -> Option<usize> 
 
 /// Returns the number of the sentence after which the question comes. Errors go to `reader`.
 pub(crate) fn resolve_ask(raw: &RawScene, reader: &Reader) -> Option<usize> {
-    let sentences = (1..).zip(&raw.story);
-    let mut asking = sentences.filter_map(|(number, it)| Some((number, it.ask.as_ref()?)));
+    let mut asking = sentences_with_key(raw, |sentence| sentence.ask.as_ref());
     let (number, span) = asking.next()?;
     for (_, span) in asking {
         let message = format!("the question already comes after sentence {number}");
         reader.error(span, message, "remove `ask` from one of the two");
     }
-    if raw.story.iter().any(|it| it.preview.is_some()) {
+
+    if raw.story.iter().any(|sentence| sentence.preview.is_some()) {
         let message = "this story has a `preview`, so its question comes at once";
         reader.error(span, message, "remove `preview` or `ask`");
     } else if number == raw.story.len() && raw.find.is_none() {
@@ -33,4 +34,13 @@ pub(crate) fn resolve_ask(raw: &RawScene, reader: &Reader) -> Option<usize> {
         reader.error(span, message, "move `ask` to an earlier sentence");
     }
     Some(number)
+}
+
+/// Returns the number of each sentence that has a key, from 1, with the span of that key.
+fn sentences_with_key(
+    raw: &RawScene,
+    span_of_key: fn(&RawBeat) -> Option<&Span>,
+) -> impl Iterator<Item = (usize, &Span)> {
+    let sentences = (1..).zip(&raw.story);
+    sentences.filter_map(move |(number, sentence)| Some((number, span_of_key(sentence)?)))
 }

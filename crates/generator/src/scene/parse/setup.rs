@@ -9,7 +9,7 @@ use crate::protocol::ablation;
 use crate::protocol::cluster::Cluster;
 use crate::protocol::evaluate::EvalResult;
 use crate::protocol::phrases::Phrases;
-use crate::protocol::program::{Program, RoleId};
+use crate::protocol::program::Program;
 use crate::protocol::sole_actors::find_ambiguous_uses;
 use crate::protocol::value::{ACTORS_MAX, ActorId};
 use crate::scene::answer;
@@ -54,6 +54,7 @@ pub struct SceneEnvironment<'a> {
 }
 
 impl SceneEnvironment<'_> {
+    /// Returns the compiled protocol with this name, and reports an error if the deck has none.
     pub(crate) fn find_protocol(
         self,
         name: &Spanned<String>,
@@ -108,7 +109,7 @@ impl PlayResolver<'_> {
             switches::build_switch_variants(self.raw, &play, build_variant, self.reader);
         play.variant_labels = variants
             .iter()
-            .filter_map(|it| it.variant_label.clone())
+            .filter_map(|variant| variant.variant_label.clone())
             .collect();
         play.restorable_labels = restorable_labels;
         play.switchable_program = program_with_switchable_lines(&play);
@@ -124,11 +125,10 @@ impl PlayResolver<'_> {
         let drive = resolve_drive(raw, &program, reader);
         let [whole, mut program] =
             [whole, program].map(|program| without_queues_if_network_drive(program, drive));
+
         let faults = resolve_allowed_faults(raw, &program, reader);
-        if let Some(condition) = raw
-            .dare
-            .as_ref()
-            .filter(|it| is_condition(&it.value, &program))
+        if let Some(condition) = &raw.dare
+            && is_condition(&condition.value, &program)
         {
             let program = Arc::make_mut(&mut program);
             add_goal_for_dare(condition, program, &cluster, self.deck.words, reader)?;
@@ -215,7 +215,7 @@ impl PlayResolver<'_> {
             // A role that the cast leaves out has no actors.
             let index = self.cast.role_index(&role.name);
             own.scene_cast
-                .push(index.map_or(0, |index| self.cast.roles[index].1));
+                .push(index.map_or(0, |index| self.cast.role_size(index)));
         }
 
         // `registers = {}` hides the registers of the protocol.
@@ -239,52 +239,12 @@ impl PlayResolver<'_> {
     /// Returns the cast in the order of the program. It is an error if the protocol lacks one of
     /// its roles, or if the cast lacks a role that receives messages.
     fn resolve_cluster(self, program: &Program) -> Option<Cluster> {
-        let PlayResolver {
-            raw, cast, reader, ..
-        } = self;
+        let PlayResolver { raw, reader, .. } = self;
         let place = &self.protocol.span;
-        let mut is_valid = true;
-
-        // An inherited cast has no spans here, but `after` with a protocol is an error anyway.
-        let raw_roles = match &raw.cast {
-            RawCast::Roles(_, roles) => &roles[..],
-            _ => &[],
-        };
-        for (
-            Spanned {
-                value: role,
-                span: place,
-            },
-            _,
-        ) in raw_roles
-        {
-            if program.find_role(role).is_none() {
-                let message = format!("`{}` has no role `{role}`", self.protocol.value);
-                let all = program.roles.iter().map(|role| role.name.as_str());
-                reader.error(place, message, suggest::unknown_name_help(role, all));
-                is_valid = false;
-            }
-        }
 
         // If a role has a name that the protocol does not know, it may be the one that is missing.
-        let has_unknown_roles = !is_valid;
-        for (from, to) in channels::infer_channels_from_sends(program).any {
-            let index_in_cast = |role: RoleId| cast.role_index(&program.roles[role].name);
-
-            if let (Some(index), None, false) =
-                (index_in_cast(from), index_in_cast(to), has_unknown_roles)
-            {
-                let place = raw_roles.get(index).map_or(place, |(role, _)| &role.span);
-                let (from, to) = (&program.roles[from].name, &program.roles[to].name);
-                let message = format!(
-                    "{} sends messages to {}, but the cast has none",
-                    with_article(from),
-                    with_article(to)
-                );
-                reader.error(place, message, format!("add it to the cast: `{to} = 1`"));
-                is_valid = false;
-            }
-        }
+        let mut is_valid =
+            self.check_roles_exist(program) && self.check_receivers_are_cast(program);
 
         let counts = &program.scene_cast;
         for error in find_ambiguous_uses(program, counts) {
@@ -303,6 +263,46 @@ impl PlayResolver<'_> {
         is_valid.then(|| Cluster::new(counts, limits))
     }
 
+    /// Reports the roles of the cast that the protocol lacks. Returns whether there are none.
+    fn check_roles_exist(self, program: &Program) -> bool {
+        let mut is_valid = true;
+        for (name, _) in written_roles(self.raw) {
+            let role = &name.value;
+            if program.find_role(role).is_none() {
+                let message = format!("`{}` has no role `{role}`", self.protocol.value);
+                let all = program.roles.iter().map(|role| role.name.as_str());
+                let help = suggest::unknown_name_help(role, all);
+                self.reader.error(&name.span, message, help);
+                is_valid = false;
+            }
+        }
+        is_valid
+    }
+
+    /// Reports the roles that get messages but have no actors. Returns whether there are none.
+    fn check_receivers_are_cast(self, program: &Program) -> bool {
+        let mut is_valid = true;
+        for (sender, receiver) in channels::infer_channels_from_sends(program).any {
+            let from = &program.roles[sender].name;
+            let to = &program.roles[receiver].name;
+            if let Some(index) = self.cast.role_index(from)
+                && self.cast.role_index(to).is_none()
+            {
+                let written = written_roles(self.raw).get(index);
+                let span = written.map_or(&self.protocol.span, |(role, _)| &role.span);
+                let message = format!(
+                    "{} sends messages to {}, but the cast has none",
+                    with_article(from),
+                    with_article(to)
+                );
+                let help = format!("add it to the cast: `{to} = 1`");
+                self.reader.error(span, message, help);
+                is_valid = false;
+            }
+        }
+        is_valid
+    }
+
     fn dead_actor_ids(self, rules: Rules<'_>) -> Vec<ActorId> {
         let dead = self.dead.iter();
         dead.filter_map(|actor| cast_actor_to_id(rules, self.cast, *actor))
@@ -319,20 +319,20 @@ impl PlayResolver<'_> {
     ) -> Option<Opening> {
         let PlayResolver { raw, reader, .. } = self;
         let place = &self.protocol.span;
-        let opening = initial_world(rules, dead)
-            .map_err(|fault| {
-                reader.report(errors::runtime_error_diagnostic(
-                    rules.program,
-                    &fault,
-                    place,
-                ))
-            })
-            .ok()?;
+        let opening = match initial_world(rules, dead) {
+            Ok(world) => world,
+            Err(error) => {
+                let diagnostic = errors::runtime_error_diagnostic(rules.program, &error, place);
+                reader.report(diagnostic);
+                return None;
+            }
+        };
 
         // Both are parsed before either fails, so that all errors are reported.
         let start = parse_clicks(&raw.start, rules, reader);
         let demo = parse_clicks(&raw.demo, rules, reader);
-        let (start, demo) = (start?, demo?);
+        let start = start?;
+        let demo = demo?;
 
         if let Some((_, place)) = demo.iter().find(|(click, _)| click.time_ms.is_some()) {
             let message = "this demo has hard-coded times";
@@ -341,7 +341,7 @@ impl PlayResolver<'_> {
             reader.warning(place, message, help);
         }
 
-        let stage = RunConfig {
+        let config = RunConfig {
             rules,
             drive,
             opening: &opening,
@@ -350,8 +350,26 @@ impl PlayResolver<'_> {
             story: None,
             randomizes_initial_values: false,
         };
-        let (start, run) = play_clicks(stage, &start, place, reader).ok()?;
+        let (start, run) = play_clicks(config, &start, place, reader).ok()?;
         Some(Opening { start, demo, run })
+    }
+}
+
+/// Returns the world before any click, in which the actors in `dead` have crashed.
+pub(crate) fn initial_world(rules: Rules<'_>, dead: &[ActorId]) -> EvalResult<World> {
+    let mut world = World::initial(rules)?;
+    for actor in dead {
+        world.apply(rules, Step::ActorFault(Fault::Kill, *actor))?;
+    }
+    Ok(world)
+}
+
+/// Returns the entries of `cast`. An inherited cast has none, but `after` with a protocol is an
+/// error anyway.
+fn written_roles(raw: &RawScene) -> &[(Spanned<String>, u32)] {
+    match &raw.cast {
+        RawCast::Roles(_, roles) => roles,
+        _ => &[],
     }
 }
 
@@ -398,13 +416,9 @@ fn program_with_switchable_lines(play: &Play) -> Arc<Program> {
 
     // Omitted lines that have no switch stay omitted.
     let mut lacking = Vec::new();
-    for label in play
-        .full_program
-        .labels
-        .iter()
-        .filter(|label| play.omits_labelled_lines(label))
-    {
-        if !play.switchable_labels().any(|switched| switched == label) {
+    for label in &play.full_program.labels {
+        let has_switch = play.switchable_labels().any(|switched| switched == label);
+        if play.omits_labelled_lines(label) && !has_switch {
             lacking.extend(play.full_program.find_label(label));
         }
     }
@@ -430,14 +444,6 @@ fn parse_clicks(
 
     let places = clicks.iter().map(|click| click.span.clone());
     Some(all?.into_iter().zip(places).collect())
-}
-
-pub(crate) fn initial_world(rules: Rules<'_>, dead: &[ActorId]) -> EvalResult<World> {
-    let mut world = World::initial(rules)?;
-    for actor in dead {
-        world.apply(rules, Step::ActorFault(Fault::Kill, *actor))?;
-    }
-    Ok(world)
 }
 
 /// Reports actors that are isolated when the scene opens and can never be healed.

@@ -23,20 +23,18 @@ pub(crate) fn build_switch_variants(
     reader: &Reader,
 ) -> (Vec<Play>, Vec<String>) {
     let labels = resolve_switch_labels(raw, play, reader);
-    let (restoring, changing): (Vec<_>, Vec<_>) = labels
+    let (mut restoring, mut searched): (Vec<_>, Vec<_>) = labels
         .into_iter()
         .partition(|label| play.without.contains(&label.value) || play.with.contains(&label.value));
 
     // A line that readers put back only repairs the protocol. But if they are dared to do
     // something, they want to know whether that is still possible.
-    let (searched, restoring) = match play.find.as_ref().is_some_and(|find| find.is_dare) {
-        true => (restoring, Vec::new()),
-        false => (Vec::new(), restoring),
-    };
+    if play.find.as_ref().is_some_and(|find| find.is_dare) {
+        searched.append(&mut restoring);
+    }
 
-    let variants = changing
+    let variants = searched
         .iter()
-        .chain(&searched)
         .filter_map(|label| build_switch_variant(raw, play, label, &build_play, reader));
     let restoring = restoring.into_iter().map(|label| label.value);
     (variants.collect(), restoring.collect())
@@ -47,7 +45,7 @@ pub(crate) fn build_switch_variants(
 pub(crate) fn warn_about_omitted_blocks(raw: &RawScene, play: &Play, reader: &Reader) {
     let story = &play.story;
     let has_verdict = story.verdict.is_some() || story.liveness_verdict.is_some();
-    // Whoever has accepted the changes of a story has seen what it does.
+    // An author who has accepted the changes of a story has seen what it does.
     let is_accepted = raw.story.iter().any(|beat| !beat.changes.is_empty());
     if raw.story.is_empty() || has_verdict || is_accepted || play.find.is_some() {
         return;
@@ -57,13 +55,12 @@ pub(crate) fn warn_about_omitted_blocks(raw: &RawScene, play: &Play, reader: &Re
     let mut labels_of_ifs = Vec::new();
     for rule in program.roles.iter().flat_map(|role| &role.rules) {
         walk_statements(&rule.body, &mut |statement| {
-            labels_of_ifs.extend(
-                statement
-                    .label
-                    .filter(|_| matches!(statement.does, Instruction::If(..))),
-            );
+            if matches!(statement.does, Instruction::If(..)) {
+                labels_of_ifs.extend(statement.label);
+            }
         });
     }
+
     for Spanned { value: label, span } in &raw.without {
         if program
             .find_label(label)
@@ -91,7 +88,7 @@ fn build_switch_variant(
     let mut variant = raw.clone_without_run_specific_keys();
     // If the scene itself switches this line, the variant only takes that back. Otherwise it adds
     // the label to `with` or `without`.
-    let is_other = |it: &Spanned<String>| it.value != label.value;
+    let is_other = |listed: &Spanned<String>| listed.value != label.value;
     let before = variant.without.len() + variant.with.len();
     variant.without.retain(is_other);
     variant.with.retain(is_other);
@@ -122,40 +119,34 @@ fn build_switch_variant(
 
 /// Returns the valid labels in `switches`, each once.
 fn resolve_switch_labels(raw: &RawScene, play: &Play, reader: &Reader) -> Vec<Spanned<String>> {
-    match &raw.switches.all {
-        Some(place) => {
-            if play.full_program.labels.is_empty() {
-                let message = format!("`{}` has no labelled lines", play.protocol);
-                let help = "add a label at the end of a line, like `@adopt`, or remove `switches`";
-                reader.error(place, message, help);
-            }
-
-            play.full_program
-                .labels
-                .iter()
-                .map(|label| Spanned {
-                    value: label.clone(),
-                    span: place.clone(),
-                })
-                .collect()
+    if let Some(place) = &raw.switches.all {
+        if play.full_program.labels.is_empty() {
+            let message = format!("`{}` has no labelled lines", play.protocol);
+            let help = "add a label at the end of a line, like `@adopt`, or remove `switches`";
+            reader.error(place, message, help);
         }
-        None => {
-            let mut known: Vec<Spanned<String>> = Vec::new();
 
-            for label in &raw.switches.names {
-                if known.iter().any(|it| it.value == label.value) {
-                    let message = format!("`{}` is listed twice", label.value);
-                    reader.error(&label.span, message, "remove one of them");
-                } else if self::resolve_label(&play.full_program, &play.protocol, label, reader)
-                    .is_some()
-                {
-                    known.push(label.clone());
-                }
-            }
+        return play
+            .full_program
+            .labels
+            .iter()
+            .map(|label| Spanned {
+                value: label.clone(),
+                span: place.clone(),
+            })
+            .collect();
+    }
 
-            known
+    let mut known: Vec<Spanned<String>> = Vec::new();
+    for label in &raw.switches.names {
+        if known.iter().any(|earlier| earlier.value == label.value) {
+            let message = format!("`{}` is listed twice", label.value);
+            reader.error(&label.span, message, "remove one of them");
+        } else if resolve_label(&play.full_program, &play.protocol, label, reader).is_some() {
+            known.push(label.clone());
         }
     }
+    known
 }
 
 /// Returns the labels of the lines that a scene lacks. Reports unknown labels, and warns about
@@ -169,7 +160,7 @@ pub(crate) fn resolve_omitted_line_labels(
     let mut lacking = program.off_labels.clone();
 
     for label in &raw.with {
-        let Some(id) = self::resolve_label(program, protocol, label, reader) else {
+        let Some(id) = resolve_label(program, protocol, label, reader) else {
             continue;
         };
 
@@ -185,7 +176,7 @@ pub(crate) fn resolve_omitted_line_labels(
     }
 
     for label in &raw.without {
-        let Some(id) = self::resolve_label(program, protocol, label, reader) else {
+        let Some(id) = resolve_label(program, protocol, label, reader) else {
             continue;
         };
 
@@ -215,11 +206,8 @@ pub(crate) fn resolve_label(
     if id.is_none() {
         let message = format!("`{protocol}` has no line labelled `{}`", label.value);
         let all = program.labels.iter().map(String::as_str);
-        reader.error(
-            &label.span,
-            message,
-            suggest::unknown_name_help(&label.value, all),
-        );
+        let help = suggest::unknown_name_help(&label.value, all);
+        reader.error(&label.span, message, help);
     }
     id
 }

@@ -3,8 +3,9 @@
 
 use crate::diagnostic::reader::Reader;
 use crate::diagnostic::suggest;
+use crate::scene::ParsedScene;
+use crate::scene::parse::picture_keys::ActorResolver;
 use crate::scene::schema::RawScene;
-use crate::scene::{DisplayRegister, ParsedScene};
 use crate::table::toml_reader::Spanned;
 use std::collections::BTreeSet;
 
@@ -15,34 +16,42 @@ const NO_FILL: &str = "none";
 pub(crate) fn apply_view_keys(scene: &mut ParsedScene, raw: &RawScene, reader: &Reader) {
     if let Some(names) = &raw.show {
         hide_unlisted_registers(scene, names, reader);
+        if !names.is_empty() {
+            add_hidden_registers_to_table(scene);
+        }
     }
     for name in &raw.numbered {
         add_actor_numbers(scene, name, reader);
     }
-    for (role, register) in &raw.fill.0 {
-        let Some(index) = scene.cast.role_index(&role.value) else {
-            let roles = scene.cast.roles.iter().map(|(name, _)| name.as_str());
-            let message = format!("this scene has no role `{}`", role.value);
-            reader.error(
-                &role.span,
-                message,
-                suggest::unknown_name_help(&role.value, roles),
-            );
-            continue;
-        };
-
-        let names = register_names(scene, index);
-        let position = names.iter().position(|name| *name == register.value);
-        if position.is_none() && register.value != NO_FILL {
-            let known = names
-                .into_iter()
-                .chain([NO_FILL])
-                .map(String::from)
-                .collect();
-            report_unknown_register(register, &known, reader);
-        }
-        scene.chosen_fills.insert(index, position);
+    for (role, register) in &raw.fill.by_role {
+        choose_fill(scene, role, register, reader);
     }
+}
+
+/// Applies an entry of `fill`: the register whose value colours the actors of a role.
+fn choose_fill(
+    scene: &mut ParsedScene,
+    role: &Spanned<String>,
+    register: &Spanned<String>,
+    reader: &Reader,
+) {
+    let cast = &scene.cast;
+    let resolver = ActorResolver { reader, cast };
+    let Some(index) = resolver.resolve_role(&role.value, &role.span) else {
+        return;
+    };
+
+    let names = register_names(scene, index);
+    let position = names.iter().position(|name| *name == register.value);
+    if position.is_none() && register.value != NO_FILL {
+        let known = names
+            .into_iter()
+            .chain([NO_FILL])
+            .map(String::from)
+            .collect();
+        report_unknown_register(register, &known, reader);
+    }
+    scene.chosen_fills.insert(index, position);
 }
 
 /// Appends each actor's number to the label of a register: "request 1", "request 2".
@@ -69,43 +78,56 @@ fn list_spellings(role: &str, register: &str) -> [String; 2] {
 
 /// Returns the names of the registers of a role that have a label.
 fn register_names(scene: &ParsedScene, role: usize) -> Vec<&str> {
-    let all = (scene.cast.actors_of_role(role)).filter_map(|actor| scene.registers.get(&actor));
-    let longest = all.max_by_key(|registers| registers.len());
-    (longest.into_iter().flatten().map(|it| it.register.as_str())).collect()
+    let actors = scene.cast.actors_of_role(role);
+    let lists = actors.filter_map(|actor| scene.registers.get(&actor));
+    let Some(longest) = lists.max_by_key(|registers| registers.len()) else {
+        return Vec::new();
+    };
+    longest
+        .iter()
+        .map(|shown| shown.register.as_str())
+        .collect()
 }
 
-/// A name in the list is that of a register in any role, or `role.register`.
+/// Hides the registers that `show` does not list, either as `register` or as `role.register`.
 fn hide_unlisted_registers(scene: &mut ParsedScene, names: &[Spanned<String>], reader: &Reader) {
     let mut known = BTreeSet::new();
     for (actor, registers) in &mut scene.registers {
-        for DisplayRegister {
-            register,
-            is_hidden,
-            ..
-        } in registers
-        {
-            let spellings = list_spellings(scene.cast.role_name(*actor), register);
-            *is_hidden = !names.iter().any(|name| spellings.contains(&name.value));
+        for shown in registers {
+            let spellings = list_spellings(scene.cast.role_name(*actor), &shown.register);
+            shown.is_hidden = !names.iter().any(|name| spellings.contains(&name.value));
             known.extend(spellings);
         }
     }
     for name in names.iter().filter(|name| !known.contains(&name.value)) {
         report_unknown_register(name, &known, reader);
     }
+}
 
-    // The hidden ones move to the table of values.
+/// Moves the registers that `show` leaves out to the table of values.
+fn add_hidden_registers_to_table(scene: &mut ParsedScene) {
     let Some(play) = &mut scene.play else { return };
     for (actor, registers) in &scene.registers {
-        let role = play.program.find_role(scene.cast.role_name(*actor));
-        let Some(role) = role.filter(|_| actor.number == 1 && !names.is_empty()) else {
+        // The first actor stands for its role.
+        if actor.number != 1 {
+            continue;
+        }
+        let Some(role) = play.program.find_role(scene.cast.role_name(*actor)) else {
             continue;
         };
-        let all = &play.program.roles[role].registers;
-        for hidden in registers.iter().filter(|it| it.is_hidden) {
-            let index = all.iter().position(|it| it.name == hidden.register);
-            let entry = index.map(|index| (usize::from(role.0), index));
-            let values = &mut play.controls.values;
-            values.extend(entry.filter(|entry| !values.contains(entry)));
+
+        let declared = &play.program.roles[role].registers;
+        for hidden in registers.iter().filter(|register| register.is_hidden) {
+            let Some(index) = declared
+                .iter()
+                .position(|register| register.name == hidden.register)
+            else {
+                continue;
+            };
+            let entry = (usize::from(role.0), index);
+            if !play.controls.values.contains(&entry) {
+                play.controls.values.push(entry);
+            }
         }
     }
 }

@@ -84,10 +84,10 @@ impl Network<'_> {
             Action::ActorFault(fault, actors) => self.hit_actors(*fault, actors, span),
             Action::MessageFault(fault, route) => self.hit_messages(*fault, route, span)?,
             Action::Deliver(actors, label) => {
-                if self.deliver(span, |message| {
+                let n_delivered = self.deliver(span, |message| {
                     actors.contains(&message.to) && message.label == label
-                }) == 0
-                {
+                });
+                if n_delivered == 0 {
                     return Err(StepError {
                         message: format!("no message `{label}` is held back for this actor"),
                         help: "remove this step; a message arrives by itself, unless you `hold` it"
@@ -119,6 +119,7 @@ impl Network<'_> {
         Ok(())
     }
 
+    /// Clicks a fault on the `named` actors, or on all if none is named.
     fn hit_actors(&mut self, fault: Fault, named: &[Actor], span: &Span) {
         let hit = self
             .cast
@@ -136,6 +137,7 @@ impl Network<'_> {
         self.add_click(format!("{} {}", fault.info().name, names.join(", ")), span);
     }
 
+    /// Clicks a fault on the message between each sender and receiver of a route.
     fn hit_messages(&mut self, fault: Fault, route: &Route, span: &Span) -> Result<(), StepError> {
         let verb = fault.info().name;
         let mut has_hit = false;
@@ -144,14 +146,9 @@ impl Network<'_> {
             let Some(oldest) = self.in_flight.iter().position(on_route) else {
                 continue;
             };
+
             // A fault always hits the oldest message, which would then be the wrong one.
-            if self
-                .in_flight
-                .iter()
-                .filter(|message| on_route(message))
-                .count()
-                > 1
-            {
+            if self.in_flight[oldest + 1..].iter().any(on_route) {
                 let label = self.in_flight[oldest].label;
                 return Err(StepError {
                     message: format!(
@@ -174,39 +171,50 @@ impl Network<'_> {
             self.add_click(format!("{verb} {from} > {to}"), span);
             has_hit = true;
         }
-        has_hit.then_some(()).ok_or_else(|| StepError {
+
+        if has_hit {
+            return Ok(());
+        }
+        Err(StepError {
             message: "no message is on this way".into(),
             help: format!(
                 "add its text, as in \"{verb} a > b: hello\", \
-             or put this step right after the one that sends it"
+                 or put this step right after the one that sends it"
             ),
         })
     }
 
     /// Delivers the messages that arrive before the next step.
     fn deliver_after(&mut self, index: usize) {
-        let (step, later) = (&self.steps[index], &self.steps[index + 1..]);
-        let travels_along = match later
-            .first()
-            .filter(|next| next.beat == step.beat)
-            .map(|next| &next.action)
+        let step = &self.steps[index];
+        let later = &self.steps[index + 1..];
+        if let Some(next) = later.first()
+            && next.beat == step.beat
+            && self.keeps_travelling_during(&next.action)
         {
-            Some(Action::Send(route, _)) => self.in_flight.iter().all(|message| {
-                !route.from.contains(&message.to)
-                    && !route.pairs().contains(&(message.from, message.to))
-            }),
-            Some(Action::MessageFault(..)) => true,
-            _ => false,
-        };
+            return;
+        }
+
+        // The faults that come next still need their messages.
         let faults = later.iter().map_while(|next| match &next.action {
             Action::MessageFault(_, route) => Some(route.pairs()),
             _ => None,
         });
         let awaited: Vec<(Actor, Actor)> = faults.flatten().collect();
-        if !travels_along {
-            self.deliver(&step.span, |message| {
-                !message.is_held && !awaited.contains(&(message.from, message.to))
-            });
+        self.deliver(&step.span, |message| {
+            !message.is_held && !awaited.contains(&(message.from, message.to))
+        });
+    }
+
+    /// Whether the messages in flight stay so during the next action of the same sentence.
+    fn keeps_travelling_during(&self, action: &Action) -> bool {
+        match action {
+            Action::Send(route, _) => self.in_flight.iter().all(|message| {
+                let is_answered = route.from.contains(&message.to);
+                !is_answered && !route.pairs().contains(&(message.from, message.to))
+            }),
+            Action::MessageFault(..) => true,
+            _ => false,
         }
     }
 

@@ -9,7 +9,7 @@ mod program;
 mod steps;
 
 use crate::diagnostic::reader::Reader;
-use crate::diagnostic::{Diagnostic, Diagnostics};
+use crate::diagnostic::{Diagnostic, Diagnostics, Span};
 use crate::protocol::analysis::names::default_plural;
 use crate::protocol::program::RoleName;
 use crate::scene::ParsedScene;
@@ -68,12 +68,7 @@ impl Script {
         deck: SceneEnvironment<'_>,
         reader: &Reader,
     ) -> Option<Script> {
-        let translate = |text: &str| match deck.translation {
-            Some(translation) => deck
-                .value_names
-                .replace_in(&translation.translate_at(text, &opening.span)),
-            None => deck.value_names.replace_in(text),
-        };
+        let translate = |text: &str| translate_text(text, &opening.span, deck);
         let steps = steps::parse_steps(&raw.story, &opening.cast, reader)?;
         let program = program::write_program(&steps, opening, &translate, reader)?;
         let clicks = clicks::list_clicks(&steps, raw.story.len(), opening, reader)?;
@@ -82,14 +77,13 @@ impl Script {
         for (beat, clicks) in raw.story.iter_mut().zip(clicks) {
             beat.does = clicks;
         }
-        let setting = |value: &str| {
-            Some(Spanned {
-                value: value.to_string(),
-                span: opening.span.clone(),
-            })
+
+        let setting = |value: &str| Spanned {
+            value: value.to_string(),
+            span: opening.span.clone(),
         };
-        raw.protocol = setting(SCRIPTED_PROTOCOL);
-        raw.drive = setting("auto");
+        raw.protocol = Some(setting(SCRIPTED_PROTOCOL));
+        raw.drive = Some(setting("auto"));
         raw.guided = true;
         raw.registers = None;
         raw.names.clear();
@@ -99,6 +93,33 @@ impl Script {
             protocols: [(SCRIPTED_PROTOCOL.to_string(), Some(Arc::new(program)))].into(),
             role_names: name_roles(opening, &translate),
         })
+    }
+}
+
+/// Rewords the solver's errors about the steps of a story, because they name generated actions.
+pub(crate) fn in_authors_words(diagnostics: Diagnostics, written: &RawScene) -> Diagnostics {
+    diagnostics
+        .into_iter()
+        .map(|diagnostic| reword_if_about_step(diagnostic, written))
+        .collect()
+}
+
+fn reword_if_about_step(diagnostic: Diagnostic, written: &RawScene) -> Diagnostic {
+    let mut steps = written.story.iter().flat_map(|beat| &beat.does);
+    let Some(step) = steps.find(|step| step.span.range == diagnostic.place.range) else {
+        return diagnostic;
+    };
+    let message = format!("`{}` has no effect at this point of the story", step.value);
+    Diagnostic::error(diagnostic.place, message).help("remove it, or check the faults before it")
+}
+
+/// Returns a text in the deck's language, and with its names for values.
+fn translate_text(text: &str, span: &Span, deck: SceneEnvironment<'_>) -> String {
+    match deck.translation {
+        Some(translation) => deck
+            .value_names
+            .replace_in(&translation.translate_at(text, span)),
+        None => deck.value_names.replace_in(text),
     }
 }
 
@@ -129,18 +150,4 @@ fn name_roles(scene: &ParsedScene, translate: &dyn Fn(&str) -> String) -> RoleNa
         }
     }
     role_names
-}
-
-/// Rewords the solver's errors about the steps of a story, because they name generated actions.
-pub(crate) fn in_authors_words(diagnostics: Diagnostics, written: &RawScene) -> Diagnostics {
-    let reword = |diagnostic: Diagnostic| {
-        let mut steps = written.story.iter().flat_map(|beat| &beat.does);
-        let Some(step) = steps.find(|step| step.span.range == diagnostic.place.range) else {
-            return diagnostic;
-        };
-        let message = format!("`{}` has no effect at this point of the story", step.value);
-        Diagnostic::error(diagnostic.place, message)
-            .help("remove it, or check the faults before it")
-    };
-    diagnostics.into_iter().map(reword).collect()
 }

@@ -1,7 +1,8 @@
 //! Turns the steps of a story into a protocol.
 //!
 //! Its source has only numbered names, so no text of the author's can break it. Those texts are put
-//! into the program after it is compiled.
+//! into the program after it is compiled. In the source, a role is `r0` with the plural `all0`, a
+//! register is `v0`, and a value that is not a number is the word `w0`.
 
 use crate::diagnostic::Source;
 use crate::diagnostic::reader::Reader;
@@ -79,12 +80,10 @@ struct StoryRegister<'a> {
 impl StoryRegister<'_> {
     /// Whether all its values look the same as numbers, unlike `007`.
     fn holds_numbers(&self) -> bool {
-        let is_number = |value: &&str| {
-            value
-                .parse::<i16>()
-                .is_ok_and(|number| number.to_string() == *value)
-        };
-        self.values.iter().all(is_number)
+        self.values.iter().all(|value| {
+            let parsed = value.parse::<i16>();
+            parsed.is_ok_and(|number| number.to_string() == *value)
+        })
     }
 }
 
@@ -96,6 +95,7 @@ impl<'a> ProgramWriter<'a> {
             registers: opening.cast.roles.iter().map(|_| Vec::new()).collect(),
             words: Vec::new(),
         };
+
         for (actor, registers) in &opening.registers {
             for register in registers {
                 writer.add_value(*actor, &register.name, &register.raw);
@@ -106,9 +106,9 @@ impl<'a> ProgramWriter<'a> {
                 continue;
             };
             for Assignment { name, value } in assignments {
-                actors
-                    .iter()
-                    .for_each(|actor| writer.add_value(*actor, name, value));
+                for actor in actors {
+                    writer.add_value(*actor, name, value);
+                }
             }
         }
 
@@ -143,8 +143,10 @@ impl<'a> ProgramWriter<'a> {
     }
 
     fn write_value(&self, register: &StoryRegister<'_>, value: &str) -> String {
+        if !register.values.contains(&value) {
+            return NO_VALUE.to_string();
+        }
         match self.words.iter().position(|word| *word == value) {
-            _ if !register.values.contains(&value) => NO_VALUE.to_string(),
             Some(index) if !register.holds_numbers() => format!("w{index}"),
             _ => value.to_string(),
         }
@@ -153,20 +155,12 @@ impl<'a> ProgramWriter<'a> {
     fn write_role(&self, role: usize) -> String {
         let mut lines = Vec::new();
         for (index, register) in self.registers[role].iter().enumerate() {
-            lines.push(format!(
-                "v{index} = {} durable \"v\"",
-                self.write_initial_value(role, register)
-            ));
+            let initial = self.write_initial_value(role, register);
+            lines.push(format!("v{index} = {initial} durable \"v\""));
         }
         lines.push("done = 0 durable".to_string());
-        // Words must be declared by some register, and at least two at a time.
-        for first in (0..self.words.len())
-            .step_by(WORDS_PER_LINE)
-            .filter(|_| role == 0)
-        {
-            let indices = first..self.words.len().min(first + WORDS_PER_LINE);
-            let words: String = indices.map(|index| format!(" or w{index}")).collect();
-            lines.push(format!("words{first} = unused{words}"));
+        if role == 0 {
+            lines.extend(self.write_word_declarations());
         }
 
         let mut received = BTreeSet::new();
@@ -182,21 +176,30 @@ impl<'a> ProgramWriter<'a> {
         format!("role r{role}, all{role}\n    {}\n", lines.join("\n    "))
     }
 
+    /// Returns unused registers that declare the words. Words must be declared by some register,
+    /// and at least two at a time.
+    fn write_word_declarations(&self) -> Vec<String> {
+        let mut lines = Vec::new();
+        for first in (0..self.words.len()).step_by(WORDS_PER_LINE) {
+            let indices = first..self.words.len().min(first + WORDS_PER_LINE);
+            let words: String = indices.map(|index| format!(" or w{index}")).collect();
+            lines.push(format!("words{first} = unused{words}"));
+        }
+        lines
+    }
+
+    /// Returns an expression that gives each actor of a role its value in the opening picture.
     fn write_initial_value(&self, role: usize, register: &StoryRegister<'_>) -> String {
-        let actors = self
-            .opening
-            .registers
-            .iter()
-            .filter(|(actor, _)| actor.role == role);
-        let choices = actors.filter_map(|(actor, shown)| {
-            let value = &shown.iter().find(|shown| shown.name == register.name)?.raw;
-            Some(format!(
-                "{} if number(self) = {} else ",
-                self.write_value(register, value),
-                actor.number
-            ))
-        });
-        choices.collect::<String>() + NO_VALUE
+        let mut choices = String::new();
+        for (actor, registers) in &self.opening.registers {
+            if actor.role == role
+                && let Some(shown) = registers.iter().find(|shown| shown.name == register.name)
+            {
+                let value = self.write_value(register, &shown.raw);
+                choices += &format!("{value} if number(self) = {} else ", actor.number);
+            }
+        }
+        choices + NO_VALUE
     }
 
     /// Returns the lines of the action for a step, if an actor of this role takes it.
@@ -204,26 +207,14 @@ impl<'a> ProgramWriter<'a> {
         let (actors, statements) = match &self.steps[index].action {
             Action::Send(route, label) => {
                 let message = message_name(self.steps, label);
-                (
-                    &route.from,
-                    vec![format!(
-                        "send {message}() to {} as \"m\"",
-                        write_receivers(route)
-                    )],
-                )
+                let receivers = write_receivers(route);
+                let send = format!("send {message}() to {receivers} as \"m\"");
+                (&route.from, vec![send])
             }
-            Action::Set(actors, assignments) => {
-                let statements = assignments.iter().filter_map(|Assignment { name, value }| {
-                    let register = self.find_register(role, name)?;
-                    Some(format!(
-                        "v{register} = {}",
-                        self.write_value(&self.registers[role][register], value)
-                    ))
-                });
-                (actors, statements.collect())
-            }
+            Action::Set(actors, assignments) => (actors, self.write_assignments(role, assignments)),
             _ => return Vec::new(),
         };
+
         let own = actors.iter().filter(|actor| actor.role == role);
         let is_one_of: Vec<String> = own
             .map(|actor| format!("number(self) = {}", actor.number))
@@ -239,12 +230,21 @@ impl<'a> ProgramWriter<'a> {
             format!("    when done <= {index}"),
             format!("    done = {}", index + 1),
         ];
-        lines.extend(
-            statements
-                .iter()
-                .map(|statement| format!("    {statement}")),
-        );
+        for statement in statements {
+            lines.push(format!("    {statement}"));
+        }
         lines
+    }
+
+    fn write_assignments(&self, role: usize, assignments: &[Assignment]) -> Vec<String> {
+        let mut statements = Vec::new();
+        for Assignment { name, value } in assignments {
+            if let Some(register) = self.find_register(role, name) {
+                let value = self.write_value(&self.registers[role][register], value);
+                statements.push(format!("v{register} = {value}"));
+            }
+        }
+        statements
     }
 
     /// Replaces the numbered names that readers or other keys of the scene would see.
@@ -257,13 +257,10 @@ impl<'a> ProgramWriter<'a> {
             *word = index.map_or(String::new(), |index| translate(self.words[index]));
         }
 
-        let roles = program
-            .roles
-            .iter_mut()
-            .zip(&self.opening.cast.roles)
-            .zip(&self.registers);
-        for ((role, (name, _)), registers) in roles {
-            role.name.clone_from(name);
+        for (index, role) in program.roles.iter_mut().enumerate() {
+            let name = self.opening.cast.name_of_role(index);
+            let registers = &self.registers[index];
+            role.name = name.to_string();
             role.plural = default_plural(name);
             for (register, StoryRegister { name, .. }) in role.registers.iter_mut().zip(registers) {
                 register.name = name.to_string();
@@ -277,9 +274,8 @@ impl<'a> ProgramWriter<'a> {
                 if let Instruction::Send(message, _, _, texts) = &mut statement.does
                     && let [(_, text)] = &mut texts[..]
                 {
-                    *text = vec![TextPart::Words(translate(
-                        self.label_of(&program.messages[*message]),
-                    ))];
+                    let label = self.label_of(&program.messages[*message]);
+                    *text = vec![TextPart::Words(translate(label))];
                 }
             }
         }

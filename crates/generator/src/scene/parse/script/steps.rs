@@ -90,34 +90,36 @@ impl StepParser<'_> {
     fn parse(&self, step: &str) -> Option<Vec<Action>> {
         let (first_word, rest) = step.split_once(' ').unwrap_or((step, ""));
         let fault = Fault::find_by_name(first_word).or_else(|| Fault::find_by_synonym(first_word));
-        if let Some(info) = fault.filter(|_| self.cast.role_index(first_word).is_none()) {
+        if let Some(info) = fault
+            && self.cast.role_index(first_word).is_none()
+        {
             return match info.target {
-                FaultTarget::Actor => Some(vec![Action::ActorFault(
-                    info.fault,
-                    self.parse_actors(rest)?,
-                )]),
+                FaultTarget::Actor => {
+                    let actors = self.parse_actors(rest)?;
+                    Some(vec![Action::ActorFault(info.fault, actors)])
+                }
                 FaultTarget::Message => self.parse_message_fault(info.fault, rest),
             };
         }
 
         let (who, text) = step.split_once(':').unwrap_or((step, ""));
-        let action = if let Some((who, label)) =
-            step.split_once(" gets ").filter(|_| who.contains(" gets "))
+        // A "gets" after the colon is a part of the text.
+        if who.contains(" gets ")
+            && let Some((receivers, label)) = step.split_once(" gets ")
         {
-            Action::Deliver(self.parse_actors(who)?, label.trim().to_string())
-        } else if who.contains('>') && !text.trim().is_empty() {
-            return Some(
-                self.parse_routes(who)?
-                    .into_iter()
-                    .map(self.send(text))
-                    .collect(),
-            );
-        } else if let Some(assignments) = self.parse_assignments(text).filter(|_| !who.is_empty()) {
-            Action::Set(self.parse_actors(who)?, assignments)
-        } else {
-            return self.report_unknown_form();
-        };
-        Some(vec![action])
+            let receivers = self.parse_actors(receivers)?;
+            return Some(vec![Action::Deliver(receivers, label.trim().to_string())]);
+        }
+        if who.contains('>') && !text.trim().is_empty() {
+            let routes = self.parse_routes(who)?;
+            return Some(self.send_on_routes(&routes, text));
+        }
+        if let Some(assignments) = self.parse_assignments(text)
+            && !who.is_empty()
+        {
+            return Some(vec![Action::Set(self.parse_actors(who)?, assignments)]);
+        }
+        self.report_unknown_form()
     }
 
     /// Parses `a > b` for the message that has just been sent, or `a > b: text`, which also sends
@@ -125,20 +127,23 @@ impl StepParser<'_> {
     fn parse_message_fault(&self, fault: Fault, message: &str) -> Option<Vec<Action>> {
         let (ends, label) = message.split_once(':').unwrap_or((message, ""));
         let routes = self.parse_routes(ends)?;
-        let sends = routes
-            .iter()
-            .filter(|_| !label.trim().is_empty())
-            .cloned()
-            .map(self.send(label));
-        let faults = routes
-            .iter()
-            .map(|route| Action::MessageFault(fault, route.clone()));
-        Some(sends.chain(faults).collect())
+
+        let mut actions = Vec::new();
+        if !label.trim().is_empty() {
+            actions.extend(self.send_on_routes(&routes, label));
+        }
+        for route in routes {
+            actions.push(Action::MessageFault(fault, route));
+        }
+        Some(actions)
     }
 
-    fn send(&self, label: &str) -> impl Fn(Route) -> Action {
+    fn send_on_routes(&self, routes: &[Route], label: &str) -> Vec<Action> {
         let label = self.parse_label(label);
-        move |route| Action::Send(route, label.clone())
+        routes
+            .iter()
+            .map(|route| Action::Send(route.clone(), label.clone()))
+            .collect()
     }
 
     /// Parses `a > b`, in which each side may be a list. Mermaid's arrows mean the same.
@@ -146,15 +151,20 @@ impl StepParser<'_> {
         let Some((from, to)) = ends.split_once('>') else {
             return self.report_unknown_form();
         };
-        let sides = [from.trim_end_matches('-'), to.trim_start_matches('>')];
-        let [senders, receivers] = sides.map(|side| self.parse_groups(side));
-        let (senders, receivers) = (senders?, receivers?);
+
+        // Both sides are parsed before either fails, so that all errors are reported.
+        let senders = self.parse_groups(from.trim_end_matches('-'));
+        let receivers = self.parse_groups(to.trim_start_matches('>'));
+        let senders = senders?;
+        let receivers = receivers?;
+
         let routes = senders.iter().flat_map(|from| {
             receivers.iter().map(|to| Route {
                 from: from.clone(),
                 to: to.clone(),
             })
         });
+        // One step too many is enough for the story to be refused.
         Some(routes.take(STEPS_MAX + 1).collect())
     }
 
@@ -166,7 +176,7 @@ impl StepParser<'_> {
         };
         let groups: Vec<_> = names
             .split(',')
-            .map(|name| resolver.resolve_actors(&self.spanned(name)))
+            .map(|name| resolver.resolve_actors_at(name, self.span))
             .collect();
         groups
             .iter()
@@ -189,16 +199,16 @@ impl StepParser<'_> {
         let sign = if text.contains(" = ") { " = " } else { "=" };
         let mut parts: Vec<(&str, String)> = Vec::new();
         for part in text.split(',') {
-            match part
-                .split_once(sign)
-                .filter(|(name, _)| !name.trim().is_empty())
+            if let Some((name, value)) = part.split_once(sign)
+                && !name.trim().is_empty()
             {
-                Some((name, value)) => parts.push((name, value.to_string())),
-                None => parts
-                    .last_mut()
-                    .map(|(_, value)| value.extend([",", part]))?,
+                parts.push((name, value.to_string()));
+            } else {
+                let (_, previous_value) = parts.last_mut()?;
+                previous_value.extend([",", part]);
             }
         }
+
         let assignments = parts.iter().map(|(name, value)| Assignment {
             name: self.parse_label(name),
             value: self.parse_label(value),
@@ -218,13 +228,16 @@ impl StepParser<'_> {
     }
 
     fn report_unknown_form<T>(&self) -> Option<T> {
-        let names: Vec<String> = (self.cast.actors())
+        let names: Vec<String> = self
+            .cast
+            .actors()
             .map(|actor| match &self.cast.roles[actor.role] {
                 (role, 1) => role.clone(),
                 _ => self.cast.actor_name(actor),
             })
             .collect();
-        let (first, last) = (names.first()?, names.last()?);
+        let first = names.first()?;
+        let last = names.last()?;
         let help = format!(
             "write \"{first} > {last}: hello\", \"drop {first} > {last}: hello\", \
              \"{last}: status = done\" \
