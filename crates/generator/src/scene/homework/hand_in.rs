@@ -25,6 +25,8 @@ pub const ORDINARY_LINK: &str = "this is an ordinary link, not the one from “H
 
 const PREFIX: &str = "homework=";
 const FORMAT: &str = "1";
+/// The number of parts of a link before its checksum.
+const CHECKED_PARTS: usize = 5;
 const CHECKSUM_DIGITS: usize = 8;
 const FINGERPRINT_BYTES: usize = 5;
 /// The maximum size of the text around a link, in bytes.
@@ -33,6 +35,9 @@ const TEXT_BYTES_MAX: usize = 65_536;
 const LINKS_MAX: usize = 10;
 /// The page stops a run after this many moves.
 const MOVES_MAX: usize = (RUN_MS_MAX / MOVE_MS) as usize;
+/// The parameters of the 32-bit FNV hash.
+const FNV_OFFSET_BASIS: u32 = 0x811c_9dc5;
+const FNV_PRIME: u32 = 0x0100_0193;
 
 /// A link that a student has handed in.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -53,8 +58,10 @@ pub fn find_links(text: &str) -> Vec<Result<HandIn, String>> {
         let kilobytes = TEXT_BYTES_MAX / 1000;
         return vec![Err(format!("the text is larger than {kilobytes} kB"))];
     }
-    let (mut intact, mut damage) = (Vec::new(), "there is no homework link".to_string());
-    // A checksum tells a link from what a wrong guess at a wrapper makes of it.
+
+    let mut intact = Vec::new();
+    let mut damage = "there is no homework link".to_string();
+    // Every layer is searched. If one was unwrapped wrongly, the checksum rejects its links.
     for text in unwrap_layers(text) {
         let mut links = text.split(PREFIX).skip(1).take(LINKS_MAX).map(parse_link);
         for link in links.clone().filter(Result::is_ok) {
@@ -74,22 +81,71 @@ pub fn find_links(text: &str) -> Vec<Result<HandIn, String>> {
     intact
 }
 
+/// Returns which of a task's versions a student gets.
+pub fn version_index(student: &str, n_versions: usize) -> usize {
+    // The low bits of this hash depend only on the low bits of each byte.
+    (hash(student) >> u8::BITS) as usize % n_versions
+}
+
+/// Returns a hash of the rules, the start and the goal of a version. No prose is a part of it.
+///
+/// Links that have been handed in contain it, so what is hashed is a stored format.
+pub fn fingerprint(version: &Play) -> String {
+    let program = &version.program;
+    let roles = ablation::roles_without_texts(program);
+    let is_instant: Vec<bool> = (0..program.messages.len())
+        .map(|message| version.delivers_instantly(message))
+        .collect();
+    let faults: Vec<&str> = FAULTS
+        .iter()
+        .filter(|info| version.faults.contains(info.fault))
+        .map(|info| info.name)
+        .collect();
+    let start: Vec<_> = version
+        .start
+        .iter()
+        .map(|click| link::encode_move(click.action))
+        .collect();
+    let goal = version.find.as_ref().map(|find| {
+        let claim = &program.claims[find.claim];
+        json!([
+            claim.is_invariant(),
+            claim.forbidden_change(),
+            claim.condition.body
+        ])
+    });
+
+    let task = json!([
+        roles,
+        version.cluster,
+        is_instant,
+        faults,
+        version.dead,
+        start,
+        goal
+    ]);
+    let digest = Sha256::digest(task.to_string());
+    let bytes = digest[..FINGERPRINT_BYTES].iter();
+    bytes.map(|byte| format!("{byte:02x}")).collect()
+}
+
 /// Parses what follows [`PREFIX`], and ignores any text after the link.
 fn parse_link(text: &str) -> Result<HandIn, String> {
-    let parts: Vec<&str> = text.splitn(6, '/').collect();
+    let parts: Vec<&str> = text.splitn(CHECKED_PARTS + 1, '/').collect();
     if parts[0].parse::<u32>().is_ok() && parts[0] != FORMAT {
         return Err("the link is from a newer version of Synod".to_string());
     }
+
     let cut_off = || CUT_OFF.to_string();
     let &[_, task, student, moves, fingerprint, rest] = &parts[..] else {
         return Err(cut_off());
     };
     let checksum = rest.get(..CHECKSUM_DIGITS).ok_or_else(cut_off)?;
-    if checksum != format!("{:08x}", hash(&parts[..5].join("/"))) {
+    if checksum != format!("{:08x}", hash(&parts[..CHECKED_PARTS].join("/"))) {
         return Err("a part of the link is missing or has been changed".to_string());
     }
 
-    let words: Vec<&str> = moves.split('.').filter(|it| !it.is_empty()).collect();
+    let words: Vec<&str> = moves.split('.').filter(|word| !word.is_empty()).collect();
     if words.len() > MOVES_MAX {
         return Err(format!("the link has more than {MOVES_MAX} moves"));
     }
@@ -103,42 +159,17 @@ fn parse_link(text: &str) -> Result<HandIn, String> {
 }
 
 fn decode_name(text: &str) -> String {
-    (percent_decode_str(&text.replace('_', "%")).decode_utf8_lossy()).into_owned()
+    let encoded = text.replace('_', "%");
+    percent_decode_str(&encoded)
+        .decode_utf8_lossy()
+        .into_owned()
 }
 
 /// FNV-1a. Pages need the same hash, and a browser offers SHA-256 only on secure sites.
 fn hash(text: &str) -> u32 {
-    let add = |hash: u32, byte: u8| (hash ^ u32::from(byte)).wrapping_mul(0x0100_0193);
-    text.bytes().fold(0x811c_9dc5, add)
-}
-
-/// Returns which of a task's versions a student gets.
-pub fn version_index(student: &str, n_versions: usize) -> usize {
-    // The low bits of this hash depend only on the low bits of each byte.
-    (hash(student) >> 8) as usize % n_versions
-}
-
-/// Returns a hash of the rules, the start and the goal of a version. No prose is a part of it.
-///
-/// Links that have been handed in contain it, so what is hashed is a stored format.
-pub fn fingerprint(version: &Play) -> String {
-    let goal = (version.find.as_ref()).map(|it| &version.program.claims[it.claim]);
-    let faults = FAULTS.iter().filter(|it| version.faults.contains(it.fault));
-    let start = version.start.iter().map(|it| link::encode_move(it.action));
-    let roles = ablation::roles_without_texts(&version.program);
-    let messages = 0..version.program.messages.len();
-    let task = json!([
-        roles,
-        version.cluster,
-        messages
-            .map(|it| version.delivers_instantly(it))
-            .collect::<Vec<_>>(),
-        faults.map(|it| it.name).collect::<Vec<_>>(),
-        version.dead,
-        start.collect::<Vec<_>>(),
-        goal.map(|it| json!([it.is_invariant(), it.forbidden_change(), it.condition.body])),
-    ]);
-    let digest = Sha256::digest(task.to_string());
-    let bytes = digest[..FINGERPRINT_BYTES].iter();
-    bytes.map(|byte| format!("{byte:02x}")).collect()
+    let mut hash = FNV_OFFSET_BASIS;
+    for byte in text.bytes() {
+        hash = (hash ^ u32::from(byte)).wrapping_mul(FNV_PRIME);
+    }
+    hash
 }

@@ -1,5 +1,10 @@
-//! Turns a dare with the key `homework` into a version for each student, and proves for each
-//! version that it can be done.
+//! Turns a dare with the key `homework` into a version for each student, and grades the links
+//! that students hand in.
+//!
+//! - Setting it: [`task`] defines the versions, and `renumber` makes them. This file checks the
+//!   keys, and proves for each version that it can be done.
+//! - Grading it: [`hand_in`] decodes a link, once `wrappers` has undone what mail did to it.
+//!   [`replay`] makes its moves, and [`grade`] does both for a whole class.
 
 pub mod grade;
 pub mod hand_in;
@@ -17,7 +22,7 @@ use crate::protocol::claim::ClaimKind;
 use crate::protocol::program::{Claim, Expr};
 use crate::protocol::visit;
 use crate::scene::homework::replay::Outcome;
-use crate::scene::homework::task::Homework;
+use crate::scene::homework::task::{Homework, Version};
 use crate::scene::play::Play;
 use crate::scene::schema::{RawScene, SceneKey};
 use crate::simulation::claims::condition_holds_in_world;
@@ -33,6 +38,9 @@ const CONFLICTING_KEYS: [SceneKey; 10] = {
         Switches, Numbers, Seeds, Never, Endings, Reveal, Buttons, Says, Callouts, Lit,
     ]
 };
+
+/// The index of the version that is the scene as it is written.
+const AS_WRITTEN: usize = 0;
 
 const RECORDING_HELP: &str =
     "solve the task on its slide, choose “Hand in”, and paste the link: `solution = \"LINK\"`";
@@ -59,23 +67,10 @@ pub(crate) fn check_keys(raw: &RawScene, filled_keys: &[Spanned<String>], reader
     }
 }
 
-/// Whether a goal reads a register that is not durable, and never asks who is up.
-fn reads_memory_of_crashed_actors(play: &Play, goal: &Claim) -> bool {
-    let (mut reads_memory, mut asks) = (false, false);
-    visit::walk_expressions(&goal.condition.body, &mut |expr| {
-        asks |= expr.queries_alive_status();
-        if let Expr::RegisterOf(_, role, register) = expr {
-            let role = &play.program.roles[*role];
-            reads_memory |= !role.outside && !role.registers[*register].durable;
-        }
-    });
-    goal.kind == ClaimKind::Goal && reads_memory && !asks
-}
-
 impl Play {
     /// Makes the dare homework. If the author has recorded a solution, it is replayed.
     pub(crate) fn set_homework(&mut self, task: &str, raw: &RawScene, reader: &Reader) {
-        let Some(find) = self.find.as_ref().filter(|it| it.is_dare) else {
+        let Some(find) = self.find.as_ref().filter(|find| find.is_dare) else {
             return;
         };
         let claim = &self.program.claims[find.claim];
@@ -117,39 +112,51 @@ impl Play {
         result: &SearchResult,
         diagnostics: &mut Diagnostics,
     ) {
-        let (Err(_), Some(find)) = (self.keep_solvable_versions(0, moves), &self.find) else {
+        if self.keep_solvable_versions(AS_WRITTEN, moves).is_ok() {
             return;
-        };
+        }
+        let Some(find) = &self.find else { return };
+
         let states = format_count_with_noun(result.states, "state");
         let record = format!("write `solution = \"\"` and build; then {RECORDING_HELP}");
-        let (message, help) = match (result.run.is_empty(), result.complete) {
-            (true, true) => (
-                format!("this homework cannot be done: its goal holds in none of the {states}"),
-                "try the parts of the goal one by one, or allow more with `faults`".to_string(),
-            ),
-            (true, false) => (
-                format!("this homework may be impossible: the search gave up after {states}"),
-                record,
-            ),
-            (false, _) => (
-                "the run that the search found cannot be clicked".to_string(),
-                record,
-            ),
+        let error = |message: &str| Diagnostic::error(find.span.clone(), message);
+        let diagnostic = if !result.run.is_empty() {
+            error("the run that the search found cannot be clicked").help(record)
+        } else if result.complete {
+            let message =
+                format!("this homework cannot be done: its goal holds in none of the {states}");
+            let help = "try the parts of the goal one by one, or allow more with `faults`";
+            error(&message).help(help)
+        } else {
+            let message =
+                format!("this homework may be impossible: the search gave up after {states}");
+            error(&message).help(record)
         };
-        diagnostics.push(Diagnostic::error(find.span.clone(), message).help(help));
+        diagnostics.push(diagnostic);
     }
 
+    /// Uses the moves in a link as the solution, or says why they are none.
+    ///
     /// The fingerprint in the link does not count, so a solution survives every change to the
     /// rules after which it still works.
     fn prove_with_link(&mut self, text: &str) -> Result<(), String> {
         let link = hand_in::find_links(text).swap_remove(0);
         let link = link.map_err(|damage| format!("this is not a solution: {damage}"))?;
-        let n_versions = self.homework.as_ref().map_or(0, |it| it.versions.len());
+        let n_versions = self
+            .homework
+            .as_ref()
+            .map_or(0, |homework| homework.versions.len());
         let own = hand_in::version_index(&link.student, n_versions);
+
+        let Err(outcome) = self.keep_solvable_versions(own, &link.moves) else {
+            return Ok(());
+        };
         // The author may have played the scene as it is written, in place of their own version.
-        let result = self.keep_solvable_versions(own, &link.moves);
-        let result = result.or_else(|it| self.keep_solvable_versions(0, &link.moves).or(Err(it)));
-        result.map_err(|outcome| match outcome {
+        if self.keep_solvable_versions(AS_WRITTEN, &link.moves).is_ok() {
+            return Ok(());
+        }
+
+        Err(match outcome {
             Outcome::Impossible(index) => {
                 format!("move {} of this solution is not possible", index + 1)
             }
@@ -178,23 +185,51 @@ impl Play {
             outcome => return Err(outcome),
         }
 
-        let is_solvable = |play: &Play, permutation: &[u8]| {
-            let from_solved = renumber::between(&solved.permutation, permutation);
-            let configs = [solved_play.run_config(0), play.run_config(0)];
-            renumber::translate_moves(configs, &from_solved, moves).is_some_and(|(moves, _)| {
-                matches!(replay::replay(play, &moves), Outcome::Reached(_))
-            })
-        };
-        let versions = homework.versions.iter().map(|version| {
-            match is_solvable(&self.with_version(version), &version.permutation) {
-                true => version.clone(),
-                false => solved.clone(),
+        let mut versions: Vec<Version> = Vec::new();
+        for version in &homework.versions {
+            let permutation = renumber::between(&solved.permutation, &version.permutation);
+            let play = self.with_version(version);
+            if solution_carries_over(&solved_play, &play, &permutation, moves) {
+                versions.push(version.clone());
+            } else {
+                versions.push(solved.clone());
             }
-        });
+        }
+
         self.homework = Some(Homework {
-            versions: versions.collect(),
+            versions,
             ..homework.clone()
         });
         Ok(())
     }
+}
+
+/// Whether the moves that solve one version also solve another, after they are renumbered.
+fn solution_carries_over(
+    solved: &Play,
+    other: &Play,
+    permutation: &[u8],
+    moves: &[ClickAction],
+) -> bool {
+    let translated = renumber::translate_moves(
+        solved.run_config(0),
+        other.run_config(0),
+        permutation,
+        moves,
+    );
+    translated.is_some_and(|run| matches!(replay::replay(other, &run.moves), Outcome::Reached(_)))
+}
+
+/// Whether a goal reads a register that is not durable, and never asks who is up.
+fn reads_memory_of_crashed_actors(play: &Play, goal: &Claim) -> bool {
+    let mut reads_memory = false;
+    let mut asks_who_is_up = false;
+    visit::walk_expressions(&goal.condition.body, &mut |expr| {
+        asks_who_is_up |= expr.queries_alive_status();
+        if let Expr::RegisterOf(_, role, register) = expr {
+            let role = &play.program.roles[*role];
+            reads_memory |= !role.outside && !role.registers[*register].durable;
+        }
+    });
+    goal.kind == ClaimKind::Goal && reads_memory && !asks_who_is_up
 }

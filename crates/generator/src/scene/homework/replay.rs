@@ -21,6 +21,7 @@ pub fn replay(play: &Play, moves: &[ClickAction]) -> Outcome {
     let Ok(mut run) = Timeline::start(play.run_config(0)) else {
         return Outcome::Impossible(0);
     };
+
     // The number of events after each move.
     let mut ends = Vec::new();
     for action in moves {
@@ -40,18 +41,21 @@ pub fn replay(play: &Play, moves: &[ClickAction]) -> Outcome {
 
     match find_first_violation_or_goal(play, &run.events) {
         Some(verdict) => {
-            Outcome::Reached(1 + ends.partition_point(|it| *it <= verdict.event_index))
+            Outcome::Reached(1 + ends.partition_point(|end| *end <= verdict.event_index))
         }
         None if ends.len() < moves.len() => Outcome::Impossible(ends.len()),
         None => Outcome::NotReached,
     }
 }
 
+/// Whether the page lets a student make this move at this point of a run.
 fn is_offered(play: &Play, run: &Timeline, action: ClickAction) -> bool {
-    let is_in_menu = |actor| {
-        let options = run.click_options(play.run_config(0), actor);
-        options.is_ok_and(|it| it.contains(&action))
+    if !is_click_allowed_for_reader(play, &Click { time_ms: 0, action }) {
+        return false;
+    }
+    let ClickAction::Do(actor, _) = action else {
+        return true;
     };
-    is_click_allowed_for_reader(play, &Click { time_ms: 0, action })
-        && !matches!(action, ClickAction::Do(actor, _) if !is_in_menu(actor))
+    let menu = run.click_options(play.run_config(0), actor);
+    menu.is_ok_and(|options| options.contains(&action))
 }

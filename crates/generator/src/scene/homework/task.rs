@@ -1,5 +1,5 @@
 //! Homework: a dare whose solution no page contains, and which each student gets with the actors
-//! numbered differently. `run::homework` builds it and grades the links that students hand in.
+//! numbered differently. `scene::homework` builds it and grades the links that students hand in.
 
 use crate::protocol::value::ActorId;
 use crate::simulation::timeline::Click;

@@ -14,6 +14,8 @@ const INSERTED_SIGNS: &str = ">\u{ad}\u{200b}\u{2060}\u{feff}\\";
 const HYPHENS: [char; 3] = ['\u{2010}', '\u{2011}', '\u{2013}'];
 /// The tags that break a line, or allow that.
 const BREAK_TAGS: [&str; 6] = ["<wbr>", "<wbr/>", "<wbr />", "<br>", "<br/>", "<br />"];
+/// How `http`, and therefore every address, begins in Base64.
+const BASE64_HTTP: &str = "aHR0c";
 /// The named entities of HTML that can stand in a link or break it.
 const ENTITIES: [(&str, char); 9] = [
     ("amp", '&'),
@@ -29,27 +31,33 @@ const ENTITIES: [(&str, char); 9] = [
 
 /// Returns the text without line breaks, and then with one more layer removed each time.
 pub fn unwrap_layers(text: &str) -> impl Iterator<Item = String> {
-    let layers = iter::successors(Some(join_lines(text)), |text| {
-        let inner = decode_entities(&decode_proofpoint(text));
-        let mut inner = join_lines(&percent_decode_str(&inner).decode_utf8_lossy());
-        // Base64 comes last, because its own signs may be encoded.
-        if inner == *text {
-            inner = decode_base64(text);
-        }
-        (inner != *text).then_some(inner)
-    });
-    layers.take(1 + LAYERS_MAX)
+    iter::successors(Some(join_lines(text)), |text| unwrap_layer(text)).take(1 + LAYERS_MAX)
 }
 
+/// Removes one layer of encoding. Returns `None` if there is none left.
+fn unwrap_layer(text: &str) -> Option<String> {
+    let inner = decode_entities(&decode_proofpoint(text));
+    let mut inner = join_lines(&percent_decode_str(&inner).decode_utf8_lossy());
+    // Base64 comes last, because its own signs may be encoded.
+    if inner == text {
+        inner = decode_base64(text);
+    }
+    (inner != text).then_some(inner)
+}
+
+/// Removes white space and all else that programs insert to break a long link.
 fn join_lines(text: &str) -> String {
     let mut text = text.replace("\\u003d", "=").replace(HYPHENS, "-");
     // The source of an email is quoted-printable.
     if text.replace("=\n", "").contains("homework=3D") {
         text = text.replace("=\n", "").replace("=3D", "=");
     }
-    let text = (BREAK_TAGS.iter()).fold(text, |text, tag| text.replace(tag, ""));
-    let parts = text.split(|it: char| it.is_whitespace() || INSERTED_SIGNS.contains(it));
-    parts.collect()
+
+    for tag in BREAK_TAGS {
+        text = text.replace(tag, "");
+    }
+    text.retain(|sign| !sign.is_whitespace() && !INSERTED_SIGNS.contains(sign));
+    text
 }
 
 /// Replaces the text from each `marker` up to the first sign that `ends` it.
@@ -75,22 +83,24 @@ fn decode_proofpoint(text: &str) -> String {
     let text = replace_after(
         text,
         "/v2/url?u=",
-        |it| it == '&',
+        |sign| sign == '&',
         |url| Some(url.replace('-', "%").replace('_', "/")),
     );
     replace_after(
         &text,
         "/v3/__",
-        |it| it == ';',
+        |sign| sign == ';',
         |url| Some(url.replace('*', "%")),
     )
 }
 
-/// Decodes each address in Base64, as Sophos writes them. All of these begin alike: `http`.
+/// Decodes each address in Base64, as Sophos writes them.
 fn decode_base64(text: &str) -> String {
-    let ends = |it: char| !it.is_ascii_alphanumeric() && !"+/-_".contains(it);
-    replace_after(text, "aHR0c", ends, |rest| {
-        let encoded = format!("aHR0c{rest}").replace('-', "+").replace('_', "/");
+    let ends = |sign: char| !sign.is_ascii_alphanumeric() && !"+/-_".contains(sign);
+    replace_after(text, BASE64_HTTP, ends, |rest| {
+        let encoded = format!("{BASE64_HTTP}{rest}")
+            .replace('-', "+")
+            .replace('_', "/");
         String::from_utf8(BASE64_STANDARD_NO_PAD.decode(encoded).ok()?).ok()
     })
 }
@@ -99,20 +109,28 @@ fn decode_entities(text: &str) -> String {
     let mut parts = text.split('&');
     let mut output = parts.next().unwrap_or_default().to_string();
     for part in parts {
-        let entity = part.split_once(';');
-        match entity.and_then(|(name, rest)| Some((parse_entity(name)?, rest))) {
-            Some((letter, rest)) => output.extend(iter::once(letter).chain(rest.chars())),
-            None => output.extend(["&", part]),
+        if let Some((name, rest)) = part.split_once(';')
+            && let Some(sign) = parse_entity(name)
+        {
+            output.push(sign);
+            output += rest;
+        } else {
+            output.push('&');
+            output += part;
         }
     }
     output
 }
 
+/// Returns the character for what stands between `&` and `;`: `amp`, `#38` or `#x26`.
 fn parse_entity(name: &str) -> Option<char> {
     let Some(number) = name.strip_prefix('#') else {
         let mut entities = ENTITIES.into_iter();
         return entities.find_map(|(known, letter)| (known == name).then_some(letter));
     };
-    let (digits, radix) = (number.strip_prefix(['x', 'X'])).map_or((number, 10), |it| (it, 16));
-    char::from_u32(u32::from_str_radix(digits, radix).ok()?)
+    let code = match number.strip_prefix(['x', 'X']) {
+        Some(hex_digits) => u32::from_str_radix(hex_digits, 16),
+        None => number.parse(),
+    };
+    char::from_u32(code.ok()?)
 }

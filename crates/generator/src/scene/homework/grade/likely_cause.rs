@@ -8,12 +8,19 @@ use std::collections::BTreeMap;
 /// The number of rows in which other columns are tried.
 const SAMPLE_ROWS: usize = 50;
 
-/// Returns a message and a remedy. `header` names the `others` of each row.
-pub fn find_likely_cause(header: &[String], rows: &[Submission]) -> Option<(String, String)> {
+/// A warning about many rows that fail alike.
+pub struct LikelyCause {
+    pub message: String,
+    pub help: String,
+}
+
+/// Looks for a failure that most links share. `header` names the `others` of each row.
+pub fn find_likely_cause(header: &[String], rows: &[Submission]) -> Option<LikelyCause> {
     let mut groups: BTreeMap<LinkVerdict, Vec<&Submission>> = BTreeMap::new();
     for row in rows {
         groups.entry(row.grade.verdict).or_default().push(row);
     }
+
     // Those who have handed in nothing say nothing about the links of the others.
     let missing = groups.remove(&LinkVerdict::NotHandedIn).unwrap_or_default();
     let n_links = rows.len() - missing.len();
@@ -23,19 +30,29 @@ pub fn find_likely_cause(header: &[String], rows: &[Submission]) -> Option<(Stri
         return None;
     }
 
-    let sample = &group[..group.len().min(SAMPLE_ROWS)];
-    let first_link = |text: &str| find_links(text).swap_remove(0).ok();
-    let links: Vec<Option<HandIn>> = sample.iter().map(|it| first_link(&it.text)).collect();
-    let find_column = |fits: &dyn Fn(&str, Option<&HandIn>) -> bool| {
-        let count = |column: &usize| {
-            let rows = sample.iter().zip(&links);
-            (rows.filter(|(row, link)| fits(&row.others[*column], link.as_ref()))).count()
-        };
-        let best = (0..header.len()).rev().max_by_key(count);
-        (best.filter(|it| count(it) > 0)).map(|it| quote_for_shell(&header[it]))
-    };
-    let is_typical =
-        |note: &str| 2 * group.iter().filter(|it| it.grade.note == note).count() > group.len();
+    let help = suggest_remedy(verdict, &group, header)?;
+    let name = verdict.name();
+    let n_failed = group.len();
+    let n_rows = rows.len();
+    let message =
+        format!("{n_failed} of {n_rows} rows are `{name}`, which suggests a common cause");
+    Some(LikelyCause { message, help })
+}
+
+/// Returns what to do about a group of rows with this verdict, unless nothing is wrong with them.
+fn suggest_remedy(
+    verdict: LinkVerdict,
+    group: &[&Submission],
+    header: &[String],
+) -> Option<String> {
+    let sample: Vec<SampledRow<'_>> = group
+        .iter()
+        .take(SAMPLE_ROWS)
+        .map(|row| SampledRow {
+            other_cells: &row.others,
+            link: first_link(&row.text),
+        })
+        .collect();
 
     let help = match verdict {
         LinkVerdict::Reached | LinkVerdict::NotReached => return None,
@@ -43,50 +60,81 @@ pub fn find_likely_cause(header: &[String], rows: &[Submission]) -> Option<(Stri
             "grade with the version of the deck that the students had".into()
         }
         LinkVerdict::AnotherTask => {
-            let task = quote_for_shell(&links.iter().flatten().next()?.task);
+            let link = sample.iter().find_map(|row| row.link.as_ref())?;
+            let task = quote_for_shell(&link.task);
             format!("the links seem to be for the scene {task}; grade that one")
         }
-        LinkVerdict::AnotherStudents => {
-            let has_id = |cell: &str, link: Option<&HandIn>| {
-                link.is_some_and(|it| compare_ids(&it.student, cell) != Agreement::Different)
-            };
-            find_column(&has_id).map_or_else(
-                || "students have typed another kind of ID; name its column with `--id`".into(),
-                |column| format!("their IDs are in another column; add `--id {column}`"),
-            )
-        }
-        LinkVerdict::Damaged if is_typical(CUT_OFF) => {
-            "the form or its export may limit the length of \
-                                                    an answer; collect the links as long texts"
+        LinkVerdict::AnotherStudents => match find_column(header, &sample, has_id_of_link) {
+            Some(column) => format!("their IDs are in another column; add `--id {column}`"),
+            None => "students have typed another kind of ID; name its column with `--id`".into(),
+        },
+        LinkVerdict::Damaged if most_have_note(group, CUT_OFF) => {
+            "the form or its export may limit the length of an answer; \
+             collect the links as long texts"
                 .into()
         }
-        LinkVerdict::Damaged if is_typical(ORDINARY_LINK) => {
+        LinkVerdict::Damaged if most_have_note(group, ORDINARY_LINK) => {
             "ask the students for the link that “Hand in” gives them".into()
         }
         LinkVerdict::Damaged | LinkVerdict::NotHandedIn => {
-            find_column(&|cell, _| first_link(cell).is_some()).map_or_else(
-                || {
-                    "a CSV file loses hyperlinks, and some platforms remove what follows `#`; \
-                     export an Excel file, or collect the links as plain text"
-                        .into()
-                },
-                |column| format!("the links are in another column; add `--link {column}`"),
-            )
+            match find_column(header, &sample, has_link) {
+                Some(column) => format!("the links are in another column; add `--link {column}`"),
+                None => "a CSV file loses hyperlinks, and some platforms remove what follows `#`; \
+                         export an Excel file, or collect the links as plain text"
+                    .into(),
+            }
         }
     };
-    let (name, n_failed, n_rows) = (verdict.name(), group.len(), rows.len());
-    let message =
-        format!("{n_failed} of {n_rows} rows are `{name}`, which suggests a common cause");
-    Some((message, help))
+    Some(help)
+}
+
+/// A row in which other columns are tried.
+struct SampledRow<'a> {
+    other_cells: &'a [String],
+    link: Option<HandIn>,
+}
+
+/// Returns the quoted name of the column that `fits` in the most rows; of several, the first.
+fn find_column(
+    header: &[String],
+    sample: &[SampledRow<'_>],
+    fits: fn(&SampledRow<'_>, usize) -> bool,
+) -> Option<String> {
+    let mut best_name = None;
+    let mut best_count = 0;
+    for (column, name) in header.iter().enumerate() {
+        let count = sample.iter().filter(|row| fits(row, column)).count();
+        if count > best_count {
+            best_name = Some(name);
+            best_count = count;
+        }
+    }
+    Some(quote_for_shell(best_name?))
+}
+
+fn has_id_of_link(row: &SampledRow<'_>, column: usize) -> bool {
+    let Some(link) = &row.link else { return false };
+    compare_ids(&link.student, &row.other_cells[column]) != Agreement::Different
+}
+
+fn has_link(row: &SampledRow<'_>, column: usize) -> bool {
+    first_link(&row.other_cells[column]).is_some()
+}
+
+fn first_link(text: &str) -> Option<HandIn> {
+    find_links(text).swap_remove(0).ok()
+}
+
+fn most_have_note(rows: &[&Submission], note: &str) -> bool {
+    let n_with_note = rows.iter().filter(|row| row.grade.note == note).count();
+    2 * n_with_note > rows.len()
 }
 
 /// Quotes a name for any shell. Signs that a shell could run become `…`.
 fn quote_for_shell(name: &str) -> String {
     let words: Vec<&str> = name.split_whitespace().collect();
-    format!(
-        "\"{}\"",
-        words
-            .join(" ")
-            .replace(['"', '$', '`', '\\', '!', '%'], "…")
-    )
+    let harmless = words
+        .join(" ")
+        .replace(['"', '$', '`', '\\', '!', '%'], "…");
+    format!("\"{harmless}\"")
 }

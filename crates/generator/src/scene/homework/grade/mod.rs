@@ -13,7 +13,7 @@ use crate::scene::homework::grade::likely_cause::find_likely_cause;
 use crate::scene::homework::grade::student_id::{
     Agreement, compare_ids, normalize_id, normalize_id_keeping_zeros,
 };
-use crate::scene::homework::grade::verdict::{Grade, Submission};
+use crate::scene::homework::grade::verdict::{Grade, GradedRun, Submission};
 use crate::scene::homework::hand_in::{self, HandIn};
 use crate::scene::homework::replay::{Outcome, replay};
 use crate::scene::play::Play;
@@ -45,16 +45,94 @@ pub struct Grades {
     pub counts: BTreeMap<LinkVerdict, usize>,
 }
 
-/// The versions of a task, each with its fingerprint.
+/// Grades the links in the file `table`. No row can be an error.
+/// Returns `None` after adding one about the task or the header to `diagnostics`.
+pub fn grade_table(
+    scenes: &[Scene],
+    request: GradeRequest<'_>,
+    table: &[u8],
+    diagnostics: &mut Diagnostics,
+) -> Option<Grades> {
+    let task = find_task(scenes, request.scene, request.scenes_path, diagnostics);
+    let read = Rows::read(request.table_path, table, request.columns, diagnostics);
+    let mut task = task?;
+    let (Rows { cells, separator }, [id_column, link_column]) = read?;
+
+    let ids = cells.iter().filter_map(|row| row.get(id_column));
+    task.students = ids.map(|id| normalize_id_keeping_zeros(id)).collect();
+
+    let mut rows = cells.into_iter();
+    let mut header = rows.next()?;
+    let link_title = normalize_name(&header[link_column]);
+    let mut submissions = Vec::new();
+    for row in rows {
+        let repeats_header = row
+            .get(link_column)
+            .is_some_and(|cell| normalize_name(cell) == link_title);
+        if !repeats_header {
+            submissions.push(task.grade_row(row, header.len(), id_column, link_column));
+        }
+    }
+
+    let link_header = header.remove(link_column);
+    if let Some(cause) = find_likely_cause(&header, &submissions) {
+        let start = Source::new(request.table_path, "").span(0..0);
+        diagnostics.push(Diagnostic::warning(start, cause.message).help(cause.help));
+    }
+
+    header.extend(RESULT_COLUMNS.map(String::from));
+    header.push(link_header);
+    let mut cells = vec![header];
+    let mut counts = BTreeMap::new();
+    for (results, row) in format_grades(&submissions).into_iter().zip(submissions) {
+        *counts.entry(row.grade.verdict).or_default() += 1;
+        cells.push([row.others, results.into(), vec![row.text]].concat());
+    }
+    let table = Rows { cells, separator };
+    Some(Grades { table, counts })
+}
+
+/// A version of a task, ready to be replayed.
+struct PlayableVersion {
+    play: Play,
+    fingerprint: String,
+}
+
+/// A task, and the class that has been given it.
 struct HomeworkTask<'a> {
     name: &'a str,
-    versions: Vec<(Play, String)>,
+    versions: Vec<PlayableVersion>,
     /// The IDs in the class list, with their leading zeros.
     students: BTreeSet<String>,
 }
 
 impl HomeworkTask<'_> {
-    fn grade_row(&self, student: &str, text: &str) -> Grade {
+    /// Grades a row of a table whose header has `n_columns`.
+    fn grade_row(
+        &self,
+        mut cells: Vec<String>,
+        n_columns: usize,
+        id_column: usize,
+        link_column: usize,
+    ) -> Submission {
+        // A separator in the text around a link splits its cell, and shifts the cells after it.
+        let n_extra = cells.len().saturating_sub(n_columns);
+        cells.resize(n_columns + n_extra, String::new());
+        let id_shift = if id_column > link_column { n_extra } else { 0 };
+        let id = cells[id_column + id_shift].clone();
+        let pieces: Vec<String> = cells.drain(link_column..=link_column + n_extra).collect();
+        let text = pieces.join(",");
+
+        Submission {
+            grade: self.grade_cell(&id, &text),
+            id: normalize_id_keeping_zeros(&id),
+            text,
+            others: cells,
+        }
+    }
+
+    /// Returns the best grade among the links in a cell.
+    fn grade_cell(&self, student: &str, text: &str) -> Grade {
         if is_blank(text) {
             return Grade::without_run(LinkVerdict::NotHandedIn, String::new());
         }
@@ -63,7 +141,9 @@ impl HomeworkTask<'_> {
             Ok(link) => self.grade_link(student, link),
             Err(damage) => Grade::without_run(LinkVerdict::Damaged, damage.clone()),
         });
-        let mut best = grades.min_by_key(|it| it.verdict).expect("there is one");
+        let mut best = grades
+            .min_by_key(|grade| grade.verdict)
+            .expect("there is one");
         if links.len() > 1 {
             add_note(
                 &mut best.note,
@@ -75,20 +155,22 @@ impl HomeworkTask<'_> {
 
     fn grade_link(&self, student: &str, link: &HandIn) -> Grade {
         let index = hand_in::version_index(&link.student, self.versions.len());
-        let (play, fingerprint) = &self.versions[index];
+        let PlayableVersion { play, fingerprint } = &self.versions[index];
+
         // A scene that has only been renamed is still the same task.
         let is_same_task = link.fingerprint == *fingerprint;
         if !is_same_task && link.task != self.name {
             let note = format!("made for the task “{}”", link.task);
             return Grade::without_run(LinkVerdict::AnotherTask, note);
         }
+
         let agreement = match student {
             "" => Agreement::Probable,
             _ => compare_ids(&link.student, student),
         };
-        let [typed, listed] = [&link.student, student].map(normalize_id_keeping_zeros);
-        let differs_in_zeros = typed != listed && normalize_id(&typed) == normalize_id(&listed);
-        if agreement == Agreement::Different || differs_in_zeros && self.students.contains(&typed) {
+        if agreement == Agreement::Different
+            || self.is_classmate_with_other_zeros(&link.student, student)
+        {
             let note = format!("made with the ID “{}”", link.student);
             return Grade::without_run(LinkVerdict::AnotherStudents, note);
         }
@@ -105,27 +187,43 @@ impl HomeworkTask<'_> {
                 return Grade::without_run(LinkVerdict::Damaged, note);
             }
         };
-        let run = describe_moves_without_numbers(play, &link.moves[..n_moves]);
+        let description = describe_moves_without_numbers(play, &link.moves[..n_moves]);
         Grade {
             verdict,
             note: match agreement {
                 Agreement::Probable => format!("made with the ID “{}”", link.student),
                 _ => String::new(),
             },
-            run: Some((n_moves, run)),
+            run: Some(GradedRun {
+                n_moves,
+                description,
+            }),
         }
+    }
+
+    /// Whether the IDs differ only in leading zeros, and the class has a student with each.
+    fn is_classmate_with_other_zeros(&self, typed: &str, listed: &str) -> bool {
+        let typed = normalize_id_keeping_zeros(typed);
+        let listed = normalize_id_keeping_zeros(listed);
+        let differs_in_zeros = typed != listed && normalize_id(&typed) == normalize_id(&listed);
+        differs_in_zeros && self.students.contains(&typed)
     }
 }
 
 /// Whether a cell is empty, or has what platforms write for no answer: a dash, or empty HTML.
 fn is_blank(text: &str) -> bool {
     const EMPTY_HTML: [&str; 6] = ["<p>", "</p>", "<br>", "<br/>", "<br />", "&nbsp;"];
-    let text = (EMPTY_HTML.iter()).fold(text.to_string(), |text, tag| text.replace(tag, ""));
+    let mut text = text.to_string();
+    for tag in EMPTY_HTML {
+        text = text.replace(tag, "");
+    }
     !text.contains(char::is_alphanumeric) || text.eq_ignore_ascii_case("n/a")
 }
 
 fn add_note(notes: &mut String, note: &str) {
-    *notes += if notes.is_empty() { "" } else { "; " };
+    if !notes.is_empty() {
+        *notes += "; ";
+    }
     *notes += note;
 }
 
@@ -138,17 +236,19 @@ fn find_task<'a>(
 ) -> Option<HomeworkTask<'a>> {
     let plays = scenes.iter().filter_map(Scene::play);
     let tasks = plays.filter_map(|play| Some((play, play.homework.as_ref()?)));
-    let Some((play, homework)) = tasks.clone().find(|(_, it)| it.task == name) else {
+    let Some((play, homework)) = tasks.clone().find(|(_, homework)| homework.task == name) else {
         let message = format!("there is no scene `{name}` with `homework = true`");
-        let help = suggest::unknown_name_help(name, tasks.map(|(_, it)| it.task.as_str()));
+        let help =
+            suggest::unknown_name_help(name, tasks.map(|(_, homework)| homework.task.as_str()));
         let error = Diagnostic::error(Source::new(scenes_path, "").span(0..0), message);
         diagnostics.push(error.help(help));
         return None;
     };
+
     let versions = homework.versions.iter().map(|version| {
-        let version = play.with_version(version);
-        let fingerprint = hand_in::fingerprint(&version);
-        (version, fingerprint)
+        let play = play.with_version(version);
+        let fingerprint = hand_in::fingerprint(&play);
+        PlayableVersion { play, fingerprint }
     });
     Some(HomeworkTask {
         students: BTreeSet::new(),
@@ -157,97 +257,50 @@ fn find_task<'a>(
     })
 }
 
-/// Grades the links in the file `table`. No row can be an error.
-/// Returns `None` after adding one about the task or the header to `diagnostics`.
-pub fn grade_table(
-    scenes: &[Scene],
-    request: GradeRequest<'_>,
-    table: &[u8],
-    diagnostics: &mut Diagnostics,
-) -> Option<Grades> {
-    let task = find_task(scenes, request.scene, request.scenes_path, diagnostics);
-    let read = Rows::read(request.table_path, table, request.columns, diagnostics);
-    let (mut task, (Rows { cells, separator }, [id_column, link_column])) = (task?, read?);
-
-    let ids = cells.iter().filter_map(|row| row.get(id_column));
-    task.students = ids.map(|id| normalize_id_keeping_zeros(id)).collect();
-
-    let mut rows = cells.into_iter();
-    let mut header = rows.next()?;
-    let repeats_header = |row: &[String]| {
-        let cell = row.get(link_column).map(|it| normalize_name(it));
-        cell == Some(normalize_name(&header[link_column]))
-    };
-    let mut submissions = Vec::new();
-    for mut others in rows.filter(|row| !repeats_header(row)) {
-        // A separator in the text around a link has split its cell.
-        let n_split = others.len().saturating_sub(header.len());
-        others.resize(header.len() + n_split, String::new());
-        let id = others[id_column + n_split * usize::from(id_column > link_column)].clone();
-        let text: Vec<String> = others.drain(link_column..=link_column + n_split).collect();
-        let text = text.join(",");
-        let (grade, id) = (task.grade_row(&id, &text), normalize_id_keeping_zeros(&id));
-        submissions.push(Submission {
-            id,
-            text,
-            others,
-            grade,
-        });
-    }
-    let link_header = header.remove(link_column);
-    if let Some((message, help)) = find_likely_cause(&header, &submissions) {
-        let start = Source::new(request.table_path, "").span(0..0);
-        diagnostics.push(Diagnostic::warning(start, message).help(help));
-    }
-
-    header.extend(RESULT_COLUMNS.map(String::from));
-    header.push(link_header);
-    let (mut cells, mut counts) = (vec![header], BTreeMap::new());
-    for (results, row) in format_grades(&submissions).into_iter().zip(submissions) {
-        *counts.entry(row.grade.verdict).or_default() += 1;
-        cells.push([row.others, results.into(), vec![row.text]].concat());
-    }
-    let table = Rows { cells, separator };
-    Some(Grades { table, counts })
-}
-
 /// Returns the cells of [`RESULT_COLUMNS`] for each row.
 fn format_grades(submissions: &[Submission]) -> Vec<[String; 4]> {
     let mut n_rows: BTreeMap<&str, usize> = BTreeMap::new();
-    let mut students: BTreeMap<&str, BTreeSet<&str>> = BTreeMap::new();
+    let mut students_by_run: BTreeMap<&str, BTreeSet<&str>> = BTreeMap::new();
     for Submission { id, grade, .. } in submissions {
         *n_rows.entry(id).or_default() += 1;
-        for (_, run) in grade.run.iter().filter(|(n_moves, _)| *n_moves > 0) {
-            students.entry(run).or_default().insert(id);
+        if let Some(run) = &grade.run
+            && run.n_moves > 0
+        {
+            students_by_run
+                .entry(&run.description)
+                .or_default()
+                .insert(id);
         }
     }
 
-    let mut groups: BTreeMap<&str, usize> = BTreeMap::new();
+    // Students with the same run form a group. Groups are numbered as they first appear.
+    let mut group_numbers: BTreeMap<&str, usize> = BTreeMap::new();
     let mut rows = Vec::new();
     for Submission { id, grade, .. } in submissions {
-        let (moves, run) = grade.run.as_ref().map(|(n, run)| (n, run.as_str())).unzip();
-        let shared = run.and_then(|run| Some((run, students.get(run)?.len())));
-        let group = shared.filter(|(_, size)| *size > 1).map(|(run, size)| {
-            let next = groups.len() + 1;
-            let number = groups.entry(run).or_insert(next);
-            format!(
-                "group {number} ({})",
-                format_count_with_noun(size, "student")
-            )
-        });
-        let mut note = grade.note.clone();
-        match n_rows[id.as_str()] {
-            _ if id.is_empty() => add_note(&mut note, "this row has no ID"),
-            1 => {}
-            count => add_note(&mut note, &format!("this ID has {count} rows")),
+        let mut group = String::new();
+        if let Some(run) = &grade.run
+            && let Some(students) = students_by_run.get(run.description.as_str())
+            && students.len() > 1
+        {
+            let next_number = group_numbers.len() + 1;
+            let number = group_numbers.entry(&run.description).or_insert(next_number);
+            let size = format_count_with_noun(students.len(), "student");
+            group = format!("group {number} ({size})");
         }
-        let moves = moves.map_or(String::new(), usize::to_string);
-        rows.push([
-            grade.verdict.name().into(),
-            moves,
-            group.unwrap_or_default(),
-            note,
-        ]);
+
+        let mut note = grade.note.clone();
+        let count = n_rows[id.as_str()];
+        if id.is_empty() {
+            add_note(&mut note, "this row has no ID");
+        } else if count > 1 {
+            add_note(&mut note, &format!("this ID has {count} rows"));
+        }
+
+        let moves = match &grade.run {
+            Some(run) => run.n_moves.to_string(),
+            None => String::new(),
+        };
+        rows.push([grade.verdict.name().into(), moves, group, note]);
     }
     rows
 }

@@ -20,6 +20,11 @@ const PLAIN_SPELLINGS: [(char, &str); 10] = [
 /// The number of digits that spreadsheets keep of a number.
 const SPREADSHEET_DIGITS: usize = 15;
 
+/// The months as spreadsheets abbreviate them.
+const MONTHS: [&str; 12] = [
+    "jan", "feb", "mar", "apr", "may", "jun", "jul", "aug", "sep", "oct", "nov", "dec",
+];
+
 /// How well two IDs agree.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Agreement {
@@ -30,12 +35,13 @@ pub enum Agreement {
 }
 
 /// Compares the ID in a link with that in the list. One may be the other as an email address.
-pub fn compare_ids(typed: &str, listed: &str) -> Agreement {
+pub fn compare_ids(mut typed: &str, mut listed: &str) -> Agreement {
     let are_addresses = typed.contains('@') && listed.contains('@');
-    let [typed, listed] = [typed, listed].map(|id| match are_addresses {
-        true => id,
-        false => id.split('@').next().unwrap_or_default(),
-    });
+    if !are_addresses {
+        typed = without_domain(typed);
+        listed = without_domain(listed);
+    }
+
     if normalize_id(typed) == normalize_id(listed) {
         Agreement::Same
     } else if is_rounded(&normalize_id(typed), listed)
@@ -51,7 +57,7 @@ pub fn compare_ids(typed: &str, listed: &str) -> Agreement {
 /// Removes the differences that typing, platforms and spreadsheets make.
 pub fn normalize_id(id: &str) -> String {
     let id = normalize_id_keeping_zeros(id);
-    if !id.is_empty() && id.bytes().all(|byte| byte.is_ascii_digit()) {
+    if is_number(&id) {
         format!("{:0>1}", id.trim_start_matches('0'))
     } else {
         id
@@ -61,24 +67,35 @@ pub fn normalize_id(id: &str) -> String {
 /// Like [`normalize_id`], for the IDs within one list, where `042` and `42` are two students.
 pub fn normalize_id_keeping_zeros(id: &str) -> String {
     // Brightspace writes `#4100001`. Others keep a number text with `="0042"` or `'0042`.
-    let id = id.trim_matches(|it: char| "#='\"".contains(it) || it.is_whitespace());
-    let is_ignored = |it: char| {
-        it.is_whitespace()
-            || is_combining_mark(it)
-            || matches!(it, '\'' | '’' | '\u{ad}' | '\u{200b}'..='\u{200f}')
-            || matches!(it, '\u{202a}'..='\u{202e}' | '\u{2060}' | '\u{feff}')
-    };
-    let letters = id.nfkd().flat_map(char::to_lowercase);
-    let id: String = letters.filter(|it| !is_ignored(*it)).collect();
-    let id = (PLAIN_SPELLINGS.iter()).fold(id, |id, (letter, plain)| id.replace(*letter, plain));
+    let id = id.trim_matches(|sign: char| "#='\"".contains(sign) || sign.is_whitespace());
 
-    let endings = [".0", ",0", ".00", ",00"].into_iter();
-    let whole = endings.filter_map(|it| id.strip_suffix(it)).next();
-    let digits = whole.unwrap_or(&id).replace([',', '.', '-'], "");
-    match digits.bytes().all(|it| it.is_ascii_digit()) && !digits.is_empty() {
-        true => digits,
-        false => id,
+    let letters = id.nfkd().flat_map(char::to_lowercase);
+    let mut id: String = letters.filter(|sign| !is_ignored(*sign)).collect();
+    for (letter, plain) in PLAIN_SPELLINGS {
+        id = id.replace(letter, plain);
     }
+
+    // A number may have been given decimals and separators: `4,100,001.00`.
+    let decimals = [".0", ",0", ".00", ",00"];
+    let whole = decimals.iter().find_map(|ending| id.strip_suffix(ending));
+    let digits = whole.unwrap_or(&id).replace([',', '.', '-'], "");
+    if is_number(&digits) { digits } else { id }
+}
+
+fn without_domain(id: &str) -> &str {
+    id.split('@').next().unwrap_or_default()
+}
+
+fn is_number(text: &str) -> bool {
+    !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_digit())
+}
+
+/// Whether a character is white space, an accent, an apostrophe or invisible.
+fn is_ignored(sign: char) -> bool {
+    sign.is_whitespace()
+        || is_combining_mark(sign)
+        || matches!(sign, '\'' | '’' | '\u{ad}' | '\u{200b}'..='\u{200f}')
+        || matches!(sign, '\u{202a}'..='\u{202e}' | '\u{2060}' | '\u{feff}')
 }
 
 /// Whether `listed` is what a spreadsheet makes of these digits: `2.02612E+11`, or zeros at the
@@ -99,40 +116,66 @@ fn is_rounded(digits: &str, listed: &str) -> bool {
 
 /// Whether a spreadsheet has made a date such as `03-Dec` or `2026-12-03` of an ID such as `3-12`.
 fn has_become_date(typed: &str, listed: &str) -> bool {
-    const MONTHS: &str = "jan feb mar apr may jun jul aug sep oct nov dec";
-    let parse = |text: &str| -> Option<Vec<usize>> {
-        let month = |it: &str| {
-            MONTHS
-                .split(' ')
-                .position(|name| name.eq_ignore_ascii_case(it))
-        };
-        let parts = text.trim().split(['-', '/', '.']);
-        (parts.map(|it| it.parse().ok().or_else(|| Some(month(it)? + 1)))).collect()
-    };
-    let (Some(typed), Some(mut listed)) = (parse(typed), parse(listed)) else {
+    let (Some(typed), Some(mut listed)) = (parse_date_parts(typed), parse_date_parts(listed))
+    else {
         return false;
     };
-    let is_date = listed.len() == 3 || listed.len() == 2 && listed.iter().any(|it| *it <= 12);
-    let mut take = |part: &usize| Some(listed.remove(listed.iter().position(|it| it == part)?));
-    is_date && typed.len() == 2 && typed.iter().all(|it| take(it).is_some())
+    let has_month = listed.iter().any(|part| *part <= MONTHS.len());
+    let is_date = listed.len() == 3 || listed.len() == 2 && has_month;
+    if !is_date || typed.len() != 2 {
+        return false;
+    }
+
+    // Each typed number must be another part of the date, in any order.
+    for number in typed {
+        let Some(index) = listed.iter().position(|part| *part == number) else {
+            return false;
+        };
+        listed.remove(index);
+    }
+    true
+}
+
+/// Parses `03-Dec` into 3 and 12.
+fn parse_date_parts(text: &str) -> Option<Vec<usize>> {
+    let parts = text.trim().split(['-', '/', '.']);
+    parts
+        .map(|part| part.parse().ok().or_else(|| month_number(part)))
+        .collect()
+}
+
+fn month_number(name: &str) -> Option<usize> {
+    let index = MONTHS
+        .iter()
+        .position(|month| month.eq_ignore_ascii_case(name))?;
+    Some(index + 1)
 }
 
 /// Whether the IDs differ only where `listed` has gone through a wrong encoding: there it has `?`,
 /// or other letters outside of ASCII.
 fn has_lost_letters(typed: &str, listed: &str) -> bool {
-    let is_unsure = |it: char| !it.is_ascii() || it == '?';
-    let outline = |id: &str| {
-        let letters = id.trim().nfc().map(|it| match is_unsure(it) {
-            true => '?',
-            false => it.to_ascii_lowercase(),
-        });
-        let mut letters: Vec<char> = letters.collect();
-        // One letter becomes several if its UTF-8 is read in another encoding.
-        letters.dedup_by(|one, other| *one == '?' && *other == '?');
-        letters
-    };
-    let n_unsure = typed.chars().filter(|it| is_unsure(*it)).count();
-    2 * n_unsure < typed.chars().count() && outline(typed) == outline(listed)
+    let n_unsure = typed.chars().filter(|letter| is_unsure(*letter)).count();
+    let is_mostly_sure = 2 * n_unsure < typed.chars().count();
+    is_mostly_sure && mask_unsure_letters(typed) == mask_unsure_letters(listed)
+}
+
+/// Whether a wrong encoding could change this letter, or could have made it.
+fn is_unsure(letter: char) -> bool {
+    !letter.is_ascii() || letter == '?'
+}
+
+/// Returns an ID in lower case, with one `?` for each run of unsure letters.
+fn mask_unsure_letters(id: &str) -> String {
+    let mut masked = String::new();
+    for letter in id.trim().nfc() {
+        if !is_unsure(letter) {
+            masked.push(letter.to_ascii_lowercase());
+        } else if !masked.ends_with('?') {
+            // One letter becomes several if its UTF-8 is read in another encoding.
+            masked.push('?');
+        }
+    }
+    masked
 }
 
 #[cfg(test)]

@@ -38,14 +38,24 @@ impl LinkVerdict {
 pub struct Grade {
     pub verdict: LinkVerdict,
     pub note: String,
-    /// The number of moves and their description, if they have been replayed.
-    pub run: Option<(usize, String)>,
+    /// The moves, if they have been replayed.
+    pub run: Option<GradedRun>,
+}
+
+/// The moves of a link, up to the one that reaches the goal.
+pub struct GradedRun {
+    pub n_moves: usize,
+    /// A text that is the same for runs that differ only in the numbers of their actors.
+    pub description: String,
 }
 
 impl Grade {
     pub fn without_run(verdict: LinkVerdict, note: String) -> Grade {
-        let run = None;
-        Grade { verdict, note, run }
+        Grade {
+            verdict,
+            note,
+            run: None,
+        }
     }
 }
 
