@@ -3,14 +3,14 @@
 
 use crate::diagnostic::reader::Reader;
 use crate::protocol::ast::Operator;
-use crate::protocol::program::{Condition, Expr, RegisterId};
+use crate::protocol::program::{Condition, Expr};
 use crate::protocol::value::Value;
 use crate::protocol::{compile_conditions, format, visit};
 use crate::scene::ParsedScene;
 use crate::scene::cast::Cast;
 use crate::scene::diagram::conserved_sum;
 use crate::scene::diagram::keys::RawChart;
-use crate::scene::diagram::ring::replay_story;
+use crate::scene::diagram::replay::replay_story;
 use crate::scene::play::Play;
 use crate::simulation::claims::Observation;
 use crate::simulation::world::World;
@@ -21,6 +21,8 @@ use serde_json::json;
 const TITLE_CHARS_MAX: usize = 60;
 /// The shortest time axis, in milliseconds.
 const SPAN_MS_MIN: u32 = 1_000;
+/// A target gets this fraction of its value as room above it: one eighth.
+const HEADROOM_DIVISOR: i32 = 8;
 
 /// One number over the course of a run.
 #[derive(Clone, Debug)]
@@ -48,6 +50,7 @@ pub struct Sample {
 }
 
 impl Chart {
+    /// Compiles the number and its target. Errors go to `reader`.
     pub(crate) fn resolve(raw: &RawChart, scene: &ParsedScene, reader: &Reader) -> Option<Chart> {
         let play = scene.play.as_ref()?;
         let [(title, expression)] = &raw.series[..] else {
@@ -71,6 +74,7 @@ impl Chart {
             Some(target) => Some(resolve_target(target, play, reader)?),
             None => None,
         };
+
         let mut words = Vec::new();
         visit::walk_expressions(&expression.body, &mut |expr| {
             if let Expr::Value(word @ Value::Word(_)) = expr {
@@ -92,14 +96,11 @@ impl Chart {
         let play = scene.play.as_ref()?;
         let found = conserved_sum::find(&play.program)?;
         let role = &play.program.roles[found.role];
-        let label = |id: &RegisterId| {
-            let mut shown = (scene.registers.iter())
-                .filter(|(actor, _)| scene.cast.roles[actor.role].0 == role.name)
-                .flat_map(|(_, registers)| registers);
-            let register = shown.find(|it| it.register == role.registers[*id].name)?;
-            Some(register.name.as_str()).filter(|name| !name.is_empty())
-        };
-        let labels: Vec<&str> = found.registers.iter().map(label).collect::<Option<_>>()?;
+        let mut labels = Vec::new();
+        for id in &found.registers {
+            labels.push(find_label(scene, &role.name, &role.registers[*id].name)?);
+        }
+
         let mut chart = Chart {
             title: format!("Σ {}", labels.join(" + ")),
             target: Some(evaluate(&found.target, play, &play.opening)?),
@@ -108,6 +109,7 @@ impl Chart {
             expression: found.sum,
             history: Vec::new(),
         };
+
         chart.record_story(play, &scene.cast);
         let has_changed = chart.history.first()?.value != chart.history.last()?.value;
         (has_changed && chart.title.chars().count() <= TITLE_CHARS_MAX).then_some(chart)
@@ -115,7 +117,8 @@ impl Chart {
 
     pub(super) fn record_story(&mut self, play: &Play, _: &Cast) {
         let mut history: Vec<Sample> = Vec::new();
-        replay_story(play, |time_ms, world| {
+        replay_story(play, |event, world| {
+            let time_ms = event.map(|event| event.time_ms);
             // Events at the same moment become visible together.
             history.pop_if(|last| last.time_ms == time_ms);
             let value = evaluate(&self.expression, play, world);
@@ -128,12 +131,15 @@ impl Chart {
 
     /// Returns the samples up to a time of the story. The first one is that of the opening.
     pub fn samples_until(&self, now_ms: Option<u32>) -> &[Sample] {
-        &self.history[..self.history.partition_point(|it| it.time_ms <= now_ms)]
+        let n_past = self
+            .history
+            .partition_point(|sample| sample.time_ms <= now_ms);
+        &self.history[..n_past]
     }
 
     /// Returns the length of the time axis: up to the last change in the story.
     pub fn span_ms(&self) -> u32 {
-        let last = self.history.last().and_then(|it| it.time_ms);
+        let last = self.history.last().and_then(|sample| sample.time_ms);
         last.unwrap_or(0).max(SPAN_MS_MIN)
     }
 
@@ -141,11 +147,17 @@ impl Chart {
     /// do not depend on the story, so that they do not give away how it ends.
     pub fn initial_range(&self) -> (i32, i32) {
         let numbers: Vec<i32> = match self.target {
-            Some(target) => vec![target.saturating_add(target / 8)],
-            None => self.history.iter().filter_map(|it| it.value).collect(),
+            Some(target) => vec![target.saturating_add(target / HEADROOM_DIVISOR)],
+            None => self
+                .history
+                .iter()
+                .filter_map(|sample| sample.value)
+                .collect(),
         };
-        let widen = |(low, high): (i32, i32), it: i32| (low.min(it), high.max(it));
-        numbers.into_iter().fold((0, 1), widen)
+        // The axis always includes 0 and 1.
+        let lowest = numbers.iter().copied().fold(0, i32::min);
+        let highest = numbers.iter().copied().fold(1, i32::max);
+        (lowest, highest)
     }
 
     pub(super) fn translate(&mut self, translate_text: &dyn Fn(&str) -> String) {
@@ -165,12 +177,30 @@ impl Chart {
     }
 }
 
+/// Returns the label of a register in the picture, unless it has none or an empty one.
+fn find_label<'a>(scene: &'a ParsedScene, role: &str, register: &str) -> Option<&'a str> {
+    let shown = scene
+        .registers
+        .iter()
+        .filter(|(actor, _)| scene.cast.role_name(**actor) == role)
+        .flat_map(|(_, registers)| registers)
+        .find(|shown| shown.register == register)?;
+    if shown.name.is_empty() {
+        return None;
+    }
+    Some(&shown.name)
+}
+
 /// Compiles an expression whose value is a number. Errors go to `reader`.
 fn compile_number(text: &Spanned<String>, play: &Play, reader: &Reader) -> Option<Condition> {
     // Only conditions can be compiled on their own. This one also checks the type.
     let comparison = format!("({}) < 0", text.value);
     let claims = compile_conditions(&play.program, &[(&comparison, text.span.clone())]);
-    let claim = (claims.map_err(|errors| reader.report_all(errors)).ok()?).pop()?;
+    let claim = match claims {
+        Ok(mut claims) => claims.pop()?,
+        Err(errors) => return reader.report_all(errors).into_none(),
+    };
+
     let Expr::Binary(Operator::Less, number, _) = claim.condition.body else {
         let help = "write one expression, like `count(p in phones: p.knows = yes)`";
         let message = "this is not a number";

@@ -19,7 +19,8 @@ pub(super) struct ConservedSum {
 
 /// Returns the first such sum in the invariants of a program.
 pub(super) fn find(program: &Program) -> Option<ConservedSum> {
-    let invariants = (program.claims.iter()).filter(|claim| claim.kind == ClaimKind::Invariant);
+    let claims = program.claims.iter();
+    let invariants = claims.filter(|claim| claim.kind == ClaimKind::Invariant);
     let mut found = None;
     for condition in invariants.map(|claim| &claim.condition) {
         visit::walk_expressions(&condition.body, &mut |expr| {
@@ -37,6 +38,7 @@ pub(super) fn find(program: &Program) -> Option<ConservedSum> {
     found
 }
 
+/// Checks whether one side of a comparison is such a sum, and the other is fixed.
 fn match_sum(condition: &Condition, sum: &Expr, target: &Expr) -> Option<ConservedSum> {
     // With the first local, the sum is inside no other quantifier, and can stand alone.
     let Expr::Each(Quantifier::Sum, 0, names, domain, term) = sum else {
@@ -45,19 +47,19 @@ fn match_sum(condition: &Condition, sum: &Expr, target: &Expr) -> Option<Conserv
     let (Expr::Everyone(role), [_]) = (&**domain, &names[..]) else {
         return None;
     };
+
     let mut is_fixed = true;
     visit::walk_expressions(target, &mut |expr| {
         is_fixed &= !matches!(expr, Expr::RegisterOf(..) | Expr::UnderWay(_));
     });
-    let registers = list_addends(term).filter(|_| is_fixed)?;
+    if !is_fixed {
+        return None;
+    }
 
-    let addends = registers.iter().map(|register| {
-        let value = Box::new(Expr::RegisterOf(Box::new(Expr::Local(0)), *role, *register));
-        let none = Box::new(Expr::Value(Value::None));
-        let is_none = Expr::Binary(Operator::Equal, value.clone(), none);
-        let zero = Expr::Value(Value::Number(0));
-        Expr::Conditional(Box::new(is_none), Box::new(zero), value)
-    });
+    let registers = list_addends(term)?;
+    let addends = registers
+        .iter()
+        .map(|register| register_or_zero(*role, *register));
     let term = addends.reduce(|a, b| Expr::Binary(Operator::Plus, Box::new(a), Box::new(b)))?;
     let sum = Expr::Each(
         Quantifier::Sum,
@@ -77,6 +79,15 @@ fn match_sum(condition: &Condition, sum: &Expr, target: &Expr) -> Option<Conserv
         role: *role,
         registers,
     })
+}
+
+/// Builds `0 if a.register = none else a.register`, where `a` is the actor of the sum.
+fn register_or_zero(role: RoleId, register: RegisterId) -> Expr {
+    let value = Box::new(Expr::RegisterOf(Box::new(Expr::Local(0)), role, register));
+    let none = Box::new(Expr::Value(Value::None));
+    let is_none = Expr::Binary(Operator::Equal, value.clone(), none);
+    let zero = Expr::Value(Value::Number(0));
+    Expr::Conditional(Box::new(is_none), Box::new(zero), value)
 }
 
 /// Returns the registers that a term adds up, unless it computes anything else: then their labels

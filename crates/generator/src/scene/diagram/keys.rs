@@ -54,7 +54,9 @@ impl RawRing {
     pub fn parse(mut keys: TableReader<'_>) -> RawRing {
         let raw = RawRing {
             span: keys.span().clone(),
-            missing: ["size", "at"].into_iter().find(|it| !keys.contains_key(it)),
+            missing: ["size", "at"]
+                .into_iter()
+                .find(|key| !keys.contains_key(key)),
             size: keys.take_integer("size"),
             first: keys.take_integer("first"),
             at: keys.take_string("at"),

@@ -9,6 +9,7 @@ pub mod chart;
 mod conserved_sum;
 pub mod grid;
 pub(crate) mod keys;
+mod replay;
 pub mod ring;
 
 use crate::diagnostic::Span;
@@ -55,7 +56,7 @@ macro_rules! define_kinds {
 
         /// Returns where a scene has keys that ask for a diagram.
         fn spans_of_keys(raw: &RawScene) -> Vec<&Span> {
-            [$(raw.$name.as_ref().map(|it| &it.span)),+].into_iter().flatten().collect()
+            [$(raw.$name.as_ref().map(|table| &table.span)),+].into_iter().flatten().collect()
         }
 
         impl DiagramKind {
@@ -85,7 +86,7 @@ macro_rules! define_kinds {
             pub(crate) fn of_story(&self, play: &Play, cast: &Cast) -> Diagram {
                 let mut kind = DiagramKind::clone(&self.kind);
                 match &mut kind {
-                    $(DiagramKind::$kind(it) => it.record_story(play, cast)),+
+                    $(DiagramKind::$kind(diagram) => diagram.record_story(play, cast)),+
                 }
                 Diagram { kind: Arc::new(kind), now_ms: None }
             }
@@ -93,14 +94,14 @@ macro_rules! define_kinds {
             /// Translates the texts that its author has written.
             pub(crate) fn translate(&mut self, translate_text: &dyn Fn(&str) -> String) {
                 match Arc::make_mut(&mut self.kind) {
-                    $(DiagramKind::$kind(it) => it.translate(translate_text)),+
+                    $(DiagramKind::$kind(diagram) => diagram.translate(translate_text)),+
                 }
             }
 
             /// Returns the settings that its script needs.
             pub fn to_wire(&self) -> serde_json::Value {
                 match &*self.kind {
-                    $(DiagramKind::$kind(it) => it.to_wire()),+
+                    $(DiagramKind::$kind(diagram) => diagram.to_wire()),+
                 }
             }
         }

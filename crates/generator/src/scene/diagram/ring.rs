@@ -1,5 +1,7 @@
 //! Turns the key `ring` into a ring of numbered places, and records who owns them in the story.
 //!
+//! As in consistent hashing, a place belongs to the next live actor clockwise. With the key `from`,
+//! each actor instead owns the arcs that its registers claim, which may overlap or leave gaps.
 //! `web/player/diagram/ring.js` has the same rules of ownership.
 
 use crate::diagnostic::reader::Reader;
@@ -10,6 +12,7 @@ use crate::protocol::value::Value;
 use crate::scene::ParsedScene;
 use crate::scene::cast::Cast;
 use crate::scene::diagram::keys::RawRing;
+use crate::scene::diagram::replay::replay_story;
 use crate::scene::play::Play;
 use crate::simulation::world::World;
 use crate::table::toml_reader::Spanned;
@@ -60,25 +63,34 @@ pub struct RingState {
 }
 
 impl Ring {
+    /// Looks up the registers, and checks their values in the story. Errors go to `reader`.
     pub(crate) fn resolve(raw: &RawRing, scene: &mut ParsedScene, reader: &Reader) -> Option<Ring> {
         if let Some(key) = raw.missing {
             let message = format!("this ring has no `{key}`");
             return reader.error(&raw.span, message, EXAMPLE).into_none();
         }
-        let (size, at) = (raw.size.as_ref()?, raw.at.as_ref()?);
+        let size = raw.size.as_ref()?;
+        let at = raw.at.as_ref()?;
         validate_shape(raw, size, scene, reader)?;
 
         let play = scene.play.as_ref()?;
-        let (role, role_id, at_id) = find_register(at, None, scene, reader)?;
+        let RingRegister {
+            role,
+            role_id,
+            id: at_id,
+        } = find_register(at, None, scene, reader)?;
         let from = match &raw.from {
-            Some(from) => Some(find_register(from, Some(role), scene, reader)?.2),
+            Some(from) => Some(find_register(from, Some(role), scene, reader)?.id),
             None => None,
         };
-        let mut opening_places = (play.cluster.actors_of_role(role_id))
+
+        let mut opening_places = play
+            .cluster
+            .actors_of_role(role_id)
             .flat_map(|id| entries(&play.opening.actors[id].registers[at_id]));
         let is_zero_based = match &raw.first {
             Some(first) => first.value == 0,
-            None => opening_places.any(|it| *it == Value::Number(0)),
+            None => opening_places.any(|place| *place == Value::Number(0)),
         };
         let ring = Ring {
             size: usize::try_from(size.value).ok()?,
@@ -90,14 +102,16 @@ impl Ring {
             from,
             history: Vec::new(),
         };
-        for (name, register) in [(at, at_id)].into_iter().chain(raw.from.iter().zip(from)) {
+
+        ring.validate_values(at, at_id, play, reader)?;
+        if let (Some(name), Some(register)) = (&raw.from, from) {
             ring.validate_values(name, register, play, reader)?;
         }
 
         // Arcs have the colour of their owner, so owners need different ones. Their places differ.
         let registers = &play.program.roles[role_id].registers;
         let before = registers.iter().take(usize::from(at_id.0));
-        let index = before.filter(|it| it.shown.is_some()).count();
+        let index = before.filter(|register| register.shown.is_some()).count();
         if registers[at_id].shown.is_some() {
             scene.chosen_fills.entry(role).or_insert(Some(index));
         } else if !scene.chosen_fills.contains_key(&role) {
@@ -126,7 +140,9 @@ impl Ring {
         replay_story(play, |_, world| {
             let actors = play.cluster.actors_of_role(self.role_id);
             let mut values = actors.flat_map(|id| entries(&world.actors[id].registers[register]));
-            wrong = (wrong.take()).or_else(|| values.find(|it| !is_place(it)).cloned());
+            if wrong.is_none() {
+                wrong = values.find(|value| !is_place(value)).cloned();
+            }
         });
 
         let Some(wrong) = wrong else { return Some(()) };
@@ -138,10 +154,10 @@ impl Ring {
 
     pub(super) fn record_story(&mut self, play: &Play, _: &Cast) {
         let mut history: Vec<(Option<u32>, RingState)> = Vec::new();
-        replay_story(play, |time_ms, world| {
+        replay_story(play, |event, world| {
             let state = self.state_in_world(play, world);
             if history.last().is_none_or(|(_, last)| *last != state) {
-                history.push((time_ms, state));
+                history.push((event.map(|event| event.time_ms), state));
             }
         });
 
@@ -149,7 +165,9 @@ impl Ring {
         let members = actors.map(|(index, id)| Member {
             name: format::actor_display_name(&play.program, &play.cluster, id),
             initials: format::actor_abbreviation(&play.program, &play.cluster, id),
-            home: (history.iter()).find_map(|(_, state)| state.places[index].first().copied()),
+            home: history
+                .iter()
+                .find_map(|(_, state)| state.places[index].first().copied()),
         });
         self.members = members.collect();
         self.history = history;
@@ -158,44 +176,81 @@ impl Ring {
     fn state_in_world(&self, play: &Play, world: &World) -> RingState {
         let ids = play.cluster.actors_of_role(self.role_id);
         let actors: Vec<_> = ids.map(|id| &world.actors[id]).collect();
-        let read = |member: usize, register: RegisterId| -> Vec<Option<usize>> {
-            let values = entries(&actors[member].registers[register]);
-            values.iter().map(|it| self.index_of_place(it)).collect()
-        };
-        let members = 0..actors.len();
-        let places: Vec<Vec<usize>> = (members.clone())
-            .map(|member| read(member, self.at).into_iter().flatten().collect())
+        let places: Vec<Vec<usize>> = actors
+            .iter()
+            .map(|actor| self.places_in(&actor.registers[self.at]))
             .collect();
+        let is_alive: Vec<bool> = actors.iter().map(|actor| actor.alive).collect();
 
-        let distance = |from: usize, to: usize| (to + self.size - from) % self.size;
-        let owners_of = |place: usize| -> Vec<usize> {
-            if let Some(from) = self.from {
-                let owns = |member: &usize| {
-                    let arcs = read(*member, from).into_iter().zip(read(*member, self.at));
-                    (arcs.filter_map(|(start, end)| start.zip(end)))
-                        .any(|(start, end)| distance(start, place) <= distance(start, end))
-                };
-                return members.clone().filter(owns).collect();
-            }
-            let way_to = |member: usize| {
-                let ways = places[member].iter().map(|own| distance(place, *own));
-                ways.min().filter(|_| actors[member].alive)
+        let mut owners = Vec::new();
+        for place in 0..self.size {
+            let Some(from) = self.from else {
+                owners.push(self.next_members_clockwise(place, &places, &is_alive));
+                continue;
             };
-            let shortest = members.clone().filter_map(way_to).min();
-            let is_next = |member: &usize| shortest.is_some() && way_to(*member) == shortest;
-            members.clone().filter(is_next).collect()
-        };
-        RingState {
-            owners: (0..self.size).map(owners_of).collect(),
-            places,
+            let claimants = (0..actors.len()).filter(|member| {
+                let registers = &actors[*member].registers;
+                self.is_on_some_arc(place, &registers[from], &registers[self.at])
+            });
+            owners.push(claimants.collect());
         }
+        RingState { places, owners }
+    }
+
+    /// Returns the live members that come first from `place` on, given the places of each.
+    fn next_members_clockwise(
+        &self,
+        place: usize,
+        places: &[Vec<usize>],
+        is_alive: &[bool],
+    ) -> Vec<usize> {
+        let distance_to = |member: usize| {
+            places[member]
+                .iter()
+                .map(|own| self.distance(place, *own))
+                .min()
+        };
+        let live_members = (0..places.len()).filter(|member| is_alive[*member]);
+        let Some(shortest) = live_members.clone().filter_map(distance_to).min() else {
+            return Vec::new();
+        };
+        live_members
+            .filter(|member| distance_to(*member) == Some(shortest))
+            .collect()
+    }
+
+    /// Whether a place lies on an arc from one of `starts` to the matching one of `ends`.
+    fn is_on_some_arc(&self, place: usize, starts: &Value, ends: &Value) -> bool {
+        for (start, end) in entries(starts).iter().zip(entries(ends)) {
+            if let Some(start) = self.index_of_place(start)
+                && let Some(end) = self.index_of_place(end)
+                && self.distance(start, place) <= self.distance(start, end)
+            {
+                return true;
+            }
+        }
+        false
+    }
+
+    /// Returns the number of clockwise steps from one place to another.
+    fn distance(&self, from: usize, to: usize) -> usize {
+        (to + self.size - from) % self.size
+    }
+
+    /// Returns the places that the value of a register names.
+    fn places_in(&self, value: &Value) -> Vec<usize> {
+        entries(value)
+            .iter()
+            .filter_map(|entry| self.index_of_place(entry))
+            .collect()
     }
 
     fn index_of_place(&self, value: &Value) -> Option<usize> {
         let Value::Number(number) = value else {
             return None;
         };
-        usize::try_from(number.rem_euclid(i32::try_from(self.size).ok()?)).ok()
+        let size = i32::try_from(self.size).ok()?;
+        usize::try_from(number.rem_euclid(size)).ok()
     }
 
     /// Returns the number that readers see in the place with this index.
@@ -209,50 +264,47 @@ impl Ring {
 
     /// Returns the state at a time of the story, or at its opening.
     pub fn state_at(&self, now_ms: Option<u32>) -> &RingState {
-        &self.history[self.history.partition_point(|(time, _)| *time <= now_ms) - 1].1
+        let n_past = self.history.partition_point(|(time, _)| *time <= now_ms);
+        let (_, state) = &self.history[n_past - 1];
+        state
     }
 
     /// Returns the actors that have a place in a state without standing there.
     pub fn pinned_at(&self, state: &RingState, place: usize) -> Vec<usize> {
-        let is_pinned = |it: &usize| {
-            state.places[*it].contains(&place) && self.members[*it].home != Some(place)
-        };
-        (0..self.members.len()).filter(is_pinned).collect()
+        (0..self.members.len())
+            .filter(|member| state.places[*member].contains(&place))
+            .filter(|member| self.members[*member].home != Some(place))
+            .collect()
     }
 
     /// Returns the places that have a pin at some time of the story.
     pub fn pinned_places(&self) -> impl Iterator<Item = usize> {
         (0..self.size).filter(|place| {
-            (self.history.iter()).any(|(_, state)| !self.pinned_at(state, *place).is_empty())
+            let mut states = self.history.iter().map(|(_, state)| state);
+            states.any(|state| !self.pinned_at(state, *place).is_empty())
         })
     }
 
     /// Describes a state for screen readers: `server 1: 10–12; server 2: –`.
     pub fn describe(&self, state: &RingState) -> String {
-        let describe_member = |(index, member): (usize, &Member)| {
+        let mut descriptions = Vec::new();
+        for (index, member) in self.members.iter().enumerate() {
             let owned = (0..self.size).filter(|place| state.owners[*place].contains(&index));
-            let mut numbers: Vec<usize> = owned.map(|it| self.number_of_place(it)).collect();
+            let mut numbers: Vec<usize> = owned.map(|place| self.number_of_place(place)).collect();
             numbers.sort_unstable();
-            let ranges: Vec<String> = (numbers.chunk_by(|a, b| a + 1 == *b))
-                .map(|range| match range {
-                    [first, .., last] => format!("{first}–{last}"),
-                    _ => range[0].to_string(),
-                })
-                .collect();
-            match ranges.is_empty() {
-                true => format!("{}: –", member.name),
-                false => format!("{}: {}", member.name, ranges.join(", ")),
-            }
-        };
-        let all: Vec<String> = (self.members.iter().enumerate().map(describe_member)).collect();
-        all.join("; ")
+            descriptions.push(format!("{}: {}", member.name, format_ranges(&numbers)));
+        }
+        descriptions.join("; ")
     }
 
     /// A ring has no texts of its own: the names of actors are translated with the protocol.
     pub(super) fn translate(&mut self, _: &dyn Fn(&str) -> String) {}
 
     pub(super) fn to_wire(&self) -> serde_json::Value {
-        let members = self.members.iter().map(|it| (&it.initials, it.home));
+        let members = self
+            .members
+            .iter()
+            .map(|member| (&member.initials, member.home));
         json!({
             "size": self.size,
             "top": self.number_of_place(0),
@@ -264,15 +316,19 @@ impl Ring {
     }
 }
 
-/// Calls `visit` with the opening, which has no time, and with the world after each event.
-pub(super) fn replay_story(play: &Play, mut visit: impl FnMut(Option<u32>, &World)) {
-    let mut world = play.opening.clone();
-    visit(None, &world);
-    for event in play.story.events() {
-        // This cannot fail: the same steps have been applied when the story was built.
-        let _ = world.apply(play.rules(), event.step);
-        visit(Some(event.time_ms), &world);
+/// Writes sorted numbers as `1, 10–12`, or as a dash if there are none.
+fn format_ranges(numbers: &[usize]) -> String {
+    if numbers.is_empty() {
+        return "–".to_string();
     }
+    let ranges: Vec<String> = numbers
+        .chunk_by(|number, next| number + 1 == *next)
+        .map(|range| match range {
+            [first, .., last] => format!("{first}–{last}"),
+            _ => range[0].to_string(),
+        })
+        .collect();
+    ranges.join(", ")
 }
 
 /// Returns the entries of a list, or else the value itself.
@@ -307,31 +363,46 @@ fn validate_shape(
     Some(())
 }
 
+/// A register that a key of `ring` names.
+struct RingRegister {
+    /// The index of its role in the cast.
+    role: usize,
+    role_id: RoleId,
+    id: RegisterId,
+}
+
 /// Finds `register` or `role.register` in the first role of the cast that has it, or in this one.
-/// Returns the index of the role in the cast, too.
 fn find_register(
     name: &Spanned<String>,
     only_role: Option<usize>,
     scene: &ParsedScene,
     reader: &Reader,
-) -> Option<(usize, RoleId, RegisterId)> {
+) -> Option<RingRegister> {
     let program = &scene.play.as_ref()?.program;
-    let roles = scene.cast.roles.iter().enumerate();
     let mut known = Vec::new();
-    for (index, (role, _)) in roles.filter(|(index, _)| only_role.is_none_or(|it| it == *index)) {
+    for (index, role) in scene.cast.role_names().enumerate() {
+        if only_role.is_some_and(|only| only != index) {
+            continue;
+        }
         let Some(role_id) = program.find_role(role) else {
             continue;
         };
         for (id, register) in (0..).zip(&program.roles[role_id].registers) {
             if name.value == register.name || name.value == format!("{role}.{}", register.name) {
-                return Some((index, role_id, RegisterId(id)));
+                return Some(RingRegister {
+                    role: index,
+                    role_id,
+                    id: RegisterId(id),
+                });
             }
             known.push(register.name.as_str());
         }
     }
-    let owner = only_role.map_or("this scene".to_string(), |role| {
-        format!("`{}`", scene.cast.roles[role].0)
-    });
+
+    let owner = match only_role {
+        Some(role) => format!("`{}`", scene.cast.name_of_role(role)),
+        None => "this scene".to_string(),
+    };
     let message = format!("{owner} has no register `{}`", name.value);
     let help = suggest::unknown_name_help(&name.value, known);
     reader.error(&name.span, message, help).into_none()

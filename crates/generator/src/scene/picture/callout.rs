@@ -18,27 +18,34 @@ pub struct Callout {
 
 /// The callouts of a scene: those of its opening picture, and then those of each beat.
 #[derive(Clone, Debug, Default)]
-pub struct Callouts(Arc<Vec<Vec<Callout>>>);
+pub struct Callouts {
+    by_moment: Arc<Vec<Vec<Callout>>>,
+}
 
 impl Callouts {
     /// Takes those of each moment.
     pub fn new(by_moment: Vec<Vec<Callout>>) -> Callouts {
-        Callouts(Arc::new(by_moment))
+        Callouts {
+            by_moment: Arc::new(by_moment),
+        }
     }
 
     /// Returns those that are shown after this many beats.
     pub fn after(&self, n_beats: usize) -> &[Callout] {
-        self.0.get(n_beats).map_or(&[], Vec::as_slice)
+        self.by_moment.get(n_beats).map_or(&[], Vec::as_slice)
     }
 
     /// Lists those of each moment, unless there are none at all.
     pub fn by_moment(&self) -> Option<&[Vec<Callout>]> {
-        self.0.iter().any(|it| !it.is_empty()).then(|| &self.0[..])
+        if self.by_moment.iter().all(Vec::is_empty) {
+            return None;
+        }
+        Some(&self.by_moment)
     }
 
     /// Translates their texts.
     pub fn translate(&mut self, translate_text: &dyn Fn(&str) -> String) {
-        for callout in Arc::make_mut(&mut self.0).iter_mut().flatten() {
+        for callout in Arc::make_mut(&mut self.by_moment).iter_mut().flatten() {
             callout.text = translate_text(&callout.text);
         }
     }

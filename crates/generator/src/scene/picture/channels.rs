@@ -53,8 +53,12 @@ impl Channels {
         use BinaryFunction::{Except, Minus, Union, With};
 
         match to {
-            Expr::Everyone(to) => drop(self.to_all.insert((from, *to))),
-            Expr::Actor(to, _) => drop(self.any.insert((from, *to))),
+            Expr::Everyone(to) => {
+                self.to_all.insert((from, *to));
+            }
+            Expr::Actor(to, _) => {
+                self.any.insert((from, *to));
+            }
             Expr::Function(Function::Next | Function::Previous, of) if **of == Expr::Me => {
                 self.rings.insert(from);
             }
@@ -67,9 +71,8 @@ impl Channels {
                 self.any.extend(role.map(|to| (from, to)));
             }
             Expr::BinaryFunction(With | Union, a, b) | Expr::Conditional(_, a, b) => {
-                [a, b]
-                    .into_iter()
-                    .for_each(|part| self.add_receivers(from, part));
+                self.add_receivers(from, a);
+                self.add_receivers(from, b);
             }
             _ => {}
         }
@@ -88,7 +91,7 @@ pub fn ring_connections(ring: &[Actor]) -> impl Iterator<Item = (Actor, Actor)> 
 /// and each is connected to its neighbours and to no other peer.
 pub fn chain_connections(cast: &Cast, all: &BTreeSet<(Actor, Actor)>) -> Vec<(Actor, Actor)> {
     let mut chains = Vec::new();
-    for role in (0..cast.roles.len()).filter(|role| cast.roles[*role].1 > 2) {
+    for role in (0..cast.roles.len()).filter(|role| cast.role_size(*role) > 2) {
         let actors = || cast.actors_of_role(role);
         let chain = || actors().zip(actors().skip(1));
         let peers = all.iter().filter(|(a, b)| a.role == role && b.role == role);
@@ -109,46 +112,6 @@ pub fn connections_between<'a>(
         .flat_map(move |one| receivers.iter().map(move |other| (*one, *other)));
     let others = pairs.filter(|(one, other)| one != other);
     others.map(|(one, other)| (one.min(other), one.max(other)))
-}
-
-/// Returns the possible roles of the actor that a rule binds: the sender of its message, the actor
-/// that has crashed or, for an action, its parameter.
-fn roles_of_sender_or_parameter(program: &Program, rule: &Rule) -> Vec<RoleId> {
-    let mut roles = Vec::new();
-
-    let Trigger::Message {
-        message: wanted, ..
-    } = rule.trigger
-    else {
-        if let Some(choices) = rule.parameter_domain() {
-            visit::walk_expressions(choices, &mut |part| {
-                if let Expr::Everyone(role) = part {
-                    roles.push(*role);
-                }
-            });
-        }
-        return roles;
-    };
-
-    // Only actors of the service crash.
-    if program.crash == Some(wanted) {
-        return program
-            .role_ids()
-            .filter(|role| !program.roles[*role].outside)
-            .collect();
-    }
-
-    for role in program.role_ids() {
-        let mut sends = false;
-        for rule in &program.roles[role].rules {
-            visit::walk_sends(&rule.body, &mut |message, _, _| sends |= message == wanted);
-        }
-        if sends {
-            roles.push(role);
-        }
-    }
-
-    roles
 }
 
 /// Infers the role of the actors in a register that holds a set. Returns `None` unless the protocol
@@ -192,5 +155,49 @@ pub fn infer_role_of_set_members(
         });
     }
 
-    (roles.len() == 1).then(|| roles.pop_first()).flatten()
+    if roles.len() == 1 {
+        roles.pop_first()
+    } else {
+        None
+    }
+}
+
+/// Returns the possible roles of the actor that a rule binds: the sender of its message, the actor
+/// that has crashed or, for an action, its parameter.
+fn roles_of_sender_or_parameter(program: &Program, rule: &Rule) -> Vec<RoleId> {
+    let mut roles = Vec::new();
+
+    let Trigger::Message {
+        message: wanted, ..
+    } = rule.trigger
+    else {
+        if let Some(choices) = rule.parameter_domain() {
+            visit::walk_expressions(choices, &mut |part| {
+                if let Expr::Everyone(role) = part {
+                    roles.push(*role);
+                }
+            });
+        }
+        return roles;
+    };
+
+    // Only actors of the service crash.
+    if program.crash == Some(wanted) {
+        return program
+            .role_ids()
+            .filter(|role| !program.roles[*role].outside)
+            .collect();
+    }
+
+    for role in program.role_ids() {
+        let mut sends = false;
+        for rule in &program.roles[role].rules {
+            visit::walk_sends(&rule.body, &mut |message, _, _| sends |= message == wanted);
+        }
+        if sends {
+            roles.push(role);
+        }
+    }
+
+    roles
 }

@@ -66,7 +66,13 @@ pub enum FlightStatus {
 impl FlightStatus {
     /// Returns its name in the attributes `data-state` and `data-course`.
     pub fn name(self) -> &'static str {
-        ["arrived", "lost", "moves", "waits", "held"][self as usize]
+        match self {
+            FlightStatus::Arrived => "arrived",
+            FlightStatus::Lost => "lost",
+            FlightStatus::InFlight => "moves",
+            FlightStatus::Waiting => "waits",
+            FlightStatus::Held => "held",
+        }
     }
 
     /// Returns whether the message has come all the way.
@@ -76,9 +82,10 @@ impl FlightStatus {
 
     /// Returns the status of a message that has not arrived.
     pub fn on_its_way(envelope: &Envelope) -> FlightStatus {
-        match envelope.is_held {
-            true => FlightStatus::Held,
-            false => FlightStatus::InFlight,
+        if envelope.is_held {
+            FlightStatus::Held
+        } else {
+            FlightStatus::InFlight
         }
     }
 }

@@ -102,7 +102,7 @@ pub fn displayed_registers_of_actor(
     id: ActorId,
 ) -> Vec<DisplayRegister> {
     let values = &world.actors[id].registers;
-    self::format_register_values(play, world, id)
+    format_register_values(play, world, id)
         .map(|(register_id, register, text, form)| DisplayRegister {
             name: register.picture_label().unwrap_or_default().to_string(),
             form,
@@ -145,6 +145,14 @@ pub(crate) fn format_register_values<'a>(
         })
 }
 
+/// Returns the text for an item of a list. Actors get their initials, which keep the cells narrow.
+pub(crate) fn cell_text(play: &Play, item: &Value) -> String {
+    match item {
+        Value::Actor(id) => format::actor_abbreviation(&play.program, &play.cluster, *id),
+        _ => replace_none_with_dash(&format::format_value(&play.program, &play.cluster, item)),
+    }
+}
+
 /// Returns the form of a value that is more than text: a list, or a set of actors of one role.
 fn value_as_cells_or_dots(
     play: &Play,
@@ -156,20 +164,7 @@ fn value_as_cells_or_dots(
     let members = || channels::infer_role_of_set_members(&play.program, role, register);
     match (value, template.value.as_slice()) {
         (Value::List(all), []) => {
-            // Initials keep the cells narrow.
-            let items: Vec<String> = all
-                .iter()
-                .map(|item| match item {
-                    Value::Actor(who) => {
-                        format::actor_abbreviation(&play.program, &play.cluster, *who)
-                    }
-                    item => replace_none_with_dash(&format::format_value(
-                        &play.program,
-                        &play.cluster,
-                        item,
-                    )),
-                })
-                .collect();
+            let items: Vec<String> = all.iter().map(|item| cell_text(play, item)).collect();
             let widest = items.iter().max_by_key(|item| bold_text_width(item, 100));
             Some(ValueForm::Cells {
                 len_max: items.len(),

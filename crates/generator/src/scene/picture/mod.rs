@@ -118,6 +118,8 @@ impl Picture {
         actor: Actor,
     ) -> impl Iterator<Item = (usize, &DisplayRegister)> {
         let registers = self.registers.get(&actor).into_iter().flatten();
-        registers.enumerate().filter(|(_, it)| !it.is_hidden)
+        registers
+            .enumerate()
+            .filter(|(_, register)| !register.is_hidden)
     }
 }

@@ -53,10 +53,19 @@ impl Fill {
 
     /// Returns its name in `deck.toml`, in themes, and in the attribute `data-fill`.
     pub fn name(self) -> &'static str {
-        [
-            "yellow", "blue", "green", "pink", "orange", "purple", "shade-1", "shade-2", "shade-3",
-            "shade-4", "shade-5",
-        ][self as usize]
+        match self {
+            Fill::Yellow => "yellow",
+            Fill::Blue => "blue",
+            Fill::Green => "green",
+            Fill::Pink => "pink",
+            Fill::Orange => "orange",
+            Fill::Purple => "purple",
+            Fill::Shade1 => "shade-1",
+            Fill::Shade2 => "shade-2",
+            Fill::Shade3 => "shade-3",
+            Fill::Shade4 => "shade-4",
+            Fill::Shade5 => "shade-5",
+        }
     }
 }
 
@@ -77,7 +86,11 @@ impl Mark {
 
     /// Returns its name in `deck.toml`, and in the attribute `data-mark`.
     pub fn name(self) -> &'static str {
-        ["crown", "dashed", "solid"][self as usize]
+        match self {
+            Mark::Crown => "crown",
+            Mark::Dashed => "dashed",
+            Mark::Solid => "solid",
+        }
     }
 }
 
@@ -120,7 +133,8 @@ impl Palette {
 
     /// Restores the order of `words` after some have been added.
     pub fn sort_words(&mut self) {
-        (self.words).sort_by_key(|(text, _)| (std::cmp::Reverse(text.len()), text.clone()));
+        self.words
+            .sort_by_key(|(text, _)| (std::cmp::Reverse(text.len()), text.clone()));
         self.words.dedup();
     }
 
@@ -131,9 +145,11 @@ impl Palette {
         let mut found = None;
         for (word, fill) in &self.words {
             while let Some(start) = find_word(&rest, word) {
-                if found.replace(*fill).is_some_and(|other| other != *fill) {
+                if found.is_some_and(|other| other != *fill) {
                     return None;
                 }
+                found = Some(*fill);
+                // The word is blanked out, so that no shorter one is found inside it.
                 rest.replace_range(start..start + word.len(), " ");
             }
         }
@@ -142,11 +158,18 @@ impl Palette {
 
     /// Returns the colour of a text that is exactly one value, in any case.
     pub fn fill_of_value(&self, text: &str) -> Option<Fill> {
-        let words = self.words.iter().map(|(word, fill)| (word, Some(*fill)));
-        let mut all = words.chain(self.compared.iter().map(|(text, fill)| (text, *fill)));
         let lowercase = text.to_lowercase();
-        let known = all.find(|(value, _)| value.to_lowercase() == lowercase);
-        known.map_or_else(|| self.shade_of(text), |(_, fill)| fill)
+        for (word, fill) in &self.words {
+            if word.to_lowercase() == lowercase {
+                return Some(*fill);
+            }
+        }
+        for (value, fill) in &self.compared {
+            if value.to_lowercase() == lowercase {
+                return *fill;
+            }
+        }
+        self.shade_of(text)
     }
 
     /// Returns the colour of a message: that of the value that it names or carries.
@@ -154,20 +177,28 @@ impl Palette {
         if self.words.is_empty() && self.carriers.is_empty() {
             return None;
         }
+
+        // A shortened label may name only the first of several values.
+        if !label.contains('…')
+            && let Some(fill) = self.fill_of_text(label)
+        {
+            return Some(fill);
+        }
+
         let message = &envelope.message;
-        let carried: Vec<String> = (message.carries.iter())
+        let carried: Vec<String> = message
+            .carries
+            .iter()
             .map(|value| format::format_value(&play.program, &play.cluster, value))
             .collect();
-        let compared = (carried.iter().enumerate())
-            .find(|(index, _)| self.carriers.contains(&(message.name, *index)));
-        // A shortened label may name only the first of several values.
-        let named = self.fill_of_text(label).filter(|_| !label.contains('…'));
-        named.or_else(|| match compared {
-            // A picture may write the value in its own way, `10:00` for 10, and so may the label.
-            Some((_, text)) => (self.fill_of_value(text))
-                .or_else(|| label.split(' ').find_map(|part| self.fill_of_value(part))),
-            None => self.fill_of_text(&carried.join(", ")),
-        })
+        let is_compared = |index: &usize| self.carriers.contains(&(message.name, *index));
+        let Some(index) = (0..carried.len()).find(is_compared) else {
+            return self.fill_of_text(&carried.join(", "));
+        };
+
+        // A picture may write the value in its own way, `10:00` for 10, and so may the label.
+        self.fill_of_value(&carried[index])
+            .or_else(|| label.split(' ').find_map(|part| self.fill_of_value(part)))
     }
 
     /// Returns the colour of an actor in the scene's current state.
@@ -184,7 +215,8 @@ impl Palette {
 
     /// Returns the colour behind the value of an actor's register with this index.
     pub fn fill_of_register(&self, picture: &Picture, actor: Actor, index: usize) -> Option<Fill> {
-        if (self.sources.get(&actor.role)).is_some_and(|source| source.index == index) {
+        let source = self.sources.get(&actor.role);
+        if source.is_some_and(|source| source.index == index) {
             return self.fill_of_actor(picture, actor);
         }
         let text = &picture.registers.get(&actor)?.get(index)?.value;
@@ -196,15 +228,22 @@ impl Palette {
 
     /// Returns the mark of an actor with these registers.
     pub fn mark_of(&self, registers: &[DisplayRegister]) -> Option<Mark> {
-        let is_held = |word: &str| (registers.iter()).any(|it| contains_word(&it.value, word));
-        let mut marks = self.marks.iter();
-        marks.find(|(word, _)| is_held(word)).map(|(_, mark)| *mark)
+        for (word, mark) in &self.marks {
+            if registers
+                .iter()
+                .any(|register| contains_word(&register.value, word))
+            {
+                return Some(*mark);
+            }
+        }
+        None
     }
 
     /// Returns the mark of the word in a text.
     pub fn mark_of_text(&self, text: &str) -> Option<Mark> {
         let mut marks = self.marks.iter();
-        (marks.find(|(word, _)| contains_word(text, word))).map(|(_, mark)| *mark)
+        let (_, mark) = marks.find(|(word, _)| contains_word(text, word))?;
+        Some(*mark)
     }
 
     /// Returns the HTML of a text in which the values in bold are coloured labels.
@@ -216,12 +255,28 @@ impl Palette {
     pub fn list_bold_values<'c>(&self, text: &'c Caption) -> Vec<(&'c str, Fill)> {
         let mut values = Vec::new();
         text.tree.for_each(|node| {
-            let bold = node.as_bold_text();
-            values.extend(bold.and_then(|bold| Some((bold, self.fill_of_value(bold)?))));
+            if let Some(bold) = node.as_bold_text()
+                && let Some(fill) = self.fill_of_value(bold)
+            {
+                values.push((bold, fill));
+            }
         });
         values
     }
 
+    /// Returns a shade for each entry of a table of counters, and none for any other text. Two
+    /// vector clocks with the same sum then look different.
+    pub fn shades_of_entries(&self, text: &str) -> Vec<Fill> {
+        let is_table = self.entry_max > 0 && text.contains(',');
+        if !is_table {
+            return Vec::new();
+        }
+        let shade = |entry| shade_in_range(parse_amount(entry)?, 0, self.entry_max);
+        let shades: Option<Vec<Fill>> = text.split(", ").map(shade).collect();
+        shades.unwrap_or_default()
+    }
+
+    /// Returns the register that fills an actor, and its value.
     fn source_value<'s>(
         &self,
         picture: &'s Picture,
@@ -232,59 +287,64 @@ impl Palette {
         Some((source, &register.value))
     }
 
+    /// Returns the colour of a value that is coloured by equality: `Some(None)` if it is known to
+    /// have none, and `None` if the build has not seen it.
     fn look_up_compared(&self, text: &str) -> Option<Option<Fill>> {
-        let known = self.compared.iter().find(|(value, _)| value == text);
-        (known.map(|(_, fill)| *fill)).or_else(|| self.shade_of(text).map(Some))
+        match self.compared.iter().find(|(value, _)| value == text) {
+            Some((_, fill)) => Some(*fill),
+            None => self.shade_of(text).map(Some),
+        }
     }
 
     fn shade_of(&self, text: &str) -> Option<Fill> {
-        shade_in_range(parse_amount(text)?, self.shade_range?)
-    }
-
-    /// Returns a shade for each entry of a table of counters, and none for any other text. Two
-    /// vector clocks with the same sum then look different.
-    pub fn shades_of_entries(&self, text: &str) -> Vec<Fill> {
-        let is_table = self.entry_max > 0 && text.contains(',');
-        let shade = |entry| shade_in_range(parse_amount(entry)?, (0, self.entry_max));
-        let shades = is_table.then(|| text.split(", ").map(shade).collect::<Option<_>>());
-        shades.flatten().unwrap_or_default()
+        let (low, high) = self.shade_range?;
+        shade_in_range(parse_amount(text)?, low, high)
     }
 
     /// Readers can reach values that the build has not seen. These borrow the colours that nobody
     /// has at the moment, so that different values never look equal.
     fn lend_fill(&self, picture: &Picture, text: &str) -> Option<Fill> {
         let mut taken: BTreeSet<Fill> = self.words.iter().map(|(_, fill)| *fill).collect();
-        let mut unknown = BTreeSet::new();
-        let held = (picture.cast.actors()).filter_map(|actor| self.source_value(picture, actor));
         for (role, index) in &self.labelled {
-            let values = (picture.cast.actors_of_role(*role))
-                .filter_map(|it| picture.registers.get(&it)?.get(*index));
-            taken.extend(values.filter_map(|it| self.look_up_compared(&it.value)?));
-        }
-        for (_, value) in held.filter(|(source, _)| source.is_by_equality) {
-            match self.look_up_compared(value) {
-                Some(fill) => taken.extend(fill),
-                None => drop(unknown.insert(value)),
+            for actor in picture.cast.actors_of_role(*role) {
+                if let Some(registers) = picture.registers.get(&actor)
+                    && let Some(register) = registers.get(*index)
+                {
+                    taken.extend(self.look_up_compared(&register.value).flatten());
+                }
             }
         }
+
+        let mut unknown = BTreeSet::new();
+        for actor in picture.cast.actors() {
+            if let Some((source, value)) = self.source_value(picture, actor)
+                && source.is_by_equality
+            {
+                match self.look_up_compared(value) {
+                    Some(fill) => taken.extend(fill),
+                    None => {
+                        unknown.insert(value);
+                    }
+                }
+            }
+        }
+
+        // The unknown values get the free colours in alphabetical order.
         let mut free = Fill::ALL.into_iter().filter(|fill| !taken.contains(fill));
         free.nth(unknown.iter().position(|value| *value == text)?)
     }
 }
 
-/// Rounding up leaves the lightest shade to the lowest amount alone.
-fn shade_in_range(amount: u32, (low, high): (u32, u32)) -> Option<Fill> {
-    let above = u64::from(amount.clamp(low, high) - low);
-    let index = (above * (Fill::SHADES.len() as u64 - 1)).div_ceil(u64::from(high - low));
-    Fill::SHADES.get(usize::try_from(index).ok()?).copied()
-}
-
 /// Parses a natural number, or adds up a list of them, such as a vector clock.
 pub fn parse_amount(text: &str) -> Option<u32> {
-    text.split(", ").try_fold(0, |sum: u32, part| {
-        let is_digits = part.bytes().all(|it| it.is_ascii_digit());
-        sum.checked_add(part.parse().ok().filter(|_| is_digits)?)
-    })
+    let mut sum: u32 = 0;
+    for part in text.split(", ") {
+        if !part.bytes().all(|byte| byte.is_ascii_digit()) {
+            return None;
+        }
+        sum = sum.checked_add(part.parse().ok()?)?;
+    }
+    Some(sum)
 }
 
 /// Returns whether `word` occurs in `text`, and not as a part of a longer word.
@@ -294,14 +354,24 @@ pub fn contains_word(text: &str, word: &str) -> bool {
 
 /// Returns the offset at which [`contains_word`] finds a word.
 pub fn find_word(text: &str, word: &str) -> Option<usize> {
+    if word.trim().is_empty() {
+        return None;
+    }
     let is_letter = |character: Option<char>| character.is_some_and(char::is_alphanumeric);
     let mut starts = text.match_indices(word).map(|(start, _)| start);
     starts.find(|start| {
-        let (before, after) = (&text[..*start], &text[start + word.len()..]);
-        !word.trim().is_empty()
-            && !is_letter(before.chars().last())
-            && !is_letter(after.chars().next())
+        let before = &text[..*start];
+        let after = &text[start + word.len()..];
+        !is_letter(before.chars().last()) && !is_letter(after.chars().next())
     })
+}
+
+/// Spreads the amounts from `low` to `high` over the shades. Rounding up leaves the lightest shade
+/// to the lowest amount alone.
+fn shade_in_range(amount: u32, low: u32, high: u32) -> Option<Fill> {
+    let above = u64::from(amount.clamp(low, high) - low);
+    let index = (above * (Fill::SHADES.len() as u64 - 1)).div_ceil(u64::from(high - low));
+    Fill::SHADES.get(usize::try_from(index).ok()?).copied()
 }
 
 #[cfg(test)]

@@ -53,7 +53,9 @@ impl SeenValues {
     /// Returns the texts that can contain words. An empty list is written as `empty`, which is not
     /// the word of that name.
     pub fn texts_with_words(&self) -> impl Iterator<Item = &String> {
-        (self.texts.iter()).filter(|text| self.kind == ValueKind::Word || *text != "empty")
+        self.texts
+            .iter()
+            .filter(|text| self.kind == ValueKind::Word || *text != "empty")
     }
 
     fn add(&mut self, text: &str, kind: ValueKind) {
@@ -175,7 +177,9 @@ impl ReservedSpace {
 
         for (key, more) in &other.seen_values {
             let seen = self.seen_values.entry(*key).or_default();
-            more.texts.iter().for_each(|text| seen.add(text, more.kind));
+            for text in &more.texts {
+                seen.add(text, more.kind);
+            }
         }
 
         for (roles, label) in &other.widest_messages {

@@ -1,4 +1,4 @@
-//! The contents of a sequence diagram (`picture = "lines"`), which `frame` records.
+//! The contents of a sequence diagram (`picture = "lines"`), which `moment` records.
 
 use crate::scene::cast::Actor;
 use std::collections::BTreeSet;

@@ -87,7 +87,7 @@ pub(crate) fn reserve_space_per_series(scenes: &[ParsedScene]) -> BTreeMap<usize
         let space = spaces.entry(series_start_index(index, scene)).or_default();
         space
             .failing_roles
-            .extend(scene.dead.iter().map(|it| it.role));
+            .extend(scene.dead.iter().map(|actor| actor.role));
         for (actor, shown) in &scene.registers {
             space.reserve_for_registers(*actor, shown.iter().map(|register| &register.form));
             for (index, register) in shown.iter().enumerate() {
@@ -100,11 +100,8 @@ pub(crate) fn reserve_space_per_series(scenes: &[ParsedScene]) -> BTreeMap<usize
                 space.note_value(*actor, index, &register.value, kind);
             }
         }
-        for Flight {
-            from, to, label, ..
-        } in &scene.still.flights
-        {
-            space.reserve_for_message(*from, *to, label);
+        for flight in &scene.still.flights {
+            space.reserve_for_message(flight.from, flight.to, &flight.label);
         }
     }
     spaces

@@ -64,35 +64,33 @@ pub(crate) fn describe_traffic(scene: &ParsedScene, play: &Play, seen: &[SeenKin
         is_endless: is_endless(play),
         ..Traffic::default()
     };
-    let is_queued = |it: &&SeenKind| {
-        play.drive.has_manual_delivery() && !play.delivers_instantly(usize::from(it.id.0))
-    };
-    for ((from, to), label) in seen.iter().filter(is_queued).flat_map(|it| &it.widest) {
-        let widest = traffic.queued_labels.entry(*to).or_default();
-        super::reserved_space::keep_wider_text(widest, label);
-        traffic.queued_senders.entry(*to).or_default().insert(*from);
+
+    for kind in seen {
+        let is_queued = play.drive.has_manual_delivery() && !play.drive.delivers_instantly(kind.id);
+        if !is_queued {
+            continue;
+        }
+        for ((from, to), label) in &kind.widest {
+            let widest = traffic.queued_labels.entry(*to).or_default();
+            super::reserved_space::keep_wider_text(widest, label);
+            traffic.queued_senders.entry(*to).or_default().insert(*from);
+        }
     }
     traffic
 }
 
 fn list_outline_names(scene: &ParsedScene, play: &Play) -> Vec<String> {
-    let registers = scene
-        .options
-        .outlines
-        .iter()
-        .map(|(role, id)| &play.program.roles[*role].registers[*id]);
-    registers
-        .map(|register| {
-            register
-                .picture_label()
-                .unwrap_or(&register.name)
-                .to_string()
-        })
-        .collect()
+    let mut names = Vec::new();
+    for (role, id) in &scene.options.outlines {
+        let register = &play.program.roles[*role].registers[*id];
+        let name = register.picture_label().unwrap_or(&register.name);
+        names.push(name.to_string());
+    }
+    names
 }
 
 fn is_endless(play: &Play) -> bool {
-    let mut rules = play.program.roles.iter().flat_map(|it| &it.rules);
+    let mut rules = play.program.roles.iter().flat_map(|role| &role.rules);
     play.drive == Drive::Auto
         && rules.any(|rule| {
             let mut sends = false;
@@ -104,6 +102,10 @@ fn is_endless(play: &Play) -> bool {
 /// Finds the sets whose size a rule waits for, unless the picture shows them anyway. Where each
 /// step takes a click, its sentence has the count, so only outlined sets get a tally there.
 fn find_tallies(scene: &ParsedScene, play: &Play) -> Vec<Tally> {
+    if scene.options.is_exercise || scene.sequence_diagram.is_some() {
+        return Vec::new();
+    }
+
     let mut tallies = Vec::new();
     for id in play.program.role_ids() {
         let definition = &play.program.roles[id];
@@ -111,14 +113,16 @@ fn find_tallies(scene: &ParsedScene, play: &Play) -> Vec<Tally> {
             continue;
         };
         let first = scene.cast.actors_of_role(role).take(1);
-        let registers = first.filter_map(|it| scene.registers.get(&it)).flatten();
-        let shown: Vec<_> = registers.filter(|it| !it.is_hidden).collect();
+        let registers = first
+            .filter_map(|actor| scene.registers.get(&actor))
+            .flatten();
+        let shown: Vec<_> = registers.filter(|register| !register.is_hidden).collect();
+
         for (register, needed) in find_thresholds(play, id) {
             let written = &definition.registers[register];
-            let is_shown = shown.iter().any(|it| it.register == written.name);
+            let is_shown = shown.iter().any(|shown| shown.register == written.name);
             let is_outlined = scene.options.outlines.contains(&(id, register));
-            let is_wanted = (play.drive != Drive::Step || is_outlined) && !is_shown;
-            if is_wanted && !scene.options.is_exercise && scene.sequence_diagram.is_none() {
+            if (play.drive != Drive::Step || is_outlined) && !is_shown {
                 let label = written.picture_label().unwrap_or(&written.name);
                 tallies.push(Tally {
                     role,
@@ -137,29 +141,10 @@ fn find_thresholds(play: &Play, role: RoleId) -> BTreeMap<RegisterId, i32> {
     let mut thresholds = BTreeMap::new();
     let definition = &play.program.roles[role];
     let mut note = |expr: &Expr| {
-        let Expr::Binary(operator @ (Operator::GreaterOrEqual | Operator::Greater), left, right) =
-            expr
-        else {
-            return;
-        };
-        let mut is_constant = true;
-        visit::walk_expressions(right, &mut |it| {
-            is_constant &= !matches!(it, Expr::Register(_) | Expr::Local(_) | Expr::Me);
-        });
-        if let Expr::Function(Function::Count, counted) = &**left
-            && let Expr::Register(register) = **counted
-            && matches!(
-                definition.registers[register].first,
-                Expr::Value(Value::Set(_))
-            )
-            && is_constant
-            && let Ok(Value::Number(bound)) =
-                EvalContext::new(&play.program, &play.cluster).eval(right)
+        if let Some((register, needed)) = match_threshold(play, role, expr)
+            && (2..=TALLY_BOXES_MAX).contains(&needed)
         {
-            let needed = bound.saturating_add((*operator == Operator::Greater).into());
-            if (2..=TALLY_BOXES_MAX).contains(&needed) {
-                thresholds.entry(register).or_insert(needed);
-            }
+            thresholds.entry(register).or_insert(needed);
         }
     };
     for rule in &definition.rules {
@@ -173,4 +158,35 @@ fn find_thresholds(play: &Play, role: RoleId) -> BTreeMap<RegisterId, i32> {
         });
     }
     thresholds
+}
+
+/// If an expression compares the size of a set with a constant, returns the register of that set
+/// and the least size that satisfies it.
+fn match_threshold(play: &Play, role: RoleId, expr: &Expr) -> Option<(RegisterId, i32)> {
+    let Expr::Binary(operator @ (Operator::GreaterOrEqual | Operator::Greater), left, right) = expr
+    else {
+        return None;
+    };
+    let Expr::Function(Function::Count, counted) = &**left else {
+        return None;
+    };
+    let Expr::Register(register) = **counted else {
+        return None;
+    };
+
+    let initial_value = &play.program.roles[role].registers[register].first;
+    let mut is_constant = true;
+    visit::walk_expressions(right, &mut |part| {
+        is_constant &= !matches!(part, Expr::Register(_) | Expr::Local(_) | Expr::Me);
+    });
+    if !is_constant || !matches!(initial_value, Expr::Value(Value::Set(_))) {
+        return None;
+    }
+
+    let Ok(Value::Number(bound)) = EvalContext::new(&play.program, &play.cluster).eval(right)
+    else {
+        return None;
+    };
+    let needed = bound.saturating_add((*operator == Operator::Greater).into());
+    Some((register, needed))
 }

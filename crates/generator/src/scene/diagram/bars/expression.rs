@@ -19,19 +19,21 @@ const SELF: &str = "actor_of_the_bar";
 
 /// An expression whose first local is an actor.
 #[derive(Clone, Debug)]
-pub struct ActorExpr(Condition);
+pub struct ActorExpr {
+    compiled: Condition,
+}
 
 impl ActorExpr {
     /// Returns its value for an actor, which is `none` if it cannot be computed.
     pub fn evaluate(&self, rules: Rules<'_>, world: &World, actor: ActorId) -> Value {
-        let observation = Observation::from_world(world, &self.0);
+        let observation = Observation::from_world(world, &self.compiled);
         let mut context = observation.to_eval_context(rules);
         context.bind_local(0, Value::Actor(actor));
-        context.eval(&self.0.body).unwrap_or(Value::None)
+        context.eval(&self.compiled.body).unwrap_or(Value::None)
     }
 
     pub fn to_wire(&self) -> serde_json::Value {
-        json!(self.0.body)
+        json!(self.compiled.body)
     }
 }
 
@@ -47,19 +49,23 @@ pub struct BarText {
 impl BarText {
     /// Returns the text of each expression.
     pub fn evaluate(&self, rules: Rules<'_>, world: &World, actor: ActorId) -> Vec<String> {
-        let show = |expr: &ActorExpr| match expr.evaluate(rules, world, actor) {
-            Value::None => "–".to_string(),
-            value => format::format_value(rules.program, rules.cluster, &value),
-        };
-        self.holes.iter().map(|(_, expr)| show(expr)).collect()
+        let mut texts = Vec::new();
+        for (_, expr) in &self.holes {
+            texts.push(match expr.evaluate(rules, world, actor) {
+                Value::None => "–".to_string(),
+                value => format::format_value(rules.program, rules.cluster, &value),
+            });
+        }
+        texts
     }
 
     /// Fills in the results of [`BarText::evaluate`].
     pub fn fill_in(&self, values: &[String]) -> String {
-        let holes = self.holes.iter().zip(values);
-        holes.fold(self.text.clone(), |text, ((hole, _), value)| {
-            text.replace(hole, value)
-        })
+        let mut text = self.text.clone();
+        for ((hole, _), value) in self.holes.iter().zip(values) {
+            text = text.replace(hole, value);
+        }
+        text
     }
 
     pub fn translate(&mut self, translate_text: &dyn Fn(&str) -> String) {
@@ -70,7 +76,7 @@ impl BarText {
     }
 
     pub fn to_wire(&self) -> serde_json::Value {
-        let holes = self.holes.iter().map(|(hole, it)| (hole, it.to_wire()));
+        let holes = self.holes.iter().map(|(hole, expr)| (hole, expr.to_wire()));
         json!([self.text, holes.collect::<Vec<_>>()])
     }
 }
@@ -85,20 +91,22 @@ pub struct BarCompiler<'a> {
 impl BarCompiler<'_> {
     pub fn condition(&self, text: &Spanned<String>) -> Option<ActorExpr> {
         let body = format!("({})", self.qualify_registers(&text.value));
-        self.compile_body(&body, &text.span).map(ActorExpr)
+        let compiled = self.compile_body(&body, &text.span)?;
+        Some(ActorExpr { compiled })
     }
 
     pub fn value(&self, text: &str, span: &Span) -> Option<ActorExpr> {
         // Only conditions can be compiled, and a value of any type can be compared with itself.
         let value = self.qualify_registers(text);
         let condition = self.compile_body(&format!("({value}) = ({value})"), span)?;
-        match condition.body {
-            Expr::Binary(Operator::Equal, body, _) => Some(ActorExpr(Condition {
-                body: *body,
-                ..condition
-            })),
-            _ => self.report_malformed(span),
-        }
+        let Expr::Binary(Operator::Equal, body, _) = condition.body else {
+            return self.report_malformed(span);
+        };
+        let compiled = Condition {
+            body: *body,
+            ..condition
+        };
+        Some(ActorExpr { compiled })
     }
 
     /// Compiles a text. One that is left out is empty.
@@ -106,11 +114,17 @@ impl BarCompiler<'_> {
         let Some(Spanned { value: text, span }) = text else {
             return Some(BarText::default());
         };
+
+        // An expression may have braces of its own, so only the outermost ones delimit a hole.
         let mut holes = Vec::new();
-        let (mut depth, mut start) = (0_usize, 0);
+        let mut depth = 0_usize;
+        let mut start = 0;
         for (index, character) in text.char_indices() {
             match (character, depth) {
-                ('{', 0) => (depth, start) = (1, index),
+                ('{', 0) => {
+                    start = index;
+                    depth = 1;
+                }
                 ('{', _) => depth += 1,
                 ('}', 1) => {
                     let expr = self.value(&text[start + 1..index], span)?;
@@ -121,6 +135,7 @@ impl BarCompiler<'_> {
                 _ => {}
             }
         }
+
         if depth > 0 {
             let help = "add `}` after the value: `\"sees {balance}\"`";
             let message = "a `{` in this text is never closed";
@@ -147,6 +162,7 @@ impl BarCompiler<'_> {
         let Expr::Each(_, 0, _, _, body) = condition.body else {
             return self.report_malformed(span);
         };
+
         let mut reads_messages = false;
         visit::walk_expressions(&body, &mut |expr| {
             reads_messages |= matches!(expr, Expr::UnderWay(_));
@@ -166,22 +182,28 @@ impl BarCompiler<'_> {
     /// Makes an error in a generated claim speak of what the author has written.
     fn adapt_error(&self, error: &Diagnostic, span: &Span) -> Diagnostic {
         let role = &self.program.roles[self.role];
-        let names: Vec<String> =
-            (role.registers.iter().map(|it| format!("`{}`", it.name))).collect();
-        let help = match names.is_empty() {
-            true => format!(
+        let names: Vec<String> = role
+            .registers
+            .iter()
+            .map(|register| format!("`{}`", register.name))
+            .collect();
+        let help = if names.is_empty() {
+            format!(
                 "`{}` has no registers; set `role` to a different role",
                 role.name
-            ),
-            false => format!("the registers of `{}` are {}", role.name, names.join(", ")),
+            )
+        } else {
+            format!("the registers of `{}` are {}", role.name, names.join(", "))
         };
+
         let message = error.message.replace(&format!("{SELF}."), "");
         Diagnostic::error(span.clone(), message.replace(SELF, "self")).help(help)
     }
 
     fn report_malformed<T>(&self, span: &Span) -> Option<T> {
         let message = "this is not a single expression";
-        (self.reader.error(span, message, "check its parentheses")).into_none()
+        let help = "check its parentheses";
+        self.reader.error(span, message, help).into_none()
     }
 
     /// Writes the actor in front of each of its registers, as a claim must.
@@ -205,17 +227,19 @@ impl BarCompiler<'_> {
 
 /// Counts the names in a text that are registers of a role.
 pub fn count_registers(program: &Program, role: RoleId, text: &str) -> usize {
-    let names = free_names(text);
-    (names.filter(|(_, name)| has_register(program, role, name))).count()
+    free_names(text)
+        .filter(|(_, name)| has_register(program, role, name))
+        .count()
 }
 
 fn has_register(program: &Program, role: RoleId, name: &str) -> bool {
-    (program.roles[role].registers.iter()).any(|it| it.name == name)
+    let registers = &program.roles[role].registers;
+    registers.iter().any(|register| register.name == name)
 }
 
 /// Returns the names in a text with their offsets, except those of fields and functions.
 fn free_names(text: &str) -> impl Iterator<Item = (usize, &str)> {
-    let is_separator = |it: char| !it.is_alphanumeric() && it != '_';
+    let is_separator = |sign: char| !sign.is_alphanumeric() && sign != '_';
     let mut end = 0;
     text.split_inclusive(is_separator).filter_map(move |part| {
         let start = end;

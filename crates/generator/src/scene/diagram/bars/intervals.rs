@@ -5,6 +5,7 @@ use crate::protocol::format::replace_none_with_dash;
 use crate::protocol::program::RoleId;
 use crate::protocol::value::{ActorId, Value};
 use crate::scene::diagram::bars::expression::{ActorExpr, BarText};
+use crate::scene::diagram::replay::replay_story;
 use crate::scene::picture::labels::displayed_registers_of_actor;
 use crate::scene::play::Play;
 use crate::simulation::world::{StepOutcome, World};
@@ -39,8 +40,16 @@ pub struct Schedule {
     pub label: BarText,
     /// The place of an operation in the order in which they take effect.
     pub order: Option<ActorExpr>,
-    /// The shared value before the first operation, and after each.
-    pub band: Option<[BarText; 2]>,
+    pub band: Option<BandTexts>,
+}
+
+/// The texts for the value that the operations of a schedule share.
+#[derive(Clone, Debug)]
+pub struct BandTexts {
+    /// The value before the first operation.
+    pub before: BarText,
+    /// The value after each.
+    pub after: BarText,
 }
 
 /// What an interval shows.
@@ -63,8 +72,15 @@ pub struct Interval {
     pub label: Vec<String>,
     /// The values in its result. `None` if it never returns.
     pub result: Option<Vec<String>>,
-    /// When it takes effect, and at which actor.
-    pub effect: Option<(i64, Option<ActorId>)>,
+    pub effect: Option<RecordedEffect>,
+}
+
+/// When and where an operation of a run takes effect.
+#[derive(Clone, Copy, Debug)]
+pub struct RecordedEffect {
+    pub at: i64,
+    /// The actor that handles the message. A condition has none.
+    pub actor: Option<ActorId>,
 }
 
 /// An operation of a schedule in one state.
@@ -74,19 +90,12 @@ pub struct ScheduleEntry {
     pub from: i64,
     pub to: i64,
     pub order: Option<i64>,
-    /// The values in its label, and in the two texts of the band.
-    pub values: [Vec<String>; 3],
-}
-
-/// Calls `visit` with the opening, and with the world after each event of the story.
-pub fn replay_story(play: &Play, mut visit: impl FnMut(&World, Option<&StepOutcome>)) {
-    let mut world = play.opening.clone();
-    visit(&world, None);
-    for event in play.story.events() {
-        // This cannot fail: the same steps have been applied when the story was built.
-        let _ = world.apply(play.rules(), event.step);
-        visit(&world, Some(&event.outcome));
-    }
+    /// The values in its label.
+    pub label: Vec<String>,
+    /// The values in [`BandTexts::before`].
+    pub before: Vec<String>,
+    /// The values in [`BandTexts::after`].
+    pub after: Vec<String>,
 }
 
 /// Records the operations of one role, and all registers of the others: which of these fills an
@@ -94,30 +103,44 @@ pub fn replay_story(play: &Play, mut visit: impl FnMut(&World, Option<&StepOutco
 pub fn record_intervals(play: &Play, role: RoleId, operations: &[Operation]) -> Vec<Interval> {
     let mut intervals: Vec<Interval> = Vec::new();
     let mut now = 0;
-    replay_story(play, |world, outcome| {
+    replay_story(play, |event, world| {
         for actor in play.cluster.actors() {
             let mut current = current_subjects(play, world, actor, role, operations);
-            let is_open = |it: &&mut Interval| it.actor == actor && it.to.is_none();
-            for open in intervals.iter_mut().filter(is_open) {
+            for open in &mut intervals {
+                if open.actor != actor || open.to.is_some() {
+                    continue;
+                }
                 let operation = match open.subject {
                     Subject::Operation(index) => Some(&operations[index]),
                     Subject::Register(_) => None,
                 };
-                let trigger = operation.and_then(|it| it.effect.as_ref());
-                if let (None, Some(trigger), Some(outcome)) = (open.effect, trigger, outcome) {
-                    open.effect = trigger
-                        .find(play, world, outcome, actor)
-                        .map(|at| (now, at));
+
+                if open.effect.is_none()
+                    && let Some(operation) = operation
+                    && let Some(trigger) = &operation.effect
+                    && let Some(event) = event
+                {
+                    open.effect = trigger.find_effect(play, world, &event.outcome, actor, now);
                 }
 
-                let n_before = current.len();
-                current.retain(|(subject, label)| (*subject, label) != (open.subject, &open.label));
-                if current.len() == n_before {
-                    open.to = Some(now);
-                    let returned = operation.filter(|_| world.actors[actor].alive);
-                    open.result = returned.map(|it| it.result.evaluate(play.rules(), world, actor));
+                // An interval goes on for as long as the lane shows the same.
+                let same = current
+                    .iter()
+                    .position(|(subject, label)| *subject == open.subject && *label == open.label);
+                if let Some(index) = same {
+                    current.remove(index);
+                    continue;
+                }
+
+                open.to = Some(now);
+                if world.actors[actor].alive
+                    && let Some(operation) = operation
+                {
+                    open.result = Some(operation.result.evaluate(play.rules(), world, actor));
                 }
             }
+
+            // Whatever has not continued an interval begins one.
             intervals.extend(current.into_iter().map(|(subject, label)| Interval {
                 actor,
                 subject,
@@ -144,42 +167,53 @@ fn current_subjects(
     if !world.actors[actor].alive {
         return Vec::new();
     }
+
     if play.cluster.role_of(actor) != role {
         let registers = displayed_registers_of_actor(play, world, actor);
-        let texts = registers.iter().map(|it| replace_none_with_dash(&it.value));
-        let texts = texts.enumerate().filter(|(_, text)| text != "–");
-        return (texts.map(|(index, text)| (Subject::Register(index), vec![text]))).collect();
+        let mut subjects = Vec::new();
+        for (index, register) in registers.iter().enumerate() {
+            let text = replace_none_with_dash(&register.value);
+            if text != "–" {
+                subjects.push((Subject::Register(index), vec![text]));
+            }
+        }
+        return subjects;
     }
+
+    // Only the first operation whose condition holds is running.
     let rules = play.rules();
-    let runs = |it: &Operation| it.condition.evaluate(rules, world, actor) == Value::Truth(true);
-    let running = operations.iter().position(runs).map(|index| {
-        let label = operations[index].label.evaluate(rules, world, actor);
-        (Subject::Operation(index), label)
-    });
-    running.into_iter().collect()
+    for (index, operation) in operations.iter().enumerate() {
+        if operation.condition.evaluate(rules, world, actor) == Value::Truth(true) {
+            let label = operation.label.evaluate(rules, world, actor);
+            return vec![(Subject::Operation(index), label)];
+        }
+    }
+    Vec::new()
 }
 
 impl Trigger {
-    /// If an operation of `caller` takes effect in this step, returns at which actor, if at any.
-    #[allow(clippy::option_option, reason = "a condition has no actor")]
-    fn find(
+    /// Returns the effect of an operation of `caller`, if it happens in the step at the time `at`.
+    fn find_effect(
         &self,
         play: &Play,
         world: &World,
         step: &StepOutcome,
         caller: ActorId,
-    ) -> Option<Option<ActorId>> {
+        at: i64,
+    ) -> Option<RecordedEffect> {
         match self {
             Trigger::Condition(condition) => {
                 let holds = condition.evaluate(play.rules(), world, caller) == Value::Truth(true);
-                holds.then_some(None)
+                holds.then_some(RecordedEffect { at, actor: None })
             }
             Trigger::Message(role, message) => {
-                let envelope = step.envelope.as_ref().filter(|_| step.rule.is_some())?;
-                let is_meant = envelope.from == caller
+                let envelope = step.envelope.as_ref()?;
+                let is_meant = step.rule.is_some()
+                    && envelope.from == caller
                     && usize::from(envelope.message.name.0) == *message
                     && play.cluster.role_of(step.actor) == *role;
-                is_meant.then_some(Some(step.actor))
+                let actor = Some(step.actor);
+                is_meant.then_some(RecordedEffect { at, actor })
             }
         }
     }
@@ -188,25 +222,34 @@ impl Trigger {
 impl Schedule {
     /// Returns the operations in a world. An actor has none unless both of its times are numbers.
     pub fn entries(&self, play: &Play, world: &World, role: RoleId) -> Vec<ScheduleEntry> {
+        play.cluster
+            .actors_of_role(role)
+            .filter_map(|actor| self.entry_of(play, world, actor))
+            .collect()
+    }
+
+    fn entry_of(&self, play: &Play, world: &World, actor: ActorId) -> Option<ScheduleEntry> {
         let rules = play.rules();
-        let entry = |actor: ActorId| {
-            let number = |expr: &ActorExpr| match expr.evaluate(rules, world, actor) {
-                Value::Number(number) => Some(i64::from(number).clamp(-TIME_MAX, TIME_MAX)),
-                _ => None,
-            };
-            let band = |index: usize| {
-                let template = self.band.as_ref().map(|band| &band[index]);
-                template.map_or(Vec::new(), |it| it.evaluate(rules, world, actor))
-            };
-            let from = number(&self.from)?;
-            Some(ScheduleEntry {
-                actor,
-                from,
-                to: number(&self.to)?.max(from + 1),
-                order: self.order.as_ref().and_then(number),
-                values: [self.label.evaluate(rules, world, actor), band(0), band(1)],
-            })
-        };
-        (play.cluster.actors_of_role(role).filter_map(entry)).collect()
+        let number = |expr: &ActorExpr| as_time(&expr.evaluate(rules, world, actor));
+        let values = |text: &BarText| text.evaluate(rules, world, actor);
+
+        let band = self.band.as_ref();
+        let from = number(&self.from)?;
+        Some(ScheduleEntry {
+            actor,
+            from,
+            to: number(&self.to)?.max(from + 1),
+            order: self.order.as_ref().and_then(number),
+            label: values(&self.label),
+            before: band.map_or(Vec::new(), |band| values(&band.before)),
+            after: band.map_or(Vec::new(), |band| values(&band.after)),
+        })
+    }
+}
+
+fn as_time(value: &Value) -> Option<i64> {
+    match value {
+        Value::Number(number) => Some(i64::from(*number).clamp(-TIME_MAX, TIME_MAX)),
+        _ => None,
     }
 }

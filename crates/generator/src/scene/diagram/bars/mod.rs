@@ -14,15 +14,19 @@ use crate::protocol::program::RoleId;
 use crate::protocol::value::ActorId;
 use crate::scene::ParsedScene;
 use crate::scene::cast::{Actor, Cast};
-use crate::scene::diagram::bars::expression::{ActorExpr, BarCompiler, BarText};
+use crate::scene::diagram::bars::expression::{ActorExpr, BarCompiler};
 use crate::scene::diagram::bars::intervals::{
     Interval, Operation, Schedule, ScheduleEntry, Subject, Trigger,
 };
 use crate::scene::diagram::keys::RawBars;
+use crate::scene::diagram::replay::replay_story;
 use crate::scene::picture::palette::Palette;
 use crate::scene::play::Play;
 use crate::simulation::fault::Fault;
 use serde_json::json;
+
+/// While no operation has its place, the band covers this fraction of the axis: one third.
+const OPENING_BAND_DIVISOR: i64 = 3;
 
 /// The settings of the diagram, and its story.
 #[derive(Clone, Debug)]
@@ -83,13 +87,10 @@ impl Bars {
         let play = scene.play.as_ref()?;
         if scene.cluster.is_some() || !scene.bubbles.is_empty() {
             let message = "a picture with bars has no room for `says` and `cluster`";
-            return (reader.error(
-                &raw.span,
-                message,
-                "remove `says` and `cluster`, or remove `bars`",
-            ))
-            .into_none();
+            let help = "remove `says` and `cluster`, or remove `bars`";
+            return reader.error(&raw.span, message, help).into_none();
         }
+
         let role = raw.find_role(&scene.cast, play, reader)?;
         let compiler = BarCompiler {
             program: &play.program,
@@ -101,13 +102,14 @@ impl Bars {
         } else {
             Source::Registers(Box::new(raw.schedule(play, &compiler)?), Vec::new())
         };
+
         let lanes = play.cluster.actors().map(|id| {
             let name = format::actor_display_name(&play.program, &play.cluster, id);
             Some((play.actor_id_to_cast_actor(&scene.cast, id)?, name))
         });
         let faults = [Fault::Drop, Fault::Hold, Fault::Duplicate];
-        let can_click_messages =
-            play.drive.has_manual_delivery() || faults.iter().any(|it| play.faults.contains(*it));
+        let can_click_messages = play.drive.has_manual_delivery()
+            || faults.iter().any(|fault| play.faults.contains(*fault));
         let bars = Bars {
             role,
             source,
@@ -115,6 +117,7 @@ impl Bars {
             shows_messages: raw.messages || can_click_messages,
             event_times: Vec::new(),
         };
+
         for register in scene.registers.values_mut().flatten() {
             register.is_hidden = true;
         }
@@ -122,14 +125,19 @@ impl Bars {
     }
 
     pub(super) fn record_story(&mut self, play: &Play, _: &Cast) {
-        self.event_times = play.story.events().iter().map(|it| it.time_ms).collect();
+        self.event_times = play
+            .story
+            .events()
+            .iter()
+            .map(|event| event.time_ms)
+            .collect();
         match &mut self.source {
             Source::Run(operations, recorded) => {
                 *recorded = intervals::record_intervals(play, self.role, operations);
             }
             Source::Registers(schedule, states) => {
                 states.clear();
-                intervals::replay_story(play, |world, _| {
+                replay_story(play, |_, world| {
                     states.push(schedule.entries(play, world, self.role));
                 });
             }
@@ -137,46 +145,32 @@ impl Bars {
     }
 
     pub(super) fn translate(&mut self, translate_text: &dyn Fn(&str) -> String) {
-        let templates: Vec<&mut BarText> = match &mut self.source {
-            Source::Run(operations, _) => (operations.iter_mut())
-                .flat_map(|it| [&mut it.label, &mut it.result])
-                .collect(),
-            Source::Registers(schedule, _) => (schedule.band.iter_mut().flatten())
-                .chain([&mut schedule.label])
-                .collect(),
-        };
-        for template in templates {
-            template.translate(translate_text);
+        match &mut self.source {
+            Source::Run(operations, _) => {
+                for operation in operations {
+                    operation.label.translate(translate_text);
+                    operation.result.translate(translate_text);
+                }
+            }
+            Source::Registers(schedule, _) => {
+                if let Some(band) = &mut schedule.band {
+                    band.before.translate(translate_text);
+                    band.after.translate(translate_text);
+                }
+                schedule.label.translate(translate_text);
+            }
         }
     }
 
     pub(super) fn to_wire(&self) -> serde_json::Value {
-        let operation = |it: &Operation| {
-            let effect = it.effect.as_ref().map(|trigger| match trigger {
-                Trigger::Message(role, message) => json!({ "role": role, "message": message }),
-                Trigger::Condition(condition) => json!({ "condition": condition.to_wire() }),
-            });
-            json!({
-                "condition": it.condition.to_wire(),
-                "label": it.label.to_wire(),
-                "result": it.result.to_wire(),
-                "effect": effect,
-            })
-        };
         match &self.source {
             Source::Run(operations, _) => json!({
                 "role": self.role,
-                "operations": operations.iter().map(operation).collect::<Vec<_>>(),
+                "operations": operations.iter().map(operation_to_wire).collect::<Vec<_>>(),
             }),
             Source::Registers(schedule, _) => json!({
                 "role": self.role,
-                "schedule": {
-                    "from": schedule.from.to_wire(),
-                    "to": schedule.to.to_wire(),
-                    "label": schedule.label.to_wire(),
-                    "order": schedule.order.as_ref().map(ActorExpr::to_wire),
-                    "band": schedule.band.as_ref().map(|it| it.each_ref().map(BarText::to_wire)),
-                },
+                "schedule": schedule_to_wire(schedule),
             }),
         }
     }
@@ -195,12 +189,17 @@ impl Bars {
 
     /// Returns the bars at a time of the story, or in its opening.
     pub fn at(&self, now_ms: Option<u32>, palette: &Palette) -> Vec<Bar> {
-        let n_events = (self.event_times).partition_point(|time| Some(*time) <= now_ms);
+        let n_events = self
+            .event_times
+            .partition_point(|time| Some(*time) <= now_ms);
         match &self.source {
             Source::Run(operations, intervals) => {
                 let now = i64::try_from(n_events).expect("a story is short");
-                let begun = intervals.iter().filter(|it| it.from <= now);
-                (begun.filter_map(|it| self.bar_of_run(it, operations, now, palette))).collect()
+                intervals
+                    .iter()
+                    .filter(|interval| interval.from <= now)
+                    .filter_map(|interval| self.bar_of_run(interval, operations, now, palette))
+                    .collect()
             }
             Source::Registers(schedule, states) => {
                 self.bars_of_schedule(schedule, states.get(n_events).map_or(&[], Vec::as_slice))
@@ -208,6 +207,7 @@ impl Bars {
         }
     }
 
+    /// Returns the part of an interval up to `now`, unless it is about a register without a band.
     fn bar_of_run(
         &self,
         interval: &Interval,
@@ -224,8 +224,12 @@ impl Bars {
         match interval.subject {
             Subject::Register(index) => {
                 // An actor that nothing fills shows its first value.
-                let source = palette.sources.get(&self.lanes[bar.lane].0.role);
-                (source.map_or(0, |it| it.index) == index).then(|| Bar {
+                let (actor, _) = &self.lanes[bar.lane];
+                let fill_source = palette.sources.get(&actor.role);
+                if index != fill_source.map_or(0, |source| source.index) {
+                    return None;
+                }
+                Some(Bar {
                     is_band: true,
                     label: interval.label.concat(),
                     ..bar
@@ -233,14 +237,17 @@ impl Bars {
             }
             Subject::Operation(index) => {
                 let Operation { label, result, .. } = &operations[index];
-                let returned = interval.result.as_ref().filter(|_| bar.to.is_some());
-                let effect = interval.effect.filter(|(at, _)| *at <= now);
+                let result = match &interval.result {
+                    Some(values) if bar.to.is_some() => Some(result.fill_in(values)),
+                    _ => None,
+                };
+                let effect = interval.effect.filter(|effect| effect.at <= now);
                 Some(Bar {
                     label: label.fill_in(&interval.label),
-                    result: returned.map(|values| result.fill_in(values)),
-                    effect: effect.map(|(at, actor)| Effect {
-                        at,
-                        lane: actor.map(lane_of),
+                    result,
+                    effect: effect.map(|effect| Effect {
+                        at: effect.at,
+                        lane: effect.actor.map(lane_of),
                         order: None,
                     }),
                     ..bar
@@ -253,60 +260,97 @@ impl Bars {
     /// the order respects real time, and after its end otherwise.
     fn bars_of_schedule(&self, schedule: &Schedule, entries: &[ScheduleEntry]) -> Vec<Bar> {
         let unit = self.subdivisions().unwrap_or(1);
-        let bar = |entry: &ScheduleEntry| Bar {
-            lane: lane_of(entry.actor),
-            from: entry.from * unit,
-            to: Some(entry.to * unit),
-            label: schedule.label.fill_in(&entry.values[0]),
-            result: Some(String::new()),
-            ..Bar::default()
-        };
-        let mut bars: Vec<Bar> = entries.iter().map(bar).collect();
-        let Some(mut at) = bars.iter().map(|it| it.from).min() else {
+        let mut bars = Vec::new();
+        for entry in entries {
+            bars.push(Bar {
+                lane: lane_of(entry.actor),
+                from: entry.from * unit,
+                to: Some(entry.to * unit),
+                label: schedule.label.fill_in(&entry.label),
+                result: Some(String::new()),
+                ..Bar::default()
+            });
+        }
+        let Some(start) = bars.iter().map(|bar| bar.from).min() else {
             return bars;
         };
+        let end = bars.iter().filter_map(|bar| bar.to).max();
 
-        let lane = self.lanes.len();
-        let end = bars.iter().filter_map(|it| it.to).max();
-        let band = |from: i64, label: String| Bar {
-            lane,
-            is_band: true,
-            from,
-            to: end,
-            label,
-            ..Bar::default()
-        };
-        let first = schedule
-            .band
-            .iter()
-            .map(|it| it[0].fill_in(&entries[0].values[1]));
-        let mut bands: Vec<Bar> = first.map(|label| band(at, label)).collect();
+        // The band begins with one part for the whole axis, and each new value splits the last.
+        let band_lane = self.lanes.len();
+        let mut bands = Vec::new();
+        if let Some(texts) = &schedule.band {
+            let label = texts.before.fill_in(&entries[0].before);
+            bands.push(band_part(band_lane, start, end, label));
+        }
 
         let mut ordered: Vec<_> = entries.iter().zip(&mut bars).collect();
         ordered.retain(|(entry, _)| entry.order.is_some());
         ordered.sort_by_key(|(entry, _)| entry.order);
+
         // Until an operation has its place, nothing is known but the value at the start.
-        if let Some(first) = bands.first_mut().filter(|_| ordered.is_empty()) {
-            first.to = end.map(|end| at + (end - at + 2) / 3);
+        if ordered.is_empty()
+            && let Some(first) = bands.first_mut()
+            && let Some(end) = end
+        {
+            let length = (end - start + OPENING_BAND_DIVISOR - 1) / OPENING_BAND_DIVISOR;
+            first.to = Some(start + length);
         }
+
+        let mut at = start;
         for (entry, bar) in ordered {
             at = at.max(bar.from) + 1;
             bar.effect = Some(Effect {
                 at,
-                lane: schedule.band.as_ref().map(|_| lane),
+                lane: schedule.band.is_some().then_some(band_lane),
                 order: entry.order,
             });
-            if let (Some([_, after]), Some(last)) = (&schedule.band, bands.last_mut()) {
-                let label = after.fill_in(&entry.values[2]);
+            if let (Some(texts), Some(last)) = (&schedule.band, bands.last_mut()) {
+                let label = texts.after.fill_in(&entry.after);
                 if label != last.label {
                     last.to = Some(at);
-                    bands.push(band(at, label));
+                    bands.push(band_part(band_lane, at, end, label));
                 }
             }
         }
         bars.extend(bands);
         bars
     }
+}
+
+fn band_part(lane: usize, from: i64, to: Option<i64>, label: String) -> Bar {
+    Bar {
+        lane,
+        is_band: true,
+        from,
+        to,
+        label,
+        ..Bar::default()
+    }
+}
+
+fn operation_to_wire(operation: &Operation) -> serde_json::Value {
+    let effect = operation.effect.as_ref().map(|trigger| match trigger {
+        Trigger::Message(role, message) => json!({ "role": role, "message": message }),
+        Trigger::Condition(condition) => json!({ "condition": condition.to_wire() }),
+    });
+    json!({
+        "condition": operation.condition.to_wire(),
+        "label": operation.label.to_wire(),
+        "result": operation.result.to_wire(),
+        "effect": effect,
+    })
+}
+
+fn schedule_to_wire(schedule: &Schedule) -> serde_json::Value {
+    let band = schedule.band.as_ref();
+    json!({
+        "from": schedule.from.to_wire(),
+        "to": schedule.to.to_wire(),
+        "label": schedule.label.to_wire(),
+        "order": schedule.order.as_ref().map(ActorExpr::to_wire),
+        "band": band.map(|band| [band.before.to_wire(), band.after.to_wire()]),
+    })
 }
 
 fn lane_of(actor: ActorId) -> usize {
