@@ -20,9 +20,28 @@ const ANSWER_CHARS_MAX: usize = 60;
 #[derive(Clone, Debug)]
 pub struct RawAnswer {
     say: Spanned<String>,
-    /// The key that makes it right (`when`, `always`, `breaks` or `right`) and its value, which is
-    /// empty for `right`.
-    right: Option<(&'static str, Spanned<String>)>,
+    /// The key that makes it right, and its value, which is empty for `right`.
+    right: Option<(RightnessKey, Spanned<String>)>,
+}
+
+/// A key that says when an answer is right.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum RightnessKey {
+    When,
+    Always,
+    Breaks,
+    Right,
+}
+
+impl RightnessKey {
+    fn name(self) -> &'static str {
+        match self {
+            RightnessKey::When => "when",
+            RightnessKey::Always => "always",
+            RightnessKey::Breaks => "breaks",
+            RightnessKey::Right => "right",
+        }
+    }
 }
 
 /// An answer that readers can choose.
@@ -62,12 +81,22 @@ pub(crate) fn parse_answer(mut keys: TableReader<'_>) -> Option<RawAnswer> {
     let reader = keys.reader;
     let span = keys.span().clone();
     let say = keys.take_string("say");
-    let (declared, _) = keys.take_true_or_strings("right");
-    let declared = declared.map(|span| {
+    let (declared, _) = keys.take_true_or_strings(RightnessKey::Right.name());
+
+    let mut given = Vec::new();
+    for key in [
+        RightnessKey::When,
+        RightnessKey::Always,
+        RightnessKey::Breaks,
+    ] {
+        if let Some(text) = keys.take_string(key.name()) {
+            given.push((key, text));
+        }
+    }
+    if let Some(span) = declared {
         let value = String::new();
-        ("right", Spanned { value, span })
-    });
-    let right = ["when", "always", "breaks"].map(|key| Some((key, keys.take_string(key)?)));
+        given.push((RightnessKey::Right, Spanned { value, span }));
+    }
     keys.report_unknown_keys();
 
     let Some(say) = say else {
@@ -77,16 +106,19 @@ pub(crate) fn parse_answer(mut keys: TableReader<'_>) -> Option<RawAnswer> {
             .into_none();
     };
 
-    let mut right = right.into_iter().chain([declared]).flatten();
-    let first = right.next();
-    if let (Some((first, _)), Some((key, again))) = (&first, right.next()) {
-        let message = format!("this answer has both `{first}` and `{key}`");
+    if let [(first, _), (second, again), ..] = &given[..] {
+        let message = format!(
+            "this answer has both `{}` and `{}`",
+            first.name(),
+            second.name()
+        );
         return reader
             .error(&again.span, message, "remove one of them")
             .into_none();
     }
 
-    Some(RawAnswer { say, right: first })
+    let right = given.pop();
+    Some(RawAnswer { say, right })
 }
 
 /// Resolves the claims and conditions of answers against the protocol. Returns `None` after errors,
@@ -102,28 +134,35 @@ pub(crate) fn resolve_answers(
     let mut texts: Vec<(&str, Span)> = Vec::new();
     let mut resolved = Vec::new();
     for RawAnswer { right, .. } in raw {
-        let Some((key, text)) = right.as_ref().filter(|(key, _)| *key != "right") else {
-            resolved.push(Some(RightIf::Declared(right.is_some())));
-            continue;
+        let right_if = match right {
+            None => Some(RightIf::Declared(false)),
+            Some((RightnessKey::Right, _)) => Some(RightIf::Declared(true)),
+            Some((RightnessKey::When, text)) => match program.find_claim(text.value.trim()) {
+                Some(claim) => {
+                    let condition = program.claims[claim].condition.clone();
+                    Some(RightIf::Holds(Box::new(condition)))
+                }
+                None => {
+                    texts.push((&text.value, text.span.clone()));
+                    None
+                }
+            },
+            Some((key, name)) => {
+                let claim = resolve_always_or_breaks(*key, name, program, reader);
+                is_valid &= claim.is_some();
+                claim
+            }
         };
-        if *key != "when" {
-            let claim = resolve_always_or_breaks(key, text, program, reader);
-            is_valid &= claim.is_some();
-            resolved.push(claim);
-        } else if let Some(claim) = program.find_claim(text.value.trim()) {
-            let condition = program.claims[claim].condition.clone();
-            resolved.push(Some(RightIf::Holds(Box::new(condition))));
-        } else {
-            texts.push((&text.value, text.span.clone()));
-            resolved.push(None);
-        }
+        resolved.push(right_if);
     }
 
-    let mut conditions = compile_conditions(program, &texts)
-        .map_err(|errors| reader.report_all(errors))
-        .ok()
-        .filter(|_| is_valid)?
-        .into_iter();
+    let mut conditions = match compile_conditions(program, &texts) {
+        Ok(claims) => claims.into_iter(),
+        Err(errors) => return reader.report_all(errors).into_none(),
+    };
+    if !is_valid {
+        return None;
+    }
 
     let mut answers = Vec::new();
 
@@ -159,7 +198,7 @@ fn validate_answer_list(raw: &[RawAnswer], reader: &Reader) -> bool {
 
     if is_valid
         && let [first, ..] = raw
-        && raw.iter().all(|it| it.right.is_none())
+        && raw.iter().all(|answer| answer.right.is_none())
     {
         let help = "add `right = true` to one of them; or, to have it checked, add `when` (a \
                     condition at the end of the story), or `always` or `breaks` (the name of a \
@@ -198,7 +237,7 @@ fn is_safety_claim(claim: &Claim) -> bool {
 
 /// Resolves the value of `always` or `breaks` to a claim that a search can decide.
 fn resolve_always_or_breaks(
-    key: &str,
+    key: RightnessKey,
     name: &Spanned<String>,
     program: &Program,
     reader: &Reader,
@@ -206,12 +245,13 @@ fn resolve_always_or_breaks(
     let claim = program.find_claim(name.value.trim());
     if let Some(claim) = claim.filter(|claim| is_safety_claim(&program.claims[*claim])) {
         return Some(match key {
-            "always" => RightIf::Always(claim),
+            RightnessKey::Always => RightIf::Always(claim),
             _ => RightIf::Breaks(claim),
         });
     }
 
     if let Some(other) = claim.map(|claim| &program.claims[claim]) {
+        let key = key.name();
         let message = format!(
             "`{key}` needs a claim that holds in every state, but `{}` is about what {}",
             name.value,

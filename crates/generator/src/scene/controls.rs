@@ -56,19 +56,6 @@ pub struct AimedFault {
     pub word: String,
 }
 
-/// Reads a click such as `kill leader`, in which the second word is a value and not a role.
-fn parse_aimed_fault(click: &str, program: &Program) -> Option<AimedFault> {
-    let (verb, word) = click.trim().split_once(' ')?;
-    let mut faults = FAULTS.iter().filter(|it| it.target == FaultTarget::Actor);
-    let fault = faults.find(|it| it.name == verb || it.synonyms.contains(&verb))?;
-    let word = program.words.iter().find(|it| *it == word.trim())?;
-    let is_role = (program.roles.iter()).any(|it| it.name == *word || it.plural == *word);
-    (!is_role).then(|| AimedFault {
-        fault: fault.name,
-        word: word.clone(),
-    })
-}
-
 impl Controls {
     /// Resolves the names in `raw` for a scene that opens after `opening`. Errors go to `reader`.
     pub(crate) fn resolve(
@@ -77,10 +64,12 @@ impl Controls {
         opening: &Timeline,
         reader: &Reader,
     ) -> Controls {
-        let (reveal, buttons) = (raw.reveal.as_ref(), raw.buttons.iter());
+        let reveal = raw.reveal.as_ref();
         Controls {
             reveal: reveal.and_then(|reveal| resolve_register_to_reveal(reveal, rules, reader)),
-            buttons: buttons
+            buttons: raw
+                .buttons
+                .iter()
                 .map(|button| resolve_button(button, rules, opening, reader))
                 .collect(),
             values: resolve_value_table_registers(&raw.values, rules.program, reader),
@@ -149,11 +138,8 @@ fn resolve_register_to_reveal(
     if index.is_none() {
         let names = role.registers.iter().map(|known| known.name.as_str());
         let message = format!("{actor_name} has no register `{register}`");
-        reader.error(
-            &reveal.span,
-            message,
-            suggest::unknown_name_help(register, names),
-        );
+        let help = suggest::unknown_name_help(register, names);
+        reader.error(&reveal.span, message, help);
     }
 
     Some((actor, index?))
@@ -165,16 +151,39 @@ fn resolve_button(
     opening: &Timeline,
     reader: &Reader,
 ) -> Button {
-    let aim = |click: &Spanned<String>| parse_aimed_fault(&click.value, rules.program);
-    let parsed = (raw.clicks.iter().filter(|it| aim(it).is_none()))
-        .filter_map(|click| clicks::parse_click(click, rules, reader));
+    let mut acts = Vec::new();
+    let mut aimed = Vec::new();
+    for click in &raw.clicks {
+        if let Some(fault) = parse_aimed_fault(&click.value, rules.program) {
+            aimed.push(fault);
+        } else if let Some(parsed) = clicks::parse_click(click, rules, reader) {
+            acts.extend(clicks::resolve_click(&parsed.action, rules, opening));
+        }
+    }
     Button {
         text: raw.say.clone(),
-        aimed: raw.clicks.iter().filter_map(aim).collect(),
-        acts: parsed
-            .flat_map(|click| clicks::resolve_click(&click.action, rules, opening))
-            .collect(),
+        acts,
+        aimed,
     }
+}
+
+/// Reads a click such as `kill leader`, in which the second word is a value and not a role.
+fn parse_aimed_fault(click: &str, program: &Program) -> Option<AimedFault> {
+    let (verb, word) = click.trim().split_once(' ')?;
+    let mut faults = FAULTS
+        .iter()
+        .filter(|info| info.target == FaultTarget::Actor);
+    let fault = faults.find(|info| info.name == verb || info.synonyms.contains(&verb))?;
+
+    let word = program.words.iter().find(|known| *known == word.trim())?;
+    let mut roles = program.roles.iter();
+    if roles.any(|role| role.name == *word || role.plural == *word) {
+        return None;
+    }
+    Some(AimedFault {
+        fault: fault.name,
+        word: word.clone(),
+    })
 }
 
 /// Resolves each name to the registers of that name in all roles.

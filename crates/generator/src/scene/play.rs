@@ -208,7 +208,7 @@ impl Play {
     /// Returns the Markdown of its answers and its controls.
     pub(crate) fn answer_and_control_texts(&self) -> impl Iterator<Item = &Spanned<String>> {
         let controls = self.controls.texts_by_key().into_iter();
-        let answers = self.answers.iter().map(|it| &it.say);
+        let answers = self.answers.iter().map(|answer| &answer.say);
         answers.chain(controls.flat_map(|(_, texts)| texts))
     }
 

@@ -32,20 +32,24 @@ impl SceneTexts {
         let Some(play) = &scene.play else {
             return SceneTexts::default();
         };
-        let sentences = play.story.beats.iter().filter_map(|it| it.say.as_ref());
-        let sentences = sentences.map(|it| (it.value.clone(), render(it).into()));
-        let sentences = sentences.collect();
 
+        let mut sentences = BTreeMap::new();
+        for text in play.story.beats.iter().filter_map(|beat| beat.say.as_ref()) {
+            sentences.insert(text.value.clone(), Arc::new(render(text)));
+        }
+
+        let mut others = BTreeMap::new();
         let questions = scene.exercise.iter().flat_map(Exercise::texts);
-        let others = play.answer_and_control_texts().chain(questions);
+        for text in play.answer_and_control_texts().chain(questions) {
+            others.insert(text.value.clone(), render(text).html);
+        }
+
         let introduction = introductions.get(play.protocol.as_str());
         SceneTexts {
             introduction: introduction.cloned().unwrap_or_default(),
             sentences,
             is_translated,
-            others: others
-                .map(|it| (it.value.clone(), render(it).html))
-                .collect(),
+            others,
         }
     }
 

@@ -37,7 +37,8 @@ pub(crate) struct Compiler<'a> {
 
 impl Serialize for Formula {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        self.0.body.serialize(serializer)
+        let Formula(condition) = self;
+        condition.body.serialize(serializer)
     }
 }
 
@@ -53,12 +54,13 @@ impl Formula {
         world: &World,
         member: Option<&Value>,
     ) -> Result<Value, String> {
-        let observation = Observation::from_world(world, &self.0);
+        let Formula(condition) = self;
+        let observation = Observation::from_world(world, condition);
         let mut context = observation.to_eval_context(rules);
         if let Some(member) = member {
             context.bind_local(0, member.clone());
         }
-        context.eval(&self.0.body)
+        context.eval(&condition.body)
     }
 
     /// Whether it can be computed, and is true.
@@ -80,20 +82,17 @@ impl Template {
         let mut rest = rendered;
         while let Some((before, after)) = rest.split_once('{') {
             html.push_str(before);
-            let placeholder = after.split_once('}').and_then(|(number, after)| {
-                let index = number.parse::<usize>().ok()?.checked_sub(1)?;
-                Some((self.values.get(index)?, after))
-            });
-            let Some((formula, after)) = placeholder else {
+            let Some((formula, after)) = self.split_placeholder(after) else {
                 html.push('{');
                 rest = after;
                 continue;
             };
 
             let value = formula.evaluate(rules, world, member);
-            let mut text = value.as_ref().map_or("–".to_string(), |value| {
-                format::format_value(rules.program, rules.cluster, value)
-            });
+            let mut text = match &value {
+                Ok(value) => format::format_value(rules.program, rules.cluster, value),
+                Err(_) => "–".to_string(),
+            };
             let begins_sentence = html.is_empty() || html.ends_with(". ");
             if begins_sentence && matches!(value, Ok(Value::Actor(_) | Value::Set(_))) {
                 text = crate::words::capitalize_sentences(&text);
@@ -102,6 +101,13 @@ impl Template {
             rest = after;
         }
         html + rest
+    }
+
+    /// Reads the `1}` that follows a `{`. Returns the value that it stands for, and the rest.
+    fn split_placeholder<'t>(&self, text: &'t str) -> Option<(&Formula, &'t str)> {
+        let (number, rest) = text.split_once('}')?;
+        let index = number.parse::<usize>().ok()?.checked_sub(1)?;
+        Some((self.values.get(index)?, rest))
     }
 }
 
@@ -113,6 +119,8 @@ impl Compiler<'_> {
         if text.value.split_whitespace().nth(1) != Some("in") {
             return self.reader.error(&text.span, message, help).into_none();
         }
+
+        // The members are the domain of a quantifier, whose body does not matter.
         let condition = self.compile(&format!("some {}: 0 = 0", text.value), text)?;
         match &condition.body {
             Expr::Each(_, _, names, members, body)
@@ -147,7 +155,10 @@ impl Compiler<'_> {
 
     /// Compiles a text with values in braces.
     pub fn compile_template(self, source: &Spanned<String>) -> Option<Template> {
-        let (mut text, mut value, mut values) = (String::new(), String::new(), Vec::new());
+        let mut text = String::new();
+        let mut value = String::new();
+        let mut values = Vec::new();
+
         // A value may have braces of its own, around a set.
         let mut depth = 0;
         for character in source.value.chars() {
@@ -160,7 +171,11 @@ impl Compiler<'_> {
                 (_, 0) => text.push(character),
                 _ => value.push(character),
             }
-            depth = (depth + i32::from(character == '{') - i32::from(character == '}')).max(0);
+            match character {
+                '{' => depth += 1,
+                '}' if depth > 0 => depth -= 1,
+                _ => {}
+            }
         }
         if depth > 0 {
             let message = "a `{` in this text is never closed";

@@ -25,9 +25,15 @@ pub(crate) struct RawExercise {
     pub after: Option<Vec<Spanned<String>>>,
     pub messages: Option<Spanned<String>>,
     pub given: Option<Spanned<String>>,
-    /// The condition of the tricky case, and its answer.
-    pub tricky: (Option<Spanned<String>>, Option<Spanned<String>>),
+    pub tricky: RawTrickyCase,
     pub variants: Option<Spanned<u32>>,
+}
+
+/// The key `tricky`: a condition, or a table with a condition and an answer.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct RawTrickyCase {
+    pub when: Option<Spanned<String>>,
+    pub answer: Option<Spanned<String>>,
 }
 
 /// An item of `why` or `because`.
@@ -40,9 +46,8 @@ pub(crate) struct RawReason {
 impl RawExercise {
     /// Reads the keys, and reports those that it does not know.
     pub fn parse(mut keys: TableReader<'_>) -> RawExercise {
-        let mut take_actions =
-            |name| (keys.contains_key(name)).then_some(keys.take_string_or_strings(name));
-        let (before, after) = (take_actions("before"), take_actions("after"));
+        let before = take_actions(&mut keys, "before");
+        let after = take_actions(&mut keys, "after");
         let raw = RawExercise {
             span: keys.span().clone(),
             ask: keys.take_string("ask"),
@@ -55,9 +60,10 @@ impl RawExercise {
             label: keys.take_string("label"),
             why: take_reasons(&mut keys, "why"),
             because: take_reasons(&mut keys, "because"),
-            steps: match keys.has_list("steps") {
-                true => keys.take_integers("steps"),
-                false => keys.take_integer("steps").into_iter().collect(),
+            steps: if keys.has_list("steps") {
+                keys.take_integers("steps")
+            } else {
+                keys.take_integer("steps").into_iter().collect()
             },
             before,
             after,
@@ -71,36 +77,49 @@ impl RawExercise {
     }
 }
 
+/// Takes a list of actions. A missing list allows all actions, and so differs from an empty one.
+fn take_actions(keys: &mut TableReader<'_>, name: &'static str) -> Option<Vec<Spanned<String>>> {
+    let is_present = keys.contains_key(name);
+    // Even a missing key is asked for, so that it is suggested for a typo.
+    let actions = keys.take_string_or_strings(name);
+    is_present.then_some(actions)
+}
+
+/// Takes a single text, or a list of texts with conditions.
 fn take_reasons(keys: &mut TableReader<'_>, name: &'static str) -> Vec<RawReason> {
     if !keys.has_list(name) {
         let say = keys.take_string(name);
         return Vec::from_iter(say.map(|say| RawReason { when: None, say }));
     }
-    let parse = |mut keys: TableReader<'_>| {
-        let (reader, span) = (keys.reader, keys.span().clone());
-        let (when, say) = (keys.take_string("when"), keys.take_string("say"));
-        keys.report_unknown_keys();
-        if say.is_none() {
-            let help = "write `{ when = \"…\", say = \"…\" }`";
-            reader.error(&span, "this reason has no text", help);
-        }
-        Some(RawReason { when, say: say? })
-    };
-    keys.take_tables(name)
-        .into_iter()
-        .filter_map(parse)
-        .collect()
+    let tables = keys.take_tables(name);
+    tables.into_iter().filter_map(parse_reason).collect()
 }
 
-fn take_tricky_case(
-    keys: &mut TableReader<'_>,
-) -> (Option<Spanned<String>>, Option<Spanned<String>>) {
-    if !keys.has_table("tricky") {
-        return (keys.take_string("tricky"), None);
+fn parse_reason(mut keys: TableReader<'_>) -> Option<RawReason> {
+    let reader = keys.reader;
+    let span = keys.span().clone();
+    let when = keys.take_string("when");
+    let say = keys.take_string("say");
+    keys.report_unknown_keys();
+
+    if say.is_none() {
+        let help = "write `{ when = \"…\", say = \"…\" }`";
+        reader.error(&span, "this reason has no text", help);
     }
-    keys.take_table("tricky").map_or((None, None), |mut keys| {
-        let case = (keys.take_string("when"), keys.take_string("answer"));
-        keys.report_unknown_keys();
-        case
-    })
+    Some(RawReason { when, say: say? })
+}
+
+fn take_tricky_case(keys: &mut TableReader<'_>) -> RawTrickyCase {
+    if !keys.has_table("tricky") {
+        let when = keys.take_string("tricky");
+        return RawTrickyCase { when, answer: None };
+    }
+    let Some(mut table) = keys.take_table("tricky") else {
+        return RawTrickyCase::default();
+    };
+
+    let when = table.take_string("when");
+    let answer = table.take_string("answer");
+    table.report_unknown_keys();
+    RawTrickyCase { when, answer }
 }

@@ -1,8 +1,8 @@
 //! Exercises: a question that an author describes once, and its variants with their answers.
 //!
 //! [`keys`] parses the table and [`resolve`] checks it against the protocol. `verify::exercise`
-//! generates states and solves them. `run::variants` turns these into answers, reasons and runs,
-//! and `frame::exercise` into scenes that can be drawn.
+//! generates states and solves them. `scene::run::variants` turns these into answers, reasons and
+//! runs, and `moment::exercise` into scenes that can be drawn.
 
 pub mod formula;
 pub(crate) mod keys;
@@ -117,8 +117,10 @@ impl Exercise {
     /// Returns its texts in Markdown.
     pub(crate) fn texts(&self) -> impl Iterator<Item = &Spanned<String>> {
         let reasons = self.why.iter().chain(&self.because);
-        let templates = [&self.ask].into_iter().chain(&self.label);
-        (templates.chain(reasons.map(|it| &it.say))).map(|it| &it.text)
+        std::iter::once(&self.ask)
+            .chain(&self.label)
+            .chain(reasons.map(|reason| &reason.say))
+            .map(|template| &template.text)
     }
 }
 

@@ -2,30 +2,34 @@
 //! [`Exercise`] without variants.
 
 use crate::diagnostic::reader::Reader;
-use crate::diagnostic::suggest;
+use crate::diagnostic::{Span, suggest};
 use crate::protocol::ablation;
-use crate::protocol::program::{Expr, Guard, Program, RegisterId, Role, RoleId, Rule};
-use crate::protocol::value::{ActorId, Value};
+use crate::protocol::program::{Expr, Guard, Program, RegisterId, RoleId, Rule};
+use crate::protocol::value::Value;
 use crate::scene::ParsedScene;
 use crate::scene::exercise::formula::{Compiler, Formula};
 use crate::scene::exercise::keys::{RawExercise, RawReason};
 use crate::scene::exercise::{Exercise, MessageFate, Problem, Question, Reason, TrickyCase};
 use crate::scene::play::Play;
-use crate::scene::schema::{Purpose, SceneKey};
+use crate::scene::schema::SceneKey;
 use crate::table::toml_reader::Spanned;
 use std::ops::RangeInclusive;
 use std::sync::Arc;
 
+/// The number of variants if the author asks for none, and the numbers that they can ask for.
 const VARIANTS_DEFAULT: u32 = 12;
 const VARIANT_COUNTS: RangeInclusive<u32> = 2..=24;
+/// The maximum number of random steps that lead to a state.
 const STEPS_MAX: u32 = 100;
 
 /// Reports the keys that do not go with an exercise.
 pub(crate) fn report_conflicting_keys(filled_keys: &[Spanned<String>], reader: &Reader) {
     for filled in filled_keys {
-        let key = SceneKey::from_name(&filled.value).filter(|key| *key != SceneKey::Exercise);
-        let is_control = |key| matches!(key, SceneKey::Buttons | SceneKey::Values | SceneKey::Code);
-        if key.is_some_and(|key| key.spec().purpose != Purpose::Setup || is_control(key)) {
+        let Some(key) = SceneKey::from_name(&filled.value) else {
+            continue;
+        };
+        let is_control = matches!(key, SceneKey::Buttons | SceneKey::Values | SceneKey::Code);
+        if key != SceneKey::Exercise && (!key.is_setup() || is_control) {
             let message = format!("an exercise cannot have `{}`", filled.value);
             let help = "remove it, or move the exercise to its own scene";
             reader.error(&filled.span, message, help);
@@ -46,15 +50,16 @@ pub(crate) fn resolve_exercise(
             .error(&raw.span, message, "remove `drive`")
             .into_none();
     }
+
     let plain = Compiler {
         program: &play.program,
         members: None,
         reader,
     };
     // An error in `for` would be repeated by every formula that uses it.
-    let members = optional(&raw.members, |it| plain.compile_members(it))?;
-    let each = Compiler {
-        members: raw.members.as_ref().map(|it| it.value.as_str()),
+    let members = optional(&raw.members, |text| plain.compile_members(text))?;
+    let per_member = Compiler {
+        members: raw.members.as_ref().map(|text| text.value.as_str()),
         ..plain
     };
 
@@ -67,15 +72,18 @@ pub(crate) fn resolve_exercise(
             error.into_none()
         }
     };
-    let label = optional(&raw.label, |it| each.compile_template(it));
-    let [why, because] = [&raw.why, &raw.because].map(|it| resolve_reasons(it, each));
-    let question = resolve_question(raw, scene, each);
-    let given = optional(&raw.given, |it| plain.compile_condition(it));
-    let tricky = resolve_tricky_case(raw, each);
-    let (steps, messages) = (resolve_steps(raw, reader), resolve_messages(raw, reader));
+    let label = optional(&raw.label, |text| per_member.compile_template(text));
+    let why = resolve_reasons(&raw.why, per_member);
+    let because = resolve_reasons(&raw.because, per_member);
+    let question = resolve_question(raw, scene, per_member);
+    let given = optional(&raw.given, |text| plain.compile_condition(text));
+    let tricky = resolve_tricky_case(raw, per_member);
+    let steps = resolve_steps(raw, reader);
+    let messages = resolve_messages(raw, reader);
     let n_variants = resolve_variant_count(raw, reader);
-    let [before, after] = [&raw.before, &raw.after]
-        .map(|names| optional(names, |it| resolve_actions(it, &play.program, reader)));
+    let actions = |names: &Vec<_>| resolve_actions(names, &play.program, reader);
+    let before = optional(&raw.before, actions);
+    let after = optional(&raw.after, actions);
     let setup_program = resolve_changed_program(&raw.change, play, reader);
 
     let problem = Problem {
@@ -88,7 +96,7 @@ pub(crate) fn resolve_exercise(
         tricky: tricky?,
         n_variants: n_variants?,
         // An author who asks for a number, or for a share of tricky cases, relies on it.
-        n_variants_min: match (&raw.variants, &raw.tricky.0) {
+        n_variants_min: match (&raw.variants, &raw.tricky.when) {
             (None, None) => *VARIANT_COUNTS.start() as usize,
             _ => n_variants?,
         },
@@ -105,10 +113,21 @@ pub(crate) fn resolve_exercise(
     })
 }
 
+/// Returns the name of an action, unless it only chooses an initial value.
+pub fn name_of_action(rule: &Rule) -> Option<&str> {
+    if rule.register_chosen_at_start().is_some() {
+        return None;
+    }
+    rule.action_name()
+}
+
 /// Resolves a key that may be missing. The outer `None` stands for an error.
 #[allow(clippy::option_option, reason = "`?` takes off the outer one")]
 fn optional<R, T>(raw: &Option<R>, resolve: impl FnOnce(&R) -> Option<T>) -> Option<Option<T>> {
-    raw.as_ref().map_or(Some(None), |it| resolve(it).map(Some))
+    match raw {
+        Some(value) => resolve(value).map(Some),
+        None => Some(None),
+    }
 }
 
 fn resolve_question(
@@ -118,25 +137,20 @@ fn resolve_question(
 ) -> Option<Question> {
     let reader = compiler.reader;
     if let (Some(once), None) = (&raw.once, &raw.value) {
-        reader.error(
-            &once.span,
-            "`once` needs a `value`",
-            "add `value`, or remove `once`",
-        );
+        let help = "add `value`, or remove `once`";
+        reader.error(&once.span, "`once` needs a `value`", help);
     }
     if let (Some(change), []) = (raw.change.first(), &raw.occur[..]) {
-        reader.error(
-            &change.span,
-            "`change` needs `occur`",
-            "add `occur`, or use `without`",
-        );
+        let help = "add `occur`, or use `without`";
+        reader.error(&change.span, "`change` needs `occur`", help);
     }
 
     match (&raw.can, &raw.value, &raw.occur[..]) {
         (Some(can), None, []) => Some(Question::Can(compiler.compile_condition(can)?)),
         (None, Some(value), []) => {
-            let once = optional(&raw.once, |it| compiler.compile_condition(it));
-            let (span, value) = (&value.span, compiler.compile_value(&value.value, value)?);
+            let once = optional(&raw.once, |text| compiler.compile_condition(text));
+            let span = &value.span;
+            let value = compiler.compile_value(&value.value, value)?;
             if raw.once.is_none() && is_shown_collection(&value, scene) {
                 let message = "the picture shows this list or set, which gives away the answer";
                 let help =
@@ -146,23 +160,8 @@ fn resolve_question(
             Some(Question::Value { value, once: once? })
         }
         (None, None, [first, ..]) => {
-            let (message, help) = if raw.members.is_some() {
-                ("`occur` asks about the whole state", "remove `for`")
-            } else if raw.after.is_some() {
-                (
-                    "`occur` asks about all runs of the protocol",
-                    "remove `after`",
-                )
-            } else if scene.shows_history() {
-                let help = "remove the timelines or the diagram, or use `can` instead";
-                (
-                    "`occur` compares states, but this picture shows a run",
-                    help,
-                )
-            } else {
-                return resolve_compared_registers(&raw.occur, scene, reader).map(Question::Occur);
-            };
-            reader.error(&first.span, message, help).into_none()
+            check_keys_fit_occur(raw, scene, &first.span, reader)?;
+            resolve_compared_registers(&raw.occur, scene, reader).map(Question::Occur)
         }
         _ => {
             let message = "an exercise needs exactly one of `can`, `value` and `occur`";
@@ -173,21 +172,45 @@ fn resolve_question(
     }
 }
 
+/// Reports the first key that conflicts with `occur`, and then returns `None`.
+fn check_keys_fit_occur(
+    raw: &RawExercise,
+    scene: &ParsedScene,
+    span: &Span,
+    reader: &Reader,
+) -> Option<()> {
+    if raw.members.is_some() {
+        let message = "`occur` asks about the whole state";
+        return reader.error(span, message, "remove `for`").into_none();
+    }
+    if raw.after.is_some() {
+        let message = "`occur` asks about all runs of the protocol";
+        return reader.error(span, message, "remove `after`").into_none();
+    }
+    if scene.shows_history() {
+        let message = "`occur` compares states, but this picture shows a run";
+        let help = "remove the timelines or the diagram, or use `can` instead";
+        return reader.error(span, message, help).into_none();
+    }
+    Some(())
+}
+
 /// Whether a value is a register that the picture draws as cells or dots, which cannot be blank.
-fn is_shown_collection(value: &Formula, scene: &ParsedScene) -> bool {
-    let (Expr::RegisterOf(_, role, register), Some(play)) = (&value.0.body, &scene.play) else {
+fn is_shown_collection(Formula(value): &Formula, scene: &ParsedScene) -> bool {
+    let (Expr::RegisterOf(_, role, register), Some(play)) = (&value.body, &scene.play) else {
         return false;
     };
-    let Role {
-        name, registers, ..
-    } = &play.program.roles[*role];
-    let is_collection = |actor: ActorId| {
+    let is_collection = play.cluster.actors_of_role(*role).any(|actor| {
         let value = &play.opening.actors[actor].registers[*register];
         matches!(value, Value::List(_) | Value::Set(_))
-    };
-    scene.sequence_diagram.is_none()
-        && play.cluster.actors_of_role(*role).any(is_collection)
-        && (scene.shown_register_names()).contains(&(name, &registers[*register].name))
+    });
+    if !is_collection || scene.sequence_diagram.is_some() {
+        return false;
+    }
+
+    let role = &play.program.roles[*role];
+    let shown = scene.shown_register_names();
+    shown.contains(&(&role.name, &role.registers[*register].name))
 }
 
 /// Returns the registers with these names, and those that the picture shows.
@@ -197,14 +220,15 @@ fn resolve_compared_registers(
     reader: &Reader,
 ) -> Option<Vec<(RoleId, RegisterId)>> {
     let program = &scene.play.as_ref()?.program;
-    let known = || {
-        let registers = program.roles.iter().flat_map(|role| &role.registers);
-        registers.map(|it| it.name.as_str())
-    };
+    let registers = program.roles.iter().flat_map(|role| &role.registers);
+    let known: Vec<&str> = registers.map(|register| register.name.as_str()).collect();
     let mut is_valid = true;
-    for name in names.iter().filter(|it| known().all(|k| k != it.value)) {
+    for name in names {
+        if known.contains(&name.value.as_str()) {
+            continue;
+        }
         let message = format!("no role has a register `{}`", name.value);
-        let help = suggest::unknown_name_help(&name.value, known());
+        let help = suggest::unknown_name_help(&name.value, known.iter().copied());
         reader.error(&name.span, message, help);
         is_valid = false;
     }
@@ -215,7 +239,7 @@ fn resolve_compared_registers(
         let role = &program.roles[role_id];
         for (id, register) in (0..).map(RegisterId).zip(&role.registers) {
             let is_shown = shown.contains(&(role.name.as_str(), register.name.as_str()));
-            if is_shown || names.iter().any(|it| it.value == register.name) {
+            if is_shown || names.iter().any(|name| name.value == register.name) {
                 compared.push((role_id, id));
             }
         }
@@ -224,34 +248,47 @@ fn resolve_compared_registers(
 }
 
 fn resolve_reasons(raw: &[RawReason], compiler: Compiler<'_>) -> Option<Vec<Reason>> {
-    let resolve = |RawReason { when, say }: &RawReason| {
-        let say = compiler.compile_template(say);
-        let when = optional(when, |it| compiler.compile_condition(it))?;
-        Some(Reason { when, say: say? })
-    };
-    let reasons: Vec<Option<Reason>> = raw.iter().map(resolve).collect();
-    reasons.into_iter().collect()
+    // All are compiled before any fails, so that all errors are reported.
+    let mut reasons = Vec::new();
+    for reason in raw {
+        let say = compiler.compile_template(&reason.say);
+        let when = optional(&reason.when, |text| compiler.compile_condition(text));
+        if let (Some(when), Some(say)) = (when, say) {
+            reasons.push(Reason { when, say });
+        }
+    }
+    (reasons.len() == raw.len()).then_some(reasons)
 }
 
 #[allow(clippy::option_option, reason = "`?` takes off the outer one")]
 fn resolve_tricky_case(raw: &RawExercise, compiler: Compiler<'_>) -> Option<Option<TrickyCase>> {
-    let (when, answer) = &raw.tricky;
-    let answer = optional(answer, |answer| {
-        let (message, help) = match answer.value.as_str() {
-            _ if raw.value.is_some() => (
-                "an exercise with `value` has no yes or no answer",
-                "remove `answer`",
-            ),
-            _ if when.is_none() => ("this case has no condition", "add `when`"),
-            word @ ("yes" | "no") => return Some(word == "yes"),
-            _ => ("invalid `answer`", "write \"yes\" or \"no\""),
-        };
-        let error = compiler.reader.error(&answer.span, message, help);
-        error.into_none()
+    let answer = optional(&raw.tricky.answer, |answer| {
+        resolve_tricky_answer(answer, raw, compiler.reader)
     });
-    let when = optional(when, |it| compiler.compile_condition(it))?;
+    let when = optional(&raw.tricky.when, |text| compiler.compile_condition(text))?;
     let answer = answer?;
     Some(when.map(|when| TrickyCase { when, answer }))
+}
+
+/// Returns whether the answer in the tricky case is "yes".
+fn resolve_tricky_answer(
+    answer: &Spanned<String>,
+    raw: &RawExercise,
+    reader: &Reader,
+) -> Option<bool> {
+    let fail = |message: &str, help: &str| reader.error(&answer.span, message, help).into_none();
+    if raw.value.is_some() {
+        let message = "an exercise with `value` has no yes or no answer";
+        return fail(message, "remove `answer`");
+    }
+    if raw.tricky.when.is_none() {
+        return fail("this case has no condition", "add `when`");
+    }
+    match answer.value.as_str() {
+        "yes" => Some(true),
+        "no" => Some(false),
+        _ => fail("invalid `answer`", "write \"yes\" or \"no\""),
+    }
 }
 
 fn resolve_steps(raw: &RawExercise, reader: &Reader) -> Option<[u32; 2]> {
@@ -268,9 +305,10 @@ fn resolve_steps(raw: &RawExercise, reader: &Reader) -> Option<[u32; 2]> {
 
 fn resolve_messages(raw: &RawExercise, reader: &Reader) -> Option<MessageFate> {
     // Messages are not compared, so a question about a state must not show any.
-    let default = match raw.occur.is_empty() {
-        true => MessageFate::Kept,
-        false => MessageFate::Lost,
+    let default = if raw.occur.is_empty() {
+        MessageFate::Kept
+    } else {
+        MessageFate::Lost
     };
     let Some(fate) = &raw.messages else {
         return Some(default);
@@ -296,13 +334,9 @@ fn resolve_variant_count(raw: &RawExercise, reader: &Reader) -> Option<usize> {
                 "choose a number in this range; exam sheets generate more variants as needed";
             reader.error(&count.span, message, help).into_none()
         }
-        count => Some(count.as_ref().map_or(VARIANTS_DEFAULT, |it| it.value) as usize),
+        Some(count) => Some(count.value as usize),
+        None => Some(VARIANTS_DEFAULT as usize),
     }
-}
-
-/// Returns the name of an action, unless it only chooses an initial value.
-pub fn name_of_action(rule: &Rule) -> Option<&str> {
-    (rule.action_name()).filter(|_| rule.register_chosen_at_start().is_none())
 }
 
 fn resolve_actions(
@@ -312,13 +346,16 @@ fn resolve_actions(
 ) -> Option<Vec<String>> {
     let known = || program.rules().filter_map(name_of_action);
     let mut is_valid = true;
-    for name in names.iter().filter(|it| known().all(|k| k != it.value)) {
+    for name in names {
+        if known().any(|action| action == name.value) {
+            continue;
+        }
         let message = format!("the protocol has no action `{}`", name.value);
         let help = suggest::unknown_name_help(&name.value, known());
         reader.error(&name.span, message, help);
         is_valid = false;
     }
-    is_valid.then(|| names.iter().map(|it| it.value.clone()).collect())
+    is_valid.then(|| names.iter().map(|name| name.value.clone()).collect())
 }
 
 /// Returns the scene's protocol with the lines of these labels switched.
@@ -332,7 +369,10 @@ fn resolve_changed_program(
     }
     let program = &play.full_program;
     let mut is_valid = true;
-    for label in (labels.iter()).filter(|it| program.find_label(&it.value).is_none()) {
+    for label in labels {
+        if program.find_label(&label.value).is_some() {
+            continue;
+        }
         let message = format!("no line has the label `@{}`", label.value);
         let known = program.labels.iter().map(String::as_str);
         let help = suggest::unknown_name_help(&label.value, known);
@@ -340,8 +380,10 @@ fn resolve_changed_program(
         is_valid = false;
     }
 
-    let is_changed = |label: &String| labels.iter().any(|it| it.value == *label);
-    let omitted = (program.labels.iter())
+    let is_changed = |label: &String| labels.iter().any(|changed| changed.value == *label);
+    let omitted = program
+        .labels
+        .iter()
         .filter(|label| play.omits_labelled_lines(label) != is_changed(label))
         .filter_map(|label| program.find_label(label));
     let omitted: Vec<_> = omitted.collect();
@@ -358,8 +400,10 @@ fn program_to_search(program: &Program, actions: Option<&[String]>) -> Program {
             register.never_decreases = false;
         }
         for rule in &mut role.rules {
-            let name = name_of_action(rule).zip(actions);
-            if name.is_some_and(|(name, actions)| actions.iter().all(|it| it != name)) {
+            if let Some(actions) = actions
+                && let Some(name) = name_of_action(rule)
+                && !actions.iter().any(|allowed| allowed == name)
+            {
                 // Rules keep their indices, because runs refer to them.
                 rule.guards = vec![Guard {
                     condition: Expr::Value(Value::Truth(false)),

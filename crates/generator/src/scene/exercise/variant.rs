@@ -1,5 +1,5 @@
 //! A variant of an exercise: its question, and for each part of it the answer, the reason and a run
-//! to watch. `run::variants` builds them.
+//! to watch. `scene::run::variants` builds them.
 
 use crate::protocol::program::RegisterId;
 use crate::protocol::value::{ActorId, Value};
@@ -24,8 +24,9 @@ pub struct Variant {
 impl Variant {
     /// Returns whether the answer to `other` is right here, too.
     pub fn has_answer_of(&self, other: &Variant) -> bool {
-        let [own, other] = [self, other].map(|it| it.parts.iter().map(|part| &part.solution));
-        own.eq(other)
+        let own_solutions = self.parts.iter().map(|part| &part.solution);
+        let other_solutions = other.parts.iter().map(|part| &part.solution);
+        own_solutions.eq(other_solutions)
     }
 }
 

@@ -24,12 +24,12 @@ impl Play {
     /// Converts moves to the clicks with which a reader makes them. Returns `None` if one of them
     /// cannot be clicked.
     pub(super) fn moves_to_clicks(&self, moves: &[Move]) -> Option<Vec<Click>> {
-        let stage = self.run_config(0);
-        let mut timeline = Timeline::start(stage).ok()?;
+        let config = self.run_config(0);
+        let mut timeline = Timeline::start(config).ok()?;
         let mut clicks = Vec::new();
-        let mut at = MOVE_MS;
+        let mut time_ms = MOVE_MS;
         for next_move in moves {
-            timeline.advance(stage, Until::Time(at)).ok()?;
+            timeline.advance(config, Until::Time(time_ms)).ok()?;
 
             // Only the first step of a move is clicked; the others follow from it.
             let mut after = timeline.world.clone();
@@ -37,8 +37,14 @@ impl Play {
                 .ok()?
                 .first()?;
 
-            let in_flight = |id| timeline.world.flying.iter().find(|it| it.id == id);
-            let act = match first {
+            let in_flight = |id| {
+                timeline
+                    .world
+                    .flying
+                    .iter()
+                    .find(|envelope| envelope.id == id)
+            };
+            let action = match first {
                 Step::Deliver(id) => {
                     let Envelope { from, to, nth, .. } = in_flight(id)?;
                     ClickAction::Deliver(*from, *to, *nth)
@@ -51,7 +57,7 @@ impl Play {
                     ClickAction::ActorFault(fault, actor)
                 }
                 Step::Do(actor, choice) => {
-                    let options = timeline.click_options(stage, actor).ok()?;
+                    let options = timeline.click_options(config, actor).ok()?;
                     let chosen = ClickAction::Do(actor, choice);
                     let rule = &self.rules().role(actor).rules[choice.rule];
                     // A search chooses every initial value, even one that the actor already has.
@@ -67,12 +73,9 @@ impl Play {
                 _ => return None,
             };
 
-            timeline.apply_click(stage, act).ok()?;
-            clicks.push(Click {
-                time_ms: at,
-                action: act,
-            });
-            at += MOVE_MS;
+            timeline.apply_click(config, action).ok()?;
+            clicks.push(Click { time_ms, action });
+            time_ms += MOVE_MS;
         }
         Some(clicks)
     }

@@ -9,7 +9,7 @@ use crate::simulation::fault::Fault;
 use crate::simulation::rng::SeededRng;
 use crate::simulation::settle::Drive;
 use crate::simulation::timeline::{self, Click, ClickAction, RunConfig, Timeline, Until};
-use crate::simulation::world::World;
+use crate::simulation::world::{Envelope, World};
 use std::collections::BTreeMap;
 
 /// The number of random runs that are tried.
@@ -22,6 +22,10 @@ const CLICKS_MAX: usize = 120;
 /// The times before which clients ask, and before which actors crash, in milliseconds.
 const ASKED_MS: u32 = 1_000;
 const CRASHED_MS: u32 = 4_000;
+/// The times of clicks are multiples of this, which keeps links short.
+const TIME_STEP_MS: u32 = 20;
+/// If actors act on clicks, each fault that a run uses happens in one of this many rounds.
+const ROUNDS_PER_FAULT: u32 = 4;
 
 /// Looks for a run to each of the `endings` by clicking at random. Returns the one with the fewest
 /// clicks for each, encoded as in links.
@@ -87,13 +91,16 @@ pub fn replay_to_outcome(play: &Play, run: &str) -> Option<String> {
     }
 
     let run = timeline::play_run(play.run_config(timing), &clicks, Until::Rest).ok()?;
-    claims::format_world_outcome(play.rules(), &run.world).filter(|_| run.ignored_clicks.is_empty())
+    if !run.ignored_clicks.is_empty() {
+        return None;
+    }
+    claims::format_world_outcome(play.rules(), &run.world)
 }
 
 /// Whether the click is about actors of this scene.
-fn click_names_existing_actors(play: &Play, act: ClickAction) -> bool {
+fn click_names_existing_actors(play: &Play, action: ClickAction) -> bool {
     let is_there = |actor: ActorId| actor.0 < play.cluster.actor_count();
-    match act {
+    match action {
         ClickAction::Act(actor) | ClickAction::Do(actor, _) | ClickAction::ActorFault(_, actor) => {
             is_there(actor)
         }
@@ -111,12 +118,9 @@ fn random_clicks_for_auto_drive(play: &Play, attempt: u32, rng: &mut SeededRng) 
     let mut clicks = Vec::new();
     for actor in play.cluster.actors() {
         if play.program.roles[play.cluster.role_of(actor)].has_click_action() {
-            let at = random_time(ASKED_MS, rng);
-            let act = random_manual_action(play, actor, rng);
-            clicks.push(Click {
-                time_ms: at,
-                action: act,
-            });
+            let time_ms = random_time(ASKED_MS, rng);
+            let action = random_manual_action(play, actor, rng);
+            clicks.push(Click { time_ms, action });
         }
     }
 
@@ -133,14 +137,11 @@ fn random_clicks_for_auto_drive(play: &Play, attempt: u32, rng: &mut SeededRng) 
 
     for _ in 0..crashes {
         let actor = service[rng.next_below(service.len() as u32) as usize];
-        let act = ClickAction::ActorFault(Fault::Kill, actor);
+        let action = ClickAction::ActorFault(Fault::Kill, actor);
         // An actor that is drawn twice crashes only once.
-        if clicks.iter().all(|click| click.action != act) {
-            let at = random_time(CRASHED_MS, rng);
-            clicks.push(Click {
-                time_ms: at,
-                action: act,
-            });
+        if clicks.iter().all(|click| click.action != action) {
+            let time_ms = random_time(CRASHED_MS, rng);
+            clicks.push(Click { time_ms, action });
         }
     }
 
@@ -154,21 +155,18 @@ fn random_clicks_for_auto_drive(play: &Play, attempt: u32, rng: &mut SeededRng) 
 
     for _ in 0..isolated {
         let actor = service[rng.next_below(service.len() as u32) as usize];
-        let at = random_time(CRASHED_MS, rng);
-        let act = ClickAction::ActorFault(Fault::Isolate, actor);
-        if clicks.iter().any(|click| click.action == act) {
+        let time_ms = random_time(CRASHED_MS, rng);
+        let action = ClickAction::ActorFault(Fault::Isolate, actor);
+        if clicks.iter().any(|click| click.action == action) {
             continue;
         }
 
-        clicks.push(Click {
-            time_ms: at,
-            action: act,
-        });
+        clicks.push(Click { time_ms, action });
         if rng.next_below(2) == 0 {
             clicks.push(Click {
                 // Every crash happens before `CRASHED_MS`, so the actor is healed after all of
                 // them.
-                time_ms: at + CRASHED_MS,
+                time_ms: time_ms + CRASHED_MS,
                 action: ClickAction::ActorFault(Fault::Heal, actor),
             });
         }
@@ -179,9 +177,9 @@ fn random_clicks_for_auto_drive(play: &Play, attempt: u32, rng: &mut SeededRng) 
     clicks
 }
 
-/// Draws a time before `end_ms`. Times are multiples of 20 ms, which keeps links short.
+/// Draws a time before `end_ms`.
 fn random_time(end_ms: u32, rng: &mut SeededRng) -> u32 {
-    rng.next_below(end_ms / 20) * 20
+    rng.next_below(end_ms / TIME_STEP_MS) * TIME_STEP_MS
 }
 
 /// Draws a click on an actor. If the actor has a choice, this picks any of its actions by hand,
@@ -190,11 +188,10 @@ fn random_manual_action(play: &Play, actor: ActorId, rng: &mut SeededRng) -> Cli
     let role = &play.program.roles[play.cluster.role_of(actor)];
     let mut manual_rules: Vec<usize> = (0..role.rules.len()).collect();
     manual_rules.retain(|nth| role.rules[*nth].is_click_action());
-    let Some(rule) = rng
-        .choose(&manual_rules)
-        .filter(|_| role.has_click_choices())
-    else {
-        return ClickAction::Act(actor);
+    // The rule is drawn even if there is no choice. All later draws depend on that.
+    let rule = match rng.choose(&manual_rules) {
+        Some(rule) if role.has_click_choices() => rule,
+        _ => return ClickAction::Act(actor),
     };
 
     let has_parameter = role.rules[rule].parameter_domain().is_some();
@@ -223,13 +220,10 @@ struct RecordedRun<'a> {
 
 impl RecordedRun<'_> {
     /// Clicks at the current time. Returns `None` if the run stops with an error.
-    fn apply_and_record_click(&mut self, act: ClickAction) -> Option<()> {
-        let at = self.timeline.now_ms;
-        self.clicks.push(Click {
-            time_ms: at,
-            action: act,
-        });
-        self.timeline.apply_click(self.config, act).ok()?;
+    fn apply_and_record_click(&mut self, action: ClickAction) -> Option<()> {
+        let time_ms = self.timeline.now_ms;
+        self.clicks.push(Click { time_ms, action });
+        self.timeline.apply_click(self.config, action).ok()?;
         Some(())
     }
 }
@@ -243,10 +237,10 @@ fn random_clicks_for_step_drive(
     timing_index: usize,
     rng: &mut SeededRng,
 ) -> Option<Vec<Click>> {
-    let stage = play.run_config(timing_index);
+    let config = play.run_config(timing_index);
     let mut run = RecordedRun {
-        config: stage,
-        timeline: Timeline::start(stage).ok()?,
+        config,
+        timeline: Timeline::start(config).ok()?,
         clicks: Vec::new(),
     };
 
@@ -264,52 +258,49 @@ fn random_clicks_for_step_drive(
     let isolates = play.faults.contains(Fault::Isolate) && rng.next_below(2) == 0;
 
     while run.clicks.len() < CLICKS_MAX {
-        // Each fault that this run uses has a chance of one in four per round.
         let mut faults = Vec::new();
-        if duplicates && rng.next_below(4) == 0 {
-            let flying = run.timeline.world.flying.first();
-            faults.extend(
-                flying
-                    .map(|it| ClickAction::MessageFault(Fault::Duplicate, it.from, it.to, it.nth)),
-            );
+        if duplicates
+            && rng.next_below(ROUNDS_PER_FAULT) == 0
+            && let Some(oldest) = run.timeline.world.flying.first()
+        {
+            faults.push(message_fault_click(Fault::Duplicate, oldest));
         }
 
-        if isolates && rng.next_below(4) == 0 {
+        if isolates && rng.next_below(ROUNDS_PER_FAULT) == 0 {
             faults.extend(random_isolate_or_heal_click(play, &run.timeline.world, rng));
         }
 
-        for act in faults {
-            run.apply_and_record_click(act)?;
+        for action in faults {
+            run.apply_and_record_click(action)?;
         }
 
         for message in run.timeline.world.flying.clone() {
             // The draw is 0 or 1, so it is below 0 never, below 1 half the time, and below 2
             // always.
             if rng.next_below(2) < loss_in_halves {
-                run.apply_and_record_click(ClickAction::MessageFault(
-                    Fault::Drop,
-                    message.from,
-                    message.to,
-                    message.nth,
-                ))?;
+                run.apply_and_record_click(message_fault_click(Fault::Drop, &message))?;
             }
         }
-        run.timeline.advance_until_cycle(stage, Until::Rest).ok()?;
+        run.timeline.advance_until_cycle(config, Until::Rest).ok()?;
 
         let mut enabled: Vec<ActorId> = play.cluster.actors().collect();
         enabled
-            .retain(|actor| matches!(run.timeline.activity_on_click(stage, *actor), Ok(Some(_))));
+            .retain(|actor| matches!(run.timeline.activity_on_click(config, *actor), Ok(Some(_))));
         if enabled.is_empty() {
             return Some(run.clicks);
         }
 
         let weight = |actor: ActorId| role_weights[usize::from(play.cluster.role_of(actor).0)];
         let chosen = pick_weighted_actor(&enabled, weight, rng)?;
-        let offers = run.timeline.click_options(stage, chosen).ok()?;
+        let offers = run.timeline.click_options(config, chosen).ok()?;
         run.apply_and_record_click(rng.choose(&offers)?)?;
     }
     // The actors could still act after `CLICKS_MAX` clicks, so this run has no ending.
     None
+}
+
+fn message_fault_click(fault: Fault, message: &Envelope) -> ClickAction {
+    ClickAction::MessageFault(fault, message.from, message.to, message.nth)
 }
 
 /// Draws an actor, and returns the click that isolates it, or heals it if it is isolated. Returns
@@ -320,13 +311,15 @@ fn random_isolate_or_heal_click(
     rng: &mut SeededRng,
 ) -> Option<ClickAction> {
     let actor = ActorId(rng.next_below(play.cluster.actor_count().into()) as u8);
+    if World::is_outside_service(play.rules(), actor) {
+        return None;
+    }
     let fault = if world.actors[actor].is_disconnected() {
         Fault::Heal
     } else {
         Fault::Isolate
     };
-    (!World::is_outside_service(play.rules(), actor))
-        .then_some(ClickAction::ActorFault(fault, actor))
+    Some(ClickAction::ActorFault(fault, actor))
 }
 
 /// Picks one of the actors at random, with a probability in proportion to its weight.

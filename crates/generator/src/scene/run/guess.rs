@@ -32,7 +32,9 @@ impl AnswerShuffler {
         if answers.is_empty() {
             return answers;
         }
-        let are_numbers = answers.iter().all(|it| it.say.value.starts_with(is_digit));
+        let are_numbers = answers
+            .iter()
+            .all(|answer| answer.say.value.starts_with(is_digit));
 
         // A list of numbers can only be reversed, so its two cards stand for the two halves.
         let n_positions = if are_numbers { 2 } else { answers.len() };
@@ -42,7 +44,9 @@ impl AnswerShuffler {
         }
 
         // No answer is right if the search that decides it was postponed.
-        let right = answers.iter().position(|it| it.is_right == Some(true));
+        let right = answers
+            .iter()
+            .position(|answer| answer.is_right == Some(true));
         let (Some(position), Some(right)) = (deck.pop(), right) else {
             return answers;
         };
@@ -50,24 +54,17 @@ impl AnswerShuffler {
         if !are_numbers {
             let right = answers.remove(right);
             answers.insert(position, right);
+            return answers;
+        }
+
         // Card 1 asks for the right answer in the second half, and card 0 in the first.
-        } else if (2 * right >= answers.len()) != (position == 1) {
+        let is_in_second_half = 2 * right >= answers.len();
+        let belongs_in_second_half = position == 1;
+        if is_in_second_half != belongs_in_second_half {
             answers.reverse();
         }
         answers
     }
-}
-
-fn is_digit(letter: char) -> bool {
-    letter.is_ascii_digit()
-}
-
-/// Returns a permutation of `0..count` that depends only on `seed`.
-fn seeded_permutation(count: usize, seed: &str) -> Vec<usize> {
-    let mut numbers: Vec<usize> = (0..count).collect();
-    // Sorting by a hash shuffles the numbers in the same way on every machine.
-    numbers.sort_by_cached_key(|index| <[u8; 32]>::from(Sha256::digest(format!("{seed} {index}"))));
-    numbers
 }
 
 impl Play {
@@ -92,9 +89,11 @@ impl Play {
         let about_end = self
             .answers
             .iter()
-            .find(|it| matches!(it.right_if, RightIf::Holds(_)));
+            .find(|answer| matches!(answer.right_if, RightIf::Holds(_)));
 
-        if let Some(answer) = about_end.filter(|_| self.story.beats.is_empty()) {
+        if self.story.beats.is_empty()
+            && let Some(answer) = about_end
+        {
             let message =
                 "this answer is checked at the end of the story, but the scene has no story";
             let help = "add a `story`, or ask about every run with `always` and `breaks`";
@@ -110,7 +109,9 @@ impl Play {
         let verdicts: Vec<Option<bool>> = verdicts.collect::<Option<_>>()?;
 
         let judged = self.answers.iter().zip(&verdicts);
-        let right = judged.filter_map(|(answer, it)| (*it == Some(true)).then_some(answer));
+        let right = judged
+            .filter(|(_, verdict)| **verdict == Some(true))
+            .map(|(answer, _)| answer);
         let error = match right.collect::<Vec<_>>().as_slice() {
             [_] => return Some(verdicts),
             // One that has not been searched yet may turn out to be right.
@@ -194,22 +195,20 @@ impl Play {
             });
         }
 
-        let (program, cluster) = (&*self.program, &self.cluster);
+        let Play {
+            program, cluster, ..
+        } = self;
+        let mut values = Vec::new();
+        for (role, register) in registers {
+            let what = &program.roles[role].registers[register].name;
+            for actor in cluster.actors_of_role(role) {
+                let who = format::actor_source_name(program, cluster, actor);
+                let value = &world.actors[actor].registers[register];
+                let value = format::format_value(program, cluster, value);
+                values.push(format!("{who}: {what} {value}"));
+            }
+        }
 
-        let values: Vec<String> = registers
-            .into_iter()
-            .flat_map(|(role, register)| {
-                cluster.actors_of_role(role).map(move |actor| {
-                    let value = &world.actors[actor].registers[register];
-                    let who = format::actor_source_name(program, cluster, actor);
-                    let what = &program.roles[role].registers[register].name;
-                    format!(
-                        "{who}: {what} {}",
-                        format::format_value(program, cluster, value)
-                    )
-                })
-            })
-            .collect();
         let change = "change the answers or their conditions so that exactly one is right";
         if values.is_empty() {
             change.to_string()
@@ -217,4 +216,16 @@ impl Play {
             format!("{change}. When the story ends:\n{}", values.join("\n"))
         }
     }
+}
+
+fn is_digit(letter: char) -> bool {
+    letter.is_ascii_digit()
+}
+
+/// Returns a permutation of `0..count` that depends only on `seed`.
+fn seeded_permutation(count: usize, seed: &str) -> Vec<usize> {
+    let mut numbers: Vec<usize> = (0..count).collect();
+    // Sorting by a hash shuffles the numbers in the same way on every machine.
+    numbers.sort_by_cached_key(|index| <[u8; 32]>::from(Sha256::digest(format!("{seed} {index}"))));
+    numbers
 }

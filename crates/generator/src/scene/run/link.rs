@@ -39,7 +39,8 @@ impl RunLink {
     /// Whether its reader has done nothing but follow the story.
     pub fn only_follows_story(&self) -> bool {
         let first_act = self.clicks.first().map(|click| click.action);
-        first_act.is_none_or(|act| act == ClickAction::LeaveStory(0)) && self.clicks.len() <= 1
+        first_act.is_none_or(|action| action == ClickAction::LeaveStory(0))
+            && self.clicks.len() <= 1
     }
 }
 
@@ -72,90 +73,11 @@ pub fn encode_run(seed_index: usize, clicks: &[Click]) -> String {
     format!("{seed_index}/{}", words.join("."))
 }
 
-fn encode_click(click: &Click) -> String {
-    format!("{}{}", click.time_ms, encode_move(click.action))
-}
-
 /// Encodes a click without its time.
 pub fn encode_move(action: ClickAction) -> String {
     let (letter, numbers) = encode_click_action(action);
     let numbers: Vec<String> = numbers.iter().map(u32::to_string).collect();
     format!("{letter}{}", numbers.join("-"))
-}
-
-/// Returns the letter and the numbers that stand for a click.
-fn encode_click_action(act: ClickAction) -> (char, Vec<u32>) {
-    let id = |actor: ActorId| u32::from(actor.0);
-    let to_u32 = |position: usize| u32::try_from(position).expect("a protocol has fewer rules");
-
-    match act {
-        ClickAction::Act(actor) => ('a', vec![id(actor)]),
-        ClickAction::Do(
-            actor,
-            ActionChoice {
-                rule,
-                parameter_index: 0,
-            },
-        ) => ('d', vec![id(actor), to_u32(rule)]),
-        ClickAction::Do(
-            actor,
-            ActionChoice {
-                rule,
-                parameter_index: nth,
-            },
-        ) => ('d', vec![id(actor), to_u32(rule), to_u32(nth)]),
-        ClickAction::Deliver(from, to, nth) => ('m', vec![id(from), id(to), nth]),
-        ClickAction::LeaveStory(story) => ('l', vec![u32::from(story)]),
-        ClickAction::ActorFault(fault, actor) => (fault.info().letter, vec![id(actor)]),
-        ClickAction::MessageFault(fault, from, to, nth) => {
-            (fault.info().letter, vec![id(from), id(to), nth])
-        }
-    }
-}
-
-/// Returns the click that a letter and its numbers stand for, if there is one.
-fn decode_click_action(letter: char, numbers: &[u32]) -> Option<ClickAction> {
-    Some(match (letter, numbers) {
-        ('a', &[who]) => ClickAction::Act(decode_actor_id(who)?),
-        ('d', &[who, rule]) => {
-            ClickAction::Do(decode_actor_id(who)?, decode_action_choice(rule, 0)?)
-        }
-        ('d', &[who, rule, nth]) => {
-            ClickAction::Do(decode_actor_id(who)?, decode_action_choice(rule, nth)?)
-        }
-        ('m', &[from, to, nth]) => {
-            ClickAction::Deliver(decode_actor_id(from)?, decode_actor_id(to)?, nth)
-        }
-        ('l', &[story]) => ClickAction::LeaveStory(u8::try_from(story).ok()?),
-        (_, &[who]) => ClickAction::ActorFault(
-            decode_fault(letter, FaultTarget::Actor)?,
-            decode_actor_id(who)?,
-        ),
-        (_, &[from, to, nth]) => {
-            let fault = decode_fault(letter, FaultTarget::Message)?;
-            ClickAction::MessageFault(fault, decode_actor_id(from)?, decode_actor_id(to)?, nth)
-        }
-        _ => return None,
-    })
-}
-
-fn decode_actor_id(id: u32) -> Option<ActorId> {
-    u8::try_from(id).ok().map(ActorId)
-}
-
-fn decode_action_choice(rule: u32, parameter_index: u32) -> Option<ActionChoice> {
-    Some(ActionChoice {
-        rule: usize::try_from(rule).ok()?,
-        parameter_index: usize::try_from(parameter_index).ok()?,
-    })
-}
-
-/// Looks up a fault by its letter and by whether it happens to an actor or to a message.
-fn decode_fault(letter: char, target: FaultTarget) -> Option<Fault> {
-    let row = FAULTS
-        .iter()
-        .find(|row| row.letter == letter && row.target == target)?;
-    Some(row.fault)
 }
 
 /// Decodes the result of `encode_run`. Returns `None` if the text is damaged.
@@ -164,6 +86,15 @@ pub fn decode_run(text: &str) -> Option<(usize, Vec<Click>)> {
     let words = words.split('.').filter(|word| !word.is_empty());
     let clicks: Option<Vec<Click>> = words.map(decode_click).collect();
     Some((seed.parse().ok()?, clicks?))
+}
+
+/// Decodes the result of [`encode_move`]. Returns `None` if the text is damaged.
+pub fn decode_move(word: &str) -> Option<ClickAction> {
+    let letter = word.chars().next()?;
+    let numbers = word[letter.len_utf8()..]
+        .split('-')
+        .map(|number| number.parse().ok());
+    decode_click_action(letter, &numbers.collect::<Option<Vec<u32>>>()?)
 }
 
 /// Whether a reader of the scene could make this click. A page ignores all other clicks in a link.
@@ -212,6 +143,33 @@ fn is_clickable_action(play: &Play, actor: ActorId, rule: usize) -> bool {
     }
 }
 
+fn encode_click(click: &Click) -> String {
+    format!("{}{}", click.time_ms, encode_move(click.action))
+}
+
+/// Returns the letter and the numbers that stand for a click.
+fn encode_click_action(action: ClickAction) -> (char, Vec<u32>) {
+    let id = |actor: ActorId| u32::from(actor.0);
+    let to_u32 = |position: usize| u32::try_from(position).expect("a protocol has fewer rules");
+
+    match action {
+        ClickAction::Act(actor) => ('a', vec![id(actor)]),
+        ClickAction::Do(actor, choice) => {
+            let mut numbers = vec![id(actor), to_u32(choice.rule)];
+            if choice.parameter_index != 0 {
+                numbers.push(to_u32(choice.parameter_index));
+            }
+            ('d', numbers)
+        }
+        ClickAction::Deliver(from, to, nth) => ('m', vec![id(from), id(to), nth]),
+        ClickAction::LeaveStory(story) => ('l', vec![u32::from(story)]),
+        ClickAction::ActorFault(fault, actor) => (fault.info().letter, vec![id(actor)]),
+        ClickAction::MessageFault(fault, from, to, nth) => {
+            (fault.info().letter, vec![id(from), id(to), nth])
+        }
+    }
+}
+
 fn decode_click(word: &str) -> Option<Click> {
     // A click is its time in milliseconds, one letter, and numbers separated by `-`: `400m0-2-1`.
     let letter_offset = word.find(|character: char| !character.is_ascii_digit())?;
@@ -222,13 +180,49 @@ fn decode_click(word: &str) -> Option<Click> {
     })
 }
 
-/// Decodes the result of [`encode_move`]. Returns `None` if the text is damaged.
-pub fn decode_move(word: &str) -> Option<ClickAction> {
-    let letter = word.chars().next()?;
-    let numbers = word[letter.len_utf8()..]
-        .split('-')
-        .map(|number| number.parse().ok());
-    decode_click_action(letter, &numbers.collect::<Option<Vec<u32>>>()?)
+/// Returns the click that a letter and its numbers stand for, if there is one.
+fn decode_click_action(letter: char, numbers: &[u32]) -> Option<ClickAction> {
+    Some(match (letter, numbers) {
+        ('a', &[who]) => ClickAction::Act(decode_actor_id(who)?),
+        ('d', &[who, rule]) => {
+            ClickAction::Do(decode_actor_id(who)?, decode_action_choice(rule, 0)?)
+        }
+        ('d', &[who, rule, nth]) => {
+            ClickAction::Do(decode_actor_id(who)?, decode_action_choice(rule, nth)?)
+        }
+        ('m', &[from, to, nth]) => {
+            ClickAction::Deliver(decode_actor_id(from)?, decode_actor_id(to)?, nth)
+        }
+        ('l', &[story]) => ClickAction::LeaveStory(u8::try_from(story).ok()?),
+        (_, &[who]) => ClickAction::ActorFault(
+            decode_fault(letter, FaultTarget::Actor)?,
+            decode_actor_id(who)?,
+        ),
+        (_, &[from, to, nth]) => {
+            let fault = decode_fault(letter, FaultTarget::Message)?;
+            ClickAction::MessageFault(fault, decode_actor_id(from)?, decode_actor_id(to)?, nth)
+        }
+        _ => return None,
+    })
+}
+
+fn decode_actor_id(id: u32) -> Option<ActorId> {
+    u8::try_from(id).ok().map(ActorId)
+}
+
+fn decode_action_choice(rule: u32, parameter_index: u32) -> Option<ActionChoice> {
+    Some(ActionChoice {
+        rule: usize::try_from(rule).ok()?,
+        parameter_index: usize::try_from(parameter_index).ok()?,
+    })
+}
+
+/// Looks up a fault by its letter and by whether it happens to an actor or to a message.
+fn decode_fault(letter: char, target: FaultTarget) -> Option<Fault> {
+    let row = FAULTS
+        .iter()
+        .find(|row| row.letter == letter && row.target == target)?;
+    Some(row.fault)
 }
 
 #[cfg(test)]
@@ -272,10 +266,7 @@ mod tests {
             (2_100, ClickAction::Deliver(ActorId(0), ActorId(4), 1)),
             (2_400, ClickAction::LeaveStory(1)),
         ]
-        .map(|(at, act)| Click {
-            time_ms: at,
-            action: act,
-        });
+        .map(|(time_ms, action)| Click { time_ms, action });
         assert_eq!(
             encode_run(2, &clicks),
             "2/0a3.20d1-7.30d1-7-2.400k5.400r5.1000x2-10-4.1000c2-10-5.1200i3.2000h3.2100m0-4-1.2400l1"

@@ -1,7 +1,14 @@
 //! Turns a parsed scene and the results of searches into runs, with their sentences, verdicts and
 //! answers.
+//!
+//! - [`search_results`] builds each [`Run`]. For that, `narration` turns steps into a story, and
+//!   [`verdict`] judges it, with the values that `deciding_values` finds.
+//! - [`guess`], [`dare`] and [`variants`] give the answers to guesses, dares and exercises.
+//! - [`endings`] and [`random_runs`] click at random, to find what else readers may see.
+//! - [`link`] writes a run as text, and reads it back.
 
 pub mod dare;
+mod deciding_values;
 pub mod endings;
 pub mod guess;
 pub mod link;

@@ -1,8 +1,8 @@
 //! Builds the story of a scene from the author's sentences, a demo, or a run that a search has
 //! found.
 
-use crate::diagnostic::Span;
 use crate::diagnostic::reader::Reader;
+use crate::diagnostic::{Diagnostic, Span};
 use crate::protocol::claim::ClaimKind;
 use crate::protocol::evaluate::{EvalResult, RuntimeError};
 use crate::protocol::program::ClaimId;
@@ -23,14 +23,6 @@ use crate::story::{Beats, RawBeat, beats, errors, reading_time_ms, sentences};
 /// The maximum number of messages that arrive after a run has shown that something is impossible.
 const ARRIVALS_MAX: usize = 20;
 
-/// Returns the error for a move that cannot be replayed. Its index is of no use to authors.
-fn invalid_move_error(_: usize) -> RuntimeError {
-    RuntimeError {
-        message: "a step of this run cannot be replayed".to_string(),
-        range: 0..0,
-    }
-}
-
 impl Play {
     /// Returns the states between the beats of the story.
     pub fn story_states(&self) -> StoryStates<'_> {
@@ -40,7 +32,8 @@ impl Play {
     }
 
     /// Whether the protocol gives a register a label, even if this scene does not show it.
-    pub fn has_label(&self, (actor, register): ActorRegister) -> bool {
+    pub fn has_label(&self, place: ActorRegister) -> bool {
+        let (actor, register) = place;
         let role = &self.compiled_program.roles[self.cluster.role_of(actor)];
         role.registers[register].shown.is_some()
     }
@@ -65,54 +58,30 @@ impl Play {
             }
         }
 
-        let again = repeats_from.unwrap_or(moves.len()).min(moves.len());
-        let (once, again) = moves.split_at(again);
+        let loop_start = repeats_from.unwrap_or(moves.len()).min(moves.len());
+        let (before_loop, in_loop) = moves.split_at(loop_start);
 
         let mut world = self.search_start_world();
-        steps.extend(
-            moves::replay_moves(self.rules(), &mut world, once, self.drive)
-                .map_err(invalid_move_error)?,
-        );
-        steps.extend(
-            self.drain_messages_to_show_deadlock(&mut world)
-                .map_err(invalid_move_error)?,
-        );
+        steps.extend(self.replay_found_moves(&mut world, before_loop)?);
+        steps.extend(self.drain_messages_to_show_deadlock(&mut world)?);
 
         let scripted = self.story.beats.iter().zip(&self.scripted_steps);
         let mut beats: Beats = scripted
             .map(|(beat, steps)| (beat.clone(), steps.clone()))
             .collect();
-        beats.extend(beats::split_into_beats(
-            &self.words,
-            self.rules(),
-            self.drive,
-            &start,
-            &steps,
-        )?);
+        beats.extend(self.narrate_steps(&start, &steps)?);
 
         // The loop has beats of its own, and the first of them says that it repeats.
-        let first = beats.len();
-        let opening = world.clone();
-        let steps = moves::replay_moves(self.rules(), &mut world, again, self.drive)
-            .map_err(invalid_move_error)?;
-
-        beats.extend(beats::split_into_beats(
-            &self.words,
-            self.rules(),
-            self.drive,
-            &opening,
-            &steps,
-        )?);
-
-        if let Some((beat, _)) = beats.get_mut(first) {
-            let text = format!("{} {}", self.words.text("repeats"), beat.text);
-            beat.text = text.trim().to_string();
-            if let Some(summary) = &mut beat.summary {
-                *summary = format!("{} {summary}", self.words.text("repeats"))
-                    .trim()
-                    .to_string();
+        let world_before_loop = world.clone();
+        let loop_steps = self.replay_found_moves(&mut world, in_loop)?;
+        let mut loop_beats = self.narrate_steps(&world_before_loop, &loop_steps)?;
+        if let Some((beat, _)) = loop_beats.first_mut() {
+            let repeats = self.words.text("repeats");
+            for text in std::iter::once(&mut beat.text).chain(&mut beat.summary) {
+                *text = format!("{repeats} {text}").trim().to_string();
             }
         }
+        beats.extend(loop_beats);
         self.schedule_and_play_story(beats)?;
 
         let Some(claim) = self.find.as_ref().map(|find| find.claim) else {
@@ -120,14 +89,7 @@ impl Play {
         };
 
         if repeats_from.is_some() {
-            // The verdict counts the events before the loop, whose beats may have been divided.
-            let repeats = self.words.text("repeats");
-            let earlier = self.story.beats.iter();
-            let first = earlier
-                .take_while(|it| it.say.is_some() || !it.text.starts_with(repeats))
-                .count();
-            let before = (0..first).map(|index| self.story.events_of_beat(index).len());
-            self.set_liveness_verdict(claim, before.sum());
+            self.set_liveness_verdict(claim, self.count_events_before_loop());
         } else if self.program.claims[claim].kind == ClaimKind::Possible {
             self.story.liveness_verdict = verdict::verdict_for_unreachable_claim(self, claim);
             self.story.verdict = self.story.liveness_verdict.clone();
@@ -135,9 +97,38 @@ impl Play {
         Ok(())
     }
 
+    /// Counts the events before the beat that says that it repeats. That beat is found by its text,
+    /// because the earlier ones may have been divided.
+    fn count_events_before_loop(&self) -> usize {
+        let repeats = self.words.text("repeats");
+        let n_beats = self
+            .story
+            .beats
+            .iter()
+            .take_while(|beat| beat.say.is_some() || !beat.text.starts_with(repeats))
+            .count();
+        (0..n_beats)
+            .map(|index| self.story.events_of_beat(index).len())
+            .sum()
+    }
+
+    /// Applies the moves of a search to `world`, and returns their steps.
+    fn replay_found_moves(&self, world: &mut World, moves: &[Move]) -> EvalResult<Vec<Step>> {
+        // The index of the move that fails is of no use to authors.
+        moves::replay_moves(self.rules(), world, moves, self.drive).map_err(|_| RuntimeError {
+            message: "a step of this run cannot be replayed".to_string(),
+            range: 0..0,
+        })
+    }
+
+    /// Splits the steps that follow `start` into beats, with the sentences of the protocol.
+    fn narrate_steps(&self, start: &World, steps: &[Step]) -> EvalResult<Beats> {
+        beats::split_into_beats(&self.words, self.rules(), self.drive, start, steps)
+    }
+
     /// After a run that breaks a `possible` claim, delivers the messages in flight, unless the
     /// protocol can lose them: readers see a deadlock best when nothing moves any more.
-    fn drain_messages_to_show_deadlock(&self, world: &mut World) -> Result<Vec<Step>, usize> {
+    fn drain_messages_to_show_deadlock(&self, world: &mut World) -> EvalResult<Vec<Step>> {
         let find = self.find.as_ref();
         let kind = find.map(|find| &self.program.claims[find.claim].kind);
         if kind != Some(&ClaimKind::Possible) || !self.program.loses_nothing {
@@ -162,12 +153,7 @@ impl Play {
                 n_ahead: 0,
             };
 
-            steps.extend(moves::replay_moves(
-                self.rules(),
-                world,
-                &[arrives],
-                self.drive,
-            )?);
+            steps.extend(self.replay_found_moves(world, &[arrives])?);
         }
 
         Ok(steps)
@@ -193,15 +179,10 @@ impl Play {
             self.scripted_steps = beats.iter().map(|(_, steps)| steps.clone()).collect();
         }
 
-        self.schedule_and_play_story(beats)
-            .map_err(|fault| {
-                reader.report(errors::runtime_error_diagnostic(
-                    &self.program,
-                    &fault,
-                    &self.span,
-                ))
-            })
-            .ok()?;
+        if let Err(error) = self.schedule_and_play_story(beats) {
+            reader.report(self.diagnose(&error));
+            return None;
+        }
 
         if let Some((claim, once)) = missing {
             // Count events, not steps: a step without an effect is no event.
@@ -218,8 +199,13 @@ impl Play {
             self.set_liveness_verdict(claim, before);
         }
 
-        // Readers can undo every fault that happens to an actor in a story. An actor restarts only
-        // if the protocol says what happens then.
+        self.allow_undoing_faults_of_story();
+        Some(())
+    }
+
+    /// Lets readers undo every fault that happens to an actor in the story. An actor restarts only
+    /// if the protocol says what happens then.
+    fn allow_undoing_faults_of_story(&mut self) {
         let stays_down = self.program.is_crash_stop();
 
         for click in &self.story.schedule.clicks {
@@ -228,11 +214,10 @@ impl Play {
             };
             match fault.info().undone_by {
                 Some(Fault::Restart) if stays_down => {}
-                undo => undo.into_iter().for_each(|undo| self.faults.insert(undo)),
+                Some(undo) => self.faults.insert(undo),
+                None => {}
             }
         }
-
-        Some(())
     }
 
     /// Runs a demo, and narrates it with the sentences of the protocol. Returns `None` after
@@ -245,18 +230,17 @@ impl Play {
         let (_, run) = play_clicks(self.run_config(0), demo, &self.span, reader).ok()?;
         let steps: Vec<Step> = run.events.iter().map(|event| event.step).collect();
 
-        let (rules, drive) = (self.rules(), self.drive);
-        let beats = beats::split_into_beats(&self.words, rules, drive, &self.opening, &steps);
-        let taken = beats.and_then(|beats| self.schedule_and_play_story(beats));
-        taken
-            .map_err(|fault| {
-                reader.report(errors::runtime_error_diagnostic(
-                    &self.program,
-                    &fault,
-                    &self.span,
-                ))
-            })
-            .ok()
+        let beats = self.narrate_steps(&self.opening, &steps);
+        if let Err(error) = beats.and_then(|beats| self.schedule_and_play_story(beats)) {
+            reader.report(self.diagnose(&error));
+            return None;
+        }
+        Some(())
+    }
+
+    /// Turns an error of the protocol during a run of this scene into a diagnostic.
+    pub(super) fn diagnose(&self, error: &RuntimeError) -> Diagnostic {
+        errors::runtime_error_diagnostic(&self.program, error, &self.span)
     }
 
     /// Returns the same play with another story.
@@ -283,12 +267,8 @@ impl Play {
             beats::subdivide_generated_beats(&self.words, self.rules(), &self.story);
 
         // This has to wait for the verdict, which is known only after the run has been played.
-        for (beat, end) in self
-            .story
-            .beats
-            .iter_mut()
-            .zip(&self.story.schedule.beat_ends_ms)
-        {
+        let ends_ms = &self.story.schedule.beat_ends_ms;
+        for (beat, end) in self.story.beats.iter_mut().zip(ends_ms) {
             if beat.say.is_none() {
                 beat.text = sentences::strip_check_marks_after_violation(
                     &beat.text,

@@ -27,19 +27,19 @@ pub fn visit_worlds_of_random_run(play: &Play, seed: u32, mut visit: impl FnMut(
     first.is_silent = true;
 
     let timing = usize::try_from(seed).unwrap_or(0) % play.timings.len();
-    let stage = RunConfig {
+    let config = RunConfig {
         opening: &first,
         ..play.run_config(timing)
     };
 
     // A run that cannot continue has been seen as far as it went.
-    let Ok(mut timeline) = Timeline::start(stage) else {
+    let Ok(mut timeline) = Timeline::start(config) else {
         return;
     };
 
     let mut reader = RandomReader {
         play,
-        config: stage,
+        config,
         // The rest of the key is arbitrary. Changing it changes the runs, and so may change the
         // space that pictures reserve.
         rng: SeededRng::new([seed, 1, 2, 3]),
@@ -50,7 +50,8 @@ pub fn visit_worlds_of_random_run(play: &Play, seed: u32, mut visit: impl FnMut(
     for _ in 0..CLICKS {
         // The world changes only through events, so their number tells whether it has.
         let now = Some(timeline.events.len());
-        if std::mem::replace(&mut seen, now) != now {
+        if seen != now {
+            seen = now;
             visit(&timeline.world);
             reader.offers.clear();
         }
@@ -74,8 +75,8 @@ impl RandomReader<'_> {
     /// Clicks once, and lets time pass.
     fn click_and_wait(&mut self, timeline: &mut Timeline) -> EvalResult<()> {
         let now = timeline.now_ms + PAUSE_MS;
-        if let Some(act) = self.pick_random_click(timeline)? {
-            timeline.apply_click(self.config, act)?;
+        if let Some(action) = self.pick_random_click(timeline)? {
+            timeline.apply_click(self.config, action)?;
         }
         timeline.advance(self.config, Until::Time(now))
     }
@@ -99,7 +100,7 @@ impl RandomReader<'_> {
 
         let [may_crash, may_restart] = FAULTS.map(|fault| faults.contains(fault));
         // Of ten clicks, six deliver a message if one waits, and one is a crash.
-        let act = match self.rng.next_below(10) {
+        let action = match self.rng.next_below(10) {
             1..=6 if !waiting.is_empty() => {
                 let envelope = self.rng.choose(&waiting).expect("there is one");
                 ClickAction::Deliver(envelope.from, envelope.to, envelope.nth)
@@ -108,7 +109,7 @@ impl RandomReader<'_> {
             _ if may_restart && !is_alive => ClickAction::ActorFault(Fault::Restart, actor),
             _ => return self.pick_random_offered_click(timeline, actor),
         };
-        Ok(Some(act))
+        Ok(Some(action))
     }
 
     /// Picks one of the clicks that an actor offers.

@@ -16,7 +16,6 @@ use crate::scene::run::{Findings, JudgedAnswer, Run, verdict};
 use crate::scene::texts::SceneTexts;
 use crate::simulation::claims::condition_holds_in_world;
 use crate::simulation::moves::{self, Move};
-use crate::story::errors;
 
 /// The search results for a scene. A result is missing if its search has been deferred.
 #[derive(Debug, Default)]
@@ -41,108 +40,13 @@ pub(crate) fn build_runs(
 ) -> Vec<Option<Run>> {
     let mut shuffler = AnswerShuffler::default();
     let postponed = SceneSearchResults::default();
-    let build_run = |(index, (scene, texts)): (usize, (&ParsedScene, SceneTexts))| {
+    let mut runs = Vec::new();
+    for (index, (scene, texts)) in scenes.iter().zip(texts).enumerate() {
         let results = results.get(index).unwrap_or(&postponed);
-        let own = results.own.as_ref();
-        let play = with_plain_sentences(scene.play.as_ref()?, &texts);
-        // The result for an exercise has only its variants.
-        let (play, findings) = match own.filter(|_| scene.exercise.is_none()) {
-            Some(result) => apply_result(play, result, diagnostics),
-            None => (play, Findings::default()),
-        };
-
-        // A story that ends with a `find` is incomplete if its search was postponed.
-        let is_complete = own.is_some() || play.find.as_ref().is_none_or(|it| it.is_dare);
-        let verdicts = is_complete.then(|| play.judge_answers(&results.answers, diagnostics));
-        let verdicts = verdicts.flatten().unwrap_or_default();
-        let answers = play
-            .answers
-            .iter()
-            .enumerate()
-            .map(|(index, answer)| JudgedAnswer {
-                say: answer.say.clone(),
-                html: texts.html_of(&answer.say).to_string(),
-                is_right: verdicts.get(index).copied().flatten(),
-            });
-
-        let builder = VariantBuilder::new(scene, &texts);
-        let variants = own.and_then(|it| builder?.build_all(&it.variants));
-        let switches = scene.switch_variants.iter().enumerate();
-        let switches = switches.map(|(index, it)| build_variant_run(it, &results.switches, index));
-        let mut algorithms = scenes.iter().filter_map(|it| it.algorithm.as_ref());
-        Some(Run {
-            answers: shuffler.shuffle(&scene.name, answers.collect()),
-            exercise_variants: variants.unwrap_or_default(),
-            switch_variants: switches.collect(),
-            algorithm: algorithms.find(|it| it.protocol == play.protocol).cloned(),
-            play,
-            findings,
-            texts,
-        })
-    };
-    scenes
-        .iter()
-        .zip(texts)
-        .enumerate()
-        .map(build_run)
-        .collect()
-}
-
-/// Returns the play with the plain text of each sentence. The source serves as that unless the two
-/// really differ: a formula becomes its characters, images and speaker notes are left out, and a
-/// translation replaces it.
-fn with_plain_sentences(play: &Play, texts: &SceneTexts) -> Play {
-    let mut play = play.clone();
-    for beat in &mut play.story.beats {
-        let Some((say, sentence)) = beat.say.as_ref().zip(texts.sentence_of(beat)) else {
-            continue;
-        };
-        let has_other_text =
-            (sentence.tree).has(|it| matches!(it, Kind::Formula(_) | Kind::Image(_)));
-        if has_other_text || say.value.contains(":::") || texts.is_translated {
-            beat.text.clone_from(&sentence.text);
-        }
+        let run = build_run(scene, texts, results, scenes, &mut shuffler, diagnostics);
+        runs.push(run);
     }
-    play
-}
-
-/// Returns the play with the run that it asks for, and what else its search has found.
-fn apply_result(
-    mut play: Play,
-    result: &SearchResult,
-    diagnostics: &mut Diagnostics,
-) -> (Play, Findings) {
-    let mut dare = None;
-    let found = play
-        .find
-        .as_ref()
-        .map(|it| (it, play.decode_found_run(result)));
-    match found {
-        None => {}
-        Some((_, run)) if play.homework.is_some() => {
-            let clicks = run.and_then(|it| play.moves_to_clicks(&it));
-            let moves: Vec<_> = clicks.iter().flatten().map(|it| it.action).collect();
-            play.prove_with_search(&moves, result, diagnostics);
-        }
-        Some((find, run)) if find.is_dare => dare = Some(play.solve_dare(run.as_deref(), result)),
-        Some((find, None)) => diagnostics.push(run_not_found_error(&play, find, result)),
-        Some((_, Some(run))) => {
-            if let Err(fault) = play.append_found_run_to_story(&run, result.repeats_from) {
-                diagnostics.push(errors::runtime_error_diagnostic(
-                    &play.program,
-                    &fault,
-                    &play.span,
-                ));
-            }
-        }
-    }
-    let findings = Findings {
-        outcomes: result.outcomes.clone(),
-        endings: result.endings.clone(),
-        dare,
-        ..Findings::default()
-    };
-    (play, findings)
+    runs
 }
 
 /// Builds the run of the variant that has this index in `results`. It shows the claim that breaks,
@@ -157,13 +61,16 @@ pub(crate) fn build_variant_run(
     };
     let claim = result.violated_claim(&variant.program);
     let mut play = Play {
-        judges_steps: !claim.is_some_and(|it| variant.program.claims[it].is_invariant()),
+        judges_steps: !claim.is_some_and(|id| variant.program.claims[id].is_invariant()),
         ..variant.clone()
     };
     let run = play.decode_found_run(result);
+
     // A variant keeps `find` only for a dare, where readers look for the run themselves.
-    let dare = (play.find.is_some()).then(|| play.solve_dare(run.as_deref(), result));
-    if dare.is_none() {
+    let mut dare = None;
+    if play.find.is_some() {
+        dare = Some(play.solve_dare(run.as_deref(), result));
+    } else {
         // There is nothing to show if the page cannot judge it, as when a goal is merely out of
         // reach.
         let is_shown = run.is_some_and(|run| play.append_found_run_to_story(&run, None).is_ok());
@@ -172,6 +79,7 @@ pub(crate) fn build_variant_run(
             play.story.verdict = verdict::find_first_violation_or_goal(&play, play.story.events());
         }
     }
+
     Run {
         findings: Findings {
             summary: summarize_search_result(&play, result),
@@ -181,6 +89,117 @@ pub(crate) fn build_variant_run(
         },
         ..play.into()
     }
+}
+
+/// Builds the run of one of the deck's `scenes`, unless it is a still picture.
+fn build_run(
+    scene: &ParsedScene,
+    texts: SceneTexts,
+    results: &SceneSearchResults,
+    scenes: &[ParsedScene],
+    shuffler: &mut AnswerShuffler,
+    diagnostics: &mut Diagnostics,
+) -> Option<Run> {
+    let own = results.own.as_ref();
+    let mut play = with_plain_sentences(scene.play.as_ref()?, &texts);
+    // The result for an exercise has only its variants.
+    let findings = match own {
+        Some(result) if scene.exercise.is_none() => apply_result(&mut play, result, diagnostics),
+        _ => Findings::default(),
+    };
+    let answers = list_judged_answers(&play, &texts, results, diagnostics);
+
+    let builder = VariantBuilder::new(scene, &texts);
+    let variants = own.and_then(|result| builder?.build_all(&result.variants));
+    let switches = scene.switch_variants.iter().enumerate();
+    let switches =
+        switches.map(|(index, variant)| build_variant_run(variant, &results.switches, index));
+    let mut algorithms = scenes.iter().filter_map(|scene| scene.algorithm.as_ref());
+    Some(Run {
+        answers: shuffler.shuffle(&scene.name, answers),
+        exercise_variants: variants.unwrap_or_default(),
+        switch_variants: switches.collect(),
+        algorithm: algorithms
+            .find(|algorithm| algorithm.protocol == play.protocol)
+            .cloned(),
+        play,
+        findings,
+        texts,
+    })
+}
+
+/// Returns the answers of a guess in the author's order, judged as far as the searches allow.
+fn list_judged_answers(
+    play: &Play,
+    texts: &SceneTexts,
+    results: &SceneSearchResults,
+    diagnostics: &mut Diagnostics,
+) -> Vec<JudgedAnswer> {
+    // A story that ends with a `find` is incomplete if its search was postponed.
+    let is_complete = results.own.is_some() || play.find.as_ref().is_none_or(|find| find.is_dare);
+    let verdicts = if is_complete {
+        play.judge_answers(&results.answers, diagnostics)
+            .unwrap_or_default()
+    } else {
+        Vec::new()
+    };
+
+    let mut answers = Vec::new();
+    for (index, answer) in play.answers.iter().enumerate() {
+        answers.push(JudgedAnswer {
+            say: answer.say.clone(),
+            html: texts.html_of(&answer.say).to_string(),
+            is_right: verdicts.get(index).copied().flatten(),
+        });
+    }
+    answers
+}
+
+/// Returns the play with the plain text of each sentence. The source serves as that unless the two
+/// really differ: a formula becomes its characters, images and speaker notes are left out, and a
+/// translation replaces it.
+fn with_plain_sentences(play: &Play, texts: &SceneTexts) -> Play {
+    let mut play = play.clone();
+    for beat in &mut play.story.beats {
+        let (Some(say), Some(sentence)) = (&beat.say, texts.sentence_of(beat)) else {
+            continue;
+        };
+        let has_other_text = sentence
+            .tree
+            .has(|kind| matches!(kind, Kind::Formula(_) | Kind::Image(_)));
+        if has_other_text || say.value.contains(":::") || texts.is_translated {
+            beat.text.clone_from(&sentence.text);
+        }
+    }
+    play
+}
+
+/// Gives the play the run that it asks for, and returns what else its search has found.
+fn apply_result(play: &mut Play, result: &SearchResult, diagnostics: &mut Diagnostics) -> Findings {
+    let mut findings = Findings {
+        outcomes: result.outcomes.clone(),
+        endings: result.endings.clone(),
+        ..Findings::default()
+    };
+    let Some(find) = &play.find else {
+        return findings;
+    };
+
+    let run = play.decode_found_run(result);
+    if play.homework.is_some() {
+        let clicks = run.and_then(|moves| play.moves_to_clicks(&moves));
+        let moves: Vec<_> = clicks.iter().flatten().map(|click| click.action).collect();
+        play.prove_with_search(&moves, result, diagnostics);
+    } else if find.is_dare {
+        findings.dare = Some(play.solve_dare(run.as_deref(), result));
+    } else if let Some(run) = run {
+        if let Err(error) = play.append_found_run_to_story(&run, result.repeats_from) {
+            diagnostics.push(play.diagnose(&error));
+        }
+    } else {
+        diagnostics.push(run_not_found_error(play, find, result));
+    }
+    findings
 }
 
 impl Play {
@@ -198,7 +217,7 @@ impl Play {
 
 /// Describes for readers which claim is broken, or how much was searched without breaking one.
 fn summarize_search_result(play: &Play, result: &SearchResult) -> String {
-    let (words, program) = (&play.words, &play.program);
+    let Play { words, program, .. } = play;
     let holds = |name| words.format_plural(name, result.states, &format_thousands(result.states));
 
     if result.broken.is_empty() {
@@ -226,7 +245,8 @@ fn summarize_search_result(play: &Play, result: &SearchResult) -> String {
 
 /// Returns the error for a `find` whose search has produced no run.
 fn run_not_found_error(play: &Play, find: &RunQuery, result: &SearchResult) -> Diagnostic {
-    let (name, claim) = (&find.name, &play.program.claims[find.claim]);
+    let name = &find.name;
+    let claim = &play.program.claims[find.claim];
     let is_goal = claim.kind == ClaimKind::Goal;
     let is_at_start = (is_goal || claim.is_invariant())
         && condition_holds_in_world(play.rules(), &claim.condition, &play.world_after_script())

@@ -4,13 +4,13 @@
 use crate::checker::result::SolvedState;
 use crate::deck::code::highlight::escape_html;
 use crate::diagnostic::format_thousands;
-use crate::protocol::program::{Expr, LabelId, Program};
+use crate::protocol::program::{Condition, Expr, LabelId, Program};
 use crate::protocol::value::Value;
 use crate::protocol::{format, visit};
 use crate::scene::ParsedScene;
 use crate::scene::exercise::formula::{Formula, Template};
 use crate::scene::exercise::variant::{Blank, ExampleRun, Part, Solution, Variant};
-use crate::scene::exercise::{Exercise, Question, Reason};
+use crate::scene::exercise::{Exercise, Question};
 use crate::scene::play::Play;
 use crate::scene::texts::SceneTexts;
 use crate::simulation::moves;
@@ -45,7 +45,8 @@ impl<'a> VariantBuilder<'a> {
     }
 
     fn build(self, solved: &SolvedState) -> Option<Variant> {
-        let (play, problem) = (self.play, &self.exercise.problem);
+        let play = self.play;
+        let problem = &self.exercise.problem;
         let mut world = play.opening.clone();
         let setup = self.replay(problem.setup_rules(play), &mut world, &solved.setup)?;
         let mut variant = Variant {
@@ -61,6 +62,7 @@ impl<'a> VariantBuilder<'a> {
             self.add_present_values(&mut variant, value, &members)?;
             return Some(variant);
         }
+
         for (index, member) in members.into_iter().enumerate() {
             let witness = solved.witnesses.get(index)?.as_deref();
             let (run, end) = match witness {
@@ -71,6 +73,7 @@ impl<'a> VariantBuilder<'a> {
                 Question::Value { value, .. } => self.solve_value(value, &end, member.as_ref())?,
                 _ => Solution::Possible(witness.is_some()),
             };
+
             let mut part = self.build_part(&variant.world, member, solution, run);
             if part.reason.is_empty() && witness.is_none() {
                 let obstacle = solved.obstacles.get(index).copied().flatten();
@@ -118,12 +121,13 @@ impl<'a> VariantBuilder<'a> {
         value: &Formula,
         members: &[Option<Value>],
     ) -> Option<()> {
+        // The choices of initial values are not shown as a part of the run.
         let rules = self.play.rules();
-        let is_choice = |step: &&Step| {
-            matches!(step, Step::Do(actor, choice)
-                if rules.role(*actor).rules[choice.rule].register_chosen_at_start().is_some())
-        };
-        let n_choices = variant.setup.iter().take_while(is_choice).count();
+        let n_choices = variant
+            .setup
+            .iter()
+            .take_while(|step| chooses_initial_value(rules, **step))
+            .count();
         let (choices, steps) = variant.setup.split_at(n_choices);
         if !steps.is_empty() {
             variant.runs.push(self.build_run(choices, steps)?);
@@ -136,7 +140,9 @@ impl<'a> VariantBuilder<'a> {
             match solution {
                 Solution::Value {
                     blank: Some(blank), ..
-                } if self.scene.sequence_diagram.is_some() => on_lines.push((member, blank)),
+                } if self.scene.sequence_diagram.is_some() => {
+                    on_lines.push((member.as_ref(), blank));
+                }
                 _ => {
                     let part = self.build_part(&variant.world, member.clone(), solution, run);
                     variant.parts.push(part);
@@ -144,11 +150,24 @@ impl<'a> VariantBuilder<'a> {
             }
         }
 
+        self.add_changes_on_lines(variant, &on_lines, run)?;
+        (!variant.parts.is_empty()).then_some(())
+    }
+
+    /// A sequence diagram shows a value whenever it changes, so each change of one of these blanks
+    /// becomes a part. Each blank comes with the member that it is about.
+    fn add_changes_on_lines(
+        self,
+        variant: &mut Variant,
+        blanks: &[(Option<&Value>, Blank)],
+        run: Option<usize>,
+    ) -> Option<()> {
+        let rules = self.play.rules();
         let mut world = self.play.opening.clone();
         for (index, step) in variant.setup.iter().enumerate() {
             let before = world.clone();
             let outcome = world.apply(rules, *step).ok()??;
-            for (member, blank) in &on_lines {
+            for (member, blank) in blanks {
                 let text = self.format_blank(&world, *blank)?;
                 if Some(&text) == self.format_blank(&before, *blank).as_ref() {
                     continue;
@@ -156,19 +175,24 @@ impl<'a> VariantBuilder<'a> {
                 let step = Some(index);
                 let blank = Some(Blank { step, ..*blank });
                 let solution = Solution::Value { text, blank };
-                let mut part = self.build_part(&world, (*member).clone(), solution, run);
+                let mut part = self.build_part(&world, member.cloned(), solution, run);
                 let sentence = escape_html(&capitalize_sentences(&outcome.sentence));
                 part.reason = format!("{sentence} {}", part.reason).trim().to_string();
                 variant.parts.push(part);
             }
         }
-        (!variant.parts.is_empty()).then_some(())
+        Some(())
     }
 
-    fn solve_value(self, formula: &Formula, world: &World, of: Option<&Value>) -> Option<Solution> {
+    fn solve_value(
+        self,
+        formula: &Formula,
+        world: &World,
+        subject: Option<&Value>,
+    ) -> Option<Solution> {
         let rules = self.play.rules();
-        let value = formula.evaluate(rules, world, of).ok()?;
-        let blank = self.scene.find_blank(formula, world, of);
+        let value = formula.evaluate(rules, world, subject).ok()?;
+        let blank = self.scene.find_blank(formula, world, subject);
         let text = match blank {
             Some(blank) => self.format_blank(world, blank)?,
             None => format::format_value(rules.program, rules.cluster, &value),
@@ -189,24 +213,30 @@ impl<'a> VariantBuilder<'a> {
         solution: Solution,
         run: Option<usize>,
     ) -> Part {
-        let (rules, of) = (self.play.rules(), member.as_ref());
-        let label = match (&self.exercise.label, of) {
-            (Some(label), _) => self.fill(label, world, of),
+        let rules = self.play.rules();
+        let subject = member.as_ref();
+        let label = match (&self.exercise.label, subject) {
+            (Some(label), _) => self.fill(label, world, subject),
             (None, Some(member)) => {
                 escape_html(&format::format_value(rules.program, rules.cluster, member))
             }
             (None, None) => String::new(),
         };
+
         let reasons = match solution {
             Solution::Possible(true) => &self.exercise.because,
             _ => &self.exercise.why,
         };
-        let applies = |it: &&Reason| it.when.iter().all(|when| when.holds(rules, world, of));
-        let reason = reasons.iter().find(applies);
+        let reason = reasons.iter().find(|reason| match &reason.when {
+            Some(condition) => condition.holds(rules, world, subject),
+            None => true,
+        });
         Part {
             label,
             solution,
-            reason: reason.map_or(String::new(), |it| self.fill(&it.say, world, of)),
+            reason: reason.map_or(String::new(), |reason| {
+                self.fill(&reason.say, world, subject)
+            }),
             run,
             member,
         }
@@ -215,7 +245,8 @@ impl<'a> VariantBuilder<'a> {
     /// Returns the reason for a "no" if the author gives none.
     fn explain_impossibility(self, obstacle: Option<LabelId>, n_states: u64) -> String {
         let words = &self.play.words;
-        if let Some(line) = obstacle.and_then(|it| find_labelled_line(&self.play.program, it)) {
+        if let Some(line) = obstacle.and_then(|label| find_labelled_line(&self.play.program, label))
+        {
             let text = escape_html(words.text("exercise_prevented"));
             return format!("{text} <code>{}</code>", escape_html(line));
         }
@@ -223,8 +254,10 @@ impl<'a> VariantBuilder<'a> {
         escape_html(&words.format_text("exercise_searched", &[("states", &searched)]))
     }
 
+    /// Narrates and schedules `steps`, which follow the `skipped` ones from the opening.
     fn build_run(self, skipped: &[Step], steps: &[Step]) -> Option<ExampleRun> {
-        let (play, rules) = (self.play, self.play.rules());
+        let play = self.play;
+        let rules = play.rules();
         let mut world = play.opening.clone();
         for step in skipped {
             world.apply(rules, *step).ok()?;
@@ -253,14 +286,15 @@ impl ParsedScene {
     /// Returns the register that a value names, if the picture shows it as text.
     pub(crate) fn find_blank(
         &self,
-        value: &Formula,
+        Formula(value): &Formula,
         world: &World,
         member: Option<&Value>,
     ) -> Option<Blank> {
         let play = self.play.as_ref()?;
-        let Expr::RegisterOf(owner, _, register) = &value.0.body else {
+        let Expr::RegisterOf(owner, _, register) = &value.body else {
             return None;
         };
+
         // Time lines have no place for a value that is still to come.
         let question = &self.exercise.as_ref()?.problem.question;
         if self.sequence_diagram.is_some()
@@ -268,8 +302,11 @@ impl ParsedScene {
         {
             return None;
         }
-        let mut formula = value.clone();
-        formula.0.body = (**owner).clone();
+
+        let formula = Formula(Condition {
+            body: (**owner).clone(),
+            ..value.clone()
+        });
         let Ok(Value::Actor(actor)) = formula.evaluate(play.rules(), world, member) else {
             return None;
         };
@@ -290,17 +327,33 @@ impl ParsedScene {
     }
 }
 
+fn chooses_initial_value(rules: Rules<'_>, step: Step) -> bool {
+    let Step::Do(actor, choice) = step else {
+        return false;
+    };
+    let rule = &rules.role(actor).rules[choice.rule];
+    rule.register_chosen_at_start().is_some()
+}
+
 /// Returns the first guard or statement with this label, as it is written.
 fn find_labelled_line(program: &Program, label: LabelId) -> Option<&str> {
     let mut starts = Vec::new();
     for rule in program.rules() {
-        let guards = rule.guards.iter().filter(|it| it.label == Some(label));
-        starts.extend(guards.map(|it| it.range.start));
-        visit::walk_statements(&rule.body, &mut |it| {
-            starts.extend((it.label == Some(label)).then_some(it.range.start));
+        let guards = rule
+            .guards
+            .iter()
+            .filter(|guard| guard.label == Some(label));
+        starts.extend(guards.map(|guard| guard.range.start));
+        visit::walk_statements(&rule.body, &mut |statement| {
+            if statement.label == Some(label) {
+                starts.push(statement.range.start);
+            }
         });
     }
+
     let text = &program.source.text;
-    let start = text[..*starts.first()?].rfind('\n').map_or(0, |it| it + 1);
-    Some(text[start..].split(['\n', '@']).next()?.trim())
+    let before = &text[..*starts.first()?];
+    let line_start = before.rfind('\n').map_or(0, |newline| newline + 1);
+    let up_to_label = text[line_start..].split(['\n', '@']).next()?;
+    Some(up_to_label.trim())
 }

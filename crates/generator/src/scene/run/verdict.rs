@@ -6,13 +6,13 @@
 //! `web/player/simulation/verdict.js` judges the runs of readers in the same way and with the same
 //! words.
 
-use crate::protocol::ast::{Operator, Quantifier};
 use crate::protocol::claim::{ClaimKind, Never};
-use crate::protocol::eval_expr::{EvalContext, collection_members};
-use crate::protocol::program::{Claim, ClaimId, Expr, Function, Program, RegisterId, TextPart};
+use crate::protocol::eval_expr::EvalContext;
+use crate::protocol::format;
+use crate::protocol::program::{Claim, ClaimId, Program, RegisterId, TextPart};
 use crate::protocol::value::{ActorId, Value};
-use crate::protocol::{format, visit};
 use crate::scene::play::Play;
+use crate::scene::run::deciding_values::{ClaimExplanation, StateRead, explain_claim};
 use crate::simulation::claims::{
     BindingValue, Observation, condition_holds_in_world, evaluate_per_binding_in_world,
     is_change_allowed, max_claim_eval_cost, violates_register_invariant,
@@ -22,7 +22,6 @@ use crate::simulation::timeline::Event;
 use crate::simulation::world::{Rules, World};
 use crate::story::{RunVerdict, Until};
 use crate::words::{Words, capitalize_sentences};
-use std::ops::Range;
 
 /// The maximum number of values that a page looks at to judge a claim after an event. Claims that
 /// look at more are left to searches, unless the scene asks for them.
@@ -40,7 +39,7 @@ pub struct JudgedClaims {
 impl JudgedClaims {
     /// Adds a claim, unless it is about the future, which no single step or state decides.
     fn add_claim(&mut self, play: &Play, id: ClaimId) {
-        let (program, words) = (&play.program, &*play.words);
+        let Play { program, words, .. } = play;
         let claim = &program.claims[id];
         match claim.kind {
             ClaimKind::Never(_) => {
@@ -168,22 +167,22 @@ pub fn find_first_violation_or_goal(play: &Play, events: &[Event]) -> Option<Run
         // An actor that restarts may hold anything.
         let is_judged = event.outcome.initialized_register(play.rules()).is_none();
         let actor = event.outcome.actor;
-        let step = is_judged
-            .then(|| describe_step_violation(play, &judged, actor, &before, &world))
-            .flatten()
-            .map(|words| (words, false));
+        let verdict = |text, is_goal| RunVerdict {
+            event_index: index,
+            time_ms: event.time_ms,
+            text,
+            is_goal,
+            repeats_from: None,
+        };
 
         // If one event breaks both kinds of claim, the verdict is about the step.
-        if let Some((words, is_goal)) =
-            step.or_else(|| describe_violation_or_goal(play, &judged, &world))
+        if is_judged
+            && let Some(text) = describe_step_violation(play, &judged, actor, &before, &world)
         {
-            return Some(RunVerdict {
-                event_index: index,
-                time_ms: event.time_ms,
-                text: words,
-                is_goal,
-                repeats_from: None,
-            });
+            return Some(verdict(text, false));
+        }
+        if let Some((text, is_goal)) = describe_violation_or_goal(play, &judged, &world) {
+            return Some(verdict(text, is_goal));
         }
     }
     None
@@ -196,9 +195,13 @@ pub type Reads = Vec<(ActorId, Vec<RegisterId>)>;
 /// if it is about states. Returns `None` if it breaks none, or one about the future, for which no
 /// single value is to blame.
 pub fn find_reads_behind_violation(play: &Play) -> Option<(World, Reads, Option<&Claim>)> {
-    let verdict = play.story.verdict.as_ref().filter(|it| !it.is_goal)?;
+    let verdict = play
+        .story
+        .verdict
+        .as_ref()
+        .filter(|verdict| !verdict.is_goal)?;
     let endless = play.story.liveness_verdict.as_ref();
-    if endless.is_some_and(|it| it.text == verdict.text) {
+    if endless.is_some_and(|endless| endless.text == verdict.text) {
         return None;
     }
 
@@ -229,16 +232,17 @@ pub fn find_reads_behind_violation(play: &Play) -> Option<(World, Reads, Option<
         return Some((after, vec![(actor, vec![register])], None));
     }
 
-    let claim = (judged.claims.iter().map(claim_of))
-        .find(|it| condition_holds_in_world(play.rules(), &it.condition, &after) == Ok(false))?;
+    let claim = judged.claims.iter().map(claim_of).find(|claim| {
+        condition_holds_in_world(play.rules(), &claim.condition, &after) == Ok(false)
+    })?;
     let reads = deciding_reads(play.rules(), claim, &after);
     Some((after, reads, Some(claim)))
 }
 
 /// Returns the actors and the registers that decide whether a claim holds in a world.
 pub fn deciding_reads(rules: Rules<'_>, claim: &Claim, world: &World) -> Reads {
-    let (_, found) = claim_sentence_and_deciding_reads(rules, claim, world);
-    let reads = found.into_iter().map(|(actor, reads)| {
+    let explanation = explain_claim(rules, claim, world);
+    let reads = explanation.reads.into_iter().map(|(actor, reads)| {
         let registers = reads.into_iter().filter_map(|read| match read {
             StateRead::Register(register) => Some(register),
             StateRead::Alive => None,
@@ -246,6 +250,122 @@ pub fn deciding_reads(rules: Rules<'_>, claim: &Claim, world: &World) -> Reads {
         (actor, registers.collect())
     });
     reads.collect()
+}
+
+/// Returns the verdict on a story that breaks an `eventually` claim: it ends without what must
+/// happen, or it repeats everything after its first `n_events_before_loop` events for ever.
+pub fn liveness_verdict(
+    play: &Play,
+    claim: ClaimId,
+    n_events_before_loop: usize,
+) -> Option<RunVerdict> {
+    let events = play.story.events();
+    let words = &play.words;
+    let claim = &play.program.claims[claim];
+    // If the loop has no events, the run simply stops.
+    let repeats_from = (n_events_before_loop < events.len()).then_some(n_events_before_loop);
+
+    let sentence = if claim.say.is_empty() {
+        let is_broken = words.format_text(
+            "is_broken",
+            &[("claim", &quote_claim_name(words, &claim.name))],
+        );
+        let why = match repeats_from {
+            Some(_) => words.text("goes_round"),
+            None => words.text("nothing_more"),
+        };
+        format!("{is_broken}: {why}.")
+    } else {
+        let steps = events.iter().map(|event| event.step);
+        let missing = lasso::find_binding_missing_goal(
+            claim,
+            play.rules(),
+            &play.opening,
+            steps,
+            n_events_before_loop,
+        );
+        let members = missing.unwrap_or_default();
+        claim_sentence_for_binding(play.rules(), claim, &play.world_after_story(), members)
+    };
+
+    let text = capitalize_sentences(&format!("✕ {sentence}"));
+    let event = events.len().checked_sub(1)?;
+
+    // If nothing happens during the last sentence, the verdict comes at its end.
+    let is_over = play
+        .story
+        .events_of_beat(play.story.beats.len() - 1)
+        .is_empty();
+    let at = if is_over {
+        *play.story.schedule.beat_ends_ms.last()?
+    } else {
+        events[event].time_ms
+    };
+
+    Some(RunVerdict {
+        event_index: event,
+        time_ms: at,
+        text,
+        is_goal: false,
+        repeats_from,
+    })
+}
+
+/// Returns the verdict on a story after which a `possible` claim is out of reach.
+pub fn verdict_for_unreachable_claim(play: &Play, claim: ClaimId) -> Option<RunVerdict> {
+    let events = play.story.events();
+    let words = &play.words;
+    let claim = &play.program.claims[claim];
+
+    let sentence = if claim.say.is_empty() {
+        let claim = quote_claim_name(words, &claim.name);
+        format!(
+            "{}.",
+            words.format_text("is_out_of_reach", &[("claim", &claim)])
+        )
+    } else {
+        claim_sentence_for_binding(play.rules(), claim, &play.world_after_story(), Vec::new())
+    };
+
+    Some(RunVerdict {
+        event_index: events.len().checked_sub(1)?,
+        time_ms: events.last()?.time_ms,
+        text: capitalize_sentences(&format!("✕ {sentence}")),
+        is_goal: false,
+        repeats_from: None,
+    })
+}
+
+/// Returns the sentence of a claim that is broken or reached in a world; empty if it has none.
+pub fn interpolate_claim_sentence(rules: Rules<'_>, claim: &Claim, world: &World) -> String {
+    explain_claim(rules, claim, world).sentence
+}
+
+/// Returns the sentence of a claim about the future, for the members for which it fails.
+pub fn claim_sentence_for_binding(
+    rules: Rules<'_>,
+    claim: &Claim,
+    world: &World,
+    members: Vec<Value>,
+) -> String {
+    let seen = Observation::from_world(world, &claim.condition);
+    let mut context = EvalContext {
+        locals: members.into(),
+        ..seen.to_eval_context(rules)
+    };
+    format::interpolate_lossy(rules.program, rules.cluster, &claim.say, &mut context)
+}
+
+/// Returns the registers that decide whether a claim holds in a world.
+pub fn registers_deciding_claim(
+    rules: Rules<'_>,
+    claim: &Claim,
+    world: &World,
+) -> Vec<(ActorId, RegisterId)> {
+    let reads = deciding_reads(rules, claim, world).into_iter();
+    reads
+        .flat_map(|(actor, registers)| registers.into_iter().map(move |register| (actor, register)))
+        .collect()
 }
 
 /// Describes the first claim about steps that a step of this actor breaks.
@@ -288,93 +408,6 @@ fn describe_violation_or_goal(
         let is_decided =
             condition_holds_in_world(play.rules(), &claim.condition, world) == Ok(is_goal);
         is_decided.then(|| (describe_state_verdict(play, heading, claim, world), is_goal))
-    })
-}
-
-/// Returns the verdict on a story that breaks an `eventually` claim: it ends without what must
-/// happen, or it repeats everything after its first `n_events_before_loop` events for ever.
-pub fn liveness_verdict(
-    play: &Play,
-    claim: ClaimId,
-    n_events_before_loop: usize,
-) -> Option<RunVerdict> {
-    let events = play.story.events();
-    let words = &play.words;
-    let claim = &play.program.claims[claim];
-    // If the loop has no events, the run simply stops.
-    let repeats_from = (n_events_before_loop < events.len()).then_some(n_events_before_loop);
-
-    let words = if claim.say.is_empty() {
-        let is_broken = words.format_text(
-            "is_broken",
-            &[("claim", &quote_claim_name(words, &claim.name))],
-        );
-        let why = match repeats_from {
-            Some(_) => words.text("goes_round"),
-            None => words.text("nothing_more"),
-        };
-        format!("{is_broken}: {why}.")
-    } else {
-        let steps = events.iter().map(|event| event.step);
-        let missing = lasso::find_binding_missing_goal(
-            claim,
-            play.rules(),
-            &play.opening,
-            steps,
-            n_events_before_loop,
-        );
-        let members = missing.unwrap_or_default();
-        claim_sentence_for_binding(play.rules(), claim, &play.world_after_story(), members)
-    };
-
-    let words = capitalize_sentences(&format!("✕ {words}"));
-    let event = events.len().checked_sub(1)?;
-
-    // If nothing happens during the last sentence, the verdict comes at its end.
-    let is_over = play
-        .story
-        .events_of_beat(play.story.beats.len() - 1)
-        .is_empty();
-    let at = if is_over {
-        *play.story.schedule.beat_ends_ms.last()?
-    } else {
-        events[event].time_ms
-    };
-
-    Some(RunVerdict {
-        event_index: event,
-        time_ms: at,
-        text: words,
-        is_goal: false,
-        repeats_from,
-    })
-}
-
-/// Returns the verdict on a story after which a `possible` claim is out of reach.
-pub fn verdict_for_unreachable_claim(play: &Play, claim: ClaimId) -> Option<RunVerdict> {
-    let events = play.story.events();
-    let words = &play.words;
-    let claim = &play.program.claims[claim];
-
-    let words = if claim.say.is_empty() {
-        let claim = quote_claim_name(words, &claim.name);
-        format!(
-            "{}.",
-            words.format_text("is_out_of_reach", &[("claim", &claim)])
-        )
-    } else {
-        claim_sentence_for_binding(play.rules(), claim, &play.world_after_story(), Vec::new())
-    };
-
-    let words = capitalize_sentences(&format!("✕ {words}"));
-
-    let (event, at) = (events.len().checked_sub(1)?, events.last()?.time_ms);
-    Some(RunVerdict {
-        event_index: event,
-        time_ms: at,
-        text: words,
-        is_goal: false,
-        repeats_from: None,
     })
 }
 
@@ -427,15 +460,16 @@ fn describe_first_forbidden_change(
         let mut what = match never {
             Never::Ends => play.words.text("value_ended").to_string(),
             _ => {
-                let (before, after) = (value(&before), value(&after));
+                let before = value(&before);
+                let after = value(&after);
                 let parts = [("before", before.as_str()), ("after", &after)];
                 play.words.format_text("value_changed", &parts)
             }
         };
         if !members.is_empty() {
             let members: Vec<String> = members.iter().map(value).collect();
-            let parts = [("which", members.join(", ")), ("change", what)];
-            let parts = parts.each_ref().map(|(name, text)| (*name, text.as_str()));
+            let which = members.join(", ");
+            let parts = [("which", which.as_str()), ("change", &what)];
             what = play.words.format_text("for_which", &parts);
         }
 
@@ -446,12 +480,12 @@ fn describe_first_forbidden_change(
 /// Describes the verdict on a world: with the sentence of the claim, or else with the values that
 /// decide it.
 fn describe_state_verdict(play: &Play, heading: &str, claim: &Claim, world: &World) -> String {
-    let (sentence, found) = claim_sentence_and_deciding_reads(play.rules(), claim, world);
+    let ClaimExplanation { sentence, reads } = explain_claim(play.rules(), claim, world);
     if !sentence.is_empty() {
         return capitalize_sentences(&format!("{heading} {sentence}"));
     }
 
-    let phrases: Vec<String> = found
+    let phrases: Vec<String> = reads
         .iter()
         .map(|(actor, read)| describe_actor_values(play, world, *actor, read))
         .collect();
@@ -463,59 +497,6 @@ fn describe_state_verdict(play: &Play, heading: &str, claim: &Claim, world: &Wor
     let has_commas = phrases.iter().any(|words| words.contains(','));
     let comma = if has_commas { "; " } else { ", " };
     format!("{heading}: {}.", phrases.join(comma))
-}
-
-/// Returns the sentence of a claim that is broken or reached in a world; empty if it has none.
-pub fn interpolate_claim_sentence(rules: Rules<'_>, claim: &Claim, world: &World) -> String {
-    claim_sentence_and_deciding_reads(rules, claim, world).0
-}
-
-/// Returns the sentence of a claim about the future, for the members for which it fails.
-pub fn claim_sentence_for_binding(
-    rules: Rules<'_>,
-    claim: &Claim,
-    world: &World,
-    members: Vec<Value>,
-) -> String {
-    let seen = Observation::from_world(world, &claim.condition);
-    let mut frame = EvalContext {
-        locals: members.into(),
-        ..seen.to_eval_context(rules)
-    };
-    format::interpolate_lossy(rules.program, rules.cluster, &claim.say, &mut frame)
-}
-
-/// Returns the registers that decide whether a claim holds in a world.
-pub fn registers_deciding_claim(
-    rules: Rules<'_>,
-    claim: &Claim,
-    world: &World,
-) -> Vec<(ActorId, RegisterId)> {
-    let reads = deciding_reads(rules, claim, world).into_iter();
-    reads
-        .flat_map(|(actor, registers)| registers.into_iter().map(move |it| (actor, it)))
-        .collect()
-}
-
-/// Returns the sentence of a claim, and the values of each actor that decide it.
-fn claim_sentence_and_deciding_reads(
-    rules: Rules<'_>,
-    claim: &Claim,
-    world: &World,
-) -> (String, Vec<(ActorId, Vec<StateRead>)>) {
-    let Rules { program, cluster } = rules;
-    let seen = Observation::from_world(world, &claim.condition);
-    let mut collector = WitnessCollector {
-        frame: seen.to_eval_context(rules),
-        found: Vec::new(),
-    };
-
-    collector.collect_deciding_reads(&claim.condition.body);
-
-    // The locals that were read last are still there: they are the witnesses that the sentence
-    // names.
-    let sentence = format::interpolate_lossy(program, cluster, &claim.say, &mut collector.frame);
-    (sentence, collector.found)
 }
 
 /// Describes the values that were read of an actor: `proposer 1 has phase elected and request 2`.
@@ -536,130 +517,4 @@ fn describe_actor_values(play: &Play, world: &World, actor: ActorId, read: &[Sta
     let name = format::actor_display_name(&play.program, &play.cluster, actor);
     play.words
         .format_text("has", &[("who", &name), ("values", &phrases)])
-}
-
-/// A part of an actor's state that a claim has read.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum StateRead {
-    Register(RegisterId),
-    /// Whether it is up.
-    Alive,
-}
-
-/// Collects the values that decide a claim, in the order in which they are read.
-struct WitnessCollector<'a> {
-    frame: EvalContext<'a>,
-    found: Vec<(ActorId, Vec<StateRead>)>,
-}
-
-impl WitnessCollector<'_> {
-    fn record_read(&mut self, actor: ActorId, read: StateRead) {
-        match self.found.iter_mut().find(|(known, _)| *known == actor) {
-            Some((_, all)) if all.contains(&read) => {}
-            Some((_, all)) => all.push(read),
-            None => self.found.push((actor, vec![read])),
-        }
-    }
-
-    fn collect_deciding_reads(&mut self, expr: &Expr) {
-        match expr {
-            Expr::RegisterOf(actor, _, register) => {
-                self.collect_deciding_reads(actor);
-                if let Ok(actor) = self.frame.eval_actor(actor) {
-                    self.record_read(actor, StateRead::Register(*register));
-                }
-            }
-            Expr::Function(function, inner) => {
-                self.collect_deciding_reads(inner);
-                if let (Function::Alive, Ok(actor)) = (function, self.frame.eval_actor(inner)) {
-                    self.record_read(actor, StateRead::Alive);
-                }
-            }
-            // If one operand decides the result, the other does not matter.
-            Expr::Binary(operator @ (Operator::And | Operator::Or), a, b) => {
-                let decided = Ok(*operator == Operator::Or);
-                if self.frame.eval_bool(a) == decided {
-                    self.collect_deciding_reads(a);
-                } else if self.frame.eval_bool(b) == decided {
-                    self.collect_deciding_reads(b);
-                } else {
-                    self.collect_deciding_reads(a);
-                    self.collect_deciding_reads(b);
-                }
-            }
-            Expr::Conditional(condition, a, b) => {
-                self.collect_deciding_reads(condition);
-                let holds = self.frame.eval_bool(condition) == Ok(true);
-                self.collect_deciding_reads(if holds { a } else { b });
-            }
-            Expr::Each(each, first, names, domain, body) => {
-                self.collect_deciding_reads(domain);
-                let domain = self.frame.eval(domain);
-                let all = domain
-                    .and_then(|all| collection_members(&all))
-                    .unwrap_or_default();
-
-                let first = usize::from(*first);
-                self.collect_quantifier_reads(*each, first..first + names.len(), &all, body);
-            }
-            _ => {
-                for inner in visit::child_expressions(expr) {
-                    self.collect_deciding_reads(inner);
-                }
-            }
-        }
-    }
-
-    /// Collects the reads of the first members that decide a quantifier, or of all members if no
-    /// single choice does.
-    fn collect_quantifier_reads(
-        &mut self,
-        quantifier: Quantifier,
-        locals: Range<usize>,
-        members: &[Value],
-        body: &Expr,
-    ) {
-        // One member decides `some` by satisfying the body, and `all` by failing it.
-        let decided = Ok(quantifier == Quantifier::Some);
-        let takes_one = matches!(quantifier, Quantifier::All | Quantifier::Some);
-
-        let is_read = takes_one
-            && self.try_each_binding(locals.clone(), members, &mut |collector| {
-                let decides = collector.frame.eval_bool(body) == decided;
-                if decides {
-                    collector.collect_deciding_reads(body);
-                }
-                decides
-            });
-
-        if !is_read {
-            self.try_each_binding(locals, members, &mut |collector| {
-                collector.collect_deciding_reads(body);
-                false
-            });
-        }
-    }
-
-    /// Binds the locals to each combination of `members` until `visit` returns `true`. Returns
-    /// whether it did; then the locals stay bound.
-    fn try_each_binding(
-        &mut self,
-        mut locals: Range<usize>,
-        members: &[Value],
-        visit: &mut dyn FnMut(&mut Self) -> bool,
-    ) -> bool {
-        let Some(local) = locals.next() else {
-            return visit(self);
-        };
-
-        for member in members {
-            self.frame.bind_local(local, member.clone());
-            if self.try_each_binding(locals.clone(), members, visit) {
-                return true;
-            }
-        }
-
-        self.frame.truncate_locals(local);
-        false
-    }
 }
