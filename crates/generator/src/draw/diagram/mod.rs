@@ -1,56 +1,30 @@
 //! Turns the diagram of a picture into a layout, and into SVG.
 
 mod bars;
+mod canvas;
 mod chart;
+mod elements;
 mod grid;
+mod label_colour;
 pub(crate) mod obstacle;
 mod ring;
 pub(crate) mod sequence_diagram;
+mod sizing;
 pub mod space_time_diagram;
 
+use crate::draw::diagram::canvas::Canvas;
 use crate::draw::diagram::obstacle::Obstacle;
-use crate::draw::geometry::{Point, Rect, Side, Size, text_rect};
+use crate::draw::geometry::Rect;
 use crate::draw::layout::Layout;
 use crate::draw::layout::viewport::Viewport;
 use crate::draw::style::look::RoleLooks;
-use crate::measure;
 use crate::scene::Picture;
 use crate::scene::cast::Actor;
 use crate::scene::diagram::{Diagram, DiagramKind, with_kinds};
 use std::cell::RefCell;
 use svg::node::element::Group;
 
-/// Everything that a diagram is drawn from, besides its own data.
-#[derive(Clone, Copy)]
-struct Canvas<'a> {
-    /// The actors at the time that is drawn.
-    picture: &'a Picture,
-    looks: &'a RoleLooks,
-    layout: &'a Layout,
-    /// The time in the story, in milliseconds. `None` before anything has happened.
-    now_ms: Option<u32>,
-    /// The parts that have been drawn so far.
-    obstacles: &'a RefCell<Vec<Obstacle>>,
-}
-
-impl Canvas<'_> {
-    fn report(self, obstacle: Obstacle) {
-        self.obstacles.borrow_mut().push(obstacle);
-    }
-
-    /// Reports a text that is centred on a point, or that reaches from there to one side.
-    fn report_text(self, text: &str, font_size: i32, anchor: Point, side: Option<Side>) {
-        let size = Size {
-            width: measure::regular_text_width(text, font_size),
-            height: font_size,
-        };
-        let centre = side.map_or(anchor, |side| anchor.moved(side, size.width / 2));
-        if !text.is_empty() {
-            self.report(Obstacle::Text(text_rect(centre, size), text.to_string()));
-        }
-    }
-}
-
+/// Defines the functions that call `arrange` and `draw` in the module of each kind of diagram.
 macro_rules! dispatch {
     ($($kind:ident $name:ident $title:literal),+) => {
         /// Places the actors of a picture together with its diagram.
@@ -60,13 +34,13 @@ macro_rules! dispatch {
             viewport: Viewport,
         ) -> Layout {
             match &*diagram.kind {
-                $(DiagramKind::$kind(it) => $name::arrange(picture, it, viewport)),+
+                $(DiagramKind::$kind(settings) => $name::arrange(picture, settings, viewport)),+
             }
         }
 
         fn draw_kind(kind: &DiagramKind, canvas: Canvas<'_>) -> Group {
             match kind {
-                $(DiagramKind::$kind(it) => $name::draw(it, canvas)),+
+                $(DiagramKind::$kind(settings) => $name::draw(settings, canvas)),+
             }
         }
     };
@@ -80,16 +54,18 @@ pub(super) fn draw(picture: &Picture, looks: &RoleLooks, layout: &Layout) -> Opt
     Some(drawn)
 }
 
-/// Returns the area in a grid that shows an actor's register with this index, or an entry of that.
+/// Returns the area in a grid that shows a value of an actor. `value` is the index of a register,
+/// and possibly that of one of its entries.
 pub(super) fn find_in_grid(
     picture: &Picture,
     layout: &Layout,
     actor: Actor,
     value: (usize, Option<usize>),
 ) -> Option<Rect> {
+    let (register, entry) = value;
     match &*picture.diagram.as_ref()?.kind {
-        DiagramKind::Grid(it) if it.role == actor.role => {
-            grid::find(picture, it, layout, actor, value)
+        DiagramKind::Grid(settings) if settings.role == actor.role => {
+            grid::find(picture, settings, layout, actor, register, entry)
         }
         _ => None,
     }
