@@ -9,6 +9,8 @@
 //!
 //! `web/player/draw/space_time_diagram.js` draws the same diagram for the run that a reader plays.
 
+use crate::draw::diagram::elements::{cross_path_data, segment_path_data};
+use crate::draw::geometry::{Point, point};
 use crate::draw::style::look::{RoleLook, RoleLooks};
 use crate::draw::to_inline_svg;
 use crate::protocol::format;
@@ -31,6 +33,8 @@ const WIDTH_PAPER: i32 = 560;
 const LANE_WIDTH_MIN: i32 = 36;
 /// The height of the row with the names of the lanes.
 const HEADER_HEIGHT: i32 = 28;
+/// The baseline of the names within that row.
+const HEADER_BASELINE: i32 = 19;
 /// The distance from one moment to the next: the minimum, the minimum before a numbered moment, and
 /// the maximum that elapsed time alone can add.
 const ROW_MIN: i32 = 8;
@@ -41,6 +45,14 @@ const MS_PER_UNIT: i32 = 20;
 /// The line height of message texts, and the distance of the lowest line from its moment.
 const LINE_HEIGHT: i32 = 15;
 const LABEL_GAP: i32 = 9;
+/// The height that a moment with texts gets in addition to their lines.
+const LABEL_PADDING: i32 = 4;
+/// The distance of a text from the lane of its sender.
+const LABEL_INDENT: i32 = 5;
+/// The baseline of a number is this far below its moment, which about centres it there.
+const NUMBER_BASELINE: i32 = 5;
+/// The position of the sign on a line across all lanes, relative to the left end of the line.
+const SIGN_OFFSET: Point = point(2, -4);
 /// The estimated width of a character.
 const CHAR_WIDTH: i32 = 7;
 /// The length of an arm of the cross that marks a crash.
@@ -52,11 +64,11 @@ const SLICE_HEIGHT_MAX: i32 = 720;
 
 /// Draws the run of `play`, whose story is `story`: the names of the lanes, then the lanes.
 pub fn draw_space_time_diagram(play: &Play, looks: &RoleLooks, story: &[Moment]) -> String {
-    let lanes = SpaceTimeDiagram::lay_out(play, looks, story, WIDTH);
-    let svg = lanes
-        .empty_svg_for_y_range(0..lanes.height)
-        .add(lanes.draw_body(story));
-    lanes.draw_actor_name_header(looks) + &to_inline_svg(svg.into(), looks)
+    let diagram = SpaceTimeDiagram::new(play, looks, story, WIDTH);
+    let svg = diagram
+        .empty_svg_for_y_range(0..diagram.height)
+        .add(diagram.draw_body(story));
+    diagram.draw_actor_name_header(looks) + &to_inline_svg(svg.into(), looks)
 }
 
 /// The slice of a diagram on one sheet of paper, and the sentences that belong to it.
@@ -75,44 +87,37 @@ pub fn draw_diagram_in_page_slices(
     story: &[Moment],
     id: &str,
 ) -> Vec<DiagramSlice> {
-    let lanes = SpaceTimeDiagram::lay_out(play, looks, story, WIDTH_PAPER);
+    let diagram = SpaceTimeDiagram::new(play, looks, story, WIDTH_PAPER);
     let mut slices: Vec<DiagramSlice> = Vec::new();
     let mut top = 0;
     let mut first_sentence = 0;
-    while top < lanes.height {
-        // Cut between two moments, after the last one that fits.
-        let last = lanes
-            .moment_y
-            .values()
-            .rfind(|y| **y + ROW_MIN > top && **y + ROW_MIN <= top + SLICE_HEIGHT_MAX);
-        let bottom = match last {
-            Some(y) if top + SLICE_HEIGHT_MAX < lanes.height => y + ROW_MIN,
-            _ => lanes.height,
-        };
-
-        let count = story[first_sentence..]
+    while top < diagram.height {
+        let bottom = diagram.slice_bottom(top);
+        let n_sentences = story[first_sentence..]
             .iter()
-            .take_while(|moment| lanes.moment_y[&moment.time_ms] < bottom)
+            .take_while(|moment| diagram.moment_y[&moment.time_ms] < bottom)
             .count();
 
-        let svg = lanes.empty_svg_for_y_range(top..bottom);
+        let svg = diagram.empty_svg_for_y_range(top..bottom);
         let svg = if slices.is_empty() {
             // Styles apply inside a `<use>` only through classes on the copied element itself.
-            svg.add(lanes.draw_body(story).set("id", id).set("class", "lanes"))
+            svg.add(diagram.draw_body(story).set("id", id).set("class", "lanes"))
         } else {
             svg.add(Use::new().set("href", format!("#{id}")))
         };
-        let svg = lanes.draw_actor_name_header(looks) + &to_inline_svg(svg.into(), looks);
+        let svg = diagram.draw_actor_name_header(looks) + &to_inline_svg(svg.into(), looks);
         slices.push(DiagramSlice {
             svg,
-            sentences: first_sentence..first_sentence + count,
+            sentences: first_sentence..first_sentence + n_sentences,
         });
-        (top, first_sentence) = (bottom, first_sentence + count);
+
+        top = bottom;
+        first_sentence += n_sentences;
     }
     slices
 }
 
-/// The layout of a space-time diagram.
+/// A run with the positions of its moments and labels.
 struct SpaceTimeDiagram<'a> {
     play: &'a Play,
     run: &'a Timeline,
@@ -134,15 +139,22 @@ struct ArrowLabel {
     line: i32,
 }
 
+/// A message that is sent during the story.
+struct StoryMessage<'a> {
+    envelope: &'a Envelope,
+    /// The time at which it is lost, if that happens during the story too.
+    lost_ms: Option<u32>,
+}
+
 impl<'a> SpaceTimeDiagram<'a> {
-    fn lay_out(
+    fn new(
         play: &'a Play,
         looks: &RoleLooks,
         story: &[Moment],
         width: i32,
     ) -> SpaceTimeDiagram<'a> {
         let roles = play.program.roles.iter();
-        let mut lanes = SpaceTimeDiagram {
+        let mut diagram = SpaceTimeDiagram {
             play,
             run: &play.story.run,
             looks: roles.map(|role| looks.look_of_role(&role.name)).collect(),
@@ -151,32 +163,36 @@ impl<'a> SpaceTimeDiagram<'a> {
             moment_y: BTreeMap::new(),
             height: 0,
         };
-        lanes.place_message_labels();
+        diagram.place_message_labels();
+        diagram.place_moments(story);
+        diagram
+    }
 
+    /// Puts each moment far enough below the previous one for its labels, which are above it, and
+    /// for its number. Elapsed time matters only if it asks for more.
+    fn place_moments(&mut self, story: &[Moment]) {
         let numbered: BTreeSet<u32> = story.iter().map(|moment| moment.time_ms).collect();
 
-        // Each moment lies far enough below the previous one for its labels, which are above it,
-        // and for its number. Elapsed time matters only if it asks for more.
         let mut y = 0;
-        let mut previous = 0;
-        for moment in lanes.event_and_message_times() {
-            let labels = lanes.labels.get(&moment).into_iter().flatten();
-            let lines = labels.map(|label| label.line + 1).max();
-            let lines = lines.map_or(0, |lines| lines * LINE_HEIGHT + 4);
-
-            let row = if numbered.contains(&moment) {
+        let mut previous_ms = 0;
+        for time_ms in self.event_and_message_times() {
+            let labels = self.labels.get(&time_ms).into_iter().flatten();
+            let n_lines = labels.map(|label| label.line + 1).max();
+            let for_labels = n_lines.map_or(0, |n_lines| n_lines * LINE_HEIGHT + LABEL_PADDING);
+            let row_min = if numbered.contains(&time_ms) {
                 ROW_NUMBERED_MIN
             } else {
                 ROW_MIN
             };
 
-            let time = i32::try_from(moment - previous).unwrap_or(i32::MAX) / MS_PER_UNIT;
-            y += (row + lines).max(time.min(ROW_MAX));
-            lanes.moment_y.insert(moment, y);
-            previous = moment;
+            let elapsed_ms = i32::try_from(time_ms - previous_ms).unwrap_or(i32::MAX);
+            let for_time = (elapsed_ms / MS_PER_UNIT).min(ROW_MAX);
+
+            y += for_time.max(row_min + for_labels);
+            self.moment_y.insert(time_ms, y);
+            previous_ms = time_ms;
         }
-        lanes.height = y + ROW_NUMBERED_MIN;
-        lanes
+        self.height = y + ROW_NUMBERED_MIN;
     }
 
     /// Returns every moment at which a message is sent or arrives, or something else happens.
@@ -185,9 +201,12 @@ impl<'a> SpaceTimeDiagram<'a> {
         moments.extend(self.play.story.events().iter().map(|event| event.time_ms));
 
         // Arrows of messages still in flight when the run stops end there.
-        let last = moments.last().copied().unwrap_or(0);
-        let flights = self.run.flights.values().filter(|(left, _)| *left <= last);
-        moments.extend(flights.flat_map(|(left, arrives)| [*left, (*arrives).min(last)]));
+        let last_ms = moments.last().copied().unwrap_or(0);
+        for &(sent_ms, arrives_ms) in self.run.flights.values() {
+            if sent_ms <= last_ms {
+                moments.extend([sent_ms, arrives_ms.min(last_ms)]);
+            }
+        }
         moments
     }
 
@@ -195,40 +214,20 @@ impl<'a> SpaceTimeDiagram<'a> {
     /// arrow.
     fn place_message_labels(&mut self) {
         let mut labels: BTreeMap<u32, Vec<ArrowLabel>> = BTreeMap::new();
-        for (envelope, _) in self.sent_messages_with_loss_time() {
-            let (left, _) = self.run.flights[&envelope.id];
+        for StoryMessage { envelope, .. } in self.story_messages() {
+            let (sent_ms, _) = self.run.flights[&envelope.id];
             let text = message_label(&self.play.program, &self.play.cluster, envelope);
-            let here = labels.entry(left).or_default();
+            let placed = labels.entry(sent_ms).or_default();
 
             let is_same = |other: &ArrowLabel| other.from == envelope.from && other.text == text;
-            if here.iter().any(is_same) {
+            if placed.iter().any(is_same) {
                 continue;
             }
 
             let width = estimate_label_width(&text);
-            let from = self.lane_x(envelope.from);
-            let is_to_left = self.lane_x(envelope.to) < from;
-            // A label starts 5 units from the sender's lane, on the side to which the arrow goes,
-            // and is then pushed back inside the diagram.
-            let beside = if is_to_left {
-                from - 5 - width
-            } else {
-                from + 5
-            };
-
-            let left = beside.min(self.width - width).max(0);
-
-            // The lowest line on which it overlaps no other label.
-            let near = here.iter().filter(|other| {
-                let right = other.left + self::estimate_label_width(&other.text);
-                other.left < left + width + CHAR_WIDTH && left < right + CHAR_WIDTH
-            });
-            let taken: BTreeSet<i32> = near.map(|other| other.line).collect();
-            let line = (0..)
-                .find(|line| !taken.contains(line))
-                .expect("one of all is free");
-
-            here.push(ArrowLabel {
+            let left = self.label_left(envelope, width);
+            let line = lowest_free_line(placed, left, width);
+            placed.push(ArrowLabel {
                 from: envelope.from,
                 text,
                 left,
@@ -239,9 +238,34 @@ impl<'a> SpaceTimeDiagram<'a> {
         self.labels = labels;
     }
 
-    fn lane_x(&self, actor: ActorId) -> i32 {
-        // The middle of the actor's equal share of the width.
-        self.width * (2 * i32::from(actor.0) + 1) / (2 * i32::from(self.play.cluster.actor_count()))
+    /// Returns the left edge of a label. It stands beside the sender's lane, on the side to which
+    /// the arrow goes, but stays inside the diagram.
+    fn label_left(&self, envelope: &Envelope, label_width: i32) -> i32 {
+        let sender_x = self.lane_x(envelope.from);
+        let left = if self.lane_x(envelope.to) < sender_x {
+            sender_x - LABEL_INDENT - label_width
+        } else {
+            sender_x + LABEL_INDENT
+        };
+        left.min(self.width - label_width).max(0)
+    }
+
+    /// Returns where the slice that begins at `top` ends: just below the last moment that fits.
+    fn slice_bottom(&self, top: i32) -> i32 {
+        let limit = top + SLICE_HEIGHT_MAX;
+        if self.height <= limit {
+            return self.height;
+        }
+
+        let mut cuts = self.moment_y.values().map(|y| y + ROW_MIN);
+        cuts.rfind(|&cut| top < cut && cut <= limit)
+            .unwrap_or(self.height)
+    }
+
+    /// Returns the middle of an actor's equal share of the width.
+    fn lane_x(&self, ActorId(index): ActorId) -> i32 {
+        let n_lanes = i32::from(self.play.cluster.actor_count());
+        self.width * (2 * i32::from(index) + 1) / (2 * n_lanes)
     }
 
     fn colour_class(&self, actor: ActorId) -> &'static str {
@@ -259,8 +283,7 @@ impl<'a> SpaceTimeDiagram<'a> {
             let name = format::actor_abbreviation(&self.play.program, &self.play.cluster, actor);
             let name = Text::new(name)
                 .set("x", self.lane_x(actor))
-                // The baseline of the text, within `HEADER_HEIGHT`.
-                .set("y", 19)
+                .set("y", HEADER_BASELINE)
                 .set("class", self.colour_class(actor));
             svg = svg.add(name);
         }
@@ -288,81 +311,84 @@ impl<'a> SpaceTimeDiagram<'a> {
             body = body.add(group);
         }
 
-        for (moment, labels) in &self.labels {
-            for ArrowLabel {
-                text: words,
-                left,
-                line,
-                ..
-            } in labels
-            {
-                let y = self.moment_y[moment] - LABEL_GAP - line * LINE_HEIGHT;
-                body = body.add(Text::new(words.as_str()).set("x", *left).set("y", y));
+        for (sent_ms, labels) in &self.labels {
+            for label in labels {
+                let y = self.moment_y[sent_ms] - LABEL_GAP - label.line * LINE_HEIGHT;
+                body = body.add(text_on_baseline(&label.text, point(label.left, y)));
             }
         }
 
-        for (number, moment) in (1..).zip(story) {
+        for (index, moment) in story.iter().enumerate() {
+            let number = (index + 1).to_string();
             let x = self.lane_x(moment.actor);
-            // `y` is the baseline of the number, so 5 units lower puts its middle at about the
-            // moment.
-            let y = self.moment_y[&moment.time_ms] + 5;
-            body = body.add(draw_sentence_number(format!("{number}"), x, y));
+            let y = self.moment_y[&moment.time_ms] + NUMBER_BASELINE;
+            body = body.add(text_on_baseline(&number, point(x, y)).set("class", "mark"));
         }
 
-        if let Some(verdict) = &self.play.story.verdict {
-            let events = self.play.story.events();
-            let sign = if verdict.is_goal { "●" } else { "✕" };
-            let mut end = Group::new()
-                .set("data-end", sign)
-                .set("stroke", FALLBACK_STROKE);
-            let last = Some((sign, events[verdict.event_index].time_ms));
-            let repeats = verdict
-                .repeats_from
-                .map(|index| ("↻", events[index].time_ms));
-
-            for (sign, moment_ms) in [last, repeats].into_iter().flatten() {
-                let y = self.moment_y[&moment_ms];
-                end = end
-                    .add(Path::new().set("d", format!("M0 {y}H{}", self.width)))
-                    .add(Text::new(sign).set("x", 2).set("y", y - 4));
-            }
-            body = body.add(end);
+        if let Some(verdict) = self.draw_verdict() {
+            body = body.add(verdict);
         }
-
         body
+    }
+
+    /// Marks where the run violates a claim or reaches a goal, and where it begins to repeat.
+    fn draw_verdict(&self) -> Option<Group> {
+        let verdict = self.play.story.verdict.as_ref()?;
+        let sign = if verdict.is_goal { "●" } else { "✕" };
+
+        let mut group = Group::new()
+            .set("data-end", sign)
+            .set("stroke", FALLBACK_STROKE);
+        group = self.add_line_across(group, sign, verdict.event_index);
+        if let Some(event_index) = verdict.repeats_from {
+            group = self.add_line_across(group, "↻", event_index);
+        }
+        Some(group)
+    }
+
+    /// Adds a line across all lanes at an event, with a sign at its left end.
+    fn add_line_across(&self, group: Group, sign: &str, event_index: usize) -> Group {
+        let time_ms = self.play.story.events()[event_index].time_ms;
+        let y = self.moment_y[&time_ms];
+        group
+            .add(Path::new().set("d", format!("M0 {y}H{}", self.width)))
+            .add(text_on_baseline(sign, point(0, y).plus(SIGN_OFFSET)))
     }
 
     /// Draws a lane, dashed while its actor is down or isolated, with a cross where it crashes.
     fn draw_lane(&self, actor: ActorId) -> Group {
         let x = self.lane_x(actor);
         let opening = &self.play.opening.actors[actor];
-        let mut lane = String::new();
+
+        // Each style of line is one path, whose data is collected here.
+        let mut up = String::new();
         let mut down = String::new();
         let mut isolated = String::new();
         let mut crosses = String::new();
 
         // The y coordinates at which the actor last crashed or restarted, and became isolated.
         let mut from = 0;
-        let mut alive = opening.alive;
+        let mut is_up = opening.alive;
         let mut isolated_since = opening.is_disconnected().then_some(0);
 
         for event in self.play.story.events() {
-            let Step::ActorFault(fault, who) = event.step else {
+            let Step::ActorFault(fault, affected) = event.step else {
                 continue;
             };
-            if who != actor {
+            if affected != actor {
                 continue;
             }
 
             let y = self.moment_y[&event.time_ms];
             match fault {
                 Fault::Kill | Fault::Restart => {
-                    let path = if alive { &mut lane } else { &mut down };
+                    let path = if is_up { &mut up } else { &mut down };
                     path.push_str(&format!("M{x} {from}V{y}"));
-                    if fault == Fault::Kill && alive && y < self.height {
-                        crosses.push_str(&cross_path_data(x, y));
+                    if fault == Fault::Kill && is_up && y < self.height {
+                        crosses.push_str(&cross_path_data(point(x, y), CROSS_ARM));
                     }
-                    (from, alive) = (y, fault == Fault::Restart);
+                    from = y;
+                    is_up = fault == Fault::Restart;
                 }
                 Fault::Isolate | Fault::Split => {
                     // A second fault does not restart an isolation that has already begun.
@@ -377,7 +403,7 @@ impl<'a> SpaceTimeDiagram<'a> {
         }
 
         // Whatever state the actor is in at the end lasts to the bottom of the diagram.
-        let path = if alive { &mut lane } else { &mut down };
+        let path = if is_up { &mut up } else { &mut down };
         path.push_str(&format!("M{x} {from}V{}", self.height));
         if let Some(isolated_since) = isolated_since {
             isolated.push_str(&format!("M{x} {isolated_since}V{}", self.height));
@@ -385,7 +411,7 @@ impl<'a> SpaceTimeDiagram<'a> {
 
         let mut group = Group::new().set("stroke", FALLBACK_STROKE);
         for (class, path) in [
-            ("lane", lane),
+            ("lane", up),
             ("gone", down),
             ("cut", isolated),
             ("cross", crosses),
@@ -401,23 +427,18 @@ impl<'a> SpaceTimeDiagram<'a> {
     /// a cross. The arrowheads come from CSS.
     fn draw_message_arrows(&self) -> Vec<Group> {
         let mut groups: BTreeMap<(&str, bool), Group> = BTreeMap::new();
-        for (envelope, lost_at) in self.sent_messages_with_loss_time() {
-            let (sent_ms, arrives) = self.run.flights[&envelope.id];
+        for StoryMessage { envelope, lost_ms } in self.story_messages() {
+            let (sent_ms, arrives_ms) = self.run.flights[&envelope.id];
+            let start = point(self.lane_x(envelope.from), self.moment_y[&sent_ms]);
 
-            let is_lost = lost_at.is_some();
-            let arrives = lost_at.unwrap_or(arrives);
             // A message that arrives after the story ends has no row, so its arrow stops at the
             // last one.
-            let end = self
-                .moment_y
-                .get(&arrives)
-                .copied()
-                .unwrap_or(self.height - ROW_NUMBERED_MIN);
+            let end_ms = lost_ms.unwrap_or(arrives_ms);
+            let last_y = self.height - ROW_NUMBERED_MIN;
+            let end_y = self.moment_y.get(&end_ms).copied().unwrap_or(last_y);
+            let end = point(self.lane_x(envelope.to), end_y);
 
-            let x = self.lane_x(envelope.from);
-            let to = self.lane_x(envelope.to);
-            let line = Path::new().set("d", format!("M{x} {}L{to} {end}", self.moment_y[&sent_ms]));
-
+            let is_lost = lost_ms.is_some();
             let class = self.colour_class(envelope.from);
             let group = groups.entry((class, is_lost)).or_insert_with(|| {
                 let lost = if is_lost { " lost" } else { "" };
@@ -425,21 +446,18 @@ impl<'a> SpaceTimeDiagram<'a> {
                     .set("class", format!("{class}{lost}"))
                     .set("stroke", FALLBACK_STROKE)
             });
-            group.append(line);
+
+            group.append(Path::new().set("d", segment_path_data(start, end)));
             if is_lost {
-                group.append(
-                    Path::new()
-                        .set("class", "cross")
-                        .set("d", cross_path_data(to, end)),
-                );
+                let cross = cross_path_data(end, CROSS_ARM);
+                group.append(Path::new().set("class", "cross").set("d", cross));
             }
         }
         groups.into_values().collect()
     }
 
-    /// Returns every message that is sent during the story, with the time at which it was lost, if
-    /// that happens during the story too.
-    fn sent_messages_with_loss_time(&self) -> Vec<(&'a Envelope, Option<u32>)> {
+    /// Returns every message that is sent during the story, ordered by id.
+    fn story_messages(&self) -> Vec<StoryMessage<'a>> {
         let story_events = self.play.story.events();
         let sent: BTreeSet<EnvelopeId> = story_events
             .iter()
@@ -447,46 +465,62 @@ impl<'a> SpaceTimeDiagram<'a> {
             .copied()
             .collect();
 
-        let mut messages: Vec<(&Envelope, Option<u32>)> = Vec::new();
+        let mut messages = Vec::new();
 
         // The run may go on after the story. A message that is lost only then is drawn as in
         // flight.
         for (index, event) in self.run.events.iter().enumerate() {
-            let ends = matches!(
+            let ends_flight = matches!(
                 event.step,
                 Step::Deliver(_) | Step::MessageFault(Fault::Drop, _)
             );
             if let Some(envelope) = event.outcome.envelope.as_ref()
-                && ends
+                && ends_flight
                 && sent.contains(&envelope.id)
             {
                 let is_lost = index < story_events.len() && event.outcome.lost;
-                messages.push((envelope, is_lost.then_some(event.time_ms)));
+                let lost_ms = is_lost.then_some(event.time_ms);
+                messages.push(StoryMessage { envelope, lost_ms });
             }
         }
 
         // If a run ends by returning to an earlier state, some messages are still in flight.
-        let flying = self
-            .run
-            .world
-            .flying
-            .iter()
-            .filter(|envelope| sent.contains(&envelope.id));
-        messages.extend(flying.map(|envelope| (envelope, None)));
-        messages.sort_by_key(|(envelope, _)| envelope.id);
+        for envelope in &self.run.world.flying {
+            if sent.contains(&envelope.id) {
+                messages.push(StoryMessage {
+                    envelope,
+                    lost_ms: None,
+                });
+            }
+        }
+
+        messages.sort_by_key(|message| message.envelope.id);
         messages
     }
+}
+
+/// Returns the lowest line on which a new label is at least a character away from all others.
+fn lowest_free_line(placed: &[ArrowLabel], left: i32, width: i32) -> i32 {
+    let right = left + width;
+    let mut taken = BTreeSet::new();
+    for other in placed {
+        let other_right = other.left + estimate_label_width(&other.text);
+        if other.left < right + CHAR_WIDTH && left < other_right + CHAR_WIDTH {
+            taken.insert(other.line);
+        }
+    }
+
+    let mut line = 0;
+    while taken.contains(&line) {
+        line += 1;
+    }
+    line
 }
 
 fn estimate_label_width(text: &str) -> i32 {
     CHAR_WIDTH * i32::try_from(text.chars().count()).unwrap_or(i32::MAX / 2 / CHAR_WIDTH)
 }
 
-fn draw_sentence_number(text: String, x: i32, y: i32) -> Text {
-    Text::new(text).set("x", x).set("y", y).set("class", "mark")
-}
-
-fn cross_path_data(x: i32, y: i32) -> String {
-    let (left, top, arm) = (x - CROSS_ARM, y - CROSS_ARM, 2 * CROSS_ARM);
-    format!("M{left} {top}l{arm} {arm}m0 -{arm}l-{arm} {arm}")
+fn text_on_baseline(text: &str, Point { x, y }: Point) -> Text {
+    Text::new(text).set("x", x).set("y", y)
 }
