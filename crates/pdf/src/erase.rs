@@ -1,59 +1,84 @@
 //! Removes hidden marks from the SVG of a page, or anybody could uncover them.
 //!
-//! That SVG has one line for each mark, in order, and then the definitions.
+//! That SVG has one line for each mark, in order, and then the definitions. So the nth mark of a
+//! kind is drawn by the nth element of that kind, provided that there are equally many.
 
-use crate::scan::{Mark, MarkKind};
+use crate::mark::{Mark, MarkKind};
 use std::collections::BTreeMap;
-
-/// The starts of the elements for each kind of mark, and its name in a warning.
-const ELEMENTS: [(&[&str], &str); 3] = [
-    (&["<use "], "letters"),
-    (&["<image "], "images"),
-    (&["<path ", "<rect "], "shapes"),
-];
 
 /// Returns the SVG without the hidden marks, and warnings about what else had to go.
 pub fn erase_marks(svg: &str, marks: &[Mark], hidden: &[bool]) -> (String, Vec<String>) {
     let (body, definitions) = svg.split_at(svg.find("<defs").unwrap_or(svg.len()));
-    let (mut lines, mut problems): (Vec<&str>, _) =
-        (body.split_inclusive('\n').collect(), Vec::new());
-    for (index, (tags, name)) in ELEMENTS.into_iter().enumerate() {
-        let is_element = |line: &&str| tags.iter().any(|tag| line.starts_with(tag));
-        let own = marks
+    let mut lines: Vec<&str> = body.split_inclusive('\n').collect();
+    let mut problems = Vec::new();
+
+    for kind in [ElementKind::Glyph, ElementKind::Image, ElementKind::Shape] {
+        let mut hidden_flags = marks
             .iter()
             .zip(hidden)
-            .filter(|(it, _)| element_index(it) == Some(index));
-        let mut flags = own.map(|(_, is_hidden)| *is_hidden);
-        // An image that cannot be read has no element.
-        if flags.clone().count() == lines.iter().copied().filter(is_element).count() {
-            lines.retain(|line| !is_element(line) || flags.next() == Some(false));
-        } else if flags.any(|it| it) && lines.iter().any(is_element) {
-            lines.retain(|line| !is_element(line));
+            .filter(|(mark, _)| kind.draws(mark))
+            .map(|(_, is_hidden)| *is_hidden);
+        let n_marks = hidden_flags.clone().count();
+        let n_elements = lines.iter().filter(|line| kind.matches(line)).count();
+
+        // The numbers can differ, because an image that cannot be read has no element.
+        if n_marks == n_elements {
+            lines.retain(|line| !kind.matches(line) || hidden_flags.next() == Some(false));
+        } else if n_elements > 0 && hidden_flags.any(|is_hidden| is_hidden) {
+            lines.retain(|line| !kind.matches(line));
             problems.push(format!(
-                "all {name} are left out, because the hidden ones cannot be told from the others"
+                "all {} are left out, because the hidden ones cannot be told from the others",
+                kind.plural()
             ));
         }
     }
+
     let body = remove_empty_groups(lines).concat();
     let definitions = remove_unused_definitions(definitions, &body);
     (body + &definitions, problems)
 }
 
-/// Returns the position in [`ELEMENTS`] of what draws a mark.
-fn element_index(mark: &Mark) -> Option<usize> {
-    match mark.kind {
-        MarkKind::Glyph(_) => Some(0),
-        MarkKind::Image => Some(1),
-        MarkKind::Fill | MarkKind::Stroke(_) => Some(2),
-        MarkKind::UnpaintedGlyph(_) => None,
+/// The kinds of SVG elements that draw marks.
+#[derive(Clone, Copy)]
+enum ElementKind {
+    Glyph,
+    Image,
+    Shape,
+}
+
+impl ElementKind {
+    fn draws(self, mark: &Mark) -> bool {
+        match self {
+            ElementKind::Glyph => matches!(mark.kind, MarkKind::Glyph(_)),
+            ElementKind::Image => matches!(mark.kind, MarkKind::Image),
+            ElementKind::Shape => matches!(mark.kind, MarkKind::Fill | MarkKind::Stroke(_)),
+        }
+    }
+
+    /// Whether a line of the SVG is such an element.
+    fn matches(self, line: &str) -> bool {
+        match self {
+            ElementKind::Glyph => line.starts_with("<use "),
+            ElementKind::Image => line.starts_with("<image "),
+            ElementKind::Shape => line.starts_with("<path ") || line.starts_with("<rect "),
+        }
+    }
+
+    /// Returns its name in a warning.
+    fn plural(self) -> &'static str {
+        match self {
+            ElementKind::Glyph => "letters",
+            ElementKind::Image => "images",
+            ElementKind::Shape => "shapes",
+        }
     }
 }
 
-/// An empty group would still refer to its mask, which may be the picture itself.
+/// Removes empty groups. One would still refer to its mask, which may be the hidden picture itself.
 fn remove_empty_groups(lines: Vec<&str>) -> Vec<&str> {
     let mut kept: Vec<&str> = Vec::with_capacity(lines.len());
     for line in lines {
-        if line == "</g>\n" && kept.last().is_some_and(|it| depth_change(it) > 0) {
+        if line == "</g>\n" && kept.last().is_some_and(|last| depth_change(last) > 0) {
             kept.pop();
         } else {
             kept.push(line);
@@ -62,61 +87,90 @@ fn remove_empty_groups(lines: Vec<&str>) -> Vec<&str> {
     kept
 }
 
-/// Outlines would give away the letters of a hidden text, and patterns and masks a hidden picture.
+/// Removes the definitions that cannot be reached from the body, by mark and sweep. Outlines would
+/// give away the letters of a hidden text, and patterns and masks a hidden picture.
 fn remove_unused_definitions(definitions: &str, body: &str) -> String {
-    // The children of `<defs>`, and its own tags, each with whether it is needed.
-    let mut parts: Vec<(String, bool)> = Vec::new();
-    let mut depth = 0;
-    for line in definitions.split_inclusive('\n') {
-        match parts.last_mut().filter(|_| depth > 1) {
-            Some((part, _)) => part.push_str(line),
-            None => parts.push((line.to_string(), depth == 0 || line.starts_with("</"))),
+    let fragments = split_definitions(definitions);
+    let mut unvisited: BTreeMap<&str, usize> = BTreeMap::new();
+    for (index, fragment) in fragments.iter().enumerate() {
+        if fragment.is_definition
+            && let Some(id) = read_id(&fragment.svg)
+        {
+            unvisited.insert(id, index);
         }
-        depth += depth_change(line);
     }
 
-    let children = parts
-        .iter()
-        .enumerate()
-        .filter(|(_, (_, is_needed))| !is_needed);
-    let ids = children.filter_map(|(index, (part, _))| {
-        Some((part.split_once(" id=\"")?.1.split('"').next()?, index))
-    });
-    let mut unused: BTreeMap<&str, usize> = ids.collect();
-    let (mut texts, mut used) = (vec![body], Vec::new());
-    while let Some(text) = texts.pop() {
-        let references = ["href=\"#", "url(#"]
-            .into_iter()
-            .flat_map(|it| text.split(it).skip(1));
-        for id in references.filter_map(|it| it.split(['"', ')']).next()) {
-            if let Some(index) = unused.remove(id) {
-                texts.push(&parts[index].0);
-                used.push(index);
+    // A definition that is used may refer to further ones.
+    let mut is_used = vec![false; fragments.len()];
+    let mut pending = vec![body];
+    while let Some(svg) = pending.pop() {
+        for id in list_referenced_ids(svg) {
+            if let Some(index) = unvisited.remove(id) {
+                is_used[index] = true;
+                pending.push(&fragments[index].svg);
             }
         }
     }
-    for index in used {
-        parts[index].1 = true;
+
+    let mut output = String::new();
+    for (index, fragment) in fragments.iter().enumerate() {
+        if is_used[index] || !fragment.is_definition {
+            output.push_str(&fragment.svg);
+        }
     }
-    parts
-        .into_iter()
-        .filter_map(|(part, is_needed)| is_needed.then_some(part))
-        .collect()
+    output
+}
+
+/// A definition, which is a whole child of `<defs>`, or else a tag of `<defs>` itself.
+struct Fragment {
+    svg: String,
+    is_definition: bool,
+}
+
+fn split_definitions(definitions: &str) -> Vec<Fragment> {
+    let mut fragments: Vec<Fragment> = Vec::new();
+    let mut depth = 0;
+    for line in definitions.split_inclusive('\n') {
+        match fragments.last_mut() {
+            Some(open) if depth > 1 => open.svg.push_str(line),
+            _ => fragments.push(Fragment {
+                svg: line.to_string(),
+                is_definition: depth != 0 && !line.starts_with("</"),
+            }),
+        }
+        depth += depth_change(line);
+    }
+    fragments
+}
+
+fn read_id(element: &str) -> Option<&str> {
+    let (_, rest) = element.split_once(" id=\"")?;
+    rest.split('"').next()
+}
+
+fn list_referenced_ids(svg: &str) -> impl Iterator<Item = &str> {
+    let links = svg.split("href=\"#").skip(1);
+    let urls = svg.split("url(#").skip(1);
+    links
+        .chain(urls)
+        .filter_map(|rest| rest.split(['"', ')']).next())
 }
 
 /// Returns 1 for a line with a start tag, -1 for an end tag, and 0 for an empty element.
 fn depth_change(line: &str) -> i32 {
     if line.starts_with("</") {
         -1
+    } else if line.ends_with("/>\n") {
+        0
     } else {
-        i32::from(!line.ends_with("/>\n"))
+        1
     }
 }
 
 #[cfg(test)]
 mod tests {
     use super::erase_marks;
-    use crate::scan::{Mark, MarkKind};
+    use crate::mark::{Mark, MarkKind};
     use hayro_svg::hayro_interpret::kurbo::Rect;
 
     #[test]

@@ -17,13 +17,16 @@ const SHRINK_CHARS_MIN: usize = 8_000;
 const GRID_CHARS_MAX: usize = 1_500;
 /// The maximum width and height of an image. A slide is no wider on most screens.
 const PIXELS_MAX: u32 = 2_400;
+/// In a photo, more than one in so many pixels differs from its neighbour.
+const PHOTO_CHANGE_RATIO: usize = 4;
+/// The quality of photos, from 1 to 100.
 const JPEG_QUALITY: u8 = 85;
 
 /// Shrinks images, and remembers the results, because a background is on every page.
 #[derive(Default)]
 pub struct ImageShrinker {
     /// The new data URL for the Base64 of each image.
-    done: BTreeMap<String, Option<String>>,
+    cache: BTreeMap<String, Option<String>>,
 }
 
 impl ImageShrinker {
@@ -31,26 +34,28 @@ impl ImageShrinker {
     pub fn shrink_images(&mut self, svg: &str) -> String {
         let mut output = String::with_capacity(svg.len());
         for line in svg.split_inclusive('\n') {
-            let image = line.split_once(PNG_PREFIX);
-            let image = image.and_then(|(start, rest)| Some((start, rest.split_once('"')?)));
-            let Some((start, (data, end))) = image.filter(|it| it.1.0.len() > GRID_CHARS_MAX)
-            else {
-                output.push_str(line);
-                continue;
-            };
-
-            output.push_str(start);
-            match self
-                .done
-                .entry(data.to_string())
-                .or_insert_with(|| shrink(data))
+            if let Some((before, rest)) = line.split_once(PNG_PREFIX)
+                && let Some((data, after)) = rest.split_once('"')
+                && data.len() > GRID_CHARS_MAX
             {
-                Some(url) => output.push_str(url),
-                None => output.extend([PNG_PREFIX, data]),
+                output.push_str(before);
+                self.append_data_url(&mut output, data);
+                output.push('"');
+                output.push_str(&after.replace(PIXELATED, ""));
+            } else {
+                output.push_str(line);
             }
-            output.extend(["\"", &end.replace(PIXELATED, "")]);
         }
         output
+    }
+
+    /// Appends the URL of a smaller version of the PNG in `data`, or else of that PNG itself.
+    fn append_data_url(&mut self, output: &mut String, data: &str) {
+        let entry = self.cache.entry(data.to_string());
+        match entry.or_insert_with(|| shrink(data)) {
+            Some(url) => output.push_str(url),
+            None => output.extend([PNG_PREFIX, data]),
+        }
     }
 }
 
@@ -59,6 +64,7 @@ fn shrink(data: &str) -> Option<String> {
     if data.len() < SHRINK_CHARS_MIN {
         return None;
     }
+
     let original = BASE64_STANDARD.decode(data).ok()?;
     let mut image = image::load_from_memory_with_format(&original, ImageFormat::Png).ok()?;
     if image.width().max(image.height()) > PIXELS_MAX {
@@ -76,23 +82,25 @@ fn shrink(data: &str) -> Option<String> {
         image.write_with_encoder(encoder).ok()?;
         "png"
     };
-    let url = || {
-        format!(
-            "data:image/{format};base64,{}",
-            BASE64_STANDARD.encode(&bytes)
-        )
-    };
-    (bytes.len() < original.len()).then(url)
+
+    if bytes.len() >= original.len() {
+        return None;
+    }
+    let encoded = BASE64_STANDARD.encode(&bytes);
+    Some(format!("data:image/{format};base64,{encoded}"))
 }
 
 /// Whether an image is opaque and has few flat areas. JPEG would blur the edges in a diagram.
 fn is_photo(image: &DynamicImage) -> bool {
     let n_channels = usize::from(image.color().channel_count());
     let pixels = image.as_bytes().chunks_exact(n_channels);
-    if image.color().has_alpha() && pixels.clone().any(|it| it[n_channels - 1] < u8::MAX) {
+    let is_translucent = |pixel: &[u8]| pixel[n_channels - 1] < u8::MAX;
+    if image.color().has_alpha() && pixels.clone().any(is_translucent) {
         return false;
     }
+
     let n_pixels = pixels.len();
-    let pairs = pixels.clone().zip(pixels.skip(1));
-    pairs.filter(|(left, right)| left != right).count() > n_pixels / 4
+    let neighbours = pixels.clone().zip(pixels.skip(1));
+    let n_changes = neighbours.filter(|(left, right)| left != right).count();
+    n_changes > n_pixels / PHOTO_CHANGE_RATIO
 }

@@ -7,17 +7,21 @@
 //!
 //! **Invariant:** an SVG has no text that the audience of the PDF cannot see.
 
+mod comments;
 mod erase;
 mod hairlines;
 mod hidden;
 mod images;
 mod links;
+mod mark;
 mod notes;
 mod scan;
 mod slide;
 mod streams;
 mod strings;
 mod text;
+mod text_layer;
+mod title;
 mod warnings;
 
 pub use crate::notes::SlidePart;
@@ -29,10 +33,12 @@ use crate::scan::{IMAGE_PIXELS_MAX, PAGE_PIXELS_MAX, PAGE_STEPS_MAX, PageScan};
 use crate::slide::Slide;
 use crate::streams::UNPACKED_BYTES_MAX;
 use crate::strings::decode_text_string;
+use crate::text_layer::TextLayer;
 use crate::warnings::Warnings;
 use hayro_svg::RenderCache;
 use hayro_svg::hayro_interpret::InterpreterCache;
 use hayro_svg::hayro_syntax::object::{Dict, String as PdfString};
+use hayro_svg::hayro_syntax::page::Page;
 use hayro_svg::hayro_syntax::{LoadPdfError, Pdf};
 use serde::Serialize;
 use std::collections::BTreeSet;
@@ -49,6 +55,9 @@ const OUTPUT_BYTES_MAX: usize = 64 << 20;
 const PAGE_BYTES_MAX: usize = 16 << 20;
 /// The maximum number of marks, clipping paths and groups on all pages. All are in memory at once.
 const STEPS_MAX: usize = 2_000_000;
+/// A PDF that begins with notes needs a slide for every so many pages, or it counts as only notes.
+/// A single slide proves nothing, because LaTeX may add a page of its own to the notes.
+const PAGES_PER_SLIDE_MAX: usize = 3;
 /// How far from the start and from the end of a file readers look for its markers, in bytes.
 const MARKER_DISTANCE_MAX: usize = 4096;
 
@@ -113,8 +122,11 @@ impl fmt::Display for Error {
                 STEPS_MAX / 1_000_000,
                 OUTPUT_BYTES_MAX >> 20
             ),
-            Error::TooManyPages(n) => {
-                write!(out, "has {n} pages, but the limit is {PAGES_MAX}; split it")
+            Error::TooManyPages(n_pages) => {
+                write!(
+                    out,
+                    "has {n_pages} pages, but the limit is {PAGES_MAX}; split it"
+                )
             }
             Error::ImageTooLarge(page) => write!(
                 out,
@@ -142,130 +154,201 @@ pub fn convert(bytes: Vec<u8>, part: Option<SlidePart>) -> Result<Document, Erro
     if bytes.len() > FILE_BYTES_MAX {
         return Err(Error::TooLarge);
     }
-    let contains = |part: &[u8], marker: &[u8]| part.windows(marker.len()).any(|it| it == marker);
-    if !contains(&bytes[..bytes.len().min(MARKER_DISTANCE_MAX)], b"%PDF-") {
+
+    let start = &bytes[..bytes.len().min(MARKER_DISTANCE_MAX)];
+    if !contains_marker(start, b"%PDF-") {
         return Err(Error::NotPdf);
     }
-    // The parser would repair such a file, and return its missing pages as empty ones.
+
+    // The parser would repair a truncated file, and return its missing pages as empty ones.
     let end = &bytes[bytes.len().saturating_sub(MARKER_DISTANCE_MAX)..];
-    if !contains(end, b"%%EOF") {
+    if !contains_marker(end, b"%%EOF") {
         return Err(Error::Incomplete);
     }
 
     // The library trusts some numbers in the file, and a scan unwinds when it reaches a limit.
-    panic::catch_unwind(AssertUnwindSafe(|| convert_pages(bytes, part)))
-        .unwrap_or_else(|cause| Err(cause.downcast().map_or(Error::Damaged, |error| *error)))
+    match panic::catch_unwind(AssertUnwindSafe(|| convert_pages(bytes, part))) {
+        Ok(result) => result,
+        Err(cause) => Err(cause.downcast().map_or(Error::Damaged, |error| *error)),
+    }
 }
 
 fn convert_pages(bytes: Vec<u8>, part: Option<SlidePart>) -> Result<Document, Error> {
+    let pdf = open(bytes)?;
+    let catalog = pdf.xref().get::<Dict<'_>>(pdf.xref().root_id());
+    let catalog = catalog.unwrap_or_else(Dict::empty);
+    let language = catalog.get::<PdfString<'_>>("Lang");
+    let creator = decode_property(pdf.metadata().creator.as_deref());
+
+    let scans = scan_pages(&pdf)?;
+    let layouts = notes::find_layouts(&scans, &creator, part);
+    if has_only_notes(&layouts) {
+        return Err(Error::OnlyNotes);
+    }
+
+    let slides = crop_slides(&scans, &layouts);
+    let mut warnings = Warnings::default();
+    let pages = draw_slides(&pdf, &catalog, &slides, &layouts, &mut warnings)?;
+
+    Ok(Document {
+        author: decode_property(pdf.metadata().author.as_deref()),
+        language: decode_property(language.as_ref().map(PdfString::as_bytes)),
+        pages,
+        notes: collect_notes(pdf.pages(), &scans, &slides, &layouts),
+        warnings: warnings.into_sentences(),
+    })
+}
+
+/// Parses a PDF, and checks the limits that do not depend on the contents of its pages.
+fn open(bytes: Vec<u8>) -> Result<Pdf, Error> {
     let pdf = Pdf::new(bytes).map_err(|error| match error {
         LoadPdfError::Decryption(_) => Error::Encrypted,
         LoadPdfError::Invalid => Error::Damaged,
     })?;
-    match pdf.pages().len() {
-        0 => return Err(Error::Damaged),
-        n_pages if n_pages > PAGES_MAX => return Err(Error::TooManyPages(n_pages)),
-        _ if !streams::fit_when_unpacked(&pdf) => return Err(Error::TooLarge),
-        _ => {}
-    }
 
-    let catalog = pdf.xref().get::<Dict<'_>>(pdf.xref().root_id());
-    let catalog = catalog.unwrap_or_else(Dict::empty);
-    let language = catalog.get::<PdfString<'_>>("Lang");
-    let property = |bytes: Option<&[u8]>| {
-        decode_text_string(bytes.unwrap_or_default())
-            .trim()
-            .replace('\n', " ")
-    };
-    let mut document = Document {
-        author: property(pdf.metadata().author.as_deref()),
-        language: property(language.as_ref().map(PdfString::as_bytes)),
-        pages: Vec::new(),
-        notes: Vec::new(),
-        warnings: Vec::new(),
-    };
-
-    let scans = scan_pages(&pdf)?;
-    let creator = property(pdf.metadata().creator.as_deref());
-    let layouts = notes::find_layouts(&scans, &creator, part);
-    // LaTeX may add a page of its own to the notes.
-    let n_slides = layouts.iter().filter(|it| it.slide.is_some()).count();
-    if layouts[0].slide.is_none() && 3 * n_slides < layouts.len() {
-        return Err(Error::OnlyNotes);
+    let n_pages = pdf.pages().len();
+    if n_pages == 0 {
+        return Err(Error::Damaged);
     }
-    add_slides(&pdf, &catalog, &scans, &layouts, &mut document)?;
-    Ok(document)
+    if n_pages > PAGES_MAX {
+        return Err(Error::TooManyPages(n_pages));
+    }
+    if !streams::fit_when_unpacked(&pdf) {
+        return Err(Error::TooLarge);
+    }
+    Ok(pdf)
 }
 
-/// Adds the slides, their notes and the warnings about them to a document.
-fn add_slides<'a>(
+fn scan_pages(pdf: &Pdf) -> Result<Vec<PageScan>, Error> {
+    let cache = InterpreterCache::new();
+    let mut scans = Vec::new();
+    let mut n_steps = 0;
+
+    for (index, page) in pdf.pages().iter().enumerate() {
+        let scan = scan::scan_page(page, index + 1, &cache);
+        n_steps += scan.n_steps;
+        if n_steps > STEPS_MAX {
+            return Err(Error::TooLarge);
+        }
+        scans.push(scan);
+    }
+    Ok(scans)
+}
+
+fn has_only_notes(layouts: &[PageLayout]) -> bool {
+    let n_slides = layouts
+        .iter()
+        .filter(|layout| layout.slide.is_some())
+        .count();
+    layouts[0].slide.is_none() && PAGES_PER_SLIDE_MAX * n_slides < layouts.len()
+}
+
+/// Returns the slide on each page, or `None` for a page that only has notes.
+fn crop_slides<'s>(scans: &'s [PageScan], layouts: &[PageLayout]) -> Vec<Option<Slide<'s>>> {
+    scans
+        .iter()
+        .zip(layouts)
+        .map(|(scan, layout)| layout.slide.map(|area| Slide::new(scan, area)))
+        .collect()
+}
+
+/// Returns the SVG of each slide, and records the problems of each page.
+fn draw_slides<'a>(
     pdf: &'a Pdf,
     catalog: &Dict<'a>,
-    scans: &[PageScan],
+    slides: &[Option<Slide<'_>>],
     layouts: &[PageLayout],
-    document: &mut Document,
-) -> Result<(), Error> {
-    let slides = scans.iter().zip(layouts);
-    let slides: Vec<Option<Slide<'_>>> = slides
-        .map(|(scan, it)| Some(Slide::new(scan, it.slide?)))
-        .collect();
+    warnings: &mut Warnings,
+) -> Result<Vec<String>, Error> {
     let footers: BTreeSet<String> = slides
         .iter()
         .flatten()
         .flat_map(Slide::list_footers)
         .collect();
-    let number = |index: usize| slides[..=index].iter().flatten().count();
-    let destinations = Destinations::new(pdf, catalog, (0..scans.len()).map(number).collect());
-    let (cache, mut shrinker, mut n_bytes) = (RenderCache::new(), ImageShrinker::default(), 0);
-    // Notes before the first slide wait for it.
-    let (mut warnings, mut notes) = (Warnings::default(), Vec::new());
-    for (index, page) in pdf.pages().iter().enumerate() {
-        notes.extend(notes::list_comments(page));
-        if let Some(area) = layouts[index].notes {
-            notes.push(Slide::new(&scans[index], area).plain_text());
-        }
-        if let Some(warning) = &layouts[index].warning {
-            warnings.add(index + 1, warning.clone());
-        }
-        if let Some(slide) = &slides[index] {
-            let (links, has_media) = destinations.list_links(page, index);
-            let (drawing, mut problems) = slide.draw(page, &cache, &footers);
-            problems.extend(has_media.then(|| "embedded video or audio will not play".into()));
-            for problem in problems {
-                warnings.add(index + 1, problem);
-            }
+    let slide_number = |index: usize| slides[..=index].iter().flatten().count();
+    let slide_numbers = (0..slides.len()).map(slide_number).collect();
+    let destinations = Destinations::new(pdf, catalog, slide_numbers);
 
-            let svg = shrinker.shrink_images(&drawing) + &slide.text_layer(number(index), &links);
-            n_bytes += svg.len();
-            if svg.len() > PAGE_BYTES_MAX {
-                return Err(Error::TooDetailed(index + 1));
-            } else if n_bytes > OUTPUT_BYTES_MAX {
-                return Err(Error::TooLarge);
-            }
-            document.pages.push(svg);
-            document.notes.push(String::new());
-            // Without notes, the second screen may repeat the slide.
-            notes.retain(|it| *it != slide.plain_text());
+    let cache = RenderCache::new();
+    let mut shrinker = ImageShrinker::default();
+    let mut svgs = Vec::new();
+    let mut n_bytes = 0;
+
+    for (index, page) in pdf.pages().iter().enumerate() {
+        let page_number = index + 1;
+        if let Some(warning) = &layouts[index].warning {
+            warnings.add(page_number, warning.clone());
         }
-        if let Some(all) = document.notes.last_mut() {
-            *all = format!("{all}\n\n{}", notes.join("\n\n"))
-                .trim()
-                .to_string();
-            notes.clear();
+        let Some(slide) = &slides[index] else {
+            continue;
+        };
+
+        let (links, has_media) = destinations.list_links(page, index);
+        let (drawing, problems) = slide.draw(page, &cache, &footers);
+        for problem in problems {
+            warnings.add(page_number, problem);
         }
+        if has_media {
+            warnings.add(page_number, "embedded video or audio will not play".into());
+        }
+
+        let text_layer = TextLayer {
+            slide,
+            number: slide_number(index),
+            links: &links,
+        };
+        let svg = shrinker.shrink_images(&drawing) + &text_layer.to_string() + "</svg>\n";
+
+        n_bytes += svg.len();
+        if svg.len() > PAGE_BYTES_MAX {
+            return Err(Error::TooDetailed(page_number));
+        }
+        if n_bytes > OUTPUT_BYTES_MAX {
+            return Err(Error::TooLarge);
+        }
+        svgs.push(svg);
     }
-    document.warnings = warnings.into_sentences();
-    Ok(())
+    Ok(svgs)
 }
 
-fn scan_pages(pdf: &Pdf) -> Result<Vec<PageScan>, Error> {
-    let (cache, mut n_steps) = (InterpreterCache::new(), 0);
-    let scans = pdf.pages().iter().zip(1..).map(|(page, number)| {
-        let scan = scan::scan_page(page, number, &cache);
-        n_steps += scan.n_steps;
-        (n_steps <= STEPS_MAX)
-            .then_some(scan)
-            .ok_or(Error::TooLarge)
-    });
-    scans.collect()
+/// Returns the notes of each slide: those on its own page, and those on the note pages after it.
+fn collect_notes(
+    pages: &[Page<'_>],
+    scans: &[PageScan],
+    slides: &[Option<Slide<'_>>],
+    layouts: &[PageLayout],
+) -> Vec<String> {
+    let mut notes_by_slide = Vec::new();
+    let mut pending = Vec::new();
+
+    for (index, page) in pages.iter().enumerate() {
+        pending.extend(comments::list_comments(page));
+        if let Some(area) = layouts[index].notes {
+            pending.push(Slide::new(&scans[index], area).plain_text());
+        }
+
+        if let Some(slide) = &slides[index] {
+            notes_by_slide.push(String::new());
+            // Without notes, the second screen may repeat the slide.
+            pending.retain(|note| *note != slide.plain_text());
+        }
+
+        // Notes that come before the first slide stay pending until then.
+        if let Some(notes) = notes_by_slide.last_mut() {
+            let joined = format!("{notes}\n\n{}", pending.join("\n\n"));
+            *notes = joined.trim().to_string();
+            pending.clear();
+        }
+    }
+    notes_by_slide
+}
+
+/// Decodes a property of the document as a single line. A missing one is empty.
+fn decode_property(bytes: Option<&[u8]>) -> String {
+    let text = decode_text_string(bytes.unwrap_or_default());
+    text.trim().replace('\n', " ")
+}
+
+fn contains_marker(bytes: &[u8], marker: &[u8]) -> bool {
+    bytes.windows(marker.len()).any(|window| window == marker)
 }

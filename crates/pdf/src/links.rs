@@ -9,8 +9,6 @@ use hayro_svg::hayro_syntax::object::{
 use hayro_svg::hayro_syntax::page::Page;
 use std::collections::BTreeMap;
 
-/// A link without text that is narrower or lower than this is an icon for navigation, in points.
-pub const ICON_SIZE_MAX: f64 = 14.0;
 /// The maximum number of nodes that are read from the tree of names, which may have cycles.
 const NAME_NODES_MAX: usize = 10_000;
 /// The kinds of annotations that play something.
@@ -29,51 +27,33 @@ pub struct Destinations<'a> {
     /// The object of each page.
     pages: Vec<Option<ObjectIdentifier>>,
     /// The number of the slide to which each page belongs.
-    slides: Vec<usize>,
+    slide_numbers: Vec<usize>,
+    /// The destinations that links can refer to by name.
     named: BTreeMap<Vec<u8>, Object<'a>>,
 }
 
 impl<'a> Destinations<'a> {
-    /// Collects the pages, and the named destinations in both of their forms.
-    pub fn new(pdf: &'a Pdf, catalog: &Dict<'a>, slides: Vec<usize>) -> Destinations<'a> {
-        let mut named = BTreeMap::new();
-        if let Some(table) = catalog.get::<Dict<'a>>("Dests") {
-            let entry = |name: Name<'a>| Some((name.to_vec(), table.get(&*name)?));
-            named.extend(table.keys().filter_map(entry));
-        }
-
-        let names = catalog.get::<Dict<'a>>("Names");
-        let mut nodes: Vec<Dict<'a>> = names.and_then(|it| it.get("Dests")).into_iter().collect();
-        for _ in 0..NAME_NODES_MAX {
-            let Some(node) = nodes.pop() else { break };
-            if let Some(children) = node.get::<Array<'a>>("Kids") {
-                nodes.extend(children.iter::<Dict<'a>>());
-            }
-            if let Some(pairs) = node.get::<Array<'a>>("Names") {
-                let mut items = pairs.iter::<Object<'a>>();
-                while let (Some(Object::String(name)), Some(place)) = (items.next(), items.next()) {
-                    named.insert(name.as_bytes().to_vec(), place);
-                }
-            }
-        }
-
-        let pages = pdf.pages().iter().map(|page| page.raw().obj_id()).collect();
+    /// Collects the pages and the named destinations.
+    pub fn new(pdf: &'a Pdf, catalog: &Dict<'a>, slide_numbers: Vec<usize>) -> Destinations<'a> {
         Destinations {
-            pages,
-            slides,
-            named,
+            pages: pdf.pages().iter().map(|page| page.raw().obj_id()).collect(),
+            slide_numbers,
+            named: read_named_destinations(catalog),
         }
     }
 
     /// Returns the links of the page at `index`, and whether it has a video or a sound.
     pub fn list_links(&self, page: &Page<'a>, index: usize) -> (Vec<Link>, bool) {
         let transform = page.initial_transform(true).to_kurbo();
-        let (mut links, mut has_media) = (Vec::new(), false);
+        let mut links = Vec::new();
+        let mut has_media = false;
+
         let annotations = page.raw().get::<Array<'a>>("Annots");
         for annotation in annotations.iter().flat_map(Array::iter::<Dict<'a>>) {
             let kind = annotation.get::<Name<'a>>("Subtype");
             let kind = kind.as_ref().map_or("", Name::as_str);
             has_media |= MEDIA.contains(&kind);
+
             if kind == "Link"
                 && let Some([x0, y0, x1, y1]) = annotation.get::<[f64; 4]>("Rect")
                 && let Some(target) = self.find_target(&annotation, index)
@@ -85,27 +65,35 @@ impl<'a> Destinations<'a> {
         (links, has_media)
     }
 
+    /// Returns where a link on the page at `index` leads, unless that is its own slide.
     fn find_target(&self, annotation: &Dict<'a>, index: usize) -> Option<String> {
         let action = annotation.get::<Dict<'a>>("A").unwrap_or_else(Dict::empty);
         if let Some(url) = action.get::<PdfString<'a>>("URI") {
             return Some(String::from_utf8_lossy(url.as_bytes()).trim().to_string());
         }
 
+        let own_slide = self.slide_numbers[index];
         let kind = action.get::<Name<'a>>("S");
-        let target = match kind.as_ref().map(Name::as_str) {
+        let target_page = match kind.as_ref().map(Name::as_str) {
             None => self.find_page(annotation.get("Dest")?)?,
             Some("GoTo") => self.find_page(action.get("D")?)?,
             Some("Named") => match action.get::<Name<'a>>("N")?.as_str() {
                 "FirstPage" => 0,
                 "PrevPage" => index.checked_sub(1)?,
-                "NextPage" => self.slides.partition_point(|it| *it <= self.slides[index]),
+                "NextPage" => self.first_page_after(own_slide),
                 "LastPage" => self.pages.len() - 1,
                 _ => return None,
             },
             Some(_) => return None,
         };
-        let slide = *self.slides.get(target)?;
-        (slide != self.slides[index]).then(|| format!("#page={slide}"))
+
+        let target_slide = *self.slide_numbers.get(target_page)?;
+        (target_slide != own_slide).then(|| format!("#page={target_slide}"))
+    }
+
+    /// Returns the index of the page that follows a slide and its note pages.
+    fn first_page_after(&self, slide: usize) -> usize {
+        self.slide_numbers.partition_point(|other| *other <= slide)
     }
 
     /// Returns the index of the page of a destination, which is an array or the name of one.
@@ -119,7 +107,45 @@ impl<'a> Destinations<'a> {
             Object::Dict(wrapper) => wrapper.get::<Array<'a>>("D")?,
             other => other.into_array()?,
         };
+
+        // The array begins with a reference to the page.
         let page = ObjectIdentifier::from(array.raw_iter().next()?.as_obj_ref()?);
-        self.pages.iter().position(|it| *it == Some(page))
+        self.pages.iter().position(|id| *id == Some(page))
     }
+}
+
+/// Reads the named destinations in both of their forms: a dictionary and a name tree.
+fn read_named_destinations<'a>(catalog: &Dict<'a>) -> BTreeMap<Vec<u8>, Object<'a>> {
+    let mut named = BTreeMap::new();
+    if let Some(table) = catalog.get::<Dict<'a>>("Dests") {
+        for name in table.keys() {
+            if let Some(destination) = table.get(&*name) {
+                named.insert(name.to_vec(), destination);
+            }
+        }
+    }
+
+    let mut pending_nodes = Vec::new();
+    if let Some(trees) = catalog.get::<Dict<'a>>("Names") {
+        pending_nodes.extend(trees.get::<Dict<'a>>("Dests"));
+    }
+    for _ in 0..NAME_NODES_MAX {
+        let Some(node) = pending_nodes.pop() else {
+            break;
+        };
+        if let Some(children) = node.get::<Array<'a>>("Kids") {
+            pending_nodes.extend(children.iter::<Dict<'a>>());
+        }
+
+        // In a leaf, names alternate with their destinations.
+        if let Some(pairs) = node.get::<Array<'a>>("Names") {
+            let mut items = pairs.iter::<Object<'a>>();
+            while let Some(Object::String(name)) = items.next()
+                && let Some(destination) = items.next()
+            {
+                named.insert(name.as_bytes().to_vec(), destination);
+            }
+        }
+    }
+    named
 }

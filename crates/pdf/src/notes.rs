@@ -1,11 +1,16 @@
-//! Finds the speaker's notes: on a second screen, on pages of their own, or in annotations.
+//! Divides pages into slides and the speaker's notes, which may be on a second screen or on pages
+//! of their own.
+//!
+//! A PDF does not mark its notes, so we go by the best evidence there is:
+//!
+//! 1. the part of the page that the lecturer has chosen;
+//! 2. the header of Beamer's note pages, which has a thumbnail of the slide;
+//! 3. the shape of the pages, their backgrounds, and the program that wrote them.
 
 use self::SlidePart::{Bottom, Left, Right, Top, Whole};
-use crate::scan::{Mark, MarkKind, PageScan};
-use crate::strings::decode_text_string;
-use hayro_svg::hayro_interpret::kurbo::Rect;
-use hayro_svg::hayro_syntax::object::{Array, Dict, Name, String as PdfString};
-use hayro_svg::hayro_syntax::page::Page;
+use crate::mark::{Mark, MarkKind};
+use crate::scan::PageScan;
+use hayro_svg::hayro_interpret::kurbo::{Point, Rect};
 
 /// The ratio of width to height above which a page is wider than any single screen.
 const DOUBLE_PAGE_RATIO: f64 = 2.45;
@@ -13,6 +18,14 @@ const DOUBLE_PAGE_RATIO: f64 = 2.45;
 const TALL_PAGE_RATIO: f64 = 1.05;
 /// The heights of Beamer's slides, in millimetres. Other programs may replace its name in the PDF.
 const BEAMER_HEIGHTS: [f64; 4] = [90.0, 96.0, 100.0, 105.0];
+/// How far the height of a slide may differ from one of those, in millimetres.
+const HEIGHT_TOLERANCE: f64 = 0.05;
+const MILLIMETRES_PER_INCH: f64 = 25.4;
+const POINTS_PER_INCH: f64 = 72.0;
+/// How far the edges of a background may be from those of its slide, in points.
+const BACKGROUND_TOLERANCE: f64 = 2.0;
+/// How far the boxes in the header of a note page may be from their expected places, in points.
+const HEADER_TOLERANCE: f64 = 0.2;
 /// A page of this width in points is a sheet of paper, and wider than a slide of Beamer.
 const PAPER_WIDTH_MIN: f64 = 590.0;
 /// How much of a half its slide fills at least. Handouts have wide margins.
@@ -24,18 +37,6 @@ const THUMBNAIL_SCALES: [f64; 2] = [0.25, 0.125];
 /// Where the first mark of a plain note page begins, in points: at a margin of 1 cm or indented as
 /// in a list, and at the very top.
 const NOTE_START: Rect = Rect::new(26.0, -1.0, 60.0, 24.0);
-/// The annotations whose contents are no comment, but a description or the visible text.
-const NO_COMMENTS: [&str; 7] = [
-    "FreeText",
-    "Link",
-    "Movie",
-    "Popup",
-    "RichMedia",
-    "Screen",
-    "Widget",
-];
-/// The flags of an annotation that is not shown on a screen.
-const NOT_SHOWN: u32 = 0b10_0010;
 
 const NOTES_KEPT: &str = "the text is in the speaker's notes, without pictures or formatting";
 
@@ -60,15 +61,28 @@ impl SlidePart {
 
     /// Returns the word for it in messages and on the command line.
     pub fn name(self) -> &'static str {
-        ["left", "right", "top", "bottom", "whole"][self as usize]
+        match self {
+            Left => "left",
+            Right => "right",
+            Top => "top",
+            Bottom => "bottom",
+            Whole => "whole",
+        }
     }
 
     fn opposite(self) -> SlidePart {
-        [Right, Left, Bottom, Top, Whole][self as usize]
+        match self {
+            Left => Right,
+            Right => Left,
+            Top => Bottom,
+            Bottom => Top,
+            Whole => Whole,
+        }
     }
 
-    fn of(self, page: Rect) -> Rect {
-        let (x, y) = page.center().into();
+    /// Returns this part of a page.
+    fn crop(self, page: Rect) -> Rect {
+        let Point { x, y } = page.center();
         match self {
             Left => Rect { x1: x, ..page },
             Right => Rect { x0: x, ..page },
@@ -83,6 +97,7 @@ impl SlidePart {
 pub struct PageLayout {
     /// What the audience sees. `None` if the page only has notes on the slide before it.
     pub slide: Option<Rect>,
+    /// What only the speaker sees.
     pub notes: Option<Rect>,
     /// What the lecturer should know about this division.
     pub warning: Option<String>,
@@ -94,54 +109,66 @@ pub fn find_layouts(
     creator: &str,
     chosen: Option<SlidePart>,
 ) -> Vec<PageLayout> {
-    // The notes are on the same side of all pages, but a page without any may lack the thumbnail.
-    let has_header = |half: &SlidePart| {
-        let mut scans = scans.iter();
-        scans.any(|it| below_thumbnail(it, half.opposite().of(it.area)).is_some())
-    };
-    let known = chosen.or_else(|| [Left, Right, Top, Bottom].into_iter().find(has_header));
+    let known = chosen.or_else(|| find_half_by_header(scans));
     let guessed = guess_half(scans, creator);
     // Beamer paints a background on every slide, but none on a note page, whatever its template.
     let may_have_plain_notes =
         chosen.is_none() && creator.contains("Beamer") && scans.iter().any(has_background);
 
-    let layout = |(index, scan): (usize, &PageScan)| {
-        let usual = usual_half(scan.area);
-        let half = known.or(guessed.filter(|it| [Some(*it), Some(it.opposite())].contains(&usual)));
-        if let Some(half) = half.filter(|it| *it != Whole) {
-            return split_page(scan, half);
-        }
-        let starts_as_note = |it: &Mark| NOTE_START.contains(it.bounds.origin());
-        let is_plain_note = may_have_plain_notes
-            && index > 0
-            && !has_background(scan)
-            && scan.marks.first().is_some_and(starts_as_note);
-        let notes = below_thumbnail(scan, scan.area).or(is_plain_note.then_some(scan.area));
-        let warning = match notes {
-            Some(_) => Some(format!("the note pages are not published; {NOTES_KEPT}")),
-            None => usual.filter(|_| chosen.is_none()).map(|half| {
-                format!(
-                    "the whole page is published, although it has room for a slide and its notes. \
-                     If it has notes, import it into a new folder with `synod import --slide {}`",
-                    half.name()
-                )
-            }),
+    let mut layouts = Vec::new();
+    for (index, scan) in scans.iter().enumerate() {
+        // A guess only holds for the pages that have the shape for it.
+        let guessed_here = guessed.filter(|half| can_split(scan.area, *half));
+        let part = known.or(guessed_here).unwrap_or(Whole);
+
+        let layout = if part != Whole {
+            split_page(scan, part)
+        } else if let Some(notes) = find_area_below_header(scan, scan.area) {
+            note_page(notes)
+        } else if may_have_plain_notes && index > 0 && looks_like_plain_notes(scan) {
+            note_page(scan.area)
+        } else {
+            slide_page(scan.area, chosen)
         };
-        PageLayout {
-            slide: notes.is_none().then_some(scan.area),
-            notes,
-            warning,
-        }
-    };
-    scans.iter().enumerate().map(layout).collect()
+        layouts.push(layout);
+    }
+    layouts
 }
 
-fn split_page(scan: &PageScan, half: SlidePart) -> PageLayout {
-    let notes = half.opposite().of(scan.area);
-    let [slide, other] = [half, half.opposite()].map(SlidePart::name);
+/// Returns the layout of a page that only has notes.
+fn note_page(notes: Rect) -> PageLayout {
     PageLayout {
-        slide: Some(half.of(scan.area)),
-        notes: below_thumbnail(scan, notes).or(Some(notes)),
+        slide: None,
+        notes: Some(notes),
+        warning: Some(format!("the note pages are not published; {NOTES_KEPT}")),
+    }
+}
+
+/// Returns the layout of a page that is published as a whole.
+fn slide_page(page: Rect, chosen: Option<SlidePart>) -> PageLayout {
+    let warning = match usual_half(page) {
+        Some(half) if chosen.is_none() => Some(format!(
+            "the whole page is published, although it has room for a slide and its notes. \
+             If it has notes, import it into a new folder with `synod import --slide {}`",
+            half.name()
+        )),
+        _ => None,
+    };
+    PageLayout {
+        slide: Some(page),
+        notes: None,
+        warning,
+    }
+}
+
+/// Returns the layout of a page that has its slide in `half`, and notes in the other half.
+fn split_page(scan: &PageScan, half: SlidePart) -> PageLayout {
+    let notes = half.opposite().crop(scan.area);
+    let slide = half.name();
+    let other = half.opposite().name();
+    PageLayout {
+        slide: Some(half.crop(scan.area)),
+        notes: find_area_below_header(scan, notes).or(Some(notes)),
         warning: Some(format!(
             "the {slide} half is the slide, and the {other} half is not published; {NOTES_KEPT}. \
              If that is wrong, import it into a new folder with `synod import --slide {other}` or \
@@ -159,84 +186,127 @@ fn usual_half(page: Rect) -> Option<SlidePart> {
     }
 }
 
+/// Whether a page has the shape of two screens, of which `half` is one.
+fn can_split(page: Rect, half: SlidePart) -> bool {
+    usual_half(page).is_some_and(|usual| usual == half || usual == half.opposite())
+}
+
+/// Returns the half that has the slide, if the other half has Beamer's header on any page. The
+/// notes are on the same side of all pages, but a page without any may lack the header.
+fn find_half_by_header(scans: &[PageScan]) -> Option<SlidePart> {
+    for half in [Left, Right, Top, Bottom] {
+        for scan in scans {
+            let notes = half.opposite().crop(scan.area);
+            if find_area_below_header(scan, notes).is_some() {
+                return Some(half);
+            }
+        }
+    }
+    None
+}
+
 /// Returns the half that has the slide, if the pages seem to have notes without Beamer's header.
 fn guess_half(scans: &[PageScan], creator: &str) -> Option<SlidePart> {
-    let (page, usual) = scans
+    let page = scans
         .iter()
-        .find_map(|it| Some((it.area, usual_half(it.area)?)))?;
-    let millimetres = usual.of(page).height() * 25.4 / 72.0;
-    let is_beamer = creator.contains("Beamer")
-        || BEAMER_HEIGHTS
-            .iter()
-            .any(|it| (it - millimetres).abs() < 0.05);
-    if !is_beamer && !TYPESETTERS.iter().any(|it| creator.contains(it)) {
+        .map(|scan| scan.area)
+        .find(|page| usual_half(*page).is_some())?;
+    let usual = usual_half(page)?;
+    let is_side_by_side = usual == Left;
+
+    let is_beamer = creator.contains("Beamer") || has_beamer_height(usual.crop(page));
+    if !is_beamer && !TYPESETTERS.iter().any(|name| creator.contains(name)) {
         return None;
     }
 
-    let doubles = scans.iter().filter(|it| usual_half(it.area) == Some(usual));
-    let is_mostly = |test: &dyn Fn(&PageScan) -> bool| {
-        2 * doubles.clone().filter(|it| test(it)).count() > doubles.clone().count()
-    };
-    let has_slides = |half: SlidePart| is_mostly(&|it| has_slide(it, half.of(it.area)));
-    match [usual, usual.opposite()].map(has_slides) {
-        [true, false] => Some(usual),
-        [false, true] if is_beamer || usual == Left => Some(usual.opposite()),
-        _ if usual == Left => Some(usual),
-        // A poster has one background, and a handout on paper may have two slides.
-        _ => (is_beamer && page.width() < PAPER_WIDTH_MIN && !is_mostly(&has_background))
-            .then_some(usual),
+    // The case is clear if only one of the halves looks like a slide.
+    let double_pages: Vec<&PageScan> = scans
+        .iter()
+        .filter(|scan| usual_half(scan.area) == Some(usual))
+        .collect();
+    let usual_has_slides = holds_for_most(&double_pages, |scan| has_slide(scan, usual));
+    let other_has_slides = holds_for_most(&double_pages, |scan| has_slide(scan, usual.opposite()));
+    if usual_has_slides && !other_has_slides {
+        return Some(usual);
     }
+    if other_has_slides && !usual_has_slides && (is_beamer || is_side_by_side) {
+        return Some(usual.opposite());
+    }
+    if is_side_by_side {
+        return Some(usual);
+    }
+
+    // A tall page may also be a handout on paper with two slides, or a poster with one background.
+    let has_notes = is_beamer
+        && page.width() < PAPER_WIDTH_MIN
+        && !holds_for_most(&double_pages, has_background);
+    has_notes.then_some(usual)
 }
 
-/// Whether a half has something like the background of a slide.
-fn has_slide(scan: &PageScan, half: Rect) -> bool {
-    scan.marks.iter().any(|it| {
-        matches!(it.kind, MarkKind::Fill | MarkKind::Image)
-            && half.inflate(2.0, 2.0).contains_rect(it.bounds)
-            && it.bounds.area() > SLIDE_SHARE_MIN * half.area()
+fn holds_for_most(scans: &[&PageScan], condition: impl Fn(&PageScan) -> bool) -> bool {
+    let n_matching = scans.iter().filter(|scan| condition(scan)).count();
+    2 * n_matching > scans.len()
+}
+
+fn has_beamer_height(slide: Rect) -> bool {
+    let millimetres = slide.height() * MILLIMETRES_PER_INCH / POINTS_PER_INCH;
+    BEAMER_HEIGHTS
+        .iter()
+        .any(|height| (height - millimetres).abs() < HEIGHT_TOLERANCE)
+}
+
+/// Whether a half of a page has something like the background of a slide.
+fn has_slide(scan: &PageScan, half: SlidePart) -> bool {
+    let slide = half.crop(scan.area);
+    let with_margin = slide.inflate(BACKGROUND_TOLERANCE, BACKGROUND_TOLERANCE);
+    scan.marks.iter().any(|mark| {
+        matches!(mark.kind, MarkKind::Fill | MarkKind::Image)
+            && with_margin.contains_rect(mark.bounds)
+            && mark.bounds.area() > SLIDE_SHARE_MIN * slide.area()
     })
+}
+
+/// Whether a page looks like a note page of Beamer that has no header.
+fn looks_like_plain_notes(scan: &PageScan) -> bool {
+    let starts_notes = |mark: &Mark| NOTE_START.contains(mark.bounds.origin());
+    !has_background(scan) && scan.marks.first().is_some_and(starts_notes)
 }
 
 /// Whether a shape or an image fills exactly the page.
 fn has_background(scan: &PageScan) -> bool {
-    let is_background = |it: &Mark| it.glyph().is_none() && is_same_box(it.bounds, scan.area, 2.0);
-    scan.marks.iter().any(is_background)
+    scan.marks
+        .iter()
+        .any(|mark| !mark.is_glyph() && is_same_box(mark.bounds, scan.area, BACKGROUND_TOLERANCE))
 }
 
-fn is_same_box(one: Rect, other: Rect, tolerance: f64) -> bool {
-    let [one, other] = [one, other].map(|it| [it.x0, it.y0, it.x1, it.y1]);
-    (0..4).all(|it| (one[it] - other[it]).abs() < tolerance)
+/// If an area has the header of a Beamer note page, returns the rest of it. That header is a bar
+/// along the top, with a thumbnail of the slide at its right end.
+fn find_area_below_header(scan: &PageScan, area: Rect) -> Option<Rect> {
+    for scale in THUMBNAIL_SCALES {
+        let bar = Rect {
+            y1: area.y0 + scale * area.height(),
+            ..area
+        };
+        let thumbnail = Rect {
+            x0: area.x1 - scale * area.width(),
+            ..bar
+        };
+        if has_filled_box(scan, bar) && has_filled_box(scan, thumbnail) {
+            return Some(Rect { y0: bar.y1, ..area });
+        }
+    }
+    None
 }
 
-/// If an area has the header of a Beamer note page, returns the rest of it.
-fn below_thumbnail(scan: &PageScan, area: Rect) -> Option<Rect> {
-    let has_box = |wanted: Rect| {
-        let mut fills = scan
-            .marks
-            .iter()
-            .filter(|it| matches!(it.kind, MarkKind::Fill));
-        fills.any(|fill| is_same_box(fill.bounds, wanted, 0.2))
-    };
-    THUMBNAIL_SCALES.into_iter().find_map(|scale| {
-        let (x0, y1) = (
-            area.x1 - scale * area.width(),
-            area.y0 + scale * area.height(),
-        );
-        let has_header = has_box(Rect { y1, ..area }) && has_box(Rect { x0, y1, ..area });
-        has_header.then_some(Rect { y0: y1, ..area })
+fn has_filled_box(scan: &PageScan, bounds: Rect) -> bool {
+    scan.marks.iter().any(|mark| {
+        matches!(mark.kind, MarkKind::Fill) && is_same_box(mark.bounds, bounds, HEADER_TOLERANCE)
     })
 }
 
-/// Returns the texts of the sticky notes and other comments on a page.
-pub fn list_comments(page: &Page<'_>) -> Vec<String> {
-    let annotations = page.raw().get::<Array<'_>>("Annots");
-    let comment = |annotation: Dict<'_>| {
-        let kind = annotation.get::<Name<'_>>("Subtype")?;
-        let is_shown = annotation.get::<u32>("F").unwrap_or(0) & NOT_SHOWN == 0;
-        let text = annotation.get::<PdfString<'_>>("Contents")?;
-        (!is_shown || !NO_COMMENTS.contains(&kind.as_str()))
-            .then(|| decode_text_string(text.as_bytes()))
-    };
-    let annotations = annotations.iter().flat_map(Array::iter::<Dict<'_>>);
-    annotations.filter_map(comment).collect()
+fn is_same_box(one: Rect, other: Rect, tolerance: f64) -> bool {
+    (one.x0 - other.x0).abs() < tolerance
+        && (one.y0 - other.y0).abs() < tolerance
+        && (one.x1 - other.x1).abs() < tolerance
+        && (one.y1 - other.y1).abs() < tolerance
 }

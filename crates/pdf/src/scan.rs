@@ -1,6 +1,10 @@
 //! Lists everything that a page paints, in order, without drawing it.
+//!
+//! The library interprets the page, and calls a [`Device`] for each operation. Ours records marks,
+//! and counts steps and pixels, so that a page that is too expensive is refused before it is drawn.
 
 use crate::Error;
+use crate::mark::{Mark, MarkKind, Region};
 use crate::strings::{decode_text_string, to_searchable_text};
 use crate::text::PlacedGlyph;
 use hayro_svg::hayro_interpret::font::{Glyph, GlyphRun};
@@ -27,74 +31,24 @@ pub const PAGE_PIXELS_MAX: u64 = 250_000_000;
 pub const PAGE_STEPS_MAX: usize = 400_000;
 /// The maximum number of pairs of a glyph or an image, and a shape that may cover it.
 const PAIRS_MAX: u64 = 1_000_000_000;
+/// So many open clipping paths and groups cost one more step. Each mark has a list of the clipping
+/// paths around it, though rarely of more than five.
+const NESTING_PER_STEP: usize = 32;
 /// The size of a glyph in its own coordinates.
 const UNITS_PER_EM: f64 = 1000.0;
-
-/// A path in the coordinates of the page, as an area.
-pub struct Region(BezPath, FillRule);
-
-impl Region {
-    pub fn contains(&self, point: Point) -> bool {
-        match self.1 {
-            FillRule::NonZero => self.0.winding(point) != 0,
-            FillRule::EvenOdd => self.0.winding(point) % 2 != 0,
-        }
-    }
-
-    /// Whether the edge of its bounding box runs through `area`.
-    pub fn cuts(&self, area: Rect) -> bool {
-        let bounds = self.0.control_box();
-        bounds.overlaps(area) && !bounds.contains_rect(area)
-    }
-
-    /// Whether it is an upright rectangle that contains `area`.
-    pub fn is_box_around(&self, area: Rect) -> bool {
-        let bounds = self.0.control_box();
-        bounds.contains_rect(area)
-            && (self.0.area().abs() / bounds.area() - 1.0).abs() < 1e-6
-            && self.contains(area.center())
-    }
-}
-
-/// Something that a page paints.
-pub struct Mark {
-    pub kind: MarkKind,
-    /// Its bounding box, before it is clipped.
-    pub bounds: Rect,
-    /// It paints only where all of these overlap: the clipping paths, and its own if it is filled.
-    pub regions: Vec<Rc<Region>>,
-    /// Its colour, if it has only one.
-    pub colour: Option<[u8; 3]>,
-    /// Its opacity, including that of the groups around it.
-    pub opacity: f32,
-    /// Whether a mask, a pattern or a blend mode may let the things below it show.
-    pub is_blended: bool,
-}
-
-pub enum MarkKind {
-    Glyph(PlacedGlyph),
-    /// A glyph that is only there to be found, such as the recognised text of a scan.
-    UnpaintedGlyph(PlacedGlyph),
-    Fill,
-    /// A line of this width.
-    Stroke(f64),
-    Image,
-}
-
-impl Mark {
-    pub fn glyph(&self) -> Option<&PlacedGlyph> {
-        match &self.kind {
-            MarkKind::Glyph(glyph) | MarkKind::UnpaintedGlyph(glyph) => Some(glyph),
-            _ => None,
-        }
-    }
-}
+/// The width that we assume for a glyph if its font gives none, in those coordinates.
+const DEFAULT_GLYPH_WIDTH: f64 = 0.6 * UNITS_PER_EM;
+/// The height that we assume for a glyph without an outline, likewise.
+const DEFAULT_GLYPH_HEIGHT: f64 = 0.7 * UNITS_PER_EM;
+/// The accuracy with which a shape becomes a path. It makes no difference for a rectangle.
+const PATH_TOLERANCE: f64 = 0.1;
 
 /// Everything about a page that is known before it is drawn.
 #[derive(Default)]
 pub struct PageScan {
     /// The whole page.
     pub area: Rect,
+    /// What it paints, from the bottom to the top.
     pub marks: Vec<Mark>,
     /// The number of marks, clipping paths and groups, also those in patterns, masks and fonts.
     pub n_steps: usize,
@@ -102,13 +56,21 @@ pub struct PageScan {
     n_pixels: u64,
     /// Its number in the PDF.
     number: usize,
+    /// The clipping paths that are in effect.
     clips: Vec<Rc<Region>>,
-    /// The opacity of each open group, and whether it is blended.
-    groups: Vec<(f32, bool)>,
+    /// The groups that are open.
+    groups: Vec<TransparencyGroup>,
     /// For each open marked content, the text that it stands for. Its first glyph takes that.
     actual_texts: Vec<Option<String>>,
     /// The patterns, masks and glyphs that have been searched for images.
     visited: BTreeSet<u128>,
+}
+
+/// A group of marks that are blended into the page together.
+struct TransparencyGroup {
+    opacity: f32,
+    /// Whether a mask or a blend mode may let the things below it show.
+    is_blended: bool,
 }
 
 /// Scans the page with this number. Unwinds with an [`Error`] if it exceeds a limit.
@@ -125,12 +87,21 @@ pub fn scan_page<'a>(page: &'a Page<'a>, number: usize, cache: &InterpreterCache
     };
     interpret_page(page, &mut context, &mut scan);
 
-    let count = |test: fn(&Mark) -> bool| scan.marks.iter().filter(|it| test(it)).count() as u64;
-    let n_coverable = count(|it| it.glyph().is_some() || matches!(it.kind, MarkKind::Image));
-    if n_coverable * count(|it| it.glyph().is_none()) > PAIRS_MAX {
+    // The search for hidden marks compares each glyph and image with everything that may cover it.
+    let n_glyphs = scan.marks.iter().filter(|mark| mark.is_glyph()).count() as u64;
+    let n_images = scan.marks.iter().filter(|mark| mark.is_image()).count() as u64;
+    let n_covers = scan.marks.len() as u64 - n_glyphs;
+    if (n_glyphs + n_images) * n_covers > PAIRS_MAX {
         refuse(Error::TooDetailed(number));
     }
     scan
+}
+
+/// Returns the number of pixels that a stream declares, which is 0 if it is not an image.
+pub fn read_pixel_count(stream: &Stream<'_>) -> u64 {
+    let width = stream.dict().get::<u32>("Width").unwrap_or(0);
+    let height = stream.dict().get::<u32>("Height").unwrap_or(0);
+    u64::from(width) * u64::from(height)
 }
 
 /// Ends the conversion. Nothing but unwinding can stop the library in the middle of a page.
@@ -140,46 +111,42 @@ fn refuse(error: Error) -> ! {
 
 impl PageScan {
     fn count_step(&mut self) {
-        // Each mark has a list of the clipping paths around it, rarely more than five.
-        self.n_steps += 1 + (self.clips.len() + self.groups.len()) / 32;
+        let nesting = self.clips.len() + self.groups.len();
+        self.n_steps += 1 + nesting / NESTING_PER_STEP;
         if self.n_steps > PAGE_STEPS_MAX {
             refuse(Error::TooDetailed(self.number));
         }
     }
 
-    fn count_pixels(&mut self, sides: [u32; 2]) {
-        let n_pixels: u64 = sides.map(u64::from).iter().product();
+    fn count_pixels(&mut self, n_pixels: u64) {
         if n_pixels > IMAGE_PIXELS_MAX || self.n_pixels + n_pixels > PAGE_PIXELS_MAX {
             refuse(Error::ImageTooLarge(self.number));
         }
         self.n_pixels += n_pixels;
     }
 
+    fn count_mask_pixels(&mut self, image: &RasterImage<'_>) {
+        for key in ["SMask", "Mask"] {
+            if let Some(mask) = image.stream().dict().get::<Stream<'_>>(key) {
+                self.count_pixels(read_pixel_count(&mask));
+            }
+        }
+    }
+
     /// Whether something below an image may show through it.
-    fn has_holes(&mut self, image: &RasterImage<'_>, bounds: Rect) -> bool {
+    fn has_holes(&self, image: &RasterImage<'_>, bounds: Rect) -> bool {
         let entries = image.stream().dict();
-        for mask in ["SMask", "Mask"]
+        let has_mask = ["SMask", "Mask", "SMaskInData"]
             .iter()
-            .filter_map(|it| entries.get::<Stream<'_>>(it))
-        {
-            self.count_pixels(
-                ["Width", "Height"].map(|it| mask.dict().get::<u32>(it).unwrap_or(0)),
-            );
+            .any(|key| entries.contains_key(key));
+        if !has_mask {
+            return false;
         }
-        let mut has_holes = ["SMask", "Mask", "SMaskInData"]
-            .iter()
-            .any(|it| entries.contains_key(it));
-        // Screenshots often have a mask that hides nothing. Only decoding tells.
-        let is_below = |it: &Mark| it.glyph().is_some() && bounds.contains_rect(it.bounds);
-        if has_holes && self.marks.iter().any(is_below) {
-            image.with_rgba(
-                |_, alpha| {
-                    has_holes = alpha.is_some_and(|it| it.data.iter().any(|it| *it < u8::MAX));
-                },
-                None,
-            );
-        }
-        has_holes
+
+        // Screenshots often have a mask that hides nothing. Only decoding tells, so we do that if
+        // there is text below the image.
+        let is_text_below = |mark: &Mark| mark.is_glyph() && bounds.contains_rect(mark.bounds);
+        !self.marks.iter().any(is_text_below) || has_translucent_pixels(image)
     }
 
     fn add_mark(&mut self, kind: MarkKind, bounds: Rect, is_blended: bool) -> &mut Mark {
@@ -189,12 +156,13 @@ impl PageScan {
             bounds,
             regions: self.clips.clone(),
             colour: None,
-            opacity: self.groups.iter().map(|it| it.0).product(),
-            is_blended: is_blended || self.groups.iter().any(|it| it.1),
+            opacity: self.groups.iter().map(|group| group.opacity).product(),
+            is_blended: is_blended || self.groups.iter().any(|group| group.is_blended),
         });
         self.marks.last_mut().expect("it has just been added")
     }
 
+    /// Adds a mark with the colour and the opacity of its paint.
     fn add_painted_mark(
         &mut self,
         kind: MarkKind,
@@ -203,12 +171,13 @@ impl PageScan {
     ) -> &mut Mark {
         let is_blended = self.visit_blending(props.soft_mask.as_ref(), props.blend_mode);
         self.visit_paint(&props.paint);
+
         let mark = self.add_mark(kind, bounds, is_blended);
         match &props.paint {
             Paint::Color(colour) => {
                 let [red, green, blue, alpha] = colour.to_rgba().to_rgba8();
                 mark.colour = Some([red, green, blue]);
-                mark.opacity *= f32::from(alpha) / 255.0;
+                mark.opacity *= f32::from(alpha) / f32::from(u8::MAX);
             }
             Paint::Pattern(pattern) => match &**pattern {
                 Pattern::Shading(gradient) => mark.opacity *= gradient.opacity,
@@ -223,8 +192,8 @@ impl PageScan {
         if let Paint::Pattern(pattern) = paint
             && let Pattern::Tiling(tile) = &**pattern
         {
-            self.visit(pattern.cache_key(), |it| {
-                tile.interpret(it, Affine::IDENTITY, false);
+            self.visit(pattern.cache_key(), |scan| {
+                tile.interpret(scan, Affine::IDENTITY, false);
             });
         }
     }
@@ -232,7 +201,7 @@ impl PageScan {
     /// Searches a mask for images. Returns whether things below may show.
     fn visit_blending(&mut self, mask: Option<&SoftMask<'_>>, mode: BlendMode) -> bool {
         if let Some(mask) = mask {
-            self.visit(mask.cache_key(), |it| mask.interpret(it));
+            self.visit(mask.cache_key(), |scan| mask.interpret(scan));
         }
         mask.is_some() || mode != BlendMode::Normal
     }
@@ -247,67 +216,79 @@ impl PageScan {
     }
 
     fn text_of_glyph(&mut self, glyph: &Glyph<'_>) -> String {
-        let actual = self.actual_texts.iter_mut().flatten().next();
-        to_searchable_text(&match (actual, glyph.as_unicode()) {
+        let actual_text = self.actual_texts.iter_mut().flatten().next();
+        let text = match (actual_text, glyph.as_unicode()) {
             (Some(text), _) => take(text),
-            (_, Some(BfString::Char(letter))) => letter.to_string(),
-            (_, Some(BfString::String(text))) => text,
+            (None, Some(BfString::Char(letter))) => letter.to_string(),
+            (None, Some(BfString::String(text))) => text,
             (None, None) => String::new(),
-        })
+        };
+        to_searchable_text(&text)
+    }
+
+    /// Adds the mark of a glyph. `placement` is its transform within its run.
+    fn add_glyph<'a>(
+        &mut self,
+        glyph: &Glyph<'a>,
+        placement: Affine,
+        props: &DrawProps<'a>,
+        mode: &DrawMode,
+    ) {
+        let text = self.text_of_glyph(glyph);
+
+        // A glyph of a Type 3 font is a drawing of its own, which may contain images.
+        if let Glyph::Type3(drawing) = glyph {
+            self.visit(drawing.cache_key(), |scan| {
+                drawing.interpret(scan, props.transform, placement, &props.paint);
+            });
+        }
+
+        let metrics = GlyphMetrics::measure(glyph);
+        let has_actual_text = self.actual_texts.iter().any(Option::is_some);
+        let is_missing = !metrics.has_ink && text.contains(char::is_alphanumeric);
+        let is_unknown = metrics.has_ink && text.is_empty() && !has_actual_text;
+
+        let transform = props.transform * placement;
+        let origin = transform * Point::ORIGIN;
+        let forward = transform * Point::new(UNITS_PER_EM, 0.0) - origin;
+        let top = transform * Point::new(0.0, UNITS_PER_EM);
+        let placed = PlacedGlyph {
+            text,
+            origin,
+            advance: forward * metrics.width / UNITS_PER_EM,
+            direction: forward.normalize(),
+            size: top.distance(origin),
+            is_missing,
+            is_unknown,
+        };
+
+        let kind = match mode {
+            DrawMode::Invisible => MarkKind::UnpaintedGlyph(placed),
+            _ => MarkKind::Glyph(placed),
+        };
+        self.add_painted_mark(kind, transform.transform_rect_bbox(metrics.bounds), props);
     }
 }
 
 impl<'a> Device<'a> for PageScan {
     fn draw_glyph_run(&mut self, run: &GlyphRun<'_, 'a>, props: DrawProps<'a>, mode: &DrawMode) {
         for glyph in run.glyphs() {
-            let transform = props.transform * glyph.transform();
-            let origin = transform * Point::ORIGIN;
-            let forward = transform * Point::new(UNITS_PER_EM, 0.0) - origin;
-            let text = self.text_of_glyph(glyph);
-            let (width, ink, is_missing) = match &**glyph {
-                Glyph::Outline(glyph) => {
-                    let ink = Some(glyph.outline().control_box()).filter(|it| it.area() > 0.0);
-                    let is_blank = ink.is_none() && text.contains(char::is_alphanumeric);
-                    (glyph.advance_width(), ink, is_blank)
-                }
-                Glyph::Type3(drawing) => {
-                    let place = glyph.transform();
-                    self.visit(drawing.cache_key(), |it| {
-                        drawing.interpret(it, props.transform, place, &props.paint);
-                    });
-                    (None, None, false)
-                }
-            };
-            let has_ink = ink.is_some() || matches!(&**glyph, Glyph::Type3(_));
-            let is_replaced = self.actual_texts.iter().any(Option::is_some);
-            let is_unknown = has_ink && text.is_empty() && !is_replaced;
-            let width = width.map_or(0.6 * UNITS_PER_EM, f64::from);
-            let ink = ink.unwrap_or(Rect::new(0.0, 0.0, width, 0.7 * UNITS_PER_EM));
-            let placed = PlacedGlyph {
-                text,
-                origin,
-                advance: forward * width / UNITS_PER_EM,
-                direction: forward.normalize(),
-                size: (transform * Point::new(0.0, UNITS_PER_EM)).distance(origin),
-                is_missing,
-                is_unknown,
-            };
-            let kind = match mode {
-                DrawMode::Invisible => MarkKind::UnpaintedGlyph(placed),
-                _ => MarkKind::Glyph(placed),
-            };
-            self.add_painted_mark(kind, transform.transform_rect_bbox(ink), &props);
+            self.add_glyph(glyph, glyph.transform(), &props, mode);
         }
     }
 
     fn draw_image(&mut self, image: Image<'a, '_>, props: ImageDrawProps<'a>) {
-        let (width, height) = (image.width(), image.height());
-        self.count_pixels([width, height]);
-        let frame = Rect::new(0.0, 0.0, width.into(), height.into());
+        self.count_pixels(u64::from(image.width()) * u64::from(image.height()));
+        let frame = Rect::new(0.0, 0.0, image.width().into(), image.height().into());
         let bounds = props.transform.transform_rect_bbox(frame);
-        let (mut kind, mut has_holes) = (MarkKind::Image, true);
+
+        let mut kind = MarkKind::Image;
+        let mut has_holes = true;
         match &image {
-            Image::Raster(raster) => has_holes = self.has_holes(raster, bounds),
+            Image::Raster(raster) => {
+                self.count_mask_pixels(raster);
+                has_holes = self.has_holes(raster, bounds);
+            }
             // The library draws a stencil for a pattern as a shape with a mask.
             Image::Stencil(stencil) => stencil.with_stencil(
                 |_, paint| {
@@ -319,10 +300,13 @@ impl<'a> Device<'a> for PageScan {
                 None,
             ),
         }
+
         let is_blended = self.visit_blending(props.soft_mask.as_ref(), props.blend_mode);
-        let region = Region(props.transform * frame.to_path(0.1), FillRule::NonZero);
         let mark = self.add_mark(kind, bounds, is_blended || has_holes);
-        mark.regions.push(region.into());
+        mark.regions.push(Rc::new(Region {
+            path: props.transform * frame.to_path(PATH_TOLERANCE),
+            fill_rule: FillRule::NonZero,
+        }));
     }
 
     fn draw_path(&mut self, path: &BezPath, props: DrawProps<'a>, mode: &DrawMode) {
@@ -331,11 +315,11 @@ impl<'a> Device<'a> for PageScan {
         match mode {
             DrawMode::Fill(rule) | DrawMode::FillAndStroke(rule, _) => {
                 let mark = self.add_painted_mark(MarkKind::Fill, bounds, &props);
-                mark.regions
-                    .push(Region(close_subpaths(&path), *rule).into());
+                mark.regions.push(closed_region(&path, *rule));
             }
             DrawMode::Stroke(line) => {
-                let width = f64::from(line.line_width) * props.transform.determinant().abs().sqrt();
+                let scale = props.transform.determinant().abs().sqrt();
+                let width = f64::from(line.line_width) * scale;
                 let bounds = bounds.inflate(width / 2.0, width / 2.0);
                 self.add_painted_mark(MarkKind::Stroke(width), bounds, &props);
             }
@@ -347,8 +331,7 @@ impl<'a> Device<'a> for PageScan {
 
     fn push_clip_path(&mut self, clip: &ClipPath) {
         self.count_step();
-        self.clips
-            .push(Region(close_subpaths(&clip.path), clip.fill).into());
+        self.clips.push(closed_region(&clip.path, clip.fill));
     }
 
     fn pop_clip(&mut self) {
@@ -363,7 +346,10 @@ impl<'a> Device<'a> for PageScan {
     ) {
         self.count_step();
         let is_blended = self.visit_blending(mask.as_ref(), mode);
-        self.groups.push((opacity, is_blended));
+        self.groups.push(TransparencyGroup {
+            opacity,
+            is_blended,
+        });
     }
 
     fn pop_transparency_group(&mut self) {
@@ -371,9 +357,9 @@ impl<'a> Device<'a> for PageScan {
     }
 
     fn begin_marked_content(&mut self, _: &[u8], properties: Option<&Dict<'_>>) {
-        let text = properties.and_then(|it| it.get::<PdfString<'_>>("ActualText"));
+        let text = properties.and_then(|entries| entries.get::<PdfString<'_>>("ActualText"));
         self.actual_texts
-            .push(text.map(|it| decode_text_string(it.as_bytes())));
+            .push(text.map(|text| decode_text_string(text.as_bytes())));
     }
 
     fn end_marked_content(&mut self) {
@@ -381,12 +367,58 @@ impl<'a> Device<'a> for PageScan {
     }
 }
 
-/// A PDF fills an open path as if it were closed, but a winding number needs the last edge.
-fn close_subpaths(path: &BezPath) -> BezPath {
-    let subpaths = path
+/// The extent of a glyph in its own coordinates, estimated where its font does not tell.
+struct GlyphMetrics {
+    /// The distance to the next glyph.
+    width: f64,
+    bounds: Rect,
+    /// Whether it draws anything.
+    has_ink: bool,
+}
+
+impl GlyphMetrics {
+    fn measure(glyph: &Glyph<'_>) -> GlyphMetrics {
+        let default_bounds = |width| Rect::new(0.0, 0.0, width, DEFAULT_GLYPH_HEIGHT);
+        match glyph {
+            Glyph::Outline(glyph) => {
+                let ink = glyph.outline().control_box();
+                let has_ink = ink.area() > 0.0;
+                let width = glyph.advance_width().map_or(DEFAULT_GLYPH_WIDTH, f64::from);
+                GlyphMetrics {
+                    width,
+                    bounds: if has_ink { ink } else { default_bounds(width) },
+                    has_ink,
+                }
+            }
+            Glyph::Type3(_) => GlyphMetrics {
+                width: DEFAULT_GLYPH_WIDTH,
+                bounds: default_bounds(DEFAULT_GLYPH_WIDTH),
+                has_ink: true,
+            },
+        }
+    }
+}
+
+/// Decodes an image to tell whether any pixel is not opaque. If decoding fails, we assume so.
+fn has_translucent_pixels(image: &RasterImage<'_>) -> bool {
+    let mut is_translucent = true;
+    image.with_rgba(
+        |_, mask| {
+            is_translucent =
+                mask.is_some_and(|mask| mask.data.iter().any(|alpha| *alpha < u8::MAX));
+        },
+        None,
+    );
+    is_translucent
+}
+
+/// Returns the area inside a path. A PDF fills an open subpath as if it were closed, but a winding
+/// number needs the last edge, so we add that.
+fn closed_region(path: &BezPath, fill_rule: FillRule) -> Rc<Region> {
+    let path = path
         .elements()
-        .chunk_by(|_, next| !matches!(next, PathEl::MoveTo(_)));
-    subpaths
-        .flat_map(|it| it.iter().copied().chain([PathEl::ClosePath]))
-        .collect()
+        .chunk_by(|_, next| !matches!(next, PathEl::MoveTo(_)))
+        .flat_map(|subpath| subpath.iter().copied().chain([PathEl::ClosePath]))
+        .collect();
+    Rc::new(Region { path, fill_rule })
 }

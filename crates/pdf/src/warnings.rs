@@ -1,33 +1,50 @@
 //! Turns the problems of single pages into one sentence for each problem, with all its pages.
 
-/// Each problem with the numbers of its pages, in the order in which they first occur.
+/// The problems of a document, in the order in which they first occur.
 #[derive(Default)]
-pub struct Warnings(Vec<(String, Vec<usize>)>);
+pub struct Warnings {
+    problems: Vec<Problem>,
+}
+
+struct Problem {
+    message: String,
+    /// The numbers of the pages that have it.
+    pages: Vec<usize>,
+}
 
 impl Warnings {
-    /// Records a problem. Pages come in order.
-    pub fn add(&mut self, page: usize, problem: String) {
-        match self.0.iter_mut().find(|(known, _)| *known == problem) {
-            Some((_, pages)) => pages.push(page),
-            None => self.0.push((problem, vec![page])),
+    /// Records a problem. Pages must be added in ascending order.
+    pub fn add(&mut self, page: usize, message: String) {
+        let known = self
+            .problems
+            .iter_mut()
+            .find(|problem| problem.message == message);
+        match known {
+            Some(problem) => problem.pages.push(page),
+            None => self.problems.push(Problem {
+                message,
+                pages: vec![page],
+            }),
         }
     }
 
     /// Returns sentences such as `pages 2–5, 9: an image cannot be read`.
     pub fn into_sentences(self) -> Vec<String> {
-        let describe = |(problem, pages): (String, Vec<usize>)| {
-            let ranges = pages
-                .chunk_by(|one, next| one + 1 == *next)
-                .map(|run| match run {
-                    [first, .., last] => format!("{first}–{last}"),
-                    _ => run[0].to_string(),
-                });
-            let noun = if pages.len() == 1 { "page" } else { "pages" };
-            format!(
-                "{noun} {}: {problem}",
-                ranges.collect::<Vec<_>>().join(", ")
-            )
-        };
-        self.0.into_iter().map(describe).collect()
+        self.problems.iter().map(describe).collect()
+    }
+}
+
+fn describe(problem: &Problem) -> String {
+    let Problem { message, pages } = problem;
+    let noun = if pages.len() == 1 { "page" } else { "pages" };
+    let runs = pages.chunk_by(|page, next| page + 1 == *next);
+    let ranges: Vec<String> = runs.map(format_range).collect();
+    format!("{noun} {}: {message}", ranges.join(", "))
+}
+
+fn format_range(pages: &[usize]) -> String {
+    match pages {
+        [first, .., last] => format!("{first}–{last}"),
+        _ => pages[0].to_string(),
     }
 }
