@@ -1,5 +1,4 @@
 //! Turns a lecture that was made with another program into the files of a deck.
 
 pub mod markdown;
-mod page_matching;
 pub mod pdf;
