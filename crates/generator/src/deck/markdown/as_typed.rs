@@ -7,6 +7,10 @@ use std::ops::Range;
 /// How many characters are scanned for the end of an image's file name.
 const FILE_NAME_MAX: usize = 500;
 
+/// The highest day and month in a date.
+const DAY_MAX: u64 = 31;
+const MONTH_MAX: u64 = 12;
+
 /// The months of the languages that write a day as `1.`, as far as English or German has them.
 const MONTHS: &str = "jan januar january feb februar february mär märz march apr april mai may jun \
                       juni june jul juli july aug august sep sept september okt oktober october \
@@ -21,28 +25,18 @@ pub fn find_literal_sign(line: &str, is_only_line: bool) -> Option<usize> {
         return Some(line.len() - text.len());
     }
 
+    // The same signs can begin the text of a list item.
     let (marker, item) = text.split_once(' ')?;
-    let item = item.trim_start();
     let is_item = ["-", "*", "+"].contains(&marker) || parse_item_number(marker).is_some();
-    // Nobody puts a quotation that begins with a number into a list.
-    let is_comparison = item.strip_prefix("> ").is_some_and(starts_with_amount);
-    (is_item && (is_comparison || begins_with_literal_sign(item))).then(|| line.len() - item.len())
-}
+    if !is_item {
+        return None;
+    }
 
-fn begins_with_literal_sign(text: &str) -> bool {
-    let after_sign = text.strip_prefix('>').unwrap_or_default();
-    let is_comparison = starts_with_amount(after_sign) || after_sign.starts_with('=');
-    let mut words = text.split_whitespace();
-    let mut is_next_at_most = |max| {
-        words
-            .next()
-            .and_then(parse_item_number)
-            .is_some_and(|number| number <= max)
-    };
-    let is_day_and_month = is_next_at_most(31) && is_next_at_most(12);
-    let is_date = is_day_and_month
-        && (!text.starts_with("1. 1. ") || words.next().is_some_and(starts_with_amount));
-    is_comparison || is_date || text.starts_with("# of ") || text.starts_with(">>> ")
+    // Nobody puts a quotation that begins with a number into a list.
+    let item = item.trim_start();
+    let is_comparison = item.strip_prefix("> ").is_some_and(starts_with_amount);
+    let is_literal = is_comparison || begins_with_literal_sign(item);
+    is_literal.then(|| line.len() - item.len())
 }
 
 /// Whether a text begins with a number, perhaps after a currency.
@@ -51,10 +45,6 @@ pub fn starts_with_amount(text: &str) -> bool {
         .strip_prefix(['$', '€', '£', '¥', '.', '-', '−'])
         .unwrap_or(text);
     number.starts_with(|first: char| first.is_ascii_digit())
-}
-
-fn parse_item_number(marker: &str) -> Option<u64> {
-    marker.strip_suffix(['.', ')'])?.parse().ok()
 }
 
 /// Counts the items of a numbered list, to notice one that has been given another number.
@@ -66,6 +56,7 @@ pub struct ListNumbers {
 }
 
 impl ListNumbers {
+    /// Begins a list whose first item has this number.
     pub fn starting_at(first: u64) -> ListNumbers {
         ListNumbers {
             first,
@@ -77,20 +68,17 @@ impl ListNumbers {
     /// Counts an item, given its source. Returns its number if a new list has to begin with it.
     pub fn count_item(&mut self, item: &str) -> Option<u64> {
         let mut words = item.split_whitespace();
-        let typed = words
-            .next()
-            .and_then(parse_item_number)
-            .unwrap_or(self.next);
-        let word = words
-            .next()
-            .unwrap_or_default()
-            .trim_end_matches(['.', ',', ':']);
-        let is_date = MONTHS.split(' ').any(|month| month == word.to_lowercase());
-        self.is_automatic &= typed == self.first && !is_date;
+        let marker = words.next().unwrap_or_default();
+        let typed = parse_item_number(marker).unwrap_or(self.next);
+        let is_date = words.next().is_some_and(is_month_name);
+        if typed != self.first || is_date {
+            self.is_automatic = false;
+        }
 
-        let restart = (typed != self.next && !self.is_automatic).then_some(typed);
-        self.next = restart.unwrap_or(self.next).saturating_add(1);
-        restart
+        let needs_new_list = typed != self.next && !self.is_automatic;
+        let shown = if needs_new_list { typed } else { self.next };
+        self.next = shown.saturating_add(1);
+        needs_new_list.then_some(typed)
     }
 }
 
@@ -102,13 +90,15 @@ pub fn find_image_names_with_spaces(line: &str) -> Vec<Range<usize>> {
     while let Some((before, image)) = line[done..].split_once("![")
         && let Some((_, rest)) = image.split_once("](")
     {
+        // After an odd number of backticks, we are inside inline code.
         let is_code = line[..done + before.len()].matches('`').count() % 2 == 1;
+        let is_escaped = before.ends_with('\\');
         done = line.len() - rest.len();
+
+        // The name may be followed by a title in quotation marks.
         let target = up_to_closing_parenthesis(rest).unwrap_or_default();
         let name = target.split(" \"").next().unwrap_or_default().trim_end();
-        let needs_brackets =
-            name.contains(' ') && !name.starts_with(' ') && !name.contains(['<', '>']);
-        if needs_brackets && has_image_extension(name) && !is_code && !before.ends_with('\\') {
+        if needs_angle_brackets(name) && has_image_extension(name) && !is_code && !is_escaped {
             names.push(done..done + name.len());
             done += name.len();
         }
@@ -118,11 +108,48 @@ pub fn find_image_names_with_spaces(line: &str) -> Vec<Range<usize>> {
 
 /// Returns `text` up to the parenthesis that closes one that was opened before it.
 pub fn up_to_closing_parenthesis(text: &str) -> Option<&str> {
-    let mut open = 1;
-    let mut letters = text.char_indices().take(FILE_NAME_MAX);
-    let end = letters.find(|(_, letter)| {
-        open += i32::from(*letter == '(') - i32::from(*letter == ')');
-        open == 0
-    });
-    Some(&text[..end?.0])
+    let mut depth = 0;
+    for (offset, letter) in text.char_indices().take(FILE_NAME_MAX) {
+        match letter {
+            '(' => depth += 1,
+            ')' if depth == 0 => return Some(&text[..offset]),
+            ')' => depth -= 1,
+            _ => {}
+        }
+    }
+    None
+}
+
+/// Whether a text begins with a comparison, a date, `# of` or a Python prompt.
+fn begins_with_literal_sign(text: &str) -> bool {
+    let after_sign = text.strip_prefix('>').unwrap_or_default();
+    let is_comparison = starts_with_amount(after_sign) || after_sign.starts_with('=');
+    is_comparison || starts_with_date(text) || text.starts_with("# of ") || text.starts_with(">>> ")
+}
+
+/// Whether a text begins with a date such as `24. 12.`, which looks like two nested lists.
+fn starts_with_date(text: &str) -> bool {
+    let mut words = text.split_whitespace();
+    for max in [DAY_MAX, MONTH_MAX] {
+        let number = words.next().and_then(parse_item_number);
+        if number.is_none_or(|number| number > max) {
+            return false;
+        }
+    }
+
+    // Nested lists really begin with `1. 1.`, so that is only a date if a year follows.
+    !text.starts_with("1. 1. ") || words.next().is_some_and(starts_with_amount)
+}
+
+fn is_month_name(word: &str) -> bool {
+    let word = word.trim_end_matches(['.', ',', ':']).to_lowercase();
+    MONTHS.split(' ').any(|month| month == word)
+}
+
+fn parse_item_number(marker: &str) -> Option<u64> {
+    marker.strip_suffix(['.', ')'])?.parse().ok()
+}
+
+fn needs_angle_brackets(name: &str) -> bool {
+    name.contains(' ') && !name.starts_with(' ') && !name.contains(['<', '>'])
 }

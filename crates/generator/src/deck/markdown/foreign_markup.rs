@@ -3,9 +3,9 @@
 //! Only a block that is explicitly hidden is removed. Anything that could also be ordinary text,
 //! such as a line that begins with `Note:`, stays on the slide and gets a warning.
 
+use crate::deck::markdown::code_blocks::CodeFenceTracker;
 use crate::deck::markdown::filler::{LETTER, SPACE};
 use crate::deck::markdown::markers::{block_attributes, has_block_class};
-use crate::deck::markdown::pasted::CodeFenceTracker;
 use pulldown_cmark::RefDefs;
 use std::borrow::Cow;
 use std::collections::BTreeMap;
@@ -41,7 +41,8 @@ pub fn blank_hidden_blocks(text: &str) -> (Cow<'_, str>, Vec<MarkupWarning>) {
         return (text.into(), Vec::new());
     }
 
-    let (mut public, mut warnings) = (String::with_capacity(text.len()), Vec::new());
+    let mut public = String::with_capacity(text.len());
+    let mut warnings = Vec::new();
     let mut code = CodeFenceTracker::default();
     // The number of open blocks, counted from the outermost hidden one.
     let mut depth = 0_usize;
@@ -51,7 +52,7 @@ pub fn blank_hidden_blocks(text: &str) -> (Cow<'_, str>, Vec<MarkupWarning>) {
         let is_fence = !code.scan_line_is_code(line) && mark.starts_with(":::");
         let attributes = mark.trim_matches([':', ' ']);
         let opens = is_fence && !attributes.is_empty();
-        let hides = depth > 0 || opens && has_hidden_block_class(attributes);
+        let hides = depth > 0 || (opens && has_hidden_block_class(attributes));
 
         // Blocks inside a hidden one need no warning of their own, and columns are supported.
         if opens && depth == 0 && (hides || !has_block_class(mark, &["column", "columns"])) {
@@ -59,6 +60,7 @@ pub fn blank_hidden_blocks(text: &str) -> (Cow<'_, str>, Vec<MarkupWarning>) {
             let start = public.len() + line.len() - line.trim_start().len();
             warnings.push(fenced_block_warning(start..start + mark.len(), hides));
         }
+
         if hides {
             let blank = line
                 .bytes()
@@ -78,7 +80,7 @@ pub fn blank_hidden_blocks(text: &str) -> (Cow<'_, str>, Vec<MarkupWarning>) {
 /// Returns whether a block with these attributes is hidden: `notes`, or `{#id .notes}`.
 fn has_hidden_block_class(attributes: &str) -> bool {
     // Quarto hides such a block only in some formats.
-    let is_condition = |it: &str| it.starts_with("when-") || it.starts_with("unless-");
+    let is_condition = |word: &str| word.starts_with("when-") || word.starts_with("unless-");
     has_block_class(attributes, &HIDDEN_CLASSES) && !block_attributes(attributes).any(is_condition)
 }
 
@@ -107,16 +109,12 @@ pub fn detect_unsupported_line_markup(text: &str, start: usize) -> Option<Markup
     if !before.is_empty() && !before.ends_with('\n') {
         return None;
     }
-    let (line, below) = text[start..]
-        .split_once('\n')
-        .unwrap_or((&text[start..], ""));
+
+    let rest = &text[start..];
+    let (line, below) = rest.split_once('\n').unwrap_or((rest, ""));
     let line = line.trim_end();
     let has_more = || !below.trim().is_empty();
-    let begins = |marks: &[&str]| {
-        marks
-            .iter()
-            .any(|mark| starts_with_ignoring_case(line, mark))
-    };
+    let begins = |prefixes: &[&str]| starts_with_any_ignoring_case(line, prefixes);
 
     let (meaning, help) = match line {
         "???" if has_more() => ("the start of speaker notes", COMMENT_HINT),
@@ -162,26 +160,43 @@ fn is_autocorrected_table_rule(line: &str) -> bool {
         && line.contains(['–', '—'])
 }
 
-/// Inline markup, with its meaning in other tools and a hint on what to write instead.
-const INLINE_MARKUP: [(&[&str], &str, &str); 5] = [
-    (
-        &["\\note{", "\\note[", "{.notes", "::: notes", "<aside"],
-        "speaker notes",
-        MOVE_NOTES_HINT,
-    ),
+/// A kind of inline markup that other tools have.
+struct ForeignInlineMarkup {
+    /// The ways in which it can begin.
+    prefixes: &'static [&'static str],
+    /// What it means in those tools.
+    meaning: &'static str,
+    /// A hint on what to write instead.
+    help: &'static str,
+}
+
+const INLINE_MARKUP: [ForeignInlineMarkup; 5] = [
+    ForeignInlineMarkup {
+        prefixes: &["\\note{", "\\note[", "{.notes", "::: notes", "<aside"],
+        meaning: "speaker notes",
+        help: MOVE_NOTES_HINT,
+    },
     // Autocorrection turns the hyphens of a comment into a dash.
-    (&["<!--", "<!–", "<!—"], "a comment", MOVE_NOTES_HINT),
-    (
-        &["{.hidden", "{.content-hidden", "{visibility="],
-        "hidden content",
-        HIDE_HINT,
-    ),
-    (&["\\pause"], "a pause", PAUSE_HINT),
-    (
-        &["\\begin{"],
-        "LaTeX",
-        "put a formula between `$$` and `$$`; write lists and tables in Markdown",
-    ),
+    ForeignInlineMarkup {
+        prefixes: &["<!--", "<!–", "<!—"],
+        meaning: "a comment",
+        help: MOVE_NOTES_HINT,
+    },
+    ForeignInlineMarkup {
+        prefixes: &["{.hidden", "{.content-hidden", "{visibility="],
+        meaning: "hidden content",
+        help: HIDE_HINT,
+    },
+    ForeignInlineMarkup {
+        prefixes: &["\\pause"],
+        meaning: "a pause",
+        help: PAUSE_HINT,
+    },
+    ForeignInlineMarkup {
+        prefixes: &["\\begin{"],
+        meaning: "LaTeX",
+        help: "put a formula between `$$` and `$$`; write lists and tables in Markdown",
+    },
 ];
 
 /// Checks a range of running text for foreign inline markup.
@@ -193,20 +208,24 @@ pub fn detect_unsupported_inline_markup(
     // All markup begins with one of these ASCII characters, so each offset is a character boundary.
     let starts = range.filter(|offset| matches!(bytes[*offset], b'\\' | b'{' | b':' | b'<'));
 
-    starts.filter_map(move |offset| {
-        let (before, rest) = text.split_at(offset);
-        if before.ends_with('\\') {
-            return None;
+    starts.filter_map(move |offset| detect_inline_markup_at(text, offset))
+}
+
+fn detect_inline_markup_at(text: &str, offset: usize) -> Option<MarkupWarning> {
+    let (before, rest) = text.split_at(offset);
+    if before.ends_with('\\') {
+        return None;
+    }
+
+    for kind in &INLINE_MARKUP {
+        for prefix in kind.prefixes {
+            if rest.starts_with(prefix) {
+                let range = offset..offset + prefix.len();
+                return Some(unsupported_markup_warning(range, kind.meaning, kind.help));
+            }
         }
-        INLINE_MARKUP.iter().find_map(|(marks, meaning, help)| {
-            let mark = marks.iter().find(|mark| rest.starts_with(**mark))?;
-            Some(unsupported_markup_warning(
-                offset..offset + mark.len(),
-                meaning,
-                help,
-            ))
-        })
-    })
+    }
+    None
 }
 
 /// Returns the lines such as `[1]: Lamport1978` that no link refers to. Markdown takes them for
@@ -233,9 +252,11 @@ pub fn find_unused_link_definitions(text: &str, definitions: &RefDefs<'_>) -> Ve
     lines
 }
 
-fn starts_with_ignoring_case(line: &str, mark: &str) -> bool {
-    let start = line.as_bytes().get(..mark.len());
-    start.is_some_and(|start| start.eq_ignore_ascii_case(mark.as_bytes()))
+fn starts_with_any_ignoring_case(line: &str, prefixes: &[&str]) -> bool {
+    prefixes.iter().any(|prefix| {
+        let start = line.as_bytes().get(..prefix.len());
+        start.is_some_and(|start| start.eq_ignore_ascii_case(prefix.as_bytes()))
+    })
 }
 
 fn unsupported_markup_warning(

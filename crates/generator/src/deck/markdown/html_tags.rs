@@ -21,16 +21,18 @@ impl<'a> FoundTag<'a> {
     /// Parses the tag that begins at `start`.
     fn parse(text: &'a str, start: usize) -> Option<FoundTag<'a>> {
         let rest = &text[start + 1..];
-        let length = rest
-            .find(['<', '>'])
-            .filter(|end| rest[*end..].starts_with('>'))?;
+        let length = rest.find(['<', '>'])?;
+        if !rest[length..].starts_with('>') {
+            return None;
+        }
+
         let inner = rest[..length].trim_matches('/');
         let (name, attributes) = inner.split_once(char::is_whitespace).unwrap_or((inner, ""));
-        let is_name = name.starts_with(|first: char| first.is_ascii_alphabetic())
-            && name
-                .chars()
-                .all(|letter| letter.is_ascii_alphanumeric() || letter == '-');
-        is_name.then(|| FoundTag {
+        if !is_tag_name(name) {
+            return None;
+        }
+
+        Some(FoundTag {
             range: start..start + length + "<>".len(),
             name: name.to_lowercase(),
             attributes: attributes.trim(),
@@ -58,27 +60,24 @@ impl<'a> FoundTag<'a> {
     }
 }
 
-fn split_off_value(text: &str) -> (&str, &str) {
-    let parts = match text.chars().next() {
-        Some(quote @ ('"' | '\'')) => text[1..].split_once(quote),
-        _ => text.split_once(char::is_whitespace),
-    };
-    parts.unwrap_or((text, ""))
-}
-
 /// Returns the tags of a cell in order, except those in code and formulas.
 pub fn find_tags(cell: &str) -> Vec<FoundTag<'_>> {
     let lines = expand_line_ending_br_tags(cell);
     let mut tags: Vec<FoundTag<'_>> = Vec::new();
     for (event, range) in Parser::new_ext(&lines, Options::ENABLE_MATH).into_offset_iter() {
         if matches!(event, Event::Html(_) | Event::InlineHtml(_)) {
-            let starts = lines[range.clone()].match_indices('<');
-            tags.extend(
-                starts.filter_map(|(offset, _)| FoundTag::parse(cell, range.start + offset)),
-            );
+            for (offset, _) in lines[range.clone()].match_indices('<') {
+                tags.extend(FoundTag::parse(cell, range.start + offset));
+            }
         }
     }
 
+    pair_tags(&mut tags);
+    tags
+}
+
+/// Pairs each end tag with the innermost open start tag of the same name.
+fn pair_tags(tags: &mut [FoundTag<'_>]) {
     let mut open_by_name: BTreeMap<String, Vec<usize>> = BTreeMap::new();
     for index in 0..tags.len() {
         let open = open_by_name.entry(tags[index].name.clone()).or_default();
@@ -89,5 +88,18 @@ pub fn find_tags(cell: &str) -> Vec<FoundTag<'_>> {
             tags[index].partner = Some(start);
         }
     }
-    tags
+}
+
+fn is_tag_name(name: &str) -> bool {
+    let is_allowed = |letter: char| letter.is_ascii_alphanumeric() || letter == '-';
+    name.starts_with(|first: char| first.is_ascii_alphabetic()) && name.chars().all(is_allowed)
+}
+
+/// Splits what follows `=` into the value of an attribute, without its quotes, and the rest.
+fn split_off_value(text: &str) -> (&str, &str) {
+    let parts = match text.chars().next() {
+        Some(quote @ ('"' | '\'')) => text[1..].split_once(quote),
+        _ => text.split_once(char::is_whitespace),
+    };
+    parts.unwrap_or((text, ""))
 }

@@ -17,6 +17,12 @@ const WRAPPERS: &str = "abbr big cite col colgroup font ins label nobr tbody tfo
 /// Those that a slide cannot show, or that may be private.
 const REFUSED: &str = "aside audio button canvas details embed form iframe input link math meta \
                        object script style svg template video";
+/// The end tags that show that a title or notes are HTML.
+const OBVIOUS_END_TAGS: [&str; 4] = ["</a>", "</div>", "</li>", "</span>"];
+/// The style rules that hide an element, in lower case and without spaces.
+const HIDING_STYLES: [&str; 2] = ["display:none", "visibility:hidden"];
+/// The classes that keep an element from the audience.
+const HIDING_CLASSES: [&str; 3] = ["notes", "speaker-notes", "hidden"];
 /// Lists that are nested more deeply are indented no further, so that the result stays small.
 const LIST_DEPTH_MAX: usize = 8;
 
@@ -28,13 +34,9 @@ pub fn convert_html_in_blocks(cell: &str) -> Cow<'_, str> {
 /// Converts a title or notes. These show unknown tags as text, as in “What `<p>` and `</p>` mean”,
 /// so they are only converted if they are clearly HTML.
 pub fn convert_obvious_html(cell: &str, has_blocks: bool) -> Cow<'_, str> {
-    let is_wrapped =
-        cell.trim().starts_with('<') && cell.trim().ends_with('>') && cell.contains("</");
-    if is_wrapped
-        || ["</a>", "</div>", "</li>", "</span>"]
-            .iter()
-            .any(|end| cell.contains(end))
-    {
+    let trimmed = cell.trim();
+    let is_wrapped = trimmed.starts_with('<') && trimmed.ends_with('>') && cell.contains("</");
+    if is_wrapped || OBVIOUS_END_TAGS.iter().any(|tag| cell.contains(tag)) {
         convert(cell, has_blocks)
     } else {
         cell.into()
@@ -54,28 +56,12 @@ fn convert(cell: &str, has_blocks: bool) -> Cow<'_, str> {
     } else {
         cell.to_string()
     };
-    let tags = find_tags(&text);
+
     let mut writer = MarkdownWriter {
         has_blocks,
         ..MarkdownWriter::default()
     };
-    let mut done = 0;
-    for tag in &tags {
-        if tag.range.start < done {
-            continue;
-        }
-        writer.write_text(&text[done..tag.range.start]);
-        done = tag.range.end;
-
-        let partner = tag.partner.map(|index| &tags[index]);
-        if let Some(end) = partner.filter(|end| end.is_end && end.name == "pre" && has_blocks) {
-            writer.write_code(&text[done..end.range.start]);
-            done = end.range.end;
-        } else {
-            writer.write_tag(tag, partner.filter(|_| tag.is_end).unwrap_or(tag), &text);
-        }
-    }
-    writer.write_text(&text[done..]);
+    writer.write_html(&text);
     writer.markdown.trim_end().to_string().into()
 }
 
@@ -85,25 +71,23 @@ fn is_among(names: &str, name: &str) -> bool {
 
 /// Whether the audience of a web page would not see this element.
 fn is_hidden(start: &FoundTag<'_>) -> bool {
-    let style = start
-        .attribute("style")
-        .unwrap_or_default()
-        .replace(' ', "")
-        .to_lowercase();
+    if start.partner.is_none() {
+        return false;
+    }
+
+    let style = start.attribute("style").unwrap_or_default();
+    let style = style.replace(' ', "").to_lowercase();
     let classes = start.attribute("class").unwrap_or_default();
-    start.partner.is_some()
-        && (start.attribute("hidden").is_some()
-            || ["display:none", "visibility:hidden"]
-                .iter()
-                .any(|rule| style.contains(rule))
-            || ["notes", "speaker-notes", "hidden"]
-                .iter()
-                .any(|class| is_among(classes, class)))
+
+    start.attribute("hidden").is_some()
+        || HIDING_STYLES.iter().any(|rule| style.contains(rule))
+        || HIDING_CLASSES.iter().any(|class| is_among(classes, class))
 }
 
 #[derive(Default)]
 struct MarkdownWriter {
     markdown: String,
+    /// Whether the result may have several lines. Otherwise, blocks are separated by spaces.
     has_blocks: bool,
     /// The open lists, from the outermost, each with its next number if it has numbers.
     lists: Vec<Option<u16>>,
@@ -114,18 +98,46 @@ struct MarkdownWriter {
 
 #[derive(Default)]
 struct OpenTable {
+    /// The number of finished rows.
     n_rows: usize,
+    /// The number of cells in the current row.
     n_cells: usize,
 }
 
 impl MarkdownWriter {
-    fn write_text(&mut self, text: &str) {
-        let text = if self.is_at_boundary {
-            text.trim_start()
-        } else {
-            text
-        };
-        self.is_at_boundary &= text.is_empty();
+    /// Writes the tags of a text, and the words between them.
+    fn write_html(&mut self, html: &str) {
+        let tags = find_tags(html);
+        let mut done = 0;
+
+        for tag in &tags {
+            // The tags inside a block of code have been written with it.
+            if tag.range.start < done {
+                continue;
+            }
+            self.write_text(&html[done..tag.range.start]);
+            done = tag.range.end;
+
+            let partner = tag.partner.map(|index| &tags[index]);
+            match partner {
+                Some(start) if tag.is_end => self.write_tag(tag, start, html),
+                Some(end) if tag.name == "pre" && self.has_blocks => {
+                    self.write_code(&html[done..end.range.start]);
+                    done = end.range.end;
+                }
+                _ => self.write_tag(tag, tag, html),
+            }
+        }
+
+        self.write_text(&html[done..]);
+    }
+
+    fn write_text(&mut self, mut text: &str) {
+        if self.is_at_boundary {
+            text = text.trim_start();
+            self.is_at_boundary = text.is_empty();
+        }
+
         if self.table.is_some() {
             self.markdown += &text.replace('\n', " ").replace('|', "\\|");
         } else {
@@ -155,30 +167,32 @@ impl MarkdownWriter {
 
     /// Writes one tag of the element that begins with `start`.
     fn write_tag(&mut self, tag: &FoundTag<'_>, start: &FoundTag<'_>, text: &str) {
-        let written = &text[tag.range.clone()];
-        let name = tag.name.as_str();
-        let slash = if tag.is_end { "/" } else { "" };
+        let source = &text[tag.range.clone()];
         let is_element = self.is_element(tag, text);
         let is_allowed = HtmlTag::parse(&text[start.range.clone()]).is_some();
 
-        if is_allowed || is_element && (is_among(REFUSED, name) || is_hidden(start)) {
-            return self.write_text(written);
+        // A refused tag stays as it is, so that the check of the Markdown reports it.
+        if is_allowed || (is_element && (is_among(REFUSED, &tag.name) || is_hidden(start))) {
+            self.write_text(source);
+        } else if is_element {
+            self.convert_tag(tag, start, source);
+        } else {
+            self.write_escaped_tag(source);
         }
+    }
+
+    fn write_escaped_tag(&mut self, source: &str) {
+        self.write_text(&format!("\\{source}"));
+    }
+
+    /// Writes the Markdown that stands for a tag. `source` is the tag as it is in the cell.
+    fn convert_tag(&mut self, tag: &FoundTag<'_>, start: &FoundTag<'_>, source: &str) {
+        let name = tag.name.as_str();
+        let slash = if tag.is_end { "/" } else { "" };
+
         match name {
-            _ if !is_element => self.write_text(&format!("\\{written}")),
-            "a" => match start.attribute("href").filter(|_| tag.partner.is_some()) {
-                Some(target) if tag.is_end => self.write_text(&format!("](<{}>)", target.trim())),
-                Some(_) => self.write_text("["),
-                None => {}
-            },
-            "img" => {
-                let [description, file] =
-                    ["alt", "src"].map(|key| tag.attribute(key).unwrap_or_default());
-                self.write_text(&format!(
-                    "![{}](<{file}>)",
-                    description.replace(['[', ']'], "")
-                ));
-            }
+            "a" => self.write_link_tag(tag, start),
+            "img" => self.write_image(tag),
             "h1" | "h2" | "h3" | "h4" | "h5" | "h6" => {
                 self.write_boundary(if tag.is_end { "\n\n" } else { "\n\n## " });
             }
@@ -189,87 +203,137 @@ impl MarkdownWriter {
             _ if is_among(BLOCKS, name) => self.end_paragraph(),
             _ if name == "span" || is_among(WRAPPERS, name) => {}
             "br" => self.write_text("<br>"),
+            // Our Markdown may allow the element in lower case and without its attributes.
             _ if HtmlTag::parse(&format!("<{name}>")).is_some() => {
                 self.write_text(&format!("<{slash}{name}>"));
             }
-            _ => self.write_text(&format!("\\{written}")),
+            _ => self.write_escaped_tag(source),
         }
     }
 
     /// Whether a tag is meant as HTML, unlike those in `git add <file>` and “a `<table>` has rows”.
     fn is_element(&self, tag: &FoundTag<'_>, text: &str) -> bool {
-        let (before, after) = (&text[..tag.range.start], &text[tag.range.end..]);
-        let is_word = (before.is_empty() || before.ends_with(' '))
-            && !after.starts_with(|next: char| next.is_alphanumeric() || next == '<');
-        tag.partner.is_some()
-            || match tag.name.as_str() {
-                "br" | "wbr" => true,
-                "p" | "hr" => !is_word,
-                "li" => !self.lists.is_empty(),
-                "tr" | "th" | "td" | "col" => self.table.is_some(),
-                "a" => false,
-                _ => tag.attributes.contains('='),
-            }
+        if tag.partner.is_some() {
+            return true;
+        }
+
+        match tag.name.as_str() {
+            "br" | "wbr" => true,
+            "p" | "hr" => !stands_like_word(tag, text),
+            "li" => !self.lists.is_empty(),
+            "tr" | "th" | "td" | "col" => self.table.is_some(),
+            "a" => false,
+            _ => tag.attributes.contains('='),
+        }
+    }
+
+    fn write_link_tag(&mut self, tag: &FoundTag<'_>, start: &FoundTag<'_>) {
+        let Some(target) = start.attribute("href") else {
+            return;
+        };
+        if tag.is_end {
+            self.write_text(&format!("](<{}>)", target.trim()));
+        } else {
+            self.write_text("[");
+        }
+    }
+
+    fn write_image(&mut self, tag: &FoundTag<'_>) {
+        let file = tag.attribute("src").unwrap_or_default();
+        let description = tag.attribute("alt").unwrap_or_default();
+        let description = description.replace(['[', ']'], "");
+        self.write_text(&format!("![{description}](<{file}>)"));
     }
 
     fn write_list_tag(&mut self, tag: &FoundTag<'_>) {
-        match (tag.name.as_str(), tag.is_end) {
-            ("li", true) => {}
-            ("li", false) => {
-                let depth = self.lists.len().saturating_sub(1).min(LIST_DEPTH_MAX);
-                let marker = self.lists.last_mut().map_or("-".to_string(), next_marker);
-                // Only a list that begins at 1 can interrupt a paragraph.
-                let gap = if self.markdown.ends_with("\n\n") {
-                    "\n\n"
-                } else {
-                    "\n"
-                };
-                self.write_boundary(&format!("{gap}{}{marker} ", "    ".repeat(depth)));
-            }
-            (_, true) => {
-                self.lists.pop();
-                self.end_paragraph();
-            }
-            (name, false) => {
-                self.end_paragraph();
-                let first = tag
-                    .attribute("start")
-                    .and_then(|number| number.parse().ok());
-                self.lists.push((name == "ol").then(|| first.unwrap_or(1)));
-            }
+        match tag.name.as_str() {
+            "li" if tag.is_end => {}
+            "li" => self.begin_list_item(),
+            _ if tag.is_end => self.end_list(),
+            _ => self.begin_list(tag),
         }
     }
 
+    fn begin_list(&mut self, tag: &FoundTag<'_>) {
+        self.end_paragraph();
+
+        let is_numbered = tag.name == "ol";
+        let start = tag.attribute("start").unwrap_or_default();
+        let first_number = start.parse().unwrap_or(1);
+        self.lists.push(is_numbered.then_some(first_number));
+    }
+
+    fn end_list(&mut self) {
+        self.lists.pop();
+        self.end_paragraph();
+    }
+
+    fn begin_list_item(&mut self) {
+        let depth = self.lists.len().saturating_sub(1).min(LIST_DEPTH_MAX);
+        let indentation = "    ".repeat(depth);
+        let marker = self.lists.last_mut().map_or("-".to_string(), next_marker);
+
+        // A blank line has to stay, because only a list that begins at 1 can interrupt a paragraph.
+        let follows_blank_line = self.markdown.ends_with("\n\n");
+        let gap = if follows_blank_line { "\n\n" } else { "\n" };
+        self.write_boundary(&format!("{gap}{indentation}{marker} "));
+    }
+
+    /// End tags are optional in a table, so any tag of a row or of the table ends the open row.
     fn write_table_tag(&mut self, tag: &FoundTag<'_>) {
-        let ends_row = tag.name == "tr" || tag.name == "table";
-        if let Some(table) = self
-            .table
-            .as_mut()
-            .filter(|table| ends_row && table.n_cells > 0)
-        {
-            let n_cells = std::mem::take(&mut table.n_cells);
-            table.n_rows += 1;
-            let rule = if table.n_rows == 1 {
-                format!("\n|{}", "---|".repeat(n_cells))
-            } else {
-                String::new()
-            };
-            self.write_boundary(&format!(" |{rule}"));
-        }
-
-        if tag.name == "table" {
-            self.table = (!tag.is_end).then(OpenTable::default);
-            self.write_boundary("\n\n");
-        } else if let Some(table) = self.table.as_mut().filter(|_| !ends_row && !tag.is_end) {
-            table.n_cells += 1;
-            let separator = match (table.n_rows, table.n_cells) {
-                (0, 1) => "\n\n| ",
-                (_, 1) => "\n| ",
-                _ => " | ",
-            };
-            self.write_boundary(separator);
+        match tag.name.as_str() {
+            "table" => {
+                self.end_table_row();
+                self.table = (!tag.is_end).then(OpenTable::default);
+                self.write_boundary("\n\n");
+            }
+            "tr" => self.end_table_row(),
+            _ if tag.is_end => {}
+            _ => self.begin_table_cell(),
         }
     }
+
+    fn begin_table_cell(&mut self) {
+        let Some(table) = &mut self.table else {
+            return;
+        };
+        let separator = if table.n_cells > 0 {
+            " | "
+        } else if table.n_rows > 0 {
+            "\n| "
+        } else {
+            "\n\n| "
+        };
+        table.n_cells += 1;
+        self.write_boundary(separator);
+    }
+
+    fn end_table_row(&mut self) {
+        let Some(table) = &mut self.table else {
+            return;
+        };
+        if table.n_cells == 0 {
+            return;
+        }
+
+        // In Markdown, the first row is the header, and needs a rule below it.
+        let mut ending = " |".to_string();
+        if table.n_rows == 0 {
+            ending += &format!("\n|{}", "---|".repeat(table.n_cells));
+        }
+
+        table.n_rows += 1;
+        table.n_cells = 0;
+        self.write_boundary(&ending);
+    }
+}
+
+/// Whether a tag is set apart from its neighbours like a word in a sentence.
+fn stands_like_word(tag: &FoundTag<'_>, text: &str) -> bool {
+    let before = &text[..tag.range.start];
+    let after = &text[tag.range.end..];
+    (before.is_empty() || before.ends_with(' '))
+        && !after.starts_with(|next: char| next.is_alphanumeric() || next == '<')
 }
 
 /// Returns the marker for the next item of a list, and counts that item.

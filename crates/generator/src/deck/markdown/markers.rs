@@ -24,8 +24,10 @@ const HIGHLIGHT_END: char = '\u{10}';
 const BOX_KINDS: [&str; 5] = ["note", "tip", "important", "warning", "caution"];
 /// The lines that stand for a pause: Pandoc's and Beamer's.
 const PAUSES: [&str; 2] = [". . .", "\\pause"];
+/// What authors write on both sides of highlighted words.
+const HIGHLIGHT_DELIMITER: &str = "==";
 /// All markers, and the fillers.
-const SIGNS: [char; 8] = [
+const CONTROL_CHARS: [char; 8] = [
     COLUMN,
     COLUMNS_END,
     PAUSE,
@@ -53,139 +55,136 @@ pub enum Piece<'t> {
 /// Converts the lines of a text that are only a marker.
 #[derive(Default)]
 pub struct MarkerLines {
-    /// For each of Pandoc's blocks that is open, whether it holds columns.
-    open_blocks: Vec<bool>,
+    /// Pandoc's blocks that are open, from the outermost.
+    open_blocks: Vec<PandocBlockKind>,
+}
+
+/// What a block between two lines with `:::` holds.
+enum PandocBlockKind {
+    Columns,
+    Other,
 }
 
 impl MarkerLines {
     /// Converts a line that begins or ends columns. Pandoc's other lines with `:::` become blank.
     pub fn convert_column_marker(&mut self, line: &str) -> Option<String> {
-        let mark = line.trim();
-        let marker = if mark == "::bottom::" {
+        let markup = line.trim();
+        let marker = if markup == "::bottom::" {
             COLUMNS_END.to_string()
-        } else if is_column_break(mark) {
-            column_marker(mark)
-        } else if !mark.starts_with(":::") {
-            return None;
-        } else if mark.trim_matches([':', ' ']).is_empty() {
-            let ends_columns = self.open_blocks.pop() == Some(true);
-            String::from_iter(ends_columns.then_some(COLUMNS_END))
+        } else if is_column_break(markup) {
+            column_marker(markup)
+        } else if markup.starts_with(":::") {
+            self.convert_fence(markup).unwrap_or_default()
         } else {
-            let holds_columns = has_block_class(mark, &["columns"]);
-            self.open_blocks.push(holds_columns);
-            if has_block_class(mark, &["column"]) && !holds_columns {
-                column_marker(mark)
-            } else {
-                String::new()
-            }
+            return None;
         };
         Some(pad_to_line(&marker, line))
+    }
+
+    /// Opens or closes one of Pandoc's blocks. Returns a marker if that affects the columns.
+    fn convert_fence(&mut self, fence: &str) -> Option<String> {
+        let is_closing = fence.trim_matches([':', ' ']).is_empty();
+        if is_closing {
+            return match self.open_blocks.pop()? {
+                PandocBlockKind::Columns => Some(COLUMNS_END.to_string()),
+                PandocBlockKind::Other => None,
+            };
+        }
+
+        if has_block_class(fence, &["columns"]) {
+            self.open_blocks.push(PandocBlockKind::Columns);
+            return None;
+        }
+        self.open_blocks.push(PandocBlockKind::Other);
+        has_block_class(fence, &["column"]).then(|| column_marker(fence))
     }
 }
 
 /// Returns the words of a line such as `::: {.note title="A B"}`, without the quoted values.
-pub fn block_attributes(mark: &str) -> impl Iterator<Item = &str> {
-    let quote = mark.chars().find(|it| "\"'".contains(*it)).unwrap_or('"');
-    let unquoted = mark.split(quote).step_by(2);
-    let words = unquoted.flat_map(|it| it.split([':', ' ', '{', '}']));
-    words.filter(|it| !it.is_empty())
+pub fn block_attributes(fence: &str) -> impl Iterator<Item = &str> {
+    let first_quote = fence.chars().find(|sign| matches!(sign, '"' | '\''));
+    // Every other part is between two quotation marks.
+    let unquoted_parts = fence.split(first_quote.unwrap_or('"')).step_by(2);
+    unquoted_parts
+        .flat_map(|part| part.split([':', ' ', '{', '}']))
+        .filter(|word| !word.is_empty())
 }
 
-/// Whether such a line has one of these classes. The first needs no dot.
-pub fn has_block_class(mark: &str, classes: &[&str]) -> bool {
-    let mut words = block_attributes(mark).enumerate();
-    words.any(|(index, word)| {
-        let class = word.strip_prefix('.').or((index == 0).then_some(word));
-        class.is_some_and(|class| classes.iter().any(|it| it.eq_ignore_ascii_case(class)))
-    })
-}
-
-/// Whether a line is `::left::` or `::right::`, perhaps with a width: `::left 60%::`.
-fn is_column_break(mark: &str) -> bool {
-    let inner = mark.strip_prefix("::").and_then(|it| it.strip_suffix("::"));
-    let width = inner.and_then(|it| it.strip_prefix("left").or_else(|| it.strip_prefix("right")));
-    width.is_some_and(|width| {
-        let digits = width.trim_start().strip_suffix('%');
-        width.is_empty() || digits.is_some_and(|digits| digits.parse::<u8>().is_ok())
-    })
-}
-
-fn column_marker(mark: &str) -> String {
-    let before = mark.split_once('%').map_or("", |(before, _)| before);
-    let number = before
-        .rsplit(|it: char| !it.is_ascii_digit() && it != '.')
-        .next();
-    let percent = number.and_then(|it| it.split('.').next()?.parse::<u8>().ok());
-    match percent.filter(|percent| (1..100).contains(percent)) {
-        Some(percent) => format!("{COLUMN}{percent}"),
-        None => COLUMN.to_string(),
+/// Whether a line with `:::` has one of these classes. Its first word is a class without a dot too.
+pub fn has_block_class(fence: &str, classes: &[&str]) -> bool {
+    for (index, word) in block_attributes(fence).enumerate() {
+        let name = match word.strip_prefix('.') {
+            Some(name) => name,
+            None if index == 0 => word,
+            None => continue,
+        };
+        if classes.iter().any(|class| class.eq_ignore_ascii_case(name)) {
+            return true;
+        }
     }
+    false
 }
 
 /// Converts a line that is a pause, also inside a box or a list.
 pub fn convert_pause(line: &str) -> Option<String> {
-    let mark = line.trim_start_matches([' ', '>']);
-    let prefix = &line[..line.len() - mark.len()];
-    PAUSES
-        .contains(&mark.trim_end())
-        .then(|| pad_to_line(&format!("{prefix}{PAUSE}"), line))
+    let content = line.trim_start_matches([' ', '>']);
+    if !PAUSES.contains(&content.trim_end()) {
+        return None;
+    }
+
+    let prefix = &line[..line.len() - content.len()];
+    Some(pad_to_line(&format!("{prefix}{PAUSE}"), line))
 }
 
 /// Converts the first line of a box: `> [!NOTE]`, perhaps followed by a title.
 pub fn convert_box_start(line: &str) -> Option<String> {
     let (prefix, rest) = line.split_once("[!")?;
+    let starts_quotation = prefix.contains('>') && prefix.trim_matches([' ', '>']).is_empty();
+    if !starts_quotation {
+        return None;
+    }
+
     let (name, title) = rest.split_once(']')?;
-    let kind = BOX_KINDS
+    let kind_index = BOX_KINDS
         .iter()
         .position(|kind| kind.eq_ignore_ascii_case(name))?;
-    // The 3 is for `[!` and `]`.
-    let padding = SPACE.to_string().repeat(name.len() + 3 - (kind + 1));
-    let marker = BOX.to_string().repeat(kind + 1);
-    (prefix.contains('>') && prefix.trim_matches([' ', '>']).is_empty())
-        .then(|| format!("{prefix}{marker}{padding}{title}"))
+
+    let marker = BOX.to_string().repeat(kind_index + 1);
+    let original_length = "[!]".len() + name.len();
+    let padding = SPACE.to_string().repeat(original_length - marker.len());
+    Some(format!("{prefix}{marker}{padding}{title}"))
 }
 
-/// Fills a replacement with spaces up to the length of its line, and keeps the line ending.
-fn pad_to_line(replacement: &str, line: &str) -> String {
-    let end = if line.ends_with('\n') { "\n" } else { "" };
-    let padding = " ".repeat(line.len() - end.len() - replacement.len());
-    [replacement, &padding, end].concat()
-}
-
-/// Converts each `==highlight==` in a line. A comparison is none, and neither is code or a formula.
+/// Converts each `==highlight==` in a line. Comparisons, code and formulas stay as they are.
 pub fn convert_highlights(line: &str) -> Cow<'_, str> {
-    if !line.contains("==") {
+    if !line.contains(HIGHLIGHT_DELIMITER) {
         return line.into();
     }
+
+    let delimiter_at = |start: usize| start..start + HIGHLIGHT_DELIMITER.len();
     let mut output = line.to_string();
+    let mut verbatim = VerbatimTracker::default();
     let mut opening = None;
-    let (mut is_code, mut is_formula) = (false, false);
+
     for (offset, letter) in line.char_indices() {
         let (before, rest) = line.split_at(offset);
-        is_code ^= letter == '`' && !before.ends_with(['`', '\\']);
-        // A price opens no formula.
-        is_formula ^= letter == '$'
-            && !is_code
-            && !before.ends_with(['$', '\\'])
-            && (is_formula || split_formula(rest.trim_start_matches('$')).is_some());
-        let Some(after) = rest.strip_prefix("==").filter(|_| !is_code && !is_formula) else {
+        verbatim.advance(letter, before, rest);
+
+        let Some(after) = rest.strip_prefix(HIGHLIGHT_DELIMITER) else {
             continue;
         };
-        let word = before.rsplit(char::is_whitespace).next().unwrap_or(before);
-        let is_address = word.contains("://") && !word.ends_with(')');
-        if before.ends_with(['=', '\\']) || after.starts_with('=') || is_address {
+        if verbatim.is_in_code || verbatim.is_in_formula || is_literal_delimiter(before, after) {
             continue;
         }
 
-        let (previous, next) = (before.chars().next_back(), after.chars().next());
-        let is_space = |it: Option<char>| it.is_none_or(char::is_whitespace);
-        let is_word = |it: Option<char>| it.is_some_and(|it| it.is_ascii_alphanumeric());
-        if let Some(start) = opening.filter(|_| !is_space(previous) && !is_word(next)) {
+        if let Some(start) = opening
+            && can_close_highlight(before, after)
+        {
             // Asterisks next to the markers count as they would next to a space.
-            output.replace_range(start..start + 2, &format!("{HIGHLIGHT}{SPACE}"));
-            output.replace_range(offset..offset + 2, &format!("{SPACE}{HIGHLIGHT_END}"));
+            output.replace_range(delimiter_at(start), &format!("{HIGHLIGHT}{SPACE}"));
+            output.replace_range(delimiter_at(offset), &format!("{SPACE}{HIGHLIGHT_END}"));
             opening = None;
-        } else if !is_word(previous) && !is_space(next) && !before.ends_with([')', ']']) {
+        } else if can_open_highlight(before, after) {
             opening = Some(offset);
         }
     }
@@ -202,27 +201,7 @@ pub fn split_formula(text: &str) -> Option<(&str, &str)> {
 /// Splits a text from the parser into words and markers.
 pub fn split_at_markers(mut text: &str) -> impl Iterator<Item = Piece<'_>> {
     std::iter::from_fn(move || {
-        let count = |text: &str, is_it: fn(&u8) -> bool| text.bytes().take_while(is_it).count();
-        let (piece, length) = match text.chars().next()? {
-            COLUMN => {
-                let end = 1 + count(&text[1..], u8::is_ascii_digit);
-                (Piece::Column(text[1..end].parse().ok()), end)
-            }
-            BOX => {
-                let length = count(text, |it| char::from(*it) == BOX).min(BOX_KINDS.len());
-                let end = length + count(&text[length..], |it| char::from(*it) == SPACE);
-                (Piece::BoxStart(BOX_KINDS[length - 1]), end)
-            }
-            COLUMNS_END => (Piece::ColumnsEnd, 1),
-            PAUSE => (Piece::Pause, 1),
-            HIGHLIGHT => (Piece::Highlight, 1),
-            HIGHLIGHT_END => (Piece::HighlightEnd, 1),
-            LETTER | SPACE => (Piece::Words(""), 1),
-            _ => {
-                let end = count(text, |it| !is_sign(*it));
-                (Piece::Words(&text[..end]), end)
-            }
-        };
+        let (piece, length) = read_piece(text)?;
         text = &text[length..];
         Some(piece)
     })
@@ -231,15 +210,123 @@ pub fn split_at_markers(mut text: &str) -> impl Iterator<Item = Piece<'_>> {
 /// Removes the markers and fillers from what turns out to be code, a formula or an address, and
 /// puts the signs of highlights back.
 pub fn restore_source(text: &str) -> Cow<'_, str> {
-    if !text.bytes().any(is_sign) {
+    if !text.bytes().any(is_marker_or_filler) {
         return text.into();
     }
-    let text = text.replace([HIGHLIGHT, HIGHLIGHT_END], "==");
-    text.replace(SIGNS, "").into()
+    let text = text.replace([HIGHLIGHT, HIGHLIGHT_END], HIGHLIGHT_DELIMITER);
+    text.replace(CONTROL_CHARS, "").into()
 }
 
-fn is_sign(byte: u8) -> bool {
-    byte.is_ascii_control() && SIGNS.contains(&char::from(byte))
+/// Whether a line is `::left::` or `::right::`, perhaps with a width: `::left 60%::`.
+fn is_column_break(markup: &str) -> bool {
+    let after_side = markup
+        .strip_prefix("::left")
+        .or_else(|| markup.strip_prefix("::right"));
+    let Some(width) = after_side.and_then(|rest| rest.strip_suffix("::")) else {
+        return false;
+    };
+
+    let digits = width.trim_start().strip_suffix('%');
+    width.is_empty() || digits.is_some_and(|digits| digits.parse::<u8>().is_ok())
+}
+
+fn column_marker(markup: &str) -> String {
+    match parse_percentage(markup) {
+        Some(percent @ 1..100) => format!("{COLUMN}{percent}"),
+        _ => COLUMN.to_string(),
+    }
+}
+
+/// Returns the number before the first `%`, rounded down.
+fn parse_percentage(markup: &str) -> Option<u8> {
+    let (before, _) = markup.split_once('%')?;
+    let is_outside_number = |sign: char| !sign.is_ascii_digit() && sign != '.';
+    let number = before.rsplit(is_outside_number).next()?;
+    let whole_part = number.split('.').next()?;
+    whole_part.parse().ok()
+}
+
+/// Fills a replacement with spaces up to the length of its line, and keeps the line ending.
+fn pad_to_line(replacement: &str, line: &str) -> String {
+    let end = if line.ends_with('\n') { "\n" } else { "" };
+    let padding = " ".repeat(line.len() - end.len() - replacement.len());
+    [replacement, &padding, end].concat()
+}
+
+/// Tracks, character by character, whether a line is inside inline code or a formula.
+#[derive(Default)]
+struct VerbatimTracker {
+    is_in_code: bool,
+    is_in_formula: bool,
+}
+
+impl VerbatimTracker {
+    /// Advances past `letter`, with which `rest` begins. Only the first of several backticks or
+    /// dollar signs counts, and only if it is not escaped.
+    fn advance(&mut self, letter: char, before: &str, rest: &str) {
+        match letter {
+            '`' if !before.ends_with(['`', '\\']) => self.is_in_code = !self.is_in_code,
+            '$' if !self.is_in_code && !before.ends_with(['$', '\\']) => {
+                // The sign closes a formula that is open. Otherwise, it may just be a price.
+                let after = rest.trim_start_matches('$');
+                self.is_in_formula = !self.is_in_formula && split_formula(after).is_some();
+            }
+            _ => {}
+        }
+    }
+}
+
+/// Whether `==` between these texts is escaped, or is part of a longer run or of a URL.
+fn is_literal_delimiter(before: &str, after: &str) -> bool {
+    let word = before.rsplit(char::is_whitespace).next().unwrap_or(before);
+    let is_in_url = word.contains("://") && !word.ends_with(')');
+    before.ends_with(['=', '\\']) || after.starts_with('=') || is_in_url
+}
+
+/// Whether `==` between these texts begins a word, unlike in `a == b`, `a==b` and `f(a)==b`.
+fn can_open_highlight(before: &str, after: &str) -> bool {
+    let ends_operand = |sign: char| sign.is_ascii_alphanumeric() || matches!(sign, ')' | ']');
+    !before.ends_with(ends_operand) && after.starts_with(|sign: char| !sign.is_whitespace())
+}
+
+/// Whether `==` between these texts ends a word.
+fn can_close_highlight(before: &str, after: &str) -> bool {
+    before.ends_with(|sign: char| !sign.is_whitespace())
+        && !after.starts_with(|sign: char| sign.is_ascii_alphanumeric())
+}
+
+/// Returns the first piece of a text, and its length in bytes. Each marker has one byte.
+fn read_piece(text: &str) -> Option<(Piece<'_>, usize)> {
+    Some(match text.chars().next()? {
+        COLUMN => {
+            let end = 1 + count_leading(&text[1..], |byte| byte.is_ascii_digit());
+            let percent = text[1..end].parse().ok();
+            (Piece::Column(percent), end)
+        }
+        BOX => {
+            let n_markers = count_leading(text, |byte| byte == BOX as u8).min(BOX_KINDS.len());
+            let n_fillers = count_leading(&text[n_markers..], |byte| byte == SPACE as u8);
+            let kind = BOX_KINDS[n_markers - 1];
+            (Piece::BoxStart(kind), n_markers + n_fillers)
+        }
+        COLUMNS_END => (Piece::ColumnsEnd, 1),
+        PAUSE => (Piece::Pause, 1),
+        HIGHLIGHT => (Piece::Highlight, 1),
+        HIGHLIGHT_END => (Piece::HighlightEnd, 1),
+        LETTER | SPACE => (Piece::Words(""), 1),
+        _ => {
+            let end = count_leading(text, |byte| !is_marker_or_filler(byte));
+            (Piece::Words(&text[..end]), end)
+        }
+    })
+}
+
+fn count_leading(text: &str, condition: impl Fn(u8) -> bool) -> usize {
+    text.bytes().take_while(|byte| condition(*byte)).count()
+}
+
+fn is_marker_or_filler(byte: u8) -> bool {
+    byte.is_ascii_control() && CONTROL_CHARS.contains(&char::from(byte))
 }
 
 #[cfg(test)]

@@ -14,23 +14,27 @@
 //! a letter or a space, and remove them from the result.
 
 pub(crate) mod as_typed;
+mod code_blocks;
+mod delimiters;
 pub(crate) mod filler;
 pub(crate) mod foreign_markup;
 pub(crate) mod html_tags;
 pub(crate) mod html_to_markdown;
+mod latex;
 pub(crate) mod markers;
 pub(crate) mod pasted;
 pub(crate) mod punctuation;
 
 use crate::deck::caption::links;
-use crate::deck::markdown::filler::SPACE;
-use crate::deck::markdown::pasted::CodeFenceTracker;
+use crate::deck::markdown::code_blocks::CodeFenceTracker;
+use crate::deck::markdown::delimiters::{DelimiterScanner, find_delimiter_run};
+use crate::deck::markdown::filler::{LETTER_THEN_SPACE, SPACE};
 use crate::table::cells::NO_BREAK_SPACE;
 use std::borrow::Cow;
 use std::ops::Range;
 
-const LETTER_THEN_SPACE: &str = "\u{2}\u{c}";
-const SPACE_THEN_LETTER: &str = "\u{c}\u{2}";
+/// The ways to write a line break in HTML.
+const BR_TAGS: [&str; 3] = ["<br>", "<br/>", "<br />"];
 
 /// The text of a cell, prepared for the parser.
 pub struct PreparedMarkdown {
@@ -44,12 +48,12 @@ impl PreparedMarkdown {
     /// Prepares a cell that may have several lines and blocks.
     pub fn from_cell(cell: &str) -> PreparedMarkdown {
         let lines = expand_line_ending_br_tags(cell);
-        let lines = pasted::convert_latex_delimiters(&lines);
+        let lines = latex::convert_latex_delimiters(&lines);
         let mut markdown = PreparedMarkdown::with_capacity(lines.len());
         let is_only_line = !lines.trim().contains('\n');
 
         for line in pasted::convert_lines(&normalize_list_marker_spaces(&lines)) {
-            markdown.append_synthetic_text(line.around.0);
+            markdown.append_synthetic_text(line.insertions.before);
             // Four spaces per level nest the item in the one above it.
             markdown.append_synthetic_text(&"    ".repeat(line.depth));
             if line.is_code {
@@ -57,7 +61,7 @@ impl PreparedMarkdown {
             } else {
                 markdown.append_line(&line.text, is_only_line);
             }
-            markdown.append_synthetic_text(line.around.1);
+            markdown.append_synthetic_text(line.insertions.after);
         }
 
         markdown
@@ -68,92 +72,8 @@ impl PreparedMarkdown {
         let mut markdown = PreparedMarkdown::with_capacity(cell.len());
         // A line that begins with a letter is not a list, a quotation or a heading.
         markdown.append_synthetic_text(LETTER_THEN_SPACE);
-        markdown.append_with_fillers(&pasted::convert_latex_delimiters(&cell.replace('\n', " ")));
+        markdown.append_with_fillers(&latex::convert_latex_delimiters(&cell.replace('\n', " ")));
         markdown
-    }
-
-    fn with_capacity(capacity: usize) -> PreparedMarkdown {
-        PreparedMarkdown {
-            text: String::with_capacity(capacity),
-            inserted_offsets: Vec::new(),
-        }
-    }
-
-    /// Appends a line, with what keeps its first sign and the names of its images as they are
-    /// typed.
-    fn append_line(&mut self, line: &str, is_only_line: bool) {
-        let mut done = 0;
-        if let Some(sign) = as_typed::find_literal_sign(line, is_only_line) {
-            self.text.push_str(&line[..sign]);
-            self.append_synthetic_text(LETTER_THEN_SPACE);
-            done = sign;
-        }
-        for name in as_typed::find_image_names_with_spaces(line) {
-            self.append_with_fillers(&line[done..name.start]);
-            self.append_synthetic_text("<");
-            self.text.push_str(&line[name.clone()]);
-            self.append_synthetic_text(">");
-            done = name.end;
-        }
-        self.append_with_fillers(&line[done..]);
-    }
-
-    /// Appends source text, with fillers around the asterisks and dollar signs that need them.
-    fn append_with_fillers(&mut self, lines: &str) {
-        let lines = &*markers::convert_highlights(lines);
-        let (mut word_end, mut has_variables) = (0, false);
-        let mut done = 0;
-        while let Some(found) = lines[done..].find(['*', '$']) {
-            let start = done + found;
-            let sign = &lines[start..=start];
-            // A run such as `**` or `$$` is one delimiter, so no filler may go inside it.
-            let end = lines.len() - lines[start..].trim_start_matches(sign).len();
-            let before = lines[..start].chars().next_back();
-            let after = lines[end..].chars().next();
-
-            // Scan each word only once, at its first dollar sign.
-            if sign == "$" && start >= word_end {
-                (word_end, has_variables) = scan_for_shell_variables(lines, start);
-            }
-            let (left, right) = match sign {
-                _ if before == Some('\\') => ("", ""),
-                "*" => fillers_around_asterisks(before, after),
-                _ if has_variables => (LETTER_THEN_SPACE, SPACE_THEN_LETTER),
-                _ if end - start == 1 => fillers_around_dollar(before, after),
-                _ => ("", ""),
-            };
-
-            self.append_with_autolinks(lines, done..start);
-            self.append_synthetic_text(left);
-            self.text.push_str(&lines[start..end]);
-            self.append_synthetic_text(right);
-
-            done = end;
-        }
-        self.append_with_autolinks(lines, done..lines.len());
-    }
-
-    /// Appends a part of `lines`, and turns bare URLs into links.
-    fn append_with_autolinks(&mut self, lines: &str, part: Range<usize>) {
-        let mut done = part.start;
-
-        while let Some(url) = links::find_bare_url(lines, done..part.end) {
-            self.text.push_str(&lines[done..url.start]);
-            self.append_synthetic_text("<");
-            self.text.push_str(&lines[url.clone()]);
-            self.append_synthetic_text(">");
-            done = url.end;
-        }
-
-        self.text.push_str(&lines[done..part.end]);
-    }
-
-    /// Appends characters that are not in the cell, and records their offsets.
-    fn append_synthetic_text(&mut self, characters: &str) {
-        let offset = self.text.len();
-        self.inserted_offsets
-            .extend(offset..offset + characters.len());
-        self.text.push_str(characters);
     }
 
     /// Whether a line begins a column.
@@ -163,15 +83,82 @@ impl PreparedMarkdown {
 
     /// Converts an offset in the prepared text to the offset in the cell.
     pub fn to_cell_offset(&self, offset: usize) -> usize {
-        offset
-            - self
-                .inserted_offsets
-                .partition_point(|added| *added < offset)
+        let n_inserted = self
+            .inserted_offsets
+            .partition_point(|inserted| *inserted < offset);
+        offset - n_inserted
+    }
+
+    fn with_capacity(capacity: usize) -> PreparedMarkdown {
+        PreparedMarkdown {
+            text: String::with_capacity(capacity),
+            inserted_offsets: Vec::new(),
+        }
+    }
+
+    /// Appends a line, and keeps the parser from misreading its first sign or its image names.
+    fn append_line(&mut self, line: &str, is_only_line: bool) {
+        let mut done = 0;
+        if let Some(sign) = as_typed::find_literal_sign(line, is_only_line) {
+            self.text.push_str(&line[..sign]);
+            self.append_synthetic_text(LETTER_THEN_SPACE);
+            done = sign;
+        }
+
+        for name in as_typed::find_image_names_with_spaces(line) {
+            self.append_with_fillers(&line[done..name.start]);
+            self.append_in_angle_brackets(&line[name.clone()]);
+            done = name.end;
+        }
+        self.append_with_fillers(&line[done..]);
+    }
+
+    /// Appends source text, with fillers around the asterisks and dollar signs that need them.
+    fn append_with_fillers(&mut self, lines: &str) {
+        let lines = &*markers::convert_highlights(lines);
+        let mut scanner = DelimiterScanner::default();
+        let mut done = 0;
+
+        while let Some(run) = find_delimiter_run(lines, done) {
+            self.append_with_autolinks(lines, done..run.start);
+            done = run.end;
+
+            let fillers = scanner.fillers_around(lines, run.clone());
+            self.append_synthetic_text(fillers.before);
+            self.text.push_str(&lines[run]);
+            self.append_synthetic_text(fillers.after);
+        }
+
+        self.append_with_autolinks(lines, done..lines.len());
+    }
+
+    /// Appends a part of `lines`, and turns bare URLs into links.
+    fn append_with_autolinks(&mut self, lines: &str, part: Range<usize>) {
+        let mut done = part.start;
+
+        while let Some(url) = links::find_bare_url(lines, done..part.end) {
+            self.text.push_str(&lines[done..url.start]);
+            self.append_in_angle_brackets(&lines[url.clone()]);
+            done = url.end;
+        }
+
+        self.text.push_str(&lines[done..part.end]);
+    }
+
+    fn append_in_angle_brackets(&mut self, address: &str) {
+        self.append_synthetic_text("<");
+        self.text.push_str(address);
+        self.append_synthetic_text(">");
+    }
+
+    /// Appends characters that are not in the cell, and records their offsets.
+    fn append_synthetic_text(&mut self, characters: &str) {
+        let offset = self.text.len();
+        self.inserted_offsets
+            .extend(offset..offset + characters.len());
+        self.text.push_str(characters);
     }
 }
-
-/// The ways to write a line break in HTML.
-const BR_TAGS: [&str; 3] = ["<br>", "<br/>", "<br />"];
 
 /// Replaces each `<br>` that ends a line with a line break. All offsets stay the same.
 ///
@@ -183,16 +170,17 @@ pub fn expand_line_ending_br_tags(cell: &str) -> Cow<'_, str> {
     }
 
     let mut fence = CodeFenceTracker::default();
-    let lines = cell.split_inclusive('\n').map(|line| {
+    let mut output = String::with_capacity(cell.len());
+    for line in cell.split_inclusive('\n') {
         let is_literal = fence.scan_line_is_code(line) || line.contains('|');
         let broken = br_tags_to_hard_breaks(line);
         if !is_literal && broken.lines().skip(1).any(starts_list_item_or_fenced_div) {
-            broken
+            output.push_str(&broken);
         } else {
-            line.into()
+            output.push_str(line);
         }
-    });
-    Cow::Owned(lines.collect())
+    }
+    Cow::Owned(output)
 }
 
 /// Returns whether a line begins with a list marker, or with Pandoc's `:::`.
@@ -207,11 +195,13 @@ fn starts_list_item_or_fenced_div(line: &str) -> bool {
 /// Returns a cell for editing line by line: `<br>` becomes a newline, unless the cell already has
 /// newlines.
 pub fn br_tags_to_newlines(cell: &str) -> String {
-    if cell.contains('\n') {
-        return cell.to_string();
+    let mut text = cell.to_string();
+    if !cell.contains('\n') {
+        for tag in BR_TAGS {
+            text = text.replace(tag, "\n");
+        }
     }
-    let replace = |text: String, tag: &&str| text.replace(tag, "\n");
-    BR_TAGS.iter().fold(cell.to_string(), replace)
+    text
 }
 
 /// Replaces each `<br>` with a Markdown line break of the same length in bytes, so that all other
@@ -243,89 +233,24 @@ fn normalize_list_marker_spaces(lines: &str) -> Cow<'_, str> {
 }
 
 fn normalize_marker_spaces_in_line(line: &str) -> String {
-    let words = line.trim_start_matches([' ', NO_BREAK_SPACE]);
-    let after = words.trim_start_matches(|letter: char| letter.is_ascii_digit());
-    let signs: &[char] = if after.len() < words.len() {
-        &['.', ')']
-    } else {
-        &['-', '*', '+']
+    let Some(item) = strip_list_marker(line) else {
+        return line.to_string();
     };
-
-    let after = after
-        .strip_prefix(signs)
-        .and_then(|tail| tail.strip_prefix([' ', NO_BREAK_SPACE]));
     // A no-break space has two bytes in UTF-8, so it becomes two spaces.
-    let (mark, rest) = line.split_at(line.len() - after.unwrap_or(line).len());
-    mark.replace(NO_BREAK_SPACE, "  ") + rest
+    let marker = &line[..line.len() - item.len()];
+    marker.replace(NO_BREAK_SPACE, "  ") + item
 }
 
-/// Returns the fillers to insert before and after asterisks. Between an East Asian letter and
-/// punctuation, the punctuation has to count as a letter too.
-fn fillers_around_asterisks(
-    before: Option<char>,
-    after: Option<char>,
-) -> (&'static str, &'static str) {
-    if before.is_some_and(is_east_asian_letter) && after.is_some_and(is_punctuation) {
-        ("", LETTER_THEN_SPACE)
-    } else if before.is_some_and(is_punctuation) && after.is_some_and(is_east_asian_letter) {
-        (SPACE_THEN_LETTER, "")
+/// If a line is an item of a list, returns what follows its marker and one space.
+fn strip_list_marker(line: &str) -> Option<&str> {
+    let unindented = line.trim_start_matches([' ', NO_BREAK_SPACE]);
+    let after_number = unindented.trim_start_matches(|letter: char| letter.is_ascii_digit());
+    let after_marker = if after_number.len() < unindented.len() {
+        after_number.strip_prefix(['.', ')'])?
     } else {
-        ("", "")
-    }
-}
-
-/// Returns whether a letter belongs to a script without spaces between words.
-fn is_east_asian_letter(letter: char) -> bool {
-    // From here on, Unicode has the scripts of East Asia.
-    letter >= '\u{2E80}' && letter.is_alphanumeric()
-}
-
-fn is_punctuation(letter: char) -> bool {
-    !letter.is_alphanumeric() && !letter.is_whitespace()
-}
-
-/// Returns the fillers to insert before and after a dollar sign: before a digit, it must not end a
-/// formula, and after a letter or a digit, it must not begin one.
-fn fillers_around_dollar(
-    before: Option<char>,
-    after: Option<char>,
-) -> (&'static str, &'static str) {
-    let is_price = after.is_some_and(|after| after.is_ascii_digit());
-    let is_end = before.is_some_and(|before| before.is_ascii_alphanumeric());
-    (
-        if is_price { LETTER_THEN_SPACE } else { "" },
-        if is_end { SPACE_THEN_LETTER } else { "" },
-    )
-}
-
-/// Returns the end of the word around `offset`, and whether its dollar signs begin shell variables,
-/// as in `$HOME/$USER`: there are several, each is followed by a name, and all but the first come
-/// after a separator, which would not end a formula.
-fn scan_for_shell_variables(text: &str, offset: usize) -> (usize, bool) {
-    let start = offset
-        - text[..offset]
-            .rsplit(char::is_whitespace)
-            .next()
-            .map_or(0, str::len);
-    let end = text[offset..]
-        .find(char::is_whitespace)
-        .map_or(text.len(), |space| offset + space);
-
-    let mut parts = text[start..end].split('$');
-    let mut before = parts.next().unwrap_or_default();
-    let mut n_variables = 0;
-
-    for part in parts {
-        let is_named = part.starts_with(|c: char| c.is_ascii_alphabetic() || "_{(".contains(c));
-        let follows_separator = before.ends_with(|c| "/:;,.=+-&|@~<>(\"".contains(c));
-        if !is_named || n_variables > 0 && !follows_separator {
-            return (end, false);
-        }
-
-        n_variables += 1;
-        before = part;
-    }
-    (end, n_variables > 1)
+        unindented.strip_prefix(['-', '*', '+'])?
+    };
+    after_marker.strip_prefix([' ', NO_BREAK_SPACE])
 }
 
 /// Returns whether the dollar sign at `range` of a prepared text has fillers on both sides, so that

@@ -3,7 +3,9 @@
 //!
 //! Every replacement has the same length in bytes, so that errors point to the right place.
 
-use crate::deck::markdown::filler::{LETTER, SPACE};
+use crate::deck::markdown::code_blocks::{CodeFenceTracker, IndentedCodeTracker};
+use crate::deck::markdown::filler::{Insertions, SPACE};
+use crate::deck::markdown::latex::{FormulaTracker, find_words_after_environment};
 use crate::deck::markdown::markers::{self, MarkerLines};
 use crate::table::cells::NO_BREAK_SPACE;
 use std::borrow::Cow;
@@ -17,8 +19,9 @@ const DASHES: &str = "–—";
 /// One of Word's bullets is the letter `o`, followed by a tab.
 const WORD_LETTER_BULLET: &str = "o\t";
 
-/// The environments that are formulas in LaTeX without any dollar signs.
-const FORMULA_ENVIRONMENTS: [&str; 5] = ["align", "alignat", "equation", "gather", "multline"];
+/// What autocorrection makes of the second line of a table. A row of cells that only hold a dash
+/// has none of these, because there is no hyphen beside the dash.
+const CORRECTED_RULE_PARTS: [&str; 7] = ["–-", "-–", "—-", "-—", "|—|", "|–|", "——"];
 
 /// A line that has been converted to Markdown.
 pub struct ConvertedLine<'a> {
@@ -27,7 +30,7 @@ pub struct ConvertedLine<'a> {
     /// The text, with the same length in bytes as the original.
     pub text: Cow<'a, str>,
     /// What has to be inserted before and after it.
-    pub around: (&'static str, &'static str),
+    pub insertions: Insertions,
     /// Whether it belongs to a block of code, which must stay as it is.
     pub is_code: bool,
 }
@@ -37,7 +40,7 @@ impl<'a> ConvertedLine<'a> {
         ConvertedLine {
             depth: 0,
             text: text.into(),
-            around: ("", ""),
+            insertions: Insertions::default(),
             is_code: false,
         }
     }
@@ -51,154 +54,131 @@ impl<'a> ConvertedLine<'a> {
 
     fn from_own_paragraph(text: String) -> ConvertedLine<'a> {
         ConvertedLine {
-            around: ("\n", "\n"),
+            insertions: Insertions {
+                before: "\n",
+                after: "\n",
+            },
             ..ConvertedLine::new(text)
         }
     }
 }
 
-/// Tracks, line by line, whether a text is inside a fenced code block.
-#[derive(Default)]
-pub struct CodeFenceTracker {
-    /// The character and the length of the fence that is open.
-    open: Option<(char, usize)>,
-}
-
-impl CodeFenceTracker {
-    /// Advances past `line`, and returns whether it is code or a fence.
-    pub fn scan_line_is_code(&mut self, line: &str) -> bool {
-        let line = line.trim_start();
-        let Some(fence_char) = line
-            .chars()
-            .next()
-            .filter(|fence_char| matches!(fence_char, '`' | '~'))
-        else {
-            return self.open.is_some();
-        };
-        let rest = line.trim_start_matches(fence_char);
-        let length = line.len() - rest.len();
-
-        match self.open {
-            // In CommonMark, a fence has at least three characters, and is closed only by one of
-            // the same kind that is at least as long. A line like ```` ```a``` ```` is inline code.
-            None if length < 3 || rest.contains(fence_char) => return false,
-            None => self.open = Some((fence_char, length)),
-            Some((open, min_length))
-                if fence_char == open && length >= min_length && rest.trim().is_empty() =>
-            {
-                self.open = None;
-            }
-            Some(_) => {}
-        }
-        true
-    }
-}
-
-/// Tracks, line by line, whether a text is inside code that is indented by four spaces.
-#[derive(Default)]
-struct IndentedCodeTracker {
-    /// Whether an indented line would continue a paragraph.
-    is_in_paragraph: bool,
-    /// Whether it would belong to an item of a list.
-    is_in_list: bool,
-}
-
-impl IndentedCodeTracker {
-    fn scan_line_is_code(&mut self, line: &str) -> bool {
-        let first_word = line.split_whitespace().next();
-        let is_code = line.starts_with("    ") && !self.is_in_paragraph && !self.is_in_list;
-        self.is_in_paragraph = first_word.is_some() && !is_code;
-        if let Some(word) = first_word.filter(|_| !line.starts_with("  ")) {
-            let sign = word.trim_start_matches(|it: char| it.is_ascii_digit());
-            self.is_in_list = matches!(sign, "-" | "*" | "+" | "." | ")") && word != ".";
-        }
-        is_code
-    }
-}
-
 /// Converts a text line by line.
 pub fn convert_lines(text: &str) -> Vec<ConvertedLine<'_>> {
-    let has_dashes = text
-        .lines()
-        .filter(|line| starts_with_bullet(line, DASHES))
-        .count()
-        > 1;
-    let bullets = if has_dashes {
+    let mut converter = PastedLineConverter {
+        bullets: choose_bullets(text),
+        ..PastedLineConverter::default()
+    };
+
+    let mut lines = Vec::new();
+    let mut start = 0;
+    for line in split_lines(text) {
+        let end = start + line.len();
+        lines.push(converter.convert(line, &text[..start], &text[end..]));
+        start = end;
+    }
+    lines
+}
+
+/// What the conversion of a line has to know about the lines before it.
+#[derive(Default)]
+struct PastedLineConverter {
+    /// The characters that count as bullets in this text.
+    bullets: String,
+    /// The bullets so far. Programs use a different one on each level, so the order in which they
+    /// first appear gives their depth.
+    levels: Vec<char>,
+    fenced_code: CodeFenceTracker,
+    indented_code: IndentedCodeTracker,
+    formulas: FormulaTracker,
+    marker_lines: MarkerLines,
+}
+
+impl PastedLineConverter {
+    /// Converts the next line, given all the text above and below it.
+    fn convert<'l>(&mut self, line: &'l str, above: &str, below: &str) -> ConvertedLine<'l> {
+        if self.fenced_code.scan_line_is_code(line) {
+            return ConvertedLine::unchanged(line, true);
+        }
+
+        // Column markers and bullets count even if they are indented like code. The rest does not.
+        let is_code = self.indented_code.scan_line_is_code(line);
+        if !is_code && let Some((text, insertions)) = self.formulas.convert_line(line, below) {
+            return ConvertedLine {
+                insertions,
+                ..ConvertedLine::new(text)
+            };
+        }
+        if let Some(text) = self.marker_lines.convert_column_marker(line) {
+            return ConvertedLine::from_own_paragraph(text);
+        }
+
+        let is_verbatim = is_code || self.formulas.is_between_dollars(below);
+        if !is_verbatim && let Some(converted) = convert_marker(line, above, below) {
+            return converted;
+        }
+
+        self.convert_list_item(line)
+            .unwrap_or_else(|| ConvertedLine::unchanged(line, is_code))
+    }
+
+    fn convert_list_item<'l>(&mut self, line: &'l str) -> Option<ConvertedLine<'l>> {
+        let item = line.trim_start_matches([' ', '\t', NO_BREAK_SPACE]);
+        if !starts_with_bullet(item, &self.bullets) && !item.starts_with(WORD_LETTER_BULLET) {
+            return None;
+        }
+
+        let bullet = item.chars().next()?;
+        Some(ConvertedLine {
+            depth: self.assign_depth(bullet),
+            ..ConvertedLine::new(to_markdown_list_item(line, item, bullet))
+        })
+    }
+
+    fn assign_depth(&mut self, bullet: char) -> usize {
+        if let Some(depth) = self.levels.iter().position(|known| *known == bullet) {
+            return depth;
+        }
+        self.levels.push(bullet);
+        self.levels.len() - 1
+    }
+}
+
+fn choose_bullets(text: &str) -> String {
+    let dashed_lines = text.lines().filter(|line| starts_with_bullet(line, DASHES));
+    if dashed_lines.count() > 1 {
         [BULLETS, DASHES].concat()
     } else {
         BULLETS.to_string()
-    };
-    // Programs use a different bullet on each level, so the order in which the bullets first appear
-    // gives their depth.
-    let mut levels: Vec<char> = Vec::new();
-    let mut fence = CodeFenceTracker::default();
-    let (mut marker_lines, mut formulas) = (MarkerLines::default(), FormulaTracker::default());
-    let mut indented = IndentedCodeTracker::default();
-    let mut end = 0;
-
-    split_lines(text)
-        .map(|line| {
-            let above = &text[..end];
-            end += line.len();
-            if fence.scan_line_is_code(line) {
-                return ConvertedLine::unchanged(line, true);
-            }
-            let is_code = indented.scan_line_is_code(line);
-            if !is_code && let Some(formula) = formulas.convert_line(line, &text[end..]) {
-                return formula;
-            }
-            if let Some(text) = marker_lines.convert_column_marker(line) {
-                return ConvertedLine::from_own_paragraph(text);
-            }
-            if !is_code
-                && !formulas.is_between_dollars(&text[end..])
-                && let Some(converted) = convert_marker(line, above, &text[end..])
-            {
-                return converted;
-            }
-
-            let words = line.trim_start_matches([' ', '\t', NO_BREAK_SPACE]);
-            if !starts_with_bullet(words, &bullets) && !words.starts_with(WORD_LETTER_BULLET) {
-                return ConvertedLine::unchanged(line, is_code);
-            }
-
-            let bullet = words.chars().next().unwrap_or_default();
-            let known = levels.iter().position(|level| *level == bullet);
-            let depth = known.unwrap_or_else(|| {
-                levels.push(bullet);
-                levels.len() - 1
-            });
-            ConvertedLine {
-                depth,
-                ..ConvertedLine::new(to_markdown_list_item(line, words, bullet))
-            }
-        })
-        .collect()
+    }
 }
 
 /// Splits a text after each line, and between a formula's environment and the words after it.
 fn split_lines(text: &str) -> impl Iterator<Item = &str> {
-    text.split_inclusive('\n').flat_map(|line| {
-        let is_formula = |name: &str| FORMULA_ENVIRONMENTS.contains(&name.trim_end_matches('*'));
-        let ends = (line.split("\\end{").skip(1)).filter_map(|rest| rest.split_once('}'));
-        let after = ends.last().filter(|(name, after)| {
-            is_formula(name) && !after.trim().is_empty() && !line.contains("$$")
-        });
-        let (formula, words) = line.split_at(line.len() - after.map_or(0, |(_, it)| it.len()));
-        [formula, words].into_iter().filter(|it| !it.is_empty())
-    })
+    text.split_inclusive('\n')
+        .flat_map(|line| {
+            let offset = find_words_after_environment(line).unwrap_or(line.len());
+            [&line[..offset], &line[offset..]]
+        })
+        .filter(|part| !part.is_empty())
 }
 
 /// Converts a pause, the start of a box, or the second line of a table.
 fn convert_marker<'l>(line: &'l str, above: &str, below: &str) -> Option<ConvertedLine<'l>> {
     // As the last line, three dots mean that there is more to say.
-    match markers::convert_pause(line).filter(|_| !below.trim().is_empty()) {
-        Some(text) if line.starts_with([' ', '>']) => Some(ConvertedLine::new(text)),
-        Some(text) => Some(ConvertedLine::from_own_paragraph(text)),
-        None => markers::convert_box_start(line)
-            .or_else(|| repair_table_rule(line, above))
-            .map(ConvertedLine::new),
+    if let Some(pause) = markers::convert_pause(line)
+        && !below.trim().is_empty()
+    {
+        let is_in_list_or_box = line.starts_with([' ', '>']);
+        if is_in_list_or_box {
+            return Some(ConvertedLine::new(pause));
+        }
+        return Some(ConvertedLine::from_own_paragraph(pause));
     }
+
+    markers::convert_box_start(line)
+        .or_else(|| repair_table_rule(line, above))
+        .map(ConvertedLine::new)
 }
 
 /// Returns whether a line begins with one of `bullets` and a space.
@@ -214,8 +194,7 @@ fn starts_with_bullet(line: &str, bullets: &str) -> bool {
 /// the line without indentation.
 fn to_markdown_list_item(line: &str, trimmed: &str, bullet: char) -> String {
     let text = trimmed[bullet.len_utf8()..].trim_start_matches([' ', '\t', NO_BREAK_SPACE]);
-    // The 2 is the length of `- `.
-    let padding = line.len() - text.len() - 2;
+    let padding = line.len() - text.len() - "- ".len();
     format!("- {}{text}", SPACE.to_string().repeat(padding))
 }
 
@@ -223,130 +202,20 @@ fn to_markdown_list_item(line: &str, trimmed: &str, bullet: char) -> String {
 /// has as many bytes as three hyphens.
 fn repair_table_rule(line: &str, above: &str) -> Option<String> {
     let is_rule = line.trim_end().chars().all(|sign| "|-–—: ".contains(sign));
-    // In a row of cells that only hold a dash, there is no hyphen beside it.
-    let is_corrected = ["–-", "-–", "—-", "-—", "|—|", "|–|", "——"]
-        .iter()
-        .any(|it| line.contains(it));
-    let is_second = || {
-        above
-            .lines()
-            .rev()
-            .take(2)
-            .filter(|it| it.contains('|'))
-            .count()
-            == 1
-    };
-    (is_rule && is_corrected && line.contains('|') && is_second())
-        .then(|| line.replace(['–', '—'], "---"))
-}
-
-/// Tracks, line by line, whether a text is inside a formula of several lines.
-#[derive(Default)]
-struct FormulaTracker {
-    /// Whether the lines so far have opened one with `$$`.
-    has_open_dollars: bool,
-    /// What ends the environment that is open.
-    environment_end: Option<String>,
-}
-
-impl FormulaTracker {
-    fn is_between_dollars(&self, below: &str) -> bool {
-        self.has_open_dollars && below.contains("$$")
-    }
-
-    /// Puts `$$` around an environment such as `align`, and returns its lines as one.
-    fn convert_line<'l>(&mut self, line: &'l str, below: &str) -> Option<ConvertedLine<'l>> {
-        self.has_open_dollars ^= line.matches("$$").count() % 2 == 1;
-        let mut before = "";
-        if self.environment_end.is_none() && !self.has_open_dollars {
-            let name = line
-                .trim_start()
-                .strip_prefix("\\begin{")?
-                .split('}')
-                .next()?;
-            let end = format!("\\end{{{name}}}");
-            let is_formula = FORMULA_ENVIRONMENTS.contains(&name.trim_end_matches('*'));
-            let is_closed = line.contains(&end) || below.contains(&end);
-            self.environment_end = (is_formula && is_closed && !line.contains("$$")).then_some(end);
-            before = "$$";
-        }
-
-        let is_last = line.contains(self.environment_end.as_ref()?);
-        self.environment_end.take_if(|_| is_last);
-        // A comment would hide the rest of the formula once that is a single line.
-        let mut signs = line.match_indices('%').map(|(offset, _)| offset);
-        let comment = signs.find(|offset| !is_last && !line[..*offset].ends_with('\\'));
-        let (code, comment) = line.split_at(comment.unwrap_or(line.len()));
-        Some(ConvertedLine {
-            around: (before, if is_last { "$$\n" } else { "" }),
-            // A line that begins with `+` or `-` would otherwise begin a list.
-            ..ConvertedLine::new(code.replace('\n', " ") + &" ".repeat(comment.len()))
-        })
-    }
-}
-
-/// Replaces `\(…\)` and `\[…\]` around formulas with Markdown's dollar signs. Around anything else,
-/// they are just escaped brackets.
-pub fn convert_latex_delimiters(text: &str) -> Cow<'_, str> {
-    let mut output = String::new();
-    let mut done = 0;
-    while let Some(found) = text[done..].find(r"\") {
-        let start = done + found;
-        // After an odd number of backticks, we are inside inline code.
-        let is_code = text[..start].matches('`').count() % 2 == 1;
-        let formula = leading_latex_to_dollar_math(&text[start..]).filter(|_| !is_code);
-        let (replacement, length) = formula.unwrap_or_else(|| (r"\".to_string(), 1));
-
-        output.push_str(&text[done..start]);
-        output.push_str(&replacement);
-        done = start + length;
-    }
-
-    if done == 0 {
-        return text.into();
-    }
-    output.push_str(&text[done..]);
-    output.into()
-}
-
-/// Converts the formula at the start of `text` to dollar signs, and returns it with its length.
-fn leading_latex_to_dollar_math(text: &str) -> Option<(String, usize)> {
-    let (end, dollars) = match text.get(..2)? {
-        r"\(" => (r"\)", "$"),
-        r"\[" => (r"\]", "$$"),
-        _ => return None,
-    };
-
-    let inner = text[2..].split_once(end)?.0;
-    // One or two letters may be variables. Three or more count as a word.
-    let has_words = inner
-        .split(|c: char| !c.is_ascii_alphabetic())
-        .any(|word| word.len() > 2);
-
-    // Words without any LaTeX syntax are prose in brackets, such as `\(see below\)`.
-    if inner.trim().is_empty() || has_words && !inner.contains(['\\', '^', '_']) {
+    let is_corrected = CORRECTED_RULE_PARTS.iter().any(|part| line.contains(part));
+    if !is_rule || !is_corrected || !line.contains('|') {
         return None;
     }
 
-    // Markdown needs the dollar signs directly around the formula, so the padding goes outside.
-    // Each original delimiter has two bytes.
-    let fill = |length: usize| LETTER.to_string().repeat(length + 2 - dollars.len());
-    let before = inner.len() - inner.trim_start().len();
-    let after = inner.len() - inner.trim_end().len();
-    let converted = format!(
-        "{}{dollars}{}{dollars}{}",
-        fill(before),
-        inner.trim(),
-        fill(after)
-    );
-    // The original also has two delimiters of two bytes each.
-    Some((converted, inner.len() + 4))
+    // Above the second line of a table, there is exactly one row.
+    let last_two_lines = above.lines().rev().take(2);
+    let n_rows_above = last_two_lines.filter(|line| line.contains('|')).count();
+    (n_rows_above == 1).then(|| line.replace(['–', '—'], "---"))
 }
 
 #[cfg(test)]
 mod tests {
-    use super::{convert_latex_delimiters, convert_lines};
-    use crate::deck::markdown::filler::strip_filler_chars;
+    use super::convert_lines;
 
     #[test]
     fn conversion_preserves_offsets() {
@@ -363,22 +232,6 @@ mod tests {
                 .map(|line| line.text.as_ref())
                 .collect();
             assert_eq!(made.len(), text.len(), "{text}");
-        }
-    }
-
-    #[test]
-    fn brackets_become_dollar_signs_only_around_formulas() {
-        for (text, expected) in [
-            (r"\(f + 1\)", "$f + 1$"),
-            (r"\( f \) of \[ \frac{1}{2} \]", r"$f$ of $$\frac{1}{2}$$"),
-            (r"\(see below\)", r"\(see below\)"),
-            (r"`\(a\)` \\ \(", r"`\(a\)` \\ \("),
-        ] {
-            assert_eq!(
-                strip_filler_chars(&convert_latex_delimiters(text)),
-                expected
-            );
-            assert_eq!(convert_latex_delimiters(text).len(), text.len());
         }
     }
 }

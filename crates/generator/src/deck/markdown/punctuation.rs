@@ -1,6 +1,7 @@
 //! Detects punctuation that must not become typographic, because it is part of a command or of
 //! code: `--open`, `i--`, `a --> b`, `./...`, `name="x"`.
 
+use crate::deck::markdown::delimiters::EAST_ASIAN_START;
 use crate::deck::markdown::filler::{LETTER, SPACE};
 use std::ops::Range;
 
@@ -19,32 +20,35 @@ impl PunctuationTracker {
         if !matches!(mark, "--" | "---" | "----" | "..." | "\"" | "'") {
             return false;
         }
+
         // Fillers are not the author's text, so they do not count as neighbours.
         let before = text[..range.start].trim_end_matches([LETTER, SPACE]);
         let after = text[range.end..].trim_start_matches([LETTER, SPACE]);
 
         match mark {
             "..." => before.ends_with('/') || after.starts_with('/'),
-            "\"" | "'" => {
-                let sign = mark.chars().next();
-                let closes = self
-                    .open_quote
-                    .take_if(|open| Some(*open) == sign)
-                    .is_some();
-                // A mark directly after `=` opens a value, and all marks stay straight until it
-                // closes.
-                if !closes && self.open_quote.is_none() && before.ends_with('=') {
-                    self.open_quote = sign;
-                }
-                closes || self.open_quote.is_some()
-            }
-            _ => {
+            "\"" => self.track_quote('"', before),
+            "'" => self.track_quote('\'', before),
+            "--" => {
                 are_dashes_part_of_arrow(before, after)
-                    || mark == "--"
-                        && (do_dashes_start_cli_flag(before, after)
-                            || are_dashes_decrement_operator(before, after))
+                    || do_dashes_start_cli_flag(before, after)
+                    || are_dashes_decrement_operator(before, after)
             }
+            _ => are_dashes_part_of_arrow(before, after),
         }
+    }
+
+    /// Advances past a quotation mark, and returns whether it stays straight. A mark directly after
+    /// `=` opens a value, and all marks stay straight until it closes.
+    fn track_quote(&mut self, quote: char, before: &str) -> bool {
+        if self.open_quote == Some(quote) {
+            self.open_quote = None;
+            return true;
+        }
+        if self.open_quote.is_none() && before.ends_with('=') {
+            self.open_quote = Some(quote);
+        }
+        self.open_quote.is_some()
     }
 }
 
@@ -55,11 +59,12 @@ fn are_dashes_part_of_arrow(before: &str, after: &str) -> bool {
 /// Returns whether `--` between these texts begins a command-line flag, also as in `-o/--open`.
 fn do_dashes_start_cli_flag(before: &str, after: &str) -> bool {
     let before = before.trim_end_matches(['"', '\'', '“', '„', '‘', '«', '*', '_', LETTER, SPACE]);
-    let is_inside = |sign: char| {
-        // Chinese and Japanese have no space before a flag.
-        sign.is_alphanumeric() && sign < '\u{2E80}' || ".,!?%)]$`”’»".contains(sign)
-    };
-    after.starts_with(|sign: char| sign.is_ascii_alphabetic()) && !before.ends_with(is_inside)
+    after.starts_with(|sign: char| sign.is_ascii_alphabetic()) && !before.ends_with(ends_word)
+}
+
+/// Whether a flag would need a space after this character. In Chinese and Japanese, it needs none.
+fn ends_word(sign: char) -> bool {
+    (sign.is_alphanumeric() && sign < EAST_ASIAN_START) || ".,!?%)]$`”’»".contains(sign)
 }
 
 fn are_dashes_decrement_operator(before: &str, after: &str) -> bool {
