@@ -27,33 +27,33 @@ pub fn assemble_scenes(
 ) -> Vec<Scene> {
     let runs = build_runs(&scenes, texts, results, diagnostics);
 
-    let series = reserve_space_per_series(&scenes);
-    let own_spaces: Vec<Option<ReservedSpace>> = (scenes.iter().zip(&runs))
-        .map(|(scene, run)| Some(reserve_space(run.as_ref()?, &scene.cast)))
-        .collect();
-    let spaces: Vec<&ReservedSpace> = (scenes.iter().zip(&own_spaces).enumerate())
-        .map(|(index, (scene, own))| match own {
+    // A scene with a run has a space of its own. Still pictures share that of their series.
+    let series_spaces = reserve_space_per_series(&scenes);
+    let mut own_spaces = Vec::new();
+    for (scene, run) in scenes.iter().zip(&runs) {
+        own_spaces.push(run.as_ref().map(|run| reserve_space(run, &scene.cast)));
+    }
+    let mut spaces = Vec::new();
+    for (index, scene) in scenes.iter().enumerate() {
+        spaces.push(match &own_spaces[index] {
             Some(space) => space,
-            None => &series[&series_start_index(index, scene)],
-        })
-        .collect();
-    let styles = choose_word_styles(&scenes, &spaces, settings, has_all_scenes, diagnostics);
+            None => &series_spaces[&series_start_index(index, scene)],
+        });
+    }
 
-    let assemble = |(index, (parsed, run))| Scene {
-        number_variants: assemble_number_variants(
-            &parsed,
-            results.get(index),
-            spaces[index],
-            &styles[index],
-        ),
-        ..assemble_scene(parsed, run, spaces[index], &styles[index])
-    };
-    scenes
-        .into_iter()
-        .zip(runs)
-        .enumerate()
-        .map(assemble)
-        .collect()
+    let styles_by_scene =
+        choose_word_styles(&scenes, &spaces, settings, has_all_scenes, diagnostics);
+
+    let mut assembled = Vec::with_capacity(scenes.len());
+    for (index, (parsed, run)) in scenes.into_iter().zip(runs).enumerate() {
+        let space = spaces[index];
+        let styles = &styles_by_scene[index];
+        assembled.push(Scene {
+            number_variants: assemble_number_variants(&parsed, results.get(index), space, styles),
+            ..assemble_scene(parsed, run, space, styles)
+        });
+    }
+    assembled
 }
 
 fn assemble_scene(
@@ -63,7 +63,7 @@ fn assemble_scene(
     styles: &WordStyles,
 ) -> Scene {
     let palette = build_palette(&parsed, space, styles);
-    let play = run.as_ref().map(|it| &it.play);
+    let play = run.as_ref().map(|run| &run.play);
     Scene {
         picture: build_opening_picture(&parsed, play, space, palette.into()),
         parsed: parsed.into(),
@@ -80,28 +80,31 @@ fn assemble_number_variants(
     space: &ReservedSpace,
     styles: &WordStyles,
 ) -> Vec<Scene> {
-    let results = results.map_or(&[][..], |it| &it.number_variants);
+    let results = results.map_or(&[][..], |results| &results.number_variants);
     let variants = &scene.number_variants;
-    let runs: Vec<Option<Run>> = (variants.iter().enumerate())
-        .map(|(index, it)| Some(build_variant_run(it.play.as_ref()?, results, index)))
-        .collect();
-    let reserve = |index: usize| {
-        let cast = &variants[index].cast;
-        Some((cast, reserve_space(runs[index].as_ref()?, cast)))
-    };
-    let drawn = scene.variant_indices_with_new_cast().into_iter();
-    let spaces: Vec<_> = drawn.filter_map(reserve).collect();
+    let mut runs = Vec::new();
+    for (index, variant) in variants.iter().enumerate() {
+        let play = variant.play.as_ref();
+        runs.push(play.map(|play| build_variant_run(play, results, index)));
+    }
 
-    let assemble = |(variant, run): (&ParsedScene, Option<Run>)| {
-        let other = spaces.iter().find(|(cast, _)| **cast == variant.cast);
-        assemble_scene(
-            variant.clone(),
-            run,
-            other.map_or(space, |it| &it.1),
-            styles,
-        )
-    };
-    variants.iter().zip(runs).map(assemble).collect()
+    let mut spaces_by_cast = Vec::new();
+    for index in scene.variant_indices_with_new_cast() {
+        if let Some(run) = &runs[index] {
+            let cast = &variants[index].cast;
+            spaces_by_cast.push((cast, reserve_space(run, cast)));
+        }
+    }
+
+    let mut assembled = Vec::with_capacity(variants.len());
+    for (variant, run) in variants.iter().zip(runs) {
+        let space = spaces_by_cast
+            .iter()
+            .find(|(cast, _)| **cast == variant.cast)
+            .map_or(space, |(_, space_of_cast)| space_of_cast);
+        assembled.push(assemble_scene(variant.clone(), run, space, styles));
+    }
+    assembled
 }
 
 impl Scene {
@@ -123,11 +126,14 @@ impl Scene {
 
     /// Returns it without its story and its guess. It then plays only when it is clicked.
     pub(crate) fn without_story(mut self) -> Scene {
-        let can_be_clicked =
-            |run: &&mut Run| self.parsed.exercise.is_none() && !run.play.is_scripted();
-        let Some(run) = self.run.as_mut().filter(can_be_clicked) else {
+        let Some(run) = &mut self.run else {
             return self;
         };
+        let can_be_clicked = self.parsed.exercise.is_none() && !run.play.is_scripted();
+        if !can_be_clicked {
+            return self;
+        }
+
         let had_story = !run.play.story.beats.is_empty();
         // The protocol may have a runtime error that the story avoids. Its search reports that.
         let Ok(play) = run.play.with_story(Vec::new()) else {
@@ -141,7 +147,10 @@ impl Scene {
 
         let options = &mut self.picture.options;
         options.callouts = Callouts::new(vec![options.callouts.after(0).to_vec()]);
-        (options.arrows, options.preview, options.ask) = Default::default();
+        options.arrows = Default::default();
+        options.preview = None;
+        options.ask = None;
+
         // The story has made the clicks of the hidden roles.
         if had_story {
             options.hidden_roles.clear();
