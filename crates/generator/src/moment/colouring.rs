@@ -6,17 +6,22 @@
 
 use crate::deck::settings::ValueSetting;
 use crate::diagnostic::{Diagnostic, Diagnostics, suggest};
-use crate::moment::equality::{self, EMPTY_VALUES, register_id};
+use crate::moment::equality::{self, EMPTY_VALUES};
+use crate::moment::fill_candidate::register_id;
 use crate::moment::fill_source;
 use crate::protocol::program::Program;
 use crate::scene::picture::palette::{Fill, Mark, Palette, contains_word};
 use crate::scene::picture::reserved_space::ReservedSpace;
 use crate::scene::play::Play;
 use crate::scene::{ParsedScene, View};
+use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The name of the setting that takes the colour from a word.
 const PLAIN: &str = "plain";
+
+/// The words that stand for no value, and so count as initial states.
+const WORDS_FOR_NO_VALUE: [&str; 2] = ["nothing", "nobody"];
 
 /// How a word is shown. A plain one has neither a colour nor a mark.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -39,8 +44,17 @@ struct Word {
     is_initial_state: bool,
 }
 
-/// The colours and marks of the words that one scene shows, by their texts.
-pub struct WordStyles(Vec<(String, Style)>);
+/// A word that the scenes of a deck may show. The fields are those of [`Word`].
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+struct VocabularyEntry {
+    name: String,
+    text: String,
+}
+
+/// The colours and marks of the words that one scene shows.
+pub struct WordStyles {
+    by_text: Vec<(String, Style)>,
+}
 
 /// Chooses the styles of each scene, given the space that has been reserved for it. Errors in
 /// `settings` go to `diagnostics`; unknown words are only reported if `are_all_words_known`.
@@ -52,23 +66,66 @@ pub fn choose_word_styles(
     diagnostics: &mut Diagnostics,
 ) -> Vec<WordStyles> {
     let vocabulary = list_vocabulary(scenes, settings);
-    let words: Vec<Vec<Word>> = (scenes.iter().zip(spaces))
+    let words_by_scene: Vec<Vec<Word>> = scenes
+        .iter()
+        .zip(spaces)
         .map(|(scene, space)| list_words(scene, space, &vocabulary))
         .collect();
+
     let chosen = parse_styles(settings, diagnostics);
     if are_all_words_known {
-        warn_about_unseen_words(settings, &words, diagnostics);
+        warn_about_unseen_words(settings, &words_by_scene, diagnostics);
     }
-    let styles = colour_words(&words, &chosen);
 
-    let style_word = |word: Word| {
-        let is_plain = word.is_initial_state && !chosen.contains_key(&word.name);
-        Some((word.text, *styles.get(&word.name)?)).filter(|_| !is_plain)
-    };
-    let style_scene = |words: Vec<Word>| words.into_iter().filter_map(style_word).collect();
-    words.into_iter().map(style_scene).map(WordStyles).collect()
+    let styles = colour_words(&words_by_scene, &chosen);
+    words_by_scene
+        .into_iter()
+        .map(|words| look_up_styles(words, &styles, &chosen))
+        .collect()
 }
 
+/// Builds the palette of a scene, or of one of its variants.
+pub fn build_palette(scene: &ParsedScene, space: &ReservedSpace, styles: &WordStyles) -> Palette {
+    let mut palette = Palette::default();
+    if scene.view == View::Cards {
+        return palette;
+    }
+
+    for (text, style) in &styles.by_text {
+        match style.fill {
+            Some(fill) => palette.words.push((text.clone(), fill)),
+            // Without this entry, a number or a name would still get a colour by equality.
+            None => palette.compared.push((text.clone(), None)),
+        }
+        if let Some(mark) = style.mark {
+            palette.marks.push((text.clone(), mark));
+        }
+    }
+    palette.sort_words();
+    palette.marks.dedup();
+
+    equality::add_fills(scene, space, &mut palette);
+    palette
+}
+
+/// Looks up the words of one scene in the `styles` of the deck, of which the author has `chosen`
+/// some.
+fn look_up_styles(
+    words: Vec<Word>,
+    styles: &BTreeMap<String, Style>,
+    chosen: &BTreeMap<String, Style>,
+) -> WordStyles {
+    let mut by_text = Vec::new();
+    for word in words {
+        let is_plain = word.is_initial_state && !chosen.contains_key(&word.name);
+        if !is_plain && let Some(style) = styles.get(&word.name) {
+            by_text.push((word.text, *style));
+        }
+    }
+    WordStyles { by_text }
+}
+
+/// Returns the styles that the author has chosen, by the names of their words.
 fn parse_styles(
     settings: &[ValueSetting],
     diagnostics: &mut Diagnostics,
@@ -80,6 +137,7 @@ fn parse_styles(
             styles.insert(with_spaces(&word.value), style);
             continue;
         }
+
         let quote = |names: &[&str]| format!("`{}`", names.join("`, `"));
         let message = format!(
             "`{}` is not a valid colour or form for a value",
@@ -99,13 +157,21 @@ fn parse_styles(
 
 /// Parses a colour, a form, one of each in any order, or `plain`.
 fn parse_style(text: &str) -> Option<Style> {
+    if text == PLAIN {
+        return Some(Style::default());
+    }
+
     let names: Vec<&str> = text.split_whitespace().collect();
-    let style = Style {
-        fill: Fill::ALL.into_iter().find(|it| names.contains(&it.name())),
-        mark: Mark::ALL.into_iter().find(|it| names.contains(&it.name())),
-    };
-    let n_known = usize::from(style.fill.is_some()) + usize::from(style.mark.is_some());
-    (text == PLAIN || n_known > 0 && n_known == names.len()).then_some(style)
+    let fill = Fill::ALL
+        .into_iter()
+        .find(|fill| names.contains(&fill.name()));
+    let mark = Mark::ALL
+        .into_iter()
+        .find(|mark| names.contains(&mark.name()));
+
+    let n_known = usize::from(fill.is_some()) + usize::from(mark.is_some());
+    let is_valid = n_known > 0 && n_known == names.len();
+    is_valid.then_some(Style { fill, mark })
 }
 
 fn warn_about_unseen_words(
@@ -113,7 +179,9 @@ fn warn_about_unseen_words(
     words: &[Vec<Word>],
     diagnostics: &mut Diagnostics,
 ) {
-    let seen: BTreeSet<String> = (words.iter().flatten())
+    let seen: BTreeSet<String> = words
+        .iter()
+        .flatten()
         .map(|word| word.name.replace(' ', "_"))
         .collect();
     for ValueSetting { word, .. } in settings {
@@ -135,13 +203,20 @@ fn colour_words(scenes: &[Vec<Word>], chosen: &BTreeMap<String, Style>) -> BTree
         if styles.contains_key(&word.name) {
             continue;
         }
-        let shared = (scenes.iter()).filter(|words| words.iter().any(|it| it.name == word.name));
-        let taken: Vec<Fill> = (shared.flatten())
+
+        let neighbours = scenes
+            .iter()
+            .filter(|words| words.iter().any(|other| other.name == word.name))
+            .flatten();
+        let taken: Vec<Fill> = neighbours
             .filter_map(|other| styles.get(&other.name)?.fill)
             .collect();
-        let free = Fill::ALL.into_iter().filter(|it| !taken.contains(it));
-        let n_uses = |fill: &Fill| styles.values().filter(|it| it.fill == Some(*fill)).count();
-        let fill = free.min_by_key(n_uses);
+
+        let free = Fill::ALL.into_iter().filter(|fill| !taken.contains(fill));
+        let fill = free.min_by_key(|&fill| {
+            let uses = styles.values().filter(|style| style.fill == Some(fill));
+            uses.count()
+        });
         styles.insert(word.name.clone(), Style { fill, mark: None });
     }
     styles
@@ -153,29 +228,29 @@ fn with_spaces(word: &str) -> String {
 
 /// Lists the name and the text of each word in the protocols of a deck. Its settings may add other
 /// values, such as a number or the name of an actor.
-fn list_vocabulary(
-    scenes: &[ParsedScene],
-    settings: &[ValueSetting],
-) -> BTreeSet<(String, String)> {
-    let programs = scenes
-        .iter()
-        .filter_map(|it| Some(&it.play.as_ref()?.program));
-    let mut words: BTreeSet<_> = programs
-        .flat_map(|program| names_and_texts(program))
+fn list_vocabulary(scenes: &[ParsedScene], settings: &[ValueSetting]) -> BTreeSet<VocabularyEntry> {
+    let plays = scenes.iter().filter_map(|scene| scene.play.as_ref());
+    let mut vocabulary: BTreeSet<_> = plays
+        .flat_map(|play| vocabulary_of(&play.program))
         .collect();
+
     for setting in settings {
         let name = with_spaces(&setting.word.value);
-        if words.iter().all(|(known, _)| *known != name) {
-            words.insert((name.clone(), setting.name.clone().unwrap_or(name)));
+        if vocabulary.iter().all(|known| known.name != name) {
+            let text = setting.name.as_ref().unwrap_or(&name).clone();
+            vocabulary.insert(VocabularyEntry { name, text });
         }
     }
-    words
+    vocabulary
 }
 
-fn names_and_texts(program: &Program) -> impl Iterator<Item = (String, String)> {
+fn vocabulary_of(program: &Program) -> impl Iterator<Item = VocabularyEntry> {
     program.words.iter().enumerate().map(|(index, name)| {
         let text = program.translated_words.get(index).unwrap_or(name);
-        (with_spaces(name), with_spaces(text))
+        VocabularyEntry {
+            name: with_spaces(name),
+            text: with_spaces(text),
+        }
     })
 }
 
@@ -184,26 +259,15 @@ fn names_and_texts(program: &Program) -> impl Iterator<Item = (String, String)> 
 fn list_words(
     scene: &ParsedScene,
     space: &ReservedSpace,
-    vocabulary: &BTreeSet<(String, String)>,
+    vocabulary: &BTreeSet<VocabularyEntry>,
 ) -> Vec<Word> {
     let mut words = match &scene.play {
         Some(play) => list_protocol_words(scene, play, space),
         None => list_still_words(scene, space),
     };
 
-    let flights = scene.still.flights.iter().map(|flight| &flight.label);
-    let values = space
-        .seen_values
-        .values()
-        .flat_map(|it| it.texts_with_words());
-    let texts = (scene
-        .bubbles
-        .values()
-        .chain(flights)
-        .chain(&space.message_labels))
-    .chain(values);
-    let texts = texts.map(String::as_str).collect::<Vec<_>>().join("\n");
-    for (name, text) in vocabulary {
+    let texts = join_visible_texts(scene, space);
+    for VocabularyEntry { name, text } in vocabulary {
         if contains_word(&texts, text) && words.iter().all(|word| word.name != *name) {
             words.push(Word {
                 name: name.clone(),
@@ -216,38 +280,63 @@ fn list_words(
     words
 }
 
+/// Returns the texts of all speech bubbles, messages and values of a scene, one per line.
+fn join_visible_texts(scene: &ParsedScene, space: &ReservedSpace) -> String {
+    let mut texts: Vec<&str> = scene.bubbles.values().map(String::as_str).collect();
+    for flight in &scene.still.flights {
+        texts.push(&flight.label);
+    }
+    texts.extend(space.message_labels.iter().map(String::as_str));
+    for seen in space.seen_values.values() {
+        texts.extend(seen.texts_with_words().map(String::as_str));
+    }
+    texts.join("\n")
+}
+
+/// Lists the words that registers hold, beginning with the registers that the scene mentions most.
 fn list_protocol_words(scene: &ParsedScene, play: &Play, space: &ReservedSpace) -> Vec<Word> {
     let program = &play.program;
-    let states = program.ast.roles.iter().flat_map(|role| &role.registers);
-    let initial_states: Vec<String> = states
-        .filter(|register| register.display.is_some() && register.any_of.is_none())
-        .filter_map(|register| Some(with_spaces(&register.words.first()?.text)))
-        .collect();
-
+    let initial_states = list_initial_states(program);
     let mentions = fill_source::weigh_mentions(play);
+
     let mut weighted = Vec::new();
-    for (name, text) in names_and_texts(program) {
-        let holders = space
-            .seen_values
-            .iter()
-            .filter(|(_, seen)| (seen.texts_with_words()).any(|value| contains_word(value, &text)));
-        let weights = holders.map(|((role, index), _)| {
-            let id = register_id(scene, program, *role, *index);
-            id.and_then(|id| mentions.get(&id)).map_or(0, |it| it.any)
+    for VocabularyEntry { name, text } in vocabulary_of(program) {
+        let holders = space.seen_values.iter().filter(|(_, seen)| {
+            seen.texts_with_words()
+                .any(|value| contains_word(value, &text))
         });
-        if let Some(weight) = weights.max() {
-            let word = Word {
-                is_initial_state: initial_states.contains(&name)
-                    || ["nothing", "nobody"].contains(&name.as_str()),
-                name,
-                text,
-                is_optional: false,
-            };
-            weighted.push((std::cmp::Reverse(weight), word));
-        }
+        let weights = holders.map(|(&(role, index), _)| {
+            register_id(scene, program, role, index)
+                .and_then(|id| mentions.get(&id))
+                .map_or(0, |mentions| mentions.any)
+        });
+        let Some(weight) = weights.max() else {
+            continue;
+        };
+
+        let is_initial_state =
+            initial_states.contains(&name) || WORDS_FOR_NO_VALUE.contains(&name.as_str());
+        let word = Word {
+            name,
+            text,
+            is_optional: false,
+            is_initial_state,
+        };
+        weighted.push((weight, word));
     }
-    weighted.sort_by_key(|(weight, _)| *weight);
+
+    weighted.sort_by_key(|(weight, _)| Reverse(*weight));
     weighted.into_iter().map(|(_, word)| word).collect()
+}
+
+/// Lists the first word of each labelled register that is declared as a list of states.
+fn list_initial_states(program: &Program) -> Vec<String> {
+    let registers = program.ast.roles.iter().flat_map(|role| &role.registers);
+    registers
+        .filter(|register| register.display.is_some() && register.any_of.is_none())
+        .filter_map(|register| register.words.first())
+        .map(|word| with_spaces(&word.text))
+        .collect()
 }
 
 /// A still picture has no vocabulary, so every value that is not a number counts as a word. It
@@ -269,25 +358,4 @@ fn list_still_words(scene: &ParsedScene, space: &ReservedSpace) -> Vec<Word> {
         }
     }
     words
-}
-
-/// Builds the palette of a scene, or of one of its variants.
-pub fn build_palette(scene: &ParsedScene, space: &ReservedSpace, styles: &WordStyles) -> Palette {
-    let mut palette = Palette::default();
-    if scene.view == View::Cards {
-        return palette;
-    }
-    for (text, Style { fill, mark }) in &styles.0 {
-        palette.words.extend(fill.map(|it| (text.clone(), it)));
-        palette.marks.extend(mark.map(|it| (text.clone(), it)));
-        if fill.is_none() {
-            // Otherwise a number or a name would still get a colour by equality.
-            palette.compared.push((text.clone(), None));
-        }
-    }
-    palette.sort_words();
-    palette.marks.dedup();
-
-    equality::add_fills(scene, space, &mut palette);
-    palette
 }

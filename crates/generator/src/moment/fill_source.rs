@@ -1,4 +1,5 @@
-//! Finds the register that is the main value of a role: the one that the scene compares.
+//! Finds what a protocol and a scene say about each register: how much they compare it, whether it
+//! counts up, and which messages carry it. That decides which register fills the shapes of a role.
 
 use crate::protocol::ast::{Operator, Quantifier};
 use crate::protocol::claim::{ClaimKind, Never};
@@ -28,46 +29,29 @@ pub struct Mentions {
     pub is_summed: bool,
 }
 
-/// Weighs the mentions of each register in the claims, the outcome and the answers of a scene.
-pub fn weigh_mentions(play: &Play) -> BTreeMap<(RoleId, RegisterId), Mentions> {
-    let program = &play.program;
-    let mut mentions: BTreeMap<_, Mentions> = BTreeMap::new();
-    let mut add = |condition: &Expr, weight: u32| {
-        visit::walk_expressions(condition, &mut |expr| match expr {
-            Expr::RegisterOf(_, role, id) => {
-                mentions.entry((*role, *id)).or_default().any += weight;
-            }
-            Expr::Binary(Operator::Equal | Operator::Unequal, a, b) => {
-                for operand in [a, b] {
-                    if let Expr::RegisterOf(_, role, id) = **operand {
-                        mentions.entry((role, id)).or_default().equality += weight;
-                    }
-                }
-            }
-            Expr::Each(Quantifier::Sum, .., term) => visit::walk_expressions(term, &mut |expr| {
-                if let Expr::RegisterOf(_, role, id) = expr {
-                    mentions.entry((*role, *id)).or_default().is_summed = true;
-                }
-            }),
-            _ => {}
-        });
-    };
+type MentionsByRegister = BTreeMap<(RoleId, RegisterId), Mentions>;
 
+/// Weighs the mentions of each register in the claims, the outcome and the answers of a scene.
+pub fn weigh_mentions(play: &Play) -> MentionsByRegister {
+    let program = &play.program;
+    let mut mentions = BTreeMap::new();
     for condition in program.claims.iter().flat_map(Claim::conditions) {
-        add(&condition.body, CLAIM_WEIGHT);
+        add_mentions(&mut mentions, &condition.body, CLAIM_WEIGHT);
     }
-    let sought = play
-        .find
-        .iter()
-        .map(|find| &program.claims[find.claim].condition);
-    let answers = play.answers.iter().filter_map(|it| match &it.right_if {
-        RightIf::Holds(condition) => Some(&**condition),
-        RightIf::Always(claim) | RightIf::Breaks(claim) => Some(&program.claims[*claim].condition),
-        RightIf::Declared(_) => None,
-    });
-    for condition in sought.chain(answers) {
-        add(&condition.body, QUESTION_WEIGHT);
+
+    if let Some(find) = &play.find {
+        let sought = &program.claims[find.claim].condition;
+        add_mentions(&mut mentions, &sought.body, QUESTION_WEIGHT);
     }
+    for answer in &play.answers {
+        let condition = match &answer.right_if {
+            RightIf::Holds(condition) => &**condition,
+            RightIf::Always(claim) | RightIf::Breaks(claim) => &program.claims[*claim].condition,
+            RightIf::Declared(_) => continue,
+        };
+        add_mentions(&mut mentions, &condition.body, QUESTION_WEIGHT);
+    }
+
     if let Some(outcome) = program.outcome {
         let entry = mentions.entry(outcome).or_default();
         entry.any += OUTCOME_WEIGHT;
@@ -86,14 +70,7 @@ pub fn is_counter(program: &Program, role: RoleId, register: RegisterId) -> bool
     let mut is_incremented = false;
     for rule in &program.roles[role].rules {
         visit::walk_statements(&rule.body, &mut |statement| {
-            is_incremented |= matches!(
-                &statement.does,
-                Instruction::Set(to, Expr::Binary(Operator::Plus, base, step))
-                    if *to == register
-                        && **step == Expr::Value(Value::Number(1))
-                        // The next place on a ring wraps around.
-                        && !matches!(**base, Expr::Binary(Operator::Remainder, ..))
-            );
+            is_incremented |= increments(&statement.does, register);
         });
     }
     never_decreases || is_incremented
@@ -108,7 +85,9 @@ pub fn find_carriers(
     let mut carriers = BTreeSet::new();
     for rule in &program.roles[role].rules {
         visit::walk_sends(&rule.body, &mut |message, values, _| {
-            let index = values.iter().position(|it| *it == Expr::Register(register));
+            let index = values
+                .iter()
+                .position(|value| *value == Expr::Register(register));
             carriers.extend(index.map(|index| (message, index)));
         });
 
@@ -127,4 +106,36 @@ pub fn find_carriers(
         });
     }
     carriers
+}
+
+/// Adds `weight` for each mention of a register in a condition.
+fn add_mentions(mentions: &mut MentionsByRegister, condition: &Expr, weight: u32) {
+    visit::walk_expressions(condition, &mut |expr| match expr {
+        Expr::RegisterOf(_, role, id) => {
+            mentions.entry((*role, *id)).or_default().any += weight;
+        }
+        Expr::Binary(Operator::Equal | Operator::Unequal, left, right) => {
+            for operand in [left, right] {
+                if let Expr::RegisterOf(_, role, id) = **operand {
+                    mentions.entry((role, id)).or_default().equality += weight;
+                }
+            }
+        }
+        Expr::Each(Quantifier::Sum, .., term) => visit::walk_expressions(term, &mut |part| {
+            if let Expr::RegisterOf(_, role, id) = part {
+                mentions.entry((*role, *id)).or_default().is_summed = true;
+            }
+        }),
+        _ => {}
+    });
+}
+
+/// Returns whether an instruction sets a register to something plus 1.
+fn increments(instruction: &Instruction, register: RegisterId) -> bool {
+    let Instruction::Set(target, Expr::Binary(Operator::Plus, base, step)) = instruction else {
+        return false;
+    };
+    // The next place on a ring is computed like that, too.
+    let wraps_around = matches!(**base, Expr::Binary(Operator::Remainder, ..));
+    *target == register && **step == Expr::Value(Value::Number(1)) && !wraps_around
 }

@@ -6,6 +6,7 @@ pub mod colouring;
 pub mod describe;
 pub(crate) mod equality;
 pub mod exercise;
+pub(crate) mod fill_candidate;
 mod fill_source;
 pub mod key_frames;
 pub(crate) mod opening;
@@ -38,9 +39,9 @@ pub struct Moment<'a> {
     pub history: Option<&'a SequenceDiagram>,
     /// The actors that its sentence is about.
     pub subjects: &'a [Actor],
-    /// The values that this has replaced.
+    /// The values that were replaced during its sentence.
     pub replaced: &'a [ReplacedValue],
-    /// The time at which this began.
+    /// The time at which the events of its sentence began.
     pub since_ms: Option<u32>,
     /// What is drawn across the actors.
     pub overlay: &'a Overlay,
@@ -83,7 +84,7 @@ impl<'a> From<&'a KeyFrame> for Moment<'a> {
 pub struct OpeningMoment<'a> {
     /// The picture on which the scene opens.
     pub picture: &'a Picture,
-    /// The same if it has a wall. Actors behind one are not also marked as isolated.
+    /// The picture to draw if there is a wall. Actors behind one are not also marked as isolated.
     walled: Option<Picture>,
     flights: Vec<Flight>,
     history: Option<SequenceDiagram>,
@@ -91,33 +92,38 @@ pub struct OpeningMoment<'a> {
 }
 
 impl<'a> OpeningMoment<'a> {
-    /// Finds that of a scene.
+    /// Finds the opening moment of a scene.
     pub fn of(scene: &'a Scene) -> OpeningMoment<'a> {
-        let (picture, play) = (&scene.picture, scene.play());
+        let picture = &scene.picture;
+        let play = scene.play();
+
+        // A still picture shows its whole sequence diagram, but one that plays starts at time 0.
         let mut history = picture.sequence_diagram.clone();
-        // That of a still picture is whole.
-        (history.iter_mut().filter(|_| picture.plays())).for_each(|it| it.now = 0);
-        // The callouts of a preview are about another moment.
-        let callouts = picture.options.callouts.after(0).iter();
-        let overlay = Overlay {
-            partition: play.and_then(|it| find_partition(picture, it, &it.opening)),
+        if let Some(history) = &mut history
+            && picture.plays()
+        {
+            history.now = 0;
+        }
+
+        let mut overlay = Overlay {
+            partition: play.and_then(|play| find_partition(picture, play, &play.opening)),
             outlines: find_opening_outlines(picture, play),
-            callouts: callouts
-                .filter(|_| picture.options.preview.is_none())
-                .cloned()
-                .collect(),
             ..Overlay::EMPTY
         };
-        let flights = list_opening_flights(scene);
+        // The callouts of a preview are about another moment.
+        if picture.options.preview.is_none() {
+            overlay.callouts = picture.options.callouts.after(0).to_vec();
+        }
+
         let walled = overlay.partition.as_ref().map(|[split_off, _]| {
             let mut walled = picture.clone();
-            walled.isolated.retain(|it| !split_off.contains(it));
+            walled.isolated.retain(|actor| !split_off.contains(actor));
             walled
         });
         OpeningMoment {
             picture,
             walled,
-            flights,
+            flights: list_opening_flights(scene),
             history,
             overlay,
         }
