@@ -1,7 +1,8 @@
 //! Replays a story sentence by sentence, and notes what each event has done.
 
 use crate::protocol::program::RegisterId;
-use crate::pseudocode::trace::{Trace, trace_event};
+use crate::pseudocode::trace::Trace;
+use crate::pseudocode::tracer::{arrival_in, trace_event};
 use crate::scene::play::Play;
 use crate::simulation::settle::Drive;
 use crate::simulation::timeline::Event;
@@ -23,14 +24,17 @@ pub struct PlayedEvent<'p> {
 impl<'p> PlayedEvent<'p> {
     /// Returns the message that has reached its receiver in this event, or that this has handled.
     pub fn arrival(&self) -> Option<&'p Envelope> {
-        let Event { step, outcome, .. } = self.event;
-        let is_handled = matches!(step, Step::Deliver(_) | Step::Act(_)) && !outcome.lost;
-        outcome.envelope.as_ref().filter(|_| is_handled)
+        arrival_in(self.event)
+    }
+
+    /// Returns whether `other` is this very event, not just an equal one.
+    pub(super) fn is_same_as(&self, other: Option<&PlayedEvent<'_>>) -> bool {
+        other.is_some_and(|other| std::ptr::eq(self.event, other.event))
     }
 
     fn has_visible_effect(&self, play: &Play) -> bool {
         let registers = &play.rules().role(self.event.outcome.actor).registers;
-        !self.sent.is_empty() || (self.changed.iter()).any(|it| registers[*it].shown.is_some())
+        !self.sent.is_empty() || self.changed.iter().any(|id| registers[*id].shown.is_some())
     }
 }
 
@@ -42,29 +46,40 @@ pub fn play_events<'p>(
     world: &mut World,
     needs_trace: impl Fn(&Event) -> bool,
 ) -> Vec<PlayedEvent<'p>> {
-    let play_event = |event: &'p Event| {
-        let trace = needs_trace(event).then(|| trace_event(play, world, event));
-        let me = event.outcome.actor;
-        let before = world.actors[me].registers.clone();
+    let mut played = Vec::new();
+    for event in play.story.events_of_beat(beat_index) {
+        let trace = if needs_trace(event) {
+            trace_event(play, world, event)
+        } else {
+            None
+        };
+
+        let actor = event.outcome.actor;
+        let before = world.actors[actor].registers.clone();
         // This cannot fail: the story has applied the same step to the same world.
         let _ = world.apply(play.rules(), event.step);
-        let values = (0..).zip(before.iter().zip(&world.actors[me].registers));
-        let changed = values.filter(|(_, (old, new))| old != new);
-        let sent = (world.flying.iter()).filter(|it| event.outcome.sent.contains(&it.id));
-        PlayedEvent {
+        let after = &world.actors[actor].registers;
+
+        let ids = (0..).map(RegisterId).take(before.len());
+        let changed = ids.filter(|id| before[*id] != after[*id]).collect();
+        let sent = world
+            .flying
+            .iter()
+            .filter(|envelope| event.outcome.sent.contains(&envelope.id))
+            .cloned()
+            .collect();
+        played.push(PlayedEvent {
             event,
-            trace: trace.flatten(),
-            changed: changed.map(|(index, _)| RegisterId(index)).collect(),
-            sent: sent.cloned().collect(),
-        }
-    };
-    let events = play.story.events_of_beat(beat_index);
-    events.iter().map(play_event).collect()
+            trace,
+            changed,
+            sent,
+        });
+    }
+    played
 }
 
-/// Returns the event that a beat is about: the one that leads to the verdict, or whose actor
-/// stands out. Then one counts that `until` or `do` names, and then one that can be seen. Of
-/// equals, the last wins. `web/player/simulation/subject.js` chooses likewise for other stories.
+/// Returns the event that a beat is about: that with the highest `SubjectRank`, and the last of
+/// equals. `web/player/simulation/subject.js` chooses likewise for other stories.
 pub fn find_subject<'e, 'p>(
     play: &Play,
     beat_index: usize,
@@ -72,49 +87,66 @@ pub fn find_subject<'e, 'p>(
 ) -> Option<&'e PlayedEvent<'p>> {
     let beat = &play.story.beats[beat_index];
     let verdict = play.story.verdict_in_beat(beat_index);
-    let decisive = verdict.map(|it| &play.story.events()[it.event_index]);
-    let ruled = (events.iter()).filter(|it| it.trace.is_some() || it.event.outcome.rule.is_some());
-    let first_act = ruled
+    let decisive = verdict.map(|verdict| &play.story.events()[verdict.event_index]);
+
+    let with_rule = events
+        .iter()
+        .filter(|played| played.trace.is_some() || played.event.outcome.rule.is_some());
+    let first_click = with_rule
         .clone()
-        .map(|it| it.event)
-        .find(|it| is_click(play, it));
-    ruled.max_by_key(|played| {
+        .find(|played| is_click(play, played.event));
+
+    with_rule.max_by_key(|played| {
         let event = played.event;
-        let is = |other: Option<&Event>| other.is_some_and(|it| std::ptr::eq(it, event));
-        let is_named = is_named(play, beat, event) || !waits_for_something(beat) && is(first_act);
-        let is_looked_at = beat.look.contains(&event.outcome.actor);
-        let is_visible = played.has_visible_effect(play);
-        (is(decisive), is_looked_at, is_named, is_visible)
+        let is_named_by_do = !waits_for_something(beat) && played.is_same_as(first_click);
+        SubjectRank {
+            leads_to_verdict: decisive.is_some_and(|decisive| std::ptr::eq(decisive, event)),
+            is_looked_at: beat.look.contains(&event.outcome.actor),
+            is_named: is_named_by_do || is_awaited(play, beat, event),
+            has_visible_effect: played.has_visible_effect(play),
+        }
     })
+}
+
+/// Whether the `until` of a beat names an event.
+pub(super) fn is_awaited(play: &Play, beat: &Beat, event: &Event) -> bool {
+    let outcome = &event.outcome;
+    let rules = &play.rules().role(outcome.actor).rules;
+    let action = outcome.rule.and_then(|rule| rules[rule].action_name());
+
+    beat.until.iter().any(|until| match until {
+        Until::Gets(actors, pattern, from) => outcome.envelope.as_ref().is_some_and(|envelope| {
+            actors.contains(&outcome.actor)
+                && envelope.message.name == pattern.name
+                && from.is_none_or(|from| from == envelope.from)
+        }),
+        Until::Does(actors, name, _) => actors.contains(&outcome.actor) && action == Some(name),
+        _ => false,
+    })
+}
+
+/// How much a beat is about an event. Each field outweighs all those below it.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+struct SubjectRank {
+    leads_to_verdict: bool,
+    /// The `look` of the beat names its actor.
+    is_looked_at: bool,
+    /// The `until` or the `do` of the beat names it.
+    is_named: bool,
+    has_visible_effect: bool,
 }
 
 /// Whether the `do` of a beat can have named an event.
 fn is_click(play: &Play, event: &Event) -> bool {
-    matches!(event.step, Step::Act(_) | Step::Do(..))
-        || matches!(
-            (event.step, play.drive),
-            (Step::Deliver(_), Drive::Network(_))
-        )
+    match event.step {
+        Step::Act(_) | Step::Do(..) => true,
+        Step::Deliver(_) => matches!(play.drive, Drive::Network(_)),
+        _ => false,
+    }
 }
 
 fn waits_for_something(beat: &Beat) -> bool {
-    let mut conditions = beat.until.iter();
-    conditions.any(|it| matches!(it, Until::Gets(..) | Until::Does(..) | Until::Holds(..)))
-}
-
-/// Whether the `until` of a beat names an event.
-pub(super) fn is_named(play: &Play, beat: &Beat, Event { outcome, .. }: &Event) -> bool {
-    let rules = &play.rules().role(outcome.actor).rules;
-    let action = outcome.rule.and_then(|it| rules[it].action_name());
-    beat.until.iter().any(|until| match until {
-        Until::Gets(actors, pattern, from) => {
-            let mut envelope = outcome.envelope.iter();
-            actors.contains(&outcome.actor)
-                && envelope.any(|it| {
-                    it.message.name == pattern.name && from.is_none_or(|from| from == it.from)
-                })
-        }
-        Until::Does(actors, name, _) => actors.contains(&outcome.actor) && action == Some(name),
-        _ => false,
-    })
+    beat.until
+        .iter()
+        .any(|until| matches!(until, Until::Gets(..) | Until::Does(..) | Until::Holds(..)))
 }

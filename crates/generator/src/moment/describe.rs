@@ -57,20 +57,20 @@ pub fn picture_alt_text(picture: &Picture) -> String {
     }
 
     if !picture.highlighted.is_empty() {
-        let lit: Vec<Actor> = picture.highlighted.iter().copied().collect();
+        let highlighted: Vec<Actor> = picture.highlighted.iter().copied().collect();
         sentences.push(sentence_about_actors(
             picture,
             "stands_out",
             "stand_out",
-            &lit,
+            &highlighted,
         ));
     }
 
     let mut text = String::new();
     for sentence in sentences {
         text.push_str(&capitalize_sentences(&sentence));
-        let ends = sentence.ends_with(['?', '.']);
-        text.push_str(if ends { " " } else { ". " });
+        let has_punctuation = sentence.ends_with(['?', '.']);
+        text.push_str(if has_punctuation { " " } else { ". " });
     }
     text.trim_end().to_string()
 }
@@ -83,7 +83,8 @@ fn sentence_about_actors(
     actors: &[Actor],
 ) -> String {
     // “Every acceptor” is singular, too.
-    let is_whole_role = (picture.cast.actors_of_role(actors[0].role)).eq(actors.iter().copied());
+    let whole_role = picture.cast.actors_of_role(actors[0].role);
+    let is_whole_role = whole_role.eq(actors.iter().copied());
     let key = if actors.len() == 1 || is_whole_role {
         singular_key
     } else {
@@ -104,9 +105,10 @@ pub fn describe_story_events(play: &Play) -> Vec<Moment> {
     );
 
     // A run that breaks a claim stops there, whether or not there is a limit.
-    let has_no_verdict = play.story.verdict.is_none();
-    let end = describe_reached_limit(play, 0, &play.story.run).filter(|_| has_no_verdict);
-    if let (Some(last), Some(end)) = (story.last_mut(), end) {
+    if play.story.verdict.is_none()
+        && let Some(last) = story.last_mut()
+        && let Some(end) = describe_reached_limit(play, 0, &play.story.run)
+    {
         last.sentence.push(' ');
         last.sentence.push_str(&end);
     }
@@ -116,7 +118,8 @@ pub fn describe_story_events(play: &Play) -> Vec<Moment> {
 /// Returns a sentence that says so if a run has ended only because of a limit in the protocol.
 pub fn describe_reached_limit(play: &Play, timing_index: usize, run: &Timeline) -> Option<String> {
     let index = limit::find_limit_that_ends_run(play.run_config(timing_index), run)?;
-    let name = play.program.limits[index].0.replace('_', " ");
+    let (name, ..) = &play.program.limits[index];
+    let name = name.replace('_', " ");
     let number = play.cluster.limits[index].to_string();
     Some(
         play.words

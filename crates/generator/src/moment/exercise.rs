@@ -1,19 +1,26 @@
 //! Turns a variant into a scene that shows its state, with blanks in the place of the answers.
 
-use crate::moment::key_frames::{envelope_to_flight, take_snapshot};
+use crate::moment::key_frames::{list_flying, take_snapshot};
+use crate::moment::sequence_diagram::VALUE_SEPARATOR;
 use crate::protocol::format::replace_none_with_dash;
+use crate::scene::cast::Actor;
 use crate::scene::diagram::Diagram;
 use crate::scene::exercise::Question;
 use crate::scene::exercise::variant::{Blank, Solution, Variant};
-use crate::scene::picture::flight::FlightStatus;
 use crate::scene::picture::labels::{displayed_registers_of_actor, message_label};
-use crate::scene::picture::sequence_diagram::SequenceDiagram;
+use crate::scene::picture::sequence_diagram::{EventMark, SequenceDiagram};
 use crate::scene::picture::still::StillPicture;
 use crate::scene::play::Play;
 use crate::scene::{ParsedScene, Picture, Scene, ValueForm};
 use crate::simulation::world::{Step, World};
 use crate::story::Beat;
-use std::fmt::Write;
+use std::collections::BTreeSet;
+
+/// The number of characters of an answer that fit in the place of a blank's name without padding.
+const UNPADDED_ANSWER_LENGTH: usize = 2;
+
+/// The registers that a picture shows, by the names of their role and their own.
+type ShownRegisterNames<'a> = BTreeSet<(&'a str, &'a str)>;
 
 /// Returns the name of the blank for the part with this index: `(a)`.
 pub fn blank_name(index: usize) -> String {
@@ -27,68 +34,88 @@ impl ParsedScene {
     /// Returns a text that is the same for two states if readers cannot tell them apart. `setup`
     /// is the run that has led to the state.
     pub fn describe_given_state(&self, world: &World, setup: &[Step]) -> Option<String> {
-        let (play, exercise) = (self.play.as_ref()?, self.exercise.as_ref()?);
+        let play = self.play.as_ref()?;
+        let exercise = self.exercise.as_ref()?;
         let members = exercise.problem.members_in(play, world)?;
         let blanks: Vec<Blank> = match &exercise.problem.question {
-            Question::Value { value, .. } => (members.iter())
+            Question::Value { value, .. } => members
+                .iter()
                 .filter_map(|member| self.find_blank(value, world, member.as_ref()))
                 .collect(),
             _ => Vec::new(),
         };
-        let asked = exercise.ask.values.iter();
-        let asked = asked.map(|it| it.evaluate(play.rules(), world, None));
-        let mut text = format!("{members:?}{:?}", asked.collect::<Vec<_>>());
+        let asked: Vec<_> = exercise
+            .ask
+            .values
+            .iter()
+            .map(|value| value.evaluate(play.rules(), world, None))
+            .collect();
 
         let shown = self.shown_register_names();
-        for id in play.cluster.actors() {
-            let role = play.rules().role(id);
-            let own = blanks.iter().find(|blank| blank.actor == id);
-            let blank = own.map(|blank| &role.registers[blank.register].name);
-            let fill = (play.actor_id_to_cast_actor(&self.cast, id))
-                .and_then(|actor| *self.chosen_fills.get(&actor.role)?);
-            let registers = displayed_registers_of_actor(play, world, id);
-            for (index, it) in registers.iter().enumerate() {
-                let is_shown = shown.contains(&(&role.name, &it.register)) || fill == Some(index);
-                if is_shown && blank != Some(&it.register) {
-                    write!(text, "{};", it.value).ok()?;
-                }
-            }
-            write!(text, "{}|", world.actors[id].alive).ok()?;
-        }
+        let actors = self.describe_given_actors(play, world, &blanks, &shown);
+        let messages = describe_given_messages(play, world);
+        let mut text = format!("{members:?}{asked:?}{actors}{messages}");
 
-        let flying = world.flying.iter();
-        let mut flying: Vec<_> = flying
-            .map(|it| {
-                (
-                    it.from,
-                    it.to,
-                    message_label(&play.program, &play.cluster, it),
-                )
-            })
-            .collect();
-        flying.sort();
-        write!(text, "{flying:?}").ok()?;
         if self.shows_history() {
-            let is_visible = |step: &&Step| {
-                let Step::Do(actor, choice) = step else {
-                    return true;
-                };
-                let role = play.rules().role(*actor);
-                let chosen = role.rules[choice.rule].register_chosen_at_start();
-                self.diagram.is_some()
-                    || chosen
-                        .is_none_or(|it| shown.contains(&(&role.name, &role.registers[it].name)))
-            };
-            let visible: Vec<_> = setup.iter().filter(is_visible).collect();
-            write!(text, "{visible:?}").ok()?;
+            let steps: Vec<&Step> = setup
+                .iter()
+                .filter(|step| self.shows_setup_step(play, step, &shown))
+                .collect();
+            text += &format!("{steps:?}");
         } else if let Some(diagram) = &self.diagram {
             let play = Play {
                 opening: world.clone(),
                 ..play.clone()
             };
-            write!(text, "{:?}", diagram.of_story(&play, &self.cast).kind).ok()?;
+            text += &format!("{:?}", diagram.of_story(&play, &self.cast).kind);
         }
         Some(text)
+    }
+
+    /// Lists the values of each actor that readers see, and whether it is up.
+    fn describe_given_actors(
+        &self,
+        play: &Play,
+        world: &World,
+        blanks: &[Blank],
+        shown: &ShownRegisterNames<'_>,
+    ) -> String {
+        let mut text = String::new();
+        for id in play.cluster.actors() {
+            let role = play.rules().role(id);
+            let blank = blanks.iter().find(|blank| blank.actor == id);
+            let blank_register = blank.map(|blank| &role.registers[blank.register].name);
+            let actor = play.actor_id_to_cast_actor(&self.cast, id);
+            let fill_index = actor.and_then(|actor| *self.chosen_fills.get(&actor.role)?);
+
+            let registers = displayed_registers_of_actor(play, world, id);
+            for (index, display) in registers.iter().enumerate() {
+                let name = &display.register;
+                let is_shown = shown.contains(&(&role.name, name)) || fill_index == Some(index);
+                if is_shown && blank_register != Some(name) {
+                    text += &display.value;
+                    text.push(';');
+                }
+            }
+            text += if world.actors[id].alive {
+                "true|"
+            } else {
+                "false|"
+            };
+        }
+        text
+    }
+
+    /// Readers see every step but the choice of a first value for a register that is not shown.
+    fn shows_setup_step(&self, play: &Play, step: &Step, shown: &ShownRegisterNames<'_>) -> bool {
+        let Step::Do(actor, choice) = step else {
+            return true;
+        };
+        let role = play.rules().role(*actor);
+        let Some(register) = role.rules[choice.rule].register_chosen_at_start() else {
+            return true;
+        };
+        self.diagram.is_some() || shown.contains(&(&role.name, &role.registers[register].name))
     }
 }
 
@@ -113,30 +140,38 @@ impl Scene {
 
     /// Returns a variant of this exercise as a scene that opens on its state.
     pub fn scene_of_variant(&self, variant: &Variant) -> Option<Scene> {
-        let (own, cast) = (self.play()?, &self.parsed.cast);
+        let original = self.play()?;
+        let cast = &self.parsed.cast;
         let play = if self.parsed.shows_history() {
             let beats = vec![(Beat::default(), variant.setup.clone())];
-            own.with_story(beats).ok()?
+            original.with_story(beats).ok()?
         } else {
             Play {
                 opening: variant.world.clone(),
-                ..own.clone()
+                ..original.clone()
             }
         };
 
-        let diagram = self.picture.diagram.as_ref().map(|it| Diagram {
+        let diagram = self.picture.diagram.as_ref().map(|diagram| Diagram {
             now_ms: play.story.schedule.beat_ends_ms.last().copied(),
-            ..it.of_story(&play, cast)
+            ..diagram.of_story(&play, cast)
         });
-        let lines = self.parsed.sequence_diagram.as_ref();
-        let flying = variant.world.flying.iter().filter(|_| lines.is_none());
-        let flights = flying
-            .filter_map(|it| envelope_to_flight(&self.picture, &play, it, FlightStatus::InFlight));
+        let sequence_diagram = self
+            .parsed
+            .sequence_diagram
+            .as_ref()
+            .map(|settings| SequenceDiagram::from_story(settings, cast, &play));
+        // A sequence diagram has its own arrows for the messages.
+        let flights = match sequence_diagram {
+            Some(_) => Vec::new(),
+            None => list_flying(&self.picture, &play, &variant.world),
+        };
+
         let mut picture = Picture {
             diagram,
-            sequence_diagram: lines.map(|it| SequenceDiagram::from_story(it, cast, &play)),
+            sequence_diagram,
             still: StillPicture {
-                flights: flights.collect(),
+                flights,
                 ..StillPicture::default()
             },
             drive: Some(play.drive),
@@ -165,38 +200,64 @@ impl Picture {
             let Some(actor) = play.actor_id_to_cast_actor(&self.cast, blank.actor) else {
                 continue;
             };
+
             let name = blank_name(index);
             let register = &play.rules().role(blank.actor).registers[blank.register].name;
-            let registers = self.registers.get_mut(&actor).into_iter().flatten();
-            for shown in registers.filter(|it| it.register == *register) {
-                shown.value.clone_from(&name);
-                shown.raw.clone_from(&name);
-                if let ValueForm::Text(widest) = &mut shown.form
-                    && widest.chars().count() < name.len()
-                {
-                    widest.clone_from(&name);
-                }
-            }
+            self.blank_out_register(actor, register, &name);
 
-            let event = blank.step.and_then(|step| play.story.events().get(step));
-            let marks = self
-                .sequence_diagram
-                .iter_mut()
-                .flat_map(|it| &mut it.marks);
-            let time = event.map(|event| event.time_ms);
-            for mark in marks.filter(|it| it.actor == actor && it.at == time && time.is_some()) {
-                // The padding reserves room for a field in which the answer fits.
-                let padding = "\u{a0}".repeat(text.chars().count().saturating_sub(2) / 2);
-                let (value, name) = (
-                    replace_none_with_dash(text),
-                    format!("{padding}{name}{padding}"),
-                );
-                let mut values: Vec<&str> = mark.changed_values.split(" · ").collect();
-                if let Some(own) = values.iter_mut().find(|it| **it == value) {
-                    *own = &name;
+            if let Some(diagram) = &mut self.sequence_diagram
+                && let Some(step) = blank.step
+                && let Some(event) = play.story.events().get(step)
+            {
+                for mark in &mut diagram.marks {
+                    if mark.actor == actor && mark.at == Some(event.time_ms) {
+                        blank_out_mark(mark, text, &name);
+                    }
                 }
-                mark.changed_values = values.join(" · ");
             }
         }
     }
+
+    /// Shows the name of a blank in the place of a register's value.
+    fn blank_out_register(&mut self, actor: Actor, register: &str, name: &str) {
+        let displayed = self.registers.get_mut(&actor).into_iter().flatten();
+        for display in displayed.filter(|display| display.register == register) {
+            display.value = name.to_string();
+            display.raw = name.to_string();
+            if let ValueForm::Text(widest) = &mut display.form
+                && widest.chars().count() < name.len()
+            {
+                *widest = name.to_string();
+            }
+        }
+    }
+}
+
+/// Shows the name of a blank in the place of its answer, among the values of a mark.
+fn blank_out_mark(mark: &mut EventMark, answer: &str, name: &str) {
+    // The padding reserves room for a field in which the answer fits.
+    let excess = answer
+        .chars()
+        .count()
+        .saturating_sub(UNPADDED_ANSWER_LENGTH);
+    let padding = "\u{a0}".repeat(excess / 2);
+    let padded_name = format!("{padding}{name}{padding}");
+
+    let answer = replace_none_with_dash(answer);
+    let mut values: Vec<&str> = mark.changed_values.split(VALUE_SEPARATOR).collect();
+    if let Some(value) = values.iter_mut().find(|value| **value == answer) {
+        *value = &padded_name;
+    }
+    mark.changed_values = values.join(VALUE_SEPARATOR);
+}
+
+/// Lists the messages in flight, regardless of the order in which they were sent.
+fn describe_given_messages(play: &Play, world: &World) -> String {
+    let mut messages = Vec::new();
+    for envelope in &world.flying {
+        let label = message_label(&play.program, &play.cluster, envelope);
+        messages.push((envelope.from, envelope.to, label));
+    }
+    messages.sort();
+    format!("{messages:?}")
 }

@@ -1,19 +1,18 @@
 //! Turns the beats of a scene into key frames: the picture at the end of each sentence, and
 //! the messages that it is about.
 
-use crate::moment::beats::{find_subject, play_events};
+use crate::moment::beats::{PlayedEvent, find_subject, play_events};
 use crate::moment::equality::EMPTY_VALUES;
 use crate::moment::outlines::keep_for_sentence;
 use crate::moment::overlay::{Overlay, OverlayFinder, find_partition};
 use crate::moment::reason::{find_reason, may_need_reason};
-use crate::moment::resting::{Rest, RestingMessage};
+use crate::moment::resting::{BeatEnd, RestingMessage};
 use crate::protocol::format::replace_none_with_dash;
 use crate::scene::cast::Actor;
 use crate::scene::diagram::DiagramKind;
 use crate::scene::picture::flight::{Flight, FlightStatus, Origin, Weight};
 use crate::scene::picture::labels;
 use crate::scene::picture::labels::message_label;
-use crate::scene::picture::sequence_diagram::SequenceDiagram;
 use crate::scene::picture::still::StillPicture;
 use crate::scene::play::Play;
 use crate::scene::{Picture, Scene, ValueForm, View};
@@ -62,66 +61,21 @@ pub fn build_key_frames(picture: &Picture, play: &Play) -> Vec<KeyFrame> {
     build_first_key_frames(picture, play, usize::MAX)
 }
 
-/// Returns at most `n_frames` of them.
+/// Returns the key frames of the first `n_frames` beats, or of all if there are fewer.
 pub fn build_first_key_frames(picture: &Picture, play: &Play, n_frames: usize) -> Vec<KeyFrame> {
-    let mut world = play.opening.clone();
-    let mut frames: Vec<KeyFrame> = Vec::new();
-    let overlays = OverlayFinder::new(picture, play);
-    // Outlines and rings already show what has come of earlier messages.
-    let is_ring = (picture.diagram.iter()).any(|it| matches!(*it.kind, DiagramKind::Ring(_)));
-    let keeps_traces = picture.options.outlines.is_empty() && !is_ring;
-    // A sentence in which nothing happens comments on the events of the one before.
-    let (mut events, mut first) = (Vec::new(), 0);
+    let mut replay = KeyFrameReplay {
+        picture,
+        play,
+        overlays: OverlayFinder::new(picture, play),
+        world: play.opening.clone(),
+        events: Vec::new(),
+        beat_of_events: 0,
+    };
 
-    for (index, beat) in play.story.beats.iter().enumerate().take(n_frames) {
-        let ends_ms = &play.story.schedule.beat_ends_ms;
-        let opens_rule = play.controls.opens_rule;
-        let needs_trace = |it: &Event| opens_rule || may_need_reason(picture, play, beat, it);
-        let own = play_events(play, index, &mut world, needs_trace);
-        if !own.is_empty() || !keeps_traces {
-            (events, first) = (own, index);
-        }
-        let now = ends_ms[index];
-        let history = picture.sequence_diagram.clone();
-        let snapshot = Picture {
-            sequence_diagram: history.map(|it| SequenceDiagram { now, ..it }),
-            ..take_snapshot(picture, play, &world, now)
-        };
-        let before = first.checked_sub(1);
-        let pictures = [before.map_or(picture, |it| &frames[it].picture), &snapshot];
-        let changed = list_changed(pictures);
-        let subject = find_subject(play, index, &events);
-        let rest = Rest {
-            picture,
-            play,
-            beat,
-            events: &events,
-            ruled: subject.filter(|_| opens_rule),
-            world: &world,
-            has_subject: !beat.look.is_empty() || !changed.is_empty(),
-        };
-
-        let callouts = picture.options.callouts.after(index + 1).to_vec();
-        // An author's own words take the place of a comparison, unless the rule is shown, too.
-        let has_reason = first == index && (callouts.is_empty() || opens_rule);
-        let has_reason =
-            has_reason && picture.view == View::Shapes && picture.sequence_diagram.is_none();
-        let reason = has_reason.then(|| find_reason((picture, play), beat, &events, subject));
-        let mut frame = KeyFrame {
-            overlay: Overlay {
-                callouts,
-                reason: reason.flatten(),
-                ..overlays.find(&snapshot, &world, now)
-            },
-            flights: choose_flights(rest, index),
-            subjects: subjects_of_beat(play, index, pictures),
-            involved: changed,
-            replaced: find_replaced_values(pictures),
-            since_ms: before.map(|it| ends_ms[it]),
-            picture: snapshot,
-        };
-        frame.add_involved();
-        frames.push(frame);
+    let mut frames = Vec::new();
+    for index in 0..play.story.beats.len().min(n_frames) {
+        replay.play_beat(index);
+        frames.push(replay.build_frame(index, &frames));
     }
     frames
 }
@@ -142,62 +96,34 @@ impl KeyFrame {
 
     /// Adds all who take part in the sentence, and leaves only their outlines.
     fn add_involved(&mut self) {
-        let flights = self.flights.iter();
-        let main =
-            flights.filter(|it| it.weight == Weight::Main && it.status != FlightStatus::Lost);
-        let called_out = self.overlay.callouts.iter().flat_map(|it| &it.actors);
-        self.involved.extend(main.flat_map(|it| [it.from, it.to]));
-        self.involved.extend(self.subjects.iter().chain(called_out));
+        for flight in &self.flights {
+            if flight.weight == Weight::Main && flight.status != FlightStatus::Lost {
+                self.involved.extend([flight.from, flight.to]);
+            }
+        }
+        for callout in &self.overlay.callouts {
+            self.involved.extend(&callout.actors);
+        }
+        self.involved.extend(&self.subjects);
         self.involved.sort_unstable();
         self.involved.dedup();
 
         let hidden = &self.picture.options.hidden_roles;
         let mut actors = self.picture.cast.actors();
         let has_bystander =
-            actors.any(|it| !self.involved.contains(&it) && !hidden.contains(&it.role));
+            actors.any(|actor| !self.involved.contains(&actor) && !hidden.contains(&actor.role));
         if has_bystander && !self.subjects.is_empty() {
             keep_for_sentence(&mut self.overlay.outlines, &self.involved);
         }
     }
 }
 
-/// Returns the messages at the end of the beat with this index.
-fn choose_flights(rest: Rest<'_>, index: usize) -> Vec<Flight> {
-    let Rest { picture, play, .. } = rest;
-    let messages = match picture.options.arrows.get(&index) {
-        _ if picture.sequence_diagram.is_some() => Vec::new(),
-        Some(chosen) => (chosen.iter().map(|it| (&it.0, it.1, Weight::Main))).collect(),
-        None => rest.choose_messages(),
-    };
-    messages_to_flights(picture, play, messages)
-}
-
-/// Returns those of some messages that the picture can show.
-pub(super) fn messages_to_flights(
-    picture: &Picture,
-    play: &Play,
-    messages: Vec<RestingMessage<'_>>,
-) -> Vec<Flight> {
-    let flights = messages
-        .into_iter()
-        .filter_map(|(envelope, status, weight)| {
-            let flight = envelope_to_flight(picture, play, envelope, status)?;
-            Some(Flight { weight, ..flight })
-        });
-    flights.take(FLIGHTS_MAX).collect()
-}
-
-/// Returns the actors whose values differ between two pictures.
-fn list_changed([before, after]: [&Picture; 2]) -> Vec<Actor> {
-    let has_changed =
-        |it: &Actor| !(before.visible_registers(*it)).eq(after.visible_registers(*it));
-    after.cast.actors().filter(has_changed).collect()
-}
-
 /// Returns the end of the story without any messages, if the scene has a story.
 pub fn build_final_frame(scene: &Scene) -> Option<KeyFrame> {
-    let (picture, play) = (&scene.picture, scene.play()?);
+    let picture = &scene.picture;
+    let play = scene.play()?;
     let end_ms = *play.story.schedule.beat_ends_ms.last()?;
+
     let world = play.world_after_story();
     let snapshot = take_snapshot(picture, play, &world, end_ms);
     let overlay = OverlayFinder::new(picture, play).find(&snapshot, &world, end_ms);
@@ -209,41 +135,45 @@ pub fn build_final_frame(scene: &Scene) -> Option<KeyFrame> {
 pub fn subjects_of_beat(
     play: &Play,
     beat_index: usize,
-    [before, after]: [&Picture; 2],
+    before: &Picture,
+    after: &Picture,
 ) -> Vec<Actor> {
     let ids = play.story.beats[beat_index].look.iter();
-    let mut subjects: Vec<Actor> = ids
+    let named: Vec<Actor> = ids
         .filter_map(|id| play.actor_id_to_cast_actor(&after.cast, *id))
         .collect();
-    if subjects.is_empty() {
-        subjects = list_changed([before, after]);
-        subjects.truncate(if subjects.len() > CHANGED_SUBJECTS_MAX {
-            0
-        } else {
-            CHANGED_SUBJECTS_MAX
-        });
+    if !named.is_empty() {
+        return named;
     }
-    subjects
+
+    let changed = list_changed(before, after);
+    if changed.len() > CHANGED_SUBJECTS_MAX {
+        return Vec::new();
+    }
+    changed
 }
 
-/// Returns the values of one picture that differ in the next, unless they were empty.
-fn find_replaced_values([before, after]: [&Picture; 2]) -> Vec<ReplacedValue> {
-    let mut replaced = Vec::new();
-    for actor in after.cast.actors() {
-        let pairs = before
-            .visible_registers(actor)
-            .zip(after.visible_registers(actor));
-        for ((index, old), _) in pairs.filter(|((_, old), (_, new))| old.value != new.value) {
-            let text = replace_none_with_dash(&old.value);
-            let is_empty =
-                text.split(", ").all(|entry| EMPTY_VALUES.contains(&entry)) || old.raw == "none";
-            // That the count of a set has grown by one goes without saying.
-            if matches!(old.form, ValueForm::Text(_)) && !is_empty && !old.is_set {
-                replaced.push(ReplacedValue { actor, index, text });
-            }
-        }
-    }
-    replaced
+/// Converts messages to flights, as far as the picture can show them.
+pub(super) fn messages_to_flights(
+    picture: &Picture,
+    play: &Play,
+    messages: Vec<RestingMessage<'_>>,
+) -> Vec<Flight> {
+    let flights = messages.into_iter().filter_map(|message| {
+        let mut flight = envelope_to_flight(picture, play, message.envelope, message.status)?;
+        flight.weight = message.weight;
+        Some(flight)
+    });
+    flights.take(FLIGHTS_MAX).collect()
+}
+
+/// Returns all messages that are in flight in a world, as the picture shows them.
+pub(super) fn list_flying(picture: &Picture, play: &Play, world: &World) -> Vec<Flight> {
+    world
+        .flying
+        .iter()
+        .filter_map(|envelope| envelope_to_flight(picture, play, envelope, FlightStatus::InFlight))
+        .collect()
 }
 
 /// Returns a message as a picture shows it, if both its ends are in the picture, and one is
@@ -254,18 +184,26 @@ pub(crate) fn envelope_to_flight(
     envelope: &Envelope,
     status: FlightStatus,
 ) -> Option<Flight> {
-    let label = message_label(&play.program, &play.cluster, envelope);
+    if let Some(diagram) = &picture.diagram
+        && !diagram.shows_messages()
+    {
+        return None;
+    }
+
     let from = play.actor_id_to_cast_actor(&picture.cast, envelope.from)?;
     let to = play.actor_id_to_cast_actor(&picture.cast, envelope.to)?;
-    let is_shown = (picture.diagram.iter()).all(|it| it.shows_messages());
-    let is_visible = |it: Actor| is_shown && !picture.options.hidden_roles.contains(&it.role);
-    let (name, nth) = (envelope.message.name, envelope.nth);
-    (is_visible(from) || is_visible(to)).then(|| Flight {
+    let hidden = &picture.options.hidden_roles;
+    if hidden.contains(&from.role) && hidden.contains(&to.role) {
+        return None;
+    }
+
+    let label = message_label(&play.program, &play.cluster, envelope);
+    Some(Flight {
         weight: Weight::Main,
         origin: Some(Origin {
             id: envelope.id,
-            name,
-            nth,
+            name: envelope.message.name,
+            nth: envelope.nth,
         }),
         from,
         to,
@@ -329,4 +267,155 @@ pub fn take_snapshot(picture: &Picture, play: &Play, world: &World, time_ms: u32
         drive: None,
         ..picture.clone()
     }
+}
+
+/// A story that is replayed beat by beat.
+struct KeyFrameReplay<'a> {
+    /// The picture on which the scene opens.
+    picture: &'a Picture,
+    play: &'a Play,
+    overlays: OverlayFinder<'a>,
+    world: World,
+    /// The events that the current sentence is about.
+    events: Vec<PlayedEvent<'a>>,
+    /// The index of the beat in which they have happened.
+    beat_of_events: usize,
+}
+
+impl KeyFrameReplay<'_> {
+    /// Advances to the end of the beat with this index.
+    fn play_beat(&mut self, index: usize) {
+        let KeyFrameReplay { picture, play, .. } = *self;
+        let beat = &play.story.beats[index];
+        let opens_rule = play.controls.opens_rule;
+        let needs_trace = |event: &Event| opens_rule || may_need_reason(picture, play, beat, event);
+        let events = play_events(play, index, &mut self.world, needs_trace);
+
+        // A sentence in which nothing happens comments on the events of the one before.
+        if events.is_empty() && keeps_earlier_messages(picture) {
+            return;
+        }
+        self.events = events;
+        self.beat_of_events = index;
+    }
+
+    /// Builds the frame of the beat that has just been played, given those of the earlier beats.
+    fn build_frame(&self, index: usize, earlier: &[KeyFrame]) -> KeyFrame {
+        let KeyFrameReplay { picture, play, .. } = *self;
+        let beat = &play.story.beats[index];
+        let ends_ms = &play.story.schedule.beat_ends_ms;
+
+        let previous_beat = self.beat_of_events.checked_sub(1);
+        let before = previous_beat.map_or(picture, |previous| &earlier[previous].picture);
+        let after = self.snapshot_with_history(ends_ms[index]);
+        let changed = list_changed(before, &after);
+
+        let subject = find_subject(play, index, &self.events);
+        let beat_end = BeatEnd {
+            picture,
+            play,
+            beat,
+            events: &self.events,
+            rule_event: if play.controls.opens_rule {
+                subject
+            } else {
+                None
+            },
+            world: &self.world,
+            has_subject: !beat.look.is_empty() || !changed.is_empty(),
+        };
+
+        let mut overlay = self.overlays.find(&after, &self.world, ends_ms[index]);
+        overlay.callouts = picture.options.callouts.after(index + 1).to_vec();
+        if self.beat_of_events == index && self.can_show_reason(&overlay) {
+            overlay.reason = find_reason(picture, play, beat, &self.events, subject);
+        }
+
+        let mut frame = KeyFrame {
+            overlay,
+            flights: choose_flights(beat_end, index),
+            subjects: subjects_of_beat(play, index, before, &after),
+            involved: changed,
+            replaced: find_replaced_values(before, &after),
+            since_ms: previous_beat.map(|previous| ends_ms[previous]),
+            picture: after,
+        };
+        frame.add_involved();
+        frame
+    }
+
+    /// Returns a picture of the current world, with the sequence diagram up to `time_ms`.
+    fn snapshot_with_history(&self, time_ms: u32) -> Picture {
+        let mut sequence_diagram = self.picture.sequence_diagram.clone();
+        if let Some(diagram) = &mut sequence_diagram {
+            diagram.now = time_ms;
+        }
+        Picture {
+            sequence_diagram,
+            ..take_snapshot(self.picture, self.play, &self.world, time_ms)
+        }
+    }
+
+    /// An author's own words take the place of a comparison, unless the rule is shown, too.
+    fn can_show_reason(&self, overlay: &Overlay) -> bool {
+        self.picture.view == View::Shapes
+            && self.picture.sequence_diagram.is_none()
+            && (overlay.callouts.is_empty() || self.play.controls.opens_rule)
+    }
+}
+
+/// Returns whether messages stay in the picture during a sentence without events. Outlines and
+/// rings already show what has come of them.
+fn keeps_earlier_messages(picture: &Picture) -> bool {
+    let kind = picture.diagram.as_ref().map(|diagram| &*diagram.kind);
+    picture.options.outlines.is_empty() && !matches!(kind, Some(DiagramKind::Ring(_)))
+}
+
+/// Returns the messages at the end of the beat with this index.
+fn choose_flights(beat_end: BeatEnd<'_>, index: usize) -> Vec<Flight> {
+    let BeatEnd { picture, play, .. } = beat_end;
+    if picture.sequence_diagram.is_some() {
+        return Vec::new();
+    }
+
+    let messages = match picture.options.arrows.get(&index) {
+        Some(chosen) => chosen
+            .iter()
+            .map(|(envelope, status)| RestingMessage::new(envelope, *status))
+            .collect(),
+        None => beat_end.choose_messages(),
+    };
+    messages_to_flights(picture, play, messages)
+}
+
+/// Returns the actors whose values differ between two pictures.
+fn list_changed(before: &Picture, after: &Picture) -> Vec<Actor> {
+    let changed = after.cast.actors().filter(|&actor| {
+        let old = before.visible_registers(actor);
+        old.ne(after.visible_registers(actor))
+    });
+    changed.collect()
+}
+
+/// Returns the values of one picture that differ in the next, unless they were empty.
+fn find_replaced_values(before: &Picture, after: &Picture) -> Vec<ReplacedValue> {
+    let mut replaced = Vec::new();
+    for actor in after.cast.actors() {
+        let old_registers = before.visible_registers(actor);
+        let new_registers = after.visible_registers(actor);
+        for ((index, old), (_, new)) in old_registers.zip(new_registers) {
+            if old.value == new.value {
+                continue;
+            }
+
+            let text = replace_none_with_dash(&old.value);
+            let is_empty =
+                text.split(", ").all(|entry| EMPTY_VALUES.contains(&entry)) || old.raw == "none";
+            // That the count of a set has grown by one goes without saying.
+            if matches!(old.form, ValueForm::Text(_)) && !is_empty && !old.is_set {
+                replaced.push(ReplacedValue { actor, index, text });
+            }
+        }
+    }
+    replaced
 }

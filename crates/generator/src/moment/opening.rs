@@ -1,7 +1,7 @@
 //! Turns a parsed scene, with its space and its colours, into the picture on which it opens.
 
 use crate::protocol::program::RoleId;
-use crate::scene::cast::Actor;
+use crate::scene::cast::{Actor, Cast};
 use crate::scene::picture::channels;
 use crate::scene::picture::labels::find_blocked_connections;
 use crate::scene::picture::palette::{Palette, contains_word};
@@ -13,8 +13,6 @@ use crate::scene::{ParsedScene, Picture};
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-type Connections = BTreeSet<(Actor, Actor)>;
-
 /// Builds the picture of a scene before anything has happened. `play` has the story of its run.
 pub fn build_opening_picture(
     scene: &ParsedScene,
@@ -23,16 +21,24 @@ pub fn build_opening_picture(
     palette: Arc<Palette>,
 ) -> Picture {
     let cast = &scene.cast;
-    let (connections, permanent_connections) = find_connections(scene, play, space);
-    let blocked = play.map(|it| find_blocked_connections(cast, &connections, it, &it.opening));
-    let isolated = play.into_iter().flat_map(|play| {
-        let ids = play.cluster.actors();
-        let ids = ids.filter(|id| play.opening.actors[*id].is_disconnected());
-        ids.filter_map(|id| play.actor_id_to_cast_actor(cast, id))
-    });
-    let roles = play.iter().flat_map(|it| &it.program.roles);
-    let plurals = roles.map(|it| (it.name.clone(), it.plural.clone()));
-    let traffic = play.map(|it| describe_traffic(scene, it, &space.kinds));
+    let connections = find_connections(scene, play, space);
+    let blocked =
+        play.map(|play| find_blocked_connections(cast, &connections.all, play, &play.opening));
+    let isolated = play.map(|play| find_isolated_actors(cast, play));
+    let traffic = play.map(|play| describe_traffic(scene, play, &space.kinds));
+
+    let roles = play.iter().flat_map(|play| &play.program.roles);
+    let plurals = roles.map(|role| (role.name.clone(), role.plural.clone()));
+
+    let diagram = match (&scene.diagram, play) {
+        (Some(diagram), Some(play)) => Some(diagram.of_story(play, cast)),
+        _ => None,
+    };
+    let sequence_diagram = match (&scene.sequence_diagram, play) {
+        (Some(settings), Some(play)) => Some(SequenceDiagram::from_story(settings, cast, play)),
+        _ => None,
+    };
+
     let mut still = scene.still.clone();
     for flight in &mut still.flights {
         flight.fill = palette.fill_of_text(&flight.label);
@@ -42,13 +48,13 @@ pub fn build_opening_picture(
         cast: cast.clone(),
         plurals: Arc::new(plurals.collect()),
         dead: scene.dead.clone(),
-        isolated: isolated.collect(),
+        isolated: isolated.unwrap_or_default(),
         highlighted: scene.highlighted.clone(),
         registers: space.widen_registers(&scene.registers),
         bubbles: scene.bubbles.clone(),
         cluster: scene.cluster.clone(),
-        connections,
-        permanent_connections,
+        connections: connections.all,
+        permanent_connections: connections.permanent,
         blocked_connections: blocked.unwrap_or_default(),
         // The figure of an algorithm is text itself.
         description: match scene.algorithm {
@@ -64,49 +70,73 @@ pub fn build_opening_picture(
         options: scene.options.clone(),
         palette,
         chosen_fills: scene.chosen_fills.clone(),
-        diagram: (scene.diagram.as_ref().zip(play)).map(|(it, play)| it.of_story(play, cast)),
-        sequence_diagram: (scene.sequence_diagram.as_ref().zip(play))
-            .map(|(it, play)| SequenceDiagram::from_story(it, cast, play)),
+        diagram,
+        sequence_diagram,
         still,
-        drive: play.map(|it| it.drive),
+        drive: play.map(|play| play.drive),
         words: scene.words.clone(),
         neighbours: None,
     }
 }
 
-/// Returns all connections, and those of them that are always shown. Unless the author has chosen
-/// them, they connect the actors between which messages travel.
+/// The pairs of actors that a picture connects.
+struct Connections {
+    all: BTreeSet<(Actor, Actor)>,
+    /// Those that are always shown.
+    permanent: BTreeSet<(Actor, Actor)>,
+}
+
+/// Returns the connections that the author has chosen, or else those along which messages travel.
 fn find_connections(
     scene: &ParsedScene,
     play: Option<&Play>,
     space: &ReservedSpace,
-) -> (Connections, Connections) {
+) -> Connections {
+    let cast = &scene.cast;
     let Some(play) = play else {
         let chosen = scene.channels.clone().unwrap_or_default();
-        return (chosen.clone(), chosen);
-    };
-    let actors = |id: RoleId| {
-        let role = scene.cast.role_index(&play.program.roles[id].name)?;
-        Some(Vec::from_iter(scene.cast.actors_of_role(role)))
+        return Connections {
+            all: chosen.clone(),
+            permanent: chosen,
+        };
     };
 
     // Runs may have missed some connections, so those that the protocol's `send` statements imply
     // are added.
     let implied = channels::infer_channels_from_sends(&play.program);
-    let mut permanent = Connections::new();
-    for ring in implied.rings.into_iter().filter_map(actors) {
-        permanent.extend(channels::ring_connections(&ring));
+    let mut permanent = BTreeSet::new();
+    for role in implied.rings {
+        if let Some(ring) = actors_of_role(cast, play, role) {
+            permanent.extend(channels::ring_connections(&ring));
+        }
     }
+
     let mut used = &space.connections | &permanent;
     for (from, to) in implied.to_all {
-        if let Some((from, to)) = actors(from).zip(actors(to)) {
-            used.extend(channels::connections_between(&from, &to));
+        if let Some(senders) = actors_of_role(cast, play, from)
+            && let Some(receivers) = actors_of_role(cast, play, to)
+        {
+            used.extend(channels::connections_between(&senders, &receivers));
         }
     }
 
     let all = scene.channels.clone().unwrap_or(used);
-    permanent.extend(channels::chain_connections(&scene.cast, &all));
-    (all, permanent)
+    permanent.extend(channels::chain_connections(cast, &all));
+    Connections { all, permanent }
+}
+
+/// Returns the actors of a role of the protocol, if the cast has that role.
+fn actors_of_role(cast: &Cast, play: &Play, role: RoleId) -> Option<Vec<Actor>> {
+    let index = cast.role_index(&play.program.roles[role].name)?;
+    Some(cast.actors_of_role(index).collect())
+}
+
+fn find_isolated_actors(cast: &Cast, play: &Play) -> BTreeSet<Actor> {
+    play.cluster
+        .actors()
+        .filter(|id| play.opening.actors[*id].is_disconnected())
+        .filter_map(|id| play.actor_id_to_cast_actor(cast, id))
+        .collect()
 }
 
 /// Returns the words with a mark that a role holds only in registers that are not shown.
@@ -115,17 +145,20 @@ fn find_hidden_words(
     space: &ReservedSpace,
     palette: &Palette,
 ) -> BTreeSet<(usize, String)> {
-    let mut is_hidden = BTreeMap::new();
+    let mut words = BTreeMap::new();
     for (&(role, index), seen) in &space.seen_values {
         let registers = scene.registers.get(&Actor { role, number: 1 });
-        let register = registers.and_then(|it| it.get(index));
+        let register = registers.and_then(|registers| registers.get(index));
+        let is_hidden = register.is_some_and(|register| register.is_hidden);
+
         for (word, _) in &palette.marks {
-            if seen.texts.iter().any(|it| contains_word(it, word)) {
-                let entry = is_hidden.entry((role, word.clone())).or_insert(true);
-                *entry &= register.is_some_and(|it| it.is_hidden);
+            if seen.texts.iter().any(|text| contains_word(text, word)) {
+                let is_always_hidden = words.entry((role, word.clone())).or_insert(true);
+                *is_always_hidden &= is_hidden;
             }
         }
     }
-    is_hidden.retain(|_, it| *it);
-    is_hidden.into_keys().collect()
+
+    words.retain(|_, is_always_hidden| *is_always_hidden);
+    words.into_keys().collect()
 }

@@ -3,8 +3,8 @@
 //! `web/player/draw/outlines.js` follows the same rules.
 
 use crate::protocol::format;
-use crate::protocol::program::Register;
-use crate::protocol::value::Value;
+use crate::protocol::program::{Register, RegisterId};
+use crate::protocol::value::{ActorId, Value, actors_in_set};
 use crate::scene::Picture;
 use crate::scene::cast::Actor;
 use crate::scene::picture::palette::Fill;
@@ -27,64 +27,13 @@ pub struct Outline {
     pub fill: Option<Fill>,
 }
 
-/// Returns the outlines in a world, which `scene` shows: the sets of actors that are up, unless
-/// they are empty. If a role has several actors, each shows only the last of these in the key
-/// `outline`.
+/// Returns the outlines in a world, which `picture` shows: the sets of actors that are up, unless
+/// they are empty.
 pub fn find_outlines(picture: &Picture, play: &Play, world: &World) -> Vec<Outline> {
-    let fill_of = |actor: Actor| picture.palette.fill_of_actor(picture, actor);
-    let mut outlines: Vec<Outline> = Vec::new();
-    for owner in play.cluster.actors().filter(|it| world.actors[*it].alive) {
-        let role = play.cluster.role_of(owner);
-        let own = picture.options.outlines.iter().filter(|it| it.0 == role);
-        let has_several = own.clone().count() > 1;
-        let mut sets: Vec<_> = own
-            .map(|(_, id)| {
-                (
-                    *id,
-                    list_members(picture, play, &world.actors[owner].registers[*id]),
-                )
-            })
-            .filter(|(_, members)| !members.is_empty())
-            .collect();
-        let is_alone = play.cluster.actors_of_role(role).count() == 1;
-        let first = if is_alone {
-            0
-        } else {
-            sets.len().saturating_sub(1)
-        };
-
-        for (id, members) in sets.drain(first..) {
-            let register = &play.program.roles[role].registers[id];
-            let name = &name_with_count(
-                picture,
-                play.actor_id_to_cast_actor(&picture.cast, owner),
-                register,
-            );
-            let who = format::actor_abbreviation(&play.program, &play.cluster, owner);
-            let label = match is_alone {
-                true => name.to_string(),
-                false => (picture.words).format_text("set_of", &[("who", &who), ("name", name)]),
-            };
-            let is_new = |actor: &&Actor| outlines.iter().all(|it| !it.members.contains(actor));
-            let of_owner = play
-                .actor_id_to_cast_actor(&picture.cast, owner)
-                .and_then(fill_of);
-            let member = members.iter().find(is_new).filter(|_| is_alone);
-            let of_members = member.and_then(|it| fill_of(*it));
-            // Several sets of one owner cannot all have its colour.
-            let fill = if has_several {
-                of_members.or(of_owner)
-            } else {
-                of_owner.or(of_members)
-            };
-            let fill = fill.filter(|it| outlines.iter().all(|other| other.fill != Some(*it)));
-            outlines.push(Outline {
-                members,
-                owner: play.actor_id_to_cast_actor(&picture.cast, owner),
-                name: name.clone(),
-                label,
-                fill,
-            });
+    let mut outlines = Vec::new();
+    for owner in play.cluster.actors() {
+        if world.actors[owner].alive {
+            add_outlines_of_owner(picture, play, world, owner, &mut outlines);
         }
     }
     outlines
@@ -93,13 +42,16 @@ pub fn find_outlines(picture: &Picture, play: &Play, world: &World) -> Vec<Outli
 /// Keeps the outlines that a sentence is about. Those of other owners would only be in its way, and
 /// so would a ring around one member or around idle ones, and the name of the only owner.
 pub(super) fn keep_for_sentence(outlines: &mut Vec<Outline>, involved: &[Actor]) {
-    let is_owned = |it: &Outline| it.owner.is_some_and(|it| involved.contains(&it));
-    let has_owner = outlines.iter().any(is_owned);
-    outlines.retain(|it| {
-        let has_part = it.members.iter().any(|it| involved.contains(it));
-        (is_owned(it) || !has_owner) && it.members.len() > 1 && has_part
-    });
-    if let ([only], true) = (&mut outlines[..], has_owner) {
+    let is_involved = |actor: &Actor| involved.contains(actor);
+    let has_involved_owner = |outline: &Outline| outline.owner.as_ref().is_some_and(is_involved);
+
+    let is_about_owner = outlines.iter().any(has_involved_owner);
+    if is_about_owner {
+        outlines.retain(has_involved_owner);
+    }
+    outlines.retain(|outline| outline.members.len() > 1 && outline.members.iter().any(is_involved));
+
+    if is_about_owner && let [only] = &mut outlines[..] {
         only.label.clone_from(&only.name);
     }
 }
@@ -109,29 +61,102 @@ pub fn find_opening_outlines(picture: &Picture, play: Option<&Play>) -> Vec<Outl
     if let Some(play) = play {
         return find_outlines(picture, play, &play.opening);
     }
-    let outline = picture.cluster.as_ref().and_then(|cluster| {
-        Some(Outline {
-            fill: picture
-                .palette
-                .fill_of_actor(picture, *cluster.actors.first()?),
-            members: cluster.actors.clone(),
-            owner: None,
-            name: cluster.title.clone(),
-            label: cluster.title.clone(),
-        })
-    });
-    Vec::from_iter(outline)
+    let Some(cluster) = &picture.cluster else {
+        return Vec::new();
+    };
+    let Some(&first_member) = cluster.actors.first() else {
+        return Vec::new();
+    };
+
+    vec![Outline {
+        members: cluster.actors.clone(),
+        owner: None,
+        name: cluster.title.clone(),
+        label: cluster.title.clone(),
+        fill: picture.palette.fill_of_actor(picture, first_member),
+    }]
+}
+
+/// Adds the sets of one actor. If its role has several actors, each shows only the last of its
+/// sets, in the order of the key `outline`.
+fn add_outlines_of_owner(
+    picture: &Picture,
+    play: &Play,
+    world: &World,
+    id: ActorId,
+    outlines: &mut Vec<Outline>,
+) {
+    let role = play.cluster.role_of(id);
+    let has_peers = play.cluster.actors_of_role(role).count() > 1;
+    let registers: Vec<RegisterId> = picture
+        .options
+        .outlines
+        .iter()
+        .filter(|(owner_role, _)| *owner_role == role)
+        .map(|(_, register)| *register)
+        .collect();
+
+    let mut sets = Vec::new();
+    for &register in &registers {
+        let members = list_members(picture, play, &world.actors[id].registers[register]);
+        if members.is_empty() {
+            continue;
+        }
+        if has_peers {
+            sets.clear();
+        }
+        sets.push((&play.program.roles[role].registers[register], members));
+    }
+
+    for (register, members) in sets {
+        let owner = play.actor_id_to_cast_actor(&picture.cast, id);
+        let name = name_with_count(picture, owner, register);
+        let label = if has_peers {
+            let who = format::actor_abbreviation(&play.program, &play.cluster, id);
+            picture
+                .words
+                .format_text("set_of", &[("who", &who), ("name", &name)])
+        } else {
+            name.clone()
+        };
+
+        let owner_fill = owner.and_then(|owner| picture.palette.fill_of_actor(picture, owner));
+        let preferred = if has_peers {
+            owner_fill
+        } else if registers.len() > 1 {
+            // Several sets of one owner cannot all have its colour.
+            fill_of_new_member(picture, &members, outlines).or(owner_fill)
+        } else {
+            owner_fill.or_else(|| fill_of_new_member(picture, &members, outlines))
+        };
+        let is_taken = outlines.iter().any(|earlier| earlier.fill == preferred);
+        let fill = if is_taken { None } else { preferred };
+
+        outlines.push(Outline {
+            members,
+            owner,
+            name,
+            label,
+            fill,
+        });
+    }
+}
+
+/// Returns the colour of the first member that is in none of the earlier outlines.
+fn fill_of_new_member(picture: &Picture, members: &[Actor], earlier: &[Outline]) -> Option<Fill> {
+    let is_outlined = |actor: &Actor| earlier.iter().any(|other| other.members.contains(actor));
+    let member = members.iter().find(|member| !is_outlined(member))?;
+    picture.palette.fill_of_actor(picture, *member)
 }
 
 /// Returns the members of a set that the layout has left room around.
 fn list_members(picture: &Picture, play: &Play, value: &Value) -> Vec<Actor> {
-    let Value::Set(bits) = value else {
+    let Value::Set(set) = value else {
         return Vec::new();
     };
-    let ids = play.cluster.actors().filter(|it| bits >> it.0 & 1 == 1);
-    let actors = ids.filter_map(|id| play.actor_id_to_cast_actor(&picture.cast, id));
-    actors
-        .filter(|it| picture.options.outlined_roles.contains(&it.role))
+    actors_in_set(*set)
+        .filter_map(|id| play.actor_id_to_cast_actor(&picture.cast, id))
+        .filter(|actor| picture.options.outlined_roles.contains(&actor.role))
         .collect()
 }
 
@@ -139,18 +164,19 @@ fn list_members(picture: &Picture, play: &Play, value: &Value) -> Vec<Actor> {
 /// unless the card of its owner shows that.
 fn name_with_count(picture: &Picture, owner: Option<Actor>, register: &Register) -> String {
     let name = register.picture_label().unwrap_or(&register.name);
-    let has_text = register
+    let has_count = register
         .shown
         .as_ref()
-        .is_some_and(|it| !it.value.is_empty());
-    let mut shown = owner
-        .and_then(|it| picture.registers.get(&it))
-        .into_iter()
-        .flatten();
-    match shown
-        .find(|it| has_text && it.is_hidden && it.register == register.name && !it.value.is_empty())
-    {
-        Some(shown) => format!("{name}: {}", shown.value),
-        None => name.to_string(),
+        .is_some_and(|label| !label.value.is_empty());
+    if !has_count {
+        return name.to_string();
     }
+
+    let displayed = owner.and_then(|owner| picture.registers.get(&owner));
+    for display in displayed.into_iter().flatten() {
+        if display.register == register.name && display.is_hidden && !display.value.is_empty() {
+            return format!("{name}: {}", display.value);
+        }
+    }
+    name.to_string()
 }

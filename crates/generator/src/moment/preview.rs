@@ -10,16 +10,15 @@ use crate::scene::picture::flight::Flight;
 
 /// Returns the picture that goes with the question on paper, unless that is the opening.
 pub fn build_asked_frame(scene: &Scene) -> Option<KeyFrame> {
-    match scene.play().zip(scene.picture.options.ask) {
-        Some((play, number)) => build_first_key_frames(&scene.picture, play, number).pop(),
+    match scene.picture.options.ask {
+        Some(n_sentences) => build_frame_after(scene, n_sentences),
         None => build_preview(scene),
     }
 }
 
 /// Returns the picture at the end of the preview's sentence, with the callouts of the opening.
 pub fn build_preview(scene: &Scene) -> Option<KeyFrame> {
-    let (play, number) = scene.play().zip(scene.picture.options.preview)?;
-    let mut frame = build_first_key_frames(&scene.picture, play, number).pop()?;
+    let mut frame = build_frame_after(scene, scene.picture.options.preview?)?;
     frame.overlay.callouts = scene.picture.options.callouts.after(0).to_vec();
     frame.overlay.reason = None;
     Some(frame)
@@ -27,14 +26,14 @@ pub fn build_preview(scene: &Scene) -> Option<KeyFrame> {
 
 /// Returns the messages that are on their way before anything has happened.
 pub fn list_opening_flights(scene: &Scene) -> Vec<Flight> {
-    match scene.play() {
-        Some(play)
-            if !scene.picture.options.is_exercise && scene.picture.sequence_diagram.is_none() =>
-        {
-            messages_to_flights(&scene.picture, play, list_pending(&play.opening))
-        }
-        _ => scene.picture.still.flights.clone(),
+    let picture = &scene.picture;
+    if let Some(play) = scene.play()
+        && !picture.options.is_exercise
+        && picture.sequence_diagram.is_none()
+    {
+        return messages_to_flights(picture, play, list_pending(&play.opening));
     }
+    picture.still.flights.clone()
 }
 
 /// Returns the text alternative of the picture on which a slide opens.
@@ -44,6 +43,13 @@ pub fn opening_alt_text(scene: &Scene) -> String {
 
 /// Returns the text alternative of a frame, or else of the scene before its story.
 pub fn frame_alt_text(scene: &Scene, frame: Option<&KeyFrame>) -> String {
-    let frame = frame.filter(|_| scene.picture.description.is_none());
-    describe::picture_alt_text(frame.map_or(&scene.picture, |it| &it.picture))
+    let picture = match frame {
+        Some(frame) if scene.picture.description.is_none() => &frame.picture,
+        _ => &scene.picture,
+    };
+    describe::picture_alt_text(picture)
+}
+
+fn build_frame_after(scene: &Scene, n_sentences: usize) -> Option<KeyFrame> {
+    build_first_key_frames(&scene.picture, scene.play()?, n_sentences).pop()
 }

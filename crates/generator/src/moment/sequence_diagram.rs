@@ -13,6 +13,9 @@ use crate::simulation::fault::Fault;
 use crate::simulation::world::{Envelope, EnvelopeId, Step, World};
 use std::collections::{BTreeMap, BTreeSet};
 
+/// What stands between the values of a mark. The drawing splits the text there to stack them.
+pub(super) const VALUE_SEPARATOR: &str = " · ";
+
 impl SequenceDiagram {
     /// Builds the diagram of the whole story.
     pub(crate) fn from_story(
@@ -35,25 +38,7 @@ impl SequenceDiagram {
         };
 
         let mut world = play.opening.clone();
-        let mut last_values: Vec<Vec<String>> = vec![Vec::new(); world.actors.len()];
-        for id in play.cluster.actors() {
-            let Some(actor) = play.actor_id_to_cast_actor(cast, id) else {
-                continue;
-            };
-
-            let holds =
-                diagram.format_changes(&mut last_values[usize::from(id.0)], play, &world, id);
-            diagram.marks.push(EventMark {
-                actor,
-                at: None,
-                changed_values: holds,
-            });
-
-            // Time 0 marks an actor that is down from the start, whose lifeline gets no cross.
-            if !world.actors[id].alive {
-                diagram.crashes_and_restarts.push((actor, 0, false));
-            }
-        }
+        let mut last_values = diagram.add_opening_marks(cast, play);
 
         let ends = message_arrivals_and_losses(play);
         for envelope in &world.flying {
@@ -67,8 +52,8 @@ impl SequenceDiagram {
 
             for envelope in &world.flying {
                 if event.outcome.sent.contains(&envelope.id) {
-                    let letter = message_arrow(cast, play, &ends, envelope, Some(event.time_ms));
-                    diagram.arrows.extend(letter);
+                    let arrow = message_arrow(cast, play, &ends, envelope, Some(event.time_ms));
+                    diagram.arrows.extend(arrow);
                 }
             }
 
@@ -85,22 +70,42 @@ impl SequenceDiagram {
                         .push((actor, event.time_ms, is_up));
                 }
                 Step::Deliver(_) | Step::Act(_) | Step::Do(..) if !event.outcome.lost => {
-                    let holds = diagram.format_changes(
-                        &mut last_values[usize::from(id.0)],
-                        play,
-                        &world,
-                        id,
-                    );
+                    let changed_values =
+                        diagram.format_changes(&mut last_values[id], play, &world, id);
                     diagram.add_or_merge_mark(EventMark {
                         actor,
                         at: Some(event.time_ms),
-                        changed_values: holds,
+                        changed_values,
                     });
                 }
                 _ => {}
             }
         }
         diagram
+    }
+
+    /// Marks the state in which each actor begins, and returns the values of each.
+    fn add_opening_marks(&mut self, cast: &Cast, play: &Play) -> Vec<Vec<String>> {
+        let world = &play.opening;
+        let mut values = vec![Vec::new(); world.actors.len()];
+        for id in play.cluster.actors() {
+            let Some(actor) = play.actor_id_to_cast_actor(cast, id) else {
+                continue;
+            };
+
+            let changed_values = self.format_changes(&mut values[id], play, world, id);
+            self.marks.push(EventMark {
+                actor,
+                at: None,
+                changed_values,
+            });
+
+            // Time 0 marks an actor that is down from the start, whose lifeline gets no cross.
+            if !world.actors[id].alive {
+                self.crashes_and_restarts.push((actor, 0, false));
+            }
+        }
+        values
     }
 
     /// Lists the values of an actor that differ from `last_values`, except empty and hidden ones,
@@ -114,28 +119,27 @@ impl SequenceDiagram {
     ) -> String {
         let role = &play.rules().role(id).name;
         let mut registers = displayed_registers_of_actor(play, world, id);
-        registers.retain(|it| !self.hidden.contains(&format!("{role}.{}", it.register)));
+        registers.retain(|shown| !self.hidden.contains(&format!("{role}.{}", shown.register)));
 
-        let mut now = Vec::new();
-        let mut new = Vec::new();
+        let mut values = Vec::new();
+        let mut changed = Vec::new();
         for (index, register) in registers.iter().enumerate() {
             let value = replace_none_with_dash(&register.value);
             if value != "–" && last_values.get(index) != Some(&value) {
-                new.push(value.clone());
+                changed.push(value.clone());
             }
-            now.push(value);
+            values.push(value);
         }
 
-        *last_values = now;
-        // The drawing splits the text at this separator to stack the values.
-        new.join(" · ")
+        *last_values = values;
+        changed.join(VALUE_SEPARATOR)
     }
 
     /// Adds a mark. The events of an actor at the same time share one, with the last values that
     /// changed.
     fn add_or_merge_mark(&mut self, mark: EventMark) {
         let mut before = self.marks.iter_mut().rev();
-        match before.find(|it| it.actor == mark.actor && it.at == mark.at) {
+        match before.find(|known| known.actor == mark.actor && known.at == mark.at) {
             Some(known) if !mark.changed_values.is_empty() => *known = mark,
             Some(_) => {}
             None => self.marks.push(mark),
@@ -174,7 +178,7 @@ pub fn message_arrivals_and_losses(play: &Play) -> MessageOutcomes {
             event.step,
             Step::Deliver(_) | Step::MessageFault(Fault::Drop, _)
         );
-        if let Some(envelope) = event.outcome.envelope.as_ref().filter(|_| is_end) {
+        if is_end && let Some(envelope) = &event.outcome.envelope {
             let end = (event.time_ms, event.outcome.lost);
             ends.entry(envelope.id).or_insert(end);
         }

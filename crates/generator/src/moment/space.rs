@@ -31,6 +31,7 @@ pub fn reserve_space(run: &Run, cast: &Cast) -> ReservedSpace {
         }
     }
     space.end_story();
+
     for variant in &run.switch_variants {
         SpaceObserver::after_story(&variant.play, cast, &mut space);
     }
@@ -38,8 +39,9 @@ pub fn reserve_space(run: &Run, cast: &Cast) -> ReservedSpace {
     let play = &run.play;
     space.merge(&cached_space_for_random_runs(play, cast));
     if play.faults.contains(Fault::Kill) || play.faults.contains(Fault::Isolate) {
-        let inside = play.program.roles.iter().filter(|it| !it.outside);
-        (space.failing_roles).extend(inside.filter_map(|it| cast.role_index(&it.name)));
+        for role in play.program.roles.iter().filter(|role| !role.outside) {
+            space.failing_roles.extend(cast.role_index(&role.name));
+        }
     }
     space
 }
@@ -109,18 +111,25 @@ fn space_needed_by_random_runs(play: &Play, cast: &Cast) -> ReservedSpace {
 /// Watches the worlds of runs, and reserves space for each new value and message.
 struct SpaceObserver<'a> {
     play: &'a Play,
-    /// Each actor in the cast of the picture, and the register values that it has had. Most of them
-    /// recur, and are formatted only once.
-    actors: Vec<(Option<Actor>, FxHashSet<Registers>)>,
+    actors: Vec<ObservedActor>,
     /// The first message of this run that has not been observed.
     next_envelope: EnvelopeId,
+}
+
+struct ObservedActor {
+    /// The actor in the cast of the picture, if it is there.
+    in_cast: Option<Actor>,
+    /// The register values that it has had. Most of them recur, and are formatted only once.
+    seen: FxHashSet<Registers>,
 }
 
 impl<'a> SpaceObserver<'a> {
     /// Returns an observer that has seen nothing yet.
     fn new(play: &'a Play, cast: &Cast) -> SpaceObserver<'a> {
-        let actors = play.cluster.actors();
-        let actors = actors.map(|id| (play.actor_id_to_cast_actor(cast, id), FxHashSet::default()));
+        let actors = play.cluster.actors().map(|id| ObservedActor {
+            in_cast: play.actor_id_to_cast_actor(cast, id),
+            seen: FxHashSet::default(),
+        });
         SpaceObserver {
             play,
             actors: actors.collect(),
@@ -143,16 +152,21 @@ impl<'a> SpaceObserver<'a> {
     /// Reserves space for the values and messages that are new in this world.
     fn reserve_space_for_world(&mut self, world: &World, space: &mut ReservedSpace) {
         let play = self.play;
-        for (id, (actor, seen)) in play.cluster.actors().zip(&mut self.actors) {
-            let current = &world.actors[id].registers;
-            if !world.actors[id].alive || world.actors[id].network == Connectivity::Isolated {
-                space.failing_roles.extend(actor.map(|it| it.role));
-            }
-            let Some(actor) = actor.filter(|_| !seen.contains(current)) else {
+        for (id, observed) in play.cluster.actors().zip(&mut self.actors) {
+            let Some(actor) = observed.in_cast else {
                 continue;
             };
+            let state = &world.actors[id];
+            if !state.alive || state.network == Connectivity::Isolated {
+                space.failing_roles.insert(actor.role);
+            }
 
-            seen.insert(current.clone());
+            let current = &state.registers;
+            if observed.seen.contains(current) {
+                continue;
+            }
+            observed.seen.insert(current.clone());
+
             let mut forms = Vec::new();
             for (register, _, text, form) in format_register_values(play, world, id) {
                 space.note_value(actor, forms.len(), &text, ValueKind::of(&current[register]));
@@ -161,12 +175,14 @@ impl<'a> SpaceObserver<'a> {
             space.reserve_for_registers(actor, &forms);
         }
 
-        for envelope in world.flying.iter().filter(|it| it.id >= self.next_envelope) {
-            let [from, to] = [envelope.from, envelope.to].map(|id| self.actors[id].0);
-            if let (Some(from), Some(to)) = (from, to) {
-                let words = message_label(&play.program, &play.cluster, envelope);
-                space.reserve_for_message(from, to, &words);
-                space.note_kind(envelope.message.name, (from.role, to.role), &words);
+        for envelope in &world.flying {
+            if envelope.id >= self.next_envelope
+                && let Some(from) = self.actors[envelope.from].in_cast
+                && let Some(to) = self.actors[envelope.to].in_cast
+            {
+                let label = message_label(&play.program, &play.cluster, envelope);
+                space.reserve_for_message(from, to, &label);
+                space.note_kind(envelope.message.name, (from.role, to.role), &label);
             }
         }
         self.next_envelope = EnvelopeId(world.counts.sent);

@@ -7,9 +7,11 @@ use crate::protocol::lexer::{Token, tokenize};
 use std::ops::Range;
 
 /// A space at which a line does not wrap.
-const FIXED_SPACE: &str = "\u{a0}";
+pub const FIXED_SPACE: &str = "\u{a0}";
 /// The maximum number of characters that fit on any line.
 const UNBROKEN_LENGTH_MAX: usize = 40;
+/// The number of bytes of source after which a line may wrap at any operator.
+const WRAP_DISTANCE_MAX: usize = UNBROKEN_LENGTH_MAX / 2;
 /// The words that are bold within a line.
 const CONNECTIVES: [&str; 8] = ["all", "and", "else", "if", "implies", "not", "or", "some"];
 /// The operators that are words.
@@ -17,7 +19,9 @@ const OPERATOR_WORDS: [&str; 5] = ["by", "from", "in", "mod", "to"];
 
 /// A line of pseudocode, or a part of one.
 #[derive(Clone, Debug, Default)]
-pub struct Code(Vec<CodePiece>);
+pub struct Code {
+    pieces: Vec<CodePiece>,
+}
 
 #[derive(Clone, Debug)]
 enum CodePiece {
@@ -31,56 +35,70 @@ enum CodePiece {
 #[derive(Clone, Copy)]
 pub struct Spelling<'a> {
     pub source: &'a Source,
-    /// Pairs of a name in the source and the one to print.
-    pub renamed: &'a [(&'a str, &'a str)],
+    pub renamings: &'a [Renaming<'a>],
     /// The printed name of the sender.
     pub sender: Option<&'a str>,
 }
 
+/// A name in the source, and the one to print in its place.
+pub struct Renaming<'a> {
+    pub old: &'a str,
+    pub new: &'a str,
+}
+
 impl Code {
+    /// Appends a bold word.
     pub fn keyword(mut self, word: &str) -> Code {
-        self.0.push(CodePiece::Keyword(word.to_string()));
+        self.pieces.push(CodePiece::Keyword(word.to_string()));
         self
     }
 
+    /// Appends plain text.
     pub fn text(mut self, text: &str) -> Code {
-        self.0.push(CodePiece::Text(text.to_string()));
+        self.pieces.push(CodePiece::Text(text.to_string()));
         self
     }
 
-    /// Appends the source at `range`.
+    /// Appends the source at `range`. It may wrap at the loosest operators that it has, and at
+    /// others only if those are far apart.
     pub fn source(mut self, spelling: Spelling<'_>, range: Range<usize>) -> Code {
         let tokens = tokenize(spelling.source, range);
-        let has_connective = tokens.iter().any(|it| is_one_of(&it.token, &CONNECTIVES));
+        let has_connective = tokens
+            .iter()
+            .any(|spanned| is_one_of(&spanned.token, &CONNECTIVES));
+
         let mut n_open_brackets = 0;
-        let mut last_wrap = tokens.first().map_or(0, |it| it.range.start);
-        for (index, it) in tokens.iter().enumerate() {
-            let previous = index.checked_sub(1).map(|before| &tokens[before]);
-            if let Some(previous) = previous.filter(|before| before.range.end < it.range.start) {
-                // A line wraps at the loosest operators that it has, unless they are far apart.
-                let is_long = it.range.start - last_wrap > UNBROKEN_LENGTH_MAX / 2;
-                let is_loose = n_open_brackets == 0 && !has_connective;
+        let mut last_wrap = tokens.first().map_or(0, |first| first.range.start);
+        for (index, current) in tokens.iter().enumerate() {
+            let previous = tokens[..index].last();
+
+            // There is a space wherever the source has one.
+            if let Some(previous) = previous
+                && previous.range.end < current.range.start
+            {
+                let is_far = current.range.start - last_wrap > WRAP_DISTANCE_MAX;
+                let is_loosest = n_open_brackets == 0 && !has_connective;
                 let wraps = matches!(previous.token, Token::Symbol("," | ":"))
-                    || is_one_of(&it.token, &CONNECTIVES)
-                    || (is_loose || is_long) && is_operator(&it.token);
+                    || is_one_of(&current.token, &CONNECTIVES)
+                    || ((is_loosest || is_far) && is_operator(&current.token));
                 if wraps {
-                    last_wrap = it.range.start;
+                    last_wrap = current.range.start;
                 }
                 self = self.text(if wraps { " " } else { FIXED_SPACE });
             }
 
-            match it.token {
+            match current.token {
                 Token::Symbol("(" | "[" | "{") => n_open_brackets += 1,
                 Token::Symbol(")" | "]" | "}") => n_open_brackets -= 1,
                 _ => {}
             }
 
-            let is_field = previous.is_some_and(|it| it.token == Token::Symbol("."));
-            self.0.push(match &it.token {
+            let is_field = previous.is_some_and(|previous| previous.token == Token::Symbol("."));
+            self.pieces.push(match &current.token {
                 Token::Name(name) if is_field => CodePiece::Text(with_spaces(name)),
                 Token::Name(name) => spelling.piece_for_name(name),
                 Token::Symbol(symbol) => CodePiece::Text(printed_symbol(symbol).to_string()),
-                _ => CodePiece::Text(spelling.source.text[it.range.clone()].to_string()),
+                _ => CodePiece::Text(spelling.source.text[current.range.clone()].to_string()),
             });
         }
         self
@@ -88,9 +106,12 @@ impl Code {
 
     /// Keeps a short part on one line.
     pub fn unbroken(mut self) -> Code {
-        let is_short = self.to_plain().chars().count() <= UNBROKEN_LENGTH_MAX;
-        for piece in &mut self.0 {
-            if let (CodePiece::Text(text), true) = (piece, is_short) {
+        if self.to_plain().chars().count() > UNBROKEN_LENGTH_MAX {
+            return self;
+        }
+
+        for piece in &mut self.pieces {
+            if let CodePiece::Text(text) = piece {
                 *text = text.replace(' ', FIXED_SPACE);
             }
         }
@@ -100,13 +121,13 @@ impl Code {
     /// Joins two parts with a space.
     pub fn join(self, other: &Code) -> Code {
         let mut joined = self.text(" ");
-        joined.0.extend_from_slice(&other.0);
+        joined.pieces.extend_from_slice(&other.pieces);
         joined
     }
 
     /// Returns it without markup.
     pub fn to_plain(&self) -> String {
-        let texts = self.0.iter().map(|piece| match piece {
+        let texts = self.pieces.iter().map(|piece| match piece {
             CodePiece::Keyword(text) | CodePiece::Text(text) | CodePiece::Sender(text) => {
                 text.as_str()
             }
@@ -116,7 +137,7 @@ impl Code {
 
     /// Returns it as HTML, with the actor `sender` in place of its name if one is given.
     pub fn to_html(&self, sender: Option<&str>) -> String {
-        let pieces = self.0.iter().map(|piece| match piece {
+        let pieces = self.pieces.iter().map(|piece| match piece {
             CodePiece::Keyword(word) => format!("<b>{}</b>", escape_html(word)),
             CodePiece::Text(text) => escape_html(text),
             CodePiece::Sender(name) => {
@@ -127,10 +148,18 @@ impl Code {
     }
 }
 
-impl Spelling<'_> {
+impl<'a> Spelling<'a> {
+    /// Returns a spelling that keeps all names of the source.
+    pub fn verbatim(source: &'a Source) -> Spelling<'a> {
+        Spelling {
+            source,
+            renamings: &[],
+            sender: None,
+        }
+    }
+
     fn piece_for_name(self, name: &str) -> CodePiece {
-        let renamed = self.renamed.iter().find(|(old, _)| *old == name);
-        let name = renamed.map_or(name, |(_, new)| new);
+        let name = rename(self.renamings, name);
         if self.sender == Some(name) {
             CodePiece::Sender(with_spaces(name))
         } else if CONNECTIVES.contains(&name) {
@@ -139,6 +168,12 @@ impl Spelling<'_> {
             CodePiece::Text(with_spaces(name))
         }
     }
+}
+
+/// Returns the name to print for one in the source.
+pub fn rename<'a>(renamings: &[Renaming<'a>], name: &'a str) -> &'a str {
+    let renaming = renamings.iter().find(|renaming| renaming.old == name);
+    renaming.map_or(name, |renaming| renaming.new)
 }
 
 /// Returns a name as readers see it.

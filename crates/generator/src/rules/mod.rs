@@ -2,4 +2,7 @@
 //! [`algorithm`] as a figure.
 
 pub mod algorithm;
+mod columns;
+mod heading;
+mod paragraphs;
 pub mod view;

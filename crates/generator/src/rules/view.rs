@@ -4,48 +4,48 @@
 //! `web/player/simulation/subject.js` and `web/player/rule_card.js` choose and mark likewise.
 
 use crate::deck::code::highlight::escape_html;
-use crate::moment::beats::{find_subject, play_events};
-use crate::protocol::program::{Program, RoleId, Rule, Trigger};
+use crate::moment::beats::{PlayedEvent, find_subject, play_events};
+use crate::protocol::ast::RuleNode;
+use crate::protocol::program::{Program, RoleId, Trigger};
 use crate::protocol::value::Value;
 use crate::protocol::visit;
 use crate::pseudocode::code::with_spaces;
-use crate::pseudocode::group::{
-    Alternative, LineKind, RuleGroup, RuleLine, RuleRow, absent_labels, printer, source_lines_of,
-};
-use crate::pseudocode::trace::{RowMark, Trace, abbreviate};
+use crate::pseudocode::group::{Alternative, RuleGroup, group_rules, source_lines_of};
+use crate::pseudocode::line::{DEPTH_MAX, LineKind, RuleLine, RuleRow};
+use crate::pseudocode::printer::{Printer, absent_labels};
+use crate::pseudocode::trace::{RowMark, Trace};
+use crate::pseudocode::values::abbreviate;
+use crate::rules::heading::render_heading;
 use crate::scene::Scene;
 use crate::scene::algorithm::Algorithm;
 use crate::scene::picture::palette::Palette;
 use crate::scene::play::Play;
 use crate::scene::run::Run;
-use crate::simulation::timeline::Event;
-use crate::words::fill_placeholders;
-
-/// Rows are indented no further than this.
-pub(super) const DEPTH_MAX: usize = 4;
 
 /// Renders all groups of rules that the actors of a scene have.
 pub fn render_rules(run: &Run) -> String {
     let play = &run.play;
     let absent = absent_labels(play);
+    let printer = Printer::for_play(play, &absent);
     let writer = ViewWriter {
         play,
         algorithm: run.algorithm.as_deref(),
-        event: None,
+        trace: None,
+        sender: None,
         switches: play.switchable_labels().map(String::as_str).collect(),
     };
-    let roles = play.program.role_ids();
+
+    let has_actors = |role: &RoleId| play.cluster.actors_of_role(*role).next().is_some();
     let mut html = String::new();
-    for role in roles.filter(|it| play.cluster.actors_of_role(*it).next().is_some()) {
-        for group in printer(play, &absent).groups(role) {
-            let names: Vec<String> = group.parameters.iter().map(|it| with_spaces(it)).collect();
+    for role in play.program.role_ids().filter(has_actors) {
+        for group in group_rules(printer, role) {
             html += &format!(
                 "<div hidden data-role='{}' data-names='{}'><h2><i>{}:</i> {}</h2>{}</div>",
                 role.0,
-                names.join(","),
+                with_spaces(&group.parameters.join(",")),
                 escape_html(play.program.roles[role].display_name()),
                 group.heading.to_html(None),
-                writer.alternatives(role, &group)
+                writer.render_group(role, &group)
             );
         }
     }
@@ -54,99 +54,62 @@ pub fn render_rules(run: &Run) -> String {
 
 /// Renders the rule of each beat of the story, if the slide opens with the rule view.
 pub fn render_rule_of_each_beat(scene: &Scene) -> Vec<String> {
-    let Some(run) = scene.run.as_ref().filter(|it| it.play.controls.opens_rule) else {
+    let Some(run) = &scene.run else {
         return Vec::new();
     };
-    let (play, palette) = (&run.play, &*scene.picture.palette);
+    let play = &run.play;
+    if !play.controls.opens_rule {
+        return Vec::new();
+    }
+
     let mut world = play.opening.clone();
     let mut views: Vec<String> = Vec::new();
     for index in 0..play.story.beats.len() {
         let events = play_events(play, index, &mut world, |_| true);
-        let subject = find_subject(play, index, &events);
-        let subject = subject.and_then(|it| Some((it.event, it.trace.as_ref()?)));
-        views.push(match (subject, views.last()) {
-            (Some((event, trace)), _) => render_event(run, palette, event, trace),
-            // A sentence during which nothing happens comments on the one before.
-            (None, Some(previous)) if events.is_empty() => previous.clone(),
-            _ => format!("<p>{}</p>", escape_html(play.words.text("rule_none"))),
-        });
+
+        // A sentence during which nothing happens comments on the one before.
+        if events.is_empty()
+            && let Some(previous) = views.last()
+        {
+            views.push(previous.clone());
+            continue;
+        }
+
+        let html = find_subject(play, index, &events)
+            .and_then(|subject| render_event(run, &scene.picture.palette, subject))
+            .unwrap_or_else(|| format!("<p>{}</p>", escape_html(play.words.text("rule_none"))));
+        views.push(format!("<div class='rule' dir='ltr'>{html}</div>"));
     }
-    let framed = views
-        .iter()
-        .map(|it| format!("<div class='rule' dir='ltr'>{it}</div>"));
-    framed.collect()
+    views
 }
 
-fn render_event(run: &Run, palette: &Palette, event: &Event, trace: &Trace) -> String {
+/// Renders the rules that an event has tried, with its marks. Returns `None` if none is printed.
+fn render_event(run: &Run, palette: &Palette, played: &PlayedEvent<'_>) -> Option<String> {
     let play = &run.play;
+    let outcome = &played.event.outcome;
+    let trace = played.trace.as_ref()?;
+
     let absent = absent_labels(play);
-    let role = play.cluster.role_of(event.outcome.actor);
-    let groups = printer(play, &absent).groups(role);
-    let was_tried = |it: &Alternative<'_>| trace.tried.contains(&it.rule);
-    let Some(group) = (groups.iter()).find(|it| it.alternatives.iter().any(was_tried)) else {
-        return format!("<p>{}</p>", escape_html(play.words.text("rule_none")));
-    };
+    let role = play.cluster.role_of(outcome.actor);
+    let groups = group_rules(Printer::for_play(play, &absent), role);
+    let was_tried = |alternative: &Alternative<'_>| trace.tried.contains(&alternative.rule);
+    let group = groups
+        .iter()
+        .find(|group| group.alternatives.iter().any(was_tried))?;
+
+    let envelope = outcome.envelope.as_ref();
     let writer = ViewWriter {
         play,
         algorithm: run.algorithm.as_deref(),
-        event: Some((event, trace)),
+        trace: Some(trace),
+        sender: envelope.map(|envelope| abbreviate(play, &Value::Actor(envelope.from))),
         switches: Vec::new(),
     };
-    let heading = render_heading(play, palette, event, trace, group);
-    let alternatives = writer.alternatives(role, group);
-    format!("<div class='traced'><h2>{heading}</h2>{alternatives}</div>")
-}
-
-/// Says what has happened: `A2 gets accept(serial 1, request add 10) from P1`.
-fn render_heading(
-    play: &Play,
-    palette: &Palette,
-    event: &Event,
-    trace: &Trace,
-    group: &RuleGroup<'_>,
-) -> String {
-    let name = |actor| escape_html(&abbreviate(play, &Value::Actor(actor)));
-    let named = group.parameters.iter().zip(&trace.arguments);
-    let arguments: Vec<String> = named
-        .map(|(name, value)| {
-            let text = abbreviate(play, value);
-            let fill = palette
-                .fill_of_value(&text)
-                .filter(|_| matches!(value, Value::Word(_)));
-            let text = escape_html(&text);
-            let fill = fill.map_or(String::new(), |it| format!(" data-fill='{}'", it.name()));
-            // `n 1` would not read as a name and a value.
-            let sign = if name.chars().count() < 3 {
-                "=\u{a0}"
-            } else {
-                ""
-            };
-            format!(
-                "{}\u{a0}{sign}<strong{fill}>{text}</strong>",
-                with_spaces(name)
-            )
-        })
-        .collect();
-    let call = |name: &str| match arguments.as_slice() {
-        [] => with_spaces(name),
-        all => format!("{}<span>({})</span>", with_spaces(name), all.join(", ")),
-    };
-
-    let program = &play.program;
-    let (word, what) = match &play.rules().role(event.outcome.actor).rules[trace.tried[0]].trigger {
-        Trigger::Message { message, .. } if program.crash == Some(*message) => (
-            "rule_crash",
-            escape_html(&abbreviate(play, &trace.arguments[0])),
-        ),
-        Trigger::Message { message, .. } => ("rule_gets", call(&program.messages[*message])),
-        Trigger::Action { name, after, .. } if after.is_some() => ("rule_timer", call(name)),
-        Trigger::Action { name, .. } => ("rule_does", call(name)),
-        Trigger::Restart => ("rule_restarts", String::new()),
-    };
-    let from = (event.outcome.envelope.as_ref()).map_or(String::new(), |it| name(it.from));
-    let who = name(event.outcome.actor);
-    let parts = [("who", who.as_str()), ("what", &what), ("from", &from)];
-    fill_placeholders(&escape_html(play.words.text(word)), &parts)
+    let heading = render_heading(play, palette, played.event, trace, group);
+    let rules = writer.render_group(role, group);
+    Some(format!(
+        "<div class='traced'><h2>{heading}</h2>{rules}</div>"
+    ))
 }
 
 /// Writes the rules of a group.
@@ -155,94 +118,102 @@ struct ViewWriter<'a> {
     /// The figure of its protocol, if the deck has one.
     algorithm: Option<&'a Algorithm>,
     /// The event to mark. Without one, rows get the attributes that the player needs to do so.
-    event: Option<(&'a Event, &'a Trace)>,
+    trace: Option<&'a Trace>,
+    /// The name of the actor whose message has caused that event.
+    sender: Option<String>,
     /// The labels that readers may switch.
     switches: Vec<&'a str>,
 }
 
-impl ViewWriter<'_> {
-    fn alternatives(&self, role: RoleId, group: &RuleGroup<'_>) -> String {
-        let all = group.alternatives.iter();
-        let mut html: String = all.map(|it| self.alternative(role, it)).collect();
+/// A line of the view, with what all its rows have in common.
+struct ViewLine<'a> {
+    line: &'a RuleLine<'a>,
+    /// The index of its rule.
+    rule: usize,
+    /// The index by which the player knows it.
+    index_in_player: Option<usize>,
+    classes: Vec<&'static str>,
+    /// The labels with which readers can strike it out, separated by spaces.
+    switches: String,
+}
 
-        // What happens if no guard holds is not written anywhere.
-        let rules = &self.play.program.roles[role].rules;
-        let mut own = group.alternatives.iter().map(|it| &rules[it.rule]);
-        let is_message = matches!(
-            rules[group.alternatives[0].rule].trigger,
-            Trigger::Message { .. }
-        );
-        let fallback = match own.any(Rule::is_queued) {
-            true => "rule_wait",
-            false if is_message => "rule_ignore",
-            false => "rule_idle",
-        };
-        let (attribute, state) = match self.event {
-            None => ("hidden", ""),
-            Some((_, trace)) if trace.ran.is_none() => ("data-is='ran'", " data-is='ran'"),
-            Some(_) => return html,
-        };
-        if rules[group.alternatives[0].rule].action_name().is_none() {
-            html += &format!(
-                "<div {attribute}><p class='else'><span><b>otherwise</b></span></p>\
-                 <p class='idle' data-depth='1'{state}><span>{}</span></p></div>",
-                escape_html(self.play.words.text(fallback))
-            );
+impl ViewWriter<'_> {
+    fn render_group(&self, role: RoleId, group: &RuleGroup<'_>) -> String {
+        let mut html = String::new();
+        for alternative in &group.alternatives {
+            html += &self.render_alternative(role, alternative);
         }
+        html.extend(self.render_fallback(role, group));
         html
     }
 
-    fn alternative(&self, role: RoleId, alternative: &Alternative<'_>) -> String {
-        let Alternative { rule, node, lines } = alternative;
-        let attributes = match self.event {
-            Some((_, trace)) if trace.ran == Some(*rule) => "data-is='ran'".to_string(),
-            Some((_, trace)) if trace.tried.contains(rule) => "data-is='failed'".to_string(),
+    /// Renders what happens if no guard holds, which the protocol does not spell out.
+    fn render_fallback(&self, role: RoleId, group: &RuleGroup<'_>) -> Option<String> {
+        let rules = &self.play.program.roles[role].rules;
+        let first_rule = &rules[group.alternatives[0].rule];
+        if first_rule.action_name().is_some() {
+            return None;
+        }
+
+        let (rule_attribute, row_attribute) = match self.trace {
+            None => ("hidden", ""),
+            Some(trace) if trace.ran.is_none() => ("data-is='ran'", " data-is='ran'"),
+            Some(_) => return None,
+        };
+
+        let is_queued = group
+            .alternatives
+            .iter()
+            .any(|alternative| rules[alternative.rule].is_queued());
+        let text_key = if is_queued {
+            "rule_wait"
+        } else if matches!(first_rule.trigger, Trigger::Message { .. }) {
+            "rule_ignore"
+        } else {
+            "rule_idle"
+        };
+        Some(format!(
+            "<div {rule_attribute}><p class='else'><span><b>otherwise</b></span></p>\
+             <p class='idle' data-depth='1'{row_attribute}><span>{}</span></p></div>",
+            escape_html(self.play.words.text(text_key))
+        ))
+    }
+
+    fn render_alternative(&self, role: RoleId, alternative: &Alternative<'_>) -> String {
+        let rule = alternative.rule;
+        let attributes = match self.trace {
+            Some(trace) if trace.ran == Some(rule) => "data-is='ran'".to_string(),
+            Some(trace) if trace.tried.contains(&rule) => "data-is='failed'".to_string(),
             Some(_) => "data-is='untried'".to_string(),
             None => {
-                let ranges = source_lines_of(node)
-                    .into_iter()
-                    .chain([node.range.clone()]);
-                let end = ranges.map(|it| it.start).max().unwrap_or_default();
-                let [first, last] = [node.range.start, end].map(|it| {
-                    self.play
-                        .full_program
-                        .source
-                        .span(it..it)
-                        .line_and_column()
-                        .0
-                });
+                let first = self.line_number(alternative.node.range.start);
+                let last = self.line_number(offset_of_last_line(alternative.node));
                 format!("data-rule='{rule}' data-source='{first} {last}'")
             }
         };
 
-        // If a rule is folded, the line that says most about it stays.
-        let is_statement = |it: &RuleLine<'_>| !matches!(it.kind, LineKind::Guard | LineKind::Else);
-        let is_plain_send = |it: &RuleLine<'_>| it.kind == LineKind::Send && it.rows[0].depth <= 1;
-        let gist = (lines.iter().rposition(is_plain_send)).or(lines.iter().position(is_statement));
-
-        let offsets = offsets_in_player(&self.play.switchable_program, role, *rule);
-        let rows = lines.iter().enumerate().map(|(index, line)| {
-            let node = offsets.iter().position(|it| Some(*it) == line.offset);
-            self.line(*rule, line, node, gist == Some(index))
-        });
-        format!("<div {attributes}>{}</div>", rows.collect::<String>())
+        let gist = find_gist(&alternative.lines);
+        let offsets = offsets_in_player(&self.play.switchable_program, role, rule);
+        let mut rows = String::new();
+        for (index, line) in alternative.lines.iter().enumerate() {
+            let view_line = ViewLine {
+                line,
+                rule,
+                index_in_player: offsets
+                    .iter()
+                    .position(|&offset| Some(offset) == line.offset),
+                classes: self.classes_of_line(line, gist == Some(index)),
+                switches: self.switches_of_line(line),
+            };
+            for row_index in 0..line.rows.len() {
+                rows += &self.render_row(&view_line, row_index);
+            }
+        }
+        format!("<div {attributes}>{rows}</div>")
     }
 
-    /// Whether the figure of the protocol leaves out a condition, which can go without a gap.
-    fn is_bookkeeping(&self, row: &RuleRow) -> bool {
-        let names = self.algorithm.iter().flat_map(|it| &it.bookkeeping);
-        let names: Vec<&str> = names.map(String::as_str).collect();
-        let mut ranges = row.further_condition.iter();
-        ranges.any(|it| printer(self.play, &[]).mentions(it.clone(), &names))
-    }
-
-    /// Writes the rows of a line. `node` is the index by which the player knows it.
-    fn line(&self, rule: usize, line: &RuleLine<'_>, node: Option<usize>, is_gist: bool) -> String {
-        let play = self.play;
-        let is_struck = (line.labels.iter()).any(|it| play.omits_labelled_lines(&it.to_string()));
-        let trace = self.event.map(|(_, trace)| trace);
-        let is_failed =
-            trace.is_some_and(|it| line.offset.is_some_and(|offset| it.is_failed_guard(offset)));
+    fn classes_of_line(&self, line: &RuleLine<'_>, is_gist: bool) -> Vec<&'static str> {
+        let is_struck = line.labels.iter().any(|label| self.is_struck(label));
         let classes = [
             ("guard", line.kind == LineKind::Guard),
             ("else", line.kind == LineKind::Else),
@@ -252,69 +223,122 @@ impl ViewWriter<'_> {
             ("struck", is_struck),
             ("idle", line.kind == LineKind::Idle),
         ];
-        let classes: Vec<&str> = classes.iter().filter(|it| it.1).map(|it| it.0).collect();
-        let switches = (line.labels.iter().copied()).filter(|it| self.switches.contains(it));
-        let switches = switches.collect::<Vec<_>>().join(" ");
-        // A line that the scene itself lacks stays struck out, whatever readers switch.
-        let is_switched = |label: &&str| {
-            self.switches.contains(label) || !play.omits_labelled_lines(&label.to_string())
-        };
-        let switches = Some(switches).filter(|_| line.labels.iter().all(is_switched));
+        classes
+            .into_iter()
+            .filter_map(|(class, applies)| applies.then_some(class))
+            .collect()
+    }
 
-        let envelope = self
-            .event
-            .and_then(|(event, _)| event.outcome.envelope.as_ref());
-        let sender = envelope.map(|it| abbreviate(play, &Value::Actor(it.from)));
-        let rows = line.rows.iter().enumerate().map(|(nth, row)| {
-            let mark = trace.and_then(|it| mark_of_row(it, rule, line, nth));
-            let has_switch =
-                nth == 0 && line.has_own_label && self.switches.contains(&line.labels[0]);
-            let operands = row.operands.as_ref().filter(|_| trace.is_none());
-            let class = self.is_bookkeeping(row).then_some("bookkeeping");
-            let classes: Vec<&str> = classes.iter().copied().chain(class).collect();
-            let attributes = [
-                ("class", Some(classes.join(" "))),
-                (
-                    "data-depth",
-                    (row.depth > 0).then(|| row.depth.min(DEPTH_MAX).to_string()),
-                ),
-                (
-                    "data-node",
-                    node.filter(|_| trace.is_none()).map(|it| it.to_string()),
-                ),
-                ("data-of", operands.map(|it| it.join("|"))),
-                ("data-failed", is_failed.then(|| "true".to_string())),
-                ("data-line", switches.clone()),
-                (
-                    "data-switch",
-                    has_switch.then(|| line.labels[0].to_string()),
-                ),
-                ("data-is", mark.as_ref().map(|it| state_of(it).to_string())),
-            ];
-            let note = mark.filter(|it| !it.note.is_empty());
-            format!(
-                "<p{}><span>{}</span>{}</p>",
-                render_attributes(&attributes),
-                row.code.to_html(sender.as_deref()),
-                note.map_or(String::new(), |it| format!(
-                    "<small>{}</small>",
-                    escape_html(&it.note)
-                ))
-            )
-        });
-        rows.collect()
+    fn switches_of_line(&self, line: &RuleLine<'_>) -> String {
+        let mut switches = Vec::new();
+        for &label in &line.labels {
+            if self.switches.contains(&label) {
+                switches.push(label);
+            } else if self.is_struck(label) {
+                // A line that the scene itself lacks stays struck out, whatever readers switch.
+                return String::new();
+            }
+        }
+        switches.join(" ")
+    }
+
+    fn render_row(&self, view_line: &ViewLine<'_>, row_index: usize) -> String {
+        let ViewLine { line, rule, .. } = *view_line;
+        let mut attributes = self.attributes_of_row(view_line, row_index);
+
+        let mut note = String::new();
+        if let Some(trace) = self.trace
+            && let Some(mark) = mark_of_row(trace, rule, line, row_index)
+        {
+            attributes += &render_attribute("data-is", state_of(&mark));
+            if !mark.note.is_empty() {
+                note = format!("<small>{}</small>", escape_html(&mark.note));
+            }
+        }
+
+        let code = line.rows[row_index].code.to_html(self.sender.as_deref());
+        format!("<p{attributes}><span>{code}</span>{note}</p>")
+    }
+
+    /// Renders the attributes of a row, except that for its mark.
+    fn attributes_of_row(&self, view_line: &ViewLine<'_>, row_index: usize) -> String {
+        let line = view_line.line;
+        let row = &line.rows[row_index];
+
+        let mut classes = view_line.classes.clone();
+        if self.is_bookkeeping(row) {
+            classes.push("bookkeeping");
+        }
+        let mut html = render_attribute("class", &classes.join(" "));
+        if row.depth > 0 {
+            html += &render_attribute("data-depth", &row.depth.min(DEPTH_MAX).to_string());
+        }
+
+        if let Some(trace) = self.trace {
+            if let Some(offset) = line.offset
+                && trace.is_failed_guard(offset)
+            {
+                html += &render_attribute("data-failed", "true");
+            }
+        } else {
+            if let Some(index) = view_line.index_in_player {
+                html += &render_attribute("data-node", &index.to_string());
+            }
+            if let Some(operands) = &row.operands {
+                html += &render_attribute("data-of", &operands.join("|"));
+            }
+        }
+
+        html += &render_attribute("data-line", &view_line.switches);
+        if row_index == 0 && line.has_own_label && self.switches.contains(&line.labels[0]) {
+            html += &render_attribute("data-switch", line.labels[0]);
+        }
+        html
+    }
+
+    /// Whether the figure of the protocol leaves out a condition, which can go without a gap.
+    fn is_bookkeeping(&self, row: &RuleRow) -> bool {
+        let Some(algorithm) = self.algorithm else {
+            return false;
+        };
+        let Some(condition) = &row.further_condition else {
+            return false;
+        };
+        let names: Vec<&str> = algorithm.bookkeeping.iter().map(String::as_str).collect();
+        Printer::for_play(self.play, &[]).mentions(condition.clone(), &names)
+    }
+
+    fn is_struck(&self, label: &str) -> bool {
+        self.play.omits_labelled_lines(&label.to_string())
+    }
+
+    fn line_number(&self, offset: usize) -> usize {
+        let span = self.play.full_program.source.span(offset..offset);
+        let (line, _) = span.line_and_column();
+        line
     }
 }
 
-fn mark_of_row(trace: &Trace, rule: usize, line: &RuleLine<'_>, nth: usize) -> Option<RowMark> {
-    match line.offset {
-        Some(offset) => trace.marks.get(&offset)?.get(nth)?.clone(),
-        None => (trace.ran == Some(rule) && line.kind == LineKind::Idle).then(|| RowMark {
-            holds: None,
-            note: String::new(),
-            comparison: None,
-        }),
+/// Returns the index of the line that says most about a rule, and stays when the rule is folded:
+/// its last `send` that is indented at most once, or else its first statement.
+fn find_gist(lines: &[RuleLine<'_>]) -> Option<usize> {
+    let last_send = lines
+        .iter()
+        .rposition(|line| line.kind == LineKind::Send && line.rows[0].depth <= 1);
+    let first_statement = lines
+        .iter()
+        .position(|line| !matches!(line.kind, LineKind::Guard | LineKind::Else));
+    last_send.or(first_statement)
+}
+
+fn mark_of_row(trace: &Trace, rule: usize, line: &RuleLine<'_>, row: usize) -> Option<RowMark> {
+    if let Some(offset) = line.offset {
+        return trace.marks.get(&offset)?.get(row)?.clone();
     }
+
+    // The line of a rule that does nothing is not in the source, so the trace has no mark for it.
+    let has_run = line.kind == LineKind::Idle && trace.ran == Some(rule);
+    has_run.then(|| RowMark::ran(String::new()))
 }
 
 fn state_of(mark: &RowMark) -> &'static str {
@@ -325,23 +349,26 @@ fn state_of(mark: &RowMark) -> &'static str {
     }
 }
 
-/// Writes the attributes that have a value.
-fn render_attributes(attributes: &[(&str, Option<String>)]) -> String {
-    let set = attributes.iter().filter_map(|(name, value)| {
-        let value = value.as_ref().filter(|it| !it.is_empty())?;
-        Some(format!(
-            " {name}='{}'",
-            escape_html(value).replace('\'', "&#39;")
-        ))
-    });
-    set.collect()
+/// Renders an attribute after a space, or nothing if its value is empty.
+fn render_attribute(name: &str, value: &str) -> String {
+    if value.is_empty() {
+        return String::new();
+    }
+    format!(" {name}='{}'", escape_html(value).replace('\'', "&#39;"))
+}
+
+fn offset_of_last_line(rule: &RuleNode) -> usize {
+    let offsets = source_lines_of(rule).into_iter().map(|line| line.start);
+    offsets.fold(rule.range.start, usize::max)
 }
 
 /// Returns the offsets of the guards and then of all statements of a rule, in the order in which
 /// the player counts them.
 fn offsets_in_player(program: &Program, role: RoleId, rule: usize) -> Vec<usize> {
     let rule = &program.roles[role].rules[rule];
-    let mut offsets: Vec<usize> = rule.guards.iter().map(|it| it.range.start).collect();
-    visit::walk_statements(&rule.body, &mut |it| offsets.push(it.range.start));
+    let mut offsets: Vec<usize> = rule.guards.iter().map(|guard| guard.range.start).collect();
+    visit::walk_statements(&rule.body, &mut |statement| {
+        offsets.push(statement.range.start);
+    });
     offsets
 }
