@@ -1,7 +1,6 @@
 /**
  * Turns Synod's dialect of Markdown into tokens. The rules that are added to markdown-it follow
- * `crates/generator/src/deck/markdown/mod.rs`, `crates/generator/src/deck/markdown/markers.rs` and
- * `crates/generator/src/deck/markdown/pasted.rs`.
+ * `crates/generator/src/deck/markdown/`.
  *
  * @import { StateBlock, StateCore, StateInline } from "markdown-it"
  */

@@ -265,8 +265,8 @@ export class Figure {
 }
 
 /**
- * Shows the value of a register, as crates/generator/src/draw/parts/figure.rs does: as text, or as a row
- * of dots for the members of a set.
+ * Shows the value of a register, as crates/generator/src/draw/parts/figure.rs does: as text, or as
+ * a row of dots for the members of a set.
  * @type {(label: Element, list: any[], words: string) => void}
  */
 function write(label, list, words) {

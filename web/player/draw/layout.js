@@ -28,7 +28,10 @@ export const toCorner = ({ x, y, width, height }) =>
 export class Wire {
   /** The path in the picture, unless its author has left it out. @type {Element | undefined} */
   path;
-  /** The slot for a label, in parts of this direction. @type {PlayerLayout["labels"][0] | undefined} */
+  /**
+   * The slot for a label, in parts of this direction.
+   * @type {PlayerLayout["labels"][0] | undefined}
+   */
   label;
   length = 0;
 

@@ -1,7 +1,7 @@
 /**
- * Draws a run as the picture of a slide, like crates/generator/src/draw/diagram/sequence_diagram.rs: a line
- * for each actor, along which time runs, with the values that change at each event, and an arrow
- * for each message.
+ * Draws a run as the picture of a slide, like crates/generator/src/draw/diagram/sequence_diagram/:
+ * a line for each actor, along which time runs, with the values that change at each event, and an
+ * arrow for each message.
  *
  * @import { Actor, Envelope, Happening, Moment, Scene, Timeline } from "../types.js"
  * @import { Rect as Box } from "../../api.js"

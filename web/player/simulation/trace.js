@@ -1,6 +1,6 @@
 /**
  * Turns an event into marks on the lines of its rules: which ran, and what each condition saw.
- * crates/generator/src/rules/trace.rs does the same for paper.
+ * crates/generator/src/pseudocode/tracer.rs does the same for paper.
  *
  * @import { Expr, Frame, Happening, Rule, Scene, Statement, Value } from "../types.js"
  *

@@ -1,4 +1,4 @@
-//! Formats the fractions in pictures and CSS, in the same way everywhere.
+//! Converts counts to lengths, and formats fractions in the same way in all pictures and CSS.
 
 /// Rounds to a hundredth: `12.5`, `3`, `-0.25`. Never `-0`, never `1e-7`.
 pub fn format_two_decimals_max(value: f64) -> String {
@@ -22,6 +22,11 @@ pub fn format_percent_as_em(percent: i32) -> String {
         hundredths if hundredths % 10 == 0 => format!("{sign}{whole}.{}em", hundredths / 10),
         hundredths => format!("{sign}{whole}.{hundredths:02}em"),
     }
+}
+
+/// Converts a number of values or actors.
+pub fn count_to_i32(count: usize) -> i32 {
+    i32::try_from(count).expect("a scene limits what it shows")
 }
 
 #[cfg(test)]

@@ -161,13 +161,22 @@ fn message_arrow(
         to: play.actor_id_to_cast_actor(cast, envelope.to)?,
         label: message_label(&play.program, &play.cluster, envelope),
         sent_at,
-        arrives_at: end.map(|(at, _)| *at),
-        is_lost: end.is_some_and(|(_, is_lost)| *is_lost),
+        arrives_at: end.map(|end| end.time_ms),
+        is_lost: end.is_some_and(|end| end.is_lost),
     })
 }
 
-/// When each message arrives or gets lost, and whether it gets lost.
-pub type MessageOutcomes = BTreeMap<EnvelopeId, (u32, bool)>;
+/// How the way of a message ends.
+#[derive(Clone, Copy, Debug)]
+pub struct MessageOutcome {
+    /// When it arrives or gets lost.
+    pub time_ms: u32,
+    /// Whether it gets lost.
+    pub is_lost: bool,
+}
+
+/// The outcomes of the messages of a story.
+pub type MessageOutcomes = BTreeMap<EnvelopeId, MessageOutcome>;
 
 /// Returns the outcome of each message that arrives or gets lost during the story.
 pub fn message_arrivals_and_losses(play: &Play) -> MessageOutcomes {
@@ -179,7 +188,10 @@ pub fn message_arrivals_and_losses(play: &Play) -> MessageOutcomes {
             Step::Deliver(_) | Step::MessageFault(Fault::Drop, _)
         );
         if is_end && let Some(envelope) = &event.outcome.envelope {
-            let end = (event.time_ms, event.outcome.lost);
+            let end = MessageOutcome {
+                time_ms: event.time_ms,
+                is_lost: event.outcome.lost,
+            };
             ends.entry(envelope.id).or_insert(end);
         }
     }

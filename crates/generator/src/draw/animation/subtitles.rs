@@ -4,7 +4,7 @@
 use crate::draw::animation::canvas::{MARGIN, WIDTH};
 use crate::draw::animation::keyframes::Keyframes;
 use crate::draw::animation::timing::beat_interval_ms;
-use crate::draw::layout::figure::count_to_i32;
+use crate::draw::number::count_to_i32;
 use crate::measure::{self, WordWidths};
 use crate::scene::picture::palette::{Fill, Palette, find_word};
 use crate::scene::play::Play;

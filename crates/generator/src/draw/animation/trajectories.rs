@@ -84,7 +84,9 @@ fn list_trips(picture: &Picture, play: &Play) -> Vec<MessageTrip> {
         let Some(&(sent_ms, _)) = play.story.run.flights.get(&envelope.id) else {
             continue;
         };
-        let (end_ms, is_lost) = ends.get(&envelope.id).copied().unwrap_or((NEVER_MS, false));
+        let end = ends.get(&envelope.id);
+        let end_ms = end.map_or(NEVER_MS, |end| end.time_ms);
+        let is_lost = end.is_some_and(|end| end.is_lost);
         if let Some(flight) = envelope_to_flight(picture, play, &envelope, FlightStatus::InFlight) {
             trips.push(MessageTrip {
                 flight,

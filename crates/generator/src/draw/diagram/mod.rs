@@ -60,9 +60,9 @@ pub(super) fn find_in_grid(
     picture: &Picture,
     layout: &Layout,
     actor: Actor,
-    value: (usize, Option<usize>),
+    register: usize,
+    entry: Option<usize>,
 ) -> Option<Rect> {
-    let (register, entry) = value;
     match &*picture.diagram.as_ref()?.kind {
         DiagramKind::Grid(settings) if settings.role == actor.role => {
             grid::find(picture, settings, layout, actor, register, entry)

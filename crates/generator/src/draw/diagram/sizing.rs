@@ -18,18 +18,18 @@ pub struct SizingCandidate {
 /// Combines each font that costs at most `font_cost_max` with each height, cheapest first.
 pub fn candidates_by_cost(viewport: Viewport, font_cost_max: i32) -> Vec<SizingCandidate> {
     let mut candidates = Vec::new();
-    for &(value_size, font_cost) in viewport.fonts {
-        if font_cost > font_cost_max {
+    for font_choice in viewport.fonts {
+        if font_choice.cost > font_cost_max {
             continue;
         }
 
-        let font = FontMetrics::for_size(value_size);
-        for &(height_percent, height_cost) in viewport.heights {
-            let height = viewport.height * height_percent / 100;
+        let font = FontMetrics::for_size(font_choice.size);
+        for height_choice in viewport.heights {
+            let height = viewport.height * height_choice.percent / 100;
             candidates.push(SizingCandidate {
                 font,
                 viewport: Viewport { height, ..viewport },
-                cost: font_cost + height_cost,
+                cost: font_choice.cost + height_choice.cost,
             });
         }
     }

@@ -3,7 +3,7 @@
 use crate::draw::frame::placer::Placer;
 use crate::draw::geometry::polyline::Polyline;
 use crate::draw::geometry::{Rect, Side};
-use crate::draw::layout::figure::count_to_i32;
+use crate::draw::number::count_to_i32;
 use crate::draw::parts::bracket;
 use crate::draw::parts::note::Plate;
 use crate::scene::cast::Actor;

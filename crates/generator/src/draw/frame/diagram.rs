@@ -37,6 +37,9 @@ impl Placer<'_> {
         }
 
         for obstacle in obstacles {
+            if let Obstacle::Dot(area) | Obstacle::Surface(area) = obstacle {
+                self.occupied.diagram_marks.push(area);
+            }
             match obstacle {
                 Obstacle::Dot(area) => self.occupied.add(area, ItemKind::Shape, ""),
                 Obstacle::Surface(area) => self.occupied.add(area, ItemKind::Surface, ""),

@@ -7,7 +7,7 @@
 use crate::draw::frame::placer::Placer;
 use crate::draw::geometry::polyline::{self, Polyline, point_at};
 use crate::draw::geometry::{ORIGIN, Point, Rect, Size, point};
-use crate::draw::layout::figure::count_to_i32;
+use crate::draw::number::count_to_i32;
 use crate::draw::parts::messages::Pill;
 use crate::scene::picture::flight::{Flight, FlightStatus};
 

@@ -70,6 +70,8 @@ pub struct Occupied {
     pub lines: Vec<Line>,
     /// What is better left uncovered: empty cells, and outlines.
     pub(super) backgrounds: Vec<Rect>,
+    /// The dots and surfaces of the diagram. On a time line, these are its events.
+    pub(super) diagram_marks: Vec<Rect>,
     /// The panels, on whose edges nothing should lie.
     pub(super) panels: Vec<Rect>,
 }

@@ -4,7 +4,7 @@
 use crate::draw::frame::brackets::draw_bracket;
 use crate::draw::frame::occupied::ItemKind;
 use crate::draw::frame::placer::{Layer, NoteTone, Placer};
-use crate::draw::layout::figure::count_to_i32;
+use crate::draw::number::count_to_i32;
 use crate::draw::parts::figure::{corner_radius, draw_rounded_rect};
 use crate::draw::parts::shape_parts::{ring_rect, with_fill};
 use crate::moment::outlines::Outline;

@@ -8,7 +8,7 @@
 use crate::draw::frame::occupied::{Item, ItemKind};
 use crate::draw::frame::placer::Placer;
 use crate::draw::geometry::{Point, Rect, Side, Size, point, polyline};
-use crate::draw::layout::figure::count_to_i32;
+use crate::draw::number::count_to_i32;
 use crate::draw::parts::note::{self, Plate, list_forms};
 
 /// The gaps between a target and the rings around it, in percent of the font size.

@@ -7,7 +7,7 @@ use crate::draw::frame::placer::Placer;
 use crate::draw::geometry::Rect;
 use crate::draw::geometry::polyline::Polyline;
 use crate::draw::layout::card;
-use crate::draw::layout::figure::count_to_i32;
+use crate::draw::number::count_to_i32;
 use crate::draw::parts::figure::draw_rounded_rect;
 use crate::scene::ValueForm;
 use crate::scene::cast::Actor;
@@ -58,7 +58,7 @@ impl Placer<'_> {
         let mut registers = self.picture.registers.get(&actor)?.iter().enumerate();
         let (index, register) = registers.find(|(_, shown)| shown.register == name)?;
         let Some(area) = value_rect(self.picture, self.layout, actor, index) else {
-            return diagram::find_in_grid(self.picture, self.layout, actor, (index, entry));
+            return diagram::find_in_grid(self.picture, self.layout, actor, index, entry);
         };
         let ValueForm::Cells { items, .. } = &register.form else {
             let width = area.width.max(area.height);
@@ -143,12 +143,9 @@ impl Placer<'_> {
             return None;
         }
 
-        // Events are the items without words. Time runs to the right or downwards.
+        // Time runs to the right or downwards.
         let is_vertical = self.layout.is_tall && !has_bars;
-        let items = self.occupied.items.iter();
-        let events = items
-            .filter(|item| item.text.is_empty())
-            .map(|item| item.area);
+        let events = self.occupied.diagram_marks.iter().copied();
         let on_timeline = events.filter(|event| {
             let offset = event.centre().minus(shape.centre());
             let across = if is_vertical { offset.x } else { offset.y };

@@ -16,7 +16,7 @@ pub fn arrange_picture(picture: &Picture, mut viewport: Viewport) -> Layout {
     {
         let n_larger = viewport
             .fonts
-            .partition_point(|(size, _)| *size > neighbours.font_size);
+            .partition_point(|font| font.size > neighbours.font_size);
         viewport.fonts = &viewport.fonts[n_larger..];
     }
 

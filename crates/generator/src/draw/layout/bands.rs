@@ -5,10 +5,11 @@
 
 use crate::draw::geometry::{Rect, Size, point};
 use crate::draw::layout::circle;
-use crate::draw::layout::figure::{Form, count_to_i32};
+use crate::draw::layout::figure::Form;
 use crate::draw::layout::needs::Needs;
 use crate::draw::layout::plan::{self, Block, Formation, Plan};
 use crate::draw::layout::scale::{SMALL, Scale, TINY};
+use crate::draw::number::count_to_i32;
 use crate::draw::parts::bracket;
 
 // These lengths are in percent of the font size.

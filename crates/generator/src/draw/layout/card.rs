@@ -2,6 +2,7 @@
 //! longest value that readers may see, so nothing moves during a run.
 
 use crate::draw::geometry::{Point, Rect, Size, point};
+use crate::draw::number::count_to_i32;
 use crate::measure;
 use crate::scene::{DisplayRegister, ValueForm};
 
@@ -20,7 +21,7 @@ const CELL_WIDTH_MIN: i32 = 140;
 /// The padding at each side of a cell.
 const CELL_PADDING: i32 = 26;
 /// The distance at which the dots of a set are drawn.
-const DOT_PITCH: i32 = 95;
+pub(crate) const DOT_PITCH: i32 = 95;
 /// The padding at each side of a speech bubble.
 const BUBBLE_PADDING: i32 = 50;
 /// The height for a speech bubble. With its tail it takes 175, which leaves 15 above the actor.
@@ -235,8 +236,4 @@ pub fn outline_rect(card: &ActorCard, outset: i32) -> Rect {
         width: card.body_width + 2 * outset,
         height: card.height - card.bubble_height + 2 * outset,
     }
-}
-
-pub(super) fn count_to_i32(count: usize) -> i32 {
-    i32::try_from(count).expect("a scene limits what it shows")
 }

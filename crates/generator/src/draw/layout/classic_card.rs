@@ -3,9 +3,10 @@
 
 use crate::draw::geometry::point;
 use crate::draw::layout::card::{
-    ActorCard, FontMetrics, RegisterSlot, add_bubble_above, badge_only_card, count_to_i32,
+    ActorCard, FontMetrics, RegisterSlot, add_bubble_above, badge_only_card,
     max_value_width_percent, speech_bubble_width_percent,
 };
+use crate::draw::number::count_to_i32;
 use crate::measure;
 use crate::scene::{Picture, ValueForm};
 

@@ -4,12 +4,13 @@
 //! after another switches to its narrowest form, until the gaps have the width that they need.
 
 use crate::draw::geometry::{Rect, Side, Size, point};
-use crate::draw::layout::figure::{Form, count_to_i32};
+use crate::draw::layout::figure::Form;
 use crate::draw::layout::lane_needs::Lane;
 use crate::draw::layout::needs::{DiagramSize, Needs};
 use crate::draw::layout::plan::{self, Block, Formation, Plan, TRUNK_PITCH};
 use crate::draw::layout::scale::{SMALL, Scale};
 use crate::draw::layout::{circle, gaps};
+use crate::draw::number::count_to_i32;
 
 /// With this many actors, a lane becomes a table rather than make the whole picture smaller.
 const TABLE_ACTORS_MIN: i32 = 4;

@@ -103,13 +103,8 @@ pub fn shape_extent(radius: i32) -> i32 {
     radius * SHAPE_EXTENT / 100
 }
 
-/// Converts a number of values or actors.
-pub fn count_to_i32(count: usize) -> i32 {
-    i32::try_from(count).expect("a scene limits what it shows")
-}
-
 /// Names and values, relative to their upper left corner.
-struct TextBlock {
+struct ValueBlock {
     size: Size,
     slots: Vec<RegisterSlot>,
 }
@@ -163,7 +158,7 @@ impl Builder<'_> {
     }
 
     /// Puts names at the left, and values in a column at the right.
-    fn names_beside_values(self) -> TextBlock {
+    fn names_beside_values(self) -> ValueBlock {
         let scale = self.scale;
         let values = &self.contents.values;
         let texts = values.iter().filter(|widths| !widths.is_list);
@@ -191,14 +186,14 @@ impl Builder<'_> {
             });
             height += scale.font.row_height;
         }
-        TextBlock {
+        ValueBlock {
             size: Size { width, height },
             slots,
         }
     }
 
     /// Centres each name above its value.
-    fn names_above_values(self) -> TextBlock {
+    fn names_above_values(self) -> ValueBlock {
         let scale = self.scale;
         let values = &self.contents.values;
         let widest = |widths| self.name_size(widths).width.max(scale.em(widths.value));
@@ -218,7 +213,7 @@ impl Builder<'_> {
             });
             height += name.height + scale.font.row_height;
         }
-        TextBlock {
+        ValueBlock {
             size: Size { width, height },
             slots,
         }
@@ -241,7 +236,7 @@ impl Builder<'_> {
     }
 
     /// Puts the texts to the right of the shape.
-    fn beside_shape(self, texts: TextBlock) -> Parts {
+    fn beside_shape(self, texts: ValueBlock) -> Parts {
         let Scale {
             padding_x,
             padding_y,
@@ -271,7 +266,7 @@ impl Builder<'_> {
     }
 
     /// Centres the texts below the shape.
-    fn below_shape(self, texts: TextBlock) -> Parts {
+    fn below_shape(self, texts: ValueBlock) -> Parts {
         let Scale {
             padding_x,
             padding_y,

@@ -6,9 +6,9 @@
 use crate::draw::geometry::Size;
 use crate::draw::geometry::connection::measure_message_pill;
 use crate::draw::layout::card::FontMetrics;
-use crate::draw::layout::figure::count_to_i32;
 use crate::draw::layout::lane_needs::Lane;
 use crate::draw::layout::scale::Scale;
+use crate::draw::number::count_to_i32;
 use crate::measure;
 use crate::scene::Picture;
 use crate::scene::cast::Actor;

@@ -4,9 +4,10 @@
 use crate::draw::geometry::connection::cut_corners;
 use crate::draw::geometry::polyline::Polyline;
 use crate::draw::geometry::{Point, Rect, Side, Size, point};
-use crate::draw::layout::figure::{Figure, Form, count_to_i32, shape_extent};
+use crate::draw::layout::figure::{Figure, Form, shape_extent};
 use crate::draw::layout::needs::{LanePair, Needs};
 use crate::draw::layout::plan::{Block, Formation, Plan, TRUNK_PITCH};
+use crate::draw::number::count_to_i32;
 use crate::scene::cast::Actor;
 
 /// The distance between an actor and the end of a wire.

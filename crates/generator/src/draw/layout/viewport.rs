@@ -22,9 +22,35 @@ pub struct Viewport {
     pub scales: &'static [Scale],
     /// The heights that diagrams try, in percent of `height`, with their costs. A cost of 1 is
     /// about as bad as text that is 1 % smaller.
-    pub heights: &'static [(i32, i32)],
+    pub heights: &'static [HeightChoice],
     /// The font sizes that diagrams try, largest first, with their costs.
-    pub fonts: &'static [(i32, i32)],
+    pub fonts: &'static [FontChoice],
+}
+
+/// A height that a diagram may take. Of those that fit, the cheapest wins.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct HeightChoice {
+    /// The height, in percent of that of the viewport.
+    pub percent: i32,
+    /// How much worse it is than the best.
+    pub cost: i32,
+}
+
+/// A font size that a diagram may use. Its cost is added to that of the height.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct FontChoice {
+    /// The size of values.
+    pub size: i32,
+    /// How much worse it is than the best.
+    pub cost: i32,
+}
+
+const fn height(percent: i32, cost: i32) -> HeightChoice {
+    HeightChoice { percent, cost }
+}
+
+const fn font(size: i32, cost: i32) -> FontChoice {
+    FontChoice { size, cost }
 }
 
 impl Viewport {
@@ -44,8 +70,15 @@ pub const WIDE: Viewport = Viewport {
     control_row_height: 60,
     is_tall: false,
     scales: &[HUGE, LARGE, MEDIUM, SMALL],
-    heights: &[(100, 0)],
-    fonts: &[(33, 13), (27, 35), (22, 53), (17, 95), (14, 200), (11, 400)],
+    heights: &[height(100, 0)],
+    fonts: &[
+        font(33, 13),
+        font(27, 35),
+        font(22, 53),
+        font(17, 95),
+        font(14, 200),
+        font(11, 400),
+    ],
 };
 
 /// A slide with a panel open beside the picture, a cover, and windows that are neither wide nor
@@ -56,16 +89,16 @@ pub const BESIDE_PANEL: Viewport = Viewport {
     control_row_height: 66,
     is_tall: false,
     scales: &[LARGE, MEDIUM, SMALL],
-    heights: &[(100, 0)],
+    heights: &[height(100, 0)],
     fonts: &[
-        (26, 24),
-        (22, 40),
-        (19, 55),
-        (17, 66),
-        (15, 84),
-        (14, 100),
-        (13, 120),
-        (10, 400),
+        font(26, 24),
+        font(22, 40),
+        font(19, 55),
+        font(17, 66),
+        font(15, 84),
+        font(14, 100),
+        font(13, 120),
+        font(10, 400),
     ],
 };
 
@@ -77,29 +110,29 @@ pub const TALL: Viewport = Viewport {
     is_tall: true,
     scales: &[MEDIUM, SMALL, NARROW, TINY],
     heights: &[
-        (100, 0),
-        (110, 5),
-        (118, 10),
-        (125, 15),
-        (135, 23),
-        (145, 31),
-        (156, 39),
-        (168, 46),
-        (181, 54),
-        (195, 61),
-        (230, 77),
-        (280, 97),
+        height(100, 0),
+        height(110, 5),
+        height(118, 10),
+        height(125, 15),
+        height(135, 23),
+        height(145, 31),
+        height(156, 39),
+        height(168, 46),
+        height(181, 54),
+        height(195, 61),
+        height(230, 77),
+        height(280, 97),
     ],
     // On a small phone, the last two are smaller than 12 pixels.
     fonts: &[
-        (21, 23),
-        (19, 32),
-        (17, 42),
-        (16, 48),
-        (15, 54),
-        (14, 110),
-        (13, 150),
-        (11, 400),
+        font(21, 23),
+        font(19, 32),
+        font(17, 42),
+        font(16, 48),
+        font(15, 54),
+        font(14, 110),
+        font(13, 150),
+        font(11, 400),
     ],
 };
 
@@ -110,14 +143,14 @@ pub const PRINT_FRAME: Viewport = Viewport {
     control_row_height: 0,
     is_tall: false,
     scales: &[SMALL, TINY],
-    heights: &[(100, 0)],
+    heights: &[height(100, 0)],
     fonts: &[
-        (18, 0),
-        (16, 18),
-        (15, 27),
-        (14, 36),
-        (13, 40),
-        (12, 52),
-        (10, 400),
+        font(18, 0),
+        font(16, 18),
+        font(15, 27),
+        font(14, 36),
+        font(13, 40),
+        font(12, 52),
+        font(10, 400),
     ],
 };

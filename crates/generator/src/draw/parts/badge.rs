@@ -2,7 +2,7 @@
 
 use crate::draw::layout::card::{ActorCard, FontMetrics};
 use crate::draw::number::format_two_decimals_max;
-use crate::draw::style::look::{self, RoleLook};
+use crate::draw::style::look::RoleLook;
 use crate::measure;
 use crate::moment::describe;
 use crate::protocol::format;
@@ -41,7 +41,7 @@ pub fn draw_badge(
     font: FontMetrics,
 ) -> Group {
     let initial = initial_of(picture, actor, card);
-    let shift = look::initial_letter_offset_y(look, BADGE_RADIUS);
+    let shift = look.shape.initial_offset_y(BADGE_RADIUS);
     let font_size = initial_font_size(card, font);
     let width = measure::bold_text_width(&initial.text, font_size).max(1);
     let fit_percent = 100 * NAME_WIDTH_MAX / width;
@@ -59,7 +59,7 @@ pub fn draw_badge(
     let scale = format_two_decimals_max(f64::from(badge_scale_percent(card)) / 100.0);
     let shape = Group::new()
         .set("class", "shape")
-        .add(look::draw_role_shape(look, SHAPE_RADIUS));
+        .add(look.shape.draw(SHAPE_RADIUS));
     let translation = card.badge.to_svg_translate();
     Group::new()
         .set("class", "badge")

@@ -3,9 +3,9 @@
 //! All lengths are in percent of the font size. A row is positioned by its `right` edge.
 
 use crate::draw::layout::card;
-use crate::draw::layout::figure::count_to_i32;
+use crate::draw::layout::card::DOT_PITCH;
 use crate::draw::layout::value_size::CHIP_HEIGHT;
-use crate::draw::number::format_percent_as_em;
+use crate::draw::number::{count_to_i32, format_percent_as_em};
 use crate::scene::picture::palette::{Fill, Palette};
 use svg::node::element::{Circle, Group, Line, Rectangle, Text};
 
@@ -14,8 +14,6 @@ const CELL_INSET: i32 = 6;
 const CELL_CORNER_RADIUS: i32 = 30;
 /// The font size of the marker that counts hidden entries.
 const MARKER_FONT_SIZE: i32 = 75;
-/// The width of the slot in which a dot is centred.
-const DOT_SLOT_WIDTH: i32 = 95;
 const DOT_RADIUS: i32 = 34;
 /// The distance from the centres of the dots to the line that shows a majority.
 const UNDERLINE_OFFSET: i32 = 55;
@@ -93,8 +91,8 @@ pub fn draw_list_cells(
 pub fn draw_membership_dots(members: &[bool], shows_majority: bool, right: i32) -> Group {
     let mut group = Group::new();
     let n_members = members.len();
-    let last_x = right - DOT_SLOT_WIDTH / 2;
-    let x = |index: usize| last_x - count_to_i32(n_members - 1 - index) * DOT_SLOT_WIDTH;
+    let last_x = right - DOT_PITCH / 2;
+    let x = |index: usize| last_x - count_to_i32(n_members - 1 - index) * DOT_PITCH;
 
     for (index, is_member) in members.iter().enumerate() {
         let mut dot = Circle::new()

@@ -39,7 +39,7 @@ pub fn draw_actor(
 ) -> Group {
     let mut group = draw_actor_without_registers(picture, actor, look, card, font);
     for (slot, (index, register)) in picture.visible_registers(actor).enumerate() {
-        let mut value = draw_register_value(picture, actor, (slot, index), card);
+        let mut value = draw_register_value(picture, actor, slot, index, card);
         if picture.still.changed.contains(&(actor, index)) {
             value = Group::new().set("class", "changed").add(value);
         }
@@ -117,7 +117,8 @@ pub fn draw_register_name(register: &DisplayRegister, slot: usize, card: &ActorC
 pub fn draw_register_value(
     picture: &Picture,
     actor: Actor,
-    (slot, index): (usize, usize),
+    slot: usize,
+    index: usize,
     card: &ActorCard,
 ) -> Group {
     let register = &picture.registers[&actor][index];

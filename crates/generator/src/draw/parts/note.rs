@@ -1,7 +1,7 @@
 //! Measures and draws a few words that stand beside something: a callout, or the name of a set.
 
 use crate::draw::geometry::{ORIGIN, Rect, Size};
-use crate::draw::layout::figure::count_to_i32;
+use crate::draw::number::count_to_i32;
 use crate::draw::parts::figure::draw_rounded_rect;
 use crate::measure::bold_text_width;
 use svg::node::element::{Group, Text};

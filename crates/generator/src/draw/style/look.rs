@@ -14,7 +14,6 @@ use crate::draw::style::theme;
 use crate::scene::cast::{Actor, Cast};
 use crate::table::toml_reader::Spanned;
 use std::collections::BTreeMap;
-use svg::node::element::Element;
 
 /// The colour and the shape of a role's actors.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -192,16 +191,6 @@ impl RoleLooks {
         roles.classes.extend(classes);
         roles
     }
-}
-
-/// Returns how far to move the initial down from the centre of the shape, so that it looks centred.
-pub fn initial_letter_offset_y(look: RoleLook, radius: i32) -> i32 {
-    look.shape.initial_offset_y(radius)
-}
-
-/// Draws the shape of a look, centred on (0, 0).
-pub fn draw_role_shape(look: RoleLook, radius: i32) -> Element {
-    look.shape.draw(radius)
 }
 
 /// Gives each role a look, greedily: the roles with the least choice pick first.

@@ -1,4 +1,4 @@
-//! Turns several decks into what they share: a front page, a search, and links from one to the next.
+//! Turns several decks into what they share: a front page, a search, and links between them.
 
 pub mod front_page;
 pub mod search;

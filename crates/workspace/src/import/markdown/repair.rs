@@ -29,7 +29,14 @@ pub fn build_and_repair(deck: &mut Deck, inputs: &mut Inputs) -> Result<(), Stri
         files.insert("deck.toml".to_string(), write_settings(deck).into_bytes());
 
         let mut diagnostics = Vec::new();
-        if site::build(inputs, None, &mut |_| ControlFlow::Continue(()), &mut diagnostics).is_some() {
+        if site::build(
+            inputs,
+            None,
+            &mut |_| ControlFlow::Continue(()),
+            &mut diagnostics,
+        )
+        .is_some()
+        {
             return Ok(());
         }
 

@@ -7,9 +7,9 @@
 use crate::draw::diagram::grid::legend::GridLegend;
 use crate::draw::geometry::Size;
 use crate::draw::layout::card::FontMetrics;
-use crate::draw::layout::figure::count_to_i32;
 use crate::draw::layout::needs::DiagramSize;
 use crate::draw::layout::viewport::WIDE;
+use crate::draw::number::count_to_i32;
 use crate::draw::parts::state_tag;
 use crate::measure;
 use crate::scene::diagram::grid::{CELLS_MIN, Grid, LabelledRegister};

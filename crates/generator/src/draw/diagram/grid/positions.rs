@@ -4,7 +4,7 @@ use crate::draw::diagram::grid::contents::{GAP, GridContents, ROUNDING_SLACK};
 use crate::draw::geometry::{Rect, Size, point};
 use crate::draw::layout::Layout;
 use crate::draw::layout::card::FontMetrics;
-use crate::draw::layout::figure::count_to_i32;
+use crate::draw::number::count_to_i32;
 use crate::scene::Picture;
 use crate::scene::diagram::grid::CELLS_MIN;
 
@@ -19,7 +19,7 @@ const CELL_HEIGHT_MIN: i32 = 180;
 /// The height that a cell with two lines needs in addition to its second line.
 const FIRST_LINE_HEIGHT: i32 = 170;
 /// The height of the chip that shows a value in a column.
-const CHIP_HEIGHT: i32 = 130;
+const COLUMN_CHIP_HEIGHT: i32 = 130;
 
 /// The positions of the parts of a grid, in units.
 pub(super) struct GridPositions {
@@ -78,7 +78,7 @@ impl GridPositions {
                 x: left + width / 2 - em(GAP),
                 y: 0,
                 width: em(column.value),
-                height: em(CHIP_HEIGHT),
+                height: em(COLUMN_CHIP_HEIGHT),
             });
             left += width;
         }

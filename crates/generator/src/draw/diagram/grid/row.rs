@@ -8,7 +8,7 @@ use crate::draw::diagram::grid::contents::NOTE_GAP;
 use crate::draw::diagram::grid::painter::{FADED_OPACITY, GridCellKind, GridPainter};
 use crate::draw::diagram::obstacle::Obstacle;
 use crate::draw::geometry::{Rect, Side, point};
-use crate::draw::layout::figure::count_to_i32;
+use crate::draw::number::count_to_i32;
 use crate::draw::parts::shape_parts::with_fill;
 use crate::measure;
 use crate::scene::DisplayRegister;

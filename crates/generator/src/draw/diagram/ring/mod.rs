@@ -32,12 +32,12 @@ pub(super) fn arrange(picture: &Picture, ring: &Ring, mut viewport: Viewport) ->
 
     let mut fonts = &viewport.fonts[..viewport.fonts.len() - N_FONTS_SKIPPED];
     loop {
-        for &(value_size, _) in fonts {
+        for font in fonts {
             let planner = RingPlanner {
                 picture,
                 ring,
                 contents: &contents,
-                font: FontMetrics::for_size(value_size),
+                font: FontMetrics::for_size(font.size),
                 size: viewport.size(),
                 is_tall: viewport.is_tall,
             };

@@ -2,7 +2,7 @@
 
 use crate::draw::geometry::{ORIGIN, Point, Rect, Size, point};
 use crate::draw::layout::card::FontMetrics;
-use crate::draw::layout::figure::count_to_i32;
+use crate::draw::number::count_to_i32;
 use crate::scene::diagram::ring::Ring;
 
 /// A full turn, in the unit of angles. They begin at the top, and grow clockwise.

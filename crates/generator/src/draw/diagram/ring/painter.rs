@@ -8,7 +8,7 @@ use crate::draw::diagram::label_colour::colour_name;
 use crate::draw::diagram::obstacle::Obstacle;
 use crate::draw::diagram::ring::oval::{HOLE_RADIUS, Oval, TURN, angle_of_place, end_of_place};
 use crate::draw::geometry::{Point, Rect, point, polyline};
-use crate::draw::layout::figure::count_to_i32;
+use crate::draw::number::count_to_i32;
 use crate::draw::parts::figure::draw_rounded_rect;
 use crate::draw::parts::shape_parts::with_fill;
 use crate::measure;

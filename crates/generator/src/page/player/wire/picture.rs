@@ -1,6 +1,6 @@
 //! How the player draws a scene. Roles and registers get their indices in the program here.
 
-use crate::moment::equality;
+use crate::moment::fill_candidate::register_id;
 use crate::page::player::wire::json::json_array;
 use crate::protocol::format;
 use crate::protocol::program::{MessageId, Program, RegisterId, Role, RoleId};
@@ -114,7 +114,7 @@ fn convert_palette<'a>(scene: &'a Scene, program: &Program) -> WirePalette<'a> {
         labelled: palette
             .labelled
             .iter()
-            .filter_map(|&(role, index)| equality::register_id(&scene.parsed, program, role, index))
+            .filter_map(|&(role, index)| register_id(&scene.parsed, program, role, index))
             .collect(),
         compared: palette
             .compared
