@@ -8,32 +8,36 @@ const COMMENT_SIGNS: [&str; 6] = ["#", "//", "%%", "%", "--", "!"];
 
 /// Splits a cell into its options, in knitr's form or in Quarto's, and its code.
 pub fn split_cell_options(info: &str, code: &str) -> (Yaml, String) {
-    let option = |line: &str| {
-        let mut comments = COMMENT_SIGNS.iter().filter_map(|it| line.strip_prefix(it));
-        let text = comments.find_map(|it| it.trim_start().strip_prefix('|'))?;
-        Some(text.strip_prefix(' ').unwrap_or(text).to_string())
-    };
-    let lines: Vec<String> = code.lines().map_while(option).collect();
-    let mut options = Yaml::parse(&lines.join("\n"));
+    let option_lines: Vec<&str> = code.lines().map_while(strip_option_comment).collect();
+    let mut options = Yaml::parse(&option_lines.join("\n"));
     // knitr accepts its own form in such comments, too.
-    if options.0.is_empty() {
-        options.0 = parse_arguments(&lines.join(","));
+    if options.entries.is_empty() {
+        options.entries = parse_arguments(&option_lines.join(","));
     }
-    options.0.extend(parse_arguments(info));
-    let code = code
+    options.entries.extend(parse_arguments(info));
+
+    let code_lines: Vec<&str> = code
         .lines()
-        .skip(lines.len())
-        .skip_while(|it| it.is_empty());
-    (options, code.collect::<Vec<_>>().join("\n"))
+        .skip(option_lines.len())
+        .skip_while(|line| line.is_empty())
+        .collect();
+    (options, code_lines.join("\n"))
 }
 
 /// Returns the options that the R code of a deck sets for all cells. One that is ever switched off
 /// stays off, because the call may be in a condition.
 pub fn find_default_options(text: &str) -> Vec<(String, String)> {
-    let calls = text.split("opts_chunk$set").skip(1);
-    let arguments = calls.filter_map(|it| bracketed(it.trim_start(), '(', ')'));
-    let options = arguments.flat_map(|(it, _)| parse_arguments(it));
-    let (on, off): (Vec<_>, Vec<_>) = options.partition(|(_, it)| parse_flag(it) == Some(true));
+    let mut options = Vec::new();
+    for call in text.split("opts_chunk$set").skip(1) {
+        if let Some((arguments, _)) = bracketed(call.trim_start(), '(', ')') {
+            options.extend(parse_arguments(arguments));
+        }
+    }
+
+    // The last value of an option is the one that counts.
+    let (on, off): (Vec<_>, Vec<_>) = options
+        .into_iter()
+        .partition(|(_, value)| parse_flag(value) == Some(true));
     [on, off].concat()
 }
 
@@ -46,23 +50,33 @@ pub fn parse_flag(value: &str) -> Option<bool> {
     }
 }
 
-/// Reads `r name, echo = FALSE`.
+/// Returns the option in a line such as `#| echo: false`.
+fn strip_option_comment(line: &str) -> Option<&str> {
+    let option = COMMENT_SIGNS
+        .iter()
+        .filter_map(|prefix| line.strip_prefix(prefix))
+        .find_map(|comment| comment.trim_start().strip_prefix('|'))?;
+    Some(option.strip_prefix(' ').unwrap_or(option))
+}
+
+/// Returns the keys and values in a text such as `r name, echo = FALSE`.
 fn parse_arguments(text: &str) -> Vec<(String, String)> {
-    let words = text.split('=').map(str::trim).collect::<Vec<_>>().join("=");
-    let (mut quote, mut previous) = (None, ' ');
-    let is_separator = |sign: char| {
+    // Spaces separate arguments, except around `=` and in a quoted value.
+    let text = text.split('=').map(str::trim).collect::<Vec<_>>().join("=");
+    let mut quote = None;
+    let mut previous = ' ';
+    let arguments = text.split(|ch: char| {
         match quote {
-            None if previous == '=' && matches!(sign, '"' | '\'') => quote = Some(sign),
-            Some(open) if open == sign && previous != '\\' => quote = None,
+            None if previous == '=' && matches!(ch, '"' | '\'') => quote = Some(ch),
+            Some(open) if open == ch && previous != '\\' => quote = None,
             _ => {}
         }
-        previous = sign;
-        quote.is_none() && matches!(sign, ',' | ' ' | '\n' | '}')
-    };
-    let pairs = words
-        .split(is_separator)
-        .filter_map(|it| it.split_once('='));
-    pairs
+        previous = ch;
+        quote.is_none() && matches!(ch, ',' | ' ' | '\n' | '}')
+    });
+
+    arguments
+        .filter_map(|argument| argument.split_once('='))
         .map(|(key, value)| (key.into(), value.into()))
         .collect()
 }

@@ -34,9 +34,9 @@ pub struct Element {
     pub children: Vec<Node>,
 }
 
-/// Whether `word` is one of the words in `list`.
+/// Whether `word` is one of the words in `list`, which are separated by spaces.
 pub fn is_one_of(word: &str, list: &str) -> bool {
-    list.split(' ').any(|it| it == word)
+    list.split(' ').any(|listed| listed == word)
 }
 
 /// Whether elements of this name end a paragraph.
@@ -45,18 +45,32 @@ pub fn is_block_tag(name: &str) -> bool {
 }
 
 impl Element {
+    /// Returns an element without attributes.
+    pub fn new(name: &str, children: Vec<Node>) -> Element {
+        Element {
+            name: name.to_string(),
+            attributes: BTreeMap::new(),
+            children,
+        }
+    }
+
     /// Parses a text into the children of an element without a name.
     pub fn parse(html: &str) -> Element {
         let input = BufferQueue::default();
         input.push_back(StrTendril::from_slice(html));
-        let sink = Sink(RefCell::new(OpenElements(vec![Element::default()])));
+        let stack = vec![Element::default()];
+        let sink = Sink {
+            open: RefCell::new(OpenElements { stack }),
+        };
         let tokenizer = Tokenizer::new(sink, TokenizerOpts::default());
+
         // The sink never suspends the tokenizer, so one call consumes all input.
         let _ = tokenizer.feed(&input);
         tokenizer.end();
-        let mut open = tokenizer.sink.0.into_inner();
+
+        let mut open = tokenizer.sink.open.into_inner();
         open.close_from(1);
-        open.0.pop().unwrap_or_default()
+        open.stack.pop().unwrap_or_default()
     }
 
     /// Parses a single start tag.
@@ -73,10 +87,17 @@ impl Element {
         self.attributes.get(attribute).map_or("", String::as_str)
     }
 
+    /// Sets the value of an attribute.
+    pub fn set(&mut self, attribute: &str, value: impl Into<String>) {
+        self.attributes.insert(attribute.to_string(), value.into());
+    }
+
+    /// Whether it has an attribute, even an empty one.
     pub fn has(&self, attribute: &str) -> bool {
         self.attributes.contains_key(attribute)
     }
 
+    /// Returns the words of its `class`.
     pub fn classes(&self) -> impl Iterator<Item = &str> {
         self.get("class").split_whitespace()
     }
@@ -88,14 +109,15 @@ impl Element {
 
     /// Returns the value of a property in its `style`, or nothing.
     pub fn style(&self, property: &str) -> &str {
-        let mut declarations = self
-            .get("style")
-            .rsplit(';')
-            .filter_map(|it| it.split_once(':'));
-        let found = declarations.find(|(name, _)| name.trim() == property);
-        found.map_or("", |(_, value)| {
-            value.trim().trim_end_matches("!important").trim()
-        })
+        // The last declaration wins.
+        for declaration in self.get("style").rsplit(';') {
+            if let Some((name, value)) = declaration.split_once(':')
+                && name.trim() == property
+            {
+                return value.trim().trim_end_matches("!important").trim();
+            }
+        }
+        ""
     }
 
     /// Returns the children that are elements.
@@ -106,20 +128,31 @@ impl Element {
         })
     }
 
-    /// Returns the first descendant that passes a test.
-    pub fn find(&self, test: &dyn Fn(&Element) -> bool) -> Option<&Element> {
+    /// Whether any element inside it passes a test.
+    pub fn has_descendant(&self, test: &dyn Fn(&Element) -> bool) -> bool {
         self.elements()
-            .find_map(|it| if test(it) { Some(it) } else { it.find(test) })
+            .any(|child| test(child) || child.has_descendant(test))
     }
 
-    /// Returns all text in it.
+    /// Returns all text in it, including the source of formulas.
     pub fn text(&self) -> String {
-        let text = |node: &Node| match node {
-            Node::Text(text) => text.clone(),
-            Node::Element(element) if element.name == "br" => "\n".to_string(),
-            Node::Element(element) => element.get("tex").to_string() + &element.text(),
-        };
-        self.children.iter().map(text).collect()
+        let mut output = String::new();
+        for node in &self.children {
+            match node {
+                Node::Text(text) => output += text,
+                Node::Element(element) if element.name == "br" => output.push('\n'),
+                Node::Element(element) => {
+                    output += element.get("tex");
+                    output += &element.text();
+                }
+            }
+        }
+        output
+    }
+
+    /// Whether it is an image, written in HTML or in Markdown.
+    pub fn is_image(&self) -> bool {
+        is_one_of(&self.name, "img x-image")
     }
 
     /// Whether it holds speaker notes.
@@ -127,15 +160,15 @@ impl Element {
         self.has_class("notes speaker-notes")
     }
 
+    /// Adds to its classes and its style, and replaces other attributes.
     fn add_attributes(&mut self, attributes: BTreeMap<String, String>) {
         for (name, value) in attributes {
-            let separator = if name == "style" { ";" } else { " " };
-            let old = self
-                .attributes
-                .get(&name)
-                .filter(|_| name == "class" || name == "style");
-            let value = old.map_or(value.clone(), |old| format!("{old}{separator}{value}"));
-            self.attributes.insert(name, value);
+            let merged = match self.attributes.get(&name) {
+                Some(old) if name == "class" => format!("{old} {value}"),
+                Some(old) if name == "style" => format!("{old};{value}"),
+                _ => value,
+            };
+            self.attributes.insert(name, merged);
         }
     }
 }
@@ -147,13 +180,16 @@ impl Node {
     }
 }
 
-struct Sink(RefCell<OpenElements>);
+/// Builds the tree from the tokens of html5ever.
+struct Sink {
+    open: RefCell<OpenElements>,
+}
 
 impl TokenSink for Sink {
     type Handle = ();
 
     fn process_token(&self, token: Token, _: u64) -> TokenSinkResult<()> {
-        let mut open = self.0.borrow_mut();
+        let mut open = self.open.borrow_mut();
         match token {
             Token::CharacterTokens(text) => open.append(Node::Text(normalize(&text))),
             Token::TagToken(tag) if tag.kind == TagKind::EndTag => open.close(&tag.name, ""),
@@ -170,11 +206,13 @@ impl TokenSink for Sink {
 }
 
 /// The elements that are open, beginning with the root.
-struct OpenElements(Vec<Element>);
+struct OpenElements {
+    stack: Vec<Element>,
+}
 
 impl OpenElements {
     fn append(&mut self, node: Node) {
-        let Some(parent) = self.0.last_mut() else {
+        let Some(parent) = self.stack.last_mut() else {
             return;
         };
         match (parent.children.last_mut(), node) {
@@ -184,43 +222,51 @@ impl OpenElements {
     }
 
     fn start(&mut self, tag: &Tag) {
-        let attributes = tag.attrs.iter();
-        let element = Element {
-            name: tag.name.to_string(),
-            attributes: attributes
-                .map(|it| (it.name.local.to_string(), normalize(&it.value)))
-                .collect(),
-            children: Vec::new(),
-        };
-        match &*tag.name {
-            "x-attributes" => return self.attach(element.attributes),
-            "li" => self.close("li", "ul ol"),
-            "tr" => self.close("tr", "table"),
-            "td" | "th" => ["td", "th"]
-                .iter()
-                .for_each(|name| self.close(name, "tr table")),
-            name if is_block_tag(name) && self.0.last().is_some_and(|it| it.name == "p") => {
-                self.close("p", "");
-            }
-            _ => {}
+        let mut element = Element::new(&tag.name, Vec::new());
+        for attribute in &tag.attrs {
+            element.set(&attribute.name.local, normalize(&attribute.value));
         }
-        let is_too_deep = self.0.len() >= DEPTH_MAX + usize::from(element.is_notes());
+        if element.name == "x-attributes" {
+            self.attach(element.attributes);
+            return;
+        }
+        self.close_implied(&element.name);
+
+        // Notes may be one level deeper, or their content would end up on the slide.
+        let is_too_deep = self.stack.len() >= DEPTH_MAX + usize::from(element.is_notes());
         if tag.self_closing || is_one_of(&tag.name, VOID_TAGS) || is_too_deep {
             self.append(Node::Element(element));
         } else {
-            self.0.push(element);
+            self.stack.push(element);
+        }
+    }
+
+    /// Closes the elements whose end tag may be left out before a start tag with this name.
+    fn close_implied(&mut self, name: &str) {
+        let is_in_paragraph = self.stack.last().is_some_and(|parent| parent.name == "p");
+        match name {
+            "li" => self.close("li", "ul ol"),
+            "tr" => self.close("tr", "table"),
+            "td" | "th" => {
+                self.close("td", "tr table");
+                self.close("th", "tr table");
+            }
+            _ if is_in_paragraph && is_block_tag(name) => self.close("p", ""),
+            _ => {}
         }
     }
 
     /// Gives attributes to the element just before them, or else to the one around them.
     fn attach(&mut self, attributes: BTreeMap<String, String>) {
-        let is_own_paragraph = |it: &Element| it.name == "p" && it.children.is_empty();
-        let n_skipped = usize::from(self.0.last().is_some_and(is_own_paragraph));
-        let Some(parent) = self.0.iter_mut().nth_back(n_skipped) else {
+        // Markdown wraps attributes on a line of their own in a paragraph, which does not count.
+        let is_own_paragraph = |open: &Element| open.name == "p" && open.children.is_empty();
+        let n_skipped = usize::from(self.stack.last().is_some_and(is_own_paragraph));
+        let Some(parent) = self.stack.iter_mut().nth_back(n_skipped) else {
             return;
         };
+
         let is_adjacent = !parent.children.last().is_some_and(Node::is_blank);
-        match parent.children.iter_mut().rfind(|it| !it.is_blank()) {
+        match parent.children.iter_mut().rfind(|node| !node.is_blank()) {
             Some(Node::Element(last))
                 if is_adjacent || is_block_tag(&last.name) || last.name == "img" =>
             {
@@ -233,21 +279,22 @@ impl OpenElements {
     /// Closes the innermost element with this name, unless one of `limits` is inside it. Notes end
     /// only with their own tag, so that a stray one cannot put them on the slide.
     fn close(&mut self, name: &str, limits: &str) {
-        let is_limit = |it: &Element| {
-            it.is_notes() || is_one_of(&it.name, limits) || name == "p" && is_block_tag(&it.name)
-        };
-        let index = self
-            .0
-            .iter()
-            .rposition(|it| it.name == name || is_limit(it));
-        if let Some(index) = index.filter(|index| self.0[*index].name == name) {
-            self.close_from(index);
+        for (index, open) in self.stack.iter().enumerate().rev() {
+            if open.name == name {
+                self.close_from(index);
+                return;
+            }
+            let bounds_paragraph = name == "p" && is_block_tag(&open.name);
+            if open.is_notes() || is_one_of(&open.name, limits) || bounds_paragraph {
+                return;
+            }
         }
     }
 
+    /// Closes the element at `index` and all inside it. The root stays open.
     fn close_from(&mut self, index: usize) {
-        while self.0.len() > index.max(1) {
-            let element = self.0.pop().unwrap_or_default();
+        while self.stack.len() > index.max(1) {
+            let element = self.stack.pop().unwrap_or_default();
             self.append(Node::Element(element));
         }
     }

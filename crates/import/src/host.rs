@@ -5,6 +5,10 @@ use crate::yaml::Yaml;
 
 /// The maximum size of the text in a file. A page may also contain the scripts of its program.
 pub const TEXT_BYTES_MAX: usize = 4 << 20;
+/// The folders in which the root of a project is looked for, the nearest first.
+pub(crate) const ANCESTORS: [&str; 5] = ["", "../", "../../", "../../../", "../../../../"];
+/// The length from which a run of encoded characters counts as an embedded image.
+const EMBEDDED_BYTES_MIN: usize = 1_000;
 
 /// An image that is now in the new deck.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -48,18 +52,20 @@ pub trait Host {
 /// files on its slides, so the path is relative, not hidden, and has one of these extensions.
 /// Only the host can resolve `..` and links, so it has to refuse files outside the repository.
 pub(crate) fn read_text(host: &dyn Host, path: &str, extensions: &[&str]) -> Option<String> {
-    let extension = path.rsplit_once('.')?.1.to_lowercase();
+    let (_, extension) = path.rsplit_once('.')?;
+    let is_allowed_type = extensions.contains(&extension.to_lowercase().as_str());
     let is_hidden = |part: &str| part.starts_with('.') && part != "." && part != "..";
-    if !is_relative(path) || path.split('/').any(is_hidden) || !extensions.contains(&&*extension) {
+    if !is_relative(path) || path.split('/').any(is_hidden) || !is_allowed_type {
         return None;
     }
-    let bytes = host.read_file(path).filter(|it| !is_too_long(it))?;
+
+    let bytes = host.read_file(path).filter(|bytes| !is_too_long(bytes))?;
     Some(crate::text::normalize(&String::from_utf8_lossy(&bytes)))
 }
 
 /// Reads settings from a file whose path is `stem` and either extension of YAML.
 pub(crate) fn read_yaml(host: &dyn Host, stem: &str) -> Option<Yaml> {
-    let read = |it| read_text(host, &format!("{stem}.{it}"), &[it]);
+    let read = |extension| read_text(host, &format!("{stem}.{extension}"), &[extension]);
     let text = ["yml", "yaml"].into_iter().find_map(read)?;
     Some(Yaml::parse(&text))
 }
@@ -71,13 +77,16 @@ pub fn is_too_long(file: &[u8]) -> bool {
 
 /// Returns the size of a text without the data of its `data:` URLs, which follows a comma.
 pub fn count_text_bytes(text: &[u8]) -> usize {
-    const EMBEDDED_BYTES_MIN: usize = 1_000;
-    let is_data = |it: &&u8| it.is_ascii_alphanumeric() || matches!(it, b'+' | b'/' | b'%');
-    let runs = text
-        .split(|it| *it == b',')
-        .skip(1)
-        .map(|it| it.iter().take_while(is_data).count());
-    text.len() - runs.filter(|it| *it >= EMBEDDED_BYTES_MIN).sum::<usize>()
+    let is_encoded =
+        |byte: &&u8| byte.is_ascii_alphanumeric() || matches!(byte, b'+' | b'/' | b'%');
+    let mut n_embedded = 0;
+    for after_comma in text.split(|byte| *byte == b',').skip(1) {
+        let length = after_comma.iter().take_while(is_encoded).count();
+        if length >= EMBEDDED_BYTES_MIN {
+            n_embedded += length;
+        }
+    }
+    text.len() - n_embedded
 }
 
 /// Whether a path is relative on every system, and no URL.
@@ -89,6 +98,3 @@ pub(crate) fn is_relative(path: &str) -> bool {
 pub(crate) fn folder_of(path: &str) -> &str {
     path.rfind('/').map_or("", |end| &path[..=end])
 }
-
-/// The folders in which the root of a project is looked for, the nearest first.
-pub(crate) const ANCESTORS: [&str; 5] = ["", "../", "../../", "../../../", "../../../../"];

@@ -2,7 +2,7 @@
 
 use crate::css::Colour;
 use crate::source::{Dialect, SourceDeck};
-use crate::text::{bracketed, delimited};
+use crate::text::{bracketed, contains_any, delimited, starts_with_any};
 
 /// The environments that Synod numbers, and their counterparts that number only rows with `\tag`.
 const NUMBERED: [(&str, &str); 4] = [
@@ -11,51 +11,43 @@ const NUMBERED: [(&str, &str); 4] = [
     ("gather", "gather*"),
     ("multline", "gather*"),
 ];
+/// The prefixes of arrows such as `\leftarrow`, which are not the delimiters `\left` and `\right`.
+const ARROWS: [&str; 6] = [
+    "\\lefta", "\\leftr", "\\lefth", "\\righta", "\\rightl", "\\righth",
+];
 
 /// Removes the comments of a formula, and writes colours and numbering as LaTeX does.
 pub fn adapt(latex: &str, deck: &SourceDeck) -> String {
-    let mut latex = latex
-        .lines()
-        .map(remove_comment)
-        .collect::<Vec<_>>()
-        .join(" ");
-    for (numbered, plain) in NUMBERED.iter().filter(|_| !deck.numbers_equations) {
-        for command in ["\\begin", "\\end"] {
-            latex = latex.replace(
-                &format!("{command}{{{numbered}}}"),
-                &format!("{command}{{{plain}}}"),
-            );
-        }
+    let lines: Vec<&str> = latex.lines().map(remove_comment).collect();
+    let mut latex = lines.join(" ");
+    if !deck.numbers_equations {
+        latex = remove_numbering(latex);
     }
-    if matches!(deck.dialect, Dialect::Marp | Dialect::Slidev) {
-        return latex;
+
+    match deck.dialect {
+        Dialect::Marp | Dialect::Slidev => latex,
+        Dialect::Quarto | Dialect::Remark | Dialect::Reveal => adapt_mathjax_colours(&latex),
     }
-    // In MathJax 2, which the other programs use, `\color` colours only the group after it.
-    let mut parts = latex.split("\\color");
-    let mut output = parts.next().unwrap_or_default().to_string();
-    for part in parts {
-        let has_group =
-            split_group(part).is_some_and(|(_, rest)| rest.trim_start().starts_with('{'));
-        output.extend([if has_group { "\\textcolor" } else { "\\color" }, part]);
-    }
-    output
 }
 
 /// Whether a text has the definition of a macro.
 pub fn defines_macros(text: &str) -> bool {
     let commands = ["\\newcommand", "\\def", "\\DeclareMath"];
-    commands.iter().any(|it| text.contains(it))
+    contains_any(text, &commands)
 }
 
 /// Replaces the parts that cannot be seen with a gap, if there are any.
 pub fn remove_invisible(latex: &str, background: Option<Colour>) -> Option<String> {
-    let (mut output, mut rest, mut has_changed) = (String::new(), latex, false);
+    let mut output = String::new();
+    let mut rest = latex;
+    let mut has_changed = false;
     while let Some(start) = rest.find('\\') {
         output += &rest[..start];
         rest = &rest[start..];
         if let Some(after) = skip_phantom(rest).or_else(|| skip_invisible(rest, background)) {
             output += "{\\quad}";
-            (rest, has_changed) = (after, true);
+            rest = after;
+            has_changed = true;
         } else {
             output.push('\\');
             rest = &rest[1..];
@@ -64,38 +56,74 @@ pub fn remove_invisible(latex: &str, background: Option<Colour>) -> Option<Strin
     has_changed.then(|| output + rest)
 }
 
+fn remove_numbering(mut latex: String) -> String {
+    for (numbered, plain) in NUMBERED {
+        for command in ["\\begin", "\\end"] {
+            latex = latex.replace(
+                &format!("{command}{{{numbered}}}"),
+                &format!("{command}{{{plain}}}"),
+            );
+        }
+    }
+    latex
+}
+
+/// In MathJax 2, `\color` colours only the group after it, as `\textcolor` does in LaTeX.
+fn adapt_mathjax_colours(latex: &str) -> String {
+    let mut parts = latex.split("\\color");
+    let mut output = parts.next().unwrap_or_default().to_string();
+    for part in parts {
+        let has_group =
+            split_group(part).is_some_and(|(_, rest)| rest.trim_start().starts_with('{'));
+        output += if has_group { "\\textcolor" } else { "\\color" };
+        output += part;
+    }
+    output
+}
+
 /// If a text begins with a phantom that may be an answer, returns what follows it. Signs and zeros
 /// only align their neighbours.
 fn skip_phantom(text: &str) -> Option<&str> {
     let argument = text.strip_prefix("\\phantom");
     let (content, rest) = split_group(argument.or_else(|| text.strip_prefix("\\hphantom"))?)?;
-    let has_meaning = content.contains(|it: char| it.is_alphanumeric() && it != '0');
+    let has_meaning = content.contains(|ch: char| ch.is_alphanumeric() && ch != '0');
     has_meaning.then_some(rest)
 }
 
 /// If a text begins with a command for an invisible colour, returns what follows its effect.
 fn skip_invisible(text: &str, background: Option<Colour>) -> Option<&str> {
-    let switch = text.strip_prefix("\\color");
-    let (name, rest) = split_group(switch.or_else(|| text.strip_prefix("\\textcolor"))?)?;
-    Colour::parse(name).filter(|it| it.is_invisible_on(background))?;
-    if switch.is_none() {
-        return Some(split_group(rest).map_or("", |(_, after)| after));
+    let after_switch = text.strip_prefix("\\color");
+    let arguments = after_switch.or_else(|| text.strip_prefix("\\textcolor"))?;
+    let (colour, rest) = split_group(arguments)?;
+    if !Colour::parse(colour)?.is_invisible_on(background) {
+        return None;
     }
-    let (mut depth, mut is_escaped) = (0, false);
-    for (offset, sign) in rest.char_indices() {
-        let here = &rest[offset..];
-        let starts = |marks: &[&str]| !is_escaped && marks.iter().any(|it| here.starts_with(it));
-        let is_arrow = starts(&[
-            "\\lefta", "\\leftr", "\\lefth", "\\righta", "\\rightl", "\\righth",
-        ]);
-        depth += i32::from(starts(&["{", "\\begin", "\\left"]) && !is_arrow);
-        depth -= i32::from(starts(&["}", "\\end", "\\right"]) && !is_arrow);
-        if depth < 0 || depth == 0 && starts(&["&", "\\\\", "\\color"]) {
-            return Some(here);
+
+    if after_switch.is_some() {
+        return Some(skip_colour_scope(rest));
+    }
+    Some(split_group(rest).map_or("", |(_, after)| after))
+}
+
+/// Skips what `\color` affects: up to the end of its group, cell or row, or the next `\color`.
+fn skip_colour_scope(text: &str) -> &str {
+    let mut depth = 0;
+    let mut is_escaped = false;
+    for (offset, ch) in text.char_indices() {
+        let rest = &text[offset..];
+        if !is_escaped && !starts_with_any(rest, &ARROWS) {
+            if starts_with_any(rest, &["{", "\\begin", "\\left"]) {
+                depth += 1;
+            } else if starts_with_any(rest, &["}", "\\end", "\\right"]) {
+                depth -= 1;
+            }
+            if depth < 0 || (depth == 0 && starts_with_any(rest, &["&", "\\\\", "\\color"])) {
+                return rest;
+            }
         }
-        is_escaped = sign == '\\' && !is_escaped;
+        is_escaped = ch == '\\' && !is_escaped;
     }
-    Some("")
+    ""
 }
 
 /// Splits a text into the content of the braces with which it begins, and the rest.
@@ -106,13 +134,19 @@ fn split_group(text: &str) -> Option<(&str, &str)> {
 
 /// Removes the comment of a line. A percent sign in backticks is part of code that knitr runs.
 fn remove_comment(line: &str) -> &str {
-    let mut end = 0;
-    for (offset, sign) in line.char_indices() {
-        match sign {
-            _ if offset < end => {}
+    let mut skip_until = 0;
+    for (offset, ch) in line.char_indices() {
+        if offset < skip_until {
+            continue;
+        }
+        match ch {
             '%' => return &line[..offset],
-            '\\' => end = offset + 2,
-            '`' => end = offset + delimited(&line[offset..], "`", "`").map_or(0, |it| it.1),
+            '\\' => skip_until = offset + 2,
+            '`' => {
+                if let Some((_, length)) = delimited(&line[offset..], "`", "`") {
+                    skip_until = offset + length;
+                }
+            }
             _ => {}
         }
     }

@@ -14,29 +14,32 @@ mod convert;
 mod css;
 mod dialect;
 mod dom;
+mod escape;
+mod formula;
 pub mod host;
 mod latex;
 mod markup;
 mod results;
 mod slide;
 mod source;
+mod style;
 mod text;
 mod writer;
 mod yaml;
 
 use crate::convert::Converter;
+pub use crate::escape::escape_line;
 use crate::host::Host;
 pub use crate::slide::Slide;
 pub use crate::source::Dialect;
 use crate::source::SourceDeck;
-pub use crate::writer::escape_line;
 
 /// The text of a slide with nothing on it.
 const BLANK: &str = "&nbsp;";
 
 /// The maximum number of slides.
 const SLIDES_MAX: usize = 2_000;
-/// More of them than this would not fit on that many slides.
+/// The maximum number of headings and rules. More would not fit on [`SLIDES_MAX`] slides.
 const HEADINGS_AND_RULES_MAX: usize = 20 * SLIDES_MAX;
 /// The maximum number of style rules for one tag or class. Each of its elements is tested with all.
 const COMPETING_RULES_MAX: usize = 2_000;
@@ -64,46 +67,32 @@ pub fn convert_deck(name: &str, text: &str, host: &mut dyn Host) -> Result<Deck,
     let deck = convert_source(name, &source, host);
     host.check_limits()?;
 
-    // Definitions of macros and code that sets things up are no slides. Without them, links to
-    // later slides have other numbers, so the deck is converted again.
-    let (mut converted, n_slides) = (deck.slides.iter(), source.slides.len());
-    source.slides.retain(|slide| {
-        let is_empty =
-            |it: &&Slide| it.text == BLANK && it.losses.is_empty() && slide.notes.trim().is_empty();
-        let Some(empty) = converted.next().filter(is_empty) else {
-            return true;
-        };
-
-        source.losses.extend((!empty.notes.is_empty()).then(|| {
-            format!(
-                "hidden content between slides is left out: `{}`",
-                text::excerpt(&empty.notes.replace('`', ""))
-            )
-        }));
-        false
-    });
-    if source.slides.len() == n_slides {
+    remove_empty_slides(&mut source, &deck.slides);
+    if source.slides.len() == deck.slides.len() {
         return Ok(deck);
     }
+
+    // Links to later slides now have other numbers, so the deck is converted again.
     let deck = convert_source(name, &source, host);
-    host.check_limits().map(|()| deck)
+    host.check_limits()?;
+    Ok(deck)
 }
 
 fn read_within_limits(name: &str, text: &str, host: &dyn Host) -> Result<SourceDeck, String> {
-    let too_many = || format!("has more than {SLIDES_MAX} slides; split it");
+    let too_many_slides = || format!("has more than {SLIDES_MAX} slides; split it");
+
     // Splitting a text takes seconds if it consists of nothing but the starts of slides.
-    let mut fences = text::Fences::default();
-    let starts = text
-        .lines()
-        .filter(|it| !fences.is_code(it) && (it.starts_with('#') || it.starts_with("---")));
-    if starts.count() > HEADINGS_AND_RULES_MAX {
-        return Err(too_many());
+    let n_headings_and_rules = text::lines_outside_code(text)
+        .filter(|line| line.starts_with('#') || line.starts_with("---"))
+        .count();
+    if n_headings_and_rules > HEADINGS_AND_RULES_MAX {
+        return Err(too_many_slides());
     }
 
     let source = dialect::read_deck(name, &text::normalize(text), host);
     host.check_limits()?;
     if source.slides.len() > SLIDES_MAX {
-        return Err(too_many());
+        return Err(too_many_slides());
     }
     if css::StyleSheet::parse(&source.css).count_competing_rules() > COMPETING_RULES_MAX {
         return Err(format!(
@@ -115,27 +104,17 @@ fn read_within_limits(name: &str, text: &str, host: &dyn Host) -> Result<SourceD
 
 fn convert_source(name: &str, source: &SourceDeck, host: &mut dyn Host) -> Deck {
     let mut converter = Converter::new(source, host);
-    let slides = source.slides.iter();
-    let mut slides: Vec<Slide> = slides
-        .map(|it| slide::convert(it, &mut converter))
-        .collect();
+    let mut slides = Vec::new();
+    for source_slide in &source.slides {
+        let mut slide = slide::convert(source_slide, &mut converter);
+        // A blank row would be skipped, and all later slides would change their numbers.
+        if slide.title.is_empty() && slide.text.is_empty() {
+            slide.text = BLANK.to_string();
+        }
+        slides.push(slide);
+    }
 
-    let first = slides
-        .first()
-        .map(|slide| slide.title.as_str())
-        .unwrap_or_default();
-    let first = markup::to_plain_text(first);
-    let stem = name.rsplit_once('.').map_or(name, |(stem, _)| stem);
-    let titles = [
-        markup::to_plain_text(&source.title),
-        first,
-        stem.into(),
-        "Slides".into(),
-    ];
-    let title = titles
-        .into_iter()
-        .find(|it| !it.trim().is_empty())
-        .unwrap_or_default();
+    let title = choose_title(name, source, &slides);
     let mut settings = vec![
         ("title", text::normalize(&title)),
         ("description", markup::to_plain_text(&source.description)),
@@ -146,13 +125,6 @@ fn convert_source(name: &str, source: &SourceDeck, host: &mut dyn Host) -> Deck 
     ];
     settings.retain(|(_, value)| !value.is_empty());
 
-    // A blank row would be skipped, and all later slides would change their numbers.
-    for slide in slides
-        .iter_mut()
-        .filter(|it| it.title.is_empty() && it.text.is_empty())
-    {
-        slide.text = BLANK.to_string();
-    }
     let mut losses = source.losses.clone();
     losses.extend(converter.take_losses());
     Deck {
@@ -160,5 +132,37 @@ fn convert_source(name: &str, source: &SourceDeck, host: &mut dyn Host) -> Deck 
         settings,
         slides,
         losses,
+    }
+}
+
+/// Returns the title of the deck, or else that of its first slide, or else the name of its file.
+fn choose_title(name: &str, source: &SourceDeck, slides: &[Slide]) -> String {
+    let first_slide_title = slides.first().map_or("", |slide| &slide.title);
+    let file_stem = name.rsplit_once('.').map_or(name, |(stem, _)| stem);
+    let candidates = [
+        markup::to_plain_text(&source.title),
+        markup::to_plain_text(first_slide_title),
+        file_stem.to_string(),
+    ];
+    candidates
+        .into_iter()
+        .find(|title| !title.trim().is_empty())
+        .unwrap_or_else(|| "Slides".to_string())
+}
+
+/// Removes the slides that turned out empty, because they only define macros or run set-up code.
+fn remove_empty_slides(source: &mut SourceDeck, converted: &[Slide]) {
+    let originals = std::mem::take(&mut source.slides);
+    for (original, slide) in originals.into_iter().zip(converted) {
+        let is_empty =
+            slide.text == BLANK && slide.losses.is_empty() && original.notes.trim().is_empty();
+        if !is_empty {
+            source.slides.push(original);
+        } else if !slide.notes.is_empty() {
+            source.losses.push(format!(
+                "hidden content between slides is left out: `{}`",
+                text::excerpt(&slide.notes.replace('`', ""))
+            ));
+        }
     }
 }

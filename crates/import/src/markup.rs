@@ -1,6 +1,10 @@
 //! Renders the Markdown of a slide as HTML, in which formulas and code have elements of their own.
+//!
+//! A first pass protects formulas and HTML, by rewriting them as tags that the Markdown parser
+//! passes on unchanged. The second pass renders the Markdown, including that between block tags.
 
 use crate::dom::{Element, is_block_tag, is_one_of};
+use crate::formula::{Formula, find_formula};
 use crate::source::{Dialect, SourceDeck};
 use crate::text::{self, Replacement, dedent, delimited, encode_attribute, html_tag};
 use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
@@ -11,7 +15,17 @@ use std::collections::BTreeMap;
 const DEPTH_MAX: usize = 4;
 /// Makes a paragraph of the line that it begins.
 const LINE_START: &str = "<wbr><wbr>";
-const ENVIRONMENTS: &str = "align alignat aligned eqnarray equation gather multline";
+/// The escapes that remark and reveal.js resolve before a formula is rendered, with their results.
+const FORMULA_ESCAPES: [(&str, &str); 8] = [
+    (r"\*", "*"),
+    (r"\_", "_"),
+    (r"\\{", r"\{"),
+    (r"\\}", r"\}"),
+    (r"\\,", r"\,"),
+    (r"\\;", r"\;"),
+    (r"\\%", r"\%"),
+    (r"\\\\", r"\\"),
+];
 
 /// Renders the texts of one deck.
 pub struct Renderer {
@@ -22,6 +36,7 @@ pub struct Renderer {
 }
 
 impl Renderer {
+    /// Collects the link definitions of a deck.
     pub fn new(deck: &SourceDeck) -> Renderer {
         let parser = Parser::new_ext(&deck.link_source, Options::ENABLE_FOOTNOTES);
         let links = parser.reference_definitions().iter();
@@ -29,7 +44,7 @@ impl Renderer {
             dialect: deck.dialect,
             keeps_line_breaks: deck.keeps_line_breaks,
             links: links
-                .map(|(label, it)| (normalize_label(label), it.dest.to_string()))
+                .map(|(label, link)| (normalize_label(label), link.dest.to_string()))
                 .collect(),
         }
     }
@@ -38,39 +53,27 @@ impl Renderer {
     pub fn parse(&self, markdown: &str) -> Element {
         let prepared = text::rewrite(markdown, |before, rest| {
             // The target of a link may look like a tag: `![](<img/a.png>)`.
-            let html = protect_html(rest).filter(|_| !before.ends_with("]("));
-            html.or_else(|| self.protect_formula(before, rest))
+            if before.ends_with("](") {
+                return self.protect_formula(before, rest);
+            }
+            protect_html(rest).or_else(|| self.protect_formula(before, rest))
         });
         Element::parse(&self.render(&prepared, 0))
     }
 
     /// Hides a formula from the Markdown parser, which would find lists and emphasis in it.
     fn protect_formula(&self, before: &str, rest: &str) -> Replacement {
-        let is_unescaped_first = matches!(self.dialect, Dialect::Remark | Dialect::Reveal);
-        // These programs render formulas after the Markdown, so authors protect them as code.
-        let code = delimited(rest, "`", "`").filter(|_| is_unescaped_first);
-        if let Some((code, length)) = code {
-            let (latex, inner, is_display) = find_formula("", code)?;
-            return (inner == code.len()).then(|| (length, formula_tag(latex, is_display)));
+        if matches!(self.dialect, Dialect::Remark | Dialect::Reveal) {
+            return protect_escaped_formula(before, rest);
         }
-        let has_brackets =
-            is_unescaped_first || !rest.starts_with("\\[") && !rest.starts_with("\\(");
-        let (latex, length, is_display) = find_formula(before, rest).filter(|_| has_brackets)?;
-        // xaringan protects an environment as code even between dollar signs.
-        let code = latex
-            .trim()
-            .strip_prefix('`')
-            .and_then(|it| it.strip_suffix('`'));
-        if let Some(code) = code.filter(|it| is_unescaped_first && it.starts_with("\\begin")) {
-            return Some((length, formula_tag(code, is_display)));
+        // In the other programs, these are escaped brackets.
+        if rest.starts_with("\\[") || rest.starts_with("\\(") {
+            return None;
         }
-        let mut latex = latex.replace("\n>", "\n");
-        if is_unescaped_first {
-            for sign in ["*", "_", "\\{", "\\}", "\\,", "\\;", "\\%", "\\\\\\"] {
-                latex = latex.replace(&format!("\\{sign}"), sign.get(..2).unwrap_or(sign));
-            }
-        }
-        Some((length, formula_tag(&latex, is_display)))
+
+        let formula = find_formula(before, rest)?;
+        let latex = remove_quote_markers(formula.latex);
+        Some((formula.length, formula_tag(&latex, formula.is_display)))
     }
 
     fn render(&self, markdown: &str, depth: usize) -> String {
@@ -80,12 +83,15 @@ impl Renderer {
             Options::ENABLE_DEFINITION_LIST,
             self.dialect == Dialect::Quarto,
         );
-        let resolve = |link: BrokenLink<'_>| {
+        let resolve_link = |link: BrokenLink<'_>| {
             let target = self.links.get(&normalize_label(&link.reference))?;
             Some((target.clone().into(), "".into()))
         };
-        let parser = Parser::new_with_broken_link_callback(markdown, options, Some(resolve));
-        let (mut parser, mut events) = (parser.into_offset_iter(), Vec::new());
+        let parser = Parser::new_with_broken_link_callback(markdown, options, Some(resolve_link));
+
+        // The events that need other HTML than the usual are replaced with that HTML.
+        let mut parser = parser.into_offset_iter();
+        let mut events = Vec::new();
         while let Some((event, range)) = parser.next() {
             let html = match event {
                 Event::Start(Tag::HtmlBlock) => {
@@ -103,7 +109,8 @@ impl Renderer {
                 Event::Start(Tag::Image {
                     dest_url, title, ..
                 }) => {
-                    let [url, title] = [dest_url, title].map(|it| encode_attribute(&it));
+                    let url = encode_attribute(&dest_url);
+                    let title = encode_attribute(&title);
                     format!("<x-image src=\"{url}\" title=\"{title}\">")
                 }
                 Event::End(TagEnd::Image) => "</x-image>".to_string(),
@@ -123,6 +130,7 @@ impl Renderer {
             };
             events.push(Event::InlineHtml(html.into()));
         }
+
         let mut html = String::new();
         pulldown_cmark::html::push_html(&mut html, events.into_iter());
         html
@@ -132,10 +140,11 @@ impl Renderer {
     fn is_fragmented(&self, list: &str) -> bool {
         let marker = list
             .trim_start()
-            .trim_start_matches(|it: char| it.is_ascii_digit());
+            .trim_start_matches(|ch: char| ch.is_ascii_digit());
         self.dialect == Dialect::Marp && marker.starts_with(['*', ')'])
     }
 
+    /// Renders a block of code. Indented HTML is not meant as code, nor is indented text in Slidev.
     fn render_code(&self, kind: &CodeBlockKind<'_>, code: &str, depth: usize) -> String {
         let is_markup = self.dialect == Dialect::Slidev || html_tag(code.trim_start()).is_some();
         match kind {
@@ -156,95 +165,83 @@ impl Renderer {
         if depth >= DEPTH_MAX {
             return html.to_string();
         }
-        let (mut output, mut done) = (String::new(), 0);
+
+        let is_block = |name: &str| is_block_tag(name) || is_one_of(name, "v-click v-after");
+        let mut output = String::new();
+        let mut unread = 0;
         for (start, _) in html.match_indices('<') {
-            let tag = html_tag(&html[start..]).filter(|_| start >= done);
-            let is_block = |name: &str| is_block_tag(name) || is_one_of(name, "v-click v-after");
-            if let Some((_, length)) = tag.filter(|(name, _)| is_block(&name.to_lowercase())) {
-                output += &self.render_between_tags(&html[done..start], depth + 1);
+            if start >= unread
+                && let Some((name, length)) = html_tag(&html[start..])
+                && is_block(&name.to_lowercase())
+            {
+                output += &self.render_between_tags(&html[unread..start], depth + 1);
                 output += &html[start..start + length];
-                done = start + length;
+                unread = start + length;
             }
         }
-        output + &self.render_between_tags(&html[done..], depth + 1)
+        output + &self.render_between_tags(&html[unread..], depth + 1)
     }
 
     fn render_between_tags(&self, text: &str, depth: usize) -> String {
-        let begins_block = |line: &str| {
-            let line = line.trim_start();
-            text::strip_list_marker(line).is_some()
-                || line.starts_with(['#', '|'])
-                || line.starts_with("```")
-        };
         if text.trim().is_empty() {
-            text.to_string()
-        } else if text.lines().skip(1).any(begins_block) {
-            self.render(&dedent(text), depth)
-        } else {
-            let html = self.render(&format!("{LINE_START}{}", text.replace('\n', " ")), depth);
-            let inner = html
-                .trim_end()
-                .trim_start_matches("<p>")
-                .trim_end_matches("</p>");
-            format!("{} ", inner.trim_start_matches(LINE_START))
+            return text.to_string();
         }
+        if text.lines().skip(1).any(begins_block) {
+            return self.render(&dedent(text), depth);
+        }
+
+        // Running text is rendered as one paragraph, which is then unwrapped.
+        let html = self.render(&format!("{LINE_START}{}", text.replace('\n', " ")), depth);
+        let inner = html
+            .trim_end()
+            .trim_start_matches("<p>")
+            .trim_end_matches("</p>");
+        format!("{} ", inner.trim_start_matches(LINE_START))
     }
 }
 
 /// Returns a line of Markdown without its markup.
 pub fn to_plain_text(markdown: &str) -> String {
     let tree = Renderer::new(&SourceDeck::default()).parse(&format!("{LINE_START}{markdown}"));
-    tree.text().split_whitespace().collect::<Vec<_>>().join(" ")
+    text::single_spaced(&tree.text())
 }
 
-/// Returns the formula at the start of `rest`, its length, and whether it is displayed.
-pub fn find_formula<'t>(before: &str, rest: &'t str) -> Option<(&'t str, usize, bool)> {
-    if !rest.starts_with(['$', '\\']) {
-        return None;
-    }
-    let pairs = [
-        ("$$", "$$"),
-        ("\\\\[", "\\\\]"),
-        ("\\[", "\\]"),
-        ("\\\\(", "\\\\)"),
-        ("\\(", "\\)"),
-    ];
-    for (open, close) in pairs {
-        if let Some((latex, length)) = delimited(rest, open, close) {
-            // `\[1\]` is a pair of escaped brackets.
-            let is_formula = open != "\\[" || latex.contains(['\\', '=', '^', '_']);
-            return is_formula.then_some((latex, length, !open.ends_with('(')));
-        }
-    }
-    if let Some((name, _)) = delimited(rest, "\\begin{", "}") {
-        let (_, length) = delimited(rest, "", &format!("\\end{{{name}}}"))?;
-        return is_one_of(name.trim_end_matches('*'), ENVIRONMENTS)
-            .then(|| (&rest[..length], length, true));
-    }
-    let line = rest.lines().next().unwrap_or_default();
-    if [
-        "\\newcommand",
-        "\\renewcommand",
-        "\\DeclareMathOperator",
-        "\\def\\",
-    ]
-    .iter()
-    .any(|it| line.starts_with(it))
-    {
-        return Some((line, line.len(), true));
+/// Whether a line begins an item, a heading, a table or code.
+fn begins_block(line: &str) -> bool {
+    let line = line.trim_start();
+    text::strip_list_marker(line).is_some() || text::starts_with_any(line, &["#", "|", "```"])
+}
+
+/// Protects a formula for a program that renders formulas after the Markdown. Its authors have to
+/// write them as code, or with escapes.
+fn protect_escaped_formula(before: &str, rest: &str) -> Replacement {
+    if let Some((code, length)) = delimited(rest, "`", "`") {
+        let formula = find_formula("", code).filter(|formula| formula.length == code.len())?;
+        return Some((length, formula_tag(formula.latex, formula.is_display)));
     }
 
-    let inner = rest.strip_prefix('$').filter(|_| !before.ends_with('$'))?;
-    let end = inner
-        .match_indices('$')
-        .map(|it| it.0)
-        .find(|end| !inner[..*end].ends_with('\\'))?;
-    let (latex, after) = (&inner[..end], &inner[end + 1..]);
-    let is_tight = latex.trim() == latex && !after.starts_with(|it: char| it.is_ascii_digit());
-    let is_padded =
-        latex.starts_with(' ') && latex.ends_with(' ') && latex.contains(['\\', '=', '^', '_']);
-    let is_inline = !latex.is_empty() && !latex.contains("\n\n") && !latex.contains(['`', '"']);
-    (is_inline && (is_tight || is_padded)).then_some((latex, end + 2, false))
+    let Formula {
+        latex,
+        length,
+        is_display,
+    } = find_formula(before, rest)?;
+    // xaringan protects an environment as code even between dollar signs.
+    if let Some(code) = text::strip_around(latex.trim(), "`", "`")
+        && code.starts_with("\\begin")
+    {
+        return Some((length, formula_tag(code, is_display)));
+    }
+
+    let mut latex = remove_quote_markers(latex);
+    for (escaped, plain) in FORMULA_ESCAPES {
+        latex = latex.replace(escaped, plain);
+    }
+    Some((length, formula_tag(&latex, is_display)))
+}
+
+/// Removes the `>` before the lines of a formula that is inside a quotation.
+fn remove_quote_markers(latex: &str) -> String {
+    latex.replace("\n>", "\n")
 }
 
 fn formula_tag(latex: &str, is_display: bool) -> String {
@@ -268,40 +265,54 @@ fn protect_html(rest: &str) -> Replacement {
     if let Some((_, length)) = text::comment(rest) {
         return Some((length, String::new()));
     }
-    let (name, length) = html_tag(rest)?;
-    let (tag, is_start) = (&rest[..length], !rest.starts_with("</"));
-    let whole = || delimited(rest, tag, &format!("</{name}>"));
-    match name {
-        "style" if is_start => Some((whole().map_or(length, |it| it.1), String::new())),
-        "script" if is_start => Some((
-            whole().map_or(length, |it| it.1),
-            text::loss_tag("a script is left out"),
-        )),
-        "svg" if is_start => {
-            let length = whole()?.1;
-            let namespace = if tag.contains("xmlns=") {
-                ""
-            } else {
-                " xmlns=\"http://www.w3.org/2000/svg\""
-            };
-            let svg = format!("<svg{namespace}{}", &rest["<svg".len()..length]);
-            let data = utf8_percent_encode(&svg, NON_ALPHANUMERIC);
-            Some((length, format!("<img src=\"data:image/svg+xml,{data}\">")))
-        }
-        "pre" if is_start => {
-            let length = whole()?.1;
-            let pre = Element::parse_tag(&rest[..length]);
-            let code = pre.elements().next().unwrap_or(&pre);
-            let class = code.classes().find(|it| *it != "hljs").unwrap_or_default();
-            let language = class
-                .trim_start_matches("language-")
-                .trim_start_matches("lang-");
-            let info = format!("{language} [{}]", code.get("data-line-numbers"));
-            Some((length, code_tag(&info, &dedent(&pre.text()))))
-        }
-        _ if is_start => Some((length, rewrite_start_tag(tag, name))),
-        _ => Some((length, tag.replace(':', "-"))),
+    let (name, tag_length) = html_tag(rest)?;
+    let tag = &rest[..tag_length];
+    if tag.starts_with("</") {
+        return Some((tag_length, tag.replace(':', "-")));
     }
+
+    let element_length = || delimited(rest, tag, &format!("</{name}>")).map(|(_, length)| length);
+    match name {
+        "style" => Some((element_length().unwrap_or(tag_length), String::new())),
+        "script" => {
+            let loss = text::loss_tag("a script is left out");
+            Some((element_length().unwrap_or(tag_length), loss))
+        }
+        "svg" => {
+            let length = element_length()?;
+            Some((length, svg_to_image(&rest[..length], tag)))
+        }
+        "pre" => {
+            let length = element_length()?;
+            Some((length, rewrite_preformatted(&rest[..length])))
+        }
+        _ => Some((tag_length, rewrite_start_tag(tag, name))),
+    }
+}
+
+/// Turns an `<svg>` element into an embedded image, which has to declare its namespace.
+fn svg_to_image(element: &str, start_tag: &str) -> String {
+    let namespace = if start_tag.contains("xmlns=") {
+        ""
+    } else {
+        " xmlns=\"http://www.w3.org/2000/svg\""
+    };
+    let svg = format!("<svg{namespace}{}", &element["<svg".len()..]);
+    let data = utf8_percent_encode(&svg, NON_ALPHANUMERIC);
+    format!("<img src=\"data:image/svg+xml,{data}\">")
+}
+
+/// Gives a `<pre>` element the form that fenced code has.
+fn rewrite_preformatted(element: &str) -> String {
+    let pre = Element::parse_tag(element);
+    let code = pre.elements().next().unwrap_or(&pre);
+    let class = code.classes().find(|class| *class != "hljs");
+    let language = class
+        .unwrap_or_default()
+        .trim_start_matches("language-")
+        .trim_start_matches("lang-");
+    let info = format!("{language} [{}]", code.get("data-line-numbers"));
+    code_tag(&info, &dedent(&pre.text()))
 }
 
 /// Markdown allows neither the names of Vue's icons nor its `@click` and `#slot`. The attribute
@@ -309,31 +320,27 @@ fn protect_html(rest: &str) -> Replacement {
 fn rewrite_start_tag(tag: &str, name: &str) -> String {
     // Under its own name, the tag might have an effect on the parser.
     let neutral = format!("<span{}", &tag[1 + name.len()..]);
-    let attributes = Element::parse_tag(&neutral).attributes.into_iter();
-    let is_valid = |name: &str| {
-        name.chars()
-            .all(|it| it.is_ascii_alphanumeric() || "-_:.".contains(it))
-    };
-    let attributes: String = attributes
-        .filter(|(name, _)| {
-            is_valid(name) && !name.starts_with(|it: char| it.is_ascii_digit() || "-.".contains(it))
-        })
-        .map(|(name, value)| format!(" {name}=\"{}\"", encode_attribute(&value)))
-        .collect();
-    let end = if tag.ends_with("/>") { " />" } else { ">" };
+    let mut attributes = String::new();
+    for (attribute, value) in Element::parse_tag(&neutral).attributes {
+        if is_valid_attribute_name(&attribute) {
+            attributes += &format!(" {attribute}=\"{}\"", encode_attribute(&value));
+        }
+    }
+
+    let name = name.replace(':', "-");
     let source = encode_attribute(&text::excerpt(tag));
-    format!(
-        "<{} x-source=\"{source}\"{attributes}{end}",
-        name.replace(':', "-")
-    )
+    let end = if tag.ends_with("/>") { " />" } else { ">" };
+    format!("<{name} x-source=\"{source}\"{attributes}{end}")
+}
+
+fn is_valid_attribute_name(name: &str) -> bool {
+    let is_allowed = |ch: char| ch.is_ascii_alphanumeric() || "-_:.".contains(ch);
+    let cannot_begin = |ch: char| ch.is_ascii_digit() || "-.".contains(ch);
+    name.chars().all(is_allowed) && !name.starts_with(cannot_begin)
 }
 
 fn normalize_label(label: &str) -> String {
-    label
-        .split_whitespace()
-        .collect::<Vec<_>>()
-        .join(" ")
-        .to_lowercase()
+    text::single_spaced(label).to_lowercase()
 }
 
 /// Consumes the rest of a block of HTML or code, and returns its text.

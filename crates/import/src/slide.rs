@@ -1,11 +1,24 @@
 //! Turns the blocks of a slide into the cells of its row: it finds the title, and decides which
 //! images Synod arranges.
 
-use crate::blocks::{Block, Image, Inline, List, apply_style, plain_text};
-use crate::convert::Converter;
+use crate::blocks::{Block, Column, Image, Inline, List, apply_style, plain_text};
+use crate::convert::{Converter, SlideBlocks};
 use crate::css::Length;
 use crate::source::SourceSlide;
+use crate::style::TextStyle;
 use crate::writer::{write_blocks, write_single_line};
+
+/// The deepest level of a heading in a column that can be the title of the slide.
+const TITLE_LEVEL_MAX: u8 = 2;
+/// The width that the images of one row share.
+const IMAGE_ROW_PERCENT: f64 = 96.0;
+/// A bitmap with fewer pixels for each percent of its share keeps its natural width.
+const STRETCH_PIXELS_PER_PERCENT_MIN: f64 = 6.0;
+/// An image is large if it reaches this width or this height.
+const LARGE_WIDTH_PX: f64 = 500.0;
+const LARGE_HEIGHT_PX: f64 = 300.0;
+/// The rough size of one percent, for deciding whether an image is large.
+const PIXELS_PER_PERCENT: f64 = 10.0;
 
 /// A slide in the Markdown of Synod.
 #[derive(Clone, Debug, Default)]
@@ -26,29 +39,31 @@ pub struct Slide {
 
 /// Converts a slide.
 pub fn convert(source: &SourceSlide, converter: &mut Converter<'_>) -> Slide {
-    let (mut blocks, notes) = converter.convert_slide(source);
+    let SlideBlocks { mut blocks, notes } = converter.convert_slide(source);
+
+    // The images in a title move to the text.
     let title = take_title(&mut blocks).unwrap_or_default();
-    let (images, title): (Vec<_>, Vec<_>) = title
-        .into_iter()
-        .partition(|it| matches!(it, Inline::Image(_)));
+    let (images, title): (Vec<_>, Vec<_>) = title.into_iter().partition(Inline::is_image);
     if !images.is_empty() {
         blocks.insert(0, Block::Paragraph(images));
     }
 
-    // After a pause, an image would lose its side.
-    blocks.sort_by_key(
-        |it| !matches!(it, Block::Images(images) if images.iter().all(|it| it.place.is_some())),
-    );
+    // Placed images come first, because after a pause they would lose their side.
+    blocks.sort_by_key(|block| !has_only_placed_images(block));
     demote_last_headings(&mut blocks);
     let is_one_by_one = use_one_by_one(&mut blocks);
     normalize(&mut blocks);
     remove_last_pause(&mut blocks);
     place_images(&mut blocks);
+
     // Synod lays a slide out as a section's title if all of its text is small.
-    let has_only_lines = blocks.iter().all(|it| matches!(it, Block::Paragraph(_)));
+    let has_only_lines = blocks
+        .iter()
+        .all(|block| matches!(block, Block::Paragraph(_)));
     if source.is_opener && has_only_lines && !title.is_empty() {
-        apply_style(&mut blocks, "small");
+        apply_style(&mut blocks, TextStyle::Small);
     }
+
     Slide {
         title: write_single_line(&title),
         text: write_blocks(&blocks),
@@ -61,51 +76,78 @@ pub fn convert(source: &SourceSlide, converter: &mut Converter<'_>) -> Slide {
 
 /// Removes the heading with which a slide or its first column begins.
 fn take_title(blocks: &mut Vec<Block>) -> Option<Vec<Inline>> {
-    let is_image = |block: &Block| match block {
-        Block::Paragraph(line) => plain_text(line)
-            .trim_start_matches('(')
-            .starts_with("Image: "),
-        block => matches!(block, Block::Images(_)),
-    };
-    let index = blocks.iter().position(|it| !is_image(it))?;
+    let index = blocks
+        .iter()
+        .position(|block| !is_image_or_placeholder(block))?;
     match &mut blocks[index] {
         Block::Heading(_, title) => {
             let title = std::mem::take(title);
             blocks.remove(index);
             Some(title)
         }
-        Block::Columns(columns) => {
-            let level = |blocks: &[Block]| match blocks.first() {
-                Some(Block::Heading(level, _)) => *level,
-                _ => u8::MAX,
-            };
-            // Columns whose headings are equals keep them.
-            let top = columns
-                .iter()
-                .map(|it| level(&it.blocks))
-                .min()
-                .filter(|it| *it <= 2)?;
-            let mut highest = columns.iter_mut().filter(|it| level(&it.blocks) == top);
-            let column = highest.next().filter(|_| highest.next().is_none())?;
-            take_title(&mut column.blocks)
-        }
+        Block::Columns(columns) => take_title_from_columns(columns),
         _ => None,
     }
 }
 
-/// Whether the column `onebyone` says all about the steps: only a list at the end has any.
+/// Removes the highest heading with which a column begins. Headings of equal rank stay.
+fn take_title_from_columns(columns: &mut [Column]) -> Option<Vec<Inline>> {
+    let top_level = columns.iter().filter_map(heading_level).min()?;
+    if top_level > TITLE_LEVEL_MAX {
+        return None;
+    }
+
+    let mut candidates = columns
+        .iter_mut()
+        .filter(|column| heading_level(column) == Some(top_level));
+    let column = candidates.next()?;
+    if candidates.next().is_some() {
+        return None;
+    }
+    take_title(&mut column.blocks)
+}
+
+fn heading_level(column: &Column) -> Option<u8> {
+    match column.blocks.first()? {
+        Block::Heading(level, _) => Some(*level),
+        _ => None,
+    }
+}
+
+/// Whether a block holds images, or the words that stand for one that could not be copied.
+fn is_image_or_placeholder(block: &Block) -> bool {
+    match block {
+        Block::Images(_) => true,
+        Block::Paragraph(line) => plain_text(line)
+            .trim_start_matches('(')
+            .starts_with("Image: "),
+        _ => false,
+    }
+}
+
+fn has_only_placed_images(block: &Block) -> bool {
+    match block {
+        Block::Images(images) => images.iter().all(|image| image.place.is_some()),
+        _ => false,
+    }
+}
+
+/// Leaves the steps to the column `onebyone` if only a list at the end has any. Returns whether
+/// that is so.
 fn use_one_by_one(blocks: &mut [Block]) -> bool {
     let Some((Block::List(list), above)) = blocks.split_last_mut() else {
         return false;
     };
-    let is_simple = above.iter().all(|it| {
+    let is_simple = above.iter().all(|block| {
         matches!(
-            it,
+            block,
             Block::Paragraph(_) | Block::Heading(..) | Block::Images(_)
         )
     });
     let is_one_by_one = is_simple && list.is_incremental;
-    list.is_incremental &= !is_one_by_one;
+    if is_one_by_one {
+        list.is_incremental = false;
+    }
     is_one_by_one
 }
 
@@ -120,9 +162,14 @@ fn normalize(blocks: &mut Vec<Block>) {
                 list.items.iter_mut().for_each(normalize);
             }
             Block::Quote(quote) => normalize(&mut quote.blocks),
-            Block::Columns(columns) => columns.iter_mut().for_each(|it| normalize(&mut it.blocks)),
+            Block::Columns(columns) => {
+                for column in columns {
+                    normalize(&mut column.blocks);
+                }
+            }
             _ => {}
         }
+
         match (blocks.last_mut(), block) {
             (Some(Block::Pause), Block::Pause) => {}
             (Some(Block::Images(images)), Block::Caption(line))
@@ -146,7 +193,7 @@ fn continues(above: &List, list: &List) -> bool {
 
 /// Makes paragraphs of the headings that head nothing: authors use them for large text.
 fn demote_last_headings(blocks: &mut [Block]) {
-    let is_tail = |it: &&mut Block| matches!(it, Block::Heading(..) | Block::Pause);
+    let is_tail = |block: &&mut Block| matches!(block, Block::Heading(..) | Block::Pause);
     for block in blocks.iter_mut().rev().take_while(is_tail) {
         if let Block::Heading(_, line) = block {
             *block = Block::Paragraph(std::mem::take(line));
@@ -167,7 +214,10 @@ fn move_pauses_between_items(list: &mut List) -> bool {
     let mut is_first_paused = false;
     for index in 0..list.items.len() {
         let item = &mut list.items[index];
-        let n_pauses = item.iter().take_while(|it| **it == Block::Pause).count();
+        let n_pauses = item
+            .iter()
+            .take_while(|block| **block == Block::Pause)
+            .count();
         item.drain(..n_pauses);
         if n_pauses > 0 || list.is_incremental {
             match index.checked_sub(1) {
@@ -181,11 +231,11 @@ fn move_pauses_between_items(list: &mut List) -> bool {
 
 /// Removes a pause after which nothing appears, because Synod would show its dots.
 fn remove_last_pause(blocks: &mut Vec<Block>) {
-    while blocks.pop_if(|it| *it == Block::Pause).is_some() {}
+    while blocks.pop_if(|block| *block == Block::Pause).is_some() {}
     let inner = match blocks.last_mut() {
         Some(Block::List(list)) => list.items.last_mut(),
         Some(Block::Quote(quote)) => Some(&mut quote.blocks),
-        Some(Block::Columns(columns)) => columns.last_mut().map(|it| &mut it.blocks),
+        Some(Block::Columns(columns)) => columns.last_mut().map(|column| &mut column.blocks),
         _ => None,
     };
     if let Some(inner) = inner {
@@ -196,34 +246,26 @@ fn remove_last_pause(blocks: &mut Vec<Block>) {
 /// Leaves large images at either end of a slide to Synod, which makes them as large as possible.
 /// All others get a width, with which they stay where they are.
 fn place_images(blocks: &mut [Block]) {
-    let is_text = |it: &Block| !matches!(it, Block::Images(_));
-    let (first, last) = (
-        blocks.iter().position(is_text),
-        blocks.iter().rposition(is_text),
-    );
-    let is_inside =
-        |index: usize| first.is_some_and(|it| it < index) && last.is_some_and(|it| index < it);
-    let n_groups = blocks.iter().filter(|it| !is_text(it)).count();
-    let has_caption = blocks.iter().any(|it| matches!(it, Block::Caption(_)));
-    let has_columns = blocks.iter().any(|it| matches!(it, Block::Columns(_)));
+    let is_text = |block: &Block| !matches!(block, Block::Images(_));
+    let first_text = blocks.iter().position(is_text);
+    let last_text = blocks.iter().rposition(is_text);
+    let n_image_rows = blocks.iter().filter(|block| !is_text(block)).count();
+    let has_fixed_layout = blocks
+        .iter()
+        .any(|block| matches!(block, Block::Caption(_) | Block::Columns(_)));
+    let all_stay = has_fixed_layout || (n_image_rows > 1 && first_text.is_some());
 
     for (index, block) in blocks.iter_mut().enumerate() {
         let Block::Images(images) = block else {
             continue;
         };
-        let stays =
-            is_inside(index) || has_columns || has_caption || n_groups > 1 && first.is_some();
-        let share = 96.0 / images.len() as f64;
-        for image in images.iter_mut().filter(|it| it.place.is_none()) {
-            if stays {
-                let natural = Length::Pixels(image.file.width as f64);
-                let is_narrow =
-                    (image.file.width as f64) < 6.0 * share && !image.file.path.ends_with(".svg");
-                image.width = image.width.or(Some(if is_narrow {
-                    natural
-                } else {
-                    Length::Percent(share)
-                }));
+        let is_inside_text = first_text.is_some_and(|first| first < index)
+            && last_text.is_some_and(|last| index < last);
+        let share_percent = IMAGE_ROW_PERCENT / images.len() as f64;
+
+        for image in images.iter_mut().filter(|image| image.place.is_none()) {
+            if all_stay || is_inside_text {
+                image.width = Some(width_in_row(image, share_percent));
             } else if is_large(image) {
                 image.width = None;
             }
@@ -231,12 +273,24 @@ fn place_images(blocks: &mut [Block]) {
     }
 }
 
+/// Returns the width of an image that stays in the text. Narrow bitmaps are not stretched.
+fn width_in_row(image: &Image, share_percent: f64) -> Length {
+    let natural_px = image.file.width as f64;
+    let is_narrow = natural_px < STRETCH_PIXELS_PER_PERCENT_MIN * share_percent;
+    match image.width {
+        Some(width) => width,
+        None if is_narrow && !image.file.path.ends_with(".svg") => Length::Pixels(natural_px),
+        None => Length::Percent(share_percent),
+    }
+}
+
 /// Whether an image takes so much of its slide that its exact size does not matter.
 fn is_large(image: &Image) -> bool {
-    let pixels = match image.width {
-        Some(Length::Percent(percent)) => 10.0 * percent,
+    let width_px = match image.width {
+        Some(Length::Percent(percent)) => PIXELS_PER_PERCENT * percent,
         Some(Length::Pixels(pixels)) => pixels,
         None => return true,
     };
-    pixels >= 500.0 || pixels * image.file.height as f64 >= 300.0 * image.file.width as f64
+    let is_tall = width_px * image.file.height as f64 >= LARGE_HEIGHT_PX * image.file.width as f64;
+    width_px >= LARGE_WIDTH_PX || is_tall
 }

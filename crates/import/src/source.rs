@@ -2,7 +2,7 @@
 
 use crate::dom::is_one_of;
 use crate::host::count_text_bytes;
-use crate::text::encode_attribute;
+use crate::text::{encode_attribute, excerpt, up_to};
 use crate::yaml::Yaml;
 
 /// The functions of CSS that make a colour.
@@ -74,6 +74,16 @@ pub struct SourceDeck {
     pub losses: Vec<String>,
 }
 
+impl SourceDeck {
+    /// Records that these comments are left out, if there are any.
+    pub fn record_lost_comments(&mut self, comments: &[String]) {
+        if let Some(first) = comments.first() {
+            let loss = format!("comments are left out, such as `{}`", excerpt(first));
+            self.losses.push(loss);
+        }
+    }
+}
+
 /// A slide before its conversion.
 #[derive(Clone, Debug, Default)]
 pub struct SourceSlide {
@@ -95,30 +105,65 @@ pub struct SourceSlide {
     pub losses: Vec<String>,
 }
 
+/// How a background image is laid out.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum BackgroundLayout {
+    /// It fills the slide.
+    Cover,
+    /// It is shown whole.
+    Contain,
+    Left,
+    Right,
+}
+
+impl BackgroundLayout {
+    /// Returns the layout for a value of `background-size`.
+    pub fn from_size(size: &str) -> BackgroundLayout {
+        match size {
+            "contain" => BackgroundLayout::Contain,
+            _ => BackgroundLayout::Cover,
+        }
+    }
+
+    /// Returns the word that follows `bg` in the image options of Marp.
+    fn marp_option(self) -> &'static str {
+        match self {
+            BackgroundLayout::Cover => "",
+            BackgroundLayout::Contain => "contain",
+            BackgroundLayout::Left => "left",
+            BackgroundLayout::Right => "right",
+        }
+    }
+}
+
 impl SourceSlide {
+    /// Returns a slide that has only a text.
+    pub fn with_text(text: String) -> SourceSlide {
+        SourceSlide {
+            text,
+            ..SourceSlide::default()
+        }
+    }
+
     /// Adds a paragraph to the notes.
     pub fn add_note(&mut self, note: &str) {
         self.notes.extend([note, "\n\n"]);
     }
 
-    /// Adds a background image or colour. `options` are those of Marp, such as `contain`.
-    pub fn add_background(&mut self, url: &str, options: &str) {
-        let url = url
-            .split_once("url(")
-            .map_or(url, |(_, it)| it.split(')').next().unwrap_or(it));
-        let url = url.trim().trim_matches(['"', '\'']);
-        // The same keys take colours and gradients.
-        let function = url.split_once('(').map_or("", |(name, _)| name);
+    /// Adds a background. The programs use the same keys for images, colours and gradients.
+    pub fn add_background(&mut self, value: &str, layout: BackgroundLayout) {
+        let value = match value.split_once("url(") {
+            Some((_, argument)) => up_to(argument, &[')']),
+            None => value,
+        };
+        let value = value.trim().trim_matches(['"', '\'']);
+
+        let function = value.split_once('(').map_or("", |(name, _)| name);
         let is_paint = function.ends_with("gradient") || is_one_of(function, COLOUR_FUNCTIONS);
-        if url.contains(['.', '/']) && !is_paint {
-            let url = encode_attribute(url);
-            let image = format!("\n\n<img src=\"{url}\" data-options=\"bg {options}\">\n\n");
-            // An image that is shown whole stays in the text, where a pause would hold it back.
-            let is_first = options == "contain" && self.text.contains("<x-pause");
-            self.text
-                .insert_str(if is_first { 0 } else { self.text.len() }, &image);
-        } else if !url.is_empty() {
-            self.background = url.to_string();
+        if value.contains(['.', '/']) && !is_paint {
+            self.add_background_image(value, layout);
+        } else if !value.is_empty() {
+            self.background = value.to_string();
         }
     }
 
@@ -143,5 +188,18 @@ impl SourceSlide {
     /// Whether there is nothing on it, and nothing to say about it.
     pub fn is_blank(&self) -> bool {
         self.text.trim().is_empty() && self.notes.trim().is_empty() && self.losses.is_empty()
+    }
+
+    fn add_background_image(&mut self, url: &str, layout: BackgroundLayout) {
+        let url = encode_attribute(url);
+        let option = layout.marp_option();
+        let image = format!("\n\n<img src=\"{url}\" data-options=\"bg {option}\">\n\n");
+
+        // An image that is shown whole stays in the text, where a pause would hold it back.
+        if layout == BackgroundLayout::Contain && self.text.contains("<x-pause") {
+            self.text.insert_str(0, &image);
+        } else {
+            self.text += &image;
+        }
     }
 }

@@ -1,105 +1,156 @@
 //! Scans and rewrites Markdown without touching its code.
 
-use std::ops::Range;
-
 /// The maximum distance between two brackets that belong together, in bytes.
 const BRACKETED_BYTES_MAX: usize = 20_000;
+/// The minimum number of backticks or tildes in a fence, according to CommonMark.
+const FENCE_LENGTH_MIN: usize = 3;
+/// The maximum number of characters that a message quotes.
+const EXCERPT_CHARS_MAX: usize = 70;
+const BYTE_ORDER_MARK: char = '\u{feff}';
 
 /// Removes the characters that a deck cannot contain, and makes all line endings `\n`.
 pub fn normalize(text: &str) -> String {
-    let text = text.replace("\r\n", "\n").replace('\r', "\n");
-    text.replace(
-        |it: char| it.is_control() && it != '\n' && it != '\t' || it == '\u{feff}',
-        "",
-    )
+    let is_forbidden =
+        |ch: char| (ch.is_control() && ch != '\n' && ch != '\t') || ch == BYTE_ORDER_MARK;
+    text.replace("\r\n", "\n")
+        .replace('\r', "\n")
+        .replace(is_forbidden, "")
 }
 
 /// Tracks, line by line, whether a text is inside a fenced code block.
 #[derive(Default)]
-pub struct Fences(Option<(char, usize)>);
+pub struct Fences {
+    open: Option<Fence>,
+}
+
+/// The run of backticks or tildes that begins a block of code.
+#[derive(Clone, Copy)]
+struct Fence {
+    marker: char,
+    length: usize,
+}
 
 impl Fences {
     /// Whether the next line is inside a block of code, or is its closing fence.
     pub fn is_open(&self) -> bool {
-        self.0.is_some()
+        self.open.is_some()
     }
 
     /// Advances past `line`, and returns whether it is code or a fence.
     pub fn is_code(&mut self, line: &str) -> bool {
         let mut line = line.trim_start_matches([' ', '\t', '>']);
-        if self.0.is_none() {
+        if !self.is_open() {
             line = strip_list_marker(line).unwrap_or(line).trim_start();
         }
-        let sign = if line.starts_with('~') { '~' } else { '`' };
-        let rest = line.trim_start_matches(sign);
+        let marker = if line.starts_with('~') { '~' } else { '`' };
+        let rest = line.trim_start_matches(marker);
         let length = line.len() - rest.len();
-        match self.0 {
-            None if length < 3 || rest.contains(sign) => return false,
-            None => self.0 = Some((sign, length)),
-            // remark closes a class on the line of the fence.
-            Some((open, least)) if open == sign && length >= least => {
-                if rest.trim().trim_matches(']').is_empty() {
-                    self.0 = None;
-                }
+
+        let Some(open) = self.open else {
+            if length >= FENCE_LENGTH_MIN && !rest.contains(marker) {
+                self.open = Some(Fence { marker, length });
             }
-            Some(_) => {}
+            return self.is_open();
+        };
+
+        // remark closes a class with a bracket on the line of the fence.
+        let matches_opening = marker == open.marker && length >= open.length;
+        if matches_opening && rest.trim().trim_matches(']').is_empty() {
+            self.open = None;
         }
         true
     }
 }
 
+/// Returns the lines that are neither code nor a fence.
+pub fn lines_outside_code(text: &str) -> impl Iterator<Item = &str> {
+    let mut fences = Fences::default();
+    text.lines().filter(move |line| !fences.is_code(line))
+}
+
+/// Whether a new line begins after the text `before`.
+pub fn is_line_start(before: &str) -> bool {
+    before.is_empty() || before.ends_with('\n')
+}
+
+/// Returns the text before the first of these characters, or all of it.
+pub fn up_to<'t>(text: &'t str, ends: &[char]) -> &'t str {
+    text.split(ends).next().unwrap_or_default()
+}
+
+/// Returns the text after the last `separator`, or all of it.
+pub fn after_last(text: &str, separator: char) -> &str {
+    text.rsplit(separator).next().unwrap_or_default()
+}
+
+/// Whether a text begins with one of these prefixes.
+pub fn starts_with_any(text: &str, prefixes: &[&str]) -> bool {
+    prefixes.iter().any(|prefix| text.starts_with(prefix))
+}
+
+/// Whether a text contains one of these parts.
+pub fn contains_any(text: &str, parts: &[&str]) -> bool {
+    parts.iter().any(|part| text.contains(part))
+}
+
+/// Returns what is between `open` and `close`, if they enclose the whole text.
+pub fn strip_around<'t>(text: &'t str, open: &str, close: &str) -> Option<&'t str> {
+    text.strip_prefix(open)?.strip_suffix(close)
+}
+
+/// Returns a text unless it is empty.
+pub fn non_empty(text: &str) -> Option<&str> {
+    (!text.is_empty()).then_some(text)
+}
+
+/// Returns the words of a text with one space between them.
+pub fn single_spaced(text: &str) -> String {
+    text.split_whitespace().collect::<Vec<_>>().join(" ")
+}
+
 /// Returns the rest of a line that begins an item of a list.
 pub fn strip_list_marker(line: &str) -> Option<&str> {
-    let after_digits = line.trim_start_matches(|it: char| it.is_ascii_digit());
-    let signs: &[char] = if after_digits.len() < line.len() {
+    let after_digits = line.trim_start_matches(|ch: char| ch.is_ascii_digit());
+    let markers: &[char] = if after_digits.len() < line.len() {
         &['.', ')']
     } else {
         &['-', '*', '+']
     };
-    after_digits.strip_prefix(signs)?.strip_prefix(' ')
+    after_digits.strip_prefix(markers)?.strip_prefix(' ')
 }
 
 /// The length of a match, and what replaces it.
 pub type Replacement = Option<(usize, String)>;
 
 /// Offers every position outside code to `replace`, with the text before and after it.
+///
+/// A replacement is not scanned again, so replacing a match with itself skips it.
 pub fn rewrite(text: &str, mut replace: impl FnMut(&str, &str) -> Replacement) -> String {
-    let (mut output, mut fences, mut offset) = (String::new(), Fences::default(), 0);
+    let mut output = String::new();
+    let mut fences = Fences::default();
+    let mut offset = 0;
     while let Some(first) = text[offset..].chars().next() {
         let (before, rest) = text.split_at(offset);
-        let is_line_start = before.is_empty() || before.ends_with('\n');
-        let line = is_line_start.then(|| rest.split_inclusive('\n').next().unwrap_or_default());
-        let length = if let Some(line) = line.filter(|line| fences.is_code(line)) {
-            if fences.0.is_none() {
-                line.trim_end().trim_end_matches(']').len()
-            } else {
-                line.len()
-            }
+        let copied_length = if is_line_start(before)
+            && let Some(length) = code_line_length(rest, &mut fences)
+        {
+            length
         } else if let Some((length, replacement)) = replace(before, rest) {
             output += &replacement;
             offset += length;
             continue;
         } else if first == '`' {
             code_span_length(rest)
-        } else if first == '\\' && rest[1..].starts_with(|it: char| it.is_ascii_punctuation()) {
+        } else if first == '\\' && rest[1..].starts_with(|ch: char| ch.is_ascii_punctuation()) {
+            // The backslash and the character that it escapes.
             2
         } else {
             first.len_utf8()
         };
-        output += &rest[..length];
-        offset += length;
+        output += &rest[..copied_length];
+        offset += copied_length;
     }
     output
-}
-
-/// Returns the length of the code span at the start of `text`, or that of its backticks.
-fn code_span_length(text: &str) -> usize {
-    let inner = text.trim_start_matches('`');
-    let ticks = &text[..text.len() - inner.len()];
-    let end = inner
-        .find(ticks)
-        .filter(|end| !inner[..*end].contains('\n'));
-    end.map_or(ticks.len(), |end| end + 2 * ticks.len())
 }
 
 /// If `text` begins with `open`, returns what follows up to `close`, and the length with both.
@@ -110,18 +161,22 @@ pub fn delimited<'t>(text: &'t str, open: &str, close: &str) -> Option<(&'t str,
 
 /// Like [`delimited`], for brackets that can be nested.
 pub fn bracketed(text: &str, open: char, close: char) -> Option<(&str, usize)> {
-    let (inner, mut depth, mut is_escaped) = (text.strip_prefix(open)?, 1, false);
+    let inner = text.strip_prefix(open)?;
+
     // This search and the limit keep a text full of open brackets from taking long.
     let inner = &inner[..inner.floor_char_boundary(BRACKETED_BYTES_MAX)];
     inner.find(close)?;
-    for (offset, sign) in inner.char_indices() {
+
+    let mut depth = 1;
+    let mut is_escaped = false;
+    for (offset, ch) in inner.char_indices() {
         if !is_escaped {
-            depth += i32::from(sign == open) - i32::from(sign == close);
+            depth += i32::from(ch == open) - i32::from(ch == close);
         }
         if depth == 0 {
             return Some((&inner[..offset], offset + 2));
         }
-        is_escaped = sign == '\\' && !is_escaped;
+        is_escaped = ch == '\\' && !is_escaped;
     }
     None
 }
@@ -131,12 +186,12 @@ pub fn comment(text: &str) -> Option<(&str, usize)> {
     delimited(text, "<!--", "-->").or_else(|| Some((text.strip_prefix("<!--")?, text.len())))
 }
 
-/// Replaces all comments with spaces. Also returns their ranges and contents.
-pub fn blank_comments(text: &str) -> (String, Vec<(Range<usize>, String)>) {
+/// Replaces all comments with spaces. Also returns their contents.
+pub fn blank_comments(text: &str) -> (String, Vec<String>) {
     let mut comments = Vec::new();
-    let blanked = rewrite(text, |before, rest| {
+    let blanked = rewrite(text, |_, rest| {
         let (inner, length) = comment(rest)?;
-        comments.push((before.len()..before.len() + length, inner.to_string()));
+        comments.push(inner.to_string());
         Some((length, " ".repeat(length)))
     });
     (blanked, comments)
@@ -147,8 +202,11 @@ pub fn remove_comments(text: &str) -> (String, Vec<String>) {
     let mut comments = Vec::new();
     let public = rewrite(text, |_, rest| {
         let (inner, length) = comment(rest)?;
-        // An empty one only separates two lists.
-        comments.extend(Some(dedent(inner).trim().to_string()).filter(|it| !it.is_empty()));
+        let content = dedent(inner).trim().to_string();
+        // An empty comment only separates two lists.
+        if !content.is_empty() {
+            comments.push(content);
+        }
         Some((length, String::new()))
     });
     (public, comments)
@@ -157,24 +215,29 @@ pub fn remove_comments(text: &str) -> (String, Vec<String>) {
 /// Returns the name of the HTML tag at the start of `text`, and the length of the tag.
 pub fn html_tag(text: &str) -> Option<(&str, usize)> {
     let inner = text.strip_prefix("</").or_else(|| text.strip_prefix('<'))?;
-    let end = inner.find(|it: char| !it.is_ascii_alphanumeric() && !"-:".contains(it))?;
+    let end = inner.find(|ch: char| !ch.is_ascii_alphanumeric() && !"-:".contains(ch))?;
     let (name, rest) = inner.split_at(end);
-    if !name.starts_with(|it: char| it.is_ascii_alphabetic())
+    if !name.starts_with(|ch: char| ch.is_ascii_alphabetic())
         || name.ends_with(':')
         || !rest.starts_with([' ', '\t', '\n', '/', '>'])
     {
         return None;
     }
-    let (mut quote, mut previous) = (None, ' ');
-    for (offset, sign) in rest.char_indices() {
-        match (quote, sign) {
+
+    // The tag ends with the first `>` outside the quoted value of an attribute.
+    let mut quote = None;
+    let mut previous = ' ';
+    for (offset, ch) in rest.char_indices() {
+        match (quote, ch) {
             (None, '>') => return Some((name, text.len() - rest.len() + offset + 1)),
             (None, '<' | '$' | '`') => return None,
-            (None, '"' | '\'') if previous == '=' => quote = Some(sign),
-            (Some(open), _) if open == sign => quote = None,
+            (None, '"' | '\'') if previous == '=' => quote = Some(ch),
+            (Some(open), _) if open == ch => quote = None,
             _ => {}
         }
-        previous = if sign == ' ' { previous } else { sign };
+        if ch != ' ' {
+            previous = ch;
+        }
     }
     None
 }
@@ -184,15 +247,17 @@ pub fn dedent(text: &str) -> String {
     let indent = |line: &str| line.len() - line.trim_start_matches([' ', '\t']).len();
     let lines = text.lines().filter(|line| !line.trim().is_empty());
     let shared = lines.map(indent).min().unwrap_or(0);
-    let lines = text.split_inclusive('\n');
-    lines
+
+    text.split_inclusive('\n')
         .map(|line| &line[indent(line).min(shared)..])
         .collect()
 }
 
 /// Splits a text at the lines outside code for which `is_separator` holds.
 pub fn split_at_lines(text: &str, is_separator: impl Fn(&str) -> bool) -> Vec<String> {
-    let (mut parts, mut part, mut fences) = (Vec::new(), String::new(), Fences::default());
+    let mut parts = Vec::new();
+    let mut part = String::new();
+    let mut fences = Fences::default();
     for line in text.split_inclusive('\n') {
         if !fences.is_code(line) && is_separator(line.trim_end()) {
             parts.push(std::mem::take(&mut part));
@@ -206,11 +271,15 @@ pub fn split_at_lines(text: &str, is_separator: impl Fn(&str) -> bool) -> Vec<St
 
 /// Escapes a text for an HTML attribute, so that Markdown finds no syntax in it either.
 pub fn encode_attribute(text: &str) -> String {
-    let encode = |sign: char| match sign {
-        _ if sign.is_alphanumeric() || " ./-".contains(sign) => sign.to_string(),
-        _ => format!("&#{};", u32::from(sign)),
-    };
-    text.chars().map(encode).collect()
+    let mut output = String::new();
+    for ch in text.chars() {
+        if ch.is_alphanumeric() || " ./-".contains(ch) {
+            output.push(ch);
+        } else {
+            output += &format!("&#{};", u32::from(ch));
+        }
+    }
+    output
 }
 
 /// Returns an element that records a loss on the slide on which it stands.
@@ -220,9 +289,32 @@ pub fn loss_tag(message: &str) -> String {
 
 /// Shortens a text, so that a message can quote it.
 pub fn excerpt(text: &str) -> String {
-    let line = text.split_whitespace().collect::<Vec<_>>().join(" ");
-    match line.char_indices().nth(70) {
+    let line = single_spaced(text);
+    match line.char_indices().nth(EXCERPT_CHARS_MAX) {
         Some((end, _)) => format!("{}…", &line[..end]),
         None => line,
+    }
+}
+
+/// Advances past the first line of `text`, and returns its length if it is code or a fence.
+fn code_line_length(text: &str, fences: &mut Fences) -> Option<usize> {
+    let line = text.split_inclusive('\n').next().unwrap_or_default();
+    if !fences.is_code(line) {
+        return None;
+    }
+    if fences.is_open() {
+        return Some(line.len());
+    }
+    // The brackets after a closing fence end classes of remark, and are not code.
+    Some(line.trim_end().trim_end_matches(']').len())
+}
+
+/// Returns the length of the code span at the start of `text`, or that of its backticks.
+fn code_span_length(text: &str) -> usize {
+    let inner = text.trim_start_matches('`');
+    let ticks = &text[..text.len() - inner.len()];
+    match inner.find(ticks) {
+        Some(end) if !inner[..end].contains('\n') => end + 2 * ticks.len(),
+        _ => ticks.len(),
     }
 }

@@ -1,9 +1,14 @@
 //! Writes blocks as the Markdown of Synod.
 
-use crate::blocks::{Block, Column, Image, Inline, List, Quote, Table};
+use crate::blocks::{Alignment, Block, Column, Image, Inline, List, Place, Quote, Table};
 use crate::css::Length;
+use crate::escape::{PAUSE, escape, escape_line_start};
+use crate::style::TextStyle;
+use std::ops::RangeInclusive;
 
-const PAUSE: &str = ". . .";
+/// The widths of columns that are written. Others are left to Synod.
+const COLUMN_WIDTHS_PERCENT: RangeInclusive<f64> = 5.0..=95.0;
+const SLIDE_WIDTH_PX: f64 = 1280.0;
 
 /// Writes blocks with blank lines between them.
 pub fn write_blocks(blocks: &[Block]) -> String {
@@ -13,7 +18,9 @@ pub fn write_blocks(blocks: &[Block]) -> String {
         if matches!(block, Block::Columns(_)) && index + 1 < blocks.len() {
             text += "\n\n::bottom::";
         }
-        if !text.is_empty() && (text != PAUSE || parts.last() != Some(&text)) {
+
+        let repeats_pause = text == PAUSE && parts.last() == Some(&text);
+        if !text.is_empty() && !repeats_pause {
             parts.push(text);
         }
     }
@@ -22,20 +29,15 @@ pub fn write_blocks(blocks: &[Block]) -> String {
 
 /// Writes a line without line breaks of Markdown, for a title or a cell of a table.
 pub fn write_single_line(line: &[Inline]) -> String {
-    write_lines(line).collect::<Vec<_>>().join("<br>")
-}
-
-/// Escapes a line, so that it is shown as it is written.
-pub fn escape_line(line: &str) -> String {
-    escape_line_start(&escape(line.trim()))
+    write_lines(line).join("<br>")
 }
 
 fn write_block(block: &Block) -> String {
     match block {
         Block::Paragraph(line) => write_paragraph(line),
-        Block::Caption(line) => write_paragraph(&[Inline::Styled("small", line.clone())]),
+        Block::Caption(line) => write_paragraph(&[Inline::Styled(TextStyle::Small, line.clone())]),
         Block::Heading(_, line) => {
-            format!("## {}", write_lines(line).collect::<Vec<_>>().join(" "))
+            format!("## {}", write_lines(line).join(" "))
         }
         Block::List(list) => write_list(list),
         Block::Quote(quote) => write_quote(quote),
@@ -50,253 +52,228 @@ fn write_block(block: &Block) -> String {
     }
 }
 
-fn write_paragraph(line: &[Inline]) -> String {
-    write_lines(line)
-        .map(|it| escape_line_start(&it))
-        .collect::<Vec<_>>()
-        .join("\n")
+fn write_paragraph(inlines: &[Inline]) -> String {
+    let lines: Vec<String> = write_lines(inlines)
+        .iter()
+        .map(|line| escape_line_start(line))
+        .collect();
+    lines.join("\n")
 }
 
-fn write_lines(line: &[Inline]) -> impl Iterator<Item = String> {
-    let text = write_inlines(line);
-    let lines: Vec<String> = text
+/// Writes running text, and returns those of its lines that are not blank.
+fn write_lines(inlines: &[Inline]) -> Vec<String> {
+    write_inlines(inlines)
         .lines()
-        .map(|it| it.trim_matches(' ').to_string())
-        .collect();
-    lines.into_iter().filter(|it| !it.is_empty())
+        .map(|line| line.trim_matches(' ').to_string())
+        .filter(|line| !line.is_empty())
+        .collect()
 }
 
 fn write_list(list: &List) -> String {
-    let mut lines = Vec::new();
+    let mut items = Vec::new();
     for (index, item) in list.items.iter().enumerate() {
-        let marker = list.start.map_or("- ".to_string(), |start| {
-            format!("{}. ", start as usize + index)
-        });
-        let mut text = String::new();
-        for block in item {
-            // Without blank lines, the list stays tight.
-            let is_tight = match block {
-                Block::List(list) => list.start.is_none_or(|start| start == 1),
-                block => matches!(block, Block::Pause | Block::Code { .. }),
-            };
-            let separator = if is_tight { "\n" } else { "\n\n" };
-            text.extend([
-                if text.is_empty() { "" } else { separator },
-                &write_block(block),
-            ]);
-        }
-        let indented = text.replace('\n', &format!("\n{}", " ".repeat(marker.len())));
-        lines.push(
-            marker
-                + if indented.is_empty() {
-                    "&nbsp;"
-                } else {
-                    &indented
-                },
-        );
+        let marker = match list.start {
+            Some(start) => format!("{}. ", start as usize + index),
+            None => "- ".to_string(),
+        };
+        let indent = " ".repeat(marker.len());
+        let text = write_item(item).replace('\n', &format!("\n{indent}"));
+        items.push(marker + &text);
     }
-    lines.join("\n")
+    items.join("\n")
+}
+
+fn write_item(blocks: &[Block]) -> String {
+    let mut text = String::new();
+    for block in blocks {
+        // Without blank lines, the list stays tight.
+        let is_tight = match block {
+            Block::List(list) => list.start.is_none_or(|start| start == 1),
+            Block::Pause | Block::Code { .. } => true,
+            _ => false,
+        };
+        if !text.is_empty() {
+            text += if is_tight { "\n" } else { "\n\n" };
+        }
+        text += &write_block(block);
+    }
+
+    if text.is_empty() {
+        return "&nbsp;".to_string();
+    }
+    text
 }
 
 fn write_quote(quote: &Quote) -> String {
-    let title = write_lines(&quote.title).collect::<Vec<_>>().join(" ");
-    let head = quote
-        .kind
-        .map(|kind| format!("[!{kind}] {title}").trim_end().to_string() + "\n");
-    let is_joined = matches!(quote.blocks.first(), None | Some(Block::Paragraph(_)));
-    let gap = if head.is_some() && !is_joined {
-        "\n"
-    } else {
-        ""
-    };
-    let text = head.unwrap_or_default() + gap + &write_blocks(&quote.blocks);
-    let lines = text
-        .lines()
-        .map(|line| format!("> {line}").trim_end().to_string());
-    lines.collect::<Vec<_>>().join("\n")
-}
+    let mut text = String::new();
+    if let Some(kind) = quote.kind {
+        let title = write_lines(&quote.title).join(" ");
+        text += format!("[!{}] {title}", kind.keyword()).trim_end();
+        text += match quote.blocks.first() {
+            None | Some(Block::Paragraph(_)) => "\n",
+            Some(_) => "\n\n",
+        };
+    }
+    text += &write_blocks(&quote.blocks);
 
-fn write_table(table: &Table) -> String {
-    let write_row = |row: &Vec<Vec<Inline>>| {
-        let cells = (0..table.alignments.len()).map(|index| {
-            let cell = row
-                .get(index)
-                .into_iter()
-                .flatten()
-                .map(|inline| match inline {
-                    // An escaped bar would be LaTeX's double one.
-                    Inline::Formula(it) => {
-                        Inline::Formula(it.replace("\\|", "\\Vert{}").replace('|', "\\vert{}"))
-                    }
-                    inline => inline.clone(),
-                });
-            let cell = write_single_line(&cell.collect::<Vec<_>>());
-            cell.replace("\\|", "|").replace('|', "\\|")
-        });
-        format!("| {} |", cells.collect::<Vec<_>>().join(" | "))
-    };
-    let mut lines: Vec<String> = table.rows.iter().map(write_row).collect();
-    lines.insert(
-        lines.len().min(1),
-        format!("|{}|", table.alignments.join("|")),
-    );
+    let lines: Vec<String> = text
+        .lines()
+        .map(|line| format!("> {line}").trim_end().to_string())
+        .collect();
     lines.join("\n")
 }
 
+fn write_table(table: &Table) -> String {
+    let mut lines = Vec::new();
+    for row in &table.rows {
+        let mut cells: Vec<String> = row.iter().map(|cell| write_cell(cell)).collect();
+        cells.resize(table.alignments.len(), String::new());
+        lines.push(format!("| {} |", cells.join(" | ")));
+    }
+
+    let rules: Vec<&str> = table
+        .alignments
+        .iter()
+        .map(|alignment| match alignment {
+            Alignment::Default => "---",
+            Alignment::Centre => ":-:",
+            Alignment::Right => "--:",
+        })
+        .collect();
+    let below_head = lines.len().min(1);
+    lines.insert(below_head, format!("|{}|", rules.join("|")));
+    lines.join("\n")
+}
+
+/// Writes a cell of a table, in which every bar has to be escaped exactly once.
+fn write_cell(cell: &[Inline]) -> String {
+    let mut cell = cell.to_vec();
+    for inline in &mut cell {
+        // An escaped bar would be LaTeX's double one.
+        if let Inline::Formula(latex) = inline {
+            *latex = latex.replace("\\|", "\\Vert{}").replace('|', "\\vert{}");
+        }
+    }
+    write_single_line(&cell)
+        .replace("\\|", "|")
+        .replace('|', "\\|")
+}
+
 fn write_columns(columns: &[Column]) -> String {
-    let columns = columns.iter().enumerate().map(|(index, column)| {
+    let mut parts = Vec::new();
+    for (index, column) in columns.iter().enumerate() {
         let side = if index == 0 { "left" } else { "right" };
-        let width = column.width.filter(|it| (5.0..=95.0).contains(it));
-        let width = width.map_or(String::new(), |width| format!(" {width:.0}%"));
-        format!("::{side}{width}::\n\n{}", write_blocks(&column.blocks))
-            .trim_end()
-            .to_string()
-    });
-    columns.collect::<Vec<_>>().join("\n\n")
+        let width = match column.width {
+            Some(width) if COLUMN_WIDTHS_PERCENT.contains(&width) => format!(" {width:.0}%"),
+            _ => String::new(),
+        };
+        let text = format!("::{side}{width}::\n\n{}", write_blocks(&column.blocks));
+        parts.push(text.trim_end().to_string());
+    }
+    parts.join("\n\n")
 }
 
 fn write_image(image: &Image) -> String {
-    let width = image.width.map(|width| match width {
-        Length::Percent(percent) => format!("{:.0}%", percent.clamp(1.0, 100.0)),
-        Length::Pixels(pixels) => format!("{:.0}px", pixels.clamp(1.0, 1280.0)),
-    });
-    let options: Vec<String> = image
-        .place
-        .map(String::from)
-        .into_iter()
-        .chain(width)
-        .collect();
-    let options = if options.is_empty() {
-        String::new()
-    } else {
-        options.join(" ") + ": "
-    };
+    let options = write_image_options(image);
+    let description = escape(image.description.trim());
     let caption = match image.caption.trim() {
         "" => String::new(),
         caption => format!(" \"{}\"", escape(caption).replace('"', "\\\"")),
     };
-    format!(
-        "![{options}{}]({}{caption})",
-        escape(image.description.trim()),
-        image.file.path
-    )
+    format!("![{options}{description}]({}{caption})", image.file.path)
+}
+
+/// Writes what precedes the description of an image, such as `left 40%: `.
+fn write_image_options(image: &Image) -> String {
+    let place = image.place.map(|place| match place {
+        Place::Left => "left",
+        Place::Right => "right",
+        Place::Fill => "fill",
+    });
+    let width = image.width.map(|width| match width {
+        Length::Percent(percent) => format!("{:.0}%", percent.clamp(1.0, 100.0)),
+        Length::Pixels(pixels) => format!("{:.0}px", pixels.clamp(1.0, SLIDE_WIDTH_PX)),
+    });
+    match (place, width.as_deref()) {
+        (Some(place), Some(width)) => format!("{place} {width}: "),
+        (Some(option), None) | (None, Some(option)) => format!("{option}: "),
+        (None, None) => String::new(),
+    }
 }
 
 fn write_inlines(line: &[Inline]) -> String {
     let mut output = String::new();
     for (index, inline) in line.iter().enumerate() {
+        let next = line.get(index + 1);
         let text = match inline {
             Inline::Text(text) => escape(text),
-            Inline::Code(code) => {
-                let ticks = "`".repeat(longest_backtick_run(code) + 1);
-                let padding = if ticks.len() > 1 { " " } else { "" };
-                format!("{ticks}{padding}{code}{padding}{ticks}")
-            }
+            Inline::Code(code) => write_code_span(code),
             Inline::Formula(formula) => formula.clone(),
-            Inline::Styled(tag, inner) => write_styled(tag, inner, &output, line.get(index + 1)),
+            Inline::Styled(style, inner) => write_styled(*style, inner, &output, next),
             Inline::Link(target, inner) => format!("[{}]({target})", write_inlines(inner).trim()),
             Inline::Image(image) => write_image(image),
             Inline::Break => "\n".to_string(),
         };
-        // Without something between them, these neighbours would be read differently.
-        let is_ambiguous = output.ends_with(|it: char| it == '$' || it.is_ascii_alphanumeric())
-            && text.starts_with('$')
-            || output.ends_with('$') && text.starts_with(|it: char| it.is_ascii_digit())
-            || output.ends_with('`') && text.starts_with('`')
-            || output.ends_with('!') && text.starts_with('[')
-            || output.ends_with(']') && text.starts_with('(');
-        if is_ambiguous {
+
+        if needs_separator(&output, &text) {
             output += "&NoBreak;";
         }
-        output += if output.ends_with(' ') {
-            text.trim_start_matches(' ')
+        if output.ends_with(' ') {
+            output += text.trim_start_matches(' ');
         } else {
-            &text
-        };
+            output += &text;
+        }
     }
     output
+}
+
+/// Whether two neighbours would be read differently without something between them.
+fn needs_separator(before: &str, after: &str) -> bool {
+    match after.chars().next() {
+        Some('$') => before.ends_with(|ch: char| ch == '$' || ch.is_ascii_alphanumeric()),
+        Some('0'..='9') => before.ends_with('$'),
+        Some('`') => before.ends_with('`'),
+        Some('[') => before.ends_with('!'),
+        Some('(') => before.ends_with(']'),
+        _ => false,
+    }
+}
+
+fn write_code_span(code: &str) -> String {
+    let ticks = "`".repeat(longest_backtick_run(code) + 1);
+    let padding = if ticks.len() > 1 { " " } else { "" };
+    format!("{ticks}{padding}{code}{padding}{ticks}")
 }
 
 /// Writes words in a tag. Asterisks are easier to edit, but count only between certain neighbours.
-fn write_styled(tag: &str, inner: &[Inline], before: &str, next: Option<&Inline>) -> String {
+fn write_styled(style: TextStyle, inner: &[Inline], before: &str, next: Option<&Inline>) -> String {
+    // The spaces around the words stay outside the markup.
     let text = write_inlines(inner);
     let words = text.trim_matches([' ', '\n']);
-    let Some((lead, tail)) = text.split_once(words).filter(|_| !words.is_empty()) else {
+    if words.is_empty() {
         return text;
-    };
-    let is_boundary = |it: char| it.is_whitespace() || ".,:;!?()\"'/-".contains(it);
-    let ends_word = match next {
+    }
+    let (leading, trailing) = text.split_once(words).unwrap_or_default();
+
+    let is_boundary = |ch: char| ch.is_whitespace() || ".,:;!?()\"'/-".contains(ch);
+    let precedes_boundary = match next {
         Some(Inline::Text(text)) => text.starts_with(is_boundary),
-        next => matches!(next, None | Some(Inline::Break)),
+        None | Some(Inline::Break) => true,
+        Some(_) => false,
     };
-    let is_free = (before.is_empty() || before.ends_with(is_boundary) || !lead.is_empty())
-        && (ends_word || !tail.is_empty())
-        && words.trim() == words
-        && !words.starts_with('*')
-        && !words.ends_with('*');
-    match tag {
-        "strong" if is_free => format!("{lead}**{words}**{tail}"),
-        "em" if is_free => format!("{lead}*{words}*{tail}"),
-        _ => format!("{lead}<{tag}>{words}</{tag}>{tail}"),
-    }
-}
+    let starts_word = !leading.is_empty() || before.is_empty() || before.ends_with(is_boundary);
+    let ends_word = !trailing.is_empty() || precedes_boundary;
+    let has_plain_ends = words.trim() == words && !words.starts_with('*') && !words.ends_with('*');
+    let allows_asterisks = starts_word && ends_word && has_plain_ends;
 
-/// Escapes the signs that have a meaning inside a line.
-fn escape(text: &str) -> String {
-    let (mut output, mut url_end) = (String::new(), 0);
-    let signs = text.replace(|it| it != '[' && it != ']', "");
-    let has_harmless_brackets = signs.replace("[]", "").is_empty()
-        && !text.starts_with('.')
-        && !["](", "]:", "[^", "[!", "!["]
-            .iter()
-            .any(|it| text.contains(it));
-    for (offset, sign) in text.char_indices() {
-        let (before, after) = (&text[..offset], &text[offset + sign.len_utf8()..]);
-        // Synod makes a link of a bare address, and would keep the backslashes in it.
-        if text[offset..].starts_with("http://") || text[offset..].starts_with("https://") {
-            let end = after.find(|it: char| it.is_whitespace() || "<>\"`|$*[]\\".contains(it));
-            url_end = offset + 1 + end.unwrap_or(after.len());
-        }
-        let is_inside_word =
-            before.ends_with(char::is_alphanumeric) && after.starts_with(char::is_alphanumeric);
-        let is_entity = || {
-            after
-                .trim_start_matches(|it: char| it.is_alphanumeric() || it == '#')
-                .starts_with(';')
-        };
-        match sign {
-            _ if offset < url_end => output.push(sign),
-            '[' | ']' if has_harmless_brackets => output.push(sign),
-            // A backslash before a bracket would begin a formula.
-            '[' => output += "&#91;",
-            ']' => output += "&#93;",
-            '\\' => output += "&#92;",
-            '<' if !after.starts_with([' ', '=', '-']) => output += "&lt;",
-            '&' if is_entity() => output += "&amp;",
-            '_' if is_inside_word => output.push(sign),
-            '=' if after.starts_with('=') && !after.starts_with("= ") => output += "&#61;",
-            '*' | '_' | '`' | '$' | '~' | '|' => output.extend(['\\', sign]),
-            _ => output.push(sign),
-        }
-    }
-    output
-}
-
-/// Escapes what would begin a block, or what Synod takes for the markup of another program.
-fn escape_line_start(line: &str) -> String {
-    let rest = line.trim_start_matches(|it: char| it.is_ascii_digit());
-    let (digits, lower) = (&line[..line.len() - rest.len()], line.to_lowercase());
-    if !digits.is_empty() && (rest.starts_with(". ") || rest.starts_with(") ") || rest == ".") {
-        format!("{digits}\\{rest}")
-    } else if line.starts_with(['#', '>', '-', '+', '=', ':', '%', '^']) || line == PAUSE {
-        format!("\\{line}")
-    } else if lower.starts_with("note:") || lower.starts_with("notes:") {
-        format!("**{}", line.replacen(':', "**:", 1))
-    } else {
-        line.to_string()
+    let tag = style.tag();
+    match style {
+        TextStyle::Bold if allows_asterisks => format!("{leading}**{words}**{trailing}"),
+        TextStyle::Italic if allows_asterisks => format!("{leading}*{words}*{trailing}"),
+        _ => format!("{leading}<{tag}>{words}</{tag}>{trailing}"),
     }
 }
 
 fn longest_backtick_run(text: &str) -> usize {
-    text.split(|it| it != '`').map(str::len).max().unwrap_or(0)
+    text.split(|ch| ch != '`').map(str::len).max().unwrap_or(0)
 }

@@ -2,21 +2,47 @@
 
 use crate::blocks::{Block, Inline, Quote};
 use crate::cells::{parse_flag, split_cell_options};
-use crate::convert::{Context, Converter, NESTING_MAX};
+use crate::convert::{Context, Converter};
 use crate::dom::{Element, is_one_of};
-use crate::markup::find_formula;
+use crate::formula::find_formula;
 use crate::results::{find_statements_with_results, is_timer};
 use crate::source::Dialect;
-use crate::text::{delimited, encode_attribute, excerpt};
+use crate::style::BoxKind;
+use crate::text::{after_last, delimited, encode_attribute, excerpt};
 use crate::yaml::Yaml;
 
 const DIAGRAM_LANGUAGES: &str = "d2 dot graphviz mermaid plantuml puml tikz";
 /// The maximum number of lines of a diagram's code that stay on the slide.
 const DIAGRAM_LINES_MAX: usize = 14;
 
+/// A block of code, without the options and marks that are written in it.
+struct Listing {
+    language: String,
+    code: String,
+    /// The lines to highlight at each step, such as `1|2-3`, or nothing.
+    highlights: String,
+}
+
+impl Listing {
+    fn into_block(self) -> Block {
+        let Listing {
+            language,
+            code,
+            highlights,
+        } = self;
+        let info = if highlights.is_empty() {
+            language
+        } else {
+            format!("{language} {{{highlights}}}")
+        };
+        Block::Code { info, code }
+    }
+}
+
 impl Converter<'_> {
     pub(super) fn convert_code(&mut self, element: &Element, context: Context) -> Vec<Block> {
-        let (info, text) = (element.get("info").trim(), element.text());
+        let info = element.get("info").trim();
+        let text = element.text();
         let code = text.trim_start_matches('\n').trim_end();
         let language = parse_language(info);
 
@@ -26,16 +52,15 @@ impl Converter<'_> {
         if language == "math" {
             return vec![Block::Paragraph(self.convert_formula(element, code, true))];
         }
-        let mut words = info.split([' ', '{']);
-        if words.any(|it| it == "magic-move") && context.depth < NESTING_MAX {
+        let is_animated = info.split([' ', '{']).any(|word| word == "magic-move");
+        if is_animated && context.can_nest() {
             return self.convert_code_stages(code, context.nested());
         }
         if info.contains("{monaco-run") {
             self.record_loss("its code no longer runs, so the result is missing");
         }
-        let is_cell = info.starts_with('{')
-            && info[1..].starts_with(char::is_alphabetic)
-            && !info.starts_with("{all");
+
+        let is_cell = is_cell(info);
         let (options, code) = if is_cell {
             split_cell_options(info, code)
         } else {
@@ -46,34 +71,28 @@ impl Converter<'_> {
             return self.convert_diagram(&language, code, context);
         }
 
-        let (code, lines) = match self.deck.dialect {
-            Dialect::Remark => strip_highlight_marks(&code),
-            _ => (
+        let listing = match self.deck.dialect {
+            Dialect::Remark => parse_highlight_marks(language, &code),
+            _ => Listing {
+                language,
                 code,
-                highlighted_lines(info, options.get("code-line-numbers")),
-            ),
-        };
-        let info = if lines.is_empty() {
-            language.clone()
-        } else {
-            format!("{language} {{{lines}}}")
-        };
-        let block = Block::Code {
-            info,
-            code: code.clone(),
+                highlights: highlighted_lines(info, options.get("code-line-numbers")),
+            },
         };
         if is_cell {
-            return self.convert_cell(block, &language, &code, &options, context);
+            self.convert_cell(listing, &options, context)
+        } else if listing.code.is_empty() {
+            Vec::new()
+        } else {
+            vec![listing.into_block()]
         }
-        Vec::from_iter((!code.is_empty()).then_some(block))
     }
 
     /// Converts a block for another output format, of which slides show only the formulas.
     fn convert_raw_block(&mut self, format: &str, code: &str, context: Context) -> Vec<Block> {
         if is_one_of(format, "tex latex") && find_formula("", code).is_some() {
-            let tree = self
-                .renderer
-                .parse(&code.replace("```", "").replace("~~~", ""));
+            let without_fences = code.replace("```", "").replace("~~~", "");
+            let tree = self.renderer.parse(&without_fences);
             return self.convert_nodes(&tree.children, context);
         }
         self.record_loss(format!("raw `{format}` is left out: `{}`", excerpt(code)));
@@ -81,66 +100,63 @@ impl Converter<'_> {
     }
 
     /// Converts code that the other program runs.
-    fn convert_cell(
-        &mut self,
-        block: Block,
-        language: &str,
-        code: &str,
-        options: &Yaml,
-        context: Context,
-    ) -> Vec<Block> {
-        let [echo, include, eval, output] = [
-            ("echo", false),
-            ("include", true),
-            ("eval", true),
-            ("output", true),
-        ]
-        .map(|(key, default)| self.cell_flag(options, key, default));
-        let has_result = include == Some(true) && eval != Some(false) && output != Some(false);
-        let included = code.trim().trim_start_matches("knitr::");
-        if let Some((path, _)) =
-            delimited(included, "include_graphics(", ")").filter(|_| !included.contains('\n'))
-            && has_result
-            && eval.is_some()
+    fn convert_cell(&mut self, cell: Listing, options: &Yaml, context: Context) -> Vec<Block> {
+        let echo = self.cell_flag(options, "echo", false);
+        let include = self.cell_flag(options, "include", true);
+        let eval = self.cell_flag(options, "eval", true);
+        let output = self.cell_flag(options, "output", true);
+        let shows_code = include == Some(true) && echo == Some(true);
+        let shows_output = include == Some(true) && eval != Some(false) && output != Some(false);
+
+        // The result of a cell that only includes an image is known without running it.
+        if shows_output
+            && eval == Some(true)
+            && let Some(path) = find_included_graphic(&cell.code)
         {
             let tree = self.renderer.parse(&write_figure(path, options));
             return self.convert_nodes(&tree.children, context);
         }
 
-        let is_shown = echo == Some(true) && include == Some(true);
-        let mut results = find_statements_with_results(language, code);
-        if has_result && results.iter().any(|it| is_timer(it)) {
+        let statements = find_statements_with_results(&cell.language, &cell.code);
+        if shows_output && statements.iter().any(|statement| is_timer(statement)) {
             self.record_loss("a timer is left out");
         }
-        results.retain(|it| !is_timer(it));
-        let has_result = has_result && !results.is_empty();
-        let first = excerpt(results.first().map_or(code, String::as_str));
+        let first_result = statements.iter().find(|statement| !is_timer(statement));
+        let has_result = shows_output && first_result.is_some();
+
+        let quoted = excerpt(first_result.unwrap_or(&cell.code));
         if echo.is_none() || include.is_none() {
             self.record_loss(format!(
-                "`{first}` is in the notes, because only R can tell whether to show it"
+                "`{quoted}` is in the notes, because only R can tell whether to show it"
             ));
         }
         if has_result {
-            let place = if is_shown {
-                ""
-            } else {
-                "; the code is in the notes"
-            };
-            self.record_loss(format!("the result of running `{first}` is missing{place}"));
+            let mut loss = format!("the result of running `{quoted}` is missing");
+            if !shows_code {
+                loss += "; the code is in the notes";
+            }
+            self.record_loss(loss);
         }
-        if is_shown || context.is_in_notes {
-            return vec![block];
+
+        if shows_code || context.is_in_notes {
+            return vec![cell.into_block()];
         }
-        self.notes.push(block);
-        Vec::from_iter(has_result.then(|| placeholder("Result of code", options.get("fig-cap"))))
+        self.notes.push(cell.into_block());
+        if has_result {
+            vec![placeholder("Result of code", options.get("fig-cap"))]
+        } else {
+            Vec::new()
+        }
     }
 
     /// Returns an option of a cell, or else of the deck. `None` if it is an expression.
     fn cell_flag(&self, options: &Yaml, key: &str, default: bool) -> Option<bool> {
-        let setter = [options, &self.deck.cell_options]
-            .into_iter()
-            .find(|it| it.has(key));
-        setter.map_or(Some(default), |it| parse_flag(it.get(key)))
+        for options in [options, &self.deck.cell_options] {
+            if options.has(key) {
+                return parse_flag(options.get(key));
+            }
+        }
+        Some(default)
     }
 
     fn convert_diagram(&mut self, language: &str, code: String, context: Context) -> Vec<Block> {
@@ -150,8 +166,9 @@ impl Converter<'_> {
                 code,
             }];
         }
-        let is_short = code.lines().count() <= DIAGRAM_LINES_MAX || context.is_in_notes;
-        let place = if is_short {
+
+        let stays = code.lines().count() <= DIAGRAM_LINES_MAX || context.is_in_notes;
+        let place = if stays {
             "on the slide"
         } else {
             "in the notes"
@@ -159,12 +176,13 @@ impl Converter<'_> {
         self.record_loss(format!(
             "a `{language}` diagram is not rendered, and its code is {place}; add it as an SVG"
         ));
+
         // With its language, every build would repeat this message as a warning.
         let block = Block::Code {
             info: String::new(),
             code,
         };
-        if is_short {
+        if stays {
             return vec![block];
         }
         self.notes.push(block);
@@ -185,16 +203,29 @@ impl Converter<'_> {
 
 /// Finds the language in the text after the backticks. That of a raw block begins with `=`.
 fn parse_language(info: &str) -> String {
-    let is_name = |it: char| it.is_ascii_alphanumeric() || "+#=_".contains(it);
-    let language = info
-        .trim_start_matches(['{', '.'])
-        .split(|it| !is_name(it))
-        .next();
-    let language = language.filter(|it| !it.starts_with(|it: char| it.is_ascii_digit()));
-    language
-        .unwrap_or_default()
-        .trim_end_matches('=')
-        .to_lowercase()
+    let is_name = |ch: char| ch.is_ascii_alphanumeric() || "+#=_".contains(ch);
+    let info = info.trim_start_matches(['{', '.']);
+    let first_word = info.split(|ch| !is_name(ch)).next().unwrap_or_default();
+    if first_word.starts_with(|ch: char| ch.is_ascii_digit()) {
+        return String::new();
+    }
+    first_word.trim_end_matches('=').to_lowercase()
+}
+
+/// Whether the text after the backticks begins a cell, as `{r}` does. `{all|2}` highlights lines.
+fn is_cell(info: &str) -> bool {
+    info.strip_prefix('{')
+        .is_some_and(|rest| rest.starts_with(char::is_alphabetic) && !rest.starts_with("all"))
+}
+
+/// Returns the argument of `include_graphics`, if that call is the only line of a cell.
+fn find_included_graphic(code: &str) -> Option<&str> {
+    let call = code.trim().trim_start_matches("knitr::");
+    if call.contains('\n') {
+        return None;
+    }
+    let (path, _) = delimited(call, "include_graphics(", ")")?;
+    Some(path)
 }
 
 /// Returns the box that marks where something is missing.
@@ -206,7 +237,7 @@ fn placeholder(title: &str, detail: &str) -> Block {
     };
     let title = vec![Inline::Text(format!("{title}{detail}"))];
     Block::Quote(Quote {
-        kind: Some("NOTE"),
+        kind: Some(BoxKind::Note),
         title,
         blocks: Vec::new(),
     })
@@ -214,57 +245,65 @@ fn placeholder(title: &str, detail: &str) -> Block {
 
 /// Finds lines such as `1|2-3` in the forms of Slidev, Marp, reveal.js and Quarto.
 fn highlighted_lines(info: &str, option: &str) -> String {
-    let is_lines = |text: &&str| {
-        let is_word = |it: &str| it.parse::<u16>().is_ok() || is_one_of(it, " all none hide *");
-        text.contains(|it: char| it.is_ascii_digit())
-            && text.split(['|', ',', '-', ' ']).all(is_word)
-    };
     // reveal.js puts the number of the first line before a colon.
-    let parts = info
+    let candidates = info
         .split(['{', '}', '[', ']', '"'])
         .skip(1)
-        .filter_map(|it| it.rsplit(':').next().filter(|_| !it.contains("startLine")));
-    let lines = parts.chain([option]).find(is_lines).unwrap_or_default();
+        .filter(|part| !part.contains("startLine"))
+        .map(|part| after_last(part, ':'));
+    let lines = candidates
+        .chain([option])
+        .find(|candidate| is_line_selection(candidate))
+        .unwrap_or_default();
     lines.replace("hide", "none").replace(' ', "")
 }
 
-/// Removes remark's `*` before lines and xaringan's `#<<` after them. Also returns the numbers of
-/// these lines.
-fn strip_highlight_marks(code: &str) -> (String, String) {
+fn is_line_selection(text: &str) -> bool {
+    let is_keyword = |word: &str| matches!(word, "" | "all" | "none" | "hide" | "*");
+    let mut words = text.split(['|', ',', '-', ' ']);
+    text.contains(|ch: char| ch.is_ascii_digit())
+        && words.all(|word| word.parse::<u16>().is_ok() || is_keyword(word))
+}
+
+/// Turns remark's `*` before lines, and xaringan's `#<<` after them, into highlights.
+fn parse_highlight_marks(language: String, code: &str) -> Listing {
     let is_list = code.lines().all(|line| line.starts_with('*'));
-    let (mut lines, mut numbers) = (Vec::new(), Vec::new());
-    for (line, number) in code.lines().zip(1..) {
-        let starred = line
-            .strip_prefix('*')
-            .filter(|it| !is_list && !it.starts_with(['/', '*']));
-        let unmarked = starred
-            .or_else(|| line.strip_suffix("#<<"))
-            .map(str::trim_end);
-        numbers.extend(unmarked.map(|_| format!("{number}")));
-        // A star before a space takes the place of another one.
-        let indent = if starred.is_some_and(|it| it.starts_with(' ')) {
-            " "
+    let mut lines = Vec::new();
+    let mut numbers = Vec::new();
+    for (number, line) in (1_usize..).zip(code.lines()) {
+        if !is_list
+            && let Some(rest) = line.strip_prefix('*')
+            && !rest.starts_with(['/', '*'])
+        {
+            // In an indented line, the star takes the place of a space.
+            let indent = if rest.starts_with(' ') { " " } else { "" };
+            lines.push(format!("{indent}{}", rest.trim_end()));
+            numbers.push(number.to_string());
+        } else if let Some(rest) = line.strip_suffix("#<<") {
+            lines.push(rest.trim_end().to_string());
+            numbers.push(number.to_string());
         } else {
-            ""
-        };
-        lines.push([indent, unmarked.unwrap_or(line)].concat());
+            lines.push(line.to_string());
+        }
     }
-    (lines.join("\n"), numbers.join(","))
+
+    Listing {
+        language,
+        code: lines.join("\n"),
+        highlights: numbers.join(","),
+    }
 }
 
 /// Returns the HTML of a figure that a cell includes.
 fn write_figure(path: &str, options: &Yaml) -> String {
     let unquote = |text: &str| encode_attribute(text.trim_matches(['"', '\'']));
-    let option = |name: &str| {
-        ['.', '-']
-            .map(|it| unquote(options.get(&format!("fig{it}{name}"))))
-            .concat()
-    };
-    let (path, description, caption) = (unquote(path), option("alt"), option("cap"));
-    let image = format!("<img src=\"{path}\" alt=\"{description}\">");
-    if caption.is_empty() {
-        image
-    } else {
-        format!("{image}\n\n<figcaption>{caption}</figcaption>")
+    // knitr spells these options with a dot, and Quarto with a hyphen.
+    let description = unquote(options.get("fig.alt")) + &unquote(options.get("fig-alt"));
+    let caption = unquote(options.get("fig.cap")) + &unquote(options.get("fig-cap"));
+
+    let mut html = format!("<img src=\"{}\" alt=\"{description}\">", unquote(path));
+    if !caption.is_empty() {
+        html += &format!("\n\n<figcaption>{caption}</figcaption>");
     }
+    html
 }

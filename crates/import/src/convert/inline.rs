@@ -3,17 +3,13 @@
 use crate::blocks::{Block, Inline, plain_text};
 use crate::convert::{Context, Converter};
 use crate::css::{self, Colour};
-use crate::dom::{Element, Node, is_block_tag, is_one_of};
+use crate::dom::{Element, Node, is_block_tag};
 use crate::latex;
 use crate::source::Dialect;
-use crate::text::excerpt;
+use crate::style::TextStyle;
+use crate::text::{excerpt, starts_with_any};
 use percent_encoding::{AsciiSet, CONTROLS, utf8_percent_encode};
 
-/// The elements whose text says all that they mean, and those that are converted.
-const KNOWN_TAGS: &str = "a abbr b bdi big body br cite code col colgroup del dfn em font i img \
-    ins kbd label link mark meta nobr picture q s samp small source span strike strong sub sup \
-    time tt u var wbr v-click v-after v-mark v-drag transform x-image x-math x-pause x-loss \
-    iframe video audio embed object youtube";
 /// The characters that would end the target of a link, or begin other markup in it.
 const LINK_SIGNS: &AsciiSet = &CONTROLS
     .add(b' ')
@@ -45,18 +41,17 @@ impl Converter<'_> {
         line
     }
 
-    fn convert_inline(&mut self, element: &Element, mut context: Context) -> Vec<Inline> {
-        self.record_component(element);
+    fn convert_inline(&mut self, element: &Element, context: Context) -> Vec<Inline> {
+        self.record_element_losses(element);
         if css::is_step(element) {
             self.record_loss(
                 "an animation step inside a line or a table is shown together with the surrounding \
                  text",
             );
         }
-        if element.classes().any(|class| class.starts_with("width-")) {
-            context.image_width = css::size(element, "width");
-        }
-        let mut inner = match element.name.as_str() {
+
+        let context = context.with_image_width_of(element);
+        let mut line = match element.name.as_str() {
             "br" => return vec![Inline::Break],
             "x-math" => {
                 return self.convert_formula(element, element.get("tex"), element.has("display"));
@@ -65,113 +60,118 @@ impl Converter<'_> {
             "iframe" | "video" | "audio" | "embed" | "object" | "youtube" => {
                 return vec![self.convert_embedded(element)];
             }
-            "code" | "kbd" | "tt" | "samp" | "pre" => {
-                let code = collapse_spaces(element.text().trim());
-                if matches!(self.deck.dialect, Dialect::Quarto | Dialect::Remark)
-                    && ["r ", "{r} ", "{python} "]
-                        .iter()
-                        .any(|it| code.starts_with(it))
-                {
-                    self.record_loss(format!(
-                        "`{}` is shown instead of its result",
-                        excerpt(&code)
-                    ));
-                }
-                Vec::from_iter((!code.is_empty()).then_some(Inline::Code(code)))
-            }
+            "code" | "kbd" | "tt" | "samp" | "pre" => self.convert_code_span(element),
             _ => self.convert_inlines(&element.children, context),
         };
+        if element.name == "i" && element.has("class") && line.is_empty() {
+            let icon = excerpt(element.get("class"));
+            self.record_loss(format!("the icon `{icon}` is left out"));
+        }
 
-        if element.name == "i" && element.has("class") && inner.is_empty() {
-            self.record_loss(format!(
-                "the icon `{}` is left out",
-                excerpt(element.get("class"))
-            ));
-        }
-        inner = apply_tags(element, inner);
+        line = apply_styles_of(element, line);
         if element.name == "a" && !element.get("href").is_empty() {
-            inner = self.convert_link(element.get("href"), inner);
+            line = self.convert_link(element.get("href"), line);
         }
+
+        // Where only running text is possible, a block gets a line of its own.
         if is_block_tag(&element.name) && element.name != "pre" {
-            inner.insert(
-                0,
-                if element.name == "li" {
-                    Inline::Text("• ".into())
-                } else {
-                    Inline::Break
-                },
-            );
-            inner.push(Inline::Break);
+            let start = match element.name.as_str() {
+                "li" => Inline::Text("• ".into()),
+                _ => Inline::Break,
+            };
+            line.insert(0, start);
+            line.push(Inline::Break);
         }
-        inner
+        line
     }
 
-    fn convert_link(&mut self, href: &str, words: Vec<Inline>) -> Vec<Inline> {
+    fn convert_code_span(&mut self, element: &Element) -> Vec<Inline> {
+        let code = collapse_spaces(element.text().trim());
+        if code.is_empty() {
+            return Vec::new();
+        }
+
+        let runs_code = matches!(self.deck.dialect, Dialect::Quarto | Dialect::Remark);
+        if runs_code && starts_with_any(&code, &["r ", "{r} ", "{python} "]) {
+            let quoted = excerpt(&code);
+            self.record_loss(format!("`{quoted}` is shown instead of its result"));
+        }
+        vec![Inline::Code(code)]
+    }
+
+    fn convert_link(&mut self, href: &str, content: Vec<Inline>) -> Vec<Inline> {
         // An image on the web has become a link itself, and links cannot be nested.
-        let unlink = |it: Inline| {
-            if let Inline::Link(_, inner) = it {
-                inner
-            } else {
-                vec![it]
+        let mut words = Vec::new();
+        for inline in content {
+            match inline {
+                Inline::Link(_, inner) => words.extend(inner),
+                other => words.push(other),
             }
-        };
-        let mut words: Vec<Inline> = words.into_iter().flat_map(unlink).collect();
+        }
+
         // Synod does not arrange an image inside a link, so it needs a size.
         for word in &mut words {
             if let Inline::Image(image) = word {
-                image
-                    .width
-                    .get_or_insert(css::Length::Pixels(image.file.width as f64));
+                let natural = css::Length::Pixels(image.file.width as f64);
+                image.width.get_or_insert(natural);
             }
         }
-        match self.resolve_link(href) {
-            Some(target) if plain_text(&words).trim().is_empty() => {
-                vec![Inline::Link(target, vec![Inline::Text(href.to_string())])]
-            }
-            Some(target) => vec![Inline::Link(target, words)],
-            None => {
-                self.record_loss(format!("the link to `{}` is now plain text", excerpt(href)));
-                words
-            }
+
+        let Some(target) = self.resolve_link(href) else {
+            self.record_loss(format!("the link to `{}` is now plain text", excerpt(href)));
+            return words;
+        };
+        if plain_text(&words).trim().is_empty() {
+            words = vec![Inline::Text(href.to_string())];
         }
+        vec![Inline::Link(target, words)]
     }
 
     /// Returns the target of a link in the new deck, if it leads to the web or to a slide.
     pub(super) fn resolve_link(&self, href: &str) -> Option<String> {
         let href = href.trim();
-        let is_mail = href.contains('@') && !href.contains(['/', ':']);
-        let scheme = match href {
-            _ if ["https://", "http://", "mailto:"]
-                .iter()
-                .any(|it| href.len() > it.len() && href.starts_with(it)) =>
-            {
-                ""
-            }
-            _ if href.starts_with("//") => "https:",
-            _ if href.starts_with("www.") => "https://",
-            _ if is_mail => "mailto:",
-            _ => {
-                let name = href.trim_start_matches(['#', '/']);
-                let slides = &self.deck.slides;
-                let first = usize::from(!href.starts_with("#/"));
-                let numbered = name
-                    .parse::<usize>()
-                    .ok()
-                    .and_then(|it| it.checked_sub(first));
-                let index = numbered.or_else(|| {
-                    slides
-                        .iter()
-                        .position(|it| !name.is_empty() && it.id == name)
-                })?;
-                slides.get(index).filter(|it| !it.is_hidden)?;
-                return Some(if index == 0 {
-                    "index.html".to_string()
-                } else {
-                    format!("{}.html", index + 1)
-                });
-            }
+        let has_scheme = ["https://", "http://", "mailto:"]
+            .iter()
+            .any(|scheme| href.len() > scheme.len() && href.starts_with(scheme));
+        let is_mail_address = href.contains('@') && !href.contains(['/', ':']);
+
+        let missing_scheme = if has_scheme {
+            ""
+        } else if href.starts_with("//") {
+            "https:"
+        } else if href.starts_with("www.") {
+            "https://"
+        } else if is_mail_address {
+            "mailto:"
+        } else {
+            return self.resolve_slide_link(href);
         };
-        Some(format!("{scheme}{}", utf8_percent_encode(href, LINK_SIGNS)))
+        let encoded = utf8_percent_encode(href, LINK_SIGNS);
+        Some(format!("{missing_scheme}{encoded}"))
+    }
+
+    /// Returns the page of the slide that a link names by number or by id, unless it is hidden.
+    fn resolve_slide_link(&self, href: &str) -> Option<String> {
+        let name = href.trim_start_matches(['#', '/']);
+        if name.is_empty() {
+            return None;
+        }
+
+        // The links of reveal.js, such as `#/2`, count from 0.
+        let first_number = if href.starts_with("#/") { 0 } else { 1 };
+        let slides = &self.deck.slides;
+        let index = match name.parse::<usize>() {
+            Ok(number) if number >= first_number => number - first_number,
+            _ => slides.iter().position(|slide| slide.id == name)?,
+        };
+        if slides.get(index)?.is_hidden {
+            return None;
+        }
+
+        Some(match index {
+            0 => "index.html".to_string(),
+            _ => format!("{}.html", index + 1),
+        })
     }
 
     /// Converts the formula of an element. One with invisible parts is complete only in the notes.
@@ -186,6 +186,7 @@ impl Converter<'_> {
         let Some(public) = latex::remove_invisible(&latex, background) else {
             return self.add_formula(&latex, is_display);
         };
+
         let complete = Inline::Code(latex.trim().to_string());
         self.notes.push(Block::Paragraph(vec![complete]));
         self.record_loss("hidden parts of a formula have been moved to the notes");
@@ -208,68 +209,70 @@ impl Converter<'_> {
     }
 }
 
-/// Returns the tags of Synod for the name and the style of an element.
-pub fn find_tags(element: &Element) -> Vec<&'static str> {
-    let own = tag_style(element);
-    let styles = css::text_styles(element).into_iter();
-    styles.filter(|it| Some(*it) != own).chain(own).collect()
+/// Returns the styles of Synod for the CSS and the tag of an element, the innermost first.
+pub fn find_styles(element: &Element) -> Vec<TextStyle> {
+    let mut styles = css::text_styles(element);
+    if let Some(outermost) = tag_style(element) {
+        styles.retain(|style| *style != outermost);
+        styles.push(outermost);
+    }
+    styles
 }
 
-/// Puts a line into the tags for an element.
-pub fn apply_tags(element: &Element, line: Vec<Inline>) -> Vec<Inline> {
-    let tags = find_tags(element).into_iter();
-    tags.fold(line, |line, tag| apply_tag(tag, &line))
+/// Gives a line the styles of an element.
+pub fn apply_styles_of(element: &Element, mut line: Vec<Inline>) -> Vec<Inline> {
+    for style in find_styles(element) {
+        line = style_words(&line, style);
+    }
+    line
 }
 
-/// Returns the tag of Synod that means the same as that of an element.
-fn tag_style(element: &Element) -> Option<&'static str> {
+/// Returns the style of Synod that means the same as the tag of an element.
+fn tag_style(element: &Element) -> Option<TextStyle> {
     Some(match element.name.as_str() {
-        "b" | "strong" => "strong",
-        "i" | "em" | "cite" | "dfn" | "var" => "em",
-        "s" | "del" | "strike" => "del",
-        "u" | "ins" => "u",
-        "mark" | "v-mark" => "mark",
-        "small" => "small",
-        "sub" => "sub",
-        "sup" => "sup",
-        "span" if element.has_class("sub subscript") => "sub",
-        "span" if element.has_class("sup super superscript") => "sup",
-        "span" if element.has_class("small smaller tiny footnote aside") => "small",
+        "b" | "strong" => TextStyle::Bold,
+        "i" | "em" | "cite" | "dfn" | "var" => TextStyle::Italic,
+        "s" | "del" | "strike" => TextStyle::Struck,
+        "u" | "ins" => TextStyle::Underlined,
+        "mark" | "v-mark" => TextStyle::Highlighted,
+        "small" => TextStyle::Small,
+        "sub" => TextStyle::Subscript,
+        "sup" => TextStyle::Superscript,
+        "span" if element.has_class("sub subscript") => TextStyle::Subscript,
+        "span" if element.has_class("sup super superscript") => TextStyle::Superscript,
+        "span" if element.has_class("small smaller tiny footnote aside") => TextStyle::Small,
         _ => return None,
     })
 }
 
-/// Whether nothing is lost if an element is converted.
-pub fn is_known(element: &Element) -> bool {
-    !element.has("x-source") || is_block_tag(&element.name) || is_one_of(&element.name, KNOWN_TAGS)
-}
-
-/// Puts a line into a tag. Images stay outside, where they can become blocks.
-fn apply_tag(tag: &'static str, line: &[Inline]) -> Vec<Inline> {
-    let unnest = |it: Inline| match it {
-        Inline::Styled(inner_tag, inner) if inner_tag == tag => inner,
-        it => vec![it],
-    };
-    let is_image = |it: &Inline| matches!(it, Inline::Image(_));
-    let parts = line.chunk_by(|one, other| is_image(one) == is_image(other));
-    let parts = parts.flat_map(|part| {
-        if part.iter().any(is_image) || plain_text(part).trim().is_empty() {
-            return part.to_vec();
+/// Gives a style to the words of a line. Images stay outside, where they can become blocks.
+fn style_words(line: &[Inline], style: TextStyle) -> Vec<Inline> {
+    let mut output = Vec::new();
+    for run in line.chunk_by(|one, other| one.is_image() == other.is_image()) {
+        if run.iter().any(Inline::is_image) || plain_text(run).trim().is_empty() {
+            output.extend_from_slice(run);
+            continue;
         }
-        vec![Inline::Styled(
-            tag,
-            part.iter().cloned().flat_map(unnest).collect(),
-        )]
-    });
-    parts.collect()
+
+        // Words that already have this style do not get it twice.
+        let mut words = Vec::new();
+        for inline in run {
+            match inline {
+                Inline::Styled(own, inner) if *own == style => words.extend_from_slice(inner),
+                other => words.push(other.clone()),
+            }
+        }
+        output.push(Inline::Styled(style, words));
+    }
+    output
 }
 
 /// Replaces each run of white space with a space, as browsers do.
 fn collapse_spaces(text: &str) -> String {
     let mut output = String::new();
-    for sign in text.chars() {
-        if !sign.is_ascii_whitespace() {
-            output.push(sign);
+    for ch in text.chars() {
+        if !ch.is_ascii_whitespace() {
+            output.push(ch);
         } else if !output.ends_with(' ') {
             output.push(' ');
         }

@@ -1,23 +1,27 @@
-//! Copies images, and turns videos and whatever else is on the web into links.
+//! Sizes and places images, and turns videos and whatever else is on the web into links.
 
-use crate::blocks::{Block, Image, Inline, trim_line};
+use crate::blocks::{Block, Image, Inline, Place, trim_line};
+use crate::convert::image_file::copy_image;
+use crate::convert::image_label::{ImageLabel, is_background};
 use crate::convert::{Context, Converter};
-use crate::css::{self, Length};
-use crate::dom::{Element, is_one_of};
-use crate::host::{ANCESTORS, CopiedImage, is_relative};
-use crate::source::Dialect;
-use crate::text::excerpt;
-use base64::Engine;
-use base64::prelude::BASE64_STANDARD;
+use crate::css::{self, Dimension, Length};
+use crate::dom::Element;
+use crate::host::CopiedImage;
+use crate::style::TextStyle;
+use crate::text::{after_last, contains_any, excerpt, non_empty};
 use percent_encoding::percent_decode_str;
 
-const IMAGE_EXTENSIONS: &str = "avif gif jpeg jpg png svg webp";
-/// The words in a description that are options for Marp.
-const MARP_OPTIONS: &str = "bg left right center fit contain cover auto vertical w h width height \
-    blur brightness contrast drop-shadow grayscale hue-rotate invert opacity saturate sepia";
-/// The height in pixels up to which an image stays inside its line.
-const ICON_HEIGHT: f64 = 80.0;
-const SLIDE_HEIGHT: f64 = 720.0;
+/// An image stays inside its line up to this height, and below this width.
+const ICON_HEIGHT_PX: f64 = 80.0;
+const ICON_WIDTH_PX: f64 = 300.0;
+/// The rough size of one percent, for deciding whether an image is an icon.
+const PIXELS_PER_PERCENT: f64 = 12.0;
+const SLIDE_HEIGHT_PX: f64 = 720.0;
+/// The default width of a background that takes one side of its slide.
+const SPLIT_BACKGROUND_WIDTH: Length = Length::Percent(50.0);
+/// The width of a faded background, which is moved beside the text.
+const FADED_BACKGROUND_WIDTH: Length = Length::Percent(35.0);
+const YOUTUBE_WATCH_URL: &str = "https://www.youtube.com/watch?v=";
 
 impl Converter<'_> {
     /// Copies the logo of the deck, and returns its path or nothing.
@@ -25,319 +29,238 @@ impl Converter<'_> {
         if url.is_empty() {
             return String::new();
         }
-        let copied = self.copy_image(url).map(|image| image.path);
-        copied.unwrap_or_else(|message| {
-            self.record_loss(format!("the logo `{}` {message}", excerpt(url)));
-            String::new()
-        })
+        match copy_image(url, &self.folder, self.host) {
+            Ok(image) => image.path,
+            Err(message) => {
+                self.record_loss(format!("the logo `{}` {message}", excerpt(url)));
+                String::new()
+            }
+        }
     }
 
     /// Converts a background, or an image with a caption.
     pub(super) fn convert_figure(&mut self, element: &Element, context: Context) -> Vec<Block> {
-        let mut blocks = match self.convert_image(element, context) {
+        let mut blocks = Vec::new();
+        match self.convert_image(element, context) {
             Inline::Image(image) if image.place.is_some() => {
                 self.footnotes.push(Block::Images(vec![image]));
-                Vec::new()
             }
-            Inline::Image(image) => vec![Block::Images(vec![image])],
-            link if is_background(element) && !context.is_in_notes => {
-                self.footnotes
-                    .push(Block::Paragraph(vec![Inline::Styled("small", vec![link])]));
-                Vec::new()
+            Inline::Image(image) => blocks.push(Block::Images(vec![image])),
+            words if is_background(element) && !context.is_in_notes => {
+                let small = Inline::Styled(TextStyle::Small, vec![words]);
+                self.footnotes.push(Block::Paragraph(vec![small]));
             }
-            link => vec![Block::Paragraph(vec![link])],
-        };
+            words => blocks.push(Block::Paragraph(vec![words])),
+        }
+
         if element.has("data-figure") {
             let caption = trim_line(self.convert_inlines(&element.children, context));
-            blocks.extend((!caption.is_empty()).then_some(Block::Caption(caption)));
+            if !caption.is_empty() {
+                blocks.push(Block::Caption(caption));
+            }
         }
         blocks
     }
 
     /// Returns an image, or the words that stand for it.
     pub(super) fn convert_image(&mut self, element: &Element, context: Context) -> Inline {
-        let mut urls = ["src", "data-src", ":src"]
-            .into_iter()
-            .map(|it| element.get(it));
-        let url = urls
-            .find(|it| !it.is_empty())
+        let url = first_attribute(element, &["src", "data-src", ":src"])
             .unwrap_or_default()
             .trim_matches('\'');
-        let (options, description) = split_description(element, self.deck.dialect == Dialect::Marp);
-        if let Some(target) = self.resolve_link(url).filter(|_| url.contains("//")) {
+        let label = ImageLabel::parse(element, self.deck.dialect);
+        if url.contains("//")
+            && let Some(target) = self.resolve_link(url)
+        {
             self.record_loss(format!("a remote image is now a link: {url}"));
-            let host = url.split('/').nth(2).unwrap_or_default();
-            let words = if description.is_empty() {
-                host
-            } else {
-                &description
-            };
+            let words = non_empty(&label.description).unwrap_or(host_name(url));
             return Inline::Link(target, vec![Inline::Text(format!("Image: {words}"))]);
         }
 
-        let description = if description.is_empty() {
-            describe_by_name(url)
-        } else {
-            description
+        let description = match label.description.as_str() {
+            "" => describe_by_name(url),
+            description => description.to_string(),
         };
         let tooltip = element.get("title").trim();
         if !tooltip.is_empty() && !description.contains(tooltip) {
             self.record_loss(format!("the tooltip `{}` is left out", excerpt(tooltip)));
         }
+
         let copied = if context.is_in_notes {
             Err("cannot be shown in notes or in the footer".into())
         } else {
-            self.copy_image(url)
+            copy_image(url, &self.folder, self.host)
         };
-        match copied {
-            Ok(file) => {
-                let mut image = Image {
-                    file,
-                    description,
-                    caption: String::new(),
-                    place: None,
-                    width: None,
-                };
-                self.place_image(&mut image, element, &options);
-                image.width = image.width.or(context.image_width);
-                Inline::Image(image)
-            }
+        let file = match copied {
+            Ok(file) => file,
             Err(message) => {
                 self.record_loss(format!("the image `{}` {message}", excerpt(url)));
-                Inline::Styled("em", vec![Inline::Text(format!("(Image: {description})"))])
+                return placeholder("Image", &description);
             }
-        }
-    }
-
-    /// Sets the side and the width of an image.
-    fn place_image(&self, image: &mut Image, element: &Element, options: &[String]) {
-        let option = |names: &str| {
-            let mut pairs = options
-                .iter()
-                .map(|it| it.split_once(':').unwrap_or((it, "")));
-            pairs.find(|(name, _)| is_one_of(name, names))
-        };
-        let length = |names: &str, dimension: &str| {
-            option(names)
-                .and_then(|it| Length::parse(it.1))
-                .or_else(|| css::size(element, dimension))
-        };
-        let (scale, ratio) = (
-            self.deck.dialect.pixel_size(),
-            image.file.width as f64 / image.file.height.max(1) as f64,
-        );
-        image.width = match (length("w width", "width"), length("h height", "height")) {
-            (Some(Length::Pixels(width)), _) => Some(Length::Pixels(width * scale)),
-            (_, Some(Length::Pixels(height))) => Some(Length::Pixels(height * scale * ratio)),
-            (None, Some(Length::Percent(height))) => {
-                Some(Length::Pixels(height / 100.0 * SLIDE_HEIGHT * ratio))
-            }
-            (width, _) => width,
         };
 
-        let side = option("left right").filter(|_| option("bg").is_some());
-        let floats = |side: &str| {
-            element.style("float") == side
-                || element.get("align") == side
-                || element.has_class(&format!("float-{side} {side}-0"))
+        let mut image = Image {
+            width: self.find_width(element, &label, &file),
+            file,
+            description,
+            caption: String::new(),
+            place: None,
         };
-        if let Some((side, width)) = side {
-            image.place = Some(if side == "left" { "left" } else { "right" });
-            image.width = Length::parse(width).or(Some(Length::Percent(50.0)));
-        } else if option("opacity").is_some() && option("bg").is_some() {
-            // Synod cannot fade an image, and in full colour it would drown the text.
-            (image.place, image.width) = (Some("right"), Some(Length::Percent(35.0)));
-        } else if option("bg").is_some() {
-            let is_scaled = image.width.is_some() || options.iter().any(|it| it.ends_with('%'));
-            let is_whole = is_scaled || option("fit contain auto").is_some();
-            let is_first = !self
-                .footnotes
-                .iter()
-                .any(|it| matches!(it, Block::Images(_)));
-            image.place = (!is_whole && is_first).then_some("fill");
-            image.width = None;
-        } else if !is_icon(image) {
-            image.place = ["left", "right"].into_iter().find(|side| floats(side));
+        if label.has_option("bg") {
+            self.place_background(&mut image, &label);
+        } else if !is_icon(&image) {
+            image.place = floating_side(element);
         }
-    }
-
-    fn copy_image(&mut self, url: &str) -> Result<CopiedImage, String> {
-        if let Some((kind, data)) = url
-            .strip_prefix("data:image/")
-            .and_then(|it| it.split_once(','))
-        {
-            let bytes = match kind.ends_with(";base64") {
-                true => BASE64_STANDARD
-                    .decode(data.replace(char::is_whitespace, ""))
-                    .unwrap_or_default(),
-                false => percent_decode_str(data).collect(),
-            };
-            let extension = kind.split([';', '+']).next().unwrap_or_default();
-            return self.host.add_image(&format!("embedded.{extension}"), bytes);
-        }
-        if url.contains("//") && !is_relative(url) {
-            return Err("is not downloaded; save a copy in the deck".to_string());
-        }
-
-        let path = url.split(['?', '#']).next().unwrap_or_default();
-        let path = percent_decode_str(path)
-            .decode_utf8_lossy()
-            .replace('\\', "/");
-        let extension = path.rsplit_once('.').filter(|(_, it)| !it.contains('/'));
-        let (stem, extension) = extension.unwrap_or((&path, ""));
-        if is_one_of(&extension.to_lowercase(), IMAGE_EXTENSIONS) {
-            let (bytes, path) = self
-                .find_file(&path)
-                .ok_or("is missing, or too large to read")?;
-            return self.host.add_image(&path, bytes);
-        }
-        // Quarto adds an extension, and a figure for LaTeX often has a twin for the web.
-        let stem = if is_one_of(extension, "eps pdf") {
-            stem
-        } else {
-            &path
-        };
-        let twins = IMAGE_EXTENSIONS.split(' ').map(|it| format!("{stem}.{it}"));
-        match [format!("{path}.png")]
-            .into_iter()
-            .chain(twins)
-            .find_map(|it| self.find_file(&it))
-        {
-            Some((bytes, path)) => self.host.add_image(&path, bytes),
-            None if extension.is_empty() => Err("is missing".into()),
-            None => {
-                Err("is in a format that browsers cannot display; save it as PNG or SVG".into())
-            }
-        }
-    }
-
-    /// Returns the bytes of a file, and where it is.
-    fn find_file(&self, path: &str) -> Option<(Vec<u8>, String)> {
-        // A leading slash stands for the root of the project, or for Slidev's folder `public`.
-        let inner = path.trim_start_matches('/');
-        let roots = if inner.len() < path.len() {
-            &ANCESTORS[..]
-        } else {
-            &[""]
-        };
-        // Obsidian names an image without its folder.
-        let folders = [
-            self.folder.as_str(),
-            "public/",
-            "attachments/",
-            "Attachments/",
-        ]
-        .into_iter()
-        .chain(roots.iter().copied());
-        let mut paths = folders
-            .map(|folder| format!("{folder}{inner}"))
-            .filter(|it| is_relative(it));
-        paths.find_map(|path| Some((self.host.read_file(&path)?, path)))
+        image.width = image.width.or(context.image_width);
+        Inline::Image(image)
     }
 
     /// Returns the link that stands for a video or an embedded page.
     pub(super) fn convert_embedded(&mut self, element: &Element) -> Inline {
-        let sources = std::iter::once(element).chain(element.elements());
-        let mut urls = sources.flat_map(|it| ["src", "data-src", "data"].map(|name| it.get(name)));
-        let url = match element.name.as_str() {
-            "youtube" => format!("https://www.youtube.com/watch?v={}", element.get("id")),
-            _ => urls
-                .find(|it| !it.is_empty())
-                .unwrap_or_default()
-                .to_string(),
+        let url = find_embedded_url(element);
+        let is_video = element.name == "video"
+            || contains_any(&url, &["youtu", "vimeo"])
+            || url.ends_with(".mp4");
+        let label = if element.name == "audio" {
+            "Audio"
+        } else if is_video {
+            "Video"
+        } else {
+            "Embedded page"
         };
-        // YouTube's embedded player does not work on a page of its own.
-        let url = match url.split_once("youtube.com/embed/") {
-            Some((_, video)) => format!(
-                "https://www.youtube.com/watch?v={}",
-                video.replacen('?', "&", 1)
-            ),
-            None => url,
-        };
-        let is_video = element.name == "video" || url.contains("youtu") || url.contains("vimeo");
-        let kind = match element.name.as_str() {
-            "audio" => "Audio",
-            _ if is_video || url.ends_with(".mp4") => "Video",
-            _ => "Embedded page",
-        };
-        let noun = kind.to_lowercase();
-        if let Some(target) = self.resolve_link(&url).filter(|_| url.contains("//")) {
+        let noun = label.to_lowercase();
+
+        if url.contains("//")
+            && let Some(target) = self.resolve_link(&url)
+        {
             self.record_loss(format!("the {noun} is now a link: {url}"));
-            let host = url.split('/').nth(2).unwrap_or_default();
-            return Inline::Link(target, vec![Inline::Text(format!("{kind}: {host}"))]);
+            let words = format!("{label}: {}", host_name(&url));
+            return Inline::Link(target, vec![Inline::Text(words)]);
         }
         self.record_loss(format!("the {noun} `{}` is left out", excerpt(&url)));
-        Inline::Styled(
-            "em",
-            vec![Inline::Text(format!("({kind}: {})", excerpt(&url)))],
-        )
+        placeholder(label, &excerpt(&url))
     }
-}
 
-/// Whether an image is one of the backgrounds of its slide.
-pub fn is_background(element: &Element) -> bool {
-    split_description(element, true)
-        .0
-        .iter()
-        .any(|it| it == "bg")
+    /// Returns the width that gives an image the width or the height that its author asked for.
+    fn find_width(
+        &self,
+        element: &Element,
+        label: &ImageLabel,
+        file: &CopiedImage,
+    ) -> Option<Length> {
+        let option = |names| Length::parse(label.option(names)?.value);
+        let width = option("w width").or_else(|| css::size(element, Dimension::Width));
+        let height = option("h height").or_else(|| css::size(element, Dimension::Height));
+
+        let scale = self.deck.dialect.pixel_size();
+        let aspect_ratio = file.width as f64 / file.height.max(1) as f64;
+        let pixels = match (width, height) {
+            (Some(Length::Pixels(width)), _) => width * scale,
+            (_, Some(Length::Pixels(height))) => height * scale * aspect_ratio,
+            (None, Some(Length::Percent(height))) => {
+                height / 100.0 * SLIDE_HEIGHT_PX * aspect_ratio
+            }
+            _ => return width,
+        };
+        Some(Length::Pixels(pixels))
+    }
+
+    /// Sets the place and the width of a background.
+    fn place_background(&self, image: &mut Image, label: &ImageLabel) {
+        if let Some(side) = label.option("left right") {
+            image.place = match side.name {
+                "left" => Some(Place::Left),
+                _ => Some(Place::Right),
+            };
+            image.width = Length::parse(side.value).or(Some(SPLIT_BACKGROUND_WIDTH));
+            return;
+        }
+
+        // Synod cannot fade an image, and in full colour it would drown the text.
+        if label.has_option("opacity") {
+            image.place = Some(Place::Right);
+            image.width = Some(FADED_BACKGROUND_WIDTH);
+            return;
+        }
+
+        // Only the first background fills the slide, and only if it may be cropped.
+        let is_scaled = image.width.is_some() || label.has_percentage();
+        let is_shown_whole = is_scaled || label.has_option("fit contain auto");
+        let follows_another = self
+            .footnotes
+            .iter()
+            .any(|block| matches!(block, Block::Images(_)));
+        if !is_shown_whole && !follows_another {
+            image.place = Some(Place::Fill);
+        }
+        image.width = None;
+    }
 }
 
 /// Whether an image is small enough to stand between words.
 pub fn is_icon(image: &Image) -> bool {
-    let width = match image.width {
+    let width_px = match image.width {
         Some(Length::Pixels(pixels)) => pixels,
-        Some(Length::Percent(percent)) => 12.0 * percent,
+        Some(Length::Percent(percent)) => PIXELS_PER_PERCENT * percent,
         None => image.file.width as f64,
     };
-    width * image.file.height as f64 <= ICON_HEIGHT * image.file.width as f64 && width < 300.0
+    let is_low = width_px * image.file.height as f64 <= ICON_HEIGHT_PX * image.file.width as f64;
+    is_low && width_px < ICON_WIDTH_PX
 }
 
-/// Splits what is written about an image into the options of Marp and the description.
-fn split_description(element: &Element, is_marp: bool) -> (Vec<String>, String) {
-    let texts = [
-        element.get("fig-alt"),
-        element.get("alt"),
-        &element.text(),
-        element.get("title"),
-    ]
-    .map(String::from);
-    let text = texts
-        .into_iter()
-        .find(|it| !it.trim().is_empty())
-        .unwrap_or_default();
-    let is_option = |word: &String| {
-        let is_named = is_one_of(word.split(':').next().unwrap_or_default(), MARP_OPTIONS);
-        // remark's macros, such as `![:scale 50%](a.png)`, are close enough.
-        is_marp && is_named
-            || word == ":scale"
-            || (is_marp || text.starts_with(':')) && word.ends_with('%')
-    };
-    let (mut options, words): (Vec<_>, Vec<_>) = text
-        .split_whitespace()
-        .map(String::from)
-        .partition(is_option);
-    if let [name, size] = &options[..]
-        && name == ":scale"
-    {
-        options = vec![format!("w:{size}")];
+fn floating_side(element: &Element) -> Option<Place> {
+    for (side, place) in [("left", Place::Left), ("right", Place::Right)] {
+        if element.style("float") == side
+            || element.get("align") == side
+            || element.has_class(&format!("float-{side} {side}-0"))
+        {
+            return Some(place);
+        }
     }
-    options.extend(
-        element
-            .get("data-options")
-            .split_whitespace()
-            .map(String::from),
-    );
-    (options, words.join(" "))
+    None
+}
+
+/// Returns the address of a video or a page, which may be in a child such as `<source>`.
+fn find_embedded_url(element: &Element) -> String {
+    let url = if element.name == "youtube" {
+        format!("{YOUTUBE_WATCH_URL}{}", element.get("id"))
+    } else {
+        let mut sources = std::iter::once(element).chain(element.elements());
+        let url = sources.find_map(|source| first_attribute(source, &["src", "data-src", "data"]));
+        url.unwrap_or_default().to_string()
+    };
+
+    // YouTube's embedded player does not work on a page of its own.
+    match url.split_once("youtube.com/embed/") {
+        Some((_, video)) => format!("{YOUTUBE_WATCH_URL}{}", video.replacen('?', "&", 1)),
+        None => url,
+    }
+}
+
+/// Returns the value of the first of these attributes that is not empty.
+fn first_attribute<'e>(element: &'e Element, names: &[&str]) -> Option<&'e str> {
+    names.iter().find_map(|name| non_empty(element.get(name)))
+}
+
+/// Returns the `example.org` of `https://example.org/page`.
+fn host_name(url: &str) -> &str {
+    url.split('/').nth(2).unwrap_or_default()
+}
+
+/// Returns the words that mark where something is missing.
+fn placeholder(label: &str, detail: &str) -> Inline {
+    let words = Inline::Text(format!("({label}: {detail})"));
+    Inline::Styled(TextStyle::Italic, vec![words])
 }
 
 /// Makes a description of a file name: `two-phase_commit.png` shows "Two phase commit".
 fn describe_by_name(url: &str) -> String {
-    let name = percent_decode_str(url.rsplit('/').next().unwrap_or_default()).decode_utf8_lossy();
+    let name = percent_decode_str(after_last(url, '/')).decode_utf8_lossy();
     let stem = name.rsplit_once('.').map_or(&*name, |(stem, _)| stem);
-    let words = excerpt(&stem.replace(|it: char| !it.is_alphanumeric(), " "));
-    let mut letters = words.chars();
-    match letters.next().filter(|_| !url.starts_with("data:")) {
-        Some(first) => first.to_uppercase().chain(letters).collect(),
-        None => "Illustration".to_string(),
+    let words = excerpt(&stem.replace(|ch: char| !ch.is_alphanumeric(), " "));
+
+    let mut chars = words.chars();
+    match chars.next() {
+        Some(first) if !url.starts_with("data:") => first.to_uppercase().chain(chars).collect(),
+        _ => "Illustration".to_string(),
     }
 }

@@ -1,24 +1,30 @@
 //! Turns the tree of a slide into blocks, and records what has no equivalent in Synod.
 
 mod code;
+mod image_file;
+mod image_label;
 mod inline;
 mod layout;
+mod losses;
 mod media;
+mod paragraph;
 mod steps;
 mod table;
 
 use crate::blocks::{Block, Inline, List, apply_style, strike_out, trim_line};
-use crate::css::{self, Colour, Length, StyleSheet};
-use crate::dom::{Element, Node, is_block_tag, is_one_of};
+use crate::css::{self, Dimension, Length, StyleSheet};
+use crate::dom::{Element, Node, is_one_of};
 use crate::host::Host;
 use crate::latex;
 use crate::markup::Renderer;
 use crate::source::{SourceDeck, SourceSlide};
-use crate::text::excerpt;
+use crate::style::TextStyle;
 use crate::writer::write_single_line;
 
 /// The maximum depth of lists and boxes, which is well below that of Synod.
 const NESTING_MAX: usize = 5;
+/// A list that starts at a higher number starts at 1 instead.
+const LIST_START_MAX: u32 = 999_999;
 
 /// What the elements around a node mean for it.
 #[derive(Clone, Copy, Default)]
@@ -38,6 +44,35 @@ impl Context {
             ..self
         }
     }
+
+    fn can_nest(self) -> bool {
+        self.depth < NESTING_MAX
+    }
+
+    /// Passes the width of a class such as `width-50` on to the images in its element.
+    fn with_image_width_of(mut self, element: &Element) -> Context {
+        if element.classes().any(|class| class.starts_with("width-")) {
+            self.image_width = css::size(element, Dimension::Width);
+        }
+        self
+    }
+
+    /// Returns the context for the content of a block.
+    fn inside(mut self, element: &Element) -> Context {
+        if self.is_in_notes || element.has_class("nonincremental") {
+            self.is_incremental = false;
+        } else if element.name == "v-clicks" || element.has_class("incremental") {
+            self.is_incremental = true;
+        }
+        self.with_image_width_of(element)
+    }
+}
+
+/// The blocks of a slide.
+pub struct SlideBlocks {
+    /// What the audience sees.
+    pub blocks: Vec<Block>,
+    pub notes: Vec<Block>,
 }
 
 /// Converts the slides of one deck.
@@ -55,6 +90,7 @@ pub struct Converter<'a> {
 }
 
 impl<'a> Converter<'a> {
+    /// Prepares the style sheets and the link definitions of a deck.
     pub fn new(deck: &'a SourceDeck, host: &'a mut dyn Host) -> Converter<'a> {
         Converter {
             deck,
@@ -69,38 +105,32 @@ impl<'a> Converter<'a> {
     }
 
     /// Returns the blocks of a slide, and those of its notes.
-    pub fn convert_slide(&mut self, slide: &SourceSlide) -> (Vec<Block>, Vec<Block>) {
+    pub fn convert_slide(&mut self, slide: &SourceSlide) -> SlideBlocks {
         self.folder.clone_from(&slide.folder);
         let mut tree = self.renderer.parse(&slide.text);
         css::apply_styles(&self.styles, slide, &mut tree);
         let mut notes = self.renderer.parse(&slide.notes);
         self.remove_private_elements(&mut tree, &mut notes);
-        let is_dark = Colour::parse(&slide.background).is_some_and(|it| !it.is_light());
-        if is_dark
-            && tree
-                .find(&|it| is_one_of(&it.name, "img x-image"))
-                .is_some()
-        {
-            self.record_loss("its dark background is left out; check that its images can be seen");
-        }
-        if steps::has_delayed_content(&tree, self.deck.is_incremental) {
-            self.record_loss("what follows a step now appears with that step");
-        }
+        self.record_slide_losses(slide, &tree);
 
-        // Hidden elements come first, because they may define macros.
-        let context = Context {
+        // The notes come first, because the hidden elements among them may define macros.
+        let in_notes = Context {
             depth: 1,
             is_in_notes: true,
             ..Context::default()
         };
-        self.notes = self.convert_nodes(&notes.children, context);
-        let context = Context {
+        self.notes = self.convert_nodes(&notes.children, in_notes);
+
+        let on_slide = Context {
             is_incremental: self.deck.is_incremental,
             ..Context::default()
         };
-        let mut blocks = self.convert_nodes(&tree.children, context);
+        let mut blocks = self.convert_nodes(&tree.children, on_slide);
         blocks.append(&mut self.footnotes);
-        (blocks, std::mem::take(&mut self.notes))
+        SlideBlocks {
+            blocks,
+            notes: std::mem::take(&mut self.notes),
+        }
     }
 
     /// Converts a line that is on no slide, such as the footer.
@@ -116,183 +146,168 @@ impl<'a> Converter<'a> {
         write_single_line(&line).replace("<br>", " · ")
     }
 
-    /// Returns the losses since the last call.
-    pub fn take_losses(&mut self) -> Vec<String> {
-        std::mem::take(&mut self.losses)
-    }
-
-    fn record_loss(&mut self, message: impl Into<String>) {
-        let message = message.into();
-        if !self.losses.contains(&message) {
-            self.losses.push(message);
-        }
-    }
-
     /// Moves notes and hidden elements to `notes`, so that no later step can show them.
     fn remove_private_elements(&mut self, parent: &mut Element, notes: &mut Element) {
-        if parent.has("data-notes") {
-            notes
-                .children
-                .push(Node::Text(parent.get("data-notes").to_string()));
+        if let Some(note) = parent.attributes.get("data-notes") {
+            notes.children.push(Node::Text(note.clone()));
         }
+
         for node in std::mem::take(&mut parent.children) {
-            match node {
-                // Jupyter ends each heading with a link to itself.
-                Node::Element(element)
-                    if is_one_of(&element.name, "script style")
-                        || element.has_class("anchor-link") => {}
-                Node::Element(element) if element.is_notes() || css::is_hidden(&element) => {
-                    if !element.is_notes() && !latex::defines_macros(&element.text()) {
-                        self.record_loss("hidden content has been moved to the notes");
-                    }
-                    // Without the cell, those after it would move to other columns.
-                    if is_one_of(&element.name, "td th") {
-                        parent.children.push(Node::Element(Element {
-                            name: element.name,
-                            ..Element::default()
-                        }));
-                    }
-                    let name = "div".to_string();
-                    notes.children.push(Node::Element(Element {
-                        name,
-                        children: element.children,
-                        ..Element::default()
-                    }));
-                }
-                Node::Element(mut element) => {
-                    self.remove_private_elements(&mut element, notes);
-                    parent.children.push(Node::Element(element));
-                }
-                text @ Node::Text(_) => parent.children.push(text),
+            let Node::Element(mut element) = node else {
+                parent.children.push(node);
+                continue;
+            };
+            // Jupyter ends each heading with a link to itself.
+            if is_one_of(&element.name, "script style") || element.has_class("anchor-link") {
+                continue;
+            }
+
+            if element.is_notes() || css::is_hidden(&element) {
+                self.move_to_notes(element, parent, notes);
+            } else {
+                self.remove_private_elements(&mut element, notes);
+                parent.children.push(Node::Element(element));
             }
         }
     }
 
+    fn move_to_notes(&mut self, element: Element, parent: &mut Element, notes: &mut Element) {
+        if !element.is_notes() && !latex::defines_macros(&element.text()) {
+            self.record_loss("hidden content has been moved to the notes");
+        }
+
+        // Without the cell, those after it would move to other columns.
+        if is_one_of(&element.name, "td th") {
+            let empty_cell = Element::new(&element.name, Vec::new());
+            parent.children.push(Node::Element(empty_cell));
+        }
+
+        let content = Element::new("div", element.children);
+        notes.children.push(Node::Element(content));
+    }
+
+    /// Converts siblings. Running text is collected in a line until a block ends it.
     fn convert_nodes(&mut self, nodes: &[Node], context: Context) -> Vec<Block> {
-        let (mut blocks, mut line, mut rest) = (Vec::new(), Vec::new(), nodes);
+        let is_column = |node: &Node| layout::as_column(node).is_some();
+        let mut blocks = Vec::new();
+        let mut line = Vec::new();
+        let mut rest = nodes;
         while let Some((node, after)) = rest.split_first() {
-            let is_column = |it: &Node| matches!(it, Node::Element(it) if css::is_column(it));
+            // Adjacent columns form a grid, even without an element around them.
             if is_column(node) {
-                let length = rest
+                let n_cells = rest
                     .iter()
-                    .take_while(|it| is_column(it) || it.is_blank())
+                    .take_while(|sibling| is_column(sibling) || sibling.is_blank())
                     .count();
-                end_paragraph(&mut line, &mut blocks);
-                blocks.extend(self.convert_grid(&rest[..length], &[], context));
-                rest = &rest[length..];
+                paragraph::flush(&mut line, &mut blocks);
+                blocks.extend(self.convert_grid(&rest[..n_cells], &[], context));
+                rest = &rest[n_cells..];
                 continue;
             }
-            rest = after;
+
             match node {
                 // A pause here would tear the sentence apart, so all of it appears at once.
-                Node::Element(step)
-                    if css::is_step(step) && !is_block(step, None) && continues_line(after) =>
-                {
-                    if trim_line(line.clone()).is_empty() && !context.is_in_notes {
+                Node::Element(element) if paragraph::is_step_inside_line(element, after) => {
+                    if line.iter().all(Inline::is_blank) && !context.is_in_notes {
                         blocks.push(Block::Pause);
                     }
                     line.extend(self.convert_inlines(std::slice::from_ref(node), context));
                 }
-                Node::Element(element) if is_block(element, Some(&line)) => {
-                    end_paragraph(&mut line, &mut blocks);
+                Node::Element(element) if paragraph::ends_paragraph(element, &line) => {
+                    paragraph::flush(&mut line, &mut blocks);
                     blocks.extend(self.convert_element(element, context));
                 }
-                node => line.extend(self.convert_inlines(std::slice::from_ref(node), context)),
+                _ => line.extend(self.convert_inlines(std::slice::from_ref(node), context)),
             }
+            rest = after;
         }
-        end_paragraph(&mut line, &mut blocks);
+        paragraph::flush(&mut line, &mut blocks);
         blocks
     }
 
-    fn convert_element(&mut self, element: &Element, mut context: Context) -> Vec<Block> {
-        context.is_incremental |= element.name == "v-clicks" || element.has_class("incremental");
-        context.is_incremental &= !element.has_class("nonincremental") && !context.is_in_notes;
-        if element.classes().any(|class| class.starts_with("width-")) {
-            context.image_width = css::size(element, "width");
-        }
-        self.record_component(element);
-        let is_step = css::is_step(element) || element.name == "x-pause";
-        let mut blocks = Vec::from_iter((is_step && !context.is_in_notes).then_some(Block::Pause));
+    fn convert_element(&mut self, element: &Element, context: Context) -> Vec<Block> {
+        self.record_element_losses(element);
+        let mut blocks = self.convert_by_tag(element, context.inside(element));
 
-        let level = element
-            .name
-            .strip_prefix('h')
-            .and_then(|it| it.parse().ok());
-        match (element.name.as_str(), level) {
-            (_, Some(level)) => {
-                let line = trim_line(self.convert_inlines(&element.children, context));
-                blocks.extend((!line.is_empty()).then_some(Block::Heading(level, line)));
-            }
-            ("ul" | "ol", _) if context.depth < NESTING_MAX => {
-                blocks.push(self.convert_list(element, context));
-            }
-            ("pre", _) => blocks.extend(self.convert_code(element, context)),
-            ("table", _) => blocks.extend(self.convert_table(element, context)),
-            ("blockquote", _) if context.depth < NESTING_MAX => {
-                blocks.extend(self.convert_quote(element, context));
-            }
-            ("img" | "x-image", _) => blocks.extend(self.convert_figure(element, context)),
-            _ => blocks.extend(self.convert_container(element, context)),
+        let is_step = css::is_step(element) || element.name == "x-pause";
+        if is_step && !context.is_in_notes {
+            blocks.insert(0, Block::Pause);
         }
+
         if css::is_struck(element) {
             strike_out(&mut blocks);
-            if element.name == "pre" || element.find(&|it| it.name == "pre").is_some() {
+            if element.name == "pre" || element.has_descendant(&|inner| inner.name == "pre") {
                 self.record_loss("a block of code is no longer struck out");
             }
         }
         blocks
     }
 
+    fn convert_by_tag(&mut self, element: &Element, context: Context) -> Vec<Block> {
+        if let Some(level) = heading_level(element) {
+            let line = trim_line(self.convert_inlines(&element.children, context));
+            if line.is_empty() {
+                return Vec::new();
+            }
+            return vec![Block::Heading(level, line)];
+        }
+
+        match element.name.as_str() {
+            "ul" | "ol" if context.can_nest() => vec![self.convert_list(element, context)],
+            "blockquote" if context.can_nest() => self.convert_quote(element, context),
+            "pre" => self.convert_code(element, context),
+            "table" => self.convert_table(element, context),
+            "img" | "x-image" => self.convert_figure(element, context),
+            _ => self.convert_container(element, context),
+        }
+    }
+
     /// Converts an element whose meaning lies in its classes.
     fn convert_container(&mut self, element: &Element, context: Context) -> Vec<Block> {
         if element.name == "figcaption" || element.has_class("caption") {
-            return vec![Block::Caption(trim_line(
-                self.convert_inlines(&element.children, context),
-            ))];
+            let line = self.convert_inlines(&element.children, context);
+            return vec![Block::Caption(trim_line(line))];
         }
         if css::is_footnote(element) && !context.is_in_notes {
             let mut blocks = self.convert_nodes(&element.children, context.nested());
-            apply_style(&mut blocks, "small");
+            apply_style(&mut blocks, TextStyle::Small);
             self.footnotes.extend(blocks);
             return Vec::new();
         }
-        if let Some(kind) =
-            css::box_kind(element).filter(|_| context.depth < NESTING_MAX && element.name != "li")
+        if context.can_nest()
+            && element.name != "li"
+            && let Some(kind) = css::box_kind(element)
         {
             return self.convert_box(element, kind, context);
         }
+
         let mut blocks = match css::grid_columns(element) {
             Some(widths) => self.convert_grid(&element.children, &widths, context),
             None if element.name == "v-clicks" => self.convert_steps(element, context),
             None => self.convert_nodes(&element.children, context),
         };
-        let is_term = is_one_of(&element.name, "dt summary");
-        let mut tags = inline::find_tags(element);
-        let is_small = element.has_class("text-xs tiny")
-            || element.has_class("text-sm") && element.get("class").contains("opacity-");
-        let is_subtitle =
-            context.depth > 0 && element.has_class("text-lg text-xl text-2xl") && blocks.len() == 1;
-        if tags.is_empty() {
-            tags.extend(
-                (is_term || is_subtitle)
-                    .then_some("strong")
-                    .or(is_small.then_some("small")),
-            );
+
+        let mut styles = inline::find_styles(element);
+        if styles.is_empty() {
+            styles.extend(implied_style(element, &blocks, context));
         }
-        for tag in tags {
-            apply_style(&mut blocks, tag);
+        for style in styles {
+            apply_style(&mut blocks, style);
         }
         blocks
     }
 
     /// Converts an element each of whose children is a step.
     fn convert_steps(&mut self, element: &Element, context: Context) -> Vec<Block> {
-        let blocks = self.convert_nodes(&element.children, context).into_iter();
-        let steps = blocks.map(|block| match block {
-            Block::List(_) | Block::Pause => vec![block],
-            block => vec![Block::Pause, block],
-        });
-        steps.flatten().collect()
+        let mut blocks = Vec::new();
+        for block in self.convert_nodes(&element.children, context) {
+            // The items of a list are steps already.
+            if !matches!(block, Block::List(_) | Block::Pause) {
+                blocks.push(Block::Pause);
+            }
+            blocks.push(block);
+        }
+        blocks
     }
 
     fn convert_list(&mut self, list: &Element, context: Context) -> Block {
@@ -300,148 +315,45 @@ impl<'a> Converter<'a> {
             is_incremental: false,
             ..context.nested()
         };
-        let children = list.children.iter().filter(|it| !it.is_blank());
+        let children = list.children.iter().filter(|child| !child.is_blank());
         let mut items: Vec<Vec<Block>> = Vec::new();
         for child in children {
             let blocks = self.convert_nodes(std::slice::from_ref(child), inner);
             match (child, items.last_mut()) {
                 // People write a nested list beside the item that it belongs to.
-                (Node::Element(it), Some(above)) if is_one_of(&it.name, "ul ol") => {
+                (Node::Element(nested), Some(above)) if is_one_of(&nested.name, "ul ol") => {
                     above.extend(blocks);
                 }
                 _ => items.push(blocks),
             }
         }
-        let start = list
-            .get("start")
-            .parse()
-            .ok()
-            .filter(|it| *it < 1_000_000)
-            .unwrap_or(1);
+
+        let start = match list.get("start").parse() {
+            Ok(start) if start <= LIST_START_MAX => start,
+            _ => 1,
+        };
         Block::List(List {
             start: (list.name == "ol").then_some(start),
             items,
             is_incremental: context.is_incremental,
         })
     }
+}
 
-    /// Records the styles of an element that Synod lacks, each once for a slide.
-    fn record_styles(&mut self, element: &Element) {
-        for style in css::find_lost_styles(element) {
-            let text = excerpt(&element.text());
-            if !text.is_empty() && !self.losses.iter().any(|it| it.starts_with(style)) {
-                self.record_loss(format!("{style} `{text}` is left out; check the meaning"));
-            }
-        }
+/// Returns the style that stands for the role or the font size of an element with these blocks.
+fn implied_style(element: &Element, blocks: &[Block], context: Context) -> Option<TextStyle> {
+    let is_term = is_one_of(&element.name, "dt summary");
+    let is_subtitle =
+        context.depth > 0 && element.has_class("text-lg text-xl text-2xl") && blocks.len() == 1;
+    if is_term || is_subtitle {
+        return Some(TextStyle::Bold);
     }
 
-    /// Records an element that only its program can draw.
-    fn record_component(&mut self, element: &Element) {
-        self.record_styles(element);
-        if element.name == "x-loss" {
-            self.record_loss(element.get("text"));
-        } else if element.has_class("panelset panel-tabset tabset") {
-            self.record_loss(
-                "its tabs are all shown at once; check that images are with their text",
-            );
-        } else if element.get("role") == "img"
-            && element.children.is_empty()
-            && element.has("aria-label")
-        {
-            let label = excerpt(element.get("aria-label"));
-            self.record_loss(format!("the description `{label}` is left out"));
-        } else if is_one_of(&element.name, "canvas input select button form")
-            || !inline::is_known(element)
-        {
-            let tag = excerpt(element.get("x-source"));
-            self.record_loss(format!(
-                "the component `{tag}` is left out, except for its text"
-            ));
-        } else if ["v-if", "v-for", "v-show", "v-click.hide", "v-click-hide"]
-            .iter()
-            .any(|it| element.has(it))
-            || element.has_class("fade-out fade-in-then-out current-visible r-stack")
-        {
-            self.record_loss("content that disappears or replaces other content stays visible");
-        }
-    }
+    let is_faded = element.get("class").contains("opacity-");
+    let is_small = element.has_class("text-xs tiny") || (element.has_class("text-sm") && is_faded);
+    is_small.then_some(TextStyle::Small)
 }
 
-/// Whether these nodes begin with more words of the same line.
-fn continues_line(nodes: &[Node]) -> bool {
-    nodes
-        .iter()
-        .find(|it| !it.is_blank())
-        .is_some_and(|node| match node {
-            Node::Text(_) => true,
-            Node::Element(it) => {
-                !is_block(it, None) && !is_one_of(&it.name, "br img x-image v-click")
-            }
-        })
-}
-
-/// Whether an element ends a paragraph. A step does if `line`, the text before it, has ended.
-fn is_block(element: &Element, line: Option<&[Inline]>) -> bool {
-    let is_own_block = |it: &Element| is_block_tag(&it.name) || it.name == "x-pause";
-    let is_at_start = |line: &[Inline]| {
-        trim_line(line.to_vec()).is_empty() || line.last() == Some(&Inline::Break)
-    };
-    is_own_block(element)
-        || element.name != "x-image" && element.find(&is_own_block).is_some()
-        || is_one_of(&element.name, "img x-image")
-            && (media::is_background(element) || element.has("data-figure"))
-        || css::is_step(element) && line.is_some_and(is_at_start)
-}
-
-/// Makes a block of `line`, and empties it.
-fn end_paragraph(line: &mut Vec<Inline>, blocks: &mut Vec<Block>) {
-    let line = trim_line(std::mem::take(line));
-    // Images on a line of their own are a block, even without a blank line.
-    let is_image_line = |line: &[Inline]| {
-        let parts = || {
-            line.iter()
-                .filter(|it| !matches!(it, Inline::Text(it) if it.trim().is_empty()))
-        };
-        parts().count() > 0 && parts().all(|it| matches!(it, Inline::Image(_) | Inline::Break))
-    };
-    let is_large = |it: &Inline| matches!(it, Inline::Image(it) if !media::is_icon(it));
-    if is_image_line(&line) {
-        let images = line.into_iter().filter_map(|it| {
-            if let Inline::Image(it) = it {
-                Some(it)
-            } else {
-                None
-            }
-        });
-        blocks.push(Block::Images(images.collect()));
-    } else if line.iter().any(is_large) {
-        for part in line.chunk_by(|one, other| is_large(one) == is_large(other)) {
-            end_paragraph(&mut part.to_vec(), blocks);
-        }
-    } else if let Some(list) = parse_typed_item(&line) {
-        blocks.push(list);
-    } else if !line.is_empty() {
-        blocks.push(Block::Paragraph(line));
-    }
-}
-
-/// Makes a list of a line with whose bullet or number an author has imitated one.
-fn parse_typed_item(line: &[Inline]) -> Option<Block> {
-    let (Inline::Text(text), rest) = line
-        .split_first()
-        .filter(|_| !line.contains(&Inline::Break))?
-    else {
-        return None;
-    };
-    let (marker, words) = text.trim_start().split_once(' ')?;
-    let start = match marker {
-        "•" => None,
-        _ => Some(marker.strip_suffix('.')?.parse::<u8>().ok()?.into()),
-    };
-    let line = [&[Inline::Text(words.to_string())], rest].concat();
-    Some(Block::List(List {
-        start,
-        items: vec![vec![Block::Paragraph(line)]],
-        is_incremental: false,
-    }))
+fn heading_level(element: &Element) -> Option<u8> {
+    element.name.strip_prefix('h')?.parse().ok()
 }

@@ -1,10 +1,14 @@
 //! Gives the elements of a slide their styles, and marks the text that has the colour of its
 //! background as hidden.
+//!
+//! This is a simplified cascade of CSS, in one walk over the tree. On the way down, each element
+//! gets the declarations that match it, ordered by precedence, and inherits two colours: that of
+//! its text and that behind it. On the way up, it reports whether anything in it can be seen.
 
 use crate::css::colour::Colour;
-use crate::css::selector::{FRAME_CLASSES, Identity};
+use crate::css::selector::{FRAME_CLASSES, Identity, Selector, Specificity};
 use crate::css::sheet::{Declaration, StyleSheet, parse_declarations};
-use crate::css::{hides, is_step};
+use crate::css::visibility::{hides, is_step};
 use crate::dom::{Element, Node, is_one_of};
 use crate::source::SourceSlide;
 
@@ -13,46 +17,77 @@ pub const BACKGROUND: &str = "x-background";
 /// The elements that show something other than text.
 const PICTURE_TAGS: &str = "img x-image iframe video audio embed object youtube";
 
+/// Applies the style sheet of a deck, and that of one slide, to the tree of this slide.
+pub fn apply_styles(deck_sheet: &StyleSheet, slide: &SourceSlide, tree: &mut Element) {
+    let mut frame = Element::default();
+    frame.set("class", FRAME_CLASSES);
+    let slide_sheet = StyleSheet::parse(&slide.css);
+    let mut cascade = Cascade {
+        deck_sheet,
+        slide_sheet: &slide_sheet,
+        path: vec![Identity::new(&frame)],
+        has_picture: tree.has_descendant(&|element| is_one_of(&element.name, PICTURE_TAGS)),
+    };
+
+    // The programs hide every slide until its turn, so only a slide's own classes count for that.
+    let hides_every_slide = cascade.compute_style(&frame).hides();
+
+    frame.set("class", format!("{FRAME_CLASSES} {}", slide.classes));
+    frame.set("id", &slide.id);
+    if !slide.background.is_empty() {
+        frame.set("style", format!("background:{}", slide.background));
+    }
+    cascade.path = vec![Identity::new(&frame)];
+    let style = cascade.compute_style(&frame);
+    if style.hides() && !hides_every_slide {
+        tree.children = vec![hide(std::mem::take(&mut tree.children))];
+    }
+
+    let paint = Paint::of_slide(tree, &style.all);
+    cascade.style_children(tree, paint);
+}
+
+/// The state of the walk over one slide.
+struct Cascade<'s> {
+    deck_sheet: &'s StyleSheet,
+    slide_sheet: &'s StyleSheet,
+    /// The slide, and the elements down to the current one.
+    path: Vec<Identity>,
+    has_picture: bool,
+}
+
+/// The declarations for an element, the strongest last.
+#[derive(Default)]
+struct ComputedStyle {
+    all: Vec<Declaration>,
+    /// The same without those of the theme, unless they decide whether it is visible.
+    own: Vec<Declaration>,
+}
+
+/// A declaration that applies to an element.
+struct Match {
+    declaration: Declaration,
+    precedence: Precedence,
+    /// Whether it applies to all elements of that name on the slide.
+    is_theme: bool,
+}
+
+/// Of two equally important declarations, the greater one wins.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Precedence {
+    Rule {
+        specificity: Specificity,
+        sheet_index: usize,
+        position: usize,
+    },
+    StyleAttribute,
+}
+
 /// The colours of an element. `None` stands for an unknown one, such as that of a photo.
 #[derive(Clone, Copy)]
 struct Paint {
     text: Option<Colour>,
     background: Option<Colour>,
-}
-
-impl Paint {
-    fn is_invisible(self) -> bool {
-        self.text
-            .is_some_and(|it| it.is_invisible_on(self.background))
-    }
-
-    fn with(mut self, declarations: &[Declaration]) -> Paint {
-        let last = |names: &str| {
-            let found = declarations.iter().rfind(|it| is_one_of(&it.name, names));
-            let value = found.map(|it| it.value.as_str());
-            value.filter(|it| !is_one_of(it, "none inherit initial unset"))
-        };
-        if let Some(value) =
-            last("color -webkit-text-fill-color").filter(|it| *it != "currentcolor")
-        {
-            self.text = Colour::parse(value);
-        }
-        if let Some(value) = last("background background-color background-image") {
-            let fill = if value == "currentcolor" {
-                self.text
-            } else {
-                Colour::parse(value)
-            };
-            self.background = fill.and_then(|it| it.over(self.background));
-        }
-        // Such letters are drawn with a gradient or an outline.
-        if last("background-clip -webkit-background-clip") == Some("text")
-            || last("-webkit-text-stroke").is_some()
-        {
-            self.text = None;
-        }
-        self
-    }
 }
 
 /// What an element shows. That of a parent is the greatest of its children's.
@@ -63,192 +98,258 @@ enum Content {
     Visible,
 }
 
-struct Cascade<'s> {
-    sheets: [&'s StyleSheet; 2],
-    /// The slide, and the elements down to the current one.
-    path: Vec<Identity>,
-    has_picture: bool,
-}
-
-/// Applies the style sheet of a deck, and that of one slide, to the tree of this slide.
-pub fn apply_styles(deck: &StyleSheet, slide: &SourceSlide, tree: &mut Element) {
-    let mut frame = Element::default();
-    frame
-        .attributes
-        .insert("class".into(), FRAME_CLASSES.into());
-    let own = StyleSheet::parse(&slide.css);
-    let mut cascade = Cascade {
-        sheets: [deck, &own],
-        path: vec![Identity::new(&frame)],
-        has_picture: tree.find(&|it| is_one_of(&it.name, PICTURE_TAGS)).is_some(),
-    };
-    // The programs hide every slide until its turn, so only a slide's own classes count for that.
-    let hides_slide = |all: &[Declaration]| all.iter().any(|it| hides(&it.name, &it.value));
-    let is_always_hidden = hides_slide(&cascade.find_declarations(&frame).0);
-    frame.attributes.extend([
-        ("class".into(), format!("{FRAME_CLASSES} {}", slide.classes)),
-        ("id".into(), slide.id.clone()),
-    ]);
-    if !slide.background.is_empty() {
-        frame
-            .attributes
-            .insert("style".into(), format!("background:{}", slide.background));
-    }
-    cascade.path = vec![Identity::new(&frame)];
-    let (declarations, _) = cascade.find_declarations(&frame);
-    if hides_slide(&declarations) && !is_always_hidden {
-        tree.children = vec![hide(std::mem::take(&mut tree.children))];
-    }
-
-    let paper = Paint {
-        text: None,
-        background: Some(Colour::WHITE),
-    };
-    let mut paint = paper.with(&declarations);
-    let is_backdrop = |it: &Element| {
-        let mut options = it.get("data-options").split(' ');
-        let text = if it.name == "x-image" {
-            it.text()
-        } else {
-            String::new()
-        };
-        options.next() == Some("bg") || text.split(' ').any(|it| it == "bg")
-    };
-    // If all of a slide seems invisible, its background comes from a theme that was not read.
-    if paint.is_invisible() || tree.find(&is_backdrop).is_some() {
-        paint.background = None;
-    }
-    let is_light = paint.background.is_some_and(Colour::is_light);
-    paint.text = paint.text.or(is_light.then_some(Colour::BLACK));
-    cascade.style_children(tree, paint);
-}
-
 impl Cascade<'_> {
-    /// Returns the declarations for the current element, the strongest last. The second list lacks
-    /// those of the theme, which are the same for all elements of a name on the slide.
-    fn find_declarations(&self, element: &Element) -> (Vec<Declaration>, Vec<Declaration>) {
-        let mut found = Vec::new();
-        for (index, sheet) in self.sheets.iter().enumerate() {
-            for rule in sheet.find_rules(&self.path) {
-                let selector = &rule.selector;
-                let is_theme = selector.marks().all(|it| self.path[0].marks.contains(it));
-                let applies = |it: &&Declaration| match () {
-                    () if selector.is_insertion => it.name == "content",
-                    // In doubt, a rule hides, but does nothing else.
-                    () if selector.is_approximate => {
-                        !is_theme
-                            && (hides(&it.name, &it.value)
-                                || it.name == "color"
-                                    && is_one_of(&it.value, "transparent white #fff #ffffff"))
-                    }
-                    () => true,
-                };
-                let rank = (false, selector.specificity(), index, rule.position);
-                let declarations = rule.declarations.iter().filter(applies);
-                found.extend(declarations.map(|it| (rank, is_theme, it.clone())));
-            }
-        }
-        let mut inline = element.get("style").to_string();
-        if element.name == "font" && element.has("color") {
-            inline = format!("color:{};{inline}", element.get("color"));
-        }
-        let inline = parse_declarations(&inline).into_iter();
-        found.extend(inline.map(|it| ((true, [0; 3], 0, 0), false, it)));
-        found.sort_by_key(|(rank, _, it)| (it.is_important, *rank));
-
-        let (mut all, mut own) = (Vec::new(), Vec::new());
-        for (_, is_theme, mut it) in found {
-            it.value = self.sheets[0]
-                .resolve(self.sheets[1].resolve(&it.value))
-                .to_string();
-            let is_about_hiding = is_one_of(&it.name, "display visibility opacity");
-            if !is_theme || is_about_hiding && !is_one_of(&it.value, "flex grid") {
-                own.push(it.clone());
-            }
-            all.push(it);
-        }
-        (all, own)
-    }
-
+    /// Styles the children of an element, and hides the invisible ones. If it returns `Invisible`,
+    /// the caller has to hide the whole element instead.
     fn style_children(&mut self, parent: &mut Element, paint: Paint) -> Content {
-        let text = if paint.is_invisible() {
-            Content::Invisible
-        } else {
-            Content::Visible
-        };
-        let contents: Vec<Content> = (parent.children.iter_mut())
-            .map(|node| match node {
+        let mut contents = Vec::with_capacity(parent.children.len());
+        for node in &mut parent.children {
+            contents.push(match node {
                 Node::Element(element) => self.style_element(element, paint),
                 node if node.is_blank() => Content::Empty,
-                Node::Text(_) => text,
-            })
-            .collect();
-        let content = contents.iter().copied().max().unwrap_or(Content::Empty);
-        // What is invisible is hidden in the largest pieces, so that the notes keep its structure.
-        let is_part = is_one_of(&parent.name, " td th tr thead tbody") || parent.is_notes();
-        if content == Content::Invisible && !is_part {
-            return content;
+                Node::Text(_) => paint.text_content(),
+            });
         }
+
+        // What is invisible is hidden in the largest pieces, so that the notes keep its structure.
+        let is_slide = parent.name.is_empty();
+        let must_stay =
+            is_slide || is_one_of(&parent.name, "td th tr thead tbody") || parent.is_notes();
+        let overall = contents.iter().copied().max().unwrap_or(Content::Empty);
+        if overall == Content::Empty || (overall == Content::Invisible && !must_stay) {
+            return overall;
+        }
+
         for (node, content) in parent.children.iter_mut().zip(contents) {
             if content == Content::Invisible {
-                *node = hide(vec![std::mem::replace(node, Node::Text(String::new()))]);
+                let invisible = std::mem::replace(node, Node::Text(String::new()));
+                *node = hide(vec![invisible]);
             }
         }
-        if content == Content::Empty {
-            content
-        } else {
-            Content::Visible
-        }
+        Content::Visible
     }
 
-    fn style_element(&mut self, element: &mut Element, mut outer: Paint) -> Content {
+    fn style_element(&mut self, element: &mut Element, inherited: Paint) -> Content {
         self.path.push(Identity::new(element));
-        let (all, own) = self.find_declarations(element);
-        let style = own.iter().flat_map(|it| [&it.name, ":", &it.value, ";"]);
-        element.attributes.insert("style".into(), style.collect());
+        let style = self.compute_style(element);
+        element.set("style", style.to_attribute());
 
-        let floats = element.has_class("absolute") || element.style("position") == "absolute";
-        let is_filled = element.has("bg")
-            || element
-                .classes()
-                .any(|it| it.starts_with("bg-") && it != "bg-white");
-        if floats && self.has_picture || is_filled {
-            outer.background = None;
-        }
-        // Highlighted code has colours of its own, which suit a dark box.
-        if element.name == "pre" && outer.background.is_none_or(|it| !it.is_light()) {
-            outer.text = None;
-        }
-        let mut paint = outer.with(&all);
-        // Themes and steps have more colours than their rules tell.
-        let is_meant = outer.with(&own).is_invisible() && !is_step(element);
-        if paint.is_invisible() && !outer.is_invisible() && !is_meant
-            || element.has_class("bg-clip-text")
+        let paint = self.find_paint(element, &style, inherited);
+        if is_one_of(&element.name, "x-math pre")
+            && let Some(background) = paint.background
         {
-            paint.text = None;
+            element.set(BACKGROUND, background.to_css());
         }
-        if let Some(background) = paint
-            .background
-            .filter(|_| is_one_of(&element.name, "x-math pre"))
-        {
-            element
-                .attributes
-                .insert(BACKGROUND.into(), background.to_css());
-        }
+
         let content = match element.name.as_str() {
-            "x-math" if paint.is_invisible() => Content::Invisible,
-            name if name == "x-math" || is_one_of(name, PICTURE_TAGS) => Content::Visible,
+            "x-math" => paint.text_content(),
+            name if is_one_of(name, PICTURE_TAGS) => Content::Visible,
             _ => self.style_children(element, paint),
         };
         self.path.pop();
         content
     }
+
+    /// Returns the colours of an element. In doubt, a colour is unknown, so the text is kept.
+    fn find_paint(&self, element: &Element, style: &ComputedStyle, mut inherited: Paint) -> Paint {
+        let floats = element.has_class("absolute") || element.style("position") == "absolute";
+        let may_cover_picture = floats && self.has_picture;
+        let is_fill_class = |class: &str| class.starts_with("bg-") && class != "bg-white";
+        if may_cover_picture || element.has("bg") || element.classes().any(is_fill_class) {
+            inherited.background = None;
+        }
+
+        // Highlighted code has colours of its own, which suit a dark box.
+        if element.name == "pre" && !inherited.has_light_background() {
+            inherited.text = None;
+        }
+
+        // Themes and steps have more colours than their rules tell.
+        let mut paint = inherited.with(&style.all);
+        let turns_invisible = paint.is_invisible() && !inherited.is_invisible();
+        let is_deliberate = inherited.with(&style.own).is_invisible() && !is_step(element);
+        if (turns_invisible && !is_deliberate) || element.has_class("bg-clip-text") {
+            paint.text = None;
+        }
+        paint
+    }
+
+    /// Returns the style of the current element, with its variables resolved.
+    fn compute_style(&self, element: &Element) -> ComputedStyle {
+        let mut matches = self.match_rules();
+        for declaration in inline_declarations(element) {
+            matches.push(Match {
+                declaration,
+                precedence: Precedence::StyleAttribute,
+                is_theme: false,
+            });
+        }
+        matches.sort_by_key(|found| (found.declaration.is_important, found.precedence));
+
+        let mut style = ComputedStyle::default();
+        for found in matches {
+            let mut declaration = found.declaration;
+            let value = self.slide_sheet.resolve(&declaration.value);
+            declaration.value = self.deck_sheet.resolve(value).to_string();
+
+            let decides_visibility = is_one_of(&declaration.name, "display visibility opacity")
+                && !is_one_of(&declaration.value, "flex grid");
+            if !found.is_theme || decides_visibility {
+                style.own.push(declaration.clone());
+            }
+            style.all.push(declaration);
+        }
+        style
+    }
+
+    /// Returns the declarations that the style sheets have for the current element.
+    fn match_rules(&self) -> Vec<Match> {
+        let slide = &self.path[0];
+        let mut matches = Vec::new();
+        for (sheet_index, sheet) in [self.deck_sheet, self.slide_sheet].iter().enumerate() {
+            for rule in sheet.find_rules(&self.path) {
+                let is_theme = rule.selector.marks().all(|mark| slide.marks.contains(mark));
+                let precedence = Precedence::Rule {
+                    specificity: rule.selector.specificity(),
+                    sheet_index,
+                    position: rule.position,
+                };
+                for declaration in rule.declarations.iter() {
+                    if applies(declaration, &rule.selector, is_theme) {
+                        matches.push(Match {
+                            declaration: declaration.clone(),
+                            precedence,
+                            is_theme,
+                        });
+                    }
+                }
+            }
+        }
+        matches
+    }
+}
+
+impl ComputedStyle {
+    fn hides(&self) -> bool {
+        self.all
+            .iter()
+            .any(|declaration| hides(&declaration.name, &declaration.value))
+    }
+
+    fn to_attribute(&self) -> String {
+        self.own
+            .iter()
+            .flat_map(|declaration| [&declaration.name, ":", &declaration.value, ";"])
+            .collect()
+    }
+}
+
+impl Paint {
+    /// Returns the colours that the content of a slide inherits.
+    fn of_slide(tree: &Element, declarations: &[Declaration]) -> Paint {
+        let paper = Paint {
+            text: None,
+            background: Some(Colour::WHITE),
+        };
+        let mut paint = paper.with(declarations);
+
+        // If all of a slide seems invisible, its background comes from a theme that was not read.
+        if paint.is_invisible() || tree.has_descendant(&is_background_image) {
+            paint.background = None;
+        }
+        if paint.text.is_none() && paint.has_light_background() {
+            paint.text = Some(Colour::BLACK);
+        }
+        paint
+    }
+
+    /// Returns the colours after some declarations have been applied.
+    fn with(mut self, declarations: &[Declaration]) -> Paint {
+        let value_of = |properties| strongest_value(declarations, properties);
+        if let Some(value) = value_of("color -webkit-text-fill-color")
+            && value != "currentcolor"
+        {
+            self.text = Colour::parse(value);
+        }
+
+        if let Some(value) = value_of("background background-color background-image") {
+            let fill = match value {
+                "currentcolor" => self.text,
+                _ => Colour::parse(value),
+            };
+            self.background = fill.and_then(|fill| fill.over(self.background));
+        }
+
+        // Such letters are drawn with a gradient or an outline.
+        if value_of("background-clip -webkit-background-clip") == Some("text")
+            || value_of("-webkit-text-stroke").is_some()
+        {
+            self.text = None;
+        }
+        self
+    }
+
+    fn is_invisible(self) -> bool {
+        self.text
+            .is_some_and(|text| text.is_invisible_on(self.background))
+    }
+
+    fn has_light_background(self) -> bool {
+        self.background.is_some_and(Colour::is_light)
+    }
+
+    /// Returns what text in these colours shows.
+    fn text_content(self) -> Content {
+        if self.is_invisible() {
+            Content::Invisible
+        } else {
+            Content::Visible
+        }
+    }
+}
+
+/// Returns the value that wins among some properties, unless it only resets them.
+fn strongest_value<'d>(declarations: &'d [Declaration], properties: &str) -> Option<&'d str> {
+    let strongest = declarations
+        .iter()
+        .rfind(|declaration| is_one_of(&declaration.name, properties))?;
+    match strongest.value.as_str() {
+        "none" | "inherit" | "initial" | "unset" => None,
+        value => Some(value),
+    }
+}
+
+/// Whether a declaration counts for an element that its selector matches.
+fn applies(declaration: &Declaration, selector: &Selector, is_theme: bool) -> bool {
+    let Declaration { name, value, .. } = declaration;
+    if selector.is_insertion {
+        return name == "content";
+    }
+    if !selector.is_approximate {
+        return true;
+    }
+
+    // A rule that only may match can hide an element, but does nothing else.
+    let whitens = name == "color" && is_one_of(value, "transparent white #fff #ffffff");
+    !is_theme && (hides(name, value) || whitens)
+}
+
+/// Returns the declarations that are written in the attributes of an element.
+fn inline_declarations(element: &Element) -> Vec<Declaration> {
+    let style = element.get("style");
+    if element.name == "font" && element.has("color") {
+        return parse_declarations(&format!("color:{};{style}", element.get("color")));
+    }
+    parse_declarations(style)
+}
+
+fn is_background_image(element: &Element) -> bool {
+    let first_option = element.get("data-options").split(' ').next();
+    first_option == Some("bg") || (element.name == "x-image" && is_one_of("bg", &element.text()))
 }
 
 fn hide(children: Vec<Node>) -> Node {
-    Node::Element(Element {
-        name: "span".into(),
-        attributes: [("hidden".into(), String::new())].into(),
-        children,
-    })
+    let mut span = Element::new("span", children);
+    span.set("hidden", "");
+    Node::Element(span)
 }

@@ -1,6 +1,7 @@
 //! Parses CSS and the plain parts of SCSS, and finds the declarations that apply to an element.
 
 use crate::css::selector::{Identity, Selector};
+use crate::text::strip_around;
 use cssparser::{ParseError, Parser, Token};
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -18,6 +19,7 @@ pub struct Declaration {
     pub is_important: bool,
 }
 
+/// One selector of a rule, with the declarations that all its selectors share.
 pub struct Rule {
     pub selector: Selector,
     pub declarations: Rc<[Declaration]>,
@@ -35,6 +37,7 @@ pub struct StyleSheet {
 }
 
 impl StyleSheet {
+    /// Parses CSS or SCSS, and skips what it does not understand.
     pub fn parse(css: &str) -> StyleSheet {
         let mut sheet = StyleSheet::default();
         sheet.read_block(&remove_line_comments(css), &[], 0);
@@ -48,21 +51,16 @@ impl StyleSheet {
 
     /// Returns the rules that select the last element of `path`.
     pub fn find_rules(&self, path: &[Identity]) -> Vec<&Rule> {
-        let marks = path.last().into_iter().flat_map(|it| &it.marks);
+        let marks = path.last().into_iter().flat_map(|element| &element.marks);
         let keys = marks.map(String::as_str).chain([""]);
-        let rules = keys.filter_map(|it| self.rules.get(it)).flatten();
-        rules.filter(|it| it.selector.matches(path)).collect()
+        let rules = keys.filter_map(|key| self.rules.get(key)).flatten();
+        rules.filter(|rule| rule.selector.matches(path)).collect()
     }
 
     /// Returns the value for which a value such as `var(--name)` or `$name` stands.
     pub fn resolve<'v>(&'v self, mut value: &'v str) -> &'v str {
         for _ in 0..DEPTH_MAX {
-            let call = value
-                .strip_prefix("var(")
-                .and_then(|it| it.strip_suffix(')'));
-            let (name, default) = call.and_then(|it| it.split_once(',')).unzip();
-            let known = self.variables.get(name.or(call).unwrap_or(value).trim());
-            match known.map(String::as_str).or(default) {
+            match self.look_up(value) {
                 Some(next) => value = next.trim(),
                 None => break,
             }
@@ -70,98 +68,141 @@ impl StyleSheet {
         value
     }
 
+    /// Returns the value of `$name`, `var(--name)` or `var(--name, fallback)`.
+    fn look_up<'v>(&'v self, reference: &'v str) -> Option<&'v str> {
+        let variable = |name: &str| self.variables.get(name.trim()).map(String::as_str);
+        let Some(arguments) = strip_around(reference, "var(", ")") else {
+            return variable(reference);
+        };
+        match arguments.split_once(',') {
+            Some((name, fallback)) => variable(name).or(Some(fallback)),
+            None => variable(arguments),
+        }
+    }
+
+    /// Reads the content of a rule with these selectors, or a whole style sheet if there are none.
     fn read_block(&mut self, css: &str, selectors: &[String], depth: usize) {
         let declarations: Rc<[Declaration]> = parse_declarations(css).into();
-        let is_global = selectors.iter().all(|it| it.trim() == ":root");
-        for Declaration { name, value, .. } in declarations.iter() {
+        self.add_variables(&declarations, selectors);
+        for selector in selectors.iter().filter_map(|text| Selector::parse(text)) {
+            self.add_rule(selector, Rc::clone(&declarations));
+        }
+
+        if depth >= DEPTH_MAX {
+            return;
+        }
+        for Statement { text, block } in split_statements(css) {
+            let Some(block) = block else {
+                continue;
+            };
+            if !text.starts_with('@') {
+                self.read_block(block, &nest_selectors(selectors, &text), depth + 1);
+            } else if applies_to_projector(&text) {
+                self.read_block(block, selectors, depth + 1);
+            }
+        }
+    }
+
+    /// Records variables. All share one scope, in which only a global one can replace another.
+    fn add_variables(&mut self, declarations: &[Declaration], selectors: &[String]) {
+        let is_global = selectors.iter().all(|selector| selector.trim() == ":root");
+        for Declaration { name, value, .. } in declarations {
             let is_variable = name.starts_with('$') || name.starts_with("--");
             if is_variable && (is_global || !self.variables.contains_key(name)) {
                 self.variables.insert(name.clone(), value.clone());
             }
         }
-        for selector in selectors.iter().filter_map(|it| Selector::parse(it)) {
-            self.n_rules += 1;
-            self.rules
-                .entry(selector.key().into())
-                .or_default()
-                .push(Rule {
-                    selector,
-                    declarations: Rc::clone(&declarations),
-                    position: self.n_rules,
-                });
-        }
-        for (prelude, block) in split_statements(css) {
-            let Some(block) = block.filter(|_| depth < DEPTH_MAX) else {
-                continue;
-            };
-            if !prelude.starts_with('@') {
-                self.read_block(block, &nest_selectors(selectors, &prelude), depth + 1);
-            } else if applies_to_projector(&prelude) {
-                self.read_block(block, selectors, depth + 1);
-            }
-        }
+    }
+
+    fn add_rule(&mut self, selector: Selector, declarations: Rc<[Declaration]>) {
+        self.n_rules += 1;
+        let rules = self.rules.entry(selector.key().into()).or_default();
+        rules.push(Rule {
+            selector,
+            declarations,
+            position: self.n_rules,
+        });
     }
 }
 
 /// Parses the declarations of a rule or of a `style` attribute.
 pub fn parse_declarations(css: &str) -> Vec<Declaration> {
-    let statements = split_statements(css).into_iter();
-    let declarations = statements
-        .filter(|it| it.1.is_none())
-        .filter_map(|(text, _)| {
-            let text = text.to_lowercase();
-            let (name, value) = text.split_once(':')?;
-            let (value, flag) = value.split_once('!').unwrap_or((value, ""));
-            Some(Declaration {
-                name: name.trim().into(),
-                value: value.trim().into(),
-                is_important: flag.trim() == "important",
-            })
-        });
-    declarations.collect()
+    split_statements(css)
+        .iter()
+        .filter(|statement| statement.block.is_none())
+        .filter_map(|statement| parse_declaration(&statement.text))
+        .collect()
 }
 
 /// Returns the paths of the style sheets that one imports.
 pub fn find_imports(css: &str) -> Vec<String> {
-    let statements = split_statements(&remove_line_comments(css))
-        .into_iter()
-        .map(|it| it.0)
-        .collect::<Vec<_>>();
-    let paths = statements.iter().filter_map(|it| {
-        let target = it
-            .strip_prefix("@import")?
-            .trim()
-            .trim_start_matches("url(");
-        target.split(['"', '\'', ')']).find(|it| !it.is_empty())
-    });
-    paths.map(String::from).collect()
+    split_statements(&remove_line_comments(css))
+        .iter()
+        .filter_map(|statement| parse_import(&statement.text))
+        .map(String::from)
+        .collect()
 }
 
-/// Splits CSS into its declarations and rules: the text without comments, and the block after it.
-fn split_statements(css: &str) -> Vec<(String, Option<&str>)> {
-    let (mut parser, mut statements, mut text) = (Parser::new(css), Vec::new(), String::new());
+/// A declaration or a rule.
+struct Statement<'c> {
+    /// The text before its semicolon or its block, without comments.
+    text: String,
+    /// What is between its braces.
+    block: Option<&'c str>,
+}
+
+fn split_statements(css: &str) -> Vec<Statement<'_>> {
+    let mut parser = Parser::new(css);
+    let mut statements = Vec::new();
+    let mut text = String::new();
     loop {
         let start = parser.position();
         let token = parser.next_including_whitespace_and_comments().cloned();
         let block = match token {
-            Ok(Token::Comment(_)) => continue,
             Ok(Token::CurlyBracketBlock) => Some(consume_block(&mut parser)),
             Ok(Token::Semicolon) | Err(_) => None,
-            Ok(ref other) => {
-                if let Token::Function(_) | Token::ParenthesisBlock | Token::SquareBracketBlock =
-                    other
-                {
-                    consume_block(&mut parser);
-                }
+            Ok(Token::Comment(_)) => continue,
+            Ok(Token::Function(_) | Token::ParenthesisBlock | Token::SquareBracketBlock) => {
+                consume_block(&mut parser);
+                text += parser.slice_from(start);
+                continue;
+            }
+            Ok(_) => {
                 text += parser.slice_from(start);
                 continue;
             }
         };
-        statements.push((std::mem::take(&mut text).trim().to_string(), block));
+
+        statements.push(Statement {
+            text: text.trim().to_string(),
+            block,
+        });
+        text.clear();
+        // The tokenizer reports the end of the input as an error.
         if token.is_err() {
             return statements;
         }
     }
+}
+
+fn parse_declaration(text: &str) -> Option<Declaration> {
+    let text = text.to_lowercase();
+    let (name, value) = text.split_once(':')?;
+    let (value, flag) = value.split_once('!').unwrap_or((value, ""));
+    Some(Declaration {
+        name: name.trim().into(),
+        value: value.trim().into(),
+        is_important: flag.trim() == "important",
+    })
+}
+
+/// Returns the path in `@import "a.css"` or `@import url(a.css)`.
+fn parse_import(text: &str) -> Option<&str> {
+    let target = text.strip_prefix("@import")?.trim();
+    target
+        .trim_start_matches("url(")
+        .split(['"', '\'', ')'])
+        .find(|part| !part.is_empty())
 }
 
 /// Consumes the block that has just been opened, and returns the text inside it.
@@ -174,31 +215,43 @@ fn consume_block<'c>(parser: &mut Parser<'c>) -> &'c str {
     inner.unwrap_or_default()
 }
 
-/// Removes the comments of SCSS. The slashes of a URL follow no space.
+/// Removes the `//` comments of SCSS.
 fn remove_line_comments(css: &str) -> String {
-    let lines = css.lines().map(|line| {
-        let mut starts = line.match_indices("//").map(|it| it.0);
-        let start = starts.find(|at| *at == 0 || line[..*at].ends_with([' ', '\t', ';']));
-        let start = start.filter(|at| !line[*at..].contains("*/"));
-        &line[..start.unwrap_or(line.len())]
-    });
-    lines.collect::<Vec<_>>().join("\n")
+    let lines: Vec<&str> = css.lines().map(remove_line_comment).collect();
+    lines.join("\n")
+}
+
+fn remove_line_comment(line: &str) -> &str {
+    for (start, _) in line.match_indices("//") {
+        let (code, comment) = line.split_at(start);
+        // The slashes of a URL do not follow a space.
+        if code.is_empty() || code.ends_with([' ', '\t', ';']) {
+            let ends_block_comment = comment.contains("*/");
+            return if ends_block_comment { line } else { code };
+        }
+    }
+    line
 }
 
 /// Returns the selectors of a rule that is inside a rule with the selectors `parents`, if any.
 fn nest_selectors(parents: &[String], list: &str) -> Vec<String> {
+    // The commas in `:is(a, b)` do not separate selectors.
     let mut depth = 0;
-    let own = list.split(|sign| {
-        depth += i32::from(sign == '(') - i32::from(sign == ')');
-        sign == ',' && depth == 0
+    let own = list.split(|ch| {
+        depth += i32::from(ch == '(') - i32::from(ch == ')');
+        ch == ',' && depth == 0
     });
     if parents.is_empty() {
         return own.map(String::from).collect();
     }
+
     let nested = own.flat_map(|own| {
-        parents.iter().map(move |parent| match own.contains('&') {
-            true => own.replacen('&', parent.trim(), 1),
-            false => format!("{parent} {own}"),
+        parents.iter().map(move |parent| {
+            if own.contains('&') {
+                own.replacen('&', parent.trim(), 1)
+            } else {
+                format!("{parent} {own}")
+            }
         })
     });
     nested.take(NESTED_SELECTORS_MAX).collect()
@@ -206,13 +259,16 @@ fn nest_selectors(parents: &[String], list: &str) -> Vec<String> {
 
 /// Whether the rules inside a rule such as `@media print` count in a lecture hall.
 fn applies_to_projector(prelude: &str) -> bool {
-    let is_for_screen = |query: &str| {
-        let mut words = query.split([' ', '(', ')', ':']);
-        let is_other = words.any(|it| ["print", "max-width", "dark", "portrait"].contains(&it));
-        is_other == query.trim().starts_with("not ")
-    };
     match prelude.strip_prefix("@media") {
-        Some(queries) => queries.split(',').any(is_for_screen),
+        Some(queries) => queries.split(',').any(query_matches_projector),
         None => prelude.starts_with("@supports") || prelude.starts_with("@layer"),
     }
+}
+
+fn query_matches_projector(query: &str) -> bool {
+    let names_other_medium = query
+        .split([' ', '(', ')', ':'])
+        .any(|word| matches!(word, "print" | "max-width" | "dark" | "portrait"));
+    let is_negated = query.trim().starts_with("not ");
+    names_other_medium == is_negated
 }

@@ -1,46 +1,39 @@
 //! Rewrites attributes in braces, as Pandoc and Slidev have them, as HTML: `[word]{.red}`.
 
 use crate::dom::Element;
-use crate::text::{Replacement, bracketed, encode_attribute};
+use crate::text::{Replacement, bracketed, encode_attribute, up_to};
 
 /// Parses what is between the braces: `#id .class key="value"`. A bare word is a class.
 pub fn parse(text: &str) -> Element {
-    let (mut element, mut classes, mut rest) = (Element::default(), Vec::new(), text.trim());
+    let mut element = Element::default();
+    let mut classes = Vec::new();
+    let mut rest = text.trim();
     while !rest.is_empty() {
-        let (word, after) = rest.split_at(rest.find([' ', '\n', '=']).unwrap_or(rest.len()));
-        rest = after;
-        if let Some(value) = after.strip_prefix('=') {
-            let quote = value.chars().next().filter(|it| "\"'".contains(*it));
-            let value = &value[usize::from(quote.is_some())..];
-            let (value, after) = value
-                .split_once(quote.unwrap_or(' '))
-                .unwrap_or((value, ""));
-            element
-                .attributes
-                .insert(word.to_lowercase(), value.to_string());
+        let word = up_to(rest, &[' ', '\n', '=']);
+        rest = &rest[word.len()..];
+        if let Some(assigned) = rest.strip_prefix('=') {
+            let (value, after) = split_value(assigned);
+            element.set(&word.to_lowercase(), value);
             rest = after;
         } else if let Some(id) = word.strip_prefix('#') {
-            element.attributes.insert("id".to_string(), id.to_string());
+            element.set("id", id);
         } else {
-            classes.extend(word.split('.').filter(|it| !it.is_empty()));
+            classes.extend(word.split('.').filter(|class| !class.is_empty()));
         }
         rest = rest.trim_start();
     }
-    let written = element.attributes.entry("class".to_string()).or_default();
-    *written = format!("{written} {}", classes.join(" "));
+
+    let all_classes = format!("{} {}", element.get("class"), classes.join(" "));
+    element.set("class", all_classes);
     element
 }
 
 /// Writes the attributes of an element as those of a tag.
 pub fn to_html(element: &Element) -> String {
-    let is_valid = |name: &str| {
-        name.starts_with(|it: char| it.is_ascii_alphabetic())
-            && name
-                .chars()
-                .all(|it| it.is_ascii_alphanumeric() || it == '-')
-    };
-    let valid = element.attributes.iter().filter(|(name, _)| is_valid(name));
-    valid
+    element
+        .attributes
+        .iter()
+        .filter(|(name, _)| is_valid_name(name))
         .map(|(name, value)| format!(" {name}=\"{}\"", encode_attribute(value)))
         .collect()
 }
@@ -48,10 +41,12 @@ pub fn to_html(element: &Element) -> String {
 /// Returns the attributes at the start of a text, and their length.
 pub fn find(text: &str) -> Option<(Element, usize)> {
     let (inner, length) = bracketed(text, '{', '}')?;
+
+    // The first word tells attributes from other text in braces.
     let first = inner.split_whitespace().next()?;
     let is_named = first
         .strip_prefix(['.', '#'])
-        .is_some_and(|it| it.starts_with(char::is_alphabetic));
+        .is_some_and(|name| name.starts_with(char::is_alphabetic));
     let has_value = first.starts_with(char::is_alphabetic) && first.contains('=');
     (is_named || has_value || first == "-").then(|| (parse(inner), length))
 }
@@ -65,15 +60,31 @@ pub fn rewrite(
     if before.ends_with([')', '`'])
         && let Some((element, length)) = find(rest)
     {
-        return Some((
-            length,
-            format!("<x-attributes{}></x-attributes>", to_html(&element)),
-        ));
+        let html = format!("<x-attributes{}></x-attributes>", to_html(&element));
+        return Some((length, html));
     }
-    let (inner, start) = bracketed(rest, '[', ']').filter(|_| !before.ends_with('!'))?;
-    let (element, length) = find(&rest[start..])?;
-    Some((
-        start + length,
-        format!("<span{}>{}</span>", to_html(&element), rewrite_inner(inner)),
-    ))
+
+    // The description of an image is not a span.
+    if before.ends_with('!') {
+        return None;
+    }
+    let (inner, text_length) = bracketed(rest, '[', ']')?;
+    let (element, attributes_length) = find(&rest[text_length..])?;
+    let html = format!("<span{}>{}</span>", to_html(&element), rewrite_inner(inner));
+    Some((text_length + attributes_length, html))
+}
+
+/// Splits a text into the value with which it begins, without its quotes, and the rest.
+fn split_value(text: &str) -> (&str, &str) {
+    for quote in ['"', '\''] {
+        if let Some(quoted) = text.strip_prefix(quote) {
+            return quoted.split_once(quote).unwrap_or((quoted, ""));
+        }
+    }
+    text.split_once(' ').unwrap_or((text, ""))
+}
+
+fn is_valid_name(name: &str) -> bool {
+    let is_allowed = |ch: char| ch.is_ascii_alphanumeric() || ch == '-';
+    name.starts_with(|ch: char| ch.is_ascii_alphabetic()) && name.chars().all(is_allowed)
 }

@@ -5,7 +5,9 @@ use crate::text::{self, html_tag};
 use std::ops::Range;
 
 /// The places of some elements in a text.
-pub struct ElementRanges(Vec<Range<usize>>);
+pub struct ElementRanges {
+    ranges: Vec<Range<usize>>,
+}
 
 impl ElementRanges {
     /// Finds the notes. Those that are never closed do not count: they end with their slide.
@@ -15,26 +17,35 @@ impl ElementRanges {
 
     /// Finds the closed elements outside code that have one of these names and pass `test`.
     pub fn find(text: &str, names: &[&str], test: fn(&Element) -> bool) -> ElementRanges {
-        let mut open: Vec<Vec<Option<usize>>> = vec![Vec::new(); names.len()];
+        // For each name, a stack of the open elements, with the start of those that pass the test.
+        let mut stacks: Vec<Vec<Option<usize>>> = vec![Vec::new(); names.len()];
         let mut ranges = Vec::new();
         text::rewrite(text, |before, rest| {
             if let Some((_, length)) = text::comment(rest) {
                 return Some((length, String::new()));
             }
-            let (name, length) = html_tag(rest)?;
-            let open = &mut open[names.iter().position(|it| it.eq_ignore_ascii_case(name))?];
+            let (tag_name, length) = html_tag(rest)?;
+            let index = names
+                .iter()
+                .position(|name| name.eq_ignore_ascii_case(tag_name))?;
+
+            let offset = before.len();
             if rest.starts_with("</") {
-                ranges.push(open.pop()??..before.len() + length);
+                let start = stacks[index].pop().flatten()?;
+                ranges.push(start..offset + length);
             } else {
-                open.push(test(&Element::parse_tag(&rest[..length])).then_some(before.len()));
+                let passes = test(&Element::parse_tag(&rest[..length]));
+                stacks[index].push(passes.then_some(offset));
             }
             None
         });
-        ElementRanges(ranges)
+        ElementRanges { ranges }
     }
 
     /// Whether an offset is inside one of the elements, after its first character.
     pub fn contains(&self, offset: usize) -> bool {
-        self.0.iter().any(|it| it.start < offset && offset < it.end)
+        self.ranges
+            .iter()
+            .any(|range| range.start < offset && offset < range.end)
     }
 }

@@ -4,7 +4,7 @@ use crate::bibliography::Bibliography;
 use crate::dialect::attributes;
 use crate::dialect::html_notes::ElementRanges;
 use crate::dom::{Element, is_one_of};
-use crate::markup::find_formula;
+use crate::formula::find_formula;
 use crate::source::SourceSlide;
 use crate::text::{self, Replacement, bracketed, delimited, excerpt, html_tag, loss_tag};
 use std::collections::BTreeSet;
@@ -25,14 +25,34 @@ const DEPTH_MAX: usize = 8;
 /// Rewrites the texts of one deck, and remembers what they cite.
 #[derive(Default)]
 pub struct InlineSyntax {
-    pub bibliography: Bibliography,
+    bibliography: Bibliography,
     cited: BTreeSet<String>,
     /// Whether the audience does not see the current text, so that its citations are not listed.
     is_private: bool,
     depth: usize,
 }
 
+/// How a citation names a work.
+#[derive(Clone, Copy)]
+enum CitationForm {
+    /// `@key` becomes "Lamport (1998)".
+    InText,
+    /// `[@key]` becomes "Lamport 1998", inside parentheses.
+    AuthorAndYear,
+    /// `[-@key]` becomes "1998", inside parentheses.
+    YearOnly,
+}
+
 impl InlineSyntax {
+    /// Begins a deck that can cite these works.
+    pub fn new(bibliography: Bibliography) -> InlineSyntax {
+        InlineSyntax {
+            bibliography,
+            ..InlineSyntax::default()
+        }
+    }
+
+    /// Rewrites the text and the notes of a slide.
     pub fn rewrite_slide(&mut self, slide: &mut SourceSlide) {
         self.is_private = slide.is_hidden;
         slide.text = self.rewrite(&slide.text);
@@ -40,10 +60,22 @@ impl InlineSyntax {
         slide.notes = self.rewrite(&slide.notes);
     }
 
+    /// Returns the sorted list of the works that visible slides cite.
+    pub fn references(&self) -> String {
+        let entries: BTreeSet<String> = self
+            .cited
+            .iter()
+            .filter_map(|key| self.bibliography.get(key))
+            .map(|work| format!("- {}\n", work.reference()))
+            .collect();
+        entries.into_iter().collect()
+    }
+
     fn rewrite(&mut self, text: &str) -> String {
         if self.depth > DEPTH_MAX {
             return text.to_string();
         }
+
         self.depth += 1;
         let was_private = self.is_private;
         let private = ElementRanges::find(text, &["aside", "div", "span"], is_private);
@@ -56,47 +88,26 @@ impl InlineSyntax {
         output
     }
 
-    /// Returns the list of the works that visible slides cite.
-    pub fn references(&self) -> String {
-        let works = self
-            .cited
-            .iter()
-            .filter_map(|key| self.bibliography.get(key));
-        let entries: BTreeSet<String> = works
-            .map(|work| format!("- {}\n", work.reference()))
-            .collect();
-        entries.into_iter().collect()
-    }
-
     fn rewrite_at(&mut self, before: &str, rest: &str) -> Replacement {
-        let formula = find_formula(before, rest).map(|(_, length, _)| length);
-        let target = bracketed(rest, '(', ')')
-            .filter(|_| before.ends_with(']'))
-            .map(|it| it.1);
-        let url = (rest.starts_with("http"))
-            .then(|| rest.find([' ', '\n', '>', ']', ')']).unwrap_or(rest.len()));
-        if let Some(length) = formula
-            .or(target)
-            .or(url)
-            .or_else(|| Some(html_tag(rest)?.1))
-        {
-            // The label of an equation follows it.
-            let after = rest[length..].trim_start_matches(' ');
-            let label =
-                delimited(after, "{#eq-", "}").map(|(_, end)| rest.len() - after.len() + end);
-            return Some((label.unwrap_or(length), rest[..length].to_string()));
+        if let Some(length) = verbatim_length(before, rest) {
+            let (verbatim, after) = rest.split_at(length);
+            return Some((length + equation_label_length(after), verbatim.to_string()));
         }
-        if let Some((inner, _)) = bracketed(rest, '[', ']')
-            && let Some((span, length)) = attributes::find(&rest[inner.len() + 2..])
+
+        // A span may be only for other formats, or only for the speaker.
+        if let Some((_, text_length)) = bracketed(rest, '[', ']')
+            && let Some((span, attributes_length)) = attributes::find(&rest[text_length..])
         {
             if !is_visible(&span) {
-                return Some((inner.len() + 2 + length, String::new()));
+                return Some((text_length + attributes_length, String::new()));
             }
             self.is_private |= is_private(&span);
         }
+
         self.rewrite_figure(before, rest)
             .or_else(|| attributes::rewrite(before, rest, &mut |inner| self.rewrite(inner)))
-            .or_else(|| self.rewrite_citation(before, rest))
+            .or_else(|| self.rewrite_in_text_citation(before, rest))
+            .or_else(|| self.rewrite_citation_list(rest))
             .or_else(|| rewrite_script(before, rest))
             .or_else(|| rewrite_beamer_command(rest))
             .or_else(|| rewrite_spacing(before, rest))
@@ -104,96 +115,95 @@ impl InlineSyntax {
 
     /// An image alone in its paragraph is a figure, and its description is the caption.
     fn rewrite_figure(&mut self, before: &str, rest: &str) -> Replacement {
-        let (caption, start) = bracketed(rest.strip_prefix('!')?, '[', ']')?;
-        let (target, length) = bracketed(&rest[1 + start..], '(', ')')?;
-        let end = 1 + start + length;
-        let (image, length) = attributes::find(&rest[end..]).unwrap_or_default();
-        let after = rest[end + length..].trim_start_matches(' ');
-        let is_alone = (before.trim().is_empty() || before.ends_with("\n\n"))
-            && (after.trim().is_empty() || after.starts_with("\n\n"));
-        let (caption, attributes) =
-            is_alone.then(|| (self.rewrite(caption), attributes::to_html(&image)))?;
-        Some((
-            end + length,
-            format!("![{caption}]({target})<x-attributes data-figure{attributes}></x-attributes>"),
-        ))
+        let (caption, caption_length) = bracketed(rest.strip_prefix('!')?, '[', ']')?;
+        let mut end = "!".len() + caption_length;
+        let (target, target_length) = bracketed(&rest[end..], '(', ')')?;
+        end += target_length;
+        let (image, attributes_length) = attributes::find(&rest[end..]).unwrap_or_default();
+        end += attributes_length;
+
+        let after = rest[end..].trim_start_matches(' ');
+        let begins_paragraph = before.trim().is_empty() || before.ends_with("\n\n");
+        let ends_paragraph = after.trim().is_empty() || after.starts_with("\n\n");
+        if !begins_paragraph || !ends_paragraph {
+            return None;
+        }
+
+        let caption = self.rewrite(caption);
+        let attributes = attributes::to_html(&image);
+        let marker = format!("<x-attributes data-figure{attributes}></x-attributes>");
+        Some((end, format!("![{caption}]({target}){marker}")))
     }
 
-    fn rewrite_citation(&mut self, before: &str, rest: &str) -> Replacement {
-        if rest.starts_with('@') && !before.ends_with(|it: char| it.is_alphanumeric() || it == '/')
-        {
-            let key = citation_key(&rest[1..])?;
-            return Some((
-                1 + key.len(),
-                self.cite(key, |authors, year| format!("{authors} ({year})")),
-            ));
+    /// Rewrites `@key`, unless it is part of a mail address or a path.
+    fn rewrite_in_text_citation(&mut self, before: &str, rest: &str) -> Replacement {
+        let after = rest.strip_prefix('@')?;
+        if before.ends_with(|ch: char| ch.is_alphanumeric() || ch == '/') {
+            return None;
         }
-        let (inner, length) = bracketed(rest, '[', ']')
-            .filter(|(_, length)| !rest[*length..].starts_with(['(', '[']))?;
-        let parts = inner.split(';').map(|part| {
-            let (prefix, after) = part
-                .trim()
-                .split_once('@')
-                .filter(|(it, _)| !it.ends_with(char::is_alphanumeric))?;
+        let key = citation_key(after)?;
+        Some(("@".len() + key.len(), self.cite(key, CitationForm::InText)))
+    }
+
+    /// Rewrites `[see @one, p. 3; -@two]`.
+    fn rewrite_citation_list(&mut self, rest: &str) -> Replacement {
+        let (inner, length) = bracketed(rest, '[', ']')?;
+        let is_link = rest[length..].starts_with(['(', '[']);
+        if is_link {
+            return None;
+        }
+
+        let mut citations = Vec::new();
+        for item in inner.split(';') {
+            let (prefix, after) = item.trim().split_once('@')?;
+            if prefix.ends_with(char::is_alphanumeric) {
+                return None;
+            }
             let key = citation_key(after)?;
-            let cited = self.cite(key, |authors, year| {
-                if prefix.ends_with('-') {
-                    year
-                } else {
-                    format!("{authors} {year}")
-                }
-            });
-            Some([prefix.trim_end_matches('-'), &cited, &after[key.len()..]].concat())
-        });
-        Some((
-            length,
-            format!("({})", parts.collect::<Option<Vec<_>>>()?.join("; ")),
-        ))
+            let suffix = &after[key.len()..];
+
+            let form = if prefix.ends_with('-') {
+                CitationForm::YearOnly
+            } else {
+                CitationForm::AuthorAndYear
+            };
+            let work = self.cite(key, form);
+            citations.push([prefix.trim_end_matches('-'), &work, suffix].concat());
+        }
+        Some((length, format!("({})", citations.join("; "))))
     }
 
-    fn cite(&mut self, key: &str, format: impl Fn(String, String) -> String) -> String {
-        if let Some(work) = self.bibliography.get(key) {
-            self.cited
-                .extend((!self.is_private).then(|| key.to_string()));
-            return format(work.short_authors(), work.year());
+    fn cite(&mut self, key: &str, form: CitationForm) -> String {
+        let Some(work) = self.bibliography.get(key) else {
+            return write_cross_reference(key);
+        };
+        if !self.is_private {
+            self.cited.insert(key.to_string());
         }
-        match REFERENCES
-            .iter()
-            .find(|(prefix, _)| key.starts_with(prefix))
-        {
-            Some(("sec-", words)) => format!("[{words}](#{key})"),
-            Some((_, words)) => format!(
-                "{words}{}",
-                loss_tag(&format!("the cross-reference `@{key}` has no number"))
-            ),
-            None => format!(
-                "@{key}{}",
-                loss_tag(&format!(
-                    "the citation `@{}` was not found in any `.bib` file",
-                    excerpt(key)
-                ))
-            ),
+
+        match form {
+            CitationForm::InText => format!("{} ({})", work.short_authors(), work.year()),
+            CitationForm::AuthorAndYear => format!("{} {}", work.short_authors(), work.year()),
+            CitationForm::YearOnly => work.year(),
         }
     }
 }
 
 /// Whether a block or a span is part of the slides, and not only of other formats.
 pub fn is_visible(element: &Element) -> bool {
-    let is_slides = |key: &str| {
-        element
-            .has(key)
-            .then(|| is_one_of(element.get(key), "revealjs html:js"))
-    };
-    let is_html = |key: &str| is_slides(key).map(|it| it || element.get(key) == "html");
-    let is_selected =
-        is_html("when-format").unwrap_or(true) && !is_html("unless-format").unwrap_or(false);
+    let names_slides = |key: &str| is_one_of(element.get(key), "revealjs html html:js");
+    let is_selected = !element.has("when-format") || names_slides("when-format");
+    let is_excluded = names_slides("unless-format");
+
     // No profile is active. Metadata can be set anywhere, even on the command line, and often
     // hides solutions, so whatever depends on it is hidden.
-    let may_apply = is_selected && !element.has("when-profile");
+    let may_apply = is_selected && !is_excluded && !element.has("when-profile");
     if element.has_class("content-hidden") {
         !may_apply
+    } else if element.has_class("content-visible") {
+        may_apply && !has_metadata_condition(element)
     } else {
-        may_apply && !has_metadata_condition(element) || !element.has_class("content-visible")
+        true
     }
 }
 
@@ -216,19 +226,66 @@ fn is_private(element: &Element) -> bool {
     element.is_notes() || element.has_class("hidden")
 }
 
+/// Returns the length of the formula, link target, URL or tag at the start of `rest`. Pandoc's
+/// syntax does not apply inside these.
+fn verbatim_length(before: &str, rest: &str) -> Option<usize> {
+    if let Some(formula) = find_formula(before, rest) {
+        return Some(formula.length);
+    }
+    if before.ends_with(']')
+        && let Some((_, length)) = bracketed(rest, '(', ')')
+    {
+        return Some(length);
+    }
+    if rest.starts_with("http") {
+        return Some(text::up_to(rest, &[' ', '\n', '>', ']', ')']).len());
+    }
+    html_tag(rest).map(|(_, length)| length)
+}
+
+/// Returns the length of the ` {#eq-name}` at the start of a text, or 0.
+fn equation_label_length(text: &str) -> usize {
+    let label = text.trim_start_matches(' ');
+    let n_spaces = text.len() - label.len();
+    delimited(label, "{#eq-", "}").map_or(0, |(_, length)| n_spaces + length)
+}
+
+/// Returns the key at the start of a text, without the punctuation that follows it.
 fn citation_key(text: &str) -> Option<&str> {
-    let end = text.find(|it: char| !it.is_alphanumeric() && !"_-:.".contains(it));
-    Some(text[..end.unwrap_or(text.len())].trim_end_matches(['-', ':', '.']))
-        .filter(|it| !it.is_empty())
+    let is_boundary = |ch: char| !ch.is_alphanumeric() && !"_-:.".contains(ch);
+    let word = text.split(is_boundary).next()?;
+    text::non_empty(word.trim_end_matches(['-', ':', '.']))
+}
+
+/// Returns the words for a key such as `fig-ring`. Any other key is reported as a missing work.
+fn write_cross_reference(key: &str) -> String {
+    let reference = REFERENCES
+        .iter()
+        .find(|(prefix, _)| key.starts_with(prefix));
+    match reference {
+        Some(("sec-", words)) => format!("[{words}](#{key})"),
+        Some((_, words)) => {
+            let loss = format!("the cross-reference `@{key}` has no number");
+            format!("{words}{}", loss_tag(&loss))
+        }
+        None => {
+            let quoted = excerpt(key);
+            let loss = format!("the citation `@{quoted}` was not found in any `.bib` file");
+            format!("@{key}{}", loss_tag(&loss))
+        }
+    }
 }
 
 /// Rewrites the commands that decks have for Beamer: notes, pauses, sizes and spaces.
 fn rewrite_beamer_command(text: &str) -> Replacement {
     const STYLES: &str = "bigskip centering footnotesize hfill large Large medskip newpage \
         normalsize scriptsize small smallskip tiny vfill";
+
     let rest = text.strip_prefix('\\')?;
-    let after = rest.trim_start_matches(|it: char| it.is_ascii_alphabetic());
-    let (name, end) = (&rest[..rest.len() - after.len()], text.len() - after.len());
+    let after = rest.trim_start_matches(|ch: char| ch.is_ascii_alphabetic());
+    let name = &rest[..rest.len() - after.len()];
+    let end = text.len() - after.len();
+
     match name {
         "note" => {
             let start = end + bracketed(after, '[', ']').map_or(0, |(_, length)| length);
@@ -240,7 +297,10 @@ fn rewrite_beamer_command(text: &str) -> Replacement {
             ))
         }
         "pause" => Some((end, "<x-pause></x-pause>".to_string())),
-        "vspace" | "hspace" => Some((end + bracketed(after, '{', '}')?.1, String::new())),
+        "vspace" | "hspace" => {
+            let (_, length) = bracketed(after, '{', '}')?;
+            Some((end + length, String::new()))
+        }
         _ => is_one_of(name, STYLES).then(|| (end, String::new())),
     }
 }
@@ -248,30 +308,32 @@ fn rewrite_beamer_command(text: &str) -> Replacement {
 /// Rewrites a backslash that only makes room: before a space, or as a line break next to no text.
 fn rewrite_spacing(before: &str, rest: &str) -> Replacement {
     let after = rest.strip_prefix('\\')?;
-    let Some(below) = after
-        .trim_start_matches(' ')
-        .strip_prefix('\n')
-        .or(after.is_empty().then_some(""))
-    else {
-        return after.starts_with(' ').then(|| (2, "&nbsp;".to_string()));
+    let below = match after.trim_start_matches(' ').strip_prefix('\n') {
+        Some(below) => below,
+        None if after.is_empty() => "",
+        None if after.starts_with(' ') => return Some(("\\ ".len(), "&nbsp;".to_string())),
+        None => return None,
     };
-    let lines = [before.rsplit('\n').next(), below.split('\n').next()];
-    let is_spacing = lines
-        .iter()
-        .flatten()
-        .any(|it| matches!(it.trim(), "" | "\\"));
-    is_spacing.then(|| (1, String::new()))
+
+    let is_blank = |line: &str| matches!(line.trim(), "" | "\\");
+    let this_line = text::after_last(before, '\n');
+    let next_line = text::up_to(below, &['\n']);
+    (is_blank(this_line) || is_blank(next_line)).then(|| ("\\".len(), String::new()))
 }
 
 /// Rewrites `~low~` and `^high^`.
 fn rewrite_script(before: &str, rest: &str) -> Replacement {
-    [("~", "sub"), ("^", "sup")]
-        .into_iter()
-        .find_map(|(sign, tag)| {
-            let (inner, length) =
-                delimited(rest, sign, sign).filter(|_| !before.ends_with(['~', '[']))?;
-            let is_word =
-                !inner.is_empty() && !inner.contains(|it: char| it.is_whitespace() || it == '[');
-            is_word.then(|| (length, format!("<{tag}>{inner}</{tag}>")))
-        })
+    let (delimiter, tag) = match rest.chars().next()? {
+        '~' => ("~", "sub"),
+        '^' => ("^", "sup"),
+        _ => return None,
+    };
+    // `~~` strikes text out, and `[^` begins a footnote.
+    if before.ends_with(['~', '[']) {
+        return None;
+    }
+
+    let (inner, length) = delimited(rest, delimiter, delimiter)?;
+    let is_word = !inner.is_empty() && !inner.contains(|ch: char| ch.is_whitespace() || ch == '[');
+    is_word.then(|| (length, format!("<{tag}>{inner}</{tag}>")))
 }

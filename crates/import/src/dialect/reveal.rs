@@ -1,44 +1,28 @@
 //! Splits a deck of reveal.js into slides, from a Markdown file or from the sections of a page.
 
 use crate::dialect::html_notes::ElementRanges;
-use crate::dialect::pattern;
+use crate::dialect::{page, pattern};
 use crate::dom::Element;
 use crate::host::{ANCESTORS, Host, read_text};
-use crate::source::{SourceDeck, SourceSlide};
+use crate::source::{BackgroundLayout, SourceDeck, SourceSlide};
 use crate::text::{self, Fences, comment, dedent, delimited, excerpt, html_tag};
 use crate::yaml::Yaml;
 
-/// The lines that separate slides and notes, besides the usual ones.
-#[derive(Default)]
-struct Separators {
-    slides: [Vec<String>; 2],
-    notes: Vec<String>,
-}
-
-impl Separators {
-    /// Takes regular expressions such as `^\n---\n$` for the lines that they match.
-    fn new(patterns: [&str; 3]) -> Separators {
-        let [horizontal, vertical, notes] = patterns.map(pattern::expand);
-        Separators {
-            slides: [horizontal, vertical],
-            notes,
-        }
-    }
-}
+/// The lines that separate slides in every deck.
+const SLIDE_SEPARATORS: [&str; 3] = ["--", "---", "----"];
+/// The starts of the lines that begin the notes in every deck, in upper or lower case.
+const NOTES_SEPARATORS: [&str; 3] = ["note:", "notes:", "???\n"];
 
 /// Adds the slides of a Markdown file to `deck`.
 pub fn read(text: &str, host: &dyn Host, deck: &mut SourceDeck) {
     let (matter, body) = Yaml::split_front_matter(text);
     let settings = read_settings(host);
-    let patterns = ["separator", "verticalSeparator", "notesSeparator"].map(|key| {
-        let own = Some(matter.get(key)).filter(|it| !it.is_empty());
-        own.or(settings[key].as_str())
-            .unwrap_or_default()
-            .replace('\n', "\\n")
-            .replace('\r', "\\r")
-    });
-    let patterns = patterns.each_ref().map(String::as_str);
-    read_markdown(body, &Separators::new(patterns), &Element::default(), deck);
+    let separators = Separators {
+        horizontal: read_separator("separator", &matter, &settings),
+        vertical: read_separator("verticalSeparator", &matter, &settings),
+        notes: read_separator("notesSeparator", &matter, &settings),
+    };
+    read_markdown(body, &separators, &Element::default(), deck);
 }
 
 /// Returns the settings of reveal-md in the nearest folder that has some, or null.
@@ -50,107 +34,182 @@ pub fn read_settings(host: &dyn Host) -> serde_json::Value {
 
 /// Adds the slides in the `<section>` elements of a page to `deck`.
 pub fn read_page(html: &str, host: &dyn Host, deck: &mut SourceDeck) {
-    let title = html
-        .find("<title>")
-        .and_then(|start| delimited(&html[start..], "<title>", "</title>"));
-    deck.title = title.map_or("", |(title, _)| title).to_string();
-    // The open sections, each with the start of its unread content, and whether it holds others.
-    let (mut open, mut done): (Vec<(Element, usize, bool)>, _) = (Vec::new(), 0);
-    let notes = ElementRanges::find(html, &["aside"], Element::is_notes);
-    // What a stack has beside its sections becomes a slide of its own.
-    let mut read = |(section, start, is_stack): &(Element, usize, bool), end: usize| {
-        let content = html.get(*start..end).unwrap_or_default();
-        if !is_stack || !text::remove_comments(content).0.trim().is_empty() {
-            read_section(section, content, host, deck);
-        }
-    };
-    for (start, _) in html.match_indices('<') {
-        let rest = &html[start..];
-        if start < done || notes.contains(start) {
+    deck.title = page::find_title(html).unwrap_or_default().to_string();
+
+    let mut open: Vec<OpenSection> = Vec::new();
+    for (start, tag) in find_section_tags(html) {
+        let end = start + tag.len();
+        if tag.starts_with("</") {
+            if let Some(closed) = open.pop() {
+                closed.read_up_to(start, html, host, deck);
+            }
+            if let Some(stack) = open.last_mut() {
+                stack.unread = end;
+            }
             continue;
         }
-        let skipped = comment(rest).or_else(|| delimited(rest, "<textarea", "</textarea>"));
-        done = start + skipped.map_or(0, |(_, length)| length);
-        let Some((_, length)) = html_tag(rest).filter(|(name, _)| *name == "section") else {
-            continue;
-        };
-        if !rest.starts_with("</") {
-            let mut section = Element::parse_tag(&rest[..length]);
-            if let Some(outer) = open.last_mut() {
-                outer.2 = true;
-                read(outer, start);
-                let stack = &outer.0;
-                section.attributes.extend(
-                    stack
-                        .attributes
-                        .get_key_value("data-visibility")
-                        .map(|(key, value)| (key.clone(), value.clone())),
-                );
-            }
-            open.push((section, start + length, false));
-        } else if let Some(closed) = open.pop() {
-            read(&closed, start);
-            if let Some((_, unread, _)) = open.last_mut() {
-                *unread = start + length;
+
+        let mut element = Element::parse_tag(tag);
+        if let Some(stack) = open.last_mut() {
+            stack.is_stack = true;
+            stack.read_up_to(start, html, host, deck);
+            if let Some(visibility) = stack.element.attributes.get("data-visibility") {
+                element.set("data-visibility", visibility);
             }
         }
+        open.push(OpenSection {
+            element,
+            unread: end,
+            is_stack: false,
+        });
     }
+
     // A browser closes the last section at the end of the page.
     if let Some(last) = open.last() {
-        read(
-            last,
-            html.rfind("</body>")
-                .filter(|it| *it >= last.1)
-                .unwrap_or(html.len()),
-        );
+        let body_end = html.rfind("</body>").filter(|end| *end >= last.unread);
+        last.read_up_to(body_end.unwrap_or(html.len()), html, host, deck);
     }
 }
 
-fn read_section(section: &Element, content: &str, host: &dyn Host, deck: &mut SourceDeck) {
-    if !section.has("data-markdown") {
-        // Without blank lines, all of it is one block of HTML.
-        let text = text::rewrite(content, |_, rest| match delimited(rest, "<pre", "</pre>") {
-            Some((_, length)) => Some((length, rest[..length].to_string())),
-            None => rest.starts_with('\n').then(|| (1, " ".to_string())),
-        });
-        let mut slide = SourceSlide {
-            text: format!("<div>{text}</div>"),
-            ..SourceSlide::default()
-        };
-        apply_attributes(section, &mut slide);
-        return deck.slides.push(slide);
+/// The lines that separate slides and notes, besides the usual ones.
+struct Separators {
+    horizontal: Vec<String>,
+    vertical: Vec<String>,
+    notes: Vec<String>,
+}
+
+impl Separators {
+    fn separates_slides(&self, line: &str) -> bool {
+        let mut own = self.horizontal.iter().chain(&self.vertical);
+        SLIDE_SEPARATORS.contains(&line) || own.any(|separator| separator == line)
     }
 
-    let template = ["textarea", "script"].iter().find_map(|name| {
-        let (_, length) = html_tag(content.trim_start()).filter(|(found, _)| found == name)?;
-        content.trim_start()[length..].rsplit_once(&format!("</{name}>"))
+    /// If a text begins with a separator of notes, returns its length.
+    fn match_notes(&self, text: &str) -> Option<usize> {
+        let own = self.notes.iter().map(String::as_str);
+        for separator in NOTES_SEPARATORS.into_iter().chain(own) {
+            if let Some(start) = text.get(..separator.len())
+                && start.eq_ignore_ascii_case(separator)
+            {
+                return Some(separator.len());
+            }
+        }
+        None
+    }
+}
+
+/// A `<section>` whose end tag has not been read yet.
+struct OpenSection {
+    element: Element,
+    /// The offset at which its unread content begins.
+    unread: usize,
+    /// Whether it holds other sections.
+    is_stack: bool,
+}
+
+impl OpenSection {
+    /// Adds the slides in its unread content, up to the offset `end`.
+    fn read_up_to(&self, end: usize, html: &str, host: &dyn Host, deck: &mut SourceDeck) {
+        let content = html.get(self.unread..end).unwrap_or_default();
+
+        // What a stack has beside its sections becomes a slide of its own, unless it is blank.
+        if self.is_stack {
+            let (visible, _) = text::remove_comments(content);
+            if visible.trim().is_empty() {
+                return;
+            }
+        }
+
+        if self.element.has("data-markdown") {
+            read_markdown_section(&self.element, content, host, deck);
+        } else {
+            deck.slides.push(read_html_section(&self.element, content));
+        }
+    }
+}
+
+/// Returns the lines that a setting with a regular expression such as `^\n---\n$` matches.
+fn read_separator(key: &str, matter: &Yaml, settings: &serde_json::Value) -> Vec<String> {
+    let expression = text::non_empty(matter.get(key))
+        .or(settings[key].as_str())
+        .unwrap_or_default();
+    pattern::expand(&expression.replace('\n', "\\n").replace('\r', "\\r"))
+}
+
+/// Returns the offset and the text of each section tag outside notes, comments and text areas.
+fn find_section_tags(html: &str) -> Vec<(usize, &str)> {
+    let notes = ElementRanges::find(html, &["aside"], Element::is_notes);
+    let mut tags = Vec::new();
+    let mut skip_until = 0;
+    for (start, _) in html.match_indices('<') {
+        if start < skip_until || notes.contains(start) {
+            continue;
+        }
+
+        let rest = &html[start..];
+        let skipped = comment(rest).or_else(|| delimited(rest, "<textarea", "</textarea>"));
+        if let Some((_, length)) = skipped {
+            skip_until = start + length;
+        } else if let Some(("section", length)) = html_tag(rest) {
+            tags.push((start, &rest[..length]));
+        }
+    }
+    tags
+}
+
+fn read_html_section(section: &Element, content: &str) -> SourceSlide {
+    // Without blank lines, all of it is one block of HTML.
+    let text = text::rewrite(content, |_, rest| match delimited(rest, "<pre", "</pre>") {
+        Some((_, length)) => Some((length, rest[..length].to_string())),
+        None => rest.starts_with('\n').then(|| (1, " ".to_string())),
     });
-    let inline = template
-        .map_or(content, |(inner, _)| inner)
-        .replace('<', "&lt;");
-    let markdown = match section.get("data-markdown") {
-        "" => dedent(&Element::parse(&inline).text()),
+
+    let mut slide = SourceSlide::with_text(format!("<div>{text}</div>"));
+    apply_attributes(section, &mut slide);
+    slide
+}
+
+/// Adds the slides of a section that contains Markdown, or names a file of it.
+fn read_markdown_section(section: &Element, content: &str, host: &dyn Host, deck: &mut SourceDeck) {
+    let template = split_template(content);
+    let mut markdown = match section.get("data-markdown") {
+        "" => {
+            let source = template.map_or(content, |(inner, _)| inner);
+            dedent(&page::decode_entities(source))
+        }
         path => read_text(host, path, &["md", "markdown"]).unwrap_or_else(|| {
             text::loss_tag(&format!("the slides in `{}` cannot be read", excerpt(path)))
         }),
     };
     deck.link_source.extend(["\n\n", &markdown]);
-    let patterns = [
-        "data-separator",
-        "data-separator-vertical",
-        "data-separator-notes",
-    ];
-    let separators = Separators::new(patterns.map(|it| section.get(it)));
-    // A pattern of nothing but line breaks separates slides by blank lines.
-    let n_breaks = section.get(patterns[0]).matches("\\n").count();
-    let markdown = match separators.slides[0].is_empty() && n_breaks > 2 {
-        true => markdown.replace(&"\n".repeat(n_breaks), "\n\n---\n\n"),
-        false => markdown,
+
+    let separators = Separators {
+        horizontal: pattern::expand(section.get("data-separator")),
+        vertical: pattern::expand(section.get("data-separator-vertical")),
+        notes: pattern::expand(section.get("data-separator-notes")),
     };
+    // A pattern of nothing but line breaks separates slides by blank lines.
+    let n_breaks = section.get("data-separator").matches("\\n").count();
+    if separators.horizontal.is_empty() && n_breaks > 2 {
+        markdown = markdown.replace(&"\n".repeat(n_breaks), "\n\n---\n\n");
+    }
     read_markdown(&markdown, &separators, section, deck);
-    if let (Some(slide), Some((_, after))) = (deck.slides.last_mut(), template) {
+
+    if let Some((_, after)) = template
+        && let Some(slide) = deck.slides.last_mut()
+    {
         slide.add_note(after.trim());
     }
+}
+
+/// If a section begins with a `<textarea>` or a `<script>`, returns its content and what follows.
+fn split_template(content: &str) -> Option<(&str, &str)> {
+    let content = content.trim_start();
+    let (name, length) = html_tag(content)?;
+    if !matches!(name, "textarea" | "script") {
+        return None;
+    }
+    content[length..].rsplit_once(&format!("</{name}>"))
 }
 
 fn read_markdown(text: &str, separators: &Separators, section: &Element, deck: &mut SourceDeck) {
@@ -159,63 +218,85 @@ fn read_markdown(text: &str, separators: &Separators, section: &Element, deck: &
         let (_, length) = comment(rest)?;
         Some((length, rest[..length].replace('\n', " ")))
     });
+
     for part in split_slides(&text, separators) {
-        let mut slide = SourceSlide::default();
-        let (public, notes) = split_notes(part, &separators.notes);
-        let mut attributes = section.clone();
-        slide.losses.extend(find_unknown_separator(part).map(|it| {
-            format!("`{it}` may be a separator; to split here, set it as `verticalSeparator`")
-        }));
-        slide.text = text::rewrite(public, |_, rest| {
-            let (inner, length) = comment(rest)?;
-            let written =
-                |name: &str| Some(inner.trim().strip_prefix(name)?.trim_start_matches(':'));
-            if let Some(written) = written(".element") {
-                return Some((length, format!("<x-attributes {written}></x-attributes>")));
-            }
-            match written(".slide") {
-                Some(written) => attributes
-                    .attributes
-                    .extend(Element::parse_tag(&format!("<p {written}>")).attributes),
-                None => slide.add_note(inner.trim()),
-            }
-            Some((length, String::new()))
-        });
-        slide.add_note(notes);
-        // A slide may also be hidden by a comment among its notes.
-        slide.is_hidden = notes.split("<!--").skip(1).any(|rest| {
-            let inner = rest.split("-->").next().unwrap_or_default();
-            let written = inner.trim().trim_start_matches(".slide:");
-            Element::parse_tag(&format!("<p {written}>")).get("data-visibility") == "hidden"
-        });
-        apply_attributes(&attributes, &mut slide);
-        deck.slides.push(slide);
+        deck.slides
+            .push(read_slide(part, separators, section.clone()));
     }
+}
+
+fn read_slide(text: &str, separators: &Separators, mut section: Element) -> SourceSlide {
+    let mut slide = SourceSlide::default();
+    if let Some(line) = find_unknown_separator(text) {
+        slide.losses.push(format!(
+            "`{line}` may be a separator; to split here, set it as `verticalSeparator`"
+        ));
+    }
+
+    // A comment holds the attributes of an element, those of the slide, or a note.
+    let (public, notes) = split_notes(text, separators);
+    slide.text = text::rewrite(public, |_, rest| {
+        let (inner, length) = comment(rest)?;
+        let mut replacement = String::new();
+        if let Some(attributes) = strip_keyword(inner, ".element") {
+            replacement = format!("<x-attributes {attributes}></x-attributes>");
+        } else if let Some(attributes) = strip_keyword(inner, ".slide") {
+            let parsed = parse_attributes(attributes);
+            section.attributes.extend(parsed.attributes);
+        } else {
+            slide.add_note(inner.trim());
+        }
+        Some((length, replacement))
+    });
+
+    slide.add_note(notes);
+    slide.is_hidden = notes_hide_slide(notes);
+    apply_attributes(&section, &mut slide);
+    slide
+}
+
+/// Returns what follows the keyword and its colon in a comment such as `.slide: id="end"`.
+fn strip_keyword<'t>(comment: &'t str, keyword: &str) -> Option<&'t str> {
+    let rest = comment.trim().strip_prefix(keyword)?;
+    Some(rest.trim_start_matches(':'))
+}
+
+fn parse_attributes(attributes: &str) -> Element {
+    Element::parse_tag(&format!("<p {attributes}>"))
+}
+
+/// Whether the comment that hides a slide is among its notes.
+fn notes_hide_slide(notes: &str) -> bool {
+    notes.split("<!--").skip(1).any(|rest| {
+        let inner = rest.split("-->").next().unwrap_or_default();
+        let attributes = inner.trim().trim_start_matches(".slide:");
+        parse_attributes(attributes).get("data-visibility") == "hidden"
+    })
 }
 
 /// Finds a line such as `+++` or `---v`. The command that shows a deck can make it a separator.
 fn find_unknown_separator(slide: &str) -> Option<&str> {
-    let mut fences = Fences::default();
-    let mut lines = slide
-        .lines()
-        .filter(|it| !fences.is_code(it))
-        .map(str::trim_end);
-    lines.find(|line| {
-        let is_short_rule =
-            line.starts_with("--") && line.trim_matches('-').len() == 1 && !line.ends_with('>');
-        is_short_rule && !line.contains('|')
-            || ["+++", "^^^", "<!--s-->", "<!--v-->"].contains(line)
-    })
+    text::lines_outside_code(slide)
+        .map(str::trim_end)
+        .find(|line| looks_like_separator(line))
+}
+
+fn looks_like_separator(line: &str) -> bool {
+    let is_marked_rule = line.starts_with("--") && line.trim_matches('-').len() == 1;
+    let is_arrow_or_table = line.ends_with('>') || line.contains('|');
+    (is_marked_rule && !is_arrow_or_table)
+        || matches!(line, "+++" | "^^^" | "<!--s-->" | "<!--v-->")
 }
 
 /// Splits a text at the separators outside code and notes.
 fn split_slides<'t>(text: &'t str, separators: &Separators) -> Vec<&'t str> {
-    let (mut fences, notes) = (Fences::default(), ElementRanges::find_notes(text));
-    let (mut parts, mut start, mut offset) = (Vec::new(), 0, 0);
+    let notes = ElementRanges::find_notes(text);
+    let mut fences = Fences::default();
+    let mut parts = Vec::new();
+    let mut start = 0;
+    let mut offset = 0;
     for line in text.split_inclusive('\n') {
-        let mark = line.trim_end();
-        let is_separator = ["--", "---", "----"].contains(&mark)
-            || separators.slides.iter().flatten().any(|it| it == mark);
+        let is_separator = separators.separates_slides(line.trim_end());
         if !fences.is_code(line) && is_separator && !notes.contains(offset) {
             parts.push(&text[start..offset]);
             start = offset + line.len();
@@ -227,51 +308,40 @@ fn split_slides<'t>(text: &'t str, separators: &Separators) -> Vec<&'t str> {
 }
 
 /// Splits a slide at the first line that begins with `Note:`, `???` or the deck's own separator.
-fn split_notes<'t>(text: &'t str, own: &[String]) -> (&'t str, &'t str) {
-    let mut found = None;
+fn split_notes<'t>(text: &'t str, separators: &Separators) -> (&'t str, &'t str) {
+    let mut separator = None;
     text::rewrite(text, |before, rest| {
-        let marks = ["note:", "notes:", "???\n"]
-            .into_iter()
-            .chain(own.iter().map(String::as_str));
-        let is_line_start = before
-            .trim_end_matches([' ', '\t'])
-            .chars()
-            .next_back()
-            .is_none_or(|it| it == '\n');
-        let mark = marks.filter(|_| is_line_start).find(|mark| {
-            rest.get(..mark.len())
-                .is_some_and(|it| it.eq_ignore_ascii_case(mark))
-        })?;
-        found.get_or_insert((before.len(), mark.len()));
+        if separator.is_none() && text::is_line_start(before.trim_end_matches([' ', '\t'])) {
+            let length = separators.match_notes(rest)?;
+            separator = Some(before.len()..before.len() + length);
+        }
         None
     });
-    found.map_or((text, ""), |(start, length)| {
-        (&text[..start], text[start + length..].trim_start())
-    })
+
+    match separator {
+        Some(range) => (&text[..range.start], text[range.end..].trim_start()),
+        None => (text, ""),
+    }
 }
 
 fn apply_attributes(section: &Element, slide: &mut SourceSlide) {
     slide.id = section.get("id").to_string();
+    slide.classes = section.get("class").to_string();
     slide.is_hidden |= section.get("data-visibility") == "hidden";
     slide.add_note(section.get("data-notes"));
-    let options = if section.get("data-background-size") == "contain" {
-        "contain"
-    } else {
-        ""
-    };
-    slide.classes = section.get("class").to_string();
+
+    let layout = BackgroundLayout::from_size(section.get("data-background-size"));
     for name in [
         "data-background-color",
         "data-background-gradient",
         "data-background",
         "data-background-image",
     ] {
-        slide.add_background(section.get(name), options);
+        slide.add_background(section.get(name), layout);
     }
-    for name in ["data-background-video", "data-background-iframe"]
-        .into_iter()
-        .filter(|it| section.has(it))
-    {
-        slide.add_embedded_page(section.get(name));
+    for name in ["data-background-video", "data-background-iframe"] {
+        if section.has(name) {
+            slide.add_embedded_page(section.get(name));
+        }
     }
 }

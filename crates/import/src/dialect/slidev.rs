@@ -2,9 +2,9 @@
 
 use crate::dialect::attributes;
 use crate::dom::is_one_of;
+use crate::formula::{Formula, find_formula};
 use crate::host::{Host, folder_of, read_text};
-use crate::markup::find_formula;
-use crate::source::{SourceDeck, SourceSlide};
+use crate::source::{BackgroundLayout, SourceDeck, SourceSlide};
 use crate::text::{self, Fences, blank_comments, delimited, excerpt, loss_tag, remove_comments};
 use crate::yaml::{Yaml, is_mapping};
 
@@ -20,56 +20,85 @@ const TEXT_KEYS: &str = "caption quote author heading subtitle coverAuthor";
 
 /// Adds the slides and settings of `text` to `deck`.
 pub fn read(text: &str, host: &dyn Host, deck: &mut SourceDeck) {
-    let mut pending: Vec<_> = split(text)
-        .into_iter()
-        .map(|it| (it, String::new(), false))
-        .rev()
-        .collect();
+    // A stack with the next slide on top. A slide with `src` is replaced by those of that file.
+    let mut pending = split(text);
+    pending.reverse();
     let mut n_includes = 0;
-    while let Some(((matter, body), folder, is_in_hidden)) = pending.pop() {
-        let is_hidden = is_in_hidden || is_hidden(&matter);
+
+    while let Some(raw) = pending.pop() {
         let mut slide = SourceSlide {
-            is_hidden,
-            id: matter.get("routeAlias").to_string(),
+            id: raw.matter.get("routeAlias").to_string(),
+            is_hidden: raw.is_hidden,
+            folder: raw.folder,
             ..SourceSlide::default()
         };
-        let (source, selection) = matter
-            .get("src")
-            .split_once('#')
-            .unwrap_or((matter.get("src"), ""));
-        if source.is_empty() {
-            read_slide(&matter, &body, deck.slides.is_empty(), &mut slide);
-            slide.text = rewrite_syntax(&slide.text, host, &folder);
-        } else {
-            let path = source
-                .strip_prefix('/')
-                .map_or(format!("{folder}{source}"), String::from);
-            n_includes += 1;
-            match read_text(host, &path, &["md"]).filter(|_| n_includes <= INCLUDES_MAX) {
-                Some(text) => {
-                    let parts = split(&text)
-                        .into_iter()
-                        .zip(1..)
-                        .filter(|(_, number)| is_selected(*number, selection));
-                    let parts: Vec<_> = parts
-                        .map(|(it, _)| (it, folder_of(&path).to_string(), is_hidden))
-                        .collect();
-                    pending.extend(parts.into_iter().rev());
-                    continue;
-                }
-                None => slide.losses.push(format!(
-                    "the slides in `{}` cannot be read",
-                    excerpt(source)
-                )),
-            }
+        let source = raw.matter.get("src");
+        let (file, selection) = source.split_once('#').unwrap_or((source, ""));
+        if file.is_empty() {
+            read_slide(&raw.matter, &raw.body, deck.slides.is_empty(), &mut slide);
+            slide.text = rewrite_syntax(&slide.text, host, &slide.folder);
+            deck.slides.push(slide);
+            continue;
         }
-        deck.slides.push(SourceSlide { folder, ..slide });
+
+        n_includes += 1;
+        let path = resolve_path(file, "/", &slide.folder);
+        if let Some(text) = read_text(host, &path, &["md"])
+            && n_includes <= INCLUDES_MAX
+        {
+            for (index, mut included) in split(&text).into_iter().enumerate().rev() {
+                if is_selected(index + 1, selection) {
+                    included.folder = folder_of(&path).to_string();
+                    included.is_hidden |= slide.is_hidden;
+                    pending.push(included);
+                }
+            }
+        } else {
+            let loss = format!("the slides in `{}` cannot be read", excerpt(file));
+            slide.losses.push(loss);
+            deck.slides.push(slide);
+        }
     }
 }
 
 /// Whether front matter hides its slide.
 pub fn is_hidden(matter: &Yaml) -> bool {
     matter.is_truthy("hide") || matter.is_truthy("disabled")
+}
+
+/// A slide as it is written in a file.
+struct RawSlide {
+    matter: Yaml,
+    body: String,
+    /// The folder of that file.
+    folder: String,
+    /// Whether it is hidden, or included by a slide that is.
+    is_hidden: bool,
+}
+
+impl RawSlide {
+    fn new(matter: Yaml, body: &str) -> RawSlide {
+        RawSlide {
+            is_hidden: is_hidden(&matter),
+            matter,
+            body: body.to_string(),
+            folder: String::new(),
+        }
+    }
+}
+
+/// A named part of a layout, and the text that a slide puts there.
+struct Slot<'t> {
+    name: &'t str,
+    content: String,
+}
+
+/// Returns the path of a file, which is in `folder` unless it begins with `root_prefix`.
+fn resolve_path(file: &str, root_prefix: &str, folder: &str) -> String {
+    match file.strip_prefix(root_prefix) {
+        Some(from_root) => from_root.to_string(),
+        None => format!("{folder}{file}"),
+    }
 }
 
 /// Whether a list such as `2,5-7` has this number. An empty one has all.
@@ -81,9 +110,32 @@ fn is_selected(number: usize, selection: &str) -> bool {
 }
 
 /// Returns the front matter and the text of each slide.
-fn split(text: &str) -> Vec<(Yaml, String)> {
+fn split(text: &str) -> Vec<RawSlide> {
+    let mut slides = Vec::new();
+    let mut parts = split_at_rules(text).into_iter().enumerate();
+    while let Some((index, part)) = parts.next() {
+        // Front matter stands between two rules, so it is neither the first part nor the last.
+        if index > 0
+            && is_front_matter(part)
+            && let Some((_, body)) = parts.next()
+        {
+            slides.push(RawSlide::new(Yaml::parse(part), body));
+        } else if let Some((matter, body)) = split_yaml_block(part) {
+            slides.push(RawSlide::new(Yaml::parse(matter), body));
+        } else if !part.trim().is_empty() {
+            slides.push(RawSlide::new(Yaml::default(), part));
+        }
+    }
+    slides
+}
+
+/// Splits a text at the `---` outside code and comments.
+fn split_at_rules(text: &str) -> Vec<&str> {
     let (blanked, _) = blank_comments(text);
-    let (mut fences, mut parts, mut start, mut offset) = (Fences::default(), Vec::new(), 0, 0);
+    let mut fences = Fences::default();
+    let mut parts = Vec::new();
+    let mut start = 0;
+    let mut offset = 0;
     for line in blanked.split_inclusive('\n') {
         // Slidev ignores the rest of such a line. That of a table is kept here.
         if !fences.is_code(line) && line.starts_with("---") && !line.contains('|') {
@@ -93,59 +145,60 @@ fn split(text: &str) -> Vec<(Yaml, String)> {
         offset += line.len();
     }
     parts.push(&text[start..]);
+    parts
+}
 
-    let (mut slides, mut parts) = (Vec::new(), parts.into_iter().enumerate().peekable());
-    while let Some((index, part)) = parts.next() {
-        let is_attached = part.lines().nth(1).is_some_and(|it| !it.trim().is_empty());
-        let has_text = |line: &str| {
-            line.starts_with(|it: char| it.is_alphabetic() || "<!|".contains(it))
-                && !is_mapping(line)
-        };
-        let is_matter = index > 0
-            && is_attached
-            && is_mapping(part)
-            && (!part.lines().any(has_text) || is_hidden(&Yaml::parse(part)));
-        if let Some((_, body)) = parts.next_if(|_| is_matter) {
-            slides.push((Yaml::parse(part), body.to_string()));
-        } else if let Some((yaml, length)) = ["```yaml\n", "```yml\n"]
-            .iter()
-            .find_map(|it| delimited(part.trim_start(), it, "```"))
-        {
-            slides.push((Yaml::parse(yaml), part.trim_start()[length..].to_string()));
-        } else if !part.trim().is_empty() {
-            slides.push((Yaml::default(), part.to_string()));
-        }
+/// Whether the text after a rule is YAML, and not a slide that begins with a word and a colon.
+fn is_front_matter(part: &str) -> bool {
+    let line_below_rule = part.lines().nth(1).unwrap_or_default();
+    if line_below_rule.trim().is_empty() || !is_mapping(part) {
+        return false;
     }
-    slides
+    !part.lines().any(is_slide_text) || is_hidden(&Yaml::parse(part))
+}
+
+fn is_slide_text(line: &str) -> bool {
+    line.starts_with(|ch: char| ch.is_alphabetic() || "<!|".contains(ch)) && !is_mapping(line)
+}
+
+/// If a slide has its front matter in a block of code, returns that and the text below it.
+fn split_yaml_block(part: &str) -> Option<(&str, &str)> {
+    let block = ["```yaml\n", "```yml\n"]
+        .iter()
+        .find_map(|fence| part.trim_start().strip_prefix(fence))?;
+    block.split_once("```")
 }
 
 fn read_slide(matter: &Yaml, body: &str, is_first: bool, slide: &mut SourceSlide) {
     // Only the last comment is a note for Slidev, but the others have no better place.
     let (text, comments) = remove_comments(body);
-    comments
-        .iter()
-        .for_each(|note| slide.add_note(&note.replace("[click]", "→")));
+    for comment in comments {
+        slide.add_note(&comment.replace("[click]", "→"));
+    }
+
     let layout = matter.get("layout");
     slide.text = arrange_slots(&text, layout);
     slide.is_opener = ["center", "cover", "end", "intro", "section"].contains(&layout);
-    for (_, value) in matter
-        .0
-        .iter()
-        .filter(|(key, _)| !is_first && is_one_of(key, TEXT_KEYS))
-    {
-        slide.text += &format!("\n\n{value}\n");
+    slide.classes = matter.list("class").join(" ");
+
+    // The front matter of the first slide describes the whole deck.
+    if !is_first {
+        for (key, value) in &matter.entries {
+            if is_one_of(key, TEXT_KEYS) {
+                slide.text += &format!("\n\n{value}\n");
+            }
+        }
     }
 
-    let side = ["left", "right"]
-        .into_iter()
-        .find(|side| layout.ends_with(side));
-    let is_whole = matter.get("backgroundSize") == "contain";
-    slide.add_background(
-        matter.get("image"),
-        side.unwrap_or(if is_whole { "contain" } else { "" }),
-    );
-    slide.add_background(matter.get("background"), "");
-    slide.classes = matter.list("class").join(" ");
+    let image_layout = if layout.ends_with("left") {
+        BackgroundLayout::Left
+    } else if layout.ends_with("right") {
+        BackgroundLayout::Right
+    } else {
+        BackgroundLayout::from_size(matter.get("backgroundSize"))
+    };
+    slide.add_background(matter.get("image"), image_layout);
+    slide.add_background(matter.get("background"), BackgroundLayout::Cover);
     if layout.starts_with("iframe") {
         slide.add_embedded_page(matter.get("url"));
     }
@@ -153,95 +206,125 @@ fn read_slide(matter: &Yaml, body: &str, is_first: bool, slide: &mut SourceSlide
 
 /// Turns the slots of a layout, such as `::right::`, into columns.
 fn arrange_slots(text: &str, layout: &str) -> String {
-    let (mut slots, mut fences) = (vec![("default", String::new())], Fences::default());
+    let slots = split_into_slots(text);
+    let has_header = layout.contains("header") || slots.iter().any(|slot| slot.name == "left");
+
+    let mut above = String::new();
+    let mut left = String::new();
+    let mut middle = String::new();
+    let mut right = String::new();
+    let mut below = String::new();
+    for slot in slots {
+        let area = match slot.name {
+            "title" => &mut above,
+            "default" if has_header => &mut above,
+            "default" | "left" => &mut left,
+            "middle" | "center" => &mut middle,
+            "right" => &mut right,
+            _ => &mut below,
+        };
+        area.extend([slot.content.as_str(), "\n\n"]);
+    }
+
+    if right.is_empty() {
+        return above + &left + &middle + &below;
+    }
+    let columns: String = [left, middle, right]
+        .iter()
+        .filter(|column| !column.is_empty())
+        .map(|column| format!("<x-column>\n\n{column}</x-column>\n\n"))
+        .collect();
+    above + &columns + &below
+}
+
+fn split_into_slots(text: &str) -> Vec<Slot<'_>> {
+    let mut slots = vec![Slot {
+        name: "default",
+        content: String::new(),
+    }];
+    let mut fences = Fences::default();
     for line in text.split_inclusive('\n') {
-        let mark = line.trim();
-        let marks = [
-            ("::", "::"),
-            ("<template v-slot:", ">"),
-            ("<template #", ">"),
-        ];
-        let name = marks
-            .iter()
-            .find_map(|(open, close)| mark.strip_prefix(open)?.strip_suffix(close));
-        let is_code = fences.is_code(line);
-        match (
-            name.map(str::trim)
-                .filter(|it| !is_code && it.starts_with(char::is_alphabetic)),
-            slots.last_mut(),
-        ) {
-            (Some(name), _) => slots.push((name, String::new())),
-            (None, Some((_, content))) => content.push_str(line),
-            (None, None) => {}
+        if !fences.is_code(line)
+            && let Some(name) = parse_slot_name(line.trim())
+        {
+            slots.push(Slot {
+                name,
+                content: String::new(),
+            });
+        } else if let Some(current) = slots.last_mut() {
+            current.content += line;
         }
     }
-    let join = |test: &dyn Fn(&str) -> bool| -> String {
-        let found = slots.iter().filter(|(name, _)| test(name));
-        found.map(|(_, content)| format!("{content}\n\n")).collect()
-    };
-    let slot = |names: &'static str| join(&|name| is_one_of(name, names));
-    let has_header = !slot("left").is_empty() || layout.contains("header");
-    let (above, left) = if has_header {
-        (slot("title default"), slot("left"))
-    } else {
-        (slot("title"), slot("default"))
-    };
-    let rest = join(&|name| !is_one_of(name, "title default left middle center right"));
-    if slot("right").is_empty() {
-        return above + &left + &slot("middle center") + &rest;
-    }
-    let columns = [left, slot("middle center"), slot("right")]
-        .into_iter()
-        .filter(|it| !it.is_empty());
-    let columns: String = columns
-        .map(|it| format!("<x-column>\n\n{it}</x-column>\n\n"))
-        .collect();
-    above + &columns + &rest
+    slots
+}
+
+fn parse_slot_name(line: &str) -> Option<&str> {
+    let name = text::strip_around(line, "::", "::")
+        .or_else(|| text::strip_around(line, "<template v-slot:", ">"))
+        .or_else(|| text::strip_around(line, "<template #", ">"))?
+        .trim();
+    name.starts_with(char::is_alphabetic).then_some(name)
 }
 
 /// Rewrites included code, attributes in braces, and the highlighted lines of formulas.
 fn rewrite_syntax(text: &str, host: &dyn Host, folder: &str) -> String {
     text::rewrite(text, |before, rest| {
-        if let Some(line) = rest.strip_prefix("<<< ").and_then(|it| it.lines().next()) {
-            return Some((line.len() + "<<< ".len(), include_code(line, host, folder)));
+        if let Some(after) = rest.strip_prefix("<<< ")
+            && let Some(line) = after.lines().next()
+        {
+            return Some(("<<< ".len() + line.len(), include_code(line, host, folder)));
         }
-        if let Some((latex, length, is_display)) = find_formula(before, rest) {
-            let lines = delimited(latex.trim_start_matches(' '), "{", "}\n")
-                .filter(|(it, _)| is_display && !it.contains(['\\', '\n']));
-            let latex = lines.map(|(_, end)| {
-                let loss = loss_tag("the rows of a formula are no longer highlighted");
-                format!("{loss}$${}$$", &latex.trim_start_matches(' ')[end..])
-            });
-            return Some((length, latex.unwrap_or_else(|| rest[..length].to_string())));
+        if let Some(formula) = find_formula(before, rest) {
+            let original = &rest[..formula.length];
+            let rewritten = remove_row_highlights(&formula).unwrap_or_else(|| original.to_string());
+            return Some((formula.length, rewritten));
         }
         attributes::rewrite(before, rest, &mut str::to_string)
     })
+}
+
+/// If a formula begins like `$$ {1|3}`, writes it without these numbers of rows.
+fn remove_row_highlights(formula: &Formula<'_>) -> Option<String> {
+    let latex = formula.latex.trim_start_matches(' ');
+    let (rows, length) = delimited(latex, "{", "}\n")?;
+    if !formula.is_display || rows.contains(['\\', '\n']) {
+        return None;
+    }
+
+    let loss = loss_tag("the rows of a formula are no longer highlighted");
+    Some(format!("{loss}$${}$$", &latex[length..]))
 }
 
 /// Returns the code block for a line such as `<<< @/snippets/a.ts#region {2}`.
 fn include_code(line: &str, host: &dyn Host, folder: &str) -> String {
     let (target, options) = line.split_at(line.find([' ', '{']).unwrap_or(line.len()));
     let (file, region) = target.split_once('#').unwrap_or((target, ""));
-    let path = file
-        .strip_prefix("@/")
-        .map_or(format!("{folder}{file}"), String::from);
+
+    let path = resolve_path(file, "@/", folder);
     let Some(code) = read_text(host, &path, &CODE_EXTENSIONS) else {
         return loss_tag(&format!("the code in `{}` cannot be read", excerpt(file)));
     };
-    let start = format!("#region {region}");
-    if !region.is_empty() && !code.contains(&start) {
-        let (file, region) = (excerpt(file), excerpt(region));
+    let Some(lines) = select_region(&code, region) else {
         return loss_tag(&format!(
-            "the code is left out: `{file}` has no region `{region}`"
+            "the code is left out: `{}` has no region `{}`",
+            excerpt(file),
+            excerpt(region)
         ));
-    }
-    let lines = code
-        .lines()
-        .skip_while(|it| !region.is_empty() && !it.contains(&start));
-    let lines = lines.skip(usize::from(!region.is_empty()));
-    let lines: Vec<&str> = lines
-        .take_while(|it| region.is_empty() || !it.contains("#endregion"))
-        .collect();
-    let language = file.rsplit('.').next().unwrap_or_default();
+    };
+
+    let language = text::after_last(file, '.');
     format!("`````{language} {options}\n{}\n`````", lines.join("\n"))
+}
+
+/// Returns the lines between `#region name` and `#endregion`, or all if the name is empty.
+fn select_region<'c>(code: &'c str, name: &str) -> Option<Vec<&'c str>> {
+    if name.is_empty() {
+        return Some(code.lines().collect());
+    }
+    let (_, after_marker) = code.split_once(&format!("#region {name}"))?;
+    let lines = after_marker
+        .lines()
+        .skip(1)
+        .take_while(|line| !line.contains("#endregion"));
+    Some(lines.collect())
 }

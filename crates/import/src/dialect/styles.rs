@@ -5,7 +5,7 @@ use crate::dialect::reveal;
 use crate::dom::{Element, is_one_of};
 use crate::host::{Host, folder_of, is_relative, read_text};
 use crate::source::{Dialect, SourceDeck};
-use crate::text::{self, Fences, delimited, excerpt, html_tag};
+use crate::text::{self, Fences, excerpt, html_tag};
 use crate::yaml::Yaml;
 
 /// The classes with which the themes and frameworks of the programs hide text or darken a slide.
@@ -18,37 +18,39 @@ const DARK_THEMES: &str = "black black-contrast blood dark dracula league moon n
 /// The maximum number of style sheets that one imports, which also ends a cycle.
 const IMPORTS_MAX: usize = 20;
 
+/// What a `<style>` element applies to.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Scope {
+    Deck,
+    Slide,
+}
+
 /// Adds the style sheets that a text or its front matter names.
 pub fn read_deck_styles(text: &str, is_page: bool, host: &dyn Host, deck: &mut SourceDeck) {
     let (matter, _) = Yaml::split_front_matter(text);
-    let is_css = |(key, value): &&(String, String)| {
-        key.split('.').any(|it| it == "css") && value.ends_with("css")
-    };
-    let (mut theme, mut paths) = (matter.get("theme").to_string(), Vec::new());
-    let optional = match deck.dialect {
-        Dialect::Slidev => ["style.css", "styles/index.css"].map(String::from).to_vec(),
-        Dialect::Marp => vec![format!("{theme}.css"), format!("themes/{theme}.css")],
-        _ => Vec::new(),
-    };
+    let mut theme = matter.get("theme").to_string();
+    let exists = |path: &str| read_text(host, path, &["css"]).is_some();
+
     // Quarto has several formats, each with its own list.
-    if deck.dialect != Dialect::Quarto {
-        paths.extend(matter.0.iter().filter(is_css).map(|it| it.1.clone()));
-    }
-    for path in optional {
-        paths.extend(read_text(host, &path, &["css"]).map(|_| path));
-    }
-    text::rewrite(text, |_, rest| {
-        let (_, length) = html_tag(rest).filter(|it| it.0 == "link")?;
-        let path = Element::parse_tag(&rest[..length]).get("href").to_string();
-        let name = path.strip_suffix(".css")?;
-        if let Some((_, name)) = name.rsplit_once("theme/") {
+    let mut paths = match deck.dialect {
+        Dialect::Quarto => Vec::new(),
+        _ => listed_sheets(&matter),
+    };
+    let conventional = conventional_sheets(deck.dialect, &theme);
+    paths.extend(conventional.into_iter().filter(|path| exists(path)));
+
+    for path in linked_files(text) {
+        let Some(stem) = path.strip_suffix(".css") else {
+            continue;
+        };
+        if let Some((_, name)) = stem.rsplit_once("theme/") {
             theme = name.to_string();
         }
         // The files of the program itself are in folders, and are often not checked in.
-        let is_own = !name.contains('/') || read_text(host, &path, &["css"]).is_some();
-        paths.extend(is_own.then_some(path));
-        None
-    });
+        if !path.contains('/') || exists(&path) {
+            paths.push(path);
+        }
+    }
 
     deck.css = format!("{COMMON_RULES} $body-bg: white;");
     match deck.dialect {
@@ -65,15 +67,8 @@ pub fn read_deck_styles(text: &str, is_page: bool, host: &dyn Host, deck: &mut S
 
 /// Adds the style sheets that are written in a text and apply to all slides.
 pub fn add_written_styles(text: &str, host: &dyn Host, deck: &mut SourceDeck) {
-    let css = find_written_styles(text, deck.dialect, false);
+    let css = find_written_styles(text, deck.dialect, Scope::Deck);
     add_with_imports(&css, "", host, deck);
-}
-
-fn find_reveal_theme(matter: &Yaml, host: &dyn Host) -> String {
-    let settings = reveal::read_settings(host);
-    let shared = settings["theme"].as_str().unwrap_or("black");
-    let own = Some(matter.get("slideOptions.theme")).filter(|it| !it.is_empty());
-    own.unwrap_or(shared).to_string()
 }
 
 /// Adds the background of a theme that comes with the program.
@@ -94,53 +89,126 @@ pub fn add_file(path: &str, host: &dyn Host, deck: &mut SourceDeck) {
     }
 }
 
-fn add_with_imports(css: &str, folder: &str, host: &dyn Host, deck: &mut SourceDeck) {
-    let (mut sheets, mut index) = (vec![(folder.to_string(), css.to_string())], 0);
-    while let Some((folder, css)) = sheets.get(index) {
-        let paths = find_imports(css).into_iter().filter(|it| is_relative(it));
-        let paths: Vec<String> = paths.map(|it| format!("{folder}{it}")).collect();
-        for path in paths.iter().take(IMPORTS_MAX.saturating_sub(sheets.len())) {
-            let css = read_text(host, path, &["css", "scss"]);
-            sheets.extend(css.map(|it| (folder_of(path).to_string(), it)));
-        }
-        index += 1;
-    }
-    // A style sheet overrides those that it imports.
-    deck.css
-        .extend(sheets.iter().rev().flat_map(|it| ["\n", &it.1, "\n"]));
-}
-
-/// Returns the CSS in the `<style>` elements and `{css}` cells of a text: of those for one slide,
-/// or of the others.
-pub fn find_written_styles(text: &str, dialect: Dialect, is_scoped: bool) -> String {
+/// Returns the CSS in those `<style>` elements and `{css}` cells of a text that have this scope.
+pub fn find_written_styles(text: &str, dialect: Dialect, scope: Scope) -> String {
     let mut css = String::new();
     text::rewrite(&unfence_styles(text), |_, rest| {
-        let (_, length) = html_tag(rest).filter(|it| it.0 == "style" && !rest.starts_with("</"))?;
-        let has_scope =
-            dialect == Dialect::Slidev || Element::parse_tag(&rest[..length]).has("scoped");
-        if has_scope == is_scoped {
-            css.extend([delimited(&rest[length..], "", "</style>")?.0, "\n"]);
+        let (name, length) = html_tag(rest)?;
+        let (tag, after) = rest.split_at(length);
+        if name == "style" && !tag.starts_with("</") && scope_of(tag, dialect) == scope {
+            let (content, _) = after.split_once("</style>")?;
+            css.extend([content, "\n"]);
         }
         None
     });
     css
 }
 
+fn scope_of(tag: &str, dialect: Dialect) -> Scope {
+    if dialect == Dialect::Slidev || Element::parse_tag(tag).has("scoped") {
+        Scope::Slide
+    } else {
+        Scope::Deck
+    }
+}
+
+/// Returns the style sheets that front matter lists under any key `css`.
+fn listed_sheets(matter: &Yaml) -> Vec<String> {
+    matter
+        .entries
+        .iter()
+        .filter(|(path, file)| path.split('.').any(|key| key == "css") && file.ends_with("css"))
+        .map(|(_, file)| file.clone())
+        .collect()
+}
+
+/// Returns the places where the decks of a program keep a style sheet, if they have one.
+fn conventional_sheets(dialect: Dialect, theme: &str) -> Vec<String> {
+    match dialect {
+        Dialect::Slidev => vec!["style.css".into(), "styles/index.css".into()],
+        Dialect::Marp => vec![format!("{theme}.css"), format!("themes/{theme}.css")],
+        _ => Vec::new(),
+    }
+}
+
+/// Returns the targets of the `<link>` elements outside code.
+fn linked_files(text: &str) -> Vec<String> {
+    let mut paths = Vec::new();
+    text::rewrite(text, |_, rest| {
+        if let Some(("link", length)) = html_tag(rest) {
+            let link = Element::parse_tag(&rest[..length]);
+            paths.push(link.get("href").to_string());
+        }
+        None
+    });
+    paths
+}
+
+fn find_reveal_theme(matter: &Yaml, host: &dyn Host) -> String {
+    let settings = reveal::read_settings(host);
+    let shared = settings["theme"].as_str().unwrap_or("black");
+    let own = text::non_empty(matter.get("slideOptions.theme"));
+    own.unwrap_or(shared).to_string()
+}
+
+/// The text of a style sheet, and the folder to which its imports are relative.
+struct SheetFile {
+    css: String,
+    folder: String,
+}
+
+/// Adds a style sheet, and those that a breadth-first search of its imports finds.
+fn add_with_imports(css: &str, folder: &str, host: &dyn Host, deck: &mut SourceDeck) {
+    let mut sheets = vec![SheetFile {
+        css: css.to_string(),
+        folder: folder.to_string(),
+    }];
+    let mut next = 0;
+    while let Some(sheet) = sheets.get(next) {
+        let paths: Vec<String> = find_imports(&sheet.css)
+            .iter()
+            .filter(|path| is_relative(path))
+            .take(IMPORTS_MAX.saturating_sub(sheets.len()))
+            .map(|path| format!("{}{path}", sheet.folder))
+            .collect();
+        for path in paths {
+            if let Some(css) = read_text(host, &path, &["css", "scss"]) {
+                let folder = folder_of(&path).to_string();
+                sheets.push(SheetFile { css, folder });
+            }
+        }
+        next += 1;
+    }
+
+    // A style sheet overrides those that it imports.
+    for sheet in sheets.iter().rev() {
+        deck.css.extend(["\n", &sheet.css, "\n"]);
+    }
+}
+
 /// Removes the blocks of code from a text, except for the content of raw HTML and cells of CSS.
 fn unfence_styles(text: &str) -> String {
-    let (mut output, mut fences, mut end) = (String::new(), Fences::default(), None);
+    let mut output = String::new();
+    let mut fences = Fences::default();
+    // Inside a block whose content is kept, this is what replaces its closing fence.
+    let mut closer = None;
+
     for line in text.split_inclusive('\n') {
-        let (was_open, is_code) = (fences.is_open(), fences.is_code(line));
-        if is_code && !was_open {
+        let was_in_block = fences.is_open();
+        let is_cell_option = line.starts_with("#|");
+        if !fences.is_code(line) {
+            output += line;
+        } else if !was_in_block {
             let info = line.trim().trim_start_matches(['`', '~', ' ']);
-            let is_css = info.split([' ', ',', '}']).next() == Some("{css");
-            output += if is_css { "<style>" } else { "" };
-            end = is_css
-                .then_some("</style>\n")
-                .or((info == "{=html}").then_some("\n"));
-        } else if is_code && !fences.is_open() {
-            output.extend(end.take());
-        } else if !is_code || end.is_some() && !line.starts_with("#|") {
+            if text::up_to(info, &[' ', ',', '}']) == "{css" {
+                output += "<style>";
+                closer = Some("</style>\n");
+            } else if info == "{=html}" {
+                closer = Some("\n");
+            }
+        } else if !fences.is_open() {
+            output += closer.take().unwrap_or_default();
+        } else if closer.is_some() && !is_cell_option {
             output += line;
         }
     }
