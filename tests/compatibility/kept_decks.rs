@@ -18,7 +18,7 @@ use synod::page::templates::built_in;
 use synod::site::animation::render_scene_animation;
 use synod::site::front_page::build_front_page;
 use synod::site::read::templates::merge_with_built_in_templates;
-use synod::site::{self, BuildOptions, Inputs, Site, content};
+use synod::site::{self, BuildOptions, Inputs, Site};
 use synod::verify::SearchMode;
 use tempfile::TempDir;
 

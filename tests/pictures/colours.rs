@@ -6,7 +6,7 @@ use support::deck::{build_or_panic, make_inputs, page_html, try_build};
 use synod::draw::style::theme::{DEFAULT_VALUE_COLOURS, parse_theme_colours};
 use synod::scene::picture::palette::Fill;
 use synod::site::animation::render_scene_animation;
-use synod::site::{self, Inputs, Site};
+use synod::site::{Inputs, Site};
 
 /// Two guests order different dishes, and each cook makes the first that it hears about.
 pub const KITCHEN: &str = r#"role guest

@@ -7,7 +7,7 @@ use serde_json::{Value, json};
 use std::collections::BTreeMap;
 use std::ops::ControlFlow;
 use std::sync::Arc;
-use synod::assemble::{self, SceneEnvironment};
+use synod::assemble;
 use synod::diagnostic::{Diagnostics, Source, has_errors, report};
 use synod::draw::diagram::space_time_diagram;
 use synod::draw::style::look::RoleLooks;
@@ -23,6 +23,8 @@ use synod::protocol::program::RoleName;
 use synod::protocol::value::ActorId;
 use synod::scene::Scene;
 use synod::scene::cast::RoleNames;
+use synod::scene::parse;
+use synod::scene::parse::setup::SceneEnvironment;
 use synod::scene::play::{Play, Protocols};
 use synod::scene::run::Run;
 use synod::scene::run::link;
@@ -365,7 +367,7 @@ fn assemble_scenes(
         translation: None,
         needs_cards: false,
     };
-    let parsed = assemble::parse_scenes(&source, deck, &mut diagnostics);
+    let parsed = parse::parse_scenes(&source, deck, &mut diagnostics);
     let verified = runs_searches.then(|| {
         verify::verify(
             &Protocols::new(),

@@ -14,7 +14,8 @@ use support::browser::engine::Browser;
 use support::reference_runs::{self, ENDLESS_SCENES, LIMITS};
 use support::suite::quick_or_full;
 use synod::page::embed;
-use synod::page::player::wire;
+use synod::page::player::wire::json::to_non_empty_fields;
+use synod::page::player::wire::scene::{SceneMode, WireScene};
 
 const STATUS: &str = "[role=status]";
 
@@ -166,9 +167,9 @@ fn build_endless_deck(browser: &Browser) -> PathBuf {
     let (built, after) = rest.split_once("</script>").expect("its scene ends");
     let built: serde_json::Value = serde_json::from_str(built).expect("it is JSON");
     let endless = &reference_runs::endless_scenes()["endless"];
-    let scene = wire::serialize_scene_for_player(endless, wire::SceneMode::Playing);
-    let mut scene = scene.expect("it plays");
-    scene["pictures"] = built["pictures"].clone();
+    let scene = WireScene::new(endless, SceneMode::Playing).expect("it plays");
+    let mut scene = to_non_empty_fields(&scene);
+    scene.insert("pictures".into(), built["pictures"].clone());
     let page = format!(
         "{before}id=\"scene\">{}</script>{after}",
         embed::to_script_safe_json(&scene)

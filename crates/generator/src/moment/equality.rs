@@ -2,9 +2,7 @@
 //! words, so that equal ones look equal and higher counters darker. These colours hold only within
 //! the scene.
 
-use crate::moment::fill_candidate::{
-    FillCandidate, choose_main_register, list_candidates, register_id,
-};
+use crate::moment::fill_candidate::{FillCandidate, choose_main_register, list_candidates};
 use crate::protocol::format;
 use crate::scene::ParsedScene;
 use crate::scene::picture::palette::{Fill, Palette, contains_word, parse_amount};

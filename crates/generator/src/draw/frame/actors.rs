@@ -26,6 +26,7 @@ pub(super) fn record_actors(picture: &Picture, layout: &Layout, bounds: Rect) ->
         items: Vec::new(),
         lines: Vec::new(),
         backgrounds: Vec::new(),
+        diagram_marks: Vec::new(),
         panels: panels.copied().chain(layout.cluster).collect(),
     };
 

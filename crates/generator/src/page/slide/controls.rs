@@ -201,6 +201,7 @@ fn format_outcome(words: &Words, label: &str, outcome: &str) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::diagnostic::Diagnostics;
     use crate::page::templates::built_in;
     use crate::words;
     use std::sync::Arc;

@@ -22,7 +22,7 @@ pub mod picture_keys;
 mod picture_kind;
 mod question_keys;
 pub(crate) mod script;
-pub(crate) mod setup;
+pub mod setup;
 pub mod switches;
 pub(crate) mod view_keys;
 
