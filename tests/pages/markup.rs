@@ -325,6 +325,19 @@ fn a_page_has_only_the_parts_of_the_player_that_it_uses() {
     }
 }
 
+#[test]
+fn a_range_alone_gets_the_part_for_lists() {
+    let mut deck = deck_with_one_scene("");
+    let protocol = "role process\n    n = 0\n    action go\n        when n = 0\n        \
+                    for i in 1 to 3\n            n = n + i\n";
+    deck.content
+        .files
+        .insert("protocols/it.protocol".into(), protocol.into());
+    let page = page_html(&build_or_panic(&deck), "index.html");
+    let mut bundles = built_in::player_bundles().iter();
+    assert!(bundles.any(|(name, script)| name.ends_with("lists") && page.contains(&script.text)));
+}
+
 /// Earlier versions had four players, and a deck could replace each.
 #[test]
 fn a_custom_basic_player_is_only_on_the_slides_that_had_it() {

@@ -74,6 +74,10 @@ pub fn has_list_nodes(fields: &Fields) -> bool {
     fields.iter().any(|(name, value)| match name.as_str() {
         // The places in pictures are many, and have no expressions.
         "pictures" => false,
+        // A call has the name of its function before its arguments.
+        "Function" | "BinaryFunction" if LIST_NODE_NAMES.iter().any(|name| value[0] == *name) => {
+            true
+        }
         name => LIST_NODE_NAMES.contains(&name) || contains_list_node(value),
     })
 }
