@@ -1,6 +1,8 @@
 // Generated from the Rust types. After changing one, run:
 //     UPDATE_EXPECT=1 cargo test --lib script_types
 
+import type { Constant, Expr, Never, Part, Program } from "./player/types.js";
+
 /**
  * A request to write down what each sentence of a story changes.
  */
@@ -418,48 +420,6 @@ area: Rect, };
 export type Layer = "diagram" | "outlines" | "wall" | "messages" | "outlineLabels" | "blame" | "replaced" | "reason" | "callouts" | "notes";
 
 /**
- * The places of everything in one viewport. Lengths are in the units of the picture.
- */
-export type Layout = {
-/**
- * The font size of labels.
- */
-letter: number,
-/**
- * The font size of queues.
- */
-smallLetter: number,
-/**
- * The font size of tags, tallies, reasons and old values.
- */
-tagLetter: number,
-/**
- * Whether the messages of a game wait in a list below the picture, instead of in queues.
- */
-hasList: boolean,
-/**
- * The area that everything stays in.
- */
-bounds: Rect,
-/**
- * The slots of each actor, by its id.
- */
-actors: Array<ActorSlots>,
-/**
- * The slot for a label on each wire, in the order of the paths in the picture.
- */
-labels: Array<LabelSlot | null>,
-/**
- * The row below the picture, for a reason that has no room in a label.
- */
-note: Rect,
-/**
- * The index of each layer among the parts: when the slide opens, and after each sentence of
- * its story.
- */
-frames: Array<{ [key in Layer]?: number }>, };
-
-/**
  * A request to leave a line out. A slide that tells a story of its own is copied first.
  */
 export type LeaveOutRequest = {
@@ -676,7 +636,7 @@ export type PictureData = {
 /**
  * Its layouts, by the class of their parts: `wide`, `beside` and `tall`.
  */
-layouts: { [key in string]: Layout },
+layouts: { [key in string]: PlayerLayout },
 /**
  * The sets whose progress is shown at their owners.
  */
@@ -685,6 +645,48 @@ tallies: Array<TallyData>,
  * The ids of the actors that take part in each sentence of the story.
  */
 involved: Array<Array<number>>, };
+
+/**
+ * The places of everything in one viewport. Lengths are in the units of the picture.
+ */
+export type PlayerLayout = {
+/**
+ * The font size of labels.
+ */
+letter: number,
+/**
+ * The font size of queues.
+ */
+smallLetter: number,
+/**
+ * The font size of tags, tallies, reasons and old values.
+ */
+tagLetter: number,
+/**
+ * Whether the messages of a game wait in a list below the picture, instead of in queues.
+ */
+hasList: boolean,
+/**
+ * The area that everything stays in.
+ */
+bounds: Rect,
+/**
+ * The slots of each actor, by its id.
+ */
+actors: Array<ActorSlots>,
+/**
+ * The slot for a label on each wire, in the order of the paths in the picture.
+ */
+labels: Array<LabelSlot | null>,
+/**
+ * The row below the picture, for a reason that has no room in a label.
+ */
+note: Rect,
+/**
+ * The index of each layer among the parts: when the slide opens, and after each sentence of
+ * its story.
+ */
+frames: Array<{ [key in Layer]?: number }>, };
 
 /**
  * A point in a picture.
@@ -1403,3 +1405,281 @@ is_random: boolean,
  * Whether they are all states.
  */
 is_complete: boolean, } | { "is": "no_claims" };
+
+/**
+ * One sentence of a story: when it ends, whom it is about, and what holds at its end.
+ */
+export type WireBeat = [end_ms: number, look: number[], until: Array<WireUntil>];
+
+/**
+ * A click: its time, its kind or the name of a fault, and its arguments.
+ */
+export type WireClick = [at: number, what: string, ...about: number[]];
+
+/**
+ * What the page says when a run ends. If it is final, its condition ends a run that rests,
+ * even if clicks are left.
+ */
+export type WireConclusion = [condition: Expr, say: Part[], is_final: boolean];
+
+/**
+ * The bounds and times that the player has to share with the simulation.
+ */
+export type WireConstants = { runMs: number, events: number, messages: number,
+/**
+ * How often actors may act at one moment.
+ */
+acts: number,
+/**
+ * How many values a list may have.
+ */
+values: number,
+/**
+ * How many messages a rule may send.
+ */
+sends: number,
+/**
+ * The least and the most time that a message travels.
+ */
+latencyMs: [number, number],
+/**
+ * The least time between two arrivals on a channel that keeps order.
+ */
+inOrderMs: number,
+/**
+ * How long a message travels while a story is told.
+ */
+travelMs: number,
+/**
+ * How long a timer is shown while a story is told.
+ */
+waitMs: number, };
+
+/**
+ * A shortest run that does what readers are dared to do, if the search has found one.
+ */
+export type WireDare = [solution: Array<WireClick> | null, n_states: number, is_complete: boolean];
+
+/**
+ * What advances a run: clicks, the actors themselves, or a reader who delivers messages.
+ */
+export type WireDrive = "step" | "auto" | "network";
+
+/**
+ * A run to watch.
+ */
+export type WireExampleRun = [story: WireStory, sentences: Array<string>];
+
+/**
+ * The scene of an exercise, with the runs and the picture of each variant.
+ */
+export type WireExercise = { variants: Array<WireVariant>,
+/**
+ * The places in each variant's picture, or the index of an earlier variant with the same.
+ */
+variantPictures: (PictureData | number | null)[], };
+
+/**
+ * A kind of fault, and whether readers may cause it.
+ */
+export type WireFault = [name: string, letter: string, is_of_message: boolean, is_offered: boolean, menu_text: string, sentence: string];
+
+/**
+ * The register whose value fills the actors of a role.
+ */
+export type WireFillSource = [register: number, is_by_equality: boolean];
+
+/**
+ * The name of a task, and the versions from which a student's ID picks one.
+ */
+export type WireHomework = [task: string, versions: Array<WireVersion>];
+
+/**
+ * A condition, and what the page shows while it holds and while it does not.
+ */
+export type WireJudge = [condition: Expr, yes: string, no: string];
+
+/**
+ * How long the nth message from one actor to another travels.
+ */
+export type WireLatency = [from: number, to: number, nth: number, ms: number];
+
+/**
+ * The verdict on a story that shows that something need not happen, and the event and the
+ * beat from which on everything repeats.
+ */
+export type WireLivenessVerdict = [text: string, last_event: number, time_ms: number, loop_event: number | null, loop_beat: number | null];
+
+/**
+ * The registers whose sets of actors are outlined.
+ */
+export type WireOutlines = [sets: [role: number, register: number][], roles_of_members: Array<number>];
+
+/**
+ * A `Palette`, with the names of its colours and marks.
+ */
+export type WirePalette = { words: Array<[string, string]>, marks: Array<[string, string]>,
+/**
+ * By role.
+ */
+sources: Array<WireFillSource | null>, labelled: [role: number, register: number][], compared: Array<[string, string | null]>, carriers: [message: number, index: number][],
+/**
+ * The names of all colours.
+ */
+fills: Array<string>, shades: WireShades | null, };
+
+/**
+ * A scene that plays. Its page leaves out the fields that are empty.
+ */
+export type WireScene = { switches: Array<WireSwitch>,
+/**
+ * What students are to hand in, instead of a dare.
+ */
+homework?: WireHomework,
+/**
+ * The places in the picture of each cast, by the sizes of its roles.
+ */
+pictures?: { [key in string]: PictureData }, program: Program,
+/**
+ * The number of actors of each role.
+ */
+cast: Array<number>,
+/**
+ * The limits of the protocol, each with its value in this scene.
+ */
+limits: Array<[string, number]>, drive: WireDrive,
+/**
+ * The messages that arrive at once, although readers deliver the others.
+ */
+arrives: Array<number>,
+/**
+ * The random numbers of each seed, with one character for each.
+ */
+seeds: Array<string>, constants: WireConstants,
+/**
+ * The actors that are down before anything happens.
+ */
+dead: number[],
+/**
+ * The clicks before the slide opens.
+ */
+start: Array<WireClick>,
+/**
+ * The story.
+ */
+told?: WireStory,
+/**
+ * Whether a search has found the run that the story tells.
+ */
+found?: boolean,
+/**
+ * Whether readers can only make the clicks of the story.
+ */
+guided?: boolean,
+/**
+ * Whether there is only a story, in which readers click nothing.
+ */
+scripted?: boolean, dare?: WireDare,
+/**
+ * The word before the outcome of a run, if the page lists outcomes.
+ */
+endings?: string, faults: Array<WireFault>,
+/**
+ * The names of each message's values, if readers can open a menu for it.
+ */
+carried?: Array<Array<string>>,
+/**
+ * The actor and the register whose value readers can reveal.
+ */
+reveal?: [number, number],
+/**
+ * The clicks of each button below the picture.
+ */
+buttons: Array<Array<WireClick>>,
+/**
+ * The faults of each button for whoever holds a word.
+ */
+aimed?: Array<Array<AimedFault>>,
+/**
+ * The role and the register of each entry in the table of values.
+ */
+values: Array<[number, number]>,
+/**
+ * The labels of the lines that are struck out when the slide opens.
+ */
+lacks: Array<string>,
+/**
+ * The labels of the lines that the protocol has only in some scenes.
+ */
+off: Array<string>,
+/**
+ * The invariants and goals.
+ */
+claims: Array<WireStateClaim>, steps: Array<WireStepClaim>, judges: Array<WireJudge>, conclusions: Array<WireConclusion>,
+/**
+ * The colours of values, unless actors are drawn as cards.
+ */
+palette?: WirePalette, outlines?: WireOutlines,
+/**
+ * The messages that are drawn in red.
+ */
+refusals: number[],
+/**
+ * The beat at whose end the slide asks its question.
+ */
+ask?: number,
+/**
+ * The beat at whose end the slide opens.
+ */
+preview?: number,
+/**
+ * The short names of all actors, if some have names of their own.
+ */
+initials: Array<string>,
+/**
+ * The settings of the diagram, which only its own script knows.
+ */
+diagram: any, };
+
+/**
+ * The lightest and the darkest counter, and the highest entry in a table of them.
+ */
+export type WireShades = [low: number, high: number, entry_max: number];
+
+/**
+ * A claim about states.
+ */
+export type WireStateClaim = [verdict: string, is_goal: boolean, condition: Expr, say: Part[]];
+
+/**
+ * A claim about steps, which forbids a change of a register. One about a value has that value
+ * instead, and the combinations of locals for which it is judged.
+ */
+export type WireStepClaim = [verdict: string, forbidden: Never, register: [role: number, register: number] | null, value?: Expr, combinations?: Constant[][]];
+
+/**
+ * The clicks and latencies that reproduce a run, and its division into sentences.
+ */
+export type WireStory = [clicks: Array<WireClick>, latencies: Array<WireLatency>, beats: Array<WireBeat>, has_authored_sentences: boolean, liveness_verdict?: WireLivenessVerdict];
+
+/**
+ * A line that readers may strike out, with the run that then violates a claim; or the numbers
+ * that they may choose, with everything in the scene that is then different.
+ */
+export type WireSwitch = [label: string, summary: string, judges_only_states?: boolean, story?: WireStory | null, dare?: WireDare | null, changes?: Partial<WireScene>];
+
+/**
+ * A condition that holds when a beat ends. `more` is the sender of the message, or the parameter
+ * of the action.
+ */
+export type WireUntil = [what: "gets" | "does" | "holds", who: any, about: any, more?: any];
+
+/**
+ * The settings of a variant's diagram, and the runs that explain its answers.
+ */
+export type WireVariant = [diagram: any, runs: Array<WireExampleRun>];
+
+/**
+ * The start of a task after a renumbering of its actors.
+ */
+export type WireVersion = [permutation: Array<number>, dead: number[], start: Array<WireClick>, fingerprint: string];

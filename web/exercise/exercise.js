@@ -105,7 +105,9 @@ export class Exercise {
       const scene = prepare({ ...this.#wire, diagram });
       // A number refers to an earlier variant with the same layout.
       const own = this.#wire.variantPictures[this.#nth];
-      const data = typeof own === "number" ? this.#wire.variantPictures[own] : own;
+      const data = /** @type {import("../api.js").PictureData} */ (
+        typeof own === "number" ? this.#wire.variantPictures[own] : own
+      );
       this.#playback = new Playback(scene, picture, run, data, (sentence, position) =>
         this.#tell([make("small", {}, position), ` ${sentence}`]));
       this.#updateControls = () => {};
