@@ -1,4 +1,6 @@
 //! Turns a variant into a scene that shows its state, with blanks in the place of the answers.
+//!
+//! Also turns a state into an equality key, so that no two variants look the same to readers.
 
 use crate::moment::key_frames::{list_flying, take_snapshot};
 use crate::moment::sequence_diagram::VALUE_SEPARATOR;
@@ -31,8 +33,11 @@ pub fn blank_name(index: usize) -> String {
 }
 
 impl ParsedScene {
-    /// Returns a text that is the same for two states if readers cannot tell them apart. `setup`
-    /// is the run that has led to the state.
+    /// Builds an equality key: two states have the same key if readers cannot tell them apart.
+    /// `setup` is the run that has led to the state.
+    ///
+    /// The key is only compared and never displayed, so `Debug` output is good enough for it.
+    /// Returns `None` if this is no exercise, or if its question cannot be asked in this state.
     pub fn describe_given_state(&self, world: &World, setup: &[Step]) -> Option<String> {
         let play = self.play.as_ref()?;
         let exercise = self.exercise.as_ref()?;
@@ -52,35 +57,35 @@ impl ParsedScene {
             .collect();
 
         let shown = self.shown_register_names();
-        let actors = self.describe_given_actors(play, world, &blanks, &shown);
-        let messages = describe_given_messages(play, world);
-        let mut text = format!("{members:?}{asked:?}{actors}{messages}");
+        let actors = self.visible_actors_key(play, world, &blanks, &shown);
+        let messages = messages_in_flight_key(play, world);
+        let mut key = format!("{members:?}{asked:?}{actors}{messages}");
 
         if self.shows_history() {
             let steps: Vec<&Step> = setup
                 .iter()
                 .filter(|step| self.shows_setup_step(play, step, &shown))
                 .collect();
-            text += &format!("{steps:?}");
+            key += &format!("{steps:?}");
         } else if let Some(diagram) = &self.diagram {
             let play = Play {
                 opening: world.clone(),
                 ..play.clone()
             };
-            text += &format!("{:?}", diagram.of_story(&play, &self.cast).kind);
+            key += &format!("{:?}", diagram.of_story(&play, &self.cast).kind);
         }
-        Some(text)
+        Some(key)
     }
 
-    /// Lists the values of each actor that readers see, and whether it is up.
-    fn describe_given_actors(
+    /// Builds the part of the key with each actor's visible values, and whether it is up.
+    fn visible_actors_key(
         &self,
         play: &Play,
         world: &World,
         blanks: &[Blank],
         shown: &ShownRegisterNames<'_>,
     ) -> String {
-        let mut text = String::new();
+        let mut key = String::new();
         for id in play.cluster.actors() {
             let role = play.rules().role(id);
             let blank = blanks.iter().find(|blank| blank.actor == id);
@@ -93,17 +98,17 @@ impl ParsedScene {
                 let name = &display.register;
                 let is_shown = shown.contains(&(&role.name, name)) || fill_index == Some(index);
                 if is_shown && blank_register != Some(name) {
-                    text += &display.value;
-                    text.push(';');
+                    key += &display.value;
+                    key.push(';');
                 }
             }
-            text += if world.actors[id].alive {
+            key += if world.actors[id].alive {
                 "true|"
             } else {
                 "false|"
             };
         }
-        text
+        key
     }
 
     /// Readers see every step but the choice of a first value for a register that is not shown.
@@ -251,8 +256,8 @@ fn blank_out_mark(mark: &mut EventMark, answer: &str, name: &str) {
     mark.changed_values = values.join(VALUE_SEPARATOR);
 }
 
-/// Lists the messages in flight, regardless of the order in which they were sent.
-fn describe_given_messages(play: &Play, world: &World) -> String {
+/// Builds the part of the key with the messages in flight, regardless of their order.
+fn messages_in_flight_key(play: &Play, world: &World) -> String {
     let mut messages = Vec::new();
     for envelope in &world.flying {
         let label = message_label(&play.program, &play.cluster, envelope);

@@ -1,5 +1,8 @@
 //! Turns a solved state into a variant: its question, and for each part of it the answer, the
 //! reason and a run to watch.
+//!
+//! The checker records runs as encoded moves. They are replayed here, to get the states that
+//! questions are about and the steps that readers watch.
 
 use crate::checker::result::SolvedState;
 use crate::deck::code::highlight::escape_html;
@@ -28,6 +31,33 @@ pub struct VariantBuilder<'a> {
     texts: &'a SceneTexts,
 }
 
+/// Why a solved state gives no variant.
+enum VariantError {
+    /// One of its runs cannot be decoded, replayed or scheduled.
+    InvalidRun,
+    /// It has fewer search results than the question has parts.
+    MissingSearchResult,
+    /// A formula or a register has no value to show.
+    NoValue,
+    /// The question has no parts in this state.
+    NothingToAsk,
+}
+
+/// The outcome of the run that proves a "yes".
+struct ReplayedWitness {
+    /// Its index among the runs of the variant; `None` if there are no steps to watch.
+    run: Option<usize>,
+    /// Its last state.
+    end: World,
+}
+
+/// A register to ask about on a time line of a sequence diagram.
+struct TimeLineBlank<'a> {
+    /// The member that the question is about, if it ranges over several.
+    member: Option<&'a Value>,
+    blank: Blank,
+}
+
 impl<'a> VariantBuilder<'a> {
     /// Returns a builder if the scene is an exercise.
     pub fn new(scene: &'a ParsedScene, texts: &'a SceneTexts) -> Option<VariantBuilder<'a>> {
@@ -39,12 +69,14 @@ impl<'a> VariantBuilder<'a> {
         })
     }
 
-    /// Returns the variants of these states, or `None` if a run in them cannot be replayed.
+    /// Returns the variants of these states, or `None` if any of them does not fit the exercise.
     pub fn build_all(self, states: &[SolvedState]) -> Option<Vec<Variant>> {
-        states.iter().map(|state| self.build(state)).collect()
+        states.iter().map(|state| self.build(state).ok()).collect()
     }
 
-    fn build(self, solved: &SolvedState) -> Option<Variant> {
+    /// Replays the setup to reach the state that readers are given, and adds a part for each member
+    /// that the question ranges over. A question without members has the single member `None`.
+    fn build(self, solved: &SolvedState) -> Result<Variant, VariantError> {
         let play = self.play;
         let problem = &self.exercise.problem;
         let mut world = play.opening.clone();
@@ -57,50 +89,82 @@ impl<'a> VariantBuilder<'a> {
             runs: Vec::new(),
         };
 
-        let members = problem.members_in(play, &variant.world)?;
+        let members = problem
+            .members_in(play, &variant.world)
+            .ok_or(VariantError::NoValue)?;
         if let Question::Value { value, once: None } = &problem.question {
             self.add_present_values(&mut variant, value, &members)?;
-            return Some(variant);
-        }
-
-        for (index, member) in members.into_iter().enumerate() {
-            let witness = solved.witnesses.get(index)?.as_deref();
-            let (run, end) = match witness {
-                Some(witness) => self.add_witness(&mut variant, witness)?,
-                None => (None, variant.world.clone()),
-            };
-            let solution = match &problem.question {
-                Question::Value { value, .. } => self.solve_value(value, &end, member.as_ref())?,
-                _ => Solution::Possible(witness.is_some()),
-            };
-
-            let mut part = self.build_part(&variant.world, member, solution, run);
-            if part.reason.is_empty() && witness.is_none() {
-                let obstacle = solved.obstacles.get(index).copied().flatten();
-                part.reason = self.explain_impossibility(obstacle, solved.states);
-            } else if part.reason.is_empty()
-                && run.is_some()
-                && matches!(part.solution, Solution::Possible(_))
-            {
-                part.reason = escape_html(play.words.text("exercise_possible"));
+        } else {
+            for (index, member) in members.into_iter().enumerate() {
+                self.add_searched_part(&mut variant, solved, index, member)?;
             }
-            variant.parts.push(part);
         }
-        Some(variant)
+        Ok(variant)
     }
 
+    /// Adds the part at `index`, whose answer depends on whether the checker has found a witness.
+    fn add_searched_part(
+        self,
+        variant: &mut Variant,
+        solved: &SolvedState,
+        index: usize,
+        member: Option<Value>,
+    ) -> Result<(), VariantError> {
+        let Some(witness) = solved.witnesses.get(index) else {
+            return Err(VariantError::MissingSearchResult);
+        };
+        let is_possible = witness.is_some();
+        let ReplayedWitness { run, end } = match witness {
+            Some(moves) => self.add_witness(variant, moves)?,
+            None => ReplayedWitness {
+                run: None,
+                end: variant.world.clone(),
+            },
+        };
+        let solution = match &self.exercise.problem.question {
+            Question::Value { value, .. } => self.solve_value(value, &end, member.as_ref())?,
+            _ => Solution::Possible(is_possible),
+        };
+
+        // The author's reason takes precedence over a generated one.
+        let mut part = self.build_part(&variant.world, member, solution, run);
+        if part.reason.is_empty() {
+            if !is_possible {
+                let obstacle = solved.obstacles.get(index).copied().flatten();
+                part.reason = self.explain_impossibility(obstacle, solved.states);
+            } else if run.is_some() && matches!(part.solution, Solution::Possible(_)) {
+                part.reason = escape_html(self.play.words.text("exercise_possible"));
+            }
+        }
+        variant.parts.push(part);
+        Ok(())
+    }
+
+    /// Returns the HTML of an author's text, with the values of its formulas in `world`.
     fn fill(self, template: &Template, world: &World, member: Option<&Value>) -> String {
         let rendered = self.texts.html_of(&template.text);
         template.fill(rendered, self.play.rules(), world, member)
     }
 
-    fn replay(self, rules: Rules<'_>, world: &mut World, run: &[u32]) -> Option<Vec<Step>> {
-        let moves = moves::decode_moves(rules, world, self.play.drive, run)?;
-        moves::replay_moves(rules, world, &moves, self.play.drive).ok()
+    /// Applies the encoded moves of `run` to `world`, and returns the steps that they stand for.
+    fn replay(
+        self,
+        rules: Rules<'_>,
+        world: &mut World,
+        run: &[u32],
+    ) -> Result<Vec<Step>, VariantError> {
+        let drive = self.play.drive;
+        let moves =
+            moves::decode_moves(rules, world, drive, run).ok_or(VariantError::InvalidRun)?;
+        moves::replay_moves(rules, world, &moves, drive).map_err(|_| VariantError::InvalidRun)
     }
 
-    /// Adds the run that proves a "yes". Returns its index, unless it is empty, and its last state.
-    fn add_witness(self, variant: &mut Variant, run: &[u32]) -> Option<(Option<usize>, World)> {
+    /// Replays the run that proves a "yes", and adds it to the variant unless it is empty.
+    fn add_witness(
+        self,
+        variant: &mut Variant,
+        run: &[u32],
+    ) -> Result<ReplayedWitness, VariantError> {
         let problem = &self.exercise.problem;
         let (skipped, mut world) = match problem.question {
             Question::Occur(_) => (&[][..], self.play.opening.clone()),
@@ -108,10 +172,18 @@ impl<'a> VariantBuilder<'a> {
         };
         let steps = self.replay(problem.search_rules(self.play), &mut world, run)?;
         if steps.is_empty() {
-            return Some((None, world));
+            return Ok(ReplayedWitness {
+                run: None,
+                end: world,
+            });
         }
+
+        let index = variant.runs.len();
         variant.runs.push(self.build_run(skipped, &steps)?);
-        Some((Some(variant.runs.len() - 1), world))
+        Ok(ReplayedWitness {
+            run: Some(index),
+            end: world,
+        })
     }
 
     /// Adds the parts that ask for values of the given state. They share the run that leads to it.
@@ -120,7 +192,7 @@ impl<'a> VariantBuilder<'a> {
         variant: &mut Variant,
         value: &Formula,
         members: &[Option<Value>],
-    ) -> Option<()> {
+    ) -> Result<(), VariantError> {
         // The choices of initial values are not shown as a part of the run.
         let rules = self.play.rules();
         let n_choices = variant
@@ -141,7 +213,10 @@ impl<'a> VariantBuilder<'a> {
                 Solution::Value {
                     blank: Some(blank), ..
                 } if self.scene.sequence_diagram.is_some() => {
-                    on_lines.push((member.as_ref(), blank));
+                    on_lines.push(TimeLineBlank {
+                        member: member.as_ref(),
+                        blank,
+                    });
                 }
                 _ => {
                     let part = self.build_part(&variant.world, member.clone(), solution, run);
@@ -151,27 +226,35 @@ impl<'a> VariantBuilder<'a> {
         }
 
         self.add_changes_on_lines(variant, &on_lines, run)?;
-        (!variant.parts.is_empty()).then_some(())
+        if variant.parts.is_empty() {
+            return Err(VariantError::NothingToAsk);
+        }
+        Ok(())
     }
 
     /// A sequence diagram shows a value whenever it changes, so each change of one of these blanks
-    /// becomes a part. Each blank comes with the member that it is about.
+    /// becomes a part.
     fn add_changes_on_lines(
         self,
         variant: &mut Variant,
-        blanks: &[(Option<&Value>, Blank)],
+        blanks: &[TimeLineBlank<'_>],
         run: Option<usize>,
-    ) -> Option<()> {
+    ) -> Result<(), VariantError> {
         let rules = self.play.rules();
         let mut world = self.play.opening.clone();
         for (index, step) in variant.setup.iter().enumerate() {
             let before = world.clone();
-            let outcome = world.apply(rules, *step).ok()??;
-            for (member, blank) in blanks {
+            let Ok(Some(outcome)) = world.apply(rules, *step) else {
+                return Err(VariantError::InvalidRun);
+            };
+
+            for TimeLineBlank { member, blank } in blanks {
                 let text = self.format_blank(&world, *blank)?;
-                if Some(&text) == self.format_blank(&before, *blank).as_ref() {
+                let text_before = self.format_blank(&before, *blank);
+                if text_before.is_ok_and(|earlier| earlier == text) {
                     continue;
                 }
+
                 let step = Some(index);
                 let blank = Some(Blank { step, ..*blank });
                 let solution = Solution::Value { text, blank };
@@ -181,31 +264,36 @@ impl<'a> VariantBuilder<'a> {
                 variant.parts.push(part);
             }
         }
-        Some(())
+        Ok(())
     }
 
+    /// Evaluates `formula`. The value of a visible register is formatted as in the picture.
     fn solve_value(
         self,
         formula: &Formula,
         world: &World,
         subject: Option<&Value>,
-    ) -> Option<Solution> {
+    ) -> Result<Solution, VariantError> {
         let rules = self.play.rules();
-        let value = formula.evaluate(rules, world, subject).ok()?;
+        let value = formula
+            .evaluate(rules, world, subject)
+            .map_err(|_| VariantError::NoValue)?;
         let blank = self.scene.find_blank(formula, world, subject);
         let text = match blank {
             Some(blank) => self.format_blank(world, blank)?,
             None => format::format_value(rules.program, rules.cluster, &value),
         };
-        Some(Solution::Value { text, blank })
+        Ok(Solution::Value { text, blank })
     }
 
-    fn format_blank(self, world: &World, blank: Blank) -> Option<String> {
+    fn format_blank(self, world: &World, blank: Blank) -> Result<String, VariantError> {
         let Rules { program, cluster } = self.play.rules();
         let registers = &world.actors[blank.actor].registers;
         format::format_register(program, cluster, blank.actor, registers, blank.register)
+            .ok_or(VariantError::NoValue)
     }
 
+    /// Builds a part with its label, and with the first of the author's reasons that applies.
     fn build_part(
         self,
         world: &World,
@@ -255,27 +343,28 @@ impl<'a> VariantBuilder<'a> {
     }
 
     /// Narrates and schedules `steps`, which follow the `skipped` ones from the opening.
-    fn build_run(self, skipped: &[Step], steps: &[Step]) -> Option<ExampleRun> {
+    fn build_run(self, skipped: &[Step], steps: &[Step]) -> Result<ExampleRun, VariantError> {
         let play = self.play;
         let rules = play.rules();
         let mut world = play.opening.clone();
-        for step in skipped {
-            world.apply(rules, *step).ok()?;
-        }
-        let beats = beats::split_into_beats(&play.words, rules, play.drive, &world, steps).ok()?;
-        for step in steps {
-            world.apply(rules, *step).ok()?;
-        }
+        apply_steps(rules, &mut world, skipped)?;
+        let beats = beats::split_into_beats(&play.words, rules, play.drive, &world, steps)
+            .map_err(|_| VariantError::InvalidRun)?;
+        apply_steps(rules, &mut world, steps)?;
 
+        // A schedule starts at the opening, so the skipped steps form a first beat without text.
         let shown = beats.iter().map(|(beat, steps)| (&steps[..], &*beat.text));
-        let all = [(skipped, "")].into_iter().chain(shown);
-        let all = all.map(|(steps, text)| UnscheduledBeat {
+        let all_beats = [(skipped, "")].into_iter().chain(shown);
+        let unscheduled = all_beats.map(|(steps, text)| UnscheduledBeat {
             steps,
             reading_ms: reading_time_ms(text),
             real_timing: None,
         });
-        Some(ExampleRun {
-            schedule: story_timing::schedule_story(rules, &play.opening, all).ok()?,
+        let schedule = story_timing::schedule_story(rules, &play.opening, unscheduled)
+            .map_err(|_| VariantError::InvalidRun)?;
+
+        Ok(ExampleRun {
+            schedule,
             sentences: beats.into_iter().map(|(beat, _)| beat.text).collect(),
             end: world,
         })
@@ -325,6 +414,15 @@ impl ParsedScene {
             step: None,
         })
     }
+}
+
+fn apply_steps(rules: Rules<'_>, world: &mut World, steps: &[Step]) -> Result<(), VariantError> {
+    for step in steps {
+        world
+            .apply(rules, *step)
+            .map_err(|_| VariantError::InvalidRun)?;
+    }
+    Ok(())
 }
 
 fn chooses_initial_value(rules: Rules<'_>, step: Step) -> bool {
