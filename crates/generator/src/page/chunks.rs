@@ -13,7 +13,9 @@ const PAGE_BYTES_MAX: usize = 512 << 20;
 
 /// The contents of a file.
 #[derive(Clone, Debug, Default)]
-pub struct Contents(Vec<Chunk>);
+pub struct Contents {
+    chunks: Vec<Chunk>,
+}
 
 #[derive(Clone, Debug)]
 enum Chunk {
@@ -47,7 +49,7 @@ pub fn as_str_or_empty(value: &Value) -> &str {
 impl Contents {
     /// Returns the contents as bytes, which are copied only if there are several chunks.
     pub fn bytes(&self) -> Cow<'_, [u8]> {
-        match self.0.as_slice() {
+        match self.chunks.as_slice() {
             [chunk] => chunk.as_bytes().into(),
             chunks => {
                 let chunks: Vec<&[u8]> = chunks.iter().map(Chunk::as_bytes).collect();
@@ -63,13 +65,13 @@ impl Contents {
 
     /// Returns the chunks of a page, in order.
     pub(super) fn chunks(&self) -> impl Iterator<Item = &str> {
-        self.0.iter().map(Chunk::as_str)
+        self.chunks.iter().map(Chunk::as_str)
     }
 
     /// Returns the chunks that no other page shares.
     pub(super) fn unshared_chunks(&self) -> impl Iterator<Item = &str> {
         let owned = self
-            .0
+            .chunks
             .iter()
             .filter(|chunk| matches!(chunk, Chunk::Owned(_)));
         owned.map(Chunk::as_str)
@@ -77,7 +79,7 @@ impl Contents {
 
     /// Replaces the first occurrence of `pattern`. Shared chunks are not searched.
     pub(super) fn replace_first(&mut self, pattern: &str, replacement: &str) {
-        for chunk in &mut self.0 {
+        for chunk in &mut self.chunks {
             if let Chunk::Owned(bytes) = chunk
                 && let Some(offset) = memchr::memmem::find(bytes, pattern.as_bytes())
             {
@@ -95,14 +97,17 @@ impl Contents {
 
 impl From<Vec<u8>> for Contents {
     fn from(bytes: Vec<u8>) -> Contents {
-        Contents(vec![Chunk::Owned(bytes)])
+        Contents {
+            chunks: vec![Chunk::Owned(bytes)],
+        }
     }
 }
 
 impl PartialEq for Contents {
     /// Equal pages are usually split into the same chunks, which then need not be concatenated.
     fn eq(&self, other: &Contents) -> bool {
-        let [these, those] = [self, other].map(|contents| contents.0.iter().map(Chunk::as_bytes));
+        let [these, those] =
+            [self, other].map(|contents| contents.chunks.iter().map(Chunk::as_bytes));
         these.eq(those) || self.bytes() == other.bytes()
     }
 }
@@ -132,7 +137,9 @@ impl<'v> ChunkWriter<'v> {
     /// Returns everything that the template has written.
     pub fn into_contents(mut self) -> Contents {
         self.chunks.push(Chunk::Owned(self.buffer.clone()));
-        Contents(self.chunks)
+        Contents {
+            chunks: self.chunks,
+        }
     }
 }
 

@@ -634,9 +634,11 @@ pub struct EndingContext {
 #[derive(Debug, Serialize)]
 pub struct OverviewEntry {
     /// Its position in the deck, as readers see it.
-    pub state: u32,
+    #[serde(rename = "state")]
+    pub displayed_number: u32,
     /// Its number in the table, if no slide is shown with that number. Texts may link to it.
-    pub row: Option<u32>,
+    #[serde(rename = "row")]
+    pub number_in_table: Option<u32>,
     /// The file name of its page.
     pub page: String,
     /// Its title, or the deck's.

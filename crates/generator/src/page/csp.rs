@@ -79,8 +79,8 @@ fn replace_csp_placeholder(
 }
 
 fn build_csp<'c>(pages: impl Iterator<Item = &'c PageResources> + Clone) -> String {
-    let scripts = format_csp_source_list(pages.clone().map(|code| (&code.scripts, &code.handlers)));
-    let styles = format_csp_source_list(pages.map(|code| (&code.styles, &code.style_attributes)));
+    let scripts = format_csp_source_list(pages.clone().map(|page| (&page.scripts, &page.handlers)));
+    let styles = format_csp_source_list(pages.map(|page| (&page.styles, &page.style_attributes)));
     format!(
         "default-src 'none'; script-src {scripts}; style-src {styles}; img-src data:; \
          font-src data:; base-uri 'none'; form-action 'none'"
@@ -102,21 +102,30 @@ const HASH_CACHE_CAPACITY: usize = 64;
 
 /// An LRU cache of the hashes of scripts and styles, most of which are on many pages.
 #[derive(Default)]
-pub struct HashCache(Mutex<Vec<(Value, String)>>);
+pub struct HashCache {
+    entries: Mutex<Vec<CachedHash>>,
+}
+
+struct CachedHash {
+    content: Value,
+    hash: String,
+}
 
 impl HashCache {
     /// Returns [`csp_hash`] of `content`. Entries are compared by pointer, which is sound because
     /// the cache keeps their strings alive.
     pub fn get_or_compute(&self, content: &Value) -> String {
-        let mut entries = self.0.lock().unwrap_or_else(PoisonError::into_inner);
-        let is_same = |(text, _): &(Value, String)| {
-            std::ptr::eq(as_str_or_empty(text), as_str_or_empty(content))
-        };
+        let mut entries = self.entries.lock().unwrap_or_else(PoisonError::into_inner);
+        let text = as_str_or_empty(content);
+        let is_same = |entry: &CachedHash| std::ptr::eq(as_str_or_empty(&entry.content), text);
         let entry = match entries.iter().rposition(is_same) {
             Some(index) => entries.remove(index),
-            None => (content.clone(), csp_hash(as_str_or_empty(content))),
+            None => CachedHash {
+                content: content.clone(),
+                hash: csp_hash(text),
+            },
         };
-        let source = entry.1.clone();
+        let source = entry.hash.clone();
 
         // The most recently used entry is at the end, and is evicted last.
         entries.push(entry);
@@ -206,9 +215,9 @@ impl PageResources {
 
     fn collect_from_attributes(&mut self, tag: &Tag) {
         // Other links, such as to a licence, are followed and not loaded.
-        let is_loaded = |rel: &str| rel.contains("stylesheet") || rel.contains("icon");
+        let loads_target = |rel: &str| rel.contains("stylesheet") || rel.contains("icon");
         let mut rels = tag.attrs.iter().filter(|attr| &*attr.name.local == "rel");
-        let is_loaded = rels.any(|rel| is_loaded(&rel.value.to_lowercase()));
+        let is_loaded = rels.any(|rel| loads_target(&rel.value.to_lowercase()));
 
         for attribute in &tag.attrs {
             let value = || attribute.value.to_string();
@@ -246,7 +255,8 @@ impl TokenSink for ResourceCollector {
     type Handle = ();
 
     fn process_token(&self, token: Token, _: u64) -> TokenSinkResult<()> {
-        let (mut code, mut open) = (self.resources.borrow_mut(), self.open_text.borrow_mut());
+        let mut resources = self.resources.borrow_mut();
+        let mut open = self.open_text.borrow_mut();
         match token {
             Token::CharacterTokens(text) => {
                 if let Some(open) = &mut *open {
@@ -254,7 +264,7 @@ impl TokenSink for ResourceCollector {
                 }
             }
             Token::TagToken(tag) if tag.kind == TagKind::StartTag => {
-                code.collect_from_attributes(&tag);
+                resources.collect_from_attributes(&tag);
                 // The tokenizer relies on its sink to say which elements contain raw text.
                 let kind = match &*tag.name {
                     "script" => RawKind::ScriptData,
@@ -269,8 +279,12 @@ impl TokenSink for ResourceCollector {
             }
             Token::TagToken(tag) => match (open.take(), &*tag.name) {
                 // A host may trim what a deck's own template has indented.
-                (Some(text), "script") => code.scripts.extend([&text, text.trim()].map(csp_hash)),
-                (Some(text), "style") => code.styles.extend([&text, text.trim()].map(csp_hash)),
+                (Some(text), "script") => {
+                    resources.scripts.extend([&text, text.trim()].map(csp_hash))
+                }
+                (Some(text), "style") => {
+                    resources.styles.extend([&text, text.trim()].map(csp_hash))
+                }
                 _ => {}
             },
             _ => {}

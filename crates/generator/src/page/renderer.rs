@@ -25,8 +25,7 @@ pub struct PageRenderer<'a> {
     pub(crate) deck_value: Value,
     pub(crate) templates: &'a Templates,
     pub(crate) series: Option<&'a Series>,
-    /// The URL and the title of the next deck of the series.
-    next_deck: Option<(String, String)>,
+    next_deck: Option<NextDeck>,
     /// The key of each slide for a reader's progress.
     pub(crate) slide_keys: Vec<String>,
     /// The print version of each slide's scene, drawn on first use.
@@ -36,6 +35,12 @@ pub struct PageRenderer<'a> {
     /// The CSS of the slides so far. Many slides have the same.
     css_cache: Mutex<BTreeMap<SlideStyle, Value>>,
     pub(crate) scene_mode: SceneMode,
+}
+
+/// The deck that follows in a series.
+struct NextDeck {
+    url: String,
+    title: String,
 }
 
 /// The parts of a slide's CSS that vary within a deck.
@@ -87,10 +92,10 @@ impl<'a> PageRenderer<'a> {
                 None => unused_page_name(deck, "search"),
             },
             first: deck.slides.first().map_or(0, |slide| slide.number),
-            studio: series
-                .filter(|_| settings.is_editable)
-                .map(|series| series.studio.clone())
-                .unwrap_or_default(),
+            studio: match series {
+                Some(series) if settings.is_editable => series.studio.clone(),
+                _ => String::new(),
+            },
             languages,
         };
 
@@ -104,7 +109,10 @@ impl<'a> PageRenderer<'a> {
             series,
             next_deck: next_in_series.map(|(folder, title)| {
                 let url = format!("../{}/index.html", encode_path_segment(folder));
-                (url, title.clone())
+                NextDeck {
+                    url,
+                    title: title.clone(),
+                }
             }),
             slide_keys: slide_keys::list_slide_keys(&deck.slides),
             print_cache: deck.slides.iter().map(|_| OnceLock::new()).collect(),
@@ -119,7 +127,10 @@ impl<'a> PageRenderer<'a> {
         let language = &self.deck.settings.language;
         self.next_deck = series.next.as_ref().map(|(folder, title)| {
             let url = url_from_translation(decks, language, folder, "index.html");
-            (url, title.clone())
+            NextDeck {
+                url,
+                title: title.clone(),
+            }
         });
         self.deck_context.front = "../../index.html".to_string();
         self.deck_value = Value::from_serializable(&self.deck_context);
@@ -156,7 +167,7 @@ impl<'a> PageRenderer<'a> {
 
     /// Returns the link to the start of the next deck, if there is one.
     pub(crate) fn next_deck_link(&self) -> Option<ExitLink> {
-        let (url, title) = self.next_deck.as_ref()?;
+        let NextDeck { url, title } = self.next_deck.as_ref()?;
         let words = &self.templates.words;
         Some(ExitLink {
             page: url.clone(),
@@ -195,13 +206,14 @@ impl<'a> PageRenderer<'a> {
     }
 }
 
-/// Returns the file name of a generated page. Slides had names before these pages did, so a slide
-/// keeps its own.
+/// Returns the file name of a generated page. If a slide has that name, the slide keeps it, and the
+/// generated page gets a number.
 fn unused_page_name(deck: &Deck, name: &str) -> String {
-    let names = (1..).map(|number| match number {
-        1 => format!("{name}.html"),
-        _ => format!("{name}-{number}.html"),
-    });
-    let mut unused = names.filter(|name| deck.slides.iter().all(|slide| slide.page != *name));
-    unused.next().expect("there are more names than slides")
+    let mut page = format!("{name}.html");
+    let mut number = 1;
+    while deck.slides.iter().any(|slide| slide.page == page) {
+        number += 1;
+        page = format!("{name}-{number}.html");
+    }
+    page
 }

@@ -19,6 +19,8 @@ use crate::story::reading_time_ms;
 use crate::table::toml_reader::Spanned;
 use tera::Value;
 
+const MS_PER_MINUTE: u64 = 60_000;
+
 impl PageRenderer<'_> {
     /// Builds the deck's card for the front page. `scenes` has one entry per slide, and `featured`
     /// is the scene to animate.
@@ -31,27 +33,11 @@ impl PageRenderer<'_> {
         let words = &self.templates.words;
         let minutes = self.reading_minutes(scenes);
 
-        let picture = self.series.and_then(|series| {
-            let playable = featured.and_then(|scene| Some((scene, scene.play()?)));
-            let animated = playable.map(|(scene, play)| {
-                // All cards share one page, so their animations need distinct names.
-                let name = format!("d{}", series.nth);
-                animation::draw_inline_animation(&scene.picture, play, self.looks, &name)
-            });
-
-            animated.or_else(|| {
-                let svg = still::draw_thumbnail(scenes.iter().find_map(|it| *it)?, self.looks);
-                Some(InlineAnimation {
-                    svg,
-                    ..InlineAnimation::default()
-                })
-            })
-        });
-        let InlineAnimation {
-            svg,
-            subtitles: said,
-            style,
-        } = picture.unwrap_or_default();
+        let picture = self.draw_card_picture(scenes, featured).unwrap_or_default();
+        let search_index = match self.series {
+            Some(_) => self.build_search_index(scenes),
+            None => String::new(),
+        };
 
         Card {
             title: settings.title.clone(),
@@ -63,20 +49,42 @@ impl PageRenderer<'_> {
             needs: settings.prerequisites.clone(),
             language: settings.language.clone(),
             time: words.format_plural("minutes_to_read", minutes, &minutes.to_string()),
-            picture: Some(svg).filter(|svg| !svg.is_empty()),
-            said,
-            style,
+            picture: (!picture.svg.is_empty()).then_some(picture.svg),
+            said: picture.subtitles,
+            style: picture.style,
             part: String::new(),
             read: self.deck_context.read.clone(),
             pages: self.list_pages(),
             keys: self.slide_keys.join(" "),
             first: self.deck_context.first,
-            search_index: (self.series.map(|_| self.build_search_index(scenes)))
-                .unwrap_or_default(),
+            search_index,
             theme: settings.theme.clone(),
             n_slides: self.deck.slides.len(),
             downloads: Vec::new(),
         }
+    }
+
+    /// Animates the featured scene, or else draws the first one. Returns `None` outside a series.
+    fn draw_card_picture(
+        &self,
+        scenes: &[Option<&Scene>],
+        featured: Option<&Scene>,
+    ) -> Option<InlineAnimation> {
+        let series = self.series?;
+        if let Some(scene) = featured
+            && let Some(play) = scene.play()
+        {
+            // All cards share one page, so their animations need distinct names.
+            let name = format!("d{}", series.nth);
+            let drawn = animation::draw_inline_animation(&scene.picture, play, self.looks, &name);
+            return Some(drawn);
+        }
+
+        let first_scene = scenes.iter().flatten().next()?;
+        Some(InlineAnimation {
+            svg: still::draw_thumbnail(first_scene, self.looks),
+            ..InlineAnimation::default()
+        })
     }
 
     /// Estimates the time to read every slide and watch every story, in minutes.
@@ -93,7 +101,7 @@ impl PageRenderer<'_> {
                 + 2 * reading_time_ms(&slide.caption.text)
                 + story_ms
         });
-        slides.map(u64::from).sum::<u64>().div_ceil(60_000)
+        slides.map(u64::from).sum::<u64>().div_ceil(MS_PER_MINUTE)
     }
 }
 
@@ -187,11 +195,11 @@ pub fn render_site_search(
         read: &card.read,
         index: &card.search_index,
     });
-    let (site, decks) = (
-        build_site_context(templates, title, language),
-        decks.collect::<Vec<_>>(),
-    );
-    Some(render_search_page(templates, (title, &site), &decks, diagnostics)?.html)
+    let decks: Vec<SearchedDeck<'_>> = decks.collect();
+
+    let site = build_site_context(templates, title, language);
+    let page = render_search_page(templates, title, &site, &decks, diagnostics)?;
+    Some(page.html)
 }
 
 /// Renders the front page from the folder and the card of each deck. If rendering fails, adds the

@@ -13,7 +13,7 @@ use crate::page::slide::steps::{count_steps, count_text_steps};
 use crate::page::slide::text;
 use crate::page::templates::Templates;
 use crate::scene::Scene;
-use serde::Serialize;
+use serde::{Serialize, Serializer};
 use tera::Value;
 
 /// The data for `search.html`.
@@ -41,35 +41,55 @@ pub struct SearchedDeck<'a> {
     pub index: &'a str,
 }
 
-/// A sentence, a paragraph, an item or a row: the fragment of the URL that shows it, its text, and
-/// its emphasized words, which is how texts introduce a term.
-type Passage = (String, String, Vec<String>);
+/// A sentence, a paragraph, an item or a row.
+struct Passage {
+    /// The fragment of the URL that shows it; empty if it is visible at once.
+    fragment: String,
+    text: String,
+    /// Its emphasized words, which is how texts introduce a term.
+    terms: Vec<String>,
+}
+
+impl Passage {
+    /// Creates a passage without terms, which appears at this step of its slide.
+    fn at_step(step: usize, text: &str) -> Passage {
+        Passage {
+            fragment: step_fragment(step),
+            text: text.to_string(),
+            terms: Vec::new(),
+        }
+    }
+}
+
+impl Serialize for Passage {
+    /// The script reads a passage as an array.
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        (&self.fragment, &self.text, &self.terms).serialize(serializer)
+    }
+}
 
 impl PageRenderer<'_> {
-    /// Returns the JSON with the page, the number, the heading and the passages of each slide. The
-    /// first passage is the heading itself.
+    /// Returns the JSON with the page, the number and the passages of each slide. The first passage
+    /// is the heading.
     pub fn build_search_index(&self, scenes: &[Option<&Scene>]) -> String {
-        let slides = self.deck.slides.iter().zip(scenes).enumerate();
-        let slides = slides.map(|(index, (slide, scene))| {
-            let mut passages = list_passages(slide, *scene);
-            passages[0].1 = self.heading_text(slide).to_string();
+        let slides = &self.deck.slides;
+        let mut entries = Vec::with_capacity(slides.len());
+        for (index, (slide, scene)) in slides.iter().zip(scenes).enumerate() {
+            let mut passages = list_passages(slide, self.heading_text(slide), *scene);
             if self.is_cover(index) {
-                passages.push((
-                    String::new(),
-                    self.deck_context.description.clone(),
-                    Vec::new(),
-                ));
+                passages.push(Passage::at_step(0, &self.deck_context.description));
             }
-            let is_new_section = self.deck.slides[..index]
-                .last()
-                .is_none_or(|before| before.title.text != slide.title.text);
+
+            // The title of a section is found only on its first slide.
+            let is_new_section = index == 0 || slides[index - 1].title.text != slide.title.text;
             if is_new_section && !slide.headline.text.is_empty() {
-                passages.push((String::new(), slide.title.text.clone(), Vec::new()));
+                passages.push(Passage::at_step(0, &slide.title.text));
             }
-            passages.retain(|(_, text, _)| !text.is_empty());
-            (&slide.page, slide.number, passages)
-        });
-        to_script_safe_json(&slides.collect::<Vec<_>>())
+
+            passages.retain(|passage| !passage.text.is_empty());
+            entries.push((&slide.page, slide.number, passages));
+        }
+        to_script_safe_json(&entries)
     }
 
     /// Renders the page that searches only this deck.
@@ -87,7 +107,8 @@ impl PageRenderer<'_> {
         }];
         render_search_page(
             self.templates,
-            (&deck.title, &self.deck_value),
+            &deck.title,
+            &self.deck_value,
             &decks,
             diagnostics,
         )
@@ -97,7 +118,8 @@ impl PageRenderer<'_> {
 /// Renders the page that searches `decks`. `deck` is the serialized context with this title.
 pub fn render_search_page(
     templates: &Templates,
-    (title, deck): (&str, &Value),
+    title: &str,
+    deck: &Value,
     decks: &[SearchedDeck<'_>],
     diagnostics: &mut Diagnostics,
 ) -> Option<FinishedPage> {
@@ -114,46 +136,55 @@ pub fn render_search_page(
         script: templates.scripts.get("search"),
         decks,
     };
-    Some(insert_csp(templates.render(
-        "search.html",
-        &context,
-        diagnostics,
-    )?))
+    let page = templates.render("search.html", &context, diagnostics)?;
+    Some(insert_csp(page))
 }
 
-fn list_passages(slide: &Slide, scene: Option<&Scene>) -> Vec<Passage> {
-    let at_step = |step: usize| match step {
-        0 => String::new(),
-        _ => format!("#beat={step}"),
-    };
-    let plain = |fragment: String, text: &str| (fragment, text.to_string(), Vec::new());
+fn list_passages(slide: &Slide, heading: &str, scene: Option<&Scene>) -> Vec<Passage> {
     // A question stands in the place of the headline until the story has ended.
-    let is_asked = !slide.question.text.is_empty();
-    let headline_step = if is_asked {
-        count_steps(slide, scene)
-    } else {
+    let question = &slide.question.text;
+    let heading_step = if question.is_empty() {
         0
+    } else {
+        count_steps(slide, scene)
     };
     let mut passages = vec![
-        plain(at_step(headline_step), ""),
-        plain(String::new(), &slide.question.text),
+        Passage::at_step(heading_step, heading),
+        Passage::at_step(0, question),
     ];
 
-    let whole_caption = at_step(count_text_steps(slide, scene));
-    split_into_passages(text::visible_blocks(slide), &whole_caption, &mut passages);
-    passages.extend(text::find_backdrop(slide, scene).map(|it| plain(String::new(), &it.text)));
-    for run in scene.iter().flat_map(|it| &it.run) {
+    // Only at its last step is all of a caption visible.
+    let caption_end = step_fragment(count_text_steps(slide, scene));
+    split_into_passages(text::visible_blocks(slide), &caption_end, &mut passages);
+    if let Some(backdrop) = text::find_backdrop(slide, scene) {
+        passages.push(Passage::at_step(0, &backdrop.text));
+    }
+
+    if let Some(scene) = scene
+        && let Some(run) = &scene.run
+    {
         for (step, beat) in (1..).zip(&run.play.story.beats) {
-            match run.texts.sentence_of(beat) {
-                Some(it) => split_into_passages(&it.tree.0, &at_step(step), &mut passages),
-                None => passages.push(plain(at_step(step), &beat.text)),
+            if let Some(sentence) = run.texts.sentence_of(beat) {
+                split_into_passages(&sentence.tree.0, &step_fragment(step), &mut passages);
+            } else {
+                passages.push(Passage::at_step(step, &beat.text));
             }
         }
     }
+
     split_into_passages(&slide.more.tree.0, MORE, &mut passages);
     passages
 }
 
+/// Returns the fragment of the URL that opens a slide at this step.
+fn step_fragment(step: usize) -> String {
+    match step {
+        0 => String::new(),
+        _ => format!("#beat={step}"),
+    }
+}
+
+/// Descends into blocks, and adds a passage for each run of inline nodes and each row of a table.
 fn split_into_passages(nodes: &[Node], fragment: &str, passages: &mut Vec<Passage>) {
     let is_running_text = |node: &Node| !node.kind.is_block() || matches!(node.kind, Kind::Cell(_));
     for run in nodes.chunk_by(|one, next| is_running_text(one) && is_running_text(next)) {
@@ -161,6 +192,7 @@ fn split_into_passages(nodes: &[Node], fragment: &str, passages: &mut Vec<Passag
             split_into_passages(&run[0].children, fragment, passages);
             continue;
         }
+
         let mut terms = Vec::new();
         tree::walk_nodes(run, &mut |node| {
             if matches!(node.kind, Kind::Styled("strong" | "em")) {
@@ -171,11 +203,15 @@ fn split_into_passages(nodes: &[Node], fragment: &str, passages: &mut Vec<Passag
             Kind::Cell(_) => {
                 let cells = run
                     .iter()
-                    .map(|it| tree::nodes_to_plain_text(&it.children, 0));
+                    .map(|cell| tree::nodes_to_plain_text(&cell.children, 0));
                 cells.collect::<Vec<_>>().join(" · ")
             }
             _ => tree::nodes_to_plain_text(run, 0),
         };
-        passages.push((fragment.to_string(), text, terms));
+        passages.push(Passage {
+            fragment: fragment.to_string(),
+            text,
+            terms,
+        });
     }
 }

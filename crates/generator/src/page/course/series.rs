@@ -32,12 +32,13 @@ pub fn url_from_translation(
     folder: &str,
     page: &str,
 ) -> String {
-    let deck = decks.iter().find(|it| it.folder == folder);
-    let mut translations = deck.iter().flat_map(|it| &it.translations);
+    let deck = decks.iter().find(|deck| deck.folder == folder);
+    let mut translations = deck.iter().flat_map(|deck| &deck.translations);
     let folder = encode_path_segment(folder);
-    match translations.any(|it| it == language) {
-        true => format!("../../{folder}/{language}/{page}"),
-        false => format!("../../{folder}/{page}"),
+    if translations.any(|tag| tag == language) {
+        format!("../../{folder}/{language}/{page}")
+    } else {
+        format!("../../{folder}/{page}")
     }
 }
 

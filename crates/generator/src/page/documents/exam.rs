@@ -11,6 +11,9 @@ use serde::Serialize;
 use sha2::{Digest, Sha256};
 use tera::Value;
 
+/// The number of bytes of a hash that form the code of an exam.
+const CODE_BYTES: usize = 3;
+
 /// An exercise of an exam.
 pub struct ExamTask {
     /// The index of its slide.
@@ -51,16 +54,12 @@ impl PageRenderer<'_> {
     ) -> Option<[FinishedPage; 2]> {
         let scenes: Vec<_> = tasks.iter().map(|task| Some(&task.scene)).collect();
         let style = self.print_css(&scenes) + self.templates.styles.get("exam");
-        let contexts: Vec<_> = tasks.iter().map(|it| self.build_task_context(it)).collect();
-        // The seed is secret, and would stay the same when an exercise changes.
-        let mut hash = Sha256::new();
-        for variant in contexts.iter().flat_map(|it| &it.variants) {
-            hash.update(format!("{}{}", variant.described, variant.answer));
-        }
-        let code: String = hash.finalize()[..3]
+        let contexts: Vec<_> = tasks
             .iter()
-            .map(|it| format!("{it:02X}"))
+            .map(|task| self.build_task_context(task))
             .collect();
+        let code = exam_code(&contexts);
+
         let [questions, answers] = [false, true].map(|is_key| {
             let title = self.deck_context.title.clone();
             let context = ExamPage {
@@ -90,4 +89,18 @@ impl PageRenderer<'_> {
             variants: variants.collect(),
         }
     }
+}
+
+/// Returns the code that matches sheets to their key. It is a hash of the variants, because the
+/// seed is secret, and would stay the same when an exercise changes.
+fn exam_code(tasks: &[TaskContext<'_>]) -> String {
+    let mut hash = Sha256::new();
+    for variant in tasks.iter().flat_map(|task| &task.variants) {
+        hash.update(format!("{}{}", variant.described, variant.answer));
+    }
+    let digest = hash.finalize();
+    digest[..CODE_BYTES]
+        .iter()
+        .map(|byte| format!("{byte:02X}"))
+        .collect()
 }

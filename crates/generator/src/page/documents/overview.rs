@@ -19,26 +19,23 @@ pub fn render_overview(
     scenes: &[Option<&Scene>],
     diagnostics: &mut Diagnostics,
 ) -> Option<FinishedPage> {
-    let (deck, templates) = (pages.deck, pages.templates);
-    let mut images = deck.slides.iter().flat_map(text::list_images);
-    let text = images.next().map_or("", |_| "text");
-    let mut names = vec![
-        "stage", "history", "values", "shapes", "emphasis", "tokens", "cards", text, "overview",
-    ];
-    names.extend(styles::diagram_styles(scenes.iter().flatten().copied()));
+    let templates = pages.templates;
+    let mut slides = Vec::new();
+    for (slide, scene) in pages.deck.slides.iter().zip(scenes) {
+        slides.push(build_overview_entry(pages, slide, *scene));
+    }
+
+    let stylesheets = list_stylesheets(&pages.deck.slides, scenes);
+    let thumbnails = slides.iter_mut().filter_map(|entry| entry.picture.as_mut());
+    let image_css = SharedImages::extract_repeated(thumbnails.collect());
+    let style = templates.styles.concat_with_common(&stylesheets) + &image_css;
 
     let title = format!(
         "{} · {}",
         templates.words.text("overview"),
         pages.deck_context.title
     );
-    let small =
-        |(slide, scene): (&Slide, &Option<&Scene>)| build_overview_entry(pages, slide, *scene);
-    let mut slides: Vec<OverviewEntry> = deck.slides.iter().zip(scenes).map(small).collect();
-    let pictures = slides.iter_mut().filter_map(|it| it.picture.as_mut());
-    let style = templates.styles.concat_with_common(&names)
-        + &SharedImages::extract_repeated(pictures.collect());
-    let page = OverviewPage {
+    let context = OverviewPage {
         head: pages.build_page_head(
             title,
             Value::safe_string(&style),
@@ -48,8 +45,23 @@ pub fn render_overview(
         slides,
     };
 
-    let page = templates.render("overview.html", &page, diagnostics)?;
+    let page = templates.render("overview.html", &context, diagnostics)?;
     Some(insert_csp_allowing_frames(page, &[]))
+}
+
+/// Returns the names of the style sheets that the overview needs, in the order of the cascade.
+fn list_stylesheets(slides: &[Slide], scenes: &[Option<&Scene>]) -> Vec<&'static str> {
+    let mut names = vec![
+        "stage", "history", "values", "shapes", "emphasis", "tokens", "cards",
+    ];
+    let has_images = slides.iter().flat_map(text::list_images).next().is_some();
+    if has_images {
+        // `text.css` also styles the images of captions.
+        names.push("text");
+    }
+    names.push("overview");
+    names.extend(styles::diagram_styles(scenes.iter().flatten().copied()));
+    names
 }
 
 fn build_overview_entry(
@@ -57,32 +69,52 @@ fn build_overview_entry(
     slide: &Slide,
     scene: Option<&Scene>,
 ) -> OverviewEntry {
-    let images: String = text::list_images(slide).collect();
-    let images = (!images.is_empty())
-        .then(|| format!("<div class=\"stage images\" aria-hidden=\"true\">{images}</div>"));
-    let picture = scene.map(|scene| still::draw_thumbnail(scene, pages.looks));
+    let thumbnail = match scene {
+        Some(scene) => Some(still::draw_thumbnail(scene, pages.looks)),
+        None => images_as_thumbnail(slide),
+    };
+    // `state` is the slide's number in the table. Above the last displayed number, it cannot be
+    // mistaken for that of another slide.
+    let is_state_unambiguous = slide.state > pages.deck_context.last;
 
     OverviewEntry {
-        state: slide.number,
-        // A state above the last slide's number cannot be confused with any displayed number.
-        row: Some(slide.state).filter(|state| *state > pages.deck_context.last),
+        displayed_number: slide.number,
+        number_in_table: is_state_unambiguous.then_some(slide.state),
         page: slide.page.clone(),
         heading: pages.heading_text(slide).to_string(),
         untitled: slide.heading_text().is_empty() && slide.page != pages.deck.slides[0].page,
-        picture: picture.or(images),
+        picture: thumbnail,
         words: searchable_text(slide, scene),
     }
 }
 
+fn images_as_thumbnail(slide: &Slide) -> Option<String> {
+    let images: String = text::list_images(slide).collect();
+    if images.is_empty() {
+        return None;
+    }
+    Some(format!(
+        "<div class=\"stage images\" aria-hidden=\"true\">{images}</div>"
+    ))
+}
+
 /// Returns all text of a slide except its heading, starting with what is visible at once.
 fn searchable_text(slide: &Slide, scene: Option<&Scene>) -> String {
-    let is_visible = slide.opacity > 0.0;
-    let caption = is_visible.then_some(slide.caption.text.as_str());
-    let more = slide.texts_where(SlideColumn::is_text_passed_to_template);
-    let more = more.map(|(_, text)| text.text.as_str());
+    let mut texts: Vec<&str> = Vec::new();
+    if slide.opacity > 0.0 {
+        texts.push(&slide.caption.text);
+    }
+    if let Some(backdrop) = text::find_backdrop(slide, scene) {
+        texts.push(&backdrop.text);
+    }
+    texts.push(&slide.question.text);
+    for (_, cell) in slide.texts_where(SlideColumn::is_text_passed_to_template) {
+        texts.push(&cell.text);
+    }
+    if let Some(play) = scene.and_then(Scene::play) {
+        texts.extend(play.story.beats.iter().map(|beat| beat.text.as_str()));
+    }
 
-    let play = scene.and_then(Scene::play);
-    let beats = play.into_iter().flat_map(|play| &play.story.beats);
     // Answers are Markdown, whose markers are not displayed.
     let answers: Vec<String> = scene
         .into_iter()
@@ -90,14 +122,7 @@ fn searchable_text(slide: &Slide, scene: Option<&Scene>) -> String {
         .map(|answer| answer.say.value.replace(['*', '`'], ""))
         .collect();
 
-    let texts: Vec<&str> = caption
-        .into_iter()
-        .chain(text::find_backdrop(slide, scene).map(|it| it.text.as_str()))
-        .chain([slide.question.text.as_str()])
-        .chain(more)
-        .chain(beats.map(|beat| beat.text.as_str()))
-        .chain(answers.iter().map(String::as_str))
-        .filter(|text| !text.is_empty())
-        .collect();
+    texts.extend(answers.iter().map(String::as_str));
+    texts.retain(|text| !text.is_empty());
     texts.join(" ")
 }

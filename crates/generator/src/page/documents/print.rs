@@ -55,7 +55,7 @@ impl PageRenderer<'_> {
         let mut sheets = self.build_print_sheets(scenes, has_notes);
         let style =
             self.print_css(scenes) + &SharedImages::extract_repeated(list_sheet_html(&mut sheets));
-        let words = PrintPage {
+        let context = PrintPage {
             head: self.build_page_head(title, Value::safe_string(&style), "".into()),
             sheets,
             algorithms: self.render_offered_algorithms(scenes),
@@ -63,17 +63,18 @@ impl PageRenderer<'_> {
             script: self.templates.scripts.get("paper"),
         };
 
-        let page = self.templates.render("print.html", &words, diagnostics)?;
+        let page = self.templates.render("print.html", &context, diagnostics)?;
         Some(insert_csp(page))
     }
 
     /// Renders the figures that slides offer, unless a slide shows them.
     pub(crate) fn render_offered_algorithms(&self, scenes: &[Option<&Scene>]) -> Vec<String> {
         let scenes = || scenes.iter().flatten();
-        let mut printed: Vec<_> = scenes().flat_map(|it| &it.parsed.algorithm).collect();
+        let mut printed: Vec<_> = scenes().flat_map(|scene| &scene.parsed.algorithm).collect();
         let mut figures = Vec::new();
-        for offered in scenes().flat_map(|it| &it.run).flat_map(|it| &it.algorithm) {
-            if !printed.iter().any(|it| Arc::ptr_eq(it, offered)) {
+        let runs = scenes().flat_map(|scene| &scene.run);
+        for offered in runs.flat_map(|run| &run.algorithm) {
+            if !printed.iter().any(|earlier| Arc::ptr_eq(earlier, offered)) {
                 printed.push(offered);
                 let figure = AlgorithmFigure::new(offered, &self.templates.words);
                 figures.push(figure.render_whole(self.looks));
@@ -89,7 +90,7 @@ impl PageRenderer<'_> {
             .deck
             .slides
             .iter()
-            .any(|it| it.caption.images.backdrop.is_some());
+            .any(|slide| slide.caption.images.backdrop.is_some());
         let logo = if self.deck.logo.is_empty() {
             ""
         } else {
@@ -126,7 +127,11 @@ impl PageRenderer<'_> {
     fn find_text_style_names(&self, scenes: &[Option<&Scene>]) -> [&'static str; 3] {
         let slides = self.deck.slides.iter().zip(scenes);
         let texts = slides.map(|(slide, scene)| TextStyles::of_slide(slide, *scene));
-        let notes = (self.deck.slides.iter()).map(|slide| TextStyles::of_text(&slide.notes));
+        let notes = self
+            .deck
+            .slides
+            .iter()
+            .map(|slide| TextStyles::of_text(&slide.notes));
         texts.chain(notes).collect::<TextStyles>().names()
     }
 
@@ -136,27 +141,25 @@ impl PageRenderer<'_> {
         scenes: &[Option<&Scene>],
         has_notes: bool,
     ) -> Vec<Sheet<'_>> {
-        scenes
-            .iter()
-            .enumerate()
-            .map(|(index, scene)| {
-                let mut sheet = self.build_print_sheet(index, *scene);
-                let slide = &self.deck.slides[index];
-                if has_notes {
-                    sheet.notes.clone_from(&slide.notes.text);
-                    sheet.notes_html.clone_from(&slide.notes.html);
-                }
+        let mut sheets = Vec::with_capacity(scenes.len());
+        for (index, scene) in scenes.iter().enumerate() {
+            let mut sheet = self.build_print_sheet(index, *scene);
+            let slide = &self.deck.slides[index];
+            if has_notes {
+                sheet.notes.clone_from(&slide.notes.text);
+                sheet.notes_html.clone_from(&slide.notes.html);
+            }
 
-                // The one picture of a short story is enough.
-                if let (Some(story), Some(play)) =
-                    (&mut sheet.play, scene.and_then(play_if_it_has_story))
-                    && story.only.is_none()
-                {
-                    story.parts = draw_print_diagram_parts(slide.number, play, self.looks);
-                }
-                sheet
-            })
-            .collect()
+            // The one picture of a short story is enough.
+            if let Some(story) = &mut sheet.play
+                && let Some(play) = scene.and_then(play_if_it_has_story)
+                && story.only.is_none()
+            {
+                story.parts = draw_print_diagram_parts(slide.number, play, self.looks);
+            }
+            sheets.push(sheet);
+        }
+        sheets
     }
 
     /// Like [`PageRenderer::build_print_sheet`], but smaller, for the slide's own page. That page
@@ -226,17 +229,19 @@ impl PageRenderer<'_> {
             notes_html: String::new(),
             exercise,
             play,
-            goal: scene.and_then(|it| build_goal_table(it.play()?)),
+            goal: scene.and_then(|scene| build_goal_table(scene.play()?)),
         }
     }
 }
 
 /// Returns the parts of sheets that can have images.
 pub(crate) fn list_sheet_html<'s>(sheets: &'s mut [Sheet<'_>]) -> Vec<&'s mut String> {
-    let parts = sheets.iter_mut();
+    let mut parts = Vec::new();
+    for sheet in sheets {
+        parts.push(&mut sheet.caption);
+        parts.extend(&mut sheet.picture);
+    }
     parts
-        .flat_map(|it| [&mut it.caption].into_iter().chain(&mut it.picture))
-        .collect()
 }
 
 /// The SVG attributes that CSS overrides, or that only scripts read.
@@ -258,16 +263,17 @@ fn strip_redundant_attributes(svg: &str) -> String {
     let mut copied_until = 0;
 
     for offset in memmem::find_iter(svg.as_bytes(), "=\"") {
+        let value_start = offset + "=\"".len();
         // A match can also be the end of a value that was just removed, so the range may be
         // reversed.
         let before = svg.get(copied_until..offset).unwrap_or_default();
         if let Some((kept, name)) = before.rsplit_once(' ')
             && REDUNDANT_ATTRIBUTES.contains(&name)
-            && let Some(length) = svg[offset + 2..].find('"')
+            && let Some(length) = svg[value_start..].find('"')
         {
             output.push_str(kept);
-            // Skips `="`, the value and its closing quote.
-            copied_until = offset + 2 + length + 1;
+            // Skips the value and its closing quote.
+            copied_until = value_start + length + 1;
         }
     }
 
@@ -284,15 +290,23 @@ fn draw_printed_scene(scene: &Scene, looks: &RoleLooks, is_cover: bool) -> Print
             ..PrintedScene::default()
         };
     }
-    let still = scene.first_variant_as_still_picture();
-    let shown = still.as_ref().unwrap_or(scene);
+
+    // An exercise is printed as its first variant.
     let variant = scene.exercise_variants().first();
-    let poster = is_cover.then(|| find_poster(scene)).flatten();
-    let poster = poster.map(|it| still::draw_poster(&it.frame, looks));
+    let variant_scene = scene.first_variant_as_still_picture();
+    let shown = variant_scene.as_ref().unwrap_or(scene);
+    let exercise =
+        variant.map(|variant| build_variant_context(scene, variant, shown, String::new()));
+
     let asked = build_asked_frame(shown);
+    let picture = if is_cover && let Some(poster) = find_poster(scene) {
+        still::draw_poster(&poster.frame, looks)
+    } else {
+        still::draw_print_picture(shown, asked.as_ref(), looks)
+    };
     PrintedScene {
-        exercise: variant.map(|it| build_variant_context(scene, it, shown, String::new()).into()),
-        picture: poster.or_else(|| Some(still::draw_print_picture(shown, asked.as_ref(), looks))),
+        exercise: exercise.map(Into::into),
+        picture: Some(picture),
         description: frame_alt_text(shown, asked.as_ref()),
         play: play_if_it_has_story(scene).map(|play| draw_story_frames(scene, play, looks)),
     }
@@ -300,7 +314,8 @@ fn draw_printed_scene(scene: &Scene, looks: &RoleLooks, is_cover: bool) -> Print
 
 /// Returns the sentence that leads to the question. Without it, a quiz could not be answered.
 fn write_asking_sentence(scene: &Scene) -> Option<String> {
-    let (play, number) = scene.play().zip(scene.picture.options.ask)?;
+    let play = scene.play()?;
+    let number = scene.picture.options.ask?;
     Some(sentence_html_with_unsaid_verdict(scene, play, number - 1))
 }
 
@@ -341,35 +356,28 @@ fn draw_story_frames(scene: &Scene, play: &Play, looks: &RoleLooks) -> PrintedSt
 /// Draws every step of a story as a space-time diagram, split over sheets.
 fn draw_print_diagram_parts(slide_number: u32, play: &Play, looks: &RoleLooks) -> Vec<DiagramPart> {
     let story = describe::describe_story_events(play);
-    let pieces = space_time_diagram::draw_diagram_in_page_slices(
-        play,
-        looks,
-        &story,
-        &format!("lanes-{slide_number}"),
-    );
+    let id = format!("lanes-{slide_number}");
+    let slices = space_time_diagram::draw_diagram_in_page_slices(play, looks, &story, &id);
 
-    pieces
-        .into_iter()
-        .map(
-            |DiagramSlice {
-                 svg,
-                 sentences: told,
-             }| {
-                let from = told.start + 1;
-                let told = story[told].iter().map(|moment| moment.sentence.clone());
-                DiagramPart {
-                    lanes: svg,
-                    from,
-                    told: told.collect(),
-                }
-            },
-        )
-        .collect()
+    let mut parts = Vec::new();
+    for DiagramSlice { svg, sentences } in slices {
+        let from = sentences.start + 1;
+        let told = story[sentences]
+            .iter()
+            .map(|moment| moment.sentence.clone());
+        parts.push(DiagramPart {
+            lanes: svg,
+            from,
+            told: told.collect(),
+        });
+    }
+    parts
 }
 
 /// Distributes key frames evenly over sheets: their counts differ by at most one.
 fn distribute_over_sheets(frames: Vec<PrintedFrame>) -> Vec<Vec<PrintedFrame>> {
-    let (n_frames, n_sheets) = (frames.len(), frames.len().div_ceil(FRAMES_PER_SHEET_MAX));
+    let n_frames = frames.len();
+    let n_sheets = n_frames.div_ceil(FRAMES_PER_SHEET_MAX);
     let mut frames = frames.into_iter();
     let mut sheets = Vec::with_capacity(n_sheets);
     for index in 0..n_sheets {

@@ -84,6 +84,15 @@ pub struct ReadingSection<'a> {
     pub more: String,
 }
 
+/// What a section shows of its scene. The fields are those of [`ReadingSection`].
+#[derive(Default)]
+struct SectionFigure {
+    picture: String,
+    tall_picture: String,
+    described: String,
+    algorithm: String,
+}
+
 impl PageRenderer<'_> {
     /// Renders the page to read. `scenes` has one entry per slide.
     pub fn render_reading_page(
@@ -91,34 +100,25 @@ impl PageRenderer<'_> {
         scenes: &[Option<&Scene>],
         diagnostics: &mut Diagnostics,
     ) -> Option<FinishedPage> {
-        let sections = scenes.iter().enumerate();
-        let mut slides: Vec<_> = sections
-            .map(|(index, it)| self.build_section(index, *it))
-            .collect();
-        let mut section = "";
-        for slide in &mut slides {
-            let name = slide.headings.section;
-            slide.opens_section = std::mem::replace(&mut section, name) != name && !name.is_empty();
+        let mut slides = Vec::with_capacity(scenes.len());
+        let mut previous_section = "";
+        for (index, scene) in scenes.iter().enumerate() {
+            let mut slide = self.build_section(index, *scene);
+            let section = slide.headings.section;
+            slide.opens_section = section != previous_section && !section.is_empty();
+            previous_section = section;
+            slides.push(slide);
         }
 
-        let pairs = self.deck.slides.iter().zip(scenes);
-        let texts = pairs.map(|(slide, scene)| text::TextStyles::of_slide(slide, *scene));
-        let mut names = vec![
-            "stage", "history", "player", "values", "shapes", "emphasis", "tokens", "cards",
-        ];
-        names.extend(texts.collect::<text::TextStyles>().names());
-        names.extend(styles::diagram_styles(scenes.iter().flatten().copied()));
-        names.extend(["algorithm", "homework", "read"]);
-        let style = self.templates.styles.concat_with_common(&names)
-            + &SharedImages::extract_repeated(
-                slides.iter_mut().map(|it| &mut it.caption).collect(),
-            );
+        let captions = slides.iter_mut().map(|slide| &mut slide.caption).collect();
+        let style = self.reading_css(scenes) + &SharedImages::extract_repeated(captions);
 
-        let (title, scripts) = (self.deck_context.title.clone(), &self.templates.scripts);
+        let title = self.deck_context.title.clone();
+        let scripts = &self.templates.scripts;
         let context = ReadingPage {
             head: self.build_page_head(title, Value::safe_string(&style), scripts.get("first")),
             script: scripts.get("read"),
-            has_stories: slides.iter().any(|it| !it.told.is_empty()),
+            has_stories: slides.iter().any(|slide| !slide.told.is_empty()),
             slides,
             learn: &self.deck.settings.learn,
             algorithms: self.render_offered_algorithms(scenes),
@@ -128,24 +128,35 @@ impl PageRenderer<'_> {
         Some(insert_csp_allowing_frames(page, &[]))
     }
 
+    fn reading_css(&self, scenes: &[Option<&Scene>]) -> String {
+        let slides = self.deck.slides.iter().zip(scenes);
+        let text_styles: text::TextStyles = slides
+            .map(|(slide, scene)| text::TextStyles::of_slide(slide, *scene))
+            .collect();
+
+        let mut names = vec![
+            "stage", "history", "player", "values", "shapes", "emphasis", "tokens", "cards",
+        ];
+        names.extend(text_styles.names());
+        names.extend(styles::diagram_styles(scenes.iter().flatten().copied()));
+        names.extend(["algorithm", "homework", "read"]);
+        self.templates.styles.concat_with_common(&names)
+    }
+
     /// Lets the links to our slides lead to their sections. Below a picture that plays, small print
     /// says what to click, which only works on the slide.
     fn adapt_to_page(&self, html: &str, own_page: &str, plays: bool) -> String {
         let mut html = html.to_string();
-        while let Some((start, end)) = html.find("<small>").zip(html.find("</small>"))
-            && plays
-            && start < end
-        {
-            let before = html[..start].trim_end();
-            let start = before.strip_suffix("<br>").map_or(start, str::len);
-            html.replace_range(start..end + "</small>".len(), "");
+        if plays {
+            remove_small_print(&mut html);
         }
+
         rewrite_links(&html, |target| {
             let page = match target.strip_suffix(MORE) {
                 Some("") => own_page,
                 page => page.unwrap_or(target),
             };
-            let slide = self.deck.slides.iter().find(|it| it.page == page)?;
+            let slide = self.deck.slides.iter().find(|slide| slide.page == page)?;
             let is_more = target.ends_with(MORE) && !slide.more.html.is_empty();
             let suffix = if is_more { "-more" } else { "" };
             Some(format!("{LINK_PREFIX}#s{}{suffix}", slide.number))
@@ -153,50 +164,94 @@ impl PageRenderer<'_> {
     }
 
     fn build_section<'s>(&'s self, index: usize, scene: Option<&'s Scene>) -> ReadingSection<'s> {
-        let (slide, cover) = (&self.deck.slides[index], self.is_cover(index));
+        let slide = &self.deck.slides[index];
         let (caption, images) = text::caption_and_standalone_images(slide, scene);
-        let scene = scene.filter(|_| !cover);
-        let algorithm =
-            scene.and_then(|it| Some((it.parsed.algorithm.as_ref()?, &it.picture.words)));
-        let variant = scene.and_then(Scene::first_variant_as_still_picture);
-        let shown = variant.as_ref().or(scene).filter(|_| algorithm.is_none());
+
+        // The cover becomes the title of the page, without its scene.
+        let is_cover = self.is_cover(index);
+        let scene = if is_cover { None } else { scene };
+        let figure = scene
+            .map(|scene| self.draw_section_figure(scene))
+            .unwrap_or_default();
+
         let play = scene.and_then(Scene::play);
-        // The text beside it ends with the answer, and so does the picture.
-        let end = (scene.zip(play).filter(|_| variant.is_none()))
-            .and_then(|(scene, play)| build_key_frames(&scene.picture, play).pop());
-        let pictures = shown.map(|it| still::draw_reading_pictures(it, end.as_ref(), self.looks));
-        let (picture, tall_picture) = pictures.unzip();
         let adapt = |html: &str| self.adapt_to_page(html, &slide.page, play.is_some());
-        let answers = build_answer_contexts(slide, scene).into_iter();
-        let told = scene.zip(play).into_iter().flat_map(|(scene, play)| {
-            (0..play.story.beats.len()).map(|it| sentence_html_with_unsaid_verdict(scene, play, it))
-        });
+        let mut sentences = Vec::new();
+        if let Some(scene) = scene
+            && let Some(play) = play
+        {
+            for beat_index in 0..play.story.beats.len() {
+                let sentence = sentence_html_with_unsaid_verdict(scene, play, beat_index);
+                sentences.push(adapt(&sentence));
+            }
+        }
+
+        let answers = build_answer_contexts(slide, scene);
+        let right_answers = answers.into_iter().filter(|answer| answer.right);
+        let first_variant = scene.and_then(|scene| scene.exercise_variants().first());
+        let is_interactive = play
+            .is_some_and(|play| play.story.beats.is_empty() || !play.controls.buttons.is_empty());
 
         ReadingSection {
             page: &slide.page,
             state: slide.number,
             headings: self.build_heading_context(index, scene),
-            cover,
+            cover: is_cover,
             caption: adapt(&caption) + &images.unwrap_or_default(),
-            picture: picture.unwrap_or_default(),
-            tall_picture: tall_picture.flatten().unwrap_or_default(),
-            described: shown
-                .map(|it| frame_alt_text(it, end.as_ref()))
-                .unwrap_or_default(),
-            algorithm: algorithm.map_or(String::new(), |(algorithm, words)| {
-                AlgorithmFigure::new(algorithm, words).render_whole(self.looks)
-            }),
-            told: told.map(|it| adapt(&it)).collect(),
-            n_before_question: scene.and_then(|it| it.picture.options.ask).unwrap_or(0),
-            answer: answers.filter(|it| it.right).map(|it| it.say).collect(),
+            picture: figure.picture,
+            tall_picture: figure.tall_picture,
+            described: figure.described,
+            algorithm: figure.algorithm,
+            told: sentences,
+            n_before_question: scene
+                .and_then(|scene| scene.picture.options.ask)
+                .unwrap_or(0),
+            answer: right_answers.map(|answer| answer.say).collect(),
             opens_section: false,
-            ask: scene
-                .and_then(|it| it.exercise_variants().first())
-                .map_or("", |it| &it.ask),
+            ask: first_variant.map_or("", |variant| &variant.ask),
             goal: play.and_then(build_goal_table),
-            interactive: play
-                .is_some_and(|it| it.story.beats.is_empty() || !it.controls.buttons.is_empty()),
+            interactive: is_interactive,
             more: adapt(&slide.more.html),
         }
+    }
+
+    /// Draws a scene's algorithm, the first variant of its exercise, or the end of its story.
+    fn draw_section_figure(&self, scene: &Scene) -> SectionFigure {
+        if let Some(algorithm) = &scene.parsed.algorithm {
+            let figure = AlgorithmFigure::new(algorithm, &scene.picture.words);
+            return SectionFigure {
+                algorithm: figure.render_whole(self.looks),
+                ..SectionFigure::default()
+            };
+        }
+
+        let variant = scene.first_variant_as_still_picture();
+        let shown = variant.as_ref().unwrap_or(scene);
+        // The text beside it ends with the answer, and so does the picture.
+        let last_frame = match scene.play() {
+            Some(play) if variant.is_none() => build_key_frames(&scene.picture, play).pop(),
+            _ => None,
+        };
+
+        let (picture, tall_picture) =
+            still::draw_reading_pictures(shown, last_frame.as_ref(), self.looks);
+        SectionFigure {
+            picture,
+            tall_picture: tall_picture.unwrap_or_default(),
+            described: frame_alt_text(shown, last_frame.as_ref()),
+            algorithm: String::new(),
+        }
+    }
+}
+
+/// Removes each `<small>` element, with the line break before it.
+fn remove_small_print(html: &mut String) {
+    while let Some(start) = html.find("<small>")
+        && let Some(end) = html.find("</small>")
+        && start < end
+    {
+        let before = html[..start].trim_end();
+        let start = before.strip_suffix("<br>").map_or(start, str::len);
+        html.replace_range(start..end + "</small>".len(), "");
     }
 }

@@ -21,22 +21,24 @@ enum Fragment<'a> {
 
 /// Rewrites pictures from `markup`, which begins a line with each tag outside of texts.
 pub fn replace_with_references(pictures: &[&str]) -> Vec<String> {
+    // Every element seen so far. It gets an id when it first recurs, which may be in a later
+    // picture, so no picture is written before all have been split.
     let mut ids: FxHashMap<&str, Option<usize>> = FxHashMap::default();
     let mut n_ids = 0;
-    let mut all_pieces = Vec::new();
+    let mut all_fragments = Vec::new();
 
     for svg in pictures {
-        let mut pieces = Vec::new();
+        let mut fragments = Vec::new();
         let mut copied_until = 0;
         for range in list_elements(svg) {
-            // It may be inside one that has been replaced.
+            // An element may be inside one that has been replaced.
             if range.start < copied_until || range.len() < LENGTH_MIN {
                 continue;
             }
             let element = &svg[range.clone()];
             if let Some(id) = ids.get_mut(element) {
                 n_ids += usize::from(id.is_none());
-                pieces.extend([
+                fragments.extend([
                     Fragment::Markup(&svg[copied_until..range.start]),
                     Fragment::Reference(*id.get_or_insert(n_ids)),
                 ]);
@@ -44,24 +46,27 @@ pub fn replace_with_references(pictures: &[&str]) -> Vec<String> {
             } else {
                 ids.insert(element, None);
                 let name_end = range.start + element.find([' ', '>']).unwrap_or(0);
-                pieces.extend([
+                fragments.extend([
                     Fragment::Markup(&svg[copied_until..name_end]),
                     Fragment::Id(element),
                 ]);
                 copied_until = name_end;
             }
         }
-        pieces.push(Fragment::Markup(&svg[copied_until..]));
-        all_pieces.push(pieces);
+        fragments.push(Fragment::Markup(&svg[copied_until..]));
+        all_fragments.push(fragments);
     }
 
-    all_pieces.iter().map(|pieces| join(pieces, &ids)).collect()
+    all_fragments
+        .iter()
+        .map(|fragments| join(fragments, &ids))
+        .collect()
 }
 
-fn join(pieces: &[Fragment<'_>], ids: &FxHashMap<&str, Option<usize>>) -> String {
+fn join(fragments: &[Fragment<'_>], ids: &FxHashMap<&str, Option<usize>>) -> String {
     let mut svg = String::new();
-    for piece in pieces {
-        let _ = match piece {
+    for fragment in fragments {
+        let _ = match fragment {
             Fragment::Markup(markup) => svg.write_str(markup),
             Fragment::Id(element) => ids[element].map_or(Ok(()), |id| write!(svg, " id=\"p{id}\"")),
             Fragment::Reference(id) => write!(svg, "<use href=\"#p{id}\"/>"),
@@ -77,9 +82,9 @@ fn list_elements(svg: &str) -> Vec<Range<usize>> {
     let mut start = 0;
     for line in svg.split('\n') {
         let end = start + line.len();
-        if line.starts_with('<') && line.ends_with("/>")
-            || line.starts_with("<text") && line.ends_with("</text>")
-        {
+        let is_self_closing = line.starts_with('<') && line.ends_with("/>");
+        let is_text = line.starts_with("<text") && line.ends_with("</text>");
+        if is_self_closing || is_text {
             elements.push(start..end);
         } else if line.starts_with("<g") {
             open_groups.push(elements.len());

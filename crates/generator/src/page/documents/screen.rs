@@ -14,7 +14,7 @@ use crate::page::context::{HeadingContext, PageHead};
 use crate::page::csp::{FinishedPage, insert_csp};
 use crate::page::renderer::PageRenderer;
 use crate::page::slide::controls::build_answer_contexts;
-use crate::page::slide::exercise::build_variant_context;
+use crate::page::slide::exercise::{AnswerFormat, VariantContext, build_variant_context};
 use crate::page::slide::homework::build_goal_table;
 use crate::page::slide::sentences::sentence_html_with_unsaid_verdict;
 use crate::page::slide::text;
@@ -133,23 +133,8 @@ impl PageRenderer<'_> {
     ) -> ScreenSlide<'_> {
         let slide = &self.deck.slides[index];
         let (caption, images) = text::caption_and_standalone_images(slide, scene);
-        let goal = scene.and_then(|it| build_goal_table(it.play()?));
-        let goal = goal.map(|it| it.to_paragraph(self.templates.words.text("goal")));
-        let is_filled = text::find_backdrop(slide, scene).is_some();
-        let is_text_cover = self.is_text_cover(index, scene);
-        let class = match scene {
-            _ if is_cover && is_filled => "cover filled",
-            _ if is_cover && is_text_cover => "cover text-cover",
-            _ if is_cover => "cover",
-            Some(scene) if scene.play().is_some_and(|it| it.controls.opens_rule) => {
-                "drawn with-rule"
-            }
-            Some(_) => "drawn",
-            None if is_filled => "arranged filled",
-            None if is_text_cover => "opening text-cover",
-            None if self.is_opening(index, scene) => "opening",
-            None => "arranged",
-        };
+        let goal = scene.and_then(|scene| build_goal_table(scene.play()?));
+        let goal = goal.map(|table| table.to_paragraph(self.templates.words.text("goal")));
 
         let opening = ScreenSheet {
             text: caption.into_owned() + &goal.unwrap_or_default(),
@@ -175,10 +160,42 @@ impl PageRenderer<'_> {
             page: &slide.page,
             state: slide.number,
             headings: self.build_heading_context(index, scene),
-            class,
+            class: self.screen_sheet_class(index, scene, is_cover),
             notes: if has_notes { &slide.notes.html } else { "" },
             address: url.split("://").last().unwrap_or_default().to_string(),
             sheets,
+        }
+    }
+
+    /// Returns the CSS classes that choose the layout of a slide's sheets.
+    fn screen_sheet_class(
+        &self,
+        index: usize,
+        scene: Option<&Scene>,
+        is_cover: bool,
+    ) -> &'static str {
+        let is_filled = text::find_backdrop(&self.deck.slides[index], scene).is_some();
+        let is_text_cover = self.is_text_cover(index, scene);
+        if is_cover {
+            return if is_filled {
+                "cover filled"
+            } else if is_text_cover {
+                "cover text-cover"
+            } else {
+                "cover"
+            };
+        }
+
+        let opens_rule = scene
+            .and_then(Scene::play)
+            .is_some_and(|play| play.controls.opens_rule);
+        match scene {
+            Some(_) if opens_rule => "drawn with-rule",
+            Some(_) => "drawn",
+            None if is_filled => "arranged filled",
+            None if is_text_cover => "opening text-cover",
+            None if self.is_opening(index, scene) => "opening",
+            None => "arranged",
         }
     }
 
@@ -191,8 +208,6 @@ impl PageRenderer<'_> {
         is_cover: bool,
         slide: &Slide,
     ) -> Vec<ScreenSheet> {
-        let has_question = !slide.question.text.is_empty();
-
         if let Some(figure) = AlgorithmFigure::on_slide(slide, Some(scene)) {
             let steps = figure.render_each_step(self.looks).into_iter();
             let sheets = steps.map(|picture| ScreenSheet {
@@ -203,31 +218,25 @@ impl PageRenderer<'_> {
         }
 
         // A file cannot check answers, so an exercise becomes its first variant and the answer.
-        let variant = scene.exercise_variants().first();
-        if let Some((variant, still)) = variant.zip(scene.first_variant_as_still_picture()) {
+        if let Some(variant) = scene.exercise_variants().first()
+            && let Some(still) = scene.first_variant_as_still_picture()
+        {
             let context = build_variant_context(scene, variant, &still, String::new());
-            let options = context.parts.iter().filter(|it| it.actor.is_empty());
-            let options = options.filter(|_| context.kind == "options");
             let mut sheets = self.build_scene_sheets(&still, opening, is_cover, slide);
-            sheets.push(sheets[0].clone());
-            sheets[0].answers = options.map(|it| it.label.clone()).collect();
-            sheets[0].text += &format!("<p><strong>{}</strong></p>", context.ask);
-            sheets[1].text = format!(
-                "<p><strong>{}</strong></p><p>✓ {}</p>",
-                context.ask, context.answer
-            );
+            add_exercise_and_answer(&mut sheets, &context);
             return sheets;
         }
 
-        let play = scene.play().filter(|_| !is_cover);
-        let frames = play.map_or(Vec::new(), |it| {
-            key_frames::build_key_frames(&scene.picture, it)
-        });
-        let is_narrow = is_cover || play.is_some_and(|it| it.controls.opens_rule);
+        let play = if is_cover { None } else { scene.play() };
+        let frames = match play {
+            Some(play) => key_frames::build_key_frames(&scene.picture, play),
+            None => Vec::new(),
+        };
+        let is_narrow = is_cover || play.is_some_and(|play| play.controls.opens_rule);
         let viewport = if is_narrow { BESIDE_PANEL } else { WIDE };
         let mut pictures = still::draw_frames_for_screen(scene, self.looks, &frames, viewport);
 
-        if let Some(poster) = is_cover.then(|| find_poster(scene)).flatten() {
+        if is_cover && let Some(poster) = find_poster(scene) {
             pictures[0] = still::draw_poster(&poster.frame, self.looks);
         }
 
@@ -253,18 +262,41 @@ impl PageRenderer<'_> {
             });
         }
         // Without a story, the same picture follows with the headline that answers the question.
-        if has_question && frames.is_empty() {
+        if !slide.question.text.is_empty() && frames.is_empty() {
             sheets.push(sheets[0].clone());
         }
 
-        let answers = build_answer_contexts(slide, Some(scene)).into_iter();
-        let ask = scene.picture.options.ask.unwrap_or(0);
-        sheets[ask].answers = answers.map(|answer| answer.say).collect();
-        for sheet in sheets.iter_mut().rev().skip(1) {
-            sheet.asks = has_question;
-            sheet.waits = has_question && sheet.beat < ask && !slide.headline.text.is_empty();
-        }
+        add_question(&mut sheets, slide, scene);
         sheets
+    }
+}
+
+/// Puts the question of an exercise on its sheet, and adds a copy of that with the answer.
+fn add_exercise_and_answer(sheets: &mut Vec<ScreenSheet>, variant: &VariantContext) {
+    sheets.push(sheets[0].clone());
+
+    // An option that is an actor is already in the picture.
+    if variant.kind == AnswerFormat::Options {
+        let options = variant.parts.iter().filter(|part| part.actor.is_empty());
+        sheets[0].answers = options.map(|part| part.label.clone()).collect();
+    }
+
+    let question = format!("<p><strong>{}</strong></p>", variant.ask);
+    sheets[0].text += &question;
+    sheets[1].text = format!("{question}<p>✓ {}</p>", variant.answer);
+}
+
+/// Puts the answers on the sheet that asks. If the slide has a question, only the last sheet keeps
+/// the headline, which answers it.
+fn add_question(sheets: &mut [ScreenSheet], slide: &Slide, scene: &Scene) {
+    let answers = build_answer_contexts(slide, Some(scene));
+    let asking_beat = scene.picture.options.ask.unwrap_or(0);
+    sheets[asking_beat].answers = answers.into_iter().map(|answer| answer.say).collect();
+
+    let has_question = !slide.question.text.is_empty();
+    for sheet in sheets.iter_mut().rev().skip(1) {
+        sheet.asks = has_question;
+        sheet.waits = has_question && sheet.beat < asking_beat && !slide.headline.text.is_empty();
     }
 }
 

@@ -14,6 +14,8 @@ use svg::parser::{Event, Parser};
 
 /// What precedes the data URL of an image in HTML.
 const TAG_START: &str = "<img src=\"";
+/// The `;base64,` of an image ends within this many bytes after `data:image/`.
+const URL_HEADER_BYTES_MAX: usize = 16;
 /// Browsers leave out backgrounds when they print, unless a page insists.
 const COMMON_CSS: &str = "img[data-image]{background-position:center!important;\
     background-repeat:no-repeat!important;background-size:var(--fit,contain)!important;\
@@ -31,7 +33,8 @@ pub struct SharedImages {
 impl SharedImages {
     /// Moves the images that occur more than once in `texts`. Returns the CSS that shows them.
     pub fn extract_repeated(texts: Vec<&mut String>) -> String {
-        let (mut images, mut counts) = (SharedImages::default(), FxHashMap::default());
+        let mut images = SharedImages::default();
+        let mut counts = FxHashMap::default();
         for text in &texts {
             for url in find_image_urls(text).map(|range| &text[range]) {
                 let count: &mut usize = counts.entry(url).or_default();
@@ -62,17 +65,17 @@ impl SharedImages {
         if self.numbers.is_empty() {
             return;
         }
-        let (mut output, mut end) = (String::new(), 0);
+
+        let mut output = String::new();
+        let mut end = 0;
         for url in find_image_urls(html) {
             let Some(number) = self.numbers.get(&html[url.clone()]) else {
                 continue;
             };
-            let [width, height] = [" width=\"", " height=\""].map(|name| {
-                let value = html[url.end..].split_once(name).unwrap_or_default().1;
-                value.split('"').next().unwrap_or_default()
-            });
-            let size = self.svg_sizes[*number].clone();
-            let size = size.unwrap_or_else(|| format!("%20width='{width}'%20height='{height}'"));
+            let size = match &self.svg_sizes[*number] {
+                Some(size) => size.clone(),
+                None => copy_img_size(&html[url.end..]),
+            };
             let before = &html[end..url.start];
             write!(
                 output,
@@ -89,16 +92,26 @@ impl SharedImages {
 
     /// Returns the rules that show the images.
     pub fn to_css(&self) -> String {
-        let mut images: Vec<(&usize, &String)> = self.numbers.iter().map(|(a, b)| (b, a)).collect();
-        images.sort_unstable_by_key(|(number, _)| **number);
+        let mut images: Vec<(&String, &usize)> = self.numbers.iter().collect();
+        images.sort_unstable_by_key(|(_, number)| **number);
+
         let mut css = String::from(if images.is_empty() { "" } else { COMMON_CSS });
-        for (number, url) in images {
+        for (url, number) in images {
             let selector = image_selector(*number);
             write!(css, "{selector}{{background-image:url({url})!important}}")
                 .expect("strings can grow");
         }
         css
     }
+}
+
+/// Returns the attributes for the size of an `<img>`, as part of a URL.
+fn copy_img_size(after_url: &str) -> String {
+    let [width, height] = [" width=\"", " height=\""].map(|attribute| {
+        let (_, value) = after_url.split_once(attribute).unwrap_or_default();
+        value.split('"').next().unwrap_or_default()
+    });
+    format!("%20width='{width}'%20height='{height}'")
 }
 
 /// Returns the attributes for the size of an SVG, as part of a URL. Pixels would not do, because a
@@ -110,16 +123,15 @@ fn copy_svg_size(url: &str) -> Option<String> {
         Event::Tag(_, _, attributes) => Some(attributes),
         _ => None,
     })?;
-    let copy = |name: &str| {
-        let value = utf8_percent_encode(attributes.get(name)?, NON_ALPHANUMERIC);
-        Some(format!("%20{name}='{value}'"))
-    };
-    Some(
-        ["width", "height", "viewBox"]
-            .into_iter()
-            .filter_map(copy)
-            .collect(),
-    )
+
+    let mut size = String::new();
+    for name in ["width", "height", "viewBox"] {
+        if let Some(value) = attributes.get(name) {
+            let value = utf8_percent_encode(value, NON_ALPHANUMERIC);
+            size += &format!("%20{name}='{value}'");
+        }
+    }
+    Some(size)
 }
 
 /// Returns the selector of the rule that has an image.
@@ -135,21 +147,28 @@ fn find_image_urls(html: &str) -> impl Iterator<Item = Range<usize>> {
 /// Finds the data URLs of the images of a deck, in attributes and in CSS.
 pub fn find_data_urls(text: &str) -> impl Iterator<Item = Range<usize>> {
     let bytes = text.as_bytes();
-    let starts = memchr::memchr_iter(b':', bytes).filter_map(|colon| colon.checked_sub(4));
-    starts.filter_map(move |start| {
-        let rest = bytes[start..].strip_prefix(b"data:image/")?;
-        let closing = match bytes[..start].last()? {
-            b'"' => b'"',
-            b'(' => b')',
-            _ => return None,
-        };
-        let data = &rest[..memchr::memchr(closing, rest)?];
-        memmem::find(&data[..data.len().min(16)], b";base64,")?;
-        // An author's text may look like this, too, and must not reach a style sheet.
-        let is_plain = |it: &u8| it.is_ascii_alphanumeric() | b"+/=;,".contains(it);
-        let is_url = data.iter().fold(true, |all, it| all & is_plain(it));
-        is_url.then(|| start..text.len() - rest.len() + data.len())
-    })
+    memchr::memchr_iter(b':', bytes)
+        .filter_map(|colon| colon.checked_sub("data".len()))
+        .filter_map(move |start| data_url_at(bytes, start))
+}
+
+/// Returns the range of the data URL at `start`, if there is one in quotes or parentheses.
+fn data_url_at(bytes: &[u8], start: usize) -> Option<Range<usize>> {
+    let rest = bytes[start..].strip_prefix(b"data:image/")?;
+    let closing = match bytes[..start].last()? {
+        b'"' => b'"',
+        b'(' => b')',
+        _ => return None,
+    };
+    let data = &rest[..memchr::memchr(closing, rest)?];
+    let header = &data[..data.len().min(URL_HEADER_BYTES_MAX)];
+    memmem::find(header, b";base64,")?;
+
+    // An author's text may look like this, too, and must not reach a style sheet.
+    let is_plain = |byte: &u8| byte.is_ascii_alphanumeric() | b"+/=;,".contains(byte);
+    let is_url = data.iter().fold(true, |all, byte| all & is_plain(byte));
+    let end = bytes.len() - rest.len() + data.len();
+    is_url.then_some(start..end)
 }
 
 #[cfg(test)]

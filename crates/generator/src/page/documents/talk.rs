@@ -33,14 +33,14 @@ impl PageRenderer<'_> {
         diagnostics: &mut Diagnostics,
     ) -> Option<FinishedPage> {
         let templates = self.templates;
-        let notes = self
-            .deck
-            .slides
-            .iter()
-            .filter(|_| has_notes)
-            .map(|it| TextStyles::of_text(&it.notes));
-        let [rich_text, blocks, mermaid] = notes.collect::<TextStyles>().names();
-        let style = (templates.styles).concat_with_common(&[rich_text, blocks, mermaid, "present"]);
+        let mut note_styles = TextStyles::default();
+        if has_notes {
+            let notes = self.deck.slides.iter().map(|slide| &slide.notes);
+            note_styles = notes.map(TextStyles::of_text).collect();
+        }
+        let [rich_text, blocks, mermaid] = note_styles.names();
+        let stylesheets = [rich_text, blocks, mermaid, "present"];
+        let style = templates.styles.concat_with_common(&stylesheets);
 
         let mut talk = json!({ "hasNotes": has_notes });
         talk["pages"] = self.slide_list_json(scenes, has_notes, |_| None).into();
@@ -63,17 +63,19 @@ impl PageRenderer<'_> {
         let scripts = templates.scripts.used_scripts();
         let code = scripts.chain(templates.styles.used_stylesheets());
         let mut shared = SharedStrings::new(code);
-        let mut html =
+        let mut encode_page =
             |name: &str| Some(shared.encode_page_with_references(pages.get(name)?.html.chunks()));
 
         let mut talk = json!({ "hasNotes": has_notes });
-        talk["pages"] = self.slide_list_json(scenes, has_notes, &mut html).into();
-        talk["overview"] = html(OVERVIEW).into();
+        talk["pages"] = self
+            .slide_list_json(scenes, has_notes, &mut encode_page)
+            .into();
+        talk["overview"] = encode_page(OVERVIEW).into();
         // This must come last: the table fills up while the pages above are encoded.
         let mut images = SharedImages::default();
         let strings = shared.used_strings().iter();
         talk["shared"] = strings
-            .map(|it| self.encode_shared_string(it, &mut images))
+            .map(|text| self.encode_shared_string(text, &mut images))
             .collect();
 
         let mut sheets = self.build_print_sheets(scenes, has_notes);
@@ -94,9 +96,11 @@ impl PageRenderer<'_> {
         if !text.starts_with("data:") {
             return text.into();
         }
-        let rule = if self.deck.logo.contains(text) {
-            self.deck
-                .logo
+
+        // The script finds the URL by the CSS that precedes it.
+        let logo_css = &self.deck.logo;
+        let rule = if logo_css.contains(text) {
+            logo_css
                 .split("url(")
                 .next()
                 .unwrap_or_default()
@@ -119,10 +123,16 @@ impl PageRenderer<'_> {
         sheets: Vec<Sheet<'s>>,
         has_notes: bool,
     ) -> TalkPage<'s> {
-        let slides = self.deck.slides.iter().filter(|_| talk["hasNotes"] == true);
+        let mut notes = Vec::new();
+        if talk["hasNotes"] == true {
+            for slide in &self.deck.slides {
+                notes.push(slide.notes.html.as_str());
+            }
+        }
+
         let title = self.deck_context.title.clone();
         TalkPage {
-            notes: slides.map(|slide| slide.notes.html.as_str()).collect(),
+            notes,
             head: self.build_page_head(title, tera::Value::safe_string(style), "".into()),
             sheets,
             has_notes,
@@ -139,27 +149,24 @@ impl PageRenderer<'_> {
         has_notes: bool,
         mut page_html: impl FnMut(&str) -> Option<Value>,
     ) -> Vec<Value> {
-        self.deck
-            .slides
-            .iter()
-            .zip(scenes)
-            .map(|(slide, scene)| {
-                let mut page = json!({
-                    "name": slide.page,
-                    "title": self.window_title(slide),
-                    "heading": self.heading_text(slide),
-                    "place": format!("{} / {}", slide.number, self.deck_context.last),
-                    "beats": count_steps(slide, *scene),
-                });
+        let mut pages = Vec::with_capacity(scenes.len());
+        for (slide, scene) in self.deck.slides.iter().zip(scenes) {
+            let mut page = json!({
+                "name": slide.page,
+                "title": self.window_title(slide),
+                "heading": self.heading_text(slide),
+                "place": format!("{} / {}", slide.number, self.deck_context.last),
+                "beats": count_steps(slide, *scene),
+            });
 
-                if has_notes {
-                    page["notes"] = slide.notes.text.as_str().into();
-                }
-                if let Some(page_html) = page_html(&slide.page) {
-                    page["html"] = page_html;
-                }
-                page
-            })
-            .collect()
+            if has_notes {
+                page["notes"] = slide.notes.text.as_str().into();
+            }
+            if let Some(page_html) = page_html(&slide.page) {
+                page["html"] = page_html;
+            }
+            pages.push(page);
+        }
+        pages
     }
 }

@@ -36,22 +36,12 @@ pub(super) fn build_play_context(
         .displayed_judge_claims()
         .map(|(claim, yes, no)| initial_verdict_text(play, claim, yes, no).to_string());
 
-    let label = |label: &String| play.full_program.find_label(label);
-    let disabled: Vec<LabelId> = play
-        .full_program
-        .labels
-        .iter()
-        .filter(|label| play.omits_labelled_lines(label))
-        .filter_map(label)
-        .collect();
-    let switches: Vec<LabelId> = play.switchable_labels().filter_map(label).collect();
-    let (listing, rules) = if play.is_scripted() {
-        Default::default()
-    } else {
-        let listing =
-            listing::render_protocol_listing(&play.full_program, &disabled, &switches, looks);
-        (listing, view::render_rules(run))
-    };
+    let mut listing = String::new();
+    let mut rules = Default::default();
+    if !play.is_scripted() {
+        listing = render_listing(play, looks);
+        rules = view::render_rules(run);
+    }
     let dare = run.findings.dare.as_ref();
 
     PlayContext {
@@ -78,7 +68,7 @@ pub(super) fn build_play_context(
         goal: homework::build_goal_table(play),
         endings: build_ending_contexts(run),
         reveal: play.controls.reveal.map(|(actor, register)| {
-            let value = &play.opening.actors[usize::from(actor.0)].registers[register];
+            let value = &play.opening.actors[actor].registers[register];
             format::format_value(&play.program, &play.cluster, value)
         }),
         numbers: build_number_contexts(play),
@@ -99,6 +89,20 @@ pub(crate) fn build_answer_contexts(slide: &Slide, scene: Option<&Scene>) -> Vec
             right: answer.is_right == Some(true),
         })
         .collect()
+}
+
+/// Renders the protocol, with marks on the lines that the scene disables or readers may toggle.
+fn render_listing(play: &Play, looks: &RoleLooks) -> String {
+    let program = &play.full_program;
+    let label_id = |label: &String| program.find_label(label);
+    let disabled: Vec<LabelId> = program
+        .labels
+        .iter()
+        .filter(|label| play.omits_labelled_lines(label))
+        .filter_map(label_id)
+        .collect();
+    let switches: Vec<LabelId> = play.switchable_labels().filter_map(label_id).collect();
+    listing::render_protocol_listing(program, &disabled, &switches, looks)
 }
 
 /// Returns the HTML of the controls of a scene, by the name of their key.
@@ -135,8 +139,10 @@ fn initial_verdict_text<'p>(play: &Play, claim: &Claim, yes: &'p str, no: &'p st
     let [holds, holds_without_isolated] = [&play.opening, &reachable]
         .map(|world| claims::condition_holds_in_world(play.rules(), &claim.condition, world).ok());
 
+    if holds != holds_without_isolated {
+        return "";
+    }
     match holds {
-        _ if holds != holds_without_isolated => "",
         Some(true) => yes,
         Some(false) => no,
         None => format::MISSING,
@@ -144,17 +150,18 @@ fn initial_verdict_text<'p>(play: &Play, claim: &Claim, yes: &'p str, no: &'p st
 }
 
 fn build_dare_context(Run { play, texts, .. }: &Run, dare: &DareSolution) -> DareContext {
-    let fewest_moves = dare.run.as_ref().map(|run| run.len().to_string());
-    let never = play
-        .controls
-        .never
-        .as_ref()
-        .map(|text| texts.html_of(text).to_string());
-    let fewest_moves = fewest_moves.map(|n| play.words.format_text("possible_in", &[("n", &n)]));
-    DareContext {
-        least: fewest_moves.unwrap_or_default(),
-        never: never.unwrap_or_else(|| escape_html(play.words.text("nobody_can"))),
-    }
+    let least = match &dare.run {
+        Some(moves) => {
+            let n_moves = moves.len().to_string();
+            play.words.format_text("possible_in", &[("n", &n_moves)])
+        }
+        None => String::new(),
+    };
+    let never = match &play.controls.never {
+        Some(text) => texts.html_of(text).to_string(),
+        None => escape_html(play.words.text("nobody_can")),
+    };
+    DareContext { least, never }
 }
 
 fn build_ending_contexts(Run { play, findings, .. }: &Run) -> Vec<EndingContext> {

@@ -9,6 +9,7 @@ use crate::scene::Scene;
 use crate::scene::exercise::variant::{Part, Solution, Variant};
 use crate::scene::exercise::{Exercise, Question};
 use crate::scene::run::Run;
+use crate::words::Words;
 use serde::Serialize;
 use std::collections::BTreeSet;
 
@@ -33,11 +34,23 @@ pub struct VariantContext {
     /// The question as HTML.
     pub ask: String,
     /// How it is answered: `options`, `yes-no` or `values`.
-    pub kind: &'static str,
+    pub kind: AnswerFormat,
     /// The options or the blanks.
     pub parts: Vec<PartContext>,
     /// The whole answer as HTML.
     pub answer: String,
+}
+
+/// How readers answer a variant.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum AnswerFormat {
+    /// They select all options that are possible.
+    Options,
+    /// They say whether one thing is possible.
+    YesNo,
+    /// They give a value for each part.
+    Values,
 }
 
 /// An option or a blank.
@@ -66,44 +79,23 @@ pub fn build_variant_context(
     shown: &Scene,
     picture: String,
 ) -> VariantContext {
-    let words = &scene.picture.words;
-    let parts = variant.parts.iter().enumerate();
-    let parts: Vec<_> = parts
-        .map(|it| build_part_context(scene, variant, it))
-        .collect();
-    let (kind, answer) = match variant.parts.first() {
-        Some(Part {
-            solution: Solution::Value { .. },
-            ..
-        }) => {
-            let values = parts.iter().map(|part| {
-                let name = if part.blank.is_empty() {
-                    &part.label
-                } else {
-                    &part.blank
-                };
-                format!("{name} <b>{}</b>", escape_html(&part.solution))
-            });
-            ("values", values.collect::<Vec<_>>().join("; "))
-        }
-        Some(Part { member: None, .. }) => {
-            let word = format!("exercise_{}", parts[0].solution);
-            ("yes-no", escape_html(words.text(&word)))
-        }
-        _ => {
-            let right = parts.iter().filter(|part| part.solution == "yes");
-            let right: Vec<&str> = right.map(|part| part.label.as_str()).collect();
-            let none = || escape_html(words.text("exercise_none"));
-            (
-                "options",
-                if right.is_empty() {
-                    none()
-                } else {
-                    right.join(", ")
-                },
-            )
-        }
+    let mut parts = Vec::new();
+    for (index, part) in variant.parts.iter().enumerate() {
+        parts.push(build_part_context(scene, variant, index, part));
+    }
+
+    let kind = match variant.parts.first() {
+        Some(part) if matches!(part.solution, Solution::Value { .. }) => AnswerFormat::Values,
+        Some(part) if part.member.is_none() => AnswerFormat::YesNo,
+        _ => AnswerFormat::Options,
     };
+    let words = &scene.picture.words;
+    let answer = match kind {
+        AnswerFormat::Values => format_values(&parts),
+        AnswerFormat::YesNo => escape_html(words.text(&format!("exercise_{}", parts[0].solution))),
+        AnswerFormat::Options => format_right_options(&parts, words),
+    };
+
     VariantContext {
         picture,
         described: describe::picture_alt_text(&shown.picture),
@@ -114,11 +106,7 @@ pub fn build_variant_context(
     }
 }
 
-fn build_part_context(
-    scene: &Scene,
-    variant: &Variant,
-    (index, part): (usize, &Part),
-) -> PartContext {
+fn build_part_context(scene: &Scene, variant: &Variant, index: usize, part: &Part) -> PartContext {
     let actor = match (&part.member, scene.play()) {
         (Some(Value::Actor(id)), Some(play)) => {
             play.actor_id_to_cast_actor(&scene.picture.cast, *id)
@@ -129,17 +117,22 @@ fn build_part_context(
         Solution::Possible(is_possible) => (if *is_possible { "yes" } else { "no" }, None),
         Solution::Value { text, blank } => (text.as_str(), *blank),
     };
-    let run = part
-        .run
-        .filter(|_| blank.is_none_or(|it| it.step.is_none()));
+
+    // A part about a single step has that step's sentence in its reason.
+    let is_about_one_step = blank.is_some_and(|blank| blank.step.is_some());
+    let sentences = match part.run {
+        Some(run) if !is_about_one_step => variant.runs[run].sentences.join(" "),
+        _ => String::new(),
+    };
+
     PartContext {
         label: part.label.clone(),
-        actor: actor.map_or(String::new(), |it| scene.picture.cast.actor_name(it)),
+        actor: actor.map_or(String::new(), |actor| scene.picture.cast.actor_name(actor)),
         blank: blank.map_or(String::new(), |_| blank_name(index)),
         solution: solution.to_string(),
         reason: part.reason.clone(),
-        sentences: run.map_or(String::new(), |it| variant.runs[it].sentences.join(" ")),
-        run: part.run.map_or(String::new(), |it| it.to_string()),
+        sentences,
+        run: part.run.map_or(String::new(), |run| run.to_string()),
     }
 }
 
@@ -157,12 +150,14 @@ pub fn list_choices(exercise: &Exercise, run: &Run) -> BTreeSet<String> {
                 choices.insert(text.clone());
             }
             // If the answer is an actor, any of its role could be.
-            let end = part.run.map_or(&variant.world, |it| &variant.runs[it].end);
+            let end = part
+                .run
+                .map_or(&variant.world, |index| &variant.runs[index].end);
             if let Ok(Value::Actor(id)) = value.evaluate(play.rules(), end, part.member.as_ref()) {
-                let peers = play.cluster.actors_of_role(play.cluster.role_of(id));
-                choices.extend(
-                    peers.map(|it| format::actor_display_name(&play.program, &play.cluster, it)),
-                );
+                for peer in play.cluster.actors_of_role(play.cluster.role_of(id)) {
+                    let name = format::actor_display_name(&play.program, &play.cluster, peer);
+                    choices.insert(name);
+                }
             }
         }
     }
@@ -173,4 +168,28 @@ pub fn list_choices(exercise: &Exercise, run: &Run) -> BTreeSet<String> {
         choices.clear();
     }
     choices
+}
+
+/// Returns each value after the name of its blank, or else after its label, as HTML.
+fn format_values(parts: &[PartContext]) -> String {
+    let mut values = Vec::new();
+    for part in parts {
+        let name = if part.blank.is_empty() {
+            &part.label
+        } else {
+            &part.blank
+        };
+        values.push(format!("{name} <b>{}</b>", escape_html(&part.solution)));
+    }
+    values.join("; ")
+}
+
+/// Returns the labels of the right options as HTML, or says that there are none.
+fn format_right_options(parts: &[PartContext], words: &Words) -> String {
+    let right_options = parts.iter().filter(|part| part.solution == "yes");
+    let labels: Vec<&str> = right_options.map(|part| part.label.as_str()).collect();
+    if labels.is_empty() {
+        return escape_html(words.text("exercise_none"));
+    }
+    labels.join(", ")
 }

@@ -15,114 +15,128 @@ pub const UNIT_PX: i32 = 16;
 /// The line height, in percent of the font size.
 const LINE_HEIGHT_PERCENT: i32 = 132;
 
-/// The width and height of a text box, in pixels.
-type BoxSize = (i32, i32);
-/// The box below the headline: the width of the screen without two margins of 4 units.
-const FULL_BOX: BoxSize = (1152, 540);
-/// The box beside images.
-const BOX_BESIDE_IMAGES: BoxSize = (520, 540);
-/// The width of a slide between its margins.
-const SLIDE_WIDTH: i32 = FULL_BOX.0;
+/// The width of the screen without two margins of 4 units, in pixels.
+pub const SLIDE_WIDTH: i32 = 1152;
+/// The width of a text beside images, in pixels.
+const WIDTH_BESIDE_IMAGES: i32 = 520;
+/// The height of the box below the headline, in pixels.
+const BODY_HEIGHT: i32 = 540;
 
-/// The smallest font size, in pixels.
+/// The smallest font size of a text below the headline, in pixels.
 const FONT_SIZE_MIN: i32 = 18;
+
+/// The smallest font size of headlines, in pixels.
+pub const HEADLINE_FONT_SIZE_MIN: i32 = 34;
+const HEADLINE_FONT_SIZE_MAX: i32 = 54;
+/// Headlines have a negative `letter-spacing`, which makes them about 4 % narrower.
+const HEADLINE_WIDTH_PERCENT: i32 = 96;
+
+/// The default font size of sentences below a picture, in pixels.
+const SENTENCE_FONT_SIZE: i32 = 28;
+const SENTENCE_FONT_SIZE_MIN: i32 = SENTENCE_FONT_SIZE - 4;
+/// The largest that a theme may ask for.
+const SENTENCE_FONT_SIZE_MAX: i32 = 40;
+
+/// The smallest font size of answers in a row, in pixels.
+const ANSWER_FONT_SIZE_MIN: i32 = 20;
+const ANSWER_FONT_SIZE_MAX: i32 = 34;
+/// The width of an answer's letter and its padding.
+const ANSWER_PADDING_EM: i32 = 3;
+/// The width of an answer's border and the gap to the next, in pixels.
+const ANSWER_GAP: i32 = 16;
+
+/// The most answers that stand below each other.
+const STACKED_ANSWERS_MAX: usize = 3;
+/// The font size in such a stack, in pixels.
+const STACK_FONT_SIZE: i32 = 21;
+/// The height of the band with a stack, in pixels.
+const STACK_HEIGHT: i32 = 140;
+/// The gap between a text and the stack beside it, in pixels.
+const STACK_GAP: i32 = 3 * UNIT_PX;
+
+/// Each level of lists and quotes indents by about this share of the font size.
+const INDENT_PERCENT: i32 = 125;
+/// The space after a paragraph, in percent of the font size.
+const PARAGRAPH_GAP_PERCENT: i32 = 60;
+/// The share of a line that regular text may fill. Some words are bold, and values have a padding.
+const LINE_FILL_PERCENT: i32 = 95;
+/// Code is set at 0.72em with a line height of 1.5.
+const CODE_LINE_HEIGHT_PERCENT: i32 = 108;
+/// The width of a character of code, in percent of the text's font size.
+const CODE_CHAR_WIDTH_PERCENT: i32 = 44;
+/// The height of a display formula.
+const FORMULA_LINES: i32 = 3;
+/// Cells have a padding of 0.9em at each side.
+const CELL_PADDING_PERCENT: i32 = 180;
+/// Long cells wrap, but rows with more lines are hard to read.
+const ROW_LINES_MAX: i32 = 3;
+
+/// Stands for a count beyond `i32`. It leaves room to multiply by a line height without overflow.
+const SATURATED_COUNT: i32 = i32::MAX / 10_000;
 /// HTML with fewer bytes is assumed to fit. Most captions are that short, so few are measured.
 const ALWAYS_FITS_BYTES: usize = 500;
 
 /// Whether a text fits below the headline without scrolling, alone or beside images.
 pub fn fits_below_headline(text: &Caption, has_images: bool) -> bool {
     // Even a short code block can be too wide.
-    if text.html.len() < ALWAYS_FITS_BYTES && !text.tree.has(|it| matches!(it, Kind::Code(_))) {
+    if text.html.len() < ALWAYS_FITS_BYTES && !text.tree.has(|kind| matches!(kind, Kind::Code(_))) {
         return true;
     }
 
-    let (width, height) = if has_images {
-        BOX_BESIDE_IMAGES
+    let width = if has_images {
+        WIDTH_BESIDE_IMAGES
     } else {
-        FULL_BOX
+        SLIDE_WIDTH
     };
     let blocks = measure_blocks(&text.tree.0);
+    if fits_in_box(&blocks, width, BODY_HEIGHT, FONT_SIZE_MIN) {
+        return true;
+    }
+
     // Without images, tables or code, a long text has two columns.
     let needs_full_width =
         |block: &TextBlock| matches!(block, TextBlock::Table(_) | TextBlock::Code(_));
-    let has_columns = !has_images && !blocks.iter().any(needs_full_width);
+    if has_images || blocks.iter().any(needs_full_width) {
+        return false;
+    }
 
     // Two columns are 2em apart, so each loses 1em of width. Their total height must fit with 1em
     // to spare.
-    total_height_if_width_fits(&blocks, width, FONT_SIZE_MIN).is_some_and(|needed| needed <= height)
-        || has_columns
-            && total_height_if_width_fits(&blocks, width / 2 - FONT_SIZE_MIN, FONT_SIZE_MIN)
-                .is_some_and(|needed| needed + FONT_SIZE_MIN <= 2 * height)
+    let column_width = width / 2 - FONT_SIZE_MIN;
+    let total_height = 2 * BODY_HEIGHT - FONT_SIZE_MIN;
+    fits_in_box(&blocks, column_width, total_height, FONT_SIZE_MIN)
 }
-
-/// Returns the total height of the blocks, or `None` if one of them is too wide.
-fn total_height_if_width_fits<'b>(
-    blocks: impl IntoIterator<Item = &'b TextBlock>,
-    width: i32,
-    font_size: i32,
-) -> Option<i32> {
-    blocks
-        .into_iter()
-        .map(|block| block.height_if_width_fits(width, font_size))
-        .sum()
-}
-
-/// The default font size of sentences below a picture, and the largest that a theme may ask for, in
-/// pixels.
-const SENTENCE_FONT_SIZES: (i32, i32) = (28, 40);
-/// The smallest and the largest font size of headlines, in pixels.
-const HEADLINE_FONT_SIZES: (i32, i32) = (34, 54);
 
 /// Returns the largest font size at which a headline fits on one line, or else the smallest, so
 /// that larger text takes no space from the picture.
 pub fn largest_fitting_headline_size(text: &str) -> i32 {
-    let (smallest, largest) = HEADLINE_FONT_SIZES;
     let width = TextWidth::measure(text);
-    // Headlines have a negative `letter-spacing`, which makes them about 4 % narrower.
-    let fits_on_one_line = |size: &i32| width.bold_at_size(*size) <= SLIDE_WIDTH * 100 / 96;
-    (smallest..=largest)
-        .rev()
-        .find(fits_on_one_line)
-        .unwrap_or(smallest)
+    let width_max = SLIDE_WIDTH * 100 / HEADLINE_WIDTH_PERCENT;
+    largest_size_where(HEADLINE_FONT_SIZE_MIN, HEADLINE_FONT_SIZE_MAX, |size| {
+        width.bold_at_size(size) <= width_max
+    })
 }
 
 /// Returns the largest font size at which no sentence is taller than two lines of the default size,
 /// so that the picture has the same position on every slide. It is at most 4 pixels below the
 /// default. Long captions have font sizes of their own.
 pub fn largest_fitting_sentence_size<'a>(sentences: impl Iterator<Item = &'a [Node]>) -> i32 {
-    let mut sentences: Vec<Vec<TextBlock>> = sentences.map(measure_blocks).collect();
-    for blocks in &mut sentences {
-        blocks.retain(|block| *block != TextBlock::Gap);
-    }
-
-    let (normal, largest) = SENTENCE_FONT_SIZES;
-    let height_max = 2 * (normal * LINE_HEIGHT_PERCENT / 100);
-    let fits = |size: &i32| {
-        let mut heights = sentences
-            .iter()
-            .map(|blocks| total_height_if_width_fits(blocks, SLIDE_WIDTH, *size));
-        heights.all(|heights| heights.is_some_and(|height| height <= height_max))
-    };
-    (normal - 4..=largest)
-        .rev()
-        .find(fits)
-        .unwrap_or(normal - 4)
+    let sentences: Vec<Vec<TextBlock>> = sentences.map(measure_without_gaps).collect();
+    let two_lines = 2 * (SENTENCE_FONT_SIZE * LINE_HEIGHT_PERCENT / 100);
+    largest_size_where(SENTENCE_FONT_SIZE_MIN, SENTENCE_FONT_SIZE_MAX, |size| {
+        all_fit_in_box(&sentences, SLIDE_WIDTH, two_lines, size)
+    })
 }
-
-/// The smallest and the largest font size of answers, in pixels.
-const ANSWER_FONT_SIZES: (i32, i32) = (20, 34);
 
 /// Returns the largest font size at which answers fit in one row, or else the smallest.
 pub fn largest_fitting_answer_size(answers: &[String]) -> i32 {
-    let (smallest, largest) = ANSWER_FONT_SIZES;
-    // Its letter and its padding take 3em, and its border and the gap to the next 16 pixels.
-    let width = |text: &String, size| TextWidth::measure(text).bold_at_size(size) + 3 * size + 16;
-    let fits = |size: &i32| answers.iter().map(|it| width(it, *size)).sum::<i32>() <= SLIDE_WIDTH;
-    (smallest..=largest).rev().find(fits).unwrap_or(smallest)
+    largest_size_where(ANSWER_FONT_SIZE_MIN, ANSWER_FONT_SIZE_MAX, |size| {
+        let widths = answers
+            .iter()
+            .map(|answer| answer_width(answer, size) + ANSWER_GAP);
+        widths.sum::<i32>() <= SLIDE_WIDTH
+    })
 }
-
-/// The most answers that stand below each other, their font size, and the height of their band.
-const STACKED_ANSWERS: (usize, i32, i32) = (3, 21, 140);
 
 /// How texts fit beside a stack of answers.
 #[derive(Clone, Copy)]
@@ -133,24 +147,24 @@ pub struct BesideAnswers {
 
 /// Returns how texts fit beside a stack of answers, if they do.
 pub fn fit_beside_answers(texts: &[&[Node]], answers: &[String]) -> Option<BesideAnswers> {
-    let (n_max, size, height_max) = STACKED_ANSWERS;
-    let widths = answers
+    if answers.len() > STACKED_ANSWERS_MAX {
+        return None;
+    }
+    let stack_width = answers
         .iter()
-        .map(|it| TextWidth::measure(it).bold_at_size(size));
-    // An answer's letter and padding take 3em, and the gap before it 3 units.
-    let width = SLIDE_WIDTH - widths.max()? - 3 * size - 3 * UNIT_PX;
-    let texts: Vec<Vec<TextBlock>> = texts.iter().map(|it| measure_blocks(it)).collect();
-    let fits = |size: i32, height_max: i32| {
-        texts.iter().all(|blocks| {
-            let blocks = blocks.iter().filter(|it| **it != TextBlock::Gap);
-            total_height_if_width_fits(blocks, width, size).is_some_and(|it| it <= height_max)
-        })
-    };
-    let normal = SENTENCE_FONT_SIZES.0;
+        .map(|answer| answer_width(answer, STACK_FONT_SIZE))
+        .max()?;
+    let width = SLIDE_WIDTH - stack_width - STACK_GAP;
+
+    let texts: Vec<Vec<TextBlock>> = texts.iter().copied().map(measure_without_gaps).collect();
+    if !all_fit_in_box(&texts, width, STACK_HEIGHT, SENTENCE_FONT_SIZE) {
+        return None;
+    }
+
     // Beside two answers, a third line would take room from the picture.
-    let two_lines = 2 * normal * LINE_HEIGHT_PERCENT / 100;
-    let is_low = answers.len() == 2 && fits(normal, two_lines);
-    (answers.len() <= n_max && fits(normal, height_max)).then_some(BesideAnswers { is_low })
+    let two_lines = 2 * SENTENCE_FONT_SIZE * LINE_HEIGHT_PERCENT / 100;
+    let is_low = answers.len() == 2 && all_fit_in_box(&texts, width, two_lines, SENTENCE_FONT_SIZE);
+    Some(BesideAnswers { is_low })
 }
 
 /// Returns the height of a text in a column, or `None` if a table or a line of code is too wide.
@@ -158,6 +172,36 @@ pub fn text_height(text: &[Node], width: i32, font_size: i32) -> Option<i32> {
     let blocks = measure_blocks(text);
     let blocks = blocks.strip_suffix(&[TextBlock::Gap]).unwrap_or(&blocks);
     total_height_if_width_fits(blocks, width, font_size)
+}
+
+/// Returns the largest font size that fits, or else the smallest.
+fn largest_size_where(smallest: i32, largest: i32, fits: impl Fn(i32) -> bool) -> i32 {
+    (smallest..=largest)
+        .rfind(|size| fits(*size))
+        .unwrap_or(smallest)
+}
+
+fn answer_width(answer: &str, font_size: i32) -> i32 {
+    TextWidth::measure(answer).bold_at_size(font_size) + ANSWER_PADDING_EM * font_size
+}
+
+/// Whether each of the texts fits on its own.
+fn all_fit_in_box(texts: &[Vec<TextBlock>], width: i32, height: i32, font_size: i32) -> bool {
+    texts
+        .iter()
+        .all(|blocks| fits_in_box(blocks, width, height, font_size))
+}
+
+fn fits_in_box(blocks: &[TextBlock], width: i32, height: i32, font_size: i32) -> bool {
+    total_height_if_width_fits(blocks, width, font_size).is_some_and(|needed| needed <= height)
+}
+
+/// Returns the total height of the blocks, or `None` if one of them is too wide.
+fn total_height_if_width_fits(blocks: &[TextBlock], width: i32, font_size: i32) -> Option<i32> {
+    blocks
+        .iter()
+        .map(|block| block.height_if_width_fits(width, font_size))
+        .sum()
 }
 
 /// A block of text, measured once for all font sizes.
@@ -181,59 +225,55 @@ impl TextBlock {
         let line_height = font_size * LINE_HEIGHT_PERCENT / 100;
         match self {
             TextBlock::Text(text, depth) => {
-                // Each level of nesting indents by about 1.25em.
-                Some(line_height * count_lines(text, width - depth * font_size * 5 / 4, font_size))
+                let indent = depth * font_size * INDENT_PERCENT / 100;
+                Some(line_height * count_lines(text, width - indent, font_size))
             }
             TextBlock::Table(rows) => table_height_if_width_fits(rows, width, font_size),
             TextBlock::Code(n_chars) => {
-                // Code is set at 0.72em with a line height of 1.5, so a line takes 1.08em, and a
-                // monospace character about 0.44em. The rest is padding.
-                let n_chars = i32::try_from(*n_chars).unwrap_or(i32::MAX / 10_000);
-                let needed = n_chars * font_size * 44 / 100 + 2 * font_size;
-                (needed <= width).then_some(font_size * 108 / 100)
+                let n_chars = i32::try_from(*n_chars).unwrap_or(SATURATED_COUNT);
+                let padding = 2 * font_size;
+                let needed = n_chars * font_size * CODE_CHAR_WIDTH_PERCENT / 100 + padding;
+                (needed <= width).then_some(font_size * CODE_LINE_HEIGHT_PERCENT / 100)
             }
-            TextBlock::Formula => Some(3 * line_height),
-            TextBlock::Gap => Some(font_size * 6 / 10),
+            TextBlock::Formula => Some(FORMULA_LINES * line_height),
+            TextBlock::Gap => Some(font_size * PARAGRAPH_GAP_PERCENT / 100),
         }
     }
 }
 
 /// Returns the number of lines after wrapping.
 fn count_lines(text: &WordWidths, width: i32, font_size: i32) -> i32 {
-    // Some words are bold, and values have a padding.
-    let lines = text.count_regular_lines(font_size, width * 95 / 100);
-    // The fallback leaves room to multiply by a line height without overflow.
-    i32::try_from(lines.max(1)).unwrap_or(i32::MAX / 10_000)
+    let lines = text.count_regular_lines(font_size, width * LINE_FILL_PERCENT / 100);
+    i32::try_from(lines.max(1)).unwrap_or(SATURATED_COUNT)
 }
 
 /// Returns the height of a table, or `None` if it is too wide. Cells may wrap only in a box with
 /// the full width of the slide.
 fn table_height_if_width_fits(rows: &[Vec<TextWidth>], width: i32, font_size: i32) -> Option<i32> {
-    // Cells have a padding of 0.9em at each side, and of 0.25em above and below.
-    let cell_width = |cell: &TextWidth| cell.regular_at_size(font_size) + font_size * 9 / 5;
-    let columns = rows.iter().map(Vec::len).max().unwrap_or(0);
-    let total_width: i32 = (0..columns)
-        .filter_map(|column| {
-            rows.iter()
-                .filter_map(|row| row.get(column))
-                .map(cell_width)
-                .max()
-        })
-        .sum();
+    let padding = font_size * CELL_PADDING_PERCENT / 100;
+    let n_columns = rows.iter().map(Vec::len).max().unwrap_or(0);
+    let mut total_width = 0;
+    for column in 0..n_columns {
+        let cells = rows.iter().filter_map(|row| row.get(column));
+        let widths = cells.map(|cell| cell.regular_at_size(font_size) + padding);
+        total_width += widths.max().unwrap_or(0);
+    }
 
-    // Long cells wrap, but rows of more than three lines are hard to read.
     // The total width divided by that of the box, rounded up, estimates the lines per row.
-    let lines = if width > BOX_BESIDE_IMAGES.0 {
+    let lines = if width > WIDTH_BESIDE_IMAGES {
         (total_width + width - 1) / width.max(1)
     } else {
         1
     };
-    if total_width > width * lines || lines > 3 {
+    if total_width > width * lines || lines > ROW_LINES_MAX {
         return None;
     }
 
-    let count = i32::try_from(rows.len()).unwrap_or(i32::MAX / 10_000);
-    Some(count * (font_size * LINE_HEIGHT_PERCENT / 100 * lines.max(1) + font_size / 2))
+    // Cells have a padding of 0.25em above and below.
+    let line_height = font_size * LINE_HEIGHT_PERCENT / 100;
+    let row_height = line_height * lines.max(1) + font_size / 2;
+    let n_rows = i32::try_from(rows.len()).unwrap_or(SATURATED_COUNT);
+    Some(n_rows * row_height)
 }
 
 /// Splits a text into lines and other blocks.
@@ -242,6 +282,12 @@ fn measure_blocks(nodes: &[Node]) -> Vec<TextBlock> {
     measurer.add_nodes(nodes);
     measurer.flush_line();
     measurer.blocks
+}
+
+fn measure_without_gaps(nodes: &[Node]) -> Vec<TextBlock> {
+    let mut blocks = measure_blocks(nodes);
+    blocks.retain(|block| *block != TextBlock::Gap);
+    blocks
 }
 
 #[derive(Default)]
@@ -263,8 +309,9 @@ impl Measurer {
                 Kind::FootnoteMark(number) => self.text.push_str(&number.to_string()),
                 Kind::Image(figure) => self.text.push_str(&figure.title),
                 Kind::Formula(formula) => {
-                    self.blocks
-                        .extend(formula.is_block.then_some(TextBlock::Formula));
+                    if formula.is_block {
+                        self.blocks.push(TextBlock::Formula);
+                    }
                     self.text.push_str(&html_to_plain_text(&formula.mathml));
                 }
                 kind if kind.is_block() => self.add_block(node),
@@ -277,8 +324,10 @@ impl Measurer {
         self.flush_line();
         match &node.kind {
             Kind::Code(code) => {
-                let lines = code.lines.iter().map(|line| html_to_plain_text(line));
-                (self.blocks).extend(lines.map(|line| TextBlock::Code(line.chars().count())));
+                for line in &code.lines {
+                    let n_chars = html_to_plain_text(line).chars().count();
+                    self.blocks.push(TextBlock::Code(n_chars));
+                }
             }
             Kind::Table => {
                 let rows = node.children.iter().map(|row| self.measure_cells(row));
@@ -303,11 +352,13 @@ impl Measurer {
 
     /// Measures the last line of each cell. The lines above it count as blocks of their own.
     fn measure_cells(&mut self, row: &Node) -> Vec<TextWidth> {
-        let measure = |cell: &Node| {
+        let mut widths = Vec::with_capacity(row.children.len());
+        for cell in &row.children {
             self.add_nodes(&cell.children);
-            TextWidth::measure(std::mem::take(&mut self.text).trim())
-        };
-        row.children.iter().map(measure).collect()
+            widths.push(TextWidth::measure(self.text.trim()));
+            self.text.clear();
+        }
+        widths
     }
 
     fn flush_line(&mut self) {

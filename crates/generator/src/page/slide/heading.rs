@@ -17,7 +17,7 @@ impl PageRenderer<'_> {
     ) -> HeadingContext<'_> {
         let slide = &self.deck.slides[index];
         let has_no_title = slide.heading_text().is_empty() && slide.question.text.is_empty();
-        let is_page =
+        let is_pdf_page =
             text::find_backdrop(slide, scene).is_some_and(|backdrop| backdrop.overlay.is_some());
         // With a headline, the title names the section. Without one, the title is the heading, and
         // the empty headline stands for no section.
@@ -31,7 +31,7 @@ impl PageRenderer<'_> {
             section: &section.text,
             section_html: &section.html,
             heading: self.heading_text(slide),
-            untitled: has_no_title && !self.is_cover(index) || is_page,
+            untitled: (has_no_title && !self.is_cover(index)) || is_pdf_page,
             heading_html: self.heading_html(slide),
             question: &slide.question.text,
             question_html: &slide.question.html,

@@ -10,7 +10,6 @@ use crate::draw::style::look::RoleLooks;
 use crate::protocol::program::{LabelId, Program, Rule, Statement};
 use crate::protocol::visit;
 use std::collections::{BTreeMap, BTreeSet};
-use std::iter;
 use std::ops::RangeInclusive;
 
 /// Renders the roles of `program` as HTML. Lines with a label in `disabled` are struck out, and
@@ -22,12 +21,7 @@ pub fn render_protocol_listing(
     looks: &RoleLooks,
 ) -> String {
     let text = &program.source.text;
-    let line_ends: Vec<usize> = text
-        .bytes()
-        .enumerate()
-        .filter(|(_, byte)| *byte == b'\n')
-        .map(|(newline, _)| newline)
-        .collect();
+    let line_ends: Vec<usize> = memchr::memchr_iter(b'\n', text.as_bytes()).collect();
     // The number of line breaks before an offset is its line, counted from 0.
     let line_of = |offset: usize| line_ends.partition_point(|end| *end < offset);
 
@@ -47,9 +41,12 @@ pub fn render_protocol_listing(
     };
 
     let mut html = String::new();
-    let (mut in_role, mut start) = (false, 0);
-    // The last line of the open rule, and whether the previous line ended an omitted one.
-    let (mut rule_end, mut is_after_absent) = (None, false);
+    let mut in_role = false;
+    let mut start = 0;
+    // The last line of the open rule.
+    let mut rule_end = None;
+    // Whether the previous line ended an omitted rule.
+    let mut is_after_absent = false;
     for (index, line) in text.lines().enumerate() {
         let range = start..start + line.len();
         // `lines` drops a `\r` too, so the next line's start is taken from the line breaks.
@@ -73,7 +70,7 @@ pub fn render_protocol_listing(
         }
 
         // The blank line below an omitted rule is omitted with it.
-        let is_omitted = is_absent || is_after_absent && line.trim().is_empty();
+        let is_omitted = is_absent || (is_after_absent && line.trim().is_empty());
         if !is_omitted {
             let coloured = highlight_protocol_line(&program.source, range, class_of);
             html.push_str(&render_listing_line(
@@ -88,9 +85,9 @@ pub fn render_protocol_listing(
         }
     }
 
-    // Blank lines after the last role are dropped. 4 is the length of `<br>`.
-    while html.ends_with("<br>") {
-        html.truncate(html.len() - 4);
+    // Blank lines after the last role are dropped.
+    while let Some(rest) = html.strip_suffix("<br>") {
+        html.truncate(rest.len());
     }
     html
 }
@@ -114,17 +111,16 @@ fn render_listing_line(
     let is_disabled = labels.iter().any(|label| disabled.contains(label));
 
     // HTML needs no `</p>` before the next paragraph or the end of its parent.
-    match (switch_names.is_empty(), is_disabled) {
-        _ if code.is_empty() => "<br>".to_string(),
-        (true, true) => format!("<p>{indent}<s>{code}</s>"),
-        (true, false) => format!("<p>{indent}{code}"),
-        (false, _) => {
-            let class = if is_disabled { " class='struck'" } else { "" };
-            format!(
-                "<p>{indent}<code data-line='{}'{class}>{code}</code>",
-                switch_names.join(" ")
-            )
-        }
+    if code.is_empty() {
+        "<br>".to_string()
+    } else if !switch_names.is_empty() {
+        let names = switch_names.join(" ");
+        let class = if is_disabled { " class='struck'" } else { "" };
+        format!("<p>{indent}<code data-line='{names}'{class}>{code}</code>")
+    } else if is_disabled {
+        format!("<p>{indent}<s>{code}</s>")
+    } else {
+        format!("<p>{indent}{code}")
     }
 }
 
@@ -144,52 +140,51 @@ impl LineInfo {
         line_of: &dyn Fn(usize) -> usize,
         n_lines: usize,
     ) -> LineInfo {
-        let mut ends = vec![0; n_lines + 1];
-        let mut labels: BTreeMap<usize, BTreeSet<LabelId>> = BTreeMap::new();
-        let mut label = |lines: RangeInclusive<usize>, label: Option<LabelId>| {
-            for (line, label) in lines.zip(iter::repeat(label)) {
-                labels.entry(line).or_default().extend(label);
-            }
+        let mut info = LineInfo {
+            ends: vec![0; n_lines + 1],
+            labels: BTreeMap::new(),
         };
-
         if let Some(span) = &program.order {
             let line = line_of(span.range.start);
-            label(line..=line, program.order_label);
+            info.add_label(line..=line, program.order_label);
         }
 
         for role in &program.roles {
             for register in &role.registers {
                 let line = line_of(register.range.start);
-                label(line..=line, register.label);
+                info.add_label(line..=line, register.label);
             }
-
-            for rule in role
-                .rules
-                .iter()
-                .filter(|rule| rule.register_chosen_at_start().is_none())
-            {
-                let (first, last) = (
-                    line_of(rule.range.start),
-                    line_of(start_of_last_item_in_rule(rule)),
-                );
-                label(first..=last, rule.label);
-                ends[first] = last;
-                for guard in &rule.guards {
-                    let line = line_of(guard.range.start);
-                    label(line..=line, guard.label);
+            for rule in &role.rules {
+                if rule.register_chosen_at_start().is_none() {
+                    info.add_rule(rule, line_of);
                 }
-
-                visit::walk_statements(&rule.body, &mut |statement| {
-                    let (first, last) = (
-                        line_of(statement.range.start),
-                        line_of(start_of_last_nested_statement(statement)),
-                    );
-                    label(first..=last, statement.label);
-                });
             }
         }
+        info
+    }
 
-        LineInfo { ends, labels }
+    fn add_rule(&mut self, rule: &Rule, line_of: &dyn Fn(usize) -> usize) {
+        let first = line_of(rule.range.start);
+        let last = line_of(start_of_last_item_in_rule(rule));
+        self.ends[first] = last;
+        self.add_label(first..=last, rule.label);
+
+        for guard in &rule.guards {
+            let line = line_of(guard.range.start);
+            self.add_label(line..=line, guard.label);
+        }
+        visit::walk_statements(&rule.body, &mut |statement| {
+            let first = line_of(statement.range.start);
+            let last = line_of(start_of_last_nested_statement(statement));
+            self.add_label(first..=last, statement.label);
+        });
+    }
+
+    fn add_label(&mut self, lines: RangeInclusive<usize>, label: Option<LabelId>) {
+        let Some(label) = label else { return };
+        for line in lines {
+            self.labels.entry(line).or_default().insert(label);
+        }
     }
 }
 

@@ -88,13 +88,8 @@ impl LongCaption {
 /// Returns the height that each slide's picture gives up. Neighbours with the same cast give up the
 /// same, so that the length of a caption moves no actor.
 pub fn share_extra_heights(slides: &[Slide], scenes: &[Option<&Scene>]) -> Vec<i32> {
-    let have_same_cast = |one: &Option<&Scene>, other: &Option<&Scene>| {
-        let both = one.zip(*other);
-        both.is_some_and(|(one, other)| one.picture.cast.roles == other.picture.cast.roles)
-    };
-
     let mut heights = Vec::new();
-    for neighbours in scenes.chunk_by(have_same_cast) {
+    for neighbours in scenes.chunk_by(|one, next| have_same_cast(*one, *next)) {
         let mut shared = 0;
         for (slide, scene) in slides[heights.len()..].iter().zip(neighbours) {
             let long = scene.and_then(|scene| LongCaption::measure(&slide.caption, scene));
@@ -103,6 +98,13 @@ pub fn share_extra_heights(slides: &[Slide], scenes: &[Option<&Scene>]) -> Vec<i
         heights.resize(heights.len() + neighbours.len(), shared);
     }
     heights
+}
+
+fn have_same_cast(one: Option<&Scene>, other: Option<&Scene>) -> bool {
+    match (one, other) {
+        (Some(one), Some(other)) => one.picture.cast.roles == other.picture.cast.roles,
+        _ => false,
+    }
 }
 
 #[cfg(test)]

@@ -61,7 +61,7 @@ pub fn encode_page_names(slides: &[Slide], encoding: ListEncoding) -> String {
         if run.len() >= RUN_LENGTH_MIN && encoding == ListEncoding::Short {
             names.push(format!("+{}", run.len()));
         } else {
-            let pages = run.iter().map(|it| it.page.trim_end_matches(".html"));
+            let pages = run.iter().map(|slide| slide.page.trim_end_matches(".html"));
             names.extend(pages.map(str::to_string));
         }
     }

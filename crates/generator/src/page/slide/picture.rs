@@ -23,6 +23,15 @@ use crate::scene::Scene;
 use std::collections::BTreeMap;
 use std::mem::take;
 
+/// The width of a window with its margins, in percent of that of its picture.
+const WINDOW_WIDTH_PERCENT: i32 = 108;
+/// The most that `pictured.css` gives a picture of the width of a short window.
+const SHORT_PICTURE_WIDTH_PERCENT: i32 = 72;
+/// The width from which it does so, in pixels: 33rem.
+const SHORT_WINDOW_WIDTH_MIN: i32 = 528;
+/// How far text may shrink in a short window, so that more of the picture is visible.
+const SHORT_TEXT_SIZE_PERCENT: i32 = 90;
+
 /// Everything that is drawn for the scene of a slide.
 #[derive(Default)]
 pub(super) struct DrawnScene {
@@ -154,26 +163,25 @@ impl PageRenderer<'_> {
         style_hashes: &mut Vec<String>,
         pictures: &mut BTreeMap<String, PictureData>,
     ) -> Vec<CastVariant> {
-        let drawn = scene
-            .parsed
-            .variant_indices_with_new_cast()
-            .into_iter()
-            .filter_map(|index| {
-                let variant = &scene.number_variants[index];
-                let cast = name_cast(variant.play()?);
-                let mut picture = stage::draw_slide_picture(variant, self.looks, caption_height);
-                pictures.insert(cast.clone(), picture.data.take()?);
-                Some(CastVariant {
-                    cast,
-                    picture: embed_style_in_svg(
-                        &picture.svg,
-                        &responsive_layout_css(&picture, false, true),
-                        style_hashes,
-                    ),
-                    described: describe::picture_alt_text(&variant.picture),
-                })
+        let mut casts = Vec::new();
+        for index in scene.parsed.variant_indices_with_new_cast() {
+            let variant = &scene.number_variants[index];
+            let Some(play) = variant.play() else { continue };
+            let mut picture = stage::draw_slide_picture(variant, self.looks, caption_height);
+            let Some(data) = picture.data.take() else {
+                continue;
+            };
+
+            let cast = name_cast(play);
+            pictures.insert(cast.clone(), data);
+            let style = responsive_layout_css(&picture, false, true);
+            casts.push(CastVariant {
+                cast,
+                picture: embed_style_in_svg(&picture.svg, &style, style_hashes),
+                described: describe::picture_alt_text(&variant.picture),
             });
-        drawn.collect()
+        }
+        casts
     }
 }
 
@@ -191,27 +199,21 @@ fn responsive_layout_css(picture: &SlidePicture, is_cover: bool, plays: bool) ->
     let SlidePicture {
         wide, beside, tall, ..
     } = picture;
-    let rules = |name: &str, layout_css: &str| {
-        format!(
-            ".stage .wide,.stage .beside,.stage .tall{{display:none}}\
-             .stage .{name}{{display:inline}}{layout_css}"
-        )
-    };
+    let beside_css = select_layout_css("beside", &beside.style);
+    let tall_css = select_layout_css("tall", &tall.style);
 
-    // The picture gets the width of the window without its margins, which is about 25/27 of it. A
-    // cover never has room for the wide layout.
+    // A cover never has room for the wide layout.
     let wide_breakpoint = if is_cover {
         i32::MAX
     } else {
-        wide.width_min * 27 / 25
+        wide.width_min * WINDOW_WIDTH_PERCENT / 100
     };
 
-    // In a short window, `pictured.css` gives the picture up to 72 % of the width, from 33rem (528
-    // pixels) on. Text may shrink to 90 % there, so that more of the picture is visible.
-    let short_breakpoint = (beside.width_min * 90 / 72).max(528);
+    let short_width = beside.width_min * SHORT_TEXT_SIZE_PERCENT / SHORT_PICTURE_WIDTH_PERCENT;
+    let short_breakpoint = short_width.max(SHORT_WINDOW_WIDTH_MIN);
 
     let narrower = if is_cover {
-        format!("@media {MEDIA_WIDE}{{{}}}", rules("beside", &beside.style))
+        format!("@media {MEDIA_WIDE}{{{beside_css}}}")
     } else {
         // A slide that plays always has the panel. With `:has`, Chromium would restyle all of the
         // page whenever a message comes or goes.
@@ -220,23 +222,30 @@ fn responsive_layout_css(picture: &SlidePicture, is_cover: bool, plays: bool) ->
             ":is([data-tab]:not([data-tab=closed],[data-embed]) main{has_panel},\
              main.ruled:not(.cropped))"
         );
-        let in_panel = css::limit_to_descendants(&rules("beside", &beside.style), &parent);
+        let in_panel = css::limit_to_descendants(&beside_css, &parent);
         let parent = ":root:not([data-embed],[data-talk]) main";
-        let zoomed = css::limit_to_descendants(&rules("beside", &beside.style), parent);
+        let zoomed = css::limit_to_descendants(&beside_css, parent);
         format!("@media {MEDIA_SIDE_PANEL}{{{in_panel}}}@media {MEDIA_ZOOMED}{{{zoomed}}}")
     };
 
-    // Print always uses the wide layout, so the others are under `@media screen`. A bare picture
-    // lies over one on the page to read, and needs the same layout.
+    // A bare picture lies over one on the page to read, and needs the same layout.
+    let bare = css::limit_to_descendants(&beside_css, "[data-bare=wide] main");
+
+    // Print always uses the wide layout, so the others are under `@media screen`.
     format!(
-        "{}@media screen{{@media {MEDIA_PORTRAIT}{{{}}}\
+        "{}@media screen{{@media {MEDIA_PORTRAIT}{{{tall_css}}}\
          @media {MEDIA_SQUARE} and (max-aspect-ratio: 29/20), \
          {MEDIA_WIDE} and (max-width: {wide_breakpoint}px), \
-         {MEDIA_SHORT} and (min-width: {short_breakpoint}px){{{}}}\
-         {narrower}{}}}",
+         {MEDIA_SHORT} and (min-width: {short_breakpoint}px){{{beside_css}}}\
+         {narrower}{bare}}}",
         wide.style,
-        rules("tall", &tall.style),
-        rules("beside", &beside.style),
-        css::limit_to_descendants(&rules("beside", &beside.style), "[data-bare=wide] main")
+    )
+}
+
+/// Returns the rules that show only the layout with this name.
+fn select_layout_css(name: &str, layout_css: &str) -> String {
+    format!(
+        ".stage .wide,.stage .beside,.stage .tall{{display:none}}\
+         .stage .{name}{{display:inline}}{layout_css}"
     )
 }

@@ -43,17 +43,19 @@ pub(crate) fn sentence_html_with_unsaid_verdict(
 /// Returns, for each beat, the sentence of an earlier one that broke a claim. Stories often go on
 /// to state the rule, and the marks in the picture would then seem to contradict the text.
 pub(super) fn list_earlier_violations(story: &Story) -> Vec<String> {
-    let mut cause = "";
-    let beats = story.beats.iter().enumerate().map(|(index, beat)| {
-        let earlier = cause.to_string();
-        if let Some(verdict) = story
-            .verdict_in_beat(index)
-            .filter(|verdict| !verdict.is_goal)
+    let mut violations = Vec::with_capacity(story.beats.len());
+    let mut latest = "";
+    for (index, beat) in story.beats.iter().enumerate() {
+        violations.push(latest.to_string());
+        if let Some(verdict) = story.verdict_in_beat(index)
+            && !verdict.is_goal
         {
-            let generated = verdict.text.trim_start_matches("✕ ");
-            cause = beat.say.as_ref().map_or(generated, |_| &beat.text);
+            latest = if beat.say.is_some() {
+                &beat.text
+            } else {
+                verdict.text.trim_start_matches("✕ ")
+            };
         }
-        earlier
-    });
-    beats.collect()
+    }
+    violations
 }

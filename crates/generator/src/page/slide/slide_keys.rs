@@ -13,14 +13,17 @@ pub fn list_slide_keys(slides: &[Slide]) -> Vec<String> {
     for slide in slides {
         *counts.entry(slide.heading_text()).or_default() += 1;
     }
-    let key = |slide: &Slide| {
+
+    let mut keys = Vec::with_capacity(slides.len());
+    for slide in slides {
         let mut hash = Sha256::new_with_prefix(slide.heading_text());
         if counts[slide.heading_text()] > 1 {
             hash.update(&slide.caption.text);
             hash.update(slide.scene.as_deref().unwrap_or_default());
         }
-        let hash = hash.finalize();
-        format!("{:x}", u32::from_be_bytes([0, hash[0], hash[1], hash[2]]))
-    };
-    slides.iter().map(key).collect()
+        let digest = hash.finalize();
+        let first_bytes = u32::from_be_bytes([0, digest[0], digest[1], digest[2]]);
+        keys.push(format!("{first_bytes:x}"));
+    }
+    keys
 }

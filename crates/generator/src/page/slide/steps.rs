@@ -6,11 +6,10 @@ use crate::scene::Scene;
 
 /// Counts the steps within a slide: the beats of its story, or those of its text.
 pub(crate) fn count_steps(slide: &Slide, scene: Option<&Scene>) -> usize {
-    let play = scene.and_then(Scene::play);
-    play.map_or_else(
-        || count_text_steps(slide, scene),
-        |play| play.story.beats.len(),
-    )
+    match scene.and_then(Scene::play) {
+        Some(play) => play.story.beats.len(),
+        None => count_text_steps(slide, scene),
+    }
 }
 
 /// Counts the steps in which the text of a slide appears. Beside a picture that plays, all of it is

@@ -14,6 +14,9 @@ use crate::scene::Scene;
 use crate::scene::run::Run;
 use tera::Value;
 
+/// The most words in a text of each length class but the last.
+const LENGTH_CLASS_WORDS_MAX: [usize; 3] = [25, SHORT_WORDS_MAX, 70];
+
 impl PageRenderer<'_> {
     /// Returns the CSS of a slide: the style sheets that it needs, and the generated rules for its
     /// texts and its picture.
@@ -24,23 +27,47 @@ impl PageRenderer<'_> {
         mut text_css: String,
         picture_css: String,
     ) -> Value {
-        let (slide, scene) = (&self.deck.slides[index], scenes[index]);
-        let is_cover = self.is_cover(index);
-        let is_drawn = scene.is_some();
-        let plays = scene.is_some_and(|scene| scene.run.is_some());
-
-        let diagram = scene.and_then(|scene| Some(scene.picture.diagram.as_ref()?.name()));
-
-        let [rich_text, blocks, mermaid] = TextStyles::of_slide(slide, scene).names();
-
-        let beside_answers = scene.and_then(|scene| fit_beside_answers(slide, scene));
+        let slide = &self.deck.slides[index];
+        let beside_answers = scenes[index].and_then(|scene| fit_beside_answers(slide, scene));
         if let Some(fit::BesideAnswers { is_low }) = beside_answers {
             // Copies of an earlier `answers.css` read the size of the text, too.
             text_css += &format!(".said{{--fits-beside:1.75;--is-low:{}}}", u8::from(is_low));
         }
 
+        if slide.opacity < 1.0 {
+            let opacity = format_two_decimals_max(slide.opacity);
+            text_css.insert_str(0, &format!("[role=status]{{opacity:{opacity}}}"));
+        }
+        self.cached_css(SlideStyle {
+            stylesheets: self.select_stylesheets(index, scenes, beside_answers.is_some()),
+            text_css,
+            picture_css,
+        })
+    }
+
+    /// Returns the names of the style sheets that the slide at `index` needs.
+    fn select_stylesheets(
+        &self,
+        index: usize,
+        scenes: &[Option<&Scene>],
+        has_stacked_answers: bool,
+    ) -> Vec<&'static str> {
+        let slide = &self.deck.slides[index];
+        let scene = scenes[index];
+        let is_cover = self.is_cover(index);
+        let has_custom_code = self.templates.has_custom_code;
+        let [rich_text, blocks, mermaid] = TextStyles::of_slide(slide, scene).names();
+
+        let is_drawn = scene.is_some();
+        let plays = scene.is_some_and(|scene| scene.run.is_some());
+        let is_exercise = scene.is_some_and(|scene| scene.parsed.exercise.is_some());
+        let has_neighbours = scene.is_some_and(|scene| scene.picture.neighbours.is_some());
+        let has_sequence_diagram =
+            scene.is_some_and(|scene| scene.picture.sequence_diagram.is_some());
+        let diagram = scene.and_then(|scene| Some(scene.picture.diagram.as_ref()?.name()));
+
         // The sheets are concatenated in this order, so later ones win ties in the cascade.
-        let parts: Vec<&str> = [
+        let candidates = [
             ("logo", !self.deck.logo.is_empty()),
             ("slide", true),
             ("cover", is_cover),
@@ -49,38 +76,25 @@ impl PageRenderer<'_> {
             ("pictured", is_drawn || is_cover),
             ("parts", scene.is_some_and(parts::has_extra_controls)),
             ("playing", plays),
-            ("answers", beside_answers.is_some()),
+            ("answers", has_stacked_answers),
             ("plain", !is_drawn),
             (rich_text, true),
             (blocks, true),
             (mermaid, true),
             ("backdrop", text::find_backdrop(slide, scene).is_some()),
             ("stage", is_drawn),
-            (
-                "history",
-                scene.is_some_and(|scene| scene.picture.sequence_diagram.is_some()),
-            ),
+            ("history", has_sequence_diagram),
             ("player", plays),
             ("values", is_drawn),
             ("shapes", is_drawn),
             ("emphasis", is_drawn),
             ("tokens", is_drawn),
-            (
-                "earlier-players",
-                is_drawn && self.templates.has_custom_code,
-            ),
+            ("earlier-players", is_drawn && has_custom_code),
             ("cards", is_drawn),
-            (
-                "neighbours",
-                !self.is_cover(index)
-                    && scene.is_some_and(|scene| scene.picture.neighbours.is_some()),
-            ),
+            ("neighbours", has_neighbours && !is_cover),
             ("queue", scene.is_some_and(parts::has_queues)),
             (diagram.unwrap_or_default(), diagram.is_some()),
-            (
-                "exercise",
-                scene.is_some_and(|scene| scene.parsed.exercise.is_some()),
-            ),
+            ("exercise", is_exercise),
             ("homework", scene.is_some_and(is_homework)),
             ("progress", self.shows_progress(index)),
             ("embed", is_drawn),
@@ -90,21 +104,9 @@ impl PageRenderer<'_> {
             ("hint", self.shows_legend(index, scenes)),
             ("paper", is_drawn),
             ("cover-sheet", is_drawn && is_cover),
-        ]
-        .into_iter()
-        .filter(|(_, is_used)| *is_used)
-        .map(|(name, _)| name)
-        .collect();
-
-        if slide.opacity < 1.0 {
-            let opacity = format_two_decimals_max(slide.opacity);
-            text_css.insert_str(0, &format!("[role=status]{{opacity:{opacity}}}"));
-        }
-        self.cached_css(SlideStyle {
-            stylesheets: parts,
-            text_css,
-            picture_css,
-        })
+        ];
+        let used = candidates.into_iter().filter(|(_, is_used)| *is_used);
+        used.map(|(name, _)| name).collect()
     }
 }
 
@@ -118,8 +120,9 @@ pub(super) fn fitting_font_size_css(
 ) -> String {
     let units = |size: i32| format_two_decimals_max(f64::from(size) / f64::from(UNIT_PX));
     // A question has the place of the headline until it is answered.
-    let sizes = [heading, &slide.question.text].map(fit::largest_fitting_headline_size);
-    let headline = units(sizes[0].min(sizes[1]));
+    let heading_size = fit::largest_fitting_headline_size(heading);
+    let question_size = fit::largest_fitting_headline_size(&slide.question.text);
+    let headline = units(heading_size.min(question_size));
     let Some(scene) = scene else {
         return format!("h1{{--fits:{headline}}}");
     };
@@ -134,6 +137,7 @@ pub(super) fn fitting_font_size_css(
     let short = is_short.then(|| text::visible_blocks(slide)).into_iter();
     let size = units(fit::largest_fitting_sentence_size(short.chain(sentences)));
     let mut css = format!("h1{{--fits:{headline}}}[role=status],#told{{--fits:{size}}}");
+
     if caption_height > 0 {
         let band = units(long_caption::USUAL_BAND_HEIGHT + caption_height);
         css += &format!(".under{{--shared-height:{band}}}");
@@ -147,18 +151,17 @@ pub(super) fn fitting_font_size_css(
     if let Some(long) = LongCaption::measure(&slide.caption, scene) {
         css += &format!(".under{{--long-size:calc({}/{UNIT_PX})}}", long.font_size);
     }
+
     let variants = scene.exercise_variants().iter();
     let sizes = variants
         .map(|variant| fit::largest_fitting_headline_size(&html_to_plain_text(&variant.ask)));
     if let Some(size) = sizes.min() {
         css += &format!(".question{{--fits:{}}}", units(size));
     }
-    let answers = scene.answers_on(slide);
+
+    let answers = plain_answers(slide, scene);
     if !answers.is_empty() {
-        let texts = answers
-            .iter()
-            .map(|answer| html_to_plain_text(&answer.html));
-        let size = units(fit::largest_fitting_answer_size(&texts.collect::<Vec<_>>()));
+        let size = units(fit::largest_fitting_answer_size(&answers));
         css += &format!(".guess{{--answers-fit:{size}}}");
     }
     css
@@ -167,7 +170,7 @@ pub(super) fn fitting_font_size_css(
 /// Returns the length class of a text, from 1 to 4, which determines its font size.
 pub fn word_count_class(text: &str) -> usize {
     let words = text.split_whitespace().count();
-    1 + [25, SHORT_WORDS_MAX, 70]
+    1 + LENGTH_CLASS_WORDS_MAX
         .iter()
         .filter(|limit| words > **limit)
         .count()
@@ -190,6 +193,7 @@ fn fit_beside_answers(slide: &Slide, scene: &Scene) -> Option<fit::BesideAnswers
     if is_place_taken {
         return None;
     }
+
     let beats = &play.story.beats;
     let asking = scene
         .picture
@@ -199,11 +203,15 @@ fn fit_beside_answers(slide: &Slide, scene: &Scene) -> Option<fit::BesideAnswers
     let sentences = asking.into_iter().chain(beats.last());
     let sentences = sentences.filter_map(|beat| Some(texts.sentence_of(beat)?.tree.0.as_slice()));
     let texts: Vec<_> = sentences.chain([text::visible_blocks(slide)]).collect();
+    fit::fit_beside_answers(&texts, &plain_answers(slide, scene))
+}
+
+/// Returns the answers from which readers choose, without markup.
+fn plain_answers(slide: &Slide, scene: &Scene) -> Vec<String> {
     let answers = scene.answers_on(slide).iter();
-    let answers: Vec<String> = answers
+    answers
         .map(|answer| html_to_plain_text(&answer.html))
-        .collect();
-    fit::fit_beside_answers(&texts, &answers)
+        .collect()
 }
 
 fn is_homework(scene: &Scene) -> bool {

@@ -11,7 +11,7 @@ use std::borrow::Cow;
 /// The maximum number of words below the headline of a slide that opens a deck.
 const OPENING_WORDS_MAX: usize = 20;
 
-/// Which of the style sheets that only some texts need are needed.
+/// The optional style sheets that a text needs.
 #[derive(Clone, Copy, Default)]
 pub struct TextStyles {
     text: bool,
@@ -31,10 +31,17 @@ impl TextStyles {
 
     /// Returns those that any text on a slide needs.
     pub fn of_slide(slide: &Slide, scene: Option<&Scene>) -> TextStyles {
-        let texts = scene.into_iter().flat_map(|it| &it.run).map(|it| &it.texts);
-        let told = texts.flat_map(|it| it.sentences.values().chain([&it.introduction]));
+        let runs = scene.into_iter().flat_map(|scene| &scene.run);
+        let scene_texts = runs.flat_map(|run| {
+            run.texts
+                .sentences
+                .values()
+                .chain([&run.texts.introduction])
+        });
         let columns = slide.texts_where(SlideColumn::is_public_text);
-        let texts = columns.map(|(_, text)| text).chain(told.map(AsRef::as_ref));
+        let texts = columns
+            .map(|(_, text)| text)
+            .chain(scene_texts.map(AsRef::as_ref));
 
         let mut styles: TextStyles = texts.map(TextStyles::of_text).collect();
         // Beside a scene, a backdrop is a small image in the caption.
@@ -55,12 +62,13 @@ impl TextStyles {
 
 impl FromIterator<TextStyles> for TextStyles {
     fn from_iter<I: IntoIterator<Item = TextStyles>>(styles: I) -> TextStyles {
-        let add = |all: TextStyles, one: TextStyles| TextStyles {
-            text: all.text || one.text,
-            blocks: all.blocks || one.blocks,
-            mermaid: all.mermaid || one.mermaid,
-        };
-        styles.into_iter().fold(TextStyles::default(), add)
+        let mut union = TextStyles::default();
+        for style in styles {
+            union.text |= style.text;
+            union.blocks |= style.blocks;
+            union.mermaid |= style.mermaid;
+        }
+        union
     }
 }
 
@@ -93,37 +101,44 @@ pub fn visible_blocks(slide: &Slide) -> &[Node] {
 /// Whether a slide only introduces what follows: it has nothing but a headline, perhaps with a
 /// subheading or small print, or it is the first one and has little more.
 pub fn is_section_opener(index: usize, slide: &Slide) -> bool {
-    let is_more_than_lines = |kind: &Kind| match kind {
+    let blocks = visible_blocks(slide);
+    let headings = blocks.iter().filter(|block| block.kind == Kind::Heading);
+    let has_only_subtitles = blocks.iter().all(is_subtitle) && headings.count() <= 1;
+
+    // The first of some flash cards is short, too.
+    let is_flash_card = blocks.first().is_some_and(|block| block.step > 0);
+    let is_short_first_slide = index == 0
+        && !is_flash_card
+        && slide.caption.text.split_whitespace().count() <= OPENING_WORDS_MAX;
+
+    (has_only_subtitles || is_short_first_slide)
+        && !blocks.iter().any(|block| block.has(&is_more_than_prose))
+}
+
+/// Whether a block is a subheading or small print that is visible at once.
+fn is_subtitle(block: &Node) -> bool {
+    let first = block.children.iter().find(|node| !node.kind.is_blank());
+    let starts_small = first.is_some_and(|node| node.kind == Kind::Styled("small"));
+    let is_small_print = block.kind == Kind::Paragraph && starts_small;
+    block.step == 0 && (block.kind == Kind::Heading || is_small_print)
+}
+
+fn is_more_than_prose(kind: &Kind) -> bool {
+    match kind {
         Kind::Item | Kind::Table | Kind::Code(_) | Kind::Image(_) => true,
         Kind::Columns | Kind::Quote(Some(_)) | Kind::Diagram(_) => true,
         Kind::Formula(formula) => formula.is_block,
         _ => false,
-    };
-    let is_subtitle = |block: &Node| {
-        let first = block.children.iter().find(|it| !it.kind.is_blank());
-        let is_small = first.is_some_and(|it| it.kind == Kind::Styled("small"));
-        block.step == 0
-            && (block.kind == Kind::Heading || block.kind == Kind::Paragraph && is_small)
-    };
-
-    let blocks = visible_blocks(slide);
-    let n_headings = blocks.iter().filter(|it| it.kind == Kind::Heading).count();
-    // The first of some flash cards is short, too.
-    let is_answer = blocks.first().is_some_and(|block| block.step > 0);
-    let is_short =
-        || slide.caption.text.split_whitespace().count() <= OPENING_WORDS_MAX && !is_answer;
-    (blocks.iter().all(is_subtitle) && n_headings < 2 || index == 0 && is_short())
-        && !blocks.iter().any(|it| it.has(&is_more_than_lines))
+    }
 }
 
 /// Returns the image that fills a slide. A scene takes its place.
 pub fn find_backdrop<'s>(slide: &'s Slide, scene: Option<&Scene>) -> Option<&'s Backdrop> {
-    slide
-        .caption
-        .images
-        .backdrop
-        .as_deref()
-        .filter(|_| scene.is_none() && slide.opacity > 0.0)
+    if scene.is_none() && slide.opacity > 0.0 {
+        slide.caption.images.backdrop.as_deref()
+    } else {
+        None
+    }
 }
 
 /// Returns the HTML of a slide's caption, and that of its images if they take the place of the
@@ -132,30 +147,29 @@ pub fn caption_and_standalone_images<'s>(
     slide: &'s Slide,
     scene: Option<&Scene>,
 ) -> (Cow<'s, str>, Option<String>) {
-    let Caption { html, images, .. } = &slide.caption;
-    let backdrop = &images.backdrop;
-    match scene {
-        // An invisible caption is left out, so that screen readers do not read it aloud.
-        _ if slide.opacity <= 0.0 => (Cow::default(), None),
-        Some(scene) => {
-            let html = scene.picture.palette.colour_bold_values(&slide.caption);
-            let backdrop = backdrop.as_ref().map_or("", |it| &it.image);
-            match [backdrop, &images.figures_html()].concat().as_str() {
-                "" => (html, None),
-                images => (format!("{html}\n<p>{images}</p>").into(), None),
-            }
-        }
-        None => {
-            let backdrop = backdrop
-                .as_ref()
-                .map(|it| backdrop_html(it, !html.is_empty()));
-            let parts = backdrop.into_iter().chain(images_html(images));
-            (
-                html.into(),
-                parts.reduce(|backdrop, images| backdrop + &images),
-            )
-        }
+    // An invisible caption is left out, so that screen readers do not read it aloud.
+    if slide.opacity <= 0.0 {
+        return (Cow::default(), None);
     }
+
+    let Caption { html, images, .. } = &slide.caption;
+    let backdrop = images.backdrop.as_ref();
+    if let Some(scene) = scene {
+        let html = scene.picture.palette.colour_bold_values(&slide.caption);
+        let backdrop = backdrop.map_or("", |backdrop| &backdrop.image);
+        let inline_images = [backdrop, &images.figures_html()].concat();
+        if inline_images.is_empty() {
+            return (html, None);
+        }
+        return (format!("{html}\n<p>{inline_images}</p>").into(), None);
+    }
+
+    let figures = images_html(images);
+    let Some(backdrop) = backdrop else {
+        return (html.into(), figures);
+    };
+    let standalone = backdrop_html(backdrop, !html.is_empty()) + &figures.unwrap_or_default();
+    (html.into(), Some(standalone))
 }
 
 /// Behind a text, an image is only decoration, so any may be cropped.
@@ -173,21 +187,34 @@ fn backdrop_html(backdrop: &Backdrop, has_text: bool) -> String {
 
 /// Wraps the images of a slide in an element that stands in for a picture.
 fn images_html(images: &SlideImages) -> Option<String> {
-    let attributes = [
-        images.follow_text.then(|| " data-follow".to_string()),
-        images.side.map(|side| format!(" data-side=\"{side}\"")),
-        images.width.map(|width| format!(" data-width=\"{width}\"")),
-    ];
-    let attributes: String = attributes.into_iter().flatten().collect();
-    let images = images.figures_html();
-    (!images.is_empty()).then(|| format!("<div class=\"stage images\"{attributes}>{images}</div>"))
+    let figures = images.figures_html();
+    if figures.is_empty() {
+        return None;
+    }
+
+    let mut attributes = String::new();
+    if images.follow_text {
+        attributes += " data-follow";
+    }
+    if let Some(side) = images.side {
+        attributes += &format!(" data-side=\"{side}\"");
+    }
+    if let Some(width) = images.width {
+        attributes += &format!(" data-width=\"{width}\"");
+    }
+    Some(format!(
+        "<div class=\"stage images\"{attributes}>{figures}</div>"
+    ))
 }
 
 /// Returns the `<img>` elements of a slide's main text, wherever they are on the slide.
 pub fn list_images(slide: &Slide) -> impl Iterator<Item = &str> {
     let Caption { tree, images, .. } = &slide.caption;
-    let mut all = Vec::from_iter(images.backdrop.iter().map(|it| it.image.as_str()));
-    all.extend(images.figures.iter().map(|it| it.image.as_str()));
+    let mut all: Vec<&str> = Vec::new();
+    if let Some(backdrop) = &images.backdrop {
+        all.push(&backdrop.image);
+    }
+    all.extend(images.figures.iter().map(|figure| figure.image.as_str()));
     tree.for_each(|node| {
         if let Kind::Image(figure) = &node.kind {
             all.push(&figure.image);

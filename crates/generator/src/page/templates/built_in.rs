@@ -71,10 +71,12 @@ static PLAYER: &[(&str, &str)] = embed_bundles![
 /// Returns the core of the player and its parts, with their names.
 pub fn player_bundles() -> &'static [(&'static str, Arc<Source>)] {
     static SOURCES: LazyLock<Vec<(&str, Arc<Source>)>> = LazyLock::new(|| {
-        let sources = PLAYER.iter();
+        let mut sources = Vec::new();
+        for (name, text) in PLAYER {
+            let (_, source) = script_source(name, text);
+            sources.push((*name, source));
+        }
         sources
-            .map(|(name, text)| (*name, script_source(name, text).1))
-            .collect()
     });
     &SOURCES
 }
@@ -140,10 +142,13 @@ pub fn native_language_name(language: &str, files: &TemplateFiles) -> String {
         words.text("this_language").to_string()
     };
     // For an unknown language, the lookup falls back to English, and would call it "English".
-    let is_spoken = words::best_language_match(language, &[words::DEFAULT_LANGUAGE]).is_some();
-    let name =
-        Some(name(language)).filter(|own| is_spoken || *own != name(words::DEFAULT_LANGUAGE));
-    name.unwrap_or_else(|| language.to_string())
+    let is_english = words::best_language_match(language, &[words::DEFAULT_LANGUAGE]).is_some();
+    let native_name = name(language);
+    if is_english || native_name != name(words::DEFAULT_LANGUAGE) {
+        native_name
+    } else {
+        language.to_string()
+    }
 }
 
 /// Loads the words of `language`, or the English ones if there is no file for it. Adds problems
@@ -154,19 +159,19 @@ pub fn load_words_for_language(
     diagnostics: &mut Diagnostics,
 ) -> Words {
     let languages = words::available_languages(files.keys());
-    let spoken =
+    let best_match =
         words::best_language_match(language, &languages).unwrap_or(words::DEFAULT_LANGUAGE);
 
     // A deck may bring its own English words. Which words must exist is still decided by the
     // built-in file.
     let english = &template_files()[&words::language_file_path(words::DEFAULT_LANGUAGE)];
     let source = files
-        .get(&words::language_file_path(spoken))
+        .get(&words::language_file_path(best_match))
         .unwrap_or(english);
 
-    let words = Words::parse(spoken, source, english, diagnostics);
+    let words = Words::parse(best_match, source, english, diagnostics);
     // English words in a right-to-left page need bidirectional isolation.
-    let is_foreign = words::is_right_to_left(language) && !words::is_right_to_left(spoken);
+    let is_foreign = words::is_right_to_left(language) && !words::is_right_to_left(best_match);
     if is_foreign {
         words.with_bidi_isolates()
     } else {

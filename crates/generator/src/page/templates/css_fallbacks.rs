@@ -11,57 +11,50 @@ use crate::draw::style::theme;
 use cssparser::Token;
 use std::fmt::Write;
 
-/// A CSS feature that a browser may lack: its `@supports` condition, the words without which a rule
-/// cannot use it, and a function from a property and its value to a fallback declaration, if they
-/// use the feature.
-type Feature = (
-    &'static str,
-    &'static [&'static str],
-    fn(&str, &str) -> Option<String>,
-);
+/// A CSS feature that a browser may lack.
+struct Feature {
+    /// Its condition for `@supports`.
+    condition: &'static str,
+    /// A rule without any of these words cannot use it.
+    keywords: &'static [&'static str],
+    /// Returns a replacement for a declaration, if that uses the feature.
+    fallback: fn(name: &str, value: &str) -> Option<String>,
+}
+
+const LIGHT_DARK_CONDITION: &str = "color:light-dark(red,red)";
 
 /// The features with fallbacks, each below the first browser versions that support it.
 const FEATURES: [Feature; 5] = [
-    // Chrome 123, Firefox 120, Safari 17.5. See `color_scheme_fallback`.
-    (
-        "color:light-dark(red,red)",
-        &["light-dark(", "color-scheme"],
-        |name, value| {
-            let [light, dark] = value
-                .contains("light-dark(")
-                .then(|| theme::resolve_light_dark(value))?;
-            Some(format!(
-                "{name}:var(--if-light,{light}) var(--if-dark,{dark})"
-            ))
-        },
-    ),
+    // Chrome 123, Firefox 120, Safari 17.5.
+    Feature {
+        condition: LIGHT_DARK_CONDITION,
+        keywords: &["light-dark(", "color-scheme"],
+        fallback: light_dark_fallback,
+    },
     // Chrome 111, Firefox 113, Safari 16.2.
-    (
-        "color:color-mix(in srgb,red,red)",
-        &["color-mix("],
-        |name, value| {
-            let plain = css::replace_function_calls(value, "color-mix", dominant_colour_of_mix);
-            (plain != value).then(|| format!("{name}:{plain}"))
-        },
-    ),
+    Feature {
+        condition: "color:color-mix(in srgb,red,red)",
+        keywords: &["color-mix("],
+        fallback: color_mix_fallback,
+    },
     // Chrome 108, Firefox 101, Safari 15.4.
-    ("height:1dvh", &["dvh"], |name, value| {
-        let plain = value
-            .contains("dvh")
-            .then(|| css::replace_unit(value, "dvh", "vh"))?;
-        (plain != value).then(|| format!("{name}:{plain}"))
-    }),
+    Feature {
+        condition: "height:1dvh",
+        keywords: &["dvh"],
+        fallback: viewport_height_fallback,
+    },
     // Chrome 77, Firefox 128, Safari 17.4.
-    ("content:\"\"/\"\"", &["content"], |name, value| {
-        let parts =
-            (name == "content").then(|| css::split_outside_brackets(value, &Token::Delim('/')))?;
-        (parts.len() > 1).then(|| format!("content:{}", parts[0]))
-    }),
+    Feature {
+        condition: "content:\"\"/\"\"",
+        keywords: &["content"],
+        fallback: alt_text_fallback,
+    },
     // Chrome 104, Firefox 72, Safari 14.1.
-    ("translate:none", &["translate", "scale"], |name, value| {
-        let is_plain = matches!(name, "translate" | "scale") && !value.contains('(');
-        is_plain.then(|| format!("transform:{name}({})", value.replace(' ', ",")))
-    }),
+    Feature {
+        condition: "translate:none",
+        keywords: &["translate", "scale"],
+        fallback: transform_fallback,
+    },
 ];
 
 /// Selectors that a browser may not support. It then drops the whole rule, even for the other
@@ -106,8 +99,9 @@ pub fn add_css_fallbacks(style: &str) -> String {
                 if lists.len() == 1 {
                     output.push_str(text);
                     append_css_fallback_rules(prelude, block, &mut output);
+                    continue;
                 }
-                for selectors in lists.iter().filter(|_| lists.len() > 1) {
+                for selectors in &lists {
                     let _ = write!(output, "{selectors}{{{block}}}");
                     append_css_fallback_rules(selectors, block, &mut output);
                 }
@@ -138,30 +132,32 @@ fn split_off_unsupported_selectors(selectors: &str) -> Vec<String> {
 fn append_css_fallback_rules(selectors: &str, block: &str, output: &mut String) {
     let lowercase = block.to_ascii_lowercase();
     // Most rules need no fallback, and parsing them all would slow down every build.
-    let mut words = FEATURES.iter().flat_map(|(_, words, _)| *words);
+    let mut words = FEATURES.iter().flat_map(|feature| feature.keywords);
     if !words.any(|word| lowercase.contains(word)) {
         return;
     }
     let declarations = css::parse_css_declarations(block);
 
-    for (condition, _, fallback) in FEATURES {
-        let fallback: Vec<String> = declarations
-            .iter()
-            .filter_map(|(name, value)| {
-                // A fallback for an `!important` declaration must be `!important` too, or it would
-                // lose.
-                let plain = value.strip_suffix("!important");
-                let priority = if plain.is_some() { "!important" } else { "" };
-                let value = plain.unwrap_or(*value);
-                Some(fallback(name, value.trim_end())? + priority)
-            })
-            .collect();
+    for feature in FEATURES {
+        let mut replacements = Vec::new();
+        for (name, value) in &declarations {
+            // A fallback for an `!important` declaration must be `!important` too, or it would
+            // lose.
+            let (value, priority) = match value.strip_suffix("!important") {
+                Some(value) => (value, "!important"),
+                None => (*value, ""),
+            };
+            if let Some(replacement) = (feature.fallback)(name, value.trim_end()) {
+                replacements.push(replacement + priority);
+            }
+        }
 
-        if !fallback.is_empty() {
+        if !replacements.is_empty() {
+            let condition = feature.condition;
+            let block = replacements.join(";");
             let _ = write!(
                 output,
-                "@supports not ({condition}){{{selectors}{{{}}}}}",
-                fallback.join(";")
+                "@supports not ({condition}){{{selectors}{{{block}}}}}"
             );
         }
     }
@@ -169,29 +165,62 @@ fn append_css_fallback_rules(selectors: &str, block: &str, output: &mut String) 
     // If `color-scheme` is declared several times, the last one counts.
     let mut declared = declarations.iter().rev();
     if let Some((_, schemes)) = declared.find(|(name, _)| *name == "color-scheme") {
-        let _ = write!(
-            output,
-            "@supports not ({}){{{}}}",
-            FEATURES[0].0,
-            color_scheme_fallback(selectors, schemes)
-        );
+        let rules = color_scheme_fallback(selectors, schemes);
+        let _ = write!(output, "@supports not ({LIGHT_DARK_CONDITION}){{{rules}}}");
     }
+}
+
+/// Replaces `light-dark()` with the variables that [`color_scheme_fallback`] sets.
+fn light_dark_fallback(name: &str, value: &str) -> Option<String> {
+    if !value.contains("light-dark(") {
+        return None;
+    }
+    let [light, dark] = theme::resolve_light_dark(value);
+    Some(format!(
+        "{name}:var(--if-light,{light}) var(--if-dark,{dark})"
+    ))
+}
+
+fn color_mix_fallback(name: &str, value: &str) -> Option<String> {
+    let plain = css::replace_function_calls(value, "color-mix", dominant_colour_of_mix);
+    (plain != value).then(|| format!("{name}:{plain}"))
+}
+
+fn viewport_height_fallback(name: &str, value: &str) -> Option<String> {
+    if !value.contains("dvh") {
+        return None;
+    }
+    let plain = css::replace_unit(value, "dvh", "vh");
+    (plain != value).then(|| format!("{name}:{plain}"))
+}
+
+/// Drops the text alternative from `content: "▶" / "Play"`.
+fn alt_text_fallback(name: &str, value: &str) -> Option<String> {
+    if name != "content" {
+        return None;
+    }
+    let parts = css::split_outside_brackets(value, &Token::Delim('/'));
+    (parts.len() > 1).then(|| format!("content:{}", parts[0]))
+}
+
+/// Turns `scale: -1 1` into `transform: scale(-1,1)`, and likewise for `translate`.
+fn transform_fallback(name: &str, value: &str) -> Option<String> {
+    let is_plain = matches!(name, "translate" | "scale") && !value.contains('(');
+    is_plain.then(|| format!("transform:{name}({})", value.replace(' ', ",")))
 }
 
 /// Returns rules that emulate `color-scheme` in browsers without `light-dark()`. The variable for
 /// the inactive scheme is empty. The one for the active scheme is `initial`, which counts as unset,
 /// so that in dark mode `var(--if-light, A) var(--if-dark, B)` is `B`.
 fn color_scheme_fallback(selectors: &str, schemes: &str) -> String {
-    let [light, dark] = [
-        "--if-light:initial;--if-dark: ",
-        "--if-light: ;--if-dark:initial",
-    ];
-    match (schemes.contains("light"), schemes.contains("dark")) {
-        (false, true) => format!("{selectors}{{{dark}}}"),
-        (true, true) => format!(
-            "{selectors}{{{light}}}@media (prefers-color-scheme:dark){{{selectors}{{{dark}}}}}"
-        ),
-        _ => format!("{selectors}{{{light}}}"),
+    let light = "--if-light:initial;--if-dark: ";
+    let dark = "--if-light: ;--if-dark:initial";
+    if !schemes.contains("dark") {
+        format!("{selectors}{{{light}}}")
+    } else if !schemes.contains("light") {
+        format!("{selectors}{{{dark}}}")
+    } else {
+        format!("{selectors}{{{light}}}@media (prefers-color-scheme:dark){{{selectors}{{{dark}}}}}")
     }
 }
 

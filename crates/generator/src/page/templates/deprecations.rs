@@ -20,14 +20,13 @@ pub const PARTIAL_PLAYERS: [&str; 3] = ["bundles/basic.js", "bundles/lists.js", 
 
 /// Whether the deck replaces the player with one that knows nothing of shapes.
 pub fn needs_cards(files: &TemplateFiles) -> bool {
-    // A script has no version, but every player for shapes has one of these properties.
-    let predates_shapes = |path: &str| {
-        let file = (files.get(path)).filter(|it| !built_in::is_built_in_template(it));
-        let text = file.map(|it| without_comments(it));
-        text.is_some_and(|it| !it.contains("hasShapes") && !it.contains("foreignObject"))
-    };
-    let mut players = ["bundles/player.js"].into_iter().chain(PARTIAL_PLAYERS);
-    players.any(predates_shapes)
+    let players = ["bundles/player.js"].into_iter().chain(PARTIAL_PLAYERS);
+    players
+        .filter_map(|path| custom_code(files, path))
+        .any(|code| {
+            // A script has no version, but every player for shapes has one of these properties.
+            !code.contains("hasShapes") && !code.contains("foreignObject")
+        })
 }
 
 /// Warns about each custom page or player that is older than homework, if the deck has some.
@@ -36,8 +35,8 @@ pub fn warn_about_homework_in_old_templates(
     scenes: &[Option<&Scene>],
     diagnostics: &mut Diagnostics,
 ) {
-    let mut plays = scenes.iter().flatten().flat_map(|it| it.play());
-    if !plays.any(|it| it.homework.is_some()) {
+    let mut plays = scenes.iter().flatten().flat_map(|scene| scene.play());
+    if !plays.any(|play| play.homework.is_some()) {
         return;
     }
     for (path, file) in custom_template_files(files) {
@@ -56,7 +55,7 @@ pub fn is_unchanged_copy(path: &str, ours: &str, copy: &str) -> bool {
     let rules = |css| {
         parse_css_rules(css)
             .into_iter()
-            .map(|it| (it.prelude, it.block))
+            .map(|rule| (rule.prelude, rule.block))
     };
     ours == copy || path.starts_with("style/") && rules(ours).eq(rules(copy))
 }
@@ -81,15 +80,25 @@ pub const SPLIT_OFF_STYLES: [&str; 7] = [
 /// Whether a custom `style/slide.css` predates that split, and so has the rules of those style
 /// sheets itself. So does one that is no copy of ours.
 pub fn has_legacy_monolithic_slide_css(files: &TemplateFiles) -> bool {
-    // Every earlier file has these classes, and no later one. An author may add one or two.
+    // Every earlier file has these classes, and no later one.
     const MOVED_CLASSES: [&str; 5] = [".lead", ".prose", ".judged", ".beats", ".told"];
-    custom_template_files(files).any(|(path, file)| {
-        path == "style/slide.css" && {
-            let code = without_comments(file);
-            let n_moved = MOVED_CLASSES.iter().filter(|it| code.contains(*it)).count();
-            n_moved > 2 || !code.contains(".controls")
-        }
-    })
+    // An author may add this many of them to a later file.
+    const ADDED_CLASSES_MAX: usize = 2;
+
+    let Some(code) = custom_code(files, "style/slide.css") else {
+        return false;
+    };
+    let moved = MOVED_CLASSES.iter().filter(|class| code.contains(*class));
+    moved.count() > ADDED_CLASSES_MAX || !code.contains(".controls")
+}
+
+/// Returns the file at `path` without comments, if it is the deck's own.
+fn custom_code(files: &TemplateFiles, path: &str) -> Option<String> {
+    let file = files.get(path)?;
+    if built_in::is_built_in_template(file) {
+        return None;
+    }
+    Some(without_comments(file))
 }
 
 /// Returns the code of a file. People add and remove comments freely, so they show no version.
@@ -100,15 +109,25 @@ fn without_comments(file: &Source) -> String {
         // Later in a line of a script, these signs may be in a string.
         _ => &[("\n/*", "*/"), ("\n//", "\n")],
     };
-    let lines = file.text.lines().flat_map(|it| ["\n", it.trim_start()]);
-    delimiters
-        .iter()
-        .fold(lines.collect(), |text: String, (open, close)| {
-            let mut parts = text.split(open);
-            let first = parts.next().unwrap_or_default();
-            let after = parts.map(|it| it.find(close).map_or("", |end| &it[end..]));
-            [first].into_iter().chain(after).collect()
-        })
+
+    let lines = file.text.lines().flat_map(|line| ["\n", line.trim_start()]);
+    let mut code: String = lines.collect();
+    for (open, close) in delimiters {
+        code = remove_between(&code, open, close);
+    }
+    code
+}
+
+/// Removes everything from each `open` up to the next `close`, which stays.
+fn remove_between(text: &str, open: &str, close: &str) -> String {
+    let mut parts = text.split(open);
+    let mut kept = parts.next().unwrap_or_default().to_string();
+    for part in parts {
+        if let Some(end) = part.find(close) {
+            kept += &part[end..];
+        }
+    }
+    kept
 }
 
 /// Warns about each `words.NAME` in a custom template that is not defined.
@@ -121,15 +140,14 @@ pub fn warn_about_unknown_word_keys(
     let templates = custom_template_files(files).filter(|(path, _)| path.ends_with(".html"));
     let references = templates.flat_map(|(_, file)| {
         let found = file.text.match_indices("words.");
-        found.map(move |(offset, name_start)| (file, offset, offset + name_start.len()))
+        found.map(move |(offset, prefix)| (file, offset, offset + prefix.len()))
     });
 
     for (source, offset, name_start) in references {
         let rest = &source.text[name_start..];
         let is_name_char = |letter: char| letter.is_ascii_alphanumeric() || letter == '_';
-        let name = &rest[..rest
-            .find(|letter| !is_name_char(letter))
-            .unwrap_or(rest.len())];
+        let name_end = rest.find(|letter| !is_name_char(letter));
+        let name = &rest[..name_end.unwrap_or(rest.len())];
         // `slide.words.x` and `keywords.x` do not refer to the global variable `words`.
         let is_global =
             !source.text[..offset].ends_with(|letter| is_name_char(letter) || letter == '.');

@@ -104,8 +104,8 @@ impl Templates {
 
         // The built-in templates are the same for every deck of a site, and for every rebuild.
         static BUILT_IN: OnceLock<Tera> = OnceLock::new();
-        let has_own = custom_html_templates(files).next().is_some();
-        let mut tera = if has_own {
+        let has_custom_html = custom_html_templates(files).next().is_some();
+        let mut tera = if has_custom_html {
             parse_html(files, diagnostics)
         } else {
             BUILT_IN
@@ -120,14 +120,14 @@ impl Templates {
             }
         }
 
-        let has_scripts = files
+        let has_custom_scripts = files
             .iter()
             .any(|(path, file)| path.ends_with(".js") && !built_in::is_built_in_template(file));
         Templates {
             tera,
             files: files.clone(),
-            has_custom_html: has_own,
-            has_custom_code: has_own || has_scripts,
+            has_custom_html,
+            has_custom_code: has_custom_html || has_custom_scripts,
             styles: Styles::new(files, &self::theme_file_path(theme)),
             scripts,
             hash_cache: HashCache::default(),
@@ -170,24 +170,25 @@ impl Templates {
         }
 
         // The built-in ones contain only these variables and the texts of the deck.
-        let hashes = |names: &[&str]| {
-            let texts = names
-                .iter()
-                .filter_map(|name| context.get(name))
-                .filter(|text| !chunks::as_str_or_empty(text).is_empty());
-            texts
-                .map(|text| self.hash_cache.get_or_compute(text))
-                .collect()
-        };
         let mut resources = PageResources {
-            styles: hashes(STYLE_VARIABLES),
-            scripts: hashes(SCRIPT_VARIABLES),
+            styles: self.hash_variables(STYLE_VARIABLES, context),
+            scripts: self.hash_variables(SCRIPT_VARIABLES, context),
             ..PageResources::default()
         };
-
-        page.unshared_chunks()
-            .for_each(|chunk| resources.add_style_attributes(chunk));
+        for chunk in page.unshared_chunks() {
+            resources.add_style_attributes(chunk);
+        }
         resources
+    }
+
+    /// Returns the CSP hash of each of these variables that is set and not empty.
+    fn hash_variables(&self, names: &[&str], context: &Context) -> Vec<String> {
+        names
+            .iter()
+            .filter_map(|name| context.get(name))
+            .filter(|text| !chunks::as_str_or_empty(text).is_empty())
+            .map(|text| self.hash_cache.get_or_compute(text))
+            .collect()
     }
 
     /// Warns about each URL that a custom template tries to load, because the policy blocks it.
@@ -233,26 +234,23 @@ impl Templates {
     ) -> Option<PageWithoutPolicy> {
         // Most of a page is scripts and styles, which it shares with other pages.
         let code = STYLE_VARIABLES.iter().chain(SCRIPT_VARIABLES);
-        let code = code.filter_map(|template| context.get(template));
+        let code = code.filter_map(|variable| context.get(variable));
         let deck = context.get("deck");
         let lists = SLIDE_LIST_FIELDS
             .iter()
-            .filter_map(|template| deck?.get_from_path(template));
+            .filter_map(|field| deck?.get_from_path(field));
 
         let mut writer = ChunkWriter::with_shared_values(code.chain(lists));
-        let rendered = self.tera.render_to(template, context, &mut writer);
-        let rendered =
-            rendered.map_err(|error| tera_error_to_diagnostic(&error, &self.files, template));
-        rendered.map_err(|failure| diagnostics.push(failure)).ok()?;
+        if let Err(error) = self.tera.render_to(template, context, &mut writer) {
+            diagnostics.push(tera_error_to_diagnostic(&error, &self.files, template));
+            return None;
+        }
         let html = writer.into_contents();
 
         self.warn_if_csp_missing(template, &html, diagnostics);
-        let code = self.collect_csp_resources(&html, context);
-        self.warn_about_external_urls(template, &code.external_urls, diagnostics);
-        Some(PageWithoutPolicy {
-            html,
-            resources: code,
-        })
+        let resources = self.collect_csp_resources(&html, context);
+        self.warn_about_external_urls(template, &resources.external_urls, diagnostics);
+        Some(PageWithoutPolicy { html, resources })
     }
 }
 

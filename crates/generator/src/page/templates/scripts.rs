@@ -37,9 +37,25 @@ const LOCALIZED_SCRIPTS: [&str; 10] = [
 #[derive(Debug)]
 pub struct Scripts {
     words: Arc<Words>,
-    files: BTreeMap<String, (Arc<Source>, OnceLock<Value>)>,
+    files: BTreeMap<String, LazyScript>,
     /// The scripts of pages, by the names of their bundles.
     joined: Mutex<BTreeMap<Vec<&'static str>, Value>>,
+}
+
+#[derive(Debug)]
+struct LazyScript {
+    file: Arc<Source>,
+    /// The code to inline, once a page has used it.
+    prepared: OnceLock<Value>,
+}
+
+impl LazyScript {
+    fn new(file: &Arc<Source>) -> LazyScript {
+        LazyScript {
+            file: file.clone(),
+            prepared: OnceLock::new(),
+        }
+    }
 }
 
 impl Scripts {
@@ -59,11 +75,11 @@ impl Scripts {
             if !built_in::is_built_in_template(file) {
                 report_script_closing_sequences(file, diagnostics);
             }
-            scripts.insert(name.to_string(), (file.clone(), OnceLock::new()));
+            scripts.insert(name.to_string(), LazyScript::new(file));
         }
 
         for (name, file) in built_in::player_bundles() {
-            scripts.insert(name.to_string(), (file.clone(), OnceLock::new()));
+            scripts.insert(name.to_string(), LazyScript::new(file));
         }
 
         Scripts {
@@ -76,33 +92,15 @@ impl Scripts {
     /// Returns the script with this name, ready to be inlined. It has no white space around it,
     /// because a host that trims that would change the hash in the page's policy.
     pub fn get(&self, name: &str) -> Value {
-        let (file, script) = &self.files[name];
-        let script = script.get_or_init(|| {
-            let (text, words) = (file.text.trim(), || {
-                used_translations(&file.text, &self.words)
-            });
-            if LOCALIZED_SCRIPTS.contains(&name) {
-                Value::safe_string(&format!("globalThis.words={};{text}", words()))
-            } else if name.starts_with("player/") {
-                Value::safe_string(&format!("Object.assign(words,{});{text}", words()))
-            } else if name == "progress" {
-                // It may follow a deck's own script, which may lack its last semicolon, or stand
-                // alone.
-                let words = words();
-                Value::safe_string(&format!(
-                    ";Object.assign(globalThis.words??={{}},{words});{text}"
-                ))
-            } else {
-                Value::safe_string(text)
-            }
-        });
+        let LazyScript { file, prepared } = &self.files[name];
+        let script = prepared.get_or_init(|| prepend_translations(name, file, &self.words));
         script.clone()
     }
 
     /// Whether the deck has a script of its own with this name.
     pub fn is_custom(&self, name: &str) -> bool {
-        let file = self.files.get(name);
-        file.is_some_and(|(file, _)| !built_in::is_built_in_template(file))
+        let script = self.files.get(name);
+        script.is_some_and(|script| !built_in::is_built_in_template(&script.file))
     }
 
     /// Concatenates scripts once, so that all pages with these share one string.
@@ -120,8 +118,25 @@ impl Scripts {
     /// Returns all scripts that pages have used so far.
     pub fn used_scripts(&self) -> impl Iterator<Item = &str> {
         let scripts = self.files.values();
-        scripts.filter_map(|(_, script)| script.get()?.as_str())
+        scripts.filter_map(|script| script.prepared.get()?.as_str())
     }
+}
+
+/// Returns a script after the statement that defines its translations, if it uses any.
+fn prepend_translations(name: &str, file: &Source, words: &Words) -> Value {
+    let code = file.text.trim();
+    let json = || used_translations(&file.text, words);
+    let prefix = if LOCALIZED_SCRIPTS.contains(&name) {
+        format!("globalThis.words={};", json())
+    } else if name.starts_with("player/") {
+        format!("Object.assign(words,{});", json())
+    } else if name == "progress" {
+        // It may stand alone, or follow a deck's own script that lacks its last semicolon.
+        format!(";Object.assign(globalThis.words??={{}},{});", json())
+    } else {
+        return Value::safe_string(code);
+    };
+    Value::safe_string(&(prefix + code))
 }
 
 /// Returns the translations whose keys occur in a script, as JSON.
@@ -178,7 +193,9 @@ mod tests {
     #[test]
     fn built_in_scripts_have_no_unsafe_sequences() {
         let mut diagnostics = Vec::new();
-        let player = built_in::player_bundles().iter().map(|it| it.1.clone());
+        let player = built_in::player_bundles()
+            .iter()
+            .map(|(_, source)| source.clone());
         for source in built_in::template_files().into_values().chain(player) {
             if source.path.ends_with(".js") {
                 report_script_closing_sequences(&source, &mut diagnostics);

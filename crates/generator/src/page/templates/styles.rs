@@ -15,10 +15,27 @@ const COMMON_STYLES: [&str; 7] = [
 ];
 
 /// The style sheets by name: `slide` is `style/slide.css`. Each is prepared on first use.
-pub struct Styles(BTreeMap<String, (Arc<Source>, OnceLock<String>)>);
+pub struct Styles {
+    sheets: BTreeMap<String, LazyStyleSheet>,
+}
+
+struct LazyStyleSheet {
+    file: Arc<Source>,
+    /// The CSS to inline, once a page has used it.
+    prepared: OnceLock<String>,
+}
+
+impl LazyStyleSheet {
+    fn new(file: &Arc<Source>) -> LazyStyleSheet {
+        LazyStyleSheet {
+            file: file.clone(),
+            prepared: OnceLock::new(),
+        }
+    }
+}
 
 impl Styles {
-    /// Collects the style sheets among `files`, with the file at the path `theme` as the theme.
+    /// Collects the style sheets among `files`, with the file at `theme_path` as the theme.
     pub fn new(files: &TemplateFiles, theme_path: &str) -> Styles {
         // Otherwise the built-in rules would come later and override those of the custom file.
         let is_unsplit = deprecations::has_legacy_monolithic_slide_css(files);
@@ -29,22 +46,22 @@ impl Styles {
                 continue;
             };
             if !is_unsplit || !deprecations::SPLIT_OFF_STYLES.contains(&name) {
-                styles.insert(name.to_string(), (file.clone(), OnceLock::new()));
+                styles.insert(name.to_string(), LazyStyleSheet::new(file));
             }
         }
 
-        if let Some(theme_path) = files.get(theme_path) {
-            styles.insert("theme".to_string(), (theme_path.clone(), OnceLock::new()));
+        if let Some(theme) = files.get(theme_path) {
+            styles.insert("theme".to_string(), LazyStyleSheet::new(theme));
         }
-        Styles(styles)
+        Styles { sheets: styles }
     }
 
     /// Returns the style sheet with this name, ready to be inlined; empty if there is none.
     pub fn get(&self, name: &str) -> &str {
-        let Some((file, style)) = self.0.get(name) else {
+        let Some(LazyStyleSheet { file, prepared }) = self.sheets.get(name) else {
             return "";
         };
-        style.get_or_init(|| match built_in::lowered_style(file) {
+        prepared.get_or_init(|| match built_in::lowered_style(file) {
             Some(lowered) => add_fallbacks_once(&file.path, lowered),
             None => escape_for_style_element(&css_fallbacks::add_css_fallbacks(
                 &strip_comments_and_indentation(&file.text),
@@ -54,9 +71,9 @@ impl Styles {
 
     /// Returns all style sheets that pages have used so far.
     pub fn used_stylesheets(&self) -> impl Iterator<Item = &str> {
-        self.0
+        self.sheets
             .values()
-            .filter_map(|(_, style)| Some(style.get()?.as_str()))
+            .filter_map(|sheet| Some(sheet.prepared.get()?.as_str()))
     }
 
     /// Concatenates the style sheets that every page uses, followed by those in `names`.
@@ -81,7 +98,10 @@ fn add_fallbacks_once(path: &str, style: &str) -> String {
 
     let mut cache = KNOWN.lock().unwrap_or_else(PoisonError::into_inner);
     let prepared = || css_fallbacks::add_css_fallbacks(style.trim());
-    (cache.entry(path.to_string()).or_insert_with(prepared)).clone()
+    cache
+        .entry(path.to_string())
+        .or_insert_with(prepared)
+        .clone()
 }
 
 /// Removes indentation, blank lines, and comments that start a line. A `/*` later in a line may be
@@ -96,7 +116,7 @@ fn strip_comments_and_indentation(css: &str) -> String {
     let after = parts.map(|part| part.split_once("*/").map_or("", |(_, after)| after));
     let rules: String = [first].into_iter().chain(after).collect();
     // A host may trim white space, which would change the hash in the page's policy.
-    let lines = rules.lines().map(str::trim).filter(|it| !it.is_empty());
+    let lines = rules.lines().map(str::trim).filter(|line| !line.is_empty());
     lines.collect::<Vec<_>>().join("\n")
 }
 
