@@ -43,7 +43,7 @@ pub fn parse_course(source: &Arc<Source>, diagnostics: &mut Diagnostics) -> Cour
 
 fn read_course(mut keys: TableReader<'_>) -> Course {
     let reader = keys.reader;
-    let title = keys.take_string("title").map(|it| it.value);
+    let title = keys.take_string("title").map(|title| title.value);
     let mut lessons = read_lessons(&mut keys, String::new());
     for mut part in keys.take_tables("part") {
         let title = part.take_string("title");
@@ -55,16 +55,16 @@ fn read_course(mut keys: TableReader<'_>) -> Course {
                 help,
             );
         }
-        lessons.extend(read_lessons(
-            &mut part,
-            title.map(|it| it.value).unwrap_or_default(),
-        ));
+        let title = title.map(|title| title.value).unwrap_or_default();
+        lessons.extend(read_lessons(&mut part, title));
         part.report_unknown_keys();
     }
+
     let moved = keys.take_table("moved");
     let mut moved = moved
         .map(TableReader::into_string_entries)
         .unwrap_or_default();
+    // Unlike `&&`, `&` reports both paths if both are wrong.
     moved.retain(|(from, to)| check_path(from, reader) & check_path(to, reader));
     keys.report_unknown_keys();
 
@@ -79,6 +79,7 @@ fn read_course(mut keys: TableReader<'_>) -> Course {
     }
 }
 
+/// Reads a list of lessons. Only the first one gets the title of the `part`.
 fn read_lessons(keys: &mut TableReader<'_>, mut part: String) -> Vec<CourseLesson> {
     let folders = keys.take_strings("lessons").into_iter();
     let lessons = folders.map(|folder| CourseLesson {
@@ -90,18 +91,32 @@ fn read_lessons(keys: &mut TableReader<'_>, mut part: String) -> Vec<CourseLesso
 
 /// Checks that a path names a page in a folder of the site, and so cannot lead out of it.
 fn check_path(path: &Spanned<String>, reader: &Reader) -> bool {
-    let is_letter = |it: char| it.is_alphanumeric() || "-_. ".contains(it);
-    let is_name = |it: &str| !it.is_empty() && !it.starts_with('.') && it.chars().all(is_letter);
-    let names: Vec<&str> = path.value.split('/').collect();
-    let is_valid = matches!(names.len(), 2 | 3)
-        && names.iter().all(|it| is_name(it))
-        && path.value.ends_with(".html")
-        && !names.iter().rev().skip(1).any(|it| it.ends_with(".html"));
+    let segments: Vec<&str> = path.value.split('/').collect();
+    let is_valid = match segments[..] {
+        [lesson, page] => is_folder_name(lesson) && is_page_name(page),
+        [lesson, language, page] => {
+            is_folder_name(lesson) && is_folder_name(language) && is_page_name(page)
+        }
+        _ => false,
+    };
     if !is_valid {
         let help = "name the lesson and its page: `\"gossip/7.html\" = \"crdts/2.html\"`";
         reader.error(&path.span, "this is not the address of a slide", help);
     }
     is_valid
+}
+
+fn is_folder_name(name: &str) -> bool {
+    is_plain_name(name) && !name.ends_with(".html")
+}
+
+fn is_page_name(name: &str) -> bool {
+    is_plain_name(name) && name.ends_with(".html")
+}
+
+fn is_plain_name(name: &str) -> bool {
+    let is_allowed = |character: char| character.is_alphanumeric() || "-_. ".contains(character);
+    !name.is_empty() && !name.starts_with('.') && name.chars().all(is_allowed)
 }
 
 /// Renders a page at the earlier path of each moved slide in each language, and returns them by
@@ -116,51 +131,71 @@ pub fn build_redirects(
     if course.moved.is_empty() {
         return pages;
     }
-    let find_page = |path: &str| {
-        let (folder, page) = path.split_once('/')?;
-        let (_, site) = sites.iter().find(|(name, _)| *name == folder)?;
-        let (site, page) = match page.split_once('/') {
-            Some((language, page)) => (site.translations.get(language)?, page),
-            None => (*site, page),
-        };
-        site.files.contains_key(page).then_some(site)
-    };
+
     // The front page has the same templates, and reports what is wrong with them.
     let first = sites.first().map(|(_, site)| &site.card);
     let templates = load_site_templates(own_templates, first, &mut Diagnostics::new());
 
+    for (path, target) in resolve_moves(course, sites, diagnostics) {
+        let site = find_site_with_page(sites, &target).expect("it has been found");
+        let segments: Vec<String> = target.split('/').map(encode_path_segment).collect();
+        let url = "../".repeat(path.matches('/').count()) + &segments.join("/");
+        let is_index = path.ends_with("/index.html");
+        let page = front_page::render_redirect(&templates, &site.card, &url, is_index, diagnostics);
+        if let Some(page) = page {
+            pages.insert(path, page);
+        }
+    }
+    pages
+}
+
+/// Maps each earlier path, in each language, to the path of a page that exists.
+fn resolve_moves(
+    course: &Course,
+    sites: &[(&str, &Site)],
+    diagnostics: &mut Diagnostics,
+) -> BTreeMap<String, String> {
     let mut targets = BTreeMap::new();
     for (from, to) in &course.moved {
-        if find_page(&from.value).is_some() {
+        if find_site_with_page(sites, &from.value).is_some() {
             let message = format!("`{}` still exists, so it cannot redirect", from.value);
             let help = "remove this line, or give the slide that has this page now another `page`";
             diagnostics.push(Diagnostic::error(from.span.clone(), message).help(help));
         }
         let target = follow_moves(course, &to.value);
-        if find_page(target).is_none() {
+        if find_site_with_page(sites, target).is_none() {
             diagnostics.push(missing_page_error(to, sites));
             continue;
         }
-        // A line that names a language comes before those that follow from another line.
+
+        // A move that names a language takes precedence over one derived from the original's.
         targets.insert(from.value.clone(), target.to_string());
         for language in list_languages_at(&from.value, sites) {
-            let [path, translated] =
-                [&from.value, target].map(|it| it.replacen('/', &format!("/{language}/"), 1));
-            let has_language = find_page(&translated).is_some();
+            let path = translated_path(&from.value, language);
+            let translated = translated_path(target, language);
+            let has_language = find_site_with_page(sites, &translated).is_some();
             let target = if has_language { &translated } else { target };
             targets.entry(path).or_insert(target.to_string());
         }
     }
 
-    for (path, target) in targets {
-        let card = &find_page(&target).expect("it has been found").card;
-        let segments: Vec<String> = target.split('/').map(encode_path_segment).collect();
-        let url = "../".repeat(path.matches('/').count()) + &segments.join("/");
-        let is_index = path.ends_with("/index.html");
-        let page = front_page::render_redirect(&templates, card, &url, is_index, diagnostics);
-        pages.extend(page.map(|it| (path, it)));
-    }
-    pages
+    targets
+}
+
+/// Returns the lesson, or the translation of one, that has a page at `path`.
+fn find_site_with_page<'a>(sites: &[(&str, &'a Site)], path: &str) -> Option<&'a Site> {
+    let (folder, page) = path.split_once('/')?;
+    let (_, site) = sites.iter().find(|(name, _)| *name == folder)?;
+    let (site, page) = match page.split_once('/') {
+        Some((language, page)) => (site.translations.get(language)?, page),
+        None => (*site, page),
+    };
+    site.files.contains_key(page).then_some(site)
+}
+
+/// Inserts a language after the lesson: `raft/3.html` becomes `raft/de/3.html`.
+fn translated_path(path: &str, language: &str) -> String {
+    path.replacen('/', &format!("/{language}/"), 1)
 }
 
 /// Returns where a slide is now, if it has moved several times. In a circle, that is nowhere.
@@ -177,19 +212,24 @@ fn follow_moves<'a>(course: &'a Course, mut path: &'a str) -> &'a str {
 /// Returns the translations that the page at `path` may have had. If its lesson is gone, these are
 /// those of all other lessons.
 fn list_languages_at<'a>(path: &str, sites: &[(&str, &'a Site)]) -> BTreeSet<&'a String> {
-    let Some((folder, _)) = path.split_once('/').filter(|(_, it)| !it.contains('/')) else {
+    let Some((folder, _)) = path.split_once('/').filter(|(_, page)| !page.contains('/')) else {
         return BTreeSet::new();
     };
     let lesson = sites.iter().find(|(name, _)| *name == folder);
     let lessons = lesson.map_or(sites, std::slice::from_ref).iter();
-    lessons.flat_map(|(_, it)| it.translations.keys()).collect()
+    lessons
+        .flat_map(|(_, site)| site.translations.keys())
+        .collect()
 }
 
 fn missing_page_error(path: &Spanned<String>, sites: &[(&str, &Site)]) -> Diagnostic {
-    let paths = sites.iter().flat_map(|(name, site)| {
-        (site.slides.iter()).map(move |slide| format!("{name}/{}", slide.page))
-    });
-    let paths: Vec<String> = paths.collect();
+    let mut paths = Vec::new();
+    for (folder, site) in sites {
+        for slide in &site.slides {
+            paths.push(format!("{folder}/{}", slide.page));
+        }
+    }
+
     let help = suggest::unknown_name_help(&path.value, paths.iter().map(String::as_str));
     let message = format!("this course has no page `{}`", path.value);
     Diagnostic::error(path.span.clone(), message).help(help)

@@ -16,6 +16,8 @@ use std::collections::BTreeSet;
 /// The number of variants to look for in each exercise. It must not depend on the number of sheets,
 /// or one more sheet would change the others.
 const VARIANTS_MAX: usize = 100;
+/// The fewest variants that an exercise must have, counting those on its slide.
+const VARIANTS_MIN: usize = 2;
 /// With fewer new variants than this, those on the slide are used, too.
 const NEW_VARIANTS_MIN: usize = 12;
 
@@ -41,43 +43,19 @@ pub fn render_exam(
     diagnostics: &mut Diagnostics,
 ) -> Option<[String; 2]> {
     let (content, files) = content::load_for_export(inputs, exam.language, diagnostics)?;
-    let deck = content.deck.as_ref().filter(|_| !has_errors(diagnostics))?;
+    if has_errors(diagnostics) {
+        return None;
+    }
+    let deck = content.deck.as_ref()?;
     // A build gives these warnings. Here, they would hide those about the exam.
     diagnostics.clear();
 
-    let mut tasks: Vec<ExamTask> = Vec::new();
-    for (slide, scene) in scenes_by_slide(deck, &content.scenes)
-        .into_iter()
-        .enumerate()
-    {
-        let is_new = |scene: &&Scene| {
-            tasks
-                .iter()
-                .all(|task| task.scene.parsed.name != scene.parsed.name)
-        };
-        if let Some(scene) = scene
-            .filter(|it| it.parsed.exercise.is_some())
-            .filter(is_new)
-        {
-            // Two exercises with the same protocol must not get the same states.
-            let seed = (tasks.len() as u64 + 1) << 32 | u64::from(exam.seed);
-            let first = diagnostics.len();
-            let scene = with_new_variants(scene, seed, diagnostics);
-            let scene = scene.map_err(|error| diagnostics.push(*error));
-            // The editor shows these without their positions.
-            for Diagnostic { message, .. } in &mut diagnostics[first..] {
-                *message = format!("question {}: {message}", tasks.len() + 1);
-            }
-            tasks.push(ExamTask {
-                slide,
-                scene: scene.ok()?,
-            });
-        }
-    }
+    let scenes = scenes_by_slide(deck, &content.scenes);
+    let tasks = build_tasks(&scenes, exam.seed, diagnostics)?;
 
     let counts: Vec<usize> = tasks
         .iter()
-        .map(|it| it.scene.exercise_variants().len())
+        .map(|task| task.scene.exercise_variants().len())
         .collect();
     if let Some((message, help)) = check_sheet_count(&counts, exam.n_sheets) {
         let source = Source::new(format!("{}/scenes.toml", inputs.content.name), "");
@@ -85,14 +63,47 @@ pub fn render_exam(
         return None;
     }
     let sheets: Vec<_> = (0..exam.n_sheets)
-        .map(|it| deal_variants(&counts, it))
+        .map(|sheet| deal_variants(&counts, sheet))
         .collect();
 
     let templates = Templates::new(&files, &deck.settings.theme, &content.words, diagnostics);
     let pages = PageRenderer::new(deck, &content.looks, &templates, None, Vec::new());
     let pages = pages.render_exam(&tasks, &sheets, diagnostics)?;
     let address = &deck.settings.address;
-    Some(pages.map(|it| links::make_links_absolute_or_disable(&it.html.text(), address)))
+    Some(pages.map(|page| links::make_links_absolute_or_disable(&page.html.text(), address)))
+}
+
+/// Builds a task for each exercise, at the first slide that shows it. Stops at the first error.
+fn build_tasks(
+    scenes: &[Option<&Scene>],
+    exam_seed: u32,
+    diagnostics: &mut Diagnostics,
+) -> Option<Vec<ExamTask>> {
+    let mut tasks: Vec<ExamTask> = Vec::new();
+    for (slide, scene) in scenes.iter().enumerate() {
+        let Some(scene) = scene else { continue };
+        let is_this_scene = |task: &ExamTask| task.scene.parsed.name == scene.parsed.name;
+        if scene.parsed.exercise.is_none() || tasks.iter().any(is_this_scene) {
+            continue;
+        }
+
+        // Two exercises with the same protocol must not get the same states.
+        let number = tasks.len() as u64 + 1;
+        let seed = (number << u32::BITS) | u64::from(exam_seed);
+        let n_earlier_diagnostics = diagnostics.len();
+        let scene =
+            with_new_variants(scene, seed, diagnostics).map_err(|error| diagnostics.push(*error));
+
+        // The editor shows diagnostics without their positions, so they name the question.
+        for Diagnostic { message, .. } in &mut diagnostics[n_earlier_diagnostics..] {
+            *message = format!("question {number}: {message}");
+        }
+        tasks.push(ExamTask {
+            slide,
+            scene: scene.ok()?,
+        });
+    }
+    Some(tasks)
 }
 
 /// Returns the scene with variants that are not on its slide or, if there are too few of those,
@@ -102,12 +113,15 @@ fn with_new_variants(
     seed: u64,
     diagnostics: &mut Diagnostics,
 ) -> Result<Scene, Box<Diagnostic>> {
-    let public = scene.exercise_variants().iter();
-    let public = public.filter_map(|it| scene.parsed.describe_given_state(&it.world, &it.setup));
+    let keys_on_slide = scene.exercise_variants().iter().filter_map(|variant| {
+        scene
+            .parsed
+            .describe_given_state(&variant.world, &variant.setup)
+    });
     let request = Request {
         seed,
         count: VARIANTS_MAX,
-        avoid: &public.collect(),
+        avoid: &keys_on_slide.collect(),
         skips_ambiguous: true,
     };
     let states =
@@ -116,10 +130,17 @@ fn with_new_variants(
             let help = "allow more varied states, or show fewer variants on the slide";
             diagnostics.push(Diagnostic::warning(scene.parsed.span.clone(), message).help(help));
             let avoid = &BTreeSet::new();
-            generate_variants(&scene.parsed, Request { avoid, ..request }, 2, diagnostics)
+            generate_variants(
+                &scene.parsed,
+                Request { avoid, ..request },
+                VARIANTS_MIN,
+                diagnostics,
+            )
         })?;
 
-    let variants = (scene.run.as_ref())
+    let variants = scene
+        .run
+        .as_ref()
         .and_then(|run| VariantBuilder::new(&scene.parsed, &run.texts)?.build_all(&states));
     let changed = scene.with_exercise_variants(variants.unwrap_or_default());
     Ok(changed.expect("an exercise plays"))
@@ -132,22 +153,31 @@ fn check_sheet_count(counts: &[usize], n_sheets: usize) -> Option<(String, &'sta
             "add `exercise` to the scene of a slide, or print the guesses with `--print quiz`";
         return Some(("this deck has no slide with an exercise".to_string(), help));
     }
-    let n_possible = counts.iter().fold(1, |all, it| it.saturating_mul(all));
+
+    let n_possible = counts.iter().copied().fold(1, usize::saturating_mul);
+    if n_sheets <= n_possible {
+        return None;
+    }
     let sheets = format_count_with_noun(n_possible, "different sheet");
     let help = "ask for fewer sheets, add an exercise, or allow more varied states in one";
-    (n_possible < n_sheets).then(|| (format!("these exercises allow only {sheets}"), help))
+    Some((format!("these exercises allow only {sheets}"), help))
 }
 
-/// Returns the variants of one sheet, if the exercises have this many. The digits of its number
-/// make every sheet different, and adding those before each keeps neighbours from sharing any.
+/// Returns the index of each exercise's variant on one sheet. `counts` has the number of variants
+/// of each exercise.
+///
+/// The sheet's number is written in mixed radix, with one digit per exercise, which makes every
+/// sheet different. Adding the earlier digits to each keeps neighbours from sharing a variant.
 fn deal_variants(counts: &[usize], sheet: usize) -> Vec<usize> {
-    let (mut rest, mut shift) = (sheet, 0);
-    let deal = |count: &usize| {
-        shift += rest % count;
+    let mut variants = Vec::with_capacity(counts.len());
+    let mut rest = sheet;
+    let mut digit_sum = 0;
+    for count in counts {
+        digit_sum += rest % count;
         rest /= count;
-        shift % count
-    };
-    counts.iter().map(deal).collect()
+        variants.push(digit_sum % count);
+    }
+    variants
 }
 
 #[cfg(test)]
@@ -157,7 +187,9 @@ mod tests {
 
     #[test]
     fn every_combination_is_dealt_once() {
-        let sheets: BTreeSet<_> = (0..60).map(|it| deal_variants(&[4, 3, 5], it)).collect();
+        let sheets: BTreeSet<_> = (0..60)
+            .map(|sheet| deal_variants(&[4, 3, 5], sheet))
+            .collect();
         assert_eq!(sheets.len(), 60);
         assert_eq!(deal_variants(&[4, 3, 5], 1), [1, 1, 1]);
     }

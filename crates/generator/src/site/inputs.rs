@@ -42,18 +42,24 @@ impl Folder {
 
     /// Returns the name by which its author knows one of its files.
     pub fn display_name<'a>(&'a self, file: &'a str) -> &'a str {
-        let path = self.table_path().filter(|_| is_slide_table(file));
-        path.and_then(|it| it.rsplit('/').next()).unwrap_or(file)
+        match self.table_path() {
+            Some(path) if is_slide_table(file) => path.rsplit('/').next().unwrap_or(file),
+            _ => file,
+        }
     }
 
     /// Returns the file for which messages show this path.
     pub fn file_at<'p>(&self, path: &'p str) -> &'p str {
-        let mut tables = SLIDE_TABLES
-            .into_iter()
-            .filter(|_| self.table_path() == Some(path));
-        let table = tables.find(|it| self.files.contains_key(*it));
-        let inner = || path.strip_prefix(&self.name)?.strip_prefix('/');
-        table.or_else(inner).unwrap_or(path)
+        let exists = |name: &&str| self.files.contains_key(*name);
+        if self.table_path() == Some(path)
+            && let Some(table) = SLIDE_TABLES.into_iter().find(exists)
+        {
+            return table;
+        }
+
+        path.strip_prefix(&self.name)
+            .and_then(|rest| rest.strip_prefix('/'))
+            .unwrap_or(path)
     }
 
     fn table_path(&self) -> Option<&str> {

@@ -68,57 +68,79 @@ pub fn warn_about_unseen_content(
         warn_if_one_by_one_has_no_effect(slide, *scene, diagnostics);
     }
 
-    let shown = used_scene_names(deck);
-    let is_known = |name: &str| shown.contains(name) || deck.hidden_scenes.contains(name);
-    let runs = slide_scenes.iter().flatten().flat_map(|it| &it.run);
-    let offered: Vec<_> = runs.flat_map(|it| &it.algorithm).collect();
-    let is_offered = |scene: &Scene| {
-        (scene.parsed.algorithm.iter()).any(|own| offered.iter().any(|it| Arc::ptr_eq(it, own)))
-    };
-    let unused = scenes
-        .iter()
-        .filter(|it| !is_known(&it.parsed.name) && !is_offered(it));
-    diagnostics.extend(unused_scenes_warning(&unused.collect::<Vec<_>>()));
+    let unused = find_unused_scenes(deck, slide_scenes, scenes);
+    diagnostics.extend(unused_scenes_warning(&unused));
 }
+
+/// Returns the scenes that no slide names, not even a hidden one, and whose algorithm none offers.
+fn find_unused_scenes<'s>(
+    deck: &Deck,
+    slide_scenes: &[Option<&Scene>],
+    scenes: &'s [Scene],
+) -> Vec<&'s Scene> {
+    let shown = used_scene_names(deck);
+    let runs = slide_scenes.iter().flatten().flat_map(|scene| &scene.run);
+    let offered: Vec<_> = runs.flat_map(|run| &run.algorithm).collect();
+
+    let mut unused = Vec::new();
+    for scene in scenes {
+        let name = scene.parsed.name.as_str();
+        if shown.contains(name) || deck.hidden_scenes.contains(name) {
+            continue;
+        }
+        if let Some(algorithm) = &scene.parsed.algorithm
+            && offered.iter().any(|other| Arc::ptr_eq(other, algorithm))
+        {
+            continue;
+        }
+        unused.push(scene);
+    }
+    unused
+}
+
+/// A longer caption is not taken for the name of a file.
+const FILE_NAME_BYTES_MAX: usize = 60;
 
 /// Returns a warning if readers see nothing of a caption, or the source of an image or a table.
 fn misread_caption_warning(slide: &Slide) -> Option<Diagnostic> {
+    let warning = |message: &str| Diagnostic::warning(slide.span.clone(), message);
     let text = slide.caption.text.trim();
-    let is_name = text.contains('.') && !text.contains([':', '\n']) && text.len() <= 60;
-    let is_plain = !slide
-        .caption
-        .tree
-        .has(|it| !matches!(it, Kind::Paragraph | Kind::Text(_)));
-    let (message, help) = if slide.opacity == 0.0 && !text.is_empty() {
+    let tree = &slide.caption.tree;
+
+    if slide.opacity == 0.0 && !text.is_empty() {
         let message = "this slide's text is invisible, because its `opacity` is 0";
-        (message, "to show it, write 1 in that cell".to_string())
-    } else if is_name && is_plain && has_image_extension(text) {
+        return Some(warning(message).help("to show it, write 1 in that cell"));
+    }
+
+    let is_file_name =
+        text.contains('.') && !text.contains([':', '\n']) && text.len() <= FILE_NAME_BYTES_MAX;
+    let has_markup = tree.has(|kind| !matches!(kind, Kind::Paragraph | Kind::Text(_)));
+    if is_file_name && !has_markup && has_image_extension(text) {
         let message = "this slide shows the name of an image, and not the image";
         let name = if text.contains(' ') {
             format!("<{text}>")
         } else {
             text.into()
         };
-        (message, format!("write `![description]({name})`"))
-    } else if has_table_without_rule(&slide.caption.tree) {
+        return Some(warning(message).help(format!("write `![description]({name})`")));
+    }
+
+    if has_table_without_rule(tree) {
         let message = "the lines with `|` on this slide are not shown as a table";
-        (
-            message,
-            "write a line such as `--- | ---` below the first of them".to_string(),
-        )
-    } else {
-        return None;
-    };
-    Some(Diagnostic::warning(slide.span.clone(), message).help(help))
+        let help = "write a line such as `--- | ---` below the first of them";
+        return Some(warning(message).help(help));
+    }
+    None
 }
 
-fn has_table_without_rule(text: &Tree) -> bool {
-    let has_bar = |it: &Node| matches!(&it.kind, Kind::Text(words) if words.contains(" | "));
-    let mut paragraphs = text.0.iter().filter(|it| it.kind == Kind::Paragraph);
+/// Whether a paragraph has several lines that look like rows of a table.
+fn has_table_without_rule(Tree(blocks): &Tree) -> bool {
+    let has_bar = |node: &Node| matches!(&node.kind, Kind::Text(words) if words.contains(" | "));
+    let mut paragraphs = blocks.iter().filter(|block| block.kind == Kind::Paragraph);
     paragraphs.any(|paragraph| {
         let lines = paragraph
             .children
-            .split(|it| matches!(it.kind, Kind::Break | Kind::SoftBreak));
+            .split(|node| matches!(node.kind, Kind::Break | Kind::SoftBreak));
         lines.filter(|line| line.iter().any(has_bar)).count() > 1
     })
 }
@@ -130,14 +152,18 @@ const NAMED_SCENES_MAX: usize = 5;
 fn unused_scenes_warning(scenes: &[&Scene]) -> Option<Diagnostic> {
     let first = scenes.first()?;
     let named = scenes.iter().take(NAMED_SCENES_MAX);
-    let mut names: Vec<String> = named.map(|it| format!("`{}`", it.parsed.name)).collect();
+    let mut names: Vec<String> = named
+        .map(|scene| format!("`{}`", scene.parsed.name))
+        .collect();
     if scenes.len() > NAMED_SCENES_MAX {
         names.push(format!("{} more", scenes.len() - NAMED_SCENES_MAX));
     }
     let last = names.pop()?;
-    let message = match names.join(", ") {
-        none if none.is_empty() => format!("no slide shows the scene {last}, so it is left out"),
-        others => format!("no slide shows the scenes {others} and {last}, so they are left out"),
+    let message = if names.is_empty() {
+        format!("no slide shows the scene {last}, so it is left out")
+    } else {
+        let others = names.join(", ");
+        format!("no slide shows the scenes {others} and {last}, so they are left out")
     };
     let help = "a scene that you no longer need can stay in this file, or be removed; a new one \
                 needs its name in the `scene` column of a slide";
@@ -223,28 +249,39 @@ fn warn_if_picture_text_too_small(scene: &Scene, diagnostics: &mut Diagnostics) 
 
 /// Returns the name of the register whose column is the widest, with that of its role.
 fn find_widest_register(scene: &Scene) -> Option<String> {
-    let registers = scene.picture.cast.actors().flat_map(|actor| {
-        (scene.picture.visible_registers(actor)).map(move |(_, register)| (actor, register))
+    let picture = &scene.picture;
+    let registers = picture.cast.actors().flat_map(|actor| {
+        let visible = picture.visible_registers(actor);
+        visible.map(move |(_, register)| (actor, register))
     });
-    let (actor, widest) = registers
-        .max_by_key(|(_, it)| value_width_percent(it).max(regular_text_width(&it.name, 100)))?;
-    Some(format!(
-        "{}.{}",
-        scene.picture.cast.role_name(actor),
-        widest.register
-    ))
+    let (actor, widest) = registers.max_by_key(|(_, register)| {
+        let name_width_percent = regular_text_width(&register.name, 100);
+        value_width_percent(register).max(name_width_percent)
+    })?;
+
+    let role = picture.cast.role_name(actor);
+    Some(format!("{role}.{}", widest.register))
 }
 
-/// Warns if one answer is right in more than three quarters of the variants.
+/// The largest share of an exercise's variants that may have the same answer.
+const SAME_ANSWER_PERCENT_MAX: usize = 75;
+
+/// Warns if one answer is right in too many variants.
 fn warn_about_guessable_exercise(
     exercise: &Exercise,
     variants: &[Variant],
     diagnostics: &mut Diagnostics,
 ) {
-    let n_alike = |one: &Variant| variants.iter().filter(|it| it.has_answer_of(one)).count();
-    let (most, all) = (variants.iter().map(n_alike).max(), variants.len());
-    if let Some(most) = most.filter(|most| 4 * most > 3 * all) {
-        let message = format!("{most} of the {all} variants of this exercise have the same answer");
+    let mut n_same = 0;
+    for variant in variants {
+        let alike = variants.iter().filter(|other| other.has_answer_of(variant));
+        n_same = n_same.max(alike.count());
+    }
+
+    let n_variants = variants.len();
+    if 100 * n_same > SAME_ANSWER_PERCENT_MAX * n_variants {
+        let message =
+            format!("{n_same} of the {n_variants} variants of this exercise have the same answer");
         let help = "try another number of random steps (`steps`), or ask for fewer variants";
         diagnostics.push(Diagnostic::warning(exercise.span.clone(), message).help(help));
     }
@@ -265,8 +302,10 @@ fn lint_story(play: &Play, diagnostics: &mut Diagnostics) {
         .beats
         .iter()
         .zip(&play.story.schedule.beat_ends_ms);
-    for (index, (beat, end)) in beats.enumerate() {
-        let duration_ms = end - std::mem::replace(&mut start_ms, *end);
+    for (index, (beat, end_ms)) in beats.enumerate() {
+        let duration_ms = end_ms - start_ms;
+        start_ms = *end_ms;
+
         let Some(say) = &beat.say else { continue };
         let mut warn = |message: String, help: &str| {
             diagnostics.push(Diagnostic::warning(say.span.clone(), message).help(help));
@@ -342,7 +381,7 @@ fn find_timed_action_after_beat(play: &Play, beat_index: usize) -> Option<String
 
 /// Returns an enabled action of `actor` with an `after` delay, as `actor: action`.
 fn find_enabled_timed_action(play: &Play, world: &World, actor: ActorId) -> Option<String> {
-    if !world.actors[usize::from(actor.0)].alive {
+    if !world.actors[actor].alive {
         return None;
     }
 
@@ -364,10 +403,8 @@ fn find_enabled_timed_action(play: &Play, world: &World, actor: ActorId) -> Opti
 /// and the beat does not wait for them. A beat about something that never happens is exempt,
 /// because idleness may be its point.
 fn mentioned_idle_actors(play: &Play, beat_index: usize) -> Vec<String> {
-    let (beat, events) = (
-        &play.story.beats[beat_index],
-        play.story.events_of_beat(beat_index),
-    );
+    let beat = &play.story.beats[beat_index];
+    let events = play.story.events_of_beat(beat_index);
     let is_never = |until: &Until| matches!(until, Until::Never(_));
     if events.is_empty() || beat.until.iter().any(is_never) {
         return Vec::new();
@@ -383,19 +420,18 @@ fn mentioned_idle_actors(play: &Play, beat_index: usize) -> Vec<String> {
         .collect()
 }
 
-fn is_involved_in_event(
-    actor: ActorId,
-    Event {
-        outcome: happened, ..
-    }: &Event,
-) -> bool {
-    let from = happened.envelope.as_ref().map(|envelope| envelope.from);
+fn is_involved_in_event(actor: ActorId, event: &Event) -> bool {
+    let outcome = &event.outcome;
+    let sender = outcome.envelope.as_ref().map(|envelope| envelope.from);
     // A message can be about an actor that is down: "this belongs to replica 3".
-    let carried = happened.envelope.iter().flat_map(|it| &it.message.carries);
+    let carried = outcome
+        .envelope
+        .iter()
+        .flat_map(|envelope| &envelope.message.carries);
     let is_named = carried
-        .chain(&happened.argument)
-        .any(|it| *it == Value::Actor(actor));
-    happened.actor == actor || from == Some(actor) || is_named
+        .chain(&outcome.argument)
+        .any(|value| *value == Value::Actor(actor));
+    outcome.actor == actor || sender == Some(actor) || is_named
 }
 
 /// Returns whether `text` contains `name`, and not only as a part of another word.
@@ -436,8 +472,8 @@ const ABSOLUTE_WORDS: [&str; 2] = ["always", "never"];
 fn warn_if_always_never_only_wrong(scenes: &[Scene], diagnostics: &mut Diagnostics) {
     let answers = scenes
         .iter()
-        .flat_map(|it| &it.run)
-        .flat_map(|it| &it.answers);
+        .flat_map(|scene| &scene.run)
+        .flat_map(|run| &run.answers);
     let all: Vec<&JudgedAnswer> = answers
         .filter(|answer| contains_always_or_never(answer))
         .collect();
@@ -452,11 +488,11 @@ fn warn_if_always_never_only_wrong(scenes: &[Scene], diagnostics: &mut Diagnosti
     let message = "every answer that says “always” or “never” is wrong";
     let help = "readers notice this pattern; reword these answers, or ask a question where one of \
                 them is right";
-    let warning = Diagnostic::warning(first.say.span.clone(), message).help(help);
-    let also = |warning: Diagnostic, other: &&JudgedAnswer| {
-        warning.with_related_span(other.say.span.clone(), "also wrong")
-    };
-    diagnostics.push(others.iter().fold(warning, also));
+    let mut warning = Diagnostic::warning(first.say.span.clone(), message).help(help);
+    for other in others {
+        warning = warning.with_related_span(other.say.span.clone(), "also wrong");
+    }
+    diagnostics.push(warning);
 }
 
 fn contains_always_or_never(answer: &JudgedAnswer) -> bool {
@@ -474,18 +510,16 @@ fn warn_about_ignored_cover_parts(
     if !first_slide.title.text.is_empty() {
         return;
     }
-    let has = |part: fn(&Play) -> bool| scene.and_then(Scene::play).is_some_and(part);
+    let Some(play) = scene.and_then(Scene::play) else {
+        return;
+    };
+    let has_sentences = play.story.has_authored_sentences();
+    let has_dare = play.find.as_ref().is_some_and(|find| find.is_dare);
     let parts = [
-        (
-            "the sentences of `story`",
-            has(|play| play.story.has_authored_sentences()),
-        ),
-        ("`guess`", has(|play| !play.answers.is_empty())),
-        ("`buttons`", has(|play| !play.controls.buttons.is_empty())),
-        (
-            "`dare`",
-            has(|play| play.find.as_ref().is_some_and(|find| find.is_dare)),
-        ),
+        ("the sentences of `story`", has_sentences),
+        ("`guess`", !play.answers.is_empty()),
+        ("`buttons`", !play.controls.buttons.is_empty()),
+        ("`dare`", has_dare),
     ];
 
     for (part, _) in parts.into_iter().filter(|(_, is_present)| *is_present) {
@@ -499,10 +533,8 @@ fn warn_about_ignored_cover_parts(
 fn warn_about_navigation_dead_ends(deck: &Deck, diagnostics: &mut Diagnostics) {
     let last = deck.slides.len().saturating_sub(1);
     for (index, slide) in deck.slides.iter().enumerate() {
-        let (can_go_on, can_go_back) = (
-            slide.navigation.next && index < last,
-            slide.navigation.back && index > 0,
-        );
+        let can_go_on = slide.navigation.next && index < last;
+        let can_go_back = slide.navigation.back && index > 0;
 
         // A deck with a single slide has nowhere to go.
         let (message, help) = if !can_go_on && !can_go_back && last > 0 {
@@ -526,8 +558,8 @@ fn warn_about_navigation_dead_ends(deck: &Deck, diagnostics: &mut Diagnostics) {
 const HEADLINE_LINES_MAX: usize = 2;
 
 fn warn_about_long_headline(slide: &Slide, diagnostics: &mut Diagnostics) {
-    // The size and width of the headline in `templates/style/slide.css`, at 1280×720.
-    let n_lines = WordWidths::measure(slide.heading_text()).count_wrapped_lines(34, 1152);
+    let words = WordWidths::measure(slide.heading_text());
+    let n_lines = words.count_wrapped_lines(fit::HEADLINE_FONT_SIZE_MIN, fit::SLIDE_WIDTH);
 
     if n_lines > HEADLINE_LINES_MAX {
         let message = format!(
@@ -560,7 +592,8 @@ fn warn_if_one_by_one_has_no_effect(
     scene: Option<&Scene>,
     diagnostics: &mut Diagnostics,
 ) {
-    if !slide.is_one_by_one && slide.caption.n_steps == 0 || count_text_steps(slide, scene) > 0 {
+    let asks_for_steps = slide.is_one_by_one || slide.caption.n_steps > 0;
+    if !asks_for_steps || count_text_steps(slide, scene) > 0 {
         return;
     }
 
@@ -597,13 +630,14 @@ fn warn_about_low_contrast(theme: &Arc<Source>, diagnostics: &mut Diagnostics) {
     let defaults = parse_theme_colours(DEFAULT_VALUE_COLOURS);
     let fills = Fill::ALL.into_iter().chain(Fill::SHADES);
     let fills: Vec<String> = fills.map(|fill| format!("value-{}", fill.name())).collect();
-    let pairs = (COLOUR_PAIRS.iter())
+    let pairs = COLOUR_PAIRS
+        .iter()
         .flat_map(|(ground, texts)| texts.iter().map(move |text| (*ground, *text)))
         .chain(fills.iter().map(|fill| (fill.as_str(), "on-value")));
 
     for (ground, text) in pairs {
         let look_up = |name: &str| colours.get(name).or_else(|| defaults.get(name));
-        // Of a value and its text, the theme may set only one.
+        // The warning points at a colour that the theme sets, which may be only one of the two.
         let blamed = if text == "on-value" {
             [ground, text]
         } else {

@@ -32,7 +32,9 @@ pub struct Preview {
 
 /// The parsed deck, which is reused from one change to the next.
 #[derive(Default)]
-pub struct PreviewCache(Option<PreviewDeck>);
+pub struct PreviewCache {
+    deck: Option<PreviewDeck>,
+}
 
 /// A deck without errors, in one language.
 struct PreviewDeck {
@@ -53,8 +55,8 @@ impl PreviewCache {
         inputs: &Inputs,
         paths: &[String],
     ) -> BTreeMap<String, Contents> {
-        let language = paths.first().and_then(|path| split_language_prefix(path).0);
-        self.0 = match self.0.take() {
+        let language = paths.first().and_then(|path| language_of_page(path));
+        self.deck = match self.deck.take() {
             Some(parsed) if parsed.differs_only_in_slides(inputs, language) => {
                 parsed.reparse_slides(inputs)
             }
@@ -62,7 +64,7 @@ impl PreviewCache {
         };
 
         let slides = self
-            .0
+            .deck
             .as_ref()
             .and_then(|parsed| parsed.render_slides(paths, SceneMode::Playing));
         slides.unwrap_or_default()
@@ -72,7 +74,7 @@ impl PreviewCache {
 /// Renders the slide at `path` for an author who records a story on it. Returns `None` if there is
 /// no such slide, or if the deck has errors.
 pub fn render_slide_for_story_recording(inputs: &Inputs, path: &str) -> Option<Contents> {
-    let parsed = PreviewDeck::parse(inputs, split_language_prefix(path).0)?;
+    let parsed = PreviewDeck::parse(inputs, language_of_page(path))?;
     let mut slides = parsed.render_slides(&[path.to_string()], SceneMode::Recording)?;
     slides.remove(path)
 }
@@ -163,15 +165,17 @@ impl PreviewDeck {
         let pages = PageRenderer::new(deck, looks, &self.templates, series, languages)
             .with_scene_mode(mode);
 
-        let rendered = paths.iter().filter_map(|path| {
+        let mut rendered = BTreeMap::new();
+        for path in paths {
             let (language, name) = split_language_prefix(path);
-            let index = deck.slides.iter().position(|slide| slide.page == name);
-            let index = index.filter(|_| language == self.language())?;
-
-            let page = pages.render_slide(index, &scenes, &mut Diagnostics::new())?;
-            Some((path.clone(), page.html))
-        });
-        Some(rendered.collect())
+            if language == self.language()
+                && let Some(index) = deck.slides.iter().position(|slide| slide.page == name)
+                && let Some(page) = pages.render_slide(index, &scenes, &mut Diagnostics::new())
+            {
+                rendered.insert(path.clone(), page.html);
+            }
+        }
+        Some(rendered)
     }
 
     /// Returns the language of the translation, or `None` for the original.
@@ -180,6 +184,12 @@ impl PreviewDeck {
             .as_ref()
             .map(|translation| translation.language.as_str())
     }
+}
+
+/// Returns the language of the page at `path`, if it is translated.
+fn language_of_page(path: &str) -> Option<&str> {
+    let (language, _) = split_language_prefix(path);
+    language
 }
 
 /// Splits the path of a page into its language, if it is translated, and its file name.

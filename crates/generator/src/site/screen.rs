@@ -31,12 +31,14 @@ pub fn render_screen_page(
     let (mut content, files) = content::load_for_export(inputs, selection.language, diagnostics)?;
     content.apply_story_setting();
     content.share_layouts();
-    let deck = content.deck.as_ref().filter(|_| !has_errors(diagnostics))?;
+    if has_errors(diagnostics) {
+        return None;
+    }
+    let deck = content.deck.as_ref()?;
 
     let scenes = scenes_by_slide(deck, &content.scenes);
-    if let Some(error) = selection
-        .scene
-        .and_then(|it| check_scene(it, &scenes, inputs))
+    if let Some(name) = selection.scene
+        && let Some(error) = check_scene(name, &scenes, inputs)
     {
         diagnostics.push(error);
         return None;
