@@ -1,5 +1,9 @@
 //! Parses definitions of LaTeX macros, and expands them in formulas.
 //!
+//! Expansion is textual substitution from left to right: a macro and its arguments are replaced by
+//! its body, which is then scanned again. Each `read_` function takes something from the start of a
+//! text, and returns it with the text that follows.
+//!
 //! The library for formulas also has macros, but they cannot use each other or pass on a colour.
 
 use std::borrow::Cow;
@@ -14,17 +18,8 @@ const DEFINERS: [&str; 5] = [
     "def",
     "DeclareMathOperator",
 ];
-/// Common commands that the library lacks: the name, the number of arguments, and the replacement.
-const BUILT_IN: [(&str, usize, &str); 7] = [
-    // The library has no box, so `formula.rs` makes one of the strike with this sign.
-    ("boxed", 1, "\\cancel{\\text{\u{25ad}}{#1}}"),
-    ("ensuremath", 1, "{#1}"),
-    ("fbox", 1, "\\boxed{\\text{#1}}"),
-    ("hbox", 1, "\\text{#1}"),
-    ("mbox", 1, "\\text{#1}"),
-    ("textcolor", 2, "{\\color{#1}#2}"),
-    ("xspace", 0, ""),
-];
+/// The maximum number of arguments of a macro. Its body refers to each by a single digit.
+const ARGUMENTS_MAX: usize = 9;
 /// The maximum number of expansions in a formula. Only a macro that uses itself needs more.
 const EXPANSIONS_MAX: usize = 500;
 /// The maximum length of a formula while it is expanded, in bytes.
@@ -32,7 +27,9 @@ const EXPANDED_BYTES_MAX: usize = 10_000;
 
 /// Macros by their name, without the backslash.
 #[derive(Clone, Debug, Default)]
-pub struct Macros(BTreeMap<String, Macro>);
+pub struct Macros {
+    by_name: BTreeMap<String, Macro>,
+}
 
 #[derive(Clone, Debug)]
 struct Macro {
@@ -42,56 +39,86 @@ struct Macro {
     body: String,
 }
 
+/// A parsed `\newcommand` or the like.
+struct MacroDefinition<'t> {
+    name: &'t str,
+    value: Macro,
+    /// The length of the whole definition in the source.
+    n_bytes: usize,
+}
+
 impl Macros {
     /// Parses a text of definitions and comments. Also returns the lines that are neither.
     pub fn parse(text: &str) -> (Macros, Vec<Range<usize>>) {
-        let (mut macros, mut invalid) = (Macros::default(), Vec::new());
-        let mut rest = text.trim_start();
-        while !rest.is_empty() {
-            let after = macros.read_definition(rest).unwrap_or_else(|| {
-                let line = rest.lines().next().unwrap_or_default();
-                let start = text.len() - rest.len();
-                invalid.extend((!line.starts_with('%')).then_some(start..start + line.len()));
-                &rest[line.len()..]
-            });
-            rest = after.trim_start();
+        let mut macros = Macros::default();
+        let mut invalid_lines = Vec::new();
+        let mut unread = text.trim_start();
+
+        while !unread.is_empty() {
+            if let Some(definition) = parse_definition(unread) {
+                unread = unread[definition.n_bytes..].trim_start();
+                macros.define(definition);
+                continue;
+            }
+
+            let line = unread.lines().next().unwrap_or_default();
+            let is_comment = line.starts_with('%');
+            if !is_comment {
+                let line_start = text.len() - unread.len();
+                invalid_lines.push(line_start..line_start + line.len());
+            }
+            unread = unread[line.len()..].trim_start();
         }
-        (macros, invalid)
+        (macros, invalid_lines)
     }
 
-    /// Removes the definitions from a formula. Returns the rest of it, and them.
+    /// Returns a formula without the definitions in it, and the source of each definition.
     pub fn split_off_definitions(latex: &str) -> (String, Vec<&str>) {
-        let (mut formula, mut definitions) = (String::new(), Vec::new());
-        let mut rest = latex;
-        while let Some(start) = rest.find('\\') {
-            let (before, command) = rest.split_at(start);
-            formula.push_str(before);
-            let after = Macros::default().read_definition(command);
-            rest = after.unwrap_or(&command[1..]);
-            match after {
-                Some(after) => definitions.push(&command[..command.len() - after.len()]),
-                None => formula.push('\\'),
+        let mut formula = String::new();
+        let mut definitions = Vec::new();
+        let mut unread = latex;
+
+        while let Some((before_backslash, after_backslash)) = unread.split_once('\\') {
+            formula.push_str(before_backslash);
+
+            let from_backslash = &unread[before_backslash.len()..];
+            if let Some(definition) = parse_definition(from_backslash) {
+                let (source, after_definition) = from_backslash.split_at(definition.n_bytes);
+                definitions.push(source);
+                unread = after_definition;
+            } else {
+                formula.push('\\');
+                unread = after_backslash;
             }
         }
-        (formula + rest, definitions)
+        formula.push_str(unread);
+        (formula, definitions)
     }
 
     /// Expands these macros, the built-in ones, and those that the formula itself defines.
     pub fn expand<'f>(&self, latex: &'f str) -> Result<Cow<'f, str>, String> {
         let mut local = Macros::default();
         let mut text = Cow::Borrowed(latex);
-        let (mut done, mut n_expansions) = (0, 0);
+        let mut scan_start = 0;
+        let mut n_expansions = 0;
 
-        while let Some(found) = text[done..].find('\\') {
-            let start = done + found;
-            if let Some(after) = local.read_definition(&text[start..]) {
-                text = [&text[..start], after].concat().into();
+        while let Some(offset) = text[scan_start..].find('\\') {
+            let command_start = scan_start + offset;
+            let (before_command, from_command) = text.split_at(command_start);
+
+            // A definition is cut out, and applies to the rest of the formula.
+            if let Some(definition) = parse_definition(from_command) {
+                let after_definition = &from_command[definition.n_bytes..];
+                local.define(definition);
+                text = [before_command, after_definition].concat().into();
                 continue;
             }
-            let (name, after) = read_command(&text[start..]).unwrap_or_default();
-            let known = local.0.get(name).or_else(|| self.0.get(name)).cloned();
-            let Some(definition) = known.or_else(|| find_built_in(name)) else {
-                done = start + 1 + name.len();
+
+            // Commands that are not macros are left to the library.
+            let (name, after_name) = read_command(from_command).unwrap_or_default();
+            let defined = local.by_name.get(name).or_else(|| self.by_name.get(name));
+            let Some(called) = defined.cloned().or_else(|| find_built_in(name)) else {
+                scan_start = command_start + command_len(name);
                 continue;
             };
 
@@ -99,86 +126,80 @@ impl Macros {
             if n_expansions > EXPANSIONS_MAX || text.len() > EXPANDED_BYTES_MAX {
                 return Err(format!("the macro `\\{name}` seems to be recursive"));
             }
-            let (body, after) = (definition.apply(after))
-                .ok_or_else(|| format!("`\\{name}` is missing an argument"))?;
-            // The space keeps a command at the end of the body apart from a letter after it.
-            let gap = if after.starts_with(char::is_alphabetic) {
-                " "
-            } else {
-                ""
+            let Some((arguments, after_call)) = called.read_arguments(after_name) else {
+                return Err(format!("`\\{name}` is missing an argument"));
             };
-            text = [&text[..start], &body, gap, after].concat().into();
-            done = start;
+
+            let mut body = called.substitute(&arguments);
+            // The space keeps a command at the end of the body apart from a letter after it.
+            if after_call.starts_with(char::is_alphabetic) {
+                body.push(' ');
+            }
+            text = [before_command, &body, after_call].concat().into();
+            // The body may use other macros, so it is scanned next.
+            scan_start = command_start;
         }
         Ok(text)
     }
 
-    /// Adds the definition with which `text` begins, and returns what follows it.
-    fn read_definition<'t>(&mut self, text: &'t str) -> Option<&'t str> {
-        let (definer, rest) = read_command(text).filter(|(name, _)| DEFINERS.contains(name))?;
-        let star = if rest.starts_with('*') { "*" } else { "" };
-        let (name, mut rest) = read_argument(&rest[star.len()..])?;
-        let name = read_command(name.trim())?.0;
-
-        let (mut n_arguments, mut default) = (0, None);
-        if let Some((count, after)) = read_optional_argument(rest) {
-            n_arguments = count.trim().parse().ok().filter(|count| *count <= 9)?;
-            let optional = read_optional_argument(after);
-            default = optional.map(|(default, _)| default.to_string());
-            rest = optional.map_or(after, |(_, after)| after);
-        }
-        // `\def` lists its parameters: `#1#2`.
-        while let Some(after) = rest.strip_prefix(&format!("#{}", n_arguments + 1)) {
-            (n_arguments, rest) = (n_arguments + 1, after);
-        }
-
-        let (body, rest) = read_argument(rest)?;
-        let body = match definer {
-            "DeclareMathOperator" => format!("\\operatorname{star}{{{body}}}"),
-            _ => body.to_string(),
-        };
-        self.0.insert(
-            name.to_string(),
-            Macro {
-                n_arguments,
-                default,
-                body,
-            },
-        );
-        Some(rest)
+    fn define(&mut self, definition: MacroDefinition<'_>) {
+        self.by_name
+            .insert(definition.name.to_string(), definition.value);
     }
 }
 
 impl Macro {
-    /// Reads the arguments from `text`. Returns the body with them, and the rest of the text.
-    fn apply<'t>(&self, mut text: &'t str) -> Option<(String, &'t str)> {
+    /// Reads the arguments of a call. Returns `None` if one is missing.
+    fn read_arguments<'t>(&'t self, text: &'t str) -> Option<(Vec<&'t str>, &'t str)> {
         let mut arguments = Vec::new();
-        if let Some(default) = &self.default {
-            let (argument, rest) = read_optional_argument(text).unwrap_or((default, text));
-            arguments.push(argument);
-            text = &text[text.len() - rest.len()..];
-        }
-        while arguments.len() < self.n_arguments {
-            let (argument, rest) = read_argument(text)?;
-            arguments.push(argument);
-            text = rest;
-        }
+        let mut unread = text;
 
-        let mut parts = self.body.split('#');
-        let mut body = parts.next().unwrap_or_default().to_string();
-        for part in parts {
-            let number = part.get(..1).and_then(|digit| digit.parse::<usize>().ok());
-            match number.and_then(|number| arguments.get(number.checked_sub(1)?)) {
-                Some(argument) => body.extend([argument, &part[1..]]),
-                None => body.extend(["#", part]),
+        if let Some(default) = &self.default {
+            if let Some((argument, after_argument)) = read_optional_argument(unread) {
+                arguments.push(argument);
+                unread = after_argument;
+            } else {
+                arguments.push(default.as_str());
             }
         }
-        Some((body, text))
+
+        while arguments.len() < self.n_arguments {
+            let (argument, after_argument) = read_argument(unread)?;
+            arguments.push(argument);
+            unread = after_argument;
+        }
+        Some((arguments, unread))
+    }
+
+    /// Returns the body with the arguments in place of `#1`, `#2` and so on. Any other `#` stays.
+    fn substitute(&self, arguments: &[&str]) -> String {
+        let mut parts = self.body.split('#');
+        let mut body = parts.next().unwrap_or_default().to_string();
+        for after_hash in parts {
+            if let Some((index, after_digit)) = read_parameter_index(after_hash)
+                && let Some(&argument) = arguments.get(index)
+            {
+                body.extend([argument, after_digit]);
+            } else {
+                body.extend(["#", after_hash]);
+            }
+        }
+        body
     }
 }
 
+/// Looks up the common commands that the library lacks.
 fn find_built_in(name: &str) -> Option<Macro> {
-    let (_, n_arguments, body) = BUILT_IN.into_iter().find(|(known, ..)| *known == name)?;
+    let (n_arguments, body) = match name {
+        // The library has no box, so the parent module turns a strike with this sign into one.
+        "boxed" => (1, "\\cancel{\\text{\u{25ad}}{#1}}"),
+        "ensuremath" => (1, "{#1}"),
+        "fbox" => (1, "\\boxed{\\text{#1}}"),
+        "hbox" | "mbox" => (1, "\\text{#1}"),
+        "textcolor" => (2, "{\\color{#1}#2}"),
+        "xspace" => (0, ""),
+        _ => return None,
+    };
     Some(Macro {
         n_arguments,
         default: None,
@@ -186,36 +207,122 @@ fn find_built_in(name: &str) -> Option<Macro> {
     })
 }
 
-/// Splits a text that begins with a backslash into the name of the command and the rest.
-fn read_command(text: &str) -> Option<(&str, &str)> {
-    let text = text.strip_prefix('\\')?;
-    let n_letters = text.bytes().take_while(u8::is_ascii_alphabetic).count();
-    Some(text.split_at(n_letters.max(text.chars().next()?.len_utf8())))
+/// Parses the definition with which `text` begins, such as `\newcommand{\set}[2][x]{#1 : #2}`.
+fn parse_definition(text: &str) -> Option<MacroDefinition<'_>> {
+    let (definer, after_definer) = read_command(text)?;
+    if !DEFINERS.contains(&definer) {
+        return None;
+    }
+    let (star, after_star) = match after_definer.strip_prefix('*') {
+        Some(after_star) => ("*", after_star),
+        None => ("", after_definer),
+    };
+    let (command, mut unread) = read_argument(after_star)?;
+    let (name, _) = read_command(command.trim())?;
+
+    // `\newcommand` gives the number of arguments, and perhaps a default for the first: `[2][x]`.
+    let mut n_arguments = 0;
+    let mut default = None;
+    if let Some((count, after_count)) = read_optional_argument(unread) {
+        n_arguments = count.trim().parse().ok()?;
+        if n_arguments > ARGUMENTS_MAX {
+            return None;
+        }
+        unread = after_count;
+
+        if let Some((value, after_default)) = read_optional_argument(unread) {
+            default = Some(value.to_string());
+            unread = after_default;
+        }
+    }
+
+    // `\def` lists its parameters instead: `#1#2`.
+    while let Some(after_parameter) = unread.strip_prefix(&format!("#{}", n_arguments + 1)) {
+        n_arguments += 1;
+        unread = after_parameter;
+    }
+
+    let (written_body, after_body) = read_argument(unread)?;
+    let body = match definer {
+        "DeclareMathOperator" => format!("\\operatorname{star}{{{written_body}}}"),
+        _ => written_body.to_string(),
+    };
+    Some(MacroDefinition {
+        name,
+        value: Macro {
+            n_arguments,
+            default,
+            body,
+        },
+        n_bytes: text.len() - after_body.len(),
+    })
 }
 
-/// Splits a text into its first argument and the rest: a group, a command or a character.
+/// Reads a command, and returns its name: a word as in `\frac`, or one character as in `\{`.
+fn read_command(text: &str) -> Option<(&str, &str)> {
+    let after_backslash = text.strip_prefix('\\')?;
+    let letters = after_backslash.bytes().take_while(u8::is_ascii_alphabetic);
+    match letters.count() {
+        0 => read_character(after_backslash),
+        n_letters => Some(after_backslash.split_at(n_letters)),
+    }
+}
+
+/// Returns the length of a command with its backslash, in bytes.
+fn command_len(name: &str) -> usize {
+    "\\".len() + name.len()
+}
+
+/// Reads an argument: a command, a group in braces, or a single character.
 fn read_argument(text: &str) -> Option<(&str, &str)> {
     let text = text.trim_start();
     if let Some((name, _)) = read_command(text) {
-        return Some(text.split_at(1 + name.len()));
+        return Some(text.split_at(command_len(name)));
     }
-    let Some(inner) = text.strip_prefix('{') else {
-        return Some(text.split_at(text.chars().next()?.len_utf8()));
-    };
-
-    let (mut depth, mut is_escaped) = (1, false);
-    let end = inner.bytes().position(|byte| {
-        if !is_escaped {
-            depth += i32::from(byte == b'{') - i32::from(byte == b'}');
-        }
-        is_escaped = !is_escaped && byte == b'\\';
-        depth == 0
-    })?;
-    Some((&inner[..end], &inner[end + 1..]))
+    match text.strip_prefix('{') {
+        Some(after_brace) => read_to_closing_brace(after_brace),
+        None => read_character(text),
+    }
 }
 
+/// Reads the content of a group that is already open, and skips the brace that closes it.
+fn read_to_closing_brace(text: &str) -> Option<(&str, &str)> {
+    let mut n_inner_groups = 0;
+    let mut bytes = text.bytes().enumerate();
+    while let Some((offset, byte)) = bytes.next() {
+        match byte {
+            // An escaped brace neither opens nor closes a group.
+            b'\\' => {
+                bytes.next();
+            }
+            b'{' => n_inner_groups += 1,
+            b'}' if n_inner_groups > 0 => n_inner_groups -= 1,
+            b'}' => {
+                let content = &text[..offset];
+                let after_brace = &text[offset + 1..];
+                return Some((content, after_brace));
+            }
+            _ => {}
+        }
+    }
+    None
+}
+
+/// Reads an argument in square brackets.
 fn read_optional_argument(text: &str) -> Option<(&str, &str)> {
     text.trim_start().strip_prefix('[')?.split_once(']')
+}
+
+/// Reads the digit after a `#`. The parameter `#1` has the index 0.
+fn read_parameter_index(text: &str) -> Option<(usize, &str)> {
+    let (digit, after_digit) = read_character(text)?;
+    let number: usize = digit.parse().ok()?;
+    Some((number.checked_sub(1)?, after_digit))
+}
+
+fn read_character(text: &str) -> Option<(&str, &str)> {
+    let first = text.chars().next()?;
+    Some(text.split_at(first.len_utf8()))
 }
 
 #[cfg(test)]

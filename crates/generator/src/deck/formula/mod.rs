@@ -14,6 +14,8 @@ const DEPTH_MAX: usize = 50;
 
 /// What the macro `\boxed` begins with.
 const BOX_AS_STRIKE: &str = "<menclose notation=\"updiagonalstrike\"><mrow><mtext>\u{25ad}</mtext>";
+/// The start of a real box, which replaces that.
+const BOX_START: &str = "<menclose notation=\"box\"><mrow>";
 
 /// An error in a formula.
 pub struct FormulaError {
@@ -37,12 +39,15 @@ pub fn latex_to_mathml(
         message,
         help,
     };
-    let expanded = (macros.expand(latex))
+    let expanded = macros
+        .expand(latex)
         .map_err(|message| error(message, "compare the macro's definition with its use here"))?;
+
     if expanded.len() > BYTES_MAX {
-        let counted = match expanded == latex {
-            true => "this formula",
-            false => "with its macros expanded, this formula",
+        let counted = if expanded == latex {
+            "this formula"
+        } else {
+            "with its macros expanded, this formula"
         };
         let message = format!("{counted} is longer than {BYTES_MAX} bytes");
         return Err(error(message, "split it into several formulas"));
@@ -51,16 +56,18 @@ pub fn latex_to_mathml(
         let message = format!("this formula has more than {DEPTH_MAX} nested braces");
         return Err(error(message, "give its inner parts formulas of their own"));
     }
+
     let rewritten = rewrite_web_colours(&expanded);
-    // Positions in a rewritten formula mean nothing to its author.
-    convert(&rewritten, display).map_err(|error| match rewritten == latex {
-        true => error,
-        false => FormulaError { range, ..error },
-    })
+    match convert(&rewritten, display) {
+        // Positions in a rewritten formula mean nothing to its author.
+        Err(error) if rewritten != latex => Err(FormulaError { range, ..error }),
+        result => result,
+    }
 }
 
 fn nesting_depth(latex: &str) -> usize {
-    let (mut depth, mut deepest) = (0_usize, 0);
+    let mut depth = 0_usize;
+    let mut deepest = 0;
     let mut bytes = latex.bytes();
     while let Some(byte) = bytes.next() {
         match byte {
@@ -81,15 +88,13 @@ fn rewrite_web_colours(latex: &str) -> String {
     let mut output = parts.next().unwrap_or_default().to_string();
     for part in parts {
         output += "\\color";
-        let argument = part
-            .trim_start()
-            .strip_prefix('{')
-            .and_then(|it| it.split_once('}'));
-        match argument.and_then(|(name, rest)| Some((parse_web_colour(name.trim())?, rest))) {
-            Some(((red, green, blue), rest)) => {
-                output += &format!("[RGB]{{{red},{green},{blue}}}{rest}");
-            }
-            None => output += part,
+        if let Some(after_brace) = part.trim_start().strip_prefix('{')
+            && let Some((name, rest)) = after_brace.split_once('}')
+            && let Some((red, green, blue)) = parse_web_colour(name.trim())
+        {
+            output += &format!("[RGB]{{{red},{green},{blue}}}{rest}");
+        } else {
+            output += part;
         }
     }
     output
@@ -101,35 +106,35 @@ fn parse_web_colour(name: &str) -> Option<(u8, u8, u8)> {
         let (red, green, blue, alpha) = parse_hash_color(digits.as_bytes()).ok()?;
         return (alpha >= 1.0).then_some((red, green, blue));
     }
-    let is_unknown = || convert(&format!("\\color{{{name}}}x"), MathDisplay::Inline).is_err();
-    parse_named_color(name).ok().filter(|_| is_unknown())
+
+    let colour = parse_named_color(name).ok()?;
+    let is_unknown = convert(&format!("\\color{{{name}}}x"), MathDisplay::Inline).is_err();
+    is_unknown.then_some(colour)
 }
 
 fn convert(latex: &str, display: MathDisplay) -> Result<String, FormulaError> {
-    let whole = 0..latex.len();
-    match LatexToMathML::default().convert_with_local_state(latex, display) {
-        Ok(converted) => Ok(converted
-            .mathml
-            .replace(BOX_AS_STRIKE, "<menclose notation=\"box\"><mrow>")),
-        Err(error) => {
-            // Callers slice with this range, so use the library's only if it is valid.
-            let range = latex
-                .get(error.0.clone())
-                .map_or(whole, |_| error.0.clone());
-            let message = normalize_latex_error_message(&error.error_message());
-            let help = if message.starts_with("unknown command") {
-                "check the spelling, or add `\\newcommand{\\name}{…}` to `macros` in deck.toml"
-            } else {
-                "formulas are written in LaTeX, like `$\\frac{n}{2}$`; for a dollar sign, write \
-                 `\\$`"
-            };
-            Err(FormulaError {
-                range,
-                message,
-                help,
-            })
-        }
+    let error = match LatexToMathML::default().convert_with_local_state(latex, display) {
+        Ok(converted) => return Ok(converted.mathml.replace(BOX_AS_STRIKE, BOX_START)),
+        Err(error) => error,
+    };
+
+    // Callers slice with this range, so use the library's only if it is valid.
+    let mut range = error.0.clone();
+    if latex.get(range.clone()).is_none() {
+        range = 0..latex.len();
     }
+
+    let message = normalize_latex_error_message(&error.error_message());
+    let help = if message.starts_with("unknown command") {
+        "check the spelling, or add `\\newcommand{\\name}{…}` to `macros` in deck.toml"
+    } else {
+        "formulas are written in LaTeX, like `$\\frac{n}{2}$`; for a dollar sign, write `\\$`"
+    };
+    Err(FormulaError {
+        range,
+        message,
+        help,
+    })
 }
 
 /// Converts a message of the library to our style: `Unknown command "\x".` becomes "unknown command
@@ -166,7 +171,7 @@ mod tests {
         let nest = |depth| format!("{}x{}", "{".repeat(depth), "}".repeat(depth));
         assert_eq!(error_for(&nest(DEPTH_MAX)), None);
         assert_eq!(error_for(&"\\{".repeat(2 * DEPTH_MAX)), None);
-        assert!(error_for(&nest(490)).is_some_and(|it| it.contains("nested braces")));
+        assert!(error_for(&nest(490)).is_some_and(|message| message.contains("nested braces")));
     }
 
     #[test]
@@ -175,7 +180,7 @@ mod tests {
             "\\hat", "\\sqrt", "\\frac1", "\\left(", "\\sqrt[", "\\not", "\\rm",
         ] {
             let latex = command.repeat(BYTES_MAX / command.len() - 1) + " x";
-            assert!(error_for(&latex).is_none_or(|it| !it.contains("longer than")));
+            assert!(error_for(&latex).is_none_or(|message| !message.contains("longer than")));
         }
     }
 }
