@@ -35,34 +35,38 @@ pub(super) fn generate(play: &Play, problem: &Problem, rng: &mut SeededRng) -> O
         state.apply(play, rules, choice)?;
     }
 
-    let [least, most] = problem.steps;
-    for index in 0..least + rng.next_below(most - least + 1) {
+    let [steps_min, steps_max] = problem.steps;
+    let n_steps = steps_min + rng.next_below(steps_max - steps_min + 1);
+    for n_taken in 0..n_steps {
         let mut groups = list_move_groups(play, problem, &state.world)?;
         if groups.is_empty() {
-            (index >= least).then_some(())?;
+            if n_taken < steps_min {
+                return None;
+            }
             break;
         }
         let mut group = groups.swap_remove(pick(rng, groups.len()));
         state.apply(play, rules, group.swap_remove(pick(rng, group.len())))?;
     }
 
+    // The exercise says what becomes of the messages that are still in flight.
     for _ in 0..FINAL_MESSAGES_MAX {
-        let next = match (problem.messages, state.world.flying.first().cloned()) {
-            (MessageFate::Kept, _) | (_, None) => return Some(state),
-            (
-                MessageFate::Lost,
-                Some(Envelope {
-                    from, to, message, ..
-                }),
-            ) => Move::Lose {
-                from,
-                to,
-                message,
+        let Some(envelope) = state.world.flying.first() else {
+            return Some(state);
+        };
+        let next = match problem.messages {
+            MessageFate::Kept => return Some(state),
+            MessageFate::Lost => Move::Lose {
+                from: envelope.from,
+                to: envelope.to,
+                message: envelope.message.clone(),
                 n_ahead: 0,
             },
-            (MessageFate::Delivered, _) => {
+            MessageFate::Delivered => {
                 let mut arrivals = list_arrivals(rules, &state.world);
-                (!arrivals.is_empty()).then_some(())?;
+                if arrivals.is_empty() {
+                    return None;
+                }
                 arrivals.swap_remove(pick(rng, arrivals.len()))
             }
         };
@@ -90,48 +94,47 @@ pub(super) fn pick(rng: &mut SeededRng, len: usize) -> usize {
 fn list_move_groups(play: &Play, problem: &Problem, world: &World) -> Option<Vec<Vec<Move>>> {
     let rules = problem.setup_rules(play);
     let arrivals = list_arrivals(rules, world).into_iter();
-    let mut groups: Vec<Vec<Move>> = arrivals.map(|it| vec![it]).collect();
+    let mut groups: Vec<Vec<Move>> = arrivals.map(|arrival| vec![arrival]).collect();
     let mut faults = Vec::new();
 
     for actor in play.cluster.actors() {
         let state = &world.actors[actor];
         if !state.alive {
-            faults.extend(
-                play.faults
-                    .contains(Fault::Restart)
-                    .then_some(Move::Restart(actor)),
-            );
+            if play.faults.contains(Fault::Restart) {
+                faults.push(Move::Restart(actor));
+            }
             continue;
         }
         if play.faults.contains(Fault::Kill) && !World::is_outside_service(rules, actor) {
             faults.push(Move::Crash(actor));
         }
+
         let evaluator = world.rule_evaluator(rules, actor);
         let mut inbox = state.inbox.iter();
-        if inbox.any(|it| evaluator.accepts_message(&it.message, it.from) == Ok(true)) {
+        if inbox.any(|queued| evaluator.accepts_message(&queued.message, queued.from) == Ok(true)) {
             groups.push(vec![Move::Handle(actor)]);
         }
 
+        // Each action is one group, with a move for each of its arguments.
         let enabled = evaluator.enabled_actions().ok()?;
         for choices in enabled.chunk_by(|one, other| one.rule == other.rule) {
             let rule = choices[0].rule;
             let name = name_of_action(&rules.role(actor).rules[rule]);
-            let is_listed = |names: &Vec<String>| names.iter().any(|it| Some(&**it) == name);
-            if name.is_none() || !problem.before.iter().all(is_listed) {
+            if !name.is_some_and(|name| is_allowed_in_setup(problem, name)) {
                 continue;
             }
+
             let arguments = evaluator.possible_action_arguments(rule).ok()?;
             let rule = u8::try_from(rule).ok()?;
-            let arguments = choices
-                .iter()
-                .map(|it| arguments[it.parameter_index].first());
-            groups.push(
-                arguments
-                    .map(|it| Move::Act(actor, vec![rule], it.cloned()))
-                    .collect(),
-            );
+            let mut group = Vec::with_capacity(choices.len());
+            for choice in choices {
+                let argument = arguments[choice.parameter_index].first().cloned();
+                group.push(Move::Act(actor, vec![rule], argument));
+            }
+            groups.push(group);
         }
     }
+
     // A question about a state compares registers, and not who is up.
     if !faults.is_empty() && !matches!(problem.question, Question::Occur(_)) {
         groups.push(faults);
@@ -139,28 +142,38 @@ fn list_move_groups(play: &Play, problem: &Problem, world: &World) -> Option<Vec
     Some(groups)
 }
 
+/// Whether the random steps may use an action. Without a list in `before`, they may use all.
+fn is_allowed_in_setup(problem: &Problem, action: &str) -> bool {
+    match &problem.before {
+        Some(names) => names.iter().any(|name| name == action),
+        None => true,
+    }
+}
+
 /// Lists the messages that can arrive next.
 fn list_arrivals(rules: Rules<'_>, world: &World) -> Vec<Move> {
-    let can_arrive = |it: &&Envelope| {
-        if rules.program.has_fifo_channels() {
-            return moves::messages_ahead_on_channel(rules, world, it)
-                .next()
-                .is_none();
+    let mut arrivals = Vec::new();
+    for envelope in &world.flying {
+        if can_arrive(rules, world, envelope) {
+            arrivals.push(Move::Receive {
+                from: envelope.from,
+                to: envelope.to,
+                message: envelope.message.clone(),
+                keeps_copy: false,
+                n_ahead: 0,
+            });
         }
-        let receiver = world.rule_evaluator(rules, it.to);
-        !is_queued_on_arrival(rules, it.to, &it.message)
-            || receiver.accepts_message(&it.message, it.from) == Ok(true)
-    };
-    let arrivals = world
-        .flying
-        .iter()
-        .filter(can_arrive)
-        .map(|it| Move::Receive {
-            from: it.from,
-            to: it.to,
-            message: it.message.clone(),
-            keeps_copy: false,
-            n_ahead: 0,
-        });
-    arrivals.collect()
+    }
+    arrivals
+}
+
+fn can_arrive(rules: Rules<'_>, world: &World, envelope: &Envelope) -> bool {
+    if rules.program.has_fifo_channels() {
+        let mut ahead = moves::messages_ahead_on_channel(rules, world, envelope);
+        return ahead.next().is_none();
+    }
+
+    let receiver = world.rule_evaluator(rules, envelope.to);
+    !is_queued_on_arrival(rules, envelope.to, &envelope.message)
+        || receiver.accepts_message(&envelope.message, envelope.from) == Ok(true)
 }

@@ -11,39 +11,22 @@ pub(super) struct Traits<'a> {
     pub is_tricky: bool,
 }
 
-/// Returns the indices of up to `count` states, the tricky ones first. Each is the one whose
-/// answer has been rarest so far, as a whole and then part by part.
+/// Returns the indices of up to `count` states, the tricky ones first. The choice is greedy: each
+/// is the one whose answer has been rarest so far, as a whole and then part by part.
 pub(super) fn spread_answers(states: &[Traits<'_>], count: usize) -> Vec<usize> {
     let mut chosen = Vec::new();
-    let mut left: Vec<usize> = (0..states.len()).collect();
-    let mut wholes: BTreeMap<&[Value], usize> = BTreeMap::new();
-    let mut parts: BTreeMap<(usize, &Value), usize> = BTreeMap::new();
+    let mut remaining: Vec<usize> = (0..states.len()).collect();
+    let mut uses = AnswerUses::default();
 
     while chosen.len() < count {
         let needs_tricky = chosen.len() < count.div_ceil(2);
-        let cost = |position: &usize| {
-            let Traits { answer, is_tricky } = states[left[*position]];
-            let uses = answer
-                .iter()
-                .enumerate()
-                .filter_map(|part| parts.get(&part));
-            // The mean, so that states with few parts have no advantage.
-            let mean_uses = uses.sum::<usize>() * 100 / answer.len().max(1);
-            (
-                needs_tricky && !is_tricky,
-                wholes.get(answer).copied(),
-                mean_uses,
-            )
-        };
-        let Some(position) = (0..left.len()).min_by_key(cost) else {
+        let cost = |position: &usize| uses.cost_of(&states[remaining[*position]], needs_tricky);
+        let Some(position) = (0..remaining.len()).min_by_key(cost) else {
             break;
         };
-        let index = left.remove(position);
-        let answer = states[index].answer;
-        *wholes.entry(answer).or_default() += 1;
-        for part in answer.iter().enumerate() {
-            *parts.entry(part).or_default() += 1;
-        }
+
+        let index = remaining.remove(position);
+        uses.record(states[index].answer);
         chosen.push(index);
     }
     chosen
@@ -57,6 +40,42 @@ pub(super) fn can_be_even(states: &[Traits<'_>], count: usize) -> bool {
     }
     let usable = uses.values().map(|uses| count.div_ceil(2).min(*uses));
     usable.sum::<usize>() >= count
+}
+
+/// How often each answer occurs among the states that have been chosen.
+#[derive(Default)]
+struct AnswerUses<'a> {
+    wholes: BTreeMap<&'a [Value], usize>,
+    /// By the index of a part and its value.
+    parts: BTreeMap<(usize, &'a Value), usize>,
+}
+
+/// What speaks against choosing a state. The fields are compared in this order.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+struct SelectionCost {
+    lacks_tricky_case: bool,
+    whole_uses: usize,
+    /// In hundredths. It is a mean, so that states with few parts have no advantage.
+    mean_part_uses: usize,
+}
+
+impl<'a> AnswerUses<'a> {
+    fn record(&mut self, answer: &'a [Value]) {
+        *self.wholes.entry(answer).or_default() += 1;
+        for part in answer.iter().enumerate() {
+            *self.parts.entry(part).or_default() += 1;
+        }
+    }
+
+    fn cost_of(&self, state: &Traits<'a>, needs_tricky: bool) -> SelectionCost {
+        let parts = state.answer.iter().enumerate();
+        let part_uses: usize = parts.filter_map(|part| self.parts.get(&part)).sum();
+        SelectionCost {
+            lacks_tricky_case: needs_tricky && !state.is_tricky,
+            whole_uses: self.wholes.get(state.answer).copied().unwrap_or(0),
+            mean_part_uses: part_uses * 100 / state.answer.len().max(1),
+        }
+    }
 }
 
 #[cfg(test)]

@@ -49,44 +49,57 @@ pub(super) struct Solver<'a> {
 impl Solver<'_> {
     /// Returns the answer for each state that has one.
     pub fn solve_all(&mut self, worlds: &[&World]) -> Vec<Option<ProvenAnswer>> {
-        let (play, problem) = (self.play, self.problem);
-        let Question::Occur(registers) = &problem.question else {
+        let play = self.play;
+        let Question::Occur(registers) = &self.problem.question else {
             return worlds.iter().map(|world| self.solve(world)).collect();
         };
 
         // They all ask about the same runs, so they share one search.
-        let goals = worlds.iter().map(|it| has_same_values(play, registers, it));
-        let finding = self.search(&play.opening, ClaimKind::Goal, goals.collect());
+        let goals = worlds
+            .iter()
+            .map(|world| has_same_values(play, registers, world));
+        let finding = self.search(&play.opening, &ClaimKind::Goal, goals.collect());
         let answer = |index| self.read_answer(finding.as_ref()?, &play.opening, index..index + 1);
         (0..worlds.len()).map(answer).collect()
     }
 
     /// Returns for each "no" the label of a line without which it would be a "yes".
     pub fn find_obstacles(&mut self, world: &World, answer: &ProvenAnswer) -> Vec<Option<LabelId>> {
-        let (play, problem) = (self.play, self.problem);
+        let play = self.play;
+        let problem = self.problem;
         let mut obstacles = vec![None; answer.values.len()];
         let (start, goals) = match &problem.question {
             Question::Can(can) => (
                 world,
-                self.bind_each(&can.0.body, world).unwrap_or_default(),
+                self.bind_each(body_of(can), world).unwrap_or_default(),
             ),
             Question::Occur(registers) => {
                 (&play.opening, vec![has_same_values(play, registers, world)])
             }
             Question::Value { .. } => return Vec::new(),
         };
+
+        // Leave out one label at a time, and see which goals come within reach.
         for label in (0..).take(play.program.labels.len()) {
-            let is_open = |(value, obstacle): (&Value, &Option<LabelId>)| {
-                *value == Value::Truth(false) && obstacle.is_none()
-            };
-            if !answer.values.iter().zip(&obstacles).any(is_open) {
+            let has_unexplained_no = answer
+                .values
+                .iter()
+                .zip(&obstacles)
+                .any(|(value, obstacle)| *value == Value::Truth(false) && obstacle.is_none());
+            if !has_unexplained_no {
                 break;
             }
+
             let program = ablation::without_labelled_lines(&problem.search_program, &[label]);
-            let claims = (ClaimKind::Goal, goals.clone());
-            let finding = self.run_checker(program, start, claims, OBSTACLE_STATES_MAX);
-            for goal in finding.goals.keys() {
-                obstacles[goal.0].get_or_insert(label);
+            let finding = self.run_checker(
+                program,
+                start,
+                &ClaimKind::Goal,
+                goals.clone(),
+                OBSTACLE_STATES_MAX,
+            );
+            for &ClaimId(part) in finding.goals.keys() {
+                obstacles[part].get_or_insert(label);
             }
         }
         obstacles
@@ -101,19 +114,21 @@ impl Solver<'_> {
     }
 
     fn reach_for_each_member(&mut self, goal: &Formula, world: &World) -> Option<ProvenAnswer> {
-        let goals = self.bind_each(&goal.0.body, world)?;
+        let goals = self.bind_each(body_of(goal), world)?;
         let indices = 0..goals.len();
-        let finding = self.search(world, ClaimKind::Goal, goals)?;
+        let finding = self.search(world, &ClaimKind::Goal, goals)?;
         self.read_answer(&finding, world, indices)
     }
 
+    /// Evaluates `value` for each member: right away, or at the moment at which `once` holds.
     fn solve_value(
         &mut self,
         value: &Formula,
         once: Option<&Formula>,
         world: &World,
     ) -> Option<ProvenAnswer> {
-        let (play, rules) = (self.play, self.problem.search_rules(self.play));
+        let play = self.play;
+        let rules = self.problem.search_rules(play);
         let members = self.problem.members_in(play, world)?;
         let mut answer = match once {
             Some(once) => self.reach_for_each_member(once, world)?,
@@ -132,25 +147,30 @@ impl Solver<'_> {
                 let run = moves::decode_moves(rules, world, play.drive, run)?;
                 moves::replay_moves(rules, &mut end, &run, play.drive).ok()?;
             }
-            let found = value.evaluate(rules, &end, member.as_ref());
-            let found = found.map_err(|it| self.error.get_or_insert(it)).ok()?;
+
+            let found = match value.evaluate(rules, &end, member.as_ref()) {
+                Ok(found) => found,
+                Err(error) => {
+                    self.error.get_or_insert(error);
+                    return None;
+                }
+            };
             if let Some(once) = once {
-                let is_same = binary(
-                    Operator::Equal,
-                    value.0.body.clone(),
-                    Expr::Value(found.clone()),
-                );
-                let body = binary(Operator::Or, Expr::Not(once.0.body.clone().into()), is_same);
-                invariants.push(bind(play, body, member.as_ref()));
+                invariants.push(bind(
+                    play,
+                    implies_value(once, value, &found),
+                    member.as_ref(),
+                ));
             }
             answer.values.push(found);
         }
 
         // One run has shown these values. They are the answer only if no run has others.
         if once.is_some() {
-            self.search(world, ClaimKind::Invariant, invariants)?
-                .complete
-                .then_some(())?;
+            let finding = self.search(world, &ClaimKind::Invariant, invariants)?;
+            if !finding.complete {
+                return None;
+            }
         }
         Some(answer)
     }
@@ -161,6 +181,7 @@ impl Solver<'_> {
         Some(members.iter().map(bind).collect())
     }
 
+    /// Reads a yes or no for each of `goals`. Returns `None` if the search has left one open.
     fn read_answer(
         &self,
         finding: &Finding,
@@ -183,7 +204,7 @@ impl Solver<'_> {
         Some(ProvenAnswer {
             values: witnesses
                 .iter()
-                .map(|it| Value::Truth(it.is_some()))
+                .map(|witness| Value::Truth(witness.is_some()))
                 .collect(),
             proof: SolvedState {
                 witnesses,
@@ -194,21 +215,19 @@ impl Solver<'_> {
     }
 
     /// Searches with these claims. Returns `None` if one breaks, or if there is a runtime error.
-    fn search(&mut self, start: &World, kind: ClaimKind, claims: Vec<Expr>) -> Option<Finding> {
+    fn search(&mut self, start: &World, kind: &ClaimKind, claims: Vec<Expr>) -> Option<Finding> {
         let program = (*self.problem.search_program).clone();
-        let finding = self.run_checker(
-            program,
-            start,
-            (kind, claims),
-            self.play.budget.states as usize,
-        );
-        match finding.counterexample.as_ref().map(|it| &it.violation) {
-            Some(Violation::Error(error)) => drop(self.error.get_or_insert(error.message.clone())),
-            Some(Violation::Claim(_)) => {}
-            None => {
-                self.n_unfinished += usize::from(!finding.complete);
-                return Some(finding);
+        let states_max = self.play.budget.states as usize;
+        let finding = self.run_checker(program, start, kind, claims, states_max);
+
+        let Some(counterexample) = &finding.counterexample else {
+            if !finding.complete {
+                self.n_unfinished += 1;
             }
+            return Some(finding);
+        };
+        if let Violation::Error(error) = &counterexample.violation {
+            self.error.get_or_insert(error.message.clone());
         }
         None
     }
@@ -217,7 +236,8 @@ impl Solver<'_> {
         &mut self,
         mut program: Program,
         start: &World,
-        (kind, claims): (ClaimKind, Vec<Expr>),
+        kind: &ClaimKind,
+        claims: Vec<Expr>,
         states_max: usize,
     ) -> Finding {
         let play = self.play;
@@ -236,6 +256,7 @@ impl Solver<'_> {
             span: play.span.clone(),
         });
         program.claims = claims.collect();
+
         let spec = SearchSpec {
             rules: Rules {
                 program: &program,
@@ -249,6 +270,7 @@ impl Solver<'_> {
             // These claims name actors in a way that the analysis of symmetry does not see.
             reduced: false,
         };
+
         // Most of these searches are over before a second thread would have started.
         let limits = ResourceLimits {
             threads: 1,
@@ -261,11 +283,27 @@ impl Solver<'_> {
     }
 }
 
+fn body_of(Formula(condition): &Formula) -> &Expr {
+    &condition.body
+}
+
+/// Returns the condition that `value` equals `expected` whenever `once` holds.
+fn implies_value(once: &Formula, value: &Formula, expected: &Value) -> Expr {
+    let is_other_moment = Expr::Not(body_of(once).clone().into());
+    let is_expected = binary(
+        Operator::Equal,
+        body_of(value).clone(),
+        Expr::Value(expected.clone()),
+    );
+    binary(Operator::Or, is_other_moment, is_expected)
+}
+
 fn binary(operator: Operator, left: Expr, right: Expr) -> Expr {
     Expr::Binary(operator, left.into(), right.into())
 }
 
-/// Returns the condition that `body` holds for this member.
+/// Returns the condition that `body` holds for this member. A quantifier binds the variable: for
+/// some `x`, `x` is the member and `body` holds.
 fn bind(play: &Play, body: Expr, member: Option<&Value>) -> Expr {
     let Some(member) = member else { return body };
     let members = match member {
