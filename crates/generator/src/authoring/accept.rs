@@ -30,7 +30,8 @@ pub fn find_outdated_sentences(scene: &Scene) -> Vec<OutdatedSentence> {
     for (index, source) in sentences.take(play.story.beats.len()).enumerate() {
         // An author may have added a register that has no label.
         let named = named_registers(&source.changes, play.rules());
-        let new = states.format_changes(index, &|it| play.has_label(it) || named.contains(&it));
+        let is_listed = |register| play.has_label(register) || named.contains(&register);
+        let new = states.format_changes(index, &is_listed);
         if new != source.sentence.changes {
             outdated.push(OutdatedSentence {
                 index,

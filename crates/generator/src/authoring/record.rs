@@ -15,7 +15,7 @@ use crate::simulation::world::{Rules, World};
 use crate::story::RawBeat;
 use crate::story::changes::StoryStates;
 use crate::story::record::{self, BeatScript, RecordError, RecordedBeat};
-use crate::story::sentences::{self, Moment};
+use crate::story::sentences;
 use crate::story::solve::find_run_for_story;
 use std::sync::Arc;
 
@@ -79,6 +79,7 @@ pub fn story_from_recorded_run(
     let (program, changed) = program_with_run_switches(play, run);
     let config = run_config_with_program(play, &program);
     let parts = split_events_at_stops(scene, play, config, run, stops)?;
+
     // A `find` continues an existing story. In a scene without one, the new story replaces it.
     let has_story = !story_source::story_sentences_from_source(scene).is_empty();
     let continues_story = |find: &RunQuery| has_story || find.is_dare;
@@ -86,16 +87,20 @@ pub fn story_from_recorded_run(
     let wordings = record::derive_scripts_from_recording(config, run_continues, &parts)?;
     let states = play_scripts(play, config, run_continues, &wordings);
 
-    let sentences = stops.iter().zip(wordings).enumerate();
-    let sentences = sentences.map(|(index, (stop, wording))| Sentence {
-        say: stop.say.clone(),
-        wording,
-        changes: states.as_ref().map_or(Vec::new(), |states| {
-            states.format_changes(index, &|it| play.has_label(it))
-        }),
-    });
+    let mut story = Vec::new();
+    for (index, (stop, wording)) in stops.iter().zip(wordings).enumerate() {
+        let changes = match &states {
+            Some(states) => states.format_changes(index, &|register| play.has_label(register)),
+            None => Vec::new(),
+        };
+        story.push(Sentence {
+            say: stop.say.clone(),
+            wording,
+            changes,
+        });
+    }
     Ok(Recording {
-        story: sentences.collect(),
+        story,
         changed_lines: changed,
     })
 }
@@ -109,7 +114,8 @@ fn play_scripts<'a>(
     run_continues: bool,
     scripts: &[BeatScript],
 ) -> Option<StoryStates<'a>> {
-    let story: Vec<RawBeat> = (scripts.iter())
+    let story: Vec<RawBeat> = scripts
+        .iter()
         .map(|script| record::placeholder_beat(&script.does, &script.until, &play.span))
         .collect();
     let reader = Reader::new(&play.span.source);
@@ -130,13 +136,13 @@ pub fn auto_narrated_stops(play: &Play, run: &RunLink) -> Result<Vec<RecordingSt
     let events = events_until(play, config, run, &run.clicks, run.now)?;
     let moments = sentences::describe_events(&play.words, config.rules, &events, None);
 
-    let stop = |moment: Moment| RecordingStop {
-        at: moment.time_ms,
-        clicks: None,
-        say: moment.sentence,
-    };
     let mut stops: Vec<RecordingStop> = Vec::new();
-    for next in moments.into_iter().map(stop) {
+    for moment in moments {
+        let next = RecordingStop {
+            at: moment.time_ms,
+            clicks: None,
+            say: moment.sentence,
+        };
         // A story cannot stop between two things that happen at the same moment.
         match stops.last_mut() {
             Some(last) if last.at == next.at => last.say += &format!(" {}", next.say),
@@ -226,14 +232,9 @@ pub fn run_from_url_or_opening(play: &Play, address: &str) -> RunLink {
 /// If the run does not belong to this scene.
 pub fn world_at_reader_position(play: &Play, run: &RunLink) -> Result<World, RecordError> {
     let (program, _) = program_with_run_switches(play, run);
-    Ok(replay_until(
-        play,
-        run_config_with_program(play, &program),
-        run,
-        &run.clicks,
-        run.now,
-    )?
-    .world)
+    let config = run_config_with_program(play, &program);
+    let timeline = replay_until(play, config, run, &run.clicks, run.now)?;
+    Ok(timeline.world)
 }
 
 /// Returns the events of a run with these clicks, up to `end_ms`.

@@ -54,30 +54,30 @@ pub(super) fn parse_source_sentences(scene: &Scene) -> Vec<SourceSentence> {
 }
 
 fn parse_scene_source(scene: &Scene) -> SceneSource {
-    let of_scene = |mut keys: TableReader<'_>| {
-        let mut scenes = keys
-            .take_table("scene")
-            .map(TableReader::into_table_entries)
-            .into_iter()
-            .flatten();
-        let (_, mut keys) = scenes.find(|(name, _)| name.value == scene.parsed.name)?;
-        Some(SceneSource {
-            keys: keys.unread_entry_spans(),
-            story: keys
-                .take_tables(SceneKey::Story.name())
-                .into_iter()
-                .filter_map(parse_source_sentence)
-                .collect(),
-        })
-    };
     // Errors have been reported when the scene was parsed.
-    toml_reader::parse(&scene.parsed.span.source, &mut Diagnostics::new(), of_scene)
-        .flatten()
-        .unwrap_or_default()
+    let mut ignored = Diagnostics::new();
+    let found = toml_reader::parse(&scene.parsed.span.source, &mut ignored, |file| {
+        find_scene_source(file, &scene.parsed.name)
+    });
+    found.flatten().unwrap_or_default()
+}
+
+fn find_scene_source(mut file: TableReader<'_>, scene_name: &str) -> Option<SceneSource> {
+    let scenes = file.take_table("scene")?.into_table_entries();
+    let (_, mut scene) = scenes
+        .into_iter()
+        .find(|(name, _)| name.value == scene_name)?;
+
+    let keys = scene.unread_entry_spans();
+    let sentences = scene.take_tables(SceneKey::Story.name()).into_iter();
+    Some(SceneSource {
+        keys,
+        story: sentences.filter_map(parse_source_sentence).collect(),
+    })
 }
 
 fn parse_source_sentence(mut keys: TableReader<'_>) -> Option<SourceSentence> {
-    let place = keys.span().clone();
+    let span = keys.span().clone();
     let spans = keys.unread_entry_spans();
 
     let say = keys.take_string("say")?;
@@ -96,10 +96,10 @@ fn parse_source_sentence(mut keys: TableReader<'_>) -> Option<SourceSentence> {
         sentence: Sentence {
             say: say.value,
             wording,
-            changes: changes.iter().map(|it| it.value.clone()).collect(),
+            changes: changes.iter().map(|change| change.value.clone()).collect(),
         },
         changes,
-        span: place,
+        span,
         keys: spans,
     })
 }
@@ -112,7 +112,8 @@ impl SourceSentence {
         let key = format_key(CHANGES, changes);
 
         let Some(index) = self.keys.iter().position(|(name, _)| name == CHANGES) else {
-            let end = (self.keys.last()).map_or(self.span.range.end, |(_, it)| it.range.end);
+            let last_key = self.keys.last().map_or(&self.span, |(_, span)| span);
+            let end = last_key.range.end;
             if is_inline {
                 return (source.span(end..end), format!(", {key}"));
             }
@@ -121,14 +122,27 @@ impl SourceSentence {
             return (source.span(end..end), format!("\n{key}"));
         };
 
-        let old = &self.keys[index].1;
-        match index.checked_sub(1) {
-            Some(previous) if changes.is_empty() && is_inline => {
-                let start = self.keys[previous].1.range.end;
-                (source.span(start..old.range.end), String::new())
-            }
-            _ => (old.clone(), key),
+        let (_, old) = &self.keys[index];
+        if changes.is_empty() && is_inline && index > 0 {
+            // The key is removed together with the comma before it.
+            let (_, previous) = &self.keys[index - 1];
+            return (
+                source.span(previous.range.end..old.range.end),
+                String::new(),
+            );
         }
+        (old.clone(), key)
+    }
+
+    /// Formats a new version of this sentence. Only `do`, `until` and `changes` are rewritten.
+    fn format_updated(&self, updated: &Sentence) -> String {
+        if self.sentence == *updated {
+            return self.span.source.text[self.span.range.clone()].to_string();
+        }
+
+        let say = self.written_keys(|name| name == "say").concat();
+        let others = self.written_keys(|name| !["say", "do", "until", CHANGES].contains(&name));
+        format_sentence_as_inline_table(say, updated, others)
     }
 
     /// Returns the keys whose names are selected, with their values, as they are written.
@@ -152,15 +166,15 @@ pub fn edit_to_set_story(scene: &Scene, story: &[Sentence]) -> Result<TextEdit, 
     let scene_source = parse_scene_source(scene);
     let source = &scene.parsed.span.source;
 
-    if let Some((place, start)) = scene_source.key_span_and_list_offset(SceneKey::Story.name()) {
+    if let Some((span, start)) = scene_source.key_span_and_list_offset(SceneKey::Story.name()) {
         let text = rewrite_sentence_list(
             &source.text,
-            start..place.range.end,
+            start..span.range.end,
             &scene_source.story,
             story,
         );
-        let key = &source.text[place.range.start..start];
-        return Ok((place.clone(), format!("{key}{text}")));
+        let key = &source.text[span.range.start..start];
+        return Ok((span.clone(), format!("{key}{text}")));
     }
     // There are sentences, but no list that could be rewritten in place.
     if !scene_source.story.is_empty() {
@@ -201,9 +215,9 @@ pub fn edit_to_set_labels(
         .collect();
     let list = format!("[{}]", labels.join(", "));
     match scene_source.key_span_and_list_offset(key) {
-        Some((place, start)) => {
-            let key = &place.source.text[place.range.start..start];
-            Ok(Some((place.clone(), format!("{key}{list}"))))
+        Some((span, start)) => {
+            let key = &span.source.text[span.range.start..start];
+            Ok(Some((span.clone(), format!("{key}{list}"))))
         }
         None if labels.is_empty() => Ok(None),
         None => scene_source
@@ -218,34 +232,32 @@ impl SceneSource {
         self.keys
             .iter()
             .find(|(known, _)| known == name)
-            .map(|(_, place)| place)
+            .map(|(_, span)| span)
     }
 
     /// Returns the span of a key with its list, and the offset of the list's `[`.
     fn key_span_and_list_offset(&self, name: &str) -> Option<(&Span, usize)> {
-        let place = self.key_span(name)?;
-        let start = place.source.text[place.range.clone()].find('[')?;
-        Some((place, place.range.start + start))
+        let span = self.key_span(name)?;
+        let start = span.source.text[span.range.clone()].find('[')?;
+        Some((span, span.range.start + start))
     }
 
     /// Returns the edit that adds a line after the last key of the scene.
     fn edit_to_append_line(&self, scene: &Scene, line: &str) -> Result<TextEdit, String> {
         let source = &scene.parsed.span.source;
-        let last = self.keys.iter().map(|(_, place)| place.range.end).max();
-        let rest = last.map(|last| source.text[last..].lines().next().unwrap_or_default());
-        match (last, rest) {
+        if let Some(keys_end) = self.keys.iter().map(|(_, span)| span.range.end).max() {
+            let rest_of_line = source.text[keys_end..].lines().next().unwrap_or_default();
             // A `,` or `}` after the last key means an inline table, which has no lines of its own.
-            (Some(last), Some(rest)) if !rest.trim_start().starts_with([',', '}']) => {
-                let end = last + rest.len();
-                Ok((source.span(end..end), format!("\n{line}")))
-            }
-            _ => {
-                let name = &scene.parsed.name;
-                Err(format!(
-                    "put the keys of this scene under a `[scene.{name}]` header first"
-                ))
+            if !rest_of_line.trim_start().starts_with([',', '}']) {
+                let line_end = keys_end + rest_of_line.len();
+                return Ok((source.span(line_end..line_end), format!("\n{line}")));
             }
         }
+
+        let name = &scene.parsed.name;
+        Err(format!(
+            "put the keys of this scene under a `[scene.{name}]` header first"
+        ))
     }
 }
 
@@ -259,42 +271,37 @@ fn rewrite_sentence_list(
 ) -> String {
     let mut list = String::from("[");
     // The end of the last old sentence that was reused, and the index of its old successor.
-    let mut end = old_range.start + 1;
-    let mut next = Some(0);
+    let mut reused_end = old_range.start + "[".len();
+    let mut successor = Some(0);
     let mut unused: Vec<usize> = (0..old.len()).collect();
 
     for (index, sentence) in story.iter().enumerate() {
         let has_same_text = |old_index: &usize| old[*old_index].sentence.say == sentence.say;
-        let known = unused
-            .iter()
-            .position(has_same_text)
-            .map(|old_index| unused.remove(old_index));
-        match known.map(|old_index| &old[old_index].span.range) {
-            Some(place) if known == next => list.push_str(&text[end..place.start]),
-            _ => list.push_str(if index == 0 { "\n  " } else { ",\n  " }),
+        let separator = if index == 0 { "\n  " } else { ",\n  " };
+        let Some(position) = unused.iter().position(has_same_text) else {
+            let say = format!("say = {}", to_toml_string_literal(&sentence.say));
+            list.push_str(separator);
+            list.push_str(&format_sentence_as_inline_table(say, sentence, Vec::new()));
+            successor = None;
+            continue;
+        };
+
+        let old_index = unused.remove(position);
+        let reused = &old[old_index];
+        if successor == Some(old_index) {
+            list.push_str(&text[reused_end..reused.span.range.start]);
+        } else {
+            list.push_str(separator);
         }
+        list.push_str(&reused.format_updated(sentence));
 
-        list.push_str(&match known.map(|old_index| &old[old_index]) {
-            Some(line) if line.sentence == *sentence => text[line.span.range.clone()].to_string(),
-            Some(line) => format_sentence_as_inline_table(
-                line.written_keys(|name| name == "say").concat(),
-                sentence,
-                line.written_keys(|name| !["say", "do", "until", CHANGES].contains(&name)),
-            ),
-            None => format_sentence_as_inline_table(
-                format!("say = {}", to_toml_string_literal(&sentence.say)),
-                sentence,
-                vec![],
-            ),
-        });
-
-        next = known.map(|old_index| old_index + 1);
-        end = known.map_or(end, |old_index| old[old_index].span.range.end);
+        successor = Some(old_index + 1);
+        reused_end = reused.span.range.end;
     }
 
     // If the last sentence is still the last, the text after it is kept, with its comments.
-    if !old.is_empty() && next == Some(old.len()) {
-        list + &text[end..old_range.end]
+    if !old.is_empty() && successor == Some(old.len()) {
+        list + &text[reused_end..old_range.end]
     } else {
         list + ",\n]"
     }
@@ -318,7 +325,10 @@ fn format_sentence_as_inline_table(
 
 /// Formats a key whose value is a string or a list of strings.
 fn format_key(name: &str, texts: &[String]) -> String {
-    let texts: Vec<String> = texts.iter().map(|it| to_toml_string_literal(it)).collect();
+    let texts: Vec<String> = texts
+        .iter()
+        .map(|text| to_toml_string_literal(text))
+        .collect();
     match &texts[..] {
         [one] => format!("{name} = {one}"),
         all => format!("{name} = [{}]", all.join(", ")),

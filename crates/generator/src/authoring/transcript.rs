@@ -10,33 +10,22 @@ use crate::scene::play::Play;
 use crate::scene::run::Run;
 use crate::simulation::story_timing::will_be_lost_on_arrival;
 use crate::simulation::world::{Envelope, World};
-use crate::story::record::{BeatScript, EventPhrase, phrase_for_event};
+use crate::story::record::{BeatScript, phrase_for_event};
 use crate::story::sentences::describe_event;
 
 /// Lists the variants of an exercise: the state of each, and its answers with their reasons.
 pub fn format_variants(scene: &Scene) -> String {
-    let Some(play) = scene.play().filter(|_| scene.parsed.exercise.is_some()) else {
+    let (Some(play), Some(_)) = (scene.play(), &scene.parsed.exercise) else {
         return String::new();
     };
     if scene.exercise_variants().is_empty() {
         return "    no variants yet; build the deck to generate them\n".to_string();
     }
+
     let mut text = String::new();
     for (number, variant) in (1..).zip(scene.exercise_variants()) {
         text.push_str(&format!("{number:>2}. {}\n", strip_tags(&variant.ask)));
-        for (id, name) in play.rules().actor_names() {
-            let state = &variant.world.actors[id];
-            let registers = play.rules().role(id).registers.iter().zip(&state.registers);
-            let values = registers.map(|(register, value)| {
-                let value = format::format_value(&play.program, &play.cluster, value);
-                format!("{} {value}", register.name)
-            });
-            let values = values.chain((!state.alive).then(|| "crashed".to_string()));
-            text.push_str(&format!(
-                "      {name}: {}\n",
-                values.collect::<Vec<_>>().join("; ")
-            ));
-        }
+        text.push_str(&format_actor_states(play, &variant.world));
         for part in &variant.parts {
             let answer = match &part.solution {
                 Solution::Possible(true) => "yes",
@@ -49,6 +38,26 @@ pub fn format_variants(scene: &Scene) -> String {
         for run in &variant.runs {
             text.push_str(&format!("      run: {}\n", run.sentences.join(" ")));
         }
+    }
+    text
+}
+
+/// Returns a line for each actor, with the values of its registers.
+fn format_actor_states(play: &Play, world: &World) -> String {
+    let mut text = String::new();
+    for (actor, name) in play.rules().actor_names() {
+        let state = &world.actors[actor];
+        let registers = &play.rules().role(actor).registers;
+
+        let mut entries = Vec::new();
+        for (register, value) in registers.iter().zip(&state.registers) {
+            let value = format::format_value(&play.program, &play.cluster, value);
+            entries.push(format!("{} {value}", register.name));
+        }
+        if !state.alive {
+            entries.push("crashed".to_string());
+        }
+        text.push_str(&format!("      {name}: {}\n", entries.join("; ")));
     }
     text
 }
@@ -76,14 +85,15 @@ pub fn format_transcript(run: &Run) -> String {
 
         for event in play.story.events_of_beat(index) {
             if let Some(description) = describe_event(&play.words, play.rules(), event) {
-                let phrase = phrase_for_event(play.rules(), event)
-                    .filter(|_| !play.is_scripted())
-                    .map_or(String::new(), |it| format!("  `{}`", it.text));
+                let phrase = match phrase_for_event(play.rules(), event) {
+                    Some(phrase) if !play.is_scripted() => format!("  `{}`", phrase.text),
+                    _ => String::new(),
+                };
                 text.push_str(&format!("      - {description}{phrase}\n"));
             }
         }
 
-        for entry in states.format_changes(index, &|it| play.has_label(it)) {
+        for entry in states.format_changes(index, &|register| play.has_label(register)) {
             text.push_str(&format!("      changes {entry}\n"));
         }
 
@@ -91,7 +101,7 @@ pub fn format_transcript(run: &Run) -> String {
         let flying: Vec<String> = world
             .flying
             .iter()
-            .map(|one| describe_message_in_flight(play, world, one))
+            .map(|envelope| describe_message_in_flight(play, world, envelope))
             .collect();
         if !flying.is_empty() {
             text.push_str(&format!("      on the way: {}\n", flying.join("; ")));
@@ -120,28 +130,22 @@ fn describe_message_in_flight(play: &Play, world: &World, envelope: &Envelope) -
 
 /// Returns the TOML for a first draft of a story, made of the sentences of the protocol.
 pub fn draft_story_toml(play: &Play) -> String {
-    let beats = play.story.beats.iter().enumerate().map(|(index, beat)| {
-        let phrases = play
-            .story
-            .events_of_beat(index)
-            .iter()
-            .filter_map(|event| phrase_for_event(play.rules(), event));
-
+    let mut story = Vec::new();
+    for (index, beat) in play.story.beats.iter().enumerate() {
         // Clicks and faults go into `do`, and everything that follows from them into `until`.
-        let (does, until): (Vec<EventPhrase>, _) = phrases.partition(|phrase| phrase.is_manual);
-        let texts =
-            |phrases: Vec<EventPhrase>| phrases.into_iter().map(|phrase| phrase.text).collect();
-        Sentence {
-            say: beat.text.clone(),
-            wording: BeatScript {
-                does: texts(does),
-                until: texts(until),
-            },
-            changes: Vec::new(),
+        let mut wording = BeatScript::default();
+        for event in play.story.events_of_beat(index) {
+            match phrase_for_event(play.rules(), event) {
+                Some(phrase) if phrase.is_manual => wording.does.push(phrase.text),
+                Some(phrase) => wording.until.push(phrase.text),
+                None => {}
+            }
         }
-    });
-    format!(
-        "{}\n",
-        story_source::format_story_as_toml(&beats.collect::<Vec<Sentence>>())
-    )
+        story.push(Sentence {
+            say: beat.text.clone(),
+            wording,
+            changes: Vec::new(),
+        });
+    }
+    format!("{}\n", story_source::format_story_as_toml(&story))
 }
