@@ -21,8 +21,8 @@ pub use crate::deck::columns::Group;
 use crate::deck::caption::{Caption, CaptionContext};
 use crate::deck::image::Image;
 use crate::deck::settings::Settings;
+use crate::deck::slides::Slide;
 use crate::deck::slides::slide_scenes::SceneNames;
-use crate::deck::slides::{Slide, Slides};
 use crate::diagnostic::{Diagnostic, Diagnostics, Source};
 use crate::table::toml_reader::Spanned;
 use crate::table::tsv::Cell;
@@ -49,12 +49,14 @@ impl Deck {
     /// page. Without one, it becomes plain text.
     pub fn change_links_to_other_decks(&mut self, change: &dyn Fn(&str, &str) -> Option<String>) {
         let change = |target: &str| {
-            let path = target.strip_prefix("../").and_then(|it| it.split_once('/'));
-            path.map_or_else(
-                || Some(target.to_string()),
-                |(folder, page)| change(folder, page),
-            )
+            if let Some(path) = target.strip_prefix("../")
+                && let Some((folder, page)) = path.split_once('/')
+            {
+                return change(folder, page);
+            }
+            Some(target.to_string())
         };
+
         self.footer.change_links(&change);
         for slide in &mut self.slides {
             let lines = [&mut slide.title, &mut slide.headline, &mut slide.question];
@@ -78,28 +80,27 @@ pub fn parse_deck(
     diagnostics: &mut Diagnostics,
 ) -> Option<Deck> {
     let slides = slides::parse_slides(slides, scenes, captions, has_numbered_pages, diagnostics);
-    let Slides {
-        visible: slides,
-        hidden_scenes,
-    } = slides;
     let settings = settings?;
 
-    let footer = settings
-        .footer
-        .as_ref()
-        .map(|it| render_footer(it, captions, diagnostics));
-    let logo = settings
-        .logo
-        .as_ref()
-        .and_then(|it| logo_css(it, captions, diagnostics));
+    let footer = match &settings.footer {
+        Some(text) => render_footer(text, captions, diagnostics),
+        None => Caption::default(),
+    };
+    let logo = match &settings.logo {
+        Some(name) => logo_css(name, captions, diagnostics).unwrap_or_default(),
+        None => String::new(),
+    };
+
+    if slides.visible.is_empty() {
+        return None;
+    }
     Some(Deck {
         settings,
-        slides,
-        hidden_scenes,
-        footer: footer.unwrap_or_default(),
-        logo: logo.unwrap_or_default(),
+        slides: slides.visible,
+        hidden_scenes: slides.hidden_scenes,
+        footer,
+        logo,
     })
-    .filter(|it| !it.slides.is_empty())
 }
 
 fn render_footer(

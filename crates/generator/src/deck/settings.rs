@@ -150,10 +150,11 @@ fn parse_settings_table(
     let language = keys.take_string("language");
     let author = keys.take_string("author");
     let theme = keys.take_string("theme");
-    let (logo, footer) = (keys.take_string("logo"), keys.take_string("footer"));
+    let logo = keys.take_string("logo");
+    let footer = keys.take_string("footer");
     let macros = keys
         .take_string("macros")
-        .map(|it| parse_macros(reader, &it));
+        .map(|text| parse_macros(reader, &text));
     let change = keys.take_bool("change");
     // The key is taken even if it is missing, so that it can be suggested for a misspelt one.
     let has_stories = !keys.contains_key("stories") | keys.take_bool("stories");
@@ -161,11 +162,8 @@ fn parse_settings_table(
     let address = address.map(|address| parse_deck_url(reader, &address));
 
     if let Some(span) = keys.take_value_span("strict-weight") {
-        reader.warning(
-            &span,
-            "`strict-weight` no longer has any effect",
-            "remove this line",
-        );
+        let message = "`strict-weight` no longer has any effect";
+        reader.warning(&span, message, "remove this line");
     }
 
     let roles = keys
@@ -183,10 +181,8 @@ fn parse_settings_table(
     SlideSchema::take(&mut keys);
     keys.report_unknown_keys();
 
-    for text in [&title, &description, &author, &footer]
-        .into_iter()
-        .flatten()
-    {
+    let repeated_texts = [&title, &description, &author, &footer];
+    for text in repeated_texts.into_iter().flatten() {
         check_length(reader, text);
     }
     if let Some(language) = &language {
@@ -234,11 +230,13 @@ fn parse_value_setting(
         }
         StringOrTable::String(style) => (None, Some(style)),
         StringOrTable::Table(mut keys) => {
-            let taken = (keys.take_string("name"), keys.take_string("colour"));
+            let name = keys.take_string("name");
+            let style = keys.take_string("colour");
             keys.report_unknown_keys();
-            taken
+            (name, style)
         }
     };
+
     if let Some(name) = &name
         && !(1..=NAME_MAX).contains(&name.value.trim().chars().count())
     {
@@ -337,14 +335,10 @@ fn parse_role_settings(role: Spanned<String>, mut keys: TableReader<'_>) -> Role
     }
 }
 
-fn check_theme_exists(
-    reader: &Reader,
-    Spanned { value, span: place }: &Spanned<String>,
-    themes: &[&str],
-) {
+fn check_theme_exists(reader: &Reader, Spanned { value, span }: &Spanned<String>, themes: &[&str]) {
     if !themes.contains(&value.as_str()) {
         let remedy = suggest::unknown_name_help(value, themes.iter().copied());
-        reader.error(place, format!("unknown theme `{value}`"), remedy);
+        reader.error(span, format!("unknown theme `{value}`"), remedy);
     }
 }
 
@@ -370,7 +364,8 @@ fn check_language_supported(reader: &Reader, tag: &Spanned<String>, languages: &
 /// script, an optional region and optional variants, and finally extensions.
 pub fn is_language_tag(tag: &str) -> bool {
     let subtags: Vec<&str> = tag.split('-').collect();
-    let (language, rest) = (subtags[0], &subtags[1..]);
+    let language = subtags[0];
+    let rest = &subtags[1..];
     let is_long = |subtag: &str| subtag.len() > 1;
 
     if !subtags.iter().all(|subtag| is_language_subtag(subtag))

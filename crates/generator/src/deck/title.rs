@@ -19,24 +19,34 @@ pub fn derive_title(
     diagnostics: &mut Diagnostics,
 ) -> String {
     let rows = parse_raw_slides(table, files);
-    let first = rows.iter().find(|row| !row.is_hidden);
-    let columns = [SlideColumn::Title, SlideColumn::Headline];
-    let texts = columns.iter().filter_map(|it| first?.non_empty_cell(*it));
-    if let Some(title) = texts.map(to_plain_text).find(|it| !it.is_empty()) {
-        return title;
+    let Some(first) = rows.iter().find(|row| !row.is_hidden) else {
+        return title_from_file_name(&table.path);
+    };
+
+    for column in [SlideColumn::Title, SlideColumn::Headline] {
+        if let Some(title) = first.non_empty_cell(column).map(to_plain_text)
+            && !title.is_empty()
+        {
+            return title;
+        }
     }
 
-    let file = table.path.rsplit('/').next().unwrap_or_default();
-    let stem = file.rsplit_once('.').map_or(file, |(stem, _)| stem);
-    let mut letters = stem.chars().map(|it| if it == '_' { ' ' } else { it });
-    let capital = letters.next().unwrap_or('?').to_uppercase();
-    let title: String = capital.chain(letters).collect();
-    if let Some(first) = first {
-        let message = format!("the deck has no title, so its cover says “{title}”");
-        let help = "give this row a title, or write `title = \"…\"` in deck.toml";
-        diagnostics.push(Diagnostic::warning(first.span.clone(), message).help(help));
-    }
+    let title = title_from_file_name(&table.path);
+    let message = format!("the deck has no title, so its cover says “{title}”");
+    let help = "give this row a title, or write `title = \"…\"` in deck.toml";
+    diagnostics.push(Diagnostic::warning(first.span.clone(), message).help(help));
     title
+}
+
+/// Turns `talks/our_talk.tsv` into `Our talk`.
+fn title_from_file_name(path: &str) -> String {
+    let file = path.rsplit('/').next().unwrap_or_default();
+    let stem = file.rsplit_once('.').map_or(file, |(stem, _)| stem);
+    let words = stem.replace('_', " ");
+
+    let mut letters = words.chars();
+    let capital = letters.next().unwrap_or('?').to_uppercase();
+    capital.chain(letters).collect()
 }
 
 fn to_plain_text(cell: &str) -> String {

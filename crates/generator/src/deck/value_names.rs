@@ -6,7 +6,9 @@ use crate::table::translation::Translation;
 
 /// The values that have a display name.
 #[derive(Clone, Debug, Default)]
-pub struct ValueNames(Vec<NamedValue>);
+pub struct ValueNames {
+    values: Vec<NamedValue>,
+}
 
 #[derive(Clone, Debug)]
 struct NamedValue {
@@ -18,35 +20,39 @@ struct NamedValue {
 impl ValueNames {
     /// Collects the names for a deck in the language of `translation`, if there is one.
     pub fn new(settings: &[ValueSetting], translation: Option<&Translation>) -> ValueNames {
-        let named = settings.iter().filter_map(|setting| {
-            let (mut text, mut name) =
-                (setting.word.value.replace('_', " "), setting.name.clone()?);
+        let mut values = Vec::new();
+        for setting in settings {
+            let Some(mut name) = setting.name.clone() else {
+                continue;
+            };
+            let mut text = setting.word.value.replace('_', " ");
             if let Some(translation) = translation {
                 text = translation.translate_if_available(&text);
                 name = translation.translate(&name);
             }
-            (!text.is_empty()).then(|| NamedValue {
-                text: text.to_lowercase(),
-                name,
-            })
-        });
-        let mut named: Vec<NamedValue> = named.collect();
+            if !text.is_empty() {
+                let text = text.to_lowercase();
+                values.push(NamedValue { text, name });
+            }
+        }
+
         // `add 10` must be found before `add`.
-        named.sort_by_key(|value| std::cmp::Reverse(value.text.len()));
-        ValueNames(named)
+        values.sort_by_key(|value| std::cmp::Reverse(value.text.len()));
+        ValueNames { values }
     }
 
     /// Whether no value has a name.
     pub fn is_empty(&self) -> bool {
-        self.0.is_empty()
+        self.values.is_empty()
     }
 
     /// Returns the name for a text that is just a value, in any case.
     pub fn find(&self, text: &str) -> Option<&str> {
-        let value = self
-            .0
-            .iter()
-            .find(|value| value.text == text.replace(['_', '\u{a0}'], " ").to_lowercase())?;
+        if self.is_empty() {
+            return None;
+        }
+        let wanted = text.replace(['_', '\u{a0}'], " ").to_lowercase();
+        let value = self.values.iter().find(|value| value.text == wanted)?;
         Some(&value.name)
     }
 
@@ -99,18 +105,27 @@ impl ValueNames {
     pub fn replace_in(&self, text: &str) -> String {
         let mut replaced = String::new();
         let mut rest = text;
-        while let Some(letter) = rest.chars().next() {
-            let is_word_start = !text[..text.len() - rest.len()].ends_with(char::is_alphanumeric);
-            let found = self.0.iter().filter(|_| is_word_start).find_map(|value| {
-                let (start, after) = rest.split_at_checked(value.text.len())?;
-                let is_whole =
-                    start.to_lowercase() == value.text && !after.starts_with(char::is_alphanumeric);
-                is_whole.then_some((value.name.as_str(), after))
-            });
-            let (shown, after) = found.unwrap_or_else(|| rest.split_at(letter.len_utf8()));
-            replaced += shown;
-            rest = after;
+        while let Some(character) = rest.chars().next() {
+            let before = &text[..text.len() - rest.len()];
+            let is_word_start = !before.ends_with(char::is_alphanumeric);
+            if is_word_start && let Some(value) = self.value_at_start_of(rest) {
+                replaced.push_str(&value.name);
+                rest = &rest[value.text.len()..];
+            } else {
+                replaced.push(character);
+                rest = &rest[character.len_utf8()..];
+            }
         }
         replaced
+    }
+
+    /// Returns the longest value that makes up the first words of a text.
+    fn value_at_start_of(&self, text: &str) -> Option<&NamedValue> {
+        self.values.iter().find(|value| {
+            let Some((start, after)) = text.split_at_checked(value.text.len()) else {
+                return false;
+            };
+            start.to_lowercase() == value.text && !after.starts_with(char::is_alphanumeric)
+        })
     }
 }

@@ -84,7 +84,7 @@ impl TreeBuilder {
     /// Ends the innermost element of running text with this tag, if one is open.
     pub fn close_inline(&mut self, tag: &str) {
         self.flush_spaces();
-        if let Some(index) = self.interrupted.iter().rposition(|it| it.tag() == tag) {
+        if let Some(index) = self.interrupted.iter().rposition(|kind| kind.tag() == tag) {
             self.interrupted.remove(index);
         } else if self.is_open(tag) {
             self.interrupt_while(|kind| kind.tag() != tag);
@@ -108,7 +108,11 @@ impl TreeBuilder {
     /// Ends a footnote, which has been opened as a quotation.
     pub fn close_footnote(&mut self, number: usize) {
         self.close_block();
-        let content = self.nodes.pop().map(|it| it.children).unwrap_or_default();
+        let content = self
+            .nodes
+            .pop()
+            .map(|quote| quote.children)
+            .unwrap_or_default();
         self.nodes.extend(blocks::build_footnote(number, content));
     }
 
@@ -129,11 +133,18 @@ impl TreeBuilder {
     }
 
     fn push_words(&mut self, words: &str) {
+        // Any kind of running text will do here.
         self.prepare_for(&Kind::SoftBreak);
         let first_child = self.open.last().map_or(0, |(_, start)| *start);
-        match self.nodes[first_child..].last_mut().map(|it| &mut it.kind) {
+        match self.nodes[first_child..]
+            .last_mut()
+            .map(|node| &mut node.kind)
+        {
             Some(Kind::Text(before)) => before.push_str(words),
-            _ => (self.nodes).push(Node::new(Kind::Text(words.to_string()), Vec::new())),
+            _ => {
+                let text = Kind::Text(words.to_string());
+                self.nodes.push(Node::new(text, Vec::new()));
+            }
         }
     }
 
@@ -156,8 +167,11 @@ impl TreeBuilder {
         }
     }
 
+    /// Closes open elements from the innermost, and remembers them so that they can be resumed.
     fn interrupt_while(&mut self, is_interrupted: impl Fn(&Kind) -> bool) {
-        while let Some((kind, _)) = self.open.last().filter(|(kind, _)| is_interrupted(kind)) {
+        while let Some((kind, _)) = self.open.last()
+            && is_interrupted(kind)
+        {
             self.interrupted.insert(0, kind.clone());
             self.close_last();
         }
@@ -188,12 +202,12 @@ impl TreeBuilder {
 
     fn is_open(&self, tag: &str) -> bool {
         let open = self.open.iter().map(|(kind, _)| kind);
-        open.chain(&self.interrupted).any(|it| it.tag() == tag)
+        open.chain(&self.interrupted).any(|kind| kind.tag() == tag)
     }
 
     fn last_child(&self) -> Option<&Kind> {
         let first_child = self.open.last().map_or(0, |(_, start)| *start);
-        self.nodes[first_child..].last().map(|it| &it.kind)
+        self.nodes[first_child..].last().map(|node| &node.kind)
     }
 
     fn is_at_line_start(&self) -> bool {

@@ -6,7 +6,7 @@ use crate::deck::caption::tags::HtmlTag;
 use crate::deck::caption::{formulas, links};
 use crate::deck::markdown;
 use crate::deck::markdown::as_typed::{starts_with_amount, up_to_closing_parenthesis};
-use crate::deck::markdown::foreign_markup::{self, MarkupWarning};
+use crate::deck::markdown::foreign_markup;
 use crate::deck::markdown::markers;
 use crate::diagnostic::suggest;
 use pulldown_cmark::{Event, LinkType, Tag, TagEnd};
@@ -23,8 +23,10 @@ pub struct Checker {
     pub depth: usize,
     /// The inline HTML tags that are currently open, with their ranges.
     open_tags: Vec<(&'static str, Range<usize>)>,
-    /// The offsets of the last `$` and the last `![` that the parser has left as plain text.
-    unparsed_markers: [Option<usize>; 2],
+    /// The offset of the last `$` that the parser has left as plain text.
+    unparsed_dollar: Option<usize>,
+    /// The same for the last `![`.
+    unparsed_image_start: Option<usize>,
     /// The offset at which the last table cell ended.
     cell_end: usize,
     /// Whether there is a warning about the lines of the text. Its remedy applies to all of them.
@@ -46,7 +48,9 @@ impl Checker {
                 Some(HtmlTag::RoleStart(role)) => input.context.roles.classes.contains_key(role),
                 // A tag counts as markup only if it has a partner. A lone `<b>` stays text.
                 Some(HtmlTag::Start(tag)) => input.text[range.end..].contains(&format!("</{tag}>")),
-                Some(HtmlTag::End(tag)) => self.open_tags.last().is_some_and(|it| it.0 == tag),
+                Some(HtmlTag::End(tag)) => {
+                    self.open_tags.last().is_some_and(|(open, _)| *open == tag)
+                }
                 None => false,
             },
 
@@ -193,43 +197,55 @@ impl Checker {
     /// Reports formulas and images that the parser has not recognized, because readers would see
     /// them as they are written.
     fn check_malformed_math_and_images(&mut self, input: &mut Input<'_>, range: Range<usize>) {
-        let text = input.text;
-        let [dollar, image] = &mut self.unparsed_markers;
         // The parser emits a delimiter that it could not match as a text event of its own.
-
-        match &text[range.clone()] {
-            "$" if !text[..range.start].ends_with('\\')
-                && !markdown::is_dollar_escaped_by_fillers(text, range.clone()) =>
-            {
-                let Some(start) = dollar.replace(range.start) else {
-                    return;
-                };
-                // Without a sign of LaTeX between them, two dollar signs are probably just prices.
-                if text[start..range.start].contains(['\\', '{', '^']) {
-                    *dollar = None;
-                    let help = "leave no space just inside the `$` signs, and close every `{`; \
-                                for a dollar sign, write `\\$`";
-                    input.report_error(start..range.end, "cannot parse this formula", help);
-                }
-            }
-            "![" => *image = Some(range.start),
-            "]" => {
-                let name = text[range.end..]
-                    .strip_prefix('(')
-                    .and_then(up_to_closing_parenthesis);
-                let (Some(start), Some(name)) = (image.take(), name) else {
-                    return;
-                };
-                let title_start = name.find(" \"").filter(|at| name[..*at].contains(' '));
-                let (file, title) = name.split_at(title_start.unwrap_or(name.len()));
-                if file.contains(' ') {
-                    let message = format!("the file name `{file}` contains a space");
-                    let help = format!("write `(<{file}>{title})`, or rename the file");
-                    // The 2 is for the parentheses around the name.
-                    input.report_error(start..range.end + name.len() + 2, message, help);
-                }
-            }
+        match &input.text[range.clone()] {
+            "$" => self.check_unparsed_dollar(input, range),
+            "![" => self.unparsed_image_start = Some(range.start),
+            "]" => self.check_unparsed_image(input, range.end),
             _ => {}
+        }
+    }
+
+    /// Reports a dollar sign that seems to end a formula which the previous one began.
+    fn check_unparsed_dollar(&mut self, input: &mut Input<'_>, range: Range<usize>) {
+        let text = input.text;
+        let is_escaped = text[..range.start].ends_with('\\')
+            || markdown::is_dollar_escaped_by_fillers(text, range.clone());
+        if is_escaped {
+            return;
+        }
+        let Some(start) = self.unparsed_dollar.replace(range.start) else {
+            return;
+        };
+
+        // Without a sign of LaTeX between them, two dollar signs are probably just prices.
+        if text[start..range.start].contains(['\\', '{', '^']) {
+            self.unparsed_dollar = None;
+            let help = "leave no space just inside the `$` signs, and close every `{`; \
+                        for a dollar sign, write `\\$`";
+            input.report_error(start..range.end, "cannot parse this formula", help);
+        }
+    }
+
+    /// Reports an image that has stayed text because of a space in its file name.
+    fn check_unparsed_image(&mut self, input: &mut Input<'_>, alt_end: usize) {
+        let Some(start) = self.unparsed_image_start.take() else {
+            return;
+        };
+        let after_parenthesis = input.text[alt_end..].strip_prefix('(');
+        let Some(target) = after_parenthesis.and_then(up_to_closing_parenthesis) else {
+            return;
+        };
+
+        let title_start = target
+            .find(" \"")
+            .filter(|offset| target[..*offset].contains(' '));
+        let (file, title) = target.split_at(title_start.unwrap_or(target.len()));
+        if file.contains(' ') {
+            let message = format!("the file name `{file}` contains a space");
+            let help = format!("write `(<{file}>{title})`, or rename the file");
+            let end = alt_end + target.len() + "()".len();
+            input.report_error(start..end, message, help);
         }
     }
 
@@ -239,23 +255,7 @@ impl Checker {
             Some(HtmlTag::LineBreak) => {}
             Some(HtmlTag::Start(tag)) => self.open_tags.push((tag, range)),
             Some(HtmlTag::RoleStart(class)) => {
-                let roles = input.context.roles;
-                // An incomplete list may lack the role only because its declaration has an error.
-                if roles.is_complete && !roles.classes.contains_key(class) {
-                    let remedy =
-                        suggest::unknown_name_help(class, roles.classes.keys().map(String::as_str));
-                    let message = format!("unknown role `{class}`");
-                    // Unless it is a typo, the class comes from somebody else's style sheet.
-                    if remedy
-                        .instead
-                        .as_ref()
-                        .is_some_and(|fix| fix.meant.is_some())
-                    {
-                        input.report_error(range.clone(), message, remedy);
-                    } else {
-                        input.report_warning(range.clone(), message, remedy);
-                    }
-                }
+                check_role_exists(input, class, range.clone());
                 self.open_tags.push(("span", range));
             }
             Some(HtmlTag::End(tag)) => {
@@ -281,7 +281,8 @@ impl Checker {
 
     /// Reports the tags that are still open at the end of a paragraph, and resets its state.
     pub fn report_unclosed_tags_and_reset(&mut self, input: &mut Input<'_>) {
-        self.unparsed_markers = [None; 2];
+        self.unparsed_dollar = None;
+        self.unparsed_image_start = None;
         for (tag, range) in std::mem::take(&mut self.open_tags) {
             let message = match tag {
                 "span" => "this span is never closed".to_string(),
@@ -300,20 +301,32 @@ pub fn warn_about_other_tools_markup(input: &mut Input<'_>, range: Range<usize>)
     let text = input.text;
     // Only the cells of slides are pasted from other programs line by line.
     let has_lines = input.kind != TextKind::Line && input.context.preserves_line_breaks;
-    let line = has_lines.then(|| foreign_markup::detect_unsupported_line_markup(text, range.start));
-
-    for warning in
-        line.flatten()
-            .into_iter()
-            .chain(foreign_markup::detect_unsupported_inline_markup(
-                text, range,
-            ))
+    if has_lines
+        && let Some(warning) = foreign_markup::detect_unsupported_line_markup(text, range.start)
     {
-        let MarkupWarning {
-            range,
-            message,
-            help,
-        } = warning;
+        input.report_warning(warning.range, warning.message, warning.help);
+    }
+
+    for warning in foreign_markup::detect_unsupported_inline_markup(text, range) {
+        input.report_warning(warning.range, warning.message, warning.help);
+    }
+}
+
+/// Reports a span whose class is not a role of the deck.
+fn check_role_exists(input: &mut Input<'_>, class: &str, range: Range<usize>) {
+    let roles = input.context.roles;
+    // An incomplete list may lack the role only because its declaration has an error.
+    if !roles.is_complete || roles.classes.contains_key(class) {
+        return;
+    }
+
+    let message = format!("unknown role `{class}`");
+    let help = suggest::unknown_name_help(class, roles.classes.keys().map(String::as_str));
+    // Unless it is a typo, the class comes from somebody else's style sheet.
+    let is_typo = help.instead.as_ref().is_some_and(|fix| fix.meant.is_some());
+    if is_typo {
+        input.report_error(range, message, help);
+    } else {
         input.report_warning(range, message, help);
     }
 }

@@ -75,10 +75,12 @@ fn highlight_protocol(code: &str, roles: &CaptionRoles) -> Vec<String> {
     // The highlighter takes ranges of a source, so the block becomes a nameless one.
     let source = Source::new("", code);
     let mut start = 0;
-    let lines = source.text.split('\n').map(|line| {
+    let mut lines = Vec::new();
+    for line in source.text.split('\n') {
         let range = start..start + line.len();
         start = range.end + 1;
-        highlight_protocol_line(&source, range, |word| roles.css_class_for_role(word))
-    });
-    lines.collect()
+        let class_of = |word: &str| roles.css_class_for_role(word);
+        lines.push(highlight_protocol_line(&source, range, class_of));
+    }
+    lines
 }

@@ -85,9 +85,9 @@ pub struct CaptionContext<'a> {
 impl CaptionContext<'_> {
     /// Returns the cell in the language of the pages.
     pub(super) fn translate_cell<'c>(&'c self, cell: &Cell<'c>) -> Cell<'c> {
-        self.translation.map_or_else(
-            || cell.clone(),
-            |translation| translation.translate_cell(cell),
-        )
+        match self.translation {
+            Some(translation) => translation.translate_cell(cell),
+            None => cell.clone(),
+        }
     }
 }

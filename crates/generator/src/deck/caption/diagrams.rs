@@ -43,6 +43,7 @@ pub fn convert_block(input: &mut Input<'_>, code: String, block: &Range<usize>) 
     };
     let fenced = restore_breaks(&input.text[block.clone()]);
     for error in errors.iter().take(WARNINGS_MAX) {
+        // The opening fence comes before the first line of the diagram.
         let line = line_range(&fenced, error.line + 1);
         input.report_warning(
             block.start + line.start..block.start + line.end,
@@ -56,9 +57,13 @@ pub fn convert_block(input: &mut Input<'_>, code: String, block: &Range<usize>) 
 /// Converts the file that an image names. Returns `None` after reporting that it is missing.
 pub fn convert_file(input: &mut Input<'_>, name: &str, image: &Range<usize>) -> Option<Kind> {
     let files = input.context.files;
-    let path = find_image_file(name, files)
-        .map_err(|(message, help)| input.report_error(image.clone(), message, help))
-        .ok()?;
+    let path = match find_image_file(name, files) {
+        Ok(path) => path,
+        Err((message, help)) => {
+            input.report_error(image.clone(), message, help);
+            return None;
+        }
+    };
     let source = Source::from_bytes(path, &files[path], input.diagnostics);
 
     let errors = match mermaid::parse(&source.text) {
@@ -82,12 +87,8 @@ fn figure(diagram: mermaid::diagram::Diagram) -> Kind {
 }
 
 fn plain_code(input: &mut Input<'_>, code: String, range: &Range<usize>) -> Kind {
-    Kind::Code(Box::new(render_code_block(
-        input,
-        &CodeBlockKind::Indented,
-        code,
-        range,
-    )))
+    let block = render_code_block(input, &CodeBlockKind::Indented, code, range);
+    Kind::Code(Box::new(block))
 }
 
 fn warning_text(error: &mermaid::ParseError) -> String {
@@ -99,5 +100,6 @@ fn line_range(text: &str, index: usize) -> Range<usize> {
     let mut lines = text.split_inclusive('\n');
     let line_start: usize = lines.by_ref().take(index).map(str::len).sum();
     let line = lines.next().unwrap_or_default().trim_end();
-    line_start + line.len() - line.trim_start().len()..line_start + line.len()
+    let indentation = line.len() - line.trim_start().len();
+    line_start + indentation..line_start + line.len()
 }

@@ -37,27 +37,39 @@ impl HtmlWriter<'_> {
     fn write_nodes(&mut self, mut nodes: &[Node]) {
         let is_image = |kind: &Kind| matches!(kind, Kind::Image(_));
         let is_text = |node: &&Node| !node.kind.is_block() && !node.has(&is_image);
-        while let Some(node) = nodes.first() {
-            let (start, n_texts) = (self.html.len(), nodes.iter().take_while(is_text).count());
+        while let Some((node, following)) = nodes.split_first() {
+            // Neighbouring nodes of running text are sanitized together.
+            let n_texts = nodes.iter().take_while(is_text).count();
+            if n_texts > 0 {
+                let (texts, after_texts) = nodes.split_at(n_texts);
+                let start = self.html.len();
+                self.write_running_text(texts);
+                sanitizer::sanitize_from(&mut self.html, start);
+                nodes = after_texts;
+                continue;
+            }
+
             match &node.kind {
-                _ if n_texts > 0 => {
-                    self.write_running_text(&nodes[..n_texts]);
-                    sanitizer::sanitize_from(&mut self.html, start);
-                }
                 Kind::Image(figure) => self.write_image(figure),
                 kind if kind.is_block() => self.write_block(node),
-                // An image is inside, so only the tag is sanitized, which also closes it.
-                kind => {
-                    self.write_start_tag(node, kind.tag());
-                    sanitizer::sanitize_from(&mut self.html, start);
-                    let end_tag = format!("</{}>", kind.tag());
-                    self.html.truncate(self.html.len() - end_tag.len());
-                    self.write_nodes(&node.children);
-                    self.html.push_str(&end_tag);
-                }
+                _ => self.write_element_around_image(node),
             }
-            nodes = &nodes[n_texts.max(1)..];
+            nodes = following;
         }
+    }
+
+    /// Writes an element of running text that contains an image. Only its tag is sanitized.
+    fn write_element_around_image(&mut self, node: &Node) {
+        let tag = node.kind.tag();
+        let start = self.html.len();
+        self.write_start_tag(node, tag);
+        sanitizer::sanitize_from(&mut self.html, start);
+
+        // The sanitizer has closed the element, so its end tag must move behind the content.
+        let end_tag = format!("</{tag}>");
+        self.html.truncate(self.html.len() - end_tag.len());
+        self.write_nodes(&node.children);
+        self.html.push_str(&end_tag);
     }
 
     fn write_running_text(&mut self, nodes: &[Node]) {
@@ -65,23 +77,20 @@ impl HtmlWriter<'_> {
         let mut n_written = 0;
         for (index, node) in nodes.iter().enumerate() {
             match &node.kind {
-                Kind::Text(words) => self.write_text(&words[std::mem::take(&mut n_written)..]),
+                Kind::Text(words) => {
+                    self.write_text(&words[n_written..]);
+                    n_written = 0;
+                }
                 Kind::Break => self.html.push_str("<br>\n"),
                 Kind::SoftBreak => self.html.push('\n'),
                 Kind::Marker(_) => {}
                 Kind::FootnoteMark(number) => self.html += &format!("<sup>{number}</sup>"),
                 Kind::Formula(formula) => {
-                    let next = nodes.get(index + 1).and_then(|it| it.kind.as_text());
-                    let next = next.filter(|_| !formula.is_block).unwrap_or_default();
-                    n_written = next
-                        .bytes()
-                        .take_while(|it| b",.;:!?)".contains(it))
-                        .count();
-                    // A line must not begin with the punctuation after a formula.
-                    match &next[..n_written] {
-                        "" => self.html.push_str(&formula.mathml),
-                        signs => (self.html).extend(["<nobr>", &formula.mathml, signs, "</nobr>"]),
-                    }
+                    let next_text = match nodes.get(index + 1) {
+                        Some(next) if !formula.is_block => next.kind.as_text().unwrap_or_default(),
+                        _ => "",
+                    };
+                    n_written = self.write_formula(&formula.mathml, next_text);
                 }
                 kind => {
                     self.write_start_tag(node, kind.tag());
@@ -90,6 +99,18 @@ impl HtmlWriter<'_> {
                 }
             }
         }
+    }
+
+    /// Writes a formula together with the punctuation at the start of the next text, because a
+    /// line must not begin with that. Returns the length of the punctuation.
+    fn write_formula(&mut self, mathml: &str, next_text: &str) -> usize {
+        let is_punctuation = |byte: &u8| b",.;:!?)".contains(byte);
+        let n_bytes = next_text.bytes().take_while(is_punctuation).count();
+        match &next_text[..n_bytes] {
+            "" => self.html.push_str(mathml),
+            punctuation => self.html.extend(["<nobr>", mathml, punctuation, "</nobr>"]),
+        }
+        n_bytes
     }
 
     fn write_text(&mut self, mut text: &str) {
@@ -110,19 +131,21 @@ impl HtmlWriter<'_> {
         let Some(style) = &figure.sizing else {
             return self.html.push_str(&figure.image);
         };
-        (self.html).extend([
+        self.html.extend([
             "<span class=\"sized\" style=\"",
             style,
             "\">",
             &figure.image,
         ]);
         if !figure.title.is_empty() {
-            (self.html).extend(["<small>", &escape_html(&figure.title), "</small>"]);
+            self.html
+                .extend(["<small>", &escape_html(&figure.title), "</small>"]);
         }
         self.html.push_str("</span>");
     }
 
     fn write_block(&mut self, node: &Node) {
+        // Most blocks begin on a new line.
         match node.kind {
             Kind::Columns => self.html.truncate(self.html.trim_ascii_end().len()),
             Kind::Column(_) | Kind::Table | Kind::Row | Kind::Cell(_) | Kind::Code(_) => {}
@@ -135,7 +158,9 @@ impl HtmlWriter<'_> {
         self.write_start_tag(node, tag);
         match &node.kind {
             Kind::Rule => return self.html.push('\n'),
-            Kind::Code(code) => (self.html).extend(["<code>", &code.lines.join("\n"), "</code>"]),
+            Kind::Code(code) => self
+                .html
+                .extend(["<code>", &code.lines.join("\n"), "</code>"]),
             Kind::Diagram(figure) => {
                 self.html +=
                     &mermaid::to_html(&figure.diagram, figure.n_steps_before, bold_text_width);

@@ -76,6 +76,7 @@ impl SlideImages {
     ) -> usize {
         let (mut options, description) = ImageOptions::parse(raw.alt);
         let end = raw.range.end + options.read_attributes(&input.text[raw.range.end..]);
+
         let Some(image) = load_image(input, raw, options, description) else {
             return end;
         };
@@ -98,29 +99,41 @@ impl SlideImages {
             }
             self.figures.push(figure);
             self.side = self.side.or(options.side);
-            self.width = self.width.or(options.width.map(|it| it.to_percent() as u8));
+            let percent = options.width.map(|width| width.to_percent() as u8);
+            self.width = self.width.or(percent);
             return end;
         }
 
-        let width = (options.width).or(raw.is_on_slide.then_some(Width::Percent(100.0)));
-        // In a cell with real line breaks, `<br>` does not end a list.
-        let starts_line = (input.text[..raw.range.start].trim_end_matches("<br>")).ends_with('\n');
-        if width.is_none() && starts_line && input.kind == TextKind::SlideText {
-            let message = "this image belongs to the list or quotation above it, so it is small";
-            let help = "to give it its own place, leave an empty line before it; in a cell \
-                        without line breaks, that is `<br><br>`";
-            input.report_warning(raw.range.clone(), message, help);
+        // The image stays in the text.
+        let default_width = raw.is_on_slide.then_some(Width::Percent(100.0));
+        match options.width.or(default_width) {
+            Some(width) => {
+                let (x, y) = image.size();
+                figure.sizing = Some(format!("--width:{};--ratio:{x}/{y}", width.to_css()));
+            }
+            None => warn_about_unsized_image(input, raw),
         }
-        if width.is_none() && !raw.title.is_empty() {
-            let message = "the title in quotes is not shown below this image";
-            let help =
-                "give the image a width, like `![50%: …](…)`, or write the title as a line of text";
-            input.report_warning(raw.range.clone(), message, help);
-        }
-        let (x, y) = image.size();
-        figure.sizing = width.map(|it| format!("--width:{};--ratio:{x}/{y}", it.to_css()));
         text.push(Kind::Image(Box::new(figure)));
         end
+    }
+}
+
+/// Warns if an image without a width will not look as its author probably expects.
+fn warn_about_unsized_image(input: &mut Input<'_>, raw: &RawImage<'_>) {
+    // In a cell with real line breaks, `<br>` does not end a list.
+    let before = input.text[..raw.range.start].trim_end_matches("<br>");
+    if before.ends_with('\n') && input.kind == TextKind::SlideText {
+        let message = "this image belongs to the list or quotation above it, so it is small";
+        let help = "to give it its own place, leave an empty line before it; in a cell \
+                    without line breaks, that is `<br><br>`";
+        input.report_warning(raw.range.clone(), message, help);
+    }
+
+    if !raw.title.is_empty() {
+        let message = "the title in quotes is not shown below this image";
+        let help =
+            "give the image a width, like `![50%: …](…)`, or write the title as a line of text";
+        input.report_warning(raw.range.clone(), message, help);
     }
 }
 
@@ -132,9 +145,13 @@ fn load_image(
     description: &str,
 ) -> Option<Image> {
     let RawImage { name, range, .. } = raw;
-    let image = Image::load(name, input.context.files)
-        .map_err(|(message, help)| input.report_error(range.clone(), message, help))
-        .ok()?;
+    let image = match Image::load(name, input.context.files) {
+        Ok(image) => image,
+        Err((message, help)) => {
+            input.report_error(range.clone(), message, help);
+            return None;
+        }
+    };
 
     if description.is_empty() {
         let message = "this image has no alt text for screen readers";
@@ -160,10 +177,11 @@ fn render_backdrop(input: &Input<'_>, image: &Image, description: &str) -> Backd
         }
         (input.context.resolve_page)(&format!("{folder}{target}"))?.into_page()
     };
+
+    let (width, height) = image.size();
     let overlay = page
         .as_ref()
-        .map(|page| page.to_overlay(image.size(), resolve_link));
-    let (width, height) = image.size();
+        .map(|page| page.to_overlay(width, height, resolve_link));
     Backdrop {
         image: image.to_img_tag(description),
         is_croppable: image.is_photo && CROPPED_RATIOS.contains(&(width as f64 / height as f64)),

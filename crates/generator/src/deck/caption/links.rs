@@ -33,11 +33,12 @@ pub fn is_external_url(target: &str) -> bool {
 
 /// Returns whether a link target is a page of another deck of the same site: `../raft/3.html`.
 pub fn is_page_of_other_deck(target: &str) -> bool {
-    let path = target.strip_prefix("../").and_then(|it| it.split_once('/'));
-    path.is_some_and(|(folder, page)| {
-        let is_plain = |byte: u8| byte.is_ascii_alphanumeric() || b"-_".contains(&byte);
-        !folder.is_empty() && folder.bytes().all(is_plain) && is_page_name(page)
-    })
+    let Some(path) = target.strip_prefix("../") else {
+        return false;
+    };
+    let (folder, page) = path.split_once('/').unwrap_or_default();
+    let is_plain = |byte: u8| byte.is_ascii_alphanumeric() || b"-_".contains(&byte);
+    !folder.is_empty() && folder.bytes().all(is_plain) && is_page_name(page)
 }
 
 /// Returns whether a link target is such a page as a translation links to it, from one folder
@@ -110,8 +111,8 @@ fn can_precede_bare_url(before: &str) -> bool {
 /// Returns the attributes that a link needs besides its target. A web page opens in a new tab, so
 /// that neither the slide nor a talk is lost, and it gets no referrer.
 pub fn new_tab_attributes(target: &str) -> &'static str {
-    let scheme = target.get(.."http".len());
-    if is_external_url(target) && scheme.is_some_and(|it| it.eq_ignore_ascii_case("http")) {
+    let scheme = target.get(.."http".len()).unwrap_or_default();
+    if is_external_url(target) && scheme.eq_ignore_ascii_case("http") {
         " target=\"_blank\" rel=\"noreferrer\""
     } else {
         ""

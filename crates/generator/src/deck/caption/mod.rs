@@ -55,7 +55,8 @@ impl Caption {
     /// Returns the HTML in which bold values have the colours that `find_fill` names.
     pub fn html_with_fills(&self, find_fill: html::FindFill<'_>) -> Cow<'_, str> {
         let mut has_values = false;
-        (self.tree).for_each(|it| has_values |= it.as_bold_text().and_then(find_fill).is_some());
+        self.tree
+            .for_each(|node| has_values |= node.as_bold_text().and_then(find_fill).is_some());
         if has_values {
             html::write_html(&self.tree, self.html.len() * 2, find_fill).into()
         } else {

@@ -13,7 +13,9 @@ use crate::deck::markdown::punctuation::PunctuationTracker;
 use crate::deck::markdown::{foreign_markup, markers};
 use crate::deck::value_names::ValueNames;
 use crate::diagnostic::is_forbidden_control_char;
-use pulldown_cmark::{Alignment, Event, LinkType, OffsetIter, Options, Parser, Tag, TagEnd};
+use pulldown_cmark::{
+    Alignment, CodeBlockKind, Event, LinkType, OffsetIter, Options, Parser, Tag, TagEnd,
+};
 use std::ops::Range;
 
 /// Parses a text. Returns `None` if it is nested too deeply.
@@ -76,7 +78,8 @@ struct TextParser<'a> {
 impl<'a> TextParser<'a> {
     fn parse(mut self) -> Option<(Tree, SlideImages)> {
         while let Some((event, range)) = self.events.next() {
-            let (input, checker) = (&mut self.input, &mut self.checker);
+            let input = &mut self.input;
+            let checker = &mut self.checker;
             if input.tolerates_invalid_markup()
                 && !checker.check_renderable_as_markup(input, &event, &range)
             {
@@ -115,14 +118,16 @@ impl<'a> TextParser<'a> {
             Event::Text(words) => self.add_text(&words, range),
             Event::Code(code) => {
                 self.tree.open(Kind::Styled("code"));
-                (self.tree).push(Kind::Text(markers::restore_source(&code).into_owned()));
+                self.tree
+                    .push(Kind::Text(markers::restore_source(&code).into_owned()));
                 self.tree.close_inline("code");
             }
             Event::InlineMath(ref latex) | Event::DisplayMath(ref latex) => {
                 let is_block = matches!(event, Event::DisplayMath(_));
-                if let Some(it) = formulas::convert_formula(&mut self.input, latex, is_block, range)
+                if let Some(formula) =
+                    formulas::convert_formula(&mut self.input, latex, is_block, range)
                 {
-                    self.tree.push(Kind::Formula(Box::new(it)));
+                    self.tree.push(Kind::Formula(Box::new(formula)));
                 }
             }
             Event::InlineHtml(html) | Event::Html(html) => self.add_tag(&html),
@@ -183,16 +188,7 @@ impl<'a> TextParser<'a> {
             Tag::Image {
                 dest_url, title, ..
             } => return self.add_image(&dest_url, &title, range),
-            Tag::CodeBlock(kind) => {
-                let code = self.consume_element_text();
-                if diagrams::is_mermaid(&kind) {
-                    return self
-                        .tree
-                        .push(diagrams::convert_block(&mut self.input, code, &range));
-                }
-                let block = code_blocks::render_code_block(&mut self.input, &kind, code, &range);
-                return self.tree.push(Kind::Code(Box::new(block)));
-            }
+            Tag::CodeBlock(kind) => return self.add_code_block(&kind, &range),
             // A block of HTML is only its tags, and the other elements are not enabled.
             _ => return,
         };
@@ -221,7 +217,8 @@ impl<'a> TextParser<'a> {
             TagEnd::Strikethrough => self.tree.close_inline("del"),
             TagEnd::Link => self.tree.close_inline("a"),
             TagEnd::FootnoteDefinition => {
-                (self.tree).close_footnote(self.open_footnotes.pop().unwrap_or_default());
+                let number = self.open_footnotes.pop().unwrap_or_default();
+                self.tree.close_footnote(number);
             }
             TagEnd::List(_) => {
                 self.lists.pop();
@@ -266,6 +263,17 @@ impl<'a> TextParser<'a> {
         self.tree.push_text(&html[html.trim_end().len()..]);
     }
 
+    fn add_code_block(&mut self, kind: &CodeBlockKind<'_>, range: &Range<usize>) {
+        let code = self.consume_element_text();
+        if diagrams::is_mermaid(kind) {
+            let diagram = diagrams::convert_block(&mut self.input, code, range);
+            self.tree.push(diagram);
+        } else {
+            let block = code_blocks::render_code_block(&mut self.input, kind, code, range);
+            self.tree.push(Kind::Code(Box::new(block)));
+        }
+    }
+
     fn add_image(&mut self, name: &str, title: &str, range: Range<usize>) {
         let raw = RawImage {
             name: &markers::restore_source(name),
@@ -276,10 +284,10 @@ impl<'a> TextParser<'a> {
             is_on_slide: self.input.kind == TextKind::SlideText && self.checker.depth == 1,
         };
         if raw.name.to_lowercase().ends_with(".mmd") {
-            let diagram = diagrams::convert_file(&mut self.input, raw.name, &raw.range);
-            return diagram
-                .into_iter()
-                .for_each(|block| self.tree.push_block_amid_text(block));
+            if let Some(diagram) = diagrams::convert_file(&mut self.input, raw.name, &raw.range) {
+                self.tree.push_block_amid_text(diagram);
+            }
+            return;
         }
         self.skipped_until = self.images.place(&mut self.input, &raw, &mut self.tree);
     }
@@ -292,24 +300,27 @@ impl<'a> TextParser<'a> {
         }
         let (name, fragment) = target.split_at(target.find('#').unwrap_or(target.len()));
         match (self.input.context.resolve_page)(name) {
-            Some(slide) => slide.into_page().map_or(String::new(), |it| it + fragment),
+            Some(slide) => slide
+                .into_page()
+                .map_or(String::new(), |page| page + fragment),
             None => target.to_string(),
         }
     }
 
     /// Footnotes are numbered in order of first mention.
     fn footnote_number(&mut self, name: &str) -> usize {
-        let known = self.footnotes.iter().position(|note| note == name);
-        1 + known.unwrap_or_else(|| {
-            self.footnotes.push(name.to_string());
-            self.footnotes.len() - 1
-        })
+        if let Some(index) = self.footnotes.iter().position(|note| note == name) {
+            return index + 1;
+        }
+        self.footnotes.push(name.to_string());
+        self.footnotes.len()
     }
 
     /// Consumes the rest of the element that has just begun, and returns its text.
     fn consume_element_text(&mut self) -> String {
         self.checker.depth -= 1;
-        let (mut text, mut depth) = (String::new(), 1);
+        let mut text = String::new();
+        let mut depth = 1;
         for (event, range) in &mut self.events {
             match event {
                 Event::Start(_) => depth += 1,

@@ -78,14 +78,21 @@ fn can_skip_sanitizing(html: &str) -> bool {
 
     let mut open: Vec<&str> = Vec::new();
     for part in html.split('<').skip(1) {
-        match part.split_once('>') {
-            Some(("br", _)) => {}
-            Some((tag @ ("em" | "strong" | "code"), _)) => open.push(tag),
-            Some((tag, _))
-                if open
-                    .pop()
-                    .is_some_and(|it| tag.strip_prefix('/') == Some(it)) => {}
-            _ => return false,
+        let Some((tag, _)) = part.split_once('>') else {
+            return false;
+        };
+        match tag {
+            "br" => {}
+            "em" | "strong" | "code" => open.push(tag),
+            // Any other tag must close the innermost element.
+            _ => {
+                let Some(innermost) = open.pop() else {
+                    return false;
+                };
+                if tag.strip_prefix('/') != Some(innermost) {
+                    return false;
+                }
+            }
         }
     }
     open.is_empty()

@@ -46,16 +46,19 @@ impl Steps {
 
             let is_item = node.kind == Kind::Item;
             let is_point = self.is_one_by_one && is_item && !is_in_point;
-            if self.is_paused || is_point || self.follows_point && !is_in_point {
+            let is_text_after_point = self.follows_point && !is_in_point;
+            if self.is_paused || is_point || is_text_after_point {
                 self.last += 1;
                 self.current = self.last;
             }
             self.is_paused = false;
-            self.follows_point = is_point || self.follows_point && is_in_point;
+            self.follows_point = is_point || (self.follows_point && is_in_point);
 
             if self.current > outer_step {
                 node.step = self.current;
             }
+
+            // The stages of code and the messages of a diagram take steps of their own.
             if let Kind::Code(code) = &mut node.kind
                 && code.n_stages > 1
             {

@@ -164,7 +164,9 @@ pub fn walk_nodes<'t>(nodes: &'t [Node], visit: &mut impl FnMut(&'t Node)) {
 /// Returns the text of these nodes without markup.
 pub fn nodes_to_plain_text(nodes: &[Node], capacity: usize) -> String {
     let mut text = String::with_capacity(capacity);
-    nodes.iter().for_each(|it| it.push_plain_text(&mut text));
+    for node in nodes {
+        node.push_plain_text(&mut text);
+    }
     text.truncate(text.trim_end().len());
     text.drain(..text.len() - text.trim_start().len());
     text
@@ -182,7 +184,7 @@ impl Node {
 
     /// Whether it is such a node, or has one at any depth.
     pub fn has(&self, is_wanted: &impl Fn(&Kind) -> bool) -> bool {
-        is_wanted(&self.kind) || self.children.iter().any(|it| it.has(is_wanted))
+        is_wanted(&self.kind) || self.children.iter().any(|child| child.has(is_wanted))
     }
 
     /// Returns its words if they are bold and have no other markup.
@@ -195,16 +197,21 @@ impl Node {
 
     /// Whether it is a paragraph of nothing but images, of which the first has a width.
     pub fn is_row_of_figures(&self) -> bool {
-        let mut parts = self.children.iter().filter(|it| !it.kind.is_blank());
-        self.kind == Kind::Paragraph
-            && (parts.next())
-                .is_some_and(|it| matches!(&it.kind, Kind::Image(it) if it.sizing.is_some()))
-            && parts.all(|it| matches!(it.kind, Kind::Image(_)))
+        if self.kind != Kind::Paragraph {
+            return false;
+        }
+
+        let kinds = self.children.iter().map(|child| &child.kind);
+        let mut parts = kinds.filter(|kind| !kind.is_blank());
+        let Some(Kind::Image(first)) = parts.next() else {
+            return false;
+        };
+        first.sizing.is_some() && parts.all(|kind| matches!(kind, Kind::Image(_)))
     }
 
     fn push_plain_text(&self, text: &mut String) {
         // In an item, a block can follow running text directly.
-        if self.kind.is_block() && text.ends_with(|it: char| !it.is_whitespace()) {
+        if self.kind.is_block() && text.ends_with(|last: char| !last.is_whitespace()) {
             text.push(' ');
         }
         for (index, child) in (0..).zip(&self.children) {
@@ -267,7 +274,7 @@ impl Kind {
     /// Whether it is only spaces or the end of a line.
     pub fn is_blank(&self) -> bool {
         matches!(self, Kind::Break | Kind::SoftBreak)
-            || self.as_text().is_some_and(|it| it.trim().is_empty())
+            || self.as_text().is_some_and(|words| words.trim().is_empty())
     }
 
     /// Returns its words if it is a text.

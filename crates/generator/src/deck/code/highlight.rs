@@ -20,7 +20,8 @@ pub fn highlight_protocol_line<'c>(
     let mut offset = range.start;
 
     for (part, colour) in highlight_line(source, range.clone(), |word| class_of(word).is_some()) {
-        let (before, token) = (&text[offset..part.start], &text[part.clone()]);
+        let before = &text[offset..part.start];
+        let token = &text[part.clone()];
         offset = part.end;
         if colour == Highlight::Label {
             // The stylesheet moves labels to the end of their line, so the space before them does
@@ -55,9 +56,12 @@ pub fn escape_html(text: &str) -> String {
 /// Returns the characters of a formula or of highlighted code, without the markup.
 pub fn html_to_plain_text(html: &str) -> String {
     let mut parts = html.split('<');
-    let first = parts.next().unwrap_or_default();
-    let rest = parts.filter_map(|part| Some(part.split_once('>')?.1));
-    let text: String = [first].into_iter().chain(rest).collect();
+    let mut text = parts.next().unwrap_or_default().to_string();
+    for part in parts {
+        if let Some((_tag, after_tag)) = part.split_once('>') {
+            text.push_str(after_tag);
+        }
+    }
     text.replace("&lt;", "<")
         .replace("&gt;", ">")
         .replace("&nbsp;", "\u{a0}")

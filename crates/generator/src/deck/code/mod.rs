@@ -82,30 +82,15 @@ pub fn parse_info(info: &str) -> (String, Option<Stages>) {
     let (before, stages) = info.split_once('{').unwrap_or((info, ""));
     let language = before.split([' ', ',']).next().unwrap_or_default();
     let stages = stages.split('}').next().unwrap_or_default().trim();
-    // Quarto and Pandoc put the language between the braces.
-    if language.is_empty() && stages.starts_with(|it: char| it == '.' || it.is_alphabetic()) {
-        let language = stages.trim_start_matches('.').split([' ', ',']).next();
-        if !stages.contains('|') {
-            return (
-                language.unwrap_or_default().to_lowercase(),
-                Some(Vec::new()),
-            );
-        }
-    }
 
-    let parse_range = |text: &str| {
-        let (first, last) = text.split_once('-').unwrap_or((text, text));
-        Some(first.trim().parse().ok()?..=last.trim().parse().ok()?)
-    };
-    let parse_stage = |text: &str| match text.trim() {
-        "" | "*" | "all" | "none" => Some(Vec::new()),
-        text => text.split(',').map(parse_range).collect(),
-    };
-    let stages: Option<Stages> = stages.split('|').map(parse_stage).collect();
-    (
-        language.to_lowercase(),
-        stages.filter(|it| it.len() <= STAGES_MAX),
-    )
+    // Quarto and Pandoc put the language between the braces.
+    let starts_like_language = stages.starts_with('.') || stages.starts_with(char::is_alphabetic);
+    if language.is_empty() && starts_like_language && !stages.contains('|') {
+        let mut words = stages.trim_start_matches('.').split([' ', ',']);
+        let language = words.next().unwrap_or_default();
+        return (language.to_lowercase(), Some(Vec::new()));
+    }
+    (language.to_lowercase(), parse_stages(stages))
 }
 
 /// Returns each line of `code` as HTML, with colours if the language is known.
@@ -123,22 +108,68 @@ pub fn colour_lines(code: &str, language: &str) -> ColouredLines {
         .clone()
 }
 
+/// Wraps the lines of HTML that are highlighted at any stage. Returns whether there are any.
+pub fn mark_lines(lines: &mut [String], stages: &Stages) -> bool {
+    let mut has_marks = false;
+    for (number, line) in (1..).zip(lines) {
+        let mut marked_stages = Vec::new();
+        for (stage, ranges) in stages.iter().enumerate() {
+            if ranges.iter().any(|range| range.contains(&number)) {
+                marked_stages.push(stage.to_string());
+            }
+        }
+        if marked_stages.is_empty() {
+            continue;
+        }
+
+        *line = if stages.len() == 1 {
+            format!("<span class=\"code-line marked\">{line}</span>")
+        } else {
+            let marked = marked_stages.join(" ");
+            format!("<span class=\"code-line\" data-marked=\"{marked}\">{line}</span>")
+        };
+        has_marks = true;
+    }
+    has_marks
+}
+
+/// Parses stages such as `1|2-4,7`.
+fn parse_stages(text: &str) -> Option<Stages> {
+    let stages: Stages = text.split('|').map(parse_stage).collect::<Option<_>>()?;
+    (stages.len() <= STAGES_MAX).then_some(stages)
+}
+
+fn parse_stage(text: &str) -> Option<Vec<RangeInclusive<usize>>> {
+    match text.trim() {
+        "" | "*" | "all" | "none" => Some(Vec::new()),
+        ranges => ranges.split(',').map(parse_line_range).collect(),
+    }
+}
+
+fn parse_line_range(text: &str) -> Option<RangeInclusive<usize>> {
+    let (first, last) = text.split_once('-').unwrap_or((text, text));
+    let first = first.trim().parse().ok()?;
+    let last = last.trim().parse().ok()?;
+    Some(first..=last)
+}
+
 fn colour_or_escape(code: &str, language: &str) -> ColouredLines {
     // Loading takes milliseconds, which decks without code need not spend.
     static SYNTAXES: LazyLock<SyntaxSet> = LazyLock::new(SyntaxSet::load_defaults_newlines);
 
     let alias = ALIASES.iter().find(|(_, names)| names.contains(&language));
     let name = alias.map_or(language, |(name, _)| name);
-    let is_long = code.len() > BYTES_MAX || code.lines().any(|it| it.len() > LINE_BYTES_MAX);
+    let is_long = code.len() > BYTES_MAX || code.lines().any(|line| line.len() > LINE_BYTES_MAX);
     let is_plain = ["", "text", "txt"].contains(&name) || is_long;
-    let syntax = (!is_plain)
-        .then(|| SYNTAXES.find_syntax_by_token(name))
-        .flatten();
-    let coloured = syntax.and_then(|syntax| colour_with_grammar(code, syntax, &SYNTAXES));
-    coloured.unwrap_or_else(|| {
-        let lines = code.split('\n').map(|it| escape_html(it.trim_end()));
-        (lines.collect(), false)
-    })
+    if !is_plain
+        && let Some(syntax) = SYNTAXES.find_syntax_by_token(name)
+        && let Some(coloured) = colour_with_grammar(code, syntax, &SYNTAXES)
+    {
+        return coloured;
+    }
+
+    let lines = code.split('\n').map(|line| escape_html(line.trim_end()));
+    (lines.collect(), false)
 }
 
 /// Returns `None` if the grammar fails on this code.
@@ -148,55 +179,61 @@ fn colour_with_grammar(
     all: &SyntaxSet,
 ) -> Option<ColouredLines> {
     let scopes = CLASSES.map(|(scope, class)| (Scope::new(scope).expect("it is short"), class));
-    let find_class = |stack: &ScopeStack| {
-        let class_of = |scope: &Scope| scopes.iter().find(|(known, _)| known.is_prefix_of(*scope));
-        let class = stack.as_slice().iter().rev().find_map(class_of);
-        class.map_or("", |(_, class)| class)
-    };
+    let mut state = ParseState::new(syntax);
+    let mut stack = ScopeStack::new();
+    let mut lines = Vec::new();
+    let mut has_colours = false;
 
-    let (mut state, mut stack) = (ParseState::new(syntax), ScopeStack::new());
-    let (mut lines, mut has_colours) = (Vec::new(), false);
     for line in code.split('\n') {
         let line = format!("{}\n", line.trim_end());
         let changes = state.parse_line(&line, all).ok()?;
-        let mut tokens: Vec<(&str, String)> = Vec::new();
+
+        let mut tokens: Vec<ColouredToken> = Vec::new();
         for (text, change) in ScopeRegionIterator::new(&changes, &line) {
             stack.apply(change).ok()?;
-            let (class, text) = (find_class(&stack), escape_html(text.trim_end_matches('\n')));
+            let html = escape_html(text.trim_end_matches('\n'));
+            if html.is_empty() {
+                continue;
+            }
+
+            // Neighbours of the same colour share one element.
+            let class = find_class(&stack, &scopes);
             match tokens.last_mut() {
-                _ if text.is_empty() => {}
-                Some((same, before)) if *same == class => before.push_str(&text),
-                _ => tokens.push((class, text)),
+                Some(last) if last.class == class => last.html.push_str(&html),
+                _ => tokens.push(ColouredToken { class, html }),
             }
         }
-        has_colours |= tokens.iter().any(|(class, _)| !class.is_empty());
-        let tokens = tokens.into_iter().map(|(class, text)| match class {
-            "" => text,
-            _ => format!("<i class=\"code-{class}\">{text}</i>"),
-        });
-        lines.push(tokens.collect());
+
+        has_colours |= tokens.iter().any(|token| !token.class.is_empty());
+        lines.push(tokens.into_iter().map(ColouredToken::into_html).collect());
     }
     Some((lines, has_colours))
 }
 
-/// Wraps the lines of HTML that are highlighted at any stage. Returns whether there are any.
-pub fn mark_lines(lines: &mut [String], stages: &Stages) -> bool {
-    let mut has_marks = false;
-    for (number, line) in (1..).zip(lines) {
-        let is_marked = |stage: &usize| stages[*stage].iter().any(|it| it.contains(&number));
-        let marked: Vec<String> = (0..stages.len())
-            .filter(is_marked)
-            .map(|it| it.to_string())
-            .collect();
-        *line = match stages.len() {
-            _ if marked.is_empty() => continue,
-            1 => format!("<span class=\"code-line marked\">{line}</span>"),
-            _ => format!(
-                "<span class=\"code-line\" data-marked=\"{}\">{line}</span>",
-                marked.join(" ")
-            ),
-        };
-        has_marks = true;
+/// Returns the class of the innermost scope that is known, or else an empty one.
+fn find_class(stack: &ScopeStack, classes: &[(Scope, &'static str)]) -> &'static str {
+    for scope in stack.as_slice().iter().rev() {
+        for (known, class) in classes {
+            if known.is_prefix_of(*scope) {
+                return class;
+            }
+        }
     }
-    has_marks
+    ""
+}
+
+/// A part of a line that has a single colour.
+struct ColouredToken {
+    /// Its class from [`CLASSES`]; empty for plain text.
+    class: &'static str,
+    html: String,
+}
+
+impl ColouredToken {
+    fn into_html(self) -> String {
+        if self.class.is_empty() {
+            return self.html;
+        }
+        format!("<i class=\"code-{}\">{}</i>", self.class, self.html)
+    }
 }

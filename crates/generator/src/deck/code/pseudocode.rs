@@ -19,10 +19,7 @@ pub fn render_line(
     has_automatic_keywords: bool,
     render_formula: &mut dyn FnMut(&str) -> String,
 ) -> String {
-    let is_comment_start = |offset: &usize| line[..*offset].matches('$').count().is_multiple_of(2);
-    let starts = COMMENT_SIGNS.iter().filter_map(|sign| line.find(sign));
-    let (code, comment) =
-        line.split_at(starts.filter(is_comment_start).min().unwrap_or(line.len()));
+    let (code, comment) = split_off_comment(line);
 
     let code = if has_automatic_keywords {
         &mark_keywords(code)
@@ -36,25 +33,42 @@ pub fn render_line(
     html.trim_end().to_string()
 }
 
+/// Splits a line into its code and its comment, which may be empty.
+fn split_off_comment(line: &str) -> (&str, &str) {
+    let is_outside_formula =
+        |offset: &usize| line[..*offset].matches('$').count().is_multiple_of(2);
+    let signs = COMMENT_SIGNS.iter().filter_map(|sign| line.find(sign));
+    let comment_start = signs.filter(is_outside_formula).min();
+    line.split_at(comment_start.unwrap_or(line.len()))
+}
+
 /// Puts `**` around the keywords at both ends of a line.
 fn mark_keywords(code: &str) -> String {
     let mut words: Vec<String> = code.split(' ').map(String::from).collect();
-    let bare = |word: &str| word.trim().trim_end_matches([':', ';']).to_lowercase();
-    let is_leading = |word: &&String| {
-        // A line number may come first.
-        !word.contains(char::is_alphabetic) && !word.contains('$')
-            || LEADING_KEYWORDS.split(' ').any(|it| it == bare(word))
-    };
-    let n_leading = words.iter().take_while(is_leading).count();
+    let n_leading = words.iter().take_while(|word| can_lead_line(word)).count();
     let last = words.iter().rposition(|word| !word.is_empty());
 
     for (index, word) in words.iter_mut().enumerate() {
-        let is_trailing = Some(index) == last && TRAILING_KEYWORDS.contains(&bare(word).as_str());
+        let is_trailing =
+            Some(index) == last && TRAILING_KEYWORDS.contains(&bare_word(word).as_str());
         if word.contains(char::is_alphabetic) && (index < n_leading || is_trailing) {
             *word = format!("**{word}**");
         }
     }
     words.join(" ")
+}
+
+/// Whether a word is a leading keyword, or something like a line number, which may come first.
+fn can_lead_line(word: &str) -> bool {
+    if !word.contains(char::is_alphabetic) && !word.contains('$') {
+        return true;
+    }
+    let bare = bare_word(word);
+    LEADING_KEYWORDS.split(' ').any(|keyword| keyword == bare)
+}
+
+fn bare_word(word: &str) -> String {
+    word.trim().trim_end_matches([':', ';']).to_lowercase()
 }
 
 /// Renders the formulas and the bold words in a text. A delimiter without a partner stays.
@@ -64,20 +78,23 @@ fn render_inline(text: &str, render_formula: &mut dyn FnMut(&str) -> String) -> 
     while let Some(start) = rest.find(['$', '*']) {
         html += &escape_html(&rest[..start]);
         rest = &rest[start..];
-        let between = |sign: &str| rest.strip_prefix(sign)?.split_once(sign);
-        // The sign may be a string by itself.
-        let formula = rest
-            .strip_prefix('$')
-            .filter(|it| !it.starts_with(['"', '\'']));
-        if let Some((latex, after)) = formula.and_then(split_formula) {
+
+        // A dollar sign before a quotation mark may be a string by itself.
+        if let Some(after_dollar) = rest.strip_prefix('$')
+            && !after_dollar.starts_with(['"', '\''])
+            && let Some((latex, after)) = split_formula(after_dollar)
+        {
             html += &render_formula(latex);
             rest = after;
-        } else if let Some((words, after)) = between("**") {
+        } else if let Some(after_stars) = rest.strip_prefix("**")
+            && let Some((words, after)) = after_stars.split_once("**")
+        {
             html += &format!("<b>{}</b>", render_inline(words, render_formula));
             rest = after;
         } else {
-            html += &rest[..1];
-            rest = &rest[1..];
+            let (lone_delimiter, after) = rest.split_at(1);
+            html += lone_delimiter;
+            rest = after;
         }
     }
     html + &escape_html(rest)

@@ -130,10 +130,11 @@ impl SlideSchema {
         let uses = header
             .uses
             .iter()
-            .map(|known| known.unwrap_or(ColumnUse::Unknown));
+            .map(|column_use| column_use.unwrap_or(ColumnUse::Unknown));
         let uses: Vec<ColumnUse> = uses.collect();
-        let is_words =
-            |known: &ColumnUse| known.is_text() || matches!(*known, TITLE | ColumnUse::Point);
+        let is_words = |column_use: &ColumnUse| {
+            column_use.is_text() || matches!(*column_use, TITLE | ColumnUse::Point)
+        };
         if !uses.iter().any(is_words) {
             return Err(Box::new(header.no_text_error()));
         }
@@ -146,34 +147,24 @@ impl SlideSchema {
 
     /// Warns if the slides get no title or no text, although an ignored column may be that.
     fn warn_about_unused_text(&self, reader: &Reader, found: &[FoundColumn], uses: &[ColumnUse]) {
-        let mut unused = found.iter().zip(uses).filter_map(|(column, known)| {
-            let is_open = *known == ColumnUse::Unknown && self.chosen_use(column).is_none();
+        let mut unused = found.iter().zip(uses).filter_map(|(column, column_use)| {
+            let is_open = *column_use == ColumnUse::Unknown && self.chosen_use(column).is_none();
             (is_open && could_be_shown(column)).then_some(column)
         });
         let has_text = uses
             .iter()
-            .any(|known| known.is_text() || *known == ColumnUse::Point);
-        let (missing, candidate, message) = if !has_text {
-            (
-                TEXT,
-                unused.max_by_key(|column| count_words(column)),
-                "the slides have no text",
-            )
-        } else if !uses.contains(&TITLE) {
-            (
-                TITLE,
-                unused.find(|column| is_like_title(column)),
-                "the slides have no titles",
-            )
-        } else {
-            return;
-        };
-        if let Some(column) = candidate {
-            reader.warning(
-                &column.span,
-                message,
-                showing_help(&setting_line(missing, column)),
-            );
+            .any(|column_use| column_use.is_text() || *column_use == ColumnUse::Point);
+
+        if !has_text {
+            if let Some(column) = unused.max_by_key(|column| count_words(column)) {
+                let help = showing_help(&setting_line(TEXT, column));
+                reader.warning(&column.span, "the slides have no text", help);
+            }
+        } else if !uses.contains(&TITLE)
+            && let Some(column) = unused.find(|column| is_like_title(column))
+        {
+            let help = showing_help(&setting_line(TITLE, column));
+            reader.warning(&column.span, "the slides have no titles", help);
         }
     }
 }
@@ -210,18 +201,21 @@ impl Schema for SlideSchema {
         reader: &Reader,
         found: &[FoundColumn],
     ) -> Option<Vec<Option<String>>> {
-        let uses = self
-            .assign_uses(found)
-            .map_err(|error| reader.report(*error))
-            .ok()?;
+        let uses = match self.assign_uses(found) {
+            Ok(uses) => uses,
+            Err(error) => {
+                reader.report(*error);
+                return None;
+            }
+        };
         self.warn_about_unused_text(reader, found, &uses);
 
         let is_own_header = has_own_header(found);
-        let first_text = uses.iter().position(|known| known.is_text());
+        let first_text = uses.iter().position(|column_use| column_use.is_text());
         let mut names = Vec::new();
-        for (position, (column, known)) in found.iter().zip(uses).enumerate() {
+        for (position, (column, column_use)) in found.iter().zip(uses).enumerate() {
             // In our own header, the parser checks the types, and warns about unknown names.
-            let is_left_to_parser = match known {
+            let is_left_to_parser = match column_use {
                 _ if column.header.is_empty() => true,
                 _ if !is_own_header || self.chosen_use(column).is_some() => false,
                 ColumnUse::Own(own) => own_column(column) == Some(own),
@@ -230,12 +224,21 @@ impl Schema for SlideSchema {
                 }
                 _ => false,
             };
-            names.push(match known {
-                _ if is_left_to_parser => None,
-                _ if first_text == Some(position) => Some(TEXT.key().to_string()),
-                ColumnUse::Own(own) if known != TEXT => Some(own.name().to_string()),
-                _ => Some(format!("column {}", position + 1)),
-            });
+            if is_left_to_parser {
+                names.push(None);
+                continue;
+            }
+
+            let name = if first_text == Some(position) {
+                TEXT.key().to_string()
+            } else if let ColumnUse::Own(own) = column_use
+                && column_use != TEXT
+            {
+                own.name().to_string()
+            } else {
+                format!("column {}", position + 1)
+            };
+            names.push(Some(name));
         }
         Some(names)
     }
@@ -255,19 +258,18 @@ pub fn describe_uses(found: &[FoundColumn], uses: &[ColumnUse]) -> Option<String
     let mut read = Vec::new();
     let mut ignored = Vec::new();
     let mut has_other_names = !has_own_header(found);
-    for (column, known) in found
-        .iter()
-        .zip(uses)
-        .filter(|(column, _)| !column.header.is_empty())
-    {
+    for (column, column_use) in found.iter().zip(uses) {
+        if column.header.is_empty() {
+            continue;
+        }
         let name = quote_header(column);
         let names_files = column.samples.iter().any(|cell| has_image_extension(cell));
-        match known {
+        match column_use {
             ColumnUse::Number | ColumnUse::Unknown => ignored.push(name),
             ColumnUse::Image if !names_files => ignored.push(name),
             _ => {
-                has_other_names |= own_column(column).map(ColumnUse::Own) != Some(*known);
-                read.push(format!("{name} as {}", known.key()));
+                has_other_names |= own_column(column).map(ColumnUse::Own) != Some(*column_use);
+                read.push(format!("{name} as {}", column_use.key()));
             }
         }
     }
@@ -307,10 +309,8 @@ impl ColumnAssignment<'_> {
     }
 
     fn assign_first(&mut self, meaning: Meaning, column_use: ColumnUse) {
-        if let Some(first) = self
-            .free_columns(meaning)
-            .first()
-            .filter(|_| !self.has(column_use))
+        if !self.has(column_use)
+            && let Some(first) = self.free_columns(meaning).first()
         {
             self.uses[*first] = Some(column_use);
         }
@@ -333,13 +333,20 @@ impl ColumnAssignment<'_> {
     }
 
     fn assign_own_names(&mut self, is_plausible: fn(SlideColumn, &FoundColumn) -> bool) {
-        let taken = |own: &SlideColumn| self.has(ColumnUse::Own(*own));
-        let mut taken: Vec<SlideColumn> = SlideColumn::ALL.iter().copied().filter(taken).collect();
-        taken.extend(self.has(ColumnUse::Answer).then_some(SlideColumn::Subtitle));
-        for (column, known) in self.found.iter().zip(&mut self.uses) {
-            let own =
-                own_column(column).filter(|own| !taken.contains(own) && is_plausible(*own, column));
-            *known = known.or(own.map(ColumnUse::Own));
+        let mut taken = SlideColumn::ALL.to_vec();
+        taken.retain(|own| self.has(ColumnUse::Own(*own)));
+        if self.has(ColumnUse::Answer) {
+            taken.push(SlideColumn::Subtitle);
+        }
+
+        for (column, column_use) in self.found.iter().zip(&mut self.uses) {
+            if column_use.is_none()
+                && let Some(own) = own_column(column)
+                && !taken.contains(&own)
+                && is_plausible(own, column)
+            {
+                *column_use = Some(ColumnUse::Own(own));
+            }
         }
     }
 
@@ -377,22 +384,17 @@ impl ColumnAssignment<'_> {
 
     /// Returns the error for a table in which no column is known to be for the slides.
     fn no_text_error(&self) -> Diagnostic {
-        let free = self
-            .found
-            .iter()
-            .zip(&self.uses)
-            .filter(|(_, known)| known.is_none());
-        let mut texts: Vec<&FoundColumn> = free.map(|(column, _)| column).collect();
-        texts.retain(|column| could_be_shown(column));
+        let mut texts = Vec::new();
+        for (column, column_use) in self.found.iter().zip(&self.uses) {
+            if column_use.is_none() && could_be_shown(column) {
+                texts.push(column);
+            }
+        }
 
         let mut lines = Vec::new();
         if !texts.is_empty() {
-            let title = texts.remove(
-                texts
-                    .iter()
-                    .position(|column| is_like_title(column))
-                    .unwrap_or(0),
-            );
+            let title_position = texts.iter().position(|column| is_like_title(column));
+            let title = texts.remove(title_position.unwrap_or(0));
             let text = texts.into_iter().max_by_key(|column| count_words(column));
             lines.push(setting_line(TITLE, title));
             lines.extend(text.map(|column| setting_line(TEXT, column)));
@@ -430,13 +432,8 @@ fn has_own_header(found: &[FoundColumn]) -> bool {
 
 /// In somebody else's table, `state` may be *draft* or *Ohio*, and `page` that of a book.
 fn could_be_own_column(own: SlideColumn, column: &FoundColumn) -> bool {
-    let are_numbers = || {
-        column
-            .samples
-            .iter()
-            .all(|cell| parse_whole_number(cell).is_some())
-    };
-    own.spec().cell_type != CellType::Number || are_numbers()
+    let is_number = |cell: &String| parse_whole_number(cell).is_some();
+    own.spec().cell_type != CellType::Number || column.samples.iter().all(is_number)
 }
 
 /// Whether advice may name a column for the slides: it has words, and does not sound private.
@@ -457,9 +454,9 @@ fn could_be_shown(column: &FoundColumn) -> bool {
             && !has_image_extension(cell)
             && !cell.starts_with("http")
     };
-    !name.is_empty()
-        && 2 * column.samples.iter().filter(is_words).count() > column.samples.len()
-        && !PRIVATE_WORDS.iter().any(|word| name.contains(word))
+    let is_mostly_words = 2 * column.samples.iter().filter(is_words).count() > column.samples.len();
+    let sounds_private = PRIVATE_WORDS.iter().any(|word| name.contains(word));
+    !name.is_empty() && is_mostly_words && !sounds_private
 }
 
 fn is_like_title(column: &FoundColumn) -> bool {

@@ -92,14 +92,14 @@ impl Image {
     /// Returns an `<img>` element with the alt text `description`.
     pub fn to_img_tag(&self, description: &str) -> String {
         let Image {
-            data_url: address,
+            data_url,
             width,
             height,
             ..
         } = self;
         let description = escape_html(description).replace('"', "&quot;");
         format!(
-            "<img src=\"{address}\" alt=\"{description}\" width=\"{width}\" height=\"{height}\">"
+            "<img src=\"{data_url}\" alt=\"{description}\" width=\"{width}\" height=\"{height}\">"
         )
     }
 
@@ -107,12 +107,12 @@ impl Image {
     /// ratio.
     pub fn to_css_background(&self) -> String {
         let Image {
-            data_url: address,
+            data_url,
             width,
             height,
             ..
         } = self;
-        format!("--ratio:{width}/{height};background-image:url({address})")
+        format!("--ratio:{width}/{height};background-image:url({data_url})")
     }
 }
 
@@ -132,11 +132,8 @@ pub fn comparable_path(path: &str) -> String {
 /// Whether a path begins at the root of a disk, of a home folder, or with `file:`.
 fn is_full_path(path: &str) -> bool {
     let has_drive = path.get(1..3) == Some(":/");
-    has_drive
-        || ["/", "~/", "file:"]
-            .iter()
-            .any(|root| path.starts_with(root))
-            && !path.starts_with("//")
+    let has_root = path.starts_with('/') || path.starts_with("~/") || path.starts_with("file:");
+    has_drive || (has_root && !path.starts_with("//"))
 }
 
 /// Returns the paths in a deck that a name may stand for, the best first. A deck must build the
@@ -201,7 +198,7 @@ pub fn find_image_file<'f>(
     let names = files.keys().map(String::as_str);
     let mut hint = suggest::unknown_name_help(path, names.filter(|name| has_image_extension(name)));
     // Other images may be in the folder without having been read.
-    if (hint.instead.as_ref()).is_none_or(|it| it.meant.is_none()) {
+    if hint.instead.as_ref().is_none_or(|fix| fix.meant.is_none()) {
         hint.text = "write its whole file name, and save it next to the table of slides".into();
     }
     // Nested folders may hold anything, so files beyond the limits are skipped there.
@@ -236,24 +233,21 @@ struct SizedImage<'a> {
     /// The images that an SVG links to and the deck does not have.
     missing_images: Vec<String>,
 }
+
 impl SizedImage<'_> {
     /// Returns the warnings about the image `name`, each with a hint.
     fn collect_warnings(&self, name: &str) -> Vec<(String, &'static str)> {
-        let mut warnings: Vec<_> = self
-            .missing_images
-            .iter()
-            .map(|photo| {
-                let help = "copy it into the deck's folder, or embed it in the SVG (in Inkscape: \
-                            Extensions > Images > Embed)";
-                let message = format!(
-                    "`{name}` refers to `{photo}`, which is not in the deck and will not be \
-                         shown"
-                );
-                (message, help)
-            })
-            .collect();
+        let mut warnings = Vec::new();
+        for photo in &self.missing_images {
+            let message = format!(
+                "`{name}` refers to `{photo}`, which is not in the deck and will not be shown"
+            );
+            let help = "copy it into the deck's folder, or embed it in the SVG (in Inkscape: \
+                        Extensions > Images > Embed)";
+            warnings.push((message, help));
+        }
 
-        let (width, height) = (self.width, self.height);
+        let SizedImage { width, height, .. } = *self;
         // The size of an SVG is only a scale, and says nothing about the size of its file.
         if width.max(height) > PIXELS_MAX && self.media_subtype != SVG_SUBTYPE {
             warnings.push((
@@ -281,22 +275,18 @@ fn detect_image_format_and_size<'a>(
     files: &BTreeMap<String, Vec<u8>>,
 ) -> Result<SizedImage<'a>, SvgError> {
     if imagesize::image_type(bytes).is_ok() {
-        let (kind, width, height) =
-            raster_image::detect_format_and_size(bytes).ok_or(SvgError::Invalid)?;
+        let header = raster_image::detect_format_and_size(bytes).ok_or(SvgError::Invalid)?;
         return Ok(SizedImage {
-            media_subtype: kind,
+            media_subtype: header.media_subtype,
             bytes: bytes.into(),
-            width,
-            height,
+            width: header.width,
+            height: header.height,
             missing_images: Vec::new(),
         });
     }
 
-    let drawing = svg_image::load_svg_embedding_images(
-        std::str::from_utf8(bytes).map_err(|_| SvgError::Invalid)?,
-        path,
-        files,
-    )?;
+    let text = std::str::from_utf8(bytes).map_err(|_| SvgError::Invalid)?;
+    let drawing = svg_image::load_svg_embedding_images(text, path, files)?;
     let (width, height) = drawing.size;
     Ok(SizedImage {
         media_subtype: SVG_SUBTYPE,

@@ -5,6 +5,8 @@
 const SLIDE_PIXELS: f64 = 1280.0;
 /// The width of its text in the same pixels.
 const TEXT_PIXELS: f64 = 1184.0;
+/// The size of a `rem` on a projector, in the same pixels.
+const REM_PIXELS: f64 = 16.0;
 
 /// The place and the size that an author wants for an image.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
@@ -29,7 +31,9 @@ pub enum Width {
 impl ImageOptions {
     /// Splits an alt text into its options and the description.
     pub fn parse(alt: &str) -> (ImageOptions, &str) {
-        let (mut options, mut rest) = (ImageOptions::default(), alt.trim());
+        let alt = alt.trim();
+        let mut options = ImageOptions::default();
+        let mut rest = alt;
         // `right of a` and `40% of all` are descriptions, so options count only up to a colon.
         let mut confirmed = (options, rest);
         let mut is_background = false;
@@ -39,25 +43,18 @@ impl ImageOptions {
             let (name, value) = word.split_once(':').unwrap_or((word, ""));
             let width = Width::parse(value);
             rest = after.trim_start();
-            match name {
-                "bg" => is_background = true,
-                "fill" => options.fills = true,
-                "left" | "right" => {
-                    options.side = Some(if name == "left" { "left" } else { "right" });
-                    options.width = width.or(options.width);
-                }
-                "w" | "width" if width.is_some() => options.width = width,
-                _ if name.ends_with(['%', 'x']) && Width::parse(name).is_some() => {
-                    options.width = Width::parse(name);
-                }
-                _ => break,
+            if name == "bg" {
+                is_background = true;
+            } else if !options.apply_option(name, width) {
+                break;
             }
-
             options.fills = (options.fills || is_background) && options.side.is_none();
+
             if !value.is_empty() && width.is_none() {
                 // The description follows the colon without a space.
-                let end = alt.trim().len() - after.len() - usize::from(!after.is_empty());
-                return (options, &alt.trim()[end - value.len()..]);
+                let through_word = &alt[..alt.len() - after.len()];
+                let value_start = through_word.trim_end_matches(' ').len() - value.len();
+                return (options, &alt[value_start..]);
             }
             if is_background || word.contains(':') || rest.is_empty() {
                 confirmed = (options, rest);
@@ -71,37 +68,48 @@ impl ImageOptions {
 
     /// Reads Pandoc's `{width=40%}` from the text after an image. Returns its length, or 0.
     pub fn read_attributes(&mut self, text: &str) -> usize {
-        let inner = text
-            .strip_prefix("{width=")
-            .and_then(|it| it.split_once('}'));
-        let Some(width) = inner.and_then(|(value, _)| Width::parse(value.trim_matches('"'))) else {
-            return 0;
-        };
-        self.width = Some(width);
-        text.len() - inner.map_or(0, |(_, rest)| rest.len())
+        if let Some(after_key) = text.strip_prefix("{width=")
+            && let Some((value, after_brace)) = after_key.split_once('}')
+            && let Some(width) = Width::parse(value.trim_matches('"'))
+        {
+            self.width = Some(width);
+            return text.len() - after_brace.len();
+        }
+        0
+    }
+
+    /// Applies the option `name`, with the width after its colon. Returns whether it is an option.
+    fn apply_option(&mut self, name: &str, width: Option<Width>) -> bool {
+        match name {
+            "fill" => self.fills = true,
+            "left" | "right" => {
+                self.side = Some(if name == "left" { "left" } else { "right" });
+                self.width = width.or(self.width);
+            }
+            "w" | "width" if width.is_some() => self.width = width,
+            // A width on its own needs a unit: `40%` or `320px`.
+            _ if name.ends_with(['%', 'x']) && Width::parse(name).is_some() => {
+                self.width = Width::parse(name);
+            }
+            _ => return false,
+        }
+        true
     }
 }
 
 impl Width {
     fn parse(text: &str) -> Option<Width> {
-        let number = |text: &str, max: f64| {
-            let number = text
-                .parse::<f64>()
-                .ok()
-                .filter(|it| it.is_finite() && *it >= 1.0);
-            number.map(|number| number.min(max).round())
-        };
         match text.strip_suffix('%') {
-            Some(percent) => number(percent, 100.0).map(Width::Percent),
-            None => number(text.trim_end_matches("px"), SLIDE_PIXELS).map(Width::Pixels),
+            Some(percent) => parse_capped(percent, 100.0).map(Width::Percent),
+            None => parse_capped(text.trim_end_matches("px"), SLIDE_PIXELS).map(Width::Pixels),
         }
     }
 
-    /// Returns it as a CSS length. On a projector, a `rem` is 16 of these pixels.
+    /// Returns it as a CSS length.
     pub fn to_css(self) -> String {
         match self {
             Width::Percent(percent) => format!("{percent}%"),
-            Width::Pixels(pixels) => format!("{}rem", pixels / 16.0),
+            Width::Pixels(pixels) => format!("{}rem", pixels / REM_PIXELS),
         }
     }
 
@@ -112,6 +120,15 @@ impl Width {
             Width::Pixels(pixels) => (pixels * 100.0 / TEXT_PIXELS).min(100.0).ceil(),
         }
     }
+}
+
+/// Parses a number of at least 1, limits it to `max`, and rounds it.
+fn parse_capped(text: &str, max: f64) -> Option<f64> {
+    let number: f64 = text.parse().ok()?;
+    if !number.is_finite() || number < 1.0 {
+        return None;
+    }
+    Some(number.min(max).round())
 }
 
 #[cfg(test)]
@@ -140,7 +157,7 @@ mod tests {
                 .chain(options.fills.then_some("fill"));
             let words = words
                 .map(String::from)
-                .chain(options.width.map(|it| it.to_css()));
+                .chain(options.width.map(|width| width.to_css()));
             let words = words.collect::<Vec<_>>().join(" ");
             assert_eq!(format!("{words}|{description}"), expected);
         }

@@ -21,9 +21,18 @@ pub struct PageText {
     pub number: usize,
     /// Its title; may be empty.
     pub title: String,
-    /// Its lines, each with its `x`, `y`, font size and length.
-    lines: Vec<(String, [f64; 4])>,
+    lines: Vec<OverlayLine>,
     links: Vec<Link>,
+}
+
+/// A line of text, and where the page shows it.
+#[derive(Debug)]
+struct OverlayLine {
+    text: String,
+    x: f64,
+    y: f64,
+    font_size: f64,
+    length: f64,
 }
 
 #[derive(Debug)]
@@ -37,8 +46,10 @@ struct Link {
 /// Splits an imported page into its drawing and its invisible group. Returns `None` for any other
 /// file.
 pub fn split_page(file: &[u8]) -> Option<(&[u8], &[u8])> {
-    let is_svg = file.starts_with(b"<svg ");
-    let start = is_svg.then(|| memchr::memmem::rfind(file, GROUP_START))??;
+    if !file.starts_with(b"<svg ") {
+        return None;
+    }
+    let start = memchr::memmem::rfind(file, GROUP_START)?;
     Some(file.split_at(start))
 }
 
@@ -53,17 +64,18 @@ pub fn mark_as_dropped(file: &[u8]) -> Vec<u8> {
 
 /// Returns the name of the image that fills the slide with this text, as an import writes it.
 pub fn find_page_name(text: &str) -> Option<&str> {
-    let (_, target) = text.split_once("![fill:")?.1.split_once("](")?;
-    target
-        .split(')')
-        .next()
-        .filter(|name| name.ends_with(".svg"))
+    let (_, from_description) = text.split_once("![fill:")?;
+    let (_, from_name) = from_description.split_once("](")?;
+    let name = from_name.split(')').next()?;
+    name.ends_with(".svg").then_some(name)
 }
 
 impl PageText {
     /// Reads the text of an imported page. Returns `None` for any other file.
     pub fn parse(file: &[u8]) -> Option<PageText> {
-        let group = std::str::from_utf8(split_page(file)?.1).ok()?;
+        let (_drawing, group) = split_page(file)?;
+        let group = std::str::from_utf8(group).ok()?;
+
         let mut page = PageText::default();
         let mut open = "";
         for event in Parser::new(group) {
@@ -75,7 +87,7 @@ impl PageText {
                 }
                 Event::Text(text) => match (open, page.lines.last_mut()) {
                     ("title", _) => page.title = unescape_xml(text),
-                    ("text", Some((line, _))) => *line = unescape_xml(text),
+                    ("text", Some(line)) => line.text = unescape_xml(text),
                     _ => {}
                 },
                 _ => {}
@@ -85,32 +97,30 @@ impl PageText {
     }
 
     fn add_element(&mut self, name: &str, attributes: &Attributes) {
-        let text = |name: &str| {
-            attributes
-                .get(name)
-                .map_or(String::new(), |it| unescape_xml(it))
-        };
-        let number = |name: &str| text(name).parse().ok().filter(|it: &f64| it.is_finite());
-        let numbers = |names: [&str; 4]| names.map(|name| number(name).unwrap_or_default());
+        let text = |name| text_attribute(attributes, name);
+        let number = |name| number_attribute(attributes, name);
         match (name, self.links.last_mut()) {
             ("g", _) => self.number = text("data-page").parse().unwrap_or_default(),
-            ("text", _) => {
-                let place = numbers(["x", "y", "font-size", "textLength"]);
-                self.lines.push((String::new(), place));
-            }
+            ("text", _) => self.lines.push(OverlayLine {
+                text: String::new(),
+                x: number("x"),
+                y: number("y"),
+                font_size: number("font-size"),
+                length: number("textLength"),
+            }),
             ("a", _) => self.links.push(Link {
                 target: text("href"),
                 label: text("aria-label"),
                 area: [0.0; 4],
             }),
-            ("rect", Some(link)) => link.area = numbers(["x", "y", "width", "height"]),
+            ("rect", Some(link)) => link.area = ["x", "y", "width", "height"].map(number),
             _ => {}
         }
     }
 
     /// Returns all lines as one text.
     pub fn to_plain_text(&self) -> String {
-        let lines: Vec<&str> = self.lines.iter().map(|(line, _)| line.as_str()).collect();
+        let lines: Vec<&str> = self.lines.iter().map(|line| line.text.as_str()).collect();
         lines.join(" ")
     }
 
@@ -118,19 +128,29 @@ impl PageText {
     /// for a target, or `None` to leave the link out.
     pub fn to_overlay(
         &self,
-        (width, height): (usize, usize),
+        width: usize,
+        height: usize,
         resolve_link: impl Fn(&str) -> Option<String>,
     ) -> String {
         let attribute = |text: &str| escape_html(text).replace('"', "&quot;");
         let mut svg = format!("<svg viewBox=\"0 0 {width} {height}\" role=\"none\">");
-        for (line, [x, y, size, length]) in &self.lines {
+
+        for OverlayLine {
+            text,
+            x,
+            y,
+            font_size,
+            length,
+        } in &self.lines
+        {
             // The space keeps the words of two lines apart when they are copied.
             svg += &format!(
-                "<text x=\"{x}\" y=\"{y}\" font-size=\"{size}\" textLength=\"{length}\" \
+                "<text x=\"{x}\" y=\"{y}\" font-size=\"{font_size}\" textLength=\"{length}\" \
                  lengthAdjust=\"spacingAndGlyphs\">{} </text>",
-                escape_html(line)
+                escape_html(text)
             );
         }
+
         for link in &self.links {
             let Some(address) = resolve_link(&link.target) else {
                 continue;
@@ -150,6 +170,22 @@ impl PageText {
             );
         }
         svg + "</svg>"
+    }
+}
+
+/// Returns the value of an attribute, which is empty if it is missing.
+fn text_attribute(attributes: &Attributes, name: &str) -> String {
+    match attributes.get(name) {
+        Some(value) => unescape_xml(value),
+        None => String::new(),
+    }
+}
+
+/// Returns the value of an attribute, or 0 if that is not a finite number.
+fn number_attribute(attributes: &Attributes, name: &str) -> f64 {
+    match text_attribute(attributes, name).parse::<f64>() {
+        Ok(number) if number.is_finite() => number,
+        _ => 0.0,
     }
 }
 

@@ -5,6 +5,16 @@ use base64::prelude::BASE64_STANDARD;
 use imagesize::{Compression, ImageType};
 use unicode_normalization::UnicodeNormalization;
 
+/// The format and the size of a raster image.
+pub struct RasterHeader {
+    /// The subtype of its media type, such as `png`.
+    pub media_subtype: &'static str,
+    /// Its width in pixels.
+    pub width: usize,
+    /// Its height in pixels.
+    pub height: usize,
+}
+
 /// Normalizes a file name to NFC, as keyboards type it. macOS stores `ö` as two characters.
 pub fn normalize_to_nfc(name: &str) -> String {
     name.nfc().collect()
@@ -12,16 +22,14 @@ pub fn normalize_to_nfc(name: &str) -> String {
 
 /// Encodes a raster image as a `data:` URL. Returns `None` if the format is not supported.
 pub fn to_data_url(image_bytes: &[u8]) -> Option<String> {
-    let (kind, _, _) = detect_format_and_size(image_bytes)?;
-    Some(format!(
-        "data:image/{kind};base64,{}",
-        BASE64_STANDARD.encode(image_bytes)
-    ))
+    let subtype = detect_format_and_size(image_bytes)?.media_subtype;
+    let data = BASE64_STANDARD.encode(image_bytes);
+    Some(format!("data:image/{subtype};base64,{data}"))
 }
 
-/// Returns the media subtype of a raster image, and its width and height in pixels.
-pub fn detect_format_and_size(bytes: &[u8]) -> Option<(&'static str, usize, usize)> {
-    let kind = match imagesize::image_type(bytes).ok()? {
+/// Reads the header of a raster image. Returns `None` if the format is not supported.
+pub fn detect_format_and_size(bytes: &[u8]) -> Option<RasterHeader> {
+    let media_subtype = match imagesize::image_type(bytes).ok()? {
         ImageType::Gif => "gif",
         ImageType::Heif(Compression::Av1) => "avif",
         ImageType::Jpeg => "jpeg",
@@ -30,5 +38,9 @@ pub fn detect_format_and_size(bytes: &[u8]) -> Option<(&'static str, usize, usiz
         _ => return None,
     };
     let size = imagesize::blob_size(bytes).ok()?;
-    Some((kind, size.width, size.height))
+    Some(RasterHeader {
+        media_subtype,
+        width: size.width,
+        height: size.height,
+    })
 }

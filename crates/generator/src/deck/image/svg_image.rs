@@ -12,6 +12,8 @@ use svg::parser::{Event, Parser};
 const SVG_NAMESPACE: &str = "http://www.w3.org/2000/svg";
 /// The size that browsers give to an SVG that does not declare one.
 const DEFAULT_SIZE: (f64, f64) = (300.0, 150.0);
+/// A declared width or height of this many pixels or more is ignored.
+const LENGTH_PIXELS_MAX: f64 = 1e6;
 
 /// The maximum number of different images that an SVG links to.
 const LINKS_MAX: usize = 1_000;
@@ -52,20 +54,7 @@ pub fn load_svg_embedding_images(
     });
     // The first tag is the root. A syntax error before it means that this is no SVG.
     let (name, attributes) = tags.next().flatten().ok_or(SvgError::Invalid)?;
-
-    // The names may have a prefix: `<svg:svg xmlns:svg="…">`.
-    let (prefix, name) = name.rsplit_once(':').unwrap_or(("", name));
-    let namespace = if prefix.is_empty() {
-        "xmlns"
-    } else {
-        &format!("xmlns:{prefix}")
-    };
-
-    // Some programs write the namespace as an entity: `&ns_svg;`.
-    let is_svg_namespace = attributes
-        .get(namespace)
-        .is_some_and(|value| **value == *SVG_NAMESPACE || value.starts_with('&'));
-    if name != "svg" || !is_svg_namespace {
+    if !is_svg_root(name, &attributes) {
         return Err(SvgError::Invalid);
     }
 
@@ -83,6 +72,23 @@ pub fn load_svg_embedding_images(
     Ok(drawing)
 }
 
+/// Whether a tag is `svg` in the namespace of SVG.
+fn is_svg_root(tag: &str, attributes: &Attributes) -> bool {
+    // The names may have a prefix: `<svg:svg xmlns:svg="…">`.
+    let (prefix, name) = tag.rsplit_once(':').unwrap_or(("", tag));
+    let key = if prefix.is_empty() {
+        "xmlns"
+    } else {
+        &format!("xmlns:{prefix}")
+    };
+    let Some(namespace) = attributes.get(key) else {
+        return false;
+    };
+
+    // Some programs write the namespace as an entity: `&ns_svg;`.
+    name == "svg" && (**namespace == *SVG_NAMESPACE || namespace.starts_with('&'))
+}
+
 /// Returns the URLs of the images that have to be loaded, but at most one more than the limit.
 fn list_linked_images<'t>(tags: impl Iterator<Item = (&'t str, Attributes)>) -> BTreeSet<String> {
     let mut urls = BTreeSet::new();
@@ -92,8 +98,12 @@ fn list_linked_images<'t>(tags: impl Iterator<Item = (&'t str, Attributes)>) -> 
             .iter()
             .find_map(|name| attributes.get(*name));
         // References within the file and images that are already embedded need no loading.
-        let url = url.filter(|it| !it.starts_with('#') && !it.starts_with("data:"));
-        urls.extend(url.map(ToString::to_string));
+        if let Some(url) = url
+            && !url.starts_with('#')
+            && !url.starts_with("data:")
+        {
+            urls.insert(url.to_string());
+        }
         if urls.len() > LINKS_MAX {
             break;
         }
@@ -112,34 +122,38 @@ impl SvgImage {
         if urls.len() > LINKS_MAX {
             return Err(SvgError::TooLarge(format!("{LINKS_MAX} images")));
         }
+
         let mut linked = BTreeMap::new();
         for url in urls {
-            match find_linked_image(url, path, files)
-                .filter(|it| raster_image::detect_format_and_size(it).is_some())
+            if let Some(bytes) = find_linked_image(url, path, files)
+                && raster_image::detect_format_and_size(bytes).is_some()
             {
-                Some(bytes) => drop(linked.insert(url.as_str(), bytes)),
-                None => self.missing_images.push(url.clone()),
+                linked.insert(url.as_str(), bytes);
+            } else {
+                self.missing_images.push(url.clone());
             }
+        }
+        if linked.is_empty() {
+            return Ok(());
         }
 
         // The parser gives no positions, so we replace whole quoted values.
         let mut n_bytes = 0;
-        for quote in ["\"", "'"].into_iter().filter(|_| !linked.is_empty()) {
+        for quote in ["\"", "'"] {
             let mut parts: Vec<Cow<'_, str>> = Vec::new();
             for part in self.text.split(quote) {
-                let bytes = linked.get(part);
-                n_bytes += bytes.map_or(0, |it| it.len());
+                let Some(bytes) = linked.get(part) else {
+                    parts.push(part.into());
+                    continue;
+                };
+
+                n_bytes += bytes.len();
                 if n_bytes > LINKED_BYTES_MAX {
-                    return Err(SvgError::TooLarge(format!(
-                        "{} MB of images",
-                        LINKED_BYTES_MAX >> 20
-                    )));
+                    let megabytes = LINKED_BYTES_MAX >> 20;
+                    return Err(SvgError::TooLarge(format!("{megabytes} MB of images")));
                 }
-                parts.push(
-                    bytes
-                        .and_then(|it| raster_image::to_data_url(it))
-                        .map_or(part.into(), Cow::Owned),
-                );
+                let data_url = raster_image::to_data_url(bytes);
+                parts.push(data_url.map_or(part.into(), Cow::Owned));
             }
             self.text = parts.join(quote);
         }
@@ -184,27 +198,23 @@ fn find_linked_image<'f>(
             part => folders.push(part),
         }
     }
+    if let Some(bytes) = files.get(&folders.join("/")) {
+        return Some(bytes);
+    }
 
     let name = url.rsplit('/').next();
     let is_named = |path: &String| path.rsplit('/').next() == name;
-    let bytes = files.get(&folders.join("/")).or_else(|| {
-        files
-            .iter()
-            .find(|(path, _)| is_named(path))
-            .map(|entry| entry.1)
-    })?;
+    let (_, bytes) = files.iter().find(|(path, _)| is_named(path))?;
     Some(bytes)
 }
 
 /// Returns the size of an SVG: its `width` and `height`, or else that of its `viewBox`.
 fn svg_dimensions(attributes: &Attributes) -> (f64, f64) {
-    let own = |name: &str| {
-        attributes
-            .get(name)
-            .and_then(|value| parse_pixel_length(value))
-    };
-    if let Some(size) = own("width").zip(own("height")) {
-        return size;
+    let length = |name: &str| parse_pixel_length(attributes.get(name)?);
+    if let Some(width) = length("width")
+        && let Some(height) = length("height")
+    {
+        return (width, height);
     }
 
     let view = attributes.get("viewBox").map_or("", |view| &**view);
@@ -229,7 +239,7 @@ fn parse_pixel_length(text: &str) -> Option<f64> {
 }
 
 fn is_plausible_pixel_length(length: f64) -> bool {
-    (1.0..1e6).contains(&length)
+    (1.0..LENGTH_PIXELS_MAX).contains(&length)
 }
 
 #[cfg(test)]

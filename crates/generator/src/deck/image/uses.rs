@@ -30,20 +30,23 @@ pub fn list_image_names(text: &str) -> Vec<String> {
 
 /// Returns an error at the text with which the images exceed the limit. Loads none of them.
 pub fn find_size_error<'t>(
-    mut texts: impl Iterator<Item = Cell<'t>>,
+    texts: impl Iterator<Item = Cell<'t>>,
     files: &BTreeMap<String, Vec<u8>>,
 ) -> Option<Diagnostic> {
     let mut n_bytes = 0;
-    let last = texts.find(|cell| {
+    for cell in texts {
         for name in list_image_names(cell.text) {
             n_bytes += look_up_image(&name, files).map_or(0, |path| files[path].len() as u64);
         }
-        n_bytes > USED_BYTES_MAX
-    })?;
-    let message = format!(
-        "the slides up to this one show more than {} MB of images",
-        USED_BYTES_MAX >> 20
-    );
-    let help = "scale down the images that many slides show; each page has its own copy";
-    Some(Diagnostic::error(last.span, message).help(help))
+
+        if n_bytes > USED_BYTES_MAX {
+            let message = format!(
+                "the slides up to this one show more than {} MB of images",
+                USED_BYTES_MAX >> 20
+            );
+            let help = "scale down the images that many slides show; each page has its own copy";
+            return Some(Diagnostic::error(cell.span, message).help(help));
+        }
+    }
+    None
 }

@@ -31,11 +31,12 @@ pub fn parse_whole_number(text: &str) -> Option<u32> {
         .all(|byte| byte.is_ascii_digit() || b".eE+".contains(&byte));
     // `1.000` may be one thousand.
     let (_, decimals) = text.split_once('.').unwrap_or_default();
-    let is_unambiguous = decimals.len() != 3;
-    let number = text
-        .parse::<f64>()
-        .ok()
-        .filter(|_| is_number && is_unambiguous)?;
+    let is_ambiguous = decimals.len() == 3;
+    if !is_number || is_ambiguous {
+        return None;
+    }
+
+    let number: f64 = text.parse().ok()?;
     (number.fract() == 0.0 && number <= f64::from(STATE_MAX)).then_some(number as u32)
 }
 
@@ -72,12 +73,12 @@ pub fn parse_flag(
     diagnostics: &mut Diagnostics,
 ) -> Option<bool> {
     let cell = non_empty_cell(table, row, column)?;
-    let (text, number) = (
-        cell.text.trim().to_lowercase(),
-        parse_whole_number(cell.text),
-    );
+    let text = cell.text.trim().to_lowercase();
+    let number = parse_whole_number(cell.text);
+
     let is_yes = number == Some(1) || YES.contains(&text.as_str());
-    if !is_yes && number != Some(0) && !NO.contains(&text.as_str()) {
+    let is_no = number == Some(0) || NO.contains(&text.as_str());
+    if !is_yes && !is_no {
         let message = format!(
             "{} is not a valid value for `{}`",
             quote_cell_text(cell.text),

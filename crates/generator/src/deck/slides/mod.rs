@@ -149,9 +149,11 @@ pub fn parse_slides(
     diagnostics: &mut Diagnostics,
 ) -> Slides {
     let joined = JoinedTable::parse(source, captions.files, diagnostics);
-    let (has_answers, table) = (joined.has_answers(), joined.table);
+    let has_answers = joined.has_answers();
+    let table = joined.table;
     warn_about_hidden_columns(&table, diagnostics);
-    let last_state = scenes.last_state.as_ref().map(|it| it.value);
+
+    let last_state = scenes.last_state.as_ref().map(|state| state.value);
     let rows = number_and_sort_rows(&table, last_state, diagnostics);
     let shown = slide_scenes::assign_scenes_to_slides(scenes, &table, &rows, diagnostics);
     let order = OrderedRows::new(&table, rows, shown, has_numbered_pages, diagnostics);
@@ -168,17 +170,8 @@ pub fn parse_slides(
     }
 
     let targets = order.list_link_targets(scenes);
-    let page = |name: &str| {
-        let name = name.strip_suffix(".html").unwrap_or(name);
-        let is_plain = |it: char| it.is_alphanumeric() || matches!(it, '-' | '_');
-        let is_slide_name = !name.is_empty() && name.chars().all(is_plain);
-        // The page of a row with the number `007` is `7.html`.
-        let by_number = || targets.get(&name.parse::<u32>().ok()?.to_string());
-        (targets.get(name).or_else(by_number).cloned())
-            .or(is_slide_name.then_some(LinkTarget::Unknown))
-    };
     let captions = CaptionContext {
-        resolve_page: &page,
+        resolve_page: &|name| resolve_page(&targets, name),
         preserves_line_breaks: true,
         ..*captions
     };
@@ -211,6 +204,25 @@ pub fn parse_slides(
     }
 }
 
+/// Returns where a link leads, or `None` if its target cannot be the name of a slide.
+fn resolve_page(targets: &BTreeMap<String, LinkTarget>, name: &str) -> Option<LinkTarget> {
+    let name = name.strip_suffix(".html").unwrap_or(name);
+    if let Some(target) = targets.get(name) {
+        return Some(target.clone());
+    }
+
+    // The page of a row with the number `007` is `7.html`.
+    if let Ok(number) = name.parse::<u32>()
+        && let Some(target) = targets.get(&number.to_string())
+    {
+        return Some(target.clone());
+    }
+
+    let is_plain = |character: char| character.is_alphanumeric() || matches!(character, '-' | '_');
+    let is_slide_name = !name.is_empty() && name.chars().all(is_plain);
+    is_slide_name.then_some(LinkTarget::Unknown)
+}
+
 /// The rows of a table in the order of the slides, with the names of their pages.
 struct OrderedRows<'t> {
     table: &'t Table,
@@ -233,14 +245,16 @@ impl<'t> OrderedRows<'t> {
         diagnostics: &mut Diagnostics,
     ) -> OrderedRows<'t> {
         let mut names = PageNames::new();
-        let unnamed = rows.iter_mut();
-        for numbered in unnamed.filter(|row| !row.has_explicit_state() && !has_numbered_pages) {
-            numbered.page_name = scene_names
-                .get(&numbered.state)
-                .and_then(|scene| names.assign_unique_name(scene));
+        for row in &mut rows {
+            let is_named_by_number = has_numbered_pages || row.has_explicit_state();
+            if !is_named_by_number && let Some(scene) = scene_names.get(&row.state) {
+                row.page_name = names.assign_unique_name(scene);
+            }
         }
 
-        let (mut visible, mut hidden, mut unflagged) = (Vec::new(), Vec::new(), Vec::new());
+        let mut visible = Vec::new();
+        let mut hidden = Vec::new();
+        let mut unflagged = Vec::new();
         for numbered in rows {
             let is_flagged =
                 parse_flag(table, numbered.row, SlideColumn::Hidden, diagnostics).unwrap_or(false);
@@ -270,7 +284,10 @@ impl<'t> OrderedRows<'t> {
         let page = |name: &str| (name.to_string(), LinkTarget::Page(format!("{name}.html")));
         let mut targets = BTreeMap::from(["index", "overview"].map(page));
 
-        let shown = (self.rows.iter().enumerate())
+        let shown = self
+            .rows
+            .iter()
+            .enumerate()
             .map(|(index, row)| (row, LinkTarget::Page(self.page_file_name(index))));
         let hidden = self.hidden.iter().map(|row| (row, LinkTarget::Hidden));
         let all: Vec<(&NumberedRow<'_>, LinkTarget)> = shown.chain(hidden).collect();
@@ -281,24 +298,34 @@ impl<'t> OrderedRows<'t> {
         }
 
         for (row, target) in all {
-            // The cell also counts if the table is built without its scenes.
-            let cell = non_empty_cell(self.table, row.row, SlideColumn::Scene);
-            let scene = self.scene_names.get(&row.state).copied();
-            let scene = scene.or(cell.map(|it| it.text.trim())).map(String::from);
-            let text = cell_in_column(self.table, row.row, SlideColumn::Subtitle);
-            let image = text.and_then(|it| pdf_page::find_page_name(it.text).map(String::from));
-            for name in scene.into_iter().chain(row.page_name.clone()).chain(image) {
-                targets.entry(name).or_insert_with(|| target.clone());
+            for name in self.link_names(row) {
+                targets
+                    .entry(name.to_string())
+                    .or_insert_with(|| target.clone());
             }
         }
 
         for (scene, slides) in &scenes.slides {
-            let numbers = slides.iter().map(|it| it.value.to_string());
+            let numbers = slides.iter().map(|slide| slide.value.to_string());
             for name in numbers.chain([scene.to_string()]) {
                 targets.entry(name).or_insert(LinkTarget::LeftOut);
             }
         }
         targets
+    }
+
+    /// Returns the names of a slide besides its state: of its scene, page and imported image.
+    fn link_names<'r>(&'r self, row: &'r NumberedRow<'_>) -> impl Iterator<Item = &'r str> {
+        // The cell also counts if the table is built without its scenes.
+        let scene_cell = non_empty_cell(self.table, row.row, SlideColumn::Scene);
+        let assigned_scene = self.scene_names.get(&row.state).copied();
+        let scene = assigned_scene.or(scene_cell.map(|cell| cell.text.trim()));
+
+        let caption = cell_in_column(self.table, row.row, SlideColumn::Subtitle);
+        let image = caption.and_then(|cell| pdf_page::find_page_name(cell.text));
+        [scene, row.page_name.as_deref(), image]
+            .into_iter()
+            .flatten()
     }
 
     /// Keeps the translations of hidden slides from being reported as obsolete.
@@ -316,25 +343,25 @@ impl<'t> OrderedRows<'t> {
 
     /// Returns the file name of the page of a visible slide.
     fn page_file_name(&self, index: usize) -> String {
-        let NumberedRow {
-            state,
-            page_name: name,
-            ..
-        } = &self.rows[index];
-        match name {
-            _ if index == 0 => "index.html".to_string(),
+        if index == 0 {
+            return "index.html".to_string();
+        }
+        let row = &self.rows[index];
+        match &row.page_name {
             Some(name) => format!("{name}.html"),
-            None => format!("{state}.html"),
+            None => format!("{}.html", row.state),
         }
     }
 
     /// Returns the cells of the visible slides that can have images.
     fn block_texts(&self) -> impl Iterator<Item = Cell<'t>> {
-        let columns = SlideColumn::ALL.iter().filter(|it| it.is_block_text());
-        self.rows.iter().flat_map(move |it| {
+        let columns = SlideColumn::ALL
+            .iter()
+            .filter(|column| column.is_block_text());
+        self.rows.iter().flat_map(move |numbered| {
             columns
                 .clone()
-                .filter_map(|column| cell_in_column(self.table, it.row, *column))
+                .filter_map(|column| cell_in_column(self.table, numbered.row, *column))
         })
     }
 
@@ -354,7 +381,7 @@ impl<'t> OrderedRows<'t> {
         } = &self.rows[index];
 
         // The first slide is always `index.html`, so its state never named its page.
-        let former = name.as_ref().filter(|_| index > 0);
+        let is_renamed = index > 0 && name.is_some();
         let is_one_by_one =
             parse_flag(table, row, SlideColumn::OneByOne, diagnostics) == Some(true);
         let has = |column| non_empty_cell(table, row, column).is_some();
@@ -363,10 +390,9 @@ impl<'t> OrderedRows<'t> {
             begins_with_pause: has_answer
                 && (has(SlideColumn::Title) || has(SlideColumn::Headline)),
         };
-        let mut render = |column| {
-            let cell = cell_unless_column_hidden(table, row, column);
-            let render = |cell| render_cell(&cell, column, reveal, captions, diagnostics);
-            cell.map(render).unwrap_or_default()
+        let mut render = |column| match cell_unless_column_hidden(table, row, column) {
+            Some(cell) => render_cell(&cell, column, reveal, captions, diagnostics),
+            None => Caption::default(),
         };
 
         Slide {
@@ -375,7 +401,7 @@ impl<'t> OrderedRows<'t> {
             number: self.rows[0].state.min(1)
                 + u32::try_from(index).expect("a table has fewer rows"),
             page: self.page_file_name(index),
-            former_page: former.map(|_| format!("{state}.html")),
+            former_page: is_renamed.then(|| format!("{state}.html")),
             scene: self.scene_names.get(state).map(ToString::to_string),
             title: render(SlideColumn::Title),
             headline: render(SlideColumn::Headline),
@@ -425,26 +451,23 @@ pub fn parse_raw_slides(source: &Arc<Source>, files: &BTreeMap<String, Vec<u8>>)
     let mut ignored = Diagnostics::new();
     let table = JoinedTable::parse(source, files, &mut ignored).table;
     let rows = number_and_sort_rows(&table, None, &mut ignored);
-    let slide = |numbered: NumberedRow<'_>| {
-        let is_flagged = parse_flag(
-            &table,
-            numbered.row,
-            SlideColumn::Hidden,
-            &mut Diagnostics::new(),
-        )
-        .unwrap_or(false);
+
+    let mut slides = Vec::with_capacity(rows.len());
+    for numbered in rows {
+        let is_flagged =
+            parse_flag(&table, numbered.row, SlideColumn::Hidden, &mut ignored) == Some(true);
         let cells = SlideColumn::ALL.iter().filter_map(|column| {
             let cell = cell_in_column(&table, numbered.row, *column)?;
             Some((column.name(), cell.text.to_string()))
         });
-        RawSlide {
+        slides.push(RawSlide {
             row: numbered.index,
             span: number_or_title_cell(&table, numbered.row).span,
             is_hidden: is_flagged || numbered.row.is_hidden,
             cells: cells.collect(),
-        }
-    };
-    rows.into_iter().map(slide).collect()
+        });
+    }
+    slides
 }
 
 /// Translates the Markdown in a text column and renders it in the format that the schema gives.
@@ -465,16 +488,11 @@ fn render_cell(
 
 /// Parses the navigation of a slide. Everything is allowed unless the row says otherwise.
 fn parse_navigation(table: &Table, row: &Row, diagnostics: &mut Diagnostics) -> Navigation {
-    let [back, on, reset] = [
-        SlideColumn::PrevEnabled,
-        SlideColumn::NextEnabled,
-        SlideColumn::ResetEnabled,
-    ]
-    .map(|column| parse_flag(table, row, column, diagnostics).unwrap_or(true));
+    let mut allows = |column| parse_flag(table, row, column, diagnostics).unwrap_or(true);
     Navigation {
-        back,
-        next: on,
-        reset,
+        back: allows(SlideColumn::PrevEnabled),
+        next: allows(SlideColumn::NextEnabled),
+        reset: allows(SlideColumn::ResetEnabled),
     }
 }
 
@@ -528,12 +546,12 @@ fn warn_about_hidden_columns(table: &Table, diagnostics: &mut Diagnostics) {
             .rows
             .iter()
             .filter_map(|row| cell_in_column(table, row, column));
-        if let Some(Cell { span: place, .. }) = cells.into_iter().find(is_in_hidden_column) {
+        if let Some(Cell { span, .. }) = cells.into_iter().find(is_in_hidden_column) {
             let message = format!(
                 "the `{name}` column is hidden in the spreadsheet, so its text is not shown"
             );
             let help = "unhide the column in the spreadsheet, or remove it";
-            diagnostics.push(Diagnostic::warning(place, message).help(help));
+            diagnostics.push(Diagnostic::warning(span, message).help(help));
         }
     }
 }

@@ -69,13 +69,11 @@ fn slugify(text: &str) -> Option<String> {
         .flat_map(char::to_lowercase)
         .collect();
 
-    let mut name = String::new();
+    // `ß` has no decomposition, and would otherwise split its word.
+    let letters = letters.replace('ß', "ss");
 
-    for word in letters
-        // `ß` has no decomposition, and would otherwise split its word.
-        .replace('ß', "ss")
-        .split(|letter: char| !letter.is_ascii_alphanumeric())
-    {
+    let mut name = String::new();
+    for word in letters.split(|letter: char| !letter.is_ascii_alphanumeric()) {
         // With `>=`, there is room for the dash. Only the first word is ever cut short.
         if !name.is_empty() && name.len() + word.len() >= NAME_LENGTH_MAX {
             break;

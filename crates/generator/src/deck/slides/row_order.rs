@@ -7,8 +7,7 @@ use crate::deck::slides::cells::{
 use crate::diagnostic::{Diagnostic, Diagnostics, is_diagnostic_limit_reached};
 use crate::table::toml_reader::Spanned;
 use crate::table::tsv::{Cell, Row, Table};
-use std::collections::BTreeMap;
-use std::collections::btree_map::Entry;
+use std::collections::BTreeSet;
 
 /// The two columns that can hold the number of a slide. Only `state` also sorts the slides.
 pub const NUMBER_COLUMNS: [SlideColumn; 2] = [SlideColumn::State, SlideColumn::Page];
@@ -29,7 +28,9 @@ pub struct NumberedRow<'t> {
 impl NumberedRow<'_> {
     /// Whether the state is written in the table, as opposed to assigned.
     pub fn has_explicit_state(&self) -> bool {
-        (self.written.as_ref()).is_some_and(|it| it.value == self.state)
+        self.written
+            .as_ref()
+            .is_some_and(|number| number.value == self.state)
     }
 }
 
@@ -46,33 +47,16 @@ pub fn number_and_sort_rows<'t>(
     if has_states && has_pages {
         report_both_number_columns(table, diagnostics);
     }
-    let column = NUMBER_COLUMNS[usize::from(!has_states)];
+    let column = if has_states {
+        SlideColumn::State
+    } else {
+        SlideColumn::Page
+    };
 
     let parse = |row| parse_slide_number(&non_empty_cell(table, row, column)?, diagnostics);
     let numbers: Vec<Option<Spanned<u32>>> = table.rows.iter().map(parse).collect();
-    let highest = numbers.iter().flatten().map(|it| it.value).max();
-    let last_state = last_state.unwrap_or(0).min(STATE_MAX);
-    let mut last_used = highest.map_or(0, |highest| highest.max(last_state));
-
-    let (mut originals, mut copies) = (BTreeMap::new(), Vec::new());
-    let mut rows = Vec::with_capacity(numbers.len());
-    for (index, (row, written)) in table.rows.iter().zip(numbers).enumerate() {
-        let own = written.as_ref().and_then(|number| {
-            match originals.entry(number.value) {
-                Entry::Vacant(entry) => return Some(entry.insert(number.clone()).value),
-                Entry::Occupied(_) => copies.push(number.clone()),
-            }
-            None
-        });
-        last_used += u32::from(own.is_none());
-        rows.push(NumberedRow {
-            row,
-            index,
-            state: own.unwrap_or(last_used),
-            written,
-            page_name: None,
-        });
-    }
+    let rows = assign_states(table, numbers, last_state);
+    let repetition_warning = repeated_number_warning(column, &rows);
 
     // A first row without text is the cover.
     let is_slide =
@@ -83,17 +67,43 @@ pub fn number_and_sort_rows<'t>(
             .iter()
             .find_map(|numbered| skipped_text_warning(table, numbered.row)),
     );
+    diagnostics.extend(repetition_warning);
 
-    if let Some(copy) = copies.first() {
-        diagnostics.push(repeated_number_warning(
-            column,
-            copy,
-            &originals[&copy.value],
-        ));
-    }
     if has_states && rows.iter().all(NumberedRow::has_explicit_state) {
         diagnostics.extend(unsorted_rows_warning(&rows));
         rows.sort_by_key(|row| row.state);
+    }
+    rows
+}
+
+/// Gives each row the number in its cell, or a new one if that is missing or taken.
+fn assign_states(
+    table: &Table,
+    numbers: Vec<Option<Spanned<u32>>>,
+    last_state: Option<u32>,
+) -> Vec<NumberedRow<'_>> {
+    let highest = numbers.iter().flatten().map(|number| number.value).max();
+    let last_state = last_state.unwrap_or(0).min(STATE_MAX);
+    let mut last_used = highest.map_or(0, |highest| highest.max(last_state));
+
+    let mut taken = BTreeSet::new();
+    let mut rows = Vec::with_capacity(numbers.len());
+    for (index, (row, written)) in table.rows.iter().zip(numbers).enumerate() {
+        let state = if let Some(number) = &written
+            && taken.insert(number.value)
+        {
+            number.value
+        } else {
+            last_used += 1;
+            last_used
+        };
+        rows.push(NumberedRow {
+            row,
+            index,
+            state,
+            written,
+            page_name: None,
+        });
     }
     rows
 }
@@ -122,8 +132,10 @@ fn skipped_text_warning(table: &Table, row: &Row) -> Option<Diagnostic> {
 
 /// Returns a warning if sorting changes the order, because moving a row then has no effect.
 fn unsorted_rows_warning(rows: &[NumberedRow<'_>]) -> Option<Diagnostic> {
-    let pair = rows.windows(2).find(|it| it[0].state > it[1].state)?;
-    let (upper, lower) = (pair[0].state, pair[1].state);
+    let pair = rows.windows(2).find(|pair| pair[0].state > pair[1].state)?;
+    let upper = pair[0].state;
+    let lower = pair[1].state;
+
     let message = format!(
         "state {lower} is below state {upper} in the table, but its slide comes first, because \
          slides are sorted by `state`"
@@ -133,19 +145,23 @@ fn unsorted_rows_warning(rows: &[NumberedRow<'_>]) -> Option<Diagnostic> {
     Some(Diagnostic::warning(pair[1].written.clone()?.span, message).help(help))
 }
 
-fn repeated_number_warning(
-    column: SlideColumn,
-    copy: &Spanned<u32>,
-    original: &Spanned<u32>,
-) -> Diagnostic {
-    let (column, number) = (column.name(), copy.value);
+/// Returns a warning about the first row that repeats the number of an earlier one.
+fn repeated_number_warning(column: SlideColumn, rows: &[NumberedRow<'_>]) -> Option<Diagnostic> {
+    let mut renumbered = rows.iter().filter(|row| !row.has_explicit_state());
+    let copy = renumbered.find_map(|row| row.written.as_ref())?;
+    let number = copy.value;
+    let original_row = rows.iter().find(|row| row.state == number)?;
+    let original = original_row.written.as_ref()?;
+
+    let column = column.name();
     let message = format!(
         "two rows have the {column} {number}, so the slides follow the order of the rows, and \
          links to {number}.html lead to the first"
     );
-    Diagnostic::warning(copy.span.clone(), message)
+    let warning = Diagnostic::warning(copy.span.clone(), message)
         .with_related_span(original.span.clone(), "first used here")
-        .help("a copied row needs no number, so clear this cell; `scene` keeps its picture")
+        .help("a copied row needs no number, so clear this cell; `scene` keeps its picture");
+    Some(warning)
 }
 
 fn parse_slide_number(cell: &Cell<'_>, diagnostics: &mut Diagnostics) -> Option<Spanned<u32>> {

@@ -3,9 +3,9 @@
 use crate::deck::columns::SlideColumn;
 use crate::deck::slides::cells::non_empty_cell;
 use crate::deck::slides::row_order::NumberedRow;
-use crate::diagnostic::{Diagnostic, Diagnostics, suggest, truncate_for_message};
+use crate::diagnostic::{Diagnostic, Diagnostics, Span, suggest, truncate_for_message};
 use crate::table::toml_reader::Spanned;
-use crate::table::tsv::{Cell, Table};
+use crate::table::tsv::Table;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The scenes that slides can show.
@@ -30,24 +30,49 @@ pub(crate) fn assign_scenes_to_slides<'a>(
     let lists = index_slide_lists(scenes, diagnostics);
 
     // Without numbers, rows count from 1. If the lists need others, the table is for another talk.
+    let is_row_number = |number: &u32| (1..=rows.len()).contains(&(*number as usize));
     let is_foreign = scenes.last_state.is_some()
         && rows.iter().all(|row| row.written.is_none())
-        && (lists.keys()).any(|it| !(1..=rows.len()).contains(&(*it as usize)));
-    let listed = rows.iter().filter(|_| !is_foreign).filter_map(|row| {
-        let number = row.written.as_ref().map_or(row.state, |it| it.value);
-        Some((row.state, lists.get(&number)?.value))
-    });
-    let (named, unnamed): (Vec<_>, Vec<_>) = listed.partition(|it| assigned.contains_key(&it.0));
+        && !lists.keys().all(is_row_number);
+    if is_foreign {
+        return assigned;
+    }
+
+    // Of the rows that a scene lists, some name a scene themselves, and the others need the list.
+    let mut n_named = 0;
+    let mut unnamed = Vec::new();
+    for row in rows {
+        let number = row
+            .written
+            .as_ref()
+            .map_or(row.state, |written| written.value);
+        let Some(scene) = lists.get(&number) else {
+            continue;
+        };
+        if assigned.contains_key(&row.state) {
+            n_named += 1;
+        } else {
+            unnamed.push((row.state, scene.value));
+        }
+    }
 
     // Scenes may serve two tables: one that names them, and one that only has numbers. In the
     // first, an empty cell means no picture, whatever number its row has been given.
-    if named.len() <= unnamed.len() {
+    if n_named <= unnamed.len() {
         assigned.extend(unnamed);
         if !lists.is_empty() && table.header_span(SlideColumn::State.name()).is_some() {
             diagnostics.extend(renumbering_warning(scenes, rows));
         }
     }
     assigned
+}
+
+/// A cell of the `scene` column that is not empty.
+struct SceneCell<'a> {
+    /// The state of its row.
+    state: u32,
+    name: &'a str,
+    span: Span,
 }
 
 /// Returns the scenes that rows name, by state. Reports unknown ones.
@@ -57,25 +82,32 @@ fn read_scene_column<'a>(
     rows: &[NumberedRow<'a>],
     diagnostics: &mut Diagnostics,
 ) -> BTreeMap<u32, &'a str> {
-    let cells = rows.iter().filter_map(|it| {
-        let cell = non_empty_cell(table, it.row, SlideColumn::Scene)?;
-        Some((it.state, cell))
-    });
-    let mut cells: Vec<(u32, Cell<'a>)> = cells.collect();
+    let mut cells = Vec::new();
+    for row in rows {
+        if let Some(cell) = non_empty_cell(table, row.row, SlideColumn::Scene) {
+            cells.push(SceneCell {
+                state: row.state,
+                name: cell.text.trim(),
+                span: cell.span,
+            });
+        }
+    }
 
     // While scenes are missing, an unknown name need not be wrong.
     if scenes.is_complete {
         let names: BTreeSet<&str> = scenes.slides.iter().map(|(name, _)| *name).collect();
-        cells = ignore_unrelated_scene_column(cells, &names, diagnostics);
-        for (_, cell) in cells.iter().filter(|it| !names.contains(it.1.text.trim())) {
-            let name = cell.text.trim();
-            let message = format!("unknown scene `{}`", truncate_for_message(name));
-            let remedy = suggest::unknown_name_help(name, names.iter().copied());
+        if let Some(warning) = unrelated_column_warning(&cells, &names) {
+            diagnostics.push(warning);
+            return BTreeMap::new();
+        }
+
+        for cell in cells.iter().filter(|cell| !names.contains(cell.name)) {
+            let message = format!("unknown scene `{}`", truncate_for_message(cell.name));
+            let remedy = suggest::unknown_name_help(cell.name, names.iter().copied());
             diagnostics.push(Diagnostic::error(cell.span.clone(), message).help(remedy));
         }
     }
-    let names = cells.into_iter().map(|it| (it.0, it.1.text.trim()));
-    names.collect()
+    cells.iter().map(|cell| (cell.state, cell.name)).collect()
 }
 
 /// Returns the scene that lists each number in its `slides`. Reports a number that two list.
@@ -86,8 +118,10 @@ fn index_slide_lists<'a>(
     let mut lists = BTreeMap::new();
     for (name, slides) in &scenes.slides {
         for slide in *slides {
-            let (value, span) = (*name, slide.span.clone());
-            let first = lists.entry(slide.value).or_insert(Spanned { value, span });
+            let first = lists.entry(slide.value).or_insert(Spanned {
+                value: *name,
+                span: slide.span.clone(),
+            });
             if first.value != *name {
                 let message = format!("slide {} has two scenes", slide.value);
                 let error = Diagnostic::error(slide.span.clone(), message)
@@ -99,40 +133,31 @@ fn index_slide_lists<'a>(
     lists
 }
 
-/// Returns `scene_cells`, or warns and returns nothing if no cell even resembles a scene name. Such
-/// a column was made for something else, before Synod gave `scene` a meaning.
-fn ignore_unrelated_scene_column<'a>(
-    scene_cells: Vec<(u32, Cell<'a>)>,
-    names: &BTreeSet<&str>,
-    diagnostics: &mut Diagnostics,
-) -> Vec<(u32, Cell<'a>)> {
-    let is_similar = |(_, cell): &(u32, Cell<'_>)| {
-        suggest::closest_match(cell.text.trim(), names.iter().copied()).is_some()
-    };
+/// Returns a warning if no cell even resembles a scene name. Such a column was made for something
+/// else, before Synod gave `scene` a meaning.
+fn unrelated_column_warning(cells: &[SceneCell<'_>], names: &BTreeSet<&str>) -> Option<Diagnostic> {
+    let first = cells.first()?;
+    let resembles_scene =
+        |name: &str| suggest::closest_match(name, names.iter().copied()).is_some();
+    if cells.iter().any(|cell| resembles_scene(cell.name)) {
+        return None;
+    }
 
-    let Some((_, first)) = scene_cells
-        .first()
-        .filter(|_| !scene_cells.iter().any(is_similar))
-    else {
-        return scene_cells;
-    };
-
-    let message = format!(
-        "unknown scene `{}`",
-        truncate_for_message(first.text.trim())
-    );
+    let message = format!("unknown scene `{}`", truncate_for_message(first.name));
     let help = "the `scene` column names a picture in the deck's scenes.toml; if you use this \
                 column for something else, rename it";
-    diagnostics.push(Diagnostic::warning(first.span.clone(), message).help(help));
-    Vec::new()
+    Some(Diagnostic::warning(first.span.clone(), message).help(help))
 }
 
 /// Returns a warning if the highest state suggests that the rows have been renumbered. Scenes that
 /// list their slides stay with the numbers, and would appear under the wrong texts.
 fn renumbering_warning(scenes: &SceneNames<'_>, rows: &[NumberedRow<'_>]) -> Option<Diagnostic> {
-    let numbers = rows.iter().filter_map(|it| it.written.as_ref());
-    let Spanned { value: state, span } = numbers.max_by_key(|it| it.value)?;
-    let last = scenes.last_state.as_ref().filter(|it| it.value < *state)?;
+    let numbers = rows.iter().filter_map(|row| row.written.as_ref());
+    let Spanned { value: state, span } = numbers.max_by_key(|number| number.value)?;
+    let last = scenes.last_state.as_ref()?;
+    if *state <= last.value {
+        return None;
+    }
 
     let message = format!(
         "pictures may be on the wrong slides: the states go up to {state}, but scenes expect {}",

@@ -53,7 +53,10 @@ impl JoinedTable {
 
     /// Says how the columns are read, unless they have our own names.
     pub fn describe_columns(&self) -> Option<String> {
-        describe_uses(&self.table.found, &self.uses).filter(|_| !self.uses.is_empty())
+        if self.uses.is_empty() {
+            return None;
+        }
+        describe_uses(&self.table.found, &self.uses)
     }
 
     /// Returns the cells, by the names of their columns, that give a row this caption. A new row
@@ -81,14 +84,13 @@ impl JoinedTable {
             });
         }
 
-        let mut names: Vec<String> = (positions.iter())
-            .map(|position| bare_name(&self.table.columns[*position]))
-            .collect();
-        let mut uses: Vec<ColumnUse> = positions
-            .iter()
-            .map(|position| self.uses[*position])
-            .collect();
-        if !uses.iter().any(|known| known.is_text()) {
+        let mut names = Vec::new();
+        let mut uses = Vec::new();
+        for position in positions {
+            names.push(bare_name(&self.table.columns[position]));
+            uses.push(self.uses[position]);
+        }
+        if !uses.iter().any(|column_use| column_use.is_text()) {
             names.insert(0, own_name.to_string());
             uses.insert(0, ColumnUse::Own(SlideColumn::Subtitle));
         }
@@ -122,22 +124,24 @@ impl JoinedTable {
     ) {
         let row_start = self.table.rows[row].start;
         let cells = self.table.raw_cells_of_row_at(row_start);
-        let shown: Vec<(ColumnUse, &RawCell)> = (self.caption_positions().into_iter())
-            .filter_map(|position| {
-                let cell = cells.get(position)?;
-                self.is_shown(position, cell, files, diagnostics)
-                    .then_some((self.uses[position], cell))
-            })
-            .collect();
+        let mut shown = Vec::new();
+        for position in self.caption_positions() {
+            if let Some(cell) = cells.get(position)
+                && self.is_shown(position, cell, files, diagnostics)
+            {
+                shown.push((self.uses[position], cell));
+            }
+        }
 
         let start = shown.iter().map(|(_, cell)| cell.range.start).min();
         let end = shown.iter().map(|(_, cell)| cell.range.end).max();
         let range = start.unwrap_or(row_start)..end.unwrap_or(row_start);
+
         let source_text = &self.table.source.text;
         let caption = join_parts(
             shown
                 .iter()
-                .map(|(known, cell)| (*known, cell.text(source_text))),
+                .map(|(column_use, cell)| (*column_use, cell.text(source_text))),
         );
         self.table.rows[row].replace_cell(
             SlideColumn::Subtitle as usize,
@@ -173,6 +177,7 @@ impl JoinedTable {
             }
             return false;
         }
+
         // A table often travels without its images.
         if is_image && let Err((message, help)) = find_image_file(text, files) {
             diagnostics.push(
@@ -182,9 +187,12 @@ impl JoinedTable {
             );
             return false;
         }
+
         // The parser has only reported what is lost in the columns that it knows.
         let note = span.cell().and_then(|cell| cell.note.as_ref());
-        if let Some(note) = note.filter(|_| self.table.layout[position].is_none()) {
+        if let Some(note) = note
+            && self.table.layout[position].is_none()
+        {
             diagnostics
                 .push(Diagnostic::warning(span.clone(), &note.message).help(note.help.as_str()));
         }
@@ -196,8 +204,8 @@ impl JoinedTable {
 fn join_parts<'a>(parts: impl Iterator<Item = (ColumnUse, &'a str)>) -> String {
     let mut caption = String::new();
     let mut follows_point = false;
-    for (known, text) in parts.filter(|(_, text)| !text.trim().is_empty()) {
-        let is_point = known == ColumnUse::Point;
+    for (column_use, text) in parts.filter(|(_, text)| !text.trim().is_empty()) {
+        let is_point = column_use == ColumnUse::Point;
         if !caption.is_empty() {
             caption += if is_point && follows_point {
                 "\n"
@@ -208,7 +216,7 @@ fn join_parts<'a>(parts: impl Iterator<Item = (ColumnUse, &'a str)>) -> String {
         follows_point = is_point;
 
         let text = br_tags_to_newlines(text);
-        caption += &match known {
+        caption += &match column_use {
             ColumnUse::Point => {
                 let words = text
                     .trim()
@@ -232,32 +240,34 @@ fn image_markdown(path: &str) -> String {
     format!("![{}](<{path}>)", description.trim())
 }
 
+/// Returns the path in a paragraph that is exactly as [`image_markdown`] writes it.
+fn parse_image_markdown(paragraph: &str) -> Option<&str> {
+    let path = paragraph.strip_suffix(">)")?.rsplit("](<").next()?;
+    (image_markdown(path) == paragraph).then_some(path)
+}
+
 /// Returns a cell for each of `uses`, of which the first is a text. Whatever does not fit the other
 /// columns goes there, so that [`join_parts`] gives the same caption again.
 fn split_into_parts(caption: &str, uses: &[ColumnUse]) -> Vec<String> {
     let mut cells = vec![String::new(); uses.len()];
     let mut paragraphs: Vec<&str> = caption.split(PARAGRAPH_BREAK).collect();
-    let first_point = uses.iter().position(|known| *known == ColumnUse::Point);
+    let first_point = uses
+        .iter()
+        .position(|column_use| *column_use == ColumnUse::Point);
     let n_points = uses
         .iter()
-        .filter(|known| **known == ColumnUse::Point)
+        .filter(|column_use| **column_use == ColumnUse::Point)
         .count();
 
     // From the end, each column takes the last paragraph if that has its form.
     for index in (1..uses.len()).rev() {
         let Some(last) = paragraphs.last() else { break };
         let parts: Option<Vec<&str>> = match uses[index] {
-            ColumnUse::Image => {
-                let path = last
-                    .strip_suffix(">)")
-                    .and_then(|rest| rest.rsplit("](<").next());
-                path.filter(|path| image_markdown(path) == *last)
-                    .map(|path| vec![path])
-            }
+            ColumnUse::Image => parse_image_markdown(last).map(|path| vec![path]),
             ColumnUse::Point if first_point == Some(index) && last.lines().count() <= n_points => {
                 last.lines().map(|line| line.strip_prefix("- ")).collect()
             }
-            known => (known.is_text() && paragraphs.len() > 1).then(|| vec![*last]),
+            column_use => (column_use.is_text() && paragraphs.len() > 1).then(|| vec![*last]),
         };
         if let Some(parts) = parts {
             for (cell, part) in cells[index..].iter_mut().zip(parts) {
@@ -268,6 +278,7 @@ fn split_into_parts(caption: &str, uses: &[ColumnUse]) -> Vec<String> {
     }
     cells[0] = paragraphs.join(PARAGRAPH_BREAK);
 
+    // If splitting would change the caption, all of it goes into the text column.
     if join_parts(uses.iter().copied().zip(cells.iter().map(String::as_str))) != caption {
         cells.fill(String::new());
         cells[0] = caption.to_string();
