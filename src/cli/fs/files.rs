@@ -1,5 +1,8 @@
 //! Reads the inputs of a deck from the disk. [`workspace::deck_files`] decides which files
 //! belong to it.
+//!
+//! A deck is either a folder of its own, or a table that the user has named. A named table may lie
+//! among unrelated files, so less is read from its folder.
 
 use crate::cli::arguments::Options;
 use crate::cli::failure::Failure;
@@ -9,6 +12,7 @@ use crate::cli::fs::named_images;
 use crate::cli::fs::sibling_tables::list_tables;
 use crate::cli::terminal::print::shell_quote;
 use diagnostic::{Source, format_thousands, suggest};
+use generator::archive::Files;
 use generator::deck::columns::SlideColumn;
 use generator::deck::image;
 use generator::deck::image::raster_image;
@@ -20,9 +24,8 @@ use generator::site::{
     BuildOptions, Folder, Inputs, SLIDE_TABLES, TABLE_PATH_ENTRY, TRANSLATIONS_PATH_ENTRY,
 };
 use generator::verify::SearchMode;
-use std::collections::BTreeMap;
 use std::io::{self, ErrorKind};
-use std::path::{MAIN_SEPARATOR, Path};
+use std::path::{MAIN_SEPARATOR, Path, PathBuf};
 use walkdir::{DirEntry, WalkDir};
 use workspace::deck_files::{
     FileKind, PROTOCOLS_FOLDER, SEARCH_CACHE_FILE, SETTINGS_FILE, classify_file,
@@ -44,6 +47,10 @@ const NESTED_ENTRIES_MAX: usize = 20_000;
 
 /// The maximum depth of a template: eight folders and the file.
 const TEMPLATE_DEPTH_MAX: usize = 9;
+/// Images down to this depth, in the deck's folder and its direct subfolders, have to be readable.
+const REQUIRED_IMAGE_DEPTH_MAX: usize = 2;
+/// The maximum length of the language in a short tag: `pt` in `pt-BR`.
+const LANGUAGE_LETTERS_MAX: usize = 3;
 
 /// Reads a deck. The content folder must exist. The template folder must exist only if it was given
 /// explicitly.
@@ -57,222 +64,40 @@ pub fn read_deck_and_mentioned_images(
     texts: &[String],
 ) -> Result<Inputs, Failure> {
     let mut inputs = read_deck_without_images(options)?;
+    let files = &mut inputs.content.files;
     if options.table.is_some() {
-        named_images::add_mentioned_images(&options.content, &mut inputs.content.files, texts)?;
-        return Ok(inputs);
+        named_images::add_mentioned_images(&options.content, files, texts)?;
+    } else {
+        files.extend(read_all_images(&options.content)?);
     }
-
-    // Images in the deck's folder and its direct subfolders have to be readable.
-    let images = read_matching_files(&options.content, 2, &is_image, LARGE_BYTES_MAX)?;
-    let nested = read_nested_images(&options.content, images.values().map(Vec::len).sum());
-
-    inputs
-        .content
-        .files
-        .extend(images.into_iter().chain(nested));
     Ok(inputs)
-}
-
-/// Reads the images that are two or more folders deep. `n_bytes` is the total size of the others.
-/// Such folders may hold unrelated files, so whatever is too large or unreadable is skipped: it is
-/// an error only if a slide shows it.
-fn read_nested_images(folder: &Path, mut n_bytes: usize) -> BTreeMap<String, Vec<u8>> {
-    let walk = WalkDir::new(folder)
-        .follow_links(true)
-        // The walk counts the file itself as one more level.
-        .max_depth(image::DEPTH_MAX + 1);
-    let entries = walk
-        .sort_by_file_name()
-        .into_iter()
-        .filter_entry(is_root_or_not_hidden);
-    let entries = entries.take(NESTED_ENTRIES_MAX).flatten();
-
-    let read = |entry: DirEntry| {
-        let name = relative_name(folder, entry.path()).ok();
-        let name = name.filter(|name| is_image(name))?;
-        let bytes_left = image::TOTAL_BYTES_MAX.saturating_sub(n_bytes);
-        let max = bytes_left.min(image::FILE_BYTES_MAX) as u64;
-        entry.metadata().ok().filter(|file| file.len() <= max)?;
-        let bytes = disk::read_file_with_limit(entry.path(), max).ok()??;
-        n_bytes += bytes.len();
-        Some((name, bytes))
-    };
-    // `read_deck` has already read the first two levels.
-    let nested = entries.filter(|entry| entry.depth() > 2);
-    nested.filter_map(read).collect()
-}
-
-fn is_image(path: &str) -> bool {
-    classify_file(path) == Some(FileKind::Image)
 }
 
 /// Reads a deck without its images.
 pub fn read_deck_without_images(options: &Options) -> Result<Inputs, Failure> {
-    let (content, templates) = (&options.content, options.templates_folder());
-
     let mut files = match &options.table {
-        Some(table) => read_named_table(table)?,
-        None => BTreeMap::new(),
+        Some(table) => read_deck_of_named_table(options, table)?,
+        None => read_deck_folder(options)?,
     };
-    if !disk::folder_exists(content)? {
-        return Err(missing_folder_failure(content));
-    }
-
-    if !disk::folder_exists(templates)? && options.templates.is_some() {
-        return Err(Failure::System(format!(
-            "cannot find the folder `{}`; create it, or omit --templates",
-            templates.display()
-        )));
-    }
-
-    let tables = SLIDE_TABLES.into_iter().filter(|_| options.table.is_none());
-    for name in tables.chain([SETTINGS_FILE, SCENES_FILE]) {
-        let max = if name == SETTINGS_FILE {
-            TEXT_BYTES_MAX
-        } else {
-            LARGE_BYTES_MAX
-        };
-        files.extend(
-            disk::read_file_with_limit(&content.join(name), max)?
-                .map(|bytes| (name.to_string(), bytes)),
-        );
-    }
-
-    add_protocols_and_translations(options, &mut files)?;
-    if options.table.is_none() {
-        add_misnamed_tables(content, &mut files);
+    if let Some(folder) = &options.own_translations {
+        files.insert(TRANSLATIONS_PATH_ENTRY.into(), folder.clone().into_bytes());
     }
 
     // Without these results, everything is searched again.
-    let checks = disk::read_file_with_limit(&content.join(SEARCH_CACHE_FILE), LARGE_BYTES_MAX)?
-        .unwrap_or_default();
+    let cache_path = options.content.join(SEARCH_CACHE_FILE);
+    let checks = disk::read_file_with_limit(&cache_path, LARGE_BYTES_MAX)?.unwrap_or_default();
 
-    let template_files = match locate::uses_templates(options) {
-        true => read_matching_files(
-            templates,
-            TEMPLATE_DEPTH_MAX,
-            &is_template_path,
-            TEXT_BYTES_MAX,
-        )?,
-        false => BTreeMap::new(),
-    };
     Ok(Inputs {
         content: Folder {
-            name: display_name(content),
+            name: display_name(&options.content),
             files,
         },
-        templates: Folder {
-            name: display_name(templates),
-            files: template_files,
-        },
+        templates: read_templates(options)?,
         checks: String::from_utf8(checks).unwrap_or_default(),
         extras: BuildOptions::default(),
         searches: SearchMode::Run,
         series: None,
     })
-}
-
-fn add_protocols_and_translations(
-    options: &Options,
-    files: &mut BTreeMap<String, Vec<u8>>,
-) -> Result<(), Failure> {
-    for (folder, kind, max) in [
-        (PROTOCOLS_FOLDER, FileKind::Protocol, TEXT_BYTES_MAX),
-        (TRANSLATIONS_DIR, FileKind::Translation, LARGE_BYTES_MAX),
-    ] {
-        let is_wanted = |name: &str| {
-            let is_related = options.table.is_none()
-                || kind == FileKind::Protocol
-                || name.split('.').next().is_some_and(is_short_language_tag);
-            is_related && classify_file(&format!("{folder}{name}")) == Some(kind)
-        };
-        let own = options
-            .own_translations
-            .as_deref()
-            .filter(|_| kind == FileKind::Translation);
-        let path = options
-            .content
-            .join(own.unwrap_or(folder).trim_end_matches('/'));
-        if options.table.is_none() || path.is_dir() {
-            let texts = read_matching_files(&path, 1, &is_wanted, max)?.into_iter();
-            files.extend(texts.map(|(name, text)| (format!("{folder}{name}"), text)));
-        }
-    }
-    if let Some(folder) = &options.own_translations {
-        files.insert(TRANSLATIONS_PATH_ENTRY.into(), folder.clone().into_bytes());
-    }
-    Ok(())
-}
-
-fn display_name(path: &Path) -> String {
-    path.to_string_lossy().replace('\\', "/")
-}
-
-/// Tells a translation such as `pt-BR` from an unrelated table in a folder of the same name.
-fn is_short_language_tag(stem: &str) -> bool {
-    is_language_tag(stem) && stem.split('-').next().is_some_and(|it| it.len() <= 3)
-}
-
-/// Returns the entries of a deck's folder for a table that the user has named.
-fn read_named_table(path: &Path) -> Result<BTreeMap<String, Vec<u8>>, Failure> {
-    let (name, shown) = (locate::table_entry_name(path)?, display_name(path));
-    let bytes = disk::read_file_with_limit(path, LARGE_BYTES_MAX)?.ok_or_else(|| {
-        let others = list_tables(disk::parent_folder(path));
-        let wanted = path.file_name().unwrap_or_default().to_string_lossy();
-        let similar = suggest::closest_match(&wanted, others.iter().map(String::as_str));
-        let remedy = similar.map_or("check the path".into(), |it| {
-            format!("did you mean `{it}`?")
-        });
-        Failure::System(format!("cannot find the table `{shown}`; {remedy}"))
-    })?;
-    Ok([(name, bytes), (TABLE_PATH_ENTRY.into(), shown.into_bytes())].into())
-}
-
-fn missing_folder_failure(content: &Path) -> Failure {
-    let tables = list_tables(Path::new("."));
-    let table = tables.iter().find(|it| !it.ends_with(".txt"));
-    let remedy = if locate::is_deck_folder(Path::new(".")) && content == Path::new(DEFAULT_FOLDER) {
-        "you are inside the deck's content folder; go up one level with `cd ..`".to_string()
-    } else if Path::new(COURSE_FILE).is_file() {
-        "this is the folder of a course; run this command in the folder of one of its lessons"
-            .into()
-    } else if let Some(table) = table {
-        let table = shell_quote(table);
-        format!("to use a table, name it, as in `synod build {table}` or with --content")
-    } else {
-        "to create a deck, run `synod new DIR`, or name a table with `--content FILE`".to_string()
-    };
-    let content = content.display();
-    Failure::System(format!("cannot find the folder `{content}`; {remedy}"))
-}
-
-/// Adds the names of files that were probably meant to be read, such as `slides (1).csv`. A build
-/// needs them for a hint.
-fn add_misnamed_tables(content: &Path, files: &mut BTreeMap<String, Vec<u8>>) {
-    let slides = list_tables(content).into_iter();
-    files.extend(
-        slides
-            .filter(|it| is_misnamed_table(content, it))
-            .map(|it| (it, Vec::new())),
-    );
-
-    let translations = content.join(TRANSLATIONS_DIR);
-    for name in list_tables(&translations) {
-        let is_read = TABLE_EXTENSIONS.iter().any(|it| name.ends_with(it));
-        if !is_read && is_misnamed_table(&translations, &name) {
-            files
-                .entry(format!("{TRANSLATIONS_DIR}{name}"))
-                .or_default();
-        }
-    }
-}
-
-fn is_misnamed_table(folder: &Path, name: &str) -> bool {
-    // Some systems do not distinguish `Slides.csv` from `slides.csv`.
-    let lower = name.to_lowercase();
-    let is_read = is_main_file(&lower) && folder.join(&lower).exists();
-    let is_slides_folder = lower == "slides" && !folder.join(name).is_file();
-    !is_read && !is_slides_folder
 }
 
 /// Returns a hint if a named table seems to be written for the scenes of the default deck, and has
@@ -286,14 +111,18 @@ pub fn missing_scenes_hint(options: &Options) -> Option<String> {
 
     let rows = SlideTable::parse(&read_deck_without_images(options).ok()?.content)?.rows;
     let columns = [SlideColumn::State, SlideColumn::Page, SlideColumn::Scene];
-    let mut cells = (rows.iter()).flat_map(|row| columns.map(|it| row.non_empty_cell(it)));
-    cells.any(|cell| cell.is_some()).then(|| {
-        let quoted = shell_quote(&table.to_string());
-        format!(
-            "the folder of `{table}` has no scenes, so its slides have only text; to add the \
-             pictures of `{DEFAULT_FOLDER}`, run `synod build {quoted} --content {DEFAULT_FOLDER}`"
-        )
-    })
+    let mut cells = rows
+        .iter()
+        .flat_map(|row| columns.map(|column| row.non_empty_cell(column)));
+    if cells.all(|cell| cell.is_none()) {
+        return None;
+    }
+
+    let quoted = shell_quote(&table.to_string());
+    Some(format!(
+        "the folder of `{table}` has no scenes, so its slides have only text; to add the \
+         pictures of `{DEFAULT_FOLDER}`, run `synod build {quoted} --content {DEFAULT_FOLDER}`"
+    ))
 }
 
 /// Returns whether the protocols and scenes of `deck` are the same as those on the disk.
@@ -317,6 +146,257 @@ pub fn save_search_cache(deck_folder: &Path, old_cache: &str, new_cache: &str) {
     }
 }
 
+/// Reads a deck that has a folder of its own, in which the table has one of the usual names.
+fn read_deck_folder(options: &Options) -> Result<Files, Failure> {
+    check_folders_exist(options)?;
+    let content = &options.content;
+
+    let mut files = Files::new();
+    for name in SLIDE_TABLES {
+        add_file_if_present(content, name, LARGE_BYTES_MAX, &mut files)?;
+    }
+    add_settings_and_scenes(content, &mut files)?;
+    add_protocols(&subfolder(content, PROTOCOLS_FOLDER), &mut files)?;
+    add_translations(&translations_folder(options), is_translation, &mut files)?;
+    add_misnamed_tables(content, &mut files);
+    Ok(files)
+}
+
+/// Reads a named table and the files that go with it. Anything else that happens to be called
+/// `protocols` or `translations` is ignored.
+fn read_deck_of_named_table(options: &Options, table: &Path) -> Result<Files, Failure> {
+    let mut files = read_named_table(table)?;
+    check_folders_exist(options)?;
+    let content = &options.content;
+    add_settings_and_scenes(content, &mut files)?;
+
+    let protocols = subfolder(content, PROTOCOLS_FOLDER);
+    if protocols.is_dir() {
+        add_protocols(&protocols, &mut files)?;
+    }
+
+    let translations = translations_folder(options);
+    if translations.is_dir() {
+        add_translations(&translations, is_translation_with_short_tag, &mut files)?;
+    }
+    Ok(files)
+}
+
+fn check_folders_exist(options: &Options) -> Result<(), Failure> {
+    if !disk::folder_exists(&options.content)? {
+        return Err(missing_folder_failure(&options.content));
+    }
+
+    let templates = options.templates_folder();
+    if !disk::folder_exists(templates)? && options.templates.is_some() {
+        return Err(Failure::System(format!(
+            "cannot find the folder `{}`; create it, or omit --templates",
+            templates.display()
+        )));
+    }
+    Ok(())
+}
+
+fn add_settings_and_scenes(content: &Path, files: &mut Files) -> Result<(), Failure> {
+    add_file_if_present(content, SETTINGS_FILE, TEXT_BYTES_MAX, files)?;
+    add_file_if_present(content, SCENES_FILE, LARGE_BYTES_MAX, files)
+}
+
+fn add_file_if_present(
+    folder: &Path,
+    name: &str,
+    bytes_max: u64,
+    files: &mut Files,
+) -> Result<(), Failure> {
+    if let Some(bytes) = disk::read_file_with_limit(&folder.join(name), bytes_max)? {
+        files.insert(name.to_string(), bytes);
+    }
+    Ok(())
+}
+
+fn add_protocols(folder: &Path, files: &mut Files) -> Result<(), Failure> {
+    for (name, bytes) in read_matching_files(folder, 1, &is_protocol, TEXT_BYTES_MAX)? {
+        files.insert(format!("{PROTOCOLS_FOLDER}{name}"), bytes);
+    }
+    Ok(())
+}
+
+/// Adds translations under their usual paths, whatever `folder` is called on the disk.
+fn add_translations(
+    folder: &Path,
+    is_wanted: fn(&str) -> bool,
+    files: &mut Files,
+) -> Result<(), Failure> {
+    for (name, bytes) in read_matching_files(folder, 1, &is_wanted, LARGE_BYTES_MAX)? {
+        files.insert(format!("{TRANSLATIONS_DIR}{name}"), bytes);
+    }
+    Ok(())
+}
+
+fn read_templates(options: &Options) -> Result<Folder, Failure> {
+    let folder = options.templates_folder();
+    let files = if locate::uses_templates(options) {
+        read_matching_files(
+            folder,
+            TEMPLATE_DEPTH_MAX,
+            &is_template_path,
+            TEXT_BYTES_MAX,
+        )?
+    } else {
+        Files::new()
+    };
+    Ok(Folder {
+        name: display_name(folder),
+        files,
+    })
+}
+
+fn read_all_images(folder: &Path) -> Result<Files, Failure> {
+    let mut images =
+        read_matching_files(folder, REQUIRED_IMAGE_DEPTH_MAX, &is_image, LARGE_BYTES_MAX)?;
+    let n_bytes = images.values().map(Vec::len).sum();
+    images.extend(read_nested_images(folder, n_bytes));
+    Ok(images)
+}
+
+/// Reads the images that are two or more folders deep. `n_bytes` is the total size of the others.
+/// Such folders may hold unrelated files, so whatever is too large or unreadable is skipped: it is
+/// an error only if a slide shows it.
+fn read_nested_images(folder: &Path, mut n_bytes: usize) -> Files {
+    let entries = WalkDir::new(folder)
+        .follow_links(true)
+        // The walk counts the file itself as one more level.
+        .max_depth(image::DEPTH_MAX + 1)
+        .sort_by_file_name()
+        .into_iter()
+        .filter_entry(is_root_or_not_hidden);
+
+    let mut images = Files::new();
+    for entry in entries.take(NESTED_ENTRIES_MAX).flatten() {
+        let bytes_left = image::TOTAL_BYTES_MAX.saturating_sub(n_bytes);
+        let bytes_max = bytes_left.min(image::FILE_BYTES_MAX) as u64;
+        if entry.depth() > REQUIRED_IMAGE_DEPTH_MAX
+            && let Ok(name) = relative_name(folder, entry.path())
+            && is_image(&name)
+            && let Some(bytes) = read_unless_too_large(&entry, bytes_max)
+        {
+            n_bytes += bytes.len();
+            images.insert(name, bytes);
+        }
+    }
+    images
+}
+
+fn read_unless_too_large(entry: &DirEntry, bytes_max: u64) -> Option<Vec<u8>> {
+    if entry.metadata().ok()?.len() > bytes_max {
+        return None;
+    }
+    disk::read_file_with_limit(entry.path(), bytes_max).ok()?
+}
+
+fn is_image(path: &str) -> bool {
+    classify_file(path) == Some(FileKind::Image)
+}
+
+fn is_protocol(name: &str) -> bool {
+    classify_file(&format!("{PROTOCOLS_FOLDER}{name}")) == Some(FileKind::Protocol)
+}
+
+fn is_translation(name: &str) -> bool {
+    classify_file(&format!("{TRANSLATIONS_DIR}{name}")) == Some(FileKind::Translation)
+}
+
+/// Tells a translation such as `pt-BR.tsv` from an unrelated table in a folder of the same name.
+fn is_translation_with_short_tag(name: &str) -> bool {
+    let tag = name.split('.').next().unwrap_or_default();
+    let language = tag.split('-').next().unwrap_or_default();
+    is_language_tag(tag) && language.len() <= LANGUAGE_LETTERS_MAX && is_translation(name)
+}
+
+fn translations_folder(options: &Options) -> PathBuf {
+    let own = options.own_translations.as_deref();
+    subfolder(&options.content, own.unwrap_or(TRANSLATIONS_DIR))
+}
+
+fn subfolder(content: &Path, name: &str) -> PathBuf {
+    content.join(name.trim_end_matches('/'))
+}
+
+fn display_name(path: &Path) -> String {
+    path.to_string_lossy().replace('\\', "/")
+}
+
+/// Returns the entries of a deck's folder for a table that the user has named.
+fn read_named_table(path: &Path) -> Result<Files, Failure> {
+    let name = locate::table_entry_name(path)?;
+    let Some(bytes) = disk::read_file_with_limit(path, LARGE_BYTES_MAX)? else {
+        return Err(missing_table_failure(path));
+    };
+    Ok(Files::from([
+        (name, bytes),
+        (TABLE_PATH_ENTRY.into(), display_name(path).into_bytes()),
+    ]))
+}
+
+fn missing_table_failure(path: &Path) -> Failure {
+    let others = list_tables(disk::parent_folder(path));
+    let wanted = path.file_name().unwrap_or_default().to_string_lossy();
+    let remedy = match suggest::closest_match(&wanted, others.iter().map(String::as_str)) {
+        Some(similar) => format!("did you mean `{similar}`?"),
+        None => "check the path".to_string(),
+    };
+    let path = display_name(path);
+    Failure::System(format!("cannot find the table `{path}`; {remedy}"))
+}
+
+fn missing_folder_failure(content: &Path) -> Failure {
+    let tables = list_tables(Path::new("."));
+    let table = tables.iter().find(|name| !name.ends_with(".txt"));
+    let remedy = if locate::is_deck_folder(Path::new(".")) && content == Path::new(DEFAULT_FOLDER) {
+        "you are inside the deck's content folder; go up one level with `cd ..`".to_string()
+    } else if Path::new(COURSE_FILE).is_file() {
+        "this is the folder of a course; run this command in the folder of one of its lessons"
+            .into()
+    } else if let Some(table) = table {
+        let table = shell_quote(table);
+        format!("to use a table, name it, as in `synod build {table}` or with --content")
+    } else {
+        "to create a deck, run `synod new DIR`, or name a table with `--content FILE`".to_string()
+    };
+    let content = content.display();
+    Failure::System(format!("cannot find the folder `{content}`; {remedy}"))
+}
+
+/// Adds the names of files that were probably meant to be read, such as `slides (1).csv`. A build
+/// needs them for a hint.
+fn add_misnamed_tables(content: &Path, files: &mut Files) {
+    for name in list_tables(content) {
+        if is_misnamed_table(content, &name) {
+            files.insert(name, Vec::new());
+        }
+    }
+
+    let translations = content.join(TRANSLATIONS_DIR);
+    for name in list_tables(&translations) {
+        let is_read = TABLE_EXTENSIONS
+            .iter()
+            .any(|extension| name.ends_with(extension));
+        if !is_read && is_misnamed_table(&translations, &name) {
+            files
+                .entry(format!("{TRANSLATIONS_DIR}{name}"))
+                .or_default();
+        }
+    }
+}
+
+fn is_misnamed_table(folder: &Path, name: &str) -> bool {
+    // Some systems do not distinguish `Slides.csv` from `slides.csv`.
+    let lower = name.to_lowercase();
+    let is_read = is_main_file(&lower) && folder.join(&lower).exists();
+    let is_slides_folder = lower == "slides" && !folder.join(name).is_file();
+    !is_read && !is_slides_folder
+}
+
 /// Reads the files in a folder, down to `depth`, whose file names pass `is_wanted`. Fails if one
 /// has more than `bytes_max` bytes. A missing folder counts as empty.
 fn read_matching_files(
@@ -324,22 +404,23 @@ fn read_matching_files(
     depth: usize,
     is_wanted: &dyn Fn(&str) -> bool,
     bytes_max: u64,
-) -> Result<BTreeMap<String, Vec<u8>>, Failure> {
-    let mut files = BTreeMap::new();
+) -> Result<Files, Failure> {
+    let mut files = Files::new();
     if !disk::folder_exists(folder)? {
         return Ok(files);
     }
 
-    let (mut n_entries, mut n_bytes) = (0, 0);
-    let walk = WalkDir::new(folder)
+    let entries = WalkDir::new(folder)
         .follow_links(true)
         .min_depth(1)
-        .max_depth(depth);
-    for entry in walk
+        .max_depth(depth)
         .sort_by_file_name()
         .into_iter()
-        .filter_entry(is_root_or_not_hidden)
-    {
+        .filter_entry(is_root_or_not_hidden);
+
+    let mut n_entries = 0;
+    let mut n_bytes = 0;
+    for entry in entries {
         let entry = match entry {
             Ok(entry) => entry,
             // A link to an enclosing folder leads to nothing new.
