@@ -1,5 +1,9 @@
 //! Follows slides through the versions of a deck. The table has no identifier for them: moving a
 //! slide can change its page and its number, and editing it can change any other cell.
+//!
+//! So each slide has an anchor: its index in the last version that had it. After a move by the
+//! editor, the new index is computed. After any other change, the row is looked up by its cells. A
+//! slide that is not found keeps its anchor, and gets its identifier back if its row returns.
 
 use crate::parsed::ParsedDeck;
 use generator::deck::columns::SlideColumn;
@@ -52,25 +56,22 @@ impl SlideTracker {
 
     /// Looks all slides up in the next version of the deck, in its own language.
     pub fn update(&mut self, deck: &ParsedDeck) {
-        let rows = deck.table.iter().flat_map(|table| &table.rows);
-        let rows: Arc<[Cells]> = rows.map(identifying_cells).collect();
+        let rows = identifying_rows(deck);
         if rows == self.rows {
             return;
         }
-        // Typing changes one row, and looking each slide up would take quadratic time.
-        let n_changed = self
-            .rows
-            .iter()
-            .zip(&*rows)
-            .filter(|(old, new)| old != new)
-            .count();
-        let is_edit = rows.len() == self.rows.len() && n_changed == 1;
+
+        // Typing changes one row and moves no slide. Looking each up would take quadratic time.
+        let is_typing = differ_in_one_row(&self.rows, &rows);
         for anchor in self.anchors.values_mut() {
-            let stays = (is_edit && !anchor.is_detached).then_some(anchor.index);
-            let index = stays.or_else(|| anchor.find_index_in(&rows).filter(|_| !is_edit));
-            anchor.is_detached = index.is_none();
-            if let Some(index) = index {
-                (anchor.rows, anchor.index) = (rows.clone(), index);
+            let new_index = if is_typing {
+                anchor.current_index()
+            } else {
+                anchor.find_index_in(&rows)
+            };
+            match new_index {
+                Some(index) => anchor.attach(&rows, index),
+                None => anchor.is_detached = true,
             }
         }
         self.rows = rows;
@@ -78,20 +79,15 @@ impl SlideTracker {
 
     /// Like [`Self::update`], for a version that differs by a known move. This also tells equal
     /// slides apart.
-    pub fn update_after_move(&mut self, deck: &ParsedDeck, SlideMove { from, to }: SlideMove) {
-        let rows = deck.table.iter().flat_map(|table| &table.rows);
-        self.rows = rows.map(identifying_cells).collect();
-        for anchor in self.anchors.values_mut().filter(|it| !it.is_detached) {
-            let others_before =
-                anchor.index - usize::from(from.is_some_and(|it| anchor.index > it));
-            let index = if Some(anchor.index) == from {
-                to
-            } else {
-                Some(others_before + usize::from(to.is_some_and(|to| to <= others_before)))
+    pub fn update_after_move(&mut self, deck: &ParsedDeck, slide_move: SlideMove) {
+        self.rows = identifying_rows(deck);
+        for anchor in self.anchors.values_mut() {
+            let Some(old_index) = anchor.current_index() else {
+                continue;
             };
-            match index.filter(|index| *index < self.rows.len()) {
-                Some(index) => (anchor.rows, anchor.index) = (self.rows.clone(), index),
-                None => anchor.is_detached = true,
+            match slide_move.new_index(old_index) {
+                Some(index) if index < self.rows.len() => anchor.attach(&self.rows, index),
+                _ => anchor.is_detached = true,
             }
         }
     }
@@ -101,36 +97,41 @@ impl SlideTracker {
     pub fn track(&mut self, deck: &ParsedDeck, page: &str) -> Option<SlideId> {
         let row = deck.find_row(deck.find_slide(page)?)?;
         let rows = &deck.table.as_ref()?.rows;
-        let index = rows.iter().position(|it| it.row == row.row)?;
+        let index = rows.iter().position(|other| other.row == row.row)?;
         Some(self.track_all(deck)[index])
     }
 
     /// Returns the identifiers of all rows of the table, in order, and follows them from now on.
     pub fn track_all(&mut self, deck: &ParsedDeck) -> Vec<SlideId> {
         self.update(deck);
-        let attached = self.anchors.iter().filter(|(_, it)| !it.is_detached);
-        let known: BTreeMap<usize, SlideId> = attached.map(|(id, it)| (it.index, *id)).collect();
-        // An open page can outlive `synod watch`. With a counter, or a hash of one row, its
-        // identifiers could then mean other slides.
-        let mut table = DefaultHasher::new();
-        self.rows.hash(&mut table);
-        let id_of = |index| {
-            known
-                .get(&index)
-                .copied()
-                .unwrap_or_else(|| self.add_anchor(index, table.clone()))
-        };
-        (0..deck.table.as_ref().map_or(0, |it| it.rows.len()))
-            .map(id_of)
+        let ids_by_index: BTreeMap<usize, SlideId> = self
+            .anchors
+            .iter()
+            .filter_map(|(id, anchor)| Some((anchor.current_index()?, *id)))
+            .collect();
+
+        // New identifiers hash the whole table, because an open page can outlive `synod watch`.
+        // With a counter, or a hash of one row, its identifiers could then mean other slides.
+        let mut table_hasher = DefaultHasher::new();
+        self.rows.hash(&mut table_hasher);
+
+        (0..self.rows.len())
+            .map(|index| match ids_by_index.get(&index) {
+                Some(id) => *id,
+                None => self.add_anchor(index, table_hasher.clone()),
+            })
             .collect()
     }
 
+    /// Issues an identifier for the row at `index`. `hasher` has already hashed the table.
     fn add_anchor(&mut self, index: usize, mut hasher: DefaultHasher) -> SlideId {
         index.hash(&mut hasher);
-        let mut id = SlideId(hasher.finish() as u32);
-        while self.is_known(id) {
-            id.0 = id.0.wrapping_add(1);
+        let mut number = hasher.finish() as u32;
+        while self.is_known(SlideId(number)) {
+            number = number.wrapping_add(1);
         }
+
+        let id = SlideId(number);
         let anchor = SlideAnchor {
             rows: self.rows.clone(),
             index,
@@ -147,26 +148,62 @@ impl SlideTracker {
 
     /// Returns the slide in the version of the last update, unless it is removed or hidden.
     pub fn find_slide<'d>(&self, id: SlideId, deck: &'d ParsedDeck) -> Option<&'d Slide> {
-        deck.find_slide_in_row(deck.table.as_ref()?.rows.get(self.find_index(id)?)?)
+        let table = deck.table.as_ref()?;
+        let row = table.rows.get(self.find_index(id)?)?;
+        deck.find_slide_in_row(row)
     }
 
     /// Returns the position of a slide among all rows, unless it is removed.
     pub fn find_index(&self, id: SlideId) -> Option<usize> {
-        let anchor = self.anchors.get(&id).filter(|it| !it.is_detached)?;
-        Some(anchor.index)
+        self.anchors.get(&id)?.current_index()
+    }
+}
+
+impl SlideMove {
+    /// Returns where the slide at `index` is after the move, unless it has been removed.
+    fn new_index(self, mut index: usize) -> Option<usize> {
+        if self.from == Some(index) {
+            return self.to;
+        }
+
+        // Taking the moved slide out pulls up those after it, and inserting it pushes them down.
+        if self.from.is_some_and(|from| from < index) {
+            index -= 1;
+        }
+        if self.to.is_some_and(|to| to <= index) {
+            index += 1;
+        }
+        Some(index)
     }
 }
 
 impl SlideAnchor {
+    /// Returns the index of the slide in the current version, unless it is missing there.
+    fn current_index(&self) -> Option<usize> {
+        if self.is_detached {
+            None
+        } else {
+            Some(self.index)
+        }
+    }
+
+    fn attach(&mut self, rows: &Arc<[Cells]>, index: usize) {
+        self.rows = Arc::clone(rows);
+        self.index = index;
+        self.is_detached = false;
+    }
+
+    /// Looks for the slide in another version: by all its cells, then by index, then by heading.
     fn find_index_in(&self, rows: &[Cells]) -> Option<usize> {
         let cells = &self.rows[self.index];
-        let count = |rows: &[Cells], cells: &Cells| rows.iter().filter(|it| *it == cells).count();
 
         // Equal rows can only be told apart by their order, and only while none of them is missing.
-        if count(rows, cells) >= count(&self.rows, cells) {
+        if count_equal_rows(rows, cells) >= count_equal_rows(&self.rows, cells) {
+            let n_equal_before = count_equal_rows(&self.rows[..self.index], cells);
             let mut equal = (0..rows.len()).filter(|index| rows[*index] == *cells);
-            return equal.nth(count(&self.rows[..self.index], cells));
+            return equal.nth(n_equal_before);
         }
+
         // A new row in the place of a removed slide is another slide.
         if self.is_detached {
             return None;
@@ -174,7 +211,7 @@ impl SlideAnchor {
 
         // With the same number of rows, a changed row at the same index is taken to be the slide
         // after an edit.
-        let is_new = |row: &Cells| count(rows, row) > count(&self.rows, row);
+        let is_new = |row: &Cells| count_equal_rows(rows, row) > count_equal_rows(&self.rows, row);
         if rows.len() == self.rows.len() {
             let row = &rows[self.index];
             if row == cells || is_new(row) {
@@ -189,11 +226,29 @@ impl SlideAnchor {
     }
 }
 
+fn differ_in_one_row(old_rows: &[Cells], new_rows: &[Cells]) -> bool {
+    let changed = old_rows
+        .iter()
+        .zip(new_rows)
+        .filter(|(old, new)| old != new);
+    old_rows.len() == new_rows.len() && changed.count() == 1
+}
+
+fn count_equal_rows(rows: &[Cells], cells: &Cells) -> usize {
+    rows.iter().filter(|row| *row == cells).count()
+}
+
+fn identifying_rows(deck: &ParsedDeck) -> Arc<[Cells]> {
+    let rows = deck.table.iter().flat_map(|table| &table.rows);
+    rows.map(identifying_cells).collect()
+}
+
 /// Returns the cells that are not empty, except those that change when a slide is moved or hidden.
 fn identifying_cells(row: &RawSlide) -> Cells {
     let ignored = [SlideColumn::State, SlideColumn::Page, SlideColumn::Hidden];
     let ignored = ignored.map(SlideColumn::name);
-    (row.cells.iter())
+    row.cells
+        .iter()
         .filter(|(column, text)| !text.is_empty() && !ignored.contains(*column))
         .map(|(column, text)| (*column, text.clone()))
         .collect()

@@ -1,7 +1,14 @@
 //! The decks from which authors can start: an empty one, a small starter deck, and the built-in
 //! lessons.
+//!
+//! The built-in lessons are stored in one layout, and a copy of the course gets another:
+//!
+//! | Lesson | Stored in | Entry in `course.toml` | Copied to |
+//! |---|---|---|---|
+//! | Paxos | `content/` | `paxos=content` | `paxos/content/` |
+//! | any other | `lessons/NAME/` | `lessons/NAME` | `NAME/content/` |
 
-use crate::deck_files::SEARCH_CACHE_FILE;
+use crate::deck_files::{CONTENT_FOLDER, SEARCH_CACHE_FILE, SETTINGS_FILE};
 use crate::parsed::ParsedDeck;
 use crate::slice::{self, SCENES_FILE};
 use diagnostic::{Diagnostics, Source};
@@ -19,13 +26,25 @@ use serde::{Deserialize, Serialize};
 use std::ops::Range;
 use std::path::Path;
 
+/// The folder in which all built-in lessons but Paxos are stored.
+const LESSONS_FOLDER: &str = "lessons/";
+/// Follows the name of the Paxos lesson in the course file, and gives its folder.
+const PAXOS_ENTRY_SUFFIX: &str = "=content";
+/// The table of slides in a new deck.
+const SLIDES_FILE: &str = "slides.tsv";
+
+/// The style sheets that the picture of any lesson includes.
+const PICTURE_STYLES: [&str; 7] = [
+    "stage", "history", "values", "shapes", "emphasis", "tokens", "cards",
+];
+
 /// The course file of the built-in lessons.
 const COURSE: &str = embed!("course.toml");
 /// The files of the starter deck.
 const STARTER_FILES: [(&str, &str); 5] = [
-    ("deck.toml", include_str!("starter/deck.toml")),
-    ("slides.tsv", include_str!("starter/slides.tsv")),
-    ("scenes.toml", include_str!("starter/scenes.toml")),
+    (SETTINGS_FILE, include_str!("starter/deck.toml")),
+    (SLIDES_FILE, include_str!("starter/slides.tsv")),
+    (SCENES_FILE, include_str!("starter/scenes.toml")),
     ("lost.svg", include_str!("starter/lost.svg")),
     (
         "protocols/lock.protocol",
@@ -36,11 +55,11 @@ const STARTER_FILES: [(&str, &str); 5] = [
 /// and those are no slides.
 const EMPTY_FILES: [(&str, &str); 2] = [
     (
-        "deck.toml",
+        SETTINGS_FILE,
         "title = \"Untitled lesson\"\ndescription = \"\"\nauthor = \"\"\nlanguage = \"en\"\n",
     ),
     (
-        "slides.tsv",
+        SLIDES_FILE,
         "page:int\tscene:string\ttitle:string\tquestion:string\tsubtitle:string\tnotes:string\n\
          1\t\t\t\t\t\n",
     ),
@@ -109,37 +128,19 @@ pub fn embedded_lessons(
     sort_as_in_course([flagship].into_iter().chain(others).collect())
 }
 
-/// Returns the range of each lesson in [`COURSE`], with its name.
-fn list_course_entries() -> Vec<(Range<usize>, String)> {
-    let course = parse_course(&Source::new(COURSE_FILE, COURSE), &mut Diagnostics::new());
-    let entries = course.lessons.into_iter().map(|it| {
-        let name = it
-            .folder
-            .value
-            .trim_start_matches("lessons/")
-            .trim_end_matches("=content");
-        (it.folder.span.range.clone(), name.to_string())
-    });
-    entries.collect()
-}
-
-fn sort_as_in_course(mut lessons: Vec<Lesson>) -> Vec<Lesson> {
-    let entries = list_course_entries();
-    let position = |lesson: &Lesson| entries.iter().position(|(_, name)| name == lesson.name);
-    lessons.sort_by_key(|lesson| position(lesson).unwrap_or(entries.len()));
-    lessons
-}
-
 /// Returns the files of a copy of the built-in course. Each lesson is in a folder like those that
 /// `synod new` makes, so that all commands work inside it.
 pub fn new_course_files(lessons: &[Lesson]) -> Vec<(String, Vec<u8>)> {
     let mut files = Vec::new();
     for lesson in lessons {
-        let own = new_deck_files(Some(lesson)).into_iter();
-        files.extend(own.map(|(path, bytes)| (format!("{}/content/{path}", lesson.name), bytes)));
+        for (path, bytes) in new_deck_files(Some(lesson)) {
+            files.push((path_in_copied_course(lesson.name, &path), bytes));
+        }
     }
+
+    // The copy lists its lessons by name. Replacing from the end keeps the other ranges valid.
     let mut course = COURSE.to_string();
-    for (range, name) in list_course_entries().into_iter().rev() {
+    for CourseEntry { name, range } in list_course_entries().into_iter().rev() {
         course.replace_range(range, &format!("\"{name}\""));
     }
     files.push((COURSE_FILE.to_string(), course.into_bytes()));
@@ -151,10 +152,7 @@ pub fn new_course_files(lessons: &[Lesson]) -> Vec<(String, Vec<u8>)> {
 pub fn lessons_from_files(files: &'static Files) -> Vec<Lesson> {
     let mut lessons: Vec<Lesson> = Vec::new();
     for (path, bytes) in files {
-        let (name, path) = match path.strip_prefix("lessons/") {
-            Some(path) => path.split_once('/').unwrap_or_default(),
-            None => (PAXOS_LESSON, path.trim_start_matches("content/")),
-        };
+        let (name, path) = split_stored_path(path);
         // The paths are sorted, so the files of a lesson are adjacent.
         if lessons.last().is_none_or(|last| last.name != name) {
             let files = Vec::new();
@@ -164,26 +162,6 @@ pub fn lessons_from_files(files: &'static Files) -> Vec<Lesson> {
         lesson.files.push((path.to_string(), bytes));
     }
     sort_as_in_course(lessons)
-}
-
-/// Returns all files in a folder and its subfolders, with their relative paths.
-fn list_embedded_files(folder: &'static Dir<'static>) -> Vec<(String, &'static [u8])> {
-    let name_of = |path: &Path| {
-        let path = path
-            .strip_prefix(folder.path())
-            .expect("it lies in there")
-            .to_string_lossy();
-        path.replace('\\', "/")
-    };
-
-    let mut files = Vec::new();
-    let mut folders = vec![folder];
-    while let Some(folder) = folders.pop() {
-        folders.extend(folder.dirs());
-        let inside = folder.files();
-        files.extend(inside.map(|file| (name_of(file.path()), file.contents())));
-    }
-    files
 }
 
 /// Finds one of `lessons`, or the empty lesson, by its name.
@@ -208,7 +186,7 @@ pub fn new_deck_files(lesson: Option<&Lesson>) -> Vec<(String, Vec<u8>)> {
     };
 
     // Without a byte order mark, Excel assumes a legacy encoding.
-    for (_, bytes) in files.iter_mut().filter(|(name, _)| name == "slides.tsv") {
+    for (_, bytes) in files.iter_mut().filter(|(name, _)| name == SLIDES_FILE) {
         bytes.splice(0..0, "\u{FEFF}".bytes());
     }
     files
@@ -235,7 +213,7 @@ impl Lesson {
     /// Returns the results of its searches, in the format of `.checks`.
     pub fn search_cache(&self) -> String {
         let cache = slice::decode_text_file(&self.to_inputs(), SEARCH_CACHE_FILE);
-        cache.map(|it| it.text.clone()).unwrap_or_default()
+        cache.map(|source| source.text.clone()).unwrap_or_default()
     }
 
     /// Draws the scene that `deck.toml` names as the lesson's picture, as an SVG file. Only that
@@ -260,9 +238,7 @@ impl Lesson {
             .find(|scene| scene.parsed.name == name)?;
 
         let files = merge_with_built_in_templates(&inputs.templates, &mut Diagnostics::new());
-        let mut sheets = vec![
-            "stage", "history", "values", "shapes", "emphasis", "tokens", "cards",
-        ];
+        let mut sheets = PICTURE_STYLES.to_vec();
         sheets.extend(styles::diagram_styles([scene]));
         let theme = templates::theme_file_path(&settings.theme);
         let style = Styles::new(&files, &theme).concat_with_common(&sheets);
@@ -282,11 +258,11 @@ impl Lesson {
     }
 
     fn parse_settings(&self) -> Settings {
-        let file = self.files.iter().find(|(name, _)| name == "deck.toml");
+        let file = self.files.iter().find(|(name, _)| name == SETTINGS_FILE);
         let (_, bytes) = file.expect("a lesson has a deck.toml");
 
         let mut diagnostics = Diagnostics::new();
-        let source = Source::from_bytes("deck.toml", bytes, &mut diagnostics);
+        let source = Source::from_bytes(SETTINGS_FILE, bytes, &mut diagnostics);
         let settings = settings::parse_deck_settings(
             &source,
             &[settings::DEFAULT_THEME],
@@ -302,4 +278,67 @@ impl Lesson {
             .map(|(name, bytes)| (name.clone(), bytes.to_vec()))
             .collect()
     }
+}
+
+/// A lesson as [`COURSE`] lists it.
+struct CourseEntry {
+    name: String,
+    /// The position of the entry in the file, with its quotes.
+    range: Range<usize>,
+}
+
+fn list_course_entries() -> Vec<CourseEntry> {
+    let course = parse_course(&Source::new(COURSE_FILE, COURSE), &mut Diagnostics::new());
+    course
+        .lessons
+        .iter()
+        .map(|lesson| CourseEntry {
+            name: lesson_name_in_entry(&lesson.folder.value).to_string(),
+            range: lesson.folder.span.range.clone(),
+        })
+        .collect()
+}
+
+/// Lessons that the course does not list come last.
+fn sort_as_in_course(mut lessons: Vec<Lesson>) -> Vec<Lesson> {
+    let entries = list_course_entries();
+    let position = |lesson: &Lesson| entries.iter().position(|entry| entry.name == lesson.name);
+    lessons.sort_by_key(|lesson| position(lesson).unwrap_or(entries.len()));
+    lessons
+}
+
+fn lesson_name_in_entry(entry: &str) -> &str {
+    entry
+        .trim_start_matches(LESSONS_FOLDER)
+        .trim_end_matches(PAXOS_ENTRY_SUFFIX)
+}
+
+/// Splits the path of a stored file into the name of its lesson and the path within that lesson.
+fn split_stored_path(path: &str) -> (&str, &str) {
+    match path.strip_prefix(LESSONS_FOLDER) {
+        Some(path) => path.split_once('/').unwrap_or_default(),
+        None => (PAXOS_LESSON, path.trim_start_matches(CONTENT_FOLDER)),
+    }
+}
+
+fn path_in_copied_course(lesson: &str, path: &str) -> String {
+    format!("{lesson}/{CONTENT_FOLDER}{path}")
+}
+
+/// Returns all files in a folder and its subfolders, with their relative paths.
+fn list_embedded_files(root: &'static Dir<'static>) -> Vec<(String, &'static [u8])> {
+    let mut files = Vec::new();
+    let mut folders = vec![root];
+    while let Some(folder) = folders.pop() {
+        folders.extend(folder.dirs());
+        for file in folder.files() {
+            files.push((relative_name(root.path(), file.path()), file.contents()));
+        }
+    }
+    files
+}
+
+fn relative_name(root: &Path, path: &Path) -> String {
+    let relative = path.strip_prefix(root).expect("it lies in there");
+    relative.to_string_lossy().replace('\\', "/")
 }
