@@ -52,7 +52,7 @@ pub enum FileKind {
 
 /// Returns the role of a path in the folder of a deck, or `None` if it is no part of the deck.
 pub fn classify_file(path: &str) -> Option<FileKind> {
-    let (folder, name) = path.split_at(path.rfind('/').map_or(0, |slash| slash + 1));
+    let (folder, name) = split_folder_and_name(path);
     let depth = folder.matches('/').count();
     let is_protocol = has_extension(name, &["protocol"]);
     let is_table = has_extension(name, &TABLE_EXTENSIONS);
@@ -74,6 +74,12 @@ pub fn classify_file(path: &str) -> Option<FileKind> {
         _ if depth == 1 && is_protocol => FileKind::Unused,
         _ => return None,
     })
+}
+
+/// Splits a path after its last `/`.
+pub fn split_folder_and_name(path: &str) -> (&str, &str) {
+    let name_start = path.rfind('/').map_or(0, |slash| slash + 1);
+    path.split_at(name_start)
 }
 
 /// Returns whether a file marks its folder as a deck: it is the settings or the table of slides.
@@ -99,7 +105,9 @@ pub fn table_format(path: &Path) -> Option<&'static str> {
     let extension = path.extension()?.to_str()?.to_lowercase();
     // Excel saves tab-separated tables as `.txt`.
     let is_tab_separated = ["txt", "tab"].contains(&&*extension);
-    let known = TABLE_EXTENSIONS.into_iter().find(|it| *it == extension);
+    let known = TABLE_EXTENSIONS
+        .into_iter()
+        .find(|known| *known == extension);
     known.or(is_tab_separated.then_some("tsv"))
 }
 

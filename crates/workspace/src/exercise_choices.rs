@@ -78,24 +78,34 @@ fn list_role_choices(
         values: Vec::new(),
     };
 
-    for (index, shown) in scene.picture.registers.get(&actor)?.iter().enumerate() {
+    let shown_registers = scene.picture.registers.get(&actor)?;
+    for (index, shown) in shown_registers.iter().enumerate() {
         let mut registers = (0..).map(RegisterId).zip(&role.registers);
-        let (register, _) = registers.find(|(_, it)| it.name == shown.register)?;
+        let (register, _) = registers.find(|(_, declared)| declared.name == shown.register)?;
         let code = format!("one.{}", shown.register);
-        let name = [&shown.name, &shown.register].map(String::as_str);
-        let name = name.into_iter().find(|it| !it.is_empty())?;
+        let name = if shown.name.is_empty() {
+            &shown.register
+        } else {
+            &shown.name
+        };
 
         let seen = space.seen_values.get(&(actor.role, index));
-        let mut texts = seen.map(|it| it.texts.clone()).unwrap_or_default();
+        let mut texts = seen.map(|seen| seen.texts.clone()).unwrap_or_default();
         // The story may show only one of the outcomes.
         for word in list_written_words(&play.program, &shown.register) {
-            let text = format_value(play, id, register, word);
-            texts.extend(text.filter(|it| !texts.contains(it)));
+            if let Some(text) = format_value(play, id, register, word)
+                && !texts.contains(&text)
+            {
+                texts.push(text);
+            }
         }
+
         for text in &texts {
             if let Some(literal) = find_literal(play, id, register, text) {
                 let label = format!("{name} is {}", replace_none_with_dash(text));
-                (choices.conditions).push((format!("{code} = {literal}"), label));
+                choices
+                    .conditions
+                    .push((format!("{code} = {literal}"), label));
             }
         }
         choices.values.push((code, name.to_string()));
@@ -107,22 +117,30 @@ fn list_role_choices(
 /// `10:00`.
 fn find_literal(play: &Play, actor: ActorId, register: RegisterId, text: &str) -> Option<String> {
     let words = (0..).map(Value::Word).zip(play.program.words.clone());
-    let numbers = text.split(|it: char| !it.is_ascii_digit() && it != '-');
-    let numbers = numbers.filter_map(|it| it.parse().ok());
-    let numbers = numbers.map(|number| (Value::Number(number), number.to_string()));
+    let numbers = text
+        .split(|character: char| !character.is_ascii_digit() && character != '-')
+        .filter_map(|digits| digits.parse().ok())
+        .map(|number| (Value::Number(number), number.to_string()));
 
-    words.chain(numbers).find_map(|(value, literal)| {
-        (format_value(play, actor, register, value)? == text).then_some(literal)
-    })
+    for (value, literal) in words.chain(numbers) {
+        if format_value(play, actor, register, value).as_deref() == Some(text) {
+            return Some(literal);
+        }
+    }
+    None
 }
 
 /// Lists the words that a protocol assigns to a register or compares it with. Both are written
 /// `decision = commit`.
 fn list_written_words(program: &Program, register: &str) -> Vec<Value> {
-    let is_separator = |it: char| !it.is_alphanumeric() && !"_=".contains(it);
+    let is_separator = |character: char| !character.is_alphanumeric() && !"_=".contains(character);
     let tokens = program.source.text.split(is_separator);
-    let tokens: Vec<&str> = tokens.filter(|it| !it.is_empty()).collect();
-    let is_written = |word: &str| tokens.windows(3).any(|it| it == [register, "=", word]);
+    let tokens: Vec<&str> = tokens.filter(|token| !token.is_empty()).collect();
+    let is_written = |word: &str| {
+        tokens
+            .windows(3)
+            .any(|window| window == [register, "=", word])
+    };
     let words = (0..).map(Value::Word).zip(&program.words);
     words
         .filter_map(|(value, word)| is_written(word).then_some(value))

@@ -39,17 +39,12 @@ pub fn build_for_export(inputs: Inputs, single: bool) -> Result<(Site, &'static 
     let Some(site) = build.site else {
         // It may be in a template of the deck's own, and then the editor has not shown it.
         let all = problems::describe_all(&build.inputs.content, &build.diagnostics);
-        let details = all.first().map_or("", |it| &it.details);
+        let details = all.first().map_or("", |problem| &problem.details);
         return Err(format!("Fix the errors in the lesson first.\n{details}"));
     };
-    Ok((
-        site,
-        if build.pending_searches > 0 {
-            "-draft"
-        } else {
-            ""
-        },
-    ))
+    let is_draft = build.pending_searches > 0;
+    let suffix = if is_draft { "-draft" } else { "" };
+    Ok((site, suffix))
 }
 
 /// Returns what readers get.

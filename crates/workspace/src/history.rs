@@ -59,29 +59,24 @@ impl History {
         if changes.is_empty() {
             return;
         }
-        // If others have changed a file in between, undoing both at once would undo that, too.
-        let follows = |last: &mut Arc<Entry>| {
-            let touches = |old: &FileChange| changes.iter().find(|new| new.name == old.name);
-            (last.changes.iter()).all(|old| touches(old).is_none_or(|new| new.before == old.after))
-        };
+
         let is_same_group = group.is_some() && group == self.open_group;
-        if let Some(last) = self
-            .undo_stack
-            .pop_if(|last| is_same_group && follows(last))
+        if is_same_group
+            && let Some(last) = self
+                .undo_stack
+                .pop_if(|last| directly_follow(&changes, last))
         {
-            for old in &last.changes {
-                match changes.iter_mut().find(|new| new.name == old.name) {
-                    Some(new) => new.before.clone_from(&old.before),
-                    None => changes.push(old.clone()),
-                }
-            }
+            merge_earlier_changes(&mut changes, &last);
         }
         self.open_group = group;
-        changes.retain(|it| it.before != it.after);
+
+        // The edits of a group may cancel each other out.
+        changes.retain(|change| change.before != change.after);
         if changes.is_empty() {
             self.open_group = None;
             return;
         }
+
         if self.undo_stack.len() == ENTRIES_MAX {
             self.undo_stack.remove(0);
         }
@@ -118,12 +113,8 @@ impl History {
         let inverse = revert_entry(entry, deck, write)?;
         self.open_group = None;
         self.redo_stack.push(Arc::new(inverse));
-        Ok(self
-            .undo_stack
-            .pop()
-            .expect("it was just read")
-            .label
-            .clone())
+        let undone = self.undo_stack.pop().expect("it was just read");
+        Ok(undone.label.clone())
     }
 
     /// Applies the last undone edit again, and returns its label.
@@ -141,12 +132,27 @@ impl History {
         let inverse = revert_entry(entry, deck, write)?;
         self.open_group = None;
         self.undo_stack.push(Arc::new(inverse));
-        Ok(self
-            .redo_stack
-            .pop()
-            .expect("it was just read")
-            .label
-            .clone())
+        let redone = self.redo_stack.pop().expect("it was just read");
+        Ok(redone.label.clone())
+    }
+}
+
+/// Returns whether `changes` begin with the files as `earlier` left them. If others have changed a
+/// file in between, undoing both at once would undo that, too.
+fn directly_follow(changes: &[FileChange], earlier: &Entry) -> bool {
+    earlier.changes.iter().all(|old| {
+        let same_file = changes.iter().find(|new| new.name == old.name);
+        same_file.is_none_or(|new| new.before == old.after)
+    })
+}
+
+/// Extends `changes` back to the files as they were before `earlier`.
+fn merge_earlier_changes(changes: &mut Vec<FileChange>, earlier: &Entry) {
+    for old in &earlier.changes {
+        match changes.iter_mut().find(|new| new.name == old.name) {
+            Some(new) => new.before.clone_from(&old.before),
+            None => changes.push(old.clone()),
+        }
     }
 }
 
@@ -185,7 +191,12 @@ fn revert_entry(
 fn hash_deck(deck: &Inputs) -> u64 {
     let mut hasher = DefaultHasher::new();
     for (name, bytes) in &deck.content.files {
-        (name, Some(bytes).filter(|_| !has_image_extension(name))).hash(&mut hasher);
+        let contents = if has_image_extension(name) {
+            None
+        } else {
+            Some(bytes)
+        };
+        (name, contents).hash(&mut hasher);
     }
     hasher.finish()
 }
@@ -193,7 +204,8 @@ fn hash_deck(deck: &Inputs) -> u64 {
 /// Reverts a change in a file that others have modified since. Returns `None` unless their
 /// modifications leave the changed bytes at the same distance from the start or from the end.
 fn revert_in_modified_file(change: &FileChange, current: &[u8]) -> Option<Vec<u8>> {
-    let (before, after) = (change.before.as_ref()?, change.after.as_ref()?);
+    let before = change.before.as_ref()?;
+    let after = change.after.as_ref()?;
 
     let prefix = common_prefix_length(before.iter(), after.iter());
     // The suffix is sought only after the prefix, so that the two cannot overlap.
@@ -206,7 +218,11 @@ fn revert_in_modified_file(change: &FileChange, current: &[u8]) -> Option<Vec<u8
     // Searching for `new` anywhere else could hit a copy of it, such as a duplicated slide.
     let from_end = current.len().checked_sub(suffix + new.len());
     let mut offsets = [Some(prefix), from_end].into_iter().flatten();
-    let is_match = |offset: &usize| current.get(*offset..).is_some_and(|it| it.starts_with(new));
+    let is_match = |offset: &usize| {
+        current
+            .get(*offset..)
+            .is_some_and(|rest| rest.starts_with(new))
+    };
     let offset = offsets.find(is_match)?;
     Some([&current[..offset], old, &current[offset + new.len()..]].concat())
 }
@@ -302,7 +318,8 @@ mod tests {
         assert_eq!(fixture.history.status().redo, Some("first".into()));
 
         fixture.edit("bottom", "second");
-        let (undo, redo) = (Some("second".into()), None);
+        let undo = Some("second".into());
+        let redo = None;
         assert_eq!(fixture.history.status(), HistoryStatus { undo, redo });
         assert!(fixture.redo().is_err());
     }

@@ -6,7 +6,7 @@
 
 use crate::deck_files::is_style_or_words;
 use crate::error::Problem;
-use crate::parsed::split_page_path;
+use crate::parsed::page_file_name;
 use crate::problems;
 use crate::rebuild::{Build, ErrorReport, SearchStatus};
 use anstream::adapter::strip_str;
@@ -149,7 +149,11 @@ impl LiveDeck {
     }
 
     fn own_templates(&self) -> impl Iterator<Item = &String> {
-        (self.inputs.templates.files.keys()).filter(|name| !is_style_or_words(name))
+        self.inputs
+            .templates
+            .files
+            .keys()
+            .filter(|name| !is_style_or_words(name))
     }
 
     /// Returns whether its pages may run scripts that are not ours.
@@ -188,10 +192,12 @@ impl LiveDeck {
             return awaits_build.then(|| inject_live_reload_script(name, "", "", BLANK_PAGE));
         };
 
-        let attributes = match token {
-            _ if token.is_empty() || is_read_only_page(name) => String::new(),
-            _ if self.has_own_templates() => " data-editable".to_string(),
-            _ => format!(" data-editable data-token=\"{token}\""),
+        let attributes = if token.is_empty() || is_read_only_page(name) {
+            String::new()
+        } else if self.has_own_templates() {
+            " data-editable".to_string()
+        } else {
+            format!(" data-editable data-token=\"{token}\"")
         };
         Some(inject_live_reload_script(
             name,
@@ -203,14 +209,8 @@ impl LiveDeck {
 
     fn render_for_editor(&self, name: &str, is_recording: bool) -> Option<String> {
         let served = self.pages.get(name)?;
-        let trusted_inputs = || {
-            let mut inputs = Inputs::clone(&self.inputs);
-            (inputs.templates.files).retain(|name, _| is_style_or_words(name));
-            inputs.extras.notes = true;
-            inputs
-        };
         if is_recording {
-            let page = preview::render_slide_for_story_recording(&trusted_inputs(), name)?;
+            let page = preview::render_slide_for_story_recording(&self.trusted_inputs(), name)?;
             return Some(page.text().to_string());
         }
         if !self.has_own_templates() && !is_read_only_page(name) {
@@ -218,9 +218,21 @@ impl LiveDeck {
         }
         let site = self.trusted_site.get_or_init(|| {
             let on_progress = &mut |_: Progress<'_>| ControlFlow::Continue(());
-            Build::run(Arc::new(trusted_inputs()), on_progress).0.site
+            let (build, _results) = Build::run(Arc::new(self.trusted_inputs()), on_progress);
+            build.site
         });
         Some(site.as_ref()?.all_files().get(name)?.text().to_string())
+    }
+
+    /// Returns the inputs for the editor's pages: with notes, and without the deck's own scripts.
+    fn trusted_inputs(&self) -> Inputs {
+        let mut inputs = Inputs::clone(&self.inputs);
+        inputs
+            .templates
+            .files
+            .retain(|name, _| is_style_or_words(name));
+        inputs.extras.notes = true;
+        inputs
     }
 
     fn find_equal_page(&self, name: &str, contents: &Contents) -> Option<&Arc<LivePage>> {
@@ -252,7 +264,7 @@ pub fn render_editor_page(token: &str, deck: &str, has_own_scripts: bool) -> Str
 }
 
 fn is_read_only_page(path: &str) -> bool {
-    READ_ONLY_PAGES.contains(&split_page_path(path).1)
+    READ_ONLY_PAGES.contains(&page_file_name(path))
 }
 
 fn page_name_or_index(path: &str) -> &str {
@@ -262,7 +274,7 @@ fn page_name_or_index(path: &str) -> &str {
 /// Returns the name of the page at `path`, unless that page is about the whole deck.
 pub fn slide_page_name(path: &str) -> Option<&str> {
     let path = path.strip_prefix(PREVIEW_FOLDER).unwrap_or(path);
-    let is_about_deck = is_read_only_page(path) || split_page_path(path).1 == "overview.html";
+    let is_about_deck = is_read_only_page(path) || page_file_name(path) == "overview.html";
     (!is_about_deck).then(|| page_name_or_index(path))
 }
 

@@ -67,57 +67,17 @@ pub fn build_outline(
     ids: Vec<SlideId>,
     history: HistoryStatus,
 ) -> Outline {
-    let strings = |file| decode_text_file(inputs, file).map(|it| find_toml_strings(&it));
-    let scenes = strings(SCENES_FILE).unwrap_or_default();
-    let protocols: BTreeMap<&str, &String> = (scenes.iter())
-        .filter(|it| it.keys.len() == 3 && it.keys[2] == SceneKey::Protocol.name())
-        .map(|it| (it.keys[1].as_str(), &it.text.value))
-        .collect();
-    let by_start: BTreeMap<usize, _> = (deck.slides().iter())
-        .map(|slide| (slide.span.range.start, slide))
-        .collect();
-    let translation = deck.translation.as_ref();
-
-    let rows = deck.table.iter().flat_map(|table| &table.rows);
-    let slides = rows.zip(ids).map(|(row, id)| {
-        let slide = by_start.get(&row.span.range.start);
-        let named = row.non_empty_cell(SlideColumn::Scene);
-        let scene = named.or_else(|| slide?.scene.as_deref());
-        let cells = (SlideColumn::ALL.iter())
-            .map(|column| (column.name(), cell_text(row, *column, translation)));
-        OutlineSlide {
-            id,
-            row: row.row,
-            name: row.name().to_string(),
-            page: slide.map(|slide| slide.page.clone()),
-            hidden: row.is_hidden,
-            cells: cells.filter(|(_, text)| !text.is_empty()).collect(),
-            scene: scene.map(String::from),
-            protocol: scene.and_then(|it| protocols.get(it).copied().cloned()),
-        }
-    });
-
-    let settings = strings(SETTINGS_FILE).unwrap_or_default().into_iter();
-    let settings = settings.filter_map(|KeyedString { keys, text }| {
-        let [key] = <[String; 1]>::try_from(keys).ok()?;
-        Some((key, translate(&text.value, translation)))
-    });
-    // Hiding is an action of its own, because a spreadsheet can also hide a row.
-    let flags = (SlideColumn::ALL.iter())
-        .filter(|it| it.spec().cell_type == CellType::Flag && **it != SlideColumn::Hidden)
-        .map(|it| (it.name(), it.spec().label, *it != SlideColumn::OneByOne));
+    let parsed = deck.content.deck.as_ref();
     let files = inputs.content.files.keys();
-    let languages = translation_languages(&inputs.content).into_iter();
+    let protocols = files.filter_map(|path| protocol_name(path));
+    let languages = translation_languages(&inputs.content);
     Outline {
-        slides: slides.collect(),
-        settings: settings.collect(),
-        has_stories: (deck.content.deck.as_ref()).is_none_or(|it| it.settings.has_stories),
-        protocols: files
-            .filter_map(|it| protocol_name(it))
-            .map(String::from)
-            .collect(),
-        languages: languages.map(String::from).collect(),
-        flags: flags.collect(),
+        slides: list_slides(inputs, deck, ids),
+        settings: read_settings(inputs, deck.translation.as_ref()),
+        has_stories: parsed.is_none_or(|deck| deck.settings.has_stories),
+        protocols: protocols.map(String::from).collect(),
+        languages: languages.into_iter().map(String::from).collect(),
+        flags: list_flag_columns(),
         history,
     }
 }
@@ -125,7 +85,11 @@ pub fn build_outline(
 /// Returns a cell as its author edits it: translated, and with line breaks instead of `<br>`.
 pub fn cell_text(row: &RawSlide, column: SlideColumn, translation: Option<&Translation>) -> String {
     let cell = row.cells.get(column.name()).map_or("", String::as_str);
-    let text = translate(cell, translation.filter(|_| column.text_format().is_some()));
+    let text = if column.text_format().is_some() {
+        translate(cell, translation)
+    } else {
+        cell.to_string()
+    };
     if column.is_block_text() {
         markdown::br_tags_to_newlines(&text)
     } else {
@@ -135,6 +99,90 @@ pub fn cell_text(row: &RawSlide, column: SlideColumn, translation: Option<&Trans
 
 /// A text without a translation is shown as it is, as on the translated page.
 pub fn translate(text: &str, translation: Option<&Translation>) -> String {
-    let translated = translation.and_then(|it| it.lookup_without_recording(text));
+    let translated = translation.and_then(|table| table.lookup_without_recording(text));
     translated.unwrap_or(text).to_string()
+}
+
+fn list_slides(inputs: &Inputs, deck: &ParsedDeck, ids: Vec<SlideId>) -> Vec<OutlineSlide> {
+    let protocols_by_scene = read_protocols_by_scene(inputs);
+    // A slide begins at the same offset as its row.
+    let slides_by_offset: BTreeMap<usize, _> = deck
+        .slides()
+        .iter()
+        .map(|slide| (slide.span.range.start, slide))
+        .collect();
+
+    let mut slides = Vec::with_capacity(ids.len());
+    let rows = deck.table.iter().flat_map(|table| &table.rows);
+    for (row, id) in rows.zip(ids) {
+        let slide = slides_by_offset.get(&row.span.range.start);
+        let named_scene = row.non_empty_cell(SlideColumn::Scene);
+        let scene = named_scene.or_else(|| slide?.scene.as_deref());
+        slides.push(OutlineSlide {
+            id,
+            row: row.row,
+            name: row.name().to_string(),
+            page: slide.map(|slide| slide.page.clone()),
+            hidden: row.is_hidden,
+            cells: non_empty_cells(row, deck.translation.as_ref()),
+            scene: scene.map(String::from),
+            protocol: scene.and_then(|scene| protocols_by_scene.get(scene).cloned()),
+        });
+    }
+    slides
+}
+
+fn non_empty_cells(
+    row: &RawSlide,
+    translation: Option<&Translation>,
+) -> BTreeMap<&'static str, String> {
+    SlideColumn::ALL
+        .iter()
+        .map(|column| (column.name(), cell_text(row, *column, translation)))
+        .filter(|(_, text)| !text.is_empty())
+        .collect()
+}
+
+fn read_protocols_by_scene(inputs: &Inputs) -> BTreeMap<String, String> {
+    let mut protocols = BTreeMap::new();
+    for KeyedString { keys, text } in read_toml_strings(inputs, SCENES_FILE) {
+        if let [_, scene, key] = &keys[..]
+            && key == SceneKey::Protocol.name()
+        {
+            protocols.insert(scene.clone(), text.value);
+        }
+    }
+    protocols
+}
+
+/// Returns the texts of `deck.toml` that are outside any table.
+fn read_settings(inputs: &Inputs, translation: Option<&Translation>) -> BTreeMap<String, String> {
+    let mut settings = BTreeMap::new();
+    for KeyedString { keys, text } in read_toml_strings(inputs, SETTINGS_FILE) {
+        if let [key] = &keys[..] {
+            settings.insert(key.clone(), translate(&text.value, translation));
+        }
+    }
+    settings
+}
+
+fn read_toml_strings(inputs: &Inputs, file: &str) -> Vec<KeyedString> {
+    match decode_text_file(inputs, file) {
+        Some(source) => find_toml_strings(&source),
+        None => Vec::new(),
+    }
+}
+
+/// Returns the value of [`Outline::flags`].
+fn list_flag_columns() -> Vec<(&'static str, &'static str, bool)> {
+    SlideColumn::ALL
+        .iter()
+        .filter(|column| column.spec().cell_type == CellType::Flag)
+        // Hiding is an action of its own, because a spreadsheet can also hide a row.
+        .filter(|column| **column != SlideColumn::Hidden)
+        .map(|column| {
+            let is_on_by_default = *column != SlideColumn::OneByOne;
+            (column.name(), column.spec().label, is_on_by_default)
+        })
+        .collect()
 }

@@ -88,7 +88,8 @@ impl ParsedDeck {
             &mut |_| ControlFlow::Continue(()),
             &mut diagnostics,
         );
-        (inputs.searches, inputs.extras) = (searches, extras);
+        inputs.searches = searches;
+        inputs.extras = extras;
 
         // Rows are matched with slides by their spans, so both must come from the same text.
         let table = match content.deck.as_ref().and_then(|deck| deck.slides.first()) {
@@ -126,7 +127,10 @@ impl ParsedDeck {
     ///
     /// If there is no such row.
     pub fn row_at(&self, index: usize) -> Result<(&SlideTable, &RawSlide), EditError> {
-        let found = (self.table.as_ref()).and_then(|table| Some((table, table.rows.get(index)?)));
+        let found = self
+            .table
+            .as_ref()
+            .and_then(|table| Some((table, table.rows.get(index)?)));
         found.ok_or_else(|| EditError::from_message("this slide is no longer in the deck"))
     }
 
@@ -151,7 +155,9 @@ impl ParsedDeck {
     ///
     /// If the page has no scene with a protocol.
     pub fn find_playing_scene(&self, page: &str) -> Result<(&Scene, &Play), EditError> {
-        let scene = self.find_slide(page).and_then(|it| self.find_scene(it));
+        let scene = self
+            .find_slide(page)
+            .and_then(|slide| self.find_scene(slide));
         let playing = scene.and_then(|scene| Some((scene, scene.play()?)));
         playing.ok_or_else(|| EditError::from_message("This slide has no scene with a protocol"))
     }
@@ -175,6 +181,12 @@ impl SlideTable {
             rows: slides::parse_raw_slides(source, &files.files),
         })
     }
+}
+
+/// Returns the path of a page without the folder of its language.
+pub fn page_file_name(path: &str) -> &str {
+    let (_language, name) = split_page_path(path);
+    name
 }
 
 /// Splits the path of a page into the language of its folder, if any, and its file name.

@@ -15,30 +15,43 @@ use generator::site::{Folder, is_slide_table};
 use story::errors::WITHOUT_STORY_HELP;
 use table::toml_patch::{find_keys_at, find_toml_strings};
 
+// The positions in a path of keys such as `scene.NAME.story.SENTENCE.callouts.TARGET`.
+const SCENE_KEY_INDEX: usize = 2;
+const SENTENCE_INDEX: usize = 3;
+const SENTENCE_KEY_INDEX: usize = 4;
+const CALLOUT_TARGET_INDEX: usize = 5;
+
+/// The number of keys that identify a setting in `deck.toml`, as in `role.NAME`.
+const SETTING_KEYS_MAX: usize = 2;
+/// The keys of a sentence, apart from its callouts, that count as settings of their own.
+const SENTENCE_DETAILS: [&str; 3] = ["arrows", "ask", "preview"];
+
 /// Describes as many diagnostics as a terminal would show, errors first.
 pub fn describe_all(files: &Folder, diagnostics: &[Diagnostic]) -> Vec<Problem> {
     let mut sorted: Vec<&Diagnostic> = diagnostics.iter().collect();
-    sorted.sort_by_key(|it| it.severity != Severity::Error);
+    sorted.sort_by_key(|diagnostic| diagnostic.severity != Severity::Error);
     let shown = sorted.into_iter().take(RENDERED_MAX);
-    shown.map(|it| describe(files, it)).collect()
+    shown
+        .map(|diagnostic| describe(files, diagnostic))
+        .collect()
 }
 
 /// Describes a diagnostic about the deck in `files`.
 pub fn describe(files: &Folder, diagnostic: &Diagnostic) -> Problem {
     let span = &diagnostic.place;
     let file = files.file_at(&span.source.path);
-    let line = match span.cell() {
-        // A spreadsheet has no lines, so its row stands in, counted from 1.
-        Some(cell) => cell.row as usize + 1,
-        None => span.line_and_column().0,
+    let row = if is_slide_table(file) {
+        find_row(files, span)
+    } else {
+        None
     };
     let setting = match file {
         SCENES_FILE => find_scene_setting(span),
-        SETTINGS_FILE => find_keys_at(&span.source, span.range.start, 2),
+        SETTINGS_FILE => find_keys_at(&span.source, span.range.start, SETTING_KEYS_MAX),
         _ => Vec::new(),
     };
 
-    let in_story = match setting.get(2) {
+    let in_story = match setting.get(SCENE_KEY_INDEX) {
         Some(key) if key == SceneKey::Story.name() => find_path_in_story(span),
         _ => Vec::new(),
     };
@@ -56,48 +69,53 @@ pub fn describe(files: &Folder, diagnostic: &Diagnostic) -> Problem {
         remedy: remedy.filter(|text| !text.is_empty()).map(String::from),
         is_warning: diagnostic.severity != Severity::Error,
         file: Some(file.to_string()),
-        line: Some(line),
-        row: is_slide_table(file)
-            .then(|| find_row(files, span))
-            .flatten(),
+        line: Some(line_number(span)),
+        row,
         setting,
-        sentence: in_story.first().and_then(|it| it.parse().ok()),
+        sentence: in_story.first().and_then(|index| index.parse().ok()),
         can_accept: in_story.get(1).is_some_and(|key| key == CHANGES),
         slide: None,
-        replacement: replacement.filter(|it| !it.candidates.is_empty()),
+        replacement: replacement.filter(|replacement| !replacement.candidates.is_empty()),
         counterexample: diagnostic.scene.clone(),
         details: strip_str(&report::render(std::slice::from_ref(diagnostic))).to_string(),
     }
 }
 
-/// Returns the path of the scene's key that a span is in. For a detail of a sentence, it
-/// leads on to these, which can be corrected or removed without touching the rest.
+/// Returns the line of a span, from 1. A spreadsheet has no lines, so its row stands in.
+fn line_number(span: &Span) -> usize {
+    if let Some(cell) = span.cell() {
+        return cell.row as usize + 1;
+    }
+    let (line, _column) = span.line_and_column();
+    line
+}
+
+/// Returns the path of the scene's key that a span is in. The path goes on to a callout or a detail
+/// of a sentence, because those can be corrected or removed without touching the rest.
 fn find_scene_setting(span: &Span) -> Vec<String> {
-    // The longest is `scene`, its name, `story`, the position, `callouts` and the target.
-    let mut path = find_keys_at(&span.source, span.range.start, 6);
-    let has = |index: usize, key: SceneKey| path.get(index).is_some_and(|it| it == key.name());
-    let is_detail = |key: &String| ["arrows", "ask", "preview"].contains(&key.as_str());
-    if has(2, SceneKey::Story) && path.get(4).is_some_and(is_detail) {
-        path.truncate(5);
-    } else if !(has(2, SceneKey::Callouts) || has(2, SceneKey::Story) && has(4, SceneKey::Callouts))
-    {
-        path.truncate(3);
+    let mut path = find_keys_at(&span.source, span.range.start, CALLOUT_TARGET_INDEX + 1);
+    let scene_key = path.get(SCENE_KEY_INDEX).map_or("", String::as_str);
+    let sentence_key = path.get(SENTENCE_KEY_INDEX).map_or("", String::as_str);
+
+    let is_in_story = scene_key == SceneKey::Story.name();
+    let callouts = SceneKey::Callouts.name();
+    let is_callout = scene_key == callouts || (is_in_story && sentence_key == callouts);
+    if is_in_story && SENTENCE_DETAILS.contains(&sentence_key) {
+        path.truncate(SENTENCE_KEY_INDEX + 1);
+    } else if !is_callout {
+        path.truncate(SCENE_KEY_INDEX + 1);
     }
     path
 }
 
 /// Returns the position of the sentence that a span is in, and the key.
 fn find_path_in_story(span: &Span) -> Vec<String> {
-    let strings = find_toml_strings(&span.source);
-    let mut around = strings.iter();
-    let around = around.find(|it| it.text.span.range.contains(&span.range.start));
-    // These come after `scene`, its name and `story`.
-    around
-        .iter()
-        .flat_map(|it| &it.keys)
-        .skip(3)
-        .cloned()
-        .collect()
+    for string in find_toml_strings(&span.source) {
+        if string.text.span.range.contains(&span.range.start) {
+            return string.keys.into_iter().skip(SENTENCE_INDEX).collect();
+        }
+    }
+    Vec::new()
 }
 
 fn find_row(files: &Folder, span: &Span) -> Option<usize> {

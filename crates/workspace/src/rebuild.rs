@@ -71,7 +71,8 @@ impl Build {
         inputs: Arc<Inputs>,
         on_progress: &mut ProgressCallback<'_>,
     ) -> (Build, ResultCache) {
-        let (mut results, mut pending_searches) = (ResultCache::default(), 0);
+        let mut results = ResultCache::default();
+        let mut pending_searches = 0;
         let mut collect = |progress: Progress<'_>| {
             if let Progress::Searched { found, left } = progress {
                 results.facts.extend(found.facts.clone());
@@ -95,14 +96,22 @@ impl Build {
 
     /// Returns the errors for display on a page, if the build has failed.
     pub fn error_report(&self) -> Option<ErrorReport> {
+        if self.site.is_some() {
+            return None;
+        }
+
         // A page has little room, and warnings could push the errors out of sight.
-        let errors = self
+        let errors: Vec<_> = self
             .diagnostics
             .iter()
-            .filter(|it| it.severity == Severity::Error);
-        let errors: Vec<_> = errors.cloned().collect();
-        self.site.is_none().then(|| ErrorReport {
-            scene: self.diagnostics.iter().find_map(|it| it.scene.clone()),
+            .filter(|diagnostic| diagnostic.severity == Severity::Error)
+            .cloned()
+            .collect();
+        Some(ErrorReport {
+            scene: self
+                .diagnostics
+                .iter()
+                .find_map(|diagnostic| diagnostic.scene.clone()),
             text: strip_str(&report::render(&errors)).to_string(),
             problems: problems::describe_all(&self.inputs.content, &self.diagnostics),
         })
@@ -222,7 +231,10 @@ impl Rebuilder {
                 inputs: cached,
                 ..build
             },
-            None => Build::run(cached, &mut |_| ControlFlow::Continue(())).0,
+            None => {
+                let (build, _results) = Build::run(cached, &mut |_| ControlFlow::Continue(()));
+                build
+            }
         };
         self.start_or_cancel_search_job(&build);
         build.search = match (&self.job, &self.stopped) {
@@ -257,7 +269,8 @@ impl Rebuilder {
 
     /// Stops the job, or lets it begin again. Either takes effect with the next rebuild.
     pub fn set_searching(&mut self, is_on: bool) {
-        self.stopped = self.job.take().filter(|_| !is_on);
+        let job = self.job.take();
+        self.stopped = if is_on { None } else { job };
         self.last_built = None;
     }
 
@@ -319,7 +332,8 @@ impl Rebuilder {
         let running = self.job.as_ref();
         let may_continue = running.is_some_and(|job| need_same_searches(&job.inputs, inputs));
 
-        (self.stopped).take_if(|job| !need_same_searches(&job.inputs, inputs));
+        self.stopped
+            .take_if(|job| !need_same_searches(&job.inputs, inputs));
 
         if build.pending_searches == 0 || is_finished || self.stopped.is_some() {
             self.job = None;
@@ -373,7 +387,8 @@ mod tests {
 
     #[test]
     fn a_job_survives_other_edits_and_its_results_are_saved_once() {
-        let (mut rebuilder, mut inputs) = (Rebuilder::default(), starter_deck());
+        let mut rebuilder = Rebuilder::default();
+        let mut inputs = starter_deck();
         let build = rebuilder.rebuild(&inputs);
         assert!(build.site.is_some() && build.pending_searches > 0);
         assert_eq!(build.new_search_cache, None);
@@ -393,13 +408,14 @@ mod tests {
 
     #[test]
     fn a_broken_claim_stays_reported_without_another_search() {
-        let (mut rebuilder, mut inputs) = (Rebuilder::default(), starter_deck());
+        let mut rebuilder = Rebuilder::default();
+        let mut inputs = starter_deck();
         append(&mut inputs, PROTOCOL, BROKEN_CLAIM);
         rebuilder.rebuild(&inputs);
         rebuilder.store_search_outcome(run_job(&rebuilder));
 
         let errors = rebuilder.rebuild(&inputs).error_report();
-        assert!(errors.as_ref().is_some_and(|it| it.scene.is_some()));
+        assert!(errors.as_ref().is_some_and(|report| report.scene.is_some()));
         assert_eq!(rebuilder.rebuild(&inputs).error_report(), errors);
         assert!(rebuilder.search_job().is_none());
 
@@ -410,7 +426,8 @@ mod tests {
 
     #[test]
     fn the_errors_of_a_cancelled_job_are_dropped() {
-        let (mut rebuilder, mut broken) = (Rebuilder::default(), starter_deck());
+        let mut rebuilder = Rebuilder::default();
+        let mut broken = starter_deck();
         append(&mut broken, PROTOCOL, BROKEN_CLAIM);
         rebuilder.rebuild(&broken);
         let outcome = run_job(&rebuilder);

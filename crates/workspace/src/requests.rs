@@ -2,7 +2,7 @@
 //! a transaction.
 
 use crate::api::{Envelope, Request, Response};
-use crate::edit::animation::AnimationEdit;
+use crate::edit::animation::{Animation, AnimationEdit};
 use crate::edit::cell::CellEdit;
 use crate::edit::claims::AddClaimRequest;
 use crate::edit::fields::{TextField, TextLocation, list_editable_fields};
@@ -15,7 +15,7 @@ use crate::exercise_choices::list_exercise_choices;
 use crate::ide::{code, hover_docs};
 use crate::import::pdf::PdfDocument;
 use crate::outline::{Outline, build_outline};
-use crate::parsed::{ParsedDeck, split_page_path};
+use crate::parsed::{ParsedDeck, page_file_name, split_page_path};
 use crate::slide_tracker::SlideId;
 use crate::transaction::{FileChange, SaveChanges, Transaction};
 use crate::validate::validate_transaction;
@@ -59,7 +59,11 @@ impl Workspace {
     ) -> Result<String, EditError> {
         let before = self.parsed.get_or_parse(&mut self.inputs, None);
         let mut transaction = Transaction::new(&mut self.inputs);
-        let outcome = PdfEdit(document, None).apply(&mut transaction, before)?;
+        let edit = PdfEdit {
+            document,
+            after: None,
+        };
+        let outcome = edit.apply(&mut transaction, before)?;
         let after = validate_transaction(&mut transaction, before, &outcome, "")?;
         transaction.commit(write)?;
         self.parsed.reset_to(after);
@@ -87,7 +91,7 @@ impl Workspace {
         if let Some(lesson) = self
             .lessons
             .iter()
-            .find(|it| Some(it.name) == request.source_lesson())
+            .find(|lesson| Some(lesson.name) == request.source_lesson())
         {
             self.rebuilder.add_search_results(&lesson.search_cache());
         }
@@ -119,7 +123,7 @@ impl Workspace {
         })?;
 
         // The folder of the language stays.
-        let folder_length = path.len() - split_page_path(path).1.len();
+        let folder_length = path.len() - page_file_name(path).len();
         path.replace_range(folder_length.., &slide.page);
         if let Request::SetText(request) = request
             && let TextLocation::Cell { row, .. } = &mut request.location
@@ -173,7 +177,10 @@ impl Workspace {
                 html: hover_docs::language_reference_html(),
             },
 
-            Request::SetCell(request) => self.commit(&CellEdit(index?, request), context)?,
+            Request::SetCell(request) => {
+                let index = index?;
+                self.commit(&CellEdit { index, request }, context)?
+            }
             Request::SetSetting(request) => self.commit(&request, context)?,
             Request::SetText(request) => self.commit(&request, context)?,
             Request::SaveFile(request) => self.commit(&request, context)?,
@@ -181,13 +188,11 @@ impl Workspace {
             Request::RenameProtocol(request) => self.commit(&request, context)?,
             Request::DeleteProtocol(request) => self.commit(&request, context)?,
             Request::LeaveOut(request) => self.commit(&request, context)?,
-            Request::SetAnimation(animation) => self.commit(
-                &AnimationEdit(index?, animation, self.lessons.clone()),
-                context,
-            )?,
+            Request::SetAnimation(animation) => self.set_animation(index?, animation, context)?,
             Request::AddImage(request) => self.commit(&request, context)?,
             Request::ImportPdf { document } => {
-                self.commit(&PdfEdit(document, index.ok()), context)?
+                let after = index.ok();
+                self.commit(&PdfEdit { document, after }, context)?
             }
             Request::ChangeSlide(request) => {
                 self.commit(&SlideEdit::new(request, &self.lessons), context)?
@@ -201,16 +206,8 @@ impl Workspace {
             Request::RecordStory(request) => self.commit(&request, context)?,
             Request::AcceptStory(request) => self.commit(&request, context)?,
 
-            Request::Undo => {
-                let undone = self.history.undo(&mut self.inputs, context.write)?;
-                let outline = self.reparse_outline(language);
-                Response::Undo { undone, outline }
-            }
-            Request::Redo => {
-                let redone = self.history.redo(&mut self.inputs, context.write)?;
-                let outline = self.reparse_outline(language);
-                Response::Redo { redone, outline }
-            }
+            Request::Undo => self.undo(context)?,
+            Request::Redo => self.redo(context)?,
             Request::Search { is_on } => {
                 self.rebuilder.set_searching(is_on);
                 Response::Search
@@ -224,9 +221,13 @@ impl Workspace {
         edit: &dyn Edit,
         context: &mut Context<'_, '_>,
     ) -> Result<Response, EditError> {
-        let (of_page, page) = split_page_path(edit.page().unwrap_or_default());
-        let language = of_page.or(context.language.as_deref());
-        let edited_language = language.filter(|_| edit.applies_to_translations());
+        let (page_language, page) = split_page_path(edit.page().unwrap_or_default());
+        let language = page_language.or(context.language.as_deref());
+        let edited_language = if edit.applies_to_translations() {
+            language
+        } else {
+            None
+        };
         let before = self.parsed.get_or_parse(&mut self.inputs, edited_language);
 
         let mut transaction = Transaction::new(&mut self.inputs);
@@ -235,9 +236,17 @@ impl Workspace {
             keys::set_key(&mut transaction, path, &KeyValue::Nothing)?;
         }
         accept::accept_patched_stories(&mut transaction, &context.accept)?;
-        let after = (transaction.has_changes())
-            .then(|| validate_transaction(&mut transaction, before, &outcome, page))
-            .transpose()?;
+
+        let after = if transaction.has_changes() {
+            Some(validate_transaction(
+                &mut transaction,
+                before,
+                &outcome,
+                page,
+            )?)
+        } else {
+            None
+        };
         let changes = transaction.commit(context.write)?;
 
         if let Some(after) = after {
@@ -247,7 +256,7 @@ impl Workspace {
             let deck = self.parsed.get_or_parse(&mut self.inputs, None);
             self.slides.update_after_move(deck, moved);
         }
-        (self.history).record_edit(
+        self.history.record_edit(
             outcome.label.clone(),
             changes,
             &self.inputs,
@@ -285,6 +294,32 @@ impl Workspace {
         })
     }
 
+    fn set_animation(
+        &mut self,
+        index: usize,
+        animation: Animation,
+        context: &mut Context<'_, '_>,
+    ) -> Result<Response, EditError> {
+        let edit = AnimationEdit {
+            index,
+            animation,
+            lessons: self.lessons.clone(),
+        };
+        self.commit(&edit, context)
+    }
+
+    fn undo(&mut self, context: &mut Context<'_, '_>) -> Result<Response, EditError> {
+        let undone = self.history.undo(&mut self.inputs, context.write)?;
+        let outline = self.reparse_outline(context.language.as_deref());
+        Ok(Response::Undo { undone, outline })
+    }
+
+    fn redo(&mut self, context: &mut Context<'_, '_>) -> Result<Response, EditError> {
+        let redone = self.history.redo(&mut self.inputs, context.write)?;
+        let outline = self.reparse_outline(context.language.as_deref());
+        Ok(Response::Redo { redone, outline })
+    }
+
     fn reparse_outline(&mut self, language: Option<&str>) -> Outline {
         self.parsed.clear();
         self.outline(language)
@@ -305,7 +340,7 @@ impl Workspace {
 
     fn track_slide(&mut self, path: &str) -> Option<SlideId> {
         let deck = self.parsed.get_or_parse(&mut self.inputs, None);
-        self.slides.track(deck, split_page_path(path).1)
+        self.slides.track(deck, page_file_name(path))
     }
 
     /// Returns the deck in its own language.
@@ -321,7 +356,11 @@ impl Workspace {
 
     fn describe_scene(&mut self, name: &str) -> Response {
         let deck = self.parsed.get_or_parse(&mut self.inputs, None);
-        let scene = deck.content.scenes.iter().find(|it| it.parsed.name == name);
+        let scene = deck
+            .content
+            .scenes
+            .iter()
+            .find(|scene| scene.parsed.name == name);
         Response::Form {
             keys: scene_form::build_form(&self.inputs, deck, name),
             exercise: scene.map(list_exercise_choices).unwrap_or_default(),
@@ -373,12 +412,13 @@ mod tests {
     #[test]
     fn the_deck_is_parsed_once_per_version_and_images_are_not_copied() {
         let mut workspace = workspace(SLIDES);
-        let image_address = |it: &Workspace| it.inputs().content.files["photo.svg"].as_ptr();
+        let image_address =
+            |workspace: &Workspace| workspace.inputs().content.files["photo.svg"].as_ptr();
         let image = image_address(&workspace);
         // Each parse allocates words of its own.
         let words = workspace.parsed_deck().content.words.clone();
         let is_same_parse =
-            |it: &mut Workspace| Arc::ptr_eq(&words, &it.parsed_deck().content.words);
+            |workspace: &mut Workspace| Arc::ptr_eq(&words, &workspace.parsed_deck().content.words);
 
         assert!(!save_slides(&mut workspace, SLIDES, "title\n"));
         assert!(is_same_parse(&mut workspace), "after a rollback");
@@ -410,7 +450,9 @@ mod tests {
         let mut workspace = workspace(slides);
         workspace.update_inputs(|deck| {
             let table = "text\ttranslation\nText\tWort\nOther\t<svg>a</svg>\n";
-            (deck.content.files).insert("translations/de.tsv".into(), table.into());
+            deck.content
+                .files
+                .insert("translations/de.tsv".into(), table.into());
         });
         let badly_translated = slides.replace("Text", "Other");
         assert!(!save_slides(&mut workspace, slides, &badly_translated));
@@ -419,7 +461,7 @@ mod tests {
 
         let fields = workspace.list_page_fields("de/2.html");
         let labels = fields.expect("the deck is valid").into_iter();
-        let labels: Vec<String> = labels.map(|it| it.label).collect();
+        let labels: Vec<String> = labels.map(|field| field.label).collect();
         assert_eq!(labels, ["title: Three", "title of the deck: A"]);
     }
 
@@ -427,9 +469,8 @@ mod tests {
     fn undo_restores_a_broken_version_but_does_not_break_what_others_have_added() {
         let undo = |workspace: &mut Workspace| {
             let request = json!({ "do": "undo" }).to_string();
-            workspace
-                .handle_request(request.as_bytes(), &mut |_| Ok(()))
-                .1
+            let (_, has_changed) = workspace.handle_request(request.as_bytes(), &mut |_| Ok(()));
+            has_changed
         };
         let broken = "title\tsubtitle\nOne\t[a](a.pdf)\n";
         let mut repaired = workspace(broken);
@@ -444,7 +485,9 @@ mod tests {
         ));
         translated.update_inputs(|deck| {
             let table = "text\ttranslation\nText\t<svg>a</svg>\n";
-            (deck.content.files).insert("translations/de.tsv".into(), table.into());
+            deck.content
+                .files
+                .insert("translations/de.tsv".into(), table.into());
         });
         assert!(!undo(&mut translated));
     }

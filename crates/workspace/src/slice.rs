@@ -27,8 +27,12 @@ pub fn decode_text_file(deck: &Inputs, file: &str) -> Option<Arc<Source>> {
 /// `file`. Offsets in `file` stay valid. Images keep only their names.
 pub fn reduce_deck_to_offset_context(deck: &Inputs, file: &str, offset: usize) -> Inputs {
     let files = deck.content.files.iter().map(|(name, bytes)| {
-        let bytes = (!has_image_extension(name)).then(|| bytes.clone());
-        (name.clone(), bytes.unwrap_or_default())
+        let bytes = if has_image_extension(name) {
+            Vec::new()
+        } else {
+            bytes.clone()
+        };
+        (name.clone(), bytes)
     });
     let mut slice = Inputs {
         content: Folder {
@@ -62,27 +66,36 @@ pub fn reduce_deck_to_offset_context(deck: &Inputs, file: &str, offset: usize) -
 /// pictures before it stay, too: it may name any of them, and inherits their actors.
 fn blank_scenes_unrelated_to_offset(text: &str, offset: usize) -> String {
     let sections = scene_sections(text);
-    // The text need not be valid TOML while somebody types.
-    let scenes_with_key = |key: SceneKey| -> BTreeSet<&str> {
-        let sets_key = |line: &str| line.split('=').next().map(str::trim) == Some(key.name());
-        (sections.iter())
-            .filter(|section| text[section.range.clone()].lines().any(sets_key))
-            .map(|section| section.name.as_str())
-            .collect()
-    };
-    let [continuing, playing] = [SceneKey::After, SceneKey::Protocol].map(scenes_with_key);
+    let continuing = scenes_with_key(text, &sections, SceneKey::After);
+    let playing = scenes_with_key(text, &sections, SceneKey::Protocol);
 
     // The cursor may be at the very end of its scene.
     let has_cursor = |range: &Range<usize>| range.start <= offset && offset <= range.end;
-    let mut current = sections.iter().filter(|it| has_cursor(&it.range));
-    let continues = current.any(|it| continuing.contains(it.name.as_str()));
-    let earlier_pictures: BTreeSet<usize> = (sections.iter())
-        .filter(|it| continues && it.range.start < offset && !playing.contains(it.name.as_str()))
-        .map(|it| it.range.start)
+    let mut current = sections.iter().filter(|section| has_cursor(&section.range));
+    let continues = current.any(|section| continuing.contains(section.name.as_str()));
+    if !continues {
+        return blank_unselected_scenes(text, has_cursor);
+    }
+
+    let earlier_pictures: BTreeSet<usize> = sections
+        .iter()
+        .filter(|section| section.range.start < offset && !playing.contains(section.name.as_str()))
+        .map(|section| section.range.start)
         .collect();
     blank_unselected_scenes(text, |range| {
         has_cursor(range) || earlier_pictures.contains(&range.start)
     })
+}
+
+/// Returns the names of the scenes that set a key. This looks at single lines, because the text
+/// need not be valid TOML while somebody types.
+fn scenes_with_key<'s>(text: &str, sections: &'s [Section], key: SceneKey) -> BTreeSet<&'s str> {
+    let sets_key = |line: &str| line.split('=').next().map(str::trim) == Some(key.name());
+    sections
+        .iter()
+        .filter(|section| text[section.range.clone()].lines().any(sets_key))
+        .map(|section| section.name.as_str())
+        .collect()
 }
 
 /// Replaces scenes by spaces, except those that have a section whose range is selected. Offsets and

@@ -154,7 +154,8 @@ impl<'w> Transaction<'w> {
     ) -> Result<(), EditError> {
         let table = apply_change(file, self.read_bytes(file)?, schema, change);
         let name = self.inputs.content.display_name(file);
-        let table = table.map_err(|it| EditError::from_message(it.replace(file, name)))?;
+        let table =
+            table.map_err(|message| EditError::from_message(message.replace(file, name)))?;
         self.overwrite_file(file, Some(table));
         Ok(())
     }
@@ -218,10 +219,12 @@ impl<'w> Transaction<'w> {
     }
 
     fn read_bytes(&self, file: &str) -> Result<&[u8], EditError> {
-        let bytes = self.inputs.content.files.get(file).map(Vec::as_slice);
-        // A deck need not have settings until the first one is made.
-        let empty = (file == SETTINGS_FILE).then_some(&[][..]);
-        bytes.or(empty).ok_or_else(|| missing_file_error(file))
+        match self.inputs.content.files.get(file) {
+            Some(bytes) => Ok(bytes),
+            // A deck need not have settings until the first one is made.
+            None if file == SETTINGS_FILE => Ok(&[]),
+            None => Err(missing_file_error(file)),
+        }
     }
 
     fn changed_files(&self) -> impl Iterator<Item = &String> {

@@ -81,15 +81,15 @@ pub fn validate_reverted_deck(transaction: &mut Transaction<'_>) -> Result<(), E
 /// because an edit shifts the spans behind it.
 fn select_new_errors(after: &[Diagnostic], before: &[Diagnostic]) -> Diagnostics {
     // A broken link is a warning in a title and an error in a text, with the same message.
-    let is_error = |it: &&Diagnostic| it.severity == Severity::Error;
+    let is_error = |diagnostic: &&Diagnostic| diagnostic.severity == Severity::Error;
     let known: Vec<&String> = before
         .iter()
         .filter(is_error)
-        .map(|it| &it.message)
+        .map(|error| &error.message)
         .collect();
     let errors = after.iter().filter(is_error);
     errors
-        .filter(|it| !known.contains(&&it.message))
+        .filter(|error| !known.contains(&&error.message))
         .cloned()
         .collect()
 }
@@ -129,8 +129,12 @@ fn check_slide_opening_state(
     expected: &World,
 ) -> Result<(), EditError> {
     let is_expected = deck.find_playing_scene(page).is_ok_and(|(_, play)| {
-        let [actual, expected] = [&play.opening, expected]
-            .map(|world| world.actors.iter().map(|it| (it.alive, &it.registers)));
+        let [actual, expected] = [&play.opening, expected].map(|world| {
+            world
+                .actors
+                .iter()
+                .map(|actor| (actor.alive, &actor.registers))
+        });
         actual.eq(expected)
     });
     if is_expected {
@@ -165,9 +169,8 @@ impl ErrorLocator<'_> {
     fn find_affected_slide(&self, problem: &Problem, span: &Span) -> Option<&Slide> {
         if let Some(index) = problem.row {
             let rows = &self.after.table.as_ref()?.rows;
-            return self
-                .after
-                .find_slide_in_row(rows.iter().find(|it| it.row == index)?);
+            let row = rows.iter().find(|row| row.row == index)?;
+            return self.after.find_slide_in_row(row);
         }
         if problem.file.as_deref() == Some(SCENES_FILE) {
             let name = problem.setting.get(1)?;

@@ -54,7 +54,8 @@ fn write_changes(
     let mut edits: Vec<_> = scenes
         .filter(|scene| names.contains(&scene.parsed.name))
         .flat_map(find_outdated_sentences)
-        .map(|sentence| (sentence.edit.0.range, sentence.edit.1))
+        .map(|sentence| sentence.edit)
+        .map(|(span, text)| (span.range, text))
         .collect();
     edits.sort_by_key(|(range, _)| range.start);
     transaction.edit_text(SCENES_FILE, &edits)

@@ -22,29 +22,42 @@ use serde::Deserialize;
 use table::change::Change;
 use table::toml_patch::KeyValue;
 
-/// The small protocols from which authors begin their own: name, cast and text.
-const STARTERS: [(&str, &str, &str); 4] = [
-    (
-        "ask",
-        "client = 2, server = 1",
-        include_str!("../starter/animations/ask.protocol"),
-    ),
-    (
-        "copies",
-        "leader = 1, follower = 3",
-        include_str!("../starter/animations/copies.protocol"),
-    ),
-    (
-        "peers",
-        "peer = 4",
-        include_str!("../starter/animations/peers.protocol"),
-    ),
-    (
-        "ring",
-        "node = 5",
-        include_str!("../starter/animations/ring.protocol"),
-    ),
+/// A small protocol from which authors begin their own.
+struct StarterProtocol {
+    name: &'static str,
+    /// The entries of its scene's `cast`, in TOML.
+    cast: &'static str,
+    text: &'static str,
+}
+
+const STARTERS: [StarterProtocol; 4] = [
+    StarterProtocol {
+        name: "ask",
+        cast: "client = 2, server = 1",
+        text: include_str!("../starter/animations/ask.protocol"),
+    },
+    StarterProtocol {
+        name: "copies",
+        cast: "leader = 1, follower = 3",
+        text: include_str!("../starter/animations/copies.protocol"),
+    },
+    StarterProtocol {
+        name: "peers",
+        cast: "peer = 4",
+        text: include_str!("../starter/animations/peers.protocol"),
+    },
+    StarterProtocol {
+        name: "ring",
+        cast: "node = 5",
+        text: include_str!("../starter/animations/ring.protocol"),
+    },
 ];
+/// The number of words that the name of a new protocol keeps from what the author has typed.
+const NAME_WORDS_MAX: usize = 3;
+/// The names that the page of a new scene must not have.
+const RESERVED_NAMES: [&str; 5] = ["index", "overview", "present", "print", "deck"];
+/// The number of actors of a protocol's only role, which need peers to talk to.
+const N_PEERS: u8 = 3;
 /// With these settings, one click sets off everything that follows from it.
 const PLAYING_KEYS: &str = "drive = \"auto\"\n";
 
@@ -68,8 +81,15 @@ pub enum Animation {
     Nowhere,
 }
 
-/// An [`Animation`] with the position of its slide in the outline, and the lessons to copy from.
-pub struct AnimationEdit(pub usize, pub Animation, pub Vec<Lesson>);
+/// An [`Animation`] together with its slide.
+pub struct AnimationEdit {
+    /// The position of the slide in the outline.
+    pub index: usize,
+    /// Where its scene comes from.
+    pub animation: Animation,
+    /// The lessons to copy from.
+    pub lessons: Vec<Lesson>,
+}
 
 impl Edit for AnimationEdit {
     fn apply(
@@ -77,7 +97,11 @@ impl Edit for AnimationEdit {
         transaction: &mut Transaction<'_>,
         deck: &ParsedDeck,
     ) -> Result<EditOutcome, EditError> {
-        let AnimationEdit(index, animation, lessons) = self;
+        let AnimationEdit {
+            index,
+            animation,
+            lessons,
+        } = self;
         let (table, row) = deck.row_at(*index)?;
         let has_scene = find_scene_name(deck, row).is_some();
         let mut cells = Vec::new();
@@ -99,7 +123,7 @@ impl Edit for AnimationEdit {
                 "cast = { client = 1, server = 2 }\n",
             )?,
             Animation::Lesson { lesson, row } => {
-                let lesson = lessons.iter().find(|it| it.name == lesson);
+                let lesson = lessons.iter().find(|known| known.name == lesson);
                 let (scene, question) = import_from_lesson(transaction, lesson, *row)?;
                 cells.extend(question.map(|text| (SlideColumn::Question, text)));
                 scene
@@ -109,12 +133,12 @@ impl Edit for AnimationEdit {
 
         for (column, text) in cells {
             if row.non_empty_cell(column).unwrap_or_default() != text {
-                let (row, column) = (row.row, column.name().to_string());
-                change_slides(
-                    transaction,
-                    &table.file,
-                    &Change::SetCell { row, column, text },
-                )?;
+                let change = Change::SetCell {
+                    row: row.row,
+                    column: column.name().to_string(),
+                    text,
+                };
+                change_slides(transaction, &table.file, &change)?;
             }
         }
         keep_role_looks(transaction, deck)?;
@@ -136,23 +160,31 @@ fn add_starter(
     starter: &str,
     name: &str,
 ) -> Result<String, EditError> {
-    let found = STARTERS.iter().find(|(it, ..)| *it == starter);
-    let (starter, cast, text) = found.ok_or_else(|| EditError::from_message("no such protocol"))?;
+    let Some(starter) = STARTERS.iter().find(|known| known.name == starter) else {
+        return Err(EditError::from_message("no such protocol"));
+    };
 
-    // The name becomes that of a file and of a page.
-    let words = name.split(|letter: char| !letter.is_ascii_alphanumeric());
-    let words: Vec<&str> = words.filter(|it| !it.is_empty()).take(3).collect();
-    let name = words.join("-").to_lowercase();
-    let is_usable = name.starts_with(|letter: char| letter.is_ascii_alphabetic())
-        && !["index", "overview", "present", "print", "deck"].contains(&name.as_str());
+    let name = to_file_name(name).unwrap_or_else(|| starter.name.to_string());
     let files = &transaction.inputs().content.files;
-    let name = find_unused_name(if is_usable { &name } else { starter }, |it| {
-        files.contains_key(&protocol_path(it))
-    });
+    let name = find_unused_name(&name, |name| files.contains_key(&protocol_path(name)));
+    transaction.add_file_if_missing(&protocol_path(&name), starter.text.as_bytes().to_vec());
 
-    transaction.add_file_if_missing(&protocol_path(&name), text.as_bytes().to_vec());
+    let cast = starter.cast;
     let keys = format!("protocol = \"{name}\"\ncast = {{ {cast} }}\n{PLAYING_KEYS}");
     append_scene(transaction, &name, &keys)
+}
+
+/// Turns what an author has typed into a name for a file and a page, if it gives a usable one.
+fn to_file_name(typed: &str) -> Option<String> {
+    let words: Vec<&str> = typed
+        .split(|letter: char| !letter.is_ascii_alphanumeric())
+        .filter(|word| !word.is_empty())
+        .take(NAME_WORDS_MAX)
+        .collect();
+    let name = words.join("-").to_lowercase();
+    let is_usable = name.starts_with(|letter: char| letter.is_ascii_alphabetic())
+        && !RESERVED_NAMES.contains(&name.as_str());
+    is_usable.then_some(name)
 }
 
 /// The new scene has the cast of the last one that plays the protocol.
@@ -162,14 +194,16 @@ fn add_scene_for_protocol(
     name: &str,
 ) -> Result<String, EditError> {
     let mut scenes = deck.content.scenes.iter().rev();
-    let model = scenes.find(|it| it.play().is_some_and(|it| it.protocol == name));
+    let model = scenes.find(|scene| scene.play().is_some_and(|play| play.protocol == name));
     let cast = match model {
         Some(scene) => scene.picture.cast.roles.clone(),
         None => {
             let program = compile_protocol(transaction, name)?;
             let count = default_count(program.roles.len());
-            (program.roles.iter())
-                .map(|it| (it.name.clone(), count))
+            program
+                .roles
+                .iter()
+                .map(|role| (role.name.clone(), count))
                 .collect()
         }
     };
@@ -181,8 +215,10 @@ fn add_scene_for_protocol(
         SceneKey::Protocol,
         &KeyValue::Text(name.to_string()),
     )?;
-    let entries = (cast.into_iter()).map(|(role, count)| (role, KeyValue::Number(count.into())));
-    let entries = entries.collect();
+    let entries = cast
+        .into_iter()
+        .map(|(role, count)| (role, KeyValue::Number(count.into())))
+        .collect();
     transaction.set_scene_key(&scene, SceneKey::Cast, &KeyValue::Table { entries })?;
     Ok(scene)
 }
@@ -207,9 +243,9 @@ fn compile_protocol(transaction: &Transaction<'_>, name: &str) -> Result<Program
     program.map_err(|_| EditError::from_message("fix the errors in this protocol first"))
 }
 
-/// Returns the number of actors of a new role. A role that is alone needs peers to talk to.
+/// Returns the number of actors of a new role.
 pub(super) fn default_count(n_roles: usize) -> u8 {
-    if n_roles == 1 { 3 } else { 1 }
+    if n_roles == 1 { N_PEERS } else { 1 }
 }
 
 /// Returns the name of the copied scene, and the question that its answers belong to.
@@ -222,7 +258,9 @@ fn import_from_lesson(
     let mut inputs: Inputs = lesson.ok_or_else(missing)?.to_inputs();
     let deck = ParsedDeck::parse(&mut inputs, None);
     let mut rows = deck.table.iter().flat_map(|table| &table.rows);
-    let row = rows.find(|it| it.row == row).ok_or_else(missing)?;
+    let row = rows
+        .find(|candidate| candidate.row == row)
+        .ok_or_else(missing)?;
     let scene = find_scene_name(&deck, row).ok_or_else(missing)?;
     let question = row.non_empty_cell(SlideColumn::Question).map(String::from);
     Ok((import_scene(transaction, &inputs, scene)?, question))

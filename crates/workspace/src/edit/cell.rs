@@ -26,8 +26,13 @@ pub struct SetCellRequest {
     pub text: String,
 }
 
-/// A [`SetCellRequest`] with the position of its slide in the outline.
-pub struct CellEdit(pub usize, pub SetCellRequest);
+/// A [`SetCellRequest`] together with its slide.
+pub struct CellEdit {
+    /// The position of the slide in the outline.
+    pub index: usize,
+    /// The change to its cell.
+    pub request: SetCellRequest,
+}
 
 /// A request to change a text at the top of `deck.toml`.
 #[derive(Debug, Deserialize)]
@@ -43,7 +48,7 @@ pub struct SetSettingRequest {
 
 impl Edit for CellEdit {
     fn applies_to_translations(&self) -> bool {
-        self.1.column.text_format().is_some()
+        self.request.column.text_format().is_some()
     }
 
     fn apply(
@@ -51,15 +56,12 @@ impl Edit for CellEdit {
         transaction: &mut Transaction<'_>,
         deck: &ParsedDeck,
     ) -> Result<EditOutcome, EditError> {
-        let CellEdit(
-            index,
-            SetCellRequest {
-                column,
-                before,
-                text,
-            },
-        ) = self;
-        let (table, row) = deck.row_at(*index)?;
+        let SetCellRequest {
+            column,
+            before,
+            text,
+        } = &self.request;
+        let (table, row) = deck.row_at(self.index)?;
         let current = cell_text(row, *column, deck.translation.as_ref());
         check_unchanged(current, before, text)?;
 
@@ -92,8 +94,10 @@ impl Edit for SetSettingRequest {
         deck: &ParsedDeck,
     ) -> Result<EditOutcome, EditError> {
         let strings = find_toml_strings(&transaction.read_text(SETTINGS_FILE)?);
-        let original = strings.iter().find(|it| it.keys == [self.key.as_str()]);
-        let original = original.map_or("", |it| &it.text.value);
+        let original = strings
+            .iter()
+            .find(|string| string.keys == [self.key.as_str()]);
+        let original = original.map_or("", |string| &string.text.value);
         let current = translate(original, deck.translation.as_ref());
         check_unchanged(current, &self.before, &self.text)?;
 

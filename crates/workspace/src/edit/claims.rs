@@ -23,6 +23,9 @@ use words::capitalize_sentences;
 
 /// The maximum number of conditions that are offered.
 const CONDITIONS_MAX: usize = 6;
+/// The number of conditions that are type-checked. There are spare ones, because some values cannot
+/// be compared in the language.
+const CANDIDATES_MAX: usize = 3 * CONDITIONS_MAX;
 /// The maximum number of words in the name of a claim, after its prefix.
 const NAME_WORDS_MAX: usize = 5;
 /// Words that are left out of the name of a claim.
@@ -91,10 +94,8 @@ pub fn suggest_conditions(deck: &ParsedDeck, request: &SuggestConditionsRequest)
     let Ok((_, play)) = deck.find_playing_scene(&request.page) else {
         return Vec::new();
     };
-    let Ok(world) = record::world_at_reader_position(
-        play,
-        &record::run_from_url_or_opening(play, &request.run),
-    ) else {
+    let run = record::run_from_url_or_opening(play, &request.run);
+    let Ok(world) = record::world_at_reader_position(play, &run) else {
         return Vec::new();
     };
     if request.values.is_empty() && request.purpose == ConditionPurpose::Answer {
@@ -105,15 +106,15 @@ pub fn suggest_conditions(deck: &ParsedDeck, request: &SuggestConditionsRequest)
     let values = request.values.iter().filter_map(|(actor, register)| {
         let (actor, _) = rules.actor_names().find(|(_, name)| name == actor)?;
         let mut registers = (0..).map(RegisterId).zip(&rules.role(actor).registers);
-        let (register, _) = registers.find(|(_, it)| it.name == *register)?;
+        let (register, _) = registers.find(|(_, declared)| declared.name == *register)?;
         Some((actor, register))
     });
     let values: Vec<_> = values.collect();
     let mut conditions = suggest_conditions_for_values(play, &world, request.purpose, &values);
     if request.at_rest {
-        conditions
-            .iter_mut()
-            .for_each(|it| restrict_to_rest(it, rules.program));
+        for condition in &mut conditions {
+            restrict_to_rest(condition, rules.program);
+        }
     }
     conditions
 }
@@ -123,7 +124,7 @@ fn restrict_to_rest(condition: &mut Condition, program: &Program) {
     let kinds = (0..).map(MessageId).zip(&program.messages);
     let sent = kinds.filter(|(id, _)| program.crash != Some(*id));
     let counts: Vec<String> = sent
-        .map(|(_, it)| format!("count({it} under way)"))
+        .map(|(_, message)| format!("count({message} under way)"))
         .collect();
     if counts.is_empty() {
         return;
@@ -161,12 +162,14 @@ pub fn suggest_conditions_for_values(
     let mut seen = BTreeSet::new();
     conditions.retain(|condition| seen.insert(condition.expression.clone()));
 
-    // Some values cannot be compared in the language, so spare candidates are checked as well.
-    conditions.truncate(3 * CONDITIONS_MAX);
+    conditions.truncate(CANDIDATES_MAX);
     while let Err(errors) = type_check_conditions(rules.program, &conditions) {
-        let is_invalid = |text: &String| errors.iter().any(|it| it.place.source.text == *text);
+        let is_invalid =
+            |text: &String| errors.iter().any(|error| error.place.source.text == *text);
         let count = conditions.len();
-        conditions.retain(|it| !is_invalid(&it.expression) && !is_invalid(&it.negation));
+        conditions.retain(|condition| {
+            !is_invalid(&condition.expression) && !is_invalid(&condition.negation)
+        });
         // The errors belong to no condition, so another round would only repeat them.
         if conditions.len() == count {
             return Vec::new();
@@ -181,23 +184,28 @@ pub fn suggest_conditions_for_values(
 fn suggest_conditions_for_answer(play: &Play, world: &World, answer: &str) -> Vec<Condition> {
     let rules = play.rules();
     let answer = answer.to_lowercase();
-    let words: Vec<&str> = answer.split(|it: char| !it.is_alphanumeric()).collect();
+    let words: Vec<&str> = answer
+        .split(|letter: char| !letter.is_alphanumeric())
+        .collect();
 
-    let mut changed = Vec::new();
+    let mut mentioned = Vec::new();
+    let mut others = Vec::new();
     for (actor, opening) in play.cluster.actors().zip(&play.opening.actors) {
         for (id, register) in (0..).map(RegisterId).zip(&rules.role(actor).registers) {
             let value = &world.actors[actor].registers[id];
             if register.shown.is_some() && opening.registers[id] != *value {
                 let text =
                     format::format_untranslated(rules.program, rules.cluster, value).to_lowercase();
-                changed.push((words.contains(&text.as_str()), (actor, id)));
+                if words.contains(&text.as_str()) {
+                    mentioned.push((actor, id));
+                } else {
+                    others.push((actor, id));
+                }
             }
         }
     }
-    // `false` sorts first, and the sort is stable, so the others keep their order.
-    changed.sort_by_key(|(is_mentioned, _)| !is_mentioned);
 
-    let conditions = changed.iter().filter_map(|(_, value)| {
+    let conditions = mentioned.iter().chain(&others).filter_map(|value| {
         let conditions =
             suggest_conditions_for_values(play, world, ConditionPurpose::Answer, &[*value]);
         conditions.into_iter().next()
@@ -228,16 +236,15 @@ impl Edit for AddClaimRequest {
     ) -> Result<EditOutcome, EditError> {
         let (scene, play) = deck.find_playing_scene(&self.page)?;
         let is_game = self.purpose == ConditionPurpose::Game;
+        let needs_run = self.show_run || is_game;
+
         // A scene that leaves out a line shows what the whole protocol prevents.
-        let purpose = match self.purpose {
-            ConditionPurpose::Goal | ConditionPurpose::Game
-                if (self.show_run || is_game)
-                    && !play.is_protocol_unmodified()
-                    && !self.is_reachable =>
-            {
-                ConditionPurpose::Never
-            }
-            purpose => purpose,
+        let is_prevented = !play.is_protocol_unmodified() && !self.is_reachable;
+        let is_goal = is_game || self.purpose == ConditionPurpose::Goal;
+        let purpose = if is_goal && needs_run && is_prevented {
+            ConditionPurpose::Never
+        } else {
+            self.purpose
         };
         let claim = append_claim(transaction, &play.full_program, &self.condition, purpose)?;
         let file = transaction
@@ -248,7 +255,7 @@ impl Edit for AddClaimRequest {
 
         let mut target = scene.parsed.name.clone();
         // Another run must not replace one that the author has written.
-        if (self.show_run || is_game) && has_key(scene, SceneKey::narrates_or_requests_run) {
+        if needs_run && has_key(scene, SceneKey::narrates_or_requests_run) {
             let omitted = SceneKey::names_where(SceneKey::narrates_or_requests_run);
             target = append_scene_copy(
                 transaction,

@@ -3,6 +3,7 @@
 //! A page does not know where its texts come from. The editor finds the field that was clicked by
 //! comparing rendered texts. So templates and published pages need no markers.
 
+use crate::deck_files::SETTINGS_FILE;
 use crate::error::EditError;
 use crate::parsed::ParsedDeck;
 use crate::slice::decode_text_file;
@@ -157,9 +158,6 @@ pub fn list_editable_fields(
     deck: &ParsedDeck,
     page: &str,
 ) -> Result<Vec<TextField>, EditError> {
-    let valid = deck.content.deck.as_ref();
-    let valid = valid.filter(|_| !has_errors(&deck.diagnostics));
-
     let mut fields = Vec::new();
     if let Some(slide) = deck.find_slide(page) {
         let columns = SlideColumn::text_columns().into_iter();
@@ -172,7 +170,9 @@ pub fn list_editable_fields(
             fields.extend(programs.flat_map(|program| protocol_text_fields(inputs, program)));
         }
     }
-    if let Some(valid) = valid {
+    if let Some(valid) = &deck.content.deck
+        && !has_errors(&deck.diagnostics)
+    {
         fields.extend(deck_settings_text_fields(inputs, valid));
     } else {
         fields.retain(|field| field.beat.is_some());
@@ -189,9 +189,13 @@ pub fn list_editable_fields(
     Ok(fields.into_iter().map(finish).collect())
 }
 
+/// Tells each string how many other strings have the same text.
 fn count_twins(fields: &mut [TextField]) {
     let mut counts: BTreeMap<String, usize> = BTreeMap::new();
-    for field in fields.iter().filter(|it| it.location.twins().is_some()) {
+    for field in fields
+        .iter()
+        .filter(|field| field.location.twins().is_some())
+    {
         *counts.entry(field.source.clone()).or_default() += 1;
     }
     for field in fields {
@@ -215,7 +219,8 @@ pub fn find_possibly_moved_field<'f>(
     before: &str,
 ) -> Option<&'f TextField> {
     // If one of several equal strings has gone, nothing tells whether it was this one.
-    let is_equal_string = |it: &&TextField| it.source == before && it.location.twins().is_some();
+    let is_equal_string =
+        |field: &&TextField| field.source == before && field.location.twins().is_some();
     let n_equal = fields.iter().filter(is_equal_string).count();
     if location
         .twins()
@@ -232,9 +237,13 @@ pub fn find_possibly_moved_field<'f>(
     }
 
     // An empty text identifies nothing, and neither does one that occurs twice.
-    let mut same_text = (fields.iter())
-        .filter(|it| !before.is_empty() && it.source == before)
-        .filter(|it| it.location.column() == location.column());
+    if before.is_empty() {
+        return in_place;
+    }
+    let mut same_text = fields
+        .iter()
+        .filter(|field| field.source == before)
+        .filter(|field| field.location.column() == location.column());
     match (same_text.next(), same_text.next()) {
         (Some(moved), None) => Some(moved),
         _ => in_place,
@@ -261,31 +270,50 @@ fn text_field_for_cell(deck: &ParsedDeck, slide: &Slide, column: SlideColumn) ->
 
 /// Lists the strings of a scene that the schema marks as texts for readers.
 fn scene_text_fields(inputs: &Inputs, scene: &Scene) -> Vec<TextField> {
-    let html_by_offset: BTreeMap<usize, String> = (scene.list_texts_with_html().into_iter())
+    let html_by_offset: BTreeMap<usize, String> = scene
+        .list_texts_with_html()
+        .into_iter()
         .map(|(source, html)| (source.span.range.start, html))
         .collect();
 
-    let to_field = |KeyedString { keys, text }: KeyedString| {
-        let keys: Vec<&str> = keys.iter().map(String::as_str).collect();
-        let ["scene", name, key, path @ ..] = keys.as_slice() else {
-            return None;
-        };
-        let key = SceneKey::from_name(key).filter(|_| *name == scene.parsed.name)?;
-        let index = path.first().and_then(|index| index.parse::<usize>().ok());
-        Some(TextField {
-            location: TextLocation::from_string_span(inputs, &text.span),
-            group: key.spec().group,
-            label: key.editor_label_for_path(path)?,
-            rendered: match html_by_offset.get(&text.span.range.start) {
-                Some(html) => vec![(*html).to_string()],
-                None => scene_string_to_html_pieces(key, path, &text.value),
-            },
-            source: text.value,
-            beat: index.filter(|_| key == SceneKey::Story).map(|it| it + 1),
-        })
+    find_toml_strings(&scene.parsed.span.source)
+        .into_iter()
+        .filter_map(|string| scene_text_field(inputs, scene, string, &html_by_offset))
+        .collect()
+}
+
+/// Returns the field for a string of `scenes.toml`, if it is a text of this scene.
+fn scene_text_field(
+    inputs: &Inputs,
+    scene: &Scene,
+    string: KeyedString,
+    html_by_offset: &BTreeMap<usize, String>,
+) -> Option<TextField> {
+    let KeyedString { keys, text } = string;
+    let keys: Vec<&str> = keys.iter().map(String::as_str).collect();
+    let ["scene", name, key, path @ ..] = keys.as_slice() else {
+        return None;
     };
-    let strings = find_toml_strings(&scene.parsed.span.source).into_iter();
-    strings.filter_map(to_field).collect()
+    if *name != scene.parsed.name {
+        return None;
+    }
+
+    let key = SceneKey::from_name(key)?;
+    let beat_index = match (key, path) {
+        (SceneKey::Story, [index, ..]) => index.parse::<usize>().ok(),
+        _ => None,
+    };
+    Some(TextField {
+        location: TextLocation::from_string_span(inputs, &text.span),
+        group: key.spec().group,
+        label: key.editor_label_for_path(path)?,
+        rendered: match html_by_offset.get(&text.span.range.start) {
+            Some(html) => vec![html.clone()],
+            None => scene_string_to_html_pieces(key, path, &text.value),
+        },
+        source: text.value,
+        beat: beat_index.map(|index| index + 1),
+    })
 }
 
 /// Returns the pieces in which a picture shows a string without Markdown.
@@ -314,12 +342,9 @@ fn role_and_actor_name_fields(scene: &Scene) -> Vec<TextField> {
             .get(role)
             .map_or(role, |names| &names.one);
         let label = format!("name of a {role}");
+        let shown = describe::role_display_name(&scene.picture, role, *count);
         TextField {
-            rendered: vec![escape_html(&describe::role_display_name(
-                &scene.picture,
-                role,
-                *count,
-            ))],
+            rendered: vec![escape_html(&shown)],
             ..TextField::from_plain_text(location, Group::Picture, &label, name)
         }
     });
@@ -380,23 +405,26 @@ fn protocol_text_fields(inputs: &Inputs, program: &Program) -> Vec<TextField> {
 
 /// Lists the texts of `deck.toml`, except the names of roles.
 fn deck_settings_text_fields(inputs: &Inputs, deck: &Deck) -> Vec<TextField> {
-    let to_field = |KeyedString { keys, text }: KeyedString| {
+    let Some(source) = decode_text_file(inputs, SETTINGS_FILE) else {
+        return Vec::new();
+    };
+
+    let mut fields = Vec::new();
+    for KeyedString { keys, text } in find_toml_strings(&source) {
         let (label, html) = match keys[0].as_str() {
             "title" => ("title of the deck", escape_html(&text.value)),
             "description" => ("what the deck is about", escape_html(&text.value)),
             "author" => ("author", escape_html(&text.value)),
             "footer" => ("line on every slide", deck.footer.html.clone()),
-            _ => return None,
+            _ => continue,
         };
         let location = TextLocation::from_string_span(inputs, &text.span);
-        Some(TextField {
+        fields.push(TextField {
             rendered: vec![html],
             ..TextField::from_plain_text(location, Group::Deck, label, &text.value)
-        })
-    };
-    let strings = decode_text_file(inputs, "deck.toml")
-        .map_or(Vec::new(), |source| find_toml_strings(&source));
-    strings.into_iter().filter_map(to_field).collect()
+        });
+    }
+    fields
 }
 
 /// Redirects a field to its translation, if there is one, and turns `<br>` into line breaks.

@@ -50,11 +50,9 @@ impl Edit for SaveFileRequest {
         transaction.edit_text(&self.file, &[minimal_edit(&current, &self.text)])?;
 
         if let Some(name) = protocol_name(&self.file)
-            && let Some((old, new)) = old_roles.zip(list_roles(transaction, &self.file))
-            && !old
-                .iter()
-                .map(|it| &it.name)
-                .eq(new.iter().map(|it| &it.name))
+            && let Some(old) = old_roles
+            && let Some(new) = list_roles(transaction, &self.file)
+            && !role_names(&old).eq(role_names(&new))
         {
             fit_casts(transaction, name, &old, &new)?;
             keep_role_looks(transaction, deck)?;
@@ -74,18 +72,27 @@ struct Role {
 fn list_roles(transaction: &Transaction<'_>, file: &str) -> Option<Vec<Role>> {
     protocol_name(file)?;
     let program = protocol::compile(&transaction.read_text(file).ok()?).ok()?;
-    let casts = program.searches.iter().map(|it| &it.cast);
-    let cast = casts.min_by_key(|it| it.iter().copied().map(usize::from).sum::<usize>());
+    let casts = program.searches.iter().map(|search| &search.cast);
+    let smallest_cast =
+        casts.min_by_key(|cast| cast.iter().copied().map(usize::from).sum::<usize>());
     let roles = program.roles.iter().enumerate().map(|(index, role)| Role {
         name: role.name.clone(),
-        n_searched: cast.map(|it| it[index]).filter(|it| *it > 0),
+        n_searched: smallest_cast
+            .map(|cast| cast[index])
+            .filter(|count| *count > 0),
     });
     Some(roles.collect())
 }
 
-/// Adds the new roles to the casts of the scenes that play a protocol, and removes those that are
-/// gone. A new role gets as many actors as it has in a search. One that has only been renamed keeps
-/// its number.
+fn role_names(roles: &[Role]) -> impl Iterator<Item = &str> {
+    roles.iter().map(|role| role.name.as_str())
+}
+
+fn has_role(roles: &[Role], name: &str) -> bool {
+    roles.iter().any(|role| role.name == name)
+}
+
+/// Updates the casts of all scenes that play a protocol whose roles have changed.
 fn fit_casts(
     transaction: &mut Transaction<'_>,
     protocol: &str,
@@ -100,27 +107,37 @@ fn fit_casts(
         let KeyValue::Table { mut entries } = read_value(&source, &path) else {
             continue;
         };
-        let has = |roles: &[Role], name: &str| roles.iter().any(|it| it.name == name);
-        for (index, role) in new.iter().enumerate() {
-            if has(old, &role.name) {
-                continue;
-            }
-            let count = role.n_searched.unwrap_or(default_count(new.len()));
-            let entry = (role.name.clone(), KeyValue::Number(count.into()));
-            let replaced = old.get(index).filter(|it| !has(new, &it.name));
-            let is_renamed = role.n_searched.is_none()
-                || replaced.is_some_and(|it| it.n_searched == role.n_searched);
-            let name = replaced.map(|it| &it.name);
-            match entries.iter_mut().find(|it| Some(&it.0) == name) {
-                Some(existing) if is_renamed => existing.0 = entry.0,
-                Some(existing) => *existing = entry,
-                None => entries.push(entry),
-            }
-        }
-        entries.retain(|(name, _)| has(new, name));
+        fit_cast(&mut entries, old, new);
         transaction.set_key(SCENES_FILE, &path, &KeyValue::Table { entries })?;
     }
     Ok(())
+}
+
+/// Adds the new roles to a cast, and removes those that are gone. A new role gets as many actors as
+/// it has in a search. One that has only been renamed keeps its number.
+fn fit_cast(cast: &mut Vec<(String, KeyValue)>, old: &[Role], new: &[Role]) {
+    for (index, role) in new.iter().enumerate() {
+        if has_role(old, &role.name) {
+            continue;
+        }
+        let n_actors = role.n_searched.unwrap_or(default_count(new.len()));
+        let new_count = KeyValue::Number(n_actors.into());
+
+        // A role at the position of one that is gone takes over its entry.
+        if let Some(replaced) = old.get(index)
+            && !has_role(new, &replaced.name)
+            && let Some((name, count)) = cast.iter_mut().find(|(name, _)| *name == replaced.name)
+        {
+            name.clone_from(&role.name);
+            let is_renamed = role.n_searched.is_none() || role.n_searched == replaced.n_searched;
+            if !is_renamed {
+                *count = new_count;
+            }
+        } else {
+            cast.push((role.name.clone(), new_count));
+        }
+    }
+    cast.retain(|(name, _)| has_role(new, name));
 }
 
 impl Edit for RenameRoleRequest {
@@ -131,7 +148,8 @@ impl Edit for RenameRoleRequest {
     ) -> Result<EditOutcome, EditError> {
         let source = transaction.read_text(&self.file)?;
         let mut names = protocol::resolve_names(&source).into_iter();
-        let role = names.find(|it| it.kind == "role" && source.text[it.range.clone()] == self.role);
+        let role =
+            names.find(|name| name.kind == "role" && source.text[name.range.clone()] == self.role);
         let role = role.ok_or_else(|| EditError::from_message("the protocol has no such role"))?;
 
         let typed = self.name.trim().to_lowercase();

@@ -1,5 +1,6 @@
 //! Adds a dropped or pasted image to the files of a deck, and finds it again for the editor.
 
+use crate::edit::scenes::find_unused_name;
 use crate::edit::{Edit, EditOutcome};
 use crate::error::EditError;
 use crate::parsed::ParsedDeck;
@@ -10,6 +11,9 @@ use generator::deck::image::raster_image::normalize_to_nfc;
 use generator::deck::image::{EXTENSIONS, FILE_BYTES_MAX, TOTAL_BYTES_MAX, has_image_extension};
 use generator::site::Folder;
 use serde::Deserialize;
+
+/// The unit in which messages give the limits for images.
+pub(super) const BYTES_PER_MB: usize = 1 << 20;
 
 /// A request to add an image to the deck. The response names its file, for a text to refer to.
 #[derive(Debug, Deserialize)]
@@ -43,7 +47,11 @@ impl Edit for AddImageRequest {
 
 /// Returns an image of the deck as a data URL.
 pub fn find_image_url(files: &Folder, name: &str) -> Option<String> {
-    let bytes = (files.files.get(&normalize_to_nfc(name))).filter(|_| has_image_extension(name))?;
+    if !has_image_extension(name) {
+        return None;
+    }
+    let bytes = files.files.get(&normalize_to_nfc(name))?;
+
     // Browsers recognize all other formats by their contents.
     let kind = if name.to_lowercase().ends_with(".svg") {
         "svg+xml"
@@ -59,15 +67,17 @@ pub fn find_image_url(files: &Folder, name: &str) -> Option<String> {
 /// Applies the limits with which a build reads the folder. Validation does not see them, because
 /// it starts from files in memory.
 fn check_image_size(files: &Folder, name: &str, size: usize) -> Result<(), EditError> {
-    let others =
-        (files.files.iter()).filter(|(other, _)| has_image_extension(other) && *other != name);
+    let others = files
+        .files
+        .iter()
+        .filter(|(other, _)| has_image_extension(other) && *other != name);
     let total = size + others.map(|(_, bytes)| bytes.len()).sum::<usize>();
 
     let message = if size > FILE_BYTES_MAX {
-        let limit = FILE_BYTES_MAX >> 20;
+        let limit = FILE_BYTES_MAX / BYTES_PER_MB;
         format!("this image is larger than {limit} MB; scale it down first")
     } else if total > TOTAL_BYTES_MAX {
-        let limit = TOTAL_BYTES_MAX >> 20;
+        let limit = TOTAL_BYTES_MAX / BYTES_PER_MB;
         format!(
             "a deck's images are limited to {limit} MB in total; scale some down, or remove some"
         )
@@ -99,13 +109,18 @@ fn choose_image_stem_and_extension(
         words.join("-").to_lowercase()
     };
 
-    // The same image on a second slide shares the file of the first.
-    let numbered = (2..).map(|number| format!("{stem}-{number}"));
-    let stem = [stem.clone()].into_iter().chain(numbered).find(|stem| {
-        let file = format!("{stem}.{extension}");
-        // Some file systems ignore case.
-        let mut others = files.files.iter().filter(|it| it.0.to_lowercase() == file);
-        others.all(|(name, bytes)| *name == file && bytes == image)
-    })?;
+    let stem = find_unused_name(&stem, |stem| {
+        is_name_taken(files, &format!("{stem}.{extension}"), image)
+    });
     Some((stem, extension))
+}
+
+/// Returns whether another file has this name in any case, which some file systems ignore. The same
+/// image on a second slide shares the file of the first.
+fn is_name_taken(files: &Folder, file: &str, image: &[u8]) -> bool {
+    files
+        .files
+        .iter()
+        .filter(|(name, _)| name.to_lowercase() == file)
+        .any(|(name, bytes)| name != file || bytes != image)
 }

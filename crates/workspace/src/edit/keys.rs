@@ -6,9 +6,11 @@ use crate::error::EditError;
 use crate::parsed::ParsedDeck;
 use crate::slice::SCENES_FILE;
 use crate::transaction::Transaction;
+use diagnostic::Source;
 use serde::Deserialize;
 use serde_json::json;
-use table::toml_patch::{KeyValue, read_value};
+use std::sync::Arc;
+use table::toml_patch::{KeyValue, find_toml_strings, read_value};
 
 /// A request to set or remove several keys together.
 #[derive(Debug, Deserialize)]
@@ -29,11 +31,16 @@ impl Edit for SetKeysRequest {
         transaction: &mut Transaction<'_>,
         _: &ParsedDeck,
     ) -> Result<EditOutcome, EditError> {
-        if let Some((before, (path, value))) = self.before.as_ref().zip(self.keys.first()) {
+        if let Some(before) = &self.before
+            && let Some((path, value)) = self.keys.first()
+        {
             let (file, path) = locate(path)?;
             let current = read_value(&*transaction.read_text(file)?, &path);
-            let [current, text] = [&current, value].map(|it| json!(it).to_string());
-            check_unchanged(current, before, &text)?;
+            check_unchanged(
+                json!(current).to_string(),
+                before,
+                &json!(value).to_string(),
+            )?;
         }
         for (path, value) in &self.keys {
             set_key(transaction, path, value)?;
@@ -55,6 +62,19 @@ pub fn set_key(
 ) -> Result<(), EditError> {
     let (file, path) = locate(path)?;
     transaction.set_key(file, &path, value)
+}
+
+/// Returns the strings in the list at `path` in a TOML file.
+pub(super) fn read_string_list(source: &Arc<Source>, path: &[&str]) -> Vec<String> {
+    let mut strings = Vec::new();
+    for string in find_toml_strings(source) {
+        if let Some((_position, list_path)) = string.keys.split_last()
+            && list_path == path
+        {
+            strings.push(string.text.value);
+        }
+    }
+    strings
 }
 
 fn locate(path: &[String]) -> Result<(&'static str, Vec<&str>), EditError> {

@@ -41,9 +41,10 @@ impl Edit for LeaveOutRequest {
         let tokens = tokenize_line(program, self.line);
         check_can_be_left_out(program, &tokens)?;
 
-        let (code, labels) = tokens.split_at(tokens.iter().take_while(|it| !is_label(it)).count());
-        let end = code.last().map_or(0, |it| it.range.end);
-        let label = match labels.first().map(|it| &it.token) {
+        let n_code_tokens = tokens.iter().take_while(|token| !is_label(token)).count();
+        let (code, labels) = tokens.split_at(n_code_tokens);
+        let end = code.last().map_or(0, |token| token.range.end);
+        let label = match labels.first().map(|first| &first.token) {
             Some(Token::Label(label)) => label.clone(),
             _ => {
                 let label = choose_label(program, code);
@@ -57,7 +58,8 @@ impl Edit for LeaveOutRequest {
             return Err(EditError::from_message(message));
         }
 
-        // Its sentences and answers are about the protocol with this line.
+        // A scene with a run of its own is copied, because its sentences and answers are about the
+        // protocol with this line.
         let is_own_run = |key: SceneKey| key.narrates_or_requests_run() && key != SceneKey::Find;
         let mut target = scene.parsed.name.clone();
         let line = shorten(&program.source.text[code[0].range.start..end]);
@@ -81,10 +83,11 @@ impl Edit for LeaveOutRequest {
             )?;
         }
 
-        let others = play.without.iter().filter(|it| **it != label).cloned();
-        let labels = others.chain([label.clone()]).collect();
+        let mut labels = play.without.clone();
+        labels.retain(|other| *other != label);
+        labels.push(label);
         transaction.set_scene_key(&target, SceneKey::Without, &KeyValue::List(labels))?;
-        // That run may no longer exist.
+        // The run that `find` asks for may no longer exist.
         transaction.set_scene_key(&target, SceneKey::Find, &KeyValue::Nothing)?;
         Ok(EditOutcome::from_scene_name(&target))
     }
@@ -98,33 +101,36 @@ fn update_generated_title(
     line: &str,
     is_only_line: bool,
 ) -> Result<(), EditError> {
-    let row = deck.find_slide(page).and_then(|it| deck.find_row(it));
-    let Some((table, row)) = deck.table.as_ref().zip(row) else {
+    let row = deck.find_slide(page).and_then(|slide| deck.find_row(slide));
+    let (Some(table), Some(row)) = (&deck.table, row) else {
         return Ok(());
     };
+
     let title = row.non_empty_cell(SlideColumn::Title).unwrap_or_default();
     let names_lines = title.starts_with("Without `") && title.ends_with('`');
     // `web/editor/leave_out.js` writes the other two when lines are put back.
     let is_generated = names_lines || ["With every line", "Without some lines"].contains(&title);
-    let text = match is_only_line {
-        true if is_generated => format!("Without `{line}`"),
-        false if names_lines => format!("{title} and `{line}`"),
-        _ => return Ok(()),
+    let text = if is_only_line && is_generated {
+        format!("Without `{line}`")
+    } else if !is_only_line && names_lines {
+        format!("{title} and `{line}`")
+    } else {
+        return Ok(());
     };
-    let (row, column) = (row.row, SlideColumn::Title.name().to_string());
-    change_slides(
-        transaction,
-        &table.file,
-        &Change::SetCell { row, column, text },
-    )
+
+    let change = Change::SetCell {
+        row: row.row,
+        column: SlideColumn::Title.name().to_string(),
+        text,
+    };
+    change_slides(transaction, &table.file, &change)
 }
 
 fn tokenize_line(program: &Program, number: usize) -> Vec<SpannedToken> {
     let mut lines = program.source.text.split_inclusive('\n');
-    let start = (lines.by_ref().take(number.saturating_sub(1)))
-        .map(str::len)
-        .sum();
-    let length = lines.next().map_or(0, |it| it.trim_end().len());
+    let lines_above = lines.by_ref().take(number.saturating_sub(1));
+    let start = lines_above.map(str::len).sum();
+    let length = lines.next().map_or(0, |line| line.trim_end().len());
     tokenize(&program.source, start..start + length)
 }
 
@@ -133,19 +139,12 @@ fn is_label(token: &SpannedToken) -> bool {
 }
 
 fn check_can_be_left_out(program: &Program, tokens: &[SpannedToken]) -> Result<(), EditError> {
-    let start = tokens.first().map(|it| it.range.start);
-    let is_here = |range: &std::ops::Range<usize>| Some(range.start) == start;
-    let mut registers = program.roles.iter().flat_map(|it| &it.registers);
-    let register = registers.find(|it| is_here(&it.range));
-
-    let mut is_in_rule = program.order.as_ref().is_some_and(|it| is_here(&it.range));
-    for rule in program.rules() {
-        is_in_rule |= is_here(&rule.range) || rule.guards.iter().any(|it| is_here(&it.range));
-        protocol::visit::walk_statements(&rule.body, &mut |it| is_in_rule |= is_here(&it.range));
-    }
-    let is_sentence = tokens
-        .first()
-        .is_some_and(|it| it.token == Token::Name("say".into()));
+    let first = tokens.first();
+    let start = first.map(|token| token.range.start);
+    let mut registers = program.roles.iter().flat_map(|role| &role.registers);
+    let register = registers.find(|register| Some(register.range.start) == start);
+    let is_in_rule = start.is_some_and(|start| begins_part_of_rule(program, start));
+    let is_sentence = first.is_some_and(|first| first.token == Token::Name("say".into()));
 
     let message = match register {
         Some(register) if register.durable => return Ok(()),
@@ -159,25 +158,34 @@ fn check_can_be_left_out(program: &Program, tokens: &[SpannedToken]) -> Result<(
     Err(EditError::from_message(message))
 }
 
+/// Returns whether a rule, a guard, a statement or the protocol's `order` begins at an offset.
+fn begins_part_of_rule(program: &Program, offset: usize) -> bool {
+    let order = program.order.as_ref();
+    let mut is_found = order.is_some_and(|order| order.range.start == offset);
+    for rule in program.rules() {
+        is_found |= rule.range.start == offset;
+        is_found |= rule.guards.iter().any(|guard| guard.range.start == offset);
+        protocol::visit::walk_statements(&rule.body, &mut |statement| {
+            is_found |= statement.range.start == offset;
+        });
+    }
+    is_found
+}
+
 /// Names a line after its first two words: `when-version`.
 fn choose_label(program: &Program, code: &[SpannedToken]) -> String {
-    let words = code.iter().filter_map(|it| match &it.token {
+    let words = code.iter().filter_map(|spanned| match &spanned.token {
         Token::Name(name) => Some(name.replace('_', "-")),
         _ => None,
     });
     let name = words.take(2).collect::<Vec<_>>().join("-");
-    find_unused_name(&name, |it| program.find_label(it).is_some())
+    find_unused_name(&name, |label| program.find_label(label).is_some())
 }
 
 /// Makes a line fit for a title. Its texts for the picture are left out.
 fn shorten(line: &str) -> String {
-    let code = line
-        .split(" as \"")
-        .next()
-        .unwrap_or(line)
-        .split('"')
-        .next()
-        .unwrap_or(line);
+    let before_as = line.split(" as \"").next().unwrap_or(line);
+    let code = before_as.split('"').next().unwrap_or(before_as);
     let words: Vec<&str> = code.split_whitespace().collect();
     diagnostic::truncate_for_message(&words.join(" ")).to_string()
 }

@@ -22,6 +22,8 @@ use table::toml_patch::Edit;
 /// The maximum number of states in one search. More take longer than an author wants to wait; the
 /// next build finishes the search in the background.
 pub(super) const STATES_MAX: u64 = 100_000;
+/// The number of states after which a search ends whose result is of no interest.
+const SHORT_SEARCH_STATES: u64 = 1_000;
 
 /// A scene after its search.
 pub struct CheckedScene {
@@ -39,7 +41,7 @@ pub fn model_check_scene(inputs: &mut Inputs, name: &str) -> CheckedScene {
         decode_text_file(inputs, SCENES_FILE).map_or(String::new(), |source| source.text.clone());
     let range = scene_names_and_ranges(&scenes)
         .into_iter()
-        .find(|(it, _)| *it == name);
+        .find(|(scene, _)| *scene == name);
 
     // The sentences of a story can show images, so the slice needs them. Moving is cheaper than
     // copying.
@@ -67,11 +69,14 @@ pub fn model_check_scene(inputs: &mut Inputs, name: &str) -> CheckedScene {
         .into_iter()
         .find(|scene| scene.parsed.name == name);
     let play = scene.as_ref().and_then(Scene::play);
-    let subject = play.map(|it| format!("{name} ({})", it.protocol));
-    let verdict = (content.verdicts.into_iter()).find(|it| Some(&it.subject) == subject.as_ref());
+    let subject = play.map(|play| format!("{name} ({})", play.protocol));
+    let verdict = content
+        .verdicts
+        .into_iter()
+        .find(|verdict| Some(&verdict.subject) == subject.as_ref());
     CheckedScene {
         scene,
-        result: verdict.map(|it| it.facts),
+        result: verdict.map(|verdict| verdict.facts),
         diagnostics,
     }
 }
@@ -93,17 +98,19 @@ fn edit_to_cut_search_short(search: &Search) -> Option<Edit> {
     let range = search.span.range.clone();
     match search.runs {
         Runs::Every if search.states.is_some() => {
-            let lexemes = tokenize(&search.span.source, range);
-            let is_limit = |pair: &&[SpannedToken]| pair[0].token == Token::Name("states".into());
-            Some((
-                lexemes.windows(2).find(is_limit)?[1].range.clone(),
-                "1000".to_string(),
-            ))
+            let tokens = tokenize(&search.span.source, range);
+            let is_keyword = |spanned: &SpannedToken| spanned.token == Token::Name("states".into());
+            let keyword_index = tokens.iter().position(is_keyword)?;
+            let limit = tokens.get(keyword_index + 1)?;
+            Some((limit.range.clone(), SHORT_SEARCH_STATES.to_string()))
         }
-        Runs::Every => Some((range.end..range.end, ", states 1000".to_string())),
+        Runs::Every => Some((
+            range.end..range.end,
+            format!(", states {SHORT_SEARCH_STATES}"),
+        )),
         Runs::Orders(_) | Runs::Timed(_) => {
-            let mut lexemes = tokenize(&search.span.source, range).into_iter();
-            let count = lexemes.find(|lexeme| matches!(lexeme.token, Token::Number(_)))?;
+            let mut tokens = tokenize(&search.span.source, range).into_iter();
+            let count = tokens.find(|spanned| matches!(spanned.token, Token::Number(_)))?;
             Some((count.range, "1".to_string()))
         }
     }

@@ -1,5 +1,6 @@
 //! Adds the pages of a PDF to a deck, or updates those of its earlier version.
 
+use crate::edit::image::BYTES_PER_MB;
 use crate::edit::slide_table::change_slides;
 use crate::edit::{Edit, EditOutcome};
 use crate::error::EditError;
@@ -8,8 +9,13 @@ use crate::parsed::ParsedDeck;
 use crate::transaction::Transaction;
 use generator::deck::image::{FILE_BYTES_MAX, TOTAL_BYTES_MAX, has_image_extension};
 
-/// A PDF, and the index of the slide after which new pages go. Without one, they come last.
-pub struct PdfEdit(pub PdfDocument, pub Option<usize>);
+/// An import of a PDF.
+pub struct PdfEdit {
+    /// The PDF.
+    pub document: PdfDocument,
+    /// The index of the slide after which new pages go. Without one, they come last.
+    pub after: Option<usize>,
+}
 
 impl Edit for PdfEdit {
     fn apply(
@@ -17,8 +23,10 @@ impl Edit for PdfEdit {
         transaction: &mut Transaction<'_>,
         deck: &ParsedDeck,
     ) -> Result<EditOutcome, EditError> {
-        let PdfEdit(document, after) = self;
-        let table = (deck.table.as_ref())
+        let PdfEdit { document, after } = self;
+        let table = deck
+            .table
+            .as_ref()
             .ok_or_else(|| EditError::from_message("fix the errors in the slide table first"))?;
         let after = after.and_then(|index| table.rows.get(index));
         let position = after.map_or(table.rows.len(), |row| row.row + 1);
@@ -39,13 +47,13 @@ impl Edit for PdfEdit {
         let files = transaction.inputs().content.files.iter();
         let sizes = files
             .filter(|(name, _)| has_image_extension(name))
-            .map(|(_, it)| it.len());
+            .map(|(_, bytes)| bytes.len());
         if sizes.clone().sum::<usize>() > TOTAL_BYTES_MAX || sizes.max() > Some(FILE_BYTES_MAX) {
             return Err(EditError::from_message(format!(
                 "a deck's images and PDF pages are limited to {} MB each and {} MB in total; \
                  export `{}` with smaller images, or import it into a separate deck",
-                FILE_BYTES_MAX >> 20,
-                TOTAL_BYTES_MAX >> 20,
+                FILE_BYTES_MAX / BYTES_PER_MB,
+                TOTAL_BYTES_MAX / BYTES_PER_MB,
                 document.name
             )));
         }

@@ -15,6 +15,9 @@ use serde::Deserialize;
 use table::change::Change;
 use table::toml_patch::KeyValue;
 
+/// The maximum number of characters in the name of a protocol.
+const NAME_LENGTH_MAX: usize = 60;
+
 /// A request to give a protocol another name. Its scenes keep theirs, and so do their pages.
 #[derive(Debug, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
@@ -39,26 +42,15 @@ impl Edit for RenameProtocolRequest {
         transaction: &mut Transaction<'_>,
         _: &ParsedDeck,
     ) -> Result<EditOutcome, EditError> {
-        let words = self
-            .name
-            .split(|letter: char| !letter.is_ascii_alphanumeric());
-        let name = words
-            .filter(|it| !it.is_empty())
-            .collect::<Vec<_>>()
-            .join("-")
-            .to_lowercase();
-        if !name.starts_with(|letter: char| letter.is_ascii_alphabetic()) || name.len() > 60 {
-            let message =
-                "the name of a protocol begins with a letter from a to z, and has up to 60";
-            return Err(EditError::from_message(message));
-        }
-        let [old, new] = [&self.protocol, &name].map(|it| protocol_path(it));
+        let name = parse_protocol_name(&self.name)?;
+        let old = protocol_path(&self.protocol);
+        let new = protocol_path(&name);
         if old == new {
             return Ok(EditOutcome::new(new));
         }
         // Some file systems ignore case.
         let mut files = transaction.inputs().content.files.keys();
-        if files.any(|it| it.eq_ignore_ascii_case(&new)) {
+        if files.any(|path| path.eq_ignore_ascii_case(&new)) {
             return Err(EditError::from_message(format!(
                 "there is already a protocol `{name}`"
             )));
@@ -85,8 +77,11 @@ impl Edit for DeleteProtocolRequest {
         for scene in list_scenes_of_protocol(transaction, &self.protocol) {
             remove_scene(transaction, &scene)?;
             let Some(table) = &deck.table else { continue };
-            let rows = (table.rows.iter()).filter(|it| find_scene_name(deck, it) == Some(&scene));
-            for row in rows.filter(|it| it.non_empty_cell(SlideColumn::Scene).is_some()) {
+            let rows = table
+                .rows
+                .iter()
+                .filter(|row| find_scene_name(deck, row) == Some(&scene));
+            for row in rows.filter(|row| row.non_empty_cell(SlideColumn::Scene).is_some()) {
                 let change = Change::SetCell {
                     row: row.row,
                     column: SlideColumn::Scene.name().to_string(),
@@ -98,6 +93,24 @@ impl Edit for DeleteProtocolRequest {
         keep_role_looks(transaction, deck)?;
         Ok(EditOutcome::new(file))
     }
+}
+
+/// Turns what an author has typed into a name such as `two-phase-commit`.
+fn parse_protocol_name(typed: &str) -> Result<String, EditError> {
+    let words: Vec<&str> = typed
+        .split(|letter: char| !letter.is_ascii_alphanumeric())
+        .filter(|word| !word.is_empty())
+        .collect();
+    let name = words.join("-").to_lowercase();
+
+    let begins_with_letter = name.starts_with(|letter: char| letter.is_ascii_alphabetic());
+    if !begins_with_letter || name.len() > NAME_LENGTH_MAX {
+        return Err(EditError::from_message(format!(
+            "the name of a protocol begins with a letter from a to z, and has up to \
+             {NAME_LENGTH_MAX}"
+        )));
+    }
+    Ok(name)
 }
 
 /// Removes a file, and returns its bytes.

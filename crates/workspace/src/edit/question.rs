@@ -62,9 +62,11 @@ impl SetQuestionRequest {
             when => ("when".to_string(), KeyValue::Text(when.to_string())),
         };
         let tables = self.answers.iter().enumerate().map(|(index, answer)| {
-            let say = ("say".to_string(), KeyValue::Text(answer.clone()));
-            let mark = (index == self.right).then(|| mark.clone());
-            [say].into_iter().chain(mark).collect()
+            let mut entries = vec![("say".to_string(), KeyValue::Text(answer.clone()))];
+            if index == self.right {
+                entries.push(mark.clone());
+            }
+            entries
         });
         KeyValue::Tables(tables.collect())
     }

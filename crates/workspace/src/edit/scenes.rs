@@ -13,8 +13,10 @@ use generator::scene::schema::SceneKey;
 use generator::site::Inputs;
 use std::collections::BTreeSet;
 use std::ops::Range;
+use std::str::FromStr;
+use std::sync::Arc;
 use table::toml_patch::{
-    KeyValue, TableCopy, edit_to_append_table_copy, find_toml_strings, read_value,
+    KeyValue, KeyedString, TableCopy, edit_to_append_table_copy, find_toml_strings, read_value,
 };
 
 /// Appends a copy of the scene `name` in `source` to `scenes.toml`, without the `omitted` keys.
@@ -28,7 +30,9 @@ pub(super) fn append_scene_copy(
     transaction.add_file_if_missing(SCENES_FILE, Vec::new());
     let scenes = transaction.read_text(SCENES_FILE)?;
     let existing = scene_names_and_ranges(&scenes.text);
-    let new_name = find_unused_name(name, |name| existing.iter().any(|(it, _)| *it == name));
+    let new_name = find_unused_name(name, |name| {
+        existing.iter().any(|(other, _)| *other == name)
+    });
 
     let table = TableCopy {
         source,
@@ -56,18 +60,17 @@ pub(super) fn import_scene(
 
     let path = ["scene", scene, SceneKey::Protocol.name()];
     let mut strings = find_toml_strings(&scenes).into_iter();
-    let Some(protocol) = strings.find(|it| it.keys == path).map(|it| it.text.value) else {
+    let Some(setting) = strings.find(|string| string.keys == path) else {
         return Ok(copy);
     };
+    let protocol = setting.text.value;
     if let Some(bytes) = lesson.content.files.get(&protocol_path(&protocol)) {
         // A name counts as taken only if its file differs, so an identical protocol is reused.
         let files = &transaction.inputs().content.files;
-        let differs = |name: &str| {
-            files
-                .get(&protocol_path(name))
-                .is_some_and(|it| it != bytes)
-        };
-        let name = find_unused_name(&protocol, differs);
+        let name = find_unused_name(&protocol, |name| {
+            let existing = files.get(&protocol_path(name));
+            existing.is_some_and(|existing| existing != bytes)
+        });
         transaction.add_file_if_missing(&protocol_path(&name), bytes.clone());
         transaction.set_scene_key(&copy, SceneKey::Protocol, &KeyValue::Text(name))?;
     }
@@ -82,19 +85,23 @@ pub(super) fn release_scene(
     row: &RawSlide,
 ) -> Result<(), EditError> {
     remove_slide_from_scenes(transaction, deck, row)?;
-    let Some((name, scenes)) =
-        (find_scene_name(deck, row)).zip(decode_text_file(transaction.inputs(), SCENES_FILE))
-    else {
+    let Some(name) = find_scene_name(deck, row) else {
         return Ok(());
     };
+    let Some(scenes) = decode_text_file(transaction.inputs(), SCENES_FILE) else {
+        return Ok(());
+    };
+
     let mut rows = deck.table.iter().flat_map(|table| &table.rows);
-    let is_shared = rows.any(|it| it.row != row.row && find_scene_name(deck, it) == Some(name));
+    let is_shared =
+        rows.any(|other| other.row != row.row && find_scene_name(deck, other) == Some(name));
     // The other numbers in `slides` may belong to hidden rows.
-    let is_listed =
-        (deck.content.scenes.iter()).any(|it| it.parsed.name == name && it.parsed.slides.len() > 1);
-    let is_continued = find_toml_strings(&scenes).iter().any(|it| {
-        it.keys.len() == 3 && it.keys[2] == SceneKey::After.name() && it.text.value == name
-    });
+    let is_listed = deck
+        .content
+        .scenes
+        .iter()
+        .any(|scene| scene.parsed.name == name && scene.parsed.slides.len() > 1);
+    let is_continued = !list_scenes_with_setting(&scenes, SceneKey::After, name).is_empty();
     if is_shared || is_listed || is_continued {
         return Ok(());
     }
@@ -106,24 +113,37 @@ pub(super) fn list_scenes_of_protocol(
     transaction: &Transaction<'_>,
     protocol: &str,
 ) -> Vec<String> {
-    let source = decode_text_file(transaction.inputs(), SCENES_FILE);
-    let strings = source.iter().flat_map(find_toml_strings);
-    let naming = strings.filter(|it| {
-        it.keys.len() == 3 && it.keys[2] == SceneKey::Protocol.name() && it.text.value == protocol
-    });
-    naming.map(|it| it.keys[1].clone()).collect()
+    match decode_text_file(transaction.inputs(), SCENES_FILE) {
+        Some(scenes) => list_scenes_with_setting(&scenes, SceneKey::Protocol, protocol),
+        None => Vec::new(),
+    }
+}
+
+/// Returns the names of the scenes in which `key` has this value.
+fn list_scenes_with_setting(scenes: &Arc<Source>, key: SceneKey, value: &str) -> Vec<String> {
+    let mut names = Vec::new();
+    for KeyedString { keys, text } in find_toml_strings(scenes) {
+        if let [_, scene, written_key] = &keys[..]
+            && written_key == key.name()
+            && text.value == value
+        {
+            names.push(scene.clone());
+        }
+    }
+    names
 }
 
 /// Removes a scene with its comments.
 pub(super) fn remove_scene(transaction: &mut Transaction<'_>, name: &str) -> Result<(), EditError> {
     let scenes = transaction.read_text(SCENES_FILE)?;
-    let sections = scene_names_and_ranges(&scenes.text).into_iter();
-    let edits: Vec<_> = (sections.filter(|(it, _)| it == name))
+    let mut edits: Vec<_> = scene_names_and_ranges(&scenes.text)
+        .into_iter()
+        .filter(|(scene, _)| scene == name)
         .map(|(_, range)| (with_own_comments(&scenes.text, range), String::new()))
         .collect();
-    let mut disjoint = edits;
-    disjoint.dedup_by(|next, last| next.0.start < last.0.end);
-    transaction.edit_text(SCENES_FILE, &disjoint)?;
+    edits.dedup_by(|(next, _), (previous, _)| next.start < previous.end);
+    transaction.edit_text(SCENES_FILE, &edits)?;
+
     // This also reaches a section that overlapped another.
     transaction.set_key(SCENES_FILE, &["scene", name], &KeyValue::Nothing)
 }
@@ -137,14 +157,14 @@ fn with_own_comments(text: &str, section: Range<usize>) -> Range<usize> {
 
     let comments = lines_above(section.start).take_while(is_comment);
     let start = section.start - comments.map(str::len).sum::<usize>();
-    let trailing = lines_above(section.end).take_while(|it| is_comment(it) || is_blank(it));
+    let trailing = lines_above(section.end).take_while(|line| is_comment(line) || is_blank(line));
     let end = section.end - trailing.map(str::len).sum::<usize>();
     let gap = text[end..].split_inclusive('\n').take_while(is_blank);
     let end = end + gap.map(str::len).sum::<usize>();
 
     // The last section takes the empty line above it along.
     let is_last = end == text.len() && text[..start].ends_with("\n\n");
-    start - usize::from(is_last)..end
+    if is_last { start - 1..end } else { start..end }
 }
 
 /// Takes the number of a slide out of the key `slides` of its scene. Otherwise the number would be
@@ -155,35 +175,37 @@ fn remove_slide_from_scenes(
     row: &RawSlide,
 ) -> Result<(), EditError> {
     // A hidden row has no slide, but keeps its number.
-    let mut cells = [SlideColumn::State, SlideColumn::Page].into_iter();
-    let written = cells.find_map(|column| row.non_empty_cell(column)?.parse().ok());
-    let number = deck.find_slide_in_row(row).map(|it| it.state).or(written);
+    let number = match deck.find_slide_in_row(row) {
+        Some(slide) => Some(slide.state),
+        None => parse_slide_number(row),
+    };
+
     for scene in &deck.content.scenes {
-        let Some(index) = scene
-            .parsed
-            .slides
-            .iter()
-            .position(|it| Some(it.value) == number)
-        else {
+        let listed = &scene.parsed.slides;
+        let Some(index) = listed.iter().position(|entry| Some(entry.value) == number) else {
             continue;
         };
+
         // The number goes together with the comma between it and a neighbour.
-        let range = |index: usize| Some(&scene.parsed.slides.get(index)?.span.range);
-        let own = &scene.parsed.slides[index].span.range;
-        let removed = match (range(index + 1), index.checked_sub(1).and_then(range)) {
-            (Some(next), _) => own.start..next.start,
-            (None, Some(previous)) => previous.end..own.end,
-            (None, None) => {
-                return transaction.set_scene_key(
-                    &scene.parsed.name,
-                    SceneKey::Slides,
-                    &KeyValue::Nothing,
-                );
-            }
+        let own = &listed[index].span.range;
+        let removed = if let Some(next) = listed.get(index + 1) {
+            own.start..next.span.range.start
+        } else if let Some(previous) = listed[..index].last() {
+            previous.span.range.end..own.end
+        } else {
+            let name = &scene.parsed.name;
+            return transaction.set_scene_key(name, SceneKey::Slides, &KeyValue::Nothing);
         };
         return transaction.edit_text(SCENES_FILE, &[(removed, String::new())]);
     }
     Ok(())
+}
+
+/// Returns the number that is written in a row, by which the key `slides` refers to it.
+pub(super) fn parse_slide_number<N: FromStr>(row: &RawSlide) -> Option<N> {
+    [SlideColumn::State, SlideColumn::Page]
+        .into_iter()
+        .find_map(|column| row.non_empty_cell(column)?.parse().ok())
 }
 
 /// Finds the scene that a row names, or else the one whose key `slides` lists it.
@@ -199,46 +221,58 @@ pub(super) fn keep_role_looks(
     before: &ParsedDeck,
 ) -> Result<(), EditError> {
     let after = transaction.with_patched_deck(|inputs| ParsedDeck::parse(inputs, None));
-    let roles = |deck: &ParsedDeck| -> BTreeSet<String> {
-        let casts = deck
-            .content
-            .scenes
-            .iter()
-            .flat_map(|it| &it.picture.cast.roles);
-        casts.map(|(role, _)| role.clone()).collect()
-    };
-    for role in roles(before).difference(&roles(&after)) {
-        let settings = transaction.read_text(SETTINGS_FILE)?;
-        // Names are an author's texts, and go only if the author agrees.
-        if let KeyValue::Table { entries } = read_value(&settings, &["role", role])
-            && entries
-                .iter()
-                .all(|(key, _)| key == "colour" || key == "shape")
-        {
-            transaction.set_key(SETTINGS_FILE, &["role", role], &KeyValue::Nothing)?;
-        }
+    let old_roles = list_roles_in_casts(before);
+    let new_roles = list_roles_in_casts(&after);
+    for role in old_roles.difference(&new_roles) {
+        forget_role_look(transaction, role)?;
     }
-    let kept: Vec<String> = roles(before)
-        .intersection(&roles(&after))
-        .cloned()
-        .collect();
+
+    let kept_roles: Vec<&String> = old_roles.intersection(&new_roles).collect();
     let look = |deck: &ParsedDeck, role: &str| deck.content.looks.look_of_role(role);
-    if kept.iter().all(|it| look(before, it) == look(&after, it)) {
+    if kept_roles
+        .iter()
+        .all(|role| look(before, role) == look(&after, role))
+    {
         return Ok(());
     }
+
     // Fixing only some would displace the others.
-    for role in kept
-        .iter()
-        .filter(|it| look(before, it).class != it.as_str())
-    {
+    for role in kept_roles {
         let old = look(before, role);
-        let shape = SHAPES.iter().find(|(_, shape)| *shape == old.shape);
-        let shape = shape.map_or(KeyValue::Nothing, |(name, _)| {
-            KeyValue::Text(name.to_string())
-        });
+        if old.class == role.as_str() {
+            continue;
+        }
+        let shape = match SHAPES.iter().find(|(_, shape)| *shape == old.shape) {
+            Some((name, _)) => KeyValue::Text(name.to_string()),
+            None => KeyValue::Nothing,
+        };
         let colour = KeyValue::Text(old.class.to_string());
         transaction.set_key(SETTINGS_FILE, &["role", role, "colour"], &colour)?;
         transaction.set_key(SETTINGS_FILE, &["role", role, "shape"], &shape)?;
+    }
+    Ok(())
+}
+
+fn list_roles_in_casts(deck: &ParsedDeck) -> BTreeSet<String> {
+    deck.content
+        .scenes
+        .iter()
+        .flat_map(|scene| &scene.picture.cast.roles)
+        .map(|(role, _)| role.clone())
+        .collect()
+}
+
+/// Removes the settings of a role if they only give its look. Names are an author's texts, and go
+/// only if the author agrees.
+fn forget_role_look(transaction: &mut Transaction<'_>, role: &str) -> Result<(), EditError> {
+    let settings = transaction.read_text(SETTINGS_FILE)?;
+    let path = ["role", role];
+    if let KeyValue::Table { entries } = read_value(&settings, &path)
+        && entries
+            .iter()
+            .all(|(key, _)| key == "colour" || key == "shape")
+    {
+        transaction.set_key(SETTINGS_FILE, &path, &KeyValue::Nothing)?;
     }
     Ok(())
 }

@@ -54,13 +54,14 @@ pub fn find_shortest_path(
     request: &FindPathRequest,
 ) -> Result<Vec<PathStep>, EditError> {
     let steps = search_for(inputs, deck, request, ConditionPurpose::Goal)?;
+    if !steps.is_empty() {
+        return Ok(steps);
+    }
+
     // A search goes on after a goal, and is given up if the states never end. At a violation, it
     // stops. But then it must do without the bounds of the protocol's own searches, which would
     // fail.
-    match steps.is_empty() {
-        true => search_for(inputs, deck, request, ConditionPurpose::Never),
-        false => Ok(steps),
-    }
+    search_for(inputs, deck, request, ConditionPurpose::Never)
 }
 
 fn search_for(
@@ -70,7 +71,9 @@ fn search_for(
     purpose: ConditionPurpose,
 ) -> Result<Vec<PathStep>, EditError> {
     let (scene, play) = deck.find_playing_scene(&request.page)?;
-    let (program, condition) = (&play.full_program, &request.condition);
+    let program = &play.full_program;
+    let condition = &request.condition;
+
     let mut transaction = Transaction::new(inputs);
     let is_goal = matches!(purpose, ConditionPurpose::Goal);
     if is_goal {
@@ -78,7 +81,7 @@ fn search_for(
     } else {
         let file = transaction.inputs().content.file_at(&program.source.path);
         let searches = program.searches.iter();
-        let edits = searches.map(|it| (it.span.range.clone(), String::new()));
+        let edits = searches.map(|search| (search.span.range.clone(), String::new()));
         transaction.edit_text(file, &edits.collect::<Vec<_>>())?;
     }
     let goal = append_claim(&mut transaction, program, condition, purpose)?;
@@ -98,12 +101,14 @@ fn search_for(
     let Some(play) = found.scene.as_ref().and_then(|scene| scene.play()) else {
         return Ok(Vec::new());
     };
-    let verdict = (play.story.verdict.as_ref()).filter(|it| it.is_goal == is_goal);
-    Ok(verdict.map_or(Vec::new(), |verdict| {
-        let events = &play.story.events()[..=verdict.event_index];
-        let registers = list_registers_in_claim(&play.full_program, &goal);
-        describe_steps(play, events, condition, &registers)
-    }))
+    let verdict = match &play.story.verdict {
+        Some(verdict) if verdict.is_goal == is_goal => verdict,
+        _ => return Ok(Vec::new()),
+    };
+
+    let events = &play.story.events()[..=verdict.event_index];
+    let registers = list_registers_in_claim(&play.full_program, &goal);
+    Ok(describe_steps(play, events, condition, &registers))
 }
 
 /// Lists the names of the registers that the condition of a claim reads.
@@ -113,7 +118,9 @@ fn list_registers_in_claim<'p>(program: &'p Program, name: &str) -> Vec<&'p str>
     };
     protocol::resolve_names(&program.source)
         .into_iter()
-        .filter(|it| it.kind == "register" && claim.condition.range.contains(&it.range.start))
+        .filter(|usage| {
+            usage.kind == "register" && claim.condition.range.contains(&usage.range.start)
+        })
         .map(|register| &program.source.text[register.range])
         .collect()
 }
@@ -135,20 +142,30 @@ fn describe_steps(
     }
     let last = &worlds[events.len()];
 
-    let steps = events.iter().zip(&worlds).filter_map(|(event, before)| {
-        let is_asked = phrase_for_event(play.rules(), event).is_some_and(|phrase| phrase.is_manual);
-        let is_delivered =
-            play.drive.has_manual_delivery() && matches!(event.step, Step::Deliver(_));
-        let is_move = is_asked || is_delivered;
-        let unchanged =
-            is_move.then(|| condition_excluding_event(play, event, before, last, goal_registers));
-        Some(PathStep {
-            say: describe_event(&play.words, play.rules(), event)?,
-            is_move,
-            without: unchanged.flatten().map(|it| goal.conjoin(&it)),
-        })
-    });
-    steps.collect()
+    let mut steps = Vec::new();
+    for (event, before) in events.iter().zip(&worlds) {
+        let is_move = is_caused_by_reader(play, event);
+        let exclusion = if is_move {
+            condition_excluding_event(play, event, before, last, goal_registers)
+        } else {
+            None
+        };
+        if let Some(say) = describe_event(&play.words, play.rules(), event) {
+            let without = exclusion.map(|exclusion| goal.conjoin(&exclusion));
+            steps.push(PathStep {
+                say,
+                is_move,
+                without,
+            });
+        }
+    }
+    steps
+}
+
+fn is_caused_by_reader(play: &Play, event: &Event) -> bool {
+    let is_manual = phrase_for_event(play.rules(), event).is_some_and(|phrase| phrase.is_manual);
+    let is_delivery = matches!(event.step, Step::Deliver(_));
+    is_manual || (is_delivery && play.drive.has_manual_delivery())
 }
 
 /// Returns a condition about the actor of an event that holds `before` it, but not in the `last`
@@ -163,7 +180,8 @@ fn condition_excluding_event(
     let rules = play.rules();
     let actor = event.outcome.actor;
     let role = rules.role(actor);
-    let (old, new) = (&before.actors[actor], &last.actors[actor]);
+    let old = &before.actors[actor];
+    let new = &last.actors[actor];
 
     if old.alive && !new.alive {
         let name = format::actor_source_name(rules.program, rules.cluster, actor);

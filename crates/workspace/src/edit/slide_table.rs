@@ -35,31 +35,21 @@ pub(super) fn change_slides(
 
 /// Returns the changes with the same effect in a table whose captions may have several columns.
 fn spread_caption(content: &Folder, change: &Change) -> Vec<Change> {
-    let split = |row: Option<usize>, column: &str, text: &str| {
-        if column == SlideColumn::Subtitle.name()
-            && let Some(table) = parse_slide_table(content)
-        {
-            return table.split_caption(row, text, &content.files);
-        }
-        vec![(column.to_string(), text.to_string())]
-    };
-
     match change {
         Change::SetCell { row, column, text } => {
-            let mut cells = split(Some(*row), column, text);
+            let mut cells = split_cell(content, Some(*row), column, text);
             // Cells are cleared last, so that the row is never empty in between.
             cells.sort_by_key(|(_, text)| text.is_empty());
-            let set = |(column, text)| Change::SetCell {
-                row: *row,
-                column,
-                text,
-            };
-            cells.into_iter().map(set).collect()
+            let row = *row;
+            cells
+                .into_iter()
+                .map(|(column, text)| Change::SetCell { row, column, text })
+                .collect()
         }
         Change::InsertRow { index, cells } => {
             let cells = cells
                 .iter()
-                .flat_map(|(column, text)| split(None, column, text));
+                .flat_map(|(column, text)| split_cell(content, None, column, text));
             vec![Change::InsertRow {
                 index: *index,
                 cells: cells.collect(),
@@ -67,4 +57,19 @@ fn spread_caption(content: &Folder, change: &Change) -> Vec<Change> {
         }
         other => vec![other.clone()],
     }
+}
+
+/// Returns the columns into which a text goes, each with its part. Only a caption has several.
+fn split_cell(
+    content: &Folder,
+    row: Option<usize>,
+    column: &str,
+    text: &str,
+) -> Vec<(String, String)> {
+    if column == SlideColumn::Subtitle.name()
+        && let Some(table) = parse_slide_table(content)
+    {
+        return table.split_caption(row, text, &content.files);
+    }
+    vec![(column.to_string(), text.to_string())]
 }

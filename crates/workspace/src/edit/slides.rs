@@ -1,7 +1,8 @@
 //! Moves, copies, hides, removes and adds slides: rows of the table, with their scenes and files.
 
 use crate::edit::scenes::{
-    append_scene_copy, find_scene_name, import_scene, keep_role_looks, release_scene,
+    append_scene_copy, find_scene_name, import_scene, keep_role_looks, parse_slide_number,
+    release_scene,
 };
 use crate::edit::slide_table::change_slides;
 use crate::edit::{Edit, EditOutcome};
@@ -107,11 +108,8 @@ type Cells = BTreeMap<&'static str, String>;
 /// Lists the slides of a table in their order, including hidden ones.
 pub fn list_slides(inputs: &Inputs, table: Option<&SlideTable>) -> Vec<SlideSummary> {
     let listed = list_numbers_with_scene(inputs);
-    let is_listed = |row: &RawSlide| {
-        let mut cells = [SlideColumn::State, SlideColumn::Page].into_iter();
-        let number = cells.find_map(|column| row.non_empty_cell(column)?.parse().ok());
-        number.is_some_and(|it| listed.contains(&it))
-    };
+    let is_listed =
+        |row: &RawSlide| parse_slide_number(row).is_some_and(|number| listed.contains(&number));
     let rows = table.into_iter().flat_map(|table| &table.rows);
     let summaries = rows.map(|row| SlideSummary {
         row: row.row,
@@ -124,19 +122,26 @@ pub fn list_slides(inputs: &Inputs, table: Option<&SlideTable>) -> Vec<SlideSumm
 
 /// Reads the key `slides` of all scenes. Parsing the scenes of every lesson would take seconds.
 fn list_numbers_with_scene(inputs: &Inputs) -> Vec<i64> {
-    let scenes = decode_text_file(inputs, SCENES_FILE).map(|it| read_value(&it, &["scene"]));
+    let scenes =
+        decode_text_file(inputs, SCENES_FILE).map(|source| read_value(&source, &["scene"]));
     let Some(KeyValue::Table { entries: scenes }) = scenes else {
         return Vec::new();
     };
-    let keys = scenes.into_iter().flat_map(|(_, scene)| match scene {
-        KeyValue::Table { entries } => entries,
-        _ => Vec::new(),
-    });
-    let numbers = keys.flat_map(|(key, value)| match value {
-        KeyValue::Numbers(numbers) if key == SceneKey::Slides.name() => numbers,
-        _ => Vec::new(),
-    });
-    numbers.collect()
+
+    let mut numbers = Vec::new();
+    for (_, scene) in scenes {
+        let KeyValue::Table { entries } = scene else {
+            continue;
+        };
+        for (key, value) in entries {
+            if key == SceneKey::Slides.name()
+                && let KeyValue::Numbers(listed) = value
+            {
+                numbers.extend(listed);
+            }
+        }
+    }
+    numbers
 }
 
 impl LessonSlides {
@@ -155,7 +160,7 @@ impl SlideEdit {
     /// Parses the lesson that the request names, if it names one of `lessons`.
     pub fn new(request: ChangeSlideRequest, lessons: &[Lesson]) -> SlideEdit {
         let lesson = match &request.action {
-            SlideAction::Take { lesson, .. } => lessons.iter().find(|it| it.name == lesson),
+            SlideAction::Take { lesson, .. } => lessons.iter().find(|known| known.name == lesson),
             _ => None,
         };
         let lesson = lesson.map(Lesson::to_inputs).map(|mut inputs| {
@@ -177,7 +182,7 @@ impl Edit for SlideEdit {
         let row = *row;
         let table = deck.table.as_ref().ok_or_else(stale)?;
         let mut rows = table.rows.iter();
-        let index = rows.position(|it| it.row == row && it.name() == name);
+        let index = rows.position(|slide| slide.row == row && slide.name() == name);
         let index = index.ok_or_else(stale)?;
 
         let changes = match action {
@@ -201,7 +206,7 @@ impl Edit for SlideEdit {
             SlideAction::Take { row: source, .. } => {
                 let (inputs, lesson) = self.lesson.as_ref().ok_or_else(stale)?;
                 let mut rows = lesson.table.iter().flat_map(|table| &table.rows);
-                let source = rows.find(|it| it.row == *source).ok_or_else(stale)?;
+                let source = rows.find(|slide| slide.row == *source).ok_or_else(stale)?;
                 let cells = import_lesson_slide(transaction, inputs, lesson, source)?;
                 vec![row_insertion_change(row + 1, cells)]
             }
@@ -212,6 +217,7 @@ impl Edit for SlideEdit {
         if matches!(action, SlideAction::Take { .. } | SlideAction::Remove) {
             keep_role_looks(transaction, deck)?;
         }
+
         let (from, to) = match action {
             SlideAction::Move(to) => (Some(index), Some((*to).min(table.rows.len() - 1))),
             SlideAction::Remove => (Some(index), None),
@@ -237,8 +243,9 @@ impl Edit for AddCounterexampleRequest {
     ) -> Result<EditOutcome, EditError> {
         let source = Source::new(SCENES_FILE, self.scene.as_str());
         let scenes = scene_names_and_ranges(&source.text);
-        let (claim, _) =
-            (scenes.first()).ok_or_else(|| EditError::from_message("the scene cannot be added"))?;
+        let Some((claim, _)) = scenes.first() else {
+            return Err(EditError::from_message("the scene cannot be added"));
+        };
         let scene = append_scene_copy(transaction, &source, claim, &[])?;
 
         let title = format!("How “{}” breaks", claim.replace('_', " "));
@@ -257,8 +264,10 @@ pub(super) fn insert_scene_slide(
 ) -> Result<(), EditError> {
     let table = deck.table.as_ref();
     let table = table.ok_or_else(|| EditError::from_message("the slide cannot be added"))?;
-    let previous = deck.find_slide(page).and_then(|it| deck.find_row(it));
-    let row = previous.or(table.rows.last()).map_or(0, |it| it.row + 1);
+    let previous = deck.find_slide(page).and_then(|slide| deck.find_row(slide));
+    let row = previous
+        .or(table.rows.last())
+        .map_or(0, |slide| slide.row + 1);
 
     let cells = [
         (SlideColumn::Scene.name(), scene),
@@ -280,7 +289,9 @@ fn change_for_hidden_column(row: usize, text: &str) -> Change {
 }
 
 fn row_insertion_change(row: usize, cells: Cells) -> Change {
-    let cells = cells.into_iter().map(|(it, text)| (it.to_string(), text));
+    let cells = cells
+        .into_iter()
+        .map(|(column, text)| (column.to_string(), text));
     Change::InsertRow {
         index: row,
         cells: cells.collect(),
@@ -301,8 +312,11 @@ fn changes_to_move_slide(table: &SlideTable, from: usize, to: usize) -> Vec<Chan
             if row != index {
                 changes.push(Change::MoveRow { row, to: index });
                 // Moving a row up pushes down those that it passes, so their positions change too.
-                let shifted = rows.iter_mut().filter(|it| (index..row).contains(it));
-                shifted.for_each(|it| *it += 1);
+                for other in &mut rows {
+                    if (index..row).contains(other) {
+                        *other += 1;
+                    }
+                }
                 rows[index] = index;
             }
         }
@@ -369,6 +383,7 @@ fn remove_links_to_slides(text: &str) -> String {
     let links = Parser::new(text).into_offset_iter().filter(|(event, _)| {
         matches!(event, Event::Start(Tag::Link { dest_url, .. }) if !dest_url.contains([':', '@']))
     });
+    // Replacing from the end keeps the other ranges valid.
     for (_, range) in links.collect::<Vec<_>>().into_iter().rev() {
         if let Some((words, _)) = text[range.start + 1..range.end].rsplit_once("](") {
             output.replace_range(range, words);

@@ -1,5 +1,6 @@
 //! Lists and edits the story of a slide, and turns a played run into a story or an opening.
 
+use crate::edit::keys::read_string_list;
 use crate::edit::{Edit, EditOutcome};
 use crate::error::EditError;
 use crate::parsed::ParsedDeck;
@@ -14,7 +15,7 @@ use serde::{Deserialize, Serialize};
 use simulation::timeline::ClickAction;
 use story::record::{BeatScript, RecordError};
 use story::sentences::describe_event;
-use table::toml_patch::{KeyValue, find_toml_strings};
+use table::toml_patch::KeyValue;
 
 /// A request to replace the beats of a story. Those that stay keep their formatting.
 #[derive(Debug, Deserialize)]
@@ -100,7 +101,7 @@ pub fn list_beats(deck: &ParsedDeck, page: &str) -> Vec<StoryBeat> {
         does: sentence.wording.does,
         until: sentence.wording.until,
         changes: sentence.changes,
-        is_unchecked: outdated.iter().any(|it| it.index == index),
+        is_unchecked: outdated.iter().any(|outdated| outdated.index == index),
         happens: describe_beat_events(play, index),
     });
     beats.collect()
@@ -141,7 +142,7 @@ impl Edit for SetStoryRequest {
         let (scene, _) = deck.find_playing_scene(&self.page)?;
         let current = story_source::story_sentences_from_source(scene);
         if current != beats_to_sentences(&self.before) {
-            let lines: Vec<String> = current.into_iter().map(|it| it.say).collect();
+            let lines: Vec<String> = current.into_iter().map(|sentence| sentence.say).collect();
             let current = lines.join("\n");
             return Err(EditError::Conflict { current });
         }
@@ -194,15 +195,14 @@ impl Edit for SetStartRequest {
         };
         let recording =
             record::story_from_recorded_run(scene, play, &run, &[stop]).map_err(to_error)?;
-        let new_actions = recording.story.into_iter().flat_map(|it| it.wording.does);
+        let new_actions = recording
+            .story
+            .into_iter()
+            .flat_map(|sentence| sentence.wording.does);
 
         // The run began at the old opening, so the old actions come first.
         let path = ["scene", &scene.parsed.name, SceneKey::Start.name()];
-        // Each action has the three keys of `path`, and then its position in the list.
-        let old_actions = find_toml_strings(&scene.parsed.span.source)
-            .into_iter()
-            .filter(|it| it.keys.len() == 4 && it.keys[..3] == path)
-            .map(|it| it.text.value);
+        let old_actions = read_string_list(&scene.parsed.span.source, &path).into_iter();
         let start = KeyValue::List(old_actions.chain(new_actions).collect());
         transaction.set_scene_key(&scene.parsed.name, SceneKey::Start, &start)?;
 
@@ -229,21 +229,24 @@ pub(super) fn write_run_as_story(
     // The recorder's page has no story, so there is none to leave.
     if sentences.is_some() {
         run.clicks
-            .retain(|it| !matches!(it.action, ClickAction::LeaveStory(_)));
+            .retain(|click| !matches!(click.action, ClickAction::LeaveStory(_)));
     }
 
     let to_error = |error: RecordError| EditError::from_message(error.to_string());
-    let to_stop = |sentence: &RecordedSentence| RecordingStop {
-        at: sentence.time_ms,
-        clicks: sentence.n_clicks,
-        say: sentence.say.clone(),
-    };
     let stops = match sentences {
         None | Some([]) => record::auto_narrated_stops(play, &run).map_err(to_error)?,
-        Some(sentences) => sentences.iter().map(to_stop).collect(),
+        Some(sentences) => sentences.iter().map(stop_for_sentence).collect(),
     };
     let recording = record::story_from_recorded_run(scene, play, &run, &stops).map_err(to_error)?;
     transaction.edit_spans(recording.to_edits(scene).map_err(EditError::from_message)?)
+}
+
+fn stop_for_sentence(sentence: &RecordedSentence) -> RecordingStop {
+    RecordingStop {
+        at: sentence.time_ms,
+        clicks: sentence.n_clicks,
+        say: sentence.say.clone(),
+    }
 }
 
 /// Removes the beats that have ended by `time_ms`.

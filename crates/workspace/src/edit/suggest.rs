@@ -63,7 +63,7 @@ pub fn generate_conditions(
     actors.retain(|actor| seen.insert(*actor));
 
     let values = values.iter().map(|(actor, register)| SelectedValue {
-        actor: actors.iter().position(|it| it == actor).unwrap_or(0),
+        actor: actors.iter().position(|other| other == actor).unwrap_or(0),
         register: &rules.role(*actor).registers[*register].name,
         label: rules.role(*actor).registers[*register].display_name(),
         value: &world.actors[*actor].registers[*register],
@@ -76,13 +76,14 @@ pub fn generate_conditions(
     };
 
     let combinations = selection.list_fact_combinations();
-    let combinations = || combinations.iter();
     Suggestions {
         universal: selection.universal_conditions(),
-        existential: combinations()
+        existential: combinations
+            .iter()
             .filter_map(|facts| selection.existential_condition(facts))
             .collect(),
-        specific: combinations()
+        specific: combinations
+            .iter()
             .map(|facts| selection.condition_for_selected_actors(facts))
             .collect(),
     }
@@ -134,7 +135,11 @@ enum Statement {
 
 /// Two operands and their relation: `ACTOR.balance = 110`.
 #[derive(Clone, Debug, PartialEq, Eq)]
-struct Comparison(Template, Relation, Template);
+struct Comparison {
+    left: Template,
+    relation: Relation,
+    right: Template,
+}
 
 /// A relation of the protocol language.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -194,6 +199,16 @@ impl Statement {
     }
 }
 
+impl Comparison {
+    fn new(left: Template, relation: Relation, right: Template) -> Comparison {
+        Comparison {
+            left,
+            relation,
+            right,
+        }
+    }
+}
+
 impl Relation {
     fn negate(self) -> Relation {
         match self {
@@ -244,7 +259,7 @@ impl SelectedValue<'_> {
 
     /// Compares the register with a constant, given as source code.
     fn compare_with_literal(&self, relation: Relation, literal: &str) -> Comparison {
-        Comparison(self.to_operand(), relation, Template::from_text(literal))
+        Comparison::new(self.to_operand(), relation, Template::from_text(literal))
     }
 
     /// Returns the fact that the actor has `property`.
@@ -331,8 +346,9 @@ impl<'w> ValueSelection<'w> {
             facts.push(selected.property_fact(property, vec![comparison]));
         }
 
-        let initial = self.value_to_source(selected.initial);
-        if let Some(initial) = initial.filter(|_| selected.value != selected.initial) {
+        if selected.value != selected.initial
+            && let Some(initial) = self.value_to_source(selected.initial)
+        {
             let property = match selected.initial {
                 Value::None => format!("some {name}"),
                 _ if !elements.is_empty() => format!("something in {name}"),
@@ -354,32 +370,42 @@ impl<'w> ValueSelection<'w> {
         let name = selected.register_label();
         let mut facts = Vec::new();
         let mut add = |property, left, relation, right| {
-            facts.push(selected.property_fact(property, vec![Comparison(left, relation, right)]));
+            facts.push(
+                selected.property_fact(property, vec![Comparison::new(left, relation, right)]),
+            );
         };
 
         let count = elements.len();
+        let count_literal = || Template::from_text(&count.to_string());
         // "1 or more" is left out: for a register that starts empty, "something in" says that.
-        for (count_min, amount, relation) in [
-            (2, format!("{count} or more"), Relation::AtLeast),
-            (1, format!("{count}"), Relation::Equal),
-        ] {
-            if count >= count_min {
-                let property = format!("{amount} in {name}");
-                let literal = Template::from_text(&count.to_string());
-                add(property, selected.to_count_operand(), relation, literal);
-            }
+        if count > 1 {
+            add(
+                format!("{count} or more in {name}"),
+                selected.to_count_operand(),
+                Relation::AtLeast,
+                count_literal(),
+            );
+        }
+        if count > 0 {
+            add(
+                format!("{count} in {name}"),
+                selected.to_count_operand(),
+                Relation::Equal,
+                count_literal(),
+            );
         }
 
         for (index, element) in elements.iter().enumerate().take(MEMBERS_MAX) {
             let Some(literal) = self.value_to_source(element) else {
                 break;
             };
-            let (literal, text) = (Template::from_text(&literal), self.display_value(element));
+            let literal = Template::from_text(&literal);
+            let text = self.display_value(element);
             if index == 0 && matches!(selected.value, Value::List(_)) {
                 let property = format!("{text} first in {name}");
+                // Lists of the protocol language count from 1.
                 let head = selected.to_operand() + "[1]";
                 add(property, head, Relation::Equal, literal.clone());
-                // Lists of the protocol language count from 1.
             }
             let property = format!("{text} in {name}");
             add(property, literal, Relation::In, selected.to_operand());
@@ -400,14 +426,15 @@ impl<'w> ValueSelection<'w> {
         let entry_facts = keys.zip(entries).filter_map(|(key, value)| {
             let entry = selected.to_operand() + "[" + self.value_to_source(&key)?.as_str() + "]";
             let literal = Template::from_text(&self.value_to_source(value)?);
-            let (value, key) = (self.display_value(value), self.display_value(&key));
-            let comparisons = vec![Comparison(entry, Relation::Equal, literal)];
+            let value = self.display_value(value);
+            let key = self.display_value(&key);
+            let comparisons = vec![Comparison::new(entry, Relation::Equal, literal)];
             Some(selected.property_fact(format!("{name} {value} for {key}"), comparisons))
         });
         let entry_facts: Vec<Fact> = entry_facts.collect();
 
         // The language has no literal for a table.
-        let comparisons = entry_facts.iter().flat_map(|it| it.comparisons.clone());
+        let comparisons = entry_facts.iter().flat_map(|fact| fact.comparisons.clone());
         let property = format!("{name} {}", self.display_value(selected.value));
         let whole = selected.property_fact(property, comparisons.collect());
         [vec![whole], entry_facts].concat()
@@ -428,15 +455,19 @@ impl<'w> ValueSelection<'w> {
                 let facts = keys.filter_map(|key| {
                     let index = usize::from(self.actors[key].0.checked_sub(first.0)?);
                     let order = lefts.get(index)?.cmp(rights.get(index)?);
-                    let entries = operands().map(|it| it + "[" + &Template::from_actor(key) + "]");
+                    let entries =
+                        operands().map(|table| table + "[" + &Template::from_actor(key) + "]");
                     Some(pair.order_fact(entries, order, Some(key)))
                 });
                 facts.collect()
             }
 
             (Value::Number(a), Value::Number(b)) => {
-                let order = pair.order_fact(operands(), a.cmp(b), None);
-                [order].into_iter().chain((a != b).then(differ)).collect()
+                let mut facts = vec![pair.order_fact(operands(), a.cmp(b), None)];
+                if a != b {
+                    facts.push(differ());
+                }
+                facts
             }
 
             (Value::List(list), Value::Number(number)) => {
@@ -456,16 +487,21 @@ impl<'w> ValueSelection<'w> {
                 // `zip` stops at the shorter list, so this asks whether either one begins the
                 // other.
                 let is_prefix = lefts.iter().zip(rights).all(|(a, b)| a == b);
-                let disagree =
-                    (!is_prefix).then(|| pair.relation_fact("disagree in", Relation::Disagree));
-                disagree.into_iter().chain([differ()]).collect()
+                if is_prefix {
+                    vec![differ()]
+                } else {
+                    vec![
+                        pair.relation_fact("disagree in", Relation::Disagree),
+                        differ(),
+                    ]
+                }
             }
 
             _ => {
-                let exclusive = [(left, right), (right, left)].into_iter();
-                let exclusive =
-                    exclusive.filter_map(|(a, b)| self.fact_that_only_owner_has_value(a, b));
-                [differ()].into_iter().chain(exclusive).collect()
+                let mut facts = vec![differ()];
+                facts.extend(self.fact_that_only_owner_has_value(left, right));
+                facts.extend(self.fact_that_only_owner_has_value(right, left));
+                facts
             }
         }
     }
@@ -477,7 +513,8 @@ impl<'w> ValueSelection<'w> {
         other: &SelectedValue<'_>,
     ) -> Option<Fact> {
         let literal = self.value_to_source(owner.value)?;
-        let (name, value) = (owner.register_label(), self.display_value(owner.value));
+        let name = owner.register_label();
+        let value = self.display_value(owner.value);
         let sentence = Template::from_actor(owner.actor)
             + format!(" has {name} {value}, but ").as_str()
             + &Template::from_actor(other.actor)
@@ -527,7 +564,7 @@ impl<'w> ValueSelection<'w> {
                 let others = actors[position + 1..].iter();
                 for second in others.filter(|second| self.have_same_values(*first, **second)) {
                     let [first, second] = [*first, *second].map(Template::from_actor);
-                    distinct.push(Comparison(first, Relation::NotEqual, second));
+                    distinct.push(Comparison::new(first, Relation::NotEqual, second));
                 }
             }
         }
@@ -557,7 +594,7 @@ impl<'w> ValueSelection<'w> {
     }
 
     fn values_of_actor(&self, actor: usize) -> impl Iterator<Item = &SelectedValue<'w>> {
-        self.values.iter().filter(move |it| it.actor == actor)
+        self.values.iter().filter(move |value| value.actor == actor)
     }
 
     /// Describes facts with roles instead of names: `two servers have state leader`, or `a client
@@ -625,7 +662,10 @@ impl<'w> ValueSelection<'w> {
         let role = cluster.role_of(self.actors[0]);
         let plural = &program.roles[role].plural;
         let n_actors = cluster.actors_of_role(role).count();
-        let is_one_role = self.actors.iter().all(|it| cluster.role_of(*it) == role);
+        let is_one_role = self
+            .actors
+            .iter()
+            .all(|actor| cluster.role_of(*actor) == role);
         if !is_one_role || self.actors.len() < n_actors || n_actors == 1 {
             return Vec::new();
         }
@@ -635,8 +675,12 @@ impl<'w> ValueSelection<'w> {
 
         let mut conditions = Vec::new();
         let first = &self.values[0];
-        let (name, value) = (first.register, first.value);
-        if (self.values.iter()).all(|it| (it.register, it.value) == (name, value)) {
+        let name = first.register;
+        let are_all_equal = self
+            .values
+            .iter()
+            .all(|other| other.register == name && other.value == first.value);
+        if are_all_equal {
             conditions.push(Condition::new(
                 format!("all {plural} have the same {}", first.register_label()),
                 format!("all {a}, {b} in {plural}: {a}.{name} = {b}.{name}"),
@@ -646,7 +690,9 @@ impl<'w> ValueSelection<'w> {
 
         let shared = self.facts_true_of_all_actors();
         for rank in 0..RANKS_MAX {
-            let facts = shared.iter().map(|it| it.get(rank).or(it.first()).cloned());
+            let facts = shared
+                .iter()
+                .map(|ranked| ranked.get(rank).or(ranked.first()).cloned());
             let Some(facts) = facts.collect::<Option<Vec<Fact>>>() else {
                 break;
             };
@@ -671,34 +717,44 @@ impl<'w> ValueSelection<'w> {
         let facts = others.flat_map(|value| self.facts_about_value(value));
         let statements: Vec<Statement> = facts.map(|fact| fact.statement).collect();
 
-        let is_shared = |fact: &Fact| {
-            fact.statement.as_property().is_some_and(|property| {
-                (1..self.actors.len()).all(|actor| {
-                    let property = property.to_string();
-                    statements.contains(&Statement::Has { actor, property })
-                })
-            })
+        let mut shared = Vec::new();
+        for value in self.values_of_actor(0) {
+            let mut facts = self.facts_about_value(value);
+            facts.retain(|fact| self.is_stated_of_other_actors(fact, &statements));
+            shared.push(facts);
+        }
+        shared
+    }
+
+    /// Whether `statements` give every actor but the first the property that `fact` is about.
+    fn is_stated_of_other_actors(&self, fact: &Fact, statements: &[Statement]) -> bool {
+        let Some(property) = fact.statement.as_property() else {
+            return false;
         };
-        let facts = self.values_of_actor(0).map(|it| self.facts_about_value(it));
-        let shared = facts.map(|facts| facts.into_iter().filter(is_shared).collect());
-        shared.collect()
+        (1..self.actors.len()).all(|actor| {
+            let property = property.to_string();
+            statements.contains(&Statement::Has { actor, property })
+        })
     }
 
     /// Returns `sum(a in accounts: a.balance) = 110`, if the same numbers are selected for all.
     fn sum_condition(&self, plural: &str, variable: &str) -> Option<Condition> {
-        let numbers = self.values.iter().map(|it| match it.value {
+        let numbers = self.values.iter().map(|selected| match selected.value {
             Value::Number(number) => Some(*number),
             _ => None,
         });
         let total = numbers.sum::<Option<i32>>()?;
 
-        let names: BTreeSet<&str> = self.values.iter().map(|it| it.register).collect();
+        let names: BTreeSet<&str> = self.values.iter().map(|value| value.register).collect();
         // The sum covers each of these registers of each actor, so all of them must be selected.
         if names.len() * self.actors.len() != self.values.len() {
             return None;
         }
 
-        let terms: Vec<String> = names.iter().map(|it| format!("{variable}.{it}")).collect();
+        let terms: Vec<String> = names
+            .iter()
+            .map(|name| format!("{variable}.{name}"))
+            .collect();
         let sum = format!("sum({variable} in {plural}: {})", terms.join(" + "));
         let labels = Vec::from_iter(names).join(" and ").replace('_', " ");
         Some(Condition::new(
@@ -765,7 +821,7 @@ impl ValuePair<'_> {
             actors: [left.actor, right.actor],
             predicate: Template::from_text(&format!("{verb} {}", left.register_label())),
         };
-        let comparison = Comparison(left.to_operand(), relation, right.to_operand());
+        let comparison = Comparison::new(left.to_operand(), relation, right.to_operand());
         self.fact_with_not_none_guards(statement, comparison)
     }
 
@@ -801,7 +857,7 @@ impl ValuePair<'_> {
             Statement::Other(start + &for_key + " than " + &other)
         };
         let [left, right] = operands;
-        self.fact_with_not_none_guards(statement, Comparison(left, relation, right))
+        self.fact_with_not_none_guards(statement, Comparison::new(left, relation, right))
     }
 
     /// Returns the fact that the left value is, or is not, in the list on the right.
@@ -811,10 +867,12 @@ impl ValuePair<'_> {
         } else {
             (" is not in ", Relation::NotIn)
         };
-        let [element, list] = [self.left, self.right].map(|it| {
-            Template::from_text(&it.register_label()) + " of " + &Template::from_actor(it.actor)
+        let [element, list] = [self.left, self.right].map(|value| {
+            Template::from_text(&value.register_label())
+                + " of "
+                + &Template::from_actor(value.actor)
         });
-        let comparison = Comparison(self.left.to_operand(), relation, self.right.to_operand());
+        let comparison = Comparison::new(self.left.to_operand(), relation, self.right.to_operand());
         Fact {
             statement: Statement::Other(element + verb + &list),
             comparisons: vec![comparison],
@@ -826,8 +884,8 @@ impl ValuePair<'_> {
     fn fact_with_not_none_guards(&self, statement: Statement, comparison: Comparison) -> Fact {
         let guards = [self.left, self.right]
             .into_iter()
-            .filter(|it| *it.initial == Value::None)
-            .map(|it| it.compare_with_literal(Relation::NotEqual, "none"));
+            .filter(|value| *value.initial == Value::None)
+            .map(|value| value.compare_with_literal(Relation::NotEqual, "none"));
         Fact {
             statement,
             comparisons: guards.chain([comparison]).collect(),
@@ -870,11 +928,14 @@ fn render_conjunction_and_negation<'c>(
     comparisons: impl Iterator<Item = &'c Comparison>,
     name_actor: impl Fn(usize) -> String,
 ) -> (String, String) {
-    let sources = comparisons.map(|Comparison(left, relation, right)| {
-        let [left, right] = [left, right].map(|operand| operand.render(&name_actor));
-        let negation = relation.negate().to_source(&left, &right);
-        (relation.to_source(&left, &right), negation)
-    });
-    let (terms, negations): (Vec<String>, Vec<String>) = sources.unzip();
+    let mut terms = Vec::new();
+    let mut negations = Vec::new();
+    for comparison in comparisons {
+        let left = comparison.left.render(&name_actor);
+        let right = comparison.right.render(&name_actor);
+        let relation = comparison.relation;
+        terms.push(relation.to_source(&left, &right));
+        negations.push(relation.negate().to_source(&left, &right));
+    }
     (terms.join(" and "), negations.join(" or "))
 }

@@ -1,13 +1,15 @@
 //! Writes a typed text into the cell or string that it belongs to.
 
+use crate::deck_files::SETTINGS_FILE;
 use crate::edit::fields::{
     TextField, TextLocation, find_possibly_moved_field, list_editable_fields,
 };
+use crate::edit::keys::read_string_list;
 use crate::edit::slide_table::change_slides;
 use crate::edit::{Edit, EditOutcome, check_unchanged};
 use crate::error::EditError;
 use crate::ide::rename::rename_symbol_at;
-use crate::parsed::{ParsedDeck, split_page_path};
+use crate::parsed::{ParsedDeck, page_file_name};
 use crate::transaction::Transaction;
 use diagnostic::{Diagnostics, Source};
 use generator::site::TRANSLATIONS_DIR;
@@ -48,8 +50,7 @@ impl Edit for SetTextRequest {
         transaction: &mut Transaction<'_>,
         deck: &ParsedDeck,
     ) -> Result<EditOutcome, EditError> {
-        let fields =
-            list_editable_fields(transaction.inputs(), deck, split_page_path(&self.page).1)?;
+        let fields = list_editable_fields(transaction.inputs(), deck, page_file_name(&self.page))?;
         let field = find_possibly_moved_field(&fields, &self.location, &self.before)
             .ok_or_else(|| EditError::from_message("this text is no longer in the deck"))?;
         check_unchanged(field.source.clone(), &self.before, &self.text)?;
@@ -87,15 +88,15 @@ pub(super) fn write_text_field(
         }
         TextLocation::Role { role } => {
             let name = KeyValue::Text(text.trim().to_string());
-            transaction.set_key("deck.toml", &["role", role, "name"], &name)
+            transaction.set_key(SETTINGS_FILE, &["role", role, "name"], &name)
         }
         TextLocation::Actor { role, number } => {
-            let settings = transaction.read_text("deck.toml")?;
+            let settings = transaction.read_text(SETTINGS_FILE)?;
             let mut names = actor_names_padded_to_count(&settings, fields, role, *number);
             // Actors are numbered from 1.
             names[usize::from(*number) - 1] = text.trim().to_string();
             let names = KeyValue::List(names);
-            transaction.set_key("deck.toml", &["role", role, "names"], &names)
+            transaction.set_key(SETTINGS_FILE, &["role", role, "names"], &names)
         }
         TextLocation::Translation { language, original } => {
             write_translation(transaction, language, original, text)
@@ -133,12 +134,7 @@ fn actor_names_padded_to_count(
     role: &str,
     count: u8,
 ) -> Vec<String> {
-    let mut names: Vec<String> = find_toml_strings(settings)
-        .into_iter()
-        // The fourth key is the position in the list.
-        .filter(|string| string.keys.len() == 4 && string.keys[..3] == ["role", role, "names"])
-        .map(|string| string.text.value)
-        .collect();
+    let mut names = read_string_list(settings, &["role", role, "names"]);
 
     let actors = fields.iter().filter(
         |field| matches!(&field.location, TextLocation::Actor { role: other, .. } if other == role),

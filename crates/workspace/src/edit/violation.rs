@@ -5,6 +5,7 @@ use crate::edit::model_check::{STATES_MAX, cut_own_searches_short, model_check_s
 use crate::error::EditError;
 use crate::parsed::ParsedDeck;
 use crate::transaction::Transaction;
+use diagnostic::Severity;
 use generator::checker::finding::Unit;
 use generator::scene::play::Play;
 use generator::scene::schema::SceneKey;
@@ -57,8 +58,8 @@ pub fn find_violation(
     page: &str,
 ) -> Result<ViolationSearch, EditError> {
     let (scene, play) = deck.find_playing_scene(page)?;
-    let mut kinds = play.program.claims.iter().map(|it| &it.kind);
-    if kinds.all(|it| matches!(it, ClaimKind::Goal | ClaimKind::Judge { .. })) {
+    let mut kinds = play.program.claims.iter().map(|claim| &claim.kind);
+    if kinds.all(|kind| matches!(kind, ClaimKind::Goal | ClaimKind::Judge { .. })) {
         return Ok(ViolationSearch::NoClaims);
     }
 
@@ -68,11 +69,12 @@ pub fn find_violation(
         transaction.set_scene_key(&scene.parsed.name, *key, &KeyValue::Nothing)?;
     }
     let outcome = search(&mut transaction, &scene.parsed.name, play, None)?;
+    if !matches!(outcome, ViolationSearch::Unbroken { .. }) {
+        return Ok(outcome);
+    }
 
     // A line may be there only for the faults that the protocol is meant to survive.
-    let faults = with_faults_of_own_searches(play);
-    let Some(faults) = faults.filter(|_| matches!(outcome, ViolationSearch::Unbroken { .. }))
-    else {
+    let Some(faults) = with_faults_of_own_searches(play) else {
         return Ok(outcome);
     };
     let names = KeyValue::List(faults.iter().map(ToString::to_string).collect());
@@ -80,6 +82,7 @@ pub fn find_violation(
     search(&mut transaction, &scene.parsed.name, play, Some(faults))
 }
 
+/// Searches the scene once for any violation, and again with `find` for the words that describe it.
 fn search(
     transaction: &mut Transaction<'_>,
     scene: &str,
@@ -88,69 +91,93 @@ fn search(
 ) -> Result<ViolationSearch, EditError> {
     transaction.set_scene_key(scene, SceneKey::Find, &KeyValue::Nothing)?;
     let checked = transaction.with_patched_deck(|inputs| model_check_scene(inputs, scene));
-    let broken = (checked.result.as_ref()).and_then(|it| it.violated_claim(&play.program));
-    // What must happen eventually is only searched for on request.
-    let claims = play
-        .program
-        .claims_with_ids()
-        .filter(|(id, claim)| broken.map_or(claim.kind == ClaimKind::Eventually, |it| it == *id));
+    let result = checked.result.as_ref();
+    let broken = result.and_then(|result| result.violated_claim(&play.program));
 
-    for (_, claim) in claims {
+    for (id, claim) in play.program.claims_with_ids() {
+        let is_candidate = match broken {
+            Some(broken) => id == broken,
+            // What must happen eventually is only searched for on request.
+            None => claim.kind == ClaimKind::Eventually,
+        };
+        if !is_candidate {
+            continue;
+        }
+
         transaction.set_scene_key(scene, SceneKey::Find, &KeyValue::Text(claim.name.clone()))?;
         let found = transaction.with_patched_deck(|inputs| model_check_scene(inputs, scene));
-        let verdict = found.scene.and_then(|it| it.run?.play.story.verdict);
-        let text = verdict.filter(|it| !it.is_goal).map(|it| it.text);
-        let name = claim.name.replace('_', " ");
-        if let Some(text) = text.or(broken.map(|_| format!("“{name}” does not hold."))) {
-            return Ok(ViolationSearch::Broken {
-                claim: claim.name.clone(),
-                what: continue_sentence(play, text.trim_start_matches("✕ ")),
-                faults,
-            });
-        }
+        let verdict = found.scene.and_then(|scene| scene.run?.play.story.verdict);
+        let text = match verdict {
+            Some(verdict) if !verdict.is_goal => verdict.text,
+            _ if broken.is_some() => format!("“{}” does not hold.", claim.name.replace('_', " ")),
+            _ => continue,
+        };
+        return Ok(ViolationSearch::Broken {
+            claim: claim.name.clone(),
+            what: continue_sentence(play, text.trim_start_matches("✕ ")),
+            faults,
+        });
     }
 
-    let mut errors = checked.diagnostics.into_iter();
-    if let Some(error) = errors.find(|it| it.severity == diagnostic::Severity::Error)
-        && checked.result.is_none()
-    {
+    if let Some(result) = result {
+        return Ok(ViolationSearch::Unbroken {
+            count: result.states.try_into().unwrap_or(u32::MAX),
+            is_random: result.counted != Unit::States,
+            is_complete: result.complete && result.counted == Unit::States,
+        });
+    }
+
+    // Without a result, the search has either failed or been stopped at the limit.
+    let mut diagnostics = checked.diagnostics.into_iter();
+    if let Some(error) = diagnostics.find(|diagnostic| diagnostic.severity == Severity::Error) {
         return Ok(ViolationSearch::Failed { why: error.message });
     }
-    // Without a result, the search has been stopped.
-    let result = checked.result.as_ref();
-    let count = result.map_or(STATES_MAX, |it| it.states);
     Ok(ViolationSearch::Unbroken {
-        count: count.try_into().unwrap_or(u32::MAX),
-        is_random: result.is_some_and(|it| it.counted != Unit::States),
-        is_complete: result.is_some_and(|it| it.complete && it.counted == Unit::States),
+        count: STATES_MAX.try_into().unwrap_or(u32::MAX),
+        is_random: false,
+        is_complete: false,
     })
 }
 
 /// Returns the faults of a scene with those in the searches of its protocol, if that adds any.
 fn with_faults_of_own_searches(play: &Play) -> Option<Vec<&'static str>> {
-    let (program, mut all) = (&play.program, play.faults);
-    for search in &program.searches {
-        let wanted = [
-            (Fault::Kill, search.crashes),
-            (Fault::Restart, search.crashes && !program.is_crash_stop()),
-            (Fault::Duplicate, search.duplicates),
-            (Fault::Drop, search.losses),
-        ];
-        let wanted = wanted.into_iter().filter(|(_, is_wanted)| *is_wanted);
-        wanted.for_each(|(fault, _)| all.insert(fault));
+    let mut faults = play.faults;
+    for search in &play.program.searches {
+        if search.crashes {
+            faults.insert(Fault::Kill);
+            if !play.program.is_crash_stop() {
+                faults.insert(Fault::Restart);
+            }
+        }
+        if search.duplicates {
+            faults.insert(Fault::Duplicate);
+        }
+        if search.losses {
+            faults.insert(Fault::Drop);
+        }
     }
-    let rows = FAULTS.iter().filter(|row| all.contains(row.fault));
-    (all != play.faults).then(|| rows.map(|row| row.name).collect())
+    if faults == play.faults {
+        return None;
+    }
+
+    let rows = FAULTS.iter().filter(|row| faults.contains(row.fault));
+    Some(rows.map(|row| row.name).collect())
 }
 
 /// Makes the first letter small, unless it begins a name.
 fn continue_sentence(play: &Play, sentence: &str) -> String {
-    let roles = play.program.roles.iter().flat_map(|it| &it.called);
-    let mut names = roles.flat_map(|it| it.names.iter().chain([&it.one]));
+    let begins_with_name = play
+        .program
+        .roles
+        .iter()
+        .flat_map(|role| &role.called)
+        .flat_map(|called| called.names.iter().chain([&called.one]))
+        .any(|name| sentence.starts_with(name));
+
     let mut letters = sentence.chars();
     let first = letters.next().unwrap_or_default();
-    if names.any(|it| sentence.starts_with(it)) || letters.as_str().starts_with(char::is_uppercase)
-    {
+    let begins_with_acronym = letters.as_str().starts_with(char::is_uppercase);
+    if begins_with_name || begins_with_acronym {
         return sentence.to_string();
     }
     first.to_lowercase().chain(letters).collect()

@@ -199,13 +199,17 @@ fn to_code_diagnostic(diagnostic: EditorDiagnostic, offsets: &Utf16Offsets) -> C
     }
 }
 
-fn to_code_change((span, insert): TextEdit, offsets: &Utf16Offsets) -> CodeChange {
+fn to_code_change(edit: TextEdit, offsets: &Utf16Offsets) -> CodeChange {
+    let (span, insert) = edit;
     let (from, to) = offsets.to_utf16_range(&span.range);
     CodeChange { from, to, insert }
 }
 
-/// For each byte of a text and for its end, the number of UTF-16 units before that character.
-struct Utf16Offsets(Vec<usize>);
+/// Converts between offsets in bytes and in UTF-16 units.
+struct Utf16Offsets {
+    /// For each byte of a text and for its end, the number of UTF-16 units before that character.
+    by_byte: Vec<usize>,
+}
 
 impl Utf16Offsets {
     fn new(text: &str) -> Utf16Offsets {
@@ -216,19 +220,19 @@ impl Utf16Offsets {
             units += letter.len_utf16();
         }
         offsets.push(units);
-        Utf16Offsets(offsets)
+        Utf16Offsets { by_byte: offsets }
     }
 
     /// Converts a range of bytes. An offset beyond the text is its end.
     fn to_utf16_range(&self, bytes: &Range<usize>) -> (usize, usize) {
-        let convert = |byte: usize| self.0[byte.min(self.0.len() - 1)];
+        let convert = |byte: usize| self.by_byte[byte.min(self.by_byte.len() - 1)];
         (convert(bytes.start), convert(bytes.end))
     }
 
     /// Converts an offset to the first character boundary at or after it, or to the end of the
     /// text.
     fn to_byte_offset(&self, utf16_offset: usize) -> usize {
-        let byte = self.0.partition_point(|units| *units < utf16_offset);
-        byte.min(self.0.len() - 1)
+        let byte = self.by_byte.partition_point(|units| *units < utf16_offset);
+        byte.min(self.by_byte.len() - 1)
     }
 }

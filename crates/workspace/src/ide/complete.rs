@@ -54,18 +54,21 @@ fn complete_in_toml_or_table(
     offset: usize,
 ) -> Vec<Completion> {
     if let Some(entries) = complete_value_entry(deck, file, source, offset) {
-        let complete = |(label, edit)| Completion {
-            label,
-            kind: "",
-            edit,
-        };
-        return entries.into_iter().map(complete).collect();
+        return entries
+            .into_iter()
+            .map(|(label, edit)| Completion {
+                label,
+                kind: "",
+                edit,
+            })
+            .collect();
     }
 
     let range = word_at(&source.text, offset);
     let mut deck = reduce_deck_to_offset_context(deck, file, offset);
     let whole = decode_text_file(&deck, file).map_or(String::new(), |source| source.text.clone());
-    let (before, after) = (&whole[..range.start], &whole[range.end..]);
+    let before = &whole[..range.start];
+    let after = &whole[range.end..];
 
     // The syntax around the cursor may be ambiguous. The first reading that yields names wins.
     for (prefix, suffix) in placeholder_affixes(file, &whole, &range) {
@@ -255,7 +258,8 @@ mod tests {
     use super::completions_at;
     use generator::site::Inputs;
 
-    const PROTOCOL: &str = "role cook\n    dish = soup or pie \"cooks\"\n    pots = 0 \"pots\"\n    \
+    const PROTOCOL: &str = "role cook\n    dish = soup or pie \"cooks\"\n    \
+                            pots = 0 \"pots\"\n    \
                             action stir\n        when dish = soup\n        dish = pie\n";
 
     /// Returns the labels of the completions at the `|` in `text`.
@@ -269,7 +273,10 @@ mod tests {
         ];
         deck.content.files = files.map(|(name, text)| (name.into(), text.into())).into();
         let completions = completions_at(&deck, file, text.find('|').expect("it has a cursor"));
-        completions.into_iter().map(|it| it.label).collect()
+        completions
+            .into_iter()
+            .map(|completion| completion.label)
+            .collect()
     }
 
     #[test]
@@ -279,7 +286,7 @@ mod tests {
         assert_eq!(complete("after = \"|\""), ["one"]);
         let actors = complete("after = \"one\"\nlit = [\"|\"]");
         assert!(
-            actors.iter().any(|it| it.starts_with("client")),
+            actors.iter().any(|actor| actor.starts_with("client")),
             "{actors:?}"
         );
     }

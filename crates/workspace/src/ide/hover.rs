@@ -44,11 +44,9 @@ pub fn hover_at(deck: &Inputs, file: &str, offset: usize) -> Option<Hover> {
 }
 
 /// Returns the line that declares a symbol, and a sentence about its kind and type, as Markdown.
-fn describe_symbol(
-    Symbol {
-        source, occurrence, ..
-    }: &Symbol,
-) -> String {
+fn describe_symbol(symbol: &Symbol) -> String {
+    let source = &symbol.source;
+    let occurrence = &symbol.occurrence;
     let line = source.text[line_at(&source.text, occurrence.declared.start)].trim();
     let role = EnclosingBlocks::find(source, occurrence.declared.start).role;
 
@@ -58,11 +56,10 @@ fn describe_symbol(
         (kind, _) => format!("A {kind}"),
     };
 
-    let holds = occurrence
-        .type_name
-        .map_or(String::new(), |holds| match occurrence.kind {
-            "name" => format!(": {holds}"),
-            _ => format!(" that holds {holds}"),
-        });
+    let holds = match occurrence.type_name {
+        Some(type_name) if occurrence.kind == "name" => format!(": {type_name}"),
+        Some(type_name) => format!(" that holds {type_name}"),
+        None => String::new(),
+    };
     format!("```protocol\n{line}\n```\n{subject}{holds}.")
 }

@@ -88,12 +88,13 @@ impl Manual {
                 Tag::Paragraph => manual
                     .sentences
                     .extend(split_into_cells_or_sentences(content, true)),
-                Tag::CodeBlock(_) => manual.examples.extend(content.filter_map(|event| {
-                    let Event::Text(text) = event else {
-                        return None;
-                    };
-                    Some(text.into_string())
-                })),
+                Tag::CodeBlock(_) => {
+                    for event in content {
+                        if let Event::Text(text) = event {
+                            manual.examples.push_str(&text);
+                        }
+                    }
+                }
                 _ => {}
             }
         }
@@ -142,14 +143,16 @@ fn parse_markdown(page: &str) -> Parser<'_> {
 /// other pages nor its pictures.
 pub fn language_reference_html() -> String {
     let mut is_in_image = false;
-    let events = language_reference().into_iter().filter(|it| match it {
-        Event::Start(Tag::Image { .. }) | Event::End(TagEnd::Image) => {
-            is_in_image = matches!(it, Event::Start(_));
-            false
-        }
-        Event::Start(Tag::Link { .. }) | Event::End(TagEnd::Link) => false,
-        _ => !is_in_image,
-    });
+    let events = language_reference()
+        .into_iter()
+        .filter(|event| match event {
+            Event::Start(Tag::Image { .. }) | Event::End(TagEnd::Image) => {
+                is_in_image = matches!(event, Event::Start(_));
+                false
+            }
+            Event::Start(Tag::Link { .. }) | Event::End(TagEnd::Link) => false,
+            _ => !is_in_image,
+        });
 
     let mut html = String::new();
     pulldown_cmark::html::push_html(&mut html, events);
@@ -159,14 +162,16 @@ pub fn language_reference_html() -> String {
 /// Returns the reference of the protocol language, without the tutorial before it and the grammar.
 fn language_reference() -> Vec<Event<'static>> {
     let events: Vec<Event<'static>> = parse_markdown(LANGUAGE_PAGE).collect();
-    let find_heading = |title: &str| {
-        events.windows(2).position(|pair| match pair {
-            [Event::Start(Tag::Heading { .. }), Event::Text(text)] => &**text == title,
-            _ => false,
-        })
-    };
-    let start = find_heading("Reference").unwrap_or(0);
-    events[start..find_heading("Grammar").unwrap_or(events.len())].to_vec()
+    let start = find_heading(&events, "Reference").unwrap_or(0);
+    let end = find_heading(&events, "Grammar").unwrap_or(events.len());
+    events[start..end].to_vec()
+}
+
+fn find_heading(events: &[Event<'_>], title: &str) -> Option<usize> {
+    events.windows(2).position(|pair| match pair {
+        [Event::Start(Tag::Heading { .. }), Event::Text(text)] => &**text == title,
+        _ => false,
+    })
 }
 
 /// Splits inline content into table cells, and also into sentences if `by_sentence` is set.
@@ -202,7 +207,9 @@ fn split_into_cells_or_sentences<'a>(
         }
     }
 
-    passages.extend(Some(passage).filter(|last| !last.markdown.is_empty()));
+    if !passage.markdown.is_empty() {
+        passages.push(passage);
+    }
     passages
 }
 

@@ -22,8 +22,11 @@ const ROUNDS_MAX: usize = 12;
 /// The files besides protocols that may contain names.
 const FILES_WITH_NAMES: [&str; 4] = [SCENES_FILE, "slides.tsv", "slides.csv", "deck.toml"];
 
-/// An old name and the new one.
-type NamePair = (String, String);
+/// A spelling of the symbol before and after the renaming.
+struct NamePair {
+    old: String,
+    new: String,
+}
 
 /// A name that can be renamed.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -71,17 +74,16 @@ pub fn rename_symbol_at(
     let mut edits: Vec<TextEdit> = Vec::new();
     for span in symbol.references() {
         let spelling = &span.source.text[span.range.clone()];
-        if let Some((_, new_name)) = pairs.iter().find(|(old, _)| old == spelling) {
-            edits.push((span, new_name.clone()));
+        if let Some(pair) = pairs.iter().find(|pair| pair.old == spelling) {
+            edits.push((span, pair.new.clone()));
         }
     }
 
     // The new name may be a keyword, or be taken. That only shows if the protocol had no errors.
     let renamed = apply_edits(&symbol.source, &edits);
-    if let (Ok(_), Err(errors)) = (
-        protocol::compile(&symbol.source),
-        protocol::compile(&renamed),
-    ) {
+    if protocol::compile(&symbol.source).is_ok()
+        && let Err(errors) = protocol::compile(&renamed)
+    {
         let first = errors.first().map(message_with_help).unwrap_or_default();
         return Err(first);
     }
@@ -90,26 +92,40 @@ pub fn rename_symbol_at(
     if symbol.occurrence.kind != "name" {
         edits.extend(rename_edits_outside_protocol(deck, &renamed, &pairs));
     }
-    if symbol.occurrence.kind == "word" {
-        let edit = rename_value_entry(deck, &symbol.source, (symbol.name(), new_name));
-        let is_new = |(span, _): &TextEdit| {
-            let mut known = edits.iter().map(|(other, _)| other);
-            !known.any(|other| other.source.path == span.source.path && other.range == span.range)
-        };
-        edits.extend(edit.filter(is_new));
+    if symbol.occurrence.kind == "word"
+        && let Some((span, text)) =
+            rename_value_entry(deck, &symbol.source, symbol.name(), new_name)
+        && !has_edit_at(&edits, &span)
+    {
+        edits.push((span, text));
     }
     Ok(edits)
+}
+
+fn has_edit_at(edits: &[TextEdit], span: &Span) -> bool {
+    edits
+        .iter()
+        .any(|(other, _)| other.source.path == span.source.path && other.range == span.range)
 }
 
 /// Returns the names that change. The plural of a role follows its name.
 fn old_and_new_names_with_plurals(symbol: &Symbol, new_name: &str) -> Vec<NamePair> {
     let old = symbol.name();
-    let mut pairs = vec![(old.to_string(), new_name.to_string())];
+    let mut pairs = vec![NamePair {
+        old: old.to_string(),
+        new: new_name.to_string(),
+    }];
     if symbol.occurrence.kind == "role" {
-        pairs.push((default_plural(old), default_plural(new_name)));
+        pairs.push(NamePair {
+            old: default_plural(old),
+            new: default_plural(new_name),
+        });
         // A deck may still use the plural of earlier versions. It becomes the current one.
         if legacy_plural(old) != default_plural(old) {
-            pairs.push((legacy_plural(old), default_plural(new_name)));
+            pairs.push(NamePair {
+                old: legacy_plural(old),
+                new: default_plural(new_name),
+            });
         }
     }
     pairs
@@ -139,26 +155,38 @@ fn apply_edits(source: &Source, edits: &[TextEdit]) -> Arc<Source> {
 struct RenameDraft {
     file: &'static str,
     source: Arc<Source>,
-    /// Each range of an old name in `source`, the new name, and whether it has been replaced.
-    names: Vec<(Range<usize>, String, bool)>,
-    /// The same ranges in the text that was parsed last.
+    /// The old names in `source`, in the order of the text.
+    names: Vec<NameOccurrence>,
+    /// Their ranges in the text that was parsed last.
     parsed_ranges: Vec<Range<usize>>,
+}
+
+/// A word that is spelled like an old name. It is replaced once an error shows that it is one.
+struct NameOccurrence {
+    range: Range<usize>,
+    new_name: String,
+    is_replaced: bool,
 }
 
 impl RenameDraft {
     fn new(deck: &Inputs, file: &'static str, pairs: &[NamePair]) -> Option<RenameDraft> {
         let source = decode_text_file(deck, file)?;
         let mut names = Vec::new();
-        for (old, new_name) in pairs {
-            let all = source
-                .text
-                .match_indices(old.as_str())
-                .map(|(offset, _)| offset..offset + old.len());
-            let whole = all.filter(|range| word_at(&source.text, range.start) == *range);
-            names.extend(whole.map(|range| (range, new_name.clone(), false)));
+        for NamePair { old, new } in pairs {
+            for (offset, _) in source.text.match_indices(old.as_str()) {
+                let range = offset..offset + old.len();
+                let is_whole_word = word_at(&source.text, offset) == range;
+                if is_whole_word {
+                    names.push(NameOccurrence {
+                        range,
+                        new_name: new.clone(),
+                        is_replaced: false,
+                    });
+                }
+            }
         }
 
-        names.sort_by_key(|(range, ..)| range.start);
+        names.sort_by_key(|name| name.range.start);
         Some(RenameDraft {
             file,
             source,
@@ -169,9 +197,10 @@ impl RenameDraft {
 
     /// Returns the edits for the names that have been replaced so far.
     fn edits(&self) -> Vec<TextEdit> {
-        let is_replaced = self.names.iter().filter(|(.., is_replaced)| *is_replaced);
-        is_replaced
-            .map(|(range, new_name, _)| (self.source.span(range.clone()), new_name.clone()))
+        self.names
+            .iter()
+            .filter(|name| name.is_replaced)
+            .map(|name| (self.source.span(name.range.clone()), name.new_name.clone()))
             .collect()
     }
 
@@ -196,16 +225,16 @@ impl RenameDraft {
         let mut bytes_inserted = 0;
         let mut bytes_removed = 0;
         let mut ranges = Vec::new();
-        for (range, new_name, is_replaced) in &self.names {
-            let start = range.start + bytes_inserted - bytes_removed;
-            let length = if *is_replaced {
-                new_name.len()
+        for name in &self.names {
+            let start = name.range.start + bytes_inserted - bytes_removed;
+            let length = if name.is_replaced {
+                name.new_name.len()
             } else {
-                range.len()
+                name.range.len()
             };
             ranges.push(start..start + length);
             bytes_inserted += length;
-            bytes_removed += range.len();
+            bytes_removed += name.range.len();
         }
         ranges
     }
@@ -213,9 +242,11 @@ impl RenameDraft {
     /// Replaces the names in a range of the text that was parsed last. Returns whether any is new.
     fn accept_renames_in_range(&mut self, error_range: &Range<usize>) -> bool {
         let mut has_changed = false;
-        for ((.., is_replaced), range) in self.names.iter_mut().zip(&self.parsed_ranges) {
-            if !*is_replaced && error_range.start <= range.start && range.end <= error_range.end {
-                (*is_replaced, has_changed) = (true, true);
+        for (name, range) in self.names.iter_mut().zip(&self.parsed_ranges) {
+            let is_in_error = error_range.start <= range.start && range.end <= error_range.end;
+            if is_in_error && !name.is_replaced {
+                name.is_replaced = true;
+                has_changed = true;
             }
         }
         has_changed
@@ -244,7 +275,7 @@ fn rename_edits_outside_protocol(
 
     for _ in 0..ROUNDS_MAX {
         let mut names = drafts.iter().flat_map(|draft| &draft.names);
-        if names.all(|(.., is_replaced)| *is_replaced) {
+        if names.all(|name| name.is_replaced) {
             break;
         }
 
@@ -287,7 +318,7 @@ fn is_about_old_name(error: &Diagnostic, pairs: &[NamePair]) -> bool {
 
     pairs
         .iter()
-        .any(|(old, new_name)| of.contains(old) && known.contains(&of.replace(old, new_name)))
+        .any(|NamePair { old, new }| of.contains(old) && known.contains(&of.replace(old, new)))
 }
 
 #[cfg(test)]

@@ -1,5 +1,6 @@
 //! Turns a name in a file of a deck into its symbol, with definitions and references.
 
+use crate::deck_files::{protocol_name, protocol_path};
 use crate::ide::is_protocol;
 use crate::ide::syntax::{previous_token, word_at};
 use crate::slice::{SCENES_FILE, decode_text_file, scene_sections};
@@ -76,12 +77,15 @@ pub fn symbols_at(deck: &Inputs, file: &str, offset: usize) -> Vec<Symbol> {
 
     let name = &source.text[word_at(&source.text, offset)];
     // In a scene, only the protocols that it names count.
-    let named = (file == SCENES_FILE).then(|| strings_of_scene_at(&source.text, offset));
-    let named = named.flatten();
+    let named = if file == SCENES_FILE {
+        strings_of_scene_at(&source.text, offset)
+    } else {
+        None
+    };
 
     let mut symbols = Vec::new();
     for path in deck.content.files.keys() {
-        let Some(protocol) = protocol_name_from_path(path) else {
+        let Some(protocol) = protocol_name(path) else {
             continue;
         };
         if named
@@ -121,11 +125,6 @@ fn strings_of_scene_at(text: &str, offset: usize) -> Option<Vec<String>> {
     Some(strings.collect())
 }
 
-/// Returns the name of the protocol in a file, or `None` for other files.
-fn protocol_name_from_path(file: &str) -> Option<&str> {
-    file.strip_prefix("protocols/")?.strip_suffix(".protocol")
-}
-
 /// Returns the occurrences in protocols of the symbols that the name at an offset refers to.
 pub fn find_references(deck: &Inputs, file: &str, offset: usize) -> Vec<Span> {
     let symbols = symbols_at(deck, file, offset);
@@ -136,15 +135,20 @@ pub fn find_references(deck: &Inputs, file: &str, offset: usize) -> Vec<Span> {
 pub fn find_definitions(deck: &Inputs, file: &str, offset: usize) -> Vec<Span> {
     let symbols = symbols_at(deck, file, offset);
     let mut spans: Vec<Span> = symbols.iter().flat_map(Symbol::definitions).collect();
-    let Some(source) = decode_text_file(deck, file).filter(|_| !is_protocol(file)) else {
+    if is_protocol(file) {
+        return spans;
+    }
+    let Some(source) = decode_text_file(deck, file) else {
         return spans;
     };
 
     let name = &source.text[word_at(&source.text, offset)];
-    let protocol = decode_text_file(deck, &format!("protocols/{name}.protocol"));
+    let protocol = decode_text_file(deck, &protocol_path(name));
     spans.extend(protocol.map(|protocol| protocol.span(0..0)));
 
-    if let Some(scenes) = decode_text_file(deck, SCENES_FILE).filter(|_| file != SCENES_FILE) {
+    if file != SCENES_FILE
+        && let Some(scenes) = decode_text_file(deck, SCENES_FILE)
+    {
         let mut sections = scene_sections(&scenes.text).into_iter();
         let scene = sections.find(|section| section.name == name);
         spans.extend(scene.map(|section| scenes.span(section.name_range)));

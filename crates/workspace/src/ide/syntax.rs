@@ -28,7 +28,10 @@ impl EnclosingBlocks {
 
         let role = node.and_then(role_name);
         let scope = match node {
-            Some(node) if role.is_some() => child_block_at(&node.children, item.clone(), offset).1,
+            Some(node) if role.is_some() => {
+                let (_, rule_or_register) = child_block_at(&node.children, item.clone(), offset);
+                rule_or_register
+            }
             _ => item.clone(),
         };
         EnclosingBlocks { item, role, scope }
@@ -122,10 +125,8 @@ mod tests {
 
     #[test]
     fn blocks_follow_the_outline_whatever_comments_lie_between() {
-        let (first, second) = (
-            "on a(x)\n# b\n        y = \n    ",
-            "on b()\n        y = 1\n",
-        );
+        let first = "on a(x)\n# b\n        y = \n    ";
+        let second = "on b()\n        y = 1\n";
         let role = format!("role  node\n\n    {first}{second}");
         let source = Source::new("p", format!("{role}goal g\n    node.y = 1\n"));
         let text = &source.text;

@@ -23,13 +23,13 @@ pub(super) fn complete_value_entry(
     source: &Arc<Source>,
     offset: usize,
 ) -> Option<Vec<(String, TextEdit)>> {
+    if file != SETTINGS_FILE {
+        return None;
+    }
     let text = &source.text;
     let lines = entry_lines(text);
     let has_cursor = |line: &&Range<usize>| (line.start..=line.end).contains(&offset);
-    let line = lines
-        .iter()
-        .find(has_cursor)
-        .filter(|_| file == SETTINGS_FILE)?;
+    let line = lines.iter().find(has_cursor)?;
     let before = &text[line.start..offset];
     if before.contains('#') {
         return Some(Vec::new());
@@ -53,14 +53,11 @@ pub(super) fn complete_value_entry(
         WordContext::Value | WordContext::AfterComma => ("\"", "\""),
         WordContext::NewKey => ("", " = "),
     };
-    let complete = |name: String| {
-        let edit = (
-            source.span(range.clone()),
-            format!("{prefix}{name}{suffix}"),
-        );
-        (name, edit)
-    };
-    Some(names.into_iter().map(complete).collect())
+    let completions = names.into_iter().map(|name| {
+        let written = format!("{prefix}{name}{suffix}");
+        (name, (source.span(range.clone()), written))
+    });
+    Some(completions.collect())
 }
 
 /// Returns the edit by which a word of `protocol` keeps its style under a new name. There is none
@@ -68,7 +65,8 @@ pub(super) fn complete_value_entry(
 pub(super) fn rename_value_entry(
     deck: &Inputs,
     protocol: &Source,
-    (old, new): (&str, &str),
+    old: &str,
+    new: &str,
 ) -> Option<TextEdit> {
     let source = decode_text_file(deck, SETTINGS_FILE)?;
     let text = &source.text;
@@ -77,7 +75,11 @@ pub(super) fn rename_value_entry(
         let mut keys = lines.iter().map(|line| key_of_line(text, line));
         keys.find(|key| text[key.clone()] == *name)
     };
-    let key = find_key(old).filter(|_| find_key(new).is_none())?;
+    let key = find_key(old)?;
+    if find_key(new).is_some() {
+        return None;
+    }
+
     let elsewhere = declared_words(deck, |other| other.path != protocol.path);
     (!elsewhere.contains(old)).then(|| (source.span(key), new.to_string()))
 }
@@ -98,7 +100,9 @@ fn declared_words(deck: &Inputs, is_selected: impl Fn(&Source) -> bool) -> BTree
 
 /// Returns the lines below the header `[value]`. The text need not be valid TOML.
 fn entry_lines(text: &str) -> Vec<Range<usize>> {
-    let (mut lines, mut start, mut is_inside) = (Vec::new(), 0, false);
+    let mut lines = Vec::new();
+    let mut start = 0;
+    let mut is_inside = false;
     for line in text.split('\n') {
         if let Some(header) = line.trim_start().strip_prefix('[') {
             is_inside = header.split(']').next().map(str::trim) == Some("value");

@@ -2,19 +2,14 @@
 
 use crate::deck_files::{
     CONTENT_FOLDER, SETTINGS_FILE, TEMPLATES_FOLDER, classify_file, is_dotfile_or_node_modules,
-    marks_deck,
+    marks_deck, split_folder_and_name,
 };
 use generator::archive::Files;
 
 /// Finds the deck in an archive, whether the author has packed the project or only its `content/`.
 /// Returns its files by their paths in a project, and the names of the files that are left out.
 pub fn split_project_and_omitted_files(archive: Files) -> (Files, Vec<String>) {
-    // If there are several decks, the outermost one with settings is meant.
-    let folders = archive.keys().filter_map(|path| {
-        let (folder, name) = path.split_at(path.rfind('/').map_or(0, |slash| slash + 1));
-        marks_deck(name).then_some((name != SETTINGS_FILE, folder.len(), folder))
-    });
-    let Some(deck_folder) = folders.min().map(|(.., folder)| folder.to_string()) else {
+    let Some(deck_folder) = find_deck_folder(&archive) else {
         return Default::default();
     };
     let (root, prefix) = match deck_folder.strip_suffix(CONTENT_FOLDER) {
@@ -22,17 +17,33 @@ pub fn split_project_and_omitted_files(archive: Files) -> (Files, Vec<String>) {
         None => (deck_folder.as_str(), CONTENT_FOLDER),
     };
 
-    let (mut project, mut omitted) = (Files::new(), Vec::new());
+    let mut project = Files::new();
+    let mut omitted = Vec::new();
     for (name, bytes) in archive {
         let relative = name.strip_prefix(root);
         let path = relative.map(|name| format!("{prefix}{name}"));
         match path.filter(|path| is_deck_or_template_path(path)) {
-            Some(path) => drop(project.insert(path, bytes)),
+            Some(path) => {
+                project.insert(path, bytes);
+            }
             None => omitted.extend(omitted_file_display_name(relative.unwrap_or(&name))),
         }
     }
     omitted.dedup();
     (project, omitted)
+}
+
+/// If there are several decks, the outermost one with settings is meant.
+fn find_deck_folder(archive: &Files) -> Option<String> {
+    let (folder, _) = archive
+        .keys()
+        .map(|path| split_folder_and_name(path))
+        .filter(|(_, name)| marks_deck(name))
+        .min_by_key(|&(folder, name)| {
+            let lacks_settings = name != SETTINGS_FILE;
+            (lacks_settings, folder.len(), folder)
+        })?;
+    Some(folder.to_string())
 }
 
 fn is_deck_or_template_path(path: &str) -> bool {

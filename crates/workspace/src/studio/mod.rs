@@ -216,19 +216,18 @@ impl Studio {
     /// Handles a request from the editor. The page saves the changed files afterwards, and reverts
     /// the edit if that fails.
     fn handle_editor_request(&mut self, body: &str) -> (StudioResponse, Files) {
-        let (mut files, mut removed) = (Files::new(), Vec::new());
-        let (history, mut old_files) = (self.workspace.history().clone(), Vec::new());
+        let mut files = Files::new();
+        let mut removed = Vec::new();
+        let history = self.workspace.history().clone();
+        let mut old_files = Vec::new();
         let collect_changes = &mut |changes: &[FileChange]| {
-            for FileChange {
-                name,
-                before,
-                after,
-            } in changes
-            {
-                old_files.push((name.clone(), before.clone()));
-                let path = format!("{CONTENT_FOLDER}{name}");
-                match after {
-                    Some(bytes) => drop(files.insert(path, bytes.clone())),
+            for change in changes {
+                old_files.push((change.name.clone(), change.before.clone()));
+                let path = format!("{CONTENT_FOLDER}{}", change.name);
+                match &change.after {
+                    Some(bytes) => {
+                        files.insert(path, bytes.clone());
+                    }
                     None => removed.push(path),
                 }
             }
@@ -239,14 +238,12 @@ impl Studio {
         let (response, needs_build) = workspace.handle_request(body.as_bytes(), collect_changes);
         self.last_edit = Some(RevertibleEdit { history, old_files });
         let body = serde_json::to_string(&response).expect("all keys are strings");
-        (
-            StudioResponse::Edit {
-                body,
-                removed,
-                needs_build,
-            },
-            files,
-        )
+        let response = StudioResponse::Edit {
+            body,
+            removed,
+            needs_build,
+        };
+        (response, files)
     }
 
     fn revert_last_edit(&mut self) {
