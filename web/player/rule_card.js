@@ -10,8 +10,19 @@ import { word } from "../words.js";
 import { Palette } from "./draw/palette.js";
 import { abbreviate } from "./simulation/trace.js";
 
+/** Shorter names get an equals sign, because `n 1` would not read as a name and a value. */
+const WORD_LENGTH_MIN = 3;
+
 /** @param {string} name */
 const withSpaces = (name) => name.replaceAll("_", "\u00a0");
+
+/**
+ * Fills the placeholders of a sentence with texts or elements.
+ * @type {(sentence: string, parts: Record<string, string | (Node | string)[]>)
+ *   => (Node | string)[]}
+ */
+const fillWithNodes = (sentence, parts) =>
+  `${sentence}`.split(/(\{\w+\})/).flatMap((part) => parts[part] ?? part);
 
 export class RuleCard {
   element = make("div", { class: "rule", dir: "ltr", tabindex: "0" });
@@ -60,9 +71,11 @@ export class RuleCard {
 
     group.className = isDone ? "traced" : "traced pending";
     this.#write(find("h2", group), this.#heading(event, trace, group));
-    for (const name of envelope ? findAll("var", group) : []) {
-      this.#write(name, [abbreviate(envelope?.from ?? null)]);
+    if (envelope) {
+      const sender = abbreviate(envelope.from ?? null);
+      for (const variable of findAll("var", group)) this.#write(variable, [sender]);
     }
+
     for (const rule of findAll(":scope > div", group)) this.#markRule(rule, trace);
     for (const line of trace.lines) {
       this.rows(role, line).forEach((row, nth) => this.#markRow(row, line, nth));
@@ -79,7 +92,7 @@ export class RuleCard {
     }
     this.#set(rule, "data-is", "ran");
     this.#set(rule, "hidden", null);
-    // That it does nothing is no statement, so no trace has it.
+    // The row that says that a rule does nothing is not a statement, so the trace lacks it.
     const idle = find(".idle", rule);
     if (idle) this.#set(idle, "data-is", "ran");
   }
@@ -89,10 +102,14 @@ export class RuleCard {
     if (isGuard && !holds) this.#set(row, "data-failed", "");
     const mark = marks[nth];
     if (!mark) return;
-    this.#set(row, "data-is", mark.holds === undefined ? "ran" : mark.holds ? "yes" : "no");
+
+    const isCondition = mark.holds !== undefined;
+    const verdict = mark.holds ? "yes" : "no";
+    this.#set(row, "data-is", isCondition ? verdict : "ran");
     if (!mark.note) return;
+
     const note = make("small", {}, mark.note);
-    if (mark.holds !== undefined) {
+    if (isCondition) {
       // Screen readers call ✕ a multiplication sign.
       const name = mark.holds ? word("rule_yes") : word("rule_no");
       const sign = make("span", { role: "img", "aria-label": name }, mark.note[0]);
@@ -106,38 +123,65 @@ export class RuleCard {
    * Says what has happened: `A2 gets accept(serial 1, request add 10) from P1`.
    * @type {(event: Happening, trace: Trace, group: HTMLElement) => (Node | string)[]}
    */
-  #heading({ me, envelope }, { tried, values }, group) {
-    const { program } = this.#scene;
-    const palette = new Palette(this.#scene);
-    const names = `${group.dataset.names}`.split(",");
-    const named = values.flatMap((value, nth) => {
-      const text = abbreviate(value);
-      const fill = typeof value === "string" && palette.fillOfValue(text);
-      // `n 1` would not read as a name and a value.
-      const sign = names[nth]?.length < 3 ? "=\u00a0" : "";
-      const name = `${nth ? ", " : "("}${names[nth]}\u00a0${sign}`;
-      const parts = [name, make("strong", fill ? { "data-fill": fill } : {}, text)];
-      return names[nth] ? parts : [];
+  #heading(event, trace, group) {
+    const { sentence, what } = this.#describeTrigger(event, trace, group);
+    return fillWithNodes(sentence, {
+      "{who}": abbreviate(event.me),
+      "{what}": what,
+      "{from}": abbreviate(event.envelope?.from ?? null),
     });
-    /** @param {string} name */
-    const call = (name) => [withSpaces(name), make("span", {}, ...named, named.length ? ")" : "")];
-
-    const { Message: message, Action: action } = me.rules[tried[0]].trigger;
-    let [sentence, what] = [word("rule_restarts"), call(action?.name ?? "")];
-    if (action) sentence = action.after ? word("rule_timer") : word("rule_does");
-    else if (message && message.message === program.crash) {
-      [sentence, what] = [word("rule_crash"), [abbreviate(values[0])]];
-    } else if (message) {
-      [sentence, what] = [word("rule_gets"), call(program.messages[message.message])];
-    }
-
-    /** @type {Record<string, string | (Node | string)[]>} */
-    const parts =
-      { "{who}": abbreviate(me), "{what}": what, "{from}": abbreviate(envelope?.from ?? null) };
-    return `${sentence}`.split(/(\{\w+\})/).flatMap((part) => parts[part] ?? part);
   }
 
-  /** @type {(element: Element, name: string, value: string | null) => void} */
+  /**
+   * Chooses the sentence for an action, a restart, a crash or a message, and its `{what}`.
+   * @type {(event: Happening, trace: Trace, group: HTMLElement)
+   *   => { sentence: string, what: (Node | string)[] }}
+   */
+  #describeTrigger({ me }, { tried, values }, group) {
+    const { program } = this.#scene;
+    const { Message: message, Action: action } = me.rules[tried[0]].trigger;
+    const parameters = `${group.dataset.names}`.split(",");
+    /** @param {string} name */
+    const call = (name) => [withSpaces(name), this.#drawArguments(parameters, values)];
+
+    if (action) {
+      const sentence = action.after ? word("rule_timer") : word("rule_does");
+      return { sentence, what: call(action.name) };
+    }
+    if (!message) return { sentence: word("rule_restarts"), what: call("") };
+    if (message.message === program.crash) {
+      const [crashed] = values;
+      return { sentence: word("rule_crash"), what: [abbreviate(crashed)] };
+    }
+    return { sentence: word("rule_gets"), what: call(program.messages[message.message]) };
+  }
+
+  /**
+   * Lists the values that have a name: `(serial 1, request add 10)`.
+   * @type {(names: string[], values: Trace["values"]) => HTMLElement}
+   */
+  #drawArguments(names, values) {
+    const parts = values.flatMap((value, nth) => {
+      const name = names[nth];
+      if (!name) return [];
+      const separator = nth ? ", " : "(";
+      const sign = name.length < WORD_LENGTH_MIN ? "=\u00a0" : "";
+      return [`${separator}${name}\u00a0${sign}`, this.#drawValue(value)];
+    });
+    return make("span", {}, ...parts, parts.length ? ")" : "");
+  }
+
+  /** A value, in the colour that it has in the picture. @param {Trace["values"][number]} value */
+  #drawValue(value) {
+    const text = abbreviate(value);
+    const fill = typeof value === "string" && new Palette(this.#scene).fillOfValue(text);
+    return make("strong", fill ? { "data-fill": fill } : {}, text);
+  }
+
+  /**
+   * Sets or removes an attribute, until the next call of `show`.
+   * @type {(element: Element, name: string, value: string | null) => void}
+   */
   #set(element, name, value) {
     /** @param {string | null} text */
     const set = (text) =>
@@ -147,7 +191,10 @@ export class RuleCard {
     set(value);
   }
 
-  /** @type {(element: Element, contents: (Node | string)[]) => void} */
+  /**
+   * Replaces the contents of an element, until the next call of `show`.
+   * @type {(element: Element, contents: (Node | string)[]) => void}
+   */
   #write(element, contents) {
     const old = [...element.childNodes];
     this.#undo.push(() => element.replaceChildren(...old));
