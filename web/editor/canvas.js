@@ -7,6 +7,9 @@
  * @import { SlideFrame } from "./frame.js"
  * @import { BoundField, Inputs } from "./inputs.js"
  * @import { Target } from "./types.js"
+ *
+ * @typedef {Record<"left" | "top" | "width" | "height" | "fontSize", number>} FieldLayout
+ *   in pixels of the slide, like all lengths here
  */
 import { make } from "../make.js";
 import { findSameLetter } from "./caret.js";
@@ -14,10 +17,23 @@ import { NEW_TITLE } from "./deck.js";
 
 export const SLIDE_WIDTH = 1280;
 const SLIDE_HEIGHT = 720;
-/** Where the fields are while there is no page to measure: left, top, width, height, font size. */
-const DEFAULTS = { title: [48, 37, 1184, 44, 37], text: [48, 100, 1184, 560, 32] };
+/** Where the fields are while there is no page to measure. */
+const DEFAULTS = {
+  title: { left: 48, top: 37, width: 1184, height: 44, fontSize: 37 },
+  text: { left: 48, top: 100, width: 1184, height: 560, fontSize: 32 },
+};
 /** The place for the title that a slide does not have: the margin above its text. */
-const UNTITLED = [40, 4, 160, 28, 21];
+const UNTITLED = { left: 40, top: 4, width: 160, height: 28, fontSize: 21 };
+/** The largest gap between the title and the field for the text. */
+const TITLE_GAP_MAX = 20;
+/** A growing field stays this far from the lower edge of the slide. */
+const BOTTOM_MARGIN = 8;
+/** Where the band for the text begins if images leave it no column. */
+const BAND_TOP = 600;
+/** The height of the line that stands for an image in a field. */
+const IMAGE_LINE_HEIGHT = 40;
+/** A smaller font is not copied from the slide. */
+const FONT_SIZE_MIN = 12;
 /** The text of a slide that has been imported from a PDF. */
 export const ONLY_A_PAGE = /^\s*!\[fill:[^\n]*\]\([^\n]*\.svg>?\)\s*$/;
 const COPIED_STYLES = [
@@ -53,7 +69,7 @@ export class Canvas {
   sheet = make("div", { class: "sheet" });
   #note = make("p", { class: "sheet-note" });
   /** The slide that has just been added, and is laid out for the text that it is about to get. */
-  #fresh = 0;
+  #addedKey = 0;
   /** Whether a tool of the panel has the place of the text. */
   isLent = false;
 
@@ -63,14 +79,14 @@ export class Canvas {
     this.frame = frame;
     this.inputs = inputs;
     /** @type {BoundField} */
-    this.title = inputs.rich(() => this.#keep(this.title, this.#titleTarget()), {
+    this.title = inputs.rich(() => this.#keepTarget(this.title, this.#titleTarget()), {
       format: "line",
       label: "Title",
       placeholder: "Title",
       onEnter: () => this.text.field.focus("end"),
     });
     /** @type {BoundField} */
-    this.text = inputs.rich(() => this.#keep(this.text, this.#textTarget()), {
+    this.text = inputs.rich(() => this.#keepTarget(this.text, this.#textTarget()), {
       format: "block",
       label: "Text",
     });
@@ -79,30 +95,13 @@ export class Canvas {
     this.sheet.append(this.title.box, this.text.box, frame.element, this.#note);
     this.element.append(make("div", { class: "paper" }, this.sheet));
 
-    new ResizeObserver(
-      ([
-        {
-          contentRect: { width, height },
-        },
-      ]) => {
-        const scale = Math.min(width / SLIDE_WIDTH, height / SLIDE_HEIGHT);
-        this.element.style.setProperty("--scale", `${scale}`);
-      },
-    ).observe(this.element);
+    new ResizeObserver(([entry]) => this.#scaleToFit(entry.contentRect)).observe(this.element);
     for (const name of ["focusin", "focusout"]) {
       this.sheet.addEventListener(name, () => setTimeout(() => this.draw()));
     }
     this.text.box.addEventListener("mousedown", (event) => this.#pointAtLetter(event), true);
     frame.addEventListener("press", (event) => {
-      const { target } = /** @type {CustomEvent} */ (event).detail;
-      // Images are changed where they are written, and so is a text that there is room for.
-      if (target.closest(".plain main") && !target.closest(".controls") && !this.isPdfPage)
-        this.text.field.focus("end");
-      if (target.matches(".plain main img") && !this.isPdfPage) {
-        // The settings appear beside the image in the field, which must be in its place first.
-        this.draw();
-        this.text.field.editImage(target.alt);
-      }
+      this.#editPressed(/** @type {CustomEvent} */ (event).detail.target);
     });
     frame.addEventListener("update", () => this.draw());
     deck.follow(() => this.draw());
@@ -111,7 +110,7 @@ export class Canvas {
   /** Adds a slide, and puts the cursor in its title. */
   addSlide() {
     this.deck.addSlide();
-    this.#fresh = this.deck.selected;
+    this.#addedKey = this.deck.selected;
     this.title.field.focus("all");
   }
 
@@ -121,9 +120,8 @@ export class Canvas {
     const target = this.title?.target();
     const isTyped =
       target?.kind === "cell" && target.slide === slide?.key && this.title.field.hasFocus();
-    return (
-      !!slide && slide === slides.find(({ hidden }) => !hidden) && !slide.cells.title && !isTyped
-    );
+    const firstShown = slides.find(({ hidden }) => !hidden);
+    return !!slide && slide === firstShown && !slide.cells.title && !isTyped;
   }
 
   /** Whether the slide is a page of a PDF. It has no fields, because they would cover it. */
@@ -134,11 +132,56 @@ export class Canvas {
     return ONLY_A_PAGE.test(this.deck.slide?.cells.subtitle ?? "");
   }
 
+  draw() {
+    const { title, text } = this;
+    const { slide } = this.deck;
+    const page = slide?.page ? this.frame.document : undefined;
+    title.sync();
+    text.sync();
+    this.#note.textContent = slide?.hidden ? "This slide is hidden. Readers do not see it." : "";
+    if (this.#addedKey !== slide?.key) this.#addedKey = 0;
+    if (page) {
+      this.#makeRoomForText(page);
+      this.#copyTheme(page);
+    }
+
+    const heading = page?.querySelector("main > h1");
+    const body = page?.querySelector(this.isCover ? ".lead" : "[role=status]");
+    this.#placeTitle(heading);
+    this.#place(text, body, DEFAULTS.text);
+    text.field.setPlaceholder(this.#textPlaceholder());
+
+    const hasImages = !!page?.querySelector(".plain :is(.images, .backdrop)");
+    text.box.classList.toggle("beside", hasImages);
+    if (!heading || !body || !page?.body.matches(".plain")) return;
+    if (hasImages) this.#placeBesideImages(page);
+    else this.#placeBelowTitle(page, heading, body);
+  }
+
+  /** @param {DOMRectReadOnly} room */
+  #scaleToFit({ width, height }) {
+    const scale = Math.min(width / SLIDE_WIDTH, height / SLIDE_HEIGHT);
+    this.element.style.setProperty("--scale", `${scale}`);
+  }
+
+  /** Text and images of a plain slide are edited in the text's field. @param {Element} pressed */
+  #editPressed(pressed) {
+    if (this.isPdfPage) return;
+    if (pressed.closest(".plain main") && !pressed.closest(".controls")) {
+      this.text.field.focus("end");
+    }
+    if (pressed.matches(".plain main img")) {
+      // The settings appear beside the image in the field, which must be in its place first.
+      this.draw();
+      this.text.field.editImage(/** @type {HTMLImageElement} */ (pressed).alt);
+    }
+  }
+
   /**
    * A field stays with its text while it has the focus, even if the slide shows another one now.
    * @type {(bound: BoundField | undefined, next: Target | undefined) => Target | undefined}
    */
-  #keep(bound, next) {
+  #keepTarget(bound, next) {
     const old = bound?.target();
     const isSameSlide = old && "slide" in old && old.slide === this.deck.selected;
     return isSameSlide && bound?.field.hasFocus() ? old : next;
@@ -150,21 +193,23 @@ export class Canvas {
     if (!slide || this.isPdfPage) return undefined;
     if (this.isCover) return { kind: "setting", key: "title" };
     const asks = slide.cells.question && this.frame.document?.querySelector(".asks:not(.answered)");
-    const column = asks ? "question" : slide.cells.headline ? "headline" : "title";
+    let column = "title";
+    if (asks) column = "question";
+    else if (slide.cells.headline) column = "headline";
     return { kind: "cell", slide: slide.key, column };
   }
 
   /** @returns {Target | undefined} */
   #textTarget() {
-    const {
-      deck: { slide, current },
-      frame,
-    } = this;
+    const { frame } = this;
+    const { slide, current } = this.deck;
     if (!slide || this.isLent || this.isPdfPage) return undefined;
     if (this.isCover) return { kind: "setting", key: "description" };
+
     const { beat } = frame;
     const sentence = current?.texts.find((text) => text.beat === beat);
     if (sentence) return { kind: "field", slide: slide.key, label: sentence.called, nth: 0 };
+
     // During a run, the protocol speaks there.
     const status = slide.scene ? frame.document?.querySelector("[role=status]") : undefined;
     const hasBegun = frame.document?.querySelector(".stage.begun, main[data-answered=true]");
@@ -172,54 +217,45 @@ export class Canvas {
     return isRunning ? undefined : { kind: "cell", slide: slide.key, column: "subtitle" };
   }
 
-  draw() {
-    const {
-      deck: { slide },
-      title,
-      text,
-    } = this;
-    const page = slide?.page ? this.frame.document : undefined;
-    title.sync();
-    text.sync();
-    this.#note.textContent = slide?.hidden ? "This slide is hidden. Readers do not see it." : "";
-    if (this.#fresh !== slide?.key) this.#fresh = 0;
-    // Without a text, a title stands in the middle of the slide. The first one stays there.
-    const expectsText = this.#fresh || text.field.hasFocus() || slide?.cells.title === NEW_TITLE;
-    if (expectsText && !slide?.cells.subtitle && !page?.body.matches(".text-cover"))
-      page?.body.classList.remove("opens");
+  /**
+   * Without a text, a title stands in the middle of the slide. It moves up when a text is expected,
+   * except on the cover.
+   * @param {Document} page
+   */
+  #makeRoomForText({ body }) {
+    const cells = this.deck.slide?.cells;
+    const expectsText = this.#addedKey || this.text.field.hasFocus() || cells?.title === NEW_TITLE;
+    if (expectsText && !cells?.subtitle && !body.matches(".text-cover")) {
+      body.classList.remove("opens");
+    }
+  }
 
-    if (page) this.#copyTheme(page);
-    const heading = page?.querySelector("main > h1");
-    const body = page?.querySelector(this.isCover ? ".lead" : "[role=status]");
-    this.#placeTitle(heading);
-    this.#place(text, body, DEFAULTS.text);
+  #textPlaceholder() {
+    if (this.isCover) return "What the lesson is about";
+    return this.deck.slide?.scene ? "Add a sentence" : "Add text, or drop an image";
+  }
 
-    text.field.setPlaceholder(
-      this.isCover
-        ? "What the lesson is about"
-        : slide?.scene
-          ? "Add a sentence"
-          : "Add text, or drop an image",
-    );
-    const hasImages = !!page?.querySelector(".plain :is(.images, .backdrop)");
-    text.box.classList.toggle("beside", hasImages);
-    if (!heading || !body || !page?.body.matches(".plain")) return;
-    if (hasImages) return this.#placeBesideImages(page);
-    // The text has all the room below the title, and its field starts where it does.
-    const start = body.getBoundingClientRect().top;
-    const top = Math.min(start, heading.getBoundingClientRect().bottom + 20);
+  /**
+   * The text has all the room below the title, and its field starts where it does.
+   * @type {(page: Document, heading: Element, body: Element) => void}
+   */
+  #placeBelowTitle(page, heading, body) {
+    const { style } = this.text.box;
+    const hasText = !!this.deck.slide?.cells.subtitle;
+    const title = heading.getBoundingClientRect();
+    const textTop = body.getBoundingClientRect().top;
+    const top = Math.min(textTop, title.bottom + TITLE_GAP_MAX);
     const bottom = page.querySelector(".controls")?.getBoundingClientRect().top ?? SLIDE_HEIGHT;
-    const { left, width } = heading.getBoundingClientRect();
-    Object.assign(text.box.style, {
-      left: `${left}px`,
+    Object.assign(style, {
+      left: `${title.left}px`,
       top: `${top}px`,
-      width: `${width}px`,
+      width: `${title.width}px`,
       maxHeight: "",
       minHeight: "",
-      paddingTop: slide?.cells.subtitle ? `${start - top}px` : "",
+      paddingTop: hasText ? `${textTop - top}px` : "",
       height: `${Math.min(bottom, SLIDE_HEIGHT) - top}px`,
     });
-    if (!slide?.cells.subtitle) text.box.style.fontSize = `${DEFAULTS.text[4]}px`;
+    if (!hasText) style.fontSize = `${DEFAULTS.text.fontSize}px`;
   }
 
   /** @param {Element | null | undefined} heading */
@@ -235,9 +271,15 @@ export class Canvas {
     field.setPlaceholder(isUntitled ? "Add a title" : "Title");
     if (!isUntitled) return;
 
-    const [left, top, width, height, fontSize] = UNTITLED.map((length) => `${length}px`);
-    Object.assign(box.style, { left, top, fontSize, minHeight: height, lineHeight: height });
-    box.style.width = field.hasFocus() ? `${DEFAULTS.title[2]}px` : width;
+    const { width } = field.hasFocus() ? DEFAULTS.title : UNTITLED;
+    Object.assign(box.style, {
+      left: `${UNTITLED.left}px`,
+      top: `${UNTITLED.top}px`,
+      fontSize: `${UNTITLED.fontSize}px`,
+      minHeight: `${UNTITLED.height}px`,
+      lineHeight: `${UNTITLED.height}px`,
+      width: `${width}px`,
+    });
   }
 
   /**
@@ -249,15 +291,17 @@ export class Canvas {
     const room = /** @type {Element} */ (page.querySelector(".under")).getBoundingClientRect();
     const isFilled = !page.querySelector(".images");
     const isAlone = isFilled || page.querySelector("main")?.dataset.room === "alone";
-    const [left, , width] = isAlone ? DEFAULTS.text : [room.left, 0, room.width];
+    const { left, width } = isAlone ? DEFAULTS.text : room;
+
     let top = parseFloat(style.top);
     // Above the text on a filled slide, the field has a line with the image.
-    if (isAlone) top = isFilled ? Math.min(600, top - 40) : 600;
+    if (isFilled) top = Math.min(BAND_TOP, top - IMAGE_LINE_HEIGHT);
+    else if (isAlone) top = BAND_TOP;
     Object.assign(style, {
       left: `${left}px`,
       width: `${width}px`,
       top: `${top}px`,
-      maxHeight: `${SLIDE_HEIGHT - top - 8}px`,
+      maxHeight: `${SLIDE_HEIGHT - top - BOTTOM_MARGIN}px`,
     });
   }
 
@@ -267,12 +311,13 @@ export class Canvas {
    * @param {MouseEvent} event
    */
   #pointAtLetter(event) {
-    const [page, { box, field }] = [this.frame.document, this.text];
+    const page = this.frame.document;
+    const { box, field } = this.text;
     if (box.classList.contains("shown") || !page || event.button) return;
+
     const { left, top, width } = this.sheet.getBoundingClientRect();
-    const [x, y] = [event.clientX - left, event.clientY - top].map(
-      (it) => (it * SLIDE_WIDTH) / width,
-    );
+    const x = ((event.clientX - left) * SLIDE_WIDTH) / width;
+    const y = ((event.clientY - top) * SLIDE_WIDTH) / width;
     const offset = findSameLetter(page, x, y, field.element);
     if (!offset) return;
     event.preventDefault();
@@ -286,34 +331,33 @@ export class Canvas {
     for (const name of COPIED_COLOURS) {
       this.sheet.style.setProperty(name, root.getPropertyValue(name));
     }
-    const rules = [...page.styleSheets].flatMap((it) => [...it.cssRules]);
-    const faces = rules.filter((it) => it.constructor.name === "CSSFontFaceRule");
-    const css = faces.map((it) => it.cssText).join("");
+    const rules = [...page.styleSheets].flatMap((sheet) => [...sheet.cssRules]);
+    const faces = rules.filter((rule) => rule.constructor.name === "CSSFontFaceRule");
+    const css = faces.map((rule) => rule.cssText).join("");
     if (this.#fonts.textContent !== css) this.#fonts.textContent = css;
   }
 
   /**
    * Puts a field on top of an element of the slide, in its font.
-   * @type {(bound: BoundField, element: Element | null | undefined, fallback: number[]) => void}
+   * @type {(bound: BoundField, element: Element | null | undefined, fallback: FieldLayout) => void}
    */
   #place({ box, field, target }, element, fallback) {
     const place = target();
-    const isBehind =
-      !element ||
-      (!!place && !!this.inputs.drafts.find(place)) ||
-      (box.classList.contains("shown") && (this.frame.isLoading || this.deck.nEdits > 0));
+    const hasDraft = !!place && !!this.inputs.drafts.find(place);
+    const isUpdating = this.frame.isLoading || this.deck.nEdits > 0;
+    const isSlideOutdated = !element || hasDraft || (box.classList.contains("shown") && isUpdating);
     box.hidden = !place;
-    box.classList.toggle("shown", field.hasFocus() || isBehind);
+    box.classList.toggle("shown", field.hasFocus() || isSlideOutdated);
 
-    const rect = element?.getBoundingClientRect();
-    const [left, top, width, height] = rect ? [rect.x, rect.y, rect.width, rect.height] : fallback;
+    const { left, top, width, height } = element?.getBoundingClientRect() ?? fallback;
     const style = element && getComputedStyle(element);
-    for (const name of COPIED_STYLES)
+    for (const name of COPIED_STYLES) {
       box.style.setProperty(name, style?.getPropertyValue(name) ?? "");
+    }
     // A text without letters, such as an empty table, has no size on the slide.
-    if (!style || parseFloat(style.fontSize) < 12) {
+    if (!style || parseFloat(style.fontSize) < FONT_SIZE_MIN) {
       box.style.lineHeight = "";
-      box.style.fontSize = `${fallback[4]}px`;
+      box.style.fontSize = `${fallback.fontSize}px`;
     }
     Object.assign(box.style, {
       left: `${left}px`,
@@ -321,7 +365,7 @@ export class Canvas {
       width: `${width}px`,
       height: "",
       minHeight: `${height}px`,
-      maxHeight: `${SLIDE_HEIGHT - top - 8}px`,
+      maxHeight: `${SLIDE_HEIGHT - top - BOTTOM_MARGIN}px`,
     });
   }
 }

@@ -4,11 +4,21 @@
  *
  * @import { ViolationSearch } from "../api.js"
  * @import { Editor } from "./types.js"
+ *
+ * @typedef {object} LeftOutPart a range within one line of a protocol
+ * @property {number} from
+ * @property {number} to
+ * @property {boolean} isBelow whether it only goes along with a line above it
+ *
+ * @typedef {{ indent: number, isIf: boolean }} Block a line that takes those below it along
  */
 import { make } from "../make.js";
 import { button, hint, redrawer, toast } from "./widgets.js";
 
-/** @param {string} line */
+/** The titles that `crates/workspace/src/edit/leave_out.rs` and `putBack` write. */
+const GENERATED_TITLE = /^Without (`.*`|some lines)$/;
+
+/** A line without its comment and the contents of its strings. @param {string} line */
 const codeOf = (line) => line.replace(/"[^"]*"/g, '""').replace(/#.*/, "");
 /** @param {string} line */
 const indentOf = (line) => line.search(/\S/);
@@ -23,52 +33,55 @@ export const labelsLeftOut = ({ deck }) =>
  * The parts of a protocol that these labels leave out, as offsets. A line takes those below it
  * along, and an `if` its `else`. Of a register, only `durable` goes, and of the first line of a
  * rule only the guard, if it has one.
- * @type {(text: string, labels: string[]) => { from: number, to: number, isBelow: boolean }[]}
+ * @type {(text: string, labels: string[]) => LeftOutPart[]}
  */
 export function findLeftOut(text, labels) {
-  let [start, block] = [0, { indent: Infinity, isIf: false }];
-  return text.split("\n").flatMap((line) => {
-    const [offset, indent, code] = [start, indentOf(line), codeOf(line)];
-    start += line.length + 1;
-    if (!code.trim()) return [];
-    const isElse = block.isIf && indent === block.indent && /^\s*else\b/.test(code);
-    if (indent > block.indent || isElse) {
-      return { from: offset + indent, to: offset + line.length, isBelow: true };
+  /** @type {LeftOutPart[]} */
+  const parts = [];
+  /** @type {Block | undefined} */
+  let block;
+  let nextOffset = 0;
+  for (const line of text.split("\n")) {
+    const offset = nextOffset;
+    nextOffset += line.length + 1;
+    const code = codeOf(line);
+    if (!code.trim()) continue;
+
+    const indent = indentOf(line);
+    if (block && continuesBlock(block, indent, code)) {
+      parts.push({ from: offset + indent, to: offset + line.length, isBelow: true });
+      continue;
     }
 
-    block = { indent: Infinity, isIf: false };
-    if (!labels.includes(`${labelOf(line)}`)) return [];
-    const part = /^\s*(?:on|action) .*?\b(when .*?)\s*@/.exec(line) ?? /\b(durable)\b/.exec(code);
-    if (part) {
-      const from = offset + line.indexOf(part[1]);
-      return { from, to: from + part[1].length, isBelow: false };
+    block = undefined;
+    const label = `${labelOf(line)}`;
+    if (!labels.includes(label)) continue;
+
+    const modifier = findModifier(line);
+    if (modifier) {
+      const from = offset + line.indexOf(modifier);
+      parts.push({ from, to: from + modifier.length, isBelow: false });
+    } else {
+      block = { indent, isIf: /^\s*(else )?if\b/.test(code) };
+      const beforeLabel = line.slice(0, line.lastIndexOf(`@${label}`)).trimEnd();
+      parts.push({ from: offset + indent, to: offset + beforeLabel.length, isBelow: false });
     }
-    block = { indent, isIf: /^\s*(else )?if\b/.test(code) };
-    const end = line.slice(0, line.lastIndexOf(`@${labelOf(line)}`)).trimEnd().length;
-    return { from: offset + indent, to: offset + end, isBelow: false };
-  });
+  }
+  return parts;
 }
 
 /** @type {(editor: Editor, line: number) => Promise<void>} */
 export async function leaveOut(editor, line) {
   const { deck } = editor;
-  const [key, nSlides] = [deck.selected, deck.slides.length];
-  const then = () => {
+  const key = deck.selected;
+  const nSlides = deck.slides.length;
+  const showCopy = () => {
     if (deck.slides.length === nSlides) return;
     deck.selectAfter(key);
     toast("That slide keeps its story. This copy of it plays without the line.");
   };
-  await deck.edit(({ page }) => ({ do: "leave_out", page: `${page}`, line }), { then });
+  await deck.edit(({ page }) => ({ do: "leave_out", page: `${page}`, line }), { then: showCopy });
 }
-
-/** @type {(scene: string | null, values: object) => any} */
-const setKeys = (scene, values) => ({
-  do: "set_keys",
-  keys: Object.entries(values).map(([key, value]) => [["scene", `${scene}`, key], value]),
-});
-
-/** The titles that `crates/workspace/src/edit/leave_out.rs` and `putBack` write. */
-const GENERATED_TITLE = /^Without (`.*`|some lines)$/;
 
 /** @type {(editor: Editor, labels: string[]) => Promise<boolean>} */
 export async function putBack(editor, labels) {
@@ -77,16 +90,90 @@ export async function putBack(editor, labels) {
   /** @type {string[]} */
   let others = [];
   const isBack = await deck.edit(({ scene }) => {
-    others = labelsLeftOut(editor).filter((it) => !labels.includes(it));
+    others = labelsLeftOut(editor).filter((label) => !labels.includes(label));
     // The run that Synod has found may no longer exist.
     return setKeys(scene, { without: others.length ? others : null, find: null });
   }, options);
-  await deck.edit(({ cells: { title: before = "" } }) => {
+
+  await deck.edit(({ cells }) => {
+    const before = cells.title ?? "";
     if (!isBack || !GENERATED_TITLE.test(before)) return undefined;
     const text = others.length ? "Without some lines" : "With every line";
     return { do: "set_cell", column: "title", before, text };
   }, options);
   return isBack;
+}
+
+/**
+ * Makes the box that says what breaks without the lines that the selected slide lacks.
+ * @param {Editor} editor
+ */
+export function makeLeftOutBox(editor) {
+  const { deck } = editor;
+  const element = make("div", { class: "left-out", role: "status" });
+  const redraw = redrawer(element);
+  /** The last search and its subject. @type {{ about: string, outcome?: ViolationSearch }} */
+  let search = { about: "" };
+
+  /** @param {string} about */
+  const start = (about) => {
+    search = { about };
+    const own = search;
+    deck.enqueue(async () => {
+      const { slide } = deck;
+      if (search !== own || !slide) return;
+      const response = await deck.ask({ do: "violation", slide: slide.id, page: `${slide.page}` });
+      own.outcome = response.outcome ?? { is: "failed", why: "the lesson has errors" };
+      deck.changed();
+    });
+  };
+
+  /** @param {string} text the saved protocol */
+  const draw = (text) => {
+    // Until the details of the slide are there, the box stays as it is.
+    if (!deck.current) return;
+    const labels = labelsLeftOut(editor);
+    element.hidden = !labels.length;
+    if (element.hidden) return;
+
+    const setup = ["cast", "limits", "start", "with"].map((key) => deck.sceneKey(key)?.value);
+    const about = JSON.stringify([deck.selected, labels, text, setup]);
+    if (about !== search.about && !deck.nEdits) start(about);
+    const outcome = about === search.about ? search.outcome : undefined;
+
+    // These keys decide which step is offered next.
+    const areUnset = ["find", "story", "dare"].map((key) => !deck.sceneKey(key)?.value);
+    redraw([about, outcome, areUnset], () => drawOutcome(editor, text, labels, outcome));
+  };
+  return { element, draw };
+}
+
+/** @type {(block: Block, indent: number, code: string) => boolean} */
+function continuesBlock(block, indent, code) {
+  const isElse = block.isIf && indent === block.indent && /^\s*else\b/.test(code);
+  return indent > block.indent || isElse;
+}
+
+/** The guard or the `durable` that goes while the rest of its line stays. @param {string} line */
+function findModifier(line) {
+  const guard = /^\s*(?:on|action) .*?\b(when .*?)\s*@/.exec(line)?.[1];
+  return guard ?? /\bdurable\b/.exec(codeOf(line))?.[0];
+}
+
+/** @type {(editor: Editor, text: string, labels: string[], outcome?: ViolationSearch) => Node[]} */
+function drawOutcome(editor, text, labels, outcome) {
+  const isOneLine = findLeftOut(text, labels).filter(({ isBelow }) => !isBelow).length < 2;
+  const without = isOneLine ? "Without this line" : "Without these lines";
+  const verdict = outcome ? describe(outcome, without) : "Searching…";
+
+  const actions = outcome ? offerNextStep(editor, outcome) : [];
+  const backLabel = isOneLine ? "Put it back" : "Put them back";
+  actions.push(button(backLabel, () => putBack(editor, labels), { class: "outlined" }));
+  return [
+    make("p", { class: outcome?.is ?? "" }, verdict),
+    ...describeLinesBelow(text, labels),
+    make("div", { class: "actions" }, ...actions),
+  ];
 }
 
 /** @type {(editor: Editor, claim: string, faults: string[] | null) => void} */
@@ -135,56 +222,8 @@ function describeLinesBelow(text, labels) {
   return [hint(isIf ? goes + advice : goes)];
 }
 
-/**
- * Makes the box that says what breaks without the lines that the selected slide lacks.
- * @param {Editor} editor
- */
-export function makeLeftOutBox(editor) {
-  const { deck } = editor;
-  const element = make("div", { class: "left-out", role: "status" });
-  const redraw = redrawer(element);
-  /** The last search and its subject. @type {{ about: string, outcome?: ViolationSearch }} */
-  let search = { about: "" };
-
-  /** @param {string} about */
-  const start = (about) => {
-    const own = (search = /** @type {typeof search} */ ({ about }));
-    deck.enqueue(async () => {
-      const { slide } = deck;
-      if (search !== own || !slide) return;
-      const response = await deck.ask({ do: "violation", slide: slide.id, page: `${slide.page}` });
-      own.outcome = response.outcome ?? { is: "failed", why: "the lesson has errors" };
-      deck.changed();
-    });
-  };
-
-  /** @param {string} text the saved protocol */
-  const draw = (text) => {
-    // Until the details of the slide are there, the box stays as it is.
-    if (!deck.current) return;
-    const labels = labelsLeftOut(editor);
-    element.hidden = !labels.length;
-    if (element.hidden) return;
-
-    const setup = ["cast", "limits", "start", "with"].map((it) => deck.sceneKey(it)?.value);
-    const about = JSON.stringify([deck.selected, labels, text, setup]);
-    if (about !== search.about && !deck.nEdits) start(about);
-    const outcome = about === search.about ? search.outcome : undefined;
-
-    const keys = ["find", "story", "dare"].map((it) => !deck.sceneKey(it)?.value);
-    redraw([about, outcome, keys], () => {
-      const isOne = findLeftOut(text, labels).filter(({ isBelow }) => !isBelow).length < 2;
-      const without = isOne ? "Without this line" : "Without these lines";
-      const back = button(isOne ? "Put it back" : "Put them back", () => putBack(editor, labels), {
-        class: "outlined",
-      });
-      const verdict = outcome ? describe(outcome, without) : "Searching…";
-      return [
-        make("p", { class: outcome?.is ?? "" }, verdict),
-        ...describeLinesBelow(text, labels),
-        make("div", { class: "actions" }, ...(outcome ? offerNextStep(editor, outcome) : []), back),
-      ];
-    });
-  };
-  return { element, draw };
-}
+/** @type {(scene: string | null, values: object) => any} */
+const setKeys = (scene, values) => ({
+  do: "set_keys",
+  keys: Object.entries(values).map(([key, value]) => [["scene", `${scene}`, key], value]),
+});

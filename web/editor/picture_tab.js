@@ -32,6 +32,8 @@ export function makePictureTab(editor) {
   const redraw = redrawer(element);
   /** A diagram that has been chosen, but lacks the settings without which it cannot be saved. */
   let chosen = "";
+  /** The key of the slide whose controls are shown. */
+  let drawnKey = 0;
 
   const draw = () => {
     const { slide, current } = deck;
@@ -42,14 +44,16 @@ export function makePictureTab(editor) {
       document.activeElement?.matches("textarea, input:not([type=checkbox])");
     if (!current || (isTyping && drawnKey === slide.key)) return;
     drawnKey = slide.key;
+
     const saved = VIEW_KEYS.find((name) => deck.sceneKey(name)?.value);
-    const view = chosen || (saved === "picture" ? `${deck.sceneKey(saved)?.value}` : (saved ?? ""));
+    // A diagram has a key of its own. The other views are values of the key `picture`.
+    const savedView = saved === "picture" ? `${deck.sceneKey(saved)?.value}` : saved;
+    const view = chosen || savedView || "";
     if (chosen === saved) chosen = "";
 
     const controls = current.form.map(({ path, control }) => [path, control]);
     redraw([slide.key, view, controls], () => drawForm(editor, current.form, view, choose));
   };
-  let drawnKey = 0;
 
   /** @param {string} view */
   const choose = (view) => {
@@ -59,13 +63,12 @@ export function makePictureTab(editor) {
     }
     chosen = VIEW_KEYS.includes(view) ? view : "";
     if (chosen) return draw();
-    const keys = VIEW_KEYS.map(
-      (name) =>
-        /** @type {[string[], unknown]} */ ([
-          ["scene", scene, name],
-          (name === "picture" && view) || null,
-        ]),
-    );
+
+    /** @type {[path: string[], value: string | null][]} */
+    const keys = VIEW_KEYS.map((name) => {
+      const value = name === "picture" && view ? view : null;
+      return [["scene", scene, name], value];
+    });
     deck.edit(() => ({ do: "set_keys", keys }));
   };
   return { element, draw, close: () => (chosen = "") };
@@ -76,79 +79,100 @@ export function makePictureTab(editor) {
  */
 function drawForm(editor, form, view, choose) {
   const { protocol } = editor.deck.slide ?? {};
-  const left = new Set(form.filter(({ path, group }) => path[0] === "scene" && group !== "story"));
-  /** @param {string[]} names */
-  const take = (names) =>
-    [...left].filter((key) => names.includes(key.path[2]) && left.delete(key));
-  /** @param {string[]} names */
-  const controls = (...names) => take(names).map((key) => makeKeyControl(editor, key));
-
-  if (form.some(({ path }) => path[2] === "rules")) {
-    return [section("Figure", ...controls("rules"), ...controls("bookkeeping"))];
+  const keys = new RemainingKeys(editor, form);
+  if (form.some((key) => nameOf(key) === "rules")) {
+    return [section("Figure", ...keys.draw("rules", "bookkeeping"))];
   }
 
-  const views = protocol ? VIEWS : VIEWS.filter(([name]) => !name || name === "cards");
-  const diagram = take(VIEW_KEYS).filter(({ path }) => path[2] === view);
-  const values = form.filter(({ path }) => path[0] === "value");
+  const parts = [section("Who takes part", ...keys.draw("cast"), ...drawLooks(editor, form))];
+  if (protocol) parts.push(section("What can happen", ...keys.draw("drive", "faults")));
+  else parts.push(section("What the picture shows", ...keys.drawInFormOrder(STILL_KEYS)));
 
+  const views = protocol ? VIEWS : VIEWS.filter(([name]) => !name || name === "cards");
+  const menu = labelled("Kind of picture", select(views, view, choose));
+  const diagramKeys = keys.take(VIEW_KEYS).filter((key) => nameOf(key) === view);
+  parts.push(section("View", menu, ...drawControls(editor, diagramKeys), ...keys.draw("code")));
+
+  if (protocol) {
+    parts.push(fold("Lines left out", ...keys.draw("without", "switches", "with")));
+    parts.push(fold("Numbers", ...keys.draw("numbers", "limits")));
+  }
+
+  const shownValues = keys.drawInFormOrder(["show", "fill"]);
+  parts.push(fold("Values and colours", ...shownValues, ...drawColours(editor, form)));
+  parts.push(fold("What stands out", ...keys.draw("outline", "hide", "refusals", "callouts")));
+
+  // The tab *Story* shows this key as part of a game.
+  keys.take(["waits"]);
+  parts.push(fold("More about the picture", ...keys.drawRest()));
+  return parts;
+}
+
+/** The keys of the scene that no section has taken yet, so that none is shown twice. */
+class RemainingKeys {
+  #editor;
+  #keys;
+
+  /** @param {Editor} editor @param {FormKey[]} form */
+  constructor(editor, form) {
+    this.#editor = editor;
+    this.#keys = keysOfTable(form, "scene").filter(({ group }) => group !== "story");
+  }
+
+  /** Removes the keys with these names, and returns them. @param {string[]} names */
+  take(names) {
+    const taken = this.#keys.filter((key) => names.includes(nameOf(key)));
+    this.#keys = this.#keys.filter((key) => !taken.includes(key));
+    return taken;
+  }
+
+  /** Takes keys, and draws them in the order given. @param {string[]} names */
+  draw(...names) {
+    return drawControls(this.#editor, names.flatMap((name) => this.take([name])));
+  }
+
+  /** Takes keys, and draws them in the order of the server's form. @param {string[]} names */
+  drawInFormOrder(names) {
+    return drawControls(this.#editor, this.take(names));
+  }
+
+  drawRest() {
+    return drawControls(this.#editor, this.#keys);
+  }
+}
+
+/** @type {(form: FormKey[], table: "scene" | "role" | "value") => FormKey[]} */
+const keysOfTable = (form, table) => form.filter(({ path }) => path[0] === table);
+
+/** The `cast` of `scene.vote.cast`. @param {FormKey} key */
+const nameOf = ({ path }) => path[2];
+
+/** The `voter` of `role.voter.shape`. @param {FormKey} key */
+const roleOf = ({ path }) => path[1];
+
+/** @type {(editor: Editor, keys: FormKey[]) => Node[]} */
+const drawControls = (editor, keys) => keys.map((key) => makeKeyControl(editor, key));
+
+/** @type {(editor: Editor, form: FormKey[]) => HTMLElement[]} */
+function drawColours(editor, form) {
+  const keys = keysOfTable(form, "value");
+  if (!keys.length) return [];
   return [
-    section("Who takes part", ...controls("cast"), ...drawLooks(editor, form)),
-    protocol
-      ? section("What can happen", ...controls("drive"), ...controls("faults"))
-      : section("What the picture shows", ...controls(...STILL_KEYS)),
-    section(
-      "View",
-      labelled("Kind of picture", select(views, view, choose)),
-      ...diagram.map((key) => makeKeyControl(editor, key)),
-      ...controls("code"),
-    ),
-    ...(protocol
-      ? [
-          fold(
-            "Lines left out",
-            ...controls("without"),
-            ...controls("switches"),
-            ...controls("with"),
-          ),
-          fold("Numbers", ...controls("numbers"), ...controls("limits")),
-        ]
-      : []),
-    fold(
-      "Values and colours",
-      ...controls("show", "fill"),
-      ...(values.length
-        ? [
-            hint("A value has the same colour on all slides."),
-            make("div", { class: "fields" }, ...values.map((key) => makeKeyControl(editor, key))),
-          ]
-        : []),
-    ),
-    fold(
-      "What stands out",
-      ...["outline", "hide", "refusals", "callouts"].flatMap((name) => controls(name)),
-    ),
-    fold(
-      "More about the picture",
-      ...[...left]
-        .filter(({ path }) => path[2] !== "waits")
-        .map((key) => makeKeyControl(editor, key)),
-    ),
+    hint("A value has the same colour on all slides."),
+    make("div", { class: "fields" }, ...drawControls(editor, keys)),
   ];
 }
 
-/** @type {(editor: Editor, form: Parameters<typeof drawForm>[1]) => HTMLElement[]} */
+/** @type {(editor: Editor, form: FormKey[]) => HTMLElement[]} */
 function drawLooks(editor, form) {
   const { protocol } = editor.deck.slide ?? {};
-  const roles = [...new Set(form.flatMap(({ path }) => (path[0] === "role" ? path[1] : [])))];
-  return roles.map((role) =>
-    fold(
-      `Name and look of “${role}”`,
-      ...(protocol ? [makeRenamer(editor, protocol, role)] : []),
-      ...form
-        .filter(({ path }) => path[0] === "role" && path[1] === role)
-        .map((key) => makeKeyControl(editor, key)),
-    ),
-  );
+  const keys = keysOfTable(form, "role");
+  const roles = [...new Set(keys.map(roleOf))];
+  return roles.map((role) => {
+    const controls = drawControls(editor, keys.filter((key) => roleOf(key) === role));
+    if (protocol) controls.unshift(makeRenamer(editor, protocol, role));
+    return fold(`Name and look of “${role}”`, ...controls);
+  });
 }
 
 /** @type {(editor: Editor, protocol: string, role: string) => HTMLElement} */

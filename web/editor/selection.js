@@ -30,7 +30,10 @@ export class Selection {
   /** The selected slides, in order. Going to another slide by other means ends a selection. */
   get slides() {
     const { selected } = this.#deck;
-    if (!this.#keys.has(selected)) [this.#keys, this.#anchor] = [new Set([selected]), selected];
+    if (!this.#keys.has(selected)) {
+      this.#keys = new Set([selected]);
+      this.#anchor = selected;
+    }
     return this.staying.filter(({ key }) => this.#keys.has(key));
   }
 
@@ -40,21 +43,71 @@ export class Selection {
    *   => void}
    */
   choose(key, { shiftKey, ctrlKey, metaKey } = {}) {
-    const [all, old] = [this.staying, this.slides].map((slides) => slides.map((it) => it.key));
+    // Reading the selection also resets an outdated anchor, so it comes first.
+    const selected = keysOf(this.slides);
     let keys = [key];
-    if (shiftKey) {
-      const ends = [this.#anchor, key].map((it) => Math.max(0, all.indexOf(it)));
-      keys = all.slice(Math.min(...ends), Math.max(...ends) + 1);
-    } else if (ctrlKey || metaKey) {
-      const others = old.filter((it) => it !== key);
-      keys = others.length && others.length < old.length ? others : [...others, key];
-    }
+    if (shiftKey) keys = keysBetween(keysOf(this.staying), this.#anchor, key);
+    else if (ctrlKey || metaKey) keys = toggleKey(selected, key);
+
     if (!shiftKey) this.#anchor = key;
     this.#set(keys, keys.includes(key) ? key : keys[0]);
   }
 
   chooseAll() {
-    this.#set(this.staying.map(({ key }) => key), this.#deck.selected);
+    this.#set(keysOf(this.staying), this.#deck.selected);
+  }
+
+  /** Moves them above or below another slide. @type {(target: number, isBelow: boolean) => void} */
+  moveTo(target, isBelow) {
+    const keys = keysOf(this.slides);
+    if (keys.includes(target)) return;
+
+    // The first slide goes beside the target, and each further one below the one before it.
+    const group = this.#drafts.openGroup();
+    for (const [nth, key] of keys.entries()) {
+      const place = nth === 0 ? placeBeside(target, isBelow) : placeBeside(keys[nth - 1], true);
+      this.#deck.moveSlide(key, place, group);
+    }
+  }
+
+  /** @param {boolean} hide */
+  setHidden(hide) {
+    const group = this.#drafts.openGroup();
+    for (const { key } of this.slides) this.#deck.changeSlide({ hide }, { key, group });
+  }
+
+  /**
+   * Deletes slides, and says what has gone.
+   * @type {(slides: Slide[], what: string) => Promise<void>}
+   */
+  async remove(slides, what) {
+    const { staying } = this;
+    const index = staying.findIndex(({ key }) => key === slides[0]?.key);
+    if (index < 0) return;
+    const others = staying.filter(({ key }) => !slides.some((slide) => slide.key === key));
+    const neighbour = others[index] ?? others.at(-1);
+    if (!neighbour) return toast("A lesson needs at least one slide.");
+
+    const group = slides.length > 1 ? this.#drafts.openGroup() : undefined;
+    const firstAttempt = this.#removeEach(slides.toReversed(), group);
+    // The next key is meant for the next slide, however long the server takes.
+    for (const { key } of slides) this.leaving.add(key);
+    this.choose(neighbour.key);
+
+    // A slide cannot go while another links to it, but that one may have gone since.
+    let nTried = slides.length;
+    let refused = await firstAttempt;
+    while (refused.length && refused.length < nTried) {
+      nTried = refused.length;
+      refused = await this.#removeEach(refused, group);
+    }
+    for (const { key } of slides) this.leaving.delete(key);
+    this.#deck.changed();
+
+    const nRemoved = slides.length - refused.length;
+    if (!nRemoved) return;
+    const part = refused.length ? `${nRemoved} of ${what}` : what;
+    toast(`Deleted ${part}.`, button("Undo", () => this.#deck.revert("undo")));
   }
 
   /** @type {(keys: number[], edited: number) => void} */
@@ -64,63 +117,40 @@ export class Selection {
     this.#deck.changed();
   }
 
-  /** Moves them above or below another slide. @type {(target: number, isBelow: boolean) => void} */
-  moveTo(target, isBelow) {
-    const [deck, drafts] = [this.#deck, this.#drafts];
-    const keys = this.slides.map(({ key }) => key);
-    if (keys.includes(target)) return;
-    const group = drafts.openGroup();
-    keys.forEach((key, nth) => {
-      /** @type {(from: number, others: Slide[]) => number} */
-      const place = (from, others) => {
-        const index = others.findIndex((it) => it.key === (nth ? keys[nth - 1] : target));
-        return index < 0 ? from : index + Number(isBelow || nth > 0);
-      };
-      deck.moveSlide(key, place, group);
-    });
+  /** Returns the refused slides. @type {(slides: Slide[], group?: string) => Promise<Slide[]>} */
+  async #removeEach(slides, group) {
+    const results = slides.map(({ key }) => this.#deck.changeSlide("remove", { key, group }));
+    const areRemoved = await Promise.all(results);
+    return slides.filter((_, nth) => !areRemoved[nth]);
   }
+}
 
-  /** @param {boolean} hide */
-  setHidden(hide) {
-    const [deck, drafts] = [this.#deck, this.#drafts];
-    const group = drafts.openGroup();
-    for (const { key } of this.slides) deck.changeSlide({ hide }, { key, group });
-  }
+/** @param {Slide[]} slides */
+const keysOf = (slides) => slides.map(({ key }) => key);
 
-  /**
-   * Deletes slides, and says what has gone.
-   * @type {(slides: Slide[], what: string) => Promise<void>}
-   */
-  async remove(slides, what) {
-    const [deck, drafts] = [this.#deck, this.#drafts];
-    const { staying } = this;
-    const index = staying.findIndex(({ key }) => key === slides[0]?.key);
-    if (index < 0) return;
-    const others = staying.filter(({ key }) => !slides.some((it) => it.key === key));
-    const neighbour = others[index] ?? others.at(-1);
-    if (!neighbour) return toast("A lesson needs at least one slide.");
+/**
+ * The range between two keys, including both. A key that is gone counts as the first one.
+ * @type {(keys: number[], from: number, to: number) => number[]}
+ */
+function keysBetween(keys, from, to) {
+  const ends = [from, to].map((key) => Math.max(0, keys.indexOf(key)));
+  return keys.slice(Math.min(...ends), Math.max(...ends) + 1);
+}
 
-    const group = slides.length > 1 ? drafts.openGroup() : undefined;
-    /** Returns the slides that were refused. @param {Slide[]} some */
-    const removeEach = async (some) => {
-      const results = some.map(({ key }) => deck.changeSlide("remove", { key, group }));
-      const areRemoved = await Promise.all(results);
-      return some.filter((_, nth) => !areRemoved[nth]);
-    };
-    const first = removeEach(slides.toReversed());
-    // The next key is meant for the next slide, however long the server takes.
-    for (const { key } of slides) this.leaving.add(key);
-    this.choose(neighbour.key);
+/** Adds or removes a key, but keeps the only one. @param {number[]} keys @param {number} key */
+function toggleKey(keys, key) {
+  if (!keys.includes(key)) return [...keys, key];
+  return keys.length > 1 ? keys.filter((other) => other !== key) : keys;
+}
 
-    // A slide cannot go while another links to it, but that one may have gone since.
-    let [count, left] = [slides.length, await first];
-    while (left.length && left.length < count) {
-      [count, left] = [left.length, await removeEach(left)];
-    }
-    for (const { key } of slides) this.leaving.delete(key);
-    deck.changed();
-    if (left.length === slides.length) return;
-    const part = left.length ? `${slides.length - left.length} of ${what}` : what;
-    toast(`Deleted ${part}.`, button("Undo", () => deck.revert("undo")));
-  }
+/**
+ * Returns a function that finds the new index of a slide. If its neighbour is gone, it stays.
+ * @type {(neighbour: number, isBelow: boolean) => (from: number, others: Slide[]) => number}
+ */
+function placeBeside(neighbour, isBelow) {
+  return (from, others) => {
+    const index = keysOf(others).indexOf(neighbour);
+    if (index < 0) return from;
+    return isBelow ? index + 1 : index;
+  };
 }

@@ -9,28 +9,37 @@
  * @typedef {object} Tool something that takes the whole tab for a while
  * @property {HTMLElement} element
  * @property {() => void} stop
+ *
+ * @typedef {(view: string) => void} OpenTool
  */
 import { make } from "../make.js";
 import { offerAnimation } from "./animations.js";
 import { drawExercise, startExercise } from "./exercise.js";
 import { makeKeyControl } from "./form.js";
 import { prepareGame, startClaim, startOpening } from "./moment.js";
-import { listBuildProblems, toSentence } from "./problems.js";
 import { startQuestion } from "./question.js";
 import { RECORDING, startRecorder } from "./recorder.js";
+import {
+  drawBeats, isOfSentence, listAdvice, markCurrentBeat, untickOtherMoments,
+} from "./story_beats.js";
 import { button, fold, hint, labelled, redrawer, section, toast } from "./widgets.js";
 
 const WITHOUT_PROTOCOL = "This story has no protocol. Its steps are written in scenes.toml.";
 
-/** @type {StoryBeat} */
-const NEW_BEAT = { say: "…", does: [], until: [], changes: [], is_unchecked: false, happens: [] };
-
-/** Whether a key belongs to the sentence at the position `path[3]`. @param {string[]} path */
-const isOfSentence = (path) => path.length > 3;
+/** The labels of the buttons under “More to do”, by the names of their tools. */
+const TOOL_LABELS = {
+  question: "Ask a question",
+  game: "Make it a game",
+  homework: "Make it homework",
+  exercise: "Make it an exercise",
+  never: "This must never happen",
+  possible: "This can always still happen",
+  opening: "Start the slide here",
+};
 
 /** @type {(editor: Editor) => Tab} */
 export function makeStoryTab(editor) {
-  const { deck, drafts, frame } = editor;
+  const { deck, frame } = editor;
   const list = make("div", {});
   const element = make("div", {}, list);
   const redraw = redrawer(list);
@@ -63,36 +72,37 @@ export function makeStoryTab(editor) {
   const draw = () => {
     const { slide, current } = deck;
     const note = explainMissingStory(editor);
-    if (!slide || note)
-      return redraw([slide?.key, slide?.scene, note], () => [
-        slide?.scene ? hint(note) : offerAnimation(editor),
-      ]);
+    if (!slide || note) {
+      const drawNote = () => [slide?.scene ? hint(note) : offerAnimation(editor)];
+      return redraw([slide?.key, slide?.scene, note], drawNote);
+    }
     if (!current) return redraw("loading", () => []);
-    const steps = current.story.map((beat) => ({ ...beat, say: "" }));
-    const answers = current.texts.filter(({ called }) => called.startsWith("answer ")).length;
-    // A sentence's first callout is saved while it is typed, which must not replace its field.
-    const keys = current.form
-      .filter(({ group }) => group === "story")
-      .map(({ path, control, value }) => [control, !isOfSentence(path) && value === null]);
-    const isUnfinished = !!drafts.find({ kind: "local", slide: slide.key, name: RECORDING });
-    const hasDraft = !!drafts.find({ kind: "local", slide: slide.key, name: "exercise" });
-    const resume = () => button("Continue your exercise", () => open("exercise"), { class: "row" });
-    redraw([slide.key, steps, answers, keys, isUnfinished, hasDraft, listAdvice(editor)], () => [
-      ...(hasDraft ? [resume()] : []),
-      ...(slide.protocol
-        ? drawStory(editor, slide, current.story, isUnfinished, open)
-        : [section("Story", drawBeats(editor, current.story), hint(WITHOUT_PROTOCOL))]),
-    ]);
-    markBeat();
+    redraw(signatureOf(editor, slide, current), () => drawTab(editor, slide, current.story, open));
+    markCurrentBeat(editor, list);
   };
-  const markBeat = () =>
-    list
-      .querySelectorAll(".beats > li")
-      .forEach((item, index) => item.classList.toggle("current", index + 1 === frame.beat));
-  frame.addEventListener("update", markBeat);
+  frame.addEventListener("update", () => markCurrentBeat(editor, list));
   list.addEventListener("change", untickOtherMoments, true);
   return { element, draw, open, close };
 }
+
+/**
+ * The tab is drawn anew when this changes. It leaves out the texts that are typed into the tab.
+ * @type {(editor: Editor, slide: Slide, details: NonNullable<Editor["deck"]["current"]>)
+ *   => unknown[]}
+ */
+function signatureOf(editor, slide, { story, texts, form }) {
+  const steps = story.map((beat) => ({ ...beat, say: "" }));
+  const nAnswers = texts.filter(({ called }) => called.startsWith("answer ")).length;
+  // A sentence's first callout is saved while it is typed, which must not replace its field.
+  const keys = form
+    .filter(({ group }) => group === "story")
+    .map(({ path, control, value }) => [control, !isOfSentence(path) && value === null]);
+  const unfinished = [RECORDING, "exercise"].map((name) => hasDraft(editor, slide, name));
+  return [slide.key, steps, nAnswers, keys, unfinished, listAdvice(editor)];
+}
+
+/** @type {(editor: Editor, slide: Slide, name: string) => boolean} */
+const hasDraft = ({ drafts }, { key }, name) => !!drafts.find({ kind: "local", slide: key, name });
 
 /**
  * Returns whether a tool has to start.
@@ -138,72 +148,74 @@ function startTool(editor, name, lines, finish) {
   return startClaim(editor, /** @type {"never"} */ (name), finish);
 }
 
-/**
- * @type {(editor: Editor, slide: Slide, story: StoryBeat[], isUnfinished: boolean,
- *   open: (view: string) => void) => Node[]}
- */
-function drawStory(editor, slide, story, isUnfinished, open) {
-  const { deck, frame } = editor;
-  if (deck.sceneKey("exercise")?.value) return [drawExercise(editor)];
-  const isGame = !!deck.sceneKey("dare")?.value;
-  const hasQuestion = !!deck.sceneKey("guess")?.value;
-  const keepRun = () => {
-    const { run } = frame;
-    frame.nextRun = "";
-    deck.edit(({ page }) => ({ do: "record_story", page: `${page}`, run }));
-  };
-  const record = isUnfinished
-    ? "● Go on recording"
-    : story.length
-      ? "● Record a new story"
-      : "● Record a story";
-  const told = section(
-    "Story",
-    story.length
-      ? drawBeats(editor, story)
-      : hint("Play the protocol, and say what happens. Readers then step through your sentences."),
-    make(
-      "p",
-      { class: "actions" },
-      button(record, () => open("record"), { class: "main" }),
-      ...(story.length
-        ? []
-        : [
-            button("Keep this run", keepRun, {
-              class: "outlined",
-              title: "Turns what you have just played into a story, in the protocol’s words",
-            }),
-          ]),
-    ),
-    ...(story.some((beat) => beat.is_unchecked) ? [offerCheck(editor, slide)] : []),
-  );
+/** @type {(editor: Editor, slide: Slide, story: StoryBeat[], open: OpenTool) => Node[]} */
+function drawTab(editor, slide, story, open) {
+  const { deck } = editor;
+  const parts = [];
+  if (hasDraft(editor, slide, "exercise")) {
+    parts.push(button("Continue your exercise", () => open("exercise"), { class: "row" }));
+  }
+  if (!slide.protocol) {
+    return [...parts, section("Story", drawBeats(editor, story), hint(WITHOUT_PROTOCOL))];
+  }
+  if (deck.sceneKey("exercise")?.value) return [...parts, drawExercise(editor)];
 
-  /** @type {[string, string][]} */
-  const tools = [
-    ["question", "Ask a question"],
-    ["game", "Make it a game"],
-    ["homework", "Make it homework"],
-    ["exercise", "Make it an exercise"],
-    ["never", "This must never happen"],
-    ["possible", "This can always still happen"],
-    ["opening", "Start the slide here"],
-  ];
-  const isDone = { question: hasQuestion || isGame, homework: deck.sceneKey("homework")?.value };
-  const offered = tools.filter(([name]) => !isDone[/** @type {"question"} */ (name)]);
-  const shownKeys = isGame ? ["exercise", "dare", "never", "homework", "solution"] : ["exercise"];
-  const others =
-    deck.current?.form.filter(
-      ({ group, path }) => group === "story" && !isOfSentence(path) && !shownKeys.includes(path[2]),
-    ) ?? [];
-  return [
-    ...(isGame ? [drawGame(editor)] : [told]),
-    ...(hasQuestion ? [drawQuestion(editor, slide, open)] : []),
-    section(
-      "More to do",
-      ...offered.map(([name, label]) => button(label, () => open(name), { class: "row" })),
-    ),
-    fold("All settings of the story", ...others.map((key) => makeKeyControl(editor, key))),
-  ];
+  const isGame = !!deck.sceneKey("dare")?.value;
+  parts.push(isGame ? drawGame(editor) : drawStory(editor, slide, story, open));
+  if (deck.sceneKey("guess")?.value) parts.push(drawQuestion(editor, slide, open));
+  return [...parts, offerTools(editor, open), drawOtherKeys(editor, isGame)];
+}
+
+/** @type {(editor: Editor, slide: Slide, story: StoryBeat[], open: OpenTool) => HTMLElement} */
+function drawStory(editor, slide, story, open) {
+  let recordLabel = story.length ? "● Record a new story" : "● Record a story";
+  if (hasDraft(editor, slide, RECORDING)) recordLabel = "● Go on recording";
+  const record = button(recordLabel, () => open("record"), { class: "main" });
+
+  if (!story.length) {
+    const keep = button("Keep this run", () => keepRun(editor), {
+      class: "outlined",
+      title: "Turns what you have just played into a story, in the protocol’s words",
+    });
+    return section(
+      "Story",
+      hint("Play the protocol, and say what happens. Readers then step through your sentences."),
+      make("p", { class: "actions" }, record, keep),
+    );
+  }
+
+  const parts = [drawBeats(editor, story), make("p", { class: "actions" }, record)];
+  if (story.some((beat) => beat.is_unchecked)) parts.push(offerCheck(editor, slide));
+  return section("Story", ...parts);
+}
+
+/** @param {Editor} editor */
+function keepRun({ deck, frame }) {
+  const { run } = frame;
+  frame.nextRun = "";
+  deck.edit(({ page }) => ({ do: "record_story", page: `${page}`, run }));
+}
+
+/** @type {(editor: Editor, open: OpenTool) => HTMLElement} */
+function offerTools({ deck }, open) {
+  const tools = new Map(Object.entries(TOOL_LABELS));
+  if (deck.sceneKey("guess")?.value || deck.sceneKey("dare")?.value) tools.delete("question");
+  if (deck.sceneKey("homework")?.value) tools.delete("homework");
+  const rows = [...tools].map(([name, label]) => button(label, () => open(name), { class: "row" }));
+  return section("More to do", ...rows);
+}
+
+/** @type {(editor: Editor, isGame: boolean) => HTMLElement} */
+function drawOtherKeys(editor, isGame) {
+  const shownElsewhere = ["exercise"];
+  if (isGame) shownElsewhere.push("dare", "never", "homework", "solution");
+
+  const form = editor.deck.current?.form ?? [];
+  const others = form.filter(({ group, path }) => {
+    const [, , name] = path;
+    return group === "story" && !isOfSentence(path) && !shownElsewhere.includes(name);
+  });
+  return fold("All settings of the story", ...others.map((key) => makeKeyControl(editor, key)));
 }
 
 /** @type {(editor: Editor, slide: Slide) => HTMLElement} */
@@ -218,141 +230,27 @@ function offerCheck({ deck }, { scene }) {
   );
 }
 
-/** Whether a text or a callout of the selected slide could not be saved. @param {Editor} editor */
-const hasRefusedDraft = ({ deck, drafts }) =>
-  drafts.all.some(
-    ({ target, error }) =>
-      error &&
-      (target.kind === "field" || (target.kind === "key" && isOfSentence(target.path))) &&
-      target.slide === deck.selected,
-  );
-
-/** @type {(editor: Editor, story: StoryBeat[]) => HTMLElement} */
-function drawBeats(editor, story) {
-  const { deck, frame, inputs } = editor;
-  const slide = deck.selected;
-  /** @param {(beats: StoryBeat[]) => unknown} change */
-  const rearrange = (change) => {
-    // A draft knows its sentence only by its number.
-    if (hasRefusedDraft(editor))
-      return toast("First correct or discard the sentence that could not be saved.");
-    deck.edit(({ page }) => {
-      const before = deck.current?.story ?? story;
-      const after = [...before];
-      change(after);
-      return { do: "set_story", page: `${page}`, before, story: after };
-    });
-  };
-
-  const items = story.map(({ say, happens, changes }, index) => {
-    const label = `sentence ${index + 1}`;
-    const checked = `Checked: ${changes.join("; ")}`;
-    const { box, field } = inputs.rich(() => ({ kind: "field", slide, label, nth: 0 }), {
-      format: say.includes("\n") ? "block" : "line",
-      label: `Sentence ${index + 1}`,
-    });
-    if (focusAfterAdding === index) {
-      focusAfterAdding = -1;
-      queueMicrotask(() => field.focus("all"));
-    }
-    /** @param {number} to */
-    const move = (to) => rearrange((beats) => beats.splice(to, 0, ...beats.splice(index, 1)));
-    const add = () => {
-      focusAfterAdding = index + 1;
-      rearrange((beats) => beats.splice(index + 1, 0, NEW_BEAT));
-    };
-    const tools = [
-      ...(index ? [button("↑", () => move(index - 1), { title: "Earlier" })] : []),
-      ...(story[index + 1] ? [button("↓", () => move(index + 1), { title: "Later" })] : []),
-      button("+", add, { title: "New sentence after this one" }),
-      button("✕", () => rearrange((beats) => beats.splice(index, 1)), {
-        title: "Remove this sentence, and what happens during it",
-      }),
-    ];
-    const keys = deck.current?.form.filter(({ path }) => path[3] === `${index}`) ?? [];
-    const item = make(
-      "li",
-      {},
-      box,
-      make("small", {}, happens.join(" ") || "Nothing happens."),
-      ...(changes.length ? [make("small", { class: "checked" }, checked)] : []),
-      ...listAdvice(editor)
-        .filter(([sentence]) => sentence === index)
-        .map(([, message]) => make("small", { class: "advice" }, ...toSentence(message))),
-      ...keys.map((key) => makeKeyControl(editor, key)),
-      make("div", { class: "beat-tools" }, ...tools),
-    );
-    for (const name of ["focusin", "click"]) {
-      item.addEventListener(name, ({ target }) => {
-        // The current sentence is taller, so a pressed button would move away before its click.
-        // `:active` would miss it in Firefox, which moves the focus first.
-        if (name === "focusin" && /** @type {Element} */ (target).matches("button:hover")) return;
-        if (frame.beat !== index + 1) frame.goToBeat(index + 1);
-      });
-    }
-    return item;
-  });
-  return make("ol", { class: "beats" }, ...items);
-}
-
-/** A question is about one moment, so choosing another takes the earlier choice back first. */
-function untickOtherMoments(/** @type {any} */ { target, currentTarget }) {
-  const ticked = ':is([data-key="story.ask"], [data-key="story.preview"]) :checked';
-  const boxes = [...currentTarget.querySelectorAll(ticked)];
-  if (!boxes.includes(target)) return;
-  for (const box of boxes.filter((it) => it !== target)) {
-    // A click would also select its sentence.
-    box.checked = false;
-    box.dispatchEvent(new Event("change"));
-  }
-}
-
-/**
- * The hints about sentences of the selected slide.
- * @type {(editor: Editor) => [sentence: number | null, message: string][]}
- */
-const listAdvice = (editor) =>
-  listBuildProblems(editor)
-    .filter((it) => it.is_warning && it.setting[1] === editor.deck.slide?.scene)
-    .map(({ sentence, message }) => [sentence, message]);
-
-/** The index of a sentence that is being added. */
-let focusAfterAdding = -1;
-
-/** @type {(editor: Editor, slide: Slide, open: (view: string) => void) => HTMLElement} */
-function drawQuestion({ deck, drafts, inputs }, { key, scene }, open) {
+/** @type {(editor: Editor, slide: Slide, open: OpenTool) => HTMLElement} */
+function drawQuestion(editor, slide, open) {
+  const { deck, inputs } = editor;
+  const { key } = slide;
   const question = inputs.rich(() => ({ kind: "cell", slide: key, column: "question" }), {
     format: "line",
     label: "Question",
   });
+
   const tables = /** @type {[string, unknown][][]} */ (deck.sceneKey("guess")?.value);
-  const answers = tables.map((entries, index) => {
+  // An answer has its text, and perhaps a condition. With several conditions, only the build knows
+  // which one holds.
+  const withCondition = tables.filter((entries) => entries.length > 1);
+  const rightAnswer = withCondition.length === 1 ? withCondition[0] : undefined;
+  const answers = tables.map((answer, index) => {
     const label = `answer ${index + 1}`;
-    // With several conditions, only the build knows which one holds.
-    const isRight = entries.length > 1 && tables.filter((it) => it.length > 1).length === 1;
-    return labelled(
-      `Answer ${index + 1}${isRight ? " (right)" : ""}`,
-      inputs.rich(() => ({ kind: "field", slide: key, label, nth: 0 }), { format: "line", label })
-        .box,
-    );
+    const { box } =
+      inputs.rich(() => ({ kind: "field", slide: key, label, nth: 0 }), { format: "line", label });
+    return labelled(`Answer ${index + 1}${answer === rightAnswer ? " (right)" : ""}`, box);
   });
-  const remove = async () => {
-    const options = { group: drafts.openGroup(), remove: [["scene", `${scene}`, "guess"]] };
-    const isRemoved = await deck.edit(
-      ({ cells }) => ({
-        do: "set_cell",
-        column: "question",
-        before: cells.question ?? "",
-        text: "",
-      }),
-      options,
-    );
-    if (isRemoved)
-      toast(
-        "Removed the question and its answers.",
-        button("Undo", () => deck.revert("undo")),
-      );
-  };
+
   return section(
     "Question",
     labelled("Question", question.box),
@@ -361,9 +259,20 @@ function drawQuestion({ deck, drafts, inputs }, { key, scene }, open) {
       "p",
       { class: "actions" },
       button("Change the answers…", () => open("question"), { class: "outlined" }),
-      button("Remove the question", remove, { class: "outlined" }),
+      button("Remove the question", () => removeQuestion(editor, slide), { class: "outlined" }),
     ),
   );
+}
+
+/** @type {(editor: Editor, slide: Slide) => Promise<void>} */
+async function removeQuestion({ deck, drafts }, { scene }) {
+  const options = { group: drafts.openGroup(), remove: [["scene", `${scene}`, "guess"]] };
+  const isRemoved = await deck.edit(
+    ({ cells }) => ({ do: "set_cell", column: "question", before: cells.question ?? "", text: "" }),
+    options,
+  );
+  if (!isRemoved) return;
+  toast("Removed the question and its answers.", button("Undo", () => deck.revert("undo")));
 }
 
 /** @param {Editor} editor */
