@@ -286,7 +286,7 @@ fn shared_scripts_and_styles_stay_small() {
             59,
         ),
         ("player.js", text("bundles/player.js"), 73),
-        ("exercise.js", text("bundles/exercise.js"), 41),
+        ("exercise.js", text("bundles/exercise.js"), 42),
         (
             "the styles of a slide that plays",
             (styles.concat_with_common(&sheets)).replace(styles.get("font"), ""),

@@ -6,7 +6,8 @@
 import { pictured, show } from "../simulation/evaluate.js";
 
 const EMPTY = {
-  words: [], marks: [], sources: [], labelled: [], compared: [], carriers: [], fills: [], shades: null,
+  words: [], marks: [], sources: [], labelled: [], compared: [], carriers: [], fills: [],
+  shades: null,
 };
 
 /** A letter or a digit, at the end of a text and at its start. */

@@ -38,7 +38,7 @@ impl ParsedScene {
     ///
     /// The key is only compared and never displayed, so `Debug` output is good enough for it.
     /// Returns `None` if this is no exercise, or if its question cannot be asked in this state.
-    pub fn describe_given_state(&self, world: &World, setup: &[Step]) -> Option<String> {
+    pub fn given_state_key(&self, world: &World, setup: &[Step]) -> Option<String> {
         let play = self.play.as_ref()?;
         let exercise = self.exercise.as_ref()?;
         let members = exercise.problem.members_in(play, world)?;

@@ -280,10 +280,10 @@ impl TokenSink for ResourceCollector {
             Token::TagToken(tag) => match (open.take(), &*tag.name) {
                 // A host may trim what a deck's own template has indented.
                 (Some(text), "script") => {
-                    resources.scripts.extend([&text, text.trim()].map(csp_hash))
+                    resources.scripts.extend([&text, text.trim()].map(csp_hash));
                 }
                 (Some(text), "style") => {
-                    resources.styles.extend([&text, text.trim()].map(csp_hash))
+                    resources.styles.extend([&text, text.trim()].map(csp_hash));
                 }
                 _ => {}
             },

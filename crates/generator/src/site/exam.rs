@@ -113,11 +113,10 @@ fn with_new_variants(
     seed: u64,
     diagnostics: &mut Diagnostics,
 ) -> Result<Scene, Box<Diagnostic>> {
-    let keys_on_slide = scene.exercise_variants().iter().filter_map(|variant| {
-        scene
-            .parsed
-            .describe_given_state(&variant.world, &variant.setup)
-    });
+    let keys_on_slide = scene
+        .exercise_variants()
+        .iter()
+        .filter_map(|variant| scene.parsed.given_state_key(&variant.world, &variant.setup));
     let request = Request {
         seed,
         count: VARIANTS_MAX,

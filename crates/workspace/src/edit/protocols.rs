@@ -107,7 +107,7 @@ fn parse_protocol_name(typed: &str) -> Result<String, EditError> {
     if !begins_with_letter || name.len() > NAME_LENGTH_MAX {
         return Err(EditError::from_message(format!(
             "the name of a protocol begins with a letter from a to z, and has up to \
-             {NAME_LENGTH_MAX}"
+             {NAME_LENGTH_MAX} characters"
         )));
     }
     Ok(name)

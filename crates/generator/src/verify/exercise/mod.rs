@@ -54,7 +54,7 @@ pub struct Request<'a> {
     pub seed: u64,
     /// How many variants are wanted.
     pub count: usize,
-    /// The pictures to leave out, as [`ParsedScene::describe_given_state`] describes them.
+    /// The pictures to leave out, as [`ParsedScene::given_state_key`] describes them.
     pub avoid: &'a BTreeSet<String>,
     /// Whether a picture with several answers is left out with a warning, instead of being an
     /// error. An exam tries more states than a build, so it can find one that the build has not.
@@ -239,7 +239,7 @@ fn are_variants_usable(scene: &ParsedScene, states: &[SolvedState], count_min: u
 
     let pictures: BTreeSet<_> = variants
         .iter()
-        .map(|variant| scene.describe_given_state(&variant.world, &variant.setup))
+        .map(|variant| scene.given_state_key(&variant.world, &variant.setup))
         .collect();
     pictures.len() == variants.len()
 }
@@ -328,9 +328,7 @@ impl Generator<'_> {
             return None;
         }
 
-        let picture = self
-            .scene
-            .describe_given_state(&state.world, &state.steps)?;
+        let picture = self.scene.given_state_key(&state.world, &state.steps)?;
         let is_new = self.seen.insert(state_key(&picture, &state.world));
         self.n_repeats = if is_new { 0 } else { self.n_repeats + 1 };
         if !is_new || self.request.avoid.contains(&picture) {
