@@ -30,7 +30,7 @@ const HARMLESS_IN_EDITOR = {
   "they are our own, or a library's": `.actions, .addElement, .address, .annotation, .ariaLevel,
     .chunks, .closedBy, .conditions, .delay, .dispose, .drop, .effects, .em, .fence, .image,
     .intersection, .isError, .lock, .memory, .number, .priority, .remote, .resize, .s, .side, .states,
-    .sync, .tag, .turn, .unlock, .windows`,
+    .sync, .tag, .take, .turn, .unlock, .windows`,
 };
 
 /** The same for styles. */

@@ -2,7 +2,7 @@
  * Keeps the rule beside the picture in step with the run, and tells the picture why an actor has
  * refused a message.
  *
- * @import { Actor, Happening, Run, Scene } from "./types.js"
+ * @import { Actor, Beat, Happening, Run, Scene } from "./types.js"
  * @import { Reason } from "./draw/reason.js"
  */
 import { foldRule } from "../fold_rule.js";
@@ -131,15 +131,23 @@ export class RuleView {
    * @param {Happening} [event]
    */
   #crop(event = this.#eventsOfBeat().at(-1)) {
-    const [scene, run] = [this.#scene, this.#run];
-    const named = run.told()?.[2][run.beat() - 1]?.[1].map((id) => scene.actors[id]) ?? [];
-    const own = [event?.me, event?.envelope?.from, ...(event?.sent ?? []).map(({ to }) => to)];
-    cropTo(scene, [...named, ...own.flatMap((it) => it ?? [])]);
+    const [, lookedAt = []] = this.#currentBeat() ?? [];
+    const named = lookedAt.map((id) => this.#scene.actors[id]);
+    const receivers = (event?.sent ?? []).map(({ to }) => to);
+    const involved = [event?.me, event?.envelope?.from, ...receivers];
+    cropTo(this.#scene, [...named, ...involved.flatMap((actor) => actor ?? [])]);
+  }
+
+  /** The beat that is being told. @returns {Beat | undefined} */
+  #currentBeat() {
+    const [, , beats] = this.#run.told() ?? [];
+    return beats?.[this.#run.beat() - 1];
   }
 
   /** A long rule takes room from the picture, and then also from the text. */
   #fold() {
-    const [card, { classList }] = [this.#card.element, find("main")];
+    const card = this.#card.element;
+    const { classList } = find("main");
     foldRule(card);
     if (!card.matches(".small")) return;
     classList.add("wide-rule");
@@ -156,11 +164,14 @@ export class RuleView {
 
   /** The event of each of its sentences. */
   #subjects() {
-    const [scene, run, story] = [this.#scene, this.#run, this.#story()];
+    const scene = this.#scene;
+    const run = this.#run;
+    const story = this.#story();
     if (!story) return [];
     const played = run.told() ? run.played : playRun(scene, run.seed, telling(scene), 0);
     played.advance(endOf(story, Infinity));
-    return story[2].map((beat, nth) =>
+    const [, , beats] = story;
+    return beats.map((beat, nth) =>
       subjectOf(scene, beat, eventsOf(story, played, nth + 1), played.verdict?.event));
   }
 
@@ -180,32 +191,60 @@ export class RuleView {
    * @type {(knower?: Actor) => Reason | undefined}
    */
   reason(knower) {
-    const [scene, run] = [this.#scene, this.#run];
-    const { past, flying } = run.played.at(run.now);
-    const story = run.told();
-    const beat = story?.[2][run.beat() - 1];
-    if (beat) run.played.advance(beat[0]);
-    const isCurrent = (/** @type {Happening} */ { at, sent }) =>
-      at === past[past.length - 1].at || sent.some((it) => flying.has(it));
-    // While a run plays by itself, only the refusal that is told has time to be read.
-    const told = ownSentence(run)?.event;
-    // At rest, too, the reason for a later refusal would contradict the sentence.
-    const isOnlyTold = (run.plays && scene.drive === "auto") || (told && isRefusal(scene, told));
-    const events = story ? eventsOf(story, run.played, run.beat())
-      : isOnlyTold ? past.filter((it) => it === told)
-      : past.slice(-RECENT_EVENTS_MAX).filter(isCurrent);
+    const run = this.#run;
+    const beat = this.#currentBeat();
+    const events = this.#shownEvents(beat);
+    const isWanted = beat
+      ? this.#testForBeat(beat, events)
+      : (/** @type {Happening} */ event) => isRefusal(this.#scene, event);
 
-    const subject = beat && subjectOf(scene, beat, events, run.played.verdict?.event);
-    const sentence = find("#told")?.children[run.beat() - 1]?.textContent ?? "";
-    /** A story passes over refusals that its sentence is not about. @param {Happening} it */
-    const isMeant = (it) => !beat || it === subject
-      || it.sent.some((one) => one === subject?.envelope || isNamedIn(sentence, scene, one))
-      || (beat[1].includes(it.me.id) && it === events.findLast(({ me }) => me === it.me));
     // A refusal often has no effect when it arrives, which must not hide the reason for it.
-    const event = events.findLast((it) => it.at <= run.now && (!knower || it.me === knower) &&
-      (isRefusal(scene, it) ? isMeant(it)
-        : beat && it === subject && isPointedlyIgnored(beat, it) && this.#explain(it)));
-    return event && this.#explain(event);
+    const refusal = events.findLast((event) =>
+      event.at <= run.now && (!knower || event.me === knower) && isWanted(event));
+    return refusal && this.#explain(refusal);
+  }
+
+  /** The events that the picture is about. @param {Beat} [beat] */
+  #shownEvents(beat) {
+    const scene = this.#scene;
+    const run = this.#run;
+    const story = run.told();
+    if (story) {
+      if (beat) run.played.advance(endOf(story, run.beat()));
+      return eventsOf(story, run.played, run.beat());
+    }
+
+    // While a run plays by itself, only the refusal that is told has time to be read. At rest, too,
+    // the reason for a later refusal would contradict the sentence.
+    const { past, flying } = run.played.at(run.now);
+    const told = ownSentence(run)?.event;
+    if ((run.plays && scene.drive === "auto") || (told && isRefusal(scene, told))) {
+      return past.filter((event) => event === told);
+    }
+    return past.slice(-RECENT_EVENTS_MAX).filter(({ at, sent }) =>
+      at === past[past.length - 1].at || sent.some((message) => flying.has(message)));
+  }
+
+  /**
+   * Returns a test for the refusals that the sentence of a beat is about.
+   * @type {(beat: Beat, events: Happening[]) => (event: Happening) => unknown}
+   */
+  #testForBeat(beat, events) {
+    const scene = this.#scene;
+    const [, lookedAt] = beat;
+    const subject = subjectOf(scene, beat, events, this.#run.played.verdict?.event);
+    const sentence = find("#told")?.children[this.#run.beat() - 1]?.textContent ?? "";
+
+    return (event) => {
+      if (!isRefusal(scene, event)) {
+        return event === subject && isPointedlyIgnored(beat, event) && this.#explain(event);
+      }
+      const isAnswerMeant = event.sent.some((message) =>
+        message === subject?.envelope || isNamedIn(sentence, scene, message));
+      const isLastOfActor = event === events.findLast(({ me }) => me === event.me);
+      const isActorMeant = lookedAt.includes(event.me.id) && isLastOfActor;
+      return event === subject || isAnswerMeant || isActorMeant;
+    };
   }
 
   /** The events of the current beat. One without any comments on the one before. */
@@ -222,26 +261,30 @@ export class RuleView {
 
   /** @type {(knower?: Actor) => Happening | undefined} */
   #subject(knower) {
-    const [scene, run] = [this.#scene, this.#run];
+    const scene = this.#scene;
+    const run = this.#run;
     const isKnown = (/** @type {Happening} */ { me }) => !knower || me === knower;
-    const beat = run.told()?.[2][run.beat() - 1];
+    const beat = this.#currentBeat();
+    const [beatEnd] = beat ?? [0];
     // A reader who stops within a sentence goes from event to event.
-    if (beat && (run.moves || run.now >= beat[0] || run.verdict())) {
+    if (beat && (run.moves || run.now >= beatEnd || run.verdict())) {
       const events = this.#eventsOfBeat().filter(isKnown);
       return subjectOf(scene, beat, events, run.played.verdict?.event);
     }
 
     // The rule stays as long as its sentence does, and until the next one.
-    const told = knower ? undefined : (run.moves ? run.sentence() : ownSentence(run))?.event;
+    const sentence = run.moves ? run.sentence() : ownSentence(run);
+    const told = knower ? undefined : sentence?.event;
     const { past } = run.played.at(run.now);
     const traced = (/** @type {Happening} */ event) => isKnown(event) && !!traceOf(scene, event);
     // A move in a game is about the rule that it runs, and not about the replies that follow.
-    const move = scene.drive === "network" && past.find((it) => it.at === told?.at && traced(it));
+    const move = scene.drive === "network"
+      && past.find((event) => event.at === told?.at && traced(event));
     if (told) return move || (traceOf(scene, told) && told);
 
     // What a run does by itself is too fast to follow in full.
-    const isWorthShowing = (/** @type {Happening} */ it) =>
-      !(run.moves || run.hasEnded()) || hasVisibleEffect(it);
+    const isWorthShowing = (/** @type {Happening} */ event) =>
+      !(run.moves || run.hasEnded()) || hasVisibleEffect(event);
     const latest = past.findLast((event) => isWorthShowing(event) && traced(event));
     const sameMoment = past.filter(({ at, me }) => at === latest?.at && me === latest.me);
     // What an actor then does at once is a consequence of this.
@@ -254,7 +297,9 @@ export class RuleView {
    * @returns {Element | null | undefined}
    */
   #openingRule() {
-    const [scene, { without }, card] = [this.#scene, this.#run, this.#card];
+    const scene = this.#scene;
+    const { without } = this.#run;
+    const card = this.#card;
     const rules = findAll("[data-rule]", card.element);
     const asked = rules.find(({ dataset }) => {
       const [first, last] = dataset.source.split(" ").map(Number);
