@@ -1127,19 +1127,25 @@ fn reductions_keep_every_verdict_goal_and_outcome_of_the_deck() {
         (
             "paxos",
             &[1, 1, 1, 1],
-            &[1],
+            &[1, 0],
             &[none, losses, crashes, duplicates],
             &BOTH_DRIVES,
         ),
         (
             "paxos",
             &[1, 1, 1, 1],
-            &[2],
+            &[2, 0],
             &[none, losses, crashes],
             &BOTH_DRIVES,
         ),
-        ("paxos", &[1, 1, 2, 1], &[1], &[none, losses], &BOTH_DRIVES),
-        ("paxos", &[2, 2, 1, 1], &[1], &[none], &BOTH_DRIVES[1..]),
+        (
+            "paxos",
+            &[1, 1, 2, 1],
+            &[1, 0],
+            &[none, losses],
+            &BOTH_DRIVES,
+        ),
+        ("paxos", &[2, 2, 1, 1], &[1, 0], &[none], &BOTH_DRIVES[1..]),
     ] {
         let path = format!("{}/content/protocols/{name}.protocol", env!("SYNOD_ROOT"));
         let text = std::fs::read_to_string(path).expect("the protocol is there");
