@@ -21,7 +21,7 @@ const END = "#beat=99";
  */
 const SLIDES = [
   ["values", "content", "23.html#beat=7", "Can two different requests both be elected?"],
-  ["tokens", "content", "23.html#run=0/1a0.900a1/3400", "Can two different requests"],
+  ["tokens", "content", "23.html#run=0/1a0.900a1/1600", "Can two different requests"],
   ["refusal", "content", "22.html#beat=6", ""],
   ["callout", "content", "6.html#beat=2", "Can one server keep"],
   ["circle", "lessons/raft", "14.html#run=0/1k0/9000", "Play with Five Servers"],
