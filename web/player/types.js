@@ -59,7 +59,6 @@
  * @typedef {import("../api.js").WireUntil} Until
  * @typedef {import("../api.js").WireBeat} Beat
  * @typedef {import("../api.js").WireStory} Story
- * @typedef {import("../api.js").WireLivenessVerdict} Endless
  * @typedef {import("../api.js").WireDare} Dare
  * @typedef {import("../api.js").WireHomework} Homework
  * @typedef {import("../api.js").WireSwitch} Switch

@@ -61,10 +61,10 @@ pub fn build(
 
         // Run each scene, with what the searches have found.
         let mut content = run_scenes(parsed, checked, inputs.extras, diagnostics);
+        content.apply_story_setting();
 
         // Drawing begins with the layouts that neighbouring slides share. Frames are only painted
         // as a page needs them, so that a long deck does not hold all its pictures twice.
-        content.apply_story_setting();
         content.share_layouts();
 
         // Render a page for each slide, and then the overview, the handout and the others.
