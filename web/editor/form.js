@@ -8,11 +8,15 @@
  * @import { Editor } from "./types.js"
  *
  * @typedef {(value: any) => void} OnChange
- * @typedef {[name: string, value: any][]} Entries
+ * @typedef {[name: string, value: any]} Entry
+ * @typedef {Entry[]} Entries
  */
 import { make } from "../make.js";
 import { button, hint, labelled, redrawer, select, toggle } from "./widgets.js";
 import { describeKey, describeOption } from "./wording.js";
+
+/** The value that switches on every toggle of a control. */
+const ALL_OPTIONS = true;
 
 /**
  * Makes the control for a key. It saves itself, and follows changes from elsewhere.
@@ -20,32 +24,60 @@ import { describeKey, describeOption } from "./wording.js";
  */
 export function makeKeyControl({ deck, drafts, inputs }, { path, control, ...key }, label) {
   const target = /** @type {const} */ ({ kind: "key", slide: deck.selected, path });
-  // The position of a sentence is not part of the name.
-  const inScene = path[4] ? `${path[2]}.${path[4]}` : path[2];
-  const name = path[0] === "scene" ? inScene : `${path[0]}.${path[2] ?? ""}`;
+  const name = nameOfKey(path);
   const [title, help] = describeKey(name, key.label);
   const box = make("div", { class: "key", "data-key": name });
   const redraw = redrawer(box);
-  let [shown, version] = ["", 0];
+  /** The value that the control shows, or "" before it is drawn. */
+  let shownJson = "";
+  let nRedraws = 0;
 
   /** @type {OnChange} */
   const onChange = (value) => {
-    // Without the key, a picture shows all values; with an empty list, none.
-    shown = JSON.stringify(name === "show" ? (value ?? []) : value);
-    drafts.write(target, shown);
+    shownJson = encodeValue(name, value);
+    drafts.write(target, shownJson);
   };
   return inputs.watch(box, () => {
-    const text = drafts.read(target);
-    if (text === shown || deck.details?.key !== target.slide) return;
-    const value = JSON.parse(text) ?? (name === "show" || null);
-    // The server may only have put the same value in another form.
-    if (shown && box.contains(document.activeElement) && isSame(JSON.parse(shown), value)) return;
-    shown = text;
-    redraw(++version, () => [
+    const json = drafts.read(target);
+    const isOtherSlide = deck.details?.key !== target.slide;
+    if (json === shownJson || isOtherSlide) return;
+
+    // The server may only have put the same value in another form. A redraw would move the caret.
+    const value = decodeValue(name, json);
+    const hasFocus = box.contains(document.activeElement);
+    if (shownJson && hasFocus && isSame(JSON.parse(shownJson), value)) return;
+
+    shownJson = json;
+    redraw(++nRedraws, () => [
       withLabel(label ?? title, drawControl(control, value, onChange, name)),
       ...(help ? [hint(help)] : []),
     ]);
   });
+}
+
+/**
+ * Returns the name under which `wording.js` knows a key. It leaves out which scene or sentence is
+ * meant: `scene.vote.story.2.say` becomes `story.say`.
+ * @param {string[]} path
+ */
+function nameOfKey(path) {
+  const [table, , key = "", , sentenceKey] = path;
+  if (table !== "scene") return `${table}.${key}`;
+  return sentenceKey ? `${key}.${sentenceKey}` : key;
+}
+
+/**
+ * Without the key `show`, a picture shows all values. So showing none takes an empty list.
+ * @type {(name: string, value: unknown) => string}
+ */
+function encodeValue(name, value) {
+  return JSON.stringify(name === "show" ? (value ?? []) : value);
+}
+
+/** @type {(name: string, json: string) => unknown} */
+function decodeValue(name, json) {
+  const value = JSON.parse(json);
+  return name === "show" ? (value ?? ALL_OPTIONS) : value;
 }
 
 /** @type {(one: any, other: any) => boolean} */
@@ -64,9 +96,6 @@ function withLabel(label, control) {
 /** @type {(control: Control, value: any, onChange: OnChange, name: string) => HTMLElement} */
 function drawControl(control, value, onChange, name) {
   const list = [value ?? []].flat();
-  // A text in the place of a table is short for the table's first key.
-  const first = "fields" in control && control.fields[0]?.[0];
-  const short = typeof value === "string" && first && [[first, value]];
   switch (control.kind) {
     case "text":
       return withSuggestions(
@@ -75,18 +104,11 @@ function drawControl(control, value, onChange, name) {
       );
     case "lines":
       return textInput("textarea", list.join("\n"), control.example, (text) =>
-        onChange(
-          orNull(
-            text
-              .split("\n")
-              .map((line) => line.trim())
-              .filter(Boolean),
-          ),
-        ),
+        onChange(orNull(parseLines(text))),
       );
     case "numbers":
       return textInput("input", list.join(", "), "2, 3, 5", (text) =>
-        onChange(orNull((text.match(/\d+/g) ?? []).map(Number))),
+        onChange(orNull(parseNumbers(text))),
       );
     case "number": {
       const input = textInput("input", `${value ?? ""}`, "", (text) =>
@@ -99,26 +121,46 @@ function drawControl(control, value, onChange, name) {
     case "choice": {
       const options = ["", ...new Set([...control.options, ...list])];
       return select(
-        options.map((it) => [it, describeOption(name, it)]),
+        options.map((option) => [option, describeOption(name, option)]),
         value ?? "",
         (option) => onChange(option || null),
       );
     }
-    case "toggles":
-      return drawToggles(control.options, value === true ? control.options : list, onChange, name);
+    case "toggles": {
+      const chosen = value === ALL_OPTIONS ? control.options : list;
+      return drawToggles(control.options, chosen, onChange, name);
+    }
     case "fields":
       return drawFields(
         control.fields,
-        short || (value?.entries ?? []),
+        expandShorthand(control.fields, value) ?? value?.entries ?? [],
         (entries) => onChange(entries.length ? { entries } : null),
         name,
       );
     case "entries":
       return drawEntries(control, value?.entries ?? [], onChange, name);
-    case "items":
-      return drawItems(control.fields, short ? [short] : (value ?? []), onChange, name);
+    case "items": {
+      const onlyItem = expandShorthand(control.fields, value);
+      return drawItems(control.fields, onlyItem ? [onlyItem] : (value ?? []), onChange, name);
+    }
   }
 }
+
+/**
+ * A text in the place of a table is short for the table's first key.
+ * @type {(fields: [string, Control][], value: unknown) => Entries | undefined}
+ */
+function expandShorthand(fields, value) {
+  if (typeof value !== "string" || !fields.length) return undefined;
+  const [firstKey] = fields[0];
+  return [[firstKey, value]];
+}
+
+/** @param {string} text */
+const parseLines = (text) => text.split("\n").map((line) => line.trim()).filter(Boolean);
+
+/** @param {string} text */
+const parseNumbers = (text) => (text.match(/\d+/g) ?? []).map(Number);
 
 /** @param {unknown[]} list */
 const orNull = (list) => (list.length ? list : null);
@@ -194,7 +236,8 @@ function drawFields(fields, entries, onChange, name) {
 }
 
 /**
- * A list to which rows can be added, and from which they can be removed.
+ * A list to which rows can be added, and from which they can be removed. It changes `rows` in
+ * place, because that is what its caller saves.
  * @template Row
  * @param {Row[]} rows
  * @param {() => Row} makeRow
@@ -232,6 +275,7 @@ function drawRows(rows, makeRow, drawRow, onRemove) {
 }
 
 /**
+ * A table whose keys the author chooses.
  * @type {(control: Extract<Control, { kind: "entries" }>, entries: Entries, onChange: OnChange,
  *   name: string) => HTMLElement}
  */
@@ -241,50 +285,43 @@ function drawEntries({ example, value: control }, entries, onChange, name) {
     const filled = entries.filter(([, value]) => value !== null);
     onChange(filled.length ? { entries: filled } : null);
   };
-  /** @type {(row: Entries[0], index: 0 | 1) => OnChange} */
-  const setter = (row, index) => (value) => {
-    row[index] = value;
-    save();
+  const [nameLabel] = describeKey(`${name}.name`, "Name");
+  const [valueLabel] = describeKey(`${name}.value`, "Value");
+
+  /** @param {Entry} entry */
+  const drawEntry = (entry) => {
+    const [entryName, entryValue] = entry;
+    const nameInput = textInput("input", entryName, example, (text) => {
+      entry[0] = text;
+      save();
+    });
+    /** @type {OnChange} */
+    const setValue = (value) => {
+      entry[1] = value;
+      save();
+    };
+    const valueControl = drawControl(control, entryValue, setValue, name);
+    return make("div", {}, labelled(nameLabel, nameInput), withLabel(valueLabel, valueControl));
   };
-  return drawRows(
-    entries,
-    () => /** @type {Entries[0]} */ (["", null]),
-    (row) =>
-      make(
-        "div",
-        {},
-        labelled(
-          describeKey(`${name}.name`, "Name")[0],
-          textInput("input", row[0], example, setter(row, 0)),
-        ),
-        withLabel(
-          describeKey(`${name}.value`, "Value")[0],
-          drawControl(control, row[1], setter(row, 1), name),
-        ),
-      ),
-    save,
-  );
+  return drawRows(entries, () => /** @type {Entry} */ (["", null]), drawEntry, save);
 }
 
 /**
+ * A list of tables with known keys.
  * @type {(fields: [string, Control][], items: Entries[], onChange: OnChange, name: string) =>
  *   HTMLElement}
  */
 function drawItems(fields, items, onChange, name) {
   const save = () => onChange(orNull(items.filter((entries) => entries.length)));
-  return drawRows(
-    items,
-    () => /** @type {Entries} */ ([]),
-    (item) =>
-      drawFields(
-        fields,
-        item,
-        (entries) => {
-          item.splice(0, item.length, ...entries);
-          save();
-        },
-        name,
-      ),
-    save,
-  );
+
+  /** @param {Entries} item */
+  const drawItem = (item) => {
+    /** @param {Entries} entries */
+    const replaceEntries = (entries) => {
+      item.splice(0, item.length, ...entries);
+      save();
+    };
+    return drawFields(fields, item, replaceEntries, name);
+  };
+  return drawRows(items, () => /** @type {Entries} */ ([]), drawItem, save);
 }
