@@ -5,11 +5,18 @@
   // and the height of the smallest letters, in pixels.
   const bad = [];
   const seen = (node) => node.checkVisibility({ visibilityProperty: true }) && node.getClientRects().length > 0;
+  // Only Firefox counts the outline of a text, which has the colour of the paper.
+  const outlineOf = (node) => {
+    if (!navigator.userAgent.includes('Firefox') || !node.matches('text')) return 0;
+    const { stroke, strokeWidth } = getComputedStyle(node);
+    return stroke === 'none' ? 0 : parseFloat(strokeWidth) / 2 * node.getScreenCTM().a;
+  };
   // A fifth of a text's box is empty space above the letters, and another fifth is below them.
   const box = (node, leading = 0) => {
     const { left, right, top, bottom } = node.getBoundingClientRect();
-    const cut = (bottom - top) * leading;
-    return { left, right, top: top + cut, bottom: bottom - cut };
+    const outline = outlineOf(node);
+    const cut = outline + (bottom - top - 2 * outline) * leading;
+    return { left: left + outline, right: right - outline, top: top + cut, bottom: bottom - cut };
   };
   const meet = (a, b) => {
     const [across, down] = [Math.min(a.right, b.right) - Math.max(a.left, b.left), Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top)];
@@ -27,10 +34,10 @@
     const texts = [...svg.querySelectorAll('text')].filter((text) => seen(text) && !['', '⋯', '–'].includes(text.textContent.trim()) && !text.closest('.else, .count'));
     const words = texts.filter((text) => !text.closest('[data-message]')).map((text) => ({ text, says: text.textContent.trim(), ...box(text, 0.22) }));
     for (const one of words) {
-      // Like a message, the texts of a frame may use the room beside a narrow picture.
+      // Like a message, the texts of a frame and the player's old values may use the room beside a narrow picture.
       const beside = { ...frame, left: 0, right: innerWidth };
-      // A callout may also use that above the sentence.
-      const room = one.text.closest('.callouts') ? { ...beside, bottom: innerHeight } : one.text.closest('.blame, .layer') ? beside : frame;
+      // A callout may also use that above the sentence. On paper, pictures lie below the window.
+      const room = one.text.closest('.callouts') ? { ...beside, bottom: Math.max(innerHeight, frame.bottom) } : one.text.closest('.blame, .layer, .old') ? beside : frame;
       if (!within(one, room)) bad.push(`${one.says} leaves the picture`);
       const card = cards.find(({ actor }) => actor.contains(one.text));
       // A label begins at the very edge of an area, and Firefox adds 2 pixels around its letters.
@@ -41,7 +48,7 @@
       // Unless a bracket joins them, the sign of a broken claim sits on the ring of an actor.
       const isOnRing = one.text.closest('.blame') && (one.says === '!' || svg.querySelectorAll('.culprit').length === one.text.closest('.blame').querySelectorAll('.sign').length);
       // A replaced value, a callout, the label of an outline, the reason for a refusal and the name that heads a list stand among an actor's values, so only shapes are in their way.
-      const others = isOnRing || one.text.closest('.replaced, .reason, .callouts, .set-label, .roles, .tally, .wall')
+      const others = isOnRing || one.text.closest('.replaced, .old, .reason, .callouts, .set-label, .roles, .tally, .wall')
         ? cards.filter(({ actor }) => !(isOnRing && actor.matches('.culprit'))).map(({ actor }) => box(actor.querySelector('.shape'))) : cards;
       if (!card && !one.text.matches('.sign, .title') && others.some((other) => meet(one, other))) bad.push(`${one.says} lies on a card`);
       if (!one.text.closest('.initial')) least = Math.min(least, parseFloat(getComputedStyle(one.text).fontSize) * one.text.getScreenCTM().a);

@@ -305,8 +305,11 @@ impl<'a> Sweep<'a> {
     }
 
     fn report(&self, at: &str, faults: Vec<String>) {
-        let faults = faults.into_iter().map(|fault| format!("{at}: {fault}"));
-        self.findings().faults.extend(faults);
+        for fault in faults {
+            // If a later check panics, the list of findings is never shown.
+            println!("{at}: {fault}");
+            self.findings().faults.push(format!("{at}: {fault}"));
+        }
     }
 }
 

@@ -71,9 +71,13 @@ const CROWDED: LayoutRequirements = LayoutRequirements {
     ..EXPLORED
 };
 const EMBEDDED: LayoutRequirements = LayoutRequirements {
-    // At 4:3, the picture has its own arrangement, which runs out of height first.
     min_fill: [(0.8, 0.44), (0.5, 0.3)],
     ..SLIDE
+};
+/// At 4:3, the picture has its own arrangement, which runs out of height first.
+const EMBEDDED_AT_4_TO_3: LayoutRequirements = LayoutRequirements {
+    min_fill: [(0.75, 0.7), EMBEDDED.min_fill[1]],
+    ..EMBEDDED
 };
 const AUDIENCE: LayoutRequirements = LayoutRequirements {
     main_selector: "#slide",
@@ -257,15 +261,20 @@ pub async fn other_pages_fit_every_screen(browser: &mut Browser) {
             OVERVIEW,
         ),
         ("paper", file_url(deck, "print.html"), PAPER),
-        (
-            "an embedded picture",
-            file_url(deck, "23.html#embed"),
-            EMBEDDED,
-        ),
     ] {
         browser.open("about:blank").await;
         browser.open(&address).await;
         assert_layout(browser, name, asked).await;
+    }
+
+    browser.open(&file_url(deck, "23.html#embed")).await;
+    for (width, height) in SCREENS {
+        let asked = if 3 * width == 4 * height {
+            EMBEDDED_AT_4_TO_3
+        } else {
+            EMBEDDED
+        };
+        assert_layout_on_screens(&[(width, height)], browser, "an embedded picture", asked).await;
     }
 }
 

@@ -22,27 +22,36 @@ use tempfile::TempDir;
 const PANELS: &str = "[...document.querySelectorAll('#explore > section')]\
     .filter((panel) => panel.getClientRects().length).map((panel) => panel.id).join()";
 
-/// The positions of headline, picture, text and links, and whether the page scrolls. Then the same
+/// The positions of headline, text and links, and whether the page scrolls. Then the same
 /// with the Explore panel open, where a headline may need two lines.
 const POSITIONS: &str = "(() => {
     const box = (name) => {
       const { left, top, right, bottom } = document.querySelector(name).getBoundingClientRect();
-      // Pictures differ in their proportions, and each is in the middle of the same room.
-      const middle = [(left + right) / 2, (top + bottom) / 2];
-      return (name === '.stage' ? middle : [left, top, right, bottom]).map(Math.round);
+      return [left, top, right, bottom].map(Math.round);
     };
     const places = (names) => {
       const { scrollWidth, scrollHeight } = document.scrollingElement;
       return { fits: scrollWidth <= innerWidth && scrollHeight <= innerHeight + 1, all: names.map(box) };
     };
     if (document.body.matches('.cover')) return [places(['nav'])];
-    const names = ['h1', '.stage', '.under', 'nav'];
+    const names = ['h1', '.under', 'nav'];
     const explore = document.querySelector('[data-do=explore]');
     const closed = places(names);
     explore.click();
     const open = places(['nav', '#explore']);
     explore.click();
     return [closed, open];
+  })()";
+
+/// The name and the position of the point that places the picture. Pictures differ in their
+/// proportions, and each is in the middle of the same room. But one that neighbouring slides share
+/// begins at a fixed height, so that their texts cannot move it (`neighbours.css`).
+const PICTURE_ANCHOR: &str = "(() => {
+    const stage = document.querySelector('.stage');
+    const { left, top, right, bottom } = stage.getBoundingClientRect();
+    const isShared = getComputedStyle(stage).getPropertyValue('--for-buttons') !== '';
+    const x = (left + right) / 2;
+    return isShared ? ['top', x, top] : ['middle', x, (top + bottom) / 2];
   })()";
 
 /// Returns whether two JSON values are equal, allowing numbers to differ by one pixel.
@@ -67,7 +76,7 @@ fn is_within_a_pixel(one: &Value, other: &Value) -> bool {
     }
 }
 
-/// The positions on the first slide of a deck, by the screen and by the band for answers.
+/// The positions on the first slide of a deck, by the screen's width and by what was measured.
 pub type FirstPositions = BTreeMap<(u32, String), Value>;
 
 /// On projectors and computers nothing scrolls, and everything has the same position on the open
@@ -86,12 +95,19 @@ pub async fn assert_same_layout(browser: &Browser, number: u32, firsts: &mut Fir
         if number == 0 {
             continue;
         }
-        let kind = (width, browser.eval(ANSWER_BAND).await.to_string());
-        let first = firsts.entry(kind).or_insert_with(|| places.clone());
-        assert!(
-            is_within_a_pixel(first, &places),
-            "{at}: {places} instead of {first}"
-        );
+        let band = browser.eval(ANSWER_BAND).await;
+        let anchor = browser.eval(PICTURE_ANCHOR).await;
+        let measured = [
+            (format!("texts, {band}"), &places),
+            (format!("{}, {band}", anchor[0]), &anchor),
+        ];
+        for (kind, found) in measured {
+            let first = firsts.entry((width, kind)).or_insert_with(|| found.clone());
+            assert!(
+                is_within_a_pixel(first, found),
+                "{at}: {found} instead of {first}"
+            );
+        }
         let last = shipped_slide_rows().len() - 1;
         let place = browser.text_content("header p:last-child").await;
         assert_eq!(place, format!("{number} / {last}"));

@@ -10,7 +10,7 @@ use support::suite::quick_or_full;
 /// Lists texts that overlap, texts that leave their picture, and panels that are too small for
 /// their texts.
 const LAYOUT_PROBLEMS: &str = "(() => {
-  const seen = (node) => node.checkVisibility() && node.getClientRects().length > 0;
+  const seen = (node) => node.checkVisibility({ visibilityProperty: true }) && node.getClientRects().length > 0;
   const texts = [...document.querySelectorAll('svg.stage text')].filter(seen);
   const area = (text) => {
     const { left, top, width, height } = text.getBoundingClientRect();
