@@ -20,8 +20,9 @@ const TRAILER_AFFIXES: (&str, &str) = ("<!-- synod picture ", " -->\n");
 
 /// How long each frame of a GIF file lasts, in hundredths of a second, the unit of that format.
 const FRAME_CENTISECONDS: u16 = 12;
-/// How many frames are drawn in one run of the browser.
-const BATCH_FRAMES_MAX: usize = 56;
+/// How many frames are drawn in one run of the browser. The styles of each frame apply to all
+/// others, so the time grows with the square of this number, and a slow machine would time out.
+const BATCH_FRAMES_MAX: usize = 16;
 /// The style that pauses a picture at the time in `--at`, in light colours.
 const PAUSED_STYLE: &str = ":root{color-scheme:light!important}svg{display:block}.timed{\
                      animation-delay:var(--at)!important;animation-play-state:paused!important}";
