@@ -179,7 +179,8 @@ impl Session {
             unreachable!()
         };
         let patience = u64::try_from(TIMEOUT.as_millis()).expect("a few minutes");
-        let timeouts = json!({ "script": patience, "pageLoad": patience });
+        // One script may make hundreds of clicks, which takes minutes on a busy machine.
+        let timeouts = json!({ "script": 3 * patience, "pageLoad": patience });
         capabilities.insert("timeouts".to_string(), timeouts);
         let client = runtime.block_on(async {
             let client = ClientBuilder::new(HttpConnector::new())
