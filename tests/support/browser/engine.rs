@@ -23,6 +23,9 @@ use std::time::{Duration, Instant};
 use tempfile::TempDir;
 use tokio::runtime::{Builder, Runtime};
 
+/// One script may make hundreds of clicks, which takes minutes on a busy machine.
+const SCRIPT_TIMEOUT: Duration = Duration::from_mins(12);
+
 /// The timeout for a page to respond. It is generous, so that only a hang exceeds it, however busy
 /// the machine is.
 pub const TIMEOUT: Duration = Duration::from_secs(240);
@@ -178,9 +181,10 @@ impl Session {
         let Value::Object(mut capabilities) = (engine.capabilities)(scripts) else {
             unreachable!()
         };
-        let patience = u64::try_from(TIMEOUT.as_millis()).expect("a few minutes");
-        // One script may make hundreds of clicks, which takes minutes on a busy machine.
-        let timeouts = json!({ "script": 3 * patience, "pageLoad": patience });
+        let timeouts = json!({
+            "script": SCRIPT_TIMEOUT.as_millis(),
+            "pageLoad": TIMEOUT.as_millis(),
+        });
         capabilities.insert("timeouts".to_string(), timeouts);
         let client = runtime.block_on(async {
             let client = ClientBuilder::new(HttpConnector::new())
