@@ -152,12 +152,13 @@ export async function captureTrace(sandbox, camera) {
 }
 
 /**
- * Pictures the diagram and the protocol with which the tutorial ends.
+ * Pictures the diagram and the protocol that the README shows.
  * @type {(sandbox: Sandbox, camera: Camera) => Promise<void>}
  */
 export async function captureFirstAnimations(sandbox, camera) {
-  const tutorial = readFileSync(join(sandbox.root, "docs/tutorial.md"), "utf8");
-  const [diagram, protocol] = [...tutorial.matchAll(/^```text\n(.*?)^```/gms)].slice(-2);
+  const readme = readFileSync(join(sandbox.root, "README.md"), "utf8");
+  const [diagram] = readme.matchAll(/^```text\n(sequenceDiagram\n.*?)^```/gms);
+  const [protocol] = readme.matchAll(/^```text\n(role shop\n.*?)^```/gms);
   const files = {
     "talk.csv": "title,subtitle,scene\nPaying,,\nA payment,![A payment](pay.mmd),\nA payment,,pay",
     "scenes.toml": '[scene.pay]\nprotocol = "pay"\ncast = { shop = 1, bank = 1 }\n',
