@@ -1,4 +1,4 @@
-//! Tells the tests where the repository is, and the benchmarks whether they are optimised.
+//! Tells the tests and the benchmarks where the repository is, and how they are compiled.
 
 use std::env;
 use std::path::Path;
@@ -15,6 +15,8 @@ fn main() {
     // This file is missing once the checkout has been renamed.
     println!("cargo::rerun-if-changed={}/LICENSE-MIT", root.display());
 
-    let level = env::var("OPT_LEVEL").expect("Cargo sets it");
-    println!("cargo::rustc-env=SYNOD_OPT_LEVEL={level}");
+    for name in ["OPT_LEVEL", "PROFILE"] {
+        let value = env::var(name).expect("Cargo sets it");
+        println!("cargo::rustc-env=SYNOD_{name}={value}");
+    }
 }

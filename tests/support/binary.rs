@@ -2,8 +2,9 @@
 //!
 //! Cargo only builds the binaries of the package under test, and the command is in another one.
 
+use escargot::CargoBuild;
 use std::env;
-use std::process::Command;
+use std::path::Path;
 use std::sync::LazyLock;
 
 /// The path of the command, built from today's sources with the profile of the tests.
@@ -15,25 +16,18 @@ pub fn synod_binary() -> &'static str {
 }
 
 fn build() -> String {
-    // A test is `target/PROFILE/deps/NAME`.
-    let test = env::current_exe().expect("the test has a path");
-    let folder = test.ancestors().nth(2).expect("the test is in `deps`");
-    let profile = folder.file_name().expect("the folder has a name");
+    let root = Path::new(env!("SYNOD_ROOT"));
+    let mut cargo = CargoBuild::new()
+        .manifest_path(root.join("Cargo.toml"))
+        .bin("synod");
+    if env!("SYNOD_PROFILE") == "release" {
+        cargo = cargo.release();
+    }
+    // Tests run in `tests/`, where a relative path would name another folder.
+    if let Some(folder) = env::var_os("CARGO_TARGET_DIR") {
+        cargo = cargo.target_dir(root.join(folder));
+    }
 
-    let status = Command::new(env!("CARGO"))
-        .args(["build", "--quiet", "--bin", "synod"])
-        .arg("--profile")
-        .arg(if profile == "debug" {
-            "dev".as_ref()
-        } else {
-            profile
-        })
-        .arg("--target-dir")
-        .arg(folder.parent().expect("the folder is in `target`"))
-        .current_dir(env!("SYNOD_ROOT"))
-        .status();
-    assert!(status.expect("cargo starts").success(), "build failed");
-
-    let binary = folder.join(format!("synod{}", env::consts::EXE_SUFFIX));
-    binary.display().to_string()
+    let built = cargo.run().unwrap_or_else(|error| panic!("{error}"));
+    built.path().display().to_string()
 }

@@ -5,6 +5,7 @@
  * uses `script` from util-linux. Install the font Inter (`fonts-inter` on Debian) to get pictures
  * that match the committed ones.
  */
+import { execFileSync } from "node:child_process";
 import { existsSync } from "node:fs";
 import { delimiter, join, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
@@ -30,8 +31,16 @@ function findBrowser() {
   return path;
 }
 
-const binary = resolve(process.env.SYNOD_BINARY ?? join(ROOT, "target/release/synod"));
-if (!existsSync(binary)) throw new Error(`cannot find ${binary}; build it, or set SYNOD_BINARY`);
+/** Builds the optimised program, and returns the path that Cargo reports. @returns {string} */
+function buildProgram() {
+  const words = ["build", "--release", "--bin=synod", "--message-format=json-render-diagnostics"];
+  const report = execFileSync("cargo", words, { cwd: ROOT, encoding: "utf8", maxBuffer: Infinity });
+  const messages = report.trim().split("\n").map((line) => JSON.parse(line));
+  return messages.find(({ executable }) => executable).executable;
+}
+
+const binary = resolve(process.env.SYNOD_BINARY ?? buildProgram());
+if (!existsSync(binary)) throw new Error(`cannot find ${binary}; correct SYNOD_BINARY`);
 
 const browser = await chromium.launch({
   executablePath: findBrowser(),
