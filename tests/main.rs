@@ -1,5 +1,5 @@
 //! The tests that need more than one module, by subject. Unit tests are next to the code that they
-//! test, and those in a browser are in `browser/`.
+//! test, those in a browser are in `browser/`, and those of the repository are in `project/`.
 //!
 //! Unless started by `tests/run full`, slow tests are ignored or do less. Those that need more than
 //! Rust, or build the whole course, are ignored without the feature `tools`. `tests/run` finds them
@@ -28,7 +28,6 @@ mod import;
 mod language;
 mod pages;
 mod pictures;
-mod project;
 mod scenes;
 mod studio;
 mod tables;

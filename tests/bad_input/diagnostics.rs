@@ -663,23 +663,6 @@ fn assert_golden_diagnostics(name: &str, inputs: &Inputs) {
 }
 
 #[test]
-fn every_golden_message_belongs_to_a_test() {
-    let tests = include_str!("diagnostics.rs");
-    let folder = Path::new(env!("SYNOD_ROOT")).join("tests/golden/diagnostics");
-    for entry in fs::read_dir(folder).expect("the folder of golden messages is there") {
-        let name = entry
-            .expect("it can be listed")
-            .file_name()
-            .to_string_lossy()
-            .replace(".txt", "");
-        assert!(
-            tests.contains(&format!("\"{name}\"")),
-            "no test is about {name}.txt"
-        );
-    }
-}
-
-#[test]
 fn a_file_name_with_a_space_ends_before_the_title_of_its_image() {
     let slides = b"title\tsubtitle\nA\t![a](a b.png \"A title\")\n";
     let (_, messages) = try_build(&make_inputs(slides, ""));

@@ -4,12 +4,12 @@
 
 use crate::checker::paxos::parse_protocol;
 use crate::course::lessons::read_clean_content;
-use crate::pages::markup::read_files_recursively;
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::ControlFlow;
 use std::path::Path;
 use std::sync::Arc;
 use support::deck::make_inputs;
+use support::files::read_files_recursively;
 use support::suite::sample;
 use synod::diagnostic::{Diagnostics, report};
 use synod::protocol::ablation::without_labelled_lines;

@@ -1,7 +1,6 @@
 //! Tests backward compatibility. Each folder in `tests/kept/` is a frozen deck that every later
 //! version must build, with the same text and the same runs. `tests/kept/README.md` has the rules.
 
-use crate::pages::markup::read_files_recursively;
 use expect_test::expect_file;
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
@@ -12,6 +11,7 @@ use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 use support::command::{stdout_and_stderr, synod_command};
 use support::deck::{build_or_panic, make_inputs};
+use support::files::read_files_recursively;
 use synod::diagnostic::{Diagnostic, Diagnostics, report};
 use synod::page::course::series::Series;
 use synod::page::templates::built_in;

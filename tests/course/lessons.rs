@@ -1,13 +1,14 @@
 //! Tests every deck in `lessons/`.
 
 use crate::checker::paxos::parse_protocol;
-use crate::pages::markup::{read_deck, read_files_recursively};
+use crate::pages::markup::read_deck;
 use std::collections::BTreeMap;
 use std::fs;
 use std::ops::ControlFlow;
 use std::path::{Path, PathBuf};
 use std::sync::{Arc, LazyLock, OnceLock};
 use support::command::{create_temp_deck, run_synod, stdout_and_stderr};
+use support::files::{list_folder, read_files_recursively};
 use support::suite::sample;
 use synod::authoring::accept::find_outdated_sentences;
 use synod::diagnostic::{Diagnostics, report};
@@ -35,19 +36,7 @@ const TEXT_WORDS_MAX: usize = 90;
 /// Returns the folder of each lesson, by name.
 pub fn lesson_folders() -> BTreeMap<String, PathBuf> {
     let folder = Path::new(env!("SYNOD_ROOT")).join("lessons");
-    let entries = fs::read_dir(folder).expect("the lessons are there");
-    let paths = entries.map(|entry| entry.expect("it can be listed").path());
-    let lessons: BTreeMap<String, PathBuf> = paths
-        .map(|path| {
-            (
-                path.file_name()
-                    .expect("it has a name")
-                    .to_string_lossy()
-                    .into(),
-                path,
-            )
-        })
-        .collect();
+    let lessons = list_folder(&folder);
     assert!(!lessons.is_empty());
     lessons
 }

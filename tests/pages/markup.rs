@@ -10,6 +10,7 @@ use std::path::Path;
 use support::deck::{
     HEADER, build_or_panic, make_inputs, page_html, paxos_without_searches, try_build,
 };
+use support::files::read_files_recursively;
 use synod::diagnostic::Source;
 use synod::page::templates::built_in;
 use synod::page::templates::styles::Styles;
@@ -634,22 +635,6 @@ pub fn read_deck(folder: &Path) -> Inputs {
         extras: BuildOptions::default(),
         searches: SearchMode::Run,
         series: None,
-    }
-}
-
-/// Adds all files below `folder` to `files`, keyed by `prefix` and their relative path.
-pub fn read_files_recursively(folder: &Path, prefix: &str, files: &mut BTreeMap<String, Vec<u8>>) {
-    for entry in fs::read_dir(folder).expect("the folder is there") {
-        let path = entry.expect("it can be listed").path();
-        let name = format!(
-            "{prefix}{}",
-            path.file_name().expect("it has a name").to_string_lossy()
-        );
-        if path.is_dir() {
-            read_files_recursively(&path, &format!("{name}/"), files);
-        } else {
-            files.insert(name, fs::read(&path).expect("it can be read"));
-        }
     }
 }
 

@@ -167,7 +167,6 @@ fn files_that_the_documentation_names_exist() {
 }
 
 #[test]
-#[cfg_attr(not(feature = "tools"), ignore = "needs a browser: tests/run")]
 fn commands_and_pictures_in_the_documentation_are_current() {
     let mut tried = 0;
     for page in read_all_pages() {

@@ -6,7 +6,6 @@ use std::process::Command;
 use tempfile::TempDir;
 
 #[test]
-#[cfg_attr(not(feature = "tools"), ignore = "needs Git: tests/run")]
 fn a_checkout_on_windows_has_the_same_bytes() {
     let root = Path::new(env!("SYNOD_ROOT"));
     let folder = TempDir::new().expect("a folder can be made");

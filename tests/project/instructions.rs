@@ -1,14 +1,14 @@
 //! Counts the processor instructions of whole commands, on all their threads. Unlike times, these
 //! are the same in every run, however fast or busy the machine is. Valgrind counts them.
 
-use crate::pages::markup::read_files_recursively;
-use crate::project::work::check_or_update_baseline;
+use crate::work::check_or_update_baseline;
 use std::collections::BTreeMap;
 use std::fs;
 use std::path::Path;
 use std::process::Command;
 use support::binary::synod_binary;
 use support::command::{run_synod, stdout_and_stderr};
+use support::files::read_files_recursively;
 use tempfile::TempDir;
 
 const SETTINGS: &str = "title = \"A deck\"\n";

@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
+use support::files::list_folder;
 
 /// The modules of the generator. Each may use the layers before its own, and other packages.
 const LAYERS: [&[&str]; 10] = [
@@ -46,8 +47,7 @@ fn modules_import_only_from_lower_layers() {
 
 #[test]
 fn imports_form_no_cycle() {
-    let packages = fs::read_dir(root().join("crates")).expect("the folder is there");
-    let packages = packages.map(|entry| entry.expect("it can be listed").path());
+    let packages = list_folder(&root().join("crates")).into_values();
     for package in packages.chain([root()]) {
         let mut graph = import_graph(&package.join("src"));
 
@@ -224,22 +224,11 @@ fn the_architecture_map_names_every_folder() {
 /// A lesson consists only of a deck, including its cached search results.
 #[test]
 fn a_lesson_is_a_folder_with_the_files_of_a_deck() {
-    for entry in fs::read_dir(root().join("lessons")).expect("the folder is there") {
-        let folder = entry.expect("it can be listed").path();
-        let entries = fs::read_dir(&folder).expect("a lesson is a folder");
-        let mut names: Vec<String> = entries
-            .map(|entry| {
-                entry
-                    .expect("it can be listed")
-                    .file_name()
-                    .to_string_lossy()
-                    .into()
-            })
-            .collect();
+    for folder in list_folder(&root().join("lessons")).into_values() {
+        let mut names: Vec<String> = list_folder(&folder).into_keys().collect();
         // A lesson may bring drawings, if its slides show them.
         let slides = fs::read_to_string(folder.join("slides.tsv")).expect("it has slides");
         names.retain(|name| !name.ends_with(".svg") || !slides.contains(&format!("]({name}")));
-        names.sort();
         let deck = [
             ".checks",
             "deck.toml",
@@ -252,9 +241,18 @@ fn a_lesson_is_a_folder_with_the_files_of_a_deck() {
 }
 
 #[test]
+fn every_golden_message_belongs_to_a_test() {
+    let tests = include_str!("../bad_input/diagnostics.rs");
+    for file in list_folder(&root().join("tests/golden/diagnostics")).into_keys() {
+        let quoted = format!("\"{}\"", file.trim_end_matches(".txt"));
+        assert!(tests.contains(&quoted), "no test is about {file}");
+    }
+}
+
+#[test]
 fn scripts_have_a_summary_and_short_lines_and_functions() {
     let mut scripts = files(&["src", "tools", "web"], "js");
-    scripts.retain(|(path, _)| !path.to_string_lossy().contains("/bundles/"));
+    scripts.retain(|(path, _)| !path.starts_with(root().join("web/bundles")));
     assert!(scripts.len() > 30, "the modules are somewhere else");
     for (path, text) in scripts {
         assert!(

@@ -1,5 +1,5 @@
 //! Guards against performance regressions by counting allocations, bytes and states. Unlike times,
-//! these numbers are the same on every machine.
+//! these numbers do not depend on how busy the machine is.
 //!
 //! Only the test's own thread is counted, so other tests do not interfere. `instructions.rs` covers
 //! the other threads too.

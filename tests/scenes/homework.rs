@@ -1,13 +1,14 @@
 //! Tests homework: its proof, its versions, what its pages reveal, and the grading of links.
 
 use crate::course::lessons::lesson_folders;
-use crate::pages::markup::{read_deck, read_files_recursively};
+use crate::pages::markup::read_deck;
 use std::collections::BTreeSet;
 use std::fs;
 use std::ops::ControlFlow;
 use std::path::Path;
 use support::command::{run_synod, stdout_and_stderr};
 use support::deck::{build_or_panic, make_inputs, page_html, try_build};
+use support::files::read_files_recursively;
 use synod::diagnostic::{Diagnostics, report};
 use synod::scene::homework::grade::{GradeRequest, grade_table};
 use synod::site::{self, Inputs};

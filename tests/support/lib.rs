@@ -10,6 +10,7 @@ pub mod binary;
 pub mod browser;
 pub mod command;
 pub mod deck;
+pub mod files;
 pub mod pdf_files;
 pub mod reference_runs;
 pub mod studio_build;

@@ -6,6 +6,7 @@ use std::io::{Cursor, Write};
 use std::path::Path;
 use support::command::{run_synod, stdout_and_stderr};
 use support::deck::{HEADER, build_or_panic, make_inputs, page_html, try_build};
+use support::files::list_folder;
 use synod::site::Inputs;
 use tempfile::TempDir;
 use zip::ZipWriter;
@@ -24,8 +25,7 @@ fn a_table_means_the_same_whichever_program_saved_it() {
     };
     let expected = build(table.as_bytes(), "tsv");
     let folder = Path::new(env!("SYNOD_ROOT")).join("tests/spreadsheets");
-    for file in fs::read_dir(folder).expect("the folder is there") {
-        let path = file.expect("it can be listed").path();
+    for path in list_folder(&folder).into_values() {
         let table = fs::read(&path).expect("it can be read");
         let ending = path
             .extension()

@@ -17,9 +17,9 @@ mod sharding;
 mod transactions;
 
 use crate::course::lessons::{lesson_folders, shared_content};
-use crate::pages::markup::read_files_recursively;
 use std::collections::BTreeMap;
 use std::path::Path;
+use support::files::read_files_recursively;
 use synod::protocol::value::{Value, actors_in_set};
 use synod::scene::exercise::variant::{self, Solution};
 use synod::scene::play::Play;

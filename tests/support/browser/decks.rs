@@ -1,6 +1,7 @@
 //! Builds the decks of the browser tests in `target/browser-tests/`.
 
 use crate::binary::synod_binary;
+use crate::files::list_folder;
 use serde_json::json;
 use std::collections::BTreeMap;
 use std::fs;
@@ -90,18 +91,8 @@ pub fn large_output_dir(with_error_listener: bool) -> &'static Path {
 
 /// Returns the names and source folders of the lessons.
 pub fn list_lessons() -> Vec<(String, PathBuf)> {
-    let folder = fs::read_dir(repository_root().join("lessons")).expect("the lessons are there");
-    let entries = folder.map(|entry| entry.expect("it can be listed"));
-    let mut lessons: Vec<(String, PathBuf)> = entries
-        .map(|entry| {
-            (
-                entry.file_name().to_string_lossy().into_owned(),
-                entry.path(),
-            )
-        })
-        .collect();
-    lessons.sort();
-    lessons
+    let lessons = list_folder(&repository_root().join("lessons"));
+    lessons.into_iter().collect()
 }
 
 /// Returns the output folder of a lesson, which is built once for all tests.
