@@ -2,8 +2,6 @@
 //! `tests/golden/diagnostics`.
 
 use expect_test::expect_file;
-use std::fs;
-use std::path::Path;
 use support::deck::{HEADER, make_inputs, paxos_without_searches, try_build};
 use synod::site::Inputs;
 

@@ -1,11 +1,7 @@
 //! Tests the generated pages: their markup, size and security, for small decks and the shipped one.
 
 use expect_test::expect_file;
-use flate2::Compression;
-use flate2::write::GzEncoder;
 use std::collections::BTreeMap;
-use std::fs;
-use std::io::Write;
 use std::path::Path;
 use support::deck::{
     HEADER, build_or_panic, make_inputs, page_html, paxos_without_searches, try_build,
@@ -13,7 +9,6 @@ use support::deck::{
 use support::files::read_files_recursively;
 use synod::diagnostic::Source;
 use synod::page::templates::built_in;
-use synod::page::templates::styles::Styles;
 use synod::protocol::program::Program;
 use synod::protocol::{self, ablation};
 use synod::site::{BuildOptions, Folder, Inputs};
@@ -255,57 +250,6 @@ search every order of 2 processes
     );
     let page = page_html(&build_or_panic(&deck), "index.html");
     assert!(page.contains("The picture shows 2 processes"), "{page}");
-}
-
-/// An alarm for the code that pages share. What a lesson says and shows has no limit.
-#[test]
-fn shared_scripts_and_styles_stay_small() {
-    let files = built_in::template_files();
-    let text = |path: &str| files[path].text.clone();
-    let styles = Styles::new(&files, "theme/calm.css");
-    let sheets = [
-        "slide",
-        "explore",
-        "pictured",
-        "playing",
-        "stage",
-        "player",
-        "values",
-        "shapes",
-        "emphasis",
-        "tokens",
-        "cards",
-        "narration",
-        "rule",
-        "paper",
-    ];
-    for (name, code, kilobytes_max) in [
-        ("text.js", text("bundles/text.js"), 10),
-        (
-            "player/core.js",
-            built_in::player_bundles()[0].1.text.clone(),
-            59,
-        ),
-        ("player.js", text("bundles/player.js"), 73),
-        ("exercise.js", text("bundles/exercise.js"), 42),
-        (
-            "the styles of a slide that plays",
-            (styles.concat_with_common(&sheets)).replace(styles.get("font"), ""),
-            18,
-        ),
-        ("the typeface", styles.get("font").to_string(), 32),
-    ] {
-        let mut encoder = GzEncoder::new(Vec::new(), Compression::best());
-        let compressed = encoder
-            .write_all(code.as_bytes())
-            .and_then(|()| encoder.finish());
-        let size = compressed.expect("writing to memory cannot fail").len();
-        println!("{name}: {size}");
-        assert!(
-            size < 1000 * kilobytes_max,
-            "{name}: {size} bytes after gzip"
-        );
-    }
 }
 
 #[test]

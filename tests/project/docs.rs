@@ -88,11 +88,6 @@ fn links_between_pages_lead_somewhere() {
 }
 
 #[test]
-fn the_readme_is_short() {
-    assert!(include_str!("../../README.md").split_whitespace().count() <= 950);
-}
-
-#[test]
 fn the_readme_and_the_table_of_contents_link_to_every_page() {
     let pages = read_all_pages();
     let manual = pages.iter().map(|page| &page.path);

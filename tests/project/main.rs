@@ -8,6 +8,7 @@ mod docs;
 mod git_checkout;
 #[cfg(target_os = "linux")]
 mod instructions;
+mod page_sizes;
 mod tidy;
 mod work;
 mod workflows;
