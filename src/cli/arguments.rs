@@ -547,8 +547,10 @@ pub fn clap_command(lessons: &[&'static str]) -> clap::Command {
 }
 
 const AFTER_HELP: &str = "\
+To get the Paxos deck, run `synod new paxos --lesson paxos`, `cd paxos` and `synod watch --open`.
 To turn a table of titles and texts into slides, run `synod build talk.tsv`.
 To start a lesson with scenes, run `synod new lesson`, `cd lesson` and `synod watch --open`.
+To publish slides, upload the folder `dist` to any static host, or pack them with `synod zip`.
 `synod help formats` prints a compact reference of every file format.
 
 Exit codes: 0 success, 1 errors in the deck, 2 invalid arguments, 3 a file or system error";

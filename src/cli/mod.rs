@@ -80,7 +80,8 @@ pub fn run(content: &'static Dir<'static>, lessons: &'static Dir<'static>) -> Ex
     if was_started_by_double_click(options) {
         return report_and_get_exit_code(commands::welcome::serve_welcome_page(options, &lessons));
     }
-    if let Some(hint) = fs::files::missing_scenes_hint(options) {
+    let name = matches.subcommand_name().unwrap_or("build");
+    if let Some(hint) = fs::missing_scenes::missing_scenes_hint(options, name) {
         print_warning(options, &hint);
     }
     report_and_get_exit_code(run_subcommand(subcommand, options, &lessons, command))
@@ -261,6 +262,7 @@ fn create_deck_or_list_lessons(
     let lesson = lesson.and_then(|name| lessons.iter().find(|candidate| candidate.name == name));
     let message = match dir {
         Some(dir) if is_course => commands::new_deck::write_new_course(&dir, lessons),
+        Some(dir) if lesson.is_none() => commands::new_deck::write_starter_deck(&dir, lessons),
         Some(dir) => commands::new_deck::write_new_deck(&dir, lesson),
         None => Ok(commands::new_deck::format_lesson_list(lessons)),
     };

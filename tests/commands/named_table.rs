@@ -166,6 +166,37 @@ fn a_numbered_table_is_told_how_to_get_the_scenes_of_the_deck() {
 }
 
 #[test]
+fn a_table_about_paxos_is_led_to_the_built_in_lesson() {
+    let project = TempDir::new().expect("a folder can be made");
+    let folder = project.path();
+    let table = "state,title,subtitle\n1,Roles,A <span class='acceptor'>voter</span>\n";
+    write(folder, "mine.csv", table);
+    write(folder, "other.csv", &table.replace("acceptor", "client"));
+    assert_eq!(run(folder, &["check", "other.csv"], 0), "");
+
+    let hint = run(folder, &["check", "mine.csv"], 0);
+    assert!(hint.contains("`synod new paxos --lesson paxos`"), "{hint}");
+
+    // The starter deck takes the name, so the advice needs another.
+    let (message, _) = stdout_and_stderr(&run_synod(folder, &["new", "paxos"]));
+    assert!(message.contains("--lesson paxos"), "{message}");
+    let hint = run(folder, &["check", "mine.csv"], 0);
+    assert!(
+        hint.contains("`synod new paxos-2 --lesson paxos`"),
+        "{hint}"
+    );
+
+    run(folder, &["new", "paxos-2", "--lesson", "paxos"], 0);
+    let hint = run(folder, &["check", "mine.csv"], 0);
+    assert!(
+        hint.contains("run `synod check mine.csv --content paxos-2`"),
+        "{hint}"
+    );
+    run(folder, &["build", "mine.csv", "--content", "paxos-2"], 0);
+    assert!(read(folder, "dist/index.html").contains("id=\"scene\""));
+}
+
+#[test]
 fn watching_follows_the_table_its_images_and_new_settings() {
     let watched = start_watching(create_downloads("talk.tsv"));
     let folder = watched.folder.path();

@@ -67,7 +67,7 @@ const EMPTY_FILES: [(&str, &str); 2] = [
 /// The name by which the first screen asks for the empty deck.
 pub const EMPTY_LESSON: &str = "empty";
 /// The name of the deck about Paxos among the lessons.
-const PAXOS_LESSON: &str = "paxos";
+pub const PAXOS_LESSON: &str = "paxos";
 
 /// A deck that comes with Synod.
 #[derive(Clone)]

@@ -38,6 +38,25 @@ pub fn write_new_deck(dir: &Path, lesson: Option<&Lesson>) -> Result<String, Fai
     ))
 }
 
+/// Writes the small deck to `dir`. Somebody who types `synod new paxos` may expect the lesson of
+/// that name instead, so the message then says how to get it.
+pub fn write_starter_deck(dir: &Path, lessons: &[Lesson]) -> Result<String, Failure> {
+    let message = write_new_deck(dir, None)?;
+    let folder = dir.file_name().unwrap_or_default();
+    let Some(lesson) = lessons
+        .iter()
+        .find(|lesson| folder.eq_ignore_ascii_case(lesson.name))
+    else {
+        return Ok(message);
+    };
+
+    let (name, title) = (lesson.name, lesson.title());
+    Ok(format!(
+        "{message}\nThere is also a built-in lesson called `{name}`: \u{201c}{title}\u{201d}. To \
+         get that instead, run:\n\n  synod new {name}-lesson --lesson {name}\n"
+    ))
+}
+
 /// Writes all lessons and their course file to `dir`. Returns a message about what to do next.
 pub fn write_new_course(dir: &Path, lessons: &[Lesson]) -> Result<String, Failure> {
     write_new_folder(dir, new_course_files(lessons))?;

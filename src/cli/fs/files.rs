@@ -13,7 +13,6 @@ use crate::cli::fs::sibling_tables::list_tables;
 use crate::cli::terminal::print::shell_quote;
 use diagnostic::{Source, format_thousands, suggest};
 use generator::archive::Files;
-use generator::deck::columns::SlideColumn;
 use generator::deck::image;
 use generator::deck::image::raster_image;
 use generator::deck::settings::is_language_tag;
@@ -31,7 +30,6 @@ use workspace::deck_files::{
     FileKind, PROTOCOLS_FOLDER, SEARCH_CACHE_FILE, SETTINGS_FILE, classify_file,
     is_dotfile_or_node_modules, is_main_file, is_template_path,
 };
-use workspace::parsed::SlideTable;
 use workspace::slice::SCENES_FILE;
 
 /// The maximum size of a table, `scenes.toml`, the search cache or an image, in bytes.
@@ -98,31 +96,6 @@ pub fn read_deck_without_images(options: &Options) -> Result<Inputs, Failure> {
         searches: SearchMode::Run,
         series: None,
     })
-}
-
-/// Returns a hint if a named table seems to be written for the scenes of the default deck, and has
-/// none of its own.
-pub fn missing_scenes_hint(options: &Options) -> Option<String> {
-    let has_scenes = |folder: &Path| folder.join(SCENES_FILE).is_file();
-    let table = options.table.as_ref()?.display();
-    if has_scenes(&options.content) || !has_scenes(Path::new(DEFAULT_FOLDER)) {
-        return None;
-    }
-
-    let rows = SlideTable::parse(&read_deck_without_images(options).ok()?.content)?.rows;
-    let columns = [SlideColumn::State, SlideColumn::Page, SlideColumn::Scene];
-    let mut cells = rows
-        .iter()
-        .flat_map(|row| columns.map(|column| row.non_empty_cell(column)));
-    if cells.all(|cell| cell.is_none()) {
-        return None;
-    }
-
-    let quoted = shell_quote(&table.to_string());
-    Some(format!(
-        "the folder of `{table}` has no scenes, so its slides have only text; to add the \
-         pictures of `{DEFAULT_FOLDER}`, run `synod build {quoted} --content {DEFAULT_FOLDER}`"
-    ))
 }
 
 /// Returns whether the protocols and scenes of `deck` are the same as those on the disk.

@@ -5,6 +5,7 @@ pub(crate) mod disk;
 pub(crate) mod files;
 pub(crate) mod locate;
 pub(crate) mod manifest;
+pub(crate) mod missing_scenes;
 pub(crate) mod named_images;
 pub(crate) mod output;
 pub(crate) mod sibling_tables;

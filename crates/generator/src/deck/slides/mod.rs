@@ -9,6 +9,7 @@ pub mod slide_table;
 use crate::deck::caption::{self, Caption, CaptionContext, LinkTarget, Reveal};
 use crate::deck::columns::{SlideColumn, TextFormat};
 use crate::deck::image::{pdf_page, uses};
+use crate::deck::markdown::html_tags::find_tags;
 use crate::deck::slides::cells::{cell_in_column, non_empty_cell, parse_flag, quote_cell_text};
 use crate::deck::slides::page_names::PageNames;
 use crate::deck::slides::row_order::{NUMBER_COLUMNS, NumberedRow, number_and_sort_rows};
@@ -435,6 +436,14 @@ impl RawSlide {
     pub fn non_empty_cell(&self, column: SlideColumn) -> Option<&str> {
         let text = self.cells.get(column.name())?.trim();
         (!text.is_empty()).then_some(text)
+    }
+
+    /// Returns the classes of the tags in its text, such as `proposer`.
+    pub fn caption_classes(&self) -> impl Iterator<Item = &str> {
+        let text = self.non_empty_cell(SlideColumn::Subtitle).unwrap_or("");
+        find_tags(text)
+            .into_iter()
+            .filter_map(|tag| tag.attribute("class"))
     }
 
     /// Returns the first line of its headline, title or text.
