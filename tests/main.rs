@@ -2,7 +2,7 @@
 //! test, those in a browser are in `browser/`, and those of the repository are in `project/`.
 //!
 //! Unless started by `tests/run full`, slow tests are ignored or do less. Those that need more than
-//! Rust, or build the whole course, are ignored without the feature `tools`. `tests/run` finds them
+//! Rust, or take many seconds, are ignored without the feature `tools`. `tests/run` finds them
 //! by the end of their reason, `: tests/run`.
 //!
 //! `UPDATE_EXPECT=1 tests/run SUBJECT` rewrites the golden files. Review the diff before you commit

@@ -39,6 +39,7 @@ fn a_cell_of_a_megabyte_is_one_short_message() {
 }
 
 #[test]
+#[cfg_attr(not(feature = "tools"), ignore = "reads megabytes: tests/run")]
 fn a_file_beyond_a_limit_is_refused_with_that_limit() {
     let svg = |body: &str| format!("<svg xmlns=\"http://www.w3.org/2000/svg\">{body}</svg>");
     let links: String = (0..=1_000)
@@ -148,6 +149,7 @@ fn no_caption_takes_long() {
 }
 
 #[test]
+#[cfg_attr(not(feature = "tools"), ignore = "reads megabytes: tests/run")]
 fn a_file_that_is_no_text_at_all_is_a_few_messages() {
     let size = quick_or_full(1_000_000, 20_000_000);
     for bytes in [vec![0xFF; size], vec![0; size], b"x\n".repeat(size / 4)] {
@@ -202,6 +204,7 @@ fn a_cast_too_large_for_any_screen_is_still_drawn() {
 }
 
 #[test]
+#[cfg_attr(not(feature = "tools"), ignore = "reads megabytes: tests/run")]
 fn too_many_rows_are_one_short_message() {
     let mut table = HEADER.to_string();
     for state in 0..quick_or_full(2 * ROWS_MAX, 1_000_000) {

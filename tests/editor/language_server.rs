@@ -296,6 +296,7 @@ fn range(text: &str, span: &Value) -> std::ops::Range<usize> {
 const PAXOS: &str = "protocols/paxos.protocol";
 
 #[test]
+#[cfg_attr(not(feature = "tools"), ignore = "searches Paxos again: tests/run")]
 fn mistakes_appear_where_they_are_typed_and_go_with_one_click() {
     let mut editor = Editor::start("paxos");
     editor.open(PAXOS);
@@ -373,6 +374,7 @@ fn a_table_between_commas_has_mistakes_too() {
 }
 
 #[test]
+#[cfg_attr(not(feature = "tools"), ignore = "searches Paxos again: tests/run")]
 fn names_are_explained_found_and_changed_in_all_files() {
     let mut editor = Editor::start("paxos");
     for file in [PAXOS, "scenes.toml", "slides.tsv"] {
@@ -661,6 +663,7 @@ fn a_declaration_is_a_reference_only_on_request() {
 
 /// A few thousand random edits in all files, with questions in between, while decks are checked.
 #[test]
+#[cfg_attr(not(feature = "tools"), ignore = "measures time: tests/run")]
 fn nothing_that_somebody_types_stops_or_slows_the_server() {
     let mut editor = Editor::start("paxos");
     let files = [PAXOS, "scenes.toml", "slides.tsv", "deck.toml"];

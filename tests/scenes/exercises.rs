@@ -5,6 +5,7 @@ use crate::course::lessons::read_clean_content;
 use crate::pages::markup::read_deck;
 use std::collections::BTreeSet;
 use std::path::Path;
+use std::sync::OnceLock;
 use support::deck::{build_or_panic, make_inputs, try_build};
 use support::suite::quick_or_full;
 use synod::diagnostic::{Diagnostics, report};
@@ -16,10 +17,17 @@ use synod::workspace::exercise_choices::list_exercise_choices;
 /// A deck with each kind of exercise, and no cached results.
 fn read_exercises() -> Inputs {
     let folder = Path::new(env!("SYNOD_ROOT")).join("tests/kept/exercises/content");
-    Inputs {
+    let mut inputs = Inputs {
         checks: String::new(),
         ..read_deck(&folder)
-    }
+    };
+
+    // The variants are searched once for all tests.
+    static CHECKS: OnceLock<String> = OnceLock::new();
+    inputs.checks = CHECKS
+        .get_or_init(|| build_or_panic(&inputs).checks)
+        .clone();
+    inputs
 }
 
 fn replace_in(inputs: &mut Inputs, file: &str, old: &str, new: &str) {
@@ -102,6 +110,7 @@ fn a_value_is_only_asked_for_if_all_runs_agree_on_it() {
 #[test]
 fn variants_are_cached_and_survive_a_new_text() {
     let mut inputs = read_exercises();
+    inputs.checks.clear();
     let first = build_or_panic(&inputs);
     inputs.checks.clone_from(&first.checks);
     inputs.searches = SearchMode::CachedOnly;

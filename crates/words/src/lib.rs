@@ -10,6 +10,7 @@ use diagnostic::reader::{self, Reader};
 use diagnostic::{Diagnostics, Source, Span, suggest};
 use icu_locale::{LanguageIdentifier, LocaleExpander};
 use icu_plurals::{PluralCategory, PluralRules};
+use rustc_hash::FxHashSet;
 use serde::Serialize;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -256,6 +257,20 @@ impl Words {
         }
         object.insert("language".to_string(), self.language.as_str().into());
         object
+    }
+
+    /// Like [`Words::to_json`], but only with the words whose keys a script mentions.
+    pub fn to_json_for_script(&self, script: &str) -> serde_json::Map<String, serde_json::Value> {
+        let mut words = self.to_json();
+
+        // Most names in a minified script are shorter than any key, and need not be hashed.
+        let shortest = words.keys().map(String::len).min().unwrap_or(0);
+        let is_name_byte = |byte: &u8| byte.is_ascii_alphanumeric() || *byte == b'_';
+        let names = script.as_bytes().split(|byte| !is_name_byte(byte));
+        let mentioned: FxHashSet<&[u8]> = names.filter(|name| name.len() >= shortest).collect();
+
+        words.retain(|name, _| mentioned.contains(name.as_bytes()));
+        words
     }
 }
 

@@ -9,7 +9,6 @@ use crate::page::chunks::as_str_or_empty;
 use crate::page::embed;
 use crate::page::templates::built_in::{self, TemplateFiles};
 use crate::words::Words;
-use rustc_hash::FxHashSet;
 use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex, OnceLock, PoisonError};
 use tera::Value;
@@ -141,16 +140,7 @@ fn prepend_translations(name: &str, file: &Source, words: &Words) -> Value {
 
 /// Returns the translations whose keys occur in a script, as JSON.
 fn used_translations(script: &str, words: &Words) -> String {
-    let mut words = words.to_json();
-
-    // Most identifiers in a minified script are shorter than any key, and need not be hashed.
-    let shortest = words.keys().map(String::len).min().unwrap_or(0);
-    let is_name_byte = |byte: &u8| byte.is_ascii_alphanumeric() || *byte == b'_';
-    let names = script.as_bytes().split(|byte| !is_name_byte(byte));
-    let mentioned: FxHashSet<&[u8]> = names.filter(|name| name.len() >= shortest).collect();
-
-    words.retain(|name, _| mentioned.contains(name.as_bytes()));
-    embed::to_script_safe_json(&words)
+    embed::to_script_safe_json(&words.to_json_for_script(script))
 }
 
 /// Reports [`UNSAFE_SEQUENCES`] in a script.
