@@ -2,6 +2,6 @@
 
 pub mod exercise_answers;
 pub mod lessons;
-pub mod paxos_runs;
+pub mod own_runs;
 pub mod site;
 pub mod slide_regressions;

@@ -1,8 +1,8 @@
 //! Tests homework: its proof, its versions, what its pages reveal, and the grading of links.
 
-use crate::course::lessons::lesson_folders;
+use crate::course::lessons::{lesson_folders, shared_content};
 use crate::pages::markup::read_deck;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::ops::ControlFlow;
 use std::path::Path;
@@ -11,6 +11,7 @@ use support::deck::{build_or_panic, make_inputs, page_html, try_build};
 use support::files::read_files_recursively;
 use synod::diagnostic::{Diagnostics, report};
 use synod::scene::homework::grade::{GradeRequest, grade_table};
+use synod::site::content::Content;
 use synod::site::{self, Inputs};
 use synod::table::rows::Rows;
 use tempfile::TempDir;
@@ -35,6 +36,10 @@ pub fn make_deck(edits: &[(&str, &str)]) -> Inputs {
 fn grade_to_table(deck: &Inputs, scene: &str, table: &str) -> Rows {
     let mut found = Diagnostics::new();
     let content = site::load_content(deck, &mut |_| ControlFlow::Continue(()), &mut found);
+    grade_content(&content, scene, table, found)
+}
+
+fn grade_content(content: &Content, scene: &str, table: &str, mut found: Diagnostics) -> Rows {
     let request = GradeRequest {
         scene,
         scenes_path: "scenes.toml",
@@ -82,6 +87,29 @@ fn read_scene(html: &str) -> serde_json::Value {
     let (_, json) = html.split_once("id=\"scene\">").expect("it plays");
     let (json, _) = json.split_once("</script>").expect("it ends");
     serde_json::from_str(json).expect("it is JSON")
+}
+
+#[test]
+fn homework_of_the_course_keeps_its_fingerprints_and_grades() {
+    let mut tasks: BTreeMap<_, (String, Vec<&str>)> = BTreeMap::new();
+    for line in include_str!("../kept/course-homework.tsv").lines() {
+        let [lesson, task, row, grade] = line.split('\t').collect::<Vec<_>>()[..] else {
+            panic!("this row does not have four cells: {line}");
+        };
+        let (rows, grades) = tasks.entry((lesson, task)).or_default();
+        rows.push_str(&format!("{row}\n"));
+        grades.push(grade);
+    }
+
+    assert_eq!(tasks.len(), 5);
+    for ((lesson, task), (rows, expected)) in tasks {
+        let table = format!("id,link\n{rows}");
+        let graded = grade_content(shared_content(lesson), task, &table, Diagnostics::new());
+        let without_links = graded.cells[1..]
+            .iter()
+            .map(|row| row[..row.len() - 1].join(","));
+        assert_eq!(without_links.collect::<Vec<_>>(), expected, "{task}");
+    }
 }
 
 #[test]

@@ -1,0 +1,69 @@
+/** A reader who clicks at random through the course that has been built in `SYNOD_DIST`. */
+import { readScene, startRun } from "../paxos/deck.mjs";
+import { createHash } from "node:crypto";
+import { existsSync, readdirSync, readFileSync } from "node:fs";
+import { raw } from "../../../web/player/simulation/evaluate.js";
+import { doable, doableTo, itemsOf, momentOfClick } from "../../../web/player/simulation/offers.js";
+import { heldIn } from "../../../web/player/simulation/timeline.js";
+
+/** Returns a function that picks from a list, in the same way for the same text. */
+export function pickerFor(text) {
+  let state = 1 + createHash("sha256").update(`${text}${process.env.SEED ?? ""}`).digest()
+    .readUIntBE(0, 3);
+  return (all) => all[(state = (state * 48271) % 2147483647) % all.length];
+}
+
+/** The slides that play, each with its path and scene. */
+export function* listSlides(pattern = /./) {
+  const root = process.env.SYNOD_DIST;
+  const lessons = readdirSync(root).filter((name) => existsSync(`${root}/${name}/index.html`));
+  for (const lesson of lessons.sort()) {
+    for (const name of readdirSync(`${root}/${lesson}`).sort()) {
+      const page = `${lesson}/${name}`;
+      if (!/^\d+\.html$/.test(name) || !pattern.test(page)) continue;
+      const plays = readFileSync(`${root}/${page}`, "utf8").includes('id="scene">');
+      if (plays) yield { page, scene: readScene(page) };
+    }
+  }
+}
+
+/** Opens a slide at its caption, or at a random step of its story. */
+export function openAnywhere(scene, pick) {
+  const run = startRun(scene);
+  const beat = run.story() && pick([0, 0, ...run.steps.map((step) => step.beat)]);
+  if (beat) run.toBeat(beat);
+  return run;
+}
+
+/** The moves in the menu of an actor. */
+export function listMenu(scene, run, me) {
+  if (!run.offers().acts[me.id].length) return [];
+  const moment = momentOfClick(scene, run.shownMoment(), me);
+  const items = itemsOf(scene, moment, doable(scene, moment, me), me);
+  return items.flatMap((item) => item.among ?? item)
+    .map(({ what: [act, ...more] }) => [act, me.id, ...more]);
+}
+
+/** A click, an item of a menu, or something that is done to a message. */
+export function pickMove(scene, run, pick) {
+  const { acts } = run.offers();
+  const { flying, past } = run.shownMoment();
+  const me = pick(scene.actors.filter(({ id, role }) =>
+    acts[id].length && !scene.hidden?.includes(role)));
+  const message = pick([...flying]);
+  const fault = message && pick(doableTo(scene, heldIn(past).has(message)));
+  if (fault && (!me || pick([true, false, false]))) {
+    return [fault, message.from.id, message.to.id, message.nth];
+  }
+  const plain = me && acts[me.id][0] === "act" ? [["act", me.id]] : [];
+  return me && pick([...plain, ...listMenu(scene, run, me)]);
+}
+
+/** A hash of all that happens in some events, without any words for readers. */
+export function hashEvents(events) {
+  const facts = events.map(({ at, what, me, rule, sent, world }) => [
+    at, what, me.id, rule, world.actors[me.id].registers.map(raw),
+    sent.map(({ to, name, carries }) => [to.id, name, carries.map(raw)]),
+  ]);
+  return createHash("sha256").update(JSON.stringify(facts)).digest("hex").slice(0, 12);
+}
