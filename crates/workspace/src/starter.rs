@@ -331,7 +331,11 @@ fn list_embedded_files(root: &'static Dir<'static>) -> Vec<(String, &'static [u8
     let mut folders = vec![root];
     while let Some(folder) = folders.pop() {
         folders.extend(folder.dirs());
-        for file in folder.files() {
+        // macOS leaves this file in the folders of a checkout.
+        for file in folder
+            .files()
+            .filter(|file| !file.path().ends_with(".DS_Store"))
+        {
             files.push((relative_name(root.path(), file.path()), file.contents()));
         }
     }

@@ -106,7 +106,10 @@ fn collect_embedded_templates() -> TemplateFiles {
         folders.extend(folder.dirs());
         for file in folder.files() {
             let path = file.path().to_string_lossy().replace('\\', "/");
-            let text = file.contents_utf8().expect("templates are text");
+            // A file manager may have left a file such as `.DS_Store` in the checkout.
+            let Some(text) = file.contents_utf8().filter(|text| !text.contains('\0')) else {
+                continue;
+            };
             let source = built_in_source_with_lf(&path, text);
             sources.insert(path, source);
         }
