@@ -1,13 +1,19 @@
-/** Links into any lesson, which readers of an earlier version have saved, replay the same events. */
-import { hashEvents } from "./reader.mjs";
+/** Links into any lesson, which readers of an earlier version have saved, replay the same runs. */
+import { hashEvents, hashStories } from "./reader.mjs";
 import { readScene, startRun } from "../paxos/deck.mjs";
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { fromFragment, isAsLinked } from "../../../web/player/simulation/link.js";
 
-const table = readFileSync(new URL("../../kept/course-links.tsv", import.meta.url), "utf8");
-for (const row of table.trim().split(/\r?\n/)) {
-  const [page, link, nEvents, hash] = row.split("\t");
+const readRows = (name) => readFileSync(new URL(`../../kept/${name}`, import.meta.url), "utf8")
+  .trim().split(/\r?\n/).map((row) => row.split("\t"));
+
+// A link may leave a story at any time, and one word more in a sentence shifts all later events.
+const retimed = readRows("course-stories.tsv")
+  .filter(([page, hash]) => hashStories(readScene(page)) !== hash);
+assert.deepEqual(retimed, [], `a story has another pace on ${retimed.map(([page]) => page)}`);
+
+for (const [page, link, nEvents, hash] of readRows("course-links.tsv")) {
   const scene = readScene(page);
   const linked = fromFragment(scene, link);
   const run = startRun(scene);

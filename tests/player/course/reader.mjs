@@ -49,7 +49,7 @@ export function pickMove(scene, run, pick) {
   const { acts } = run.offers();
   const { flying, past } = run.shownMoment();
   const me = pick(scene.actors.filter(({ id, role }) =>
-    acts[id].length && !scene.hidden?.includes(role)));
+    acts[id].length && !scene.hidden.includes(role)));
   const message = pick([...flying]);
   const fault = message && pick(doableTo(scene, heldIn(past).has(message)));
   if (fault && (!me || pick([true, false, false]))) {
@@ -65,5 +65,13 @@ export function hashEvents(events) {
     at, what, me.id, rule, world.actors[me.id].registers.map(raw),
     sent.map(({ to, name, carries }) => [to.id, name, carries.map(raw)]),
   ]);
-  return createHash("sha256").update(JSON.stringify(facts)).digest("hex").slice(0, 12);
+  return hashOf(facts);
 }
+
+/** A hash of the clicks and delays of a slide's story, and of those for its switches. */
+export function hashStories({ stories: [story], switches }) {
+  return hashOf([story, ...switches.map(([, , , found]) => found)].map((one) => one?.slice(0, 2)));
+}
+
+const hashOf = (value) =>
+  createHash("sha256").update(JSON.stringify(value)).digest("hex").slice(0, 12);
