@@ -1577,6 +1577,14 @@ found?: boolean,
  */
 guided?: boolean,
 /**
+ * Whether a reader's run goes on although it repeats itself.
+ */
+endless?: boolean,
+/**
+ * The positions of the conclusions that are also said during a run.
+ */
+meanwhile: Array<number>,
+/**
  * Whether there is only a story, in which readers click nothing.
  */
 scripted?: boolean, dare?: WireDare,
@@ -1624,6 +1632,10 @@ palette?: WirePalette, outlines?: WireOutlines,
  * The messages that are drawn in red.
  */
 refusals: number[],
+/**
+ * The roles of the protocol that the picture leaves out.
+ */
+hidden: Array<number>,
 /**
  * The beat at whose end the slide asks its question.
  */

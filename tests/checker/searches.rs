@@ -177,7 +177,7 @@ invariant stays_down
         messages.contains("`stays_down` does not hold"),
         "{messages}"
     );
-    assert!(messages.contains("spare 1 comes back."), "{messages}");
+    assert!(messages.contains("spare comes back."), "{messages}");
 }
 
 #[test]
@@ -532,7 +532,7 @@ fn a_possible_claim_must_survive_the_loss_of_all_messages() {
         "`an_answer` is no longer possible",
         "the shortest run that breaks it has 2 steps:",
         "If all messages in transit are lost, it is unreachable from this state",
-        "server 1: got none",
+        "server: got none",
         "found here",
         "1 error",
     ] {
@@ -610,15 +610,15 @@ fn an_eventually_claim_must_hold_in_every_fair_run() {
     // A message that arrives too early has no effect.
     let messages = assert_fails(&format!("{SLOW_SERVER}{search}\n"), scene);
     for told in [
-        "`an_answer` may never happen for server 1",
+        "`an_answer` may never happen for server",
         "nothing more has to happen after this run:",
-        "2. server 1 gets ask() from client 1.",
-        "server 1: served 0",
+        "2. server gets ask() from client.",
+        "server: served 0",
     ] {
         assert!(messages.contains(told), "{told}: {messages}");
     }
     let messages = assert_fails(&format!("{waits}{search}, crashes\n"), scene);
-    assert!(messages.contains("server 1 crashes."), "{messages}");
+    assert!(messages.contains("server crashes."), "{messages}");
     let messages = assert_fails(&format!("{waits}{search}, losses\n"), scene);
     assert!(
         messages.contains("The messages in transit get lost"),
@@ -1078,7 +1078,7 @@ search every order of 1 client, 1 server{search}
     let told = assert_fails(&text("client", ", crashes"), scene);
     for words in [
         "`asked_once` does not hold",
-        "client 1 crashes",
+        "client crashes",
         "`role client outside`",
     ] {
         assert!(told.contains(words), "{words}: {told}");

@@ -30,6 +30,20 @@ fn saved_links_into_every_lesson_replay_the_same_events() {
     run_script("course/links.mjs", &COURSE);
 }
 
+#[test]
+#[cfg_attr(not(feature = "tools"), ignore = "needs Node.js: tests/run")]
+fn no_run_falls_silent_leads_in_circles_or_stops_without_a_word() {
+    run_script("course/runs.mjs", &COURSE);
+}
+
+#[test]
+#[cfg_attr(not(feature = "tools"), ignore = "needs Node.js: tests/run")]
+fn endings_agree_with_what_was_committed_aborted_or_elected() {
+    for script in ["course/commit.mjs", "course/log.mjs", "course/raft.mjs"] {
+        run_script(script, &COURSE);
+    }
+}
+
 /// The folder of the whole course, which is built once.
 static COURSE: LazyLock<PathBuf> = LazyLock::new(|| {
     let out = "target/browser-tests/own-runs";

@@ -31,6 +31,9 @@ role server
         state = busy
         append c to log  @note
 
+judge working
+    some s in servers: s.state = busy
+    say "It works."
 goal served
     server(1).state = busy
 
@@ -498,7 +501,8 @@ fn sample_setting(key: SceneKey) -> (&'static str, &'static str, Value) {
         Outline => json!(["client.known"]),
         Hide => json!(["server"]),
         Refusals => json!(["ask"]),
-        Code | Guided | Homework => json!(true),
+        Code | Guided | Homework | Endless => json!(true),
+        Meanwhile => json!(["working"]),
         Solution => json!(" "),
         Rules => json!(["server.ask"]),
         Bookkeeping => json!(["place"]),

@@ -84,8 +84,8 @@ fn a_run_becomes_operations_with_their_effects_and_a_band() {
         "client 1 gets answer",
     ];
     let diagram = final_diagram(FROM_RUN, &steps);
-    let expected = " server 1: 100, 0–4. client 1: pay 60, 1–6, 4 (server 1). \
-                    client 2: balance? 100, 2–5, 3 (server 1). server 1: 40, 4–….\"";
+    let expected = " server: 100, 0–4. client 1: pay 60, 1–6, 4 (server). \
+                    client 2: balance? 100, 2–5, 3 (server). server: 40, 4–….\"";
     assert!(diagram.starts_with(expected), "{diagram}");
 
     // The payment has the colour of the balance that it writes.

@@ -123,6 +123,6 @@ fn the_step_that_breaks_a_claim_has_a_sentence_of_its_own() {
         without = ['newer']\nfind = 'replica.held'\n";
     let slides = SLIDES.replace("figure\tAll rules\t\n", "");
     let site = build_or_panic(&make_deck(&slides, scenes, STORE));
-    let last = "</b> Replica 1 gets “store” from writer 1 and changes held from 2 to 1. ✕";
+    let last = "</b> Replica gets “store” from writer and changes held from 2 to 1. ✕";
     assert!(page_html(&site, "print.html").contains(last));
 }

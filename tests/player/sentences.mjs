@@ -69,7 +69,7 @@ function look(scene, run, see) {
   BADGES.splice(0, Infinity, ...scene.judges.map(element));
   drawJudges(scene, moment);
   const badges = BADGES.map(({ textContent }) => textContent).filter(Boolean);
-  see([wordsOf(scene, run, moment)].flat().join(""), badges, moment, scene);
+  see(wordsOf(scene, run), badges, moment, scene);
 }
 
 /** Opens a run at its end, as a link does. */

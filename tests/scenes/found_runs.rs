@@ -113,7 +113,7 @@ fn a_claim_about_steps_is_broken_in_its_own_words() {
         &build_or_panic(&deck_with_protocol(protocol, scene)),
         "index.html",
     );
-    let said = "✕ It sells at an old price: shop 1 had price 1 and now has price 0.";
+    let said = "✕ It sells at an old price: shop had price 1 and now has price 0.";
     assert!(page.contains(said), "{:?}", step_sentences(&page));
 }
 
@@ -126,7 +126,7 @@ fn a_claim_about_steps_without_words_says_who_has_changed_and_how() {
         &build_or_panic(&deck_with_protocol(protocol, scene)),
         "index.html",
     );
-    let said = "✕ Shop 1 had price 1 and now has price 0.";
+    let said = "✕ Shop had price 1 and now has price 0.";
     assert!(page.contains(said), "{:?}", step_sentences(&page));
 }
 
@@ -533,19 +533,19 @@ fn a_message_is_lost_if_its_sender_or_its_receiver_is_isolated_when_it_would_arr
     assert_eq!(
         step_sentences(&slide),
         [
-            "Client 1 asks.",
-            "Server 1 is isolated.",
-            "Server 1 is cut off: the message “ask” from client 1 to server 1 is lost.",
-            "Server 1 is connected again.",
-            "Client 1 asks.",
-            "Server 1 is isolated.",
-            "Server 1 is connected again.",
-            "Server 1 answers.",
-            "Client 1 has 1.",
-            "Client 1 asks.",
-            "Server 1 answers.",
-            "Server 1 is isolated.",
-            "Server 1 is cut off: the message “answer” from server 1 to client 1 is lost.",
+            "Client asks.",
+            "Server is isolated.",
+            "Server is cut off: the message “ask” from client to server is lost.",
+            "Server is connected again.",
+            "Client asks.",
+            "Server is isolated.",
+            "Server is connected again.",
+            "Server answers.",
+            "Client has 1.",
+            "Client asks.",
+            "Server answers.",
+            "Server is isolated.",
+            "Server is cut off: the message “answer” from server to client is lost.",
         ]
     );
     // An isolated actor is marked as such on paper and in the diagram. If it is isolated from the
@@ -568,7 +568,7 @@ fn a_message_is_lost_if_its_sender_or_its_receiver_is_isolated_when_it_would_arr
         "{slide}"
     );
     assert!(
-        slide.contains("Server 1 is isolated.</p>"),
+        slide.contains("Server is isolated.</p>"),
         "nobody hears of it: {slide}"
     );
 }
@@ -628,16 +628,14 @@ fn a_message_that_is_duplicated_arrives_twice() {
     let told = step_sentences(&slide);
     assert_eq!(
         told[1],
-        "The message “ask” from client 1 to server 1 is sent twice."
+        "The message “ask” from client to server is sent twice."
     );
     assert_eq!(
-        told.iter()
-            .filter(|one| **one == "Server 1 answers.")
-            .count(),
+        told.iter().filter(|one| **one == "Server answers.").count(),
         2,
         "{told:?}"
     );
-    assert_eq!(told.last(), Some(&"Client 1 has 2."), "{told:?}");
+    assert_eq!(told.last(), Some(&"Client has 2."), "{told:?}");
 }
 
 #[test]
@@ -668,9 +666,9 @@ fn a_message_to_who_has_crashed_is_lost() {
     assert_eq!(
         step_sentences(&slide),
         [
-            "Client 1 asks.",
-            "Server 1 crashes.",
-            "Server 1 has crashed: the message “ask” from client 1 is lost.",
+            "Client asks.",
+            "Server crashes.",
+            "Server has crashed: the message “ask” from client is lost.",
         ]
     );
 }
@@ -710,10 +708,10 @@ fn a_scene_finds_what_breaks_where_readers_may_duplicate_messages() {
         assert_eq!(
             step_sentences(&slide),
             [
-                "Client 1 pays.",
-                "The message “pay” from client 1 to server 1 is sent twice.",
-                "Server 1 books 1.",
-                "Server 1 books 2. ✕ “Once” does not hold: server 1 has paid 2.",
+                "Client pays.",
+                "The message “pay” from client to server is sent twice.",
+                "Server books 1.",
+                "Server books 2. ✕ “Once” does not hold: server has paid 2.",
             ]
         );
         let again = Inputs {

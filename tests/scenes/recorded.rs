@@ -342,7 +342,7 @@ story = [{ say = \"It asks twice.\", do = [\"client 1\", \"client 1\"] },
     let play = scenes["a"].play().expect("it plays");
     let got = |event: &Event| event.outcome.sentence.clone();
     let said: Vec<String> = play.story.events_of_beat(1).iter().map(got).collect();
-    let gets = |change| format!("server 1 gets “request” from client 1 and changes got {change}.");
+    let gets = |change| format!("server gets “request” from client and changes got {change}.");
     assert_eq!(said, ["from 0 to 2", "from 2 to 1"].map(gets));
 
     let mut parts = split_into_beats(play.story.events(), &play.story.schedule.beat_ends_ms);
@@ -387,7 +387,7 @@ role server
         let said: Vec<String> = play.story.events_of_beat(1).iter().map(said).collect();
         assert_eq!(
             said,
-            ["server 2 gets “request” from client 1 and changes got from 0 to 1."]
+            ["server 2 gets “request” from client and changes got from 0 to 1."]
         );
 
         let parts = split_into_beats(play.story.events(), &play.story.schedule.beat_ends_ms);

@@ -292,10 +292,7 @@ fn no_sentence_stays_while_something_else_happens() {
     assert_eq!(told, [starts, ends]);
     // What follows from a click belongs to it, if that is short.
     let told = generated_sentences(runners, "cast = { runner = 1 }\ndrive = \"auto\"\n");
-    assert_eq!(
-        told,
-        ["Runner 1 starts. Runner 1 has the baton of runner 1."]
-    );
+    assert_eq!(told, ["Runner starts. Runner has the baton of runner."]);
 }
 
 #[test]
@@ -314,9 +311,9 @@ fn a_rule_without_a_sentence_is_told_by_what_it_changes() {
     assert_eq!(
         told,
         [
-            "Lamp 1 runs “next” and changes light from 0 to 1.",
-            "Lamp 1 runs “next” and changes light from 1 to 2.",
-            "Lamp 1 runs “rest”."
+            "Lamp runs “next” and changes light from 0 to 1.",
+            "Lamp runs “next” and changes light from 1 to 2.",
+            "Lamp runs “rest”."
         ]
     );
 }
@@ -342,12 +339,12 @@ role server
             &format!("{cast}demo = [\"client 1\", \"client 2\", {clicks}]\n"),
         )
     };
-    assert_eq!(told("\"server 1\"")[1..], ["Server 1 takes 1."]);
+    assert_eq!(told("\"server 1\"")[1..], ["Server takes 1."]);
     // What has arrived is not lost if its receiver is isolated later.
     let isolated = told("\"client 3\", \"isolate server 1\", \"server 1\", \"server 1\"");
     assert_eq!(
         isolated[isolated.len() - 2..],
-        ["Server 1 takes 1.", "Server 1 takes 2."]
+        ["Server takes 1.", "Server takes 2."]
     );
 }
 

@@ -17,14 +17,14 @@ function textAt(clicks, now) {
   const one = scene();
   const run = new Run(one, () => {});
   run.open({ seed: 0, clicks, now, without: [] });
-  return [wordsOf(one, run, run.shownMoment())].flat().join("");
+  return wordsOf(one, run);
 }
 
 test("a run has an ending only when nobody can be clicked any more", () => {
   const asked = [[1, "act", 0], [2, "act", 0]];
-  assert.equal(textAt(asked, 2), "Client 1 asks.");
-  assert.equal(textAt(asked, 9000), "In the end, “heard” is 3 at servers 1 and 2.");
-  assert.match(textAt(asked.slice(0, 1), 9000), /hears 1 from client 1\.$/);
+  assert.equal(textAt(asked, 2), "Client asks.");
+  assert.equal(textAt(asked, 9000), "Server 2 hears 2 from client. Nothing more happens.");
+  assert.match(textAt(asked.slice(0, 1), 9000), /hears 1 from client\.$/);
 });
 
 test("a badge makes no claim that depends on whether those who are cut off count", () => {

@@ -52,7 +52,7 @@ test("a rule that does something else but says the same is doubted", () => {
     const { events } = playRun(one, 0, telling(one));
     return events.filter((event) => isDoubtful(one, event)).map(({ said }) => said);
   };
-  assert.deepEqual(doubted("count"), ["server 1 hears 1 from client 1."]);
+  assert.deepEqual(doubted("count"), ["server 1 hears 1 from client."]);
   assert.deepEqual(doubted("durable"), []);
   assert.deepEqual(doubted("count", "sentence"), []);
 });

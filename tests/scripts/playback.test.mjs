@@ -40,9 +40,8 @@ function play(run, leaps = false) {
   const shown = [];
   for (let frames = 0; run.isBusy(); frames += 1) {
     assert.ok(frames < 100_000, "it stops");
-    const { words = "", at = 0, until = Infinity } = run.sentence() ?? {};
-    const key = run.now < until ? at : -1;
-    if (shown.at(-1)?.key !== key) shown.push({ key, words: key < 0 ? "" : words, ms: 0 });
+    const { words = "", at = 0 } = run.sentence() ?? {};
+    if (shown.at(-1)?.at !== at) shown.push({ at, words, ms: 0 });
     shown.at(-1).ms += FRAME_MS;
     run.tick(FRAME_MS, leaps);
   }
@@ -143,7 +142,7 @@ test("a click waits for the message that is on its way, but not in a game", () =
   run.click(["act", 0]);
   assert.deepEqual(run.offers().acts[1], ["act"]);
   assert.ok(run.click(["act", 1]));
-  assert.equal(run.sentence().words, "Server 1 hears 1 from client 1.");
+  assert.equal(run.sentence().words, "Server 1 hears 1 from client.");
 
   const game = start({ drive: "network", program: QUEUED });
   game.click(["act", 0]);
@@ -157,7 +156,7 @@ test("a click that comes while the story's step still plays is meant for its end
   run.next();
   assert.deepEqual(run.offers().acts[1], ["act"]);
   assert.ok(run.click(["act", 1]));
-  assert.equal(run.sentence().words, "Server 1 hears 1 from client 1.");
+  assert.equal(run.sentence().words, "Server 1 hears 1 from client.");
 });
 
 test("the actor with the latest news leads on, and a guided scene offers only its story", () => {
@@ -184,7 +183,7 @@ test("a judge's sentence ends a run although clicks are left, and a goal's does 
 test("every sentence stays long enough, also with reduced motion", () => {
   for (const leaps of [false, true]) {
     const run = start();
-    run.click(["act", 0], ["act", 0]);
+    run.make(["act", 0], ["act", 0]);
     const shown = play(run, leaps).filter(({ words }) => words);
     assert.ok(shown.length > 1);
     for (const { words, ms } of shown) assert.ok(ms >= readingMs(words), `${words}: ${ms} ms`);
@@ -206,7 +205,8 @@ test("a timer of a fixed length takes that long, and long random ones pass faste
   const random = counting([3000, 6000]);
   random.toggle();
   const ms = totalMs(play(random));
-  assert.ok(Math.abs(ms - (2000 + (random.now - 2000) / 4)) <= 2 * FRAME_MS, `${ms} ms`);
+  const hurriedMs = 2000 + (random.now - 2000) / 4;
+  assert.ok(ms >= hurriedMs && ms <= hurriedMs + readingMs(wordsOf(random)[0]), `${ms} ms`);
 });
 
 test("heartbeats get no steps, and Next turns the slide while they go on", () => {
@@ -216,7 +216,8 @@ test("heartbeats get no steps, and Next turns the slide while they go on", () =>
   run.toggle();
   while (!run.played.rests) run.tick(FRAME_MS);
   assert.ok(run.played.events.length > 1000 && run.steps.length <= 12, `${run.steps.length}`);
-  assert.ok(wordsOf(run).every((words) => !words.includes("beat")));
+  assert.ok(run.steps.slice(1).every(({ sentences }) => !sentences[0].words.includes("beat")));
+  assert.ok(wordsOf(run).includes("More steps of the same kind follow."));
   assert.equal(run.next(), false);
 });
 
@@ -224,7 +225,7 @@ test("a retry is told twice at most", () => {
   const retries = action("retry", false, [3000, 3000])([binary("Less", register(0), 9)], ASKS);
   const run = start({ program: { roles: [{ ...CLIENT, rules: [retries] }, SERVER] } });
   run.toggle();
-  assert.equal(wordsOf(run).filter((it) => it === "Client 1 asks.").length, 2);
+  assert.equal(wordsOf(run).filter((it) => it === "Client asks.").length, 2);
 });
 
 test("a run that fails because an actor is down waits before its last try", () => {
@@ -236,12 +237,12 @@ test("a run that fails because an actor is down waits before its last try", () =
   const run = start({ program: { roles }, cast: [1, 1], limits, faults: ["kill", "restart"] });
   run.click(["kill", 1]);
   play(run);
-  assert.match(run.sentence().note, /waits for a repair: click server 1/);
+  assert.match(run.sentence().note, /waits for a repair: click server/);
   assert.equal(run.shownMoment().world.actors[0].registers[0], 2);
 
   run.click(["restart", 1]);
   play(run);
-  assert.ok(wordsOf(run).includes("✓ Server 1 has it."));
+  assert.ok(wordsOf(run).includes("✓ Server has it."));
 });
 
 test("a run stops at a violation, and Play goes on from there", () => {
@@ -262,6 +263,44 @@ test("a story that a search has found pauses after its violation", () => {
   run.toggle();
   play(run);
   assert.equal(run.now, 3000);
+});
+
+test("a click takes an ordinary action before a timeout, unlike a bare click", () => {
+  const rules = [
+    action("give_up", false, [3000, 3000])([], [say("It gives up.")]),
+    action("decide", false)([binary("Less", register(0), 1)], [increment, say("It decides.")]),
+  ];
+  const keys = { drive: "step", program: { roles: [{ ...SERVER, rules }] }, cast: [1] };
+  const [clicked, linked] = [start(keys), start(keys)];
+  assert.deepEqual(clicked.offers().acts, [["act", "do"]]);
+  clicked.click(["act", 0]);
+  linked.make(["act", 0]);
+  assert.deepEqual([clicked.clicks, wordsOf(linked)], [[[1, "do", 0, 1]], ["It gives up."]]);
+
+  play(clicked);
+  const { acts, signed } = clicked.offers();
+  assert.deepEqual([acts, signed], [[["act"]], []]);
+  assert.equal(clicked.sentence().note, "More clicks would only bring more of the same.");
+});
+
+test("a crash and a restart leave a paused run paused", () => {
+  const run = start({ faults: ["kill", "restart"] });
+  run.click(["act", 0]);
+  run.toggle();
+  for (const move of [["kill", 1], ["kill", 2], ["restart", 1]]) {
+    assert.ok(run.click(move) && run.isPaused());
+  }
+  run.toggle();
+  assert.ok(run.click(["kill", 1]) && run.moves);
+});
+
+test("during a story, only its next click has a ▶", () => {
+  const run = start({ told: STORY });
+  const signs = [1, 2, 3].map((beat) => {
+    run.toBeat(beat);
+    return run.offers().signed.length;
+  });
+  assert.deepEqual(signs, [0, 1, 0]);
 });
 
 /** Returns a function that gives numbers below a bound, the same ones for each seed. */

@@ -31,12 +31,12 @@ test("events are described in sentences", () => {
     [30, "duplicate", 0, 1, 0], [40, "drop", 0, 1, 0], [2000, "restart", 2]];
   assert.deepEqual(told(played(clicks)), [
     "0: Server 2 crashes.",
-    "10: Client 1 asks.",
+    "10: Client asks.",
     "20: Server 1 is isolated. Server 1 is connected again.",
-    "30: The message “request” from client 1 to server 1 is sent twice.",
-    "40: The message “request” from client 1 to server 1 gets lost.",
-    "410: Server 2 has crashed: the message “request” from client 1 is lost.",
-    "430: Server 1 hears 1 from client 1.",
+    "30: The message “request” from client to server 1 is sent twice.",
+    "40: The message “request” from client to server 1 gets lost.",
+    "410: Server 2 has crashed: the message “request” from client is lost.",
+    "430: Server 1 hears 1 from client.",
     "2000: Server 2 is back.",
   ]);
 });
@@ -47,13 +47,13 @@ test("a rule without a sentence is told by what it changes, and nothing else by 
   const lamp = role("lamp", [["light", 0, false]], mute);
   const clicks = [[0, "do", 0, 0], [10, "do", 0, 0], [20, "do", 0, 1]];
   assert.deepEqual(told(played(clicks, { program: { roles: [lamp] }, cast: [1] })),
-    ["0: Lamp 1 runs “count” and changes light from 0 to 1.", 
-    "10: Lamp 1 runs “count” and changes light from 1 to 2.", 
-    "20: Lamp 1 runs “rest”."]);
+    ["0: Lamp runs “count” and changes light from 0 to 1.", 
+    "10: Lamp runs “count” and changes light from 1 to 2.", 
+    "20: Lamp runs “rest”."]);
 });
 
 test("once a claim does not hold, nothing gets a ✓", () => {
-  const verdict = (words) => /** @type {any} */ ({ at: 10, words });
+  const verdict = (words) => /** @type {any} */ ({ at: 10, words, isBroken: words[0] === "✕" });
   const said = "✓ Client 1 pays. ✓ Server 1 is glad.";
   assert.equal(unticked(said, 9, verdict("✕ Too much.")), said);
   assert.equal(unticked(said, 10, verdict("✕ Too much.")), "Client 1 pays. Server 1 is glad.");
@@ -185,7 +185,8 @@ test("a reader chooses among all actions by hand, and then among actors", () => 
   };
   const helps = { words: "help …", among: [
     { words: "node 2", what: ["do", 1] }, { words: "node 3", what: ["do", 1, 1] }] };
-  assert.deepEqual(itemsFor(named("rest")), ["act", []]);
+  assert.deepEqual(itemsFor(named("rest")), ["act", [
+    { words: "rest", what: ["do", 0], group: undefined }]]);
   assert.deepEqual(itemsFor(named("give_up"), named("help", others)), ["menu", [
     { words: "give up", what: ["do", 0], group: undefined }, helps]]);
   assert.deepEqual(itemsFor(named("pay", numbers)), ["menu", [

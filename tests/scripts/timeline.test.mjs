@@ -13,7 +13,7 @@ const happened = (run) => run.events.map(({ at, what, me }) => `${at} ${what} ${
 test("a click sends messages, and the seed determines when they arrive", () => {
   const one = scene();
   const soon = playRun(one, 0, [[10, "act", 0]]);
-  const expected = ["10 do client 1", "410 deliver server 1", "410 deliver server 2"];
+  const expected = ["10 do client", "410 deliver server 1", "410 deliver server 2"];
   assert.deepEqual(happened(soon), expected);
   assert.deepEqual(happened(playRun(one, 1, [[10, "act", 0]])).slice(1),
     ["1210 deliver server 1", "1210 deliver server 2"]);
@@ -50,7 +50,7 @@ test("a message that is held back arrives with a click, also if the run branches
   /** @type {any[]} */
   const clicks = [[0, "act", 0], [100, "hold", 0, 2, 0], [9900, "deliver", 0, 2, 0]];
   const held = playRun(one, 0, clicks.slice(0, 2));
-  const first = ["0 do client 1", "100 hold server 2", "400 deliver server 1"];
+  const first = ["0 do client", "100 hold server 2", "400 deliver server 1"];
   assert.deepEqual(happened(held), first);
   const late = playRun(one, 0, clicks, undefined, held);
   assert.deepEqual(happened(late), [...first, "9900 deliver server 2"]);
@@ -75,11 +75,11 @@ test("a run follows the story until the reader leaves it", () => {
   const story = [[[400, "act", 0]], [[0, 1, 0, 1100]], [[2000, [], []]], 1];
   const one = scene({ told: story });
   const told = playRun(one, 0, telling(one));
-  assert.deepEqual(happened(told), ["400 do client 1", "1500 deliver server 1"]);
+  assert.deepEqual(happened(told), ["400 do client", "1500 deliver server 1"]);
   assert.equal(told.rests, true);
   const left = playRun(one, 0, [[1600, "leave", 0], [1700, "act", 0]]);
   assert.deepEqual(happened(left).slice(2),
-    ["1700 do client 1", "2100 deliver server 1", "2100 deliver server 2", "2150 deliver server 2"]);
+    ["1700 do client", "2100 deliver server 1", "2100 deliver server 2", "2150 deliver server 2"]);
   assert.deepEqual(left.idle, []);
   // Continuing from the story gives the same run as playing it at once.
   const grown = playRun(one, 0, [[1600, "leave", 0]], undefined, told, 0);
@@ -122,7 +122,7 @@ test("a run stops at a computation error, and names the actors that violate a cl
   const divides = action("ask", true)([], [set(0, binary("Divided", 1, 0))]);
   const roles = [role("client", [["asked", 0, false]], [divides])];
   const stopped = playRun(scene({ program: { roles }, cast: [1] }), 0, [[7, "act", 0]]).stopped;
-  const words = "Stopped here: client 1 cannot continue: division by zero.";
+  const words = "Stopped here: client cannot continue: division by zero.";
   assert.deepEqual(stopped, { at: 7, words });
   const body = binary("Less", registerOf(actor(1, 1), 0), 1);
   const few = { claims: [["✕ few", false, body, []]] };
@@ -143,6 +143,6 @@ test("actors that never come to rest are stopped, and endless runs are cut", () 
     const roles = [role("client", [["on", 0, false]], [rule])];
     return scene({ program: { roles }, cast: [1] });
   };
-  assert.match(playRun(of(beats), 0, []).cut.words, /the same steps repeat/);
+  assert.match(playRun(of(beats), 0, []).cut.words, /back in an earlier state/);
   assert.match(playRun(of(spins), 0, []).stopped.words, /acted 1000 times .* would never stop/);
 });

@@ -700,7 +700,8 @@ fn play_until_error(
 fn player_error_text(error: &RuntimeError) -> String {
     match error.message.as_str() {
         cut if cut.starts_with("the run still goes on ") => {
-            cut.replace("the run still goes on ", "The run was stopped ") + "."
+            cut.replace("the run still goes on after", "A slide simulates at most")
+                + ", so the run stops here."
         }
         never if never.ends_with("never stops acting") => {
             format!(" acted {ACTS_MAX} times in the same instant and would never stop.")

@@ -15,15 +15,20 @@ export function startButtons(scene, run) {
   /** @type {(nth: number) => [Act, ...number[]][]} */
   const movesOf = (nth) => {
     const { actors } = run.shownMoment().world;
-    const aimed = (scene.aimed?.[nth] ?? []).flatMap(({ fault, word }) => scene.actors
-      .filter(({ id }) => actors[id].registers.includes(word) && CHANGES[fault]?.(actors[id]))
-      .map(({ id }) => /** @type {[Act, number]} */ ([fault, id])));
+    const aimed = (scene.aimed?.[nth] ?? []).flatMap(({ fault, word }) => {
+      const holders = scene.actors
+        .filter(({ id }) => actors[id].registers.includes(word) && CHANGES[fault]?.(actors[id]));
+      // A leader that is cut off may not know that it has been replaced.
+      const connected = holders.filter(({ id }) => !actors[id].apart);
+      return (connected.length ? connected : holders)
+        .map(({ id }) => /** @type {[Act, number]} */ ([fault, id]));
+    });
     return [...scene.buttons[nth].map(([, ...move]) => move), ...aimed];
   };
   const buttons = findAll(".buttons button");
   buttons.forEach((button, nth) => {
     button.hidden = false;
-    button.onclick = () => movesOf(nth).length && run.click(...movesOf(nth));
+    button.onclick = () => movesOf(nth).length && run.make(...movesOf(nth));
   });
   return () =>
     buttons.forEach((it, nth) => it.setAttribute("aria-disabled", !movesOf(nth).length));

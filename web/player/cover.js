@@ -32,7 +32,7 @@ export function posterOf(scene, run) {
     if (!isShown() || !isPress) return;
     event.stopPropagation();
     event.preventDefault();
-    run.click(...clicks.map(([, ...move]) => move));
+    run.make(...clicks.map(([, ...move]) => move));
   };
   // The actors that would be clicked may be hidden.
   const button = make("button", { class: "start" }, word("play"));

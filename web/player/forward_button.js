@@ -26,6 +26,7 @@ function forwardOnPage(scene, run) {
 export function labelForward(scene, run) {
   if (isAboutToAskOrAnswer(scene, run)) return word("continue_run");
   const forward = forwardOnPage(scene, run);
+  if (forward?.to === "end") return word("skip_to_end");
   if (forward?.to !== "story") return forward && word("continue_run");
   if (run.beatsBeforeBranch() > 1) return word("resume_story");
   return readTeaser() || word("play_story");

@@ -6,11 +6,12 @@
 import { find, findAll } from "../make.js";
 import { say } from "../reader/say.js";
 import { fill, word } from "../words.js";
-import { invitation } from "./caption.js";
 import { ABOUT } from "./draw/clickable.js";
 import { offer } from "./menu.js";
-import { itemsOf, momentOfClick } from "./simulation/offers.js";
+import { narrate } from "./playback/narrator.js";
+import { isTimer, itemsOf, momentOfClick } from "./simulation/offers.js";
 import { capitalized } from "./simulation/story.js";
+import { enabled } from "./simulation/world.js";
 
 /**
  * Says why a click on an actor does nothing, and what would do something.
@@ -19,10 +20,13 @@ import { capitalized } from "./simulation/story.js";
 function whyIdle(scene, run, me) {
   if (run.isWon()) return word("game_over");
   const moment = run.shownMoment();
-  const instead = invitation(scene, run);
+  const instead = narrate(scene, run).asks.invitation;
   if (scene.guided && !instead) return word("no_more_clicks");
 
-  const why = moment.world.actors[me.id].alive ? word("no_action") : `${word("has_crashed")}.`;
+  const hasTimer = scene.drive === "step" && !scene.guided &&
+    enabled(scene, moment.world, me).some((action) => isTimer(me, action));
+  const idle = hasTimer ? word("timer_waits") : word("no_action");
+  const why = moment.world.actors[me.id].alive ? idle : `${word("has_crashed")}.`;
   return `${capitalized(fill(why, { who: me.name }))} ${instead}`.trim();
 }
 
@@ -67,9 +71,9 @@ export function listenToPicture(scene, run, explain) {
     say("");
     const me = about.ids.length === 1 ? scene.actors[about.ids[0]] : undefined;
     /** @type {(what: Act, ...more: number[]) => unknown} */
-    const does = (what, ...more) => run.click([what, ...about.ids, ...more]) || refuse(me);
+    const does = (what, ...more) => run.make([what, ...about.ids, ...more]) || refuse(me);
     const { click } = element.dataset;
-    if (click !== "menu") return does(click);
+    if (click !== "menu") return run.click([click, ...about.ids]) || refuse(me);
 
     const shown = run.shownMoment();
     const moment = me ? momentOfClick(scene, shown, me) : shown;

@@ -2,6 +2,7 @@
  * Connects the picture, the run, the controls and the panels.
  *
  * @import { dareOf } from "./dare.js"
+ * @import { Line } from "./playback/narrator.js"
  * @import { Actor, Happening, Moment, Parts, Poster, Scene, Story, World } from "./types.js"
  */
 import { word } from "../words.js";
@@ -12,7 +13,7 @@ import { start } from "../reader/start.js";
 import { chosen, showsRule, startTabs } from "../reader/tabs.js";
 import { tellTalk } from "../reader/talk.js";
 import { addressKeeper } from "./address.js";
-import { decorate, endOf, eventOf, ownSentence, sentenceOfBeat, wordsOf } from "./caption.js";
+import { plainText, renderLine, writtenSentence } from "./caption.js";
 import { clockOf } from "./clock.js";
 import { controlsOf } from "./controls.js";
 import { drawJudges } from "./judges.js";
@@ -26,7 +27,7 @@ import { followLinks, share } from "./links.js";
 import { listingOf } from "./listing.js";
 import { Narration } from "./narration.js";
 import { pauseOffScreen } from "./off_screen.js";
-import { nextInStory } from "./playback/clicks.js";
+import { latestEvent, narrate, narrateBeat, whyStopped } from "./playback/narrator.js";
 import { Run } from "./playback/run.js";
 import { RuleView } from "./rule_view.js";
 import { prepare } from "./simulation/scene.js";
@@ -35,6 +36,9 @@ import { Stage } from "./draw/stage.js";
 import { Panels } from "./steps.js";
 import { endOf as endOfBeat, eventsOf } from "./simulation/story_timing.js";
 import { knowerOf } from "./view.js";
+
+/** What the style sheets call each outcome. */
+const OUTCOME_SIGNS = { broken: "✕", reached: "●", won: "✓" };
 
 /**
  * The time at which a beat began. What has happened since then stays visible. A beat in which
@@ -55,10 +59,11 @@ function beganAt(scene, story, played, beat) {
  * @param {Scene} scene
  * @param {Stage} stage
  * @param {Run} run
+ * @param {Line} line
  * @param {Actor | undefined} knower
  * @param {Poster | undefined} poster the moment to show instead
  */
-function drawStage(scene, stage, run, knower, poster) {
+function drawStage(scene, stage, run, line, knower, poster) {
   const [played, now, beat] = poster ?? [run.played, run.now, run.beat()];
   const story = poster ? scene.stories[0] : run.told();
   const isCover = beat === undefined;
@@ -69,7 +74,8 @@ function drawStage(scene, stage, run, knower, poster) {
   }
   stage.isPreview = !!poster;
   stage.offers = () => run.offers();
-  stage.milestone = knower ? undefined : ownSentence(run)?.event;
+  stage.milestone = run.isOwn() && !knower ? line.event : undefined;
+  stage.isSummedUp = line.kind === "summary";
   stage.progress = !run.isOwn() ? undefined : run.hasEnded() ? "ended" : "running";
   const since = story && beat ? beganAt(scene, story, played, beat) : undefined;
   return stage.draw(played, now, knower, run.verdict(), since, run.moves, story?.[2][beat - 1]);
@@ -81,11 +87,11 @@ function drawStage(scene, stage, run, knower, poster) {
  */
 function tellPresenter(scene, run, label) {
   const step = run.upcoming();
-  let next = step?.beat ? find("#told")?.children[step.beat - 1]?.textContent
-    : step?.sentences[0].words;
-  if (step?.beat && !run.isWhole()) {
+  const story = run.story();
+  let next = step?.beat ? writtenSentence(step.beat)?.textContent : step?.sentences[0].words;
+  if (step?.beat && story && !run.isWhole()) {
     // The speaker must not read out a sentence that the audience will not get.
-    const sentence = make("p", {}, ...[sentenceOfBeat(scene, run, step.beat)].flat()).textContent;
+    const sentence = run.told() && plainText(narrateBeat(scene, run, story, step.beat));
     next = sentence || word("example_changed");
   }
   if (!step) next = label ?? SUMMARY.label();
@@ -102,42 +108,22 @@ function markPage(run, knower, isPreview) {
   find("main").dataset.beat = `${beat}`;
   svg.classList.toggle("telling", isPreview || beat > 0);
   under.classList.toggle("told", !!run.told());
-  under.classList.toggle("ended", isFinished(run));
+  under.classList.toggle("ended", run.isFinished());
   for (const it of [svg, under]) {
     it.classList.toggle("known", !!knower);
     it.classList.toggle("won", run.isWon() && run.isOwn());
   }
 }
 
-/** Whether the reader sees the end of their run, or of the story. @param {Run} run */
-const isFinished = (run) => run.hasEnded() || (run.beat() > 0 && run.beat() === run.steps.length);
-
-/**
- * Whether the caption may still tell the reader to do something.
- * @type {(scene: Scene, run: Run) => boolean}
- */
-function isCaptionPending(scene, run) {
-  const story = run.told();
-  if (story) {
-    const beat = run.beat();
-    if (run.runBeforeStory() || !nextInStory(scene, story, endOfBeat(story, beat))) return false;
-    return run.isClickedAfter(beat - 1) || run.isClickedAfter(beat);
-  }
-  const willEnd = scene.drive === "auto" && run.steps.at(-1)?.sentences[0]?.isEnding;
-  return !run.hasEnded() && !(willEnd && !run.offers().acts.flat().length);
-}
-
 /**
  * Whether the slide has asked for a click or an answer, and has yet to get it.
- * @type {(scene: Scene, run: Run) => boolean}
+ * @type {(scene: Scene, run: Run, line: Line) => boolean}
  */
-function waitsForReader(scene, run) {
-  if (run.moves || isFinished(run)) return false;
+function waitsForReader(scene, run, { asks }) {
+  if (run.moves || run.isFinished()) return false;
   if (find(".guess:not(.waiting)")) return !find(".guess [aria-pressed=true]");
   if (scene.homework) return true;
-  const isAsked = run.isOwn() || !!find(".instruction small, .long");
-  const canClick = !!find("main > .stage .ready:not(.optional)");
-  return isAsked && canClick && (!run.beat() || isCaptionPending(scene, run));
+  return asks.awaitsClick && (run.isOwn() || !!find(".instruction small, .long"));
 }
 
 /** Shows the value that readers were asked to guess. @param {Scene} scene @param {World} world */
@@ -153,25 +139,21 @@ const keyOf = ({ seed, clicks, without, moves, plays, speed }, ...more) =>
  * Returns a function that says what there is to say about a moment: that a dare cannot be won, or
  * what the run does. Until something has begun, the caption of the slide is there.
  * @type {(scene: Scene, run: Run, narration: Narration)
- *   => (moment: Moment, begun: boolean, aboutDare: Node[], knower?: Actor) => void}
+ *   => (line: Line, aboutDare: Node[]) => void}
  */
 function sayerOf(scene, run, narration) {
   // The headline and the protocol's own sentences stay, and no comparison of runs can check them.
   const warning = make("p", { class: "altered" }, word("example_changed"));
 
-  return (moment, begun, aboutDare, knower) => {
+  return (line, aboutDare) => {
     if (run.isWhole()) warning.remove();
     // The line above the headline has room to spare, and the picture has none.
     else (find("header > p") || find("[role=status]")).after(warning);
 
-    const isWon = run.isWon() && run.isOwn();
-    find("[role=status]").dataset.end = isWon ? "✓" : run.verdict()?.words[0] || "";
-    if (aboutDare.length) return narration.tell(aboutDare, false, false);
-
-    const words = wordsOf(scene, run, moment, knower);
-    const isOpening = !begun && !knower && (run.isWhole() || !!scene.dare || !words);
-    if (isOpening) narration.showCaption();
-    else narration.tell(decorate(scene, words), isCaptionPending(scene, run), !!run.told());
+    find("[role=status]").dataset.end = line.outcome ? OUTCOME_SIGNS[line.outcome] : "";
+    if (aboutDare.length) narration.tell(aboutDare, false, false);
+    else if (line.kind === "opening") narration.showCaption();
+    else narration.tell(renderLine(scene, line), line.asks.followsCaption, !!run.told());
   };
 }
 
@@ -181,7 +163,7 @@ function sayerOf(scene, run, narration) {
  */
 function drawCause(run, hasMarks) {
   const isTold = hasMarks && run.told()?.[3] && run.isWhole();
-  const cause = isTold && find("#told")?.children[run.beat() - 1]?.getAttribute("data-cause");
+  const cause = isTold && writtenSentence(run.beat())?.getAttribute("data-cause");
   if (cause) find("[role=status]").dataset.cause = cause;
   else delete find("[role=status]").dataset.cause;
 }
@@ -189,7 +171,7 @@ function drawCause(run, hasMarks) {
 /** @type {(scene: Scene, run: Run, moment: Moment, markEnding: Parts["markEnding"]) => void} */
 function drawOutcome(scene, run, moment, markEnding) {
   const { verdict } = run.played;
-  drawJudges(scene, moment, verdict?.words[0] === "✕" && verdict.at <= run.now);
+  drawJudges(scene, moment, verdict?.isBroken && verdict.at <= run.now);
   if (run.isOver() && !run.canGoOn()) markEnding?.(scene, moment.world, verdict?.words[0] || "");
   drawReveal(scene, moment.world);
 }
@@ -223,16 +205,17 @@ function pageOf(scene, run, parts) {
     if (changesPicture?.()) stage = new Stage(scene, find("svg.stage"), parts);
     rules?.place();
     [stage.reason, stage.subject] = [rules?.reason(knower), rules?.event(knower)];
-    const moment = drawStage(scene, stage, run, knower, poster?.());
+    const line = narrate(scene, run, knower);
+    const moment = drawStage(scene, stage, run, line, knower, poster?.());
 
-    const [{ past }, beat, end] = [moment, run.beat(), endOf(run)];
+    const [{ past }, beat, end] = [moment, run.beat(), whyStopped(run)];
     drawValues?.(moment, knower);
     panels.draw(end);
     const [aboutDare = [], isInVain, isUnsolved] = drawDare?.() || [];
 
     // Everything else stays the same until the next event or the next step.
     const tab = showsRule() ? "rule" : chosen();
-    const place = [past.length, run.position(), run.steps.length, ownSentence(run)?.at, end];
+    const place = [past.length, run.position(), run.steps.length, line.words, line.note, end];
     const key = keyOf(run, ...place, tab, knower?.id, isInVain, isUnsolved, run.branches.length);
     if (shown === key) return rules?.draw(knower);
     shown = key;
@@ -245,13 +228,13 @@ function pageOf(scene, run, parts) {
     const label = labelForward(scene, run);
     tellPresenter(scene, run, isUnsolved ? word("show_me") : label);
     markWay("next", isUnsolved || !!label, label);
-    markWaiting(isUnsolved || waitsForReader(scene, run));
+    markWaiting(isUnsolved || waitsForReader(scene, run, line));
     markWay("prev", begun || !!run.runBeforeStory());
     markPage(run, knower, stage.isPreview);
-    sayAbout(moment, begun, aboutDare, knower);
+    sayAbout(line, aboutDare);
     drawCause(run, stage.hasBlame());
 
-    drawListing(eventOf(scene, run, knower));
+    drawListing(run.verdict()?.event ?? line.event ?? latestEvent(scene, run, knower));
     drawSwitches?.();
     drawNumbers?.();
     drawButtons?.();

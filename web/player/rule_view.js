@@ -10,7 +10,7 @@ import { find, findAll, make } from "../make.js";
 import { DO } from "../reader/actions.js";
 import { showsRule } from "../reader/tabs.js";
 import { word } from "../words.js";
-import { ownSentence } from "./caption.js";
+import { narrate } from "./playback/narrator.js";
 import { cropTo, hasManyLanes } from "./crop.js";
 import { isNamedIn } from "./draw/visible_messages.js";
 import { RuleCard } from "./rule_card.js";
@@ -217,7 +217,7 @@ export class RuleView {
     // While a run plays by itself, only the refusal that is told has time to be read. At rest, too,
     // the reason for a later refusal would contradict the sentence.
     const { past, flying } = run.played.at(run.now);
-    const told = ownSentence(run)?.event;
+    const told = eventOfSentence(scene, run);
     if ((run.plays && scene.drive === "auto") || (told && isRefusal(scene, told))) {
       return past.filter((event) => event === told);
     }
@@ -273,8 +273,7 @@ export class RuleView {
     }
 
     // The rule stays as long as its sentence does, and until the next one.
-    const sentence = run.moves ? run.sentence() : ownSentence(run);
-    const told = knower ? undefined : sentence?.event;
+    const told = knower ? undefined : eventOfSentence(scene, run);
     const { past } = run.played.at(run.now);
     const traced = (/** @type {Happening} */ event) => isKnown(event) && !!traceOf(scene, event);
     // A move in a game is about the rule that it runs, and not about the replies that follow.
@@ -341,4 +340,13 @@ export class RuleView {
       `${name} ${abbreviate([left, right][side])}`.trim());
     return { event, registers, parts: [one, `${sign} ${other}`], row: rows[nth] };
   }
+}
+
+/**
+ * The event that the reader's own step is about, unless they are going from event to event.
+ * @type {(scene: Scene, run: Run) => Happening | undefined}
+ */
+function eventOfSentence(scene, run) {
+  const { event } = narrate(scene, run);
+  return event === run.sentence()?.event ? event : undefined;
 }

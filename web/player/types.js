@@ -168,6 +168,7 @@
  * @property {number} begun
  *
  * @typedef {object} Verdict a claim that a run violates, or a goal that it reaches
+ * @property {boolean} isBroken whether it is the former
  * @property {Expr} [claim] the condition, if it is about a state
  * @property {Actor[]} who the actors whose values decide it
  * @property {[actor: Actor, register: number][]} [read] these values; -1 is whether it is up

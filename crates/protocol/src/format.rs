@@ -5,14 +5,15 @@ use crate::eval_expr::EvalContext;
 use crate::program::{Program, RegisterId, RoleId, RoleName, TextPart};
 use crate::value::{ActorId, Value, actors_in_set};
 
-/// Returns the name of an actor for readers: `acceptor 2`, `Käufer 2` or `Alice`.
+/// Returns the name of an actor for readers: `acceptor 2`, `Käufer 2`, `Alice`, or `primary` if
+/// there is only one.
 pub fn actor_display_name(program: &Program, cluster: &Cluster, actor: ActorId) -> String {
     if let Some(name) = custom_actor_name(program, cluster, actor) {
         return name.to_string();
     }
 
     let role = program.roles[cluster.role_of(actor)].display_name();
-    if name_needs_number(program, cluster, actor) {
+    if has_peers(cluster, actor) {
         format!("{role} {}", cluster.number_in_role(actor))
     } else {
         role.to_string()
@@ -28,7 +29,7 @@ pub fn actor_abbreviation(program: &Program, cluster: &Cluster, actor: ActorId) 
     }
 
     let initial = uppercase_initial(program.roles[cluster.role_of(actor)].display_name());
-    if name_needs_number(program, cluster, actor) {
+    if names.is_none() || has_peers(cluster, actor) {
         format!("{initial}{number}")
     } else {
         initial
@@ -69,11 +70,9 @@ fn custom_actor_name<'p>(
     names.actor_name(cluster.number_in_role(actor))
 }
 
-/// Returns whether the name of an actor includes its number. If the deck gives a name to its role,
-/// as in `Alice`, and the role has no other actor, the name is enough.
-fn name_needs_number(program: &Program, cluster: &Cluster, actor: ActorId) -> bool {
-    let role = cluster.role_of(actor);
-    program.roles[role].called.is_none() || cluster.actors_of_role(role).count() > 1
+/// Returns whether the role of an actor has others, from which a number must tell it apart.
+fn has_peers(cluster: &Cluster, actor: ActorId) -> bool {
+    cluster.actors_of_role(cluster.role_of(actor)).count() > 1
 }
 
 /// Returns the first letter of a name in upper case.
@@ -95,18 +94,26 @@ pub fn format_value(program: &Program, cluster: &Cluster, value: &Value) -> Stri
     } else {
         translated
     };
-    format_value_with_vocabulary(words, program, cluster, value)
+    format_value_with_vocabulary(
+        words,
+        &|actor| actor_display_name(program, cluster, actor),
+        value,
+    )
 }
 
-/// Formats a value for readers, in the language of the protocol.
+/// Formats a value for readers, in the language of the protocol. Cached outcomes are written like
+/// this, so even the only actor of a role keeps its number, unless the deck names it.
 pub fn format_untranslated(program: &Program, cluster: &Cluster, value: &Value) -> String {
-    format_value_with_vocabulary(&program.words, program, cluster, value)
+    let name_of = |actor| match program.roles[cluster.role_of(actor)].called {
+        Some(_) => actor_display_name(program, cluster, actor),
+        None => actor_source_name(program, cluster, actor),
+    };
+    format_value_with_vocabulary(&program.words, &name_of, value)
 }
 
 fn format_value_with_vocabulary(
     words: &[String],
-    program: &Program,
-    cluster: &Cluster,
+    name_of: &dyn Fn(ActorId) -> String,
     value: &Value,
 ) -> String {
     match value {
@@ -114,24 +121,22 @@ fn format_value_with_vocabulary(
         Value::Number(number @ 0..) => number.to_string(),
         Value::Number(number) => with_minus_sign(&number.to_string()),
         Value::Word(word) => words[usize::from(*word)].replace('_', " "),
-        Value::Actor(who) => actor_display_name(program, cluster, *who),
+        Value::Actor(who) => name_of(*who),
         // Not "nobody": actors may stand for things as well as people.
         Value::Set(0) => "none".to_string(),
 
         Value::Set(set) => {
-            let names: Vec<String> = actors_in_set(*set)
-                .map(|member| actor_display_name(program, cluster, member))
-                .collect();
+            let names: Vec<String> = actors_in_set(*set).map(name_of).collect();
             names.join(", ")
         }
 
         Value::List(list) if list.is_empty() => "empty".to_string(),
         Value::List(values) | Value::Table(_, values) => join_values(values, ", ", |value| {
-            format_value_with_vocabulary(words, program, cluster, value)
+            format_value_with_vocabulary(words, name_of, value)
         }),
 
         Value::Record(values) => join_values(values, ":", |value| {
-            format_value_with_vocabulary(words, program, cluster, value)
+            format_value_with_vocabulary(words, name_of, value)
         }),
         Value::Truth(truth) => if *truth { "yes" } else { "no" }.to_string(),
     }

@@ -8,6 +8,7 @@
 use crate::sentences::{describe_event, summarize_event};
 use crate::{Beat, Beats, Story};
 use protocol::evaluate::EvalResult;
+use protocol::program::{Program, RoleName};
 use protocol::value::ActorId;
 use simulation::fault::Fault;
 use simulation::settle::Drive;
@@ -162,10 +163,17 @@ fn group_steps_for_narration(
         pending: Vec::new(),
     };
 
+    let numbered_program = number_sole_actors(rules);
+    let numbered = Rules {
+        program: &numbered_program,
+        ..rules
+    };
+
     let mut world = opening.clone();
     let mut groups: Vec<StepGroup> = Vec::new();
     for step in steps {
-        let Some(outcome) = world.apply(rules, *step)? else {
+        let paced = world.clone().apply(numbered, *step)?;
+        let Some((outcome, paced)) = world.apply(rules, *step)?.zip(paced) else {
             continue;
         };
 
@@ -177,7 +185,11 @@ fn group_steps_for_narration(
             outcome,
         };
         let text = describe_event(words, rules, &event).unwrap_or_default();
-        let summary = summarize_event(words, rules, &event).unwrap_or_default();
+        let paced = Event {
+            outcome: paced,
+            ..event
+        };
+        let summary = summarize_event(words, numbered, &paced).unwrap_or_default();
 
         let belongs = groups.last().is_some_and(|group| {
             summary.is_empty()
@@ -203,6 +215,24 @@ fn group_steps_for_narration(
         group.steps.extend(visible_steps);
     }
     Ok(groups)
+}
+
+/// Returns the program in which the only coordinator is called `coordinator 1`. Saved links depend
+/// on the pace of a story, and that is counted in the words of such sentences.
+fn number_sole_actors(rules: Rules<'_>) -> Program {
+    let mut program = rules.program.clone();
+    for role in program
+        .roles
+        .iter_mut()
+        .filter(|role| role.called.is_none())
+    {
+        role.called = Some(RoleName {
+            one: role.display_name().to_string(),
+            many: role.display_plural().to_string(),
+            names: vec![format!("{} 1", role.display_name())],
+        });
+    }
+    program
 }
 
 /// Returns whether `event` does the same as the events in `group`, at another actor of their role.

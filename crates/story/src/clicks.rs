@@ -256,7 +256,8 @@ pub(super) fn unknown_actor_error(
     let names: Vec<(String, String)> = rules
         .actor_names()
         .map(|(actor, known)| {
-            let display_name = format::actor_display_name(rules.program, rules.cluster, actor);
+            let display_name =
+                format::format_untranslated(rules.program, rules.cluster, &Value::Actor(actor));
             (known, display_name)
         })
         .collect();

@@ -205,9 +205,19 @@ pub async fn answers_stand_beside_the_text(browser: &mut Browser) {
       return [text.right < answers.left, Math.round(picture.top), Math.round(picture.bottom)];
     })()";
     let mut seen = Vec::new();
-    open_at_beat(browser, browser.shipped_deck_dir(), 6, 0).await;
+    let slides = "state\ttitle\tsubtitle\tquestion\n0\tCover\t\t\n\
+        1\tA bank\tThe client pays.\tDoes it arrive?\n";
+    let scenes = r#"[scene.pay]
+        slides = [1]
+        protocol = "single"
+        cast = { client = 1, server = 1 }
+        guess = [{ say = "Yes, in every run", right = true }, { say = "No, delays matter" }]
+        story = [{ say = "It pays.", do = "client 1" }, { say = "It arrives.", until = "rest" }]"#;
+    let protocol = include_str!("../../../content/protocols/single.protocol");
+    let deck = build_with_protocols("beside", slides, scenes, &[("single", protocol)], &[]);
+    open_at_beat(browser, &deck, 1, 0).await;
     browser.click(".guess [data-right]").await;
-    for beat in [0, 2, 4] {
+    for beat in [0, 1, 2] {
         go_to_beat(browser, beat).await;
         seen.push(browser.eval(places).await);
     }

@@ -44,7 +44,7 @@ pub async fn story_yields_although_its_conditions_hold(browser: &mut Browser) {
     let text = browser.text_content("[role=status]").await;
     assert_eq!(
         text,
-        "From here on, the run differs from the story. Bank 1 gets “money” from client 1 and changes \
+        "From here on, the run differs from the story. Bank gets “money” from client and changes \
          balance from 0 to 20."
     );
     browser.click("nav a[rel=prev]").await;

@@ -45,7 +45,7 @@ pub async fn click_drops_a_message(browser: &mut Browser) {
     // Its text is marked but still readable.
     assert_eq!(
         browser.eval(&drop_and_read).await,
-        json!(["✕", "none", "add 10 from client 1 to proposer 2, lost"])
+        json!(["✕", "none", "add 10 from client to proposer 2, lost"])
     );
     seek_to_end(browser).await;
     // Messages that have arrived wait for a click on their receiver.

@@ -226,14 +226,17 @@ pub async fn failing_or_endless_run_stops_with_a_message(browser: &mut Browser) 
             "1d0-7",
             "Stopped here: worker 1 cannot continue: there is nobody to send it to.",
         ),
-        ("1d0-8", "From here on, the same steps repeat."),
+        (
+            "1d0-8",
+            "The run is back in an earlier state, so it stops here.",
+        ),
         (
             "1r7",
             "Stopped here: worker 3 acted 100 times in the same instant and would never stop.",
         ),
         // These two take longer than all the others together.
-        ("1d0-5", "The run was stopped after 600 s."),
-        ("1d0-6", "The run was stopped after 5000 events."),
+        ("1d0-5", "at most 600 s, so the run stops here."),
+        ("1d0-6", "at most 5000 events, so the run stops here."),
     ];
     for &(run, end) in &runs[..runs.len() - quick_or_full(2, 0)] {
         open_second_slide(browser, &folder, &format!("#run=0/{run}/999999")).await;
@@ -283,7 +286,7 @@ role replica
 /// Goes to the end, and counts how often the page could do something else in the meantime.
 const COUNT_EVENT_LOOP_TURNS: &str = "new Promise((done) => { let turns = 0; const status = \
     document.querySelector('[role=status]'); const turn = () => { turns += 1; \
-    if (status.textContent.endsWith('The run was stopped after 5000 events.')) done(turns); \
+    if (status.textContent.endsWith('at most 5000 events, so the run stops here.')) done(turns); \
     else setTimeout(turn); }; setTimeout(turn); TO_END; })";
 
 /// Goes to the step before the ending, where many messages are in transit.

@@ -196,9 +196,9 @@ pub async fn fault_menu_works_by_mouse_keyboard_and_touch(browser: &mut Browser)
         .await;
     assert_eq!(
         browser.eval(MENU_LABELS).await,
-        json!(["crash", "isolate", "Close"])
+        json!(["handle “ask”", "crash", "isolate", "Close"])
     );
-    browser.press_keys("\u{E004}").await;
+    browser.press_keys("\u{E004}\u{E004}").await;
     let focused = "document.activeElement.textContent";
     assert_eq!(browser.eval(focused).await, json!("isolate"));
     browser.press_keys("\u{E00C}").await;
@@ -333,7 +333,7 @@ pub async fn isolated_actor_is_marked_until_healed(browser: &mut Browser) {
     );
     seek_to_end(browser).await;
     let told = browser.text_content(".story").await;
-    let lost = "Server 1 is cut off: the message “ask” from client 1 to server 1 is lost.";
+    let lost = "Server is cut off: the message “ask” from client 1 to server is lost.";
     assert!(told.contains(lost), "{told}");
     select_tab(browser, "lanes").await;
     browser

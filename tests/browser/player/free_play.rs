@@ -42,7 +42,7 @@ pub async fn own_run_has_controls_and_outlasts_a_turn(browser: &mut Browser) {
     open(browser, 5).await;
     browser.click(".guess [data-right]").await;
     click_each(browser, &["client 1", "client 2"], 500).await;
-    assert_eq!(browser.eval(next).await, "Continue");
+    assert_eq!(browser.eval(next).await, "Skip to the end");
     browser.click("[rel=next]").await;
     assert_eq!(browser.eval(next).await, "Next");
     let ending = browser.text_content("[role=status]").await;
@@ -143,7 +143,7 @@ pub async fn finale_needs_a_majority(browser: &mut Browser) {
         open(browser, 23).await;
         click_each(browser, &["client 2"], 1_000).await;
         click_each(browser, crashes, 1_000).await;
-        browser.advance_clock(16_000).await;
+        browser.advance_clock(20_000).await;
         assert_eq!(colours_of_learners(browser).await, colours);
         assert_eq!(verdict(browser).await, expected);
     }

@@ -53,10 +53,10 @@ pub async fn guess_is_marked_when_the_story_ends(browser: &mut Browser) {
 
 /// An answer that was chosen on a slide in a frame is not chosen on the next one, too.
 pub async fn guess_stays_on_its_slide(browser: &mut Browser) {
-    open_slide(browser, 4, "").await;
+    open_slide(browser, 3, "").await;
     let chosen = "document.querySelectorAll('.guess [aria-pressed=true]').length";
 
-    for slide in [5, 6] {
+    for slide in [4, 5] {
         browser.press_keys(">").await;
         let is_shown = format!("document.querySelector('main').dataset.slide === '{slide}'");
         browser.wait_for(&is_shown).await;

@@ -4,7 +4,7 @@
  */
 import { finish, readScene, startRun } from "./deck.mjs";
 import assert from "node:assert/strict";
-import { findAwaitedClick } from "../../../web/player/playback/clicks.js";
+import { findAwaitedClick } from "../../../web/player/playback/signs.js";
 import { fragment } from "../../../web/player/simulation/link.js";
 import { doable } from "../../../web/player/simulation/offers.js";
 import { endOf } from "../../../web/player/simulation/story_timing.js";
@@ -57,7 +57,7 @@ function checkClaims(words, { elected, evident, learnt, countUp }) {
   if (/nothing is elected/i.test(words)) assert.equal(elected, undefined, words);
   if (evident) assert.ok(named, `“${words}” does not name ${evident}`);
   if (/no learner knows/i.test(words)) assert.equal(learnt, undefined, words);
-  if (/too few acceptors|no majority is up|takes 2 of/i.test(words)) {
+  if (/too few acceptors|no majority is up|takes 2 of|most acceptors are down/i.test(words)) {
     assert.ok(countUp("acceptor") < MAJORITY, words);
   }
   for (const [, role] of words.matchAll(/no (proposer|learner) is up/gi)) {
@@ -75,9 +75,10 @@ function checkHint(hint, { countUp }) {
 }
 
 /** After a client has asked again, every running learner has the result. */
-function checkAskingAgain(scene, run, number) {
+function checkAskingAgain(scene, run, number, isTwice) {
   const click = [run.now + 1, "act", ofRole(scene, "client")[number - 1].id];
-  const { world } = playRun(scene, run.seed, [...run.clicks, click]);
+  const again = isTwice ? [[click[0] + LONG_WAIT_MS, ...click.slice(1)]] : [];
+  const { world } = playRun(scene, run.seed, [...run.clicks, click, ...again]);
   const running = ofRole(scene, "learner").filter(({ id }) => world.actors[id].alive);
   assert.ok(running.length && running.every((me) => read(world, me, "request")), "nobody learns");
 }
@@ -95,11 +96,12 @@ function checkRest(scene, run) {
   const { words, note = "" } = run.sentence();
   const truth = workOut(scene, run.shownMoment());
   checkClaims(words, truth);
+  if (truth.learnt && truth.countUp("acceptor") < MAJORITY) assert.match(words, /cast|catches up/);
   if (!truth.isPossible) assert.match(words, /Nothing is elected, because/);
   if (scene.drive === "auto" && !truth.learnt) assert.match(note, /click/i, words);
   checkHint(note, truth);
   const [, client] = /click client (\d)/i.exec(words + note) ?? [];
-  if (client) checkAskingAgain(scene, run, client);
+  if (client) checkAskingAgain(scene, run, client, /twice/.test(words));
   return words;
 }
 

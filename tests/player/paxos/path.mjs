@@ -61,7 +61,14 @@ for (const role of ["proposer", "learner"]) {
   click("client 2", ...all);
   click(...all);
   assert.equal(run.sentence().note, "Click client 2 to ask again.");
-  assert.deepEqual(run.offers().optional.map((me) => me.written), ["client 2"]);
+  assert.deepEqual([run.offers().acts[1], run.offers().signed], [["act"], []]);
   click("client 2");
   assert.deepEqual(listBalances(run), [100, 100, 100]);
+}
+
+{
+  const { run, click } = open("23.html", true);
+  click("client 1", "client 2");
+  const told = run.steps.map(({ sentences }) => sentences[0].words).join("\n");
+  assert.match(told, /Learner \d applies.*Client \d is served[^\n]*\nNobody tells the other/s);
 }

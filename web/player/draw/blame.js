@@ -55,7 +55,7 @@ function findEqualOffenders(state, { who: [first, second], read = [], claim }) {
  * @returns {Blame | undefined}
  */
 export function findBlame(scene, { world, flying }, verdict, isNow) {
-  if (verdict?.words[0] === "✕") {
+  if (verdict?.isBroken) {
     const { who, read = [], event } = verdict;
     // A story may go on to draw its conclusion, while the picture still shows the same values.
     const isStill = read.length > 0 &&

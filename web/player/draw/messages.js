@@ -10,6 +10,7 @@
  * @typedef {object} Context what else decides how messages are drawn
  * @property {Shown} layout
  * @property {boolean} moves whether the run goes on
+ * @property {boolean} isFast whether it plays too fast for labels to be read
  * @property {Envelope[]} meant those that the sentence is about
  * @property {Reason | undefined} reason why an actor has refused a message
  * @property {(envelope: Envelope, points: Point[]) => number} reachOf the part of its wire that a
@@ -116,11 +117,11 @@ export class Messages {
    * @type {(drawn: { envelope: Envelope, token: Token, wire: Wire, part: number }[],
    *   context: Context) => void}
    */
-  #label(drawn, { layout, moves, meant, reason }) {
+  #label(drawn, { layout, moves, isFast, meant, reason }) {
     const [bySender, byReceiver] = /** @type {const} */ (["from", "to"]).map((end) =>
       new Set(drawn.map(({ envelope, token }) => `${envelope[end].id} ${token.says}`)).size);
     const leading = drawn.filter(({ envelope }) => meant.includes(envelope));
-    const areFew = Math.min(bySender, byReceiver) <= FEW &&
+    const areFew = !isFast && Math.min(bySender, byReceiver) <= FEW &&
       (!leading.length || drawn.length <= FEW);
     /** @param {typeof drawn[0]} one */
     const rank = ({ envelope, token }) => 4 * Number(envelope === this.#pointed) +

@@ -15,7 +15,8 @@ import { doableTo } from "../simulation/offers.js";
 import { textOf } from "../simulation/story.js";
 import { ABOUT, makeClickable, offerMessage } from "./clickable.js";
 import { move, shape } from "./shape.js";
-import { MESSAGES_MAX, still } from "./visible_messages.js";
+import { MESSAGES_MAX } from "../playback/narrator.js";
+import { still } from "./visible_messages.js";
 
 /** How long a delivered message takes into its receiver, in milliseconds. */
 const DELIVERY_MS = 250;

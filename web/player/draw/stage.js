@@ -4,7 +4,7 @@
  * @import { Actor, Beat, Envelope, Happening, Moment, Parts } from "../types.js"
  * @import { Scene, Timeline, Verdict } from "../types.js"
  * @import { StartDiagram } from "../diagram/types.js"
- * @import { Offers } from "../playback/clicks.js"
+ * @import { Offers } from "../playback/signs.js"
  * @import { Blame } from "./blame.js"
  * @import { Reason } from "./reason.js"
  * @import { Frame } from "./frames.js"
@@ -42,6 +42,8 @@ export class Stage {
   subject;
   /** Whether it shows the end of a beat before the story has begun. */
   isPreview = false;
+  /** Whether the run is past its outcome, and plays quickly. */
+  isSummedUp = false;
   /** How far the run is, if it is the reader's own. @type {"running" | "ended" | undefined} */
   progress;
   /** The event that the sentence of such a run is about. @type {Happening | undefined} */
@@ -50,7 +52,7 @@ export class Stage {
    * What a click can do to each actor, and the actor to click next.
    * @type {() => Offers}
    */
-  offers = () => ({ acts: [] });
+  offers = () => ({ acts: [], signed: [], optional: [] });
   #drawReason;
   #drawOldValues;
   #scene;
@@ -239,6 +241,7 @@ export class Stage {
     const wires = this.#messages.draw(seen, {
       layout,
       moves,
+      isFast: moves && this.isSummedUp,
       meant: messagesOf(this.#told() ?? reason?.event),
       reason,
       reachOf: (it, points) => reachBefore(side, moment, it, points),
@@ -362,7 +365,7 @@ export class Stage {
       const own = recent.filter((event) => event.me === me);
       const acts = offered[me.id] ?? [];
       figure.element.classList.toggle("suggested", me === lead);
-      figure.element.classList.toggle("optional", !!optional?.includes(me));
+      figure.element.classList.toggle("optional", optional.includes(me));
       const isHidden = !!knower && me !== knower;
       const blamed = blame?.who.includes(me)
         ? blame.read.filter(([actor]) => actor === me).map(([, register]) => register) : undefined;
@@ -376,10 +379,11 @@ export class Stage {
       messages.flatMap(({ from, to }) => [from.id, to.id]);
     const told = !beat && this.#told();
     if (told) {
-      // Whoever is to be clicked next must not fade.
+      // Whoever is to be clicked next must not fade, nor a client, whom the whole run is for.
+      const clients = this.#scene.actors.filter(({ outside }) => outside).map(({ id }) => id);
       const ends = messagesOf(told).flatMap(({ from, to }) => [from.id, to.id]);
       emphasize(this.#svg, this.#figures, [0, [told.me.id], []], told.me,
-        ends.concat(lead?.id ?? []));
+        ends.concat(clients, lead?.id ?? []));
     } else emphasize(this.#svg, this.#figures, beat, this.subject?.me, others);
 
     for (const line of this.#lines) {

@@ -10,11 +10,9 @@
  * @property {State} state
  * @property {number} part how far it has come on its way, from 0 to 1
  */
+import { MESSAGES_MAX } from "../playback/narrator.js";
 import { heldIn } from "../simulation/timeline.js";
 import { textOf } from "../simulation/story.js";
-
-/** The maximum number of messages in the picture. With more, it would be unreadable and slow. */
-export const MESSAGES_MAX = 150;
 
 /** Matches if the reader prefers reduced motion. */
 export const still = matchMedia("(prefers-reduced-motion: reduce)");

@@ -1,95 +1,113 @@
 /**
  * Turns the last moment of a reader's run into the sentence that says what has come of it.
  *
- * @import { Actor, Moment, Scene, Timeline } from "../types.js"
+ * @import { Happening, Moment, Scene, Timeline } from "../types.js"
+ * @import { PlayedRun } from "./clicks.js"
+ *
+ * @typedef {{ words: string, event?: Happening, note?: string }} LastWords
  */
 import { fill, word } from "../../words.js";
-import { joined, MISSING, pictured, spoken, withDashes } from "../simulation/evaluate.js";
-import { canAct, onlyAsksAgain } from "../simulation/offers.js";
+import { joined, spoken } from "../simulation/evaluate.js";
+import { isGame } from "../simulation/offers.js";
 import { capitalized, unticked } from "../simulation/story.js";
 import { heldIn } from "../simulation/timeline.js";
-import { called, judgementsAt } from "../simulation/verdict.js";
+import { verdictOf } from "../simulation/verdict.js";
+import { leadsOn } from "./circles.js";
+import { outdates } from "./commentary.js";
 import { conclusionAt } from "./conclusion.js";
-import { changedRegisters, signOf } from "./milestones.js";
-
-/** The most different values that a summary lists. */
-const VALUES_MAX = 3;
-
-/** Names some actors of one role. @type {(scene: Scene, who: Actor[]) => string} */
-function nameAll({ actors, roles }, who) {
-  const { name, called: own } = roles[who[0].role];
-  const peers = actors.filter(({ role }) => role === who[0].role);
-  if (who.length > 2 && who.length === peers.length) {
-    return fill(word("every"), { role: own?.one || name });
-  }
-  return own?.names?.length ? joined(who.map((it) => it.name)) : spoken(who);
-}
-
-/**
- * The running actors of a role by what the picture shows for a register. Whoever differs from the
- * others is the news, and comes first.
- * @type {(scene: Scene, moment: Moment, role: number, register: number) => [string, Actor[]][]}
- */
-function groupByValue(scene, { world }, role, register) {
-  /** @type {Map<string, Actor[]>} */
-  const holders = new Map();
-  for (const me of scene.actors.filter((it) => it.role === role && world.actors[it.id].alive)) {
-    const { registers } = world.actors[me.id];
-    if (registers[register] === null || `${registers[register]}` === "") continue;
-    const value = withDashes(pictured(scene, me, registers, register));
-    holders.set(value, [...(holders.get(value) ?? []), me]);
-  }
-  return [...holders].sort(([, one], [, other]) => one.length - other.length);
-}
-
-/**
- * Says who holds what in the visible register that has changed last. That which colours a role
- * counts more than its others, and one that is empty again does not count.
- * @type {(scene: Scene, moment: Moment) => string}
- */
-function summarize(scene, moment) {
-  const changes = moment.past.flatMap((event) => changedRegisters(event)
-    .filter((it) => event.me.registers[it].shown).map((register) => ({ me: event.me, register })));
-  const ofService = changes.filter(({ me }) => !me.outside).reverse();
-  const isMain = (/** @type {(typeof changes)[0]} */ { me, register }) =>
-    me.role === ofService[0].me.role && scene.palette?.sources[me.role]?.[0] === register;
-
-  for (const { me, register } of [...ofService.filter(isMain), ...ofService, ...changes]) {
-    const values = groupByValue(scene, moment, me.role, register).slice(0, VALUES_MAX)
-      .map(([value, who]) => fill(word("value_at"), { value, who: nameAll(scene, who) }));
-    const name = called(me.registers[register]).replaceAll("_", " ");
-    if (values.length) return fill(word("ends_with"), { name, values: joined(values) });
-  }
-  return word("nothing_changes");
-}
+import { signOf, weighEvents } from "./milestones.js";
+import { findAwaitedClick, listAwaited } from "./signs.js";
 
 /**
  * The ending of a run that rests at a time, or that stalls there. Undefined if it only waits for
- * the next click. `hint` says how to repair it, and `success` is a sentence with a ✓ that is still
- * true.
- * @type {(scene: Scene, played: Timeline, time: number, hint?: string, success?: string)
- *   => { words: string, note?: string } | undefined}
+ * the next click. `hint` says how to repair it.
+ * @type {(scene: Scene, run: PlayedRun, clickedAt: number, time: number, hint?: string)
+ *   => LastWords | undefined}
  */
-export function endingOf(scene, played, time, hint, success) {
+export function endingOf(scene, run, clickedAt, time, hint) {
+  const { played } = run;
   const { stopped, cut, limit, verdict } = played;
   if (stopped) return { words: stopped.words };
 
   const moment = played.at(time);
   const conclusion = conclusionAt(scene, moment);
-  const note = hint ?? (cut || limit)?.words;
-  const canDeliver = [...moment.flying].some((it) =>
-    scene.drive === "network" || heldIn(moment.past).has(it));
-  const goesOn = canDeliver ||
-    scene.actors.some((me) => canAct(scene, moment, me) && !onlyAsksAgain(scene, moment, me));
-  if (goesOn && !note && !conclusion?.isFinal) return undefined;
+  const reason = (cut || limit)?.words;
+  let note = hint ?? reason;
+  if (!hint && !conclusion?.isFinal && (!cut || cut.isRound)) {
+    const { goesOn, why } = lookAhead(scene, run, moment);
+    if (goesOn && !reason) return undefined;
+    note = goesOn ? `${reason} ${word("click_a_ring")}` : reason ?? why;
+  }
 
   // A broken claim stays the most important thing, whatever has gone well since.
-  if (verdict?.words[0] === "✕" && verdict.at <= time) return { words: verdict.words, note };
-  const judged = judgementsAt(scene, moment).filter(({ words }) => words && words !== MISSING)
-    .map(({ words, holds }) => capitalized(`${holds ? "✓" : "✕"} ${words}.`));
-  const failed = judged.find((it) => signOf(it) === "✕");
-  const own = conclusion?.isFinal ? conclusion.words : failed ?? conclusion?.words ?? judged[0];
-  const words = unticked(own ?? success ?? summarize(scene, moment), time, verdict);
-  // That the losers have run out of tries would only cast doubt on a success.
-  return limit && signOf(words) === "✓" ? { words } : { words, note };
+  if (verdict?.isBroken && verdict.at <= time) {
+    const { words, claim } = verdict;
+    const latest = { ...verdict.event, before: moment.world, world: moment.world };
+    const current = claim ? verdictOf(scene, latest, moment.flying) : verdict;
+    if (current?.isBroken) return { words: current.words, note };
+    return { words: fill(word("broken_earlier"), { sentence: words.replace("✕ ", "") }), note };
+  }
+
+  if (conclusion) {
+    const { words } = conclusion;
+    // That the losers have run out of tries would only cast doubt on a success.
+    return limit && signOf(words) === "✓" ? { words } : { words, note };
+  }
+  const last = lastTrueSentence(scene, played, clickedAt, time);
+  const down = hint ? "" : sayWhoIsDown(scene, moment, last.event);
+  const notes = [down, note ?? word("nothing_more_happens")];
+  return { ...last, note: notes.join(" ").trim() };
+}
+
+/**
+ * Whether the reader can get a resting run any further, and why not if somebody could still act.
+ * @type {(scene: Scene, run: PlayedRun, moment: Moment) => { goesOn: boolean, why?: string }}
+ */
+function lookAhead(scene, run, moment) {
+  const awaited = listAwaited(scene, moment);
+  const hidden = awaited.filter(({ role }) => scene.hidden.includes(role));
+  const visible = awaited.filter((me) => !hidden.includes(me));
+  const canDeliver = [...moment.flying].some((message) =>
+    scene.drive === "network" || heldIn(moment.past).has(message));
+  const goesOn = canDeliver || visible.some((me) => isGame(scene) || leadsOn(scene, run, me)) ||
+    (hidden.length > 0 && !!findAwaitedClick(scene, run));
+
+  // A hidden service may be the one that would react to a failure.
+  const hasFailure = moment.world.actors.some(({ alive, apart }) => !alive || apart);
+  const rescuer = hasFailure && hidden.find(({ outside }) => !outside);
+  if (rescuer) return { goesOn, why: fill(word("up_to_hidden"), { who: rescuer.name }) };
+  return { goesOn, why: visible.length ? word("clicks_repeat") : undefined };
+}
+
+/**
+ * What is best said of the events between two times, and is still true: a reply or a success, or
+ * else the last change. Only the first two keep a sign, because the other may be beside the point.
+ * @type {(scene: Scene, played: Timeline, from: number, to: number) => LastWords}
+ */
+export function lastTrueSentence(scene, played, from, to) {
+  const events = played.events.filter(({ at }) => at >= from && at <= to);
+  const all = weighEvents(scene, played, events).filter(({ words }) => words);
+  /** @param {(milestone: (typeof all)[0]) => unknown} isWanted */
+  const findLast = (isWanted) => all.findLast((milestone, index) =>
+    isWanted(milestone) && !all.slice(index + 1).some((later) => outdates(later, milestone.event)));
+
+  const outcome = findLast(({ words, isReply }) => isReply || signOf(words) === "✓");
+  if (outcome) return { words: unticked(outcome.words, to, played.verdict), event: outcome.event };
+
+  const last = findLast(({ weight }) => weight) ?? findLast(({ event }) => !event.lost) ?? all[0];
+  if (!last) return { words: word("no_visible_change") };
+  return { words: last.words.replace(/^[✓✕●] /, ""), event: last.event };
+}
+
+/**
+ * Names the actors that are down, unless the sentence about an event does.
+ * @type {(scene: Scene, moment: Moment, told: Happening | undefined) => string}
+ */
+function sayWhoIsDown({ actors, roles }, { world }, told) {
+  const down = actors.filter(({ id }) => !world.actors[id].alive);
+  if (down.every((me) => told?.what === "kill" && told.me === me)) return "";
+
+  const hasNames = down.some(({ role }) => roles[role].called?.names?.length);
+  const who = hasNames ? joined(down.map(({ name }) => name)) : spoken(down);
+  return capitalized(fill(down.length > 1 ? word("are_down") : word("is_down"), { who }));
 }

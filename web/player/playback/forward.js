@@ -4,9 +4,9 @@
  * @import { Actor, Run, Scene } from "../types.js"
  * @import { Step } from "./steps.js"
  *
- * @typedef {{ to: "step" | "click" | "story", go: () => unknown }} Forward
+ * @typedef {{ to: "step" | "end" | "click" | "story", go: () => unknown }} Forward
  */
-import { findAwaitedClick } from "./clicks.js";
+import { findAwaitedClick } from "./signs.js";
 
 /** Looking ahead plays a whole run, so it is cached. @type {WeakMap<Step[], Actor | undefined>} */
 const AWAITED = new WeakMap();
@@ -14,7 +14,7 @@ const AWAITED = new WeakMap();
 /** @type {(scene: Scene, run: Run) => Actor | undefined} */
 function awaitedActor(scene, run) {
   const { steps } = run;
-  if (steps.at(-1)?.sentences.at(-1)?.isEnding) return undefined;
+  if (steps.at(-1)?.sentences.at(-1)?.kind === "ending") return undefined;
   if (!AWAITED.has(steps)) AWAITED.set(steps, findAwaitedClick(scene, run));
   return AWAITED.get(steps);
 }
@@ -25,7 +25,7 @@ function awaitedActor(scene, run) {
  * @type {(scene: Scene, run: Run, hasMoreToSay: boolean) => Forward | undefined}
  */
 export function findForward(scene, run, hasMoreToSay) {
-  if (run.upcoming()) return { to: "step", go: () => run.next() };
+  if (run.upcoming()) return { to: run.skips() ? "end" : "step", go: () => run.next() };
   if (!run.isOwn()) return undefined;
 
   const actor = awaitedActor(scene, run);

@@ -1,9 +1,9 @@
 /**
- * Turns the events between two clicks into the few that are worth a sentence.
+ * Turns the events between two clicks into the few that are worth a step.
  *
- * This knows no protocol. An event matters if it changes a verdict, if the protocol marks its
- * sentence with a sign, or if it tells several actors something new. Among those, the ones that
- * lead to the outcome come first.
+ * This knows no protocol. An event matters if it changes a verdict, if it is a client's reply, if
+ * the protocol marks its sentence with a sign, or if it tells several actors something new. Among
+ * those, the ones that lead to the outcome come first.
  *
  * @import { Happening, Scene, Timeline } from "../types.js"
  *
@@ -12,6 +12,7 @@
  * @property {Happening} event the most important of them
  * @property {string} words its sentence
  * @property {number} weight see `WEIGHT`
+ * @property {boolean} [isReply] whether a client gets the reply that it has waited for
  */
 import { same } from "../simulation/evaluate.js";
 import { sentenceOf } from "../simulation/story.js";
@@ -23,11 +24,9 @@ export const MILESTONES_MAX = 11;
 const MILESTONES_MIN = 4;
 /** How often the same sentence is told, apart from its numbers. */
 const REPEATS_MAX = 2;
-/** How far the next milestone may be before a plain change is told, in milliseconds. */
-const SILENCE_MS_MAX = 3000;
 
 /** How much an event deserves a sentence. */
-export const WEIGHT = { none: 0, visible: 1, broadcast: 2, signed: 3, verdict: 4 };
+export const WEIGHT = { none: 0, visible: 1, broadcast: 2, signed: 3, reply: 4, verdict: 5 };
 
 /** The sign with which a sentence begins, if any. @param {string} words */
 export const signOf = (words) => /^[✓✕⇐]/.exec(words)?.[0];
@@ -50,6 +49,24 @@ function weigh(event, words) {
 }
 
 /**
+ * For each client, the message that settles its request: it changes the client, which asks nothing
+ * further. Of several acknowledgements, that is the one with a sign, or else the last.
+ * @type {(scene: Scene, all: Milestone[]) => Milestone[]}
+ */
+function findReplies({ actors, hidden }, all) {
+  const clients = actors.filter(({ outside, role }) => outside && !hidden.includes(role));
+  return clients.flatMap((client) => {
+    const own = all.filter(({ event }) => event.me === client);
+    // A monitor only listens.
+    if (!own.at(-1)?.event.world.actors[client.id].carried.length) return [];
+    const lastRequest = own.findLastIndex(({ events }) => events.some(({ sent }) => sent.length));
+    const replies = own.slice(lastRequest + 1).filter(({ events, words }) =>
+      words && events.some((event) => event.envelope && changedRegisters(event).length));
+    return replies.findLast(({ words }) => signOf(words)) ?? replies.slice(-1);
+  });
+}
+
+/**
  * Groups events by actor and moment, and weighs each group.
  * @type {(scene: Scene, played: Timeline, events: Happening[]) => Milestone[]}
  */
@@ -65,6 +82,10 @@ export function weighEvents(scene, played, events) {
     }
     last.events.push(event);
     if (weight > last.weight || !last.words) Object.assign(last, { event, words, weight });
+  }
+
+  for (const reply of findReplies(scene, all)) {
+    Object.assign(reply, { weight: WEIGHT.reply, isReply: true });
   }
 
   /** @param {number} time */
@@ -98,8 +119,8 @@ function causesOf(events, last) {
   return chain.add(last);
 }
 
-/** The sentence of a milestone without its numbers. @param {Milestone} milestone */
-const wordingOf = ({ words }) => words.replace(/\d+/g, "");
+/** The sentence of a milestone without its numbers. @param {{ words: string }} milestone */
+export const wordingOf = ({ words }) => words.replace(/\d+/g, "");
 
 /**
  * Merges the milestones whose sentences differ only in numbers, and that follow each other within
@@ -115,11 +136,11 @@ function mergeRepeats({ constants }, all, leads) {
     let wave = latest.get(key);
     const isNew = !wave || it.event.at - wave.at > 2 * constants.latencyMs[1];
     // What comes round again without a trace is routine, like gossip that everybody has heard.
-    if (isNew && wave && !leads(it) && !isVisible(it.event)) continue;
-    if (!wave || isNew || it.weight === WEIGHT.verdict) {
+    if (isNew && wave && !leads(it) && !isVisible(it.event) && !it.isReply) continue;
+    if (!wave || isNew || it.weight >= WEIGHT.reply) {
       waves.push(wave = { chosen: it, at: 0 });
       latest.set(key, wave);
-    } else if (leads(it) && !leads(wave.chosen) && wave.chosen.weight < WEIGHT.verdict) {
+    } else if (leads(it) && !leads(wave.chosen) && wave.chosen.weight < WEIGHT.reply) {
       wave.chosen = it;
     }
     wave.at = it.event.at;
@@ -136,14 +157,18 @@ export function chooseMilestones(scene, all) {
   // If a message gets lost and nothing else happens, the loss is the news.
   if (!worthy.length) return all.filter(({ event }) => event.lost).slice(0, 1);
 
-  const outcome = worthy.findLast(({ weight }) => weight === WEIGHT.verdict)
+  const outcome = worthy.findLast(({ weight }) => weight >= WEIGHT.reply)
     ?? worthy.find(({ words }) => signOf(words) === "✓") ?? worthy.at(-1);
   const causes = causesOf(all.flatMap(({ events }) => events), outcome?.event);
   const leads = (/** @type {Milestone} */ { events }) => events.some((it) => causes.has(it));
-  const merged = mergeRepeats(scene, worthy, leads);
+  // Once the verdict is in, what the losers do would only hold up the reply.
+  const verdict = outcome?.isReply && worthy.findLast(({ weight }) => weight === WEIGHT.verdict);
+  const isAside = (/** @type {Milestone} */ it) =>
+    verdict && it.event.at > verdict.event.at && !it.isReply && !leads(it);
+  const merged = mergeRepeats(scene, worthy.filter((it) => !isAside(it)), leads);
 
   /** @type {Set<Milestone>} */
-  const chosen = new Set();
+  const chosen = new Set(merged.filter(({ isReply }) => isReply));
   /** @type {(most: number, isWanted: (it: Milestone) => unknown) => void} */
   const choose = (most, isWanted) => {
     for (const it of merged) {
@@ -159,6 +184,8 @@ export function chooseMilestones(scene, all) {
   // The places are few, so the most important kinds take theirs first.
   choose(MILESTONES_MAX, (it) => it === outcome);
   choose(MILESTONES_MAX, (it) => it.weight === WEIGHT.verdict);
+  choose(MILESTONES_MAX, (it) => outcome?.isReply &&
+    it.events.some(({ sent }) => sent.some((message) => message === outcome.events[0].envelope)));
   choose(MILESTONES_MAX, (it) => sign(it) && isUntold(sign, it));
   choose(MILESTONES_MAX, (it) => it.weight > WEIGHT.visible && leads(it));
   choose(MILESTONES_MAX, (it) => it.weight > WEIGHT.visible && isUntold(rule, it));
@@ -166,8 +193,5 @@ export function chooseMilestones(scene, all) {
   choose(MILESTONES_MIN, leads);
   choose(MILESTONES_MIN, (it) => isUntold(rule, it));
   choose(MILESTONES_MIN, () => true);
-  // Nobody should have to watch for long without a word, as long as there is something new to say.
-  choose(MILESTONES_MAX, (it) => isUntold(wordingOf, it) &&
-    [...chosen].every(({ event }) => Math.abs(event.at - it.event.at) > SILENCE_MS_MAX));
   return merged.filter((it) => chosen.has(it));
 }

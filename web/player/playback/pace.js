@@ -76,12 +76,12 @@ export function moveAhead(scene, run, { place, readMs }, ms) {
 
   const sentence = run.sentence();
   const following = nextSentenceAt(run, place);
-  const outdated = sentence?.until && sentence.until > now ? sentence.until : Infinity;
   const unreadMs = sentence ? readingMs(sentence.words) - readMs : 0;
-  const slowed = unreadMs > 0 ? (Math.min(following, outdated) - now) / unreadMs : Infinity;
+  const slowed = unreadMs > 0 ? (following - now) / unreadMs : Infinity;
 
   const [clickedAt = 0] = clicks.findLast(([at]) => at <= now) ?? [];
-  const pace = paceAt(scene, played, now, now >= clickedAt + AFTER_CLICK_MS);
+  const pace = sentence?.kind === "summary" ? FAST
+    : paceAt(scene, played, now, now >= clickedAt + AFTER_CLICK_MS);
   // However long a frame takes, it skips no sentence.
   return Math.min(now + Math.min(pace, slowed) * ms, following);
 }
@@ -89,9 +89,9 @@ export function moveAhead(scene, run, { place, readMs }, ms) {
 /**
  * The same with reduced motion: the run stays where it is until its sentence has been read, and
  * then leaps to the next one.
- * @type {(run: Run, reading: Reading, ms: number) => number}
+ * @type {(scene: Scene, run: Run, reading: Reading, ms: number) => number}
  */
-export function leapAhead(run, { place, readMs }, ms) {
+export function leapAhead(scene, run, { place, readMs }, ms) {
   const { now, steps } = run;
   if (run.told()) {
     const step = steps[run.position() - 1];
@@ -102,5 +102,7 @@ export function leapAhead(run, { place, readMs }, ms) {
 
   const [sentence, following] = [run.sentence(), nextSentenceAt(run, place)];
   const waitMs = sentence && following < Infinity ? readingMs(sentence.words) : LEAP_MS;
-  return readMs + ms < waitMs ? now : following;
+  if (readMs + ms < waitMs) return now;
+  // A run without an end must not use up its time in one leap.
+  return scene.endless ? Math.min(following, now + ms) : following;
 }

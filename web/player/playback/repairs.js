@@ -104,6 +104,18 @@ export function hintAtRest(scene, run, time) {
 }
 
 /**
+ * The first action that would not be possible if all limits were lower by a margin.
+ * @type {(scene: Scene, events: Happening[], margin: number) => Happening | undefined}
+ */
+function findBeyondLimits(scene, events, margin) {
+  /** @type {Scene["limits"]} */
+  const limits = scene.limits.map(([name, n]) => [name, Math.max(1, n - margin)]);
+  return events.find(({ what, me, before, rule }) => what === "do" && attempt(
+    () => enabled({ ...scene, limits }, before, me).every((choice) => choice.rule !== rule),
+    () => false));
+}
+
+/**
  * The time at which a run waits for a repair, if it fails only because actors are down. It would
  * otherwise use up its tries, and then stay dead even after they are back. So it stops before the
  * first step that a limit of one less would not allow, unless the reader has `passed` that.
@@ -115,14 +127,10 @@ export function findStall(scene, run, clickedAt, passed) {
   if (!played.limit || scene.drive !== "auto" || hasTickAfter(played, clickedAt)) return undefined;
   if (!listRepairs(scene, played, Infinity).length) return undefined;
 
-  /** @type {Scene["limits"]} */
-  const limits = scene.limits.map(([name, n]) => [name, Math.max(1, n - 1)]);
-  /** @param {Happening} event */
-  const isLastTry = ({ what, me, before, rule }) => what === "do" && attempt(
-    () => enabled({ ...scene, limits }, before, me).every((choice) => choice.rule !== rule),
-    () => false);
-  const since = Math.max(clickedAt, passed);
-  const lastTry = played.events.find((event) => event.at > since && isLastTry(event));
+  const later = played.events.filter(({ at }) => at > Math.max(clickedAt, passed));
+  // Where actors take turns with the numbers, as with ballots, one try uses up several.
+  const lastTry = findBeyondLimits(scene, later, 1) ??
+    findBeyondLimits(scene, later, Math.max(...scene.cast));
   if (!lastTry) return undefined;
 
   const at = Math.max(clickedAt, lastTry.at - STALL_MARGIN_MS);

@@ -19,13 +19,17 @@
  * @import { Playing, Start, Stepping, Trigger } from "./mode.js"
  * @import { Step } from "./steps.js"
  */
+import { isGame, momentOfClick } from "../simulation/offers.js";
 import { strike } from "../simulation/scene.js";
 import { beatAt, endOf, isTold, storyOf, telling } from "../simulation/story_timing.js";
 import { isOfNumbers } from "../simulation/strike.js";
 import { playRun } from "../simulation/timeline.js";
-import { addMoves, countMatchingBeats, nextInStory, offersOf, WORK_MAX } from "./clicks.js";
+import {
+  addMoves, countMatchingBeats, isAction, moveFor, nextInStory, WORK_MAX,
+} from "./clicks.js";
 import { chosenMode, nextMode, PAUSED } from "./mode.js";
 import { leapAhead, moveAhead } from "./pace.js";
+import { offersOf } from "./signs.js";
 import { planSteps, stepsOfStory } from "./steps.js";
 
 /** The speeds through which `faster` cycles. */
@@ -55,6 +59,8 @@ export class Run {
   #scene;
   #onChange;
   #mode = PAUSED;
+  /** Whether it stands still because of Pause, and not for a menu or at the end of a step. */
+  #isHeld = false;
   /** The story up to its preview. @type {Timeline | undefined} */
   #previewTimeline;
   /**
@@ -82,6 +88,7 @@ export class Run {
   /** @param {Trigger} trigger */
   #switchMode(trigger) {
     this.#mode = nextMode(this.#mode, trigger);
+    if (this.moves) this.#isHeld = false;
   }
 
   /** Whether time passes. */
@@ -92,6 +99,11 @@ export class Run {
   /** Whether it goes on by itself after the current step. */
   get plays() {
     return chosenMode(this.#mode).name === "playing";
+  }
+
+  /** Whether the reader has pressed Pause, and more would happen. */
+  isPaused() {
+    return this.#isHeld && !this.isOver();
   }
 
   /** The step after which it stops, if only one is being played. */
@@ -131,7 +143,7 @@ export class Run {
     return this.steps.findLastIndex(({ start }) => start <= time) + 1;
   }
 
-  /** The current sentence of the reader's own run, even if the picture has moved on. */
+  /** The current sentence of the reader's own run. */
   sentence() {
     const time = this.#sentenceTime();
     return this.steps[this.position() - 1]?.sentences.findLast(({ at }) => at <= time);
@@ -170,7 +182,12 @@ export class Run {
 
   /** Whether the reader sees what has come of their run. */
   hasEnded() {
-    return !!this.sentence()?.isEnding;
+    return this.sentence()?.kind === "ending";
+  }
+
+  /** Whether the reader sees the end of their run, or of the story. */
+  isFinished() {
+    return this.hasEnded() || (this.beat() > 0 && this.beat() === this.steps.length);
   }
 
   /** Whether the reader has done what a game or a homework asks for. */
@@ -188,7 +205,7 @@ export class Run {
   latest() {
     const lastStep = this.steps.at(-1);
     const endOfSteps = lastStep?.end ?? 0;
-    if (lastStep?.sentences.at(-1)?.isEnding || this.told()) return endOfSteps;
+    if (lastStep?.sentences.at(-1)?.kind === "ending" || this.told()) return endOfSteps;
 
     const { events, now: simulatedUntil, rests } = this.played;
     const lastEventAt = events.at(-1)?.at ?? 0;
@@ -241,8 +258,13 @@ export class Run {
     const laterSteps = this.steps.slice(this.position());
     if (!this.plays) return laterSteps[0];
 
-    const hasNoOutcome = this.played.cut && !this.played.verdict;
+    const hasNoOutcome = (this.played.cut || this.#scene.endless) && !this.played.verdict;
     return hasNoOutcome ? undefined : laterSteps.at(-1);
+  }
+
+  /** Whether Next would jump to the end. */
+  skips() {
+    return this.isOwn() && this.plays;
   }
 
   /** Plays the next step, or jumps to the outcome of a run that plays. Returns whether it did. */
@@ -250,7 +272,7 @@ export class Run {
     const step = this.upcoming();
     if (!step) return false;
 
-    if (this.isOwn() && this.plays) this.to(Infinity);
+    if (this.skips()) this.to(Infinity);
     else this.#playStep(step);
     return true;
   }
@@ -393,6 +415,7 @@ export class Run {
     this.played = playRun(this.#scene, seed, clicks, reusable ? now : 0, reusable, nSharedClicks);
     Object.assign(this, { seed, clicks, now });
     this.#planPast(0);
+    this.#isHeld = false;
     this.#switchMode({ name: "pause" });
   }
 
@@ -415,23 +438,47 @@ export class Run {
   }
 
   /**
+   * Makes the move that a reader means by a click in the picture: an actor does what the story has
+   * it do next, or else the obvious thing. Returns whether that has an effect.
+   * @param {Move} move
+   */
+  click(move) {
+    const scene = this.#scene;
+    const [act, id] = move;
+    if (act !== "act") return this.make(move);
+
+    const me = scene.actors[id];
+    const { lead, storyMove } = this.offers();
+    if (storyMove && me === lead) return this.make(storyMove);
+
+    const beatEnd = this.#endOfPlayingBeat();
+    const moment = beatEnd ? this.played.at(beatEnd) : this.shownMoment();
+    return this.make(moveFor(scene, momentOfClick(scene, moment, me), me));
+  }
+
+  /**
    * Makes some moves at the same moment. If the story's next steps do just that, they are played.
    * Otherwise the run branches from the moment that is shown. Returns whether they have an effect.
    * @param {...Move} moves
    */
-  click(...moves) {
+  make(...moves) {
     if (this.isWon()) return false;
 
     const preview = this.preview();
     if (preview) return this.#branchOff(preview, moves);
 
-    const nBeats = this.#countMatchingBeats(this.beat(), moves);
+    const nBeats = this.#staysPaused(moves) ? 0 : this.#countMatchingBeats(this.beat(), moves);
     if (nBeats === 1) return this.next();
     // A reader who knows the story clicks to see other delays.
     if (!nBeats || this.isStorySeen) return this.#branchOff(this, moves);
 
     this.#playBeats(nBeats);
     return true;
+  }
+
+  /** A reader pauses in order to crash several actors at one moment. @param {Move[]} moves */
+  #staysPaused(moves) {
+    return this.isPaused() && !isGame(this.#scene) && !moves.some(([act]) => isAction(act));
   }
 
   /**
@@ -441,7 +488,7 @@ export class Run {
    */
   #branchOff(shown, moves) {
     const [firstAct] = moves[0];
-    const beatEnd = firstAct === "act" ? this.#endOfPlayingBeat() : undefined;
+    const beatEnd = isAction(firstAct) ? this.#endOfPlayingBeat() : undefined;
     const branchTime = beatEnd || Math.floor(shown.now);
     const candidates = addMoves(this.#scene, shown, branchTime, moves);
     const [clickTime] = candidates[candidates.length - 1];
@@ -458,7 +505,8 @@ export class Run {
     if (clicks.length === nOldClicks) return false;
 
     // A reader who has gone back, and then clicks, may want to return to what came later.
-    const hasGoneBack = dropsClicks || (!this.moves && !this.isOver());
+    const staysPaused = this.#staysPaused(moves);
+    const hasGoneBack = dropsClicks || (!this.moves && !this.isOver() && !staysPaused);
     if (hasGoneBack) this.#saveBranch({ isReplaced: true });
 
     // The picture keeps its messages in place if they are the same objects as before.
@@ -467,7 +515,9 @@ export class Run {
 
     this.#load(shown.seed, clicks, clickTime, reusable, isLeaving ? 0 : nOldClicks);
     this.played.advance(clickTime);
-    this.#start();
+    this.#isHeld = staysPaused;
+    if (staysPaused) this.to(clickTime);
+    else this.#start();
     return true;
   }
 
@@ -560,7 +610,7 @@ export class Run {
     let target;
     if (!leaps) target = moveAhead(this.#scene, this, reading, elapsedMs);
     else if (isStepping) target = end;
-    else target = leapAhead(this, reading, elapsedMs);
+    else target = leapAhead(this.#scene, this, reading, elapsedMs);
     this.now = Math.max(this.now, Math.min(target, end));
 
     const isNewSentence = this.position() !== oldPosition || this.sentence()?.at !== oldSentenceAt;
@@ -595,12 +645,21 @@ export class Run {
 
   /** Plays or pauses. At a verdict, it plays on; at any other end, it starts over. */
   toggle() {
+    this.#isHeld = this.plays;
     if (this.plays) return this.to(this.now);
 
-    if (this.#isBeforeStory()) this.#loadStory();
+    if (this.#scene.endless && this.story() && !this.isOwn()) this.#leaveStory();
+    else if (this.#isBeforeStory()) this.#loadStory();
     else if (this.canGoOn()) this.#planPast(this.now + 1);
     else if (this.isOver()) this.now = this.#firstOwnStep()?.start ?? 0;
     this.#start();
+  }
+
+  /** Lets the actors go on by themselves from the moment that is shown. */
+  #leaveStory() {
+    const now = Math.max(1, Math.floor(this.now));
+    const [, , storyIndex = 0] = this.clicks[0] ?? [];
+    this.#load(this.seed, [[now, "leave", storyIndex]], now);
   }
 
   /** Whether it has stopped at a verdict, although more would happen. */

@@ -12,27 +12,30 @@
  * @property {number} at the time from which it is shown
  * @property {string} words
  * @property {Happening} [event] the event that it is about
- * @property {number} [until] the time from which the picture no longer shows what it says
+ * @property {"click" | "milestone" | "reply" | "event" | "routine" | "status" | "summary"
+ *   | "ending"} kind An `event` is told between milestones. A `status` is the protocol's own
+ *   description of the state, and a `summary` covers all that follows the outcome.
  * @property {string} [note] why the run does not go on
- * @property {boolean} [isEnding] whether it says what has come of the run
  *
  * @typedef {object} Step
  * @property {number} start the time from which it is the current step
  * @property {number} end the time at which it rests
  * @property {number} [beat] its number in the story; the page has the sentence of such a step
- * @property {Sentence[]} sentences one, and then perhaps what a click has led to
+ * @property {Sentence[]} sentences its own, and then those up to the next step
  */
 import { fill, word } from "../../words.js";
-import { show } from "../simulation/evaluate.js";
 import { capitalized, sentenceOf, textOf, unticked } from "../simulation/story.js";
 import { endOf, isTold, storyOf } from "../simulation/story_timing.js";
-import { endingOf } from "./ending.js";
-import { changedRegisters, chooseMilestones, signOf, WEIGHT, weighEvents } from "./milestones.js";
+import { comment, outdates } from "./commentary.js";
+import { endingOf, lastTrueSentence } from "./ending.js";
+import { WEIGHT, weighEvents } from "./milestones.js";
 import { countWords } from "./pace.js";
 import { findStall, hintAtRest } from "./repairs.js";
 
 /** The most words of a click's sentence together with that of its result. */
 const WORDS_MAX = 24;
+/** The kinds of sentences that get a step of their own where actors act by themselves. */
+const STEP_KINDS = ["click", "milestone", "reply", "summary"];
 
 /**
  * The steps of a story up to a time.
@@ -55,7 +58,11 @@ const hasCaused = ([at, act, by, to, nth], { at: time, what, me, envelope }) => 
 /** No click goes without a word. @type {(scene: Scene, event: Happening) => string} */
 function describeClick(scene, event) {
   const { me, envelope } = event;
-  if (!envelope) return sentenceOf(scene, event) || word("nothing_changes");
+  if (!envelope) {
+    const action = `${me.rules[event.rule ?? -1]?.trigger.Action?.name}`.replaceAll("_", " ");
+    const runs = `${me.name} ${fill(word("step_runs"), { action })}.`;
+    return sentenceOf(scene, event) || capitalized(runs);
+  }
   const parts = { message: textOf(scene, envelope), from: envelope.from.name };
   const message = fill(word("message"), parts);
   return sentenceOf(scene, event) || capitalized(fill(word("gets"), { who: me.name, message }));
@@ -70,7 +77,8 @@ function tellClick(scene, { verdict }, clicked, results) {
   const [event] = clicked;
   const all = clicked.map((it) => describeClick(scene, it)).join(" ");
   const words = countWords(all) > WORDS_MAX ? describeClick(scene, event) : all;
-  const first = { at: event.at, words, event };
+  /** @type {Sentence} */
+  const first = { at: event.at, kind: "click", words, event };
 
   const isDecisive = (/** @type {Milestone} */ it) => it.event === verdict?.event;
   const others = results.filter((it) => it.weight && !clicked.includes(it.event));
@@ -82,25 +90,11 @@ function tellClick(scene, { verdict }, clicked, results) {
   const { at } = result.event;
   const isSilent = at === first.at && !sentenceOf(scene, event);
   const isAlone = isSilent || isDecisive(result) || countWords(both) > WORDS_MAX;
-  if (isAlone && !isSilent && result.weight < WEIGHT.signed) return [first];
-  const second = isAlone ? { at, words: result.words, event: result.event }
-    : { at, words: both, event: result.weight < WEIGHT.signed ? event : result.event };
+  const isMinor = result.weight < WEIGHT.signed && !outdates(result, event);
+  if (isAlone && !isSilent && isMinor) return [first];
+  const second = isAlone ? { ...first, at, words: result.words, event: result.event }
+    : { ...first, at, words: both, event: result.weight < WEIGHT.signed ? event : result.event };
   return at === first.at ? [second] : [first, second];
-}
-
-/**
- * The time at which an actor overwrites the values that a sentence about it names, or else any that
- * it has changed in the picture.
- * @type {(played: Timeline, event: Happening, words: string) => number | undefined}
- */
-function findOverwrite({ events }, event, words) {
-  const { registers } = event.world.actors[event.me.id];
-  const all = changedRegisters(event);
-  const named = all.filter((it) =>
-    !Array.isArray(registers[it]) && words.includes(show(registers[it])));
-  const changed = named.length ? named : all.filter((it) => event.me.registers[it].shown);
-  return events.find((it) => it.at > event.at && it.me === event.me &&
-    changedRegisters(it).some((register) => changed.includes(register)))?.at;
 }
 
 /**
@@ -114,28 +108,24 @@ function stepsBetween(scene, played, clicks, from, to) {
     events.find((it) => hasCaused(click, it)) ?? []))];
   const all = weighEvents(scene, played, events.slice(Math.max(0, events.indexOf(clicked[0]))));
 
-  if (clicked.length && scene.drive !== "auto") {
-    const end = /** @type {Happening} */ (events.at(-1)).at;
-    return [{ start: from, end, sentences: tellClick(scene, played, clicked, all) }];
-  }
+  // One click is one step, unless actors act by themselves.
+  const isOneStep = clicked.length > 0 && scene.drive !== "auto";
+  // If its messages cause no others, one sentence can say what it does and what comes of it.
+  const isShort = isOneStep && events.every(({ at, sent }) => at === from || !sent.length);
+  const atOnce = all.filter(({ event }) => isShort || (clicked.length && event.at === from));
+  const opening = clicked.length ? tellClick(scene, played, clicked, atOnce) : [];
+  const sentences = comment(scene, played, opening, all.slice(atOnce.length));
 
-  const atOnce = all.filter(({ event }) => clicked.length && event.at === from);
-  const sentences = [
-    ...(clicked.length ? tellClick(scene, played, clicked, atOnce) : []),
-    ...chooseMilestones(scene, all.filter((it) => !atOnce.includes(it)))
-      .map(({ event, words }) => ({ at: event.at, words, event })),
-  ];
+  const lastAt = Math.max(events.at(-1)?.at ?? from, sentences.at(-1)?.at ?? from);
+  const inTime = sentences.filter(({ at }) => at < to);
+  if (isOneStep) return [{ start: from, end: Math.min(lastAt, to - 1), sentences: inTime }];
+
   /** @type {Step[]} */
   const steps = [];
-  for (const sentence of sentences) {
-    const event = /** @type {Happening} */ (sentence.event);
-    // The run stops at a verdict, so that keeps its time.
-    const isVerdict = event === played.verdict?.event;
-    while (isVerdict && Number(steps.at(-1)?.end) >= sentence.at) steps.pop();
-    const at = Math.max(sentence.at, (steps.at(-1)?.end ?? 0) + 1);
-    const until = isVerdict ? undefined : findOverwrite(played, event, sentence.words);
-    if (at >= to) break;
-    steps.push({ start: at, end: at, sentences: [{ ...sentence, at, until }] });
+  for (const sentence of inTime) {
+    const { at, kind } = sentence;
+    if (steps.length && !STEP_KINDS.includes(kind)) steps.at(-1)?.sentences.push(sentence);
+    else steps.push({ start: at, end: at, sentences: [sentence] });
   }
   return steps;
 }
@@ -172,18 +162,22 @@ export function planSteps(scene, run, passed = 0) {
 
   const last = steps.at(-1)?.sentences.at(-1);
   if (last && decided !== undefined && last.event === verdict?.event) {
-    last.isEnding = true;
+    last.kind = "ending";
     return steps;
   }
   // A game is won or lost, whatever else has come of it.
   const isOver = played.rests && !((scene.dare || scene.homework) && !stopped);
-  const success = steps.flatMap(({ sentences }) => sentences).findLast(({ at, words, until }) =>
-    at >= clickedAt && signOf(words) === "✓" && !until);
-  const ending = isOver && (own.length || last) &&
-    endingOf(scene, played, end, stall?.hint ?? hintAtRest(scene, run, end), success?.words);
-  if (!ending) return steps;
+  if (!isOver || !(own.length || last)) return steps;
 
-  const at = Math.max(end, steps.at(-1)?.end ?? 0) + 1;
-  const event = ending.words === success?.words ? success.event : undefined;
-  return [...steps, { start: at, end: at, sentences: [{ ...ending, at, event, isEnding: true }] }];
+  const at = Math.max(end, steps.at(-1)?.end ?? 0, last?.at ?? 0) + 1;
+  const ending = endingOf(scene, run, clickedAt, end, stall?.hint ?? hintAtRest(scene, run, end));
+  /** @type {(sentence: Omit<Sentence, "at">) => Step[]} */
+  const closeWith = (sentence) =>
+    [...steps, { start: at, end: at, sentences: [{ ...sentence, at }] }];
+  if (ending) return closeWith({ ...ending, kind: "ending" });
+
+  // While the run waits for the next click, no routine goes on.
+  const isSummedUp = last?.kind === "routine" || last?.kind === "summary";
+  if (!isSummedUp) return steps;
+  return closeWith({ ...lastTrueSentence(scene, played, clickedAt, end), kind: "event" });
 }

@@ -329,7 +329,7 @@ export function value(expr, frame) {
 export const valueOrMissing = (expr, frame) => attempt(() => value(expr, frame), () => MISSING);
 
 /** A value as text for readers. @type {(value: any) => string} */
-export const show = (value) => textOf(value, word("register_values"));
+export const show = (value) => textOf(value, word("register_values") ?? {});
 
 /** The same in the language of the protocol. @type {(value: any) => string} */
 export const untranslated = (value) => textOf(value);
@@ -346,6 +346,8 @@ function textOf(value, words) {
     const text = value.replaceAll("_", " ");
     return words?.[text] ?? text;
   }
+  // Cached outcomes call even the only guest `guest 1`.
+  if (!words && value.written === `${value.name} 1`) return value.written;
   return value.name || (value < 0 ? `−${-value}` : String(value));
 }
 

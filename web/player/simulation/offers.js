@@ -1,15 +1,58 @@
 /**
  * Finds out what a reader can do at a moment.
  *
- * @import { Act, Actor, Item, Moment, Scene } from "../types.js"
+ * @import { Act, Actor, Choice, Item, Moment, Scene } from "../types.js"
+ *
+ * @typedef {"handle" | Choice} Activity handling a waiting message, or an action
  */
+import { fill, word } from "../../words.js";
 import { attempt, chosen, same } from "./evaluate.js";
 import { doesOf, offered } from "./faults.js";
-import { activityOnClick, clickOptions, heldIn } from "./timeline.js";
-import { apply, CHANGES, isBeginning } from "./world.js";
+import { textOf } from "./story.js";
+import { activityOnClick, clickOptions, heldIn, isImmediate, isQuiet } from "./timeline.js";
+import { apply, CHANGES, enabled, isBeginning, isTimed } from "./world.js";
 
 /** The most choices of one action that each repeat its name in a menu. */
 const UNGROUPED_MAX = 4;
+
+/** Whether the reader plays a game or does homework. @param {Scene} scene */
+export const isGame = ({ drive, dare, homework }) => drive === "network" || !!(dare || homework);
+
+/** @type {(me: Actor, activity: Activity | undefined) => boolean} */
+export const isTimer = (me, activity) =>
+  typeof activity === "object" && isTimed(me.rules[activity.rule].trigger);
+
+/** @type {(one: Activity | undefined, other: Activity | undefined) => boolean} */
+export const isSameActivity = (one, other) =>
+  typeof one === "object" && typeof other === "object"
+    ? one.rule === other.rule && one.nth === other.nth : one === other;
+
+/**
+ * All that a reader can let an actor do, and the `obvious` one, which needs no menu. A coordinator
+ * that has all votes decides, although its timeout may come first in the protocol.
+ * @type {(scene: Scene, moment: Moment, me: Actor) => { all: Activity[], obvious?: Activity }}
+ */
+export function activitiesOf(scene, moment, me) {
+  let options = clickOptions(scene, moment, me);
+  /** @type {Activity[]} */
+  let others = [];
+
+  if (scene.drive === "step" && !isGame(scene) && !scene.guided && options.length) {
+    const actions = enabled(scene, moment.world, me)
+      .filter((action) => !isTimer(me, action) || isQuiet(moment, me));
+    const ordinary = actions.find(({ rule }) => isImmediate(me.rules[rule].trigger));
+    if (ordinary && options.some((option) => isTimer(me, option))) {
+      const untimed = options.filter((option) => !isTimer(me, option));
+      options = [...actions.filter(({ rule }) => rule === ordinary.rule), ...untimed];
+    }
+    others = actions.filter((action) => !options.some((option) => isSameActivity(option, action)));
+  }
+
+  const [first] = options;
+  const isObvious = first === "handle" ||
+    (options.length === 1 && !isBeginning(me.rules[first.rule].trigger));
+  return { all: [...options, ...others], obvious: isObvious ? first : undefined };
+}
 
 /**
  * What can be done to an actor: let it act, once for each action to choose from, or cause a fault.
@@ -18,12 +61,10 @@ const UNGROUPED_MAX = 4;
 export function doable(scene, moment, me) {
   const held = moment.world.actors[me.id];
   /** @type {() => Act[]} */
-  const actions = () =>
-    clickOptions(scene, moment, me).map((one, _, { length }) => {
-      const isPlain = one === "handle" ||
-        (length === 1 && !isBeginning(me.rules[one.rule].trigger));
-      return isPlain ? "act" : "do";
-    });
+  const actions = () => {
+    const { all, obvious } = activitiesOf(scene, moment, me);
+    return all.map((activity) => (activity === obvious ? "act" : "do"));
+  };
   // If this cannot be computed, the click is allowed and reports the problem.
   const acts = attempt(actions, () => ["act"]);
   const faults = me.outside ? [] : offered(scene, false).filter((fault) => CHANGES[fault]?.(held));
@@ -63,7 +104,7 @@ export function momentOfClick(scene, moment, me) {
   const coming = [...moment.flying].filter(({ to }) => to === me);
   if (!coming.length || scene.drive === "network") return moment;
   const [first] = doable(scene, moment, me);
-  if (first && (scene.drive === "auto" || /act|do/.test(first))) return moment;
+  if (first && (scene.drive === "auto" || canAct(scene, moment, me))) return moment;
 
   const held = heldIn(moment.past);
   const later = { ...moment, flying: new Set(moment.flying) };
@@ -105,12 +146,11 @@ export function clickOf({ drive, homework }, [one, other]) {
 }
 
 /**
- * The items of the menu for a message, or for the actor `me`: everything in `all` that a click does
- * not do directly.
+ * The items of the menu for a message, or for the actor `me`: everything in `all`.
  * @type {(scene: Scene, moment: Moment, all: Act[], me?: Actor) => Item[]}
  */
 export function itemsOf(scene, moment, all, me) {
-  const choices = me && all.includes("do") ? clickOptions(scene, moment, me) : [];
+  const choices = me ? attempt(() => activitiesOf(scene, moment, me).all, () => []) : [];
   const actions = choices.filter((choice) => choice !== "handle");
   /** @type {(rule: number) => Item[]} */
   const ofRule = (rule) => {
@@ -130,5 +170,13 @@ export function itemsOf(scene, moment, all, me) {
   /** @type {(what: Act) => Item} */
   const ofFault = (what) => ({ words: doesOf(scene, what), what: [what] });
   const faults = all.filter((what) => what !== "act" && what !== "do").map(ofFault);
-  return [...[...new Set(actions.map(({ rule }) => rule))].flatMap(ofRule), ...faults];
+  const waiting = me && choices.includes("handle") ? [waitingItem(scene, moment, me)] : [];
+  return [...waiting, ...[...new Set(actions.map(({ rule }) => rule))].flatMap(ofRule), ...faults];
+}
+
+/** @type {(scene: Scene, moment: Moment, me: Actor) => Item} */
+function waitingItem(scene, { world }, me) {
+  const envelope = attempt(() => apply(scene, world, "handle", me, 0)?.envelope, () => undefined);
+  const message = textOf(scene, envelope ?? world.actors[me.id].inbox[0]);
+  return { words: fill(word("handle_message"), { message }), what: ["act"] };
 }

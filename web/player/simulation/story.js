@@ -30,7 +30,7 @@ export const capitalized = (sentences) =>
  * @param {Verdict} [verdict]
  */
 export const unticked = (words, at, verdict) =>
-  verdict?.words[0] === "✕" && verdict.at <= at ? words.replaceAll("✓ ", "") : words;
+  verdict?.isBroken && verdict.at <= at ? words.replaceAll("✓ ", "") : words;
 
 /**
  * The text of a message: the protocol's, or else its name and values.

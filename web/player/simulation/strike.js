@@ -6,8 +6,9 @@
 
 /** The lists of a scene that a page leaves out if they are empty. */
 export const OPTIONAL = {
-  arrives: [], buttons: [], carried: [], claims: [], conclusions: [], dead: [], judges: [],
-  lacks: [], limits: [], off: [], start: [], steps: [], switches: [], values: [],
+  arrives: [], buttons: [], carried: [], claims: [], conclusions: [], dead: [], hidden: [],
+  judges: [], lacks: [], limits: [], meanwhile: [], off: [], start: [], steps: [], switches: [],
+  values: [],
 };
 
 /** The guard of a rule that never runs. */
@@ -63,9 +64,9 @@ function actorsOf({ program, cast, initials }) {
   program.roles.forEach(({ name, called, registers, rules, outside, plural }, role) => {
     const { one, many, names: own = [] } = called || { one: name, many: plural };
     for (let number = 1; number <= cast[role]; number++) {
-      // Like crates/protocol/src/format.rs: if there is only one Alice, her name has no number.
+      // Like crates/protocol/src/format.rs: the only actor of a role needs no number.
       const isUnique = called && cast[role] === 1;
-      const numbered = isUnique ? one : `${one} ${number}`;
+      const numbered = cast[role] === 1 ? one : `${one} ${number}`;
       const names = { name: own[number - 1] || numbered, plural: many };
       const written = `${name} ${number}`;
       const id = actors.length;

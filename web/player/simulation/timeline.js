@@ -19,7 +19,7 @@ import { apply, openInitialChoices, enabled, isByHand, isTimed, nextActivity } f
 const ENDLESS_LOOP_MESSAGE = "it never rests";
 
 /** Whether an action waits neither for a click nor for time. @param {Trigger} trigger */
-const isImmediate = (trigger) => !isByHand(trigger) && !isTimed(trigger);
+export const isImmediate = (trigger) => !isByHand(trigger) && !isTimed(trigger);
 
 /**
  * The shortest and the longest wait of an action. A limit can say how long it is.
@@ -281,7 +281,8 @@ export class Timeline {
    * @type {(due: Due) => Ending | undefined}
    */
   #endBefore({ at }) {
-    const from = this.#nth < this.#clicks.length ? undefined : this.#wasHereAt();
+    const mayRepeat = this.#nth < this.#clicks.length || this.#scene.endless;
+    const from = mayRepeat ? undefined : this.#wasHereAt();
     if (from !== undefined) {
       const words = limitReached(this.#scene, this, from) || word("comes_round");
       return { at: this.#lastAt(), words, isRound: true };
@@ -453,7 +454,8 @@ export class Timeline {
     if (!story || !words || this.events.length !== last || event.at !== at) return undefined;
 
     const shown = beatAt(story, at) < story[2].length ? endOf(story, Infinity) : at;
-    return { event, at: shown, words, again: [...this.events, event][first ?? -1], who: [] };
+    const again = [...this.events, event][first ?? -1];
+    return { event, at: shown, words, again, who: [], isBroken: true };
   }
 
   /**
@@ -572,18 +574,23 @@ export class Timeline {
 }
 
 /**
- * What an actor would do if it were clicked at a moment.
+ * Whether all messages from and to an actor have been handled. Only then may a click end its wait.
+ * @type {(moment: Pick<Moment, "world" | "flying">, me: Actor) => boolean}
+ */
+export const isQuiet = ({ world, flying }, me) =>
+  ![...flying, ...world.actors.flatMap(({ inbox }) => inbox)].some(
+    ({ from, to }) => from === me || to === me);
+
+/**
+ * What an actor does on a bare click, as in a link or a story. Saved links depend on this choice.
  * @type {(scene: Scene, moment: Pick<Moment, "world" | "flying">, me: Actor)
  *   => "handle" | Choice | undefined}
  */
 export function activityOnClick(scene, { world, flying }, me) {
-  const isQuiet = () =>
-    ![...flying, ...world.actors.flatMap(({ inbox }) => inbox)].some(
-      ({ from, to }) => from === me || to === me);
   /** @type {Record<Scene["drive"], (trigger: Trigger) => boolean>} */
   const can = {
     auto: isByHand,
-    step: (trigger) => !isTimed(trigger) || isQuiet(),
+    step: (trigger) => !isTimed(trigger) || isQuiet({ world, flying }, me),
     // Time stands still, so a reader also ends what waits for it.
     network: (trigger) => isByHand(trigger) || isTimed(trigger),
   };

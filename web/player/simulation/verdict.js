@@ -94,7 +94,8 @@ export function verdictOf(scene, event, flying) {
   const verdict = (words, all, who) => {
     // Lists and sets already contain commas.
     const between = all.some((one) => one.includes(",")) ? "; " : ", ";
-    return { event, at, who, words: `${words}${all[0] ? ": " : ""}${all.join(between)}.` };
+    const sentence = `${words}${all[0] ? ": " : ""}${all.join(between)}.`;
+    return { event, at, who, words: sentence, isBroken: true };
   };
 
   // No step invariant is about the choice of a first value: the run might have begun with it.
@@ -110,7 +111,7 @@ export function verdictOf(scene, event, flying) {
     /** @type {[Actor, number][]} */
     const read = register ? [[me, register[1]]] : [];
     if (words !== "✕") return { ...verdict(words, [told], register ? [me] : []), read };
-    return { event, at, who: [me], read, words: capitalized(`${words} ${told}.`) };
+    return { event, at, who: [me], read, isBroken: true, words: capitalized(`${words} ${told}.`) };
   }
 
   for (const [words, isGoal, body, say] of scene.claims) {
@@ -122,10 +123,11 @@ export function verdictOf(scene, event, flying) {
 
     const who = [...new Set(read.map(([actor]) => actor))];
     const values = () => who.map((one) => heldBy(world, one, read));
-    if (!say.length) return { ...verdict(words, values(), who), read, claim: body };
+    const about = { read, claim: body, isBroken: !isGoal };
+    if (!say.length) return { ...verdict(words, values(), who), ...about };
 
     const said = text(say, { scene, world, flying, locals }, MISSING);
-    return { event, at, who, read, claim: body, words: capitalized(`${words} ${said}`) };
+    return { event, at, who, ...about, words: capitalized(`${words} ${said}`) };
   }
   return undefined;
 }

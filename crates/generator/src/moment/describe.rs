@@ -141,7 +141,7 @@ fn actor_display_name(picture: &Picture, actor: Actor) -> String {
     }
 
     let name = role_display_name(picture, role, 1);
-    if is_sole_actor_with_custom_name(picture, role, *count) {
+    if *count == 1 {
         name
     } else {
         format!("{name} {}", actor.number)

@@ -6,6 +6,7 @@
 
 use crate::diagnostic::reader::Reader;
 use crate::diagnostic::suggest;
+use crate::protocol::claim::ClaimKind;
 use crate::protocol::program::{Program, Role};
 use crate::protocol::value::ActorId;
 use crate::scene::schema::{RawButton, RawScene, SceneKey};
@@ -32,6 +33,10 @@ pub struct Controls {
     pub never: Option<Spanned<String>>,
     /// Whether readers can only make the clicks of the story.
     pub is_guided: bool,
+    /// Whether a reader's run goes on although it repeats itself.
+    pub is_endless: bool,
+    /// The judges that also speak during a run, by their positions among those with a sentence.
+    pub meanwhile: Vec<usize>,
     /// The words on the forward button that lead from a reader's own run to the story.
     pub teaser: Option<Spanned<String>>,
 }
@@ -77,6 +82,8 @@ impl Controls {
             opens_rule: raw.code,
             never: raw.never.clone(),
             is_guided: raw.guided,
+            is_endless: raw.endless,
+            meanwhile: resolve_judges(&raw.meanwhile, rules.program, reader),
             teaser: raw.teaser.clone(),
         }
     }
@@ -91,6 +98,8 @@ impl Controls {
             opens_values: _,
             opens_rule: _,
             is_guided: _,
+            is_endless: _,
+            meanwhile: _,
             never,
             teaser,
         } = self;
@@ -112,11 +121,37 @@ impl Controls {
             opens_values: _,
             opens_rule: _,
             is_guided: _,
+            is_endless: _,
+            meanwhile: _,
             never: _,
             teaser: _,
         } = self;
         !buttons.is_empty() || !values.is_empty()
     }
+}
+
+/// Resolves names to positions among the judges that have a sentence, in the protocol's order.
+fn resolve_judges(names: &[Spanned<String>], program: &Program, reader: &Reader) -> Vec<usize> {
+    let judges: Vec<&str> = program
+        .claims
+        .iter()
+        .filter(|claim| matches!(claim.kind, ClaimKind::Judge { .. }) && !claim.say.is_empty())
+        .map(|claim| claim.name.as_str())
+        .collect();
+
+    for name in names
+        .iter()
+        .filter(|name| !judges.contains(&name.value.as_str()))
+    {
+        let message = format!("the protocol has no judge `{}` with a sentence", name.value);
+        let help = match suggest::closest_match(&name.value, judges.iter().copied()) {
+            Some(similar) => format!("did you mean `{similar}`?"),
+            None => "name a `judge` that ends with `say \"…\"`".to_string(),
+        };
+        reader.error(&name.span, message, help);
+    }
+    let is_named = |index: &usize| names.iter().any(|name| name.value == judges[*index]);
+    (0..judges.len()).filter(is_named).collect()
 }
 
 /// Resolves `"proposer 1: phase"` to an actor and the index of its register.

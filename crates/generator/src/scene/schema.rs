@@ -167,6 +167,10 @@ scene_keys! {
         Required, Narration, Story, "button that leads to the story", Whole("button to the story");
     /// The goal to reach or the claim to break in a run that the build searches for.
     Find find: Text, Required, Narration, Story, "run to find", NoText;
+    /// Whether a reader's run goes on although it repeats itself.
+    Endless endless: bool, Required, Exploration, Picture, "keep running", NoText;
+    /// The judges whose sentences are also said while a reader's run goes on.
+    Meanwhile meanwhile: Strings, Required, Exploration, Picture, "judges during a run", NoText;
     /// The word before each outcome in the list of endings: `elected`.
     Endings endings: Text, Required, Exploration, Picture, "endings", Whole("how runs end");
     /// The answers that readers choose from before the story.

@@ -415,9 +415,12 @@ fn mentioned_idle_actors(play: &Play, beat_index: usize) -> Vec<String> {
         !beat.look.contains(actor) && !events.any(|event| is_involved_in_event(*actor, event))
     });
     let text = beat.text.to_lowercase();
-    idle.map(|actor| format::actor_display_name(&play.program, &play.cluster, actor))
-        .filter(|name| contains_whole_word(&text, &name.to_lowercase()))
-        .collect()
+    // "The client" is often mentioned in passing, unlike "client 1" or "Alice".
+    idle.map(|actor| {
+        format::format_untranslated(&play.program, &play.cluster, &Value::Actor(actor))
+    })
+    .filter(|name| contains_whole_word(&text, &name.to_lowercase()))
+    .collect()
 }
 
 fn is_involved_in_event(actor: ActorId, event: &Event) -> bool {

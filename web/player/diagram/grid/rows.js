@@ -58,7 +58,7 @@ export function readRows(grid, world, knower) {
     const isKnown = knownActors.includes(actor);
     const entries = isKnown ? readEntries(grid, world, actor) : [];
     const pointedAt = settings.pointers
-      .map(([register]) => readPointer(world, knownActors, register, actor));
+      .map(([register]) => readPointer(grid, world, knownActors, register, actor));
     return { actor, state: world.actors[actor.id], isKnown, entries, pointedAt };
   });
 }
@@ -158,16 +158,24 @@ function readList(actor, { alive, registers }, register) {
 /**
  * Returns the indices at which a register points in the row of an actor. A table points into the
  * rows of others, and a number into that of its holder.
- * @type {(world: World, holders: Actor[], register: number, actor: Actor) => number[]}
+ * @type {(grid: Grid, world: World, known: Actor[], register: number, actor: Actor) => number[]}
  */
-function readPointer(world, holders, register, actor) {
+function readPointer({ settings }, world, known, register, actor) {
+  /** @type {(holder: Actor, index: number) => any} */
+  const read = (holder, index) => world.actors[holder.id].registers[index];
+  const holders = known.filter((holder) => world.actors[holder.id].alive &&
+    [read(holder, register)].flat().some((index) => index !== null));
+
+  // The pointers of two leaders would look alike, so only those of the highest term are shown.
+  /** @param {Actor} holder */
+  const termOf = (holder) => Number(read(holder, settings.columns[settings.coloured ?? -1])) || 0;
+  const highestTerm = Math.max(...holders.map(termOf));
+
   const indices = new Set();
   for (const holder of holders) {
-    const { alive, registers } = world.actors[holder.id];
-    if (!alive) continue;
-
-    const value = registers[register];
+    const value = read(holder, register);
     const isTable = Array.isArray(value);
+    if (isTable && termOf(holder) < highestTerm) continue;
     if (isTable && holder !== actor) indices.add(value[actor.number - 1]);
     if (!isTable && holder === actor) indices.add(value);
   }

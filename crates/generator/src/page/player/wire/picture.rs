@@ -21,6 +21,8 @@ pub struct WirePicture<'a> {
     /// The messages that are drawn in red.
     #[ts(type = "number[]")]
     refusals: &'a BTreeSet<MessageId>,
+    /// The roles of the protocol that the picture leaves out.
+    hidden: Vec<usize>,
     /// The beat at whose end the slide asks its question.
     ask: Option<usize>,
     /// The beat at whose end the slide opens.
@@ -82,9 +84,10 @@ impl<'a> WirePicture<'a> {
             palette: (picture.view == View::Shapes).then(|| convert_palette(scene, &play.program)),
             outlines: (!options.outlines.is_empty()).then(|| WireOutlines {
                 sets: &options.outlines,
-                roles_of_members: list_outlined_roles(scene, &play.program),
+                roles_of_members: to_protocol_roles(&options.outlined_roles, scene, &play.program),
             }),
             refusals: &options.refusals,
+            hidden: to_protocol_roles(&options.hidden_roles, scene, &play.program),
             ask: options.ask,
             preview: options.preview,
             initials: list_custom_initials(play),
@@ -144,20 +147,13 @@ fn find_fill_source(scene: &Scene, role: &Role) -> Option<WireFillSource> {
     })
 }
 
-fn list_outlined_roles(scene: &Scene, program: &Program) -> Vec<usize> {
-    let mut outlined = Vec::new();
-    for (index, role) in program.roles.iter().enumerate() {
-        if let Some(index_in_cast) = scene.picture.cast.role_index(&role.name)
-            && scene
-                .picture
-                .options
-                .outlined_roles
-                .contains(&index_in_cast)
-        {
-            outlined.push(index);
-        }
-    }
-    outlined
+/// Converts indices of the picture's roles to those of the protocol's.
+fn to_protocol_roles(roles: &BTreeSet<usize>, scene: &Scene, program: &Program) -> Vec<usize> {
+    let is_among = |index: &usize| {
+        let in_cast = scene.picture.cast.role_index(&program.roles[*index].name);
+        in_cast.is_some_and(|role| roles.contains(&role))
+    };
+    (0..program.roles.len()).filter(is_among).collect()
 }
 
 /// Returns nothing if all actors have numbers, because the player can abbreviate those.

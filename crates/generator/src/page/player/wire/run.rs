@@ -46,6 +46,10 @@ pub struct WireRun<'a> {
     pub found: Option<bool>,
     /// Whether readers can only make the clicks of the story.
     guided: Option<bool>,
+    /// Whether a reader's run goes on although it repeats itself.
+    endless: Option<bool>,
+    /// The positions of the conclusions that are also said during a run.
+    meanwhile: &'a [usize],
     /// Whether there is only a story, in which readers click nothing.
     scripted: Option<bool>,
     pub dare: Option<WireDare>,
@@ -131,6 +135,8 @@ impl<'a> WireRun<'a> {
             never: _,
             teaser: _,
             is_guided,
+            is_endless,
+            meanwhile,
         } = &play.controls;
 
         let faults = list_faults(play);
@@ -160,6 +166,8 @@ impl<'a> WireRun<'a> {
             told: (!play.story.beats.is_empty()).then(|| WireStory::new(&play.story)),
             found: play.find.is_some().then_some(true),
             guided: is_guided.then_some(true),
+            endless: is_endless.then_some(true),
+            meanwhile,
             scripted: play.is_scripted().then_some(true),
             dare: run.findings.dare.as_ref().map(WireDare::new),
             claims: WireClaims::new(play),

@@ -1,0 +1,90 @@
+/**
+ * Finds out whether clicking an actor gets a run any further, by trying it.
+ *
+ * A token that is passed round a ring leads on until it would be back where it began. A sender that
+ * counts its retries never repeats a state, so an action also wears out.
+ *
+ * @import { Actor, Happening, Scene, Timeline } from "../types.js"
+ * @import { Move, PlayedRun } from "./clicks.js"
+ */
+import { attempt } from "../simulation/evaluate.js";
+import { activitiesOf } from "../simulation/offers.js";
+import { hashWorld, playRun } from "../simulation/timeline.js";
+import { isBeginning } from "../simulation/world.js";
+import { isAction, moveFor, WORK_MAX } from "./clicks.js";
+
+/** How often an actor is led to an action with the very same sentence, and to one action at all. */
+const [SAME_SENTENCES_MAX, SAME_ACTIONS_MAX] = [8, 12];
+
+/** @type {WeakMap<Timeline, Map<Actor, boolean>>} */
+const ANSWERS = new WeakMap();
+
+/**
+ * Plays one more move at the end of a run.
+ * @type {(scene: Scene, run: PlayedRun, move: Move) => PlayedRun}
+ */
+export function extendRun(scene, run, move) {
+  const at = run.played.now + 1;
+  /** @type {PlayedRun["clicks"]} */
+  const clicks = [...run.clicks, [at, ...move]];
+  const played = playRun(scene, run.seed, clicks, at, run.played);
+  played.advance(Infinity, WORK_MAX);
+  return { seed: run.seed, clicks, played };
+}
+
+/**
+ * Whether a click on an actor at the end of a run leads to something new. That is assumed as long
+ * as the end is unknown.
+ * @type {(scene: Scene, run: PlayedRun, me: Actor) => boolean}
+ */
+export function leadsOn(scene, run, me) {
+  const { played } = run;
+  if (!played.rests || played.stopped) return true;
+
+  const answers = ANSWERS.get(played) ?? new Map();
+  ANSWERS.set(played, answers);
+  if (!answers.has(me)) answers.set(me, attempt(() => hasNewMove(scene, run, me), () => true));
+  return answers.get(me);
+}
+
+/** @type {(scene: Scene, run: PlayedRun, me: Actor) => boolean} */
+function hasNewMove(scene, run, me) {
+  const moment = run.played.at(Infinity);
+  const { all, obvious } = activitiesOf(scene, moment, me);
+  const clicked = listClickedEvents(run);
+  const seen = new Set([...clicked.map(({ before }) => before), moment.world].map(hashActors));
+
+  // Checking the claims would take most of the time.
+  const unchecked = { ...scene, claims: [], steps: [] };
+  return (obvious ? [obvious] : all).some((activity) => {
+    if (activity !== "handle" && isBeginning(me.rules[activity.rule].trigger)) return false;
+    const { played } = extendRun(unchecked, run, moveFor(scene, moment, me, activity));
+    const event = played.events[moment.past.length];
+    if (!event || played.stopped) return true;
+
+    const same = clicked.filter((other) => other.me === me && other.rule === event.rule);
+    const nAlike = same.filter(({ said }) => said === event.said).length;
+    const isWornOut = same.length >= SAME_ACTIONS_MAX || nAlike >= SAME_SENTENCES_MAX;
+    // A client's read changes nothing, and yet is worth seeing once.
+    const isFirstExchange = me.outside && !same.length && event.sent.length > 0;
+    // The way back to a menu leads on, if that has an action which the reader has not tried.
+    const next = activitiesOf(scene, played.at(Infinity), me);
+    const opensChoice = !!obvious && !next.obvious && next.all.some((choice) =>
+      choice !== "handle" && !clicked.some((it) => it.me === me && it.rule === choice.rule));
+    const isNew = isFirstExchange || opensChoice || !seen.has(hashActors(played.world));
+    return isNew && (activity === "handle" || !isWornOut);
+  });
+}
+
+/** @param {Happening["world"]} world */
+const hashActors = (world) => hashWorld({ world, flying: new Set() }, false);
+
+/**
+ * What the reader has let actors do since the last fault, after which old moves have new effects.
+ * @type {(run: PlayedRun) => Happening[]}
+ */
+function listClickedEvents({ clicks, played }) {
+  const actions = clicks.slice(clicks.findLastIndex(([, act]) => !isAction(act)) + 1);
+  return actions.flatMap(([time, , id]) => played.events.find(({ at, what, me }) =>
+    at === time && me.id === id && (what === "do" || what === "handle")) ?? []);
+}

@@ -1,0 +1,198 @@
+/**
+ * Decides who has a ring and who has a ▶. A ring means "this can be clicked", and a ▶ "this leads
+ * on": to the story's next step, or to a state that the reader's run has not been in.
+ *
+ * @import { Act, Actor, Moment, Run, Scene, Story, Timeline } from "../types.js"
+ * @import { Move, PlayedRun } from "./clicks.js"
+ *
+ * @typedef {object} Signs
+ * @property {Actor[]} signed the actors with a ▶
+ * @property {Actor} [lead] the one of them to click next, if the choice matters
+ *
+ * @typedef {object} Rings
+ * @property {Act[][]} acts what a click can do to each actor
+ * @property {Actor[]} optional the actors that can act, although the run does not wait for that
+ * @property {Move} [storyMove] what a click on the lead does, if the story decides that
+ *
+ * @typedef {Signs & Rings} Offers
+ */
+import { attempt, same } from "../simulation/evaluate.js";
+import {
+  activitiesOf, canAct, doable, isGame, isTimer, momentOfClick, onlyAsksAgain,
+} from "../simulation/offers.js";
+import { endOf, telling } from "../simulation/story_timing.js";
+import { playRun } from "../simulation/timeline.js";
+import { extendRun, leadsOn } from "./circles.js";
+import { isAction, moveFor, nextInStory } from "./clicks.js";
+import { conclusionAt } from "./conclusion.js";
+import { changedRegisters } from "./milestones.js";
+
+/** A run that needs more clicks than this to reach its end counts as endless. */
+const CLICKS_TO_END_MAX = 40;
+/** If more actors can act, only the lead has a ▶; see `templates/style/shapes.css`. */
+const SIGNS_MAX = 2;
+
+/**
+ * What a click can do to each actor, and whom to click next. While a beat plays, actors can do what
+ * they can at its end, the time `soon`.
+ * @type {(scene: Scene, run: Run, soon?: number) => Offers}
+ */
+export function offersOf(scene, run, soon) {
+  const [moment, preview] = [run.shownMoment(), run.preview()];
+  const later = soon ? run.played.at(soon) : moment;
+  const story = run.isOwn() || scene.scripted ? undefined : run.story();
+  const time = preview?.now ?? run.steps[run.position() - 1]?.end ?? 0;
+  const next = story && nextInStory(scene, story, time);
+
+  // An error or a limit of the simulation ends a run for good.
+  const end = run.played.stopped || run.played.cut;
+  const isClosed = run.isWon() || (end && !end.isRound && run.now >= end.at);
+  const acts = scene.actors.map((me) =>
+    (isClosed || (scene.guided && me !== next) ? [] : listActs(scene, moment, later, me)));
+  const ready = scene.actors.filter(({ id }) => isAction(acts[id][0]));
+
+  // A reader who has had their own run is only asked to watch the story.
+  if (run.runBeforeStory()) return { acts, signed: [], optional: scene.actors };
+
+  const optional = ready.filter((me) => me !== next && onlyAsksAgain(scene, moment, me));
+  const storyMove = story && !preview ? findStoryMove(scene, run, story, later) : undefined;
+  if (next && storyMove && ready.includes(next)) {
+    // At the opening, the caption may ask the reader to choose from the menu.
+    if (run.beat() && !isGame(scene) && acts[next.id][0] === "do") acts[next.id].unshift("act");
+    const isAlone = run.beat() > 0 || ready.length > SIGNS_MAX;
+    return { acts, optional, storyMove, lead: next, signed: isAlone ? [next] : ready };
+  }
+  if (run.beat() || preview) return { acts, optional, signed: [] };
+
+  // The note of an ending says what to do instead, and a broken claim stays the outcome.
+  const { verdict } = run.played;
+  const isBroken = verdict?.isBroken && verdict.at <= run.now && run.isOwn();
+  const isSettled = isBroken || (run.hasEnded() && run.sentence()?.note);
+  if (isSettled) return { acts, optional: ready, signed: [] };
+
+  const isAfterClicks = run.isOwn() && run.clicks.every(([at]) => at <= run.now);
+  /** @param {Actor} me */
+  const isNew = (me) => !isAfterClicks || isGame(scene) || leadsOn(scene, run, me);
+  const { signed, lead } = placeSigns(scene, moment, ready, isNew, run.hasEnded());
+  const unsigned = ready.filter((me) => !signed.includes(me));
+  const visible = signed.filter(({ role }) => !scene.hidden.includes(role));
+  return { acts, signed: visible, lead, optional: ready.length > SIGNS_MAX ? optional : unsigned };
+}
+
+/**
+ * The actors whose click a run waits for. Only the forward button can click a hidden one.
+ * @type {(scene: Scene, moment: Moment) => Actor[]}
+ */
+export const listAwaited = (scene, moment) =>
+  scene.actors.filter((me) => !scene.scripted &&
+    canAct(scene, momentOfClick(scene, moment, me), me) && !onlyAsksAgain(scene, moment, me));
+
+/**
+ * The actor whose click a run waits for, if following the ▶ from there comes to an end.
+ * @type {(scene: Scene, start: PlayedRun) => Actor | undefined}
+ */
+export function findAwaitedClick(scene, start) {
+  if (isGame(scene)) return undefined;
+  let run = start;
+  let first;
+
+  for (let nClicks = 0; nClicks <= CLICKS_TO_END_MAX; nClicks += 1) {
+    const { rests, cut, stopped, verdict } = run.played;
+    if (!rests || cut) return undefined;
+
+    const moment = run.played.at(Infinity);
+    const isDecided = stopped || verdict?.at !== start.played.verdict?.at;
+    if (isDecided || conclusionAt(scene, moment)?.isFinal) return first;
+
+    const ready = scene.actors.filter((me) => isAction(doable(scene, moment, me)[0]));
+    const isNew = leadsOn.bind(undefined, scene, run);
+    const { signed, lead: next = signed[0] } = placeSigns(scene, moment, ready, isNew);
+    if (!next) return listAwaited(scene, moment).every(isNew) ? first : undefined;
+    if (doable(scene, moment, next)[0] !== "act") return first;
+
+    first ??= next;
+    run = extendRun(scene, run, moveFor(scene, moment, next));
+  }
+  return undefined;
+}
+
+/** @type {(scene: Scene, moment: Moment, later: Moment, me: Actor) => Act[]} */
+function listActs(scene, moment, later, me) {
+  const all = doable(scene, momentOfClick(scene, moment, me), me);
+  if (later === moment) return all;
+  const [first] = doable(scene, momentOfClick(scene, later, me), me);
+  return [...(first === "act" ? [first] : []), ...all.filter((act) => act !== "act")];
+}
+
+/** @type {WeakMap<Scene["stories"], Timeline>} */
+const OPENING_STORIES = new WeakMap();
+
+/**
+ * The move with which the story goes on, if the reader can make it. They cannot if a remark or a
+ * crash comes first, or if the actor would do that by itself.
+ * @type {(scene: Scene, run: Run, story: Story, shown: Moment) => Move | undefined}
+ */
+function findStoryMove(scene, run, story, shown) {
+  const [[clicks], beat] = [story, run.beat()];
+  const isStrict = beat > 0 && !scene.guided;
+  const click = clicks.find(([at, act]) => at > endOf(story, beat) && (isStrict || isAction(act)));
+  if (!click) return undefined;
+  const [time, act, id] = click;
+  if (!isAction(act) || (isStrict && time > endOf(story, beat + 1))) return undefined;
+  if (scene.guided || isGame(scene)) return ["act", id];
+
+  let told = run.played;
+  if (!run.told()) {
+    told = OPENING_STORIES.get(scene.stories) ?? playRun(scene, 0, telling(scene), time);
+    OPENING_STORIES.set(scene.stories, told);
+  }
+  told.advance(time);
+
+  const me = scene.actors[id];
+  const event = told.events.findLast((other) => other.at === time && other.me === me);
+  const moment = momentOfClick(scene, shown, me);
+  const activity = attempt(() => activitiesOf(scene, moment, me).all, () => []).find((one) =>
+    (one === "handle" ? event?.what === "handle"
+      : one.rule === event?.rule && same(one.locals, event.locals ?? [])));
+  return activity && moveFor(scene, moment, me, activity);
+}
+
+/**
+ * Chooses among the actors that are `ready`. Timeouts come last: nobody is asked to give up while
+ * somebody else has work to do.
+ * @type {(scene: Scene, moment: Moment, ready: Actor[], isNew: (me: Actor) => boolean,
+ *   hasEnded?: boolean) => Signs}
+ */
+function placeSigns(scene, moment, ready, isNew, hasEnded = false) {
+  const isFew = ready.length <= SIGNS_MAX;
+  const hasLead = scene.drive === "step" && !hasEnded;
+  if (scene.endless || !(isFew || hasLead)) return { signed: [] };
+  if (!moment.past.length && isFew && !hasLead) return { signed: ready };
+
+  /** @param {Actor} me */
+  const timesOut = (me) => scene.drive === "step" && attempt(() =>
+    isTimer(me, activitiesOf(scene, momentOfClick(scene, moment, me), me).all[0]), () => false);
+  const awaited = listAwaited(scene, moment).filter((me) => ready.includes(me));
+  const working = awaited.filter((me) => !timesOut(me));
+  const candidates = working.some(isNew) ? working : awaited;
+
+  const ranked = candidates.length === 1 ? candidates : sortByNews(candidates, moment);
+  const lead = hasLead ? ranked.find(isNew) : undefined;
+  if (isFew) return { lead, signed: candidates.filter(isNew) };
+  return { lead, signed: lead ? [lead] : [] };
+}
+
+/**
+ * The actors that have news, the latest first. Clicking that one follows one chain of messages to
+ * its end, instead of starting others.
+ * @type {(actors: Actor[], moment: Moment) => Actor[]}
+ */
+function sortByNews(actors, { past, world, flying }) {
+  const dated = actors.map((me) => {
+    const messages = [...world.actors[me.id].inbox, ...flying].filter(({ to }) => to === me);
+    const news = past.findLast((event) =>
+      event.me === me && event.envelope && changedRegisters(event).length);
+    return { me, time: Math.max(news?.envelope?.left ?? 0, ...messages.map(({ left }) => left)) };
+  });
+  return dated.filter(({ time }) => time > 0).sort((a, b) => b.time - a.time).map(({ me }) => me);
+}
