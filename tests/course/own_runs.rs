@@ -9,19 +9,19 @@ use support::command::run_synod;
 #[test]
 #[cfg_attr(not(feature = "tools"), ignore = "needs Node.js: tests/run")]
 fn saved_links_lead_to_the_same_runs() {
-    run_script("paxos/links.mjs", &shipped_output_dir(false));
+    run_script("paxos/links.mjs", shipped_output_dir(false));
 }
 
 #[test]
 #[cfg_attr(not(feature = "tools"), ignore = "needs Node.js: tests/run")]
 fn endings_and_verdicts_agree_with_the_votes() {
-    run_script("paxos/endings.mjs", &shipped_output_dir(false));
+    run_script("paxos/endings.mjs", shipped_output_dir(false));
 }
 
 #[test]
 #[cfg_attr(not(feature = "tools"), ignore = "needs Node.js: tests/run")]
 fn instructions_and_the_forward_button_lead_through_the_lesson() {
-    run_script("paxos/path.mjs", &shipped_output_dir(false));
+    run_script("paxos/path.mjs", shipped_output_dir(false));
 }
 
 #[test]
@@ -47,7 +47,7 @@ fn endings_agree_with_what_was_committed_aborted_or_elected() {
 /// The folder of the whole course, which is built once.
 static COURSE: LazyLock<PathBuf> = LazyLock::new(|| {
     let out = "target/browser-tests/own-runs";
-    let built = run_synod(&repository_root(), &["site", "-q", "--out", out]);
+    let built = run_synod(repository_root(), &["site", "-q", "--out", out]);
     assert!(built.status.success(), "{built:?}");
     repository_root().join(out)
 });

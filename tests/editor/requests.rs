@@ -627,8 +627,8 @@ search every order of 1 client, 1 server
 protocol = \"ask\"
 cast = {{ client = 1, server = 1 }}
 story = [
-  {{ say = \"Client 1 acts: ask.\", do = \"client 1\" }},
-  {{ say = \"Server 1 gets request() from client 1.\", until = \"quiet\" }},
+  {{ say = \"Client acts: ask.\", do = \"client 1\" }},
+  {{ say = \"Server gets request() from client.\", until = \"quiet\" }},
 ]
 "
     );

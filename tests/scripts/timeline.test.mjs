@@ -131,7 +131,7 @@ test("a run stops at a computation error, and names the actors that violate a cl
   assert.equal(broken.verdict.words, "✕ few: server 1 has heard 1.");
   const steps = [["✕ asked never changes", "Changes", [0, 0]]];
   const stepped = playRun(scene({ steps }), 0, [[10, "act", 0]]);
-  const changed = "✕ asked never changes: client 1 had asked 0 and now has asked 1.";
+  const changed = "✕ asked never changes: client had asked 0 and now has asked 1.";
   assert.equal(stepped.verdict.words, changed);
 });
 

@@ -235,9 +235,7 @@ function pageOf(scene, run, parts) {
     drawCause(run, stage.hasBlame());
 
     drawListing(run.verdict()?.event ?? line.event ?? latestEvent(scene, run, knower));
-    drawSwitches?.();
-    drawNumbers?.();
-    drawButtons?.();
+    for (const drawPart of [drawSwitches, drawNumbers, drawButtons]) drawPart?.();
     drawOutcome(scene, run, moment, begun ? parts.markEnding : undefined);
     // These are measured, so they come after all else that takes room.
     narration.fit();

@@ -81,7 +81,11 @@ export function weighEvents(scene, played, events) {
       continue;
     }
     last.events.push(event);
+    // A process that asks for a token which it holds does not wait, but enters at once.
+    const isOvertaken = words && last.weight <= WEIGHT.visible &&
+      changedRegisters(event).some((index) => changedRegisters(last.event).includes(index));
     if (weight > last.weight || !last.words) Object.assign(last, { event, words, weight });
+    else if (isOvertaken) Object.assign(last, { event, words, weight: WEIGHT.visible });
   }
 
   for (const reply of findReplies(scene, all)) {
