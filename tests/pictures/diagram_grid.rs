@@ -96,6 +96,15 @@ fn entries_have_the_colour_of_a_field_and_are_solid_up_to_an_index() {
 }
 
 #[test]
+fn only_the_legend_names_the_state_of_entries() {
+    let grid = r#"list = "notes", solid = "sure", cells = 3, legend = "safe""#;
+    let html = page(grid, &start(&[WRITE]), "index.html");
+    let legend = between(&html, "class=\"legend\"", " grid-row");
+    assert!(legend.contains(">safe<") && legend.contains(">not safe<"));
+    assert!(!rows(&html)[0].contains("safe"));
+}
+
+#[test]
 fn words_have_the_colours_of_the_deck() {
     let clicks = start(&[WRITE, WRITE, WRITE]);
     let html = page(r#"list = "notes", cells = 3"#, &clicks, "index.html");

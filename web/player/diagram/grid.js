@@ -28,8 +28,6 @@ import {
 const VACANT = { kind: "vacant", text: "" };
 /** The longest step of a run that counts as playing, not as a jump, in milliseconds. */
 const STEP_MS_MAX = 500;
-/** The gap between the last entry and its note, in units. */
-const NOTE_GAP = 12;
 
 Object.assign(globalThis, { startDiagram });
 
@@ -101,7 +99,6 @@ function drawRow(grid, rowGroup, row, view) {
 
   const earlierEntries = view.before && state.alive ? readEntries(grid, view.before, actor) : [];
   drawLostEntries(rowGroup, entries, earlierEntries, view.firstIndex);
-  drawNote(rowGroup);
 
   const isBlamed = view.blamedRows.includes(row);
   for (const [position, box] of cellBoxes.entries()) {
@@ -151,26 +148,4 @@ function drawPointers(box, { pointedAt }, position, firstIndex) {
   selectAll(box, ".pointer").forEach((mark, pointer) => {
     setVisible(mark, !isSummary && pointedAt[pointer].includes(firstIndex + position));
   });
-}
-
-/**
- * Shows the note of a row that ends in a provisional entry: beside that entry if there is room, or
- * else below it.
- * @param {Element} rowGroup
- */
-function drawNote(rowGroup) {
-  const note = rowGroup.querySelector(".note");
-  if (!note) return;
-
-  const lastBox = selectAll(rowGroup, ".final, .provisional").at(-1);
-  setVisible(note, !!lastBox?.matches(".provisional"));
-  if (!lastBox) return;
-
-  const [xMax, yBelow] = `${note.getAttribute("data-places")}`.split(" ").map(Number);
-  const cellLeft = readNumber(rectOf(lastBox), "x");
-  const xBeside = cellLeft + readNumber(rectOf(lastBox), "width") + NOTE_GAP;
-  // A lost entry may stand in the next cell.
-  const isBeside = xBeside <= xMax && !rowGroup.querySelector(".was:not([data-above])");
-  updateAttribute(note, "x", `${isBeside ? xBeside : Math.min(cellLeft, xMax)}`);
-  updateAttribute(note, "y", `${isBeside ? 0 : yBelow}`);
 }

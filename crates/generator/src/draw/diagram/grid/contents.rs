@@ -1,8 +1,7 @@
 //! Turns the texts of a grid into the room that it needs with a given font.
 //!
 //! From left to right, a row has a name if it is in a table, a column for each of some registers,
-//! the cells of its list, and possibly a note. A pitch is the distance from one cell or row to the
-//! next.
+//! and the cells of its list. A pitch is the distance from one cell or row to the next.
 
 use crate::draw::diagram::grid::legend::GridLegend;
 use crate::draw::geometry::Size;
@@ -15,8 +14,6 @@ use crate::measure;
 use crate::scene::diagram::grid::{CELLS_MIN, Grid, LabelledRegister};
 use crate::scene::{DisplayRegister, Picture, ValueForm};
 
-/// The gap between a cell and the note beside it, in units.
-pub const NOTE_GAP: i32 = 12;
 /// The units that are added to a length, because centring an area rounds its edges.
 pub const ROUNDING_SLACK: i32 = 2;
 /// The most rows, and the most cells in each, that leave room for entries of two lines.
@@ -46,6 +43,8 @@ const PADDING_MAX: i32 = 4 * PADDING;
 const TEXT_WIDTH_MAX: i32 = 600;
 /// The room for a title above shapes that have no heading.
 const FREE_HEADING: i32 = 350;
+/// The room for a legend below the shapes.
+const FREE_FOOTER: i32 = 200;
 
 /// The measurements of what a grid shows. Fields are in percent of the font size, and methods
 /// return units.
@@ -56,8 +55,10 @@ pub(super) struct GridContents<'a> {
     pub n_cells: usize,
     /// Whether it is a table apart from the actors.
     pub is_table: bool,
-    /// The text after a list that has provisional entries, unless the legend explains these.
-    pub note: Option<String>,
+    /// The legend's words for solid and for provisional entries.
+    entry_texts: Vec<String>,
+    /// The width of the tags that name the actors' states, in percent of their own font size.
+    tag_width: i32,
     /// The width of the longest name, with its gaps.
     name_width: i32,
     /// The width of the longest entry that readers may see.
@@ -127,7 +128,8 @@ impl<'a> GridContents<'a> {
             columns,
             n_cells,
             is_table,
-            note: provisional_note(picture, grid, is_table),
+            entry_texts: list_entry_texts(picture, grid, is_table),
+            tag_width: state_tag::reserved_width_percent(picture, grid.role),
             name_width: name_widths.max().unwrap_or(0) + 2 * GAP,
             text_width: text_width.min(TEXT_WIDTH_MAX),
             detail_width,
@@ -145,16 +147,15 @@ impl<'a> GridContents<'a> {
         let rows_height = count_to_i32(self.grid.names.len()) * self.row_pitch_limits(font).min;
         let footer = self.footer_height(font);
 
-        // Even at the smallest size, a note has room beside a single entry.
         let for_cells = row_width(n_cells_min, cell_pitch.min);
-        let for_note = row_width(1, cell_pitch.min) + self.note_width(font);
+        let for_legend = self.legend(font).width - self.legend_overhang(font);
         let min = Size {
-            width: for_cells.max(for_note).max(self.legend(font).width),
+            width: for_cells.max(for_legend),
             height: font.heading_height() + rows_height + footer,
         };
 
         // A table's rows may grow by a third. Beside the actors, rows reach as far as these do.
-        let for_everything = row_width(self.n_cells, cell_pitch.max) + self.note_width(font);
+        let for_everything = row_width(self.n_cells, cell_pitch.max);
         let max = Size {
             width: for_everything.max(min.width),
             height: if self.is_table {
@@ -199,24 +200,13 @@ impl<'a> GridContents<'a> {
         (needed - room_above_cell - room_before_cell).max(0)
     }
 
-    /// Returns the width of the note with its gaps.
-    pub fn note_width(&self, font: FontMetrics) -> i32 {
-        match &self.note {
-            Some(note) => measure::regular_text_width(note, font.tag_font_size()) + 2 * NOTE_GAP,
-            None => 0,
-        }
-    }
-
-    /// Returns the room for the legend or a note below the cells.
+    /// Returns the room for the legend below the cells.
     pub fn footer_height(&self, font: FontMetrics) -> i32 {
         let legend = self.legend(font);
-        if !legend.items.is_empty() {
-            legend.height
-        } else if self.note.is_some() && self.has_two_lines() {
-            // Below high cells, a note would stick out of its lane.
-            font.tag_font_size() / 2
-        } else {
+        if legend.items.is_empty() {
             0
+        } else {
+            legend.height
         }
     }
 
@@ -251,13 +241,17 @@ impl<'a> GridContents<'a> {
         }
     }
 
-    /// Returns the legend. It leaves out the kinds of entries if a note explains them.
-    pub fn legend(&self, font: FontMetrics) -> GridLegend<'a> {
-        let entry_texts: &[String] = match self.note {
-            Some(_) => &[],
-            None => &self.grid.legend,
-        };
-        GridLegend::new(self.grid, entry_texts, self.is_table, font)
+    /// Returns the legend, which may be empty.
+    pub fn legend(&self, font: FontMetrics) -> GridLegend<'_> {
+        GridLegend::new(self.grid, &self.entry_texts, self.is_table, font)
+    }
+
+    /// Returns how far the legend may reach out in front of the grid, below the shapes and tags.
+    fn legend_overhang(&self, font: FontMetrics) -> i32 {
+        if self.is_table {
+            return 0;
+        }
+        font.percent_of_value_size(FREE_FOOTER) + state_tag::tag_size(self.tag_width, font).width
     }
 }
 
@@ -300,21 +294,15 @@ pub fn registers_of_first_actor<'a>(
         .filter_map(move |register| registers?.get(register.displayed))
 }
 
-/// Returns the note that explains provisional entries, if it can replace the legend.
-fn provisional_note(picture: &Picture, grid: &Grid, is_table: bool) -> Option<String> {
-    if is_table || !grid.pointers.is_empty() {
-        return None;
+/// Lists the legend's words for entries. If the author has only one, such as "committed", and the
+/// line has room, provisional entries are "not committed".
+fn list_entry_texts(picture: &Picture, grid: &Grid, is_table: bool) -> Vec<String> {
+    let mut texts = grid.legend.clone();
+    let has_room = !is_table && grid.pointers.is_empty();
+    if has_room && let [solid] = &grid.legend[..] {
+        texts.push(picture.words.format_text("not_yet", &[("state", solid)]));
     }
-    // The note stands in the line of the state tags, so there has to be one.
-    if state_tag::reserved_width_percent(picture, grid.role) == 0 {
-        return None;
-    }
-
-    match &grid.legend[..] {
-        [] => None,
-        [solid] => Some(picture.words.format_text("not_yet", &[("state", solid)])),
-        [_, provisional, ..] => Some(provisional.clone()),
-    }
+    texts
 }
 
 /// Returns the width of the longest second line of an entry, in percent of its font size.

@@ -10,8 +10,6 @@ use crate::scene::diagram::grid::CELLS_MIN;
 
 /// The height of a cell beside a shape, in percent of the shape's radius.
 const CELL_HEIGHT: i32 = 170;
-/// The same if there is a note, which needs room below the cells.
-const CELL_HEIGHT_WITH_NOTE: i32 = 140;
 
 // These lengths are in percent of the font size.
 /// The height that a cell asks for even beside a small shape.
@@ -86,10 +84,10 @@ impl GridPositions {
         // The cells share the rest.
         let cells_left = left + contents.title_overhang(font);
         let room = area.right() - cells_left;
-        let pitch_min = contents.cell_pitch_limits(font).min;
-        let n_fitting = usize::try_from(room / pitch_min.max(1)).unwrap_or(0);
+        let limits = contents.cell_pitch_limits(font);
+        let n_fitting = usize::try_from(room / limits.min.max(1)).unwrap_or(0);
         let n_cells = n_fitting.min(contents.n_cells).max(CELLS_MIN);
-        let cell_pitch = choose_cell_pitch(contents, font, room, count_to_i32(n_cells));
+        let cell_pitch = (room / count_to_i32(n_cells)).min(limits.max);
 
         // A cell is at most an eighth higher than its pitch.
         let cell_size = Size {
@@ -170,41 +168,11 @@ impl GridRows {
 /// Returns the height at which a cell matches the shape beside it, and holds its text.
 fn preferred_cell_height(contents: &GridContents<'_>, layout: &Layout) -> i32 {
     let font = layout.font;
-    let percent = match contents.note {
-        Some(_) => CELL_HEIGHT_WITH_NOTE,
-        None => CELL_HEIGHT,
-    };
-    let for_shape = layout.cards[contents.grid.role].radius * percent / 100;
+    let for_shape = layout.cards[contents.grid.role].radius * CELL_HEIGHT / 100;
 
     let mut height = for_shape.max(font.percent_of_value_size(CELL_HEIGHT_MIN));
     if contents.has_two_lines() {
         height = height.max(font.percent_of_value_size(FIRST_LINE_HEIGHT) + font.tag_font_size());
     }
     height
-}
-
-/// Returns the pitch of cells that share the width `room`. If possible, it leaves room for the note
-/// after the last cell, or else in place of that cell.
-fn choose_cell_pitch(
-    contents: &GridContents<'_>,
-    font: FontMetrics,
-    room: i32,
-    n_cells: i32,
-) -> i32 {
-    let limits = contents.cell_pitch_limits(font);
-    let widest = (room / n_cells).min(limits.max);
-    let room_before_note = room - contents.note_width(font);
-
-    // Wide cells matter more than the place of the note, so both places are tried for each width.
-    let generous = limits.min * 7 / 4;
-    let comfortable = limits.min * 4 / 3;
-    for wanted in [generous, comfortable, limits.min] {
-        for n_before_note in [n_cells, n_cells - 1] {
-            let pitch = room_before_note / n_before_note;
-            if pitch >= wanted {
-                return pitch.min(widest);
-            }
-        }
-    }
-    widest
 }

@@ -4,10 +4,9 @@
 
 use crate::draw::diagram::canvas::Canvas;
 use crate::draw::diagram::elements::{BOLD, REGULAR, rectangle, shown_if, text_at};
-use crate::draw::diagram::grid::contents::NOTE_GAP;
 use crate::draw::diagram::grid::painter::{FADED_OPACITY, GridCellKind, GridPainter};
 use crate::draw::diagram::obstacle::Obstacle;
-use crate::draw::geometry::{Rect, Side, point};
+use crate::draw::geometry::{Rect, point};
 use crate::draw::number::count_to_i32;
 use crate::draw::parts::shape_parts::with_fill;
 use crate::measure;
@@ -19,10 +18,6 @@ use svg::node::element::{Group, Text};
 
 /// The part of the width of a box that its text may fill, in percent.
 const TEXT_SHARE: i32 = 90;
-/// How far a note and its gaps may reach beyond the right edge of the grid, in units.
-const NOTE_OVERHANG: i32 = 5 * NOTE_GAP / 2;
-/// The distance from the cells to the middle of a note below them, in percent of its font size.
-const NOTE_DROP: i32 = 60;
 
 // These lengths are in percent of the font size.
 /// The distance from the middle of a cell to that of its second line.
@@ -33,7 +28,7 @@ const POINTER_DROP: i32 = 10;
 const POINTER_HALF_PITCH: i32 = 32;
 
 impl GridPainter<'_> {
-    /// Draws the row with this index: its name, columns, cells and note.
+    /// Draws the row with this index: its name, columns and cells.
     pub fn draw_row(&self, index: usize, actor: Actor, row: &Row) -> Group {
         let Canvas {
             picture,
@@ -71,9 +66,6 @@ impl GridPainter<'_> {
 
         for position in 0..self.positions.n_cells {
             group = group.add(self.draw_cell(row, y, position));
-        }
-        if let Some(note) = self.draw_note(row, y) {
-            group = group.add(note);
         }
         group
     }
@@ -177,43 +169,6 @@ impl GridPainter<'_> {
             }
         }
         cell
-    }
-
-    /// Draws the note, which shows while the list ends in a provisional entry.
-    fn draw_note(&self, row: &Row, y: i32) -> Option<Text> {
-        let note = self.contents.note.as_ref()?;
-        let is_shown = matches!(row.entries.last(), Some(Some(entry)) if !entry.is_solid);
-        if !self.is_needed(is_shown) {
-            return None;
-        }
-
-        let positions = &self.positions;
-        let font = self.canvas.layout.font;
-        let n_filled = (row.entries.len() + 1).saturating_sub(self.first_index);
-        let next_cell = positions.cell(n_filled);
-
-        // It stands after the list if it fits there, or else below the last entry.
-        let x = next_cell.left() + NOTE_GAP;
-        let x_max = positions.bounds.right() - self.contents.note_width(font) + NOTE_OVERHANG;
-        let y_below = next_cell.bottom() + font.tag_font_size() * NOTE_DROP / 100;
-        let start = if x <= x_max {
-            point(x, 0)
-        } else {
-            point(x_max.min(x - positions.cell_pitch), y_below)
-        };
-
-        if is_shown {
-            let anchor = start.plus(point(0, y));
-            self.canvas
-                .report_text(note, font.tag_font_size(), anchor, Some(Side::Right));
-        }
-        let text = text_at(note, start)
-            .set("data-places", format!("{x_max} {y_below}"))
-            .set("class", "note")
-            .set("text-anchor", "start")
-            .set("font-weight", REGULAR)
-            .set("font-size", font.tag_font_size());
-        Some(shown_if(is_shown, text))
     }
 
     /// Returns what screen readers say about a row, with all its entries.
