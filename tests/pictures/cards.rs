@@ -168,3 +168,18 @@ fn a_label_that_is_cut_gets_a_warning() {
         );
     }
 }
+
+#[test]
+fn a_highlighted_role_keeps_its_colour() {
+    let scene = "[scene.a]\ncast = { guest = 1, cook = 2 }\nlit = [\"cook\"]\n\
+        registers = { cook = { dish = \"soup\" }, \"cook 2\" = { dish = \"pie\" } }\n";
+    let page = page_html(&build_or_panic(&make_deck("", scene, "")), "index.html");
+    let cooks: Vec<&str> = page
+        .split('<')
+        .filter(|tag| tag.contains("figure solid lit"))
+        .collect();
+    assert!(
+        cooks.len() >= 2 && cooks.iter().all(|tag| !tag.contains("data-fill")),
+        "{cooks:?}"
+    );
+}

@@ -69,8 +69,10 @@ pub fn draw_actor_without_registers(
     card: &ActorCard,
     font: FontMetrics,
 ) -> Group {
-    let group = Group::new().set("class", figure_classes(picture, actor, look, card));
-    let mut group = shape_parts::with_fill(group, picture.palette.fill_of_actor(picture, actor));
+    let mut group = Group::new().set("class", figure_classes(picture, actor, look, card));
+    if !presents_role(picture, actor) {
+        group = shape_parts::with_fill(group, picture.palette.fill_of_actor(picture, actor));
+    }
     if let Some(mark) = shape_parts::mark_of_actor(picture, actor) {
         group = group.set("data-mark", mark.name());
     }
@@ -223,12 +225,23 @@ pub fn draw_rounded_rect(class: &str, area: Rect, corner_radius: i32) -> Rectang
         .set("rx", corner_radius)
 }
 
+/// Returns whether a still picture highlights the whole role of an actor. Its shapes then keep the
+/// colour that the role's name has in the caption, unless the author has chosen a `fill`.
+fn presents_role(picture: &Picture, actor: Actor) -> bool {
+    let mut peers = picture.cast.actors_of_role(actor.role);
+    peers.all(|peer| picture.highlighted.contains(&peer))
+        && picture.traffic.kinds.is_empty()
+        && !picture.plays()
+        && !picture.chosen_fills.contains_key(&actor.role)
+}
+
 fn figure_classes(picture: &Picture, actor: Actor, look: RoleLook, card: &ActorCard) -> String {
     let is_hidden = picture.options.hidden_roles.contains(&actor.role);
     let is_lit = picture.highlighted.contains(&actor);
+    let has_role_colour = is_solid(picture, look, actor) || presents_role(picture, actor);
     let optional_classes = [
         ("figure", card.is_shape),
-        ("solid", card.is_shape && is_solid(picture, look, actor)),
+        ("solid", card.is_shape && has_role_colour),
         ("dead", picture.dead.contains(&actor)),
         ("isolated", picture.isolated.contains(&actor)),
         ("offstage", is_hidden),
