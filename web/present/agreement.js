@@ -135,13 +135,16 @@ export function presenterOf(token, show, newToken, takeInk) {
       ask();
     },
     /** Whether the audience's window responds. */
-    isThere: () => performance.now() - heard < 2500,
+    isThere: () => !!(token && audience) && performance.now() - heard < 2500,
+    /** Whether there has never been one, because this window was opened by itself. */
+    isAlone: () => !token,
     /** Opens the audience's window again. @type {(name: string, run: string) => void} */
     reopen(name, run) {
       token ||= newToken();
       // Keys that were pressed while there was no audience must not move its new window.
       asks.length = 0;
       audience = open(`#${name}${run || OPENING}`, "synod-slides");
+      heard = performance.now();
     },
   };
 }

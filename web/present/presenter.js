@@ -35,6 +35,10 @@ function clockOf() {
         began = null;
       }
     },
+    /** The talk begins with its first step. A clock that has been paused stays so. */
+    startOnce() {
+      if (began === null && !passed) began = Date.now();
+    },
     zero() {
       passed = 0;
       if (began !== null) began = Date.now();
@@ -74,6 +78,7 @@ function drawNotes(nth) {
   const notes = find("#notes");
   const note = findAll("template.note")[nth];
   notes.textContent = DECK.pages[nth]?.notes ?? (DECK.hasNotes ? "" : notes.dataset.none);
+  find(".desk").classList.toggle("without-notes", !DECK.pages.some((page) => page.notes));
 
   if (!note?.content.hasChildNodes()) return;
   notes.replaceChildren(make("div", { class: "caption" }, note.content.cloneNode(true)));
@@ -158,6 +163,27 @@ const inkActions = (ink, shown, want) => ({
   erase: ink.erase,
 });
 
+/** @param {ReturnType<typeof clockOf>} clock @param {() => void} draw */
+const clockActions = (clock, draw) => ({
+  clock() {
+    clock.toggle();
+    draw();
+  },
+  zero() {
+    clock.zero();
+    draw();
+  },
+});
+
+/** Offers to open the audience's window. @param {ReturnType<typeof presenterOf>} audience */
+function drawAbsence({ isThere, isAlone }) {
+  const notice = find(".desk .gone");
+  if (notice.hidden === isThere()) return;
+  notice.hidden = isThere();
+  notice.firstChild.textContent = `${isAlone() ? word("no_audience") : word("window_gone")} `;
+  find("button", notice).textContent = isAlone() ? word("open_audience") : word("open_again");
+}
+
 /** Starts by showing what the audience sees. */
 export function startPresenter() {
   // In a talk, only the presenter's slide has controls.
@@ -168,6 +194,7 @@ export function startPresenter() {
   /** @param {Wanted} now */
   const show = (now) => {
     const isNew = now.name !== shown.name;
+    if (shown.name && (isNew || now.run?.startsWith("#play"))) clock.startOnce();
     Object.assign(shown, now);
     markButtons(now);
     ink.update();
@@ -188,12 +215,13 @@ export function startPresenter() {
   find("#minutes").value = stored("synod-minutes") || "";
   const pass = () => {
     drawTimes(clock, shown.nth, shown.beat);
-    find(".desk .gone").hidden = isThere();
+    drawAbsence(audience);
     // Without an audience's window, we still show the deck.
-    if (!isThere() && !shown.name) show({ ...shown, name: DECK.pages[0].name });
+    if (!audience.isThere() && !shown.name) show({ ...shown, name: DECK.pages[0].name });
   };
 
-  const { want, isThere, reopen, send } = presenterOf(knownToken(), show, newToken, ink.receive);
+  const audience = presenterOf(knownToken(), show, newToken, ink.receive);
+  const { want, reopen, send } = audience;
   const press = (/** @type {Key} */ key) => want({ key });
   const curtain = (/** @type {string} */ to) => want({ curtain: shown.curtain === to ? "" : to });
 
@@ -212,14 +240,7 @@ export function startPresenter() {
     black: () => curtain("black"),
     white: () => curtain("white"),
     open: () => reopen(shown.name || DECK.pages[0].name, shown.run),
-    clock() {
-      clock.toggle();
-      pass();
-    },
-    zero() {
-      clock.zero();
-      pass();
-    },
+    ...clockActions(clock, pass),
   };
 
   const tellRun = hearSlide(() => shown, want, does);

@@ -589,15 +589,20 @@ pub async fn windows_recover_after_reload_and_close(browser: &mut Browser) {
 /// A presenter's window without an audience shows the deck from its first slide. The notes can be
 /// read when the window is zoomed.
 pub async fn presenter_window_works_without_an_audience(browser: &mut Browser) {
+    let slides = "state\ttitle\tsubtitle\tnotes\n0\t\t\tSmile.\n1\tA\tB\t\n";
+    let deck = build_with_protocols("alone", slides, "", &[], &["--notes"]);
     browser
-        .open(&file_url(
-            browser.shipped_deck_dir(),
-            "present.html#presenter",
-        ))
+        .open(&file_url(&deck, "present.html#presenter"))
         .await;
     browser
         .wait_for("!document.querySelector('.desk .gone').hidden")
         .await;
+    let offer = browser.text_content("[data-do=open]").await;
+    assert_eq!(offer, "Open the audience window");
+    browser.set_viewport(1280, 800).await;
+    let is_large = "document.querySelector('main .fit').clientWidth > 0.65 * innerWidth";
+    browser.wait_for(is_large).await;
+
     // Windows of 1280 × 800 pixels at 100, 150, 200 and 300 %.
     for (width, height) in [(1280, 800), (853, 533), (640, 400), (427, 267)] {
         browser.set_viewport(width, height).await;
