@@ -140,7 +140,7 @@ function drawEntry(editor, entry, onFix) {
 
   const item = make("li", { class: entry.isWarning ? "problem warning" : "problem" });
   if (slide && (isInDialog || slide !== deck.slide)) {
-    const name = `Slide ${deck.slides.indexOf(slide) + 1}: ${nameOf(editor, slide)}`;
+    const name = `Slide ${slide.number ?? "–"}: ${nameOf(editor, slide)}`;
     const goToSlide = () => deck.select(slide.key);
     item.append(button(name, () => closeAnd(goToSlide), { class: "link" }));
   }

@@ -159,8 +159,8 @@ const drawOffer = (editor) =>
 /** @param {Editor} editor */
 function describeUse({ deck }) {
   const { slide } = deck;
-  const users = deck.slides.flatMap((it, index) =>
-    it.protocol === slide?.protocol ? index + 1 : [],
+  const users = deck.slides.flatMap((it) =>
+    it.protocol === slide?.protocol ? (it.number ?? []) : [],
   );
   const noun = users.length > 1 ? "slides" : "slide";
   const cast = /** @type {{ entries?: [string, unknown][] }?} */ (deck.sceneKey("cast")?.value);

@@ -73,7 +73,7 @@ export function makeStrip(editor) {
       thumbnails.set(slide.key, thumbnail);
       const there = list.children[index];
       if (there !== thumbnail.element) list.insertBefore(thumbnail.element, there ?? null);
-      thumbnail.draw(slide, index, chosen.size > 1 && chosen.has(slide));
+      thumbnail.draw(slide, chosen.size > 1 && chosen.has(slide));
     });
     const current = thumbnails.get(deck.selected);
     if (selected !== deck.selected) current?.element.scrollIntoView({ block: "nearest" });
@@ -237,18 +237,19 @@ class Thumbnail {
     ]);
   }
 
-  /** @type {(slide: Slide, index: number, isOneOfSeveral: boolean) => void} */
-  draw(slide, index, isOneOfSeveral) {
+  /** @type {(slide: Slide, isOneOfSeveral: boolean) => void} */
+  draw(slide, isOneOfSeveral) {
     this.element.hidden = this.editor.selection.leaving.has(slide.key);
     this.element.classList.toggle("is-chosen", isOneOfSeveral);
     const isSelected = slide.key === this.editor.deck.selected;
     const name = nameOf(this.editor, slide);
+    const number = slide.number ?? "–";
     const label =
-      `${index + 1}: ${name}${slide.hidden ? " (hidden)" : ""}` +
+      `${number}: ${name}${slide.hidden ? " (hidden)" : ""}` +
       (isOneOfSeveral ? " (selected)" : "");
     if (this.button.getAttribute("aria-label") !== label) {
       this.button.setAttribute("aria-label", label);
-      this.#number.textContent = `${index + 1}`;
+      this.#number.textContent = `${number}`;
       this.#name.textContent = name;
       this.element.classList.toggle("is-hidden", slide.hidden);
     }

@@ -50,6 +50,8 @@ pub struct OutlineSlide {
     pub name: String,
     /// The file name of its page. A hidden slide has none.
     pub page: Option<String>,
+    /// The number in its footer. A hidden slide has none.
+    pub number: Option<u32>,
     /// Whether readers do not see it.
     pub hidden: bool,
     /// The cells that are not empty, by column. In a translation, texts are translated.
@@ -123,6 +125,7 @@ fn list_slides(inputs: &Inputs, deck: &ParsedDeck, ids: Vec<SlideId>) -> Vec<Out
             row: row.row,
             name: row.name().to_string(),
             page: slide.map(|slide| slide.page.clone()),
+            number: slide.map(|slide| slide.number),
             hidden: row.is_hidden,
             cells: non_empty_cells(row, deck.translation.as_ref()),
             scene: scene.map(String::from),

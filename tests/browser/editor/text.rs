@@ -225,7 +225,7 @@ pub async fn slides_are_arranged_and_restored(browser: &mut Browser) {
     editor.click_control("Hide").await;
     editor.wait_for_text(".sheet-note", "hidden").await;
     editor.replace_text(TITLE, "Later").await;
-    wait_for_names("1: A deck,2: Play,3: Last,4: Later (hidden),5: A story").await;
+    wait_for_names("1: A deck,2: Play,3: Last,–: Later (hidden),4: A story").await;
     let after = watched.read_files();
 
     // The history belongs to the server.
