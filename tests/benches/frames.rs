@@ -12,7 +12,7 @@ use support::browser::engine::{self, Browser, CHROMIUM, Scripts};
 use tempfile::TempDir;
 
 /// Clicks, measures 300 frames, and clicks once more. Returns the latency of the first click; the
-/// median, 99th percentile and maximum of the frame times; the latency of the last click; and the
+/// median, 95th percentile and maximum of the frame times; the latency of the last click; and the
 /// peak number of messages in flight.
 const MEASURE_SCRIPT: &str = r#"
 const [actors, done] = arguments;
@@ -37,7 +37,7 @@ const frame = (time) => {
   if (frames.length < 300) return requestAnimationFrame(frame);
   // The first shows the click, which is measured by itself.
   const sorted = frames.slice(1).sort((a, b) => a - b);
-  const numbers = [sorted[149], sorted[296], sorted[298]];
+  const numbers = [sorted[149], sorted[284], sorted[298]];
   Promise.all([first, click('acceptor 1')]).then(([soon, late]) => done([soon, ...numbers, late, most]));
 };
 requestAnimationFrame(frame);
@@ -82,7 +82,7 @@ fn main() {
         let crowd = build_crowd_deck();
         println!(
             "{:<26} {:>8} {:>8} {:>8} {:>8} {:>8} {:>9}",
-            "milliseconds", "click", "median", "99 %", "longest", "click", "messages"
+            "milliseconds", "click", "median", "95 %", "longest", "click", "messages"
         );
         for rate in [1, 4] {
             let both = vec!["client 1", "client 2"];

@@ -149,6 +149,22 @@ pub async fn finale_needs_a_majority(browser: &mut Browser) {
     }
 }
 
+/// An endless pulse would keep the processor busy, and a lost message would contradict the ending.
+pub async fn waiting_slide_is_calm(browser: &mut Browser) {
+    open(browser, 23).await;
+    let pulses = "getComputedStyle(document.querySelector('.suggested > .ring'))";
+    let count = browser
+        .eval(&format!("{pulses}.animationIterationCount"))
+        .await;
+    assert_eq!(count, "3");
+
+    click_each(browser, &["client 2", "learner 1", "learner 3"], 100).await;
+    browser.click("[rel=next]").await;
+    browser.find_element(".under.ended").await;
+    let n_lost = "document.querySelectorAll('.stage [data-state=lost]').length";
+    assert_eq!(browser.eval(n_lost).await, 0);
+}
+
 pub async fn double_click_is_one_crash(browser: &mut Browser) {
     let acceptor = actor_element_script("acceptor 1");
     open(browser, 23).await;

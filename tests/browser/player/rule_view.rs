@@ -149,7 +149,7 @@ pub async fn lanes_beside_the_rule_are_whole(browser: &mut Browser) {
     browser.set_viewport(1280, 720).await;
     open_at_beat(browser, browser.shipped_deck_dir(), 22, 6).await;
     browser.press_keys("c").await;
-    // The ring of the next click pulses for ever.
+    // The ring of the next click may still pulse.
     let is_cropped = "!!document.querySelector('.cropped') && \
         document.getAnimations().every((it) => it.animationName === 'pulse')";
     browser.wait_for(is_cropped).await;

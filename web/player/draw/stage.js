@@ -33,6 +33,13 @@ import { cutOffEndpoint } from "../simulation/world.js";
 const CALM_MS = 250;
 /** How long a recent event stays highlighted, in milliseconds of the run. */
 const FRESH_MS = 700;
+/** The classes of a picture that contains something; `templates/style/shapes.css` says why. */
+const CONTENT_CLASSES = {
+  annotated: ".trail, .callout, .set, .blame > *",
+  "has-trail": ".trail",
+  "frames-blame": ".layer .blamed",
+  "many-ready": ".ready ~ .ready ~ .ready",
+};
 
 /** The picture of a scene. */
 export class Stage {
@@ -229,6 +236,7 @@ export class Stage {
     if (this.#history) {
       const newSince = beat && recent.length ? since : undefined;
       this.#history.draw(run, moment, now, this.#colourOf, moves, knower, newSince);
+      this.#classify();
       return moment;
     }
     // No actor knows that a message was lost.
@@ -252,7 +260,14 @@ export class Stage {
     const queued = [...this.#queues ? known.flying : []];
     layout.wires.show(wires.concat(queued.map(({ from, to }) => layout.wires.between(from, to))));
     this.#svg.classList.toggle("busy", seen.length + queued.length > 0);
+    this.#classify();
     return moment;
+  }
+
+  #classify() {
+    for (const [name, selector] of Object.entries(CONTENT_CLASSES)) {
+      this.#svg.classList.toggle(name, !!find(selector, this.#svg));
+    }
   }
 
   /** The event that the sentence of the reader's own run is about, until that has ended. */
@@ -315,6 +330,8 @@ export class Stage {
    *   => Happening[]}
    */
   #listEnded(recent, { past }, now, moves, beat) {
+    // A message that happened to get lost last would seem to contradict the ending.
+    if (this.progress === "ended" && !this.milestone?.lost) return [];
     const lost = recent.filter((it) => it.lost && (now - it.at < FRESH_MS || !moves));
     const arrivals = recent.filter((it) => it.envelope && !it.lost);
     const { envelope } = arrivals.at(-1) ?? {};
