@@ -265,3 +265,10 @@ fn a_cover_shows_a_moment_of_its_run_without_scripts() {
     let first = handout.split("class=\"stage\"").nth(1);
     assert!(first.is_some_and(|it| it.contains("pill")));
 }
+
+#[test]
+fn two_lost_copies_look_the_same() {
+    let scene = committee("dead = [\"member\"]").replace("member = 3", "member = 2");
+    let frame = last_frame_of(&COMMITTEE.replace("member(3)", "member(2)"), &scene);
+    assert_eq!(frame.matches("class=\"capsule\"").count(), 2, "{frame}");
+}

@@ -7,7 +7,7 @@ use crate::draw::frame::labels::MIDDLE_PERCENT;
 use crate::draw::frame::occupied::ItemKind;
 use crate::draw::frame::placer::{Layer, Placer};
 use crate::draw::geometry::Rect;
-use crate::draw::geometry::polyline::{Polyline, point_at};
+use crate::draw::geometry::polyline::{self, Polyline, point_at};
 use crate::draw::parts::messages::{Pill, draw_token, draw_trail, token_size, with_style};
 use crate::scene::picture::flight::{Flight, FlightStatus, Weight};
 use std::collections::BTreeMap;
@@ -38,13 +38,17 @@ impl Placer<'_> {
 
         let with_reason = self.place_label_with_reason(wires);
         let is_reason_shown = with_reason.is_some();
+        let leading_refusal = with_reason
+            .as_ref()
+            .map(|label| label.index)
+            .filter(|index| flights[*index].is_refusal);
         if let Some(label) = with_reason {
             groups.retain(|copies| !copies.contains(&label.index));
             labels.insert(label.index, label);
         }
 
-        for copies in groups {
-            if let Some(label) = self.place_label(&copies, None, wires) {
+        for copies in &groups {
+            if let Some(label) = self.place_label(copies, None, wires) {
                 labels.insert(label.index, label);
             } else {
                 let copies: Vec<&Flight> = copies.iter().map(|index| &flights[*index]).collect();
@@ -52,8 +56,53 @@ impl Placer<'_> {
             }
         }
 
-        self.draw_messages(wires, labels);
+        for copies in &groups {
+            if let Some(label) = self.label_lost_twin(copies, &labels, wires) {
+                labels.insert(label.index, label);
+            }
+        }
+
+        self.draw_messages(wires, labels, leading_refusal);
         is_reason_shown
+    }
+
+    /// Gives the second of two lost copies a label like the first, if its wire has room for one.
+    /// A bare cross would look like another kind of loss.
+    fn label_lost_twin(
+        &mut self,
+        copies: &[usize],
+        labels: &BTreeMap<usize, WireMark>,
+        wires: &[Polyline],
+    ) -> Option<WireMark> {
+        let &[first, second] = copies else {
+            return None;
+        };
+        let twin = if labels.contains_key(&first) {
+            second
+        } else {
+            first
+        };
+        let flight = &self.moment.flights[twin];
+        if flight.status != FlightStatus::Lost {
+            return None;
+        }
+
+        let text = label_text(flight);
+        let place = self.find_label(self.pill(&text, None), &[twin], wires)?;
+        let is_on_wire = polyline::crosses(&wires[twin], place.area);
+        if !is_on_wire || self.occupied.count_lines(place.area) > 1 {
+            return None;
+        }
+        self.place_label(&[twin], None, wires)
+    }
+
+    fn pill<'t>(&self, text: &'t str, reason: Option<&'t str>) -> Pill<'t> {
+        Pill {
+            text,
+            n_lines: 1,
+            reason,
+            font: self.layout.font,
+        }
     }
 
     /// Lists the indices of the messages that share each label.
@@ -107,12 +156,7 @@ impl Placer<'_> {
         wires: &[Polyline],
     ) -> Option<WireMark> {
         let text = label_text(&self.moment.flights[copies[0]]);
-        let mut pill = Pill {
-            text: &text,
-            n_lines: 1,
-            reason,
-            font: self.layout.font,
-        };
+        let mut pill = self.pill(&text, reason);
         let place = self.find_label(pill, copies, wires)?;
         self.occupied.add(place.area, ItemKind::Plate, &text);
 
@@ -124,8 +168,14 @@ impl Placer<'_> {
         })
     }
 
-    /// Draws the arrows, and on top of them the labels and tokens.
-    fn draw_messages(&mut self, wires: &[Polyline], mut labels: BTreeMap<usize, WireMark>) {
+    /// Draws the arrows, and on top of them the labels and tokens. If one refusal has its reason
+    /// written on it, no other is red.
+    fn draw_messages(
+        &mut self,
+        wires: &[Polyline],
+        mut labels: BTreeMap<usize, WireMark>,
+        leading_refusal: Option<usize>,
+    ) {
         let flights = self.moment.flights;
         if flights.is_empty() {
             return;
@@ -143,7 +193,14 @@ impl Placer<'_> {
                 percent = mark.as_ref().map_or(MIDDLE_PERCENT, |mark| mark.percent);
             }
 
-            let style = |group| with_style(group, self.picture, self.looks, flight);
+            let is_outshone =
+                flight.is_refusal && leading_refusal.is_some_and(|lead| lead != index);
+            let quiet = is_outshone.then(|| Flight {
+                is_refusal: false,
+                ..flight.clone()
+            });
+            let styled = quiet.as_ref().unwrap_or(flight);
+            let style = |group| with_style(group, self.picture, self.looks, styled);
             let trail = draw_trail(&wires[index], percent, flight, &texts, self.font_size);
             let ends = [flight.from, flight.to].map(|actor| self.picture.cast.actor_name(actor));
             trails = trails.add(style(trail).set("data-between", ends.join(", ")));
