@@ -183,3 +183,17 @@ fn a_highlighted_role_keeps_its_colour() {
         "{cooks:?}"
     );
 }
+
+#[test]
+fn values_beside_their_names_end_at_the_same_edge() {
+    let scenes = parse_neighbours(
+        "[scene.a]\ncast = { guest = 1, cook = 2 }\n\
+         registers.cook = { pots = \"1\", dish = \"onion soup\" }\n",
+    );
+    let layout = arrange_picture(&scenes[0].picture, WIDE);
+    let [short, long] = [0, 1].map(|index| {
+        let slot = layout.cards[1].slots[index];
+        slot.value.x + slot.text_end.expect("it is beside its name")
+    });
+    assert!((short - long).abs() <= 1, "{short}, {long}");
+}

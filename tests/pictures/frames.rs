@@ -36,6 +36,30 @@ fn list_faults(Occupied { items, lines, .. }: &Occupied) -> Vec<String> {
     faults
 }
 
+/// Describes each text that the frame of a value touches, and each value with two frames.
+fn list_frame_faults(occupied: &Occupied) -> Vec<String> {
+    let mut faults = Vec::new();
+    for (index, frame) in occupied.value_frames.iter().enumerate() {
+        for Item { area, kind, text } in &occupied.items {
+            if *kind != ItemKind::Text || !frame.overlaps(*area, 0) {
+                continue;
+            }
+
+            // The area of a chip or a list includes its padding, so a frame follows its edge.
+            let is_on_chip = (frame.y, frame.height) == (area.y, area.height);
+            let is_on_edge = is_on_chip && area.grown(1).contains(*frame);
+            if !is_on_edge && !frame.contains(area.grown(1)) {
+                faults.push(format!("a frame touches “{text}”: {frame:?}, {area:?}"));
+            }
+            let mut earlier = occupied.value_frames[..index].iter();
+            if earlier.any(|other| other.contains(*area)) {
+                faults.push(format!("“{text}” has two frames"));
+            }
+        }
+    }
+    faults
+}
+
 /// Returns the faults of a deck, and the number of its frames and of those with notes.
 fn check_deck(content: &Content) -> (Vec<String>, [[usize; 2]; 4]) {
     let (mut faults, mut counts) = (Vec::new(), [[0; 2]; 4]);
@@ -73,6 +97,7 @@ fn check_deck(content: &Content) -> (Vec<String>, [[usize; 2]; 4]) {
                 let bounds = room_for_frames(&arrangement);
                 let frame = place_frame(moment, &content.looks, &arrangement, bounds);
                 let mut found = list_faults(&frame.occupied);
+                found.extend(list_frame_faults(&frame.occupied));
                 let is_written = |text: &str| {
                     let mut items = frame.occupied.items.iter();
                     items.any(|it| it.kind == ItemKind::Plate && it.text.ends_with(text))

@@ -87,7 +87,7 @@ export function oldValuesOf(layer, scene, figures) {
       const row = { ...card, y: value.y };
       const words = fill(word("was"), { value: old });
       outside.push(...findAll("text", layer).map((text) => measure(text, layer)));
-      [-1, 1].some((side) => writeBeside(layer, words, row, side, isFreeIn(bounds, outside)));
+      [1, -1].some((side) => writeBeside(layer, words, row, side, isFreeIn(bounds, outside)));
     }
   }
 }

@@ -347,7 +347,14 @@ impl<'a> AnimatedStory<'a> {
                 } else {
                     Entrance::Plain
                 };
-                let value = figure::draw_register_value(snapshot, actor, slot, index, card);
+                let value = figure::draw_register_value(
+                    snapshot,
+                    actor,
+                    slot,
+                    index,
+                    card,
+                    self.layout.font,
+                );
                 group = group.add(keyframes.show_with_entrance(value, &interval, entrance));
             }
         }

@@ -3,7 +3,9 @@
 use crate::draw::frame::occupied::{ItemKind, Occupied};
 use crate::draw::geometry::{Rect, Side, Size, polyline, text_rect};
 use crate::draw::layout::Layout;
-use crate::draw::layout::value_size::{CHIP_HEIGHT, value_width_percent};
+use crate::draw::layout::value_size::{
+    CHIP_HEIGHT, CHIP_PADDING, bare_text_offset, value_width_percent,
+};
 use crate::draw::parts::headings::{list_headings, title_rect};
 use crate::draw::parts::{bubble, shape_parts, state_tag, wiring};
 use crate::measure;
@@ -13,10 +15,17 @@ use crate::scene::{Picture, ValueForm};
 
 /// The distance from the centre of a shape to that of its crown, in percent of its radius.
 const CROWN_OFFSET_PERCENT: i32 = 120;
-/// The padding of a value without a colour, both sides together, in percent of the font size.
-const BARE_VALUE_PADDING_PERCENT: i32 = 15;
-/// The height of such a value, in percent of the font size.
-const BARE_VALUE_HEIGHT_PERCENT: i32 = 95;
+/// The padding of a value without a colour, both sides together, and its height, in percent of the
+/// font size.
+const BARE_VALUE_BOX: Size = Size {
+    width: 15,
+    height: 95,
+};
+/// The same for the frame around such a value.
+const FRAMED_VALUE_BOX: Size = Size {
+    width: CHIP_PADDING + 10,
+    height: CHIP_HEIGHT,
+};
 
 /// Records the actors as they are in this picture, with their headings and their wires.
 pub(super) fn record_actors(picture: &Picture, layout: &Layout, bounds: Rect) -> Occupied {
@@ -25,6 +34,7 @@ pub(super) fn record_actors(picture: &Picture, layout: &Layout, bounds: Rect) ->
         bounds,
         items: Vec::new(),
         lines: Vec::new(),
+        value_frames: Vec::new(),
         backgrounds: Vec::new(),
         diagram_marks: Vec::new(),
         panels: panels.copied().chain(layout.cluster).collect(),
@@ -69,6 +79,26 @@ pub(super) fn value_rect(
     actor: Actor,
     index: usize,
 ) -> Option<Rect> {
+    measure_value(picture, layout, actor, index, BARE_VALUE_BOX)
+}
+
+/// Like [`value_rect`], but with the padding that a frame needs. A colour has that already.
+pub(super) fn padded_value_rect(
+    picture: &Picture,
+    layout: &Layout,
+    actor: Actor,
+    index: usize,
+) -> Option<Rect> {
+    measure_value(picture, layout, actor, index, FRAMED_VALUE_BOX)
+}
+
+fn measure_value(
+    picture: &Picture,
+    layout: &Layout,
+    actor: Actor,
+    index: usize,
+    bare_box: Size,
+) -> Option<Rect> {
     let card = layout.card(actor);
     if !card.is_shape {
         return None;
@@ -77,6 +107,7 @@ pub(super) fn value_rect(
     let position = visible.position(|(other, _)| other == index)?;
     let slot = card.slots.get(position)?;
     let register = &picture.registers[&actor][index];
+    let mut centre = layout.actor_rects[&actor].centre().plus(slot.value);
 
     // A value without a colour may be much narrower than its slot.
     let mut size_percent = Size::new(value_width_percent(register), CHIP_HEIGHT);
@@ -84,11 +115,12 @@ pub(super) fn value_rect(
     let palette = &picture.palette;
     if is_text && palette.fill_of_register(picture, actor, index).is_none() {
         let text = replace_none_with_dash(&register.value);
-        let width = measure::bold_text_width(&text, 100) + BARE_VALUE_PADDING_PERCENT;
-        size_percent = Size::new(size_percent.width.min(width), BARE_VALUE_HEIGHT_PERCENT);
+        let width =
+            measure::bold_text_width(&text, 100).min(size_percent.width - BARE_VALUE_BOX.width);
+        size_percent = Size::new(width + bare_box.width, bare_box.height);
+        centre.x += bare_text_offset(&text, *slot, layout.font);
     }
 
-    let centre = layout.actor_rects[&actor].centre().plus(slot.value);
     let size = size_percent.scaled(layout.font.value_size);
     Some(Rect::from_centre(centre, size))
 }

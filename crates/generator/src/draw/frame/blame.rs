@@ -1,7 +1,7 @@
 //! Turns the cause of a violation into marks around its values, and a bracket that joins its
 //! actors.
 
-use crate::draw::frame::actors::value_rect;
+use crate::draw::frame::actors::padded_value_rect;
 use crate::draw::frame::occupied::ItemKind;
 use crate::draw::frame::placer::{Layer, Placer};
 use crate::draw::geometry::polyline::Polyline;
@@ -52,6 +52,7 @@ impl Placer<'_> {
                 path += &circle_path(ring_rect(self.layout.card(actor)).shifted(centre));
             }
             for value in values {
+                self.occupied.value_frames.push(value);
                 self.add(Layer::Blame, self.draw_value_mark(value));
             }
         }
@@ -78,7 +79,7 @@ impl Placer<'_> {
         let mut areas = Vec::new();
         for &(owner, index) in &blame.values {
             if owner == actor {
-                areas.extend(value_rect(self.picture, self.layout, actor, index));
+                areas.extend(padded_value_rect(self.picture, self.layout, actor, index));
             }
         }
         areas
@@ -87,10 +88,9 @@ impl Placer<'_> {
     fn draw_value_mark(&self, value: Rect) -> Group {
         let chip_height = self.layout.font.percent_of_value_size(CHIP_HEIGHT);
         let corner_radius = chip_height / 4;
-        let area = Rect::from_centre(value.centre(), value.size().max(Size::square(chip_height)));
         Group::new()
             .set("class", "value blamed")
-            .add(draw_rounded_rect("chip", area, corner_radius))
+            .add(draw_rounded_rect("chip", value, corner_radius))
     }
 
     /// Reserves a bracket beside several actors of a lane, if its sign has room.

@@ -40,7 +40,9 @@ impl Placer<'_> {
         let tone = NoteTone::from_text(text);
         let mut group = Group::new().set("class", tone.class());
         for frame in &targets.frames {
-            group = group.add(self.draw_value_frame("frame", *frame));
+            if let Some(drawn) = self.draw_value_frame("frame", *frame) {
+                group = group.add(drawn);
+            }
         }
 
         let place = self.find_callout_place(callout, &targets);

@@ -68,6 +68,8 @@ pub struct Occupied {
     pub items: Vec<Item>,
     /// The lines.
     pub lines: Vec<Line>,
+    /// The frames that are drawn around values.
+    pub value_frames: Vec<Rect>,
     /// What is better left uncovered: empty cells, and outlines.
     pub(super) backgrounds: Vec<Rect>,
     /// The dots and surfaces of the diagram. On a time line, these are its events.

@@ -19,7 +19,9 @@ impl Placer<'_> {
         for name in &reason.registers {
             if let Some(value) = self.find_value(actor, name, None) {
                 let frame = self.frame_around(actor, value);
-                self.add(Layer::Reason, self.draw_value_frame("decisive", frame));
+                if let Some(drawn) = self.draw_value_frame("decisive", frame) {
+                    self.add(Layer::Reason, drawn);
+                }
             }
         }
         if is_reason_shown {

@@ -4,17 +4,19 @@
 use crate::draw::frame::actors::value_rect;
 use crate::draw::frame::occupied::ItemKind;
 use crate::draw::frame::placer::{Layer, Placer};
-use crate::draw::geometry::{Rect, Side, Size, point, text_rect};
+use crate::draw::geometry::{Rect, Side, Size, point, polyline, text_rect};
 use crate::draw::parts::note::{self, Plate};
 use crate::measure;
 use crate::moment::key_frames::ReplacedValue;
 use crate::scene::cast::Actor;
-use svg::node::element::{Group, Text};
+use svg::node::element::{Group, Path, Text};
 
 /// The gap between an old value and the edge of its card.
 const CARD_GAP: i32 = 3;
 /// The gap between an old value and other things on its card.
 const ITEM_GAP: i32 = 1;
+/// The width of the line from an old value to the new one.
+const TIE_WIDTH: i32 = 2;
 
 impl Placer<'_> {
     pub(super) fn place_replaced_values(&mut self) {
@@ -23,12 +25,22 @@ impl Placer<'_> {
             else {
                 continue;
             };
+            let value = self.widen_to_frame(value);
             let drawn = self
                 .write_before_value(replaced, value)
                 .or_else(|| self.write_beside_card(replaced, value));
             if let Some(group) = drawn {
                 self.add(Layer::Replaced, group.set("class", "old"));
             }
+        }
+    }
+
+    /// Extends the area of a value to the sides of its frame, if it has one.
+    fn widen_to_frame(&self, value: Rect) -> Rect {
+        let mut frames = self.occupied.value_frames.iter();
+        match frames.find(|frame| frame.contains(value)) {
+            Some(&Rect { x, width, .. }) => Rect { x, width, ..value },
+            None => value,
         }
     }
 
@@ -80,7 +92,24 @@ impl Placer<'_> {
         let text = words.format_text("was", &[("value", &replaced.text)]);
         let plate = self.find_plate_for_old_value(&text, replaced.actor, value)?;
         self.occupied.add(plate.area, ItemKind::Plate, &text);
-        Some(plate.draw(Group::new()))
+        let tie = self.draw_tie(replaced.actor, value, plate.area);
+        Some(plate.draw(Group::new()).add(tie))
+    }
+
+    /// Draws the short line from an old value to the new one. From the left, where the shape and
+    /// the name are in the way, it ends at the card.
+    fn draw_tie(&self, actor: Actor, value: Rect, plate: Rect) -> Path {
+        let card = self.layout.actor_rect_without_bubble(actor);
+        let target = if plate.right() <= card.left() {
+            card
+        } else {
+            value.grown(ITEM_GAP)
+        };
+        let start = plate.nearest_to(value.centre());
+        Path::new()
+            .set("d", polyline::path_data(&[start, target.nearest_to(start)]))
+            .set("stroke", "gray")
+            .set("stroke-width", TIE_WIDTH)
     }
 
     /// Finds a place that is level with the new value, or below a card that has no other.

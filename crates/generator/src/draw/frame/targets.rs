@@ -1,7 +1,7 @@
 //! Turns the actors and the register that a callout names into the areas that it points at.
 
 use crate::draw::diagram;
-use crate::draw::frame::actors::value_rect;
+use crate::draw::frame::actors::padded_value_rect;
 use crate::draw::frame::occupied::ItemKind;
 use crate::draw::frame::placer::Placer;
 use crate::draw::geometry::Rect;
@@ -57,12 +57,11 @@ impl Placer<'_> {
     ) -> Option<Rect> {
         let mut registers = self.picture.registers.get(&actor)?.iter().enumerate();
         let (index, register) = registers.find(|(_, shown)| shown.register == name)?;
-        let Some(area) = value_rect(self.picture, self.layout, actor, index) else {
+        let Some(area) = padded_value_rect(self.picture, self.layout, actor, index) else {
             return diagram::find_in_grid(self.picture, self.layout, actor, index, entry);
         };
         let ValueForm::Cells { items, .. } = &register.form else {
-            let width = area.width.max(area.height);
-            return Some(Rect { width, ..area });
+            return Some(area);
         };
 
         // A list shows only its last entries. Entries and cells count from 1.
@@ -77,17 +76,29 @@ impl Placer<'_> {
     }
 
     pub(super) fn frame_around(&self, actor: Actor, value: Rect) -> Rect {
-        let mut frame = value.grown(FRAME_GAP);
-        // On a card, the next line is too close for a gap.
-        if self.layout.card(actor).has_border {
-            frame.height = value.height;
+        // On a card, the name and the next line are too close for a gap.
+        let card = self.layout.card(actor);
+        let is_at_name = card.slots.iter().any(|slot| slot.name.is_some())
+            && self.layout.actor_rects[&actor].overlaps(value, 0);
+        if card.has_border || is_at_name {
+            value
+        } else {
+            value.grown(FRAME_GAP)
         }
-        frame
     }
 
-    pub(super) fn draw_value_frame(&self, class: &str, frame: Rect) -> Rectangle {
+    /// Draws a frame, unless the value has one already.
+    pub(super) fn draw_value_frame(&mut self, class: &str, frame: Rect) -> Option<Rectangle> {
+        let frames = &mut self.occupied.value_frames;
+        if frames
+            .iter()
+            .any(|other| other.grown(FRAME_GAP).contains(frame))
+        {
+            return None;
+        }
+        frames.push(frame);
         let corner_radius = self.font_size / 3;
-        draw_rounded_rect(class, frame, corner_radius)
+        Some(draw_rounded_rect(class, frame, corner_radius))
     }
 
     fn find_targets(&mut self, callout: &Callout) -> Targets {
@@ -96,10 +107,9 @@ impl Placer<'_> {
         let mut frames = Vec::new();
         for &actor in &callout.actors {
             let value = register.and_then(|name| self.find_value(actor, name, callout.entry));
-            if let Some(value) = value {
-                frames.push(self.frame_around(actor, value));
-            }
-            areas.push(self.area_to_point_at(actor, value).grown(FRAME_GAP));
+            let frame = value.map(|value| self.frame_around(actor, value));
+            frames.extend(frame);
+            areas.push(self.area_to_point_at(actor, frame));
         }
 
         // If all targets are framed values, one frame may join them. Otherwise a bracket does.
@@ -124,15 +134,17 @@ impl Placer<'_> {
         }
     }
 
-    fn area_to_point_at(&self, actor: Actor, value: Option<Rect>) -> Rect {
+    fn area_to_point_at(&self, actor: Actor, frame: Option<Rect>) -> Rect {
         // No pointer crosses a card.
         if self.layout.card(actor).has_border {
-            return self.layout.whole_rect(actor);
+            return self.layout.whole_rect(actor).grown(FRAME_GAP);
         }
         let shape = self.layout.shape_rect(actor);
-        value
-            .or_else(|| self.find_last_event(shape))
-            .unwrap_or(shape)
+        frame.unwrap_or_else(|| {
+            self.find_last_event(shape)
+                .unwrap_or(shape)
+                .grown(FRAME_GAP)
+        })
     }
 
     /// On the timeline that starts at a shape, a callout is about what has happened last.

@@ -130,6 +130,8 @@ pub struct RegisterSlot {
     pub name: Option<Point>,
     /// Where its value ends on a card, or the middle of its value beside a shape.
     pub value: Point,
+    /// How far to the right of that a value without a colour ends, unless it is centred.
+    pub text_end: Option<i32>,
 }
 
 impl ActorCard {
@@ -200,6 +202,7 @@ pub fn add_bubble_above(card: ActorCard, bubble_width: i32, font: FontMetrics) -
     let slots = card.slots.iter().map(|slot| RegisterSlot {
         name: slot.name.map(lower),
         value: lower(slot.value),
+        ..*slot
     });
     ActorCard {
         width: card.width.max(font.percent_of_value_size(bubble_width)),

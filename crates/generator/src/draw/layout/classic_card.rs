@@ -144,6 +144,7 @@ fn lay_out_beside_badge(contents: &CardContents, font: FontMetrics) -> ActorCard
         RegisterSlot {
             name: Some(point(text_right - text_width, y)),
             value: point(text_right, y),
+            text_end: None,
         }
     });
 
@@ -176,6 +177,7 @@ fn lay_out_below_badge(
         RegisterSlot {
             name: Some(point(padding - width / 2, row_top + row.name_offset)),
             value: point(width / 2 - padding, row_top + row.value_offset),
+            text_end: None,
         }
     });
 

@@ -7,6 +7,7 @@ use crate::draw::layout::card::{self, ActorCard, RegisterSlot};
 use crate::draw::layout::classic_card::{self, CardForm};
 use crate::draw::layout::contents::{RoleContents, ValueWidths};
 use crate::draw::layout::scale::{MEDIUM, Scale};
+use crate::draw::layout::value_size::CHIP_PADDING;
 use crate::draw::parts::state_tag;
 
 /// The space around the centre of a shape, in percent of its radius. It includes its ring.
@@ -24,6 +25,8 @@ const NAME_HEIGHT: i32 = 118;
 const NAME_GAP: i32 = 75;
 /// The space at each side of a shape that stands beside its values, in the same unit.
 const SHAPE_PADDING: i32 = 90;
+/// The space at each side of the tag below such a shape, in the same unit.
+const TAG_PADDING: i32 = 80;
 
 /// How the parts of an actor are arranged.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -157,23 +160,15 @@ impl Builder<'_> {
         widths.old_value * self.scale.font.tag_font_size() / 100
     }
 
-    /// Puts names at the left, and values in a column at the right.
+    /// Aligns names to the left, and values to the right.
     fn names_beside_values(self) -> ValueBlock {
         let scale = self.scale;
         let values = &self.contents.values;
-        let texts = values.iter().filter(|widths| !widths.is_list);
-        let column_width = texts.map(|widths| widths.value).max().unwrap_or(0);
-        // The distance from the middle of a value to the right edge.
-        let inset = |widths: &ValueWidths| scale.em(widths.value.max(column_width)) / 2;
 
         let mut width = 0;
         for widths in values {
             let name = self.name_size(widths).width + scale.padding_x * NAME_GAP / 100;
-            // Below a wider value, a number has most of the room for its old one anyway.
-            let spare = scale.em(column_width - widths.value).max(0) / 3;
-            let old_value = (self.old_value_width(widths) - spare).max(0);
-            let value = scale.em(widths.value) / 2 + inset(widths);
-            width = width.max(name + old_value + value);
+            width = width.max(name + self.old_value_width(widths) + scale.em(widths.value));
         }
 
         let mut slots = Vec::new();
@@ -182,7 +177,8 @@ impl Builder<'_> {
             let y = height + scale.font.row_height / 2;
             slots.push(RegisterSlot {
                 name: Some(point(0, y)),
-                value: point(width - inset(widths), y),
+                value: point(width - scale.em(widths.value) / 2, y),
+                text_end: Some(scale.em(widths.value - CHIP_PADDING) / 2),
             });
             height += scale.font.row_height;
         }
@@ -210,6 +206,7 @@ impl Builder<'_> {
             slots.push(RegisterSlot {
                 name: Some(point((width - name.width) / 2, height + name.height / 2)),
                 value: point(width / 2, height + name.height + scale.font.row_height / 2),
+                text_end: None,
             });
             height += name.height + scale.font.row_height;
         }
@@ -249,8 +246,9 @@ impl Builder<'_> {
 
         // The shape leaves the middle only as far as its tag needs that.
         let middle = (with_tag.bottom() - height / 2).max(0);
-        let half_width =
-            (self.extent() + padding_x * SHAPE_PADDING / 100).max(with_tag.right() + 1);
+        let beside_tag = self.tag().right() + (padding_x * TAG_PADDING / 100).max(BORDER_GAP + 1);
+        let beside_shape = self.extent() + (padding_x * SHAPE_PADDING / 100).max(BORDER_GAP + 1);
+        let half_width = beside_shape.max(beside_tag);
         let right = half_width + texts.size.width + padding_x;
         Parts {
             border: Rect::from_corners(
@@ -316,6 +314,7 @@ impl Builder<'_> {
             slots.push(RegisterSlot {
                 name: None,
                 value: point(x, 0),
+                text_end: None,
             });
             headings.push(Rect::from_centre(point(x, heading_y), name));
             right = x + value_width / 2;
@@ -358,6 +357,7 @@ impl Builder<'_> {
         texts.size.width = scale.em(values.iter().map(|widths| widths.value).max().unwrap_or(0));
         for slot in &mut texts.slots {
             slot.name = None;
+            slot.text_end = None;
             slot.value.x = texts.size.width / 2;
         }
 
@@ -406,6 +406,7 @@ fn shift_slots(slots: Vec<RegisterSlot>, by: Point) -> Vec<RegisterSlot> {
     let shifted = slots.into_iter().map(|slot| RegisterSlot {
         name: slot.name.map(|name| name.plus(by)),
         value: slot.value.plus(by),
+        ..slot
     });
     shifted.collect()
 }

@@ -1,10 +1,11 @@
 //! Measures the values that stand beside shapes.
 
-use crate::draw::layout::card;
+use crate::draw::layout::card::{self, FontMetrics, RegisterSlot};
+use crate::measure;
 use crate::scene::{DisplayRegister, ValueForm};
 
 /// The padding around the text of a value, both sides together, in percent of the font size.
-const CHIP_PADDING: i32 = 50;
+pub const CHIP_PADDING: i32 = 50;
 /// The least width of a value, in the same unit, so that one letter shows enough colour.
 const CHIP_WIDTH_MIN: i32 = 150;
 /// The height of the colour behind a value, in the same unit.
@@ -19,6 +20,13 @@ pub fn value_width_percent(register: &DisplayRegister) -> i32 {
         ValueForm::Text(_) => (width + CHIP_PADDING).max(CHIP_WIDTH_MIN),
         _ => width,
     }
+}
+
+/// Returns how far to the right of the middle of its slot a value without a colour is centred.
+pub fn bare_text_offset(text: &str, slot: RegisterSlot, font: FontMetrics) -> i32 {
+    slot.text_end.map_or(0, |end| {
+        end - measure::bold_text_width(text, font.value_size) / 2
+    })
 }
 
 /// Returns whether a register holds numbers of a few digits.

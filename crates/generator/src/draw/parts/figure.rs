@@ -1,8 +1,8 @@
 //! Turns an actor into its figure: a badge with its initial, its registers, and a speech bubble.
 
-use crate::draw::geometry::Rect;
+use crate::draw::geometry::{Rect, point};
 use crate::draw::layout::card::{self, ActorCard, FontMetrics};
-use crate::draw::layout::value_size::is_short_number;
+use crate::draw::layout::value_size::{bare_text_offset, is_short_number};
 use crate::draw::parts::badge::draw_badge;
 use crate::draw::parts::bubble::draw_speech_bubble;
 use crate::draw::parts::collections::{colour_entries, draw_list_cells, draw_membership_dots};
@@ -39,7 +39,7 @@ pub fn draw_actor(
 ) -> Group {
     let mut group = draw_actor_without_registers(picture, actor, look, card, font);
     for (slot, (index, register)) in picture.visible_registers(actor).enumerate() {
-        let mut value = draw_register_value(picture, actor, slot, index, card);
+        let mut value = draw_register_value(picture, actor, slot, index, card, font);
         if picture.still.changed.contains(&(actor, index)) {
             value = Group::new().set("class", "changed").add(value);
         }
@@ -122,6 +122,7 @@ pub fn draw_register_value(
     slot: usize,
     index: usize,
     card: &ActorCard,
+    font: FontMetrics,
 ) -> Group {
     let register = &picture.registers[&actor][index];
     // Cells and dots are drawn leftwards from their right edge. Beside a shape, they are centred.
@@ -142,12 +143,17 @@ pub fn draw_register_value(
                 classes.push("nothing");
             }
 
+            let offset = bare_text_offset(&text, card.slots[slot], font);
+            let mut text = Text::new(text).set("dy", ".35em");
             let mut group = Group::new();
             if card.is_shape {
                 let fill = picture.palette.fill_of_register(picture, actor, index);
                 group = shape_parts::with_fill(group, fill).add(shape_parts::draw_chip(register));
+                if fill.is_none() && offset != 0 {
+                    text = text.set("transform", point(offset, 0).to_svg_translate());
+                }
             }
-            group.add(Text::new(text).set("dy", ".35em"))
+            group.add(text)
         }
         ValueForm::Cells { items, widest, .. } => {
             classes.push("cells");

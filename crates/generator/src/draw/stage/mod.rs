@@ -82,7 +82,7 @@ pub fn draw_slide_picture(scene: &Scene, looks: &RoleLooks, caption_height: i32)
     let [wide, beside, tall] = &staged;
     SlidePicture {
         svg,
-        wide: style_to_resize(wide),
+        wide: style_to_resize(picture, wide),
         beside: style_to_rearrange(picture, beside),
         tall: style_to_rearrange(picture, tall),
         data,
@@ -172,9 +172,10 @@ fn empty_stage() -> SVG {
 }
 
 /// Returns the style of the layout whose positions are already in the picture's attributes.
-fn style_to_resize(staged: &Staged) -> ArrangementStyle {
+fn style_to_resize(picture: &Picture, staged: &Staged) -> ArrangementStyle {
     ArrangementStyle {
-        style: stage_css::picture_size_css(&staged.layout, staged.footer),
+        style: stage_css::picture_size_css(&staged.layout, staged.footer)
+            + &stage_css::value_alignment_css(picture, &staged.layout),
         width_min: stage_css::min_legible_size(&staged.layout, staged.footer).width,
     }
 }

@@ -52,6 +52,24 @@ pub(crate) fn picture_size_css(layout: &Layout, footer: i32) -> String {
     )
 }
 
+/// Returns the CSS rules that align values without a colour to the right, whatever the player
+/// writes there. Where `--end` has no value, the transform is invalid and they stay centred.
+pub(crate) fn value_alignment_css(picture: &Picture, layout: &Layout) -> String {
+    let mut style = String::from(
+        "[data-role] .chip+text{transform-box:fill-box;\
+         transform:translate(calc(var(--end) - 50%))}\
+         [data-role] [data-fill]>.chip+text{transform:none}",
+    );
+    for (card, (role, _)) in layout.cards.iter().zip(&picture.cast.roles) {
+        for (index, slot) in card.slots.iter().enumerate() {
+            if let Some(end) = slot.text_end {
+                style += &format!("[data-role={role}] .v{index}{{--end:{end}px}}");
+            }
+        }
+    }
+    style
+}
+
 /// Returns the CSS rules that move everything to its position in this layout.
 pub(crate) fn css_to_apply_layout(picture: &Picture, layout: &Layout, footer: i32) -> String {
     let font = layout.font;
@@ -120,7 +138,13 @@ fn card_css_rules(card: &ActorCard, font: FontMetrics) -> Vec<String> {
 
     for (index, slot) in card.slots.iter().enumerate() {
         rules.push(format!(".n{index}{{{}}}", css_to_place_or_hide(slot.name)));
-        rules.push(format!(".v{index}{{{}}}", css_to_place(slot.value)));
+        let end = slot
+            .text_end
+            .map_or("initial".to_string(), |end| format!("{end}px"));
+        rules.push(format!(
+            ".v{index}{{{};--end:{end}}}",
+            css_to_place(slot.value)
+        ));
     }
     rules
 }
