@@ -1,7 +1,9 @@
 //! Draws what explains a grid: its title, its legend, the labels of its columns, and the indices.
 
 use crate::draw::diagram::elements::text_at;
-use crate::draw::diagram::grid::contents::{HEADER_GAP, INDEX_ROOM, registers_of_first_actor};
+use crate::draw::diagram::grid::contents::{
+    HEADER_GAP, INDEX_ROOM, ROUNDING_SLACK, registers_of_first_actor,
+};
 use crate::draw::diagram::grid::legend::{GridSymbol, LINE_HEIGHT, SYMBOL_ROOM};
 use crate::draw::diagram::grid::painter::{GridCellKind, GridPainter};
 use crate::draw::diagram::obstacle::Obstacle;
@@ -79,7 +81,12 @@ impl GridPainter<'_> {
         // It starts below the first cell, unless it would stick out on the right.
         let bounds = self.positions.bounds;
         let left = self.positions.cells_left.min(bounds.right() - legend.width);
-        let origin = point(left, bounds.bottom() - self.em(LEGEND_INSET));
+
+        // Rounding may push the grid a little beyond the picture, where a phone would cut it off.
+        let bottom = bounds
+            .bottom()
+            .min(self.canvas.layout.size.height / 2 - ROUNDING_SLACK);
+        let origin = point(left, bottom - self.em(LEGEND_INSET));
 
         let mut group = Group::new()
             .set("class", "legend")
