@@ -16,7 +16,7 @@
  * @property {Row[]} blamedRows the rows whose disagreement breaks a claim
  * @property {number} conflictIndex the index at which they disagree, or 0
  */
-import { drawLostEntries } from "./grid/lost_entries.js";
+import { clearLostEntries, drawLostEntries } from "./grid/lost_entries.js";
 import {
   describeRow, findConflict, findFirstIndex, readColumn, readEntries, readRows,
 } from "./grid/rows.js";
@@ -85,6 +85,7 @@ function drawRow(grid, rowGroup, row, view) {
   rowGroup.classList.toggle("unknown", !isKnown);
   updateAttribute(rowGroup, "aria-label", describeRow(grid, row));
 
+  clearLostEntries(rowGroup);
   const changedBoxes = [];
   for (const [column, box] of selectAll(rowGroup, ".column").entries()) {
     const { text, fill } = readColumn(grid, row, column);

@@ -61,7 +61,7 @@ export function fitLabels(boxes) {
 }
 
 /** @param {Element} box */
-function isOverflowing(box) {
+export function isOverflowing(box) {
   const label = labelOf(box);
   return `${label.textContent}`.length > 1 && label.getComputedTextLength() > availableWidth(box);
 }
