@@ -3,6 +3,7 @@
 
 use crate::draw::geometry::{Point, Rect, Size, point};
 use crate::draw::layout::card::{ActorCard, FontMetrics};
+use crate::draw::layout::scale::SMALL;
 use crate::draw::parts::shape_parts::mark_of_actor;
 use crate::measure;
 use crate::scene::Picture;
@@ -15,7 +16,10 @@ use svg::node::element::{Group, Text};
 /// The height of a tag, in percent of its font size.
 const HEIGHT_PERCENT: i32 = 104;
 /// The distance from the centre of a shape to the top of its tag, in percent of its radius.
-const OFFSET_PERCENT: i32 = 106;
+/// It clears the ring.
+const OFFSET_PERCENT: i32 = 118;
+/// The same in small pictures, which have no height to spare.
+const TIGHT_OFFSET_PERCENT: i32 = 106;
 /// The gap between the label of a tally and its boxes, in percent of its font size.
 const TALLY_GAP_PERCENT: i32 = 15;
 
@@ -62,7 +66,7 @@ pub fn draw_tags(
         .set("class", "tags")
         .set("font-size", font.tag_font_size())
         .set("transform", tag_position(card).to_svg_translate());
-    for tag in tags {
+    for tag in &tags {
         let mut text = Text::new(tag.text)
             .set("dy", ".35em")
             .set("class", "tag")
@@ -71,6 +75,17 @@ pub fn draw_tags(
             text = text.set("display", "none");
         }
         group = group.add(text);
+    }
+
+    // Below a shape that stands free, an isolated leader has room for both words.
+    let stands_free = !card.has_border && card.slots.is_empty() && card.tag_offset.y > 0;
+    let find = |state| tags.iter().find(|tag| tag.state == state);
+    if stands_free
+        && picture.traffic.is_endless
+        && find(TaggedState::Isolated).is_some()
+        && let Some(leader) = find(TaggedState::Marked(Mark::Crown))
+    {
+        group = group.add(draw_second_line(leader));
     }
     Some(group)
 }
@@ -111,13 +126,31 @@ pub fn tag_size(width_percent: i32, font: FontMetrics) -> Size {
 /// Returns the area of a tag, relative to the centre of its shape.
 pub fn tag_rect(width_percent: i32, radius: i32, font: FontMetrics) -> Rect {
     let size = tag_size(width_percent, font);
-    let top = radius * OFFSET_PERCENT / 100;
+    let offset = if font.value_size > SMALL.font.value_size {
+        OFFSET_PERCENT
+    } else {
+        TIGHT_OFFSET_PERCENT
+    };
+    let top = radius * offset / 100;
     Rect::from_centre(point(0, top + size.height / 2), size)
 }
 
 /// Returns the centre of the tags of a card.
 pub fn tag_position(card: &ActorCard) -> Point {
     card.badge.plus(card.tag_offset)
+}
+
+/// Draws a leader's word below "isolated". The style sheet shows the group while the actor is
+/// isolated, and the text while it leads. No room is reserved, so stories with an end do without.
+fn draw_second_line(leader: &StateTag<'_>) -> Group {
+    let text = Text::new(leader.text)
+        .set("dy", "1.35em")
+        .set("class", "tag crown")
+        .set("data-for", leader.state.name());
+    Group::new()
+        .set("data-for", TaggedState::Isolated.name())
+        .set("display", "none")
+        .add(text)
 }
 
 /// Returns the width of a tally, in percent of its font size. Each box is one font size wide.
