@@ -1,7 +1,8 @@
-//! Tests the diagram `grid` in free play, with the simulator of the lesson about Raft.
+//! Tests the diagram `grid` in the lessons about logs, mostly with the simulator of Raft.
 
+use crate::pictures::shapes::{go_to_beat, map_elements, open_at_beat};
 use serde_json::{Value, json};
-use support::browser::decks::{file_url, lesson_output_dir};
+use support::browser::decks::{file_url, lesson_output_dir, number_on_page};
 use support::browser::engine::Browser;
 
 /// The cells of each row in the arrangement that is displayed: their kinds, colours and texts.
@@ -72,4 +73,37 @@ pub async fn grid_follows_the_run(browser: &mut Browser) {
             "{click}: at {run_ms} ms"
         );
     }
+}
+
+/// An overwritten entry stands in its cell, and only during its step.
+pub async fn overwritten_entry_stands_before_its_successor(browser: &mut Browser) {
+    let deck = lesson_output_dir("raft", browser.needs_error_listener());
+    browser.set_viewport(1366, 650).await;
+    open_at_beat(browser, &deck, number_on_page(&deck, 9), 6).await;
+    let (old, label) = ("main > .stage .overwritten", "it.parentNode.textContent");
+    assert_eq!(map_elements(browser, old, label).await, json!(["z→x"]));
+
+    go_to_beat(browser, 1).await;
+    assert_eq!(map_elements(browser, old, label).await, json!([]));
+}
+
+/// The legend of a crowded picture ends above the sentence.
+pub async fn legend_is_whole_on_a_phone(browser: &mut Browser) {
+    let deck = lesson_output_dir("replicated-log", browser.needs_error_listener());
+    browser.set_viewport(390, 664).await;
+    open_at_beat(browser, &deck, number_on_page(&deck, 3), 1).await;
+    let is_whole = "[...document.querySelectorAll('main > .stage .legend text')]
+        .filter((text) => text.getBoundingClientRect().width)
+        .map((text) => text.getBoundingClientRect().bottom
+            <= text.ownerSVGElement.getBoundingClientRect().bottom + 1)";
+    assert_eq!(browser.eval(is_whole).await, json!([true, true]));
+}
+
+/// An isolated follower has one word, and an isolated leader has two.
+pub async fn isolated_leader_keeps_its_word(browser: &mut Browser) {
+    open_simulator(browser, "6500i0.6500i1", 6600).await;
+    let words = "[...it.querySelectorAll('.tag')]
+        .filter((tag) => tag.getBoundingClientRect().width).map((tag) => tag.textContent)";
+    let words = map_elements(browser, "main > .stage .figure.isolated", words).await;
+    assert_eq!(words, json!([["isolated", "leader"], ["isolated"]]));
 }

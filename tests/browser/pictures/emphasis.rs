@@ -351,7 +351,8 @@ pub async fn entries_and_questions_are_spelled_out(browser: &mut Browser) {
     browser.resize_window(1400, 900).await;
     open_at_beat(browser, &deck, number_on_page(&deck, 7), 3).await;
     let lines = "[...it.querySelectorAll('text')].map((line) => line.textContent).join(', ')";
-    let entries = map_elements(browser, "main > .stage .wide .entry.provisional", lines).await;
+    let provisional = "main > .stage .wide .grid-row .provisional";
+    let entries = map_elements(browser, provisional, lines).await;
     assert_eq!(entries, json!(["y, term 2"]));
 
     let exercise = number_on_page(&deck, 11);
