@@ -20,9 +20,7 @@ import { clearLostEntries, drawLostEntries } from "./grid/lost_entries.js";
 import {
   describeRow, findConflict, findFirstIndex, readColumn, readEntries, readRows,
 } from "./grid/rows.js";
-import {
-  fitLabels, readNumber, rectOf, selectAll, setVisible, updateAttribute, writeBox,
-} from "./grid/svg.js";
+import { fitLabels, selectAll, setVisible, updateAttribute, writeBox } from "./grid/svg.js";
 
 /** @type {Cell} */
 const VACANT = { kind: "vacant", text: "" };
