@@ -114,7 +114,13 @@ impl Placer<'_> {
         if card != self.layout.whole_rect(actor) {
             return None;
         }
-        let anchors = self.list_anchors(card, value, self.layout.note_side(actor.role)?);
+        let note_side = self.layout.note_side(actor.role)?;
+        let mut anchors = self.list_anchors(card, value, note_side);
+        // On that side, a pointer would cross the bracket of a violation.
+        let has_bracket = self.brackets.iter().any(|members| members.contains(&actor));
+        if has_bracket && self.moment.overlay.blame.is_some() {
+            anchors.sort_by_key(|anchor| anchor.side == note_side);
+        }
 
         // Without room for a pointer, the plate touches its card.
         let depth = bracket::depth(self.count_brackets(actor.role).max(1), self.layout.font);
