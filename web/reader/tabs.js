@@ -26,13 +26,16 @@ export const showsRule = () =>
 /** The names of the tabs of this slide. @type {() => string[]} */
 const names = () => findAll("[role=tab]").map((tab) => tab.dataset.do);
 
+/** The tab on which the panel opens. The table of values is often empty at first. */
+const defaultTab = () => names().find((name) => name !== "values") ?? names()[0];
+
 /**
- * The name of the visible tab: the one that the reader chose, or the first if this slide does not
+ * The name of the visible tab: the one that the reader chose, or the default if this slide does not
  * have it.
  */
 export function chosen() {
   const { tab = CLOSED } = root.dataset;
-  return tab === CLOSED || names().includes(tab) ? tab : names()[0];
+  return tab === CLOSED || names().includes(tab) ? tab : defaultTab();
 }
 
 /**
@@ -146,7 +149,7 @@ export function startTabs(draw) {
   if (opens && !isAlone) root.dataset.tab = opensRule ? CLOSED : opens;
   if (!isAlone && stored("synod-tab") === RULE) closedAs = RULE;
 
-  let latest = chosen() === CLOSED ? names()[0] : chosen();
+  let latest = chosen() === CLOSED ? defaultTab() : chosen();
   const tabs = findAll("[role=tab]", list);
   const panels = tabs.map(panelOf);
   const drawSummary = startSummary(() => choose("more"), () => DO.closePanel());
