@@ -1,4 +1,4 @@
-//! Divides a wide slide between its picture and a long caption, which has two columns below it.
+//! Divides a wide slide between its picture and a long caption below it.
 //!
 //! When space runs out, the picture gets lower and keeps its width. Then the caption takes its
 //! smaller size. Beyond that, the browser scales the picture down, and finally scrolls. The
@@ -11,12 +11,24 @@ use crate::draw::layout::viewport::{Viewport, WIDE};
 use crate::page::slide::fit;
 use crate::scene::Scene;
 
+/// A caption with more words stays in view during a run, below its sentences.
+pub const BRIEF_WORDS_MAX: usize = 25;
 /// A caption with more words is long.
 pub const SHORT_WORDS_MAX: usize = 40;
 
 const FONT_SIZE: i32 = 18;
 const FONT_SIZE_MIN: i32 = 16;
 const COLUMN_WIDTH: i32 = 556;
+/// The same in a laptop's low window, where a line has the most words.
+const COLUMN_WIDTH_MAX: i32 = 690;
+/// The height of eight lines. Readers would read across two columns of fewer than four each.
+const TWO_COLUMNS_HEIGHT_MIN_EM: i32 = 10;
+/// The font size of a caption that is neither brief nor long.
+const MEDIUM_FONT_SIZE: i32 = 24;
+/// What such a caption adds to the band for the sentences, which also use the band's padding.
+const MEDIUM_SENTENCE_HEIGHT: i32 = 42;
+/// The height of the usual band without its padding.
+const USUAL_TEXT_HEIGHT: i32 = 80;
 /// The height of the band below a picture with a short caption.
 pub const USUAL_BAND_HEIGHT: i32 = 104;
 /// The room above the caption for the sentences of a run.
@@ -31,6 +43,8 @@ const EXTRA_HEIGHT_MAX: i32 = 170;
 pub struct LongCaption {
     /// Its font size.
     pub font_size: i32,
+    /// The number of its columns.
+    pub n_columns: i32,
     /// The height that it takes from the picture.
     pub extra_height: i32,
     /// Whether it needs even more.
@@ -38,7 +52,7 @@ pub struct LongCaption {
 }
 
 impl LongCaption {
-    /// Returns `None` if the caption below a scene is short.
+    /// Returns `None` if the caption below a scene takes no room from the picture.
     pub fn measure(caption: &Caption, scene: &Scene) -> Option<LongCaption> {
         let can_spare = |extra_height: i32| {
             let viewport = Viewport {
@@ -47,7 +61,25 @@ impl LongCaption {
             };
             arrange_picture(&scene.picture, viewport).size.width == WIDE.width
         };
-        LongCaption::choose_size(caption, scene.run.is_some(), can_spare)
+        let plays = scene.run.is_some();
+        let n_words = caption.text.split_whitespace().count();
+        let is_medium = n_words > BRIEF_WORDS_MAX && n_words <= SHORT_WORDS_MAX;
+        if is_medium && plays && scene.picture.count_control_rows() == 0 {
+            return LongCaption::keep_size(caption).filter(|kept| can_spare(kept.extra_height));
+        }
+        LongCaption::choose_size(caption, plays, can_spare)
+    }
+
+    /// Makes room for sentences above a caption of medium length, so that it need not shrink.
+    fn keep_size(caption: &Caption) -> Option<LongCaption> {
+        let height = fit::text_height(&caption.tree.0, fit::SLIDE_WIDTH, MEDIUM_FONT_SIZE)?;
+        let extra_height = MEDIUM_SENTENCE_HEIGHT + (height - USUAL_TEXT_HEIGHT).max(0);
+        (extra_height <= EXTRA_HEIGHT_MAX).then_some(LongCaption {
+            font_size: MEDIUM_FONT_SIZE,
+            n_columns: 1,
+            extra_height,
+            overflows: false,
+        })
     }
 
     /// If the scene `plays`, its sentences are above the caption. `can_spare` tells whether the
@@ -63,15 +95,16 @@ impl LongCaption {
 
         let sentence = if plays { SENTENCE_HEIGHT } else { 0 };
         for font_size in [FONT_SIZE, FONT_SIZE_MIN] {
-            let Some(height) = fit::text_height(&caption.tree.0, COLUMN_WIDTH, font_size) else {
+            let Some((n_columns, height)) = choose_columns(caption, font_size) else {
                 continue;
             };
-            let extra_height = (sentence + height / 2 + SLACK - USUAL_BAND_HEIGHT).max(0);
+            let extra_height = (sentence + height + SLACK - USUAL_BAND_HEIGHT).max(0);
             if extra_height <= EXTRA_HEIGHT_MAX
                 && (font_size == FONT_SIZE_MIN || can_spare(extra_height))
             {
                 return Some(LongCaption {
                     font_size,
+                    n_columns,
                     extra_height,
                     overflows: false,
                 });
@@ -79,6 +112,7 @@ impl LongCaption {
         }
         Some(LongCaption {
             font_size: FONT_SIZE_MIN,
+            n_columns: 2,
             extra_height: EXTRA_HEIGHT_MAX,
             overflows: true,
         })
@@ -98,6 +132,16 @@ pub fn share_extra_heights(slides: &[Slide], scenes: &[Option<&Scene>]) -> Vec<i
         heights.resize(heights.len() + neighbours.len(), shared);
     }
     heights
+}
+
+/// Returns the number of columns and their height, or `None` if the caption is too wide.
+fn choose_columns(caption: &Caption, font_size: i32) -> Option<(i32, i32)> {
+    let height_at = |width| fit::text_height(&caption.tree.0, width, font_size);
+    if height_at(COLUMN_WIDTH_MAX)? < TWO_COLUMNS_HEIGHT_MIN_EM * font_size {
+        Some((1, height_at(fit::SLIDE_WIDTH)?))
+    } else {
+        Some((2, height_at(COLUMN_WIDTH)? / 2))
+    }
 }
 
 fn have_same_cast(one: Option<&Scene>, other: Option<&Scene>) -> bool {
@@ -123,6 +167,7 @@ mod tests {
         let all = [5, 14, 19, 40].map(|count| measure(count).expect("it is long"));
         assert!(all[0].extra_height < all[1].extra_height);
         assert_eq!(all.map(|long| long.font_size), [18, 18, 16, 16]);
+        assert_eq!(all.map(|long| long.n_columns), [1, 2, 2, 2]);
         assert_eq!(all.map(|long| long.overflows), [false, false, false, true]);
 
         let crowded =

@@ -15,7 +15,7 @@ use crate::scene::run::Run;
 use tera::Value;
 
 /// The most words in a text of each length class but the last.
-const LENGTH_CLASS_WORDS_MAX: [usize; 3] = [25, SHORT_WORDS_MAX, 70];
+const LENGTH_CLASS_WORDS_MAX: [usize; 3] = [long_caption::BRIEF_WORDS_MAX, SHORT_WORDS_MAX, 70];
 
 impl PageRenderer<'_> {
     /// Returns the CSS of a slide: the style sheets that it needs, and the generated rules for its
@@ -140,7 +140,7 @@ pub(super) fn fitting_font_size_css(
 
     if caption_height > 0 {
         let band = units(long_caption::USUAL_BAND_HEIGHT + caption_height);
-        css += &format!(".under{{--shared-height:{band}}}");
+        css += &format!("main{{--shared-height:{band}}}");
     }
     if scene.picture.neighbours.is_some() {
         // Its place must not depend on the texts around it; see `neighbours.css`.
@@ -150,6 +150,7 @@ pub(super) fn fitting_font_size_css(
     }
     if let Some(long) = LongCaption::measure(&slide.caption, scene) {
         css += &format!(".under{{--long-size:calc({}/{UNIT_PX})}}", long.font_size);
+        css += &format!(".under{{--long-columns:{}}}", long.n_columns);
     }
 
     let variants = scene.exercise_variants().iter();
