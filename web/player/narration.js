@@ -33,6 +33,29 @@ function shrinkToFit(element, scaleMin) {
   else element.removeAttribute("tabindex");
 }
 
+/** Names the answers that are behind or below the controls, by their letters. */
+function markAnswersBelow() {
+  const bar = find(".controls");
+  const answers = findAll(".guess:not(.waiting) > button").filter((answer) => answer.offsetHeight);
+  const letters = answers.flatMap((answer, nth) => {
+    const { top, height } = answer.getBoundingClientRect();
+    const isBelow = top + height / 2 > bar.getBoundingClientRect().top;
+    return isBelow && !answer.dataset.mark ? ["ABCDEFGHIJ"[nth]] : [];
+  });
+  if (letters.length) bar.dataset.below = letters.join(" ");
+  else delete bar.dataset.below;
+}
+
+/** Keeps those letters current, and lets a tap on them scroll to the answers. */
+function watchAnswersBelow() {
+  const bar = find(".controls");
+  addEventListener("scroll", markAnswersBelow);
+  bar.addEventListener("click", (/** @type {Event} */ event) => {
+    if (event.target !== bar || !bar.dataset.below) return;
+    find(".guess").scrollIntoView({ block: "center" });
+  });
+}
+
 export class Narration {
   /** The row below the sentence, for the instruction and for buttons. */
   aside = make("div", { class: "aside" });
@@ -50,6 +73,8 @@ export class Narration {
   #opening;
   /** The arrangement of the page for which the band was last measured. */
   #measured = "";
+  /** The words of the ending that the band last showed, if any. */
+  #ending = "";
 
   constructor() {
     const status = this.#status;
@@ -68,6 +93,7 @@ export class Narration {
     };
     addEventListener("resize", fitAgain);
     document.fonts.addEventListener("loadingdone", fitAgain);
+    watchAnswersBelow();
   }
 
   /** Shows the caption in the place of a sentence. */
@@ -119,14 +145,32 @@ export class Narration {
       shrinkToFit(this.#status, SENTENCE_SCALE_MIN);
     } else this.#status.removeAttribute("tabindex");
     this.#measureOverhang();
+    this.#uncoverPicture();
+    markAnswersBelow();
+  }
+
+  /** Scrolls the headline away if a new ending covers actors, which the reader may have to tap. */
+  #uncoverPicture() {
+    const before = this.#ending;
+    this.#ending = this.#band.matches(".steady.ended") ? this.#status.textContent : "";
+    if (!this.#ending || this.#ending === before) return;
+
+    const picture = find("svg.stage").getBoundingClientRect();
+    const covered = picture.bottom - this.#band.getBoundingClientRect().top;
+    if (covered > 1 && picture.top > 0) scrollBy(0, Math.floor(picture.top));
   }
 
   /** Tells the style sheet how much of the band a phone may leave below its controls. */
   #measureOverhang() {
     const band = this.#band;
-    const buttons = findAll(".offers:not([hidden]), .buttons", band);
-    const bottoms = [this.#status, ...buttons].map((part) => part.getBoundingClientRect().bottom);
-    const overhang = band.getBoundingClientRect().bottom - Math.max(...bottoms);
+    const [text, picture, bar] = [band, find("svg.stage"), find(".controls")]
+      .map((part) => part.getBoundingClientRect());
+    const bottomOf = (/** @type {Element} */ part) => part.getBoundingClientRect().bottom;
+    const needed = [this.#status, ...findAll(".buttons", band)].map(bottomOf);
+    // The buttons after an ending stay in view only if the whole picture can, too.
+    const offers = findAll(".offers:not([hidden])", band).map(bottomOf)
+      .filter((bottom) => picture.height + bottom - text.top <= bar.top);
+    const overhang = text.bottom - Math.max(...needed, ...offers);
     band.style.setProperty("--overhang", `${Math.max(0, overhang)}px`);
   }
 

@@ -8,6 +8,7 @@ pub mod navigation;
 pub mod older_browsers;
 pub mod ordinary_slides;
 pub mod page_layout;
+pub mod room;
 pub mod screens;
 pub mod slide_layout;
 pub mod slow_loading;
@@ -41,6 +42,8 @@ in_engine! { chromium, CHROMIUM:
     page_layout::slide_is_printed_with_its_story,
     page_layout::photos_on_handouts_cover_nothing,
     page_layout::footer_covers_nothing,
+    room::phone_shows_actors_at_an_ending_and_points_to_answers,
+    room::captions_and_pictures_stay_legible_on_a_laptop,
     page_layout::rotating_a_phone_equals_reloading,
     screens::sentence_and_picture_are_visible_in_every_window,
     slide_layout::long_caption_is_readable_beside_all_actors,

@@ -1,0 +1,61 @@
+//! Tests how a picture and its texts share the small windows of a phone and a laptop.
+
+use crate::player::runs::{click_actor, seek_to_end, select_tab};
+use std::path::Path;
+use support::browser::decks::{HEADER, build_with_table, slide_url};
+use support::browser::engine::Browser;
+
+/// An ending covers no actor, and a mark leads to the answers that are out of sight.
+pub async fn phone_shows_actors_at_an_ending_and_points_to_answers(browser: &mut Browser) {
+    browser.set_viewport(390, 664).await;
+    open(browser, browser.shipped_deck_dir(), 23).await;
+    for actor in ["client 1", "acceptor 1", "acceptor 2"] {
+        click_actor(browser, actor).await;
+    }
+    seek_to_end(browser).await;
+    let is_uncovered = "(([picture, text]) => picture.top > -1 && picture.bottom < text?.top + 2)(
+        ['.stage', '.ended'].map((part) => document.querySelector(part)?.getBoundingClientRect()))";
+    browser.wait_for(is_uncovered).await;
+
+    open(browser, browser.shipped_deck_dir(), 5).await;
+    let bar = "document.querySelector('.controls')";
+    browser
+        .wait_for(&format!("/C$/.test({bar}.dataset.below)"))
+        .await;
+    browser.eval(&format!("({bar}.click(), true)")).await;
+    browser.wait_for(&format!("!{bar}.dataset.below")).await;
+}
+
+/// A run does not shrink a caption of 30 words, and one of 120 makes way for the panel.
+pub async fn captions_and_pictures_stay_legible_on_a_laptop(browser: &mut Browser) {
+    let sentence = "Every replica applies the same requests in the same order. ";
+    let mut table = HEADER.to_string();
+    for state in 0..=23 {
+        let caption = sentence.repeat(if state == 23 { 12 } else { 3 });
+        table += &format!("{state}\tPaxos\t{caption}\t1\t1\t1\t1\n");
+    }
+    let deck = build_with_table("room", &table);
+    browser.set_viewport(1366, 650).await;
+
+    open(browser, &deck, 1).await;
+    let size = "getComputedStyle(document.querySelector('.said .caption')).fontSize";
+    let before = browser.eval(size).await;
+    click_actor(browser, "client 1").await;
+    browser.find_element(".under.steady").await;
+    assert_eq!(browser.eval(size).await, before);
+    let has_margin =
+        "innerHeight - document.querySelector('nav').getBoundingClientRect().bottom > 9";
+    browser.wait_for(has_margin).await;
+
+    open(browser, &deck, 23).await;
+    select_tab(browser, "explore").await;
+    browser.find_element("#steps:not([hidden])").await;
+    let is_legible = "((stage) => stage.getBoundingClientRect().height + 1 >= parseFloat(
+        getComputedStyle(stage).getPropertyValue('--least')))(document.querySelector('.stage'))";
+    browser.wait_for(is_legible).await;
+}
+
+async fn open(browser: &Browser, deck: &Path, state: u32) {
+    browser.open(&slide_url(deck, state)).await;
+    browser.wait_for_slide(state).await;
+}
