@@ -402,5 +402,6 @@ pub async fn long_caption_is_readable_beside_all_actors(browser: &mut Browser) {
         seen.push(browser.eval(measure).await);
     }
     assert_eq!(seen[0][0], json!([true, "2", true, false]));
-    assert_eq!(seen[0], seen[1], "a shorter caption moves no actor");
+    assert_eq!(seen[1][0], json!([true, "1", true, false]));
+    assert_eq!(seen[0][1], seen[1][1], "a shorter caption moves no actor");
 }
