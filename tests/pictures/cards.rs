@@ -207,3 +207,17 @@ fn a_served_client_has_a_check_mark_instead_of_a_row() {
     assert!(picture.check_mark_register(client).is_some());
     assert_eq!(picture.visible_registers(client).count(), 0);
 }
+
+#[test]
+fn bare_shapes_are_centred_although_a_neighbour_has_cards() {
+    let cast = "cast = { guest = 3, cook = 3 }";
+    let scenes = parse_neighbours(&format!(
+        "[scene.a]\n{cast}\n[scene.b]\n{cast}\n[scene.c]\n{cast}\nregisters.cook = {{ n = 1 }}\n"
+    ));
+    for Scene { picture, .. } in &scenes {
+        let layout = arrange_picture(picture, WIDE);
+        let actors = picture.cast.actors();
+        let sum: i32 = actors.map(|actor| layout.shape_centre(actor).x).sum();
+        assert!((sum / 6).abs() <= 12, "{sum}");
+    }
+}

@@ -101,6 +101,8 @@ pub(super) fn spread(
 
     // The lanes follow each other from left to right, and hidden ones move to the nearer edge.
     let mut x = frame.left() + (room - widths.iter().sum::<i32>()) / 2;
+    let spare_margin = widths[blocks.len()] - gaps.measure(blocks.len(), message_lines).min;
+    x += gaps.offset_to_centre_shapes().clamp(0, spare_margin);
     let first_visible = needs.visible_lanes()[0];
     for (index, block) in blocks.iter_mut().enumerate() {
         x += widths[index];
@@ -197,6 +199,23 @@ struct Gaps<'a> {
 }
 
 impl Gaps<'_> {
+    /// Returns how far to the right the lanes must move if the last one has bare shapes on most
+    /// slides. The room for its cards is empty there, and would look like a wider margin.
+    fn offset_to_centre_shapes(&self) -> i32 {
+        let last = self.blocks.len() - 1;
+        let contents = &self.needs.lanes[last].contents;
+        let bare = contents.iter().filter(|role| role.values.is_empty());
+        let n_bare = bare.count();
+
+        // The picture that is being arranged is listed twice, and must not tip the balance.
+        let n_bare_slides = n_bare - usize::from(contents[0].values.is_empty());
+        let is_mostly_bare = 2 * n_bare_slides >= contents.len();
+        if !is_mostly_bare || !self.needs.is_inner_gap(last) || self.needs.diagram.is_some() {
+            return 0;
+        }
+        self.blocks[last].cell.x
+    }
+
     /// Measures a gap for labels and notes of up to `n_lines`.
     fn measure(&self, gap: usize, n_lines: usize) -> Span {
         let Gaps { needs, scale, .. } = *self;
