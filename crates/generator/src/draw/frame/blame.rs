@@ -5,13 +5,14 @@ use crate::draw::frame::actors::padded_value_rect;
 use crate::draw::frame::occupied::ItemKind;
 use crate::draw::frame::placer::{Layer, Placer};
 use crate::draw::geometry::polyline::Polyline;
-use crate::draw::geometry::{Point, Rect, Size, point};
+use crate::draw::geometry::{Point, Rect, Side, Size, point};
 use crate::draw::layout::value_size::CHIP_HEIGHT;
 use crate::draw::parts::figure::draw_rounded_rect;
 use crate::draw::parts::shape_parts::ring_rect;
 use crate::draw::parts::{bracket, state_tag};
 use crate::moment::overlay::Blame;
 use crate::scene::cast::Actor;
+use crate::scene::diagram::DiagramKind;
 use svg::node::element::{Circle, Group, Path, Text};
 
 /// The diameter of the sign, in percent of the font size of messages.
@@ -42,6 +43,9 @@ impl Placer<'_> {
         };
         let mut actors = blame.actors.clone();
         actors.retain(|actor| !self.picture.options.hidden_roles.contains(&actor.role));
+        if self.is_left_to_grid(blame, &actors) {
+            return;
+        }
 
         // An actor gets a ring unless a value or a tag shows what is wrong with it.
         let mut path = String::new();
@@ -72,6 +76,20 @@ impl Placer<'_> {
             self.occupied.add(area, ItemKind::Shape, "");
             self.add(Layer::Blame, draw_sign(symbol, area));
         }
+    }
+
+    /// Returns whether the values that differ are in a grid below the cards, where the player
+    /// frames them. A bracket under the cards would seem to compare the cards' own values.
+    fn is_left_to_grid(&self, blame: &Blame, actors: &[Actor]) -> bool {
+        let diagram = self.picture.diagram.as_ref();
+        let shows_other_values = |actor: &Actor| {
+            !self.layout.card(*actor).slots.is_empty()
+                && self.list_blamed_values(blame, *actor).is_empty()
+        };
+        blame.is_disagreement
+            && diagram.is_some_and(|diagram| matches!(*diagram.kind, DiagramKind::Grid(_)))
+            && self.bracket_side(actors) == Some(Side::Below)
+            && actors.iter().all(shows_other_values)
     }
 
     /// Lists the areas of an actor's values that break the claim, as far as the picture shows them.
