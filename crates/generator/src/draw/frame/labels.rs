@@ -5,6 +5,7 @@
 //! equals, the first. Labels are placed greedily: none moves to make room for a later one.
 
 use crate::draw::frame::placer::Placer;
+use crate::draw::frame::wires::route;
 use crate::draw::geometry::polyline::{self, Polyline, point_at};
 use crate::draw::geometry::{ORIGIN, Point, Rect, Size, point};
 use crate::draw::number::count_to_i32;
@@ -27,11 +28,14 @@ const NEAR_SENDER_PERCENT: i32 = 35;
 pub(super) const MIDDLE_PERCENT: i32 = 50;
 const NEAR_RECEIVER_PERCENT: i32 = 65;
 const NEAR_WALL_PERCENT: i32 = 80;
+const PAST_BYSTANDERS_PERCENT: i32 = 80;
 
 /// What each flaw of a label costs. Only the ratios matter.
 mod cost {
     /// For each percent of the wire between the label and its preferred place.
     pub const DISPLACED: i32 = 2;
+    /// The same for a lost message, if it would seem to be meant for an actor that it passes.
+    pub const DISPLACED_TO_BYSTANDER: i32 = 30;
     pub const SHRUNK: i32 = 500;
     pub const WRAPPED: i32 = 200;
     /// A bonus, because a label belongs to the copy that has come furthest.
@@ -45,6 +49,8 @@ mod cost {
 
     /// For the length of a whole wire; a part costs its share.
     pub const HIDES_OWN_WIRE: i32 = 1800;
+    /// Without its bend, the two ends of a short arc do not look like one arrow.
+    pub const HIDES_SHORT_ARC: i32 = 480;
     pub const HIDES_ARROWHEAD: i32 = 500;
     /// For the wire of each other message that the label speaks for.
     pub const HIDES_RELATED_WIRE: i32 = 60;
@@ -112,6 +118,11 @@ impl Placer<'_> {
         for form in list_pill_forms(pill) {
             for wire in &sampled_wires {
                 let preferred = self.preferred_percent(wire.index);
+                let cost_per_percent = if self.is_lost_on_long_arc(wire.index) {
+                    cost::DISPLACED_TO_BYSTANDER
+                } else {
+                    cost::DISPLACED
+                };
                 let mut base_cost = form.cost;
                 if self.moment.flights[wire.index].status.is_at_receiver() {
                     base_cost += cost::ARRIVED;
@@ -120,7 +131,7 @@ impl Placer<'_> {
                 for position in list_positions(&wire.samples, form.size) {
                     // The costs that are quick to compute rule out most positions.
                     let displacement = (position.percent - preferred).abs();
-                    let mut total = base_cost + position.cost + cost::DISPLACED * displacement;
+                    let mut total = base_cost + position.cost + cost_per_percent * displacement;
                     if total >= best_cost || !self.occupied.is_free(position.area, LABEL_GAP) {
                         continue;
                     }
@@ -160,6 +171,9 @@ impl Placer<'_> {
         if status == FlightStatus::Lost && self.moment.overlay.partition.is_some() {
             return NEAR_WALL_PERCENT;
         }
+        if self.is_lost_on_long_arc(index) {
+            return PAST_BYSTANDERS_PERCENT;
+        }
         if from.role == to.role {
             return MIDDLE_PERCENT;
         }
@@ -176,6 +190,20 @@ impl Placer<'_> {
         }
     }
 
+    fn is_on_arc(&self, index: usize) -> bool {
+        let Flight { from, to, .. } = self.moment.flights[index];
+        from.role == to.role && route(self.layout, from, to).len() > 2
+    }
+
+    /// Returns whether a message is lost on an arc that passes other actors, and not at a wall.
+    fn is_lost_on_long_arc(&self, index: usize) -> bool {
+        let flight = &self.moment.flights[index];
+        flight.status == FlightStatus::Lost
+            && self.moment.overlay.partition.is_none()
+            && flight.from.number.abs_diff(flight.to.number) > 1
+            && self.is_on_arc(index)
+    }
+
     /// Returns what it costs that a label hides a part of its own wire, or of other lines.
     fn cost_of_hiding_lines(&self, area: Rect, wire: &SampledWire<'_>) -> i32 {
         let hides = |place: &Point, gap| area.overlaps(Rect::from_point(*place), gap);
@@ -188,6 +216,12 @@ impl Placer<'_> {
         let tip_gap = if is_on_wire { self.font_size } else { WIRE_GAP };
         if hides(tip, tip_gap) {
             total += cost::HIDES_ARROWHEAD;
+        }
+
+        let is_short = wire.corners[0].distance_to(*tip) < area.width;
+        let is_lost = self.moment.flights[wire.index].status == FlightStatus::Lost;
+        if is_on_wire && is_short && !is_lost && self.is_on_arc(wire.index) {
+            total += cost::HIDES_SHORT_ARC;
         }
 
         // The other lines include the related wires, which then get a discount.
