@@ -67,6 +67,8 @@ export class Stage {
   #figures;
   /** @type {SVGElement[]} */
   #lines;
+  /** The part of a frame whose arrows the lines make way for. @type {number | undefined} */
+  #arrowsPart;
   #messages;
   /** Draws the lines of actors, if the picture has them. */
   #history;
@@ -224,6 +226,7 @@ export class Stage {
     // The frames of the story have all that is drawn across the actors. Other runs fill slots.
     const [frame, rests] = knower ? [] : this.#frameAt(run, moment, now, moves, layout, beat);
     this.#frames.paint(frame ?? {}, moment);
+    this.#hideWiresUnder(frame?.messages);
     /** @type {[Happening | undefined, boolean] | undefined} */
     const own = this.progress && [this.milestone, this.progress === "ended"];
     const isCounted = this.progress || this.#queues;
@@ -262,6 +265,30 @@ export class Stage {
     this.#svg.classList.toggle("busy", seen.length + queued.length > 0);
     this.#classify();
     return moment;
+  }
+
+  /**
+   * Hides the unused wires that would confuse the arrows of a frame: one between two opposite
+   * arrows, and those that lead across the arcs between peers.
+   * @param {number | undefined} part the frame's layer of messages
+   */
+  #hideWiresUnder(part) {
+    if (part === this.#arrowsPart) return;
+    this.#arrowsPart = part;
+
+    const arrows = findAll(".layer .trail", this.#svg).map(({ dataset }) => `${dataset.between}`);
+    /** @param {string} ends */
+    const rolesAt = (ends) => new Set(ends.split(", ").map((name) =>
+      this.#scene.actors.find(({ written }) => written === name)?.role));
+    const isAmongPeers = arrows.length > 0 && arrows.every((ends) => rolesAt(ends).size === 1);
+
+    for (const line of this.#lines.filter((line) => line.matches(".stays"))) {
+      const there = `${line.dataset.between}`;
+      const back = there.split(", ").reverse().join(", ");
+      const isThird = arrows.includes(there) && arrows.includes(back);
+      const isAcross = isAmongPeers && rolesAt(there).size > 1;
+      line.style.visibility = isThird || isAcross ? "hidden" : "";
+    }
   }
 
   #classify() {
@@ -422,14 +449,28 @@ export class Stage {
 
     const layout = findLayout(this.#svg, this.#data);
     for (const figure of this.#figures) figure.rearrange();
-    // Below a shape is its tag, and at its upper right the cross of a crash.
-    const part = find(".shapes", this.#svg) ? -0.47 : 0.5;
+    const hasShapes = !!find(".shapes", this.#svg);
+    const places = this.#figures.map(({ element }) =>
+      hasShapes ? findButtonPlace(element) : { x: 0.5, y: 0.5 });
     // The button must not catch a tap on the middle of a small shape.
-    const offset = (/** @type {number} */ size) => part * Math.max(size, 2 * TOUCH_RADIUS + 4);
-    layout.actors.forEach(({ shape: { x, y, width, height } }, id) =>
-      move(this.#figures[id].button, x + offset(width), y + offset(height)));
+    const padded = (/** @type {number} */ size) => Math.max(size, 2 * TOUCH_RADIUS + 4);
+    layout.actors.forEach(({ shape: { x, y, width, height } }, id) => {
+      const place = places[id];
+      move(this.#figures[id].button, x + place.x * padded(width), y + place.y * padded(height));
+    });
     return layout;
   }
+}
+
+/**
+ * The place of a figure's button, from the centre of its shape and in parts of its size. The upper
+ * right is for the cross of a crash, and a tag above the shape needs both upper corners.
+ * @type {(figure: Element) => Point}
+ */
+function findButtonPlace(figure) {
+  const tagY = find(".tags", figure)?.getScreenCTM()?.f;
+  const isTagAbove = tagY < find(".shape", figure)?.getBoundingClientRect().top;
+  return isTagAbove ? { x: -0.66, y: 0 } : { x: -0.47, y: -0.47 };
 }
 
 /**
