@@ -1,5 +1,6 @@
 //! Tests what pictures show, and where.
 
+pub mod arcs;
 pub mod callouts;
 pub mod diagram_bars;
 pub mod diagram_chart;
@@ -18,6 +19,9 @@ in_engine! { chromium, CHROMIUM:
     callouts::callout_comes_and_goes_with_its_sentence,
     diagram_bars::bars_follow_the_run,
     diagram_chart::chart_follows_the_run,
+    arcs::arc_labels_keep_their_arrows_readable,
+    arcs::phone_cards_keep_their_meaning,
+    arcs::unused_wires_make_way_for_arrows,
     diagram_grid::grid_follows_the_run,
     diagram_grid::isolated_leader_keeps_its_word,
     diagram_grid::legend_is_whole_on_a_phone,

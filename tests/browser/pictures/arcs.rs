@@ -1,0 +1,48 @@
+//! Tests the arrows between peers, and the marks around their cards.
+
+use crate::pictures::shapes::open_at_beat;
+use support::browser::decks::{lesson_output_dir, number_on_page};
+use support::browser::engine::Browser;
+
+/// Waits for a condition, in which `boxes` lists the areas of the visible elements of a selector.
+async fn expect_in_picture(browser: &Browser, condition: &str) {
+    let boxes = "(selector) => [...document.querySelectorAll('main > .stage ' + selector)]
+        .filter((element) => getComputedStyle(element).visibility === 'visible')
+        .map((element) => element.getBoundingClientRect()).filter((box) => box.width)";
+    let script = format!("((boxes) => {condition})({boxes})");
+    browser.wait_for(&script).await;
+}
+
+/// A label stands beside a short arc, and a lost message gets past the row in between.
+pub async fn arc_labels_keep_their_arrows_readable(browser: &mut Browser) {
+    browser.set_viewport(1366, 650).await;
+    let deck = lesson_output_dir("replicated-log", browser.needs_error_listener());
+    open_at_beat(browser, &deck, number_on_page(&deck, 6), 3).await;
+    let is_past = "boxes('.layer .capsule')[0]?.bottom < boxes('.figure .shape')[1].top";
+    expect_in_picture(browser, is_past).await;
+
+    let deck = lesson_output_dir("raft", browser.needs_error_listener());
+    open_at_beat(browser, &deck, number_on_page(&deck, 7), 1).await;
+    let is_beside = "boxes('.layer .capsule')[0]?.right < boxes('.layer .trail')[0]?.left + 5";
+    expect_in_picture(browser, is_beside).await;
+}
+
+/// No button covers "leader", and no bracket compares equal balances.
+pub async fn phone_cards_keep_their_meaning(browser: &mut Browser) {
+    let deck = lesson_output_dir("raft", browser.needs_error_listener());
+    browser.set_viewport(390, 664).await;
+    open_at_beat(browser, &deck, number_on_page(&deck, 9), 6).await;
+    let is_below = "boxes('.else .panel')[0]?.top > boxes('.tag')[0]?.bottom - 2";
+    expect_in_picture(browser, is_below).await;
+    expect_in_picture(browser, "boxes('.sign').length === 0").await;
+}
+
+/// No wire lies between opposite arrows, or under the label of an arc.
+pub async fn unused_wires_make_way_for_arrows(browser: &mut Browser) {
+    browser.set_viewport(1366, 650).await;
+    for (lesson, page, beat) in [("snapshot", 13, 1), ("raft", 1, 7)] {
+        let deck = lesson_output_dir(lesson, browser.needs_error_listener());
+        open_at_beat(browser, &deck, number_on_page(&deck, page), beat).await;
+        expect_in_picture(browser, "boxes('.stays').length === 0").await;
+    }
+}
