@@ -4,6 +4,7 @@
 use crate::diagnostic::{Diagnostic, Diagnostics, Source};
 use crate::draw::style::css::parse_css_rules;
 use crate::page::templates::built_in::{self, TemplateFiles};
+use crate::page::templates::sheet_version::slide_sheet_version;
 use crate::scene::Scene;
 use crate::words::Words;
 use std::sync::Arc;
@@ -78,18 +79,25 @@ pub const SPLIT_OFF_STYLES: [&str; 7] = [
 ];
 
 /// Whether a custom `style/slide.css` predates that split, and so has the rules of those style
-/// sheets itself. So does one that is no copy of ours.
+/// sheets itself.
 pub fn has_legacy_monolithic_slide_css(files: &TemplateFiles) -> bool {
-    // Every earlier file has these classes, and no later one.
-    const MOVED_CLASSES: [&str; 5] = [".lead", ".prose", ".judged", ".beats", ".told"];
-    // An author may add this many of them to a later file.
-    const ADDED_CLASSES_MAX: usize = 2;
+    const LAST_UNSPLIT_VERSION: u32 = 2;
 
-    let Some(code) = custom_code(files, "style/slide.css") else {
+    let mut custom = custom_template_files(files);
+    let Some((_, file)) = custom.find(|(path, _)| *path == "style/slide.css") else {
         return false;
     };
+    match slide_sheet_version(&file.text) {
+        Some(version) => version <= LAST_UNSPLIT_VERSION,
+        None => replaces_split_off_styles(&without_comments(file)),
+    }
+}
+
+/// Whether a sheet that is no copy of ours is meant to do all the styling.
+fn replaces_split_off_styles(code: &str) -> bool {
+    const MOVED_CLASSES: [&str; 5] = [".lead", ".prose", ".judged", ".beats", ".told"];
     let moved = MOVED_CLASSES.iter().filter(|class| code.contains(*class));
-    moved.count() > ADDED_CLASSES_MAX || !code.contains(".controls")
+    moved.count() > MOVED_CLASSES.len() / 2 || !code.contains(".controls")
 }
 
 /// Returns the file at `path` without comments, if it is the deck's own.

@@ -4,6 +4,7 @@ pub mod built_in;
 pub mod css_fallbacks;
 pub mod deprecations;
 pub mod scripts;
+mod sheet_version;
 pub mod styles;
 
 use crate::diagnostic::{Diagnostic, Diagnostics, Source, Span, truncate_for_message};
