@@ -199,16 +199,6 @@ fn values_beside_their_names_end_at_the_same_edge() {
 }
 
 #[test]
-fn a_served_client_has_a_check_mark_instead_of_a_row() {
-    let mut scenes = shared_content("paxos").scenes.iter();
-    let scene = scenes.find(|scene| scene.parsed.name == "single");
-    let picture = &scene.expect("it exists").picture;
-    let client = picture.cast.actors().next().expect("it has a client");
-    assert!(picture.check_mark_register(client).is_some());
-    assert_eq!(picture.visible_registers(client).count(), 0);
-}
-
-#[test]
 fn bare_shapes_are_centred_although_a_neighbour_has_cards() {
     let cast = "cast = { guest = 3, cook = 3 }";
     let scenes = parse_neighbours(&format!(

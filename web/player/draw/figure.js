@@ -46,8 +46,6 @@ export class Figure {
   #me;
   #palette;
   #writeCells;
-  /** The mark that stands for one of its registers. @type {SVGElement | null} */
-  #checkMark;
   /** What it was last drawn from. @type {any[]} */
   #drawn = [];
   /** What its name is made from. @type {[Held, Look] | undefined} */
@@ -70,7 +68,6 @@ export class Figure {
     this.#me = me;
     this.#writeCells = writeCells;
     this.element = find(`[data-actor="${me.written}"]`, svg);
-    this.#checkMark = this.element.querySelector(".check-mark");
     this.#hasValuesElsewhere = !!scene.diagram || !!find(".history", svg);
     for (const label of findAll(".value", this.element)) {
       this.labels.set(me.registers.findIndex(({ name }) => name === label.dataset.register), label);
@@ -171,15 +168,11 @@ export class Figure {
     const palette = this.#palette;
     this.whole.clear();
 
-    return me.registers.flatMap(({ name, shown }, register) => {
+    return me.registers.flatMap(({ shown }, register) => {
       if (!shown) return [];
       const holds = registers[register];
       const label = this.labels.get(register);
       const words = pictured(this.#scene, me, registers, register);
-      if (this.#checkMark?.dataset.register === name) {
-        this.#checkMark.setAttribute("display", words === "none" ? "none" : "inline");
-        this.#checkMark.dataset.value = raw(holds);
-      }
       // The scene may hide it, and in a picture with lines, the values stand at the events.
       if (!label) return words;
 
@@ -252,8 +245,7 @@ export class Figure {
 
       const label = this.labels.get(register);
       if (!label) {
-        const isChecked = this.#checkMark?.dataset.register === name && words !== "none";
-        const isSeen = isBlamed || isChecked || this.#hasValuesElsewhere ||
+        const isSeen = isBlamed || this.#hasValuesElsewhere ||
           register === this.#palette.sourceOf(me) || this.#palette.markOf([words]);
         return isSeen ? [[`${shown.name || name} ${words}`, false], blame] : [];
       }

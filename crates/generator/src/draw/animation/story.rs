@@ -307,8 +307,7 @@ impl<'a> AnimatedStory<'a> {
             let is_isolated = picture.isolated.contains(&actor);
             let fill = picture.palette.fill_of_actor(picture, actor);
             let mark = shape_parts::mark_of_actor(picture, actor);
-            let is_checked = shape_parts::has_check_mark(picture, actor);
-            (is_dead, is_isolated, fill, mark, is_checked)
+            (is_dead, is_isolated, fill, mark)
         });
 
         let centre = self.layout.actor_rects[&actor].centre();

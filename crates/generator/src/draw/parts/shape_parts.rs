@@ -18,7 +18,6 @@ const CHIP_CORNER_PERCENT: i32 = 28;
 // The marks on a badge whose radius is 30.
 const CROWN_PATH: &str = "M-10-29l-2-11 6.5 4.5 5.5-7 5.5 7 6.5-4.5-2 11z";
 const CROSS_PATH: &str = "M-4-4l8 8m0-8l-8 8";
-const CHECK_PATH: &str = "M-5 0l3.5 4 6.5-8";
 const CROSS_CENTRE: Point = point(23, -21);
 const CROSS_RADIUS: i32 = 10;
 
@@ -53,14 +52,8 @@ pub fn has_crown(picture: &Picture, actor: Actor) -> bool {
     may_have_crown(picture, actor) && mark_of_actor(picture, actor) == Some(Mark::Crown)
 }
 
-/// Returns whether an actor has a check mark in this picture.
-pub fn has_check_mark(picture: &Picture, actor: Actor) -> bool {
-    let register = picture.check_mark_register(actor);
-    register.is_some_and(|register| register.value != "none")
-}
-
-/// Adds a crown, a check mark and the cross of a crash to a badge, whose radius is 30. A picture
-/// that plays needs them even while they are hidden.
+/// Adds a crown and the cross of a crash to a badge, whose radius is 30. A picture that plays needs
+/// both even while they are hidden.
 pub fn add_marks(mut badge: Group, picture: &Picture, actor: Actor) -> Group {
     let plays = picture.plays();
 
@@ -70,21 +63,6 @@ pub fn add_marks(mut badge: Group, picture: &Picture, actor: Actor) -> Group {
             .set("class", "crown")
             .add(Path::new().set("d", CROWN_PATH));
         badge = badge.add(show_if(crown, is_crowned));
-    }
-
-    // The cross of a crash covers it. Its colours are for style sheets that do not know it.
-    if let Some(register) = picture.check_mark_register(actor) {
-        let check = Group::new()
-            .set("class", "check-mark")
-            .set("data-register", register.register.as_str())
-            .set("data-value", register.raw.as_str())
-            .set("transform", CROSS_CENTRE.to_svg_translate())
-            .set("fill", "green")
-            .set("stroke", "white")
-            .set("stroke-width", 2)
-            .add(Circle::new().set("r", CROSS_RADIUS))
-            .add(Path::new().set("d", CHECK_PATH));
-        badge = badge.add(show_if(check, has_check_mark(picture, actor)));
     }
 
     let is_dead = picture.dead.contains(&actor);
