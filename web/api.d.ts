@@ -571,6 +571,10 @@ name: string,
  */
 page: string | null,
 /**
+ * The number in its footer. A hidden slide has none.
+ */
+number: number | null,
+/**
  * Whether readers do not see it.
  */
 hidden: boolean,

@@ -268,6 +268,7 @@ export class Deck extends EventTarget {
       row: -1,
       name,
       page: null,
+      number: null,
       hidden: false,
       cells,
       scene: null,
