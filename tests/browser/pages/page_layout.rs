@@ -86,7 +86,7 @@ const AUDIENCE: LayoutRequirements = LayoutRequirements {
     min_font_px: [10.0; 2],
 };
 const PRESENTER: LayoutRequirements = LayoutRequirements {
-    main_selector: ".desk main",
+    main_selector: ".desk main .fit",
     min_fill: [(0.55, 0.4), (0.4, 0.2)],
     scroll_axes: ["", "y"],
     min_font_px: [10.0; 2],

@@ -235,12 +235,18 @@ pub async fn failing_or_endless_run_stops_with_a_message(browser: &mut Browser) 
             "Stopped here: worker 3 acted 100 times in the same instant and would never stop.",
         ),
         // These two take longer than all the others together.
-        ("1d0-5", "at most 600 s, so the run stops here."),
-        ("1d0-6", "at most 5000 events, so the run stops here."),
+        (
+            "1d0-5",
+            "A slide simulates at most 600 s, so the run stops here.",
+        ),
+        (
+            "1d0-6",
+            "A slide simulates at most 5000 events, so the run stops here.",
+        ),
     ];
     for &(run, end) in &runs[..runs.len() - quick_or_full(2, 0)] {
         open_second_slide(browser, &folder, &format!("#run=0/{run}/999999")).await;
-        let says = format!("document.querySelector('{STATUS}').textContent.endsWith(\"{end}\")");
+        let says = format!("document.querySelector('{STATUS}').textContent.includes(\"{end}\")");
         browser.wait_for(&says).await;
         let steps = "[...document.querySelectorAll('.story li')].at(-1).textContent";
         assert_eq!(browser.eval(steps).await, json!(end), "{run}");
