@@ -127,7 +127,7 @@ fn actors_with_few_short_values_are_shapes_and_others_are_cards() {
         let scenes = read("content/scenes.toml").expect("it was written");
         let page = read("dist/state2.html").expect("it was built");
         assert_eq!(
-            page.contains("class=\"world shapes\""),
+            page.contains("class=\"world shapes"),
             has_shapes,
             "{scenes}"
         );

@@ -184,7 +184,7 @@ fn only_a_player_that_knows_no_shapes_gets_cards() {
             let html = page_html(&site, page);
             assert_eq!(html.contains("class=\"panel\""), has_cards, "{page}");
             assert_eq!(
-                html.contains("class=\"world shapes\""),
+                html.contains("class=\"world shapes"),
                 !has_cards,
                 "{page}"
             );

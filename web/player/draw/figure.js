@@ -113,6 +113,7 @@ export class Figure {
       isolated: !!apart && !isWalled && !isHidden,
       dead: !alive && !isHidden,
       culprit: !!blamed,
+      "has-blamed": !!blamed?.some((register) => this.labels.has(register)),
       ready: /^(act|do)$/.test(acts[0]),
     };
     for (const [mark, isOn] of Object.entries(marks)) this.element.classList.toggle(mark, isOn);

@@ -37,6 +37,7 @@ const FRESH_MS = 700;
 const CONTENT_CLASSES = {
   annotated: ".trail, .callout, .set, .blame > *",
   "has-trail": ".trail",
+  "has-arrival": ".trail[data-course=arrived]",
   "frames-blame": ".layer .blamed",
   "many-ready": ".ready ~ .ready ~ .ready",
 };

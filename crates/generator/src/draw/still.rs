@@ -277,7 +277,7 @@ impl FramePainter<'_> {
         let FramePainter { looks, layout, .. } = *self;
         let picture = moment.picture;
 
-        let mut world = stage::root_group(layout);
+        let mut world = stage::root_group(picture, layout);
         if let Some(panels) = draw_panels(layout) {
             world = world.add(panels);
         }
@@ -293,7 +293,7 @@ impl FramePainter<'_> {
         } else {
             WirePurpose::Opening
         };
-        world.add(wiring::draw(picture, layout, purpose))
+        world.add(wiring::draw(picture, layout, purpose, moment.flights))
     }
 
     /// Draws an actor at its position, or reuses its markup if it has not changed.

@@ -20,6 +20,7 @@ use crate::draw::parts::wiring::{self, WirePurpose};
 use crate::draw::parts::{emphasis, figure, messages, shape_parts};
 use crate::draw::style::look::RoleLooks;
 use crate::draw::{diagram, markup, stage};
+use crate::moment::Moment;
 use crate::moment::key_frames::{KeyFrame, build_key_frames};
 use crate::scene::Picture;
 use crate::scene::cast::Actor;
@@ -115,15 +116,13 @@ impl<'a> AnimatedStory<'a> {
     /// Draws the stage from back to front, and adds its animations to `keyframes`.
     pub fn draw(&self, keyframes: &mut Keyframes) -> Group {
         let layout = &self.layout;
-        let mut world = stage::root_group(layout);
+        let mut world = stage::root_group(self.picture, layout);
         if let Some(panels) = emphasis::draw_panels(layout) {
             world = world.add(panels);
         }
-        world = world.add(wiring::draw(
-            self.snapshots.first(),
-            layout,
-            WirePurpose::Step,
-        ));
+        for version in self.draw_wiring_versions(keyframes) {
+            world = world.add(version);
+        }
         if let Some(sequence_diagram) = self.draw_sequence_diagram(keyframes) {
             world = world.add(sequence_diagram);
         }
@@ -156,6 +155,30 @@ impl<'a> AnimatedStory<'a> {
             .add(highlights_on_top)
             .add(draw_role_names(self.picture, self.looks, layout))
             .add(draw_layers(&layers_above, keyframes))
+    }
+
+    /// Draws the wires, and draws them again whenever a beat's arrows hide other ones.
+    fn draw_wiring_versions(&self, keyframes: &mut Keyframes) -> Vec<Group> {
+        let picture = self.snapshots.first();
+        let draw = |flights| wiring::draw(picture, &self.layout, WirePurpose::Step, flights);
+
+        let mut versions = Vec::new();
+        let mut current = draw(&[]);
+        let mut since_ms = 0;
+        for (index, frame) in self.key_frames.iter().enumerate() {
+            let next = draw(Moment::from(frame).flights);
+            if have_same_markup(&current, &next) {
+                continue;
+            }
+            let start_ms = beat_interval_ms(self.play, index, keyframes.duration_ms).start;
+            if since_ms < start_ms {
+                versions.push(keyframes.show_during(current, &(since_ms..start_ms)));
+            }
+            current = next;
+            since_ms = start_ms;
+        }
+        versions.push(keyframes.show_during(current, &(since_ms..keyframes.duration_ms)));
+        versions
     }
 
     /// Draws the sequence diagram, if there is one. Each of its parts appears at its own time.

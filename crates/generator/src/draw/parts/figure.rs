@@ -69,7 +69,9 @@ pub fn draw_actor_without_registers(
     card: &ActorCard,
     font: FontMetrics,
 ) -> Group {
-    let mut group = Group::new().set("class", figure_classes(picture, actor, look, card));
+    let tags = state_tag::draw_tags(picture, actor, card, font).filter(|_| card.is_shape);
+    let classes = figure_classes(picture, actor, look, card, tags.is_some());
+    let mut group = Group::new().set("class", classes);
     if !presents_role(picture, actor) {
         group = shape_parts::with_fill(group, picture.palette.fill_of_actor(picture, actor));
     }
@@ -96,7 +98,7 @@ pub fn draw_actor_without_registers(
     let badge = draw_badge(picture, actor, look, card, font);
     if card.is_shape {
         group = group.add(shape_parts::add_marks(badge, picture, actor));
-        if let Some(tags) = state_tag::draw_tags(picture, actor, card, font) {
+        if let Some(tags) = tags {
             group = group.add(tags);
         }
         return group;
@@ -241,7 +243,14 @@ fn presents_role(picture: &Picture, actor: Actor) -> bool {
         && !picture.chosen_fills.contains_key(&actor.role)
 }
 
-fn figure_classes(picture: &Picture, actor: Actor, look: RoleLook, card: &ActorCard) -> String {
+fn figure_classes(
+    picture: &Picture,
+    actor: Actor,
+    look: RoleLook,
+    card: &ActorCard,
+    has_tags: bool,
+) -> String {
+    let has_values = picture.visible_registers(actor).next().is_some();
     let is_hidden = picture.options.hidden_roles.contains(&actor.role);
     let is_lit = picture.highlighted.contains(&actor);
     let has_role_colour = is_solid(picture, look, actor) || presents_role(picture, actor);
@@ -253,6 +262,8 @@ fn figure_classes(picture: &Picture, actor: Actor, look: RoleLook, card: &ActorC
         ("offstage", is_hidden),
         ("lit", is_lit),
         ("dim", !picture.highlighted.is_empty() && !is_lit),
+        ("has-tags", has_tags),
+        ("has-panel", !card.is_shape && has_values),
     ];
 
     let mut classes = vec![look.class];

@@ -18,6 +18,7 @@ use crate::draw::stage::staged::{SlideMoments, Staged, stage_picture};
 use crate::draw::style::look::RoleLooks;
 use crate::draw::to_inline_svg;
 use crate::scene::cast::Actor;
+use crate::scene::diagram::DiagramKind;
 use crate::scene::{Picture, Scene};
 use svg::node::element::{Group, SVG};
 
@@ -90,10 +91,33 @@ pub fn draw_slide_picture(scene: &Scene, looks: &RoleLooks, caption_height: i32)
 }
 
 /// Creates the empty group that will contain everything.
-pub(super) fn root_group(layout: &Layout) -> Group {
-    let has_shapes = layout.shapes.is_some();
+pub(super) fn root_group(picture: &Picture, layout: &Layout) -> Group {
+    let bars = match picture.diagram.as_ref().map(|diagram| &*diagram.kind) {
+        Some(DiagramKind::Bars(bars)) => Some(bars),
+        _ => None,
+    };
+    let shapes = layout.shapes.as_ref();
+    let classes = [
+        ("world", true),
+        ("shapes", shapes.is_some()),
+        (
+            "has-ground",
+            shapes.is_some_and(|shapes| !shapes.panels.is_empty()),
+        ),
+        (
+            "has-lanes",
+            bars.is_some() || picture.sequence_diagram.is_some(),
+        ),
+        (
+            "hides-messages",
+            bars.is_some_and(|bars| !bars.shows_messages),
+        ),
+    ];
+    let classes = classes
+        .into_iter()
+        .filter_map(|(class, applies)| applies.then_some(class));
     Group::new()
-        .set("class", if has_shapes { "world shapes" } else { "world" })
+        .set("class", Vec::from_iter(classes).join(" "))
         .set("font-size", layout.font.value_size)
 }
 
@@ -117,7 +141,7 @@ pub(super) fn draw_positioned_actor(
 /// its class. Actors and names are drawn once, for a wide screen, and moved by CSS.
 fn draw_world(picture: &Picture, looks: &RoleLooks, staged: &mut [Staged; 3]) -> Group {
     let [wide, ..] = &*staged;
-    let mut world = root_group(&wide.layout);
+    let mut world = root_group(picture, &wide.layout);
     let zoom = stage_css::zoom(&wide.layout, wide.footer);
     if zoom != "1" || wide.footer > 0 {
         let rise = -wide.footer / 2;
