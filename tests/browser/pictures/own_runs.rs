@@ -43,7 +43,10 @@ pub async fn reason_is_on_the_refusal_of_the_sentence(browser: &mut Browser) {
     let is_at_its_actor = "(() => {
       const said = document.querySelector('[role=status]').textContent.match(/Acceptor (.) refuses/);
       const message = document.querySelector('main > .stage .why')?.closest('[data-from]');
-      return said && message && message.dataset.from === `acceptor ${said[1]}`;
+      const toneOf = (token) => getComputedStyle(token).getPropertyValue('--tone');
+      const others = [...document.querySelectorAll('.refusal.without-arrow')];
+      return said && message && message.dataset.from === `acceptor ${said[1]}` &&
+        others.every((other) => toneOf(other) !== toneOf(message));
     })()";
     let mut found = Vec::new();
     for time in (1500..6000).step_by(250) {

@@ -157,6 +157,9 @@ pub async fn waiting_slide_is_calm(browser: &mut Browser) {
         .eval(&format!("{pulses}.animationIterationCount"))
         .await;
     assert_eq!(count, "3");
+    let ring = "getComputedStyle(document.querySelector('[data-click=kill] > .ring'))";
+    let is_steady = format!("{ring}.stroke !== 'none' && {ring}.animationName === 'none'");
+    assert_eq!(browser.eval(&is_steady).await, true);
 
     click_each(browser, &["client 2", "learner 1", "learner 3"], 100).await;
     browser.click("[rel=next]").await;

@@ -38,6 +38,7 @@ const CONTENT_CLASSES = {
   annotated: ".trail, .callout, .set, .blame > *",
   "has-trail": ".trail",
   "has-arrival": ".trail[data-course=arrived]",
+  "has-refusal": ".trail.refusal",
   "frames-blame": ".layer .blamed",
   "many-ready": ".ready ~ .ready ~ .ready",
 };

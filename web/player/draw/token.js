@@ -103,6 +103,7 @@ export class Token {
     move(this.#mark, x, y, scale);
     update(this.#body, "transform", `rotate(${state === "lost" ? 0 : angle})`);
     update(this.#body, "d", state === "lost" ? CROSS : outline);
+    this.group.classList.toggle("without-arrow", !hasArrow);
     if (!hasArrow) return this.#arrow.remove();
 
     if (this.#arrowWire !== wire) {
