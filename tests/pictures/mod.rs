@@ -14,3 +14,4 @@ pub mod rules;
 pub mod sentence_keys;
 pub mod shapes;
 mod whole_run;
+mod wires;

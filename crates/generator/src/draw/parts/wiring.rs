@@ -6,6 +6,7 @@ use crate::draw::parts::figure::draw_rounded_rect;
 use crate::draw::parts::headings::title_rect;
 use crate::scene::Picture;
 use crate::scene::diagram::DiagramKind;
+use crate::scene::picture::flight::Flight;
 use svg::node::element::{Group, Path, Text};
 
 /// The most wires that stay while a step plays. More would hide the ones in use.
@@ -32,8 +33,9 @@ pub fn list_staying<'a>(picture: &Picture, layout: &'a Layout) -> Vec<&'a Connec
     wires
 }
 
-/// Draws the box around a cluster, the wires, and the title of the box.
-pub fn draw(picture: &Picture, layout: &Layout, purpose: WirePurpose) -> Group {
+/// Draws the box around a cluster, the wires, and the title of the box. Wires make way for the
+/// arrows of `flights`.
+pub fn draw(picture: &Picture, layout: &Layout, purpose: WirePurpose, flights: &[Flight]) -> Group {
     let mut group = Group::new().set("class", "wide");
     if let Some(area) = layout.cluster
         && picture.cluster.is_some()
@@ -48,7 +50,7 @@ pub fn draw(picture: &Picture, layout: &Layout, purpose: WirePurpose) -> Group {
         } else if !is_idle(picture, layout, wire) {
             ("route".to_string(), false)
         } else if staying.contains(&wire) {
-            ("route stays".to_string(), true)
+            ("route stays".to_string(), !confuses_arrows(wire, flights))
         } else {
             ("route idle".to_string(), purpose == WirePurpose::Opening)
         };
@@ -79,6 +81,21 @@ pub fn draw(picture: &Picture, layout: &Layout, purpose: WirePurpose) -> Group {
         group = group.add(title.set("x", place.x).set("y", place.y));
     }
     group
+}
+
+/// Returns whether a wire lies between two opposite arrows, or leads across the arcs between peers.
+/// `web/player/draw/stage.js` hides the same ones.
+fn confuses_arrows(wire: &Connection, flights: &[Flight]) -> bool {
+    let has_arrow = |ends| {
+        flights
+            .iter()
+            .any(|flight| (flight.from, flight.to) == ends)
+    };
+    let is_third_line = has_arrow((wire.from, wire.to)) && has_arrow((wire.to, wire.from));
+
+    let joins_peers = |flight: &Flight| flight.from.role == flight.to.role;
+    let is_among_peers = !flights.is_empty() && flights.iter().all(joins_peers);
+    is_third_line || (is_among_peers && wire.from.role != wire.to.role)
 }
 
 /// Returns whether a wire shows who talks to whom even while no message is on it.

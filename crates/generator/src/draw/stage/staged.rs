@@ -152,7 +152,7 @@ fn draw_background(picture: &Picture, looks: &RoleLooks, layout: &Layout) -> Vec
     } else {
         WirePurpose::Opening
     };
-    let mut wires = wiring::draw(picture, layout, purpose);
+    let mut wires = wiring::draw(picture, layout, purpose, &picture.still.flights);
     wires.get_attributes_mut().remove("class");
     layers.push(wires.set("data-lines", layout.message_lines_max));
     layers
