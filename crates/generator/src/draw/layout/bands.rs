@@ -290,8 +290,21 @@ impl Bands<'_> {
         }
     }
 
-    /// Shares spare height among the gaps between bands, according to their weights.
-    fn widen_gaps(&self, gaps: &mut [i32], spare: i32) {
+    /// Shares spare height among the gaps between bands, according to their weights. The label of
+    /// a bracket below the last band comes first, because anywhere else it would name other actors.
+    fn widen_gaps(&self, gaps: &mut [i32], mut spare: i32) {
+        if let (Some(lane), Some(below)) = (self.needs.lanes.last(), gaps.last_mut())
+            && lane.n_brackets > 0
+            && !self.needs.is_circle()
+        {
+            let font = self.scale.font;
+            let missing = lane.notes_size(font, font.label_font_size(), 1).height - *below;
+            if (0..=spare).contains(&missing) {
+                *below += missing;
+                spare -= missing;
+            }
+        }
+
         let between_bands = 1..self.needs.lanes.len();
         let total_weight: i32 = between_bands.clone().map(|gap| self.weigh_gap(gap)).sum();
         for gap in between_bands {
