@@ -150,7 +150,26 @@ impl Placer<'_> {
                 }
             }
         }
-        best
+        best.map(|place| self.move_towards_arc(place, wires))
+    }
+
+    /// Closes the gap above or below a label that stands at a tangent, from which its arc bends
+    /// away.
+    fn move_towards_arc(&self, mut place: LabelPlace, wires: &[Polyline]) -> LabelPlace {
+        if !self.is_on_arc(place.index) {
+            return place;
+        }
+        let wire = &wires[place.index];
+        let distance = point_at(wire, place.percent).y - place.area.y;
+        for _ in 0..distance.abs() {
+            let nearer = place.area.shifted(point(0, distance.signum()));
+            let is_at_line = self.occupied.count_lines(nearer.grown(WIRE_GAP)) > 0;
+            if is_at_line || !self.occupied.is_free(nearer, LABEL_GAP) {
+                break;
+            }
+            place.area = nearer;
+        }
+        place
     }
 
     /// Returns the percentage of its wire at which a message rests if nothing is in its way.
@@ -171,7 +190,7 @@ impl Placer<'_> {
         if status == FlightStatus::Lost && self.moment.overlay.partition.is_some() {
             return NEAR_WALL_PERCENT;
         }
-        if self.is_lost_on_long_arc(index) {
+        if self.is_lost_on_long_arc(index) || self.is_cross(index) {
             return PAST_BYSTANDERS_PERCENT;
         }
         if from.role == to.role {
@@ -190,7 +209,7 @@ impl Placer<'_> {
         }
     }
 
-    fn is_on_arc(&self, index: usize) -> bool {
+    pub(super) fn is_on_arc(&self, index: usize) -> bool {
         let Flight { from, to, .. } = self.moment.flights[index];
         from.role == to.role && route(self.layout, from, to).len() > 2
     }

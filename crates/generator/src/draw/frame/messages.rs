@@ -110,7 +110,7 @@ impl Placer<'_> {
         let flights = self.moment.flights;
         let mut groups: Vec<Vec<usize>> = Vec::new();
         for (index, flight) in flights.iter().enumerate() {
-            if flight.weight == Weight::Aside || flight.label.is_empty() {
+            if flight.weight == Weight::Aside || flight.label.is_empty() || self.is_cross(index) {
                 continue;
             }
 
@@ -126,6 +126,23 @@ impl Placer<'_> {
             }
         }
         groups
+    }
+
+    /// Returns whether a message is a lost copy on an arc, for which the label of another copy
+    /// speaks. Nested arcs have no room for two labels, so it only ends in a cross.
+    pub(super) fn is_cross(&self, index: usize) -> bool {
+        let flights = self.moment.flights;
+        let flight = &flights[index];
+        let span = |flight: &Flight| flight.from.number.abs_diff(flight.to.number);
+        let speaks_for_it = |other: &Flight| {
+            (other.status != FlightStatus::Lost || span(other) > span(flight))
+                && other.weight != Weight::Aside
+                && other.from == flight.from
+                && other.label == flight.label
+        };
+        flight.status == FlightStatus::Lost
+            && self.is_on_arc(index)
+            && flights.iter().any(speaks_for_it)
     }
 
     /// Places the label that has the reason for a refusal: that of the reply, or else that of the
