@@ -582,3 +582,16 @@ fn several_decks_become_a_folder_each_and_a_page_that_leads_to_them() {
         );
     }
 }
+
+/// A deck may be built alone, so it calls other lessons by their names.
+#[test]
+fn no_deck_mentions_a_next_or_previous_lesson() {
+    for (name, folder) in deck_folders() {
+        for file in ["slides.tsv", "scenes.toml"] {
+            let text = fs::read_to_string(folder.join(file)).expect("every deck has it");
+            for words in ["next lesson", "previous lesson", "later lesson"] {
+                assert!(!text.contains(words), "{name}/{file}: {words}");
+            }
+        }
+    }
+}
