@@ -216,6 +216,8 @@ pub async fn answers_stand_beside_the_text(browser: &mut Browser) {
     let protocol = include_str!("../../../content/protocols/single.protocol");
     let deck = build_with_protocols("beside", slides, scenes, &[("single", protocol)], &[]);
     open_at_beat(browser, &deck, 1, 0).await;
+    let tops = map_elements(browser, ".guess > button", "it.offsetTop").await;
+    assert_eq!(tops[0], tops[1], "the answers are one row");
     browser.click(".guess [data-right]").await;
     for beat in [0, 1, 2] {
         go_to_beat(browser, beat).await;

@@ -45,14 +45,14 @@ const ANSWER_PADDING_EM: i32 = 3;
 /// The width of an answer's border and the gap to the next, in pixels.
 const ANSWER_GAP: i32 = 16;
 
-/// The most answers that stand below each other.
-const STACKED_ANSWERS_MAX: usize = 3;
-/// The font size in such a stack, in pixels.
-const STACK_FONT_SIZE: i32 = 21;
-/// The height of the band with a stack, in pixels.
-const STACK_HEIGHT: i32 = 140;
-/// The gap between a text and the stack beside it, in pixels.
-const STACK_GAP: i32 = 3 * UNIT_PX;
+/// The most answers that stand beside a text. Copies of an earlier `answers.css` stack them.
+const BESIDE_ANSWERS_MAX: usize = 3;
+/// Their font size, in pixels.
+const BESIDE_FONT_SIZE: i32 = 21;
+/// The height of the band with a text and answers, in pixels.
+const BAND_HEIGHT: i32 = 140;
+/// The gap between a text and the answers beside it, in pixels.
+const BESIDE_GAP: i32 = 2 * UNIT_PX;
 
 /// Each level of lists and quotes indents by about this share of the font size.
 const INDENT_PERCENT: i32 = 125;
@@ -131,39 +131,35 @@ pub fn largest_fitting_sentence_size<'a>(sentences: impl Iterator<Item = &'a [No
 /// Returns the largest font size at which answers fit in one row, or else the smallest.
 pub fn largest_fitting_answer_size(answers: &[String]) -> i32 {
     largest_size_where(ANSWER_FONT_SIZE_MIN, ANSWER_FONT_SIZE_MAX, |size| {
-        let widths = answers
-            .iter()
-            .map(|answer| answer_width(answer, size) + ANSWER_GAP);
-        widths.sum::<i32>() <= SLIDE_WIDTH
+        row_width(answers, size) <= SLIDE_WIDTH
     })
 }
 
-/// How texts fit beside a stack of answers.
+/// How texts fit beside a row of answers.
 #[derive(Clone, Copy)]
 pub struct BesideAnswers {
     /// Whether two lines are high enough for all of it.
     pub is_low: bool,
 }
 
-/// Returns how texts fit beside a stack of answers, if they do.
+/// Returns how texts fit beside a row of answers, if they do.
 pub fn fit_beside_answers(texts: &[&[Node]], answers: &[String]) -> Option<BesideAnswers> {
-    if answers.len() > STACKED_ANSWERS_MAX {
+    if !(1..=BESIDE_ANSWERS_MAX).contains(&answers.len()) {
         return None;
     }
-    let stack_width = answers
-        .iter()
-        .map(|answer| answer_width(answer, STACK_FONT_SIZE))
-        .max()?;
-    let width = SLIDE_WIDTH - stack_width - STACK_GAP;
+    let width = SLIDE_WIDTH - row_width(answers, BESIDE_FONT_SIZE) - BESIDE_GAP;
+    if width < SLIDE_WIDTH / 3 {
+        return None;
+    }
 
     let texts: Vec<Vec<TextBlock>> = texts.iter().copied().map(measure_without_gaps).collect();
-    if !all_fit_in_box(&texts, width, STACK_HEIGHT, SENTENCE_FONT_SIZE) {
+    if !all_fit_in_box(&texts, width, BAND_HEIGHT, SENTENCE_FONT_SIZE) {
         return None;
     }
 
-    // Beside two answers, a third line would take room from the picture.
+    // A third line would take room from the picture.
     let two_lines = 2 * SENTENCE_FONT_SIZE * LINE_HEIGHT_PERCENT / 100;
-    let is_low = answers.len() == 2 && all_fit_in_box(&texts, width, two_lines, SENTENCE_FONT_SIZE);
+    let is_low = all_fit_in_box(&texts, width, two_lines, SENTENCE_FONT_SIZE);
     Some(BesideAnswers { is_low })
 }
 
@@ -181,8 +177,12 @@ fn largest_size_where(smallest: i32, largest: i32, fits: impl Fn(i32) -> bool) -
         .unwrap_or(smallest)
 }
 
-fn answer_width(answer: &str, font_size: i32) -> i32 {
-    TextWidth::measure(answer).bold_at_size(font_size) + ANSWER_PADDING_EM * font_size
+fn row_width(answers: &[String], font_size: i32) -> i32 {
+    let padding = ANSWER_PADDING_EM * font_size + ANSWER_GAP;
+    answers
+        .iter()
+        .map(|answer| TextWidth::measure(answer).bold_at_size(font_size) + padding)
+        .sum()
 }
 
 /// Whether each of the texts fits on its own.

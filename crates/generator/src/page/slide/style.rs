@@ -32,6 +32,8 @@ impl PageRenderer<'_> {
         if let Some(fit::BesideAnswers { is_low }) = beside_answers {
             // Copies of an earlier `answers.css` read the size of the text, too.
             text_css += &format!(".said{{--fits-beside:1.75;--is-low:{}}}", u8::from(is_low));
+            // They also expect no verdict, below which `playing.css` widens the answers.
+            text_css += "#slide .guess{width:auto}";
         }
 
         if slide.opacity < 1.0 {
@@ -50,7 +52,7 @@ impl PageRenderer<'_> {
         &self,
         index: usize,
         scenes: &[Option<&Scene>],
-        has_stacked_answers: bool,
+        has_answers_beside: bool,
     ) -> Vec<&'static str> {
         let slide = &self.deck.slides[index];
         let scene = scenes[index];
@@ -76,7 +78,7 @@ impl PageRenderer<'_> {
             ("pictured", is_drawn || is_cover),
             ("parts", scene.is_some_and(parts::has_extra_controls)),
             ("playing", plays),
-            ("answers", has_stacked_answers),
+            ("answers", has_answers_beside),
             ("plain", !is_drawn),
             (rich_text, true),
             (blocks, true),
@@ -178,7 +180,7 @@ pub fn word_count_class(text: &str) -> usize {
 }
 
 /// Returns how the text of a slide fits beside its answers, if they have room there. They are seen
-/// with the caption, with the sentence that asks, and with the last one.
+/// with the sentence that asks or else the caption, and with the last one.
 fn fit_beside_answers(slide: &Slide, scene: &Scene) -> Option<fit::BesideAnswers> {
     let Run {
         play,
@@ -186,7 +188,8 @@ fn fit_beside_answers(slide: &Slide, scene: &Scene) -> Option<fit::BesideAnswers
         texts,
         ..
     } = scene.run.as_ref()?;
-    let is_place_taken = play.displayed_judge_claims().next().is_some()
+    let n_verdicts = play.displayed_judge_claims().count();
+    let is_place_taken = n_verdicts > 1
         || findings.dare.is_some()
         || word_count_class(&slide.caption.text) > 2
         || !play.numbers.is_empty()
@@ -203,8 +206,13 @@ fn fit_beside_answers(slide: &Slide, scene: &Scene) -> Option<fit::BesideAnswers
         .and_then(|number| beats.get(number - 1));
     let sentences = asking.into_iter().chain(beats.last());
     let sentences = sentences.filter_map(|beat| Some(texts.sentence_of(beat)?.tree.0.as_slice()));
-    let texts: Vec<_> = sentences.chain([text::visible_blocks(slide)]).collect();
-    fit::fit_beside_answers(&texts, &plain_answers(slide, scene))
+    let caption = asking.is_none().then(|| text::visible_blocks(slide));
+    let texts: Vec<_> = sentences.chain(caption).collect();
+    let beside = fit::fit_beside_answers(&texts, &plain_answers(slide, scene))?;
+
+    // A verdict needs a line above the answers, and a longer caption needs the full height.
+    let is_low = beside.is_low && n_verdicts == 0 && word_count_class(&slide.caption.text) < 2;
+    Some(fit::BesideAnswers { is_low })
 }
 
 /// Returns the answers from which readers choose, without markup.
