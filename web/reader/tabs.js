@@ -26,7 +26,7 @@ export const showsRule = () =>
 /** The names of the tabs of this slide. @type {() => string[]} */
 const names = () => findAll("[role=tab]").map((tab) => tab.dataset.do);
 
-/** The tab on which the panel opens. The table of values is often empty at first. */
+/** The tab on which the panel opens. Copies of earlier templates put the values first. */
 const defaultTab = () => names().find((name) => name !== "values") ?? names()[0];
 
 /**

@@ -356,9 +356,13 @@ pub async fn dialog_opens_scrolled_to_its_top(browser: &mut Browser) {
 pub async fn page_and_picture_change_layout_in_the_same_windows(browser: &mut Browser) {
     open_slide(browser, 5, "").await;
     select_tab(browser, "steps").await;
-    let by_rust =
-        format!("[matchMedia('{MEDIA_WIDE}').matches, matchMedia('{MEDIA_SIDE_PANEL}').matches]");
+    // In the narrowest of these windows, only an audience has the panel beside the picture.
+    let by_rust = format!(
+        "['{MEDIA_WIDE}', '{MEDIA_SIDE_PANEL}', '{MEDIA_SIDE_PANEL} and (min-width: 61.01rem)']\
+         .map((query) => matchMedia(query).matches)"
+    );
     let by_style = "[!!document.querySelector('.where').offsetWidth, \
+        getComputedStyle(document.querySelector('#explore')).display === 'flex', \
         getComputedStyle(document.querySelector('#explore')).position === 'fixed']";
 
     // A window on each side of each limit.
@@ -369,6 +373,8 @@ pub async fn page_and_picture_change_layout_in_the_same_windows(browser: &mut Br
         (1002, 800),
         (766, 600),
         (770, 600),
+        (974, 600),
+        (978, 600),
         (1000, 479),
         (1000, 483),
     ];
