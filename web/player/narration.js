@@ -64,8 +64,10 @@ export class Narration {
   #caption = [...this.#status.childNodes];
   #length = this.#status.dataset.length;
   #isLong = Number(this.#length) > 1;
+  /** Whether the deck has turned its stories off. */
+  isWithoutStories = this.#band.matches("[data-keeps]");
   /** A long caption always stays, and so does any in a deck without stories. */
-  #isKept = this.#isLong || this.#band.matches("[data-keeps]");
+  #isKept = this.#isLong || this.isWithoutStories;
   /** Whether the caption has a line of its own that says what to do. */
   #hasInstruction = !this.#isKept && !!find("small", this.#status);
   #instruction = make("div", { class: "instruction" });
@@ -122,6 +124,21 @@ export class Narration {
     status.replaceChildren(...made.childNodes);
     status.toggleAttribute("data-signed", `${status.textContent}`.startsWith("✕"));
     status.dataset.length = "1";
+  }
+
+  /**
+   * Leaves the band to the caption and to a note about the player. Only screen readers get the
+   * words, because they cannot follow the picture.
+   * @type {(words: string, note?: string) => void}
+   */
+  announce(words, note) {
+    const parts = [make("span", { class: "unseen" }, `${words} `)];
+    // A long caption has a row of its own. A short one opens in the place of the sentence.
+    const keepsPlace = !this.#isLong && !note;
+    if (keepsPlace) parts.push(...this.#caption.map((node) => node.cloneNode(true)));
+    if (note) parts.push(make("small", {}, note));
+    this.tell(parts, true, false);
+    this.#instruction.hidden = keepsPlace;
   }
 
   /** Fits the texts into the band. This comes after everything else that writes into it. */

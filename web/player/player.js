@@ -18,6 +18,7 @@ import { clockOf } from "./clock.js";
 import { controlsOf } from "./controls.js";
 import { drawJudges } from "./judges.js";
 import { show } from "./simulation/evaluate.js";
+import { isGame } from "./simulation/offers.js";
 import { followerOf } from "./follow.js";
 import { connectButtons, labelForward } from "./forward_button.js";
 import { startCommands } from "./commands.js";
@@ -144,6 +145,10 @@ const keyOf = ({ seed, clicks, without, moves, plays, speed }, ...more) =>
 function sayerOf(scene, run, narration) {
   // The headline and the protocol's own sentences stay, and no comparison of runs can check them.
   const warning = make("p", { class: "altered" }, word("example_changed"));
+  // Without stories, the author's caption explains the run. It cannot know how the run ends.
+  const isSilent = (/** @type {Line} */ { kind }) =>
+    narration.isWithoutStories && !isGame(scene) && run.isOwn()
+    && !["ending", "verdict", "view"].includes(kind);
 
   return (line, aboutDare) => {
     if (run.isWhole()) warning.remove();
@@ -153,6 +158,7 @@ function sayerOf(scene, run, narration) {
     find("[role=status]").dataset.end = line.outcome ? OUTCOME_SIGNS[line.outcome] : "";
     if (aboutDare.length) narration.tell(aboutDare, false, false);
     else if (line.kind === "opening") narration.showCaption();
+    else if (isSilent(line)) narration.announce(plainText(line), line.note);
     else narration.tell(renderLine(scene, line), line.asks.followsCaption, !!run.told());
   };
 }
