@@ -43,6 +43,7 @@ in_engine! { chromium, CHROMIUM:
     page_layout::photos_on_handouts_cover_nothing,
     page_layout::footer_covers_nothing,
     room::phone_shows_actors_at_an_ending_and_points_to_answers,
+    room::without_stories_a_click_leaves_the_caption_alone,
     room::captions_and_pictures_stay_legible_on_a_laptop,
     page_layout::rotating_a_phone_equals_reloading,
     screens::sentence_and_picture_are_visible_in_every_window,

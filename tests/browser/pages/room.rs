@@ -2,8 +2,11 @@
 
 use crate::player::runs::{click_actor, seek_to_end, select_tab};
 use std::path::Path;
-use support::browser::decks::{HEADER, build_with_table, slide_url};
+use support::browser::decks::{HEADER, build_with_settings, build_with_table, slide_url};
 use support::browser::engine::Browser;
+
+const HAS_MARGIN: &str =
+    "innerHeight - document.querySelector('nav').getBoundingClientRect().bottom > 9";
 
 /// An ending covers no actor, and a mark leads to the answers that are out of sight.
 pub async fn phone_shows_actors_at_an_ending_and_points_to_answers(browser: &mut Browser) {
@@ -16,6 +19,7 @@ pub async fn phone_shows_actors_at_an_ending_and_points_to_answers(browser: &mut
     let is_uncovered = "(([picture, text]) => picture.top > -1 && picture.bottom < text?.top + 2)(
         ['.stage', '.ended'].map((part) => document.querySelector(part)?.getBoundingClientRect()))";
     browser.wait_for(is_uncovered).await;
+    browser.wait_for(HAS_MARGIN).await;
 
     open(browser, browser.shipped_deck_dir(), 5).await;
     let bar = "document.querySelector('.controls')";
@@ -43,16 +47,43 @@ pub async fn captions_and_pictures_stay_legible_on_a_laptop(browser: &mut Browse
     click_actor(browser, "client 1").await;
     browser.find_element(".under.steady").await;
     assert_eq!(browser.eval(size).await, before);
-    let has_margin =
-        "innerHeight - document.querySelector('nav').getBoundingClientRect().bottom > 9";
-    browser.wait_for(has_margin).await;
+    browser.wait_for(HAS_MARGIN).await;
 
     open(browser, &deck, 23).await;
     select_tab(browser, "explore").await;
     browser.find_element("#steps:not([hidden])").await;
     let is_legible = "((stage) => stage.getBoundingClientRect().height + 1 >= parseFloat(
         getComputedStyle(stage).getPropertyValue('--least')))(document.querySelector('.stage'))";
-    browser.wait_for(is_legible).await;
+    for (width, height) in [
+        (1366, 650),
+        (1280, 720),
+        (1280, 560),
+        (1024, 640),
+        (800, 600),
+    ] {
+        browser.set_viewport(width, height).await;
+        browser.wait_for(is_legible).await;
+    }
+    browser.find_element("#tab-steps + #tab-values").await;
+}
+
+/// Only screen readers get the sentences of the protocol.
+pub async fn without_stories_a_click_leaves_the_caption_alone(browser: &mut Browser) {
+    let settings = "title = \"A\"\nstories = false\n";
+    let slides = "state\ttitle\tsubtitle\n0\tCover\t\n1\tA bank\tThe client pays.\n";
+    let scenes = "[scene.pay]\nslides = [1]\nprotocol = \"single\"\ndrive = \"step\"\n\
+        cast = { client = 1, server = 1 }\n";
+    let protocols = [(
+        "single",
+        include_str!("../../../content/protocols/single.protocol"),
+    )];
+    let deck = build_with_settings("no-stories", settings, slides, scenes, &protocols, &[]);
+
+    open(browser, &deck, 1).await;
+    click_actor(browser, "client 1").await;
+    browser
+        .find_element(".running [role=status] > .unseen + .caption")
+        .await;
 }
 
 async fn open(browser: &Browser, deck: &Path, state: u32) {
