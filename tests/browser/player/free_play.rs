@@ -28,7 +28,12 @@ pub async fn clicks_run_to_their_end_and_say_so(browser: &mut Browser) {
         (7, &["client 2"], "balance", "50 50 50", "Nobody is served"),
     ] {
         open(browser, state).await;
+        let is_checked = "[...document.querySelectorAll('main > .stage .check-mark > g')]
+          .some((mark) => getComputedStyle(mark).opacity === '1')";
+        assert_eq!(browser.eval(is_checked).await, false, "slide {state}");
         click_each(browser, clicks, 12_000).await;
+        let is_served = state != 7 && register != "queue";
+        assert_eq!(browser.eval(is_checked).await, is_served, "slide {state}");
         assert_eq!(values(browser, register).await, held, "slide {state}");
         let sentence = browser.text_content("[role=status]").await;
         assert!(sentence.contains(ending), "slide {state}: {sentence}");

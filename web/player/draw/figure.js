@@ -74,10 +74,10 @@ export class Figure {
     }
 
     // A ring alone does not say that it is for clicking. A badge has the radius 30.
-    const sign = shape("g", { class: "go", transform: "translate(24 23)" });
+    const sign = shape("g", { class: "go", transform: "translate(22 19)" });
     sign.append(shape("circle", { r: 10.5 }), shape("path", { d: "M-3-5v10l8.5-5z" }));
     // A power symbol marks those that a click only crashes or restarts.
-    const power = shape("g", { class: "power", transform: "translate(25 22)" });
+    const power = shape("g", { class: "power", transform: "translate(24 20)" });
     const symbol = "M0-5.5v5M-3.3-3.2a4.8 4.8 0 1 0 6.6 0";
     power.append(shape("circle", { r: 9 }), shape("path", { d: symbol }));
     find(".badge", this.element).append(power, sign);
@@ -249,6 +249,10 @@ export class Figure {
         const isSeen = isBlamed || this.#hasValuesElsewhere ||
           register === this.#palette.sourceOf(me) || this.#palette.markOf([words]);
         return isSeen ? [[`${shown.name || name} ${words}`, false], blame] : [];
+      }
+
+      if (label.matches(".check-mark")) {
+        return words === "none" ? [blame] : [[`${shown.name || name} ${words}`, false], blame];
       }
 
       // Dots, dashes and shortened lists say less than the words.

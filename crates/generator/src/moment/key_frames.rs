@@ -393,6 +393,7 @@ fn list_changed(before: &Picture, after: &Picture) -> Vec<Actor> {
     let changed = after.cast.actors().filter(|&actor| {
         let old = before.visible_registers(actor);
         old.ne(after.visible_registers(actor))
+            || before.check_mark_register(actor) != after.check_mark_register(actor)
     });
     changed.collect()
 }

@@ -122,6 +122,8 @@ pub struct DisplayRegister {
     pub is_hidden: bool,
     /// Whether it holds a set of actors.
     pub is_set: bool,
+    /// Whether it tells that a client is served, which a shape shows as a check mark.
+    pub is_served_flag: bool,
 }
 
 /// The way in which a picture displays the value of a register, with the space reserved for it.

@@ -330,7 +330,9 @@ impl<'a> AnimatedStory<'a> {
             let is_isolated = picture.isolated.contains(&actor);
             let fill = picture.palette.fill_of_actor(picture, actor);
             let mark = shape_parts::mark_of_actor(picture, actor);
-            (is_dead, is_isolated, fill, mark)
+            let check_mark = picture.check_mark_register(actor);
+            let served = check_mark.map(|register| register.value.clone());
+            (is_dead, is_isolated, fill, mark, served)
         });
 
         let centre = self.layout.actor_rects[&actor].centre();

@@ -6,7 +6,7 @@ use crate::draw::layout::value_size::{bare_text_offset, is_short_number};
 use crate::draw::parts::badge::draw_badge;
 use crate::draw::parts::bubble::draw_speech_bubble;
 use crate::draw::parts::collections::{colour_entries, draw_list_cells, draw_membership_dots};
-use crate::draw::parts::{shape_parts, state_tag};
+use crate::draw::parts::{check_mark, shape_parts, state_tag};
 use crate::draw::style::look::RoleLook;
 use crate::moment::describe;
 use crate::protocol::format::replace_none_with_dash;
@@ -95,8 +95,11 @@ pub fn draw_actor_without_registers(
         group = group.add(draw_ring("ring", card, RING_GAP, font));
     }
 
-    let badge = draw_badge(picture, actor, look, card, font);
+    let mut badge = draw_badge(picture, actor, look, card, font);
     if card.is_shape {
+        if let Some(register) = picture.check_mark_register(actor) {
+            badge = check_mark::add_to_badge(badge, register);
+        }
         group = group.add(shape_parts::add_marks(badge, picture, actor));
         if let Some(tags) = tags {
             group = group.add(tags);

@@ -7,7 +7,7 @@ use crate::draw::layout::card::{self, ActorCard, FontMetrics};
 use crate::draw::layout::viewport::{LEGIBLE_FONT_PX, WIDE};
 use crate::draw::number::format_two_decimals_max;
 use crate::draw::parts::figure::{self, CardBorder};
-use crate::draw::parts::{badge, bubble, shape_parts, state_tag};
+use crate::draw::parts::{badge, bubble, check_mark, shape_parts, state_tag};
 use crate::scene::Picture;
 
 /// The side of a picture's square view box, in units. A browser fits the square to the shorter side
@@ -54,12 +54,17 @@ pub(crate) fn picture_size_css(layout: &Layout, footer: i32) -> String {
 
 /// Returns the CSS rules that align values without a colour to the right, whatever the player
 /// writes there. Where `--end` has no value, the transform is invalid and they stay centred.
+/// Values that are check marks get their rules, too.
 pub(crate) fn value_alignment_css(picture: &Picture, layout: &Layout) -> String {
     let mut style = String::from(
         "[data-role] .chip+text{transform-box:fill-box;\
          transform:translate(calc(var(--end) - 50%))}\
          [data-role] [data-fill]>.chip+text{transform:none}",
     );
+    let mut actors = picture.cast.actors();
+    if actors.any(|actor| picture.check_mark_register(actor).is_some()) {
+        style += check_mark::CSS;
+    }
     for (card, (role, _)) in layout.cards.iter().zip(&picture.cast.roles) {
         for (index, slot) in card.slots.iter().enumerate() {
             if let Some(end) = slot.text_end {

@@ -374,6 +374,7 @@ fn parse_registers(reader: &Reader, entries: &NamedStrings) -> Vec<DisplayRegist
             raw,
             is_hidden: false,
             is_set: false,
+            is_served_flag: false,
         });
     }
     registers

@@ -2,7 +2,7 @@
 
 use crate::measure::bold_text_width;
 use crate::protocol::cluster::Cluster;
-use crate::protocol::evaluate::Message;
+use crate::protocol::evaluate::{Message, initial_registers};
 use crate::protocol::format::{self, replace_none_with_dash};
 use crate::protocol::program::{
     Expr, Function, Program, Register, RegisterId, RegisterText, RoleId, TextPart,
@@ -115,8 +115,19 @@ pub fn displayed_registers_of_actor(
             register: register.name.clone(),
             is_hidden: false,
             is_set: matches!(values[register_id], Value::Set(_)),
+            is_served_flag: register.picture_label() == Some("served")
+                && play.program.roles[play.cluster.role_of(id)].outside
+                && is_empty_at_first(play, id, register_id),
         })
         .collect()
+}
+
+/// Returns whether a register is displayed as `none` until something happens.
+fn is_empty_at_first(play: &Play, id: ActorId, register: RegisterId) -> bool {
+    initial_registers(&play.program, &play.cluster, id, None).is_ok_and(|values| {
+        let text = format::format_register(&play.program, &play.cluster, id, &values, register);
+        text.unwrap_or_default() == "none"
+    })
 }
 
 /// Returns the displayed registers of an actor, each with the text and the form of its value.

@@ -120,6 +120,16 @@ impl Picture {
         let registers = self.registers.get(&actor).into_iter().flatten();
         registers
             .enumerate()
-            .filter(|(_, register)| !register.is_hidden)
+            .filter(|(_, register)| !register.is_hidden && !self.is_check_mark(register))
+    }
+
+    /// Returns the register that an actor shows as a check mark on its shape, instead of a row.
+    pub fn check_mark_register(&self, actor: Actor) -> Option<&DisplayRegister> {
+        let mut registers = self.registers.get(&actor)?.iter();
+        registers.find(|register| !register.is_hidden && self.is_check_mark(register))
+    }
+
+    fn is_check_mark(&self, register: &DisplayRegister) -> bool {
+        register.is_served_flag && self.view == View::Shapes && self.sequence_diagram.is_none()
     }
 }
