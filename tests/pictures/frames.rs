@@ -4,6 +4,8 @@ use crate::course::lessons::{deck_folders, shared_content};
 use synod::draw::frame::occupied::{Item, ItemKind, Occupied};
 use synod::draw::frame::place_frame;
 use synod::draw::frame::placer::Layer;
+use synod::draw::geometry::Rect;
+use synod::draw::layout::Layout;
 use synod::draw::layout::arrange::arrange_picture;
 use synod::draw::layout::bounds::room_for_frames;
 use synod::draw::layout::neighbours::link_neighbours;
@@ -60,6 +62,32 @@ fn list_frame_faults(occupied: &Occupied) -> Vec<String> {
     faults
 }
 
+/// Describes each text that the ring of a shape or the border of a card touches.
+fn list_outline_faults(occupied: &Occupied, layout: &Layout) -> Vec<String> {
+    let mut faults = Vec::new();
+    let actors = layout.actor_rects.keys().copied();
+    for actor in actors.filter(|actor| layout.card(*actor).is_shape) {
+        let ring = layout.ring_rect(actor);
+        let border = layout.whole_rect(actor);
+        let mut panels = layout.shapes.iter().flat_map(|shapes| &shapes.panels);
+        let has_border = layout.card(actor).has_border || panels.any(|panel| *panel == border);
+
+        for Item { area, kind, text } in &occupied.items {
+            if *kind != ItemKind::Text {
+                continue;
+            }
+            let gap = area.nearest_to(ring.centre()).minus(ring.centre());
+            if gap.x.pow(2) + gap.y.pow(2) <= (ring.width / 2).pow(2) {
+                faults.push(format!("a ring touches “{text}”: {ring:?}, {area:?}"));
+            }
+            if has_border && border.overlaps(*area, 1) && !border.contains(area.grown(1)) {
+                faults.push(format!("a border touches “{text}”: {border:?}, {area:?}"));
+            }
+        }
+    }
+    faults
+}
+
 /// Returns the faults of a deck, and the number of its frames and of those with notes.
 fn check_deck(content: &Content) -> (Vec<String>, [[usize; 2]; 4]) {
     let (mut faults, mut counts) = (Vec::new(), [[0; 2]; 4]);
@@ -98,6 +126,7 @@ fn check_deck(content: &Content) -> (Vec<String>, [[usize; 2]; 4]) {
                 let frame = place_frame(moment, &content.looks, &arrangement, bounds);
                 let mut found = list_faults(&frame.occupied);
                 found.extend(list_frame_faults(&frame.occupied));
+                found.extend(list_outline_faults(&frame.occupied, &arrangement));
                 let is_written = |text: &str| {
                     let mut items = frame.occupied.items.iter();
                     items.any(|it| it.kind == ItemKind::Plate && it.text.ends_with(text))
@@ -143,6 +172,31 @@ fn a_token_on_a_text_is_a_fault() {
         list_faults(&occupied),
         ["the shape “token” covers “Client”"]
     );
+}
+
+#[test]
+fn a_text_on_a_ring_or_a_border_is_a_fault() {
+    let content = shared_content("paxos");
+    let scene = &content.scenes[1];
+    let layout = arrange_picture(&scene.picture, WIDE);
+    let opening = OpeningMoment::of(scene);
+    let bounds = room_for_frames(&layout);
+    let mut occupied = place_frame(opening.moment(), &content.looks, &layout, bounds).occupied;
+    assert!(list_outline_faults(&occupied, &layout).is_empty());
+
+    let server = scene.picture.cast.actors().last().expect("it has a server");
+    for (outline, fault) in [
+        (layout.ring_rect(server), "a ring touches"),
+        (layout.whole_rect(server), "a border touches"),
+    ] {
+        occupied.items[0].area = Rect {
+            y: outline.top(),
+            height: 2,
+            ..outline
+        };
+        let faults = list_outline_faults(&occupied, &layout);
+        assert!(faults.concat().starts_with(fault), "{faults:?}");
+    }
 }
 
 #[test]

@@ -14,7 +14,7 @@ use crate::scene::cast::Actor;
 use crate::scene::{Picture, ValueForm};
 
 /// The distance from the centre of a shape to that of its crown, in percent of its radius.
-const CROWN_OFFSET_PERCENT: i32 = 120;
+const CROWN_OFFSET_PERCENT: i32 = 100;
 /// The padding of a value without a colour, both sides together, and its height, in percent of the
 /// font size.
 const BARE_VALUE_BOX: Size = Size {
@@ -121,7 +121,11 @@ fn measure_value(
         centre.x += bare_text_offset(&text, *slot, layout.font);
     }
 
-    let size = size_percent.scaled(layout.font.value_size);
+    let mut size = size_percent.scaled(layout.font.value_size);
+    // An odd height would lose a unit when it is halved, and pointers would end inside the chip.
+    if size_percent.height == CHIP_HEIGHT {
+        size.height += size.height % 2;
+    }
     Some(Rect::from_centre(centre, size))
 }
 

@@ -15,8 +15,6 @@ use std::collections::BTreeMap;
 const NAME_TOLERANCE: i32 = 24;
 /// The extra gap between the name of a band and its cards, in percent of the font size.
 const NAME_CARD_GAP: i32 = 25;
-/// The same above a tag, with which the name must not read as one phrase.
-const NAME_TAG_GAP: i32 = 70;
 /// The most by which the panel of a row is higher than its actor, in percent of the font size.
 const ROW_GROWTH_MAX: i32 = 150;
 
@@ -112,26 +110,14 @@ fn place_name(needs: &Needs<'_>, plan: &Plan, index: usize, figure: &Figure) -> 
         }
     }
 
-    // The name stays clear of a tag on the upper border.
-    let has_tag_on_top = lane.has_tags() && figure.card.tag_offset.y < 0;
-    if has_tag_on_top && centre.y < first_actor.top() {
-        let tag = block.anchors[0].plus(figure.card.tag_offset);
-        let clearance = (font.tag_font_size() + font.label_font_size()) / 2;
-        centre.y = centre.y.min(tag.y - clearance);
-    }
-
     // In a band, it moves further up as far as there is room.
     if block.formation == Formation::Row && centre.y < first_actor.top() {
-        let gap = if has_tag_on_top {
-            NAME_TAG_GAP
-        } else {
-            NAME_CARD_GAP
-        };
+        let gap = plan.scale.em(NAME_CARD_GAP);
         let ceiling = match plan.blocks[..index].last() {
             Some(above) => above.bounds().bottom() + size.height,
             None => -plan.size.height / 2,
         };
-        centre.y -= (centre.y - size.height / 2 - ceiling).clamp(0, plan.scale.em(gap));
+        centre.y -= (centre.y - size.height / 2 - ceiling).clamp(0, gap);
     }
     Rect::from_centre(centre, size)
 }

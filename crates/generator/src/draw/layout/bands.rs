@@ -280,7 +280,7 @@ impl Bands<'_> {
             return font.heading_height();
         }
 
-        // A tag may interrupt the upper border of a card.
+        // Even a band without a name keeps a margin.
         let name = self.needs.lanes[index].name_size(font);
         let for_texts = name.height.max(font.tag_font_size() / 2);
         if block.formation == Formation::Row {

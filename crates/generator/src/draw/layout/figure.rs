@@ -14,6 +14,9 @@ use crate::draw::parts::state_tag;
 const SHAPE_EXTENT: i32 = 114;
 /// The radius of shapes in a table, in percent of the font size. The text matters more there.
 const TABLE_RADIUS: i32 = 100;
+/// The radius of a shape that makes room for its tag, in percent of the tag's font size. Its
+/// initial is then still as large as the tag.
+const TAGGED_RADIUS: i32 = 125;
 /// The distance between two columns of a table, in the same unit. Their headings must not read as
 /// one phrase.
 const COLUMN_GAP: i32 = 100;
@@ -33,6 +36,8 @@ const TAG_PADDING: i32 = 80;
 pub enum Form {
     /// The shape, and beside it a list of names and values.
     Wide,
+    /// The same with the shape on the right.
+    Mirrored,
     /// The shape, and beside it each name above its value.
     Compact,
     /// The shape, and below it a list of names and values.
@@ -71,7 +76,7 @@ impl Figure {
 pub fn lay_out(contents: &RoleContents, form: Form, mut scale: Scale, name_width: i32) -> Figure {
     if let Some(classic) = &contents.classic {
         let form = match form {
-            Form::Wide | Form::Compact | Form::TableRow => CardForm::Rows,
+            Form::Wide | Form::Mirrored | Form::Compact | Form::TableRow => CardForm::Rows,
             Form::Stacked => CardForm::Stack,
             Form::Upright | Form::TableColumn => CardForm::Tower,
         };
@@ -85,6 +90,11 @@ pub fn lay_out(contents: &RoleContents, form: Form, mut scale: Scale, name_width
     if form == Form::TableRow {
         scale.radius = scale.em(TABLE_RADIUS);
     }
+    let is_narrow = matches!(form, Form::Upright | Form::TableColumn);
+    let has_tag_and_values = contents.tag_width > 0 && !contents.values.is_empty();
+    if is_narrow && has_tag_and_values && is_crowded(scale) {
+        scale.radius = scale.font.tag_font_size() * TAGGED_RADIUS / 100;
+    }
     let builder = Builder { contents, scale };
     let parts = match form {
         Form::TableRow if contents.values.len() == 1 && !contents.is_continued => {
@@ -94,6 +104,7 @@ pub fn lay_out(contents: &RoleContents, form: Form, mut scale: Scale, name_width
         _ if contents.values.is_empty() => builder.bare_shape(),
         Form::TableColumn if contents.is_uniform => builder.table_column(),
         Form::Wide | Form::TableRow => builder.beside_shape(builder.names_beside_values()),
+        Form::Mirrored => builder.before_shape(builder.names_beside_values()),
         Form::Compact => builder.beside_shape(builder.names_above_values()),
         Form::Stacked => builder.below_shape(builder.names_beside_values()),
         Form::Upright | Form::TableColumn => builder.below_shape(builder.names_above_values()),
@@ -263,6 +274,15 @@ impl Builder<'_> {
         }
     }
 
+    /// Puts the texts to the left of the shape.
+    fn before_shape(self, texts: ValueBlock) -> Parts {
+        let width = texts.size.width;
+        let mut parts = self.beside_shape(texts);
+        parts.slots = shift_slots(parts.slots, point(2 * parts.border.left() - width, 0));
+        parts.border.x = -parts.border.x;
+        parts
+    }
+
     /// Centres the texts below the shape.
     fn below_shape(self, texts: ValueBlock) -> Parts {
         let Scale {
@@ -271,22 +291,35 @@ impl Builder<'_> {
             ..
         } = self.scale;
         let mut tag = self.tag();
-        let half_width = texts.size.width.max(2 * self.extent()).max(tag.width) / 2 + padding_x;
-        let top = -self.extent() - padding_y;
+        let extent = self.extent();
+        let half_width = texts.size.width.max(2 * extent).max(tag.width) / 2 + padding_x;
+        let mut top = -extent - padding_y;
+        let mut texts_top = extent + self.tight_padding_y();
+        let mut middle = 0;
 
-        let mut texts_top = self.extent() + self.tight_padding_y();
-        if tag.width > 0 && self.scale.font.value_size > MEDIUM.font.value_size {
+        // A small picture has no line to spare, so the tag stands beside the shape if it can. The
+        // shape leaves the middle only as far as that needs.
+        let is_small = self.scale.font.value_size < MEDIUM.font.value_size;
+        let header_right = extent + tag.width + 2 * BORDER_GAP;
+        if tag.width > 0 && is_small && BORDER_GAP + extent + header_right <= 2 * half_width {
+            tag.x = extent + BORDER_GAP + tag.width / 2;
+            tag.y = 0;
+            middle = (header_right - half_width).max(0);
+        } else if tag.width > 0 {
             texts_top = tag.bottom();
-        } else {
-            // A crowded picture has no line to spare for a tag, which then interrupts the upper
-            // border.
-            tag.y = top.min(-self.scale.radius - tag.height / 2);
+            if is_crowded(self.scale) {
+                top = -extent - BORDER_GAP - 1;
+            }
         }
+
         let bottom = texts_top + texts.size.height + padding_y;
         Parts {
-            border: Rect::from_corners(point(-half_width, top), point(half_width, bottom)),
+            border: Rect::from_corners(
+                point(middle - half_width, top),
+                point(middle + half_width, bottom),
+            ),
             tag: tag.centre(),
-            slots: shift_slots(texts.slots, point(-texts.size.width / 2, texts_top)),
+            slots: shift_slots(texts.slots, point(middle - texts.size.width / 2, texts_top)),
             headings: Vec::new(),
         }
     }
@@ -297,7 +330,8 @@ impl Builder<'_> {
         let half_height = self.extent() + self.tight_padding_y();
         let left = -self.extent() - scale.padding_x;
         let heading_y = -half_height - scale.font.heading_height() / 2;
-        let tag = point(self.extent() + BORDER_GAP + self.tag().width / 2, 0);
+        let tag_gap = BORDER_GAP.max(scale.padding_x * 2 / 3);
+        let tag = point(self.extent() + tag_gap + self.tag().width / 2, 0);
 
         // Each column is as far left as both the previous value and the previous heading allow.
         let mut right = tag.x + self.tag().width / 2;
@@ -400,6 +434,11 @@ impl Builder<'_> {
         }
         Figure { card, headings }
     }
+}
+
+/// Returns whether a scale is one for pictures that are short of height.
+fn is_crowded(scale: Scale) -> bool {
+    scale.font.value_size <= MEDIUM.font.value_size
 }
 
 fn shift_slots(slots: Vec<RegisterSlot>, by: Point) -> Vec<RegisterSlot> {

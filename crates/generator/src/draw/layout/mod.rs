@@ -34,6 +34,7 @@ pub mod viewport;
 
 use crate::draw::geometry::{Point, Rect, Side, Size};
 use crate::draw::layout::card::{ActorCard, FontMetrics};
+use crate::draw::parts::shape_parts;
 use crate::scene::cast::Actor;
 use std::collections::BTreeMap;
 
@@ -119,6 +120,11 @@ impl Layout {
         } else {
             self.actor_rect_without_bubble(actor)
         }
+    }
+
+    /// Returns the square around the ring of an actor's shape.
+    pub fn ring_rect(&self, actor: Actor) -> Rect {
+        shape_parts::ring_rect(self.card(actor)).shifted(self.actor_rects[&actor].centre())
     }
 
     /// Returns the bounding box of an actor without its speech bubble.

@@ -3,7 +3,7 @@
 
 use crate::draw::geometry::connection::cut_corners;
 use crate::draw::geometry::polyline::Polyline;
-use crate::draw::geometry::{Point, Rect, Side, Size, point};
+use crate::draw::geometry::{Point, Rect, Side, point};
 use crate::draw::layout::figure::{Figure, Form, shape_extent};
 use crate::draw::layout::needs::{LanePair, Needs};
 use crate::draw::layout::plan::{Block, Formation, Plan, TRUNK_PITCH};
@@ -112,17 +112,11 @@ impl Router<'_> {
         let figure = &self.figures[lane];
         let card = &figure.card;
         let anchor = block.anchors[index];
-        let mut body = figure.body().shifted(anchor);
+        let body = figure.body().shifted(anchor);
 
         // A neighbouring slide may have a higher card, whose wires stay level here.
         let middle = point(body.x, anchor.y + block.cell.y);
         let middle = body.grown(-card.radius).nearest_to(middle);
-
-        // An arrow from above stops before a tag on the upper border.
-        if self.needs.lanes[lane].has_tags() && card.tag_offset.y < 0 {
-            let tag = Size::square(self.plan.scale.font.tag_font_size());
-            body = body.union(Rect::from_centre(anchor.plus(card.tag_offset), tag));
-        }
 
         let is_bare = card.slots.is_empty() && block.form != Form::TableRow;
         // Between single actors, wires are level with their shapes, and leave the rest to notes.

@@ -8,8 +8,8 @@ use crate::scene::{DisplayRegister, ValueForm};
 pub const CHIP_PADDING: i32 = 50;
 /// The least width of a value, in the same unit, so that one letter shows enough colour.
 const CHIP_WIDTH_MIN: i32 = 150;
-/// The height of the colour behind a value, in the same unit.
-pub const CHIP_HEIGHT: i32 = 120;
+/// The height of the colour behind a value, in the same unit. It leaves a gap between two rows.
+pub const CHIP_HEIGHT: i32 = 114;
 /// The most characters in a short number, its sign included.
 const SHORT_NUMBER_LENGTH_MAX: usize = 3;
 

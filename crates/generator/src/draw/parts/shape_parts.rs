@@ -11,12 +11,12 @@ use crate::scene::{DisplayRegister, Picture};
 use svg::node::element::{Circle, Group, Path, Rectangle, Text};
 
 /// The diameter of the ring around a shape, in percent of the shape's radius.
-const RING_DIAMETER_PERCENT: i32 = 232;
+const RING_DIAMETER_PERCENT: i32 = 222;
 /// The radius of the corners of the label behind a value, in percent of the font size.
 const CHIP_CORNER_PERCENT: i32 = 28;
 
 // The marks on a badge whose radius is 30.
-const CROWN_PATH: &str = "M-10-29l-2-11 6.5 4.5 5.5-7 5.5 7 6.5-4.5-2 11z";
+const CROWN_PATH: &str = "M-10-25l-2-9 6.5 4 5.5-5.5 5.5 5.5 6.5-4-2 9z";
 const CROSS_PATH: &str = "M-4-4l8 8m0-8l-8 8";
 const CROSS_CENTRE: Point = point(23, -21);
 const CROSS_RADIUS: i32 = 10;
@@ -59,10 +59,13 @@ pub fn add_marks(mut badge: Group, picture: &Picture, actor: Actor) -> Group {
 
     let is_crowned = mark_of_actor(picture, actor) == Some(Mark::Crown);
     if (is_crowned || plays) && may_have_crown(picture, actor) {
-        let crown = Group::new()
-            .set("class", "crown")
-            .add(Path::new().set("d", CROWN_PATH));
-        badge = badge.add(show_if(crown, is_crowned));
+        badge = badge.add(show_if(draw_crown(), is_crowned));
+    } else if plays && may_lose_leader_tag(picture, actor) {
+        // The style sheet shows the group while the actor is isolated, and the crown if it leads.
+        let while_isolated = Group::new().set("data-for", "isolated").add(draw_crown());
+        badge = badge.add(show_if(while_isolated, false));
+    } else if is_crowned && picture.isolated.contains(&actor) {
+        badge = badge.add(draw_crown());
     }
 
     let is_dead = picture.dead.contains(&actor);
@@ -152,6 +155,18 @@ fn may_have_crown(picture: &Picture, actor: Actor) -> bool {
     let has_tag = |word: &String| picture.hidden_words.contains(&(actor.role, word.clone()));
     let mut marks = picture.palette.marks.iter();
     marks.any(|(word, mark)| *mark == Mark::Crown && !has_tag(word))
+}
+
+/// Returns whether "isolated" may take the place of a leader's tag. A crown then stands in for it.
+fn may_lose_leader_tag(picture: &Picture, actor: Actor) -> bool {
+    let mut marks = picture.palette.marks.iter();
+    picture.failing_roles.contains(&actor.role) && marks.any(|(_, mark)| *mark == Mark::Crown)
+}
+
+fn draw_crown() -> Group {
+    Group::new()
+        .set("class", "crown")
+        .add(Path::new().set("d", CROWN_PATH))
 }
 
 fn show_if(group: Group, is_shown: bool) -> Group {

@@ -19,7 +19,7 @@ const HEIGHT_PERCENT: i32 = 104;
 /// It clears the ring.
 const OFFSET_PERCENT: i32 = 118;
 /// The same in small pictures, which have no height to spare.
-const TIGHT_OFFSET_PERCENT: i32 = 106;
+const TIGHT_OFFSET_PERCENT: i32 = 112;
 /// The gap between the label of a tally and its boxes, in percent of its font size.
 const TALLY_GAP_PERCENT: i32 = 15;
 
