@@ -211,3 +211,28 @@ fn bare_shapes_are_centred_although_a_neighbour_has_cards() {
         assert!((sum / 6).abs() <= 12, "{sum}");
     }
 }
+
+#[test]
+fn slides_that_present_one_role_each_are_centred_and_have_names_beside_values() {
+    let mut scenes = shared_content("paxos").scenes.clone();
+    let order = ["roles", "proposers", "acceptors", "learners"]
+        .map(|name| scenes.iter().position(|scene| scene.parsed.name == name));
+    link_neighbours(&mut scenes, &order);
+
+    let mut places = Vec::new();
+    for index in order {
+        let layout = arrange_picture(&scenes[index.expect("it exists")].picture, WIDE);
+        for slot in layout.cards.iter().flat_map(|card| &card.slots) {
+            assert_eq!(slot.name.map(|name| name.y), Some(slot.value.y));
+        }
+        let areas = layout.actor_rects.values().copied();
+        let all = areas.reduce(|all, area| all.union(area));
+        assert!(all.is_some_and(|all| all.x.abs() <= 12), "{all:?}");
+        let actors = layout.actor_rects.keys();
+        places.push(Vec::from_iter(
+            actors.map(|&actor| layout.shape_centre(actor)),
+        ));
+    }
+    places.dedup();
+    assert_eq!(places.len(), 1, "the shapes hold still");
+}

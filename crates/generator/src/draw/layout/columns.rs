@@ -94,7 +94,7 @@ impl Columns<'_> {
             0
         };
 
-        let mut candidates = Vec::new();
+        let mut candidates: Vec<Vec<Form>> = Vec::new();
         for n_narrow in n_narrow_min..=flexible.len() {
             let (narrow, wide) = flexible.split_at(n_narrow);
             if let Some(&last_narrow) = narrow.last()
@@ -113,7 +113,40 @@ impl Columns<'_> {
             });
             candidates.push(chosen.collect());
         }
+
+        if let Some(mirrored) = candidates.first().and_then(|forms| self.mirror_last(forms)) {
+            candidates.insert(0, mirrored);
+        }
         Some(candidates)
+    }
+
+    /// Turns the cards of the last lane inwards, if no slide has cards both there and in the lane
+    /// before. The two then share their room, so every slide is centred although no shape moves.
+    fn mirror_last(&self, forms: &[Form]) -> Option<Vec<Form>> {
+        let Columns { needs, scale, .. } = *self;
+        let ([_, .., before, last], [.., Form::Wide, Form::Wide]) = (&needs.lanes[..], forms)
+        else {
+            return None;
+        };
+        let index = forms.len() - 1;
+
+        let mut slides = before.contents.iter().zip(&last.contents);
+        let take_turns = last.n_values() > 0
+            && slides.all(|(one, other)| one.values.is_empty() || other.values.is_empty());
+        let is_gap_free = needs.is_inner_gap(index)
+            && !needs.has_wires_before(index)
+            && !needs.has_peers(index - 1)
+            && needs.boxed_lanes().is_none();
+        let is_plain = |lane: &Lane<'_>| {
+            let mut contents = lane.contents.iter();
+            contents.all(|role| role.classic.is_none() && role.bubble_width == 0)
+        };
+        if !(take_turns && is_gap_free && is_plain(before) && is_plain(last)) {
+            return None;
+        }
+
+        let fits = last.cell(Form::Wide, scale).width <= before.cell(Form::Wide, scale).width;
+        fits.then(|| [&forms[..index], &[Form::Mirrored]].concat())
     }
 
     /// Returns the plan for the first of the candidates that leaves the gaps enough width.

@@ -112,7 +112,14 @@ impl<'a> Lane<'a> {
     /// Returns the room around the shape of an actor that is enough in every picture.
     pub fn cell(&self, form: Form, scale: Scale) -> Rect {
         let bounds = self.figures(form, scale).map(|figure| figure.bounds());
-        bounds.reduce(Rect::union).expect("there is a picture")
+        let mut cell = bounds.reduce(Rect::union).expect("there is a picture");
+
+        // The values of a mirrored card borrow their room from the lane before.
+        if form == Form::Mirrored {
+            cell.width = 2 * cell.right();
+            cell.x = 0;
+        }
+        cell
     }
 
     /// Records the callouts about its actors. One that is about several of them needs a bracket.
