@@ -60,6 +60,10 @@ impl Placer<'_> {
                 .set("aria-label", self.alt_text(callout));
         } else {
             self.add_note(&callout.actors, text, tone);
+            // The column of a cell need not be below its actor.
+            if let (Some(note), [frame]) = (self.notes.last_mut(), &targets.frames[..]) {
+                note.x = frame.x;
+            }
         }
         self.add(Layer::Callouts, group.add(draw_bracket(&lines)));
     }
@@ -112,6 +116,10 @@ impl Placer<'_> {
         let card = self.layout.actor_rect_without_bubble(actor);
         // If its row goes on in a grid, the far end of that would be nowhere near.
         if card != self.layout.whole_rect(actor) {
+            return None;
+        }
+        // Nor is the card near a cell of the grid below it.
+        if value.is_some_and(|value| !value.overlaps(card, 0)) {
             return None;
         }
         let note_side = self.layout.note_side(actor.role)?;

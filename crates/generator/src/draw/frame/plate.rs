@@ -36,6 +36,8 @@ mod cost {
     /// For each item within half the font size.
     pub const CROWDED: i32 = 80;
     pub const NEARER_TO_ANOTHER_CARD: i32 = 600;
+    /// There, it would seem to be about the actor of that row.
+    pub const IN_ANOTHER_ROW: i32 = 700;
 }
 
 /// A free place for a plate.
@@ -187,6 +189,11 @@ impl Placer<'_> {
         total += self.cost_of_hiding_background(area);
         if self.is_nearer_to_another_card(area, targets) {
             total += cost::NEARER_TO_ANOTHER_CARD;
+        }
+        let is_foreign = |row: &Rect| row.overlaps(area, 0) && !row.overlaps(whole, 0);
+        let mut rows = self.layout.shapes.iter().flat_map(|shapes| &shapes.panels);
+        if rows.any(is_foreign) {
+            total += cost::IN_ANOTHER_ROW;
         }
         (total < limit).then_some(total)
     }

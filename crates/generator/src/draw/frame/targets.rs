@@ -135,9 +135,10 @@ impl Placer<'_> {
     }
 
     fn area_to_point_at(&self, actor: Actor, frame: Option<Rect>) -> Rect {
-        // No pointer crosses a card.
-        if self.layout.card(actor).has_border {
-            return self.layout.whole_rect(actor).grown(FRAME_GAP);
+        // No pointer crosses a card. On a phone, the cells of a grid are outside of it.
+        let card = self.layout.whole_rect(actor);
+        if self.layout.card(actor).has_border && frame.is_none_or(|frame| frame.overlaps(card, 0)) {
+            return card.grown(FRAME_GAP);
         }
         let shape = self.layout.shape_rect(actor);
         frame.unwrap_or_else(|| {
