@@ -51,10 +51,14 @@ mod cost {
     pub const HIDES_OWN_WIRE: i32 = 1800;
     /// Without its bend, the two ends of a short arc do not look like one arrow.
     pub const HIDES_SHORT_ARC: i32 = 480;
+    /// For covering or crowding the point at which an arc leaves its sender.
+    pub const HIDES_START_OF_ARC: i32 = 300;
     pub const HIDES_ARROWHEAD: i32 = 500;
     /// For the wire of each other message that the label speaks for.
     pub const HIDES_RELATED_WIRE: i32 = 60;
     pub const HIDES_OTHER_LINE: i32 = 600;
+    /// Where the wires between peers cross, a label would look like one more of them.
+    pub const HIDES_CROSSING: i32 = 150;
     pub const HIDES_PANEL_EDGE: i32 = 260;
     pub const HIDES_BACKGROUND: i32 = 260;
 }
@@ -243,6 +247,10 @@ impl Placer<'_> {
             total += cost::HIDES_SHORT_ARC;
         }
 
+        if hides(&wire.corners[0], WIRE_GAP) && self.is_on_arc(wire.index) {
+            total += cost::HIDES_START_OF_ARC;
+        }
+
         // The other lines include the related wires, which then get a discount.
         let n_others = (self.occupied.count_lines(area) - i32::from(is_on_wire)).max(0);
         total += cost::HIDES_OTHER_LINE * n_others;
@@ -262,6 +270,12 @@ impl Placer<'_> {
         }
         if self.occupied.backgrounds_under(area).next().is_some() {
             total += cost::HIDES_BACKGROUND;
+        }
+        let Flight { from, to, .. } = self.moment.flights[index];
+        let is_in_circle = from.role == to.role && self.layout.note_side(from.role).is_none();
+        let surroundings = area.grown(self.font_size / 2);
+        if is_in_circle && self.occupied.count_faint_lines(surroundings) > 1 {
+            total += cost::HIDES_CROSSING;
         }
         if position.is_beside_wire && self.is_near_bystander(area, index) {
             total += cost::NEAR_BYSTANDER;
