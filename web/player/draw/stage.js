@@ -451,28 +451,15 @@ export class Stage {
 
     const layout = findLayout(this.#svg, this.#data);
     for (const figure of this.#figures) figure.rearrange();
-    const hasShapes = !!find(".shapes", this.#svg);
-    const places = this.#figures.map(({ element }) =>
-      hasShapes ? findButtonPlace(element) : { x: 0.5, y: 0.5 });
+    // The button's offset, in parts of the shape. Its upper right is for the cross of a crash.
+    const offset = find(".shapes", this.#svg) ? -0.47 : 0.5;
     // The button must not catch a tap on the middle of a small shape.
     const padded = (/** @type {number} */ size) => Math.max(size, 2 * TOUCH_RADIUS + 4);
     layout.actors.forEach(({ shape: { x, y, width, height } }, id) => {
-      const place = places[id];
-      move(this.#figures[id].button, x + place.x * padded(width), y + place.y * padded(height));
+      move(this.#figures[id].button, x + offset * padded(width), y + offset * padded(height));
     });
     return layout;
   }
-}
-
-/**
- * The place of a figure's button, from the centre of its shape and in parts of its size. The upper
- * right is for the cross of a crash, and a tag above the shape needs both upper corners.
- * @type {(figure: Element) => Point}
- */
-function findButtonPlace(figure) {
-  const tagY = find(".tags", figure)?.getScreenCTM()?.f;
-  const isTagAbove = tagY < find(".shape", figure)?.getBoundingClientRect().top;
-  return isTagAbove ? { x: -0.66, y: 0 } : { x: -0.47, y: -0.47 };
 }
 
 /**
