@@ -183,11 +183,7 @@ fn only_a_player_that_knows_no_shapes_gets_cards() {
         for page in ["index.html", "overview.html", "print.html"] {
             let html = page_html(&site, page);
             assert_eq!(html.contains("class=\"panel\""), has_cards, "{page}");
-            assert_eq!(
-                html.contains("class=\"world shapes"),
-                !has_cards,
-                "{page}"
-            );
+            assert_eq!(html.contains("class=\"world shapes"), !has_cards, "{page}");
             // That player expects every register that has a label.
             assert_eq!(
                 html.contains("data-register=\"turns\""),
