@@ -376,7 +376,7 @@ fn paper_has_a_picture_for_each_sentence() {
         "{elected}"
     );
     assert!(
-        !crashed.contains(" trail") && crashed.contains("\"proposer figure dead\""),
+        !crashed.contains(" trail") && crashed.contains("\"proposer figure dead "),
         "{crashed}"
     );
     // A story with a single sentence is on the same sheet as its slide.

@@ -556,7 +556,7 @@ fn a_message_is_lost_if_its_sender_or_its_receiver_is_isolated_when_it_would_arr
     );
     let paper = page_html(&site, "print.html");
     assert!(
-        paper.contains("class=\"server figure solid isolated\""),
+        paper.contains("class=\"server figure solid isolated "),
         "{paper}"
     );
     let start = "start = [\"isolate server 1\"]\nfaults = [\"heal\"]\n";
@@ -564,7 +564,7 @@ fn a_message_is_lost_if_its_sender_or_its_receiver_is_isolated_when_it_would_arr
     let site = site.unwrap_or_else(|| panic!("{messages}"));
     let slide = page_html(&site, "index.html");
     assert!(
-        slide.contains("class=\"server figure solid isolated\""),
+        slide.contains("class=\"server figure solid isolated "),
         "{slide}"
     );
     assert!(
