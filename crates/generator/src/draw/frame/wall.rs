@@ -9,6 +9,7 @@
 
 use crate::draw::frame::occupied::ItemKind;
 use crate::draw::frame::placer::{Layer, NoteTone, Placer};
+use crate::draw::frame::wires;
 use crate::draw::geometry::polyline::{self, Polyline, point_at};
 use crate::draw::geometry::{ORIGIN, Point, Rect, Size, point};
 use crate::draw::layout::Layout;
@@ -75,6 +76,7 @@ impl Placer<'_> {
             return Vec::new();
         };
         let grid = self.sample_grid(partition);
+        let open_routes = self.list_open_routes(partition);
 
         let mut path = String::new();
         let mut points = Vec::new();
@@ -83,6 +85,13 @@ impl Placer<'_> {
                 let left = right - 1;
                 let piece = find_crossings([above[left], above[right], below[right], below[left]]);
                 if piece.is_empty() || self.is_wall_blocked(&piece) {
+                    continue;
+                }
+                let nearby = polyline::bounds(&piece).grown(self.font_size);
+                if open_routes
+                    .iter()
+                    .any(|route| polyline::crosses(route, nearby))
+                {
                     continue;
                 }
                 append_piece(&mut path, &piece);
@@ -118,6 +127,16 @@ impl Placer<'_> {
         self.occupied.add(area, ItemKind::Plate, text);
         let label = Text::new(text).set("dy", ".35em");
         self.add(Layer::Wall, label.set("x", area.x).set("y", area.y));
+    }
+
+    /// Lists the routes of the messages from or to an actor that can reach both sides.
+    fn list_open_routes(&self, partition: &Partition) -> Vec<Polyline> {
+        let divided = partition.concat();
+        let flights = self.moment.flights.iter();
+        flights
+            .filter(|flight| !divided.contains(&flight.from) || !divided.contains(&flight.to))
+            .map(|flight| wires::route(self.layout, flight.from, flight.to))
+            .collect()
     }
 
     /// Returns the rows of the grid, from the top down.
