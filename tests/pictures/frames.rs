@@ -88,6 +88,18 @@ fn list_outline_faults(occupied: &Occupied, layout: &Layout) -> Vec<String> {
     faults
 }
 
+/// Describes each callout that stands on an empty cell, where it would look like an entry.
+fn list_callouts_on_cells(occupied: &Occupied, moment: Moment<'_>) -> Vec<String> {
+    let mut faults = Vec::new();
+    for Item { area, text, .. } in &occupied.items {
+        let is_callout = moment.overlay.callouts.iter().any(|it| it.text == *text);
+        if is_callout && occupied.empty_cells.iter().any(|it| it.overlaps(*area, 0)) {
+            faults.push(format!("“{text}” stands on a cell"));
+        }
+    }
+    faults
+}
+
 /// Returns the faults of a deck, and the number of its frames and of those with notes.
 fn check_deck(content: &Content) -> (Vec<String>, [[usize; 2]; 4]) {
     let (mut faults, mut counts) = (Vec::new(), [[0; 2]; 4]);
@@ -127,6 +139,7 @@ fn check_deck(content: &Content) -> (Vec<String>, [[usize; 2]; 4]) {
                 let mut found = list_faults(&frame.occupied);
                 found.extend(list_frame_faults(&frame.occupied));
                 found.extend(list_outline_faults(&frame.occupied, &arrangement));
+                found.extend(list_callouts_on_cells(&frame.occupied, moment));
                 let is_written = |text: &str| {
                     let mut items = frame.occupied.items.iter();
                     items.any(|it| it.kind == ItemKind::Plate && it.text.ends_with(text))

@@ -16,6 +16,10 @@ pub enum Obstacle {
     Label(Rect, String),
     /// An area that may be covered if there is no other room.
     Background(Rect),
+    /// A cell without an entry. Words on it would look like one.
+    EmptyCell(Rect),
+    /// The dashed outline of a provisional entry.
+    Dashes(Rect),
     /// An arrow.
     Line(Polyline),
     /// A line that may be covered if there is no other room.

@@ -36,6 +36,8 @@ pub(super) fn record_actors(picture: &Picture, layout: &Layout, bounds: Rect) ->
         lines: Vec::new(),
         value_frames: Vec::new(),
         backgrounds: Vec::new(),
+        empty_cells: Vec::new(),
+        dashed_cells: Vec::new(),
         diagram_marks: Vec::new(),
         panels: panels.copied().chain(layout.cluster).collect(),
     };

@@ -1,7 +1,8 @@
 //! Places the words of each callout, and the pointers from there to its targets.
 //!
 //! A callout first tries the room that the layout has reserved beside its bracket or its card, and
-//! then any place around its targets. If none is free, it becomes a note.
+//! then any place around its targets. In a grid, it may also stand at the end of its row, or in
+//! the row of the legend. If none is free, it becomes a note.
 
 use crate::draw::frame::brackets::draw_bracket;
 use crate::draw::frame::occupied::ItemKind;
@@ -12,6 +13,7 @@ use crate::draw::geometry::{Rect, Side, polyline};
 use crate::draw::parts::bracket;
 use crate::draw::parts::note::Plate;
 use crate::scene::cast::Actor;
+use crate::scene::diagram::DiagramKind;
 use crate::scene::picture::callout::Callout;
 use svg::node::element::Group;
 
@@ -45,7 +47,20 @@ impl Placer<'_> {
             }
         }
 
-        let place = self.find_callout_place(callout, &targets);
+        let names = self.join_initials(callout.actors.iter().copied());
+        let with_names = format!("{names}: {text}");
+        let mut place = self.find_callout_place(callout, &targets);
+        if let Some(grid) = self.grid_around(&targets.frames)
+            && !place
+                .as_ref()
+                .is_some_and(|place| self.is_plainly_at_cell(callout, place))
+        {
+            place = self
+                .find_place_beside_grid(text, grid, &targets.frames)
+                .or_else(|| self.find_place_outside_rows(&with_names, grid))
+                .or(place);
+        }
+
         let mut lines = targets.bracket.unwrap_or_default();
         if let Some(CalloutPlace { plate, pointed_at }) = place {
             for target in pointed_at {
@@ -103,6 +118,78 @@ impl Placer<'_> {
         Some(CalloutPlace {
             plate: self.find_plate_around(text, &targets.areas)?,
             pointed_at: targets.areas.clone(),
+        })
+    }
+
+    /// Returns the bounding box of a grid's cells and swatches, if these frames are in it.
+    fn grid_around(&self, frames: &[Rect]) -> Option<Rect> {
+        if !matches!(*self.picture.diagram.as_ref()?.kind, DiagramKind::Grid(_)) {
+            return None;
+        }
+        let cells = self
+            .occupied
+            .diagram_marks
+            .iter()
+            .chain(&self.occupied.empty_cells);
+        let grid = cells.copied().reduce(Rect::union)?;
+        grid.overlaps(*frames.first()?, 0).then_some(grid)
+    }
+
+    /// Returns whether a place is near its cells, and outside the rows of other actors.
+    fn is_plainly_at_cell(&self, callout: &Callout, place: &CalloutPlace<'_>) -> bool {
+        let area = place.plate.area;
+        let is_near = |cell: &Rect| cell.gap_to(area) < 2 * self.font_size;
+        place.pointed_at.iter().any(is_near) && !self.is_on_another_card(area, &callout.actors)
+    }
+
+    /// Finds the place at the end of a row. The pointer may cross empty cells, but no entry.
+    fn find_place_beside_grid<'t>(
+        &self,
+        text: &'t str,
+        grid: Rect,
+        frames: &[Rect],
+    ) -> Option<CalloutPlace<'t>> {
+        let &[frame] = frames else {
+            return None;
+        };
+        let rows = self.occupied.panels.iter().copied();
+        let whole = rows
+            .filter(|row| row.overlaps(frame, 0))
+            .fold(grid, Rect::union);
+        let row = Rect {
+            y: frame.y,
+            height: 0,
+            ..whole
+        };
+        let plate = self.find_plate_beside(text, row, Side::Right)?;
+
+        let pointer = pointer_ends(plate.area, frame, self.font_size);
+        let is_crossed = |entry: &Rect| polyline::crosses(&pointer, *entry);
+        let is_blocked = self.occupied.diagram_marks.iter().any(is_crossed);
+        let pointed_at = if is_blocked { Vec::new() } else { vec![frame] };
+        Some(CalloutPlace { plate, pointed_at })
+    }
+
+    /// Finds a place in the row of the legend, or above the headings of a grid that stands apart
+    /// from its actors. A pointer from there would cross other rows.
+    fn find_place_outside_rows<'t>(&self, text: &'t str, grid: Rect) -> Option<CalloutPlace<'t>> {
+        let rows = Rect::enclosing(&self.occupied.panels).filter(|rows| rows.overlaps(grid, 0));
+        let plate = if let Some(rows) = rows {
+            // Next to the legend, the two would read as one phrase.
+            let start = Rect {
+                x: rows.left() + 2 * self.font_size,
+                width: 4 * self.font_size,
+                ..rows
+            };
+            self.find_plate_beside(text, start, Side::Below)?
+        } else {
+            let with_headings = grid.grown(self.layout.font.value_size);
+            let plate = self.find_plate_beside(text, with_headings, Side::Above);
+            plate.filter(|plate| !self.is_on_another_card(plate.area.grown(self.font_size), &[]))?
+        };
+        Some(CalloutPlace {
+            plate,
+            pointed_at: Vec::new(),
         })
     }
 

@@ -46,6 +46,8 @@ impl Placer<'_> {
                 Obstacle::Text(area, text) => self.occupied.add(area, ItemKind::Text, &text),
                 Obstacle::Label(area, text) => self.occupied.add(area, ItemKind::Plate, &text),
                 Obstacle::Background(area) => self.occupied.backgrounds.push(area),
+                Obstacle::EmptyCell(area) => self.occupied.empty_cells.push(area),
+                Obstacle::Dashes(area) => self.occupied.dashed_cells.push(area),
                 Obstacle::Line(points) => self.occupied.add_line(points),
                 Obstacle::FaintLine(points) => self.occupied.add_faint_line(points),
             }

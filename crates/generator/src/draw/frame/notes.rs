@@ -100,7 +100,7 @@ impl Placer<'_> {
         }
     }
 
-    fn join_initials(&self, actors: impl Iterator<Item = Actor>) -> String {
+    pub(super) fn join_initials(&self, actors: impl Iterator<Item = Actor>) -> String {
         let initial = |actor| initial_of(self.picture, actor, self.layout.card(actor)).text;
         let mut initials: Vec<String> = actors.map(initial).collect();
         initials.dedup();

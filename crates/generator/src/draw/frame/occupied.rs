@@ -70,7 +70,11 @@ pub struct Occupied {
     pub lines: Vec<Line>,
     /// The frames that are drawn around values.
     pub value_frames: Vec<Rect>,
-    /// What is better left uncovered: empty cells, and outlines.
+    /// The cells of a grid that have no entry.
+    pub empty_cells: Vec<Rect>,
+    /// Those whose entry is provisional.
+    pub(super) dashed_cells: Vec<Rect>,
+    /// What else is better left uncovered.
     pub(super) backgrounds: Vec<Rect>,
     /// The dots and surfaces of the diagram. On a time line, these are its events.
     pub(super) diagram_marks: Vec<Rect>,
@@ -137,10 +141,11 @@ impl Occupied {
         lines.map(|line| i32::from(line.crosses(area))).sum()
     }
 
-    /// Returns the backgrounds that an area overlaps.
+    /// Returns the backgrounds and empty cells that an area overlaps.
     pub(super) fn backgrounds_under(&self, area: Rect) -> impl Iterator<Item = &Rect> {
         self.backgrounds
             .iter()
+            .chain(&self.empty_cells)
             .filter(move |background| background.overlaps(area, 0))
     }
 

@@ -1,6 +1,6 @@
 //! A frame while it is being built. The other modules here add one kind of part each.
 
-use crate::draw::frame::actors::record_actors;
+use crate::draw::frame::actors::{record_actors, visible_actors};
 use crate::draw::frame::occupied::Occupied;
 use crate::draw::geometry::Rect;
 use crate::draw::layout::Layout;
@@ -134,6 +134,13 @@ impl<'a> Placer<'a> {
     /// Returns a percentage of the font size, in units.
     pub fn percent_of_font(&self, percent: i32) -> i32 {
         self.font_size * percent / 100
+    }
+
+    /// Returns whether an area reaches into the card or the row of any actor but these.
+    pub fn is_on_another_card(&self, area: Rect, own: &[Actor]) -> bool {
+        visible_actors(self.picture)
+            .filter(|actor| !own.contains(actor))
+            .any(|actor| self.layout.whole_rect(actor).overlaps(area, 0))
     }
 
     /// Returns the bounding box of some actors with their values, if there are any.

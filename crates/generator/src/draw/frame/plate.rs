@@ -30,6 +30,8 @@ mod cost {
     /// For each percent by which the font is smaller.
     pub const SHRUNK: i32 = 8;
     pub const POINTER_CROSSES_LINE: i32 = 500;
+    /// There, it would seem to be the label of that arrow.
+    pub const BESIDE_LINE: i32 = 400;
     pub const HIDES_FAINT_LINE: i32 = 260;
     pub const HIDES_BACKGROUND: i32 = 110;
     pub const HIDES_PANEL_EDGE: i32 = 240;
@@ -187,6 +189,9 @@ impl Placer<'_> {
             total += self.cost_of_pointing(area, *target)?;
         }
         total += self.cost_of_hiding_background(area);
+        if self.occupied.count_lines(area.grown(self.font_size / 2)) > 0 {
+            total += cost::BESIDE_LINE;
+        }
         if self.is_nearer_to_another_card(area, targets) {
             total += cost::NEARER_TO_ANOTHER_CARD;
         }
@@ -233,9 +238,11 @@ impl Placer<'_> {
         total
     }
 
-    /// Returns whether an area is free of items, and of all lines but faint ones.
+    /// Returns whether an area is free of items, of cells, and of all lines but faint ones.
     fn is_clear(&self, area: Rect) -> bool {
+        let mut cells = self.occupied.empty_cells.iter();
         self.occupied.is_free(area, CLEARANCE)
+            && !cells.any(|cell| cell.overlaps(area, 0))
             && self.occupied.count_lines(area.grown(CLEARANCE)) == 0
     }
 

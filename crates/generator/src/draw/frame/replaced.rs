@@ -136,7 +136,9 @@ impl Placer<'_> {
         for lines in note::list_forms(text) {
             for &(area, side) in &places {
                 let plate = Plate::new(lines.clone(), layout.font.tag_font_size());
-                if let Some(placed) = self.slide_beside(plate, area, side) {
+                if let Some(placed) = self.slide_beside(plate, area, side)
+                    && !self.is_on_another_card(placed.area, &[actor])
+                {
                     return Some(placed);
                 }
             }

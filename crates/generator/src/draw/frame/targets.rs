@@ -97,8 +97,20 @@ impl Placer<'_> {
             return None;
         }
         frames.push(frame);
-        let corner_radius = self.font_size / 3;
-        Some(draw_rounded_rect(class, frame, corner_radius))
+        let drawn = draw_rounded_rect(class, frame, self.font_size / 3);
+
+        // A solid line would make a provisional entry look final.
+        let mut cells = self.occupied.dashed_cells.iter();
+        let Some(&cell) = cells.find(|cell| frame.contains(Rect::from_point(cell.centre()))) else {
+            return Some(drawn);
+        };
+        // The frame of a single entry lies on that entry's own dashes.
+        let drawn = if cell.grown(2 * FRAME_GAP).contains(frame) {
+            draw_rounded_rect(class, cell, cell.height / 5)
+        } else {
+            drawn
+        };
+        Some(drawn.set("stroke-dasharray", "8 5"))
     }
 
     fn find_targets(&mut self, callout: &Callout) -> Targets {

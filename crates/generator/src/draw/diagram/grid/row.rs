@@ -114,9 +114,12 @@ impl GridPainter<'_> {
 
         let area = self.positions.cell(position);
         if entry.is_none() && text.is_empty() {
-            self.canvas.report(Obstacle::Background(Rect { y, ..area }));
+            self.canvas.report(Obstacle::EmptyCell(Rect { y, ..area }));
         } else {
             self.canvas.report(Obstacle::Surface(Rect { y, ..area }));
+        }
+        if matches!(kind, GridCellKind::Provisional) {
+            self.canvas.report(Obstacle::Dashes(Rect { y, ..area }));
         }
 
         let mut cell = with_fill(self.draw_box(area, kind, fill), fill);
