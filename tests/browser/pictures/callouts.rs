@@ -11,7 +11,7 @@ pub async fn callout_comes_and_goes_with_its_sentence(browser: &mut Browser) {
     browser.resize_window(1400, 860).await;
     let name = "it.getAttribute('aria-label')";
     for (beat, expected) in [
-        (1, "primary 1: add 10, then double"),
+        (1, "primary 1: in order"),
         (2, "primary 1: double has to wait"),
         (0, "client 1: start here"),
     ] {
