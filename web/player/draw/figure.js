@@ -21,14 +21,16 @@ import { pictured, raw, same, withDashes } from "../simulation/evaluate.js";
 import { membersOf } from "../simulation/knowledge.js";
 import { clickOf, doable } from "../simulation/offers.js";
 import { setData } from "./palette.js";
-import { shape } from "./shape.js";
+import { move, shape } from "./shape.js";
 import { SPLIT_OFF } from "../simulation/world.js";
 
 /** The text of an element, or an empty string if there is none. @param {Element | null} element */
 const plain = (element) => (element?.textContent || "").trim();
 
 /** How far from its middle the button of a figure can be tapped. */
-export const TOUCH_RADIUS = 22;
+const TOUCH_RADIUS = 22;
+/** The radius of its visible part, which is small enough to stay off borders and labels. */
+const BUTTON_RADIUS = 9.5;
 
 /** The figure of an actor. */
 export class Figure {
@@ -83,12 +85,30 @@ export class Figure {
     find(".badge", this.element).append(power, sign);
 
     const touch = shape("circle", { r: TOUCH_RADIUS, class: "touch" });
-    const panel = shape("circle", { r: 13, class: "panel" });
-    this.button.append(touch, panel, shape("text", { dy: ".35em" }, "⋯"));
+    const dots = shape("text", { dy: ".35em" }, "⋯");
+    this.button.append(touch, shape("circle", { r: BUTTON_RADIUS, class: "panel" }), dots);
 
     const can = (/** @type {Moment} */ moment) => doable(scene, moment, me);
     const about = { called: me.name, ids: [me.id], can };
     ABOUT.set(this.element, about).set(this.button, about);
+  }
+
+  /**
+   * Moves its button to the upper left of a shape, or to the lower right of a plain card.
+   * @type {(area: import("../../api.js").Rect, isShape: boolean) => void}
+   */
+  placeButton({ x, y, width, height }, isShape) {
+    // The invisible part must not catch a tap on the middle of a small shape.
+    const padded = (/** @type {number} */ size) => Math.max(size, 2 * TOUCH_RADIUS + 4);
+    const offset = isShape ? -0.47 : 0.5;
+    const [dx, dy] = [offset * padded(width), offset * padded(height)];
+    move(this.button, x + dx, y + dy);
+
+    const inset = isShape ? height / 12 : 0;
+    const [, ...visible] = this.button.children;
+    for (const part of visible) {
+      move(part, offset * width + inset - dx, offset * height + inset - dy);
+    }
   }
 
   /**

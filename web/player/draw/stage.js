@@ -15,7 +15,7 @@
 import { find, findAll } from "../../make.js";
 import { findBlame, signsOf } from "./blame.js";
 import { emphasize } from "./emphasis.js";
-import { Figure, fit, TOUCH_RADIUS } from "./figure.js";
+import { Figure, fit } from "./figure.js";
 import { MISSING, same, show, text, valueOrMissing } from "../simulation/evaluate.js";
 import { Frames, commonLayers } from "./frames.js";
 import { seenBy } from "../simulation/knowledge.js";
@@ -24,7 +24,7 @@ import { Messages } from "./messages.js";
 import { oldValuesOf } from "./old_values.js";
 import { Palette } from "./palette.js";
 import { reasonOf } from "./reason.js";
-import { move, shape } from "./shape.js";
+import { shape } from "./shape.js";
 import { textOf } from "../simulation/story.js";
 import { gone, seenIn, still } from "./visible_messages.js";
 import { cutOffEndpoint } from "../simulation/world.js";
@@ -451,13 +451,8 @@ export class Stage {
 
     const layout = findLayout(this.#svg, this.#data);
     for (const figure of this.#figures) figure.rearrange();
-    // The button's offset, in parts of the shape. Its upper right is for the cross of a crash.
-    const offset = find(".shapes", this.#svg) ? -0.47 : 0.5;
-    // The button must not catch a tap on the middle of a small shape.
-    const padded = (/** @type {number} */ size) => Math.max(size, 2 * TOUCH_RADIUS + 4);
-    layout.actors.forEach(({ shape: { x, y, width, height } }, id) => {
-      move(this.#figures[id].button, x + offset * padded(width), y + offset * padded(height));
-    });
+    const hasShapes = !!find(".shapes", this.#svg);
+    layout.actors.forEach(({ shape }, id) => this.#figures[id].placeButton(shape, hasShapes));
     return layout;
   }
 }
