@@ -365,6 +365,7 @@ fn assemble_scenes(
         words: &Arc::new(words),
         role_names: &role_names,
         translation: None,
+        shaped_roles: &[],
         needs_cards: false,
     };
     let parsed = parse::parse_scenes(&source, deck, &mut diagnostics);

@@ -7,6 +7,7 @@ use crate::scene::picture::labels::find_blocked_connections;
 use crate::scene::picture::palette::{Palette, contains_word};
 use crate::scene::picture::reserved_space::ReservedSpace;
 use crate::scene::picture::sequence_diagram::SequenceDiagram;
+use crate::scene::picture::system::System;
 use crate::scene::picture::traffic::describe_traffic;
 use crate::scene::play::Play;
 use crate::scene::{ParsedScene, Picture};
@@ -53,6 +54,7 @@ pub fn build_opening_picture(
         registers: space.widen_registers(&scene.registers),
         bubbles: scene.bubbles.clone(),
         cluster: scene.cluster.clone(),
+        system: System::find(scene, &connections.all),
         connections: connections.all,
         permanent_connections: connections.permanent,
         blocked_connections: blocked.unwrap_or_default(),

@@ -8,7 +8,7 @@ use crate::draw::geometry::polyline::Polyline;
 use crate::draw::geometry::{Point, Rect, Side, Size, point};
 use crate::draw::layout::value_size::CHIP_HEIGHT;
 use crate::draw::parts::figure::draw_rounded_rect;
-use crate::draw::parts::shape_parts::ring_rect;
+use crate::draw::parts::figure::ring_geometry;
 use crate::draw::parts::{bracket, state_tag};
 use crate::moment::overlay::Blame;
 use crate::scene::cast::Actor;
@@ -53,7 +53,8 @@ impl Placer<'_> {
             let values = self.list_blamed_values(blame, actor);
             if values.is_empty() && state_tag::current_text(self.picture, actor).is_none() {
                 let centre = self.layout.actor_rects[&actor].centre();
-                path += &circle_path(ring_rect(self.layout.card(actor)).shifted(centre));
+                let ring = ring_geometry(self.layout.card(actor), 0, self.layout.font);
+                path += &ring_path(ring.area.shifted(centre), ring.corner_radius);
             }
             for value in values {
                 self.occupied.value_frames.push(value);
@@ -151,11 +152,15 @@ fn draw_sign(symbol: &str, area: Rect) -> Group {
         .add(Text::new(symbol).set("dy", ".35em"))
 }
 
-/// Returns the path of the circle inside a square.
-fn circle_path(square: Rect) -> String {
-    let radius = square.width / 2;
-    let half_circle = |x: i32| format!("a{radius} {radius} 0 0 1 {x} 0");
-    let top = half_circle(2 * radius);
-    let bottom = half_circle(-2 * radius);
-    format!("M{} {}{top}{bottom}", square.left(), square.y)
+/// Returns the path of a rectangle with rounded corners, which may be a circle.
+fn ring_path(area: Rect, radius: i32) -> String {
+    let corner = |x: i32, y: i32| format!("a{radius} {radius} 0 0 1 {} {}", x * radius, y * radius);
+    let inner = area.grown(-radius);
+    [
+        format!("M{} {}{}", area.left(), inner.top(), corner(1, -1)),
+        format!("H{}{}", inner.right(), corner(1, 1)),
+        format!("V{}{}", inner.bottom(), corner(-1, 1)),
+        format!("H{}{}z", inner.left(), corner(-1, -1)),
+    ]
+    .concat()
 }

@@ -211,7 +211,11 @@ fn connect(router: &Router<'_>) -> Vec<Connection> {
 fn place_box(needs: &Needs<'_>, plan: &Plan, lane_areas: &BTreeMap<usize, Rect>) -> Option<Rect> {
     let LanePair { first, last } = needs.boxed_lanes()?;
     let mut inner = lane_areas[&first];
-    for index in first..=last {
+    // In a row, the box also surrounds the roles between its own.
+    let picture = needs.picture();
+    let roles = &picture.cluster.as_ref()?.roles;
+    let is_inside = |index: &usize| picture.columns().is_none() || roles.contains(index);
+    for index in (first..=last).filter(is_inside) {
         let block = &plan.blocks[index];
         let arcs = block
             .bounds()

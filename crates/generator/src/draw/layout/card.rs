@@ -113,6 +113,8 @@ pub struct ActorCard {
     pub badge: Point,
     /// The radius of the badge.
     pub radius: i32,
+    /// The area of its full name, if it is the card of a service.
+    pub name: Option<Rect>,
     /// The position of each register.
     pub slots: Vec<RegisterSlot>,
     /// The offset from the badge to the tags that name its state.
@@ -209,6 +211,7 @@ pub fn add_bubble_above(card: ActorCard, bubble_width: i32, font: FontMetrics) -
         height: card.height + above,
         bubble_height: above,
         badge: lower(card.badge),
+        name: card.name.map(|name| name.shifted(point(0, above / 2))),
         slots: slots.collect(),
         ..card
     }
@@ -224,6 +227,7 @@ pub fn badge_only_card(radius: i32) -> ActorCard {
         bubble_height: 0,
         badge: point(0, 0),
         radius,
+        name: None,
         slots: Vec::new(),
         tag_offset: point(0, 0),
         has_border: false,

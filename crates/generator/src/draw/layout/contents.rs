@@ -1,9 +1,10 @@
 //! Measures what the actors of a role show, independent of the size at which they are drawn.
 
+use crate::draw::geometry::Size;
 use crate::draw::layout::card;
 use crate::draw::layout::classic_card::CardContents;
 use crate::draw::layout::value_size::{is_short_number, value_width_percent};
-use crate::draw::parts::state_tag;
+use crate::draw::parts::{card_name, state_tag};
 use crate::measure;
 use crate::scene::{DisplayRegister, Picture, ValueForm, View};
 
@@ -13,6 +14,10 @@ const ARROW_WIDTH: i32 = 120;
 /// What the actors of a role show. Each width is in percent of its own font size.
 #[derive(Clone, Debug)]
 pub struct RoleContents {
+    /// The size of their names, if they are services.
+    pub name: Option<Size>,
+    /// Whether they have a shape.
+    pub has_shape: bool,
     /// The visible registers.
     pub values: Vec<ValueWidths>,
     /// Whether all actors have the same registers, so that headings can name them.
@@ -69,6 +74,11 @@ impl RoleContents {
             .as_ref()
             .and_then(|diagram| diagram.continued_role());
         RoleContents {
+            name: picture
+                .system
+                .as_ref()
+                .map(|_| card_name::measure(picture, role)),
+            has_shape: picture.has_shape(role),
             values,
             is_uniform: can_share_headings(names_by_actor),
             tag_width: state_tag::reserved_width_percent(picture, role),

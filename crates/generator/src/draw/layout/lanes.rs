@@ -6,6 +6,7 @@ use crate::draw::layout::assemble::assemble;
 use crate::draw::layout::needs::{DiagramRequest, Needs, RoleBoxSpacing};
 use crate::draw::layout::plan::{MARGIN, Plan};
 use crate::draw::layout::scale::{HUGE, Scale};
+use crate::draw::layout::system::{self, Spacing};
 use crate::draw::layout::viewport::Viewport;
 use crate::draw::layout::{Layout, bands, columns};
 use crate::scene::Picture;
@@ -109,7 +110,18 @@ fn try_scale(needs: &Needs<'_>, mut scale: Scale, viewport: Viewport) -> Option<
         return None;
     }
 
-    let mut plan = if needs.is_in_bands() {
+    let mut plan = if let Some(columns) = needs.picture().columns() {
+        let is_smallest = viewport
+            .scales
+            .last()
+            .is_some_and(|last| last.font == scale.font);
+        let least = if is_smallest {
+            Spacing::Tight
+        } else {
+            Spacing::Comfortable
+        };
+        system::place(needs, columns, scale, frame, least)?
+    } else if needs.is_in_bands() {
         bands::place(needs, scale, frame)?
     } else {
         columns::place(needs, scale, frame)?

@@ -3,7 +3,7 @@
 //! `needs` measures what a picture and its [`neighbours`] have to show, and [`figure`] lays out one
 //! actor. `columns` and `bands` make a `plan` of where the actors stand at one [`scale`], or fail.
 //! [`lanes`] takes the largest scale that works, `assemble` turns its plan into a layout, and
-//! `route` adds the wires.
+//! `route` adds the wires. For services that share columns, `system` makes the plan instead.
 //!
 //! A *lane* holds the actors of one role: a column on a slide, a horizontal *band* on a phone. A
 //! *cell* is the room for one actor. *Peers* are actors of one lane that send to each other, and a
@@ -29,6 +29,7 @@ mod plan;
 pub(crate) mod queue;
 mod route;
 pub mod scale;
+mod system;
 pub mod value_size;
 pub mod viewport;
 
@@ -112,10 +113,17 @@ impl Layout {
         self.shapes.as_ref()?.note_sides.get(&role).copied()
     }
 
-    /// Returns the square around an actor's shape, or its card.
+    /// Returns the square around an actor's shape, the row with its name, or its plain card.
     pub fn shape_rect(&self, actor: Actor) -> Rect {
         let card = self.card(actor);
-        if card.is_shape {
+        if let Some(name) = card.name {
+            let header = Rect {
+                x: 0,
+                width: card.body_width,
+                ..name
+            };
+            header.shifted(self.actor_rects[&actor].centre())
+        } else if card.is_shape {
             Rect::from_centre(self.shape_centre(actor), Size::square(2 * card.radius))
         } else {
             self.actor_rect_without_bubble(actor)

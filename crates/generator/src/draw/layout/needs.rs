@@ -321,7 +321,8 @@ impl<'a> Needs<'a> {
         }
     }
 
-    fn label_size(&self, link: LanePair, font: FontMetrics, n_lines: usize) -> Size {
+    /// Returns the size of the largest label between two lanes.
+    pub fn label_size(&self, link: LanePair, font: FontMetrics, n_lines: usize) -> Size {
         let labels = self.links.get(&link).into_iter().flatten();
         labels
             .map(|label| measure_message_pill(label, font, n_lines))

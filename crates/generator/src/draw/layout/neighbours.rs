@@ -82,6 +82,7 @@ fn have_same_kind(one: &Picture, other: &Picture) -> bool {
     one.cast.roles == other.cast.roles
         && one.options.hidden_roles == other.options.hidden_roles
         && one.view == other.view
+        && one.system == other.system
         && one.sequence_diagram.is_some() == other.sequence_diagram.is_some()
         && is_game(one) == is_game(other)
         && have_same_diagram(one, other)

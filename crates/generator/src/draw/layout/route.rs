@@ -11,7 +11,7 @@ use crate::draw::number::count_to_i32;
 use crate::scene::cast::Actor;
 
 /// The distance between an actor and the end of a wire.
-const END_GAP: i32 = 3;
+pub(super) const END_GAP: i32 = 3;
 /// How far the end of a wire leans towards the other one, in percent of their offset. This keeps
 /// arrowheads apart.
 const LEAN: i32 = 9;
@@ -89,6 +89,10 @@ impl End {
 impl Router<'_> {
     /// Returns the corners of the route from one actor to another.
     pub fn route(&self, from: Actor, to: Actor) -> Polyline {
+        if let Some(columns) = self.needs.picture().columns() {
+            return self.route_in_system(columns, from, to);
+        }
+
         let start = self.find_end(from);
         let end = self.find_end(to);
         if start.lane > end.lane {
@@ -118,9 +122,10 @@ impl Router<'_> {
         let middle = point(body.x, anchor.y + block.cell.y);
         let middle = body.grown(-card.radius).nearest_to(middle);
 
-        let is_bare = card.slots.is_empty() && block.form != Form::TableRow;
+        let is_bare = card.slots.is_empty() && card.name.is_none() && block.form != Form::TableRow;
         // Between single actors, wires are level with their shapes, and leave the rest to notes.
-        let is_level = self.needs.has_only_singles() && !self.needs.is_in_bands();
+        let is_level =
+            self.needs.has_only_singles() && card.name.is_none() && !self.needs.is_in_bands();
         End {
             lane,
             index,

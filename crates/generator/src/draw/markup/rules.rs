@@ -254,6 +254,20 @@ pub(super) const SHAPE_RULES: &[FallbackRule] = &[
     ),
     class("inset", &[("stroke", "--tone")]),
     class("initial", &[("fill", "--on-fill")]),
+    inside(
+        "service",
+        "boxed",
+        &[
+            ("fill", "--accent"),
+            ("fill-opacity", ".08"),
+            ("stroke", "--accent"),
+        ],
+    ),
+    inside(
+        "full-name",
+        "text",
+        &[("fill", "--accent"), ("font-weight", "700")],
+    ),
     class("crown", &[("fill", "--accent")]),
     class("crashed", &[("stroke", "--paper"), ("stroke-width", "3")]),
     class("value", &[("text-anchor", "middle")]),

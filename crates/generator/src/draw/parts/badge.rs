@@ -2,6 +2,7 @@
 
 use crate::draw::layout::card::{ActorCard, FontMetrics};
 use crate::draw::number::format_two_decimals_max;
+use crate::draw::parts::card_name;
 use crate::draw::style::look::RoleLook;
 use crate::measure;
 use crate::moment::describe;
@@ -9,7 +10,7 @@ use crate::protocol::format;
 use crate::scene::Picture;
 use crate::scene::cast::Actor;
 use crate::scene::diagram::DiagramKind;
-use svg::node::element::{Group, Text};
+use svg::node::element::{Circle, Group, Text};
 
 /// The radius at which badges are drawn, before they are scaled to fit their cards.
 const BADGE_RADIUS: i32 = 30;
@@ -40,9 +41,35 @@ pub fn draw_badge(
     card: &ActorCard,
     font: FontMetrics,
 ) -> Group {
-    let initial = initial_of(picture, actor, card);
-    let shift = look.shape.initial_offset_y(BADGE_RADIUS);
     let font_size = initial_font_size(card, font);
+    let scale = format_two_decimals_max(f64::from(badge_scale_percent(card)) / 100.0);
+    let shape = Group::new().set("class", "shape");
+    let shape = if picture.has_shape(actor.role) {
+        shape.add(look.shape.draw(SHAPE_RADIUS))
+    } else {
+        // Players measure the shape to place a menu beside it.
+        let circle = Circle::new().set("r", SHAPE_RADIUS);
+        shape.add(circle.set("fill", "none").set("stroke", "none"))
+    };
+
+    let translation = card.badge.to_svg_translate();
+    let badge = Group::new()
+        .set("class", "badge")
+        .set("font-size", font_size)
+        .set("transform", format!("{translation} scale({scale})"))
+        .add(shape);
+    if card.name.is_some() {
+        return badge;
+    }
+    badge.add(draw_initial(
+        initial_of(picture, actor, card),
+        look,
+        font_size,
+    ))
+}
+
+fn draw_initial(initial: BadgeInitial, look: RoleLook, font_size: i32) -> Text {
+    let shift = look.shape.initial_offset_y(BADGE_RADIUS);
     let width = measure::bold_text_width(&initial.text, font_size).max(1);
     let fit_percent = 100 * NAME_WIDTH_MAX / width;
     let mut text = Text::new(initial.text)
@@ -55,18 +82,7 @@ pub fn draw_badge(
         let scale = format_two_decimals_max(f64::from(fit_percent) / 100.0);
         text = text.set("transform", format!("scale({scale})"));
     }
-
-    let scale = format_two_decimals_max(f64::from(badge_scale_percent(card)) / 100.0);
-    let shape = Group::new()
-        .set("class", "shape")
-        .add(look.shape.draw(SHAPE_RADIUS));
-    let translation = card.badge.to_svg_translate();
-    Group::new()
-        .set("class", "badge")
-        .set("font-size", font_size)
-        .set("transform", format!("{translation} scale({scale})"))
-        .add(shape)
-        .add(text)
+    text
 }
 
 /// Returns the scale of the badge of a card, in percent.
@@ -103,6 +119,9 @@ pub fn initial_of(picture: &Picture, actor: Actor, card: &ActorCard) -> BadgeIni
 
 /// Returns the name that the author gave an actor, or its abbreviation.
 fn custom_name(picture: &Picture, actor: Actor, card: &ActorCard) -> Option<String> {
+    if card.name.is_some() {
+        return Some(card_name::full_name(picture, actor));
+    }
     if let Some(name) = picture.still.names.get(&actor) {
         return Some(name.clone());
     }

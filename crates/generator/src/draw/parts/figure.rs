@@ -6,7 +6,7 @@ use crate::draw::layout::value_size::{bare_text_offset, is_short_number};
 use crate::draw::parts::badge::draw_badge;
 use crate::draw::parts::bubble::draw_speech_bubble;
 use crate::draw::parts::collections::{colour_entries, draw_list_cells, draw_membership_dots};
-use crate::draw::parts::{check_mark, shape_parts, state_tag};
+use crate::draw::parts::{card_name, check_mark, shape_parts, state_tag};
 use crate::draw::style::look::RoleLook;
 use crate::moment::describe;
 use crate::protocol::format::replace_none_with_dash;
@@ -101,6 +101,9 @@ pub fn draw_actor_without_registers(
             badge = check_mark::add_to_badge(badge, register);
         }
         group = group.add(shape_parts::add_marks(badge, picture, actor));
+        if let Some(area) = card.name {
+            group = group.add(card_name::draw(picture, actor, area));
+        }
         if let Some(tags) = tags {
             group = group.add(tags);
         }
@@ -208,7 +211,9 @@ pub(crate) fn ring_geometry(card: &ActorCard, outset: i32, font: FontMetrics) ->
     } else {
         card::outline_rect(card, outset)
     };
-    let corner_radius = if card.is_shape || card.slots.is_empty() {
+    let corner_radius = if card.name.is_some() {
+        corner_radius(font) + (area.width - card.body_width) / 2
+    } else if card.is_shape || card.slots.is_empty() {
         area.height / 2
     } else {
         font.percent_of_value_size(RING_CORNER_PERCENT)
@@ -265,6 +270,7 @@ fn figure_classes(
         ("offstage", is_hidden),
         ("lit", is_lit),
         ("dim", !picture.highlighted.is_empty() && !is_lit),
+        ("service", card.name.is_some()),
         ("has-tags", has_tags),
         ("has-panel", !card.is_shape && has_values),
     ];

@@ -27,10 +27,13 @@ pub(crate) fn title_rect(title: &str, area: Rect, font: FontMetrics) -> Rect {
 }
 
 /// Returns the name above a role. That of a hidden one is empty, and so is that of the only one
-/// left.
+/// left. Services have their names on their cards.
 pub(crate) fn role_name(picture: &Picture, index: usize) -> String {
     let hidden = &picture.options.hidden_roles;
-    if hidden.contains(&index) || hidden.len() + 1 >= picture.cast.roles.len() {
+    if picture.system.is_some()
+        || hidden.contains(&index)
+        || hidden.len() + 1 >= picture.cast.roles.len()
+    {
         return String::new();
     }
     let (role, n_actors) = &picture.cast.roles[index];

@@ -3,6 +3,7 @@
 pub(crate) mod badge;
 pub(crate) mod bracket;
 pub(crate) mod bubble;
+pub(crate) mod card_name;
 pub(crate) mod check_mark;
 mod collections;
 pub(crate) mod emphasis;

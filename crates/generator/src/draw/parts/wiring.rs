@@ -27,7 +27,8 @@ pub enum WirePurpose {
 pub fn list_staying<'a>(picture: &Picture, layout: &'a Layout) -> Vec<&'a Connection> {
     let mut wires: Vec<&Connection> = layout.connections.iter().collect();
     wires.retain(|wire| wire.is_drawn || is_idle(picture, layout, wire));
-    if wires.len() > STAYING_WIRES_MAX {
+    // The wires of a system are its architecture.
+    if wires.len() > STAYING_WIRES_MAX && picture.system.is_none() {
         wires.retain(|wire| wire.is_drawn);
     }
     wires
@@ -111,6 +112,7 @@ fn is_idle(picture: &Picture, layout: &Layout, wire: &Connection) -> bool {
 
     // On a phone, those that skip a band would seem to end at its cards.
     let passes_cards = layout.is_tall
+        && picture.columns().is_none()
         && wire.corners.len() == 2
         && (wire.from.role + 1..wire.to.role).any(|role| !hidden.contains(&role));
 

@@ -24,7 +24,11 @@ pub(crate) fn zoom(layout: &Layout, footer: i32) -> String {
 pub(crate) fn min_legible_size(layout: &Layout, footer: i32) -> Size {
     // An initial is scaled with its badge. The shapes of a hidden role are points.
     let mut smallest = layout.font.tag_font_size();
-    for card in layout.cards.iter().filter(|card| card.radius > 1) {
+    for card in layout
+        .cards
+        .iter()
+        .filter(|card| card.radius > 1 && card.name.is_none())
+    {
         let font_size = badge::initial_font_size(card, layout.font);
         smallest = smallest.min(font_size * badge::badge_scale_percent(card) / 100);
     }
@@ -136,6 +140,10 @@ fn card_css_rules(card: &ActorCard, font: FontMetrics) -> Vec<String> {
     rules.push(format!(
         ".badge{{transform:{position} scale({scale});font-size:{font_size}px}}"
     ));
+
+    if let Some(name) = card.name {
+        rules.push(format!(".full-name{{{}}}", css_to_place(name.centre())));
+    }
 
     let placement = css_to_place(state_tag::tag_position(card));
     let font_size = font.tag_font_size();

@@ -182,6 +182,7 @@ fn build_scripted_scene(
     // Readers cannot even undo the faults of this story.
     let mut scene = scene?;
     scene.play.as_mut()?.faults = FaultSet::default();
+    scene.options.is_scripted = true;
     Some(scene)
 }
 
@@ -233,6 +234,10 @@ fn build_picture_and_play(
         scene.view = View::Cards;
     }
     outline_cluster_actors(&mut scene, raw, reader);
+    let shaped = deck.shaped_roles.iter();
+    scene.options.shaped_roles = shaped
+        .filter_map(|role| scene.cast.role_index(role))
+        .collect();
 
     let Some(protocol) = &raw.protocol else {
         view_keys::apply_view_keys(&mut scene, raw, reader);

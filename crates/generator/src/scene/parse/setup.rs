@@ -47,6 +47,8 @@ pub struct SceneEnvironment<'a> {
     pub role_names: &'a RoleNames,
     /// Those that it gives to values.
     pub value_names: &'a ValueNames,
+    /// The roles for which it has chosen a shape.
+    pub shaped_roles: &'a [&'a str],
     /// The translation of its texts, unless it is built in its own language.
     pub translation: Option<&'a Translation>,
     /// Whether it has a player of its own that can only draw cards.

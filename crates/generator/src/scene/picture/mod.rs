@@ -10,6 +10,7 @@ pub mod palette;
 pub mod reserved_space;
 pub mod sequence_diagram;
 pub mod still;
+pub mod system;
 pub mod traffic;
 
 use crate::scene::cast::{Actor, Cast};
@@ -18,6 +19,7 @@ use crate::scene::picture::options::PictureOptions;
 use crate::scene::picture::palette::Palette;
 use crate::scene::picture::sequence_diagram::SequenceDiagram;
 use crate::scene::picture::still::StillPicture;
+use crate::scene::picture::system::System;
 use crate::scene::picture::traffic::Traffic;
 use crate::scene::{ClusterBox, DisplayRegister, View};
 use crate::simulation::settle::Drive;
@@ -66,6 +68,8 @@ pub struct Picture {
     pub traffic: Arc<Traffic>,
     /// How its actors are drawn.
     pub view: View,
+    /// How it arranges services, if it shows a system of them.
+    pub system: Option<System>,
     /// What it outlines, hides and makes room for.
     pub options: PictureOptions,
     /// The colours of its values.
@@ -105,6 +109,16 @@ impl Picture {
         others
             .map(|picture| picture.options.n_control_rows)
             .fold(self.options.n_control_rows, i32::max)
+    }
+
+    /// Returns the roles in each column, unless each has a lane of its own.
+    pub fn columns(&self) -> Option<&[Vec<usize>]> {
+        self.system.as_ref()?.columns.as_deref()
+    }
+
+    /// Whether the actors of a role have a shape. A service has one only if its author chose it.
+    pub fn has_shape(&self, role: usize) -> bool {
+        self.system.is_none() || self.options.shaped_roles.contains(&role)
     }
 
     /// Whether a script changes it, so that it must also contain what is not visible yet.

@@ -28,6 +28,10 @@ pub struct PictureOptions {
     pub preview: Option<usize>,
     /// The number of the sentence at whose end the slide asks its question, from 1.
     pub ask: Option<usize>,
+    /// The roles for which the deck has chosen a shape.
+    pub shaped_roles: BTreeSet<usize>,
+    /// Whether it belongs to a story without a protocol.
+    pub is_scripted: bool,
     /// Whether it is the picture of an exercise, in which every message counts.
     pub is_exercise: bool,
     /// The number of rows that answers, buttons and other controls take from the picture.

@@ -78,7 +78,9 @@ pub(super) fn parse_sources(
     add_protocol_value_translations(&mut words, &protocols);
     let words = Arc::new(words);
 
+    let shaped = role_settings.iter().filter(|role| role.shape.is_some());
     let environment = SceneEnvironment {
+        shaped_roles: &Vec::from_iter(shaped.map(|settings| settings.role.value.as_str())),
         protocols: &protocols,
         words: &words,
         role_names: &role_display_names(role_settings, &protocols, translation),

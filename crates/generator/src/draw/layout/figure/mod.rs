@@ -2,6 +2,8 @@
 //!
 //! Positions here are relative to the centre of the shape.
 
+mod named;
+
 use crate::draw::geometry::{ORIGIN, Point, Rect, Size, point};
 use crate::draw::layout::card::{self, ActorCard, RegisterSlot};
 use crate::draw::layout::classic_card::{self, CardForm};
@@ -62,7 +64,12 @@ pub struct Figure {
 impl Figure {
     /// Returns its bounding box, with its speech bubble.
     pub fn bounds(&self) -> Rect {
-        Rect::from_centre(ORIGIN.minus(self.card.badge), self.card.size())
+        // The badge of a service is in a corner, so such a card is placed by its middle.
+        let anchor = match self.card.name {
+            Some(_) => card::outline_rect(&self.card, 0).centre(),
+            None => self.card.badge,
+        };
+        Rect::from_centre(ORIGIN.minus(anchor), self.card.size())
     }
 
     /// Returns its bounding box without its speech bubble.
@@ -85,6 +92,10 @@ pub fn lay_out(contents: &RoleContents, form: Form, mut scale: Scale, name_width
             card: classic_card::lay_out_card(classic, form, font),
             headings: Vec::new(),
         };
+    }
+
+    if let Some(name) = contents.name {
+        return named::lay_out(contents, name, form, scale);
     }
 
     if form == Form::TableRow {
@@ -417,6 +428,7 @@ impl Builder<'_> {
             badge,
             radius: self.scale.radius,
             has_border: !parts.slots.is_empty() && !self.contents.is_continued,
+            name: None,
             slots: shift_slots(parts.slots, badge),
             tag_offset: parts.tag,
             is_shape: true,

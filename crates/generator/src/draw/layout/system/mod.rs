@@ -1,0 +1,219 @@
+//! Places the services of a [`System`](crate::scene::picture::system::System) in their columns.
+//!
+//! On a phone the columns become rows. So lengths are measured *along* the way from one column to
+//! the next, and *across* it. `column` spreads the actors of one column across the picture, this
+//! module spreads the columns along it, and `route` joins them.
+
+mod column;
+pub(super) mod route;
+
+use crate::draw::geometry::{Point, Rect, Side, Size, point};
+use crate::draw::layout::figure::Form;
+use crate::draw::layout::needs::{LanePair, Needs, list_pairs};
+use crate::draw::layout::plan::{Block, Formation, Plan};
+use crate::draw::layout::scale::Scale;
+use crate::draw::layout::system::column::Column;
+use crate::draw::number::count_to_i32;
+use crate::scene::cast::Actor;
+use std::collections::BTreeSet;
+
+// These lengths are in percent of the font size.
+/// The shortest arrow that still has a shaft.
+const ARROW_LENGTH_MIN: i32 = 200;
+/// The part of an arrow that its label leaves visible.
+const ARROW_BESIDE_LABEL: i32 = 230;
+/// The extra length of wires that fan out, which would otherwise be too steep to tell apart.
+const FAN_ROOM: i32 = 90;
+/// The most that a gap grows beyond what it needs.
+const GAP_GROWTH_MAX: i32 = 700;
+
+/// How much room the messages get.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Spacing {
+    /// Labels fit on their arrows.
+    Comfortable,
+    /// If need be, labels stand beside their arrows. This is for the smallest scale.
+    Tight,
+}
+
+/// Returns the plan for one size, or `None` if the actors do not fit into `frame`. On a phone, the
+/// plan may be higher than that.
+pub(super) fn place(
+    needs: &Needs<'_>,
+    columns: &[Vec<usize>],
+    scale: Scale,
+    frame: Rect,
+    least: Spacing,
+) -> Option<Plan> {
+    let mut planner = Planner {
+        needs,
+        wires: needs
+            .pictures
+            .iter()
+            .flat_map(|picture| list_pairs(picture))
+            .collect(),
+        scale,
+        frame,
+        form: Form::Stacked,
+        n_lines: 1,
+        spacing: Spacing::Comfortable,
+    };
+
+    let wrapped = if needs.is_tall { 1 } else { 2 };
+    let attempts = [
+        (Form::Stacked, 1, Spacing::Comfortable),
+        (Form::Stacked, wrapped, Spacing::Comfortable),
+        (Form::Upright, wrapped, Spacing::Comfortable),
+        (Form::Stacked, wrapped, least),
+        (Form::Upright, wrapped, least),
+    ];
+    attempts.into_iter().find_map(|attempt| {
+        (planner.form, planner.n_lines, planner.spacing) = attempt;
+        planner.plan(columns)
+    })
+}
+
+/// One attempt to place a system. It has no hidden roles, so a role's index is that of its lane.
+struct Planner<'a> {
+    needs: &'a Needs<'a>,
+    wires: BTreeSet<(Actor, Actor)>,
+    scale: Scale,
+    frame: Rect,
+    form: Form,
+    /// The most lines in a label.
+    n_lines: usize,
+    spacing: Spacing,
+}
+
+impl Planner<'_> {
+    fn plan(&self, roles: &[Vec<usize>]) -> Option<Plan> {
+        let columns = self.build_columns(roles)?;
+        let depth: i32 = columns.iter().map(|column| column.depth).sum();
+        let room = self.along(self.frame.size());
+        let gaps = self.choose_gaps(roles, room - depth)?;
+        let length = depth + gaps.iter().sum::<i32>();
+        if length > room && !self.needs.is_tall {
+            return None;
+        }
+
+        let mut size = self.frame.size();
+        size.height += (length - room).max(0);
+        Some(Plan {
+            scale: self.scale,
+            blocks: self.build_blocks(&columns, &gaps, length),
+            diagram_area: None,
+            size,
+            message_lines: self.n_lines,
+        })
+    }
+
+    /// Shares `room` among the gaps between the columns.
+    fn choose_gaps(&self, roles: &[Vec<usize>], room: i32) -> Option<Vec<i32>> {
+        let pairs = roles.array_windows();
+        let wanted: Vec<i32> = pairs
+            .map(|[left, right]| self.wanted_gap(left, right))
+            .collect();
+        let total: i32 = wanted.iter().sum();
+        let n_gaps = count_to_i32(wanted.len());
+        if total <= room {
+            let growth = ((room - total) / n_gaps).min(self.scale.em(GAP_GROWTH_MAX));
+            return Some(wanted.iter().map(|gap| gap + growth).collect());
+        }
+        if self.spacing == Spacing::Comfortable {
+            return None;
+        }
+
+        let least = self.scale.em(ARROW_LENGTH_MIN);
+        let spare = (room - n_gaps * least).max(0);
+        let shrink = |gap: &i32| least + (gap - least) * spare / (total - n_gaps * least);
+        Some(wanted.iter().map(shrink).collect())
+    }
+
+    fn wanted_gap(&self, left: &[usize], right: &[usize]) -> i32 {
+        let mut label = Size::ZERO;
+        let mut n_wires = 0;
+        for (one, other) in &self.wires {
+            let joins = |from, to| left.contains(from) && right.contains(to);
+            if joins(&one.role, &other.role) || joins(&other.role, &one.role) {
+                label = label.max(self.label_size(one.role, other.role));
+                n_wires += 1;
+            }
+        }
+
+        let for_fan = if n_wires > 1 { FAN_ROOM } else { 0 };
+        let gap = self.along(label) + self.scale.em(ARROW_BESIDE_LABEL + for_fan);
+        if self.has_box(left) == self.has_box(right) {
+            return gap;
+        }
+        gap + self.needs.box_spacing(self.scale).padding
+    }
+
+    fn build_blocks(&self, columns: &[Column], gaps: &[i32], length: i32) -> Vec<Block> {
+        let formation = if self.needs.is_tall {
+            Formation::Row
+        } else {
+            Formation::Column
+        };
+        let mut blocks: Vec<Block> = (0..self.needs.lanes.len())
+            .map(|role| Block::line(formation, self.form, self.cell(role), 0, 0))
+            .collect();
+
+        let mut start = -length / 2;
+        for (column, gap) in columns.iter().zip(gaps.iter().chain(&[0])) {
+            for place in &column.places {
+                let block = &mut blocks[place.actor.role];
+                let centre = self.point(start + place.along, place.across);
+                block.anchors.push(centre.minus(block.cell.centre()));
+                if self.needs.lanes[place.actor.role].n_actors == 1 {
+                    block.note_side = Side::Below;
+                }
+            }
+            start += column.depth + gap;
+        }
+        blocks
+    }
+
+    fn cell(&self, role: usize) -> Rect {
+        self.needs.lanes[role].cell(self.form, self.scale)
+    }
+
+    fn label_size(&self, one: usize, other: usize) -> Size {
+        self.needs
+            .label_size(LanePair::new(one, other), self.scale.font, self.n_lines)
+    }
+
+    fn are_joined(&self, one: Actor, other: Actor) -> bool {
+        self.wires.contains(&(one.min(other), one.max(other)))
+    }
+
+    /// Whether one of these roles is in the box.
+    fn has_box(&self, roles: &[usize]) -> bool {
+        let cluster = self.needs.picture().cluster.as_ref();
+        cluster.is_some_and(|cluster| roles.iter().any(|role| cluster.roles.contains(role)))
+    }
+
+    fn along(&self, size: Size) -> i32 {
+        if self.needs.is_tall {
+            size.height
+        } else {
+            size.width
+        }
+    }
+
+    fn across(&self, size: Size) -> i32 {
+        if self.needs.is_tall {
+            size.width
+        } else {
+            size.height
+        }
+    }
+
+    fn point(&self, along: i32, across: i32) -> Point {
+        let offset = if self.needs.is_tall {
+            point(across, along)
+        } else {
+            point(along, across)
+        };
+        self.frame.centre().plus(offset)
+    }
+}
