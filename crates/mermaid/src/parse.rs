@@ -49,9 +49,19 @@ pub fn parse(source: &str) -> Result<Diagram, Vec<ParseError>> {
         .position(|statement| !statement.text.starts_with("title "));
     let header = header.map(|index| statements.remove(index));
     parser.line = header.as_ref().map_or(0, |header| header.line);
-    if header.is_none_or(|header| !header.text.eq_ignore_ascii_case("sequenceDiagram")) {
-        let help = "export it as SVG, save it next to the table, \
-         and write `![what it shows](diagram.svg)`";
+    let kind = header.map_or(String::new(), |header| header.text.to_lowercase());
+    if kind != "sequencediagram" {
+        let help = if kind.starts_with("flowchart") || kind.starts_with("graph") {
+            "draw it as a still picture: write `system` in the slide's `scene` cell, \
+             and this in scenes.toml:\n\
+             [scene.system]\n\
+             cast = { a = 1, b = 1 }\n\
+             channels = [\"a > b\"]\n\
+             Or export it as SVG, and write `![what it shows](diagram.svg)`"
+        } else {
+            "export it as SVG, save it next to the table, \
+             and write `![what it shows](diagram.svg)`"
+        };
         return Err(vec![
             parser.error("only a `sequenceDiagram` can be drawn", help),
         ]);
