@@ -97,11 +97,12 @@ impl PageRenderer<'_> {
     }
 
     /// Whether a slide shows the legend for its picture: the first one that plays does, not
-    /// counting the cover.
+    /// counting the cover, nor stories without a protocol, in which nothing can be clicked.
     pub(super) fn shows_legend(&self, index: usize, scenes: &[Option<&Scene>]) -> bool {
         let plays = |index: usize| {
             let scene = scenes[index].filter(|scene| scene.parsed.exercise.is_none());
-            !self.is_cover(index) && scene.is_some_and(|scene| scene.run.is_some())
+            let play = scene.and_then(Scene::play);
+            !self.is_cover(index) && play.is_some_and(|play| !play.is_scripted())
         };
         plays(index) && !(0..index).any(plays)
     }
