@@ -28,6 +28,8 @@ const PHONE_LINE_ACTORS_MAX: i32 = 4;
 // These lengths are in percent of the font size.
 /// The padding inside the box around some roles.
 const BOX_PADDING: i32 = 70;
+/// The same around services, which have no heading between them and its title.
+const SYSTEM_BOX_PADDING: i32 = 105;
 /// The padding around its title, both sides together.
 const BOX_TITLE_PADDING: i32 = 100;
 /// The height of its title.
@@ -296,8 +298,12 @@ impl<'a> Needs<'a> {
             width: measure::bold_text_width(&cluster.title, 100) + BOX_TITLE_PADDING,
             height: BOX_TITLE_HEIGHT,
         };
+        let padding = match self.picture().system {
+            Some(_) => SYSTEM_BOX_PADDING,
+            None => BOX_PADDING,
+        };
         RoleBoxSpacing {
-            padding: scale.em(BOX_PADDING),
+            padding: scale.em(padding),
             title: title.scaled(scale.font.value_size),
         }
     }

@@ -9,6 +9,8 @@ use svg::node::element::{Group, Text};
 
 /// The widest name that stays on one line, in percent of its font size: about 14 letters.
 const LINE_WIDTH_MAX: i32 = 760;
+/// The same for three or more actors of a role, which stand side by side on a phone.
+const GROUP_LINE_WIDTH_MAX: i32 = 560;
 /// The height of a line, in the same unit.
 const LINE_HEIGHT: i32 = 120;
 /// How far the baseline of a text is below its middle, in the same unit.
@@ -33,7 +35,7 @@ pub fn measure(picture: &Picture, role: usize) -> Size {
     let mut size = Size::ZERO;
     for actor in picture.cast.actors_of_role(role) {
         let name = full_name(picture, actor);
-        let lines = wrap(&name);
+        let lines = wrap(&name, picture.cast.role_size(actor.role));
         size = size.max(Size::new(
             widest(&lines),
             count_to_i32(lines.len()) * LINE_HEIGHT,
@@ -45,7 +47,7 @@ pub fn measure(picture: &Picture, role: usize) -> Size {
 /// Draws the name of an actor in the middle of `area`. To players, it is the card's initial.
 pub fn draw(picture: &Picture, actor: Actor, area: Rect) -> Group {
     let name = full_name(picture, actor);
-    let lines = wrap(&name);
+    let lines = wrap(&name, picture.cast.role_size(actor.role));
     let mut offset = BASELINE - (count_to_i32(lines.len()) - 1) * LINE_HEIGHT / 2;
     let mut group = Group::new()
         .set("class", "initial full-name")
@@ -58,8 +60,13 @@ pub fn draw(picture: &Picture, actor: Actor, area: Rect) -> Group {
 }
 
 /// Breaks a long name between two of its words, as in `notification-service` or `OrderService`.
-fn wrap(name: &str) -> Vec<&str> {
-    if widest(&[name]) <= LINE_WIDTH_MAX {
+fn wrap(name: &str, n_actors: u8) -> Vec<&str> {
+    let width_max = if n_actors > 2 {
+        GROUP_LINE_WIDTH_MAX
+    } else {
+        LINE_WIDTH_MAX
+    };
+    if widest(&[name]) <= width_max {
         return vec![name];
     }
     let pairs = name.chars().zip(name.char_indices().skip(1));
@@ -73,7 +80,8 @@ fn wrap(name: &str) -> Vec<&str> {
         .unwrap_or_else(|| vec![name])
 }
 
-fn widest(lines: &[&str]) -> i32 {
+/// Returns the width of the widest line, in percent of its font size.
+pub fn widest(lines: &[&str]) -> i32 {
     lines
         .iter()
         .map(|line| measure::bold_text_width(line, 100))

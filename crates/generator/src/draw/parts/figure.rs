@@ -55,10 +55,12 @@ pub fn draw_actor(
 }
 
 /// Returns whether a shape has the colour of its role. Without any values to show, or with a colour
-/// of its own, an empty shape would say less.
+/// of its own, an empty shape would say less. Before a name, it would look like a checkbox.
 pub fn is_solid(picture: &Picture, look: RoleLook, actor: Actor) -> bool {
     let is_left_empty = picture.chosen_fills.get(&actor.role) == Some(&None);
-    look.is_individual || (!picture.palette.styles_actors() && !is_left_empty)
+    look.is_individual
+        || picture.system.is_some()
+        || (!picture.palette.styles_actors() && !is_left_empty)
 }
 
 /// Draws the figure without registers and speech bubble.

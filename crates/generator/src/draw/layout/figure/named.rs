@@ -3,7 +3,7 @@
 use crate::draw::geometry::{Rect, Size, point};
 use crate::draw::layout::card::{self, ActorCard};
 use crate::draw::layout::contents::RoleContents;
-use crate::draw::layout::figure::{Builder, Figure, Form, shift_slots};
+use crate::draw::layout::figure::{Builder, Figure, Form, ValueBlock, shift_slots};
 use crate::draw::layout::scale::Scale;
 
 // These lengths are in percent of the font size.
@@ -18,39 +18,31 @@ const MARKS_RADIUS: i32 = 115;
 const MARKS_INSET: i32 = 95;
 /// The padding at each side.
 const PADDING: Size = Size::new(55, 40);
+/// The extra gap between the name of a value and the value, for the frame of a callout.
+const VALUE_GAP: i32 = 20;
 /// The least width of the contents, so that a short name has room for its wires.
 const WIDTH_MIN: i32 = 200;
 
 /// Lays out a card whose name has the size `name`, in percent of its font size.
 pub(super) fn lay_out(contents: &RoleContents, name: Size, form: Form, scale: Scale) -> Figure {
     let builder = Builder { contents, scale };
-    let texts = match form {
-        Form::Compact | Form::Upright | Form::TableColumn => builder.names_above_values(),
-        _ => builder.names_beside_values(),
-    };
     let name = name.scaled(scale.font.value_size);
     let padding = PADDING.scaled(scale.font.value_size);
-    let tag = if contents.tag_width > 0 {
-        builder.tag().size()
-    } else {
-        Size::ZERO
-    };
+    let tag = tag_size(builder);
     let icon = if contents.has_shape {
         Size::new(2 * ICON_RADIUS + ICON_GAP, 2 * ICON_RADIUS).scaled(scale.font.value_size)
     } else {
         Size::ZERO
     };
 
-    // The line of the tag is mostly empty, so it takes the place of half the padding.
     let header = Size::new(icon.width + name.width, icon.height.max(name.height));
+    let texts = lay_out_values(builder, form, header.width);
+
+    // The line of the tag is mostly empty, so it takes the place of half the padding.
     let inner_width = header.width.max(texts.size.width).max(tag.width);
     let width = inner_width.max(scale.em(WIDTH_MIN)) + 2 * padding.width;
     let below = padding.height.max(tag.height + padding.height / 2 + 1);
-    let above = if texts.slots.is_empty() {
-        below.midpoint(padding.height)
-    } else {
-        padding.height
-    };
+    let above = below.midpoint(padding.height);
     let height = above + header.height + texts.size.height + below;
     let header_y = above + (header.height - height) / 2;
     let texts_top = header_y + header.height / 2;
@@ -82,4 +74,25 @@ pub(super) fn lay_out(contents: &RoleContents, name: Size, form: Form, scale: Sc
         card: card::add_bubble_above(card, contents.bubble_width, scale.font),
         headings: Vec::new(),
     }
+}
+
+/// Rows of a name and a value are at least as wide as the header.
+fn lay_out_values(builder: Builder<'_>, form: Form, header_width: i32) -> ValueBlock {
+    if matches!(form, Form::Compact | Form::Upright | Form::TableColumn) {
+        return builder.names_above_values();
+    }
+    let mut rows = builder.names_beside_values();
+    let growth = (header_width - rows.size.width).max(builder.scale.em(VALUE_GAP));
+    rows.size.width += growth;
+    for slot in &mut rows.slots {
+        slot.value.x += growth;
+    }
+    rows
+}
+
+fn tag_size(builder: Builder<'_>) -> Size {
+    if builder.contents.tag_width == 0 {
+        return Size::ZERO;
+    }
+    builder.tag().size()
 }

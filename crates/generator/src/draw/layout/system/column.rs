@@ -1,7 +1,7 @@
 //! Spreads the actors of each column of a system across the picture.
 
 use crate::draw::layout::system::route::ARC_DEPTH;
-use crate::draw::layout::system::{ARROW_BESIDE_LABEL, ARROW_LENGTH_MIN, Planner, Spacing};
+use crate::draw::layout::system::{ARROW_LENGTH_MIN, Planner, Spacing};
 use crate::draw::number::count_to_i32;
 use crate::scene::cast::Actor;
 use std::ops::Range;
@@ -10,7 +10,11 @@ use std::ops::Range;
 /// The most that the gap between two cards grows beyond what it needs.
 const CARD_GAP_GROWTH_MAX: i32 = 500;
 /// The distance between the two halves of a staggered row.
-const STAGGER_GAP: i32 = 60;
+const STAGGER_GAP: i32 = 100;
+/// The same if wires join the two halves.
+const WIRED_STAGGER_GAP: i32 = 450;
+/// The furthest that a card moves to get a straight wire.
+const LEVEL_TOLERANCE: i32 = 200;
 
 /// The actors of one column.
 #[derive(Default)]
@@ -56,7 +60,41 @@ impl Planner<'_> {
             self.reserve_arcs(&mut column, index, roles.len());
             columns.push(column);
         }
+        if boxed.is_empty() {
+            self.straighten(&mut columns, half);
+        }
+        self.centre(&mut columns);
         Some(columns)
+    }
+
+    /// Moves a card that is alone in its column if one of its wires is almost straight, which would
+    /// look like an accident.
+    fn straighten(&self, columns: &mut [Column], half: i32) {
+        for index in (0..columns.len()).rev() {
+            let [own] = &columns[index].places[..] else {
+                continue;
+            };
+            let mut others = columns.iter().flat_map(|column| &column.places).rev();
+            let level = others.find(|other| {
+                self.are_joined(own.actor, other.actor)
+                    && (own.across - other.across).abs() <= self.scale.em(LEVEL_TOLERANCE)
+                    && other.across.abs() + self.extent_of(own.actor) / 2 <= half
+            });
+            if let Some(across) = level.map(|other| other.across) {
+                columns[index].places[0].across = across;
+            }
+        }
+    }
+
+    fn centre(&self, columns: &mut [Column]) {
+        let (mut start, mut end) = (i32::MAX, i32::MIN);
+        for place in columns.iter().flat_map(|column| &column.places) {
+            start = start.min(place.across - self.extent_of(place.actor) / 2);
+            end = end.max(place.across + self.extent_of(place.actor) / 2);
+        }
+        for place in columns.iter_mut().flat_map(|column| &mut column.places) {
+            place.across -= start.midpoint(end);
+        }
     }
 
     /// Returns the actors outside the box, and those in it.
@@ -138,7 +176,7 @@ impl Planner<'_> {
             .array_windows()
             .any(|&[one, next]| self.are_joined(one, next));
         let gap = self.scale.em(if has_wire {
-            ARROW_BESIDE_LABEL
+            WIRED_STAGGER_GAP
         } else {
             STAGGER_GAP
         });

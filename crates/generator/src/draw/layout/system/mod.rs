@@ -17,13 +17,16 @@ use crate::draw::number::count_to_i32;
 use crate::scene::cast::Actor;
 use std::collections::BTreeSet;
 
+/// The margin for the ring or the dark border of a card, in units.
+const RING_ROOM: i32 = 3;
+
 // These lengths are in percent of the font size.
 /// The shortest arrow that still has a shaft.
 const ARROW_LENGTH_MIN: i32 = 200;
 /// The part of an arrow that its label leaves visible.
-const ARROW_BESIDE_LABEL: i32 = 230;
-/// The extra length of wires that fan out, which would otherwise be too steep to tell apart.
-const FAN_ROOM: i32 = 90;
+const ARROW_BESIDE_LABEL: i32 = 210;
+/// The least room for labels where wires fan out, which would otherwise be too steep to tell apart.
+const FAN_ROOM: i32 = 280;
 /// The most that a gap grows beyond what it needs.
 const GAP_GROWTH_MAX: i32 = 700;
 
@@ -53,7 +56,7 @@ pub(super) fn place(
             .flat_map(|picture| list_pairs(picture))
             .collect(),
         scale,
-        frame,
+        frame: frame.grown(-RING_ROOM),
         form: Form::Stacked,
         n_lines: 1,
         spacing: Spacing::Comfortable,
@@ -96,7 +99,7 @@ impl Planner<'_> {
             return None;
         }
 
-        let mut size = self.frame.size();
+        let mut size = self.frame.grown(RING_ROOM).size();
         size.height += (length - room).max(0);
         Some(Plan {
             scale: self.scale,
@@ -140,8 +143,12 @@ impl Planner<'_> {
             }
         }
 
-        let for_fan = if n_wires > 1 { FAN_ROOM } else { 0 };
-        let gap = self.along(label) + self.scale.em(ARROW_BESIDE_LABEL + for_fan);
+        let for_fan = if n_wires > 1 {
+            self.scale.em(FAN_ROOM)
+        } else {
+            0
+        };
+        let gap = self.along(label).max(for_fan) + self.scale.em(ARROW_BESIDE_LABEL);
         if self.has_box(left) == self.has_box(right) {
             return gap;
         }
