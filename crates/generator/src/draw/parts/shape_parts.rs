@@ -65,12 +65,6 @@ pub fn add_marks(mut badge: Group, picture: &Picture, actor: Actor) -> Group {
     let is_crowned = mark_of_actor(picture, actor) == Some(Mark::Crown);
     if (is_crowned || plays) && may_have_crown(picture, actor) {
         badge = badge.add(show_if(draw_crown(), is_crowned));
-    } else if plays && may_lose_leader_tag(picture, actor) {
-        // The style sheet shows the group while the actor is isolated, and the crown if it leads.
-        let while_isolated = Group::new().set("data-for", "isolated").add(draw_crown());
-        badge = badge.add(show_if(while_isolated, false));
-    } else if is_crowned && picture.isolated.contains(&actor) {
-        badge = badge.add(draw_crown());
     }
 
     let is_dead = picture.dead.contains(&actor);
@@ -160,12 +154,6 @@ fn may_have_crown(picture: &Picture, actor: Actor) -> bool {
     let has_tag = |word: &String| picture.hidden_words.contains(&(actor.role, word.clone()));
     let mut marks = picture.palette.marks.iter();
     marks.any(|(word, mark)| *mark == Mark::Crown && !has_tag(word))
-}
-
-/// Returns whether "isolated" may take the place of a leader's tag. A crown then stands in for it.
-fn may_lose_leader_tag(picture: &Picture, actor: Actor) -> bool {
-    let mut marks = picture.palette.marks.iter();
-    picture.failing_roles.contains(&actor.role) && marks.any(|(_, mark)| *mark == Mark::Crown)
 }
 
 fn draw_crown() -> Group {
