@@ -654,3 +654,27 @@ fn a_slide_from_a_lesson_needs_no_search_and_lets_readers_go_on() {
         assert_eq!(workspace.rebuild().pending_searches, 0, "row {row}");
     }
 }
+
+/// Removes the first of two scenes, whose roles come first by name. Returns `deck.toml`.
+fn remove_scene_before(other: &str) -> String {
+    let scenes = format!("[scene.s]\ncast = {{ a = 1 }}\n\n[scene.t]\n{other}");
+    let mut workspace = workspace_with("title\tscene\nA\ts\nB\tt\n", &scenes);
+    change_slide(&mut workspace, 0, &json!("remove"));
+    read_clean_content("the rest", workspace.inputs());
+    read_all(&workspace)["deck.toml"].clone()
+}
+
+#[test]
+fn removing_a_slide_keeps_the_looks_of_six_roles() {
+    let settings = remove_scene_before("cast = { b = 1, c = 1, d = 1, e = 1, f = 1 }\n");
+    assert!(settings.contains("shape = \"frame\""), "{settings}");
+}
+
+#[test]
+fn removing_a_slide_gives_services_no_shapes() {
+    let settings = remove_scene_before(
+        "cast = { checkout-api = 1, Redis = 1, s3 = 1, db = 1, queue = 1, worker = 1 }\n\
+         story = [{ say = \"It asks.\", do = \"checkout-api > Redis: get\" }]\n",
+    );
+    assert!(!settings.contains("shape"), "{settings}");
+}

@@ -8,7 +8,7 @@ use crate::transaction::Transaction;
 use diagnostic::Source;
 use generator::deck::columns::SlideColumn;
 use generator::deck::slides::RawSlide;
-use generator::draw::style::look::SHAPES;
+use generator::draw::style::look::{RoleLook, SHAPES};
 use generator::scene::schema::SceneKey;
 use generator::site::Inputs;
 use std::collections::BTreeSet;
@@ -228,29 +228,61 @@ pub(super) fn keep_role_looks(
     }
 
     let kept_roles: Vec<&String> = old_roles.intersection(&new_roles).collect();
-    let look = |deck: &ParsedDeck, role: &str| deck.content.looks.look_of_role(role);
+    let settings_in = |deck: &ParsedDeck, role: &str| {
+        list_look_settings(
+            deck.content.looks.look_of_role(role),
+            is_service(&after, role),
+        )
+    };
     if kept_roles
         .iter()
-        .all(|role| look(before, role) == look(&after, role))
+        .all(|role| settings_in(before, role) == settings_in(&after, role))
     {
         return Ok(());
     }
 
-    // Fixing only some would displace the others.
+    // Fixing only some would displace the others, except for services, which ignore settings.
+    let written = transaction.read_text(SETTINGS_FILE)?;
     for role in kept_roles {
-        let old = look(before, role);
-        if old.class == role.as_str() {
+        let has_own_look = before.content.looks.look_of_role(role).class == role.as_str();
+        let is_unchanged = settings_in(before, role) == settings_in(&after, role);
+        if has_own_look || (is_unchanged && is_service(&after, role)) {
             continue;
         }
-        let shape = match SHAPES.iter().find(|(_, shape)| *shape == old.shape) {
-            Some((name, _)) => KeyValue::Text(name.to_string()),
-            None => KeyValue::Nothing,
-        };
-        let colour = KeyValue::Text(old.class.to_string());
-        transaction.set_key(SETTINGS_FILE, &["role", role, "colour"], &colour)?;
-        transaction.set_key(SETTINGS_FILE, &["role", role, "shape"], &shape)?;
+        for (key, value) in settings_in(before, role) {
+            let path = ["role", role, key];
+            if matches!(read_value(&written, &path), KeyValue::Nothing) {
+                transaction.set_key(SETTINGS_FILE, &path, &KeyValue::Text(value.to_string()))?;
+            }
+        }
     }
     Ok(())
+}
+
+/// Lists the keys and values that give a role this look. A service gets no shape, because it shows
+/// one only if its author has chosen it.
+fn list_look_settings(look: RoleLook, is_service: bool) -> Vec<(&'static str, &'static str)> {
+    // A primary is a server with another shape, and has no colour of its own.
+    let colour = if look.class == "primary" {
+        "server"
+    } else {
+        look.class
+    };
+    let mut settings = vec![("colour", colour)];
+    if !is_service {
+        let shape = SHAPES.iter().find(|(_, shape)| *shape == look.shape);
+        settings.extend(shape.map(|(name, _)| ("shape", *name)));
+    }
+    settings
+}
+
+/// Whether a role appears in a picture of a system.
+fn is_service(deck: &ParsedDeck, role: &str) -> bool {
+    let pictures = deck.content.scenes.iter().map(|scene| &scene.picture);
+    pictures
+        .filter(|picture| picture.system.is_some())
+        .flat_map(|picture| &picture.cast.roles)
+        .any(|(name, _)| name == role)
 }
 
 fn list_roles_in_casts(deck: &ParsedDeck) -> BTreeSet<String> {
