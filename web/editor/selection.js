@@ -88,6 +88,7 @@ export class Selection {
     const neighbour = others[index] ?? others.at(-1);
     if (!neighbour) return toast("A lesson needs at least one slide.");
 
+    const edited = this.#deck.selected;
     const group = slides.length > 1 ? this.#drafts.openGroup() : undefined;
     const firstAttempt = this.#removeEach(slides.toReversed(), group);
     // The next key is meant for the next slide, however long the server takes.
@@ -102,6 +103,8 @@ export class Selection {
       refused = await this.#removeEach(refused, group);
     }
     for (const { key } of slides) this.leaving.delete(key);
+    // Trying again must not delete the neighbour. An author who has gone on is not called back.
+    if (refused.length && this.#deck.selected === neighbour.key) this.#restore(refused, edited);
     this.#deck.changed();
 
     const nRemoved = slides.length - refused.length;
@@ -115,6 +118,18 @@ export class Selection {
     this.#keys = new Set(keys);
     this.#deck.select(edited);
     this.#deck.changed();
+  }
+
+  /** Selects slides again. @type {(refused: Slide[], edited: number) => void} */
+  #restore(refused, edited) {
+    const keys = keysOf(refused).filter((key) => this.#deck.find(key));
+    if (!keys.length) return;
+
+    // Going to another slide forgets why an action was refused.
+    const { failure } = this.#deck;
+    this.#anchor = keys.includes(edited) ? edited : keys[0];
+    this.#set(keys, this.#anchor);
+    this.#deck.failure = failure;
   }
 
   /** Returns the refused slides. @type {(slides: Slide[], group?: string) => Promise<Slide[]>} */
