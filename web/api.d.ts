@@ -100,7 +100,7 @@ word: string, };
 /**
  * Where the scene of a slide comes from.
  */
-export type Animation = { "from": "starter", starter: string, name: string, } | { "from": "protocol", name: string, } | { "from": "algorithm", name: string, } | { "from": "lesson", lesson: string, row: number, } | { "from": "still" } | { "from": "nowhere" };
+export type Animation = { "from": "starter", starter: string, name: string, } | { "from": "protocol", name: string, } | { "from": "algorithm", name: string, } | { "from": "lesson", lesson: string, row: number, } | { "from": "still" } | { "from": "story" } | { "from": "nowhere" };
 
 /**
  * A request to change the list of slides.
@@ -890,7 +890,11 @@ steps: Array<PathStep>, } | { "type": "violation", outcome: ViolationSearch, } |
 /**
  * A data URL, if the deck has the image.
  */
-url: string | null, } | { "type": "reference", html: string, } | { "type": "saved",
+url: string | null,
+/**
+ * Its HTML, if it is a Mermaid file.
+ */
+diagram: string | null, } | { "type": "reference", html: string, } | { "type": "saved",
 /**
  * Tells the author where: `slides.tsv, column title`.
  */

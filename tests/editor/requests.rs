@@ -438,7 +438,10 @@ fn an_image_is_stored_under_a_plain_name() {
     let shown = watched.send_request(&json!({ "do": "image", "file": "my-photo-1.svg" }));
     assert_eq!(shown["url"], format!("data:image/svg+xml;base64,{image}"));
     let no_image = watched.send_request(&json!({ "do": "image", "file": "deck.toml" }));
-    assert_eq!(no_image, json!({ "type": "image", "url": null }));
+    assert_eq!(
+        no_image,
+        json!({ "type": "image", "url": null, "diagram": null })
+    );
     watched.send_request(&json!({ "do": "undo" }));
     assert!(watched.read_files() == before, "the image goes, too");
 

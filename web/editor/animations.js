@@ -2,7 +2,7 @@
  * *Add an animation*: a small protocol to make one's own, one of the deck, or a lesson's scene.
  *
  * @import { Animation } from "../api.js"
- * @import { Editor } from "./types.js"
+ * @import { Editor, Target } from "./types.js"
  */
 import { make } from "../make.js";
 import { shape } from "../player/draw/shape.js";
@@ -63,11 +63,19 @@ const STARTERS = [
   ],
 ];
 
+const SEQUENCE_DIAGRAM = [
+  "```mermaid",
+  "sequenceDiagram",
+  "Client->>Server: request",
+  "Server-->>Client: answer",
+  "```",
+].join("\n");
+
 /** What a tab shows on a slide without an animation. @param {Editor} editor */
 export const offerAnimation = (editor) =>
   section(
     "Animation",
-    hint("Let a protocol play on this slide."),
+    hint("Let a story or a protocol play on this slide."),
     button("Add an animation…", () => openAnimations(editor), { class: "outlined" }),
   );
 
@@ -101,6 +109,15 @@ export function addFigure(editor) {
   if (!name) return toast("First add an animation. Its rules can then be shown as a figure.");
   canvas.addSlide();
   add(editor, { from: "algorithm", name }, "Picture");
+}
+
+/** Appends a diagram to the text of the slide, where it is edited. @param {Editor} editor */
+function addSequenceDiagram({ deck, drafts, canvas }) {
+  if (canvas.isCover || canvas.isPdfPage) canvas.addSlide();
+  /** @type {Target} */
+  const target = { kind: "cell", slide: deck.selected, column: "subtitle" };
+  drafts.write(target, `${drafts.read(target)}\n\n${SEQUENCE_DIAGRAM}`.trimStart());
+  toast("Click the diagram to edit its messages.");
 }
 
 /** @param {Editor} editor */
@@ -149,7 +166,17 @@ function openAnimations(editor) {
       ...own,
       card("From a lesson…", "with its story", fromLesson),
       ...figures,
-      card("A still picture", "without a protocol", choose({ from: "still" }, "Picture")),
+    ),
+    make("h3", {}, "Or do without a protocol"),
+    make(
+      "div",
+      { class: "cards" },
+      card("A story", "you list what happens", choose({ from: "story" }, "Story")),
+      card("A sequence diagram", "in Mermaid’s notation", () => {
+        dialog.close();
+        addSequenceDiagram(editor);
+      }),
+      card("A still picture", "nothing moves", choose({ from: "still" }, "Picture")),
     ),
   );
   name.focus();

@@ -59,6 +59,11 @@ const COPIED_COLOURS = [
   "--learner",
   "--acceptor",
   "--proposer",
+  "--server",
+  "--replica",
+  "--on-accent",
+  "--alarm",
+  "--value-yellow",
 ];
 
 export class Canvas {
@@ -150,6 +155,9 @@ export class Canvas {
     this.#placeTitle(heading);
     this.#place(text, body, DEFAULTS.text);
     text.field.setPlaceholder(this.#textPlaceholder());
+
+    const diagramHeight = page?.querySelector("main .mermaid")?.clientHeight || SLIDE_HEIGHT / 2;
+    text.box.style.setProperty("--room", `${diagramHeight - IMAGE_LINE_HEIGHT}px`);
 
     const hasImages = !!page?.querySelector(".plain :is(.images, .backdrop)");
     text.box.classList.toggle("beside", hasImages);

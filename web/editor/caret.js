@@ -23,7 +23,7 @@ export function findSameLetter(page, x, y, field) {
 
   const walker = document.createTreeWalker(field, NodeFilter.SHOW_TEXT);
   for (let node; (node = walker.nextNode());) {
-    if (node.parentElement?.closest(".text-image")) continue;
+    if (node.parentElement?.closest(".text-image, .text-diagram")) continue;
     const text = `${node.textContent}`;
     const letters = lettersOf(text);
     if (rest.length > letters.length || (isAtStart && rest)) {

@@ -11,6 +11,7 @@
  * @property {HTMLElement} box the element around it
  * @property {() => Target | undefined} target
  * @property {() => void} sync
+ * @property {(place: Target) => void} moveTo follows its text to another place, with its cursor
  */
 import { make } from "../make.js";
 import { idOf } from "./drafts.js";
@@ -93,6 +94,7 @@ export class Inputs {
       onFiles: (files) => this.onFiles(files),
       onNotice: toast,
       loadImage: (name) => this.#loadImage(name),
+      loadDiagram: async (file) => (await this.deck.ask({ do: "image", file })).diagram,
     });
     const sync = () => {
       const next = target();
@@ -102,7 +104,12 @@ export class Inputs {
       [bound, shown] = [next, text];
       field.setText(text, { reset });
     };
-    const made = { field, box, target: () => bound, sync };
+    /** @param {Target} place */
+    const moveTo = (place) => {
+      bound = place;
+      target = () => place;
+    };
+    const made = { field, box, target: () => bound, sync, moveTo };
     this.#fields.add(made);
     sync();
     return made;

@@ -5,6 +5,7 @@
  * @import { Editor } from "./types.js"
  */
 import "../older.js";
+import diagramStyle from "../../templates/style/mermaid.css";
 import { make } from "../make.js";
 import { stored } from "../stored.js";
 import { Canvas } from "./canvas.js";
@@ -29,7 +30,7 @@ import { hint } from "./widgets.js";
 const [, LANGUAGE = "", PAGE] = /^#?(?:([^/]*)\/)?(.*)/.exec(decodeURI(location.hash)) ?? [];
 
 async function start() {
-  document.head.append(make("style", {}, textStyle, editorStyle));
+  document.head.append(make("style", {}, diagramStyle, textStyle, editorStyle));
   const deck = new Deck(LANGUAGE);
   const drafts = new Drafts(deck);
   await deck.load();

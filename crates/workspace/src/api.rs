@@ -224,6 +224,8 @@ pub enum Response {
     Image {
         /// A data URL, if the deck has the image.
         url: Option<String>,
+        /// Its HTML, if it is a Mermaid file.
+        diagram: Option<String>,
     },
     Reference {
         html: String,

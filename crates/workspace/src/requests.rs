@@ -172,6 +172,7 @@ impl Workspace {
             },
             Request::Image { file } => Response::Image {
                 url: image::find_image_url(&self.inputs.content, &file),
+                diagram: image::render_diagram(&self.inputs, &file),
             },
             Request::Reference => Response::Reference {
                 html: hover_docs::language_reference_html(),

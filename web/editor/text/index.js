@@ -39,6 +39,7 @@ import { createTypingPlugins } from "./typing.js";
  * @property {(files: File[]) => void} [onFiles] Files have been pasted or dropped.
  * @property {(message: string) => void} [onNotice] Something pasted cannot be used.
  * @property {(name: string) => Promise<string | undefined>} [loadImage] Returns its URL.
+ * @property {(name: string) => Promise<string | null | undefined>} [loadDiagram] Returns its HTML.
  */
 
 export class TextField {
@@ -67,7 +68,10 @@ export class TextField {
       state: EditorState.create({ doc: this.#original.doc, plugins }),
       attributes: (state) => this.#getAttributes(state.doc),
       dispatchTransaction: (tr) => this.#apply(tr),
-      nodeViews: { image: (node) => ({ dom: this.#renderImage(node) }) },
+      nodeViews: {
+        image: (node) =>
+          ({ dom: isDiagram(node) ? this.#renderDiagram(node) : this.#renderImage(node) }),
+      },
       // WebKit types the Escape that closes a form, which would replace the selected image.
       handleKeyPress: (_, { key }) => key === "Escape",
       handleClickOn: (_view, _at, node, position) => this.#handleClick(node, position),
@@ -255,10 +259,26 @@ export class TextField {
     return frame;
   }
 
+  /** @param {Node} node */
+  #renderDiagram({ attrs }) {
+    const frame = Object.assign(document.createElement("span"), { className: "text-diagram" });
+    frame.append(`To change this diagram, edit the file ${attrs.name}.`);
+    // The HTML is Synod's own, in which the texts of the file are escaped.
+    this.#options.loadDiagram?.(attrs.name)
+      .then((html) => frame.insertAdjacentHTML("afterbegin", html ?? ""), () => {});
+    return frame;
+  }
+
   /** @param {Node} node @param {number} position */
   #handleClick(node, position) {
     if (node.type !== nodes.formula && node.type !== nodes.image) return false;
     const { doc, tr } = this.#view.state;
+    if (isDiagram(node)) {
+      // It has no settings, and if it were selected, the next letter would replace it.
+      this.#view.dispatch(tr.setSelection(TextSelection.create(doc, position + 1)));
+      this.#view.focus();
+      return true;
+    }
     this.#view.dispatch(tr.setSelection(NodeSelection.create(doc, position)));
     return this.#editSelected();
   }
@@ -359,6 +379,11 @@ export class TextField {
     }
     view.dispatch(closeHistory(tr).scrollIntoView());
   }
+}
+
+/** Whether a node is a Mermaid file, which is written like an image. @param {Node} node */
+function isDiagram({ type, attrs }) {
+  return type === nodes.image && /\.mmd$/i.test(attrs.name);
 }
 
 /** @param {EditorState} state */

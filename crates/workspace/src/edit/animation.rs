@@ -60,6 +60,14 @@ const RESERVED_NAMES: [&str; 5] = ["index", "overview", "present", "print", "dec
 const N_PEERS: u8 = 3;
 /// With these settings, one click sets off everything that follows from it.
 const PLAYING_KEYS: &str = "drive = \"auto\"\n";
+/// A story without a protocol, with one step of each common kind.
+const STORY_KEYS: &str = r#"cast = { shop = 1, bank = 1 }
+story = [
+  { say = "The shop asks, and the bank pays.", do = ["shop > bank: pay $5", "bank: paid = $5"] },
+  { say = "The answer is lost.", do = "drop bank > shop: done" },
+  { say = "The bank crashes.", do = "kill bank" },
+]
+"#;
 
 /// Where the scene of a slide comes from.
 #[derive(Debug, Deserialize)]
@@ -77,6 +85,8 @@ pub enum Animation {
     Lesson { lesson: String, row: usize },
     /// A picture without a protocol.
     Still,
+    /// A story without a protocol.
+    Story,
     /// Removes the scene, and the question about it.
     Nowhere,
 }
@@ -122,6 +132,7 @@ impl Edit for AnimationEdit {
                 "picture",
                 "cast = { client = 1, server = 2 }\n",
             )?,
+            Animation::Story => append_scene(transaction, "story", STORY_KEYS)?,
             Animation::Lesson { lesson, row } => {
                 let lesson = lessons.iter().find(|known| known.name == lesson);
                 let (scene, question) = import_from_lesson(transaction, lesson, *row)?;

@@ -4,12 +4,16 @@ use crate::edit::scenes::find_unused_name;
 use crate::edit::{Edit, EditOutcome};
 use crate::error::EditError;
 use crate::parsed::ParsedDeck;
+use crate::slice::decode_text_file;
 use crate::transaction::Transaction;
 use base64::Engine;
 use base64::prelude::BASE64_STANDARD;
+use generator::deck::caption::diagrams::render_whole_diagram;
 use generator::deck::image::raster_image::normalize_to_nfc;
-use generator::deck::image::{EXTENSIONS, FILE_BYTES_MAX, TOTAL_BYTES_MAX, has_image_extension};
-use generator::site::Folder;
+use generator::deck::image::{
+    EXTENSIONS, FILE_BYTES_MAX, TOTAL_BYTES_MAX, find_image_file, has_image_extension,
+};
+use generator::site::{Folder, Inputs};
 use serde::Deserialize;
 
 /// The unit in which messages give the limits for images.
@@ -62,6 +66,15 @@ pub fn find_image_url(files: &Folder, name: &str) -> Option<String> {
         "data:image/{kind};base64,{}",
         BASE64_STANDARD.encode(bytes)
     ))
+}
+
+/// Returns a Mermaid file of the deck as HTML.
+pub fn render_diagram(inputs: &Inputs, name: &str) -> Option<String> {
+    if !name.to_lowercase().ends_with(".mmd") {
+        return None;
+    }
+    let path = find_image_file(name, &inputs.content.files).ok()?;
+    Some(render_whole_diagram(&decode_text_file(inputs, path)?.text))
 }
 
 /// Applies the limits with which a build reads the folder. Validation does not see them, because

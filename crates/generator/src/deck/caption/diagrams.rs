@@ -4,8 +4,10 @@
 use crate::deck::caption::code_blocks::render_code_block;
 use crate::deck::caption::input::Input;
 use crate::deck::caption::tree::{DiagramFigure, Kind};
+use crate::deck::code::highlight::escape_html;
 use crate::deck::image::find_image_file;
 use crate::diagnostic::{Diagnostic, Source};
+use crate::measure::bold_text_width;
 use pulldown_cmark::CodeBlockKind;
 use std::ops::Range;
 
@@ -26,7 +28,7 @@ pub fn is_mermaid(kind: &CodeBlockKind<'_>) -> bool {
 }
 
 /// Converts a fenced block, whose range includes the fences.
-pub fn convert_block(input: &mut Input<'_>, code: String, block: &Range<usize>) -> Kind {
+pub(super) fn convert_block(input: &mut Input<'_>, code: String, block: &Range<usize>) -> Kind {
     // In a cell without line breaks, `<br>` ends a statement, and `<br/>` only a line of a label.
     let has_label_breaks = !input.cell.text.contains('\n') && input.cell.text.contains("<br>");
     let restore_breaks = |text: &str| {
@@ -55,7 +57,11 @@ pub fn convert_block(input: &mut Input<'_>, code: String, block: &Range<usize>) 
 }
 
 /// Converts the file that an image names. Returns `None` after reporting that it is missing.
-pub fn convert_file(input: &mut Input<'_>, name: &str, image: &Range<usize>) -> Option<Kind> {
+pub(super) fn convert_file(
+    input: &mut Input<'_>,
+    name: &str,
+    image: &Range<usize>,
+) -> Option<Kind> {
     let files = input.context.files;
     let path = match find_image_file(name, files) {
         Ok(path) => path,
@@ -77,6 +83,14 @@ pub fn convert_file(input: &mut Input<'_>, name: &str, image: &Range<usize>) -> 
             .push(Diagnostic::warning(span, warning_text(error)).help(error.help));
     }
     Some(plain_code(input, source.text.clone(), image))
+}
+
+/// Returns the HTML of a diagram with all its steps at once, or of its code if it cannot be drawn.
+pub fn render_whole_diagram(code: &str) -> String {
+    match mermaid::parse(code) {
+        Ok(diagram) => mermaid::to_html(&diagram, None, bold_text_width),
+        Err(_) => format!("<pre>{}</pre>", escape_html(code)),
+    }
 }
 
 fn figure(diagram: mermaid::diagram::Diagram) -> Kind {

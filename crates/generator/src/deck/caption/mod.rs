@@ -11,7 +11,7 @@ mod builder;
 mod check;
 mod code_blocks;
 mod context;
-mod diagrams;
+pub mod diagrams;
 mod formulas;
 mod html;
 pub mod images;
