@@ -150,6 +150,18 @@ export class Drafts {
     this.#store();
   }
 
+  /**
+   * Gives a draft another place. It keeps its turn in the queue.
+   * @type {(draft: Draft, target: Target, details: Details) => void}
+   */
+  move(draft, target, details) {
+    if (this.#last.id === idOf(draft.target)) this.#last.id = idOf(target);
+    this.#drafts.delete(idOf(draft.target));
+    Object.assign(draft, { target, before: this.saved(target, details) });
+    this.#drafts.set(idOf(target), draft);
+    this.#store();
+  }
+
   /** @param {Target} target */
   discard(target) {
     this.#drafts.delete(idOf(target));

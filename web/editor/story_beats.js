@@ -2,9 +2,11 @@
  * The list of a story's sentences, in which they are edited, added, moved and removed.
  *
  * @import { StoryBeat } from "../api.js"
- * @import { Editor } from "./types.js"
+ * @import { BoundField } from "./inputs.js"
+ * @import { Editor, Target } from "./types.js"
  */
 import { make } from "../make.js";
+import { idOf } from "./drafts.js";
 import { makeKeyControl } from "./form.js";
 import { parseSetting } from "./problem_entry.js";
 import { listBuildProblems, toSentence } from "./problems.js";
@@ -13,8 +15,17 @@ import { button, toast } from "./widgets.js";
 /** @type {StoryBeat} */
 const NEW_BEAT = { say: "…", does: [], until: [], changes: [], is_unchecked: false, happens: [] };
 
-/** The index of a sentence that is being added. */
-let focusAfterAdding = -1;
+/**
+ * New sentences that the server does not have yet.
+ * @type {Set<{ slide: number, index: number, item: HTMLElement }>}
+ */
+const pendingBeats = new Set();
+
+export const countPendingBeats = () => pendingBeats.size;
+
+/** @type {(slide: number, index: number) => Target} */
+const targetOf = (slide, index) =>
+  ({ kind: "field", slide, label: `sentence ${index + 1}`, nth: 0 });
 
 /** The `2` of `scene.vote.story.2.arrows`. @param {string[]} path */
 const sentenceOf = (path) => path.at(3);
@@ -24,8 +35,15 @@ export const isOfSentence = (path) => sentenceOf(path) !== undefined;
 
 /** @type {(editor: Editor, story: StoryBeat[]) => HTMLElement} */
 export function drawBeats(editor, story) {
+  const { focused } = editor.inputs;
   const items = story.map((_, index) => drawBeat(editor, story, index));
-  return make("ol", { class: "beats" }, ...items);
+  for (const { slide, index, item } of pendingBeats) {
+    if (slide === editor.deck.selected) items.splice(index, 0, item);
+  }
+  const list = make("ol", { class: "beats" }, ...items);
+  // A field loses the focus when it moves to the new list.
+  if (focused && list.contains(focused.box)) queueMicrotask(() => focused.field.focus());
+  return list;
 }
 
 /** Marks the sentence that the slide shows. @type {(editor: Editor, parent: Element) => void} */
@@ -88,17 +106,14 @@ function showBeat({ frame }, index) {
 
 /** @type {(editor: Editor, text: string, index: number) => HTMLElement} */
 function drawSentence({ deck, inputs }, text, index) {
-  const slide = deck.selected;
-  const label = `sentence ${index + 1}`;
-  const { box, field } = inputs.rich(() => ({ kind: "field", slide, label, nth: 0 }), {
-    format: text.includes("\n") ? "block" : "line",
-    label: `Sentence ${index + 1}`,
-  });
-  if (focusAfterAdding === index) {
-    focusAfterAdding = -1;
-    queueMicrotask(() => field.focus("all"));
-  }
-  return box;
+  const target = targetOf(deck.selected, index);
+  // The field in which the author is typing stays, with its cursor and a space at its end.
+  const { focused } = inputs;
+  const typedIn = focused?.box.closest(".beats") && focused.target();
+  if (focused && typedIn && idOf(typedIn) === idOf(target)) return focused.box;
+
+  const format = text.includes("\n") ? "block" : "line";
+  return inputs.rich(() => target, { format, label: `Sentence ${index + 1}` }).box;
 }
 
 /** @type {(editor: Editor, story: StoryBeat[], index: number) => HTMLElement} */
@@ -108,10 +123,7 @@ function drawBeatTools(editor, story, index) {
     const moved = beats.splice(index, 1);
     beats.splice(to, 0, ...moved);
   });
-  const add = () => {
-    focusAfterAdding = index + 1;
-    rearrange(editor, story, (beats) => beats.splice(index + 1, 0, NEW_BEAT));
-  };
+  const add = () => addBeat(editor, story, index + 1, tools);
   const remove = () => rearrange(editor, story, (beats) => beats.splice(index, 1));
 
   const tools = make("div", { class: "beat-tools" });
@@ -122,14 +134,65 @@ function drawBeatTools(editor, story, index) {
   return tools;
 }
 
-/** @type {(editor: Editor, story: StoryBeat[], change: (beats: StoryBeat[]) => unknown) => void} */
+/**
+ * Adds a sentence below these tools. The next keys are meant for it, so it has a field before the
+ * server has it. If it is refused, what has been typed stays as a draft.
+ * @type {(editor: Editor, story: StoryBeat[], index: number, tools: Element) => void}
+ */
+function addBeat(editor, story, index, tools) {
+  const { deck, inputs } = editor;
+  const isAdded = rearrange(editor, story, (beats) => beats.splice(index, 0, NEW_BEAT));
+  if (!isAdded) return;
+
+  // Its number still belongs to the next sentence.
+  const slide = deck.selected;
+  /** @type {Target} */
+  const provisional = { kind: "field", slide, label: "new sentence", nth: Date.now() };
+  const bound = inputs.rich(() => provisional, { format: "line", label: `Sentence ${index + 1}` });
+  const pending = { slide, index, item: make("li", {}, bound.box) };
+  pendingBeats.add(pending);
+  tools.closest("li")?.after(pending.item);
+  bound.field.focus();
+
+  deck.enqueueEdit(async () => {
+    if (await isAdded) await connectField(editor, bound, slide, index);
+    else pending.item.remove();
+    pendingBeats.delete(pending);
+  });
+}
+
+/**
+ * Lets the field of a new sentence edit that sentence, now that it exists.
+ * @type {(editor: Editor, bound: BoundField, key: number, index: number) => Promise<void>}
+ */
+async function connectField({ deck, drafts }, bound, key, index) {
+  const slide = deck.find(key);
+  const provisional = bound.target();
+  if (!slide || !provisional) return;
+  const details = deck.current?.key === key ? deck.current : await deck.fetchDetails(slide);
+
+  const draft = drafts.find(provisional);
+  bound.moveTo(targetOf(key, index));
+  if (draft) return drafts.move(draft, targetOf(key, index), details);
+
+  // The first letter replaces the dots.
+  bound.sync();
+  if (bound.field.hasFocus()) bound.field.focus("all");
+}
+
+/**
+ * Returns nothing if the story cannot be changed now.
+ * @type {(editor: Editor, story: StoryBeat[], change: (beats: StoryBeat[]) => unknown)
+ *   => Promise<boolean> | undefined}
+ */
 function rearrange(editor, story, change) {
   const { deck } = editor;
   // A draft knows its sentence only by its number.
   if (hasRefusedDraft(editor)) {
-    return toast("First correct or discard the sentence that could not be saved.");
+    toast("First correct or discard the sentence that could not be saved.");
+    return undefined;
   }
-  deck.edit(({ page }) => {
+  return deck.edit(({ page }) => {
     const before = deck.current?.story ?? story;
     const after = [...before];
     change(after);

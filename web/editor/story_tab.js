@@ -20,11 +20,9 @@ import { prepareGame, startClaim, startOpening } from "./moment.js";
 import { startQuestion } from "./question.js";
 import { RECORDING, startRecorder } from "./recorder.js";
 import {
-  drawBeats, isOfSentence, listAdvice, markCurrentBeat, untickOtherMoments,
+  countPendingBeats, drawBeats, isOfSentence, listAdvice, markCurrentBeat, untickOtherMoments,
 } from "./story_beats.js";
 import { button, fold, hint, labelled, redrawer, section, toast } from "./widgets.js";
-
-const WITHOUT_PROTOCOL = "This story has no protocol. Its steps are written in scenes.toml.";
 
 /** The labels of the buttons under “More to do”, by the names of their tools. */
 const TOOL_LABELS = {
@@ -98,7 +96,7 @@ function signatureOf(editor, slide, { story, texts, form }) {
     .filter(({ group }) => group === "story")
     .map(({ path, control, value }) => [control, !isOfSentence(path) && value === null]);
   const unfinished = [RECORDING, "exercise"].map((name) => hasDraft(editor, slide, name));
-  return [slide.key, steps, nAnswers, keys, unfinished, listAdvice(editor)];
+  return [slide.key, steps, nAnswers, keys, unfinished, listAdvice(editor), countPendingBeats()];
 }
 
 /** @type {(editor: Editor, slide: Slide, name: string) => boolean} */
@@ -156,7 +154,11 @@ function drawTab(editor, slide, story, open) {
     parts.push(button("Continue your exercise", () => open("exercise"), { class: "row" }));
   }
   if (!slide.protocol) {
-    return [...parts, section("Story", drawBeats(editor, story), hint(WITHOUT_PROTOCOL))];
+    const where = hint(
+      "This story has no protocol. Edit its sentences here, and what happens in each step " +
+        `in the file scenes.toml, under [scene.${slide.scene}].`,
+    );
+    return [...parts, section("Story", where, drawBeats(editor, story))];
   }
   if (deck.sceneKey("exercise")?.value) return [...parts, drawExercise(editor)];
 

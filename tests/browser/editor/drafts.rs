@@ -7,6 +7,7 @@ use crate::editor::decks::{
 use std::fs;
 use support::browser::editor::{CODE, Editor, NOTES, TEXT, TITLE, control};
 use support::browser::engine::Browser;
+use support::watch_process::WatchProcess;
 
 /// The problems below the slide.
 const PROBLEMS: &str = "main .problems";
@@ -251,5 +252,51 @@ pub async fn changes_of_a_story_wait_their_turn(browser: &mut Browser) {
     editor.release_requests().await;
     let saved = read_saved(editor, &watched, "scenes.toml").await;
     assert_eq!(saved.matches('…').count(), 3, "{saved}");
+    close_editor(editor, &watched).await;
+}
+
+pub async fn new_sentence_gets_every_letter(browser: &mut Browser) {
+    let watched = watch_text_deck(&[("A", "Text")]);
+    let editor = open_editor(browser, &watched, 2).await;
+    for name in ["Story", "Add an animation", "A story"] {
+        editor.click_control(name).await;
+    }
+    editor
+        .wait_for_text(".hint:has(+ .beats)", "[scene.story]")
+        .await;
+
+    editor.hold_requests().await;
+    editor.click_at_once(&control("New sentence")).await;
+    editor.type_text("Nobody has ").await;
+    editor.release_requests().await;
+    editor.wait_until_saved().await;
+    editor.type_text("an alert.").await;
+
+    let saved = read_saved(editor, &watched, "scenes.toml").await;
+    assert!(saved.contains("\"Nobody has an alert.\""), "{saved}");
+    assert_eq!(saved.matches("say =").count(), 4, "{saved}");
+    close_editor(editor, &watched).await;
+}
+
+pub async fn refused_deletion_keeps_the_selection(browser: &mut Browser) {
+    let watched = watch_text_deck(&[("A", "Text"), ("B", "Text")]);
+    let editor = open_editor(browser, &watched, 2).await;
+    watched.save_file(LOCK_FILE, "");
+    editor.select_slide(2).await;
+    editor.press("Delete").await;
+    editor.wait_for_text(PROBLEMS, "slides.tsv").await;
+    editor.wait_for_selection(2).await;
+    close_editor(editor, &watched).await;
+}
+
+pub async fn diagram_from_a_file_stays_visible(browser: &mut Browser) {
+    let watched = WatchProcess::from_files(&[
+        ("deck.toml", "title = \"A deck\"\n"),
+        ("slides.tsv", &make_table(&[("A", "![A request](a.mmd)")])),
+        ("a.mmd", "sequenceDiagram\nA->>B: hello\n"),
+    ]);
+    let editor = open_editor(browser, &watched, 2).await;
+    editor.click_on_slide(".mermaid").await;
+    editor.wait_for_text(".overlay.shown svg", "hello").await;
     close_editor(editor, &watched).await;
 }
