@@ -3,6 +3,7 @@
 
 use crate::moment::beats::{PlayedEvent, find_subject, play_events};
 use crate::moment::equality::EMPTY_VALUES;
+use crate::moment::numbering::number_flights;
 use crate::moment::outlines::keep_for_sentence;
 use crate::moment::overlay::{Overlay, OverlayFinder, find_partition};
 use crate::moment::reason::{find_reason, may_need_reason};
@@ -383,9 +384,14 @@ fn choose_flights(beat_end: BeatEnd<'_>, index: usize) -> Vec<Flight> {
             .iter()
             .map(|(envelope, status)| RestingMessage::new(envelope, *status))
             .collect(),
+        None if play.is_scripted() => beat_end.list_all_messages(),
         None => beat_end.choose_messages(),
     };
-    messages_to_flights(picture, play, messages)
+    let mut flights = messages_to_flights(picture, play, messages);
+    if play.is_scripted() {
+        number_flights(&mut flights, beat_end.events);
+    }
+    flights
 }
 
 /// Returns the actors whose values differ between two pictures.

@@ -9,6 +9,7 @@ pub mod exercise;
 pub(crate) mod fill_candidate;
 mod fill_source;
 pub mod key_frames;
+mod numbering;
 pub(crate) mod opening;
 pub mod outlines;
 pub mod overlay;

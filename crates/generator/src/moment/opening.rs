@@ -1,11 +1,12 @@
 //! Turns a parsed scene, with its space and its colours, into the picture on which it opens.
 
+use crate::moment::key_frames::build_key_frames;
 use crate::protocol::program::RoleId;
 use crate::scene::cast::{Actor, Cast};
 use crate::scene::picture::channels;
 use crate::scene::picture::labels::find_blocked_connections;
 use crate::scene::picture::palette::{Palette, contains_word};
-use crate::scene::picture::reserved_space::ReservedSpace;
+use crate::scene::picture::reserved_space::{ReservedSpace, keep_wider_text};
 use crate::scene::picture::sequence_diagram::SequenceDiagram;
 use crate::scene::picture::system::System;
 use crate::scene::picture::traffic::describe_traffic;
@@ -14,8 +15,47 @@ use crate::scene::{ParsedScene, Picture};
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
+/// The most labels on one arrow for which a layout leaves room.
+const STACKED_LABELS_MAX: usize = 3;
+
 /// Builds the picture of a scene before anything has happened. `play` has the story of its run.
 pub fn build_opening_picture(
+    scene: &ParsedScene,
+    play: Option<&Play>,
+    space: &ReservedSpace,
+    palette: Arc<Palette>,
+) -> Picture {
+    let mut picture = build_picture(scene, play, space, palette);
+    if let Some(play) = play.filter(|play| play.is_scripted()) {
+        reserve_for_resting_labels(&mut picture, play);
+    }
+    picture
+}
+
+/// Enlarges the widest messages to the labels at the end of each sentence. These may have a number
+/// or a cross, and a line for each message on their arrow.
+fn reserve_for_resting_labels(picture: &mut Picture, play: &Play) {
+    let frames = build_key_frames(picture, play);
+    for (&(first, last), widest) in &mut picture.widest_messages {
+        let mut n_lines = 1;
+        for frame in &frames {
+            for flight in &frame.flights {
+                let roles = (flight.from.role, flight.to.role);
+                if flight.from != flight.to && [(first, last), (last, first)].contains(&roles) {
+                    keep_wider_text(widest, &flight.resting_label());
+                    let on_arrow = frame
+                        .flights
+                        .iter()
+                        .filter(|other| other.has_same_way(flight));
+                    n_lines = n_lines.max(on_arrow.count());
+                }
+            }
+        }
+        *widest = vec![widest.as_str(); n_lines.min(STACKED_LABELS_MAX)].join("\n");
+    }
+}
+
+fn build_picture(
     scene: &ParsedScene,
     play: Option<&Play>,
     space: &ReservedSpace,

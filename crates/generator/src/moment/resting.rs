@@ -1,5 +1,6 @@
 //! Chooses the messages that a picture shows at the end of a sentence, unless its author has. All
-//! of them together would hide what has come of them.
+//! of them together would hide what has come of them. Only a story without a protocol shows all,
+//! because its author has listed each one.
 //!
 //! The choice has three steps. First come the arrivals that the sentence is about, usually one
 //! wave: messages of one kind that are equally relevant. Lost and pending messages are added.
@@ -103,6 +104,32 @@ struct ArrivalRelevance {
 }
 
 impl<'e> BeatEnd<'e> {
+    /// Returns the messages that have travelled or are still pending, in the order of sending.
+    pub fn list_all_messages(self) -> Vec<RestingMessage<'e>> {
+        let mut messages = list_pending(self.world);
+        for message in &mut messages {
+            let mut sent = self.events.iter().flat_map(|played| &played.sent);
+            if !sent.any(|envelope| envelope.id == message.envelope.id) {
+                message.weight = Weight::Earlier;
+            }
+        }
+
+        for PlayedEvent { event, .. } in self.events.iter().rev() {
+            let status = if event.outcome.lost {
+                FlightStatus::Lost
+            } else {
+                FlightStatus::Arrived
+            };
+            let envelope = event.outcome.envelope.as_ref();
+            messages.extend(envelope.map(|envelope| RestingMessage::new(envelope, status)));
+        }
+
+        // The sort is stable, so each message keeps its latest status.
+        messages.sort_by_key(|message| message.envelope.id);
+        messages.dedup_by_key(|message| message.envelope.id);
+        messages
+    }
+
     /// Returns the messages to show, in the order of sending.
     pub fn choose_messages(self) -> Vec<RestingMessage<'e>> {
         let arrivals = self.choose_arrivals();

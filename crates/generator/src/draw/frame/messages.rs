@@ -47,12 +47,17 @@ impl Placer<'_> {
             labels.insert(label.index, label);
         }
 
+        if self.picture.options.is_scripted {
+            for label in self.place_stacked_labels(&mut groups, wires) {
+                labels.insert(label.index, label);
+            }
+        }
         for copies in &groups {
             if let Some(label) = self.place_label(copies, None, wires) {
                 labels.insert(label.index, label);
             } else {
                 let copies: Vec<&Flight> = copies.iter().map(|index| &flights[*index]).collect();
-                self.add_message_note(&copies, &label_text(copies[0]));
+                self.add_message_note(&copies, &copies[0].resting_label());
             }
         }
 
@@ -87,7 +92,7 @@ impl Placer<'_> {
             return None;
         }
 
-        let text = label_text(flight);
+        let text = flight.resting_label();
         let place = self.find_label(self.pill(&text, None), &[twin], wires)?;
         let is_on_wire = polyline::crosses(&wires[twin], place.area);
         if !is_on_wire || self.occupied.count_lines(place.area) > 1 {
@@ -172,10 +177,62 @@ impl Placer<'_> {
         reason: Option<&str>,
         wires: &[Polyline],
     ) -> Option<WireMark> {
-        let text = label_text(&self.moment.flights[copies[0]]);
-        let mut pill = self.pill(&text, reason);
+        let text = self.moment.flights[copies[0]].resting_label();
+        self.place_pill(self.pill(&text, reason), copies, wires)
+    }
+
+    /// Gives the messages that take the same way one label, with a line for each, and removes them
+    /// from `groups`. Few wires are long enough for several labels.
+    fn place_stacked_labels(
+        &mut self,
+        groups: &mut Vec<Vec<usize>>,
+        wires: &[Polyline],
+    ) -> Vec<WireMark> {
+        let flights = self.moment.flights;
+        let mut stacks: BTreeMap<Vec<_>, Vec<Vec<usize>>> = BTreeMap::new();
+        for copies in groups.iter() {
+            // A message that is still on its way rests where its own label is.
+            if matches!(
+                flights[copies[0]].status,
+                FlightStatus::Arrived | FlightStatus::Lost
+            ) {
+                let ways = copies
+                    .iter()
+                    .map(|&index| (flights[index].from, flights[index].to));
+                stacks
+                    .entry(ways.collect())
+                    .or_default()
+                    .push(copies.clone());
+            }
+        }
+
+        let mut labels = Vec::new();
+        for stack in stacks.values().filter(|stack| stack.len() > 1) {
+            let lines = stack
+                .iter()
+                .map(|copies| flights[copies[0]].resting_label());
+            let text = lines.collect::<Vec<_>>().join("\n");
+            // The label only looks lost if all of its messages are.
+            let arrived = stack
+                .iter()
+                .find(|copies| flights[copies[0]].status.is_at_receiver());
+            let copies = arrived.unwrap_or(&stack[0]);
+            if let Some(label) = self.place_pill(self.pill(&text, None), copies, wires) {
+                labels.push(label);
+                groups.retain(|copies| !stack.contains(copies));
+            }
+        }
+        labels
+    }
+
+    fn place_pill(
+        &mut self,
+        mut pill: Pill<'_>,
+        copies: &[usize],
+        wires: &[Polyline],
+    ) -> Option<WireMark> {
         let place = self.find_label(pill, copies, wires)?;
-        self.occupied.add(place.area, ItemKind::Plate, &text);
+        self.occupied.add(place.area, ItemKind::Plate, pill.text);
 
         pill.n_lines = place.form.n_lines;
         Some(WireMark {
@@ -280,11 +337,4 @@ fn are_copies(one: &Flight, other: &Flight) -> bool {
     let is_lost = |flight: &Flight| flight.status == FlightStatus::Lost;
     let share_one_end = (one.from == other.from) != (one.to == other.to);
     share_one_end && one.label == other.label && is_lost(one) == is_lost(other)
-}
-
-fn label_text(flight: &Flight) -> String {
-    if flight.status == FlightStatus::Lost {
-        return format!("✕\u{a0}{}", flight.label);
-    }
-    flight.label.clone()
 }

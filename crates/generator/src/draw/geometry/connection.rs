@@ -80,8 +80,12 @@ pub fn curve_path_data(corners: &[Point]) -> String {
 }
 
 /// Breaks the text of a message into at most two lines, after a colon or else near its middle: at a
-/// space, or before a Chinese or Japanese letter.
+/// space, or before a Chinese or Japanese letter. Each line of `text` is a message of its own.
 pub fn wrap_message_text(text: &str, lines_max: usize) -> Vec<String> {
+    if text.contains('\n') {
+        let wrap = |message| wrap_message_text(message, lines_max);
+        return text.lines().flat_map(wrap).collect();
+    }
     if lines_max > 1
         && count_columns(text) >= WRAP_CHARS_MIN
         && let Some([first, second]) = find_line_break(text)
@@ -104,7 +108,7 @@ pub fn measure_message_pill(text: &str, font: FontMetrics, lines_max: usize) -> 
     let widths = lines
         .iter()
         .map(|line| measure::bold_text_width(line, font_size));
-    let n_lines = i32::try_from(lines.len()).expect("one or two");
+    let n_lines = i32::try_from(lines.len()).expect("at most two for each message");
     let text_height = n_lines * font_size * PILL_LINE_PERCENT / 100;
 
     // The padding at each side is half the font size.

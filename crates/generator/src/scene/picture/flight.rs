@@ -63,6 +63,21 @@ pub enum FlightStatus {
     Held,
 }
 
+impl Flight {
+    /// Returns its label in a picture at rest, which has a cross if it is lost.
+    pub fn resting_label(&self) -> String {
+        if self.status == FlightStatus::Lost {
+            return format!("✕\u{a0}{}", self.label);
+        }
+        self.label.clone()
+    }
+
+    /// Returns whether another message has the same sender and the same receiver.
+    pub fn has_same_way(&self, other: &Flight) -> bool {
+        self.from == other.from && self.to == other.to
+    }
+}
+
 impl FlightStatus {
     /// Returns its name in the attributes `data-state` and `data-course`.
     pub fn name(self) -> &'static str {

@@ -227,7 +227,7 @@ impl ReservedSpace {
 }
 
 /// Replaces `widest` if `text` is wider, which does not follow from the number of its letters.
-pub(super) fn keep_wider_text(widest: &mut String, text: &str) {
+pub(crate) fn keep_wider_text(widest: &mut String, text: &str) {
     if text != widest && bold_text_width(text, 100) > bold_text_width(widest, 100) {
         *widest = text.to_string();
     }
