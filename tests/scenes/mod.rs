@@ -7,6 +7,7 @@ pub mod first_animations;
 pub mod found_runs;
 pub mod guesses;
 pub mod homework;
+pub mod listed_messages;
 pub mod recorded;
 pub mod runs;
 pub mod stories;

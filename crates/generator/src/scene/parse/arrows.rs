@@ -52,6 +52,11 @@ pub(crate) fn resolve_arrows(
     chosen
 }
 
+/// Returns whether a text has a list or an arrow that an entry of `arrows` cannot have.
+pub(super) fn has_foreign_separator(text: &str) -> bool {
+    text.contains(['→', ',']) || text.contains("->")
+}
+
 /// Advances `world` from the start of a beat to its end. Returns the messages that have travelled,
 /// in the order of sending.
 fn play_beat(play: &Play, beat_index: usize, world: &mut World) -> Vec<Arrow> {
@@ -132,7 +137,7 @@ impl<'a> ArrowPattern<'a> {
         play: &'a Play,
         reader: &Reader,
     ) -> Option<ArrowPattern<'a>> {
-        if entry.value.contains(['→', ',']) || entry.value.contains("->") {
+        if has_foreign_separator(&entry.value) {
             let message = format!(
                 "`{}` is not the name or the route of a message",
                 entry.value

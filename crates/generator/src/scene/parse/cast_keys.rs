@@ -29,12 +29,17 @@ pub(super) fn resolve_continued_scene<'a>(
     };
 
     let scene = &earlier_scenes[index];
-    if scene.play.is_some() {
+    if let Some(play) = &scene.play {
+        let key = if play.is_scripted() {
+            "story"
+        } else {
+            "protocol"
+        };
         let message = format!(
-            "`{}` has a protocol, so `after` cannot continue it",
+            "`{}` has a {key}, so `after` cannot continue it",
             after.value
         );
-        let help = "name a scene without a `protocol`";
+        let help = format!("name a scene without a `{key}`");
         return reader.error(&after.span, message, help).into_none();
     }
     Some(ContinuedScene { scene, index })

@@ -256,7 +256,7 @@ impl PlayResolver<'_> {
         let actors: usize = counts.iter().map(|count| usize::from(*count)).sum();
 
         if actors > ACTORS_MAX {
-            let message = format!("a scene with a protocol can have at most {ACTORS_MAX} actors");
+            let message = format!("a scene that plays can have at most {ACTORS_MAX} actors");
             reader.error(place, message, "use a smaller cast");
             is_valid = false;
         }

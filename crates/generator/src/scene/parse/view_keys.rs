@@ -49,7 +49,7 @@ fn choose_fill(
             .chain([NO_FILL])
             .map(String::from)
             .collect();
-        report_unknown_register(register, &known, reader);
+        report_unknown_register(scene, register, &known, reader);
     }
     scene.chosen_fills.insert(index, position);
 }
@@ -67,7 +67,7 @@ fn add_actor_numbers(scene: &mut ParsedScene, name: &Spanned<String>, reader: &R
         }
     }
     if !known.contains(&name.value) {
-        report_unknown_register(name, &known, reader);
+        report_unknown_register(scene, name, &known, reader);
     }
 }
 
@@ -100,7 +100,7 @@ fn hide_unlisted_registers(scene: &mut ParsedScene, names: &[Spanned<String>], r
         }
     }
     for name in names.iter().filter(|name| !known.contains(&name.value)) {
-        report_unknown_register(name, &known, reader);
+        report_unknown_register(scene, name, &known, reader);
     }
 }
 
@@ -132,9 +132,16 @@ fn add_hidden_registers_to_table(scene: &mut ParsedScene) {
     }
 }
 
-fn report_unknown_register(name: &Spanned<String>, known: &BTreeSet<String>, reader: &Reader) {
+fn report_unknown_register(
+    scene: &ParsedScene,
+    name: &Spanned<String>,
+    known: &BTreeSet<String>,
+    reader: &Reader,
+) {
     let message = format!("there is no labelled register `{}`", name.value);
     let mut help = suggest::unknown_name_help(&name.value, known.iter().map(String::as_str));
-    help.text += " (to label a register, add a quoted text after it in the protocol)";
+    if scene.play.as_ref().is_some_and(|play| !play.is_scripted()) {
+        help.text += " (to label a register, add a quoted text after it in the protocol)";
+    }
     reader.error(&name.span, message, help);
 }

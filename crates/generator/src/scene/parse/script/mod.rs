@@ -4,6 +4,7 @@
 //! `steps` parses what each sentence does. `program` writes a protocol with one action for each
 //! step, and `clicks` the clicks and deliveries that play these in order. Authors never see either.
 
+mod arrows;
 mod clicks;
 mod program;
 mod steps;
@@ -77,6 +78,7 @@ impl Script {
         for (beat, clicks) in raw.story.iter_mut().zip(clicks) {
             beat.does = clicks;
         }
+        arrows::name_messages(&mut raw.story, &steps, reader);
 
         let setting = |value: &str| Spanned {
             value: value.to_string(),
