@@ -313,8 +313,8 @@ fn errors_in_settings_have_a_position_and_a_remedy() {
         ),
         (
             "",
-            "[value]\nsoup = \"red\"",
-            ["`red` is not a valid colour", "deck.toml:3:", "`crown`"],
+            "[value]\nsoup = \"rde\"",
+            ["`rde` is not a valid colour", "deck.toml:3:", "`crown`"],
         ),
         ("", "[value]\nsoup = 1", ["error", "deck.toml:3:", "help"]),
     ] {

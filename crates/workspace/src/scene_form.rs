@@ -6,7 +6,7 @@ use crate::exercise_choices::{ExerciseChoices, list_exercise_choices};
 use crate::parsed::ParsedDeck;
 use crate::slice::{SCENES_FILE, decode_text_file};
 use generator::deck::Group;
-use generator::draw::style::look::{COLOURS, SHAPES};
+use generator::draw::style::look::{SHAPES, colour_names};
 use generator::scene::Scene;
 use generator::scene::algorithm::{Algorithm, list_bookkeeping_names, list_rules};
 use generator::scene::picture::palette::{Fill, Mark};
@@ -191,14 +191,14 @@ fn list_role_keys(inputs: &Inputs, role: &str) -> Vec<FormKey> {
     vec![
         role_key("name", text(role)),
         role_key("names", lines("Ada")),
-        role_key("colour", choice(COLOURS)),
+        role_key("colour", choice(colour_names())),
         role_key("shape", choice(SHAPES.map(|(name, _)| name))),
     ]
 }
 
 /// Returns the key of `deck.toml` for the look of a value.
 fn value_style_key(inputs: &Inputs, word: &str) -> FormKey {
-    let mut styles = Fill::ALL.map(Fill::name).to_vec();
+    let mut styles = Vec::from_iter(Fill::choices().map(Fill::name));
     styles.extend(Mark::ALL.map(Mark::name));
     styles.push("plain");
 

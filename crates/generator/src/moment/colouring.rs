@@ -3,12 +3,15 @@
 //! A word has one colour in the whole deck. This is greedy graph colouring: words take colours in
 //! the order in which `scenes.toml` first shows them, and words of one scene must differ. So a new
 //! scene at the end recolours nothing, unless it brings together two words of the same colour.
+//!
+//! In a picture of a system, readers take green for healthy, so only the author gives colours.
 
 use crate::deck::settings::ValueSetting;
 use crate::diagnostic::{Diagnostic, Diagnostics, suggest};
 use crate::moment::equality::{self, EMPTY_VALUES};
 use crate::moment::fill_candidate::register_id;
 use crate::moment::fill_source;
+use crate::moment::opening::shows_system;
 use crate::protocol::program::Program;
 use crate::scene::picture::palette::{Fill, Mark, Palette, contains_word};
 use crate::scene::picture::reserved_space::ReservedSpace;
@@ -54,6 +57,8 @@ struct VocabularyEntry {
 /// The colours and marks of the words that one scene shows.
 pub struct WordStyles {
     by_text: Vec<(String, Style)>,
+    /// Whether the scene has only the colours that its author has asked for.
+    is_neutral: bool,
 }
 
 /// Chooses the styles of each scene, given the space that has been reserved for it. Errors in
@@ -78,10 +83,21 @@ pub fn choose_word_styles(
     }
 
     let styles = colour_words(&words_by_scene, &chosen);
-    words_by_scene
-        .into_iter()
-        .map(|words| look_up_styles(words, &styles, &chosen))
-        .collect()
+    let mut styles_by_scene = Vec::new();
+    for ((scene, space), mut words) in scenes.iter().zip(spaces).zip(words_by_scene) {
+        let is_neutral = shows_system(scene, space);
+        if is_neutral {
+            words.retain(|word| {
+                chosen.contains_key(&word.name) || is_in_chosen_fill(word, scene, space)
+            });
+        }
+        let by_text = look_up_styles(words, &styles, &chosen);
+        styles_by_scene.push(WordStyles {
+            by_text,
+            is_neutral,
+        });
+    }
+    styles_by_scene
 }
 
 /// Builds the palette of a scene, or of one of its variants.
@@ -104,8 +120,22 @@ pub fn build_palette(scene: &ParsedScene, space: &ReservedSpace, styles: &WordSt
     palette.sort_words();
     palette.marks.dedup();
 
-    equality::add_fills(scene, space, &mut palette);
+    if styles.is_neutral {
+        equality::add_chosen_fills(scene, space, &mut palette);
+    } else {
+        equality::add_fills(scene, space, &mut palette);
+    }
     palette
+}
+
+/// Returns whether a register that the key `fill` names ever holds this word.
+fn is_in_chosen_fill(word: &Word, scene: &ParsedScene, space: &ReservedSpace) -> bool {
+    scene
+        .chosen_fills
+        .iter()
+        .filter_map(|(&role, &index)| space.seen_values.get(&(role, index?)))
+        .flat_map(|seen| &seen.texts)
+        .any(|text| contains_word(text, &word.text))
 }
 
 /// Looks up the words of one scene in the `styles` of the deck, of which the author has `chosen`
@@ -114,7 +144,7 @@ fn look_up_styles(
     words: Vec<Word>,
     styles: &BTreeMap<String, Style>,
     chosen: &BTreeMap<String, Style>,
-) -> WordStyles {
+) -> Vec<(String, Style)> {
     let mut by_text = Vec::new();
     for word in words {
         let is_plain = word.is_initial_state && !chosen.contains_key(&word.name);
@@ -122,7 +152,7 @@ fn look_up_styles(
             by_text.push((word.text, *style));
         }
     }
-    WordStyles { by_text }
+    by_text
 }
 
 /// Returns the styles that the author has chosen, by the names of their words.
@@ -147,7 +177,7 @@ fn parse_styles(
             "use a colour ({}), a form ({}), one of each, like \"yellow crown\", \
              or `{PLAIN}`; for a \
              display name, write `{{ name = \"…\", colour = \"yellow\" }}`",
-            quote(&Fill::ALL.map(Fill::name)),
+            quote(&Vec::from_iter(Fill::choices().map(Fill::name))),
             quote(&Mark::ALL.map(Mark::name)),
         );
         diagnostics.push(Diagnostic::error(style.span.clone(), message).help(help));
@@ -161,10 +191,9 @@ fn parse_style(text: &str) -> Option<Style> {
         return Some(Style::default());
     }
 
+    let text = text.replace("gray", "grey");
     let names: Vec<&str> = text.split_whitespace().collect();
-    let fill = Fill::ALL
-        .into_iter()
-        .find(|fill| names.contains(&fill.name()));
+    let fill = Fill::choices().find(|fill| names.contains(&fill.name()));
     let mark = Mark::ALL
         .into_iter()
         .find(|mark| names.contains(&mark.name()));

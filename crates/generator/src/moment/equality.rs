@@ -35,6 +35,21 @@ pub fn add_fills(scene: &ParsedScene, space: &ReservedSpace, palette: &mut Palet
         registers.add_counters(&candidates);
     }
 
+    colour_registers(&registers, scene, palette);
+}
+
+/// Like [`add_fills`], but only the registers that the key `fill` names get new colours. Other
+/// roles are filled by the words that have one already.
+pub fn add_chosen_fills(scene: &ParsedScene, space: &ReservedSpace, palette: &mut Palette) {
+    let is_chosen = |role: usize| scene.chosen_fills.contains_key(&role);
+    let mut candidates = list_candidates(scene, space, palette);
+    candidates
+        .retain(|candidate| is_chosen(candidate.role) || !candidate.to_source().is_by_equality);
+    let registers = ColouredRegisters::choose_sources(scene, &candidates);
+    colour_registers(&registers, scene, palette);
+}
+
+fn colour_registers(registers: &ColouredRegisters<'_>, scene: &ParsedScene, palette: &mut Palette) {
     palette.sources = registers
         .sources
         .iter()

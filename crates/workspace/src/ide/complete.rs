@@ -320,7 +320,7 @@ mod tests {
         let styles = complete("[value]\npie = \"|\"");
         assert_eq!(
             styles.join(" "),
-            "yellow blue green pink orange purple crown dashed solid plain"
+            "yellow blue green pink orange purple red teal grey crown dashed solid plain"
         );
     }
 

@@ -37,7 +37,7 @@ pub(super) fn complete_value_entry(
 
     let range = word_at(text, offset);
     let names = if before.contains('=') {
-        let styles = Fill::ALL.map(Fill::name).into_iter();
+        let styles = Fill::choices().map(Fill::name);
         let styles = styles.chain(Mark::ALL.map(Mark::name)).chain(["plain"]);
         styles.map(String::from).collect()
     } else {

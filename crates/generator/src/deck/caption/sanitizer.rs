@@ -11,6 +11,9 @@ pub const ROLES: [&str; 7] = [
     "client", "server", "primary", "replica", "proposer", "acceptor", "learner",
 ];
 
+/// The classes of the other colours that a role can have.
+const COLOUR_CLASSES: [&str; 4] = ["red", "grey", "pink", "yellow"];
+
 /// The tags of running text.
 const TAGS: &str = "a b br code del em i mark nobr s small span strong sub sup u";
 /// The tags of formulas.
@@ -43,6 +46,7 @@ static ALLOW_LIST: LazyLock<ammonia::Builder<'static>> = LazyLock::new(|| {
         .add_tag_attribute_values("a", "rel", ["noreferrer"])
         .generic_attributes(MATH_ATTRIBUTES.split(' ').collect())
         .allowed_classes([("span", HashSet::from(ROLES))].into())
+        .add_allowed_classes("span", &COLOUR_CLASSES)
         .url_schemes(HashSet::from(links::SCHEMES))
         .url_relative(UrlRelative::Custom(Box::new(accept_sibling_page_url)))
         .link_rel(None);

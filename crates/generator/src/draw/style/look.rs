@@ -11,7 +11,7 @@ use crate::deck::value_names::ValueNames;
 use crate::diagnostic::{Diagnostic, Diagnostics, suggest};
 use crate::draw::style::shape::Shape;
 use crate::draw::style::theme;
-use crate::scene::cast::{Actor, Cast};
+use crate::scene::cast::{Actor, Cast, ROLES_MAX};
 use crate::table::toml_reader::Spanned;
 use std::collections::BTreeMap;
 
@@ -52,6 +52,41 @@ const DEFAULT_LOOKS: [RoleLook; 7] = [
 pub const COLOURS: [&str; 6] = [
     "client", "server", "replica", "proposer", "acceptor", "learner",
 ];
+
+/// The ordinary names of colours, each with its class.
+const ORDINARY_COLOURS: [(&str, &str); 10] = [
+    ("red", "red"),
+    ("orange", "proposer"),
+    ("yellow", "yellow"),
+    ("olive", "replica"),
+    ("green", "learner"),
+    ("teal", "server"),
+    ("blue", "client"),
+    ("purple", "acceptor"),
+    ("pink", "pink"),
+    ("grey", "grey"),
+];
+
+/// The classes that `colours.css` mixes from two colours of the theme.
+const MIXED_COLOURS: [(&str, [&str; 2]); 4] = [
+    ("red", ["alarm", "alarm"]),
+    ("grey", ["muted", "muted"]),
+    ("pink", ["acceptor", "alarm"]),
+    ("yellow", ["proposer", "replica"]),
+];
+
+/// The classes that services get, in this order. Red would look broken, and grey crashed.
+const SERVICE_COLOURS: [&str; ROLES_MAX] = [
+    "client", "acceptor", "server", "yellow", "pink", "replica", "proposer", "learner",
+];
+
+/// Lists the names that `deck.toml` has for the colours of roles.
+pub fn colour_names() -> impl Iterator<Item = &'static str> {
+    ORDINARY_COLOURS
+        .into_iter()
+        .map(|(name, _)| name)
+        .chain(COLOURS)
+}
 
 /// The shapes, by their names in `deck.toml`.
 pub const SHAPES: [(&str, Shape); 7] = [
@@ -119,6 +154,20 @@ impl RoleLooks {
         }
     }
 
+    /// Recolours the roles in the pictures of `systems`, except those with a colour in `settings`.
+    pub fn with_services(mut self, systems: &[&Cast], settings: &[RoleSettings]) -> RoleLooks {
+        let mut colours = choose_service_colours(systems);
+        for setting in settings.iter().filter(|setting| setting.colour.is_some()) {
+            colours.remove(setting.role.value.as_str());
+        }
+        for (role, class) in colours {
+            if let Some(look) = self.by_role.get_mut(role) {
+                look.class = class;
+            }
+        }
+        self
+    }
+
     /// Records the light colours of the theme, which become attributes for hosts that block CSS.
     pub fn with_theme_colours(self, theme_css: &str) -> RoleLooks {
         // The theme may override the colours of values, which have their defaults in a style sheet.
@@ -131,6 +180,11 @@ impl RoleLooks {
             light_colours.insert(format!("{name}-line"), theme::darken(&light));
             light_colours.insert(format!("{name}-tint"), theme::lighten(&light));
             light_colours.insert(name.to_string(), light);
+        }
+        for (class, parts) in MIXED_COLOURS {
+            if let [Some(one), Some(other)] = parts.map(|name| light_colours.get(name)) {
+                light_colours.insert(class.to_string(), theme::mix(one, other));
+            }
         }
         RoleLooks {
             light_colours,
@@ -145,9 +199,8 @@ impl RoleLooks {
 
     /// Returns the accent colour of a role's CSS class in light mode, or `None` for other classes.
     pub fn accent_colour_of_class(&self, class: &str) -> Option<&str> {
-        // A primary is a server with another shape, and has no colour of its own.
-        let colour = if class == "primary" { "server" } else { class };
-        if !COLOURS.contains(&colour) {
+        let colour = colour_of_class(class);
+        if ORDINARY_COLOURS.iter().all(|(_, known)| *known != colour) {
             return None;
         }
         self.light_mode_colour(colour)
@@ -191,6 +244,45 @@ impl RoleLooks {
         roles.classes.extend(classes);
         roles
     }
+}
+
+/// A primary is a server with another shape, and has no colour of its own.
+fn colour_of_class(class: &str) -> &str {
+    if class == "primary" { "server" } else { class }
+}
+
+/// Gives each service the colour that is rarest among those that share a picture with it. This
+/// ignores the settings, so that styling one role never changes another.
+fn choose_service_colours<'a>(systems: &[&'a Cast]) -> BTreeMap<&'a str, &'static str> {
+    let mut neighbours: BTreeMap<&str, Vec<&str>> = BTreeMap::new();
+    for cast in systems {
+        for role in cast.role_names() {
+            neighbours
+                .entry(role)
+                .or_default()
+                .extend(cast.role_names());
+        }
+    }
+
+    // The theme has chosen the colours of the roles that it names.
+    let mut colours = BTreeMap::from(DEFAULT_LOOKS.map(|look| (look.class, look.class)));
+    colours.retain(|role, _| neighbours.contains_key(role));
+
+    for role in systems.iter().flat_map(|cast| cast.role_names()) {
+        if colours.contains_key(role) {
+            continue;
+        }
+        let rarest = SERVICE_COLOURS.into_iter().min_by_key(|colour| {
+            let taken = neighbours[role]
+                .iter()
+                .filter_map(|other| colours.get(other));
+            taken
+                .filter(|class| colour_of_class(class) == *colour)
+                .count()
+        });
+        colours.extend(rarest.map(|class| (role, class)));
+    }
+    colours
 }
 
 /// Gives each role a look, greedily: the roles with the least choice pick first.
@@ -270,6 +362,11 @@ fn list_matching_looks(requested: LookOverride) -> Vec<RoleLook> {
         }
     }
 
+    // No default has a mixed colour.
+    if let Some(class) = requested.class {
+        looks.extend(DEFAULT_LOOKS.map(|default| RoleLook::new(class, default.shape)));
+    }
+
     looks.retain(|look| {
         requested.class.is_none_or(|class| class == look.class)
             && requested.shape.is_none_or(|shape| shape == look.shape)
@@ -326,14 +423,16 @@ fn parse_colour_name(
     colour: &Spanned<String>,
     diagnostics: &mut Diagnostics,
 ) -> Option<&'static str> {
-    let known = COLOURS.into_iter().find(|known| *known == colour.value);
+    let written = colour.value.replace("gray", "grey");
+    let known = ORDINARY_COLOURS
+        .into_iter()
+        .find(|(name, class)| *name == written || *class == written)
+        .map(|(_, class)| class);
 
     if known.is_none() {
         let message = format!("`{}` is not a valid role colour", colour.value);
-        let help = format!(
-            "use one of the theme's colours, which are named after roles: {}",
-            COLOURS.map(|colour| format!("`{colour}`")).join(", ")
-        );
+        let names = ORDINARY_COLOURS.map(|(name, _)| format!("`{name}`"));
+        let help = format!("use one of {}", names.join(", "));
         diagnostics.push(Diagnostic::error(colour.span.clone(), message).help(help));
     }
     known

@@ -63,6 +63,15 @@ pub fn lighten(colour: &str) -> String {
     })
 }
 
+/// Mixes two colours in equal parts. Returns the first unless both are `#rrggbb`.
+pub fn mix(one: &str, other: &str) -> String {
+    let (Some(first), Some(second)) = (parse_hex_colour(one), parse_hex_colour(other)) else {
+        return one.to_string();
+    };
+    let [red, green, blue] = [0, 1, 2].map(|channel| first[channel].midpoint(second[channel]));
+    format!("#{red:02x}{green:02x}{blue:02x}")
+}
+
 /// Resolves `light-dark()` in a CSS value, for light and for dark mode.
 pub fn resolve_light_dark(value: &str) -> [String; 2] {
     let light = css::replace_function_calls(value, "light-dark", |arguments| arguments[0].clone());

@@ -10,8 +10,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Arc, Mutex, OnceLock, PoisonError};
 
 /// The style sheets that every page uses. `theme` stands for the deck's theme.
-const COMMON_STYLES: [&str; 7] = [
-    "font", "theme", "page", "roles", "panels", "print", "blocked",
+const COMMON_STYLES: [&str; 8] = [
+    "font", "theme", "page", "roles", "colours", "panels", "print", "blocked",
 ];
 
 /// The style sheets by name: `slide` is `style/slide.css`. Each is prepared on first use.

@@ -24,6 +24,9 @@ pub enum Fill {
     Pink,
     Orange,
     Purple,
+    Red,
+    Teal,
+    Grey,
     Shade1,
     Shade2,
     Shade3,
@@ -32,7 +35,7 @@ pub enum Fill {
 }
 
 impl Fill {
-    /// All colours. Earlier ones are easier to tell apart, and are used first.
+    /// All automatic colours. Earlier ones are easier to tell apart, and are used first.
     pub const ALL: [Fill; 6] = [
         Fill::Yellow,
         Fill::Blue,
@@ -51,6 +54,13 @@ impl Fill {
         Fill::Shade5,
     ];
 
+    /// Lists the colours that authors can choose. No value gets the last three by itself.
+    pub fn choices() -> impl Iterator<Item = Fill> {
+        Fill::ALL
+            .into_iter()
+            .chain([Fill::Red, Fill::Teal, Fill::Grey])
+    }
+
     /// Returns its name in `deck.toml`, in themes, and in the attribute `data-fill`.
     pub fn name(self) -> &'static str {
         match self {
@@ -60,6 +70,9 @@ impl Fill {
             Fill::Pink => "pink",
             Fill::Orange => "orange",
             Fill::Purple => "purple",
+            Fill::Red => "red",
+            Fill::Teal => "teal",
+            Fill::Grey => "grey",
             Fill::Shade1 => "shade-1",
             Fill::Shade2 => "shade-2",
             Fill::Shade3 => "shade-3",

@@ -12,6 +12,7 @@ use crate::deck::value_names::ValueNames;
 use crate::deck::{Deck, settings};
 use crate::diagnostic::{Diagnostics, has_errors};
 use crate::draw::style::look::RoleLooks;
+use crate::moment::opening::describes_system;
 use crate::page::templates;
 use crate::page::templates::built_in::TemplateFiles;
 use crate::page::templates::deprecations;
@@ -94,7 +95,12 @@ pub(super) fn parse_sources(
 
     // Texts can colour the names of roles, so they are rendered only once all roles are known.
     let role_names = collect_role_names(&scenes, &protocols);
+    let systems = scenes.iter().filter(|scene| describes_system(scene));
     let looks = RoleLooks::assign_to_roles(&role_names, is_complete, role_settings, diagnostics)
+        .with_services(
+            &Vec::from_iter(systems.map(|scene| &scene.cast)),
+            role_settings,
+        )
         .with_theme_colours(theme_css(settings.as_ref(), template_files));
     let roles = looks.to_caption_roles(is_complete, value_names);
     let captions = caption_context(content, &roles, &language, &macros, translation);
