@@ -399,7 +399,8 @@ impl<'a> TableReader<'a> {
         self.read_remaining_entries(Entry::read_string)
     }
 
-    /// Reads each remaining key as either a list or a table of strings, in source order.
+    /// Reads each remaining key as either a list or a table of strings, in source order. A number
+    /// in a table counts as its text.
     pub fn into_list_or_table_entries(self) -> Vec<(Spanned<String>, NamedStrings)> {
         self.read_remaining_entries(|entry| {
             if entry.value.get_ref().as_table().is_none() {
@@ -407,7 +408,10 @@ impl<'a> TableReader<'a> {
                 return Some(texts.map(|text| (None, text)).collect());
             }
 
-            let named = entry.read_table()?.into_string_entries().into_iter();
+            let table = entry.read_table()?;
+            let named = table
+                .read_remaining_entries(Entry::read_string_or_number)
+                .into_iter();
             Some(named.map(|(name, text)| (Some(name), text)).collect())
         })
     }
@@ -532,6 +536,19 @@ impl<'a> Entry<'a> {
             value: normalize_no_break_spaces(text).into_owned(),
             span: self.value_span(),
         })
+    }
+
+    /// Returns a number as it is written, so that `1.50` keeps its zero.
+    fn read_string_or_number(self) -> Option<Spanned<String>> {
+        let value = self.value.get_ref();
+        let integer = value.as_integer().map(ToString::to_string);
+        match integer.or_else(|| value.as_float().map(ToString::to_string)) {
+            Some(value) => Some(Spanned {
+                value,
+                span: self.value_span(),
+            }),
+            None => self.read_string(),
+        }
     }
 
     fn read_integer(self) -> Option<Spanned<u32>> {

@@ -300,11 +300,17 @@ impl ActorResolver<'_> {
         format!("write both ends: \"{first} {last}\" or \"{first} 1 {last} {number}\"")
     }
 
-    /// Parses `"client server"` or `"client 1 server 2"` into connections.
+    /// Parses `"client > server"`, `"client server"` or `"client 1 server 2"` into connections.
     fn parse_channel(self, channel: &Spanned<String>) -> Vec<(Actor, Actor)> {
+        if let Some((from, to)) = channel.value.split_once('>') {
+            let from = self.resolve_actors_at(from.trim_end_matches('-'), &channel.span);
+            let to = self.resolve_actors_at(to.trim_start_matches('>'), &channel.span);
+            return channels::connections_between(&from, &to).collect();
+        }
+
         let words: Vec<&str> = channel.value.split(' ').collect();
 
-        // A name has one word or two, so try every place at which the second could begin.
+        // A name may have several words, so try every place at which the second could begin.
         for split in 1..words.len() {
             let from = self.cast.find_actors(&words[..split].join(" "));
             let to = self.cast.find_actors(&words[split..].join(" "));
