@@ -295,7 +295,7 @@ fn every_error_in_scenes_has_a_location_and_a_hint() {
         ("scenes-no-cast", "[scene.a]\nslides = [0]\n"),
         (
             "scenes-cast",
-            "[scene.a]\nslides = [0]\ncast = { client = 0, Proposer = 2, acceptor = 99 }\n[scene.b]\ncast = {}\n",
+            "[scene.a]\nslides = [0]\ncast = { client = 0, 'a > b' = 2, acceptor = 99 }\n[scene.b]\ncast = {}\n",
         ),
         (
             "scenes-unknown-actor",

@@ -53,6 +53,13 @@ pub fn parse_click(click: &Spanned<String>, rules: Rules<'_>, reader: &Reader) -
     let (verb, rest) = command.split_once(' ').unwrap_or((command, ""));
 
     let act = match verb {
+        // The name of an actor may begin like a fault: `drop box 1: open`.
+        _ if let Some((who, action)) = command.split_once(':')
+            && let Some(who) = find_actor(who.trim(), rules) =>
+        {
+            let (rule, parameter) = parse_action(who, action, click, rules, reader)?;
+            RawClickAction::Do(who, rule, parameter)
+        }
         _ if let Some(ms) = parse_duration_ms(command) => RawClickAction::Wait(ms),
         _ if let Some(row) = Fault::find_by_name(verb) => {
             parse_fault(row, command, rest, click, rules, reader)?
@@ -66,16 +73,11 @@ pub fn parse_click(click: &Spanned<String>, rules: Rules<'_>, reader: &Reader) -
             let help = Help::from(help).with_replacement(verb, intended.name);
             return reader.error(&click.span, message, help).into_none();
         }
-        _ => match command.split_once(':') {
-            Some((who, action)) => {
-                let who = resolve_actor(who.trim(), click, rules, reader)?;
-                let (rule, parameter) = self::parse_action(who, action, click, rules, reader)?;
-                RawClickAction::Do(who, rule, parameter)
-            }
-            None => RawClickAction::Act(ClickAction::Act(resolve_actor(
-                command, click, rules, reader,
-            )?)),
-        },
+        _ => {
+            let (who, _) = command.split_once(':').unwrap_or((command, ""));
+            let who = resolve_actor(who.trim(), click, rules, reader)?;
+            RawClickAction::Act(ClickAction::Act(who))
+        }
     };
 
     Some(RawClick {

@@ -111,6 +111,11 @@ impl Cast {
     }
 }
 
+/// Returns whether the name of a role has only the letters from a to z, as in a protocol.
+pub fn is_plain_name(role: &str) -> bool {
+    role.bytes().all(|byte| byte.is_ascii_lowercase())
+}
+
 #[cfg(test)]
 mod tests {
     use super::{Actor, Cast};

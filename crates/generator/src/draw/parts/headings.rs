@@ -7,6 +7,7 @@ use crate::draw::parts::shape_parts;
 use crate::draw::style::look::RoleLooks;
 use crate::measure;
 use crate::moment::describe;
+use crate::scene::cast::is_plain_name;
 use crate::scene::{Picture, View};
 use svg::node::element::{Group, Text};
 
@@ -37,6 +38,10 @@ pub(crate) fn role_name(picture: &Picture, index: usize) -> String {
         return String::new();
     }
     let (role, n_actors) = &picture.cast.roles[index];
+    // A name such as `s3` gets neither a capital nor a plural.
+    if !is_plain_name(role) && !picture.cast.display_names.contains_key(role) {
+        return role.clone();
+    }
     let name = describe::role_display_name(picture, role, *n_actors);
 
     // A name with capitals of its own, such as "iPhone", stays as it is.

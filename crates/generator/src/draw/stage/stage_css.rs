@@ -9,6 +9,7 @@ use crate::draw::number::format_two_decimals_max;
 use crate::draw::parts::figure::{self, CardBorder};
 use crate::draw::parts::{badge, bubble, check_mark, shape_parts, state_tag};
 use crate::scene::Picture;
+use crate::scene::cast::is_plain_name;
 
 /// The side of a picture's square view box, in units. A browser fits the square to the shorter side
 /// of the available space, and what lies outside the square is still visible.
@@ -72,7 +73,7 @@ pub(crate) fn value_alignment_css(picture: &Picture, layout: &Layout) -> String 
     for (card, (role, _)) in layout.cards.iter().zip(&picture.cast.roles) {
         for (index, slot) in card.slots.iter().enumerate() {
             if let Some(end) = slot.text_end {
-                style += &format!("[data-role={role}] .v{index}{{--end:{end}px}}");
+                style += &format!("{} .v{index}{{--end:{end}px}}", role_selector(role));
             }
         }
     }
@@ -101,9 +102,9 @@ pub(crate) fn css_to_apply_layout(picture: &Picture, layout: &Layout, footer: i3
     }
 
     for (role, card) in layout.cards.iter().enumerate() {
-        let (name, _) = &picture.cast.roles[role];
+        let selector = role_selector(picture.cast.name_of_role(role));
         for rule in card_css_rules(card, font) {
-            style += &format!("[data-role={name}] {rule}");
+            style += &format!("{selector} {rule}");
         }
     }
 
@@ -117,6 +118,15 @@ pub(crate) fn css_to_apply_layout(picture: &Picture, layout: &Layout, footer: i3
         }
     }
     style
+}
+
+/// Selects the actors of a role. No valid name has a character that needs an escape in quotes.
+fn role_selector(role: &str) -> String {
+    if is_plain_name(role) {
+        format!("[data-role={role}]")
+    } else {
+        format!("[data-role=\"{role}\"]")
+    }
 }
 
 /// Returns a CSS rule for each part of a card.

@@ -3,14 +3,20 @@
 use crate::diagnostic::reader::Reader;
 use crate::diagnostic::{Span, suggest};
 use crate::scene::ParsedScene;
-use crate::scene::cast::{ACTORS_PER_ROLE_MAX, Cast, ROLES_MAX, RoleNames};
+use crate::scene::cast::{ACTORS_PER_ROLE_MAX, Cast, ROLES_MAX, RoleNames, is_plain_name};
 use crate::scene::parse::picture_keys::ContinuedScene;
 use crate::scene::parse::setup::SceneEnvironment;
-use crate::scene::schema::{CAST_HELP, RawCast};
+use crate::scene::play::SCRIPTED_PROTOCOL;
+use crate::scene::schema::{CAST_HELP, RawCast, RawScene};
 use crate::table::toml_reader::Spanned;
 
-/// The maximum number of letters in the name of a role.
+/// The maximum number of letters in the name of a protocol's role.
 const ROLE_NAME_CHARS_MAX: usize = 16;
+/// The maximum number of characters in the name of any other role.
+const FREE_NAME_CHARS_MAX: usize = 24;
+/// The ASCII signs that such a name may have. None of them separates the parts of a step, or needs
+/// an escape in a quoted CSS selector or in HTML. The style sheets and the player rely on that.
+const FREE_NAME_SIGNS: &str = " -_./+";
 
 /// Returns the scene that `after` names, which must be a still picture.
 pub(super) fn resolve_continued_scene<'a>(
@@ -47,14 +53,14 @@ pub(super) fn resolve_continued_scene<'a>(
 
 /// Returns the cast of a scene: its own, or that of the scene that it continues.
 pub(super) fn resolve_cast(
-    raw: &RawCast,
+    raw: &RawScene,
     scene_name: &Spanned<String>,
     previous: Option<&ParsedScene>,
     deck: SceneEnvironment<'_>,
     reader: &Reader,
 ) -> Option<Cast> {
     if let Some(previous) = previous {
-        if let RawCast::Roles(span, _) = raw {
+        if let RawCast::Roles(span, _) = &raw.cast {
             let message = format!(
                 "this scene already inherits its cast from `{}`",
                 previous.name
@@ -64,8 +70,24 @@ pub(super) fn resolve_cast(
         return Some(previous.cast.clone());
     }
 
-    match raw {
-        RawCast::Roles(span, roles) => Some(build_cast(roles, span, deck.role_names, reader)),
+    match &raw.cast {
+        RawCast::Roles(span, roles) => {
+            let cast = build_cast(roles, span, deck.role_names, reader);
+            let protocol = raw.protocol.as_ref();
+            let has_protocol = protocol.is_some_and(|name| name.value != SCRIPTED_PROTOCOL);
+            for (role, _) in roles {
+                let checked = if has_protocol {
+                    check_name_in_protocol(&role.value)
+                } else {
+                    check_free_name(&role.value, &cast)
+                };
+                if let Err(help) = checked {
+                    let message = format!("`{}` is not a valid role name", role.value);
+                    reader.error(&role.span, message, help);
+                }
+            }
+            Some(cast)
+        }
         RawCast::Invalid => None,
         RawCast::Missing => {
             let message = format!("scene `{}` has no cast", scene_name.value);
@@ -76,7 +98,7 @@ pub(super) fn resolve_cast(
     }
 }
 
-/// Builds a cast, and checks the names and the sizes of its roles.
+/// Builds a cast, and checks the sizes of its roles.
 fn build_cast(
     roles: &[(Spanned<String>, u32)],
     span: &Span,
@@ -97,15 +119,6 @@ fn build_cast(
                 0 => "remove roles that have no actors",
                 _ => "use fewer actors",
             };
-            reader.error(&role.span, message, help);
-        }
-
-        if !is_valid_role_name(&role.value) {
-            let message = format!("`{}` is not a valid role name", role.value);
-            let help = format!(
-                "use up to {ROLE_NAME_CHARS_MAX} lower-case letters from a to z, like `acceptor`; \
-                 to show readers a different name, set `name` in deck.toml"
-            );
             reader.error(&role.span, message, help);
         }
 
@@ -141,7 +154,47 @@ fn check_distinct_display_names(reader: &Reader, cast: &Cast, spans: &[Span]) {
     }
 }
 
-fn is_valid_role_name(role: &str) -> bool {
-    (1..=ROLE_NAME_CHARS_MAX).contains(&role.len())
-        && role.bytes().all(|byte| byte.is_ascii_lowercase())
+/// Checks the name of a role in a scene with a protocol. The error says what to do.
+fn check_name_in_protocol(role: &str) -> Result<(), String> {
+    if (1..=ROLE_NAME_CHARS_MAX).contains(&role.len()) && is_plain_name(role) {
+        return Ok(());
+    }
+    Err(format!(
+        "with a protocol, use up to {ROLE_NAME_CHARS_MAX} lower-case letters from a to z; to show \
+         readers a different name, write a line like `role.cache.name = \"Redis\"` in deck.toml"
+    ))
+}
+
+/// Checks the name of a role in a scene without a protocol. The error says what to do.
+fn check_free_name(role: &str, cast: &Cast) -> Result<(), String> {
+    let is_well_formed = role.chars().count() <= FREE_NAME_CHARS_MAX
+        && role.chars().all(is_name_character)
+        && role.starts_with(char::is_alphanumeric)
+        && !role.ends_with([' ', '-']);
+    if !is_well_formed {
+        return Err(format!(
+            "use up to {FREE_NAME_CHARS_MAX} letters and digits, with spaces or `-_./+` between \
+             them, like `checkout-api`; `names` can show readers any other text"
+        ));
+    }
+    if is_plain_name(role) {
+        return Ok(());
+    }
+
+    if role.split(' ').any(|word| word == "gets") {
+        return Err("leave out `gets`, which has a meaning in the steps of a story".into());
+    }
+    if let Some(actor) = cast.actors().find(|actor| cast.actor_name(*actor) == role) {
+        let other = cast.role_name(actor);
+        return Err(format!("choose another; this is an actor of `{other}`"));
+    }
+    Ok(())
+}
+
+fn is_name_character(character: char) -> bool {
+    if character.is_ascii() {
+        return character.is_ascii_alphanumeric() || FREE_NAME_SIGNS.contains(character);
+    }
+    // Many scripts need marks that do not count as letters.
+    !character.is_whitespace() && !character.is_control()
 }

@@ -158,7 +158,7 @@ fn build_scripted_scene(
     // The keys are first read as those of a still picture, which gives the opening.
     let first_reader = Reader::new(&reader.source);
     script::check_keys(raw, filled_keys, &first_reader);
-    let script = resolve_cast(&raw.cast, name, None, deck, &first_reader).and_then(|cast| {
+    let script = resolve_cast(raw, name, None, deck, &first_reader).and_then(|cast| {
         let opening = build_scene_without_play(name, raw, cast, deck.words, &first_reader);
         Script::write(raw, &opening, deck, &first_reader)
     });
@@ -166,6 +166,7 @@ fn build_scripted_scene(
     if has_errors(&diagnostics) {
         return reader.report_all(diagnostics).into_none();
     }
+    reader.report_all(diagnostics);
 
     // They are then read again, as those of a scene with the generated protocol.
     let script = script?;
@@ -197,7 +198,7 @@ fn build_scene(
     let after = raw.after.as_ref();
     let continued = after.and_then(|after| resolve_continued_scene(after, earlier_scenes, reader));
     let previous = continued.map(|continued| continued.scene);
-    let cast = resolve_cast(&raw.cast, name, previous, deck, reader)?;
+    let cast = resolve_cast(raw, name, previous, deck, reader)?;
 
     let mut scene = build_picture_and_play(name, raw, cast, continued, deck, reader)?;
     scene.options.callouts = resolve_callouts(raw, &scene, reader);

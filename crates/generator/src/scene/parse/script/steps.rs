@@ -10,6 +10,8 @@ use crate::table::toml_reader::Spanned;
 
 /// The maximum number of steps, each of which becomes a rule.
 const STEPS_MAX: usize = 60;
+/// The signs that programming languages put before `=`.
+const OPERATORS: [char; 8] = ['+', '-', '*', '/', ':', '!', '<', '>'];
 
 /// One thing that happens.
 pub struct Step {
@@ -91,7 +93,7 @@ impl StepParser<'_> {
         let (first_word, rest) = step.split_once(' ').unwrap_or((step, ""));
         let fault = Fault::find_by_name(first_word).or_else(|| Fault::find_by_synonym(first_word));
         if let Some(info) = fault
-            && self.cast.role_index(first_word).is_none()
+            && !self.begins_with_actor(step)
         {
             return match info.target {
                 FaultTarget::Actor => {
@@ -120,6 +122,15 @@ impl StepParser<'_> {
             return Some(vec![Action::Set(self.parse_actors(who)?, assignments)]);
         }
         self.report_unknown_form()
+    }
+
+    /// Whether a step begins with a name of the cast, which may look like a fault: `drop box`.
+    fn begins_with_actor(&self, step: &str) -> bool {
+        let ends = [step.find(['>', ':', ',']), step.find(" gets ")];
+        ends.into_iter().flatten().min().is_some_and(|end| {
+            let name = step[..end].trim_end_matches([' ', '-']);
+            !self.cast.find_actors(name).is_empty()
+        })
     }
 
     /// Parses `a > b` for the message that has just been sent, or `a > b: text`, which also sends
@@ -196,12 +207,15 @@ impl StepParser<'_> {
 
     /// Parses `a = 1, b = x, y`. A comma begins another assignment only if that has its own `=`.
     fn parse_assignments(&self, text: &str) -> Option<Vec<Assignment>> {
-        let sign = if text.contains(" = ") { " = " } else { "=" };
         let mut parts: Vec<(&str, String)> = Vec::new();
-        for part in text.split(',') {
-            if let Some((name, value)) = part.split_once(sign)
+        for part in split_outside_brackets(text) {
+            // In `query = a=1, b=2`, the signs without spaces belong to the value.
+            let is_in_value = parts.last().is_some_and(|(_, value)| value.contains('='));
+            let has_spaces = part.contains(" = ") || (is_in_value && text.contains(" = "));
+            if let Some((name, value)) = part.split_once(if has_spaces { " = " } else { "=" })
                 && !name.trim().is_empty()
             {
+                self.warn_about_calculation(part, name, value);
                 parts.push((name, value.to_string()));
             } else {
                 let (_, previous_value) = parts.last_mut()?;
@@ -214,6 +228,24 @@ impl StepParser<'_> {
             value: self.parse_label(value),
         });
         Some(assignments.collect())
+    }
+
+    /// Warns about `tries += 1` and `tries = tries + 1`, which would be shown as they are.
+    fn warn_about_calculation(&self, assignment: &str, name: &str, value: &str) {
+        let has_operator =
+            !assignment.contains(" = ") && (name.ends_with(OPERATORS) || value.starts_with('='));
+        let name = name.trim_end_matches(OPERATORS).trim();
+        let operation = value.trim().strip_prefix(name).unwrap_or_default();
+        let uses_itself = ["+", " + ", " - ", " * "]
+            .iter()
+            .any(|sign| operation.starts_with(sign));
+
+        if has_operator || uses_itself {
+            let assignment = assignment.trim();
+            let message = format!("a story without a protocol does not calculate `{assignment}`");
+            let help = format!("write the new value itself, like `{name} = 2`");
+            self.reader.warning(self.span, message, help);
+        }
     }
 
     fn parse_label(&self, text: &str) -> String {
@@ -246,4 +278,24 @@ impl StepParser<'_> {
         let message = "this step is not a message, a new value or a fault";
         self.reader.error(self.span, message, help).into_none()
     }
+}
+
+/// Splits a text at the commas that no pair of brackets encloses.
+fn split_outside_brackets(text: &str) -> Vec<&str> {
+    let mut starts = vec![0];
+    // For each open bracket, how many parts had begun before it. One that stays open has no effect.
+    let mut open = Vec::new();
+    for (offset, character) in text.char_indices() {
+        match character {
+            ',' => starts.push(offset + 1),
+            '(' | '[' | '{' => open.push(starts.len()),
+            ')' | ']' | '}' => starts.truncate(open.pop().unwrap_or(starts.len())),
+            _ => {}
+        }
+    }
+    starts.push(text.len() + 1);
+    starts
+        .windows(2)
+        .map(|pair| &text[pair[0]..pair[1] - 1])
+        .collect()
 }
