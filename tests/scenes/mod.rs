@@ -10,5 +10,6 @@ pub mod homework;
 pub mod listed_messages;
 pub mod recorded;
 pub mod runs;
+mod services;
 pub mod stories;
 pub mod story_changes;

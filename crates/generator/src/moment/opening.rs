@@ -121,6 +121,38 @@ fn build_picture(
     }
 }
 
+/// Returns whether the picture of a scene is that of a [`System`].
+pub fn shows_system(scene: &ParsedScene, space: &ReservedSpace) -> bool {
+    if !may_show_system(scene) {
+        return false;
+    }
+    let connections = find_connections(scene, scene.play.as_ref(), space);
+    System::find(scene, &connections.all).is_some()
+}
+
+/// Like [`shows_system`], but before there are runs. It goes by the protocol's `send` statements.
+pub fn describes_system(scene: &ParsedScene) -> bool {
+    if !may_show_system(scene) {
+        return false;
+    }
+    let mut wires = BTreeSet::new();
+    if let Some(play) = &scene.play {
+        for (from, to) in channels::infer_channels_from_sends(&play.program).any {
+            if let Some(senders) = actors_of_role(&scene.cast, play, from)
+                && let Some(receivers) = actors_of_role(&scene.cast, play, to)
+            {
+                wires.extend(channels::connections_between(&senders, &receivers));
+            }
+        }
+    }
+    System::find(scene, scene.channels.as_ref().unwrap_or(&wires)).is_some()
+}
+
+/// Two roles never share a column, which spares most scenes the search for their wires.
+fn may_show_system(scene: &ParsedScene) -> bool {
+    scene.options.is_scripted || scene.cast.roles.len() > 2
+}
+
 /// The pairs of actors that a picture connects.
 struct Connections {
     all: BTreeSet<(Actor, Actor)>,
