@@ -46,6 +46,13 @@ mod cost {
     pub const FAR_FROM_WIRE: i32 = 900;
     /// For standing off the wire, next to an actor that takes no part.
     pub const NEAR_BYSTANDER: i32 = 500;
+    /// For standing off the wire, about as near to the arrow of another message.
+    pub const NEAR_OTHER_ARROW: i32 = 700;
+    /// For standing off the wire, on an idle one.
+    pub const ON_IDLE_WIRE: i32 = 400;
+    /// For hanging on the wire by one end, like a flag.
+    pub const OFF_CENTRE: i32 = 300;
+    pub const BEYOND_OTHER_LABEL: i32 = 2500;
 
     /// For the length of a whole wire; a part costs its share.
     pub const HIDES_OWN_WIRE: i32 = 1800;
@@ -132,7 +139,7 @@ impl Placer<'_> {
                     base_cost += cost::ARRIVED;
                 }
 
-                for position in list_positions(&wire.samples, form.size) {
+                for position in self.list_positions(&wire.samples, form.size) {
                     // The costs that are quick to compute rule out most positions.
                     let displacement = (position.percent - preferred).abs();
                     let mut total = base_cost + position.cost + cost_per_percent * displacement;
@@ -142,6 +149,7 @@ impl Placer<'_> {
 
                     total += self.cost_of_hiding_lines(position.area, wire);
                     total += self.cost_of_surroundings(&position, wire.index);
+                    total += self.cost_of_ambiguity(&position, copies, wires);
                     if total < best_cost {
                         best_cost = total;
                         best = Some(LabelPlace {
@@ -155,6 +163,18 @@ impl Placer<'_> {
             }
         }
         best.map(|place| self.move_towards_arc(place, wires))
+    }
+
+    /// Lists the positions for a label along a wire, apart from its two ends. Without a protocol,
+    /// arrows are crowded, so a label may also hang on one that is not level.
+    fn list_positions(&self, samples: &[Point], size: Size) -> impl Iterator<Item = WirePosition> {
+        let steps = 1..samples.len() - 1;
+        let along = samples[samples.len() - 1].minus(samples[0]);
+        let may_hang = self.picture.options.is_scripted && 3 * along.y.abs() > along.x.abs();
+        let flag_steps = if may_hang { steps.clone() } else { 0..0 };
+        steps
+            .flat_map(move |step| positions_at_step(samples, step, size))
+            .chain(flag_steps.flat_map(move |step| flags_at_step(samples, step, size)))
     }
 
     /// Closes the gap above or below a label that stands at a tangent, from which its arc bends
@@ -206,11 +226,25 @@ impl Placer<'_> {
         let shares_receiver = |other: &Flight| other.to == to && other.from != from;
         if flights.iter().any(shares_sender) {
             NEAR_RECEIVER_PERCENT
-        } else if flights.iter().any(shares_receiver) {
+        } else if flights.iter().any(shares_receiver) || self.is_in_upright_pair(index) {
             NEAR_SENDER_PERCENT
         } else {
             MIDDLE_PERCENT
         }
+    }
+
+    /// Returns whether a listed message and its reply run up and down. Their labels may not fit
+    /// side by side, so each keeps to the end of its sender.
+    fn is_in_upright_pair(&self, index: usize) -> bool {
+        let flights = self.moment.flights;
+        let Flight { from, to, .. } = flights[index];
+        let is_reply = |other: &Flight| other.from == to && other.to == from;
+        if !self.picture.options.is_scripted || !flights.iter().any(is_reply) {
+            return false;
+        }
+        let corners = route(self.layout, from, to);
+        let along = corners[corners.len() - 1].minus(corners[0]);
+        along.y.abs() > along.x.abs()
     }
 
     pub(super) fn is_on_arc(&self, index: usize) -> bool {
@@ -283,6 +317,35 @@ impl Placer<'_> {
         total
     }
 
+    /// Returns what it costs that a label could be taken for that of another arrow. With a
+    /// protocol, a picture has too few kinds of message for that.
+    fn cost_of_ambiguity(
+        &self,
+        position: &WirePosition,
+        copies: &[usize],
+        wires: &[Polyline],
+    ) -> i32 {
+        if !self.picture.options.is_scripted {
+            return 0;
+        }
+        let area = position.area;
+        let mut total = 0;
+        if position.is_beside_wire && self.occupied.count_faint_lines(area) > 0 {
+            total += cost::ON_IDLE_WIRE;
+        }
+
+        let is_own = |wire: &Polyline| copies.iter().any(|index| wires[*index] == *wire);
+        for other in wires.iter().filter(|wire| !is_own(wire)) {
+            if position.is_beside_wire && polyline::crosses(other, area.grown(WIRE_GAP)) {
+                total += cost::NEAR_OTHER_ARROW;
+            }
+            if area.overlaps(Rect::from_point(other[other.len() - 1]), WIRE_GAP) {
+                total += cost::HIDES_ARROWHEAD;
+            }
+        }
+        total
+    }
+
     fn is_near_bystander(&self, area: Rect, index: usize) -> bool {
         let Flight { from, to, .. } = self.moment.flights[index];
         let mut actors = self.layout.actor_rects.iter();
@@ -328,9 +391,24 @@ fn list_pill_forms(pill: Pill<'_>) -> Vec<PillForm> {
     forms
 }
 
-/// Lists the positions for a label along a wire, apart from its two ends.
-fn list_positions(samples: &[Point], size: Size) -> impl Iterator<Item = WirePosition> {
-    (1..samples.len() - 1).flat_map(move |step| positions_at_step(samples, step, size))
+/// Returns the positions to the left and right of one sample in which a label still covers it, and
+/// as a last resort those beyond a label that is there already.
+fn flags_at_step(samples: &[Point], step: usize, size: Size) -> [WirePosition; 6] {
+    let reach = (size.width - size.height * 2 / 3).max(0) / 2;
+    let beyond = size.width + size.height / 2;
+    [reach, -reach, reach / 2, -reach / 2, beyond, -beyond].map(|shift| {
+        let is_beside_wire = shift.abs() == beyond;
+        WirePosition {
+            percent: 100 * count_to_i32(step) / WIRE_STEPS,
+            area: Rect::from_centre(samples[step].plus(point(shift, 0)), size),
+            is_beside_wire,
+            cost: if is_beside_wire {
+                cost::BEYOND_OTHER_LABEL
+            } else {
+                cost::OFF_CENTRE
+            },
+        }
+    })
 }
 
 /// Returns the position on one sample of a wire, and those at a right angle to the wire there.
