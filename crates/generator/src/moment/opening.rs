@@ -96,6 +96,7 @@ fn build_picture(
         cluster: scene.cluster.clone(),
         system: System::find(scene, &connections.all),
         connections: connections.all,
+        omitted_connections: connections.omitted,
         permanent_connections: connections.permanent,
         blocked_connections: blocked.unwrap_or_default(),
         // The figure of an algorithm is text itself.
@@ -158,6 +159,8 @@ struct Connections {
     all: BTreeSet<(Actor, Actor)>,
     /// Those that are always shown.
     permanent: BTreeSet<(Actor, Actor)>,
+    /// Those that messages use, but that the author has left out of `all`.
+    omitted: BTreeSet<(Actor, Actor)>,
 }
 
 /// Returns the connections that the author has chosen, or else those along which messages travel.
@@ -172,6 +175,7 @@ fn find_connections(
         return Connections {
             all: chosen.clone(),
             permanent: chosen,
+            omitted: BTreeSet::new(),
         };
     };
 
@@ -196,7 +200,11 @@ fn find_connections(
 
     let all = scene.channels.clone().unwrap_or(used);
     permanent.extend(channels::chain_connections(cast, &all));
-    Connections { all, permanent }
+    Connections {
+        omitted: &space.connections - &all,
+        all,
+        permanent,
+    }
 }
 
 /// Returns the actors of a role of the protocol, if the cast has that role.

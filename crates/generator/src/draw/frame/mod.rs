@@ -23,7 +23,7 @@ mod replaced;
 pub mod slots;
 mod targets;
 pub(super) mod wall;
-pub(super) mod wires;
+pub mod wires;
 
 use crate::draw::frame::occupied::Occupied;
 use crate::draw::frame::placer::{Layer, Placer};

@@ -3,9 +3,9 @@
 use crate::draw::frame::occupied::Occupied;
 use crate::draw::frame::placer::Placer;
 use crate::draw::frame::wall;
-use crate::draw::geometry::connection::{cut_corners, shift_left};
+use crate::draw::geometry::connection::{shift_left, smooth};
 use crate::draw::geometry::polyline::{self, Polyline};
-use crate::draw::geometry::{ORIGIN, Rect, Side, Size};
+use crate::draw::geometry::{ORIGIN, Point, Rect, Side, Size};
 use crate::draw::layout::Layout;
 use crate::scene::cast::Actor;
 use crate::scene::picture::flight::Flight;
@@ -15,16 +15,18 @@ use crate::scene::picture::flight::Flight;
 const REPLY_OFFSET_PERCENT: i32 = 40;
 /// The same for two straight arrows alone, so that both labels have room on them.
 const LONE_REPLY_OFFSET_PERCENT: i32 = 90;
-/// The number of corners from which a line looks like a curve.
-const SMOOTH_CORNERS_MIN: usize = 15;
-/// The gap between an actor and the loop of a message to itself.
-const LOOP_GAP: i32 = 3;
-/// How far that loop reaches out, in multiples of the font size.
+/// How far inside an actor an arrow aims, to avoid its round corners, in the same unit.
+const CORNER_PERCENT: i32 = 20;
+/// How far beyond its end it has to get there, in multiples of the font size.
+const AIM_LENGTH_EM: i32 = 3;
+/// The gap between an actor and the end of an arrow.
+const ACTOR_GAP: i32 = 3;
+/// How far the loop of a message to its own sender reaches out, in multiples of the font size.
 const LOOP_LENGTH_EM: i32 = 2;
 /// The room that its label is assumed to need, in percent of the font size.
 const LOOP_LABEL_PERCENT: Size = Size::new(400, 100);
 
-/// Returns the corners of the route from one actor to another. If the author has left it out, it is
+/// Returns the corners of the route from one actor to another. If the layout has none, it is
 /// straight.
 pub fn route(layout: &Layout, from: Actor, to: Actor) -> Polyline {
     let ends = (from.min(to), from.max(to));
@@ -63,8 +65,12 @@ impl Placer<'_> {
     fn wire(&self, flight: &Flight) -> Polyline {
         let Flight { from, to, .. } = *flight;
         if from == to {
-            let shape = self.layout.actor_rect_without_bubble(from);
-            return smooth(route_loop(shape, self.font_size, &self.occupied));
+            return smooth(route_loop(
+                self.layout,
+                from,
+                self.font_size,
+                &self.occupied,
+            ));
         }
 
         let mut corners = route(self.layout, from, to);
@@ -79,7 +85,12 @@ impl Placer<'_> {
             } else {
                 REPLY_OFFSET_PERCENT
             };
-            corners = shift_left(&corners, self.percent_of_font(offset));
+            corners = shift_for_reply(
+                self.layout,
+                &corners,
+                [from, to],
+                self.percent_of_font(offset),
+            );
         }
 
         let line = smooth(corners);
@@ -92,16 +103,62 @@ impl Placer<'_> {
     }
 }
 
-/// Returns corners that are close enough to the curve of a route to be joined by straight lines.
-fn smooth(mut corners: Polyline) -> Polyline {
-    while corners.len() > 2 && corners.len() < SMOOTH_CORNERS_MIN {
-        corners = cut_corners(&corners);
+/// Moves a route to its left by up to `offset`, to make way for the arrow that leads back. It moves
+/// less if it would miss one of its two actors, or touch a third.
+pub fn shift_for_reply(
+    layout: &Layout,
+    corners: &[Point],
+    ends: [Actor; 2],
+    offset: i32,
+) -> Polyline {
+    (1..=offset)
+        .rev()
+        .find_map(|offset| {
+            let mut shifted = shift_left(corners, offset);
+            let last = shifted.len() - 1;
+            shifted[0] = attach(layout, ends[0], shifted[1], shifted[0])?;
+            shifted[last] = attach(layout, ends[1], shifted[last - 1], shifted[last])?;
+            (!crosses_third(layout, &shifted, ends)).then_some(shifted)
+        })
+        .unwrap_or_else(|| corners.to_vec())
+}
+
+/// Returns where a line from `before` through `end` has to stop for an actor, unless it misses.
+fn attach(layout: &Layout, actor: Actor, before: Point, end: Point) -> Option<Point> {
+    // Hidden actors are points, and diagrams have places of their own for the ends of wires.
+    let card = layout.card(actor);
+    if card.radius <= 1 || layout.diagram_area.is_some() {
+        return Some(end);
     }
-    corners
+
+    let body = layout.actor_rect_without_bubble(actor);
+    let target = body.grown(-layout.font.percent_of_value_size(CORNER_PERCENT));
+    let length = before.distance_to(end);
+    let inside = (length..length + AIM_LENGTH_EM * layout.font.value_size)
+        .map(|distance| before.towards(end, distance))
+        .find(|point| target.contains(Rect::from_point(*point)))?;
+
+    // A round shape does not fill its bounding box, so an arrow may end in that.
+    let border = body.grown(ACTOR_GAP);
+    if !card.has_border && border.contains(Rect::from_point(end)) {
+        return Some(end);
+    }
+    Some(border.exit(inside, before)).filter(|end| *end != before)
+}
+
+/// Returns whether the curve of some corners touches an actor besides those at its ends.
+fn crosses_third(layout: &Layout, corners: &[Point], ends: [Actor; 2]) -> bool {
+    let curve = smooth(corners.to_vec());
+    let mut others = layout
+        .actor_rects
+        .keys()
+        .filter(|actor| !ends.contains(actor));
+    others.any(|actor| polyline::crosses(&curve, layout.actor_rect_without_bubble(*actor)))
 }
 
 /// Routes a message from an actor to itself, on the side that has the most room.
-fn route_loop(shape: Rect, font_size: i32, occupied: &Occupied) -> Polyline {
+fn route_loop(layout: &Layout, actor: Actor, font_size: i32, occupied: &Occupied) -> Polyline {
+    let shape = layout.actor_rect_without_bubble(actor);
     let outwards = if shape.x < 0 { Side::Left } else { Side::Right };
     let sides = [outwards, outwards.opposite(), Side::Above, Side::Below];
     let loops = sides.map(|side| loop_corners(shape, side, font_size));
@@ -112,7 +169,8 @@ fn route_loop(shape: Rect, font_size: i32, occupied: &Occupied) -> Polyline {
         let label = Rect::from_centre(tip, LOOP_LABEL_PERCENT.scaled(font_size));
         let is_loop_blocked = !occupied.is_free(polyline::bounds(corners), 0);
         let is_label_blocked = !occupied.is_free(label, 0);
-        (is_loop_blocked, is_label_blocked)
+        let is_misleading = crosses_third(layout, corners, [actor; 2]);
+        (is_misleading, is_loop_blocked, is_label_blocked)
     });
     best.unwrap_or_default()
 }
@@ -122,7 +180,7 @@ fn loop_corners(shape: Rect, side: Side, font_size: i32) -> Polyline {
     let length = LOOP_LENGTH_EM * font_size;
     let half_width = length / 3;
 
-    let base = shape.project(side, shape.centre()).moved(side, LOOP_GAP);
+    let base = shape.project(side, shape.centre()).moved(side, ACTOR_GAP);
     let tip = base.moved(side, length);
     let across = ORIGIN.moved(side, half_width).turned_left();
     vec![

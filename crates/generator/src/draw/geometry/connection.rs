@@ -14,6 +14,8 @@ pub const CLEARANCE: i32 = RING_GAP + 2;
 const WRAP_CHARS_MIN: usize = 12;
 /// The minimum number of characters in a second line. A number alone would lose its meaning.
 const SECOND_LINE_CHARS_MIN: usize = 3;
+/// The number of corners from which a line looks like a curve.
+const SMOOTH_CORNERS_MIN: usize = 15;
 const RIGHT_TO_LEFT_MARK: &str = "\u{200F}";
 
 /// The height of a line of a message, in percent of its font size.
@@ -39,6 +41,26 @@ pub fn cut_corners(corners: &[Point]) -> Vec<Point> {
     }
     cut.push(corners[last]);
     cut
+}
+
+/// Adds a point before and after each corner, so that the curve of a route is straight elsewhere.
+pub fn round_corners(corners: &[Point], reach: i32) -> Vec<Point> {
+    let mut rounded = vec![corners[0]];
+    for bend in corners.windows(3) {
+        let corner = bend[1];
+        let near = |other: Point| corner.towards(other, reach.min(corner.distance_to(other) / 2));
+        rounded.extend([near(bend[0]), corner, near(bend[2])]);
+    }
+    rounded.push(corners[corners.len() - 1]);
+    rounded
+}
+
+/// Returns corners that are close enough to the curve of a route to be joined by straight lines.
+pub fn smooth(mut corners: Vec<Point>) -> Vec<Point> {
+    while corners.len() > 2 && corners.len() < SMOOTH_CORNERS_MIN {
+        corners = cut_corners(&corners);
+    }
+    corners
 }
 
 /// Moves a route to the left of its direction.

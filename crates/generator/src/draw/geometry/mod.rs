@@ -1,7 +1,7 @@
 //! Points, sizes and rectangles, in SVG user units. The origin is the centre of the picture.
 
 pub mod connection;
-pub(crate) mod polyline;
+pub mod polyline;
 
 /// A point in a picture.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, serde::Serialize, ts_rs::TS)]

@@ -196,11 +196,15 @@ fn connect(router: &Router<'_>) -> Vec<Connection> {
     };
 
     let mut connections = Vec::new();
-    for (from, to) in list_pairs(picture) {
+    let obstacles = router.find_obstacles();
+    for &(from, to) in list_pairs(picture).union(&picture.omitted_connections) {
+        let route = router.route(from, to);
+        let detour = router.find_detour(&route, [from, to], &obstacles);
         connections.push(Connection {
             from,
             to,
-            corners: router.route(from, to),
+            is_detour: detour.is_some(),
+            corners: detour.unwrap_or(route),
             is_drawn: always_drawn.contains(&(from, to)),
         });
     }

@@ -19,6 +19,7 @@ mod circle;
 pub mod classic_card;
 mod columns;
 pub mod contents;
+mod detour;
 pub mod figure;
 mod gaps;
 mod lane_needs;
@@ -158,4 +159,6 @@ pub struct Connection {
     pub corners: Vec<Point>,
     /// Whether it is drawn even while no message travels on it.
     pub is_drawn: bool,
+    /// Whether it leaves the usual route to avoid a third actor.
+    pub is_detour: bool,
 }

@@ -1,9 +1,11 @@
 //! Routes the wires between actors. They are straight between neighbouring lanes and in a circle.
 //! Peers in a line reach each other in arcs, and wires that skip a lane share a trunk around it.
+//! A wire that would still pass through a third actor takes a detour.
 
-use crate::draw::geometry::connection::cut_corners;
+use crate::draw::geometry::connection::{cut_corners, round_corners};
 use crate::draw::geometry::polyline::Polyline;
-use crate::draw::geometry::{Point, Rect, Side, point};
+use crate::draw::geometry::{ORIGIN, Point, Rect, Side, point};
+use crate::draw::layout::detour::Obstacles;
 use crate::draw::layout::figure::{Figure, Form, shape_extent};
 use crate::draw::layout::needs::{LanePair, Needs};
 use crate::draw::layout::plan::{Block, Formation, Plan, TRUNK_PITCH};
@@ -60,8 +62,8 @@ struct LaneTrunk {
     outline: Rect,
     /// The side of that rectangle on which it does.
     side: Side,
-    /// The number of trunks that run further out.
-    n_outer: i32,
+    /// The lanes that it joins.
+    link: LanePair,
 }
 
 impl End {
@@ -75,6 +77,12 @@ impl End {
         self.body
             .grown(END_GAP)
             .project(side, inner.nearest_to(leaning))
+    }
+
+    /// Returns how far from its centre a wire may end in one direction.
+    fn port_room(self, direction: Side) -> i32 {
+        let edge = self.body.project(direction, self.centre);
+        self.bare_radius.unwrap_or(self.centre.distance_to(edge)) * PORT_RANGE / 100
     }
 
     /// Returns the point at which the straight line to `target` leaves it.
@@ -107,6 +115,36 @@ impl Router<'_> {
             None => self.route_straight(start, end),
         };
         round_corners(&corners, self.plan.scale.em(CORNER_REACH))
+    }
+
+    /// Returns the actors that wires have to avoid.
+    pub fn find_obstacles(&self) -> Obstacles {
+        let actors = self.needs.picture().cast.actors();
+        let bodies: Vec<(Actor, Rect)> = actors
+            .filter(|actor| self.needs.is_visible(self.needs.lane_of(actor.role)))
+            .map(|actor| (actor, self.find_end(actor).body))
+            .collect();
+        let bounds = Rect::from_centre(ORIGIN, self.plan.size);
+        Obstacles::new(&bodies, bounds, self.plan.scale.font.value_size)
+    }
+
+    /// Returns another route between two actors, if `route` passes through a third.
+    pub fn find_detour(
+        &self,
+        route: &[Point],
+        actors: [Actor; 2],
+        obstacles: &Obstacles,
+    ) -> Option<Polyline> {
+        if !obstacles.block(route, actors) {
+            return None;
+        }
+
+        let [start, end] = actors.map(|actor| self.find_end(actor));
+        let mut way = obstacles.find_way(actors, start.centre, end.centre)?;
+        let last = way.len() - 1;
+        way[0] = start.exit_towards(way[1]);
+        way[last] = end.exit_towards(way[last - 1]);
+        Some(obstacles.round(&way, actors))
     }
 
     fn find_end(&self, actor: Actor) -> End {
@@ -178,8 +216,7 @@ impl Router<'_> {
         }
     }
 
-    /// Returns the trunk of a link that skips a lane. A phone may have no room for it, and then the
-    /// wires pass behind the cards.
+    /// Returns the trunk of a link that skips a lane. A phone may have no room for it.
     fn find_trunk(&self, link: LanePair) -> Option<LaneTrunk> {
         let trunks = self.needs.list_trunks();
         let n_trunks = count_to_i32(trunks.len());
@@ -210,7 +247,7 @@ impl Router<'_> {
             } else {
                 Side::Below
             },
-            n_outer: n_trunks - n_inner - 1,
+            link,
         })
     }
 
@@ -229,8 +266,7 @@ impl Router<'_> {
         let border = end.body.grown(END_GAP);
 
         if lane.n_actors == 1 || lane.is_hidden {
-            // An inner trunk starts further ahead, so that it does not cross the outer ones.
-            let inset = trunk.n_outer * scale.em(TRUNK_PORT_PITCH);
+            let inset = self.trunk_inset(end, direction, trunk.link);
             let start = end.centre.moved(direction, inset);
             let junction = trunk.outline.project(trunk.side, start);
             return vec![border.project(trunk.side, junction), junction];
@@ -239,10 +275,27 @@ impl Router<'_> {
         // The branch stays near its own lane, and below the straight wires.
         let lane_bounds = self.plan.blocks[end.lane].bounds();
         let branch = lane_bounds.grown(scale.em(BRANCH_DISTANCE));
-        let start = end.centre.moved(trunk.side, off_centre(scale.radius));
+        let offset = off_centre(scale.radius).min(end.port_room(trunk.side));
+        let start = end.centre.moved(trunk.side, offset);
         let turn = branch.project(direction, start);
         let junction = trunk.outline.project(trunk.side, turn);
         vec![border.project(direction, turn), turn, junction]
+    }
+
+    /// Returns how far from the centre of a single actor a trunk begins. An inner trunk starts
+    /// further ahead, so that it does not cross the outer ones of the same actor.
+    fn trunk_inset(&self, end: End, direction: Side, link: LanePair) -> i32 {
+        let mut trunks = self.needs.list_trunks();
+        trunks.retain(|trunk| trunk.first == end.lane || trunk.last == end.lane);
+        let n_own = trunks.len();
+        trunks.retain(|trunk| trunk.first == link.first || trunk.last == link.last);
+
+        // If other trunks leave in the opposite direction, the centre stays free between them.
+        let first_port = i32::from(trunks.len() < n_own);
+        let last_port = first_port + count_to_i32(trunks.len()) - 1;
+        let n_inner = trunks.iter().take_while(|trunk| **trunk != link).count();
+        let pitch = end.port_room(direction) / last_port.max(1);
+        (last_port - count_to_i32(n_inner)) * pitch.min(self.plan.scale.em(TRUNK_PORT_PITCH))
     }
 
     /// Returns the arc between two actors of a lane, or a straight wire if the lane has no arcs.
@@ -275,18 +328,6 @@ impl Router<'_> {
             end.body.grown(END_GAP).project(block.arc_side, to),
         ])
     }
-}
-
-/// Adds a point before and after each corner, so that the curve of a route is straight elsewhere.
-fn round_corners(corners: &[Point], reach: i32) -> Polyline {
-    let mut rounded = vec![corners[0]];
-    for bend in corners.windows(3) {
-        let corner = bend[1];
-        let near = |other: Point| corner.towards(other, reach.min(corner.distance_to(other) / 2));
-        rounded.extend([near(bend[0]), corner, near(bend[2])]);
-    }
-    rounded.push(corners[corners.len() - 1]);
-    rounded
 }
 
 /// Returns how far a wire starts from the centre of an actor: two thirds of the room that it has.

@@ -101,6 +101,10 @@ fn confuses_arrows(wire: &Connection, flights: &[Flight]) -> bool {
 
 /// Returns whether a wire shows who talks to whom even while no message is on it.
 fn is_idle(picture: &Picture, layout: &Layout, wire: &Connection) -> bool {
+    if picture.omitted_connections.contains(&(wire.from, wire.to)) {
+        return false;
+    }
+
     let hidden = &picture.options.hidden_roles;
     let has_hidden_end = hidden.contains(&wire.from.role) || hidden.contains(&wire.to.role);
 
@@ -110,10 +114,10 @@ fn is_idle(picture: &Picture, layout: &Layout, wire: &Connection) -> bool {
         matches!(*diagram.kind, DiagramKind::Ring(_) | DiagramKind::Bars(_))
     });
 
-    // On a phone, those that skip a band would seem to end at its cards.
+    // On a phone, those that skip a band without a trunk would crowd the gaps between its cards.
     let passes_cards = layout.is_tall
-        && picture.columns().is_none()
-        && wire.corners.len() == 2
+        && picture.system.is_none()
+        && (wire.corners.len() == 2 || wire.is_detour)
         && (wire.from.role + 1..wire.to.role).any(|role| !hidden.contains(&role));
 
     // An exercise is about what actors hold, and about the messages that it shows.

@@ -51,6 +51,8 @@ pub struct Picture {
     /// The connections that shapes show even without a message: a ring, a chain, or the `channels`
     /// of a still picture. Cards show all.
     pub permanent_connections: BTreeSet<(Actor, Actor)>,
+    /// The pairs that exchange messages, but that `channels` leaves out.
+    pub omitted_connections: BTreeSet<(Actor, Actor)>,
     /// The connections that a partition or an isolation blocks.
     pub blocked_connections: BTreeSet<(Actor, Actor)>,
     /// The text for readers who cannot see it, unless that is to be generated.

@@ -176,7 +176,7 @@ fn route_through_gutter(
     let middle = gutter_left + gutter_width / 2;
     let right = gutter_left + gutter_width;
     let mut connections = Vec::new();
-    for &(from, to) in &picture.connections {
+    for &(from, to) in picture.connections.union(&picture.omitted_connections) {
         let start = point(right, actor_rects[&from].y);
         let end = point(right, actor_rects[&to].y);
         let corners = [start, point(middle, start.y), point(middle, end.y), end];
@@ -185,6 +185,7 @@ fn route_through_gutter(
             to,
             corners: connection::cut_corners(&corners),
             is_drawn: false,
+            is_detour: false,
         });
     }
     connections

@@ -293,13 +293,14 @@ impl RingPlanner<'_> {
         };
 
         let mut connections = Vec::new();
-        for &(from, to) in &self.picture.connections {
+        for (from, to) in &self.picture.connections | &self.picture.omitted_connections {
             let route = self.route(&router, &actors[&from], &actors[&to]);
             connections.push(Connection {
                 from,
                 to,
                 corners: route.into_iter().map(|corner| corner.plus(shift)).collect(),
                 is_drawn: false,
+                is_detour: false,
             });
         }
         connections
