@@ -9,6 +9,7 @@ pub mod diagram_grid;
 pub mod diagram_ring;
 pub mod emphasis;
 pub mod frames;
+mod lifeline_names;
 pub mod role_names;
 mod routes;
 pub mod rules;

@@ -11,10 +11,14 @@
 
 use crate::draw::diagram::elements::{cross_path_data, segment_path_data};
 use crate::draw::geometry::{Point, point};
+use crate::draw::number::{count_to_i32, format_two_decimals_max};
+use crate::draw::parts::card_name;
 use crate::draw::style::look::{RoleLook, RoleLooks};
 use crate::draw::to_inline_svg;
+use crate::measure;
 use crate::protocol::format;
 use crate::protocol::value::ActorId;
+use crate::scene::Picture;
 use crate::scene::picture::labels::message_label;
 use crate::scene::play::Play;
 use crate::simulation::fault::Fault;
@@ -35,6 +39,9 @@ const LANE_WIDTH_MIN: i32 = 36;
 const HEADER_HEIGHT: i32 = 28;
 /// The baseline of the names within that row.
 const HEADER_BASELINE: i32 = 19;
+/// Their font size, as in `player.css`, and the least gap between two of them.
+const NAME_FONT_SIZE: i32 = 14;
+const NAME_GAP: i32 = 5;
 /// The distance from one moment to the next: the minimum, the minimum before a numbered moment, and
 /// the maximum that elapsed time alone can add.
 const ROW_MIN: i32 = 8;
@@ -68,7 +75,7 @@ pub fn draw_space_time_diagram(play: &Play, looks: &RoleLooks, story: &[Moment])
     let svg = diagram
         .empty_svg_for_y_range(0..diagram.height)
         .add(diagram.draw_body(story));
-    diagram.draw_actor_name_header(looks) + &to_inline_svg(svg.into(), looks)
+    diagram.draw_actor_name_header(looks, None) + &to_inline_svg(svg.into(), looks)
 }
 
 /// The slice of a diagram on one sheet of paper, and the sentences that belong to it.
@@ -82,12 +89,14 @@ pub struct DiagramSlice {
 /// Draws the diagram in slices that fit on sheets of paper. Only the first contains the drawing;
 /// the others refer to it by `id`, which must be unique in the document.
 pub fn draw_diagram_in_page_slices(
+    picture: &Picture,
     play: &Play,
     looks: &RoleLooks,
     story: &[Moment],
     id: &str,
 ) -> Vec<DiagramSlice> {
     let diagram = SpaceTimeDiagram::new(play, looks, story, WIDTH_PAPER);
+    let services = (picture.options.is_scripted || picture.system.is_some()).then_some(picture);
     let mut slices: Vec<DiagramSlice> = Vec::new();
     let mut top = 0;
     let mut first_sentence = 0;
@@ -105,7 +114,8 @@ pub fn draw_diagram_in_page_slices(
         } else {
             svg.add(Use::new().set("href", format!("#{id}")))
         };
-        let svg = diagram.draw_actor_name_header(looks) + &to_inline_svg(svg.into(), looks);
+        let svg =
+            diagram.draw_actor_name_header(looks, services) + &to_inline_svg(svg.into(), looks);
         slices.push(DiagramSlice {
             svg,
             sentences: first_sentence..first_sentence + n_sentences,
@@ -272,14 +282,21 @@ impl<'a> SpaceTimeDiagram<'a> {
         self.looks[usize::from(self.play.cluster.role_of(actor).0)].class
     }
 
-    /// Draws the names of the lanes, as an SVG of their own.
-    fn draw_actor_name_header(&self, looks: &RoleLooks) -> String {
+    /// Draws the names of the lanes, as an SVG of their own. Those of `services` are written out.
+    fn draw_actor_name_header(&self, looks: &RoleLooks, services: Option<&Picture>) -> String {
         let mut svg = SVG::new()
             .set("class", "names")
             .set("viewBox", format!("0 0 {} {HEADER_HEIGHT}", self.width))
             .set("aria-hidden", "true");
 
         for actor in self.play.cluster.actors() {
+            if let Some(picture) = services
+                && let Some(service) = self.play.actor_id_to_cast_actor(&picture.cast, actor)
+            {
+                svg = svg.add(self.draw_full_name(actor, &card_name::full_name(picture, service)));
+                continue;
+            }
+
             let name = format::actor_abbreviation(&self.play.program, &self.play.cluster, actor);
             let name = Text::new(name)
                 .set("x", self.lane_x(actor))
@@ -289,6 +306,30 @@ impl<'a> SpaceTimeDiagram<'a> {
         }
 
         to_inline_svg(svg.into(), looks)
+    }
+
+    /// Draws a name above its lane. If it is too wide, it takes two lines or smaller letters.
+    fn draw_full_name(&self, actor: ActorId, name: &str) -> Group {
+        let room = self.width / i32::from(self.play.cluster.actor_count()) - NAME_GAP;
+        let lines = wrap_name(name, room);
+        let width = measure_name(&lines);
+        let n_lines = count_to_i32(lines.len());
+        let fit_height = 100 * HEADER_HEIGHT / (n_lines * LINE_HEIGHT + NAME_GAP);
+        let percent = (100 * room / width.max(1)).min(fit_height).min(100);
+
+        let centre = point(self.lane_x(actor), HEADER_HEIGHT / 2).to_svg_translate();
+        let scale = format_two_decimals_max(f64::from(percent) / 100.0);
+        let mut group = Group::new().set("transform", format!("{centre} scale({scale})"));
+        let mut y = HEADER_BASELINE - (HEADER_HEIGHT + (n_lines - 1) * LINE_HEIGHT) / 2;
+        for line in lines {
+            group.append(
+                Text::new(line)
+                    .set("y", y)
+                    .set("class", self.colour_class(actor)),
+            );
+            y += LINE_HEIGHT;
+        }
+        group
     }
 
     /// Creates an empty `<svg>` that shows this vertical range of the diagram.
@@ -515,6 +556,23 @@ fn lowest_free_line(placed: &[ArrowLabel], left: i32, width: i32) -> i32 {
         line += 1;
     }
     line
+}
+
+/// Breaks a name between two words if it is wider than `room`.
+fn wrap_name(name: &str, room: i32) -> Vec<&str> {
+    let breaks = name.match_indices([' ', '-', '_']);
+    breaks
+        .map(|(index, _)| vec![&name[..=index], &name[index + 1..]])
+        .min_by_key(|lines| measure_name(lines))
+        .filter(|_| measure_name(&[name]) > room)
+        .unwrap_or_else(|| vec![name])
+}
+
+fn measure_name(lines: &[&str]) -> i32 {
+    lines
+        .iter()
+        .map(|line| measure::bold_text_width(line, NAME_FONT_SIZE))
+        .fold(0, i32::max)
 }
 
 fn estimate_label_width(text: &str) -> i32 {

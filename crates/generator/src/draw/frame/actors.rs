@@ -7,7 +7,7 @@ use crate::draw::layout::value_size::{
     CHIP_HEIGHT, CHIP_PADDING, bare_text_offset, value_width_percent,
 };
 use crate::draw::parts::headings::{list_headings, title_rect};
-use crate::draw::parts::{bubble, shape_parts, state_tag, wiring};
+use crate::draw::parts::{bubble, card_name, shape_parts, state_tag, wiring};
 use crate::measure;
 use crate::protocol::format::replace_none_with_dash;
 use crate::scene::cast::Actor;
@@ -44,6 +44,17 @@ pub(super) fn record_actors(picture: &Picture, layout: &Layout, bounds: Rect) ->
 
     for heading in list_headings(picture, layout) {
         occupied.add(heading.area, ItemKind::Text, &heading.text);
+    }
+    for (actor, area) in layout
+        .shapes
+        .iter()
+        .flat_map(|shapes| &shapes.lifeline_names)
+    {
+        occupied.add(
+            *area,
+            ItemKind::Text,
+            &card_name::full_name(picture, *actor),
+        );
     }
     if let Some(area) = layout.cluster
         && let Some(cluster) = &picture.cluster

@@ -78,6 +78,8 @@ pub struct ShapeLayout {
     pub rows: BTreeMap<Actor, Rect>,
     /// The bounding boxes of the headers, by role and by position among its visible registers.
     pub headers: BTreeMap<(usize, usize), Rect>,
+    /// The full name at the start of each lifeline, if there is room for these.
+    pub lifeline_names: BTreeMap<Actor, Rect>,
     /// The parts of a diagram that messages must not cover, if it has no area of its own.
     pub obstacles: Vec<Rect>,
     /// Rectangles that together contain everything in the picture.

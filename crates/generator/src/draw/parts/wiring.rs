@@ -1,7 +1,9 @@
-//! Draws what lies behind the actors at every moment: their wires, and the box around a cluster.
+//! Draws what lies behind the actors at every moment: their wires, the box around a cluster, and
+//! the names of lifelines.
 
 use crate::draw::geometry::connection::curve_path_data;
 use crate::draw::layout::{Connection, Layout};
+use crate::draw::parts::card_name;
 use crate::draw::parts::figure::draw_rounded_rect;
 use crate::draw::parts::headings::title_rect;
 use crate::scene::Picture;
@@ -68,6 +70,15 @@ pub fn draw(picture: &Picture, layout: &Layout, purpose: WirePurpose, flights: &
         } else if is_visible {
             group = group.add(line);
         }
+    }
+
+    for (actor, area) in layout
+        .shapes
+        .iter()
+        .flat_map(|shapes| &shapes.lifeline_names)
+    {
+        let name = card_name::draw(picture, *actor, *area).set("class", "lifeline-name");
+        group = group.add(name.set("font-weight", 700).set("stroke", "none"));
     }
 
     // The title comes last so that no line crosses it.

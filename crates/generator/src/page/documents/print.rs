@@ -152,10 +152,11 @@ impl PageRenderer<'_> {
 
             // The one picture of a short story is enough.
             if let Some(story) = &mut sheet.play
-                && let Some(play) = scene.and_then(play_if_it_has_story)
+                && let Some(scene) = scene
+                && let Some(play) = play_if_it_has_story(scene)
                 && story.only.is_none()
             {
-                story.parts = draw_print_diagram_parts(slide.number, play, self.looks);
+                story.parts = draw_print_diagram_parts(slide.number, scene, play, self.looks);
             }
             sheets.push(sheet);
         }
@@ -354,10 +355,16 @@ fn draw_story_frames(scene: &Scene, play: &Play, looks: &RoleLooks) -> PrintedSt
 }
 
 /// Draws every step of a story as a space-time diagram, split over sheets.
-fn draw_print_diagram_parts(slide_number: u32, play: &Play, looks: &RoleLooks) -> Vec<DiagramPart> {
+fn draw_print_diagram_parts(
+    slide_number: u32,
+    scene: &Scene,
+    play: &Play,
+    looks: &RoleLooks,
+) -> Vec<DiagramPart> {
     let story = describe::describe_story_events(play);
     let id = format!("lanes-{slide_number}");
-    let slices = space_time_diagram::draw_diagram_in_page_slices(play, looks, &story, &id);
+    let slices =
+        space_time_diagram::draw_diagram_in_page_slices(&scene.picture, play, looks, &story, &id);
 
     let mut parts = Vec::new();
     for DiagramSlice { svg, sentences } in slices {

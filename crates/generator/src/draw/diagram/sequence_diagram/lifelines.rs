@@ -6,6 +6,7 @@ use crate::draw::geometry::{ORIGIN, Rect, Size};
 use crate::draw::layout::card::{self, ActorCard, FontMetrics};
 use crate::draw::layout::viewport::Viewport;
 use crate::draw::layout::{Layout, ShapeLayout};
+use crate::draw::parts::card_name;
 use crate::scene::cast::Actor;
 use crate::scene::picture::sequence_diagram::SequenceDiagram;
 use crate::scene::{Picture, View};
@@ -21,6 +22,7 @@ const CLEARANCE_RIGHT: i32 = 250;
 const CLEARANCE_DOWN: i32 = 200;
 
 /// The distances across the lifelines, in units.
+#[derive(Clone, Copy)]
 pub struct LifelineSpacing {
     font: FontMetrics,
     viewport: Viewport,
@@ -33,6 +35,8 @@ pub struct LifelineSpacing {
     outer_room: i32,
     /// The distance between two lifelines.
     pitch: i32,
+    /// The room for the full name before each badge, if there are names.
+    name: Option<Size>,
 }
 
 impl LifelineSpacing {
@@ -75,7 +79,25 @@ impl LifelineSpacing {
             label_breadth,
             outer_room,
             pitch,
+            name: None,
         }
+    }
+
+    /// Adds room for full names, if the story has no protocol and they fit side by side.
+    pub fn with_names(mut self, picture: &Picture) -> Option<LifelineSpacing> {
+        if !picture.options.is_scripted || picture.view != View::Shapes {
+            return None;
+        }
+        let name = (0..picture.cast.roles.len())
+            .map(|role| card_name::measure(picture, role))
+            .fold(Size::ZERO, Size::max)
+            .scaled(self.font.label_font_size());
+        self.name = Some(name);
+
+        let breadth = self.direction.breadth(name);
+        let room = self.direction.breadth(self.viewport.size()) - breadth;
+        self.pitch = self.pitch.min(room / (self.n_lifelines - 1).max(1));
+        (breadth + MARGIN <= self.pitch && self.has_room_for_labels()).then_some(self)
     }
 
     /// Returns whether the lifelines are far enough apart for their values and badges.
@@ -99,6 +121,7 @@ impl LifelineSpacing {
         let actor_rects = self.place_badges(picture);
         let shapes = is_shape.then(|| ShapeLayout {
             panels: self.panels(&actor_rects),
+            lifeline_names: self.place_names(&actor_rects),
             ..ShapeLayout::default()
         });
 
@@ -125,7 +148,10 @@ impl LifelineSpacing {
             TimeDirection::Down => MARGIN,
         };
         let edge = -self.direction.length(self.viewport.size()) / 2;
-        let along = edge + inset + self.badge_radius;
+        let for_name = self
+            .name
+            .map_or(0, |name| self.direction.length(name) + MARGIN);
+        let along = edge + inset + for_name + self.badge_radius;
         let size = Size::square(2 * self.badge_radius);
 
         let mut badges = BTreeMap::new();
@@ -136,6 +162,18 @@ impl LifelineSpacing {
             badges.insert(actor, Rect::from_centre(centre, size));
         }
         badges
+    }
+
+    fn place_names(&self, badges: &BTreeMap<Actor, Rect>) -> BTreeMap<Actor, Rect> {
+        let Some(name) = self.name else {
+            return BTreeMap::new();
+        };
+        let distance = self.badge_radius + MARGIN + self.direction.length(name) / 2;
+        let area = Rect::from_centre(self.direction.point(-distance, 0), name);
+        badges
+            .iter()
+            .map(|(actor, badge)| (*actor, area.shifted(badge.centre())))
+            .collect()
     }
 
     /// Returns the panel behind each horizontal lifeline, with room for values on both sides.

@@ -36,16 +36,26 @@ pub fn arrange_lifelines(
     diagram: &SequenceDiagram,
     viewport: Viewport,
 ) -> Layout {
+    let mut unnamed = None;
     let mut last = None;
     for candidate in sizing::candidates_by_cost(viewport, FONT_COST_MAX) {
         let spacing = LifelineSpacing::new(picture, diagram, candidate.font, candidate.viewport);
-        let layout = spacing.build_layout(picture);
-        if spacing.has_room_for_labels() && TimeAxis::new(&layout, diagram).has_room_for(diagram) {
+        let named = spacing.with_names(picture);
+        let layout = named.unwrap_or(spacing).build_layout(picture);
+        let fits = |layout: &Layout| {
+            spacing.has_room_for_labels() && TimeAxis::new(layout, diagram).has_room_for(diagram)
+        };
+        if fits(&layout) && (named.is_some() || !picture.options.is_scripted) {
             return layout;
+        }
+
+        // Services do without their names only if these fit at no size.
+        if picture.options.is_scripted && unnamed.is_none() {
+            unnamed = Some(spacing.build_layout(picture)).filter(fits);
         }
         last = Some(layout);
     }
-    last.expect("a viewport has a legible font")
+    unnamed.or(last).expect("a viewport has a legible font")
 }
 
 /// Draws the diagram as it is at `diagram.now`, and lists its obstacles.
