@@ -24,6 +24,7 @@ const SCENE_PAGES: [&str; 6] = [
     "docs/still-pictures.md",
     "docs/playing.md",
     "docs/stories.md",
+    "docs/systems.md",
     "docs/questions.md",
     "docs/games.md",
     "docs/breaking.md",

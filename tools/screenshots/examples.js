@@ -28,6 +28,7 @@ const SCENES = {
     ["pay", "A payment"],
     ["turns", "Taking turns"],
   ],
+  "systems.md": [["stampede", "A cache stampede"]],
   "questions.md": [["second", "Locks", 1]],
   "games.md": [["game", "Can you make both clients work?", 0]],
   "breaking.md": [
