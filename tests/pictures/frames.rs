@@ -77,7 +77,11 @@ fn list_outline_faults(occupied: &Occupied, layout: &Layout) -> Vec<String> {
                 continue;
             }
             let gap = area.nearest_to(ring.centre()).minus(ring.centre());
-            if gap.x.pow(2) + gap.y.pow(2) <= (ring.width / 2).pow(2) {
+            let touches_ring = match layout.card(actor).name {
+                Some(_) => ring.overlaps(*area, 1) && !ring.contains(area.grown(1)),
+                None => gap.x.pow(2) + gap.y.pow(2) <= (ring.width / 2).pow(2),
+            };
+            if touches_ring {
                 faults.push(format!("a ring touches “{text}”: {ring:?}, {area:?}"));
             }
             if has_border && border.overlaps(*area, 1) && !border.contains(area.grown(1)) {

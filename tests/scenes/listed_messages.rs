@@ -24,13 +24,17 @@ fn all_messages_of_a_sentence_are_numbered_if_their_order_matters() {
             "'drop a > b: go', 'a > b: go', 'a > b: end'",
             ["✕ 1) go", "2) go", "3) end"],
         ),
+        (
+            "'b > a: save', 'b > c: Set-Cookie: sid=9f2c; HttpOnly', 'a: n = 1'",
+            ["1) save", "HttpOnly<", "class=\"underline\""],
+        ),
     ] {
         let (page, messages) = build(&format!("do = [{steps}]"), "");
         for label in labels {
             assert!(page.contains(label), "{label} {messages}");
         }
     }
-    for steps in ["'b > a: go', 'b > c: end'", "'c > c: go'"] {
+    for steps in ["'b > a: go', 'b > c: go'", "'c > c: go'"] {
         let (page, messages) = build(&format!("do = [{steps}]"), "");
         assert!(messages.is_empty() && !page.contains("1) go"), "{messages}");
     }

@@ -14,7 +14,7 @@ import { faultOf } from "./faults.js";
 const SHOWN_MAX = 300;
 export const LISTED_MAX = 2000;
 /** The maximum number of characters that a message shows. */
-const LETTERS_MAX = 28;
+const LETTERS_MAX = 32;
 
 /**
  * Capitalizes the first letter of each sentence, even if a sign precedes it.

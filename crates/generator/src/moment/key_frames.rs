@@ -421,6 +421,13 @@ fn find_replaced_values(before: &Picture, after: &Picture) -> Vec<ReplacedValue>
             // That the count of a set has grown by one goes without saying.
             if matches!(old.form, ValueForm::Text(_)) && !is_empty && !old.is_set {
                 replaced.push(ReplacedValue { actor, index, text });
+            } else if after.system.is_some() {
+                // A service has its change underlined even so.
+                replaced.push(ReplacedValue {
+                    actor,
+                    index,
+                    text: String::new(),
+                });
             }
         }
     }

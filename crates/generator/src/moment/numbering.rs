@@ -1,13 +1,13 @@
 //! Numbers the messages of a sentence, so that a picture at rest shows their order.
 //!
 //! Only a story without a protocol needs this, because it shows all that a sentence lists. After
-//! `shop > bank: pay` and `bank > shop: done`, the labels are "1) pay" and "2) done". Messages that
-//! merely fan out or in get no numbers.
+//! `shop > bank: pay` and `bank > shop: done`, the labels are "1) pay" and "2) done". The copies of
+//! one message, alone, get no numbers.
 
 use crate::moment::beats::PlayedEvent;
 use crate::scene::picture::flight::{Flight, Weight};
 
-/// Puts a number before each label, if the order matters. The copies of a broadcast share theirs.
+/// Puts a number before each label, if there are several. The copies of a broadcast share theirs.
 pub(super) fn number_flights(flights: &mut [Flight], events: &[PlayedEvent<'_>]) {
     // A message that an earlier sentence has held back counts from its arrival.
     flights.sort_by_key(|flight| first_event_of(flight, events));
@@ -16,17 +16,13 @@ pub(super) fn number_flights(flights: &mut [Flight], events: &[PlayedEvent<'_>])
         .filter(|flight| flight.weight == Weight::Main);
 
     let mut waves: Vec<Vec<&mut Flight>> = Vec::new();
-    let mut order_matters = false;
     for flight in current {
-        let mut earlier = waves.iter().flatten();
-        order_matters |= earlier.any(|earlier| are_in_sequence(earlier, flight));
-
         match waves.last_mut() {
             Some(wave) if belongs_to_wave(flight, wave, events) => wave.push(flight),
             _ => waves.push(vec![flight]),
         }
     }
-    if !order_matters || waves.len() < 2 {
+    if waves.len() < 2 {
         return;
     }
 

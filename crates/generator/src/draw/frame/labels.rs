@@ -48,6 +48,8 @@ mod cost {
     pub const NEAR_BYSTANDER: i32 = 500;
     /// For standing off the wire, about as near to the arrow of another message.
     pub const NEAR_OTHER_ARROW: i32 = 700;
+    /// For standing off the wire, with the arrow of another message in between.
+    pub const BEHIND_OTHER_ARROW: i32 = 3000;
     /// For standing off the wire, on an idle one.
     pub const ON_IDLE_WIRE: i32 = 400;
     /// For hanging on the wire by one end, like a flag.
@@ -149,7 +151,7 @@ impl Placer<'_> {
 
                     total += self.cost_of_hiding_lines(position.area, wire);
                     total += self.cost_of_surroundings(&position, wire.index);
-                    total += self.cost_of_ambiguity(&position, copies, wires);
+                    total += self.cost_of_ambiguity(&position, wire.corners, copies, wires);
                     if total < best_cost {
                         best_cost = total;
                         best = Some(LabelPlace {
@@ -322,6 +324,7 @@ impl Placer<'_> {
     fn cost_of_ambiguity(
         &self,
         position: &WirePosition,
+        own: &[Point],
         copies: &[usize],
         wires: &[Polyline],
     ) -> i32 {
@@ -335,7 +338,11 @@ impl Placer<'_> {
         }
 
         let is_own = |wire: &Polyline| copies.iter().any(|index| wires[*index] == *wire);
+        let own_gap = gap_to_wire(area, own);
         for other in wires.iter().filter(|wire| !is_own(wire)) {
+            if position.is_beside_wire && polyline::crosses(other, area.grown(own_gap - 2)) {
+                total += cost::BEHIND_OTHER_ARROW;
+            }
             if position.is_beside_wire && polyline::crosses(other, area.grown(WIRE_GAP)) {
                 total += cost::NEAR_OTHER_ARROW;
             }
@@ -352,6 +359,13 @@ impl Placer<'_> {
         actors
             .any(|(actor, card)| ![from, to].contains(actor) && card.overlaps(area, self.font_size))
     }
+}
+
+/// Returns how much a label would have to grow to touch a wire, but at most its own width.
+fn gap_to_wire(label: Rect, wire: &[Point]) -> i32 {
+    let mut gaps = (0..label.width).step_by(2);
+    gaps.find(|gap| polyline::crosses(wire, label.grown(*gap)))
+        .unwrap_or(label.width)
 }
 
 fn sample_wire<'a>(index: usize, related: &[usize], wires: &'a [Polyline]) -> SampledWire<'a> {

@@ -122,9 +122,13 @@ impl Placer<'_> {
             // Messages that readers have to pick among need labels of their own.
             let is_choice = flight.status == FlightStatus::Held
                 || (self.picture.options.is_exercise && flight.status == FlightStatus::InFlight);
-            let group = groups
-                .iter_mut()
-                .find(|copies| are_copies(&flights[copies[0]], flight));
+            // Different services may be on opposite sides, so they share no label.
+            let roles = |flight: &Flight| (flight.from.role, flight.to.role);
+            let group = groups.iter_mut().find(|copies| {
+                let first = &flights[copies[0]];
+                are_copies(first, flight)
+                    && (self.picture.system.is_none() || roles(first) == roles(flight))
+            });
             match group {
                 Some(copies) if !is_choice => copies.push(index),
                 _ => groups.push(vec![index]),

@@ -25,6 +25,13 @@ impl Placer<'_> {
             else {
                 continue;
             };
+            if self.picture.system.is_some() {
+                self.underline(replaced, value);
+            }
+            if replaced.text.is_empty() {
+                continue;
+            }
+
             let value = self.widen_to_frame(value);
             let drawn = self
                 .write_before_value(replaced, value)
@@ -33,6 +40,31 @@ impl Placer<'_> {
                 self.add(Layer::Replaced, group.set("class", "old"));
             }
         }
+    }
+
+    /// Marks a changed value of a service, unless a colour or a frame does.
+    fn underline(&mut self, &ReplacedValue { actor, index, .. }: &ReplacedValue, value: Rect) {
+        let fill = self
+            .picture
+            .palette
+            .fill_of_register(self.picture, actor, index);
+        if fill.is_some() || self.widen_to_frame(value) != value {
+            return;
+        }
+        let line = Path::new().set("class", "underline").set(
+            "d",
+            format!(
+                "M{} {}h{}",
+                value.left(),
+                value.bottom() + TIE_WIDTH,
+                value.width
+            ),
+        );
+        let look = self.looks.look_of_actor(&self.picture.cast, actor);
+        self.add(
+            Layer::Replaced,
+            Group::new().set("class", look.class).add(line),
+        );
     }
 
     /// Extends the area of a value to the sides of its frame, if it has one.

@@ -268,6 +268,10 @@ pub(super) const SHAPE_RULES: &[FallbackRule] = &[
         "text",
         &[("fill", "--accent"), ("font-weight", "700")],
     ),
+    class(
+        "underline",
+        &[("stroke", "--accent"), ("stroke-width", "2.5")],
+    ),
     class("crown", &[("fill", "--accent")]),
     class("crashed", &[("stroke", "--paper"), ("stroke-width", "3")]),
     class("value", &[("text-anchor", "middle")]),

@@ -80,8 +80,7 @@ fn wrap(name: &str, n_actors: u8) -> Vec<&str> {
         .unwrap_or_else(|| vec![name])
 }
 
-/// Returns the width of the widest line, in percent of its font size.
-pub fn widest(lines: &[&str]) -> i32 {
+fn widest(lines: &[&str]) -> i32 {
     lines
         .iter()
         .map(|line| measure::bold_text_width(line, 100))

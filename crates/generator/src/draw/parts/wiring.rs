@@ -120,7 +120,8 @@ fn is_idle(picture: &Picture, layout: &Layout, wire: &Connection) -> bool {
     let has_hidden_end = hidden.contains(&wire.from.role) || hidden.contains(&wire.to.role);
 
     // Arcs between the rows of a lane would look like messages.
-    let is_arc = wire.from.role == wire.to.role && wire.corners.len() > 2;
+    let is_arc =
+        picture.columns().is_none() && wire.from.role == wire.to.role && wire.corners.len() > 2;
     let has_own_lines = picture.diagram.as_ref().is_some_and(|diagram| {
         matches!(*diagram.kind, DiagramKind::Ring(_) | DiagramKind::Bars(_))
     });

@@ -48,6 +48,7 @@ use crate::scene::parse::script::Script;
 use crate::scene::parse::setup::{PlayResolver, SceneEnvironment};
 use crate::scene::parse::switches::warn_about_omitted_blocks;
 use crate::scene::picture::labels::displayed_registers_of_actor;
+use crate::scene::picture::still::share_wires;
 use crate::scene::play::Play;
 use crate::scene::schema::{RawScene, SceneKey};
 use crate::scene::{ParsedScene, View, homework};
@@ -77,6 +78,7 @@ fn parse_scene_tables(mut keys: TableReader<'_>, deck: SceneEnvironment<'_>) -> 
         let scene = parse_scene(&name, keys, deck, &scenes);
         scenes.extend(scene);
     }
+    share_wires(&mut scenes);
     scenes
 }
 

@@ -16,7 +16,7 @@ use crate::simulation::world::{Envelope, World};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The maximum number of characters that a message shows in flight.
-pub const MESSAGE_CHARS_MAX: usize = 28;
+pub const MESSAGE_CHARS_MAX: usize = 32;
 
 /// Returns the connections on which no message gets through in a world.
 pub fn find_blocked_connections(

@@ -12,6 +12,8 @@ use std::collections::{BTreeMap, BTreeSet};
 pub struct StillPicture {
     /// The index of the first picture of its series, if it continues another one.
     pub series_start: Option<usize>,
+    /// The actors that a channel or a message joins in any picture of its series, the lower first.
+    pub series_wires: BTreeSet<(Actor, Actor)>,
     /// The display names of single actors.
     pub names: BTreeMap<Actor, String>,
     /// The messages in flight.
@@ -105,6 +107,21 @@ pub(crate) fn reserve_space_per_series(scenes: &[ParsedScene]) -> BTreeMap<usize
         }
     }
     spaces
+}
+
+/// Tells each still picture about the wires of its series, so that all get the same columns.
+pub(crate) fn share_wires(scenes: &mut [ParsedScene]) {
+    let mut by_series = vec![BTreeSet::new(); scenes.len()];
+    for (index, scene) in scenes.iter().enumerate() {
+        let wires = &mut by_series[series_start_index(index, scene)];
+        wires.extend(scene.channels.iter().flatten().copied());
+        for flight in &scene.still.flights {
+            wires.insert((flight.from.min(flight.to), flight.from.max(flight.to)));
+        }
+    }
+    for (index, scene) in scenes.iter_mut().enumerate() {
+        scene.still.series_wires = by_series[series_start_index(index, scene)].clone();
+    }
 }
 
 /// Returns the index of the first picture of the series to which a scene belongs.

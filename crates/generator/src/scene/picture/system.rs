@@ -72,10 +72,7 @@ struct Arrangement {
 
 impl<'a> RoleGraph<'a> {
     fn new(scene: &'a ParsedScene, wires: &BTreeSet<(Actor, Actor)>) -> RoleGraph<'a> {
-        let mut wires = wires.clone();
-        for flight in &scene.still.flights {
-            wires.insert((flight.from.min(flight.to), flight.from.max(flight.to)));
-        }
+        let mut wires = wires | &scene.still.series_wires;
         wires.retain(|(one, other)| one.role != other.role);
         let boxed = scene.cluster.iter().flat_map(|cluster| &cluster.roles);
         RoleGraph {

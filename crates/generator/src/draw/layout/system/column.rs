@@ -42,6 +42,14 @@ impl Planner<'_> {
         let boxed = first_boxed.unwrap_or(0)..last_boxed.map_or(0, |last| last + 1);
         let border = self.find_box_border(&roles[boxed.clone()], half);
 
+        // A row without the box may use the room for its padding.
+        let padding = self.needs.box_spacing(self.scale).padding;
+        let free_half = if self.needs.is_tall {
+            half + padding
+        } else {
+            half
+        };
+
         let mut columns: Vec<Column> = Vec::new();
         for (index, own_roles) in roles.iter().enumerate() {
             let [outside, inside] = self.split_at_box(own_roles);
@@ -51,7 +59,7 @@ impl Planner<'_> {
                 column.append(self.spread(&inside, border.end..half, previous)?);
                 column
             } else {
-                self.spread(&outside, -half..half, previous)?
+                self.spread(&outside, -free_half..free_half, previous)?
             };
 
             if boxed == (index..index + 1) && !self.needs.is_tall {
@@ -63,7 +71,9 @@ impl Planner<'_> {
         if boxed.is_empty() {
             self.straighten(&mut columns, half);
         }
-        self.centre(&mut columns);
+        if !self.needs.is_tall {
+            self.centre(&mut columns);
+        }
         Some(columns)
     }
 
@@ -145,7 +155,13 @@ impl Planner<'_> {
         let n_actors = count_to_i32(actors.len());
         let growth = (spare / n_actors).min(self.scale.em(CARD_GAP_GROWTH_MAX));
         let extent = packed + (n_actors - 1) * growth;
-        let wanted_start = self.middle_of_partners(actors, previous) - extent / 2;
+        // At the edge of a phone, an arrow would have no room for its label.
+        let middle = if self.needs.is_tall {
+            0
+        } else {
+            self.middle_of_partners(actors, previous)
+        };
+        let wanted_start = middle - extent / 2;
         let margin = ((range.end - range.start - extent) / 2).min(self.scale.font.value_size);
         let mut start = wanted_start.clamp(range.start + margin, range.end - margin - extent);
 

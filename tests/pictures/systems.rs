@@ -1,0 +1,89 @@
+//! Tests the pictures of services: which share a column, and what their cards show.
+
+use crate::pictures::colours::make_deck;
+use support::deck::{build_or_panic, page_html};
+use synod::site::content::load_for_export;
+
+/// Returns the columns of each scene, such as `a | b c`, or `lanes`.
+fn columns(protocol: &str, scenes: &str) -> Vec<String> {
+    let inputs = make_deck(protocol, scenes, "");
+    let (content, _) = load_for_export(&inputs, None, &mut Vec::new()).expect("it parses");
+    let mut described = Vec::new();
+    for picture in content.scenes.iter().map(|scene| &scene.picture) {
+        let name = |role: &usize| picture.cast.name_of_role(*role);
+        let names = |roles: &Vec<usize>| Vec::from_iter(roles.iter().map(name)).join(" ");
+        described.push(match picture.columns() {
+            Some(columns) => Vec::from_iter(columns.iter().map(names)).join(" | "),
+            None => "lanes".to_string(),
+        });
+    }
+    described
+}
+
+#[test]
+fn roles_share_the_column_of_their_distance_from_the_first() {
+    for (cast, channels, expected) in [
+        ("a=1, b=1, c=1", "a b, b c", "lanes"),
+        ("a=1, b=1, c=1", "a b, a c", "a | b c"),
+        ("a=1, b=5, c=1", "a b, a c", "lanes"),
+        // No wires cross, and none passes a card of its column.
+        (
+            "a=1, b=1, c=1, d=1, e=1",
+            "a b, a c, b e, c d",
+            "a | b c | e d",
+        ),
+        ("a=1, b=1, c=1, d=1", "a b, a c, a d, b d", "a | b d c"),
+        // What a column has no room for stands on the other side.
+        ("a=1, b=1, c=4, d=1", "a b, b c, b d", "a d | b | c"),
+    ] {
+        let channels: Vec<_> = channels.split(", ").collect();
+        let scene = format!("[scene.s]\ncast = {{ {cast} }}\nchannels = {channels:?}\n");
+        assert_eq!(columns("", &scene), [expected], "{scene}");
+    }
+}
+
+#[test]
+fn a_protocol_shares_columns_only_if_its_roles_form_a_tree() {
+    let protocol = |relay: &str| {
+        format!(
+            "role pod\n    asked = 0\n    action ask by hand\n        when asked = 0\n        \
+             asked = 1\n        send get() to cache\n        send get() to store\n\
+             role cache\n    n = 0\n    on get()\n        n = 1\n{relay}\
+             role store\n    n = 0\n    on get()\n        n = 1\n"
+        )
+    };
+    let scene = "[scene.s]\nprotocol = \"p\"\ncast = { pod = 1, cache = 1, store = 1 }\n";
+    assert_eq!(columns(&protocol(""), scene), ["pod | cache store"]);
+    assert_eq!(
+        columns(&protocol("        send get() to store\n"), scene),
+        ["lanes"]
+    );
+}
+
+#[test]
+fn a_series_of_still_pictures_keeps_its_columns() {
+    let scenes = "[scene.one]\ncast = { a = 1, b = 1, c = 1 }\nmessages = [\"a > b: x\"]\n\
+                  [scene.two]\nafter = \"one\"\nmessages = [\"a > c: y\"]\n";
+    assert_eq!(columns("", scenes), ["a | b c", "a | b c"]);
+}
+
+#[test]
+fn a_card_has_its_full_name_and_only_a_chosen_shape() {
+    let scene = "[scene.s]\ncast = { pod = 2, postgres = 1 }\n\
+                 story = [{ say = \"They ask.\", do = [\"pod > postgres: get\"] }]\n";
+    let site = build_or_panic(&make_deck("", scene, "role.postgres.shape = \"drum\""));
+    let page = page_html(&site, "index.html").replace('\n', "");
+    for (actor, name, has_shape) in [("pod 2", "pod 2", false), ("postgres 1", "postgres", true)] {
+        let (_, figure) = page
+            .split_once(&format!(" data-actor=\"{actor}\""))
+            .expect(actor);
+        let (badge, rest) = figure.split_once("full-name").expect("it has a name");
+        let (text, _) = rest.split_once("</text>").expect("the name ends");
+        assert!(text.ends_with(&format!(">{name}")), "{text}");
+        assert_eq!(
+            !badge.contains("<circle fill=\"none\""),
+            has_shape,
+            "{badge}"
+        );
+    }
+}
