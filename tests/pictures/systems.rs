@@ -35,6 +35,7 @@ fn roles_share_the_column_of_their_distance_from_the_first() {
         ("a=1, b=1, c=1, d=1", "a b, a c, a d, b d", "a | b d c"),
         // What a column has no room for stands on the other side.
         ("a=1, b=1, c=4, d=1", "a b, b c, b d", "a d | b | c"),
+        ("a=1, b=1, c=4, d=1", "a b, b c, b d, c d", "a | b d | c"),
     ] {
         let channels: Vec<_> = channels.split(", ").collect();
         let scene = format!("[scene.s]\ncast = {{ {cast} }}\nchannels = {channels:?}\n");

@@ -263,8 +263,19 @@ impl Placer<'_> {
         let mut trails = Group::new();
         let mut marks = Group::new();
         for (index, flight) in flights.iter().enumerate() {
-            // A message that has not arrived has come as far as its label or its token.
             let mut mark = labels.remove(&index);
+            // In a label that it shares with one that arrives, a lost message has its own cross.
+            let arrives_instead =
+                |other: &Flight| other.has_same_way(flight) && other.status.is_at_receiver();
+            let is_unmarked_loss = flight.status == FlightStatus::Lost && mark.is_none();
+            if self.picture.options.is_scripted
+                && is_unmarked_loss
+                && flights.iter().any(arrives_instead)
+            {
+                continue;
+            }
+
+            // A message that has not arrived has come as far as its label or its token.
             let mut percent = 100;
             if !flight.status.is_at_receiver() {
                 mark = mark.or_else(|| self.place_token(index, wires));

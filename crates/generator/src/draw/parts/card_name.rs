@@ -74,7 +74,9 @@ fn wrap(name: &str, n_actors: u8) -> Vec<&str> {
         matches!(before, ' ' | '-' | '_' | '.' | '/')
             || (before.is_lowercase() && after.is_uppercase())
     });
+    // A number alone would look like a value.
     breaks
+        .filter(|(_, (index, _))| name[*index..].parse::<u8>().is_err())
         .map(|(_, (index, _))| vec![&name[..index], &name[index..]])
         .min_by_key(|lines| widest(lines))
         .unwrap_or_else(|| vec![name])

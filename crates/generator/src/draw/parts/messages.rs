@@ -178,9 +178,10 @@ fn draw_arrowhead(line: &[Point], font_size: i32) -> Path {
     let length = font_size * ARROWHEAD_LENGTH_PERCENT / 100;
     let half_width = font_size * ARROWHEAD_HALF_WIDTH_PERCENT / 100;
 
-    // It takes its direction from the whole part of the line that it covers.
+    // It takes its direction from the whole part of the line that it covers. On a very long
+    // line, that is less than one percent.
     let tip = line[line.len() - 1];
-    let behind = point_at(line, percent_before_end(line, length).max(0));
+    let behind = point_at(line, percent_before_end(line, length).clamp(0, 99));
     let base = tip.towards(behind, length);
     let across = tip.minus(behind).turned_left();
     let left = base.towards(base.plus(across), half_width);
@@ -206,4 +207,16 @@ fn token_transform(direction: Point, font_size: i32) -> String {
     let sin = ratio(direction.y);
     let minus_sin = ratio(-direction.y);
     format!("matrix({cos} {sin} {minus_sin} {cos} 0 0)")
+}
+
+#[cfg(test)]
+mod tests {
+    use super::draw_arrowhead;
+    use crate::draw::geometry::point;
+
+    #[test]
+    fn a_very_long_arrow_has_the_same_head() {
+        let head = |length: i32| draw_arrowhead(&[point(-length, 0), point(0, 0)], 17).to_string();
+        assert_eq!(head(3000), head(300));
+    }
 }

@@ -169,12 +169,15 @@ fn check_name_in_protocol(role: &str) -> Result<(), String> {
 fn check_free_name(role: &str, cast: &Cast) -> Result<(), String> {
     let is_well_formed = role.chars().count() <= FREE_NAME_CHARS_MAX
         && role.chars().all(is_name_character)
-        && role.starts_with(char::is_alphanumeric)
+        && role
+            .trim_start_matches('.')
+            .starts_with(char::is_alphanumeric)
         && !role.ends_with([' ', '-']);
     if !is_well_formed {
         return Err(format!(
             "use up to {FREE_NAME_CHARS_MAX} letters and digits, with spaces or `-_./+` between \
-             them, like `checkout-api`; `names` can show readers any other text"
+             them, like `checkout-api`; for any other text, add a line like \
+             `names = {{ db = \"DB (EU)\" }}`"
         ));
     }
     if is_plain_name(role) {

@@ -18,6 +18,9 @@ use std::collections::{BTreeSet, VecDeque};
 
 /// The most actors in a column. More would not fit side by side on a phone.
 const COLUMN_ACTORS_MAX: usize = 4;
+/// By how many columns a role may move, and what that costs. One column back, its wire runs within
+/// a column, where labels have less room.
+const MOVES: [(i32, i32); 4] = [(0, 0), (-2, 2), (-1, 3), (1, 3)];
 /// How many crossings are as bad as a wire that has to pass an actor of its own column.
 const SKIP_COST: usize = 100;
 
@@ -63,6 +66,13 @@ struct RoleGraph<'a> {
     boxed: BTreeSet<usize>,
 }
 
+/// A role in a column. That of the first role has the number 0.
+#[derive(Clone, Copy)]
+struct Place {
+    role: usize,
+    column: i32,
+}
+
 /// An order of the roles in the first few columns.
 #[derive(Clone, Default)]
 struct Arrangement {
@@ -102,7 +112,7 @@ impl<'a> RoleGraph<'a> {
     }
 
     /// Searches breadth-first. A role that cannot be reached has no distance.
-    fn distances_from(&self, root: usize) -> Vec<Option<usize>> {
+    fn distances_from(&self, root: usize) -> Vec<Option<i32>> {
         let mut distances = vec![None; self.cast.roles.len()];
         let mut queue = VecDeque::from([(root, 0)]);
         while let Some((role, distance)) = queue.pop_front() {
@@ -114,53 +124,76 @@ impl<'a> RoleGraph<'a> {
         distances
     }
 
-    /// Returns `None` if a column would have too many actors.
+    /// Returns `None` if some column would have too many actors, however the roles are placed.
     fn find_columns(&self) -> Option<Vec<Vec<usize>>> {
-        let mut columns = if self.needs_trunk() {
-            self.group_by_distance()
-        } else {
-            (0..self.cast.roles.len()).map(|role| vec![role]).collect()
-        };
-        columns.retain(|column| !column.is_empty());
-        let fits = columns.iter().all(|column| self.has_room(column));
-        fits.then(|| self.order(&columns))
+        let n_roles = self.cast.roles.len();
+        if !(0..n_roles).all(|role| self.has_room(&[role])) {
+            return None;
+        }
+        if !self.needs_trunk() {
+            return Some((0..n_roles).map(|role| vec![role]).collect());
+        }
+
+        let wanted = self.place_by_distance();
+        let mut best = None;
+        self.search(&wanted, &mut Vec::new(), 0, &mut best);
+        let (_, mut places) = best?;
+        places.sort_by_key(|place| (place.column, place.role));
+        let columns = places.chunk_by(|one, other| one.column == other.column);
+        let roles = columns.map(|column| column.iter().map(|place| place.role).collect());
+        Some(self.order(&Vec::from_iter(roles)))
     }
 
-    fn group_by_distance(&self) -> Vec<Vec<usize>> {
-        // The first column is only for roles that have to move back.
-        let n_roles = self.cast.roles.len();
-        let mut columns = vec![Vec::new(); n_roles + 1];
-        for root in 0..n_roles {
-            if columns.iter().any(|column| column.contains(&root)) {
+    /// Lists the roles from near to far. Those that the first cannot reach start again at its side.
+    fn place_by_distance(&self) -> Vec<Place> {
+        let mut places: Vec<Place> = Vec::new();
+        for root in 0..self.cast.roles.len() {
+            if places.iter().any(|place| place.role == root) {
                 continue;
             }
             for (role, distance) in self.distances_from(root).into_iter().enumerate() {
-                if let Some(distance) = distance {
-                    columns[distance + 1].push(role);
-                }
+                places.extend(distance.map(|column| Place { role, column }));
             }
         }
-
-        for index in 2..columns.len() {
-            self.move_surplus_back(&mut columns, index);
-        }
-        columns
+        places.sort_by_key(|place| place.column);
+        places
     }
 
-    /// A gateway may call five services. One that talks to no later column can just as well stand
-    /// on the gateway's other side.
-    fn move_surplus_back(&self, columns: &mut [Vec<usize>], index: usize) {
-        while !self.has_room(&columns[index]) {
-            let can_move = |&role: &usize| {
-                self.neighbours(role)
-                    .all(|other| columns[index - 1].contains(&other))
-                    && self.has_room(&[&columns[index - 2][..], &[role]].concat())
-            };
-            let Some(position) = columns[index].iter().rposition(can_move) else {
-                return;
-            };
-            let role = columns[index].remove(position);
-            columns[index - 2].push(role);
+    /// Finds the cheapest way to place the rest of the roles, by branch and bound. Unless a column
+    /// is too full, that is the first attempt, in which each gets the place that it wants. If a
+    /// gateway calls five services, one of them moves to its other side.
+    fn search(
+        &self,
+        wanted: &[Place],
+        placed: &mut Vec<Place>,
+        cost: i32,
+        best: &mut Option<(i32, Vec<Place>)>,
+    ) {
+        if best.as_ref().is_some_and(|(lowest, _)| *lowest <= cost) {
+            return;
+        }
+        let Some(&Place { role, column }) = wanted.get(placed.len()) else {
+            *best = Some((cost, placed.clone()));
+            return;
+        };
+
+        let moves = if placed.is_empty() {
+            &MOVES[..1]
+        } else {
+            &MOVES
+        };
+        for (shift, move_cost) in moves {
+            let column = column + shift;
+            placed.push(Place { role, column });
+            let is_too_far = placed.iter().any(|other| {
+                (other.column - column).abs() > 1
+                    && self.neighbours(role).any(|next| next == other.role)
+            });
+            let together = placed.iter().filter(|other| other.column == column);
+            if !is_too_far && self.has_room(&Vec::from_iter(together.map(|other| other.role))) {
+                self.search(wanted, placed, cost + move_cost, best);
+            }
+            placed.pop();
         }
     }
 

@@ -11,7 +11,7 @@ use crate::draw::geometry::{Point, Rect, Side, Size, point};
 use crate::draw::layout::figure::Form;
 use crate::draw::layout::needs::{LanePair, Needs, list_pairs};
 use crate::draw::layout::plan::{Block, Formation, Plan};
-use crate::draw::layout::scale::Scale;
+use crate::draw::layout::scale::{MEDIUM, Scale};
 use crate::draw::layout::system::column::Column;
 use crate::draw::number::count_to_i32;
 use crate::scene::cast::Actor;
@@ -70,7 +70,10 @@ pub(super) fn place(
         (Form::Stacked, wrapped, least),
         (Form::Upright, wrapped, least),
     ];
-    attempts.into_iter().find_map(|attempt| {
+    // Large cards are not worth wrapped labels.
+    let is_large = scale.font.value_size > MEDIUM.font.value_size;
+    let n_attempts = if is_large { 1 } else { attempts.len() };
+    attempts.into_iter().take(n_attempts).find_map(|attempt| {
         (planner.form, planner.n_lines, planner.spacing) = attempt;
         planner.plan(columns)
     })
