@@ -2,6 +2,9 @@
 
 use crate::pictures::colours::make_deck;
 use support::deck::{build_or_panic, page_html};
+use synod::draw::geometry::polyline;
+use synod::draw::layout::arrange::arrange_picture;
+use synod::draw::layout::viewport::WIDE;
 use synod::site::content::load_for_export;
 
 /// Returns the columns of each scene, such as `a | b c`, or `lanes`.
@@ -85,6 +88,36 @@ fn a_card_has_its_full_name_and_only_a_chosen_shape() {
             !badge.contains("<circle fill=\"none\""),
             has_shape,
             "{badge}"
+        );
+    }
+}
+
+#[test]
+fn a_long_chain_uses_the_height_for_its_labels() {
+    let names = [
+        "Postgres",
+        "Debezium",
+        "Kafka",
+        "indexer",
+        "OpenSearch",
+        "Bob's phone",
+    ];
+    let cast = names.map(|name| format!("{name:?} = 1")).join(", ");
+    let steps = Vec::from_iter(
+        names
+            .array_windows()
+            .map(|[from, to]| format!("{from} > {to}: inventory.public.products")),
+    );
+    let scene =
+        format!("[scene.s]\ncast = {{ {cast} }}\nstory = [{{ say = 'Go.', do = {steps:?} }}]\n");
+    let inputs = make_deck("", &scene, "");
+    let (content, _) = load_for_export(&inputs, None, &mut Vec::new()).expect("it parses");
+    let layout = arrange_picture(&content.scenes[0].picture, WIDE);
+    assert_eq!(layout.connections.len(), steps.len());
+    for wire in &layout.connections {
+        assert!(
+            polyline::length(&wire.corners) > 10 * layout.font.value_size,
+            "{wire:?}"
         );
     }
 }

@@ -16,7 +16,7 @@ const ROLE_NAME_CHARS_MAX: usize = 16;
 const FREE_NAME_CHARS_MAX: usize = 24;
 /// The ASCII signs that such a name may have. None of them separates the parts of a step, or needs
 /// an escape in a quoted CSS selector or in HTML. The style sheets and the player rely on that.
-const FREE_NAME_SIGNS: &str = " -_./+";
+const FREE_NAME_SIGNS: &str = " -_./+'";
 
 /// Returns the scene that `after` names, which must be a still picture.
 pub(super) fn resolve_continued_scene<'a>(
@@ -175,7 +175,7 @@ fn check_free_name(role: &str, cast: &Cast) -> Result<(), String> {
         && !role.ends_with([' ', '-']);
     if !is_well_formed {
         return Err(format!(
-            "use up to {FREE_NAME_CHARS_MAX} letters and digits, with spaces or `-_./+` between \
+            "use up to {FREE_NAME_CHARS_MAX} letters and digits, with spaces or `-_./+'` between \
              them, like `checkout-api`; for any other text, add a line like \
              `names = {{ db = \"DB (EU)\" }}`"
         ));

@@ -96,6 +96,24 @@ impl Planner<'_> {
         }
     }
 
+    /// Moves the cards of a long chain up and down in turn. Side by side, they would leave their
+    /// arrows no room for labels, while most of the height stays empty.
+    pub(super) fn zigzag(&self, columns: &mut [Column]) {
+        if self.needs.picture().cluster.is_some() {
+            return;
+        }
+        let half = self.frame.height / 2;
+        let is_single = |column: &Column| column.places.len() == 1;
+        let chains = columns.chunk_by_mut(|one, next| is_single(one) && is_single(next));
+        for chain in chains.filter(|chain| chain.len() > 1) {
+            for (column, direction) in chain.iter_mut().zip([-1, 1].into_iter().cycle()) {
+                let place = &mut column.places[0];
+                let reach = (half * 2 / 3).min(half - self.extent_of(place.actor) / 2);
+                place.across = direction * reach;
+            }
+        }
+    }
+
     fn centre(&self, columns: &mut [Column]) {
         let (mut start, mut end) = (i32::MAX, i32::MIN);
         for place in columns.iter().flat_map(|column| &column.places) {

@@ -93,13 +93,17 @@ struct Planner<'a> {
 
 impl Planner<'_> {
     fn plan(&self, roles: &[Vec<usize>]) -> Option<Plan> {
-        let columns = self.build_columns(roles)?;
+        let mut columns = self.build_columns(roles)?;
         let depth: i32 = columns.iter().map(|column| column.depth).sum();
         let room = self.along(self.frame.size());
         let gaps = self.choose_gaps(roles, room - depth)?;
         let length = depth + gaps.iter().sum::<i32>();
         if length > room && !self.needs.is_tall {
             return None;
+        }
+
+        if self.spacing == Spacing::Tight && !self.needs.is_tall {
+            self.zigzag(&mut columns);
         }
 
         let mut size = self.frame.grown(RING_ROOM).size();
