@@ -61,6 +61,8 @@ pub struct Slide {
     pub caption: Caption,
     /// Whether the points of lists in the caption appear one by one.
     pub is_one_by_one: bool,
+    /// Whether it is a flash card. Its answer is what follows the first pause of the caption.
+    pub is_card: bool,
     /// Further details for the reader; may be empty.
     pub more: Caption,
     /// The opacity of the caption panel, from 0 to 1.
@@ -411,6 +413,7 @@ impl<'t> OrderedRows<'t> {
             more: render(SlideColumn::More),
             notes: render(SlideColumn::Notes),
             is_one_by_one,
+            is_card: reveal.begins_with_pause,
             opacity: non_empty_cell(table, row, SlideColumn::Opacity)
                 .map_or(1.0, |cell| parse_opacity(&cell, diagnostics)),
             navigation: parse_navigation(table, row, diagnostics),
