@@ -164,7 +164,8 @@ export function set({ main, text }, size, width, columns = 1) {
     }
   }
   if (find(".mermaid", text)) leaveRoomForDiagrams(text);
-  const isTooNarrow = findAll(".columns :is(p, li, h2)", text).some((block) =>
+  // What only screen readers get has no width.
+  const isTooNarrow = findAll(".columns :is(p, li, h2):not(.unseen *)", text).some((block) =>
     block.scrollWidth > block.clientWidth + 1);
   return isTooNarrow ? Infinity : text.offsetHeight;
 }
