@@ -11,6 +11,8 @@ use crate::text::{FONT_SIZE, LINE_HEIGHT, Lines, Measure, escape};
 const N_COLOURS: usize = 6;
 /// The room above and below the content of a row.
 const MARGIN: i32 = 7;
+/// With more rows than this, messages move closer together, so that about a dozen fit a slide.
+const SPACIOUS_ROWS_MAX: usize = 6;
 /// The distance from the top of a line of text to its baseline.
 const BASELINE: i32 = 15;
 const ACTIVATION_HALF_WIDTH: i32 = 5;
@@ -331,7 +333,9 @@ impl<'a> Painter<'a> {
         let (from_x, to_x) = (self.layout.lifelines[*from], self.layout.lifelines[*to]);
         let middle = centre_within((from_x + to_x) / 2, label.width + PADDING / 2, left, right);
         let is_over_number = number.is_some() && (middle - from_x).abs() < label.width / 2 + 12;
-        let start_y = MARGIN + label.height() + if is_over_number { 10 } else { 5 };
+        let is_spacious = self.diagram.rows.len() <= SPACIOUS_ROWS_MAX || label.lines.is_empty();
+        let top = if is_spacious { MARGIN } else { 1 };
+        let start_y = top + label.height() + if is_over_number { 10 } else { 5 };
 
         let outwards = if to < from { -1 } else { 1 };
         let inwards = if from == to { -1 } else { outwards };
@@ -367,7 +371,7 @@ impl<'a> Painter<'a> {
         shapes += &tip(arrow.head, end, end_y, inwards);
 
         RowShapes {
-            svg: text_on_plate("words", &label, middle, MARGIN) + &coloured(*from, &shapes),
+            svg: text_on_plate("words", &label, middle, top) + &coloured(*from, &shapes),
             height: end_y + MARGIN + 2,
             event_y: end_y,
         }
