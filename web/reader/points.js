@@ -29,6 +29,13 @@ function followDiagram(diagram) {
   diagram.scrollBy(sideways, box.bottom - frame.bottom + frame.height / 8);
 }
 
+/** Lets the style show that rows have gone under the participants. @param {HTMLElement} diagram */
+function markScrolled(diagram) {
+  const head = findAll("svg", diagram).find((strip) => strip.clientHeight);
+  diagram.style.setProperty("--head", `${head?.clientHeight}px`);
+  diagram.classList.toggle("scrolled", diagram.scrollTop > 1);
+}
+
 /** Starts the steps of this slide, if it has any. */
 export function startPoints() {
   const blocks = findAll("[data-points] :is(li, [data-step])");
@@ -73,8 +80,11 @@ export function startPoints() {
   };
   Object.assign(WITHIN, { next: () => move(1), prev: () => move(-1) });
   HEAR.run = open;
-  // Fitting the text again may have moved a diagram.
-  for (const diagram of findAll(".mermaid")) new ResizeObserver(draw).observe(diagram);
+  for (const diagram of findAll(".mermaid")) {
+    // Fitting the text again may have moved a diagram.
+    new ResizeObserver(draw).observe(diagram);
+    diagram.addEventListener("scroll", () => markScrolled(diagram));
+  }
   addEventListener("hashchange", ({ newURL }) => open(newURL));
   open(location.href);
 }
