@@ -11,6 +11,8 @@ pub struct Diagram {
     pub(crate) participants: Vec<Participant>,
     pub(crate) groups: Vec<Group>,
     pub(crate) rows: Vec<Row>,
+    /// The labels whose markup is shown as it is written.
+    pub warnings: Vec<ParseError>,
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -88,7 +90,23 @@ pub(crate) enum NotePlace {
     Over(usize, usize),
 }
 
+/// The reason why a diagram, or the markup in a label, cannot be drawn.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct ParseError {
+    /// The index of the line in the source.
+    pub line: usize,
+    /// What is wrong there.
+    pub message: String,
+    /// What to do about it.
+    pub help: &'static str,
+}
+
 impl Diagram {
+    /// Adds to what screen readers are told about it.
+    pub fn add_description(&mut self, description: &str) {
+        self.description.extend([description, " "]);
+    }
+
     /// Returns the number of steps in which it appears: one for each message and note.
     pub fn n_steps(&self) -> usize {
         self.rows.iter().filter(|row| row.is_step()).count()

@@ -12,8 +12,9 @@ mod parse;
 mod statements;
 mod text;
 
+pub use diagram::ParseError;
 pub use html::to_html;
-pub use parse::{ParseError, parse};
+pub use parse::parse;
 pub use text::Measure;
 
 #[cfg(test)]

@@ -1,8 +1,13 @@
 //! Turns the statements of a sequence diagram into participants and rows.
 
-use crate::diagram::{Diagram, Group, Message, NotePlace, Participant, Row, RowKind};
-use crate::statements::{MessageParts, split_message, split_statements};
-use crate::text::decode_label;
+use crate::diagram::{
+    Diagram, Group, Message, NotePlace, ParseError, Participant, Row, RowKind, Tip,
+};
+use crate::statements::{
+    BLOCK_KEYWORDS, MessageParts, find_setting, split_keyword, split_message, split_statements,
+    strip_comment, strip_comment_after_name,
+};
+use crate::text::{decode_label, find_markup};
 
 const BYTES_MAX: usize = 32_000;
 const PARTICIPANTS_MAX: usize = 20;
@@ -21,17 +26,6 @@ const BLOCKS: [(&str, Option<&str>); 6] = [
     ("par", Some("and")),
 ];
 
-/// The reason why a diagram cannot be drawn.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct ParseError {
-    /// The index of the line in the source.
-    pub line: usize,
-    /// What is wrong there.
-    pub message: String,
-    /// What to do about it.
-    pub help: &'static str,
-}
-
 /// Parses a sequence diagram.
 ///
 /// # Errors
@@ -44,13 +38,13 @@ pub fn parse(source: &str) -> Result<Diagram, Vec<ParseError>> {
     }
 
     let mut statements = split_statements(source);
-    let header = statements
-        .iter()
-        .position(|statement| !statement.text.starts_with("title "));
+    let header = statements.iter().position(|statement| {
+        !statement.text.starts_with("title ") && statement.text != "autonumber"
+    });
     let header = header.map(|index| statements.remove(index));
     parser.line = header.as_ref().map_or(0, |header| header.line);
     let kind = header.map_or(String::new(), |header| header.text.to_lowercase());
-    if kind != "sequencediagram" {
+    if strip_comment(&kind) != "sequencediagram" {
         let help = if kind.starts_with("flowchart") || kind.starts_with("graph") {
             "draw it as a still picture: write `system` in the slide's `scene` cell, \
              and this in scenes.toml:\n\
@@ -140,17 +134,17 @@ impl Parser {
         if statement.chars().count() > STATEMENT_CHARS_MAX {
             return Err(self.limit_error(STATEMENT_CHARS_MAX, "characters in a line"));
         }
-        // A participant may be called `Link`, but `loop A->B: twice` begins a block.
+        if let Some((message, help)) = find_markup(statement) {
+            self.diagram.warnings.push(self.error(message, help));
+        }
+
         let mut message = split_message(statement);
-        let is_name = |name: &str| !name.contains(' ') || self.find_participant(name).is_some();
-        if let Some(message) = message.take_if(|message| is_name(message.sender)) {
+        if let Some(message) = message.take_if(|message| self.is_message(message)) {
             return self.add_message(&message);
         }
 
-        let keyword_end = statement.find(|letter: char| !letter.is_alphanumeric() && letter != '_');
-        let (keyword, rest) = statement.split_at(keyword_end.unwrap_or(statement.len()));
-        let rest = rest.trim();
-        match keyword.to_lowercase().as_str() {
+        let (keyword, rest) = split_keyword(statement);
+        match keyword.as_str() {
             "participant" | "actor" => self.declare_participant(statement).map(drop),
             "create" => self
                 .declare_participant(rest)
@@ -161,8 +155,8 @@ impl Parser {
             "activate" => self.participant(rest).map(|index| self.activate(index)),
             "deactivate" => self.participant(rest).map(|index| self.deactivate(index)),
             "note" => self.add_note(rest),
-            "autonumber" => self.set_numbering(rest),
-            "end" if rest.is_empty() || rest.starts_with("%%") => self.end_block(),
+            "autonumber" => self.set_numbering(strip_comment(rest)),
+            "end" if strip_comment(rest).is_empty() => self.end_block(),
             divider @ ("else" | "and" | "option") => self.divide_block(divider, rest),
             other if self.start_block(other, rest) || self.set_property(other, rest) => Ok(()),
             _ => match message {
@@ -175,15 +169,39 @@ impl Parser {
         }
     }
 
+    /// Whether a statement with an arrow is a message, even if it begins with a keyword. A
+    /// participant may be called `Link Service`, but `loop A->B: twice` begins a block.
+    fn is_message(&self, message: &MessageParts<'_>) -> bool {
+        let MessageParts {
+            sender,
+            arrow,
+            receiver,
+            text,
+        } = message;
+        if !sender.contains(' ') || self.find_participant(sender).is_some() {
+            return true;
+        }
+
+        // The arrow `-x` may be part of a name, as in `Note over web-xml: text`.
+        let is_surely_arrow = arrow.head != Tip::Cross || self.find_participant(receiver).is_some();
+        let divider = self.open_blocks.last().and_then(|block| block.divider);
+        match split_keyword(sender).0.as_str() {
+            "link" | "links" | "properties" | "details" => {
+                is_surely_arrow || !text.contains(['@', '{'])
+            }
+            "title" => is_surely_arrow && sender.starts_with("Title"),
+            "acctitle" | "accdescr" => false,
+            keyword if BLOCK_KEYWORDS.contains(&keyword) || divider == Some(keyword) => false,
+            _ => is_surely_arrow && !sender.to_lowercase().contains(" as "),
+        }
+    }
+
     /// Handles a statement that adds no row. Returns whether it is one.
     fn set_property(&mut self, keyword: &str, rest: &str) -> bool {
         let text = decode_label(rest.trim_start_matches(':'));
         match keyword {
             "title" => self.diagram.title = text,
-            "acctitle" | "accdescr" => self
-                .diagram
-                .description
-                .extend([text.trim_matches(['{', '}']), " "]),
+            "acctitle" | "accdescr" => self.diagram.add_description(text.trim_matches(['{', '}'])),
             // These fill a menu, which Mermaid only shows on request.
             "link" | "links" | "properties" | "details" => return rest.contains(':'),
             _ => return false,
@@ -200,7 +218,7 @@ impl Parser {
 
     /// Returns the index of a participant, which is added when it is first mentioned.
     fn participant(&mut self, id: &str) -> ParseResult<usize> {
-        let id = id.split("%%").next().unwrap_or_default().trim();
+        let id = strip_comment_after_name(id);
         if id.is_empty() || id.contains(['<', '>', ',']) || id.starts_with('-') || id.ends_with('-')
         {
             return Err(self.error(
@@ -338,9 +356,11 @@ impl Parser {
         let invalid = self.error("this is not a valid numbering", help);
 
         let Numbering { next, step, .. } = &mut self.numbering;
-        let words = rest
-            .split_whitespace()
-            .take_while(|word| *word != "off" && !word.starts_with("%%"));
+        if rest.is_empty() || rest == "off" {
+            return Ok(());
+        }
+        *step = Numbering::default().step;
+        let words = rest.split_whitespace();
         for (word, hundredths) in words.zip([next, step]) {
             let number: f64 = word.parse().map_err(|_| invalid.clone())?;
             *hundredths = (number * 100.0).round() as u32;
@@ -450,25 +470,6 @@ impl Parser {
             message: message.into(),
             help,
         }
-    }
-}
-
-/// Returns a value of `"type": "queue", "alias": "Jobs"`. The quotes are optional.
-fn find_setting<'a>(settings: &'a str, key: &str) -> Option<&'a str> {
-    const QUOTES: [char; 2] = ['"', '\''];
-    let mut mentions = settings
-        .match_indices(key)
-        .map(|(start, _)| &settings[start + key.len()..]);
-    let value = mentions
-        .find_map(|rest| {
-            rest.trim_start_matches(QUOTES)
-                .trim_start()
-                .strip_prefix(':')
-        })?
-        .trim();
-    match value.chars().next().filter(|first| QUOTES.contains(first)) {
-        Some(quote) => value.split(quote).nth(1),
-        None => value.split(',').next(),
     }
 }
 

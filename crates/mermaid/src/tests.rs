@@ -46,6 +46,91 @@ fn statements_become_steps() {
     }
 }
 
+fn describe(source: &str) -> String {
+    parse(source).expect(source).describe_steps().join("|")
+}
+
+#[test]
+fn a_name_may_begin_with_a_keyword() {
+    for word in "Details Link Links Properties Title Note Actor Create Option End".split(' ') {
+        let source = format!("sequenceDiagram\n{word} Page->>B: a\nlink web-xml: Home @ a.html");
+        assert_eq!(describe(&source), format!("{word} Page → B: a"));
+    }
+}
+
+#[test]
+fn a_semicolon_ends_a_label_only_before_a_statement_that_makes_sense() {
+    for words in [
+        "activate account",
+        "actor signs",
+        "and go",
+        "break it",
+        "end",
+        "note it",
+    ] {
+        let source = format!("sequenceDiagram\nA->>B: pay; {words}");
+        assert_eq!(describe(&source), format!("A → B: pay; {words}"));
+    }
+    for words in ["activate B", "create actor C", "%% a; A->>B: b"] {
+        assert_eq!(
+            describe(&format!("sequenceDiagram\nA->>B: pay; {words}")),
+            "A → B: pay"
+        );
+    }
+    assert_eq!(
+        describe("sequenceDiagram; A->B: 0; par a; A->B: 1; and b; A->B: 2; end"),
+        "A → B: 0|[par a: A → B: 1|and b: A → B: 2]"
+    );
+}
+
+#[test]
+fn comments_are_skipped_and_numbers_follow_the_settings() {
+    for (start, number) in [
+        (
+            "sequenceDiagram %% a\nautonumber 10 10\nautonumber 5 # b",
+            6,
+        ),
+        (
+            "%%{init: {'sequence': {'showSequenceNumbers': true}}}%%\nsequenceDiagram",
+            2,
+        ),
+        (
+            "---\nconfig:\n  sequence:\n    showSequenceNumbers: true\n---\nsequenceDiagram",
+            2,
+        ),
+    ] {
+        let steps = describe(&format!("{start}\nopt\nA->B: a\nend # done\nA->B: b"));
+        assert!(
+            steps.ends_with(&format!("]|({number}) A → B: b")),
+            "{steps}"
+        );
+    }
+}
+
+#[test]
+fn markup_in_a_label_gets_a_warning() {
+    let markup = ["$$a$$", "$x^2$", r"\(a\)", "<b>a</b>", r"a\nb"];
+    let plain = ["$5/$6", "$A or $B", "List<b>", r"C:\new", "#92;n"];
+    for label in markup.iter().chain(&plain) {
+        let diagram = parse(&format!("sequenceDiagram\nA->B: {label}")).expect(label);
+        assert_eq!(
+            diagram.warnings.is_empty(),
+            plain.contains(label),
+            "{label}"
+        );
+    }
+}
+
+#[test]
+fn eight_messages_with_a_block_and_a_note_fit_a_laptop() {
+    /// The height in a window of 1366 by 650 pixels, with the smallest letters.
+    const ROOM: i32 = 485;
+    let four = "A->>B: a\n".repeat(4);
+    let source = format!("sequenceDiagram\nactor A\nalt\n{four}else\n{four}Note over A: b\nend");
+    let html = to_html(&parse(&source).expect(&source), None, measure);
+    assert!((0..=ROOM).any(|height| html.contains(&format!("--h:{height}\""))));
+}
+
 #[test]
 fn errors_have_their_lines() {
     for (source, expected) in [

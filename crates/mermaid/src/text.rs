@@ -1,6 +1,6 @@
 //! Decodes labels, breaks them into lines, and escapes them for a page.
 
-use pulldown_cmark::{Event, Parser};
+use pulldown_cmark::{Event, Options, Parser};
 use unicode_linebreak::linebreaks;
 
 /// Returns the width of a text in bold, at a font size.
@@ -36,6 +36,55 @@ pub fn decode_label(label: &str) -> String {
     lines
         .join("\n")
         .replace(|letter: char| letter.is_control() && letter != '\n', " ")
+}
+
+/// Returns a warning and its remedy if a statement has markup that a label shows as it is written.
+pub fn find_markup(statement: &str) -> Option<(&'static str, &'static str)> {
+    const TAGS: &str = "a b code del em font i s small span strong sub sup u";
+    let lower = statement.to_ascii_lowercase();
+    let is_path = |word: &str| word.contains(":\\") || word.contains("\\\\");
+
+    if has_formula(statement) {
+        Some((
+            "a diagram's labels are plain text, so this formula is shown as it is written",
+            "type its signs, as in `α²`, or put it beside the diagram; `#36;` is a dollar sign",
+        ))
+    } else if TAGS
+        .split(' ')
+        .any(|tag| lower.contains(&format!("</{tag}>")))
+    {
+        Some((
+            "a diagram's labels are plain text, so these tags are shown as they are written",
+            "remove them; to show them, write `#lt;` for each `<`",
+        ))
+    } else if statement
+        .split(' ')
+        .any(|word| word.contains("\\n") && !is_path(word))
+    {
+        Some((
+            "a diagram's labels are plain text, so `\\n` is shown as it is written",
+            "for a line break, write `<br/>`; to show it, write `#92;n`",
+        ))
+    } else {
+        None
+    }
+}
+
+fn has_formula(text: &str) -> bool {
+    let mut events = Parser::new_ext(text, Options::ENABLE_MATH).into_offset_iter();
+    let has_dollars = events.any(|(event, range)| match event {
+        Event::DisplayMath(_) => true,
+        // In `$5/$6` and `$HOME/${USER}`, the second sign begins a word.
+        Event::InlineMath(_) => {
+            !text[range.end..].starts_with(|next: char| next.is_alphanumeric() || next == '{')
+        }
+        _ => false,
+    });
+    let brackets = [("\\(", "\\)"), ("\\[", "\\]")];
+    has_dollars
+        || brackets
+            .iter()
+            .any(|(open, close)| text.contains(open) && text.contains(close))
 }
 
 fn decode_break(after_bracket: &str) -> Option<(String, &str)> {
