@@ -7,6 +7,7 @@
  * @typedef {{ main: HTMLElement, text: HTMLElement }} Text
  */
 import { find, findAll } from "../make.js";
+import { hangLines } from "./code_lines.js";
 
 /** The parts of the room that a text may fill in the largest size, and in the next one. */
 const FILLED_MOST = [0.65, 0.85];
@@ -156,8 +157,10 @@ export function set({ main, text }, size, width, columns = 1) {
   for (const part of parts) {
     const scale = placeOf(part) / Math.max(part.scrollWidth, part.getBoundingClientRect().width);
     const isWrapped = part.matches("pre") && scale < CODE_NARROWEST;
-    if (isWrapped) part.style.whiteSpace = "pre-wrap";
-    else if (scale < 1) {
+    if (isWrapped) {
+      part.style.whiteSpace = "pre-wrap";
+      hangLines(part);
+    } else if (scale < 1) {
       // Code is smaller than the text around it, so the size of its letters counts and not an `em`.
       const letters = parseFloat(getComputedStyle(part).fontSize);
       part.style.fontSize = `${letters * Math.max(NARROWEST, 0.98 * scale)}px`;
