@@ -156,7 +156,7 @@ fn lifelines_with_the_same_initial_get_a_second_letter() {
 
 #[test]
 fn a_label_that_is_cut_gets_a_warning() {
-    for (label, is_cut) in [("ping", false), ("POST /api/v2/orders/42/payments", true)] {
+    for (label, is_cut) in [("ping", false), ("POST /api/v2/orders/4217/payments", true)] {
         let mut deck = make_deck(&PINGS.replace("ping {sent}", label), &ping_scene(2), "");
         deck.extras.advice = true;
         let (site, messages) = try_build(&deck);
