@@ -2,6 +2,7 @@
  * Updates the figure of an actor: what its registers hold, whether it is up, and what a click does.
  * crates/generator/src/draw/parts/figure.rs draws the figure.
  *
+ * @import { ActorSlots } from "../../api.js"
  * @import { Act, Actor, Happening, Held, Moment, Parts, Scene } from "../types.js"
  * @import { Phrase } from "./actor_name.js"
  * @import { Palette } from "./palette.js"
@@ -94,10 +95,16 @@ export class Figure {
   }
 
   /**
-   * Moves its button to the upper left of a shape, or to the lower right of a plain card.
-   * @type {(area: import("../../api.js").Rect, isShape: boolean) => void}
+   * Moves its button to the upper left of a shape or a service, or the lower right of a plain card.
+   * @type {(slots: ActorSlots, isShape: boolean) => void}
    */
-  placeButton({ x, y, width, height }, isShape) {
+  placeButton(slots, isShape) {
+    if (this.element.matches(".service")) {
+      const { x, y, width, height } = slots.area;
+      return move(this.button, x - width / 2, y - height / 2);
+    }
+
+    const { x, y, width, height } = slots.shape;
     // The invisible part must not catch a tap on the middle of a small shape.
     const padded = (/** @type {number} */ size) => Math.max(size, 2 * TOUCH_RADIUS + 4);
     const offset = isShape ? -0.47 : 0.5;

@@ -452,7 +452,7 @@ export class Stage {
     const layout = findLayout(this.#svg, this.#data);
     for (const figure of this.#figures) figure.rearrange();
     const hasShapes = !!find(".shapes", this.#svg);
-    layout.actors.forEach(({ shape }, id) => this.#figures[id].placeButton(shape, hasShapes));
+    layout.actors.forEach((slots, id) => this.#figures[id].placeButton(slots, hasShapes));
     return layout;
   }
 }

@@ -31,7 +31,11 @@ impl Router<'_> {
         let start = self.border_of(from);
         let end = self.border_of(to);
 
-        if column != column_of(to) {
+        // In a chain, nothing is beside the two cards, so a steep wire need not hug their sides.
+        let cast = &self.needs.picture().cast;
+        let is_alone =
+            |actor: Actor| columns[column_of(actor)].len() == 1 && cast.role_size(actor.role) == 1;
+        if column != column_of(to) && !(is_alone(from) && is_alone(to)) {
             let side = if column < column_of(to) {
                 forwards
             } else {
@@ -44,8 +48,8 @@ impl Router<'_> {
             start.exit(start.centre(), end.centre()),
             end.exit(end.centre(), start.centre()),
         ];
-        let actors = self.needs.picture().cast.actors();
-        let passed: Vec<Rect> = actors
+        let passed: Vec<Rect> = cast
+            .actors()
             .filter(|actor| ![from, to].contains(actor))
             .map(|actor| self.border_of(actor))
             .filter(|border| polyline::crosses(&straight, *border))
