@@ -139,6 +139,9 @@ pub enum Command {
         /// Use this translation of the deck
         #[arg(long)]
         language: Option<String>,
+        /// Leave out the speaker notes
+        #[arg(long)]
+        no_notes: bool,
     },
     /// Save a slide as a PNG image (needs Chromium, Chrome or Edge)
     Screenshot(ScreenshotOptions),

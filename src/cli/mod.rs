@@ -180,12 +180,11 @@ fn run_subcommand(
             files,
             scene,
             language,
-        } => export_for_screen(
-            options,
-            files.file,
-            ScreenFormat::PowerPoint,
-            [scene, language],
-        ),
+            no_notes,
+        } => {
+            let format = ScreenFormat::PowerPoint;
+            export_for_screen(options, files.file, format, [scene, language], !no_notes)
+        }
         Command::Import { file, dir, slide } => import_lecture(options, &file, dir, slide),
         Command::Translate { language } => add_missing_translation_rows(options, &language),
         Command::Theme { name } => copy_or_print_default_theme(options, name.as_deref()),
@@ -243,7 +242,7 @@ fn print_deck(
     [scene, language]: [Option<String>; 2],
 ) -> Result<(), Failure> {
     if layout == "screen" {
-        export_for_screen(options, file, ScreenFormat::Pdf, [scene, language])
+        export_for_screen(options, file, ScreenFormat::Pdf, [scene, language], false)
     } else if scene.is_some() {
         let message = "`--scene` only works with `--print screen`";
         Err(Failure::Usage(message.to_string()))

@@ -71,17 +71,18 @@ impl ScreenFormat {
     }
 }
 
-/// Writes the deck, or one of its scenes, to a file.
+/// Writes the deck, or one of its scenes, to a file, with the speaker notes if `notes`.
 pub fn export_for_screen(
     options: &Options,
     file: Option<PathBuf>,
     format: ScreenFormat,
     [scene, language]: [Option<String>; 2],
+    notes: bool,
 ) -> Result<(), Failure> {
     let selection = Selection {
         scene: scene.as_deref(),
         language: language.as_deref(),
-        notes: format == ScreenFormat::PowerPoint,
+        notes,
     };
     let inputs = files::read_deck(options)?;
     let site = build_and_report(options, &inputs, None)?;
@@ -105,7 +106,12 @@ pub fn export_for_screen(
 
     let bytes = format.convert(&page, &file)?;
     disk::write_atomically(&file, &bytes)?;
-    let summary = format!("{}, {} kB\n", file.display(), bytes.len() / 1000);
+    let hint = if pptx::package::has_notes(&bytes) {
+        " (with your speaker notes; `--no-notes` leaves them out)"
+    } else {
+        ""
+    };
+    let summary = format!("{}, {} kB{hint}\n", file.display(), bytes.len() / 1000);
     print_unless_quiet(options, &summary)
 }
 
