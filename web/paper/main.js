@@ -5,11 +5,22 @@
 import "../first/address.js";
 import { find, findAll, make } from "../make.js";
 import { arrange } from "../reader/arrange.js";
+import { continueDiagrams, flowDiagrams, narrowDiagrams } from "./diagrams.js";
+import { takeAnswer } from "./sheets.js";
 
 const choices = findAll("[name=print]");
 const style = /** @type {CSSStyleSheet} */ (document.styleSheets[0]);
 /** The position of the rules for the paper. */
 const last = style.cssRules.length;
+
+// Paper has no steps, so it marks the lines of all of them.
+for (const line of findAll("[data-marked]")) line.classList.add("marked");
+
+const cards = new Set(findAll("[data-answer-to]").map(({ dataset }) => dataset.answerTo));
+/** The parts whose contents depend on the choice, each with an untouched copy. */
+const originals = findAll(".sheet, .solutions")
+  .filter((part) => cards.has(part.id) || find(".question, .mermaid, [data-answer-to]", part))
+  .map((part) => [part, part.cloneNode(true)]);
 
 /** The slides without a drawn picture. */
 const sheets = () =>
@@ -23,6 +34,7 @@ function arrangeSheets() {
   for (const sheet of sheets()) {
     const text = find(":scope > .caption", sheet) || make("div", {});
     arrange(sheet, text, () => roomOn(sheet));
+    if (narrowDiagrams(sheet)) arrange(sheet, text, () => roomOn(sheet));
   }
 }
 
@@ -52,22 +64,28 @@ function fit() {
 }
 
 /**
- * In the questions for students, the headlines are answers. Neither screen readers nor the
- * bookmarks of a PDF file may tell them, so the questions take their place.
- * @param {boolean} isQuiz
+ * Takes the answers off the questions for students. If they were only invisible, screen readers
+ * and the text of a PDF file would still tell them.
  */
-function hideAnswers(isQuiz) {
+function removeAnswers() {
   for (const question of findAll(".sheet > .question")) {
+    question.setAttribute("role", "heading");
+    question.setAttribute("aria-level", "1");
     const headline = find("h1", question.parentElement);
-    if (isQuiz) {
-      question.setAttribute("role", "heading");
-      question.setAttribute("aria-level", "1");
-      headline.setAttribute("aria-hidden", "true");
-    } else {
-      question.removeAttribute("role");
-      question.removeAttribute("aria-level");
-      headline.removeAttribute("aria-hidden");
-    }
+    headline.setAttribute("aria-hidden", "true");
+    headline.replaceChildren();
+  }
+  for (const answer of findAll("[data-answer-to]")) {
+    const card = document.getElementById(answer.dataset.answerTo);
+    if (card) answer.replaceChildren(...takeAnswer(card));
+  }
+}
+
+/** Undoes what the previous choice has done to the sheets. */
+function restoreSheets() {
+  for (const copy of findAll(".sheet[data-copy]")) copy.remove();
+  for (const [part, original] of originals) {
+    part.replaceChildren(...original.cloneNode(true).childNodes);
   }
 }
 
@@ -79,6 +97,8 @@ function hideAnswers(isQuiz) {
 function show() {
   const { value, dataset } = choices.find((choice) => choice.checked);
 
+  restoreSheets();
+  if (value === "quiz") removeAnswers();
   arrangeSheets();
   if (value === "all") {
     delete document.body.dataset.print;
@@ -86,11 +106,13 @@ function show() {
       delete sheet.dataset.room;
       sheet.style.cssText = "";
     }
+    findAll(".sheet").forEach(flowDiagrams);
   } else {
+    findAll(".sheet").forEach(continueDiagrams);
     document.body.dataset.print = value;
+    findAll(".solutions").forEach(flowDiagrams);
   }
 
-  hideAnswers(value === "quiz");
   while (style.cssRules[last]) style.deleteRule(last);
 
   const { paper = "" } = document.documentElement.dataset;

@@ -1,6 +1,7 @@
 /** Chooses the sizes of the texts and images on the sheets of a slide, so that they fit. */
 import { foldRule } from "../fold_rule.js";
 import { find, findAll } from "../make.js";
+import { narrowDiagrams } from "../paper/diagrams.js";
 import { arrange } from "../reader/arrange.js";
 
 /** How high the text below a picture may be before it shrinks, and before the picture does. */
@@ -54,7 +55,11 @@ export function fitSlide(slide) {
   const line = 1.3 * sizeOf(titles[0]);
   if (!sheet.matches(".filled")) shrink(titles, HEADLINE_LEAST, fitsIn(Math.max(line, 46)));
   if (sheet.matches(".arranged")) {
-    arrange(sheet, captions[0], () => roomOn(sheet));
+    for (const caption of captions) {
+      const side = caption.parentElement;
+      arrange(side, caption, () => roomOn(side));
+      if (narrowDiagrams(side)) arrange(side, caption, () => roomOn(side));
+    }
     return;
   }
 

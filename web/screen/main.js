@@ -3,6 +3,8 @@
  * print them. At `#pptx`, it also measures them for PowerPoint, and replaces the page with JSON.
  */
 import { find, findAll, make } from "../make.js";
+import { continueDiagrams } from "../paper/diagrams.js";
+import { addStagesOfCode, copySheet, takeAnswer } from "../paper/sheets.js";
 import { measureAccent, measureBlock } from "./blocks.js";
 import { fitSlide } from "./fit.js";
 import { replaceInlineFormulas } from "./formulas.js";
@@ -13,7 +15,18 @@ import { notesOf, prepareTexts } from "./text.js";
 /** The colours of the theme in PowerPoint's order: texts and backgrounds, then accents. */
 const THEME = "ink paper muted quiet client proposer acceptor learner server alarm".split(" ");
 
-const fitSlides = () => findAll("article").forEach(fitSlide);
+/** Fits all slides, and adds sheets for what they show one after the other. */
+function fitSlides() {
+  for (const card of findAll("[data-card] > .sheet:first-child")) {
+    const back = copySheet(card);
+    if (takeAnswer(card).length) card.after(back);
+  }
+  findAll("article").forEach(fitSlide);
+  for (const sheet of findAll(".sheet")) {
+    continueDiagrams(sheet);
+    addStagesOfCode(sheet);
+  }
+}
 
 /** @param {HTMLElement} sheet */
 function measureSheet(sheet) {

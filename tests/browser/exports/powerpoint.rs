@@ -156,6 +156,68 @@ pub async fn sequence_diagram_is_drawn_once(_: &mut Browser) {
     assert_eq!(slide(&parts, 1).matches("<a:t>hello<").count(), 1);
 }
 
+/// Prints the deck in a layout, and returns the text of each page.
+fn print_pages(project: &TempDir, layout: &str) -> Vec<String> {
+    run_synod(project, &format!("pdf deck.pdf --print {layout}"));
+    let mut command = Command::new("pdftotext");
+    let command = command.args(["deck.pdf", "-"]).current_dir(project);
+    let output = command.output().expect("pdftotext starts");
+    let text = String::from_utf8_lossy(&output.stdout);
+    text.split_terminator('\x0c').map(String::from).collect()
+}
+
+pub async fn long_diagram_continues_under_its_participants(_: &mut Browser) {
+    let diagram = format!("sequenceDiagram\n{}", "Ada->>Bob: hello\n".repeat(40));
+    let project = create_project(&[
+        ("slides.tsv", "title\tsubtitle\nA\t![A call](call.mmd)\n"),
+        ("call.mmd", &diagram),
+    ]);
+    for layout in ["stories", "slides", "screen"] {
+        let pages = print_pages(&project, layout);
+        assert!(pages.len() > 1, "{layout}");
+        assert!(pages.iter().all(|page| page.contains("Bob")), "{layout}");
+        assert_eq!(pages.concat().matches("hello").count(), 40, "{layout}");
+    }
+}
+
+pub async fn answers_come_after_their_questions(_: &mut Browser) {
+    let cards = "Question\tAnswer\nWhich tree?\tAn oak<br>![a box](box.svg)\n";
+    let cards = create_project(&[("slides.tsv", cards), ("box.svg", DRAWING)]);
+    run_synod(&cards, "pptx deck.pptx");
+    let parts = read_parts(&cards.path().join("deck.pptx"));
+    for answer in ["An oak", "<p:pic>"] {
+        assert!(!slide(&parts, 1).contains(answer) && slide(&parts, 2).contains(answer));
+    }
+
+    let slides = "title\tquestion\tsubtitle\nTrees\t\tAll\nAn oak\tWhich tree?\tLook.\n";
+    let protocol = repository_root().join("content/protocols/single.protocol");
+    let protocol = fs::read_to_string(protocol).expect("it exists");
+    let story = create_project(&[
+        ("protocols/single.protocol", &protocol),
+        ("slides.tsv", slides),
+        ("scenes.toml", SCENE),
+    ]);
+    for project in [cards, story] {
+        let pages = print_pages(&project, "quiz");
+        assert!(pages[0].contains("Which tree?"), "{pages:?}");
+        assert!(!pages[0].contains("oak") && pages[1].contains("oak"));
+    }
+}
+
+pub async fn marked_lines_and_notes_are_exported(_: &mut Browser) {
+    let slides = "title\tsubtitle\tnotes\nA\t```go {all|2}<br>one<br>two<br>```\tA secret\n";
+    let project = create_project(&[("slides.tsv", slides)]);
+    for (option, has_notes) in [("", true), (" --no-notes", false)] {
+        let summary = try_synod(&project, &format!("pptx deck.pptx{option}")).stdout;
+        let summary = String::from_utf8_lossy(&summary);
+        assert_eq!(summary.contains("speaker notes"), has_notes);
+        let parts = read_parts(&project.path().join("deck.pptx"));
+        assert_eq!(parts.values().any(|it| it.contains("secret")), has_notes);
+        let marks = [1, 2].map(|number| slide(&parts, number).contains("<a:highlight>"));
+        assert_eq!(marks, [false, true]);
+    }
+}
+
 /// Titles, lists, tables, code and notes are text, links work, and images have descriptions.
 pub async fn texts_stay_text(_: &mut Browser) {
     let project = create_project_with_texts();

@@ -266,6 +266,8 @@ pub struct Sheet<'a> {
     pub opens: bool,
     /// Whether it opens the deck with nothing but words, with or without a title of its own.
     pub text_cover: bool,
+    /// Whether it is a flash card.
+    pub is_card: bool,
     /// Sanitized HTML, or empty.
     pub caption: String,
     /// The length class of the caption, from 1 (short) to 4 (long).

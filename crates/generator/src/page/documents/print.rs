@@ -220,6 +220,7 @@ impl PageRenderer<'_> {
             plain: scene.is_none() && !self.is_cover(index),
             opens: self.is_opening(index, scene),
             text_cover: self.is_text_cover(index, scene),
+            is_card: slide.is_card,
             caption: caption.into_owned()
                 + &scene.and_then(write_asking_sentence).unwrap_or_default(),
             length: word_count_class(&slide.caption.text),

@@ -55,6 +55,8 @@ struct ScreenSlide<'a> {
     headings: HeadingContext<'a>,
     /// The classes of its sheets.
     class: &'static str,
+    /// Whether it is a flash card, for which the script adds a sheet without the answer.
+    is_card: bool,
     /// The speaker's notes as sanitized HTML, or empty.
     notes: &'a str,
     /// The URL of its page without the scheme, as the text of links to it.
@@ -161,6 +163,7 @@ impl PageRenderer<'_> {
             state: slide.number,
             headings: self.build_heading_context(index, scene),
             class: self.screen_sheet_class(index, scene, is_cover),
+            is_card: slide.is_card,
             notes: if has_notes { &slide.notes.html } else { "" },
             address: url.split("://").last().unwrap_or_default().to_string(),
             sheets,
