@@ -79,7 +79,7 @@ impl Macros {
         let mut unread = latex;
 
         while let Some((before_backslash, after_backslash)) = unread.split_once('\\') {
-            formula.push_str(before_backslash);
+            append_tokens(&mut formula, before_backslash);
 
             let from_backslash = &unread[before_backslash.len()..];
             if let Some(definition) = parse_definition(from_backslash) {
@@ -91,7 +91,7 @@ impl Macros {
                 unread = after_backslash;
             }
         }
-        formula.push_str(unread);
+        append_tokens(&mut formula, unread);
         (formula, definitions)
     }
 
@@ -110,7 +110,7 @@ impl Macros {
             if let Some(definition) = parse_definition(from_command) {
                 let after_definition = &from_command[definition.n_bytes..];
                 local.define(definition);
-                text = [before_command, after_definition].concat().into();
+                text = join_tokens(&[before_command, after_definition]).into();
                 continue;
             }
 
@@ -130,12 +130,8 @@ impl Macros {
                 return Err(format!("`\\{name}` is missing an argument"));
             };
 
-            let mut body = called.substitute(&arguments);
-            // The space keeps a command at the end of the body apart from a letter after it.
-            if after_call.starts_with(char::is_alphabetic) {
-                body.push(' ');
-            }
-            text = [before_command, &body, after_call].concat().into();
+            let body = called.substitute(&arguments);
+            text = join_tokens(&[before_command, &body, after_call]).into();
             // The body may use other macros, so it is scanned next.
             scan_start = command_start;
         }
@@ -179,13 +175,37 @@ impl Macro {
             if let Some((index, after_digit)) = read_parameter_index(after_hash)
                 && let Some(&argument) = arguments.get(index)
             {
-                body.extend([argument, after_digit]);
+                append_tokens(&mut body, argument);
+                append_tokens(&mut body, after_digit);
             } else {
                 body.extend(["#", after_hash]);
             }
         }
         body
     }
+}
+
+fn join_tokens(parts: &[&str]) -> String {
+    let mut latex = String::new();
+    for part in parts {
+        append_tokens(&mut latex, part);
+    }
+    latex
+}
+
+/// Appends `next` as TeX would: `\le` and `q` stay two tokens, and do not become `\leq`.
+fn append_tokens(latex: &mut String, next: &str) {
+    if next.starts_with(char::is_alphabetic) && ends_with_command_word(latex) {
+        latex.push(' ');
+    }
+    latex.push_str(next);
+}
+
+fn ends_with_command_word(latex: &str) -> bool {
+    let before_word = latex.trim_end_matches(|letter: char| letter.is_ascii_alphabetic());
+    // Two backslashes are a line break.
+    let backslashes = before_word.bytes().rev().take_while(|byte| *byte == b'\\');
+    before_word.len() < latex.len() && backslashes.count() % 2 == 1
 }
 
 /// Looks up the common commands that the library lacks.
@@ -328,6 +348,22 @@ fn read_character(text: &str) -> Option<(&str, &str)> {
 #[cfg(test)]
 mod tests {
     use super::Macros;
+
+    #[test]
+    fn a_command_never_joins_the_letter_after_it() {
+        for (formula, expected) in [
+            (r"\def\a#1{\le#1}\a q", r"\le q"),
+            (r"\def\a#1{#1b}\a\alpha", r"\alpha b"),
+            (r"\def\a#1#2{#1#2}\a\le q", r"\le q"),
+            (r"\def\x{x}\cdot\x", r"\cdot x"),
+            (r"\def\a#1{}\le\a{}q", r"\le q"),
+            (r"\le\def\a{}q", r"\le q"),
+            (r"\def\a#1{#1}\text{\a{node}s}", r"\text{nodes}"),
+        ] {
+            assert_eq!(Macros::default().expand(formula).as_deref(), Ok(expected));
+        }
+        assert_eq!(Macros::split_off_definitions(r"\le\def\a{}q").0, r"\le q");
+    }
 
     #[test]
     fn macros_have_arguments_and_use_each_other() {
