@@ -5,12 +5,16 @@ pub mod macros;
 use crate::deck::formula::macros::Macros;
 use cssparser::color::{parse_hash_color, parse_named_color};
 use math_core::{LatexToMathML, MathDisplay};
+use pulldown_cmark::{Event, Parser};
 use std::ops::Range;
 
 /// The maximum length of a formula, in bytes. It bounds the depth of the recursive parser.
 const BYTES_MAX: usize = 1_000;
 /// The maximum number of groups in braces around a part of a formula.
 const DEPTH_MAX: usize = 50;
+
+/// The entities of two letters that are decoded. Others, such as `&ac;`, may be cells of a matrix.
+const SHORT_ENTITIES: [&str; 7] = ["lt", "gt", "le", "ge", "ne", "mu", "pi"];
 
 /// What the macro `\boxed` begins with.
 const BOX_AS_STRIKE: &str = "<menclose notation=\"updiagonalstrike\"><mrow><mtext>\u{25ad}</mtext>";
@@ -39,12 +43,13 @@ pub fn latex_to_mathml(
         message,
         help,
     };
+    let decoded = decode_entities(latex);
     let expanded = macros
-        .expand(latex)
+        .expand(&decoded)
         .map_err(|message| error(message, "compare the macro's definition with its use here"))?;
 
     if expanded.len() > BYTES_MAX {
-        let counted = if expanded == latex {
+        let counted = if expanded == decoded {
             "this formula"
         } else {
             "with its macros expanded, this formula"
@@ -63,6 +68,40 @@ pub fn latex_to_mathml(
         Err(error) if rewritten != latex => Err(FormulaError { range, ..error }),
         result => result,
     }
+}
+
+/// Decodes the entities in a formula that has been stored as HTML, such as `a &lt; b`.
+pub(crate) fn decode_entities(latex: &str) -> String {
+    let mut parts = latex.split('&');
+    let mut output = parts.next().unwrap_or_default().to_string();
+    for part in parts {
+        if let Some((name, rest)) = part.split_once(';')
+            && let Some(text) = decode_entity(name)
+        {
+            output.extend([&text, rest]);
+        } else {
+            output.extend(["&", part]);
+        }
+    }
+    output
+}
+
+fn decode_entity(name: &str) -> Option<String> {
+    let is_name = name
+        .bytes()
+        .all(|byte| byte.is_ascii_alphanumeric() || byte == b'#');
+    if !is_name || (name.len() <= 2 && !SHORT_ENTITIES.contains(&name)) {
+        return None;
+    }
+
+    let entity = format!("&{name};");
+    let mut decoded = String::new();
+    for event in Parser::new(&entity) {
+        if let Event::Text(text) = event {
+            decoded += &text;
+        }
+    }
+    Some(decoded.replace(|sign: char| sign.is_whitespace() || sign.is_control(), " "))
 }
 
 fn nesting_depth(latex: &str) -> usize {
@@ -154,6 +193,15 @@ mod tests {
     fn error_for(latex: &str) -> Option<String> {
         let converted = latex_to_mathml(latex, MathDisplay::Inline, &Macros::default());
         converted.err().map(|error| error.message)
+    }
+
+    #[test]
+    fn entities_are_decoded_once() {
+        assert_eq!(error_for("a &lt;&nbsp;b &#62; c"), None);
+        assert_eq!(
+            super::decode_entities("1 &amp; 2 &amp;lt; &ac; &xyz; & b;"),
+            "1 & 2 &lt; &ac; &xyz; & b;"
+        );
     }
 
     #[test]
