@@ -2,6 +2,7 @@
 
 pub mod built_in;
 pub mod css_fallbacks;
+mod css_urls;
 pub mod deprecations;
 pub mod scripts;
 mod sheet_version;
@@ -257,23 +258,12 @@ impl Templates {
 
 /// Warns about each external URL in a style sheet.
 fn warn_about_external_css_urls(style: &Arc<Source>, diagnostics: &mut Diagnostics) {
-    let text = &style.text;
-    let starts = ["url(", "@import "].map(|start| text.match_indices(start));
-    for (offset, start) in starts.into_iter().flatten().take(CHECKED_URLS_MAX) {
-        let rest = &text[offset + start.len()..];
-        let url = rest
-            .split([')', ';', '\n'])
-            .next()
-            .unwrap_or_default()
-            .trim_matches(['"', '\'', ' ']);
-
-        // Fragments and data URLs load nothing. `@import url(…)` is reported by its `url(`.
-        if !url.starts_with(['#']) && !url.starts_with("data:") && !url.contains('(') {
-            // `url` is a slice of `text`, so the pointers give its offset.
-            let start = url.as_ptr() as usize - text.as_ptr() as usize;
-            let span = style.span(start..start + url.len());
-            diagnostics.push(blocked_url_warning(url, span));
-        }
+    for range in css_urls::find_external_urls(&style.text)
+        .into_iter()
+        .take(CHECKED_URLS_MAX)
+    {
+        let url = &style.text[range.clone()];
+        diagnostics.push(blocked_url_warning(url, style.span(range)));
     }
 }
 
