@@ -1,8 +1,12 @@
 //! Measures the compressed streams of a PDF, which the library would unpack without any limit.
+//!
+//! A stream may have a chain of filters, such as ASCII85 and then Flate. We count the output of
+//! each without storing it. Only if it fits does the library unpack it, as the input of the next.
 
 use crate::scan::{IMAGE_PIXELS_MAX, read_pixel_count};
-use flate2::read::ZlibDecoder;
-use hayro_svg::hayro_syntax::object::{Name, Object, Stream};
+use flate2::read::{DeflateDecoder, ZlibDecoder};
+use hayro_svg::hayro_syntax::bit_reader::BitReader;
+use hayro_svg::hayro_syntax::object::{Array, Dict, FromBytes, Name, Object, Stream};
 use hayro_svg::hayro_syntax::{Filter, Pdf};
 use std::io::{self, Read};
 
@@ -12,6 +16,21 @@ pub const UNPACKED_BYTES_MAX: u64 = 256 << 20;
 const PIXEL_BYTES_MAX: u64 = 9;
 /// The highest compression ratio that Deflate can reach.
 const RATIO_MAX: u64 = 1032;
+/// The parameters of Flate and LZW.
+const PARAMETERS: [&str; 5] = [
+    "BitsPerComponent",
+    "Colors",
+    "Columns",
+    "EarlyChange",
+    "Predictor",
+];
+
+/// The code that empties the table of LZW. Those below it stand for single bytes.
+const LZW_CLEAR: usize = 256;
+/// The code that ends an LZW stream.
+const LZW_END: usize = 257;
+/// The maximum width of an LZW code.
+const LZW_BITS_MAX: u32 = 12;
 
 /// Whether the streams of a PDF are within the limit.
 pub fn fit_when_unpacked(pdf: &Pdf) -> bool {
@@ -31,7 +50,8 @@ fn measure(stream: &Stream<'_>, bytes_max: u64) -> u64 {
     let is_attached = entries
         .get::<Name<'_>>("Type")
         .is_some_and(|kind| kind.as_str() == "EmbeddedFile");
-    if is_attached || stream.filters().first() != Some(&Filter::FlateDecode) {
+    let filters = stream.filters();
+    if is_attached || filters.is_empty() {
         return 0;
     }
 
@@ -43,15 +63,183 @@ fn measure(stream: &Stream<'_>, bytes_max: u64) -> u64 {
 
     // A stream need not be unpacked if it is too short to hold more than its pixels.
     let pixel_bytes = n_pixels * PIXEL_BYTES_MAX;
-    let packed = stream.raw_data();
-    if packed.len() as u64 * RATIO_MAX < pixel_bytes {
+    let mut packed = stream.raw_data();
+    if filters[..] == [Filter::FlateDecode] && packed.len() as u64 * RATIO_MAX < pixel_bytes {
         return 0;
     }
 
     let limit = pixel_bytes + bytes_max + 1;
-    let mut unpacked = ZlibDecoder::new(&*packed).take(limit);
+    let mut all_parameters = list_parameters(entries).into_iter();
+    let mut n_bytes = 0;
+    for (index, filter) in filters.iter().enumerate() {
+        let parameters = all_parameters.next().unwrap_or_default();
+        let (name, output_bytes) = match filter {
+            Filter::AsciiHexDecode => ("ASCIIHexDecode", packed.len() as u64 / 2),
+            Filter::Ascii85Decode => ("ASCII85Decode", measure_ascii85(&packed)),
+            Filter::RunLengthDecode => ("RunLengthDecode", measure_run_length(&packed)),
+            Filter::LzwDecode => ("LZWDecode", measure_lzw(&packed, &parameters)),
+            Filter::FlateDecode => ("FlateDecode", measure_flate(&packed, limit)),
+            // The raw data is already decrypted.
+            Filter::Crypt => continue,
+            // These produce pixels, which have their own limit.
+            Filter::CcittFaxDecode
+            | Filter::Jbig2Decode
+            | Filter::DctDecode
+            | Filter::JpxDecode => break,
+        };
+
+        n_bytes += output_bytes;
+        if n_bytes >= limit || index + 1 == filters.len() {
+            break;
+        }
+        packed = unpack(&packed, name, &parameters)
+            .unwrap_or_default()
+            .into();
+    }
+    n_bytes.saturating_sub(pixel_bytes)
+}
+
+/// Returns the parameters of each filter of a stream.
+fn list_parameters<'a>(entries: &Dict<'a>) -> Vec<Dict<'a>> {
+    let key = if entries.contains_key("DP") {
+        "DP"
+    } else {
+        "DecodeParms"
+    };
+    let Some(list) = entries.get::<Array<'a>>(key) else {
+        return Vec::from_iter(entries.get::<Dict<'a>>(key));
+    };
+    list.iter::<Object<'a>>()
+        .map(|object| object.into_dict().unwrap_or_default())
+        .collect()
+}
+
+/// Applies one filter. The library only unpacks whole streams, so this makes one.
+fn unpack(packed: &[u8], filter: &str, parameters: &Dict<'_>) -> Option<Vec<u8>> {
+    let mut start = format!(
+        "<< /Length {} /Filter /{filter} /DecodeParms <<",
+        packed.len()
+    );
+    for key in PARAMETERS {
+        if let Some(value) = parameters.get::<u32>(key) {
+            start += &format!(" /{key} {value}");
+        }
+    }
+    let source = [
+        start.as_bytes(),
+        b" >> >>\nstream\n",
+        packed,
+        b"\nendstream",
+    ]
+    .concat();
+    let unpacked = Stream::from_bytes(&source)?.decoded().ok()?;
+    Some(unpacked.into_owned())
+}
+
+/// Five characters stand for four bytes, and so does a single `z`.
+fn measure_ascii85(packed: &[u8]) -> u64 {
+    let n_characters: u64 = packed
+        .iter()
+        .map(|byte| if *byte == b'z' { 5 } else { 1 })
+        .sum();
+    n_characters * 4 / 5
+}
+
+/// Each run begins with a byte that says how much to copy, or how often to repeat the next byte.
+fn measure_run_length(packed: &[u8]) -> u64 {
+    let mut n_bytes = 0;
+    let mut offset = 0;
+    while let Some(&header) = packed.get(offset) {
+        let (n_read, n_written) = match usize::from(header) {
+            128 => break,
+            length @ ..128 => (length + 1, length + 1),
+            length => (1, 257 - length),
+        };
+        offset += 1 + n_read;
+        n_bytes += n_written as u64;
+    }
+    n_bytes
+}
+
+/// Each code stands for an entry of a table, and adds one that is a byte longer than the previous
+/// code's. So the lengths of the entries are all that we need.
+fn measure_lzw(packed: &[u8], parameters: &Dict<'_>) -> u64 {
+    let early_change = usize::from(parameters.get::<u8>("EarlyChange") != Some(0));
+    let mut reader = BitReader::new(packed);
+    let mut lengths = vec![1_u64; LZW_END + 1];
+    let mut previous_length = None;
+    let mut n_bytes = 0;
+    loop {
+        let n_bits = LZW_BITS_MAX.min((lengths.len() + early_change).ilog2() + 1);
+        let code = u8::try_from(n_bits)
+            .ok()
+            .and_then(|n_bits| reader.read(n_bits));
+        match code.map(|code| code as usize) {
+            None | Some(LZW_END) => return n_bytes,
+            Some(LZW_CLEAR) => {
+                lengths.truncate(LZW_END + 1);
+                previous_length = None;
+            }
+            Some(code) => {
+                if lengths.len() < 1 << LZW_BITS_MAX {
+                    lengths.extend(previous_length.map(|length| length + 1));
+                }
+                let Some(&length) = lengths.get(code) else {
+                    return n_bytes;
+                };
+                n_bytes += length;
+                previous_length = Some(length);
+            }
+        }
+    }
+}
+
+/// The library also accepts data without the header of zlib.
+fn measure_flate(packed: &[u8], limit: u64) -> u64 {
+    match count_bytes(ZlibDecoder::new(packed), limit) {
+        0 => count_bytes(DeflateDecoder::new(packed), limit),
+        n_bytes => n_bytes,
+    }
+}
+
+fn count_bytes(decoder: impl Read, limit: u64) -> u64 {
+    let mut unpacked = decoder.take(limit);
     // The library repairs or reports a damaged stream.
     let _ = io::copy(&mut unpacked, &mut io::sink());
-    let unpacked_bytes = limit - unpacked.limit();
-    unpacked_bytes.saturating_sub(pixel_bytes)
+    limit - unpacked.limit()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{FromBytes, Read, Stream, measure};
+    use flate2::{Compression, read::ZlibEncoder};
+
+    fn deflate(bytes: &[u8]) -> Vec<u8> {
+        let mut packed = Vec::new();
+        ZlibEncoder::new(bytes, Compression::fast())
+            .read_to_end(&mut packed)
+            .expect("it is in memory");
+        packed
+    }
+
+    #[test]
+    fn the_output_of_every_filter_counts() {
+        let spaces = deflate(&[b' '; 9_000]);
+        for (filters, packed, expected) in [
+            ("/Fl", &spaces[2..], 9_000),
+            ("/Crypt /Fl", &spaces, 9_000),
+            ("/Fl /Fl", &deflate(&spaces), spaces.len() + 9_000),
+            ("/Fl /A85", &deflate(b"zzz"), 3 + 12),
+            ("/AHx /RL", b"812001414280>", 6 + 130),
+            ("/AHx /LZW", b"800B6050220C0C8501>", 9 + 10),
+        ] {
+            let start = format!(
+                "<< /Filter [{filters}] /Length {} >>\nstream\n",
+                packed.len()
+            );
+            let source = [start.as_bytes(), packed, b"\nendstream"].concat();
+            let stream = Stream::from_bytes(&source).expect("it is a stream");
+            assert_eq!(measure(&stream, 20_000), expected as u64, "{filters}");
+        }
+    }
 }
