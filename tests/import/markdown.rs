@@ -27,7 +27,8 @@ const STYLES: &str = r#"@import url("more.css");
 "#;
 
 /// The files around every deck. Whatever contains `SECRET` must never be on a slide.
-const FILES: [(&str, &str); 17] = [
+const FILES: [(&str, &str); 18] = [
+    ("order.mmd", "sequenceDiagram\nA->>B: order"),
     ("my.css", STYLES),
     ("more.css", "@import 'my.css'; .imported { display: none }"),
     (
@@ -441,6 +442,35 @@ fn marp_keeps_line_breaks_unless_an_editor_has_wrapped_the_deck() {
     let wrapped = format!("{}\nend.\n\n", "word ".repeat(15).trim_end()).repeat(3);
     assert!(table("a.md", &format!("---\nmarp: true\n---\n# A\n{wrapped}")).contains("word end."));
     assert!(table("a.md", "---\nmarp: true\n---\n# A\nword\nend.").contains("word\nend."));
+}
+
+#[test]
+fn every_kind_of_rule_begins_a_slide_in_quarto() {
+    let import = |rule| table("a.qmd", &format!("## A\n\none\n\n{rule}\n\ntwo"));
+    for rule in ["* * *", "- - -", "___", "_  _  _", " \n***"] {
+        assert_eq!(import(rule), import("---"), "{rule}");
+    }
+}
+
+#[test]
+fn a_diagram_is_read_from_an_element_or_a_file_and_keeps_its_caption() {
+    let code = "sequenceDiagram\n\n    A->>B: one<br/>*two*";
+    assert_eq!(
+        table(
+            "a.md",
+            &format!("# A\n\n<div class=\"mermaid\">\n{code}\n</div>")
+        ),
+        table("a.md", &format!("# A\n\n```mermaid\n{code}\n```"))
+    );
+
+    let cell = "## A\n\n```{mermaid}\n%%| file: order.mmd\n%%| fig-cap: \"An order\"\n```";
+    let slides = table("a.qmd", cell);
+    assert!(
+        slides.contains("A->>B: order") && slides.contains("An order"),
+        "{slides}"
+    );
+    let deck = try_import("a.qmd", &cell.replace("order.mmd", "../key.txt")).expect("it is a deck");
+    assert!(deck.report.contains("cannot be read"));
 }
 
 #[test]

@@ -22,6 +22,9 @@ const DEFINITIONS: [&str; 4] = [
 ];
 /// The characters that tell a formula from prose where its delimiters leave a doubt.
 const MATH_CHARS: [char; 4] = ['\\', '=', '^', '_'];
+/// How far the end of a formula that begins with a backslash is looked for, in bytes. Otherwise,
+/// unclosed ones would take quadratic time.
+const SEARCHED_BYTES_MAX: usize = 20_000;
 
 /// A formula in a text.
 pub struct Formula<'t> {
@@ -38,6 +41,11 @@ pub fn find_formula<'t>(before: &str, rest: &'t str) -> Option<Formula<'t>> {
         return None;
     }
 
+    let rest = if rest.starts_with('$') {
+        rest
+    } else {
+        &rest[..rest.floor_char_boundary(SEARCHED_BYTES_MAX)]
+    };
     for (open, close) in DELIMITERS {
         if let Some((latex, length)) = delimited(rest, open, close) {
             // `\[1\]` is a pair of escaped brackets.

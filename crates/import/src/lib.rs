@@ -83,7 +83,7 @@ fn read_within_limits(name: &str, text: &str, host: &dyn Host) -> Result<SourceD
 
     // Splitting a text takes seconds if it consists of nothing but the starts of slides.
     let n_headings_and_rules = text::lines_outside_code(text)
-        .filter(|line| line.starts_with('#') || line.starts_with("---"))
+        .filter(|line| line.starts_with('#') || line.starts_with("---") || text::is_rule(line))
         .count();
     if n_headings_and_rules > HEADINGS_AND_RULES_MAX {
         return Err(too_many_slides());

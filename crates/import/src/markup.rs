@@ -286,8 +286,37 @@ fn protect_html(rest: &str) -> Replacement {
             let length = element_length()?;
             Some((length, rewrite_preformatted(&rest[..length])))
         }
+        "div" if Element::parse_tag(tag).has_class("mermaid") => {
+            let start_tag = rewrite_start_tag(tag, name);
+            match find_diagram(rest, tag) {
+                // The element stays, because it may be hidden or a step.
+                Some((code, length)) => Some((
+                    length,
+                    format!("{start_tag}{}</div>", code_tag("mermaid", &code)),
+                )),
+                None => Some((tag_length, start_tag)),
+            }
+        }
         _ => Some((tag_length, rewrite_start_tag(tag, name))),
     }
+}
+
+/// Returns the code in a `<div class="mermaid">`, and the length of that element. As in Mermaid,
+/// tags such as `<br>` are a part of the code.
+fn find_diagram(text: &str, start_tag: &str) -> Option<(String, usize)> {
+    let (content, length) = delimited(text, start_tag, "</div>")?;
+    let (content, _) = text::remove_comments(content);
+    let code = text::strip_around(content.trim(), "<pre>", "</pre>").unwrap_or(&content);
+    // The element may only wrap an image or a fenced block.
+    if code.trim().is_empty() || code.trim_start().starts_with(['<', '`', '~', '!']) {
+        return None;
+    }
+    // Other elements inside it may be notes, which must not be shown as code.
+    if text::contains_any(code, &["<aside", "<div", "<p ", "<span"]) {
+        return None;
+    }
+    let code = Element::parse(&code.replace('<', "&lt;")).text();
+    Some((dedent(&code), length))
 }
 
 /// Turns an `<svg>` element into an embedded image, which has to declare its namespace.

@@ -68,6 +68,12 @@ pub fn lines_outside_code(text: &str) -> impl Iterator<Item = &str> {
     text.lines().filter(move |line| !fences.is_code(line))
 }
 
+/// Whether a line is a horizontal rule, such as `---` or `* * *`.
+pub fn is_rule(line: &str) -> bool {
+    line.starts_with(['-', '*', '_'])
+        && pulldown_cmark::Parser::new(line).next() == Some(pulldown_cmark::Event::Rule)
+}
+
 /// Whether a new line begins after the text `before`.
 pub fn is_line_start(before: &str) -> bool {
     before.is_empty() || before.ends_with('\n')

@@ -5,10 +5,11 @@ use crate::cells::{parse_flag, split_cell_options};
 use crate::convert::{Context, Converter};
 use crate::dom::{Element, is_one_of};
 use crate::formula::find_formula;
+use crate::host::read_text;
 use crate::results::{find_statements_with_results, is_timer};
 use crate::source::Dialect;
 use crate::style::BoxKind;
-use crate::text::{after_last, delimited, encode_attribute, excerpt};
+use crate::text::{after_last, delimited, encode_attribute, excerpt, single_spaced, strip_around};
 use crate::yaml::Yaml;
 
 const DIAGRAM_LANGUAGES: &str = "d2 dot graphviz mermaid plantuml puml tikz";
@@ -68,7 +69,12 @@ impl Converter<'_> {
         };
         let is_included = !is_cell || self.cell_flag(&options, "include", true) == Some(true);
         if is_one_of(&language, DIAGRAM_LANGUAGES) && is_included {
-            return self.convert_diagram(&language, code, context);
+            let mut blocks = match options.get("file") {
+                "" => self.convert_diagram(&language, code, context),
+                path => self.convert_diagram_file(&language, path, context),
+            };
+            blocks.extend(self.convert_cell_caption(&options, context));
+            return blocks;
         }
 
         let listing = match self.deck.dialect {
@@ -139,11 +145,15 @@ impl Converter<'_> {
         }
 
         if shows_code || context.is_in_notes {
-            return vec![cell.into_block()];
+            let mut blocks = vec![cell.into_block()];
+            if has_result {
+                blocks.extend(self.convert_cell_caption(options, context));
+            }
+            return blocks;
         }
         self.notes.push(cell.into_block());
         if has_result {
-            vec![placeholder("Result of code", options.get("fig-cap"))]
+            vec![placeholder("Result of code", find_caption(options))]
         } else {
             Vec::new()
         }
@@ -157,6 +167,30 @@ impl Converter<'_> {
             }
         }
         Some(default)
+    }
+
+    fn convert_cell_caption(&mut self, options: &Yaml, context: Context) -> Vec<Block> {
+        let caption = single_spaced(find_caption(options));
+        if caption.is_empty() {
+            return Vec::new();
+        }
+        let tree = self
+            .renderer
+            .parse(&format!("<figcaption>{caption}</figcaption>"));
+        self.convert_nodes(&tree.children, context)
+    }
+
+    /// Converts a diagram that Quarto reads from a file: `%%| file: order.mmd`.
+    fn convert_diagram_file(&mut self, language: &str, path: &str, context: Context) -> Vec<Block> {
+        let full_path = format!("{}{path}", self.folder);
+        let Some(code) = read_text(self.host, &full_path, &["mmd", "mermaid", "dot", "gv"]) else {
+            self.record_loss(format!(
+                "the diagram `{}` cannot be read; paste its code, or add it as an SVG",
+                excerpt(path)
+            ));
+            return vec![placeholder("Diagram", path)];
+        };
+        self.convert_diagram(language, code.trim_end().to_string(), context)
     }
 
     fn convert_diagram(&mut self, language: &str, code: String, context: Context) -> Vec<Block> {
@@ -294,12 +328,25 @@ fn parse_highlight_marks(language: String, code: &str) -> Listing {
     }
 }
 
+/// Returns the caption of what a cell draws, in the spelling of Quarto or of knitr.
+fn find_caption(options: &Yaml) -> &str {
+    let mut captions = ["fig-cap", "fig.cap", "tbl-cap"]
+        .into_iter()
+        .map(|key| options.get(key));
+    let caption = captions
+        .find(|caption| !caption.is_empty())
+        .unwrap_or_default();
+    strip_around(caption, "\"", "\"")
+        .or(strip_around(caption, "'", "'"))
+        .unwrap_or(caption)
+}
+
 /// Returns the HTML of a figure that a cell includes.
 fn write_figure(path: &str, options: &Yaml) -> String {
     let unquote = |text: &str| encode_attribute(text.trim_matches(['"', '\'']));
-    // knitr spells these options with a dot, and Quarto with a hyphen.
+    // knitr spells this option with a dot, and Quarto with a hyphen.
     let description = unquote(options.get("fig.alt")) + &unquote(options.get("fig-alt"));
-    let caption = unquote(options.get("fig.cap")) + &unquote(options.get("fig-cap"));
+    let caption = encode_attribute(find_caption(options));
 
     let mut html = format!("<img src=\"{}\" alt=\"{description}\">", unquote(path));
     if !caption.is_empty() {

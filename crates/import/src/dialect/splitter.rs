@@ -115,7 +115,12 @@ impl Splitter {
 
     fn read_line(&mut self, line: &str) {
         let trimmed = line.trim();
-        let follows_blank = self.slide.text.is_empty() || self.slide.text.ends_with("\n\n");
+        let follows_blank = self
+            .slide
+            .text
+            .lines()
+            .next_back()
+            .is_none_or(|above| above.trim().is_empty());
 
         if let Some(attributes) = parse_fence(trimmed) {
             self.read_fence(attributes);
@@ -125,7 +130,7 @@ impl Splitter {
             self.read_fence(attributes);
         } else if let Some(level) = atx_level(line) {
             self.read_heading(level, line.trim_end());
-        } else if follows_blank && self.can_begin_slide() && is_rule(trimmed) {
+        } else if follows_blank && self.can_begin_slide() && text::is_rule(trimmed) {
             self.begin_slide();
         } else if trimmed == ". . ." {
             self.append("\n<x-pause></x-pause>\n\n");
@@ -289,11 +294,6 @@ fn destination_of(block: &Element) -> Destination {
 /// If a line is a `:::` fence, returns its attributes, which may be empty.
 fn parse_fence(line: &str) -> Option<&str> {
     Some(line.strip_prefix(":::")?.trim_matches([':', ' ']))
-}
-
-fn is_rule(line: &str) -> bool {
-    let repeats = |unit: &str| line.trim_start_matches(unit).is_empty();
-    line.len() > 2 && (repeats("-") || repeats("*") || repeats("* "))
 }
 
 /// Returns the level of a heading that begins with `#`.
