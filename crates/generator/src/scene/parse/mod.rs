@@ -233,8 +233,10 @@ fn build_picture_and_play(
     }
 
     let picture = picture_kind::resolve_picture_key(raw, &scene, reader);
-    if picture == Some(PictureChoice::Cards) {
-        scene.view = View::Cards;
+    match picture {
+        Some(PictureChoice::Cards) => scene.view = View::Cards,
+        Some(PictureChoice::Shapes) => scene.view = View::Shapes,
+        Some(PictureChoice::Lines) | None => {}
     }
     outline_cluster_actors(&mut scene, raw, reader);
     let shaped = deck.shaped_roles.iter();
