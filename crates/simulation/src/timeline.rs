@@ -24,6 +24,8 @@ pub const TRAVEL_MS: u32 = 1_100;
 pub const EVENTS_MAX: usize = 5_000;
 /// The maximum number of messages in a run.
 pub const MESSAGES_MAX: usize = 50_000;
+/// The start of the error for a run that exceeds one of these limits.
+pub const LONG_RUN_MESSAGE: &str = "the run still goes on after";
 
 /// The schedule of a story. In each of its beats, a reader reads one sentence and sees it happen.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -328,7 +330,7 @@ impl Timeline {
         };
 
         Err(RuntimeError {
-            message: format!("the run still goes on after {exceeded}"),
+            message: format!("{LONG_RUN_MESSAGE} {exceeded}"),
             range: 0..0,
         })
     }

@@ -18,6 +18,7 @@ use crate::scene::cast::RoleNames;
 use crate::scene::parse::setup::SceneEnvironment;
 use crate::scene::play::{Protocols, SCRIPTED_PROTOCOL};
 use crate::scene::schema::{ProtocolUse, RawScene, SceneKey};
+use crate::simulation::timeline::LONG_RUN_MESSAGE;
 use crate::table::toml_reader::Spanned;
 use std::sync::Arc;
 
@@ -107,6 +108,10 @@ pub(crate) fn in_authors_words(diagnostics: Diagnostics, written: &RawScene) -> 
 }
 
 fn reword_if_about_step(diagnostic: Diagnostic, written: &RawScene) -> Diagnostic {
+    if diagnostic.message.starts_with(LONG_RUN_MESSAGE) {
+        return diagnostic.help("split the story across two slides, or use a smaller cast");
+    }
+
     let mut steps = written.story.iter().flat_map(|beat| &beat.does);
     let Some(step) = steps.find(|step| step.span.range == diagnostic.place.range) else {
         return diagnostic;

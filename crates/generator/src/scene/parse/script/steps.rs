@@ -73,9 +73,9 @@ pub fn parse_steps(story: &[RawBeat], cast: &Cast, reader: &Reader) -> Option<Ve
             }));
             if steps.len() > STEPS_MAX {
                 let message = format!("this story has more than {STEPS_MAX} steps");
-                return reader
-                    .error(span, message, "split it across two slides")
-                    .into_none();
+                let help = "split it across two slides; a fault that also sends its message counts \
+                            as two steps, and a list as one for each arrow";
+                return reader.error(span, message, help).into_none();
             }
         }
     }
@@ -216,7 +216,15 @@ impl StepParser<'_> {
                 && !name.trim().is_empty()
             {
                 self.warn_about_calculation(part, name, value);
-                parts.push((name, value.to_string()));
+                // The sign in `tries += 1` is no part of the name.
+                let before_sign = name.trim_end_matches(OPERATORS);
+                let has_sign =
+                    !has_spaces && before_sign != name && before_sign.trim_start().ends_with(' ');
+                if has_sign {
+                    parts.push((before_sign, part[before_sign.len()..].to_string()));
+                } else {
+                    parts.push((name, value.to_string()));
+                }
             } else {
                 let (_, previous_value) = parts.last_mut()?;
                 previous_value.extend([",", part]);
