@@ -120,3 +120,29 @@ fn commas_separate_assignments_except_in_brackets() {
         assert_eq!(messages.is_empty(), is_register, "{step}: {messages}");
     }
 }
+
+#[test]
+fn the_sign_of_a_calculation_is_no_part_of_a_name() {
+    let (page, _) = build(&story("tries += 1"), "");
+    assert!(page.contains("+= 1"));
+}
+
+#[test]
+fn shapes_override_inherited_cards() {
+    let scenes = "cast = { bank = 3 }\npicture = 'cards'\n[scene.next]\nafter = 'ab'\n\
+                  picture = 'shapes'\ncluster = { title = 'Most', actors = ['bank 1', 'bank 2'] }";
+    let (_, messages) = build(scenes, "");
+    assert!(!messages.contains("error"), "{messages}");
+}
+
+#[test]
+fn a_name_that_resembles_a_colour_gets_a_warning() {
+    for (name, is_suspect) in [("00ff00", true), ("green-500", true), ("Request #1", false)] {
+        let (_, messages) = build(
+            &story("status = paid"),
+            &format!("[value]\npaid = '{name}'"),
+        );
+        assert!(!messages.contains("error"), "{messages}");
+        assert_eq!(messages.contains("not as a colour"), is_suspect, "{name}");
+    }
+}

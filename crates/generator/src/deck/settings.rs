@@ -222,10 +222,15 @@ fn parse_value_setting(
     reader: &Reader,
 ) -> ValueSetting {
     let (name, style) = match entry {
-        // No colour has a digit, unless somebody tries `#ff0000`.
-        StringOrTable::String(text)
-            if text.value.contains(char::is_numeric) && !text.value.contains(['#', '(']) =>
-        {
+        StringOrTable::String(text) if is_numbered_name(&text.value) => {
+            if resembles_colour(&text.value) {
+                let message = format!(
+                    "`{}` is read as this value's name, not as a colour",
+                    truncate_for_message(&text.value)
+                );
+                let help = "write a colour like `\"green\"`, or a name like `{ name = \"…\" }`";
+                reader.warning(&text.span, message, help);
+            }
             (Some(text), None)
         }
         StringOrTable::String(style) => (None, Some(style)),
@@ -248,6 +253,19 @@ fn parse_value_setting(
         style,
         name: name.map(|name| name.value),
     }
+}
+
+/// Whether a text is like `Request #1`. No colour has a digit, unless somebody tries CSS.
+fn is_numbered_name(text: &str) -> bool {
+    let first_word = text.split_whitespace().next().unwrap_or_default();
+    text.contains(char::is_numeric) && !first_word.contains(['#', '('])
+}
+
+/// Whether a name is like `00ff00` or `green-500`.
+fn resembles_colour(name: &str) -> bool {
+    let is_hex = name.len() == "rrggbb".len() && name.bytes().all(|byte| byte.is_ascii_hexdigit());
+    let hue = name.trim_end_matches(|sign: char| sign.is_ascii_digit() || sign == '-');
+    is_hex || cssparser::color::parse_named_color(hue).is_ok()
 }
 
 fn parse_macros(reader: &Reader, text: &Spanned<String>) -> Macros {
