@@ -161,6 +161,9 @@ pub fn help_for_keyword(word: &str, next_name: Option<&str>) -> Option<String> {
             "you cannot define functions; write a rule instead: `on message(…)` or `action name`"
         }
         "switch" | "match" | "case" => "write `if …`, `else if …`, `else`",
+        "reply" | "respond" => {
+            "name the sender with `on request() from sender`, and write `send answer() to sender`"
+        }
         "print" | "echo" => "write `say \"…\"`",
         "assert" => "write an `invariant` at the top level, with the condition below it",
         _ => return None,
