@@ -166,7 +166,7 @@ fn check_sheet_count(counts: &[usize], n_sheets: usize) -> Option<(String, &'sta
 /// of each exercise.
 ///
 /// The sheet's number is written in mixed radix, with one digit per exercise, which makes every
-/// sheet different. Adding the earlier digits to each keeps neighbours from sharing a variant.
+/// sheet different. Adding the earlier digits to each makes neighbours seldom share a variant.
 fn deal_variants(counts: &[usize], sheet: usize) -> Vec<usize> {
     let mut variants = Vec::with_capacity(counts.len());
     let mut rest = sheet;
