@@ -53,6 +53,19 @@ pub async fn code_shrinks_to_fit_a_phone(browser: &mut Browser) {
         let width = browser.eval("document.documentElement.scrollWidth").await;
         assert_eq!(width, json!(320), "{length} letters");
     }
+
+    // A much longer line wraps, and goes on to the right of its start.
+    let line = "word ".repeat(20);
+    let slides = format!("title\tsubtitle\nA\tB\nCode\t```<br>if a:<br>    {line}<br>```\n");
+    let folder = build_test_deck("wrapped-code", &slides, "");
+    browser.open(&file_url(&folder, "2.html")).await;
+    let is_indented = "[...document.querySelectorAll('pre .hanging')].some((line) => {
+        const range = new Range();
+        range.selectNodeContents(line);
+        const rows = [...range.getClientRects()];
+        return rows.at(-1).top > rows[0].top && rows.at(-1).left > rows[0].left + 40;
+    })";
+    browser.wait_for(is_indented).await;
 }
 
 /// Templates that authors have copied from earlier versions lack the class `plain` on such slides.
