@@ -1,5 +1,6 @@
 //! Finds and parses the header of a table, and detects the separator.
 
+use crate::anki;
 use crate::cells::{self, RawCell};
 use crate::schema::{Column, FoundColumn, Schema};
 use diagnostic::reader::Reader;
@@ -68,8 +69,14 @@ pub fn detect_separator_and_start(source_text: &str, schema: &dyn Schema) -> (ch
     }
 
     let lines = source_text.lines().filter(|line| !line.trim().is_empty());
-    let lines = lines.skip_while(|line| is_anki_setting(line));
-    let lines: Vec<&str> = lines.take(1 + TITLE_ROWS_MAX).collect();
+    let settings: Vec<&str> = lines
+        .clone()
+        .take_while(|line| anki::is_setting(line))
+        .collect();
+    let lines: Vec<&str> = lines
+        .skip(settings.len())
+        .take(1 + TITLE_ROWS_MAX)
+        .collect();
     let separators: Vec<char> = lines
         .iter()
         .map(|line| likely_separator(line, schema))
@@ -78,21 +85,28 @@ pub fn detect_separator_and_start(source_text: &str, schema: &dyn Schema) -> (ch
         .map(|(line, separator)| NameCount::in_cells(line.split(*separator), schema))
         .collect();
 
-    let index = choose_header_row(&counts);
-    let Some(header) = lines.get(index) else {
+    let Some(first) = lines.first() else {
         return ('\t', 0);
     };
-    // `header` is a slice of the text, so the distance between their addresses is its offset.
-    let start = header.as_ptr() as usize - source_text.as_ptr() as usize;
-    (separators[index], start)
-}
 
-/// Whether a line is one of those with which Anki begins a file of flash cards.
-fn is_anki_setting(line: &str) -> bool {
-    let setting = line.strip_prefix('#').and_then(|rest| rest.split_once(':'));
-    setting.is_some_and(|(key, _)| {
-        ["separator", "html", "tags", "deck", "notetype"].contains(&key) || key.ends_with(" column")
-    })
+    let (separator, header) = match settings.last() {
+        _ if first.starts_with(anki::COLUMNS_PREFIX) => (separators[0], first),
+        Some(_) if counts[0].n_known > 1 => (separators[0], first),
+        // The last setting stands for the header that Anki does not write.
+        Some(last) => (
+            anki::declared_separator(&settings).unwrap_or(separators[0]),
+            last,
+        ),
+        None => {
+            let index = choose_header_row(&counts);
+            (separators[index], &lines[index])
+        }
+    };
+    // `header` is a slice of the text, so the distance between their addresses is its offset.
+    (
+        separator,
+        header.as_ptr() as usize - source_text.as_ptr() as usize,
+    )
 }
 
 /// Returns the separator that splits off the most column names, or else the most cells.

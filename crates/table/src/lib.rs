@@ -4,6 +4,7 @@
 //! This crate knows the file formats, but not what the values mean.
 
 mod ambiguous_quotes;
+mod anki;
 pub mod apostrophe;
 pub mod cells;
 pub mod change;

@@ -5,6 +5,7 @@
 //! skipped.
 
 use crate::ambiguous_quotes;
+use crate::anki;
 use crate::cells::{self, COLUMNS_MAX, RawCell};
 use crate::header::{self, Header};
 use crate::merge_leftovers;
@@ -259,20 +260,15 @@ fn parse_table(reader: &Reader, schema: &dyn Schema) -> Table {
 
         // The first row with content is the header. Without one, no other row can be read.
         let Some(header) = &header else {
-            header = header::parse(
-                reader,
-                &cells,
-                table.sample_columns(&cells),
-                separator,
-                schema,
-            );
-            let Some(header) = &header else { return table };
-            table.columns.clone_from(&header.names);
-            table.found.clone_from(&header.found);
-            table.layout = header.columns_by_position(columns);
-            table.header_start = cells[0].range.start;
+            header = parse_header(reader, &mut table, cells, schema);
+            if header.is_none() {
+                return table;
+            }
             continue;
         };
+        if n_rows == 0 && anki::is_setting(&source_text[cells[0].range.start..]) {
+            continue;
+        }
 
         n_rows += 1;
         if report_if_last_row(reader, n_rows, &cells) {
@@ -307,6 +303,66 @@ fn parse_table(reader: &Reader, schema: &dyn Schema) -> Table {
         report_empty_table(reader, header.as_ref(), columns);
     }
     table
+}
+
+/// Parses the header, and gives the table its columns.
+fn parse_header(
+    reader: &Reader,
+    table: &mut Table,
+    mut cells: Vec<RawCell>,
+    schema: &dyn Schema,
+) -> Option<Header> {
+    let source_text = &reader.source.text;
+    let row = cells[0].range.start..cells[cells.len() - 1].range.end;
+    if reader.source.cells.is_empty() && anki::is_setting(&source_text[row.clone()]) {
+        cells = anki::implied_header(source_text, &row, table.separator);
+    } else {
+        warn_about_rows_above_header(reader, table, &cells);
+    }
+
+    let found = table.sample_columns(&cells);
+    let header = header::parse(reader, &cells, found, table.separator, schema)?;
+    table.columns.clone_from(&header.names);
+    table.found.clone_from(&header.found);
+    table.layout = header.columns_by_position(schema.columns());
+    table.header_start = row.start;
+    Some(header)
+}
+
+/// Warns if more than a title is skipped: a slide may have been mistaken for the header.
+fn warn_about_rows_above_header(reader: &Reader, table: &Table, header: &[RawCell]) {
+    let source_text = &reader.source.text;
+    let count_filled = |row: &[RawCell]| {
+        row.iter()
+            .filter(|cell| !cell.is_blank(source_text))
+            .count()
+    };
+
+    let mut offset = 0;
+    let mut first_skipped = None;
+    while offset < table.header_start {
+        let cells = table.raw_cells_of_row_at(offset);
+        let n_filled = count_filled(&cells);
+        let is_row = n_filled > 1 && !anki::is_setting(&source_text[offset..]);
+        offset = next_row_start(&cells);
+        if !is_row {
+            continue;
+        }
+
+        // One short row may be a title with a date.
+        let span = reader.span(cells[0].range.clone());
+        if first_skipped.is_none() && n_filled < count_filled(header) {
+            first_skipped = Some(span);
+            continue;
+        }
+        let message = "the rows above the header are skipped";
+        let help = "if they are slides, name the columns in the first row, as `title` and \
+                    `subtitle`, or `question` and `answer`; otherwise, delete these rows";
+        let warning = Diagnostic::warning(first_skipped.unwrap_or(span), message)
+            .with_related_span(reader.span(header[0].range.clone()), "read as the header");
+        reader.report(warning.help(help));
+        return;
+    }
 }
 
 /// Reports a row that is too wide, or that ends beyond the maximum size of a table.
