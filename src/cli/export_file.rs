@@ -2,7 +2,8 @@
 
 use crate::cli::arguments::{ExportFiles, Options};
 use crate::cli::failure::Failure;
-use crate::cli::fs::sibling_tables::list_sibling_tables;
+use crate::cli::fs::disk;
+use crate::cli::fs::locate::DEFAULT_FOLDER;
 use crate::cli::terminal::print::{print_note, print_warning, shell_quote};
 use std::path::{Path, PathBuf};
 use workspace::deck_files::table_format;
@@ -38,21 +39,35 @@ pub fn settle_name(
     Ok(())
 }
 
-/// Returns the file for an export that is named after its title. Two tables may have the same
+/// Returns the file for an export that is named after its title. Two decks may have the same
 /// title, and an export does not say which it is from, so this points out any that is replaced.
 pub fn default_file(options: &Options, stem: &str, extension: &str) -> PathBuf {
     let file = PathBuf::from(format!("{stem}.{extension}"));
-    if let Some(table) = &options.table
-        && file.exists()
-        && !list_sibling_tables(table).is_empty()
-    {
-        let quote = |path: &Path| shell_quote(&path.to_string_lossy());
-        let (name, table) = (quote(&table.with_extension(extension)), quote(table));
-        let note = format!(
-            "replacing `{stem}.{extension}`; if another table has the same title, keep both by \
-             naming each file, as in `synod {extension} {table} {name}`"
-        );
-        print_note(options, &note);
+    if !file.is_file() {
+        return file;
     }
+
+    let quote = |path: &Path| shell_quote(&path.to_string_lossy());
+    let mut command = vec![format!("synod {extension}")];
+    command.extend(options.table.as_deref().map(quote));
+    let implied_folder = options.table.as_deref().map(disk::parent_folder);
+    if options.content != implied_folder.unwrap_or(Path::new(DEFAULT_FOLDER)) {
+        command.push(format!("--content {}", quote(&options.content)));
+    }
+
+    let after_table = options
+        .table
+        .iter()
+        .map(|table| table.with_extension(extension));
+    let numbered = (2..u32::MAX).map(|number| format!("{stem}-{number}.{extension}").into());
+    let free_name = after_table.chain(numbered).find(|name| !name.exists());
+    command.extend(free_name.as_deref().map(quote));
+
+    let note = format!(
+        "replacing `{stem}.{extension}`; if another deck has the same title, keep both by naming \
+         each file, as in `{}`",
+        command.join(" ")
+    );
+    print_note(options, &note);
     file
 }

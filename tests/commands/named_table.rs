@@ -325,3 +325,36 @@ fn an_export_is_named_by_an_argument_or_by_out() {
     run(folder, &["pdf", "talk.tsv", "--scene", "one"], 2);
     assert!(run(folder, &["build", "talk.tsv", "b.tsv"], 2).contains("synod site"));
 }
+
+/// Runs the command that a message suggests, twice.
+fn run_suggested_command(folder: &Path, message: &str) {
+    let command = message
+        .split('`')
+        .find_map(|part| part.strip_prefix("synod "));
+    let arguments: Vec<&str> = command.expect(message).split(' ').collect();
+    for _ in 0..2 {
+        assert_eq!(run(folder, &arguments, 0), "");
+    }
+}
+
+#[test]
+fn suggested_commands_work_for_a_named_table() {
+    let top = tempfile::tempdir().expect("a folder can be made");
+    let folder = top.path();
+    write(folder, "talk.csv", "title,subtitle\nA,B\n");
+    write(folder, "deck.toml", "title = 'Mine'");
+    run_suggested_command(folder, &run(folder, &["build", "--notes"], 3));
+
+    fs::create_dir(folder.join("content")).expect("it is new");
+    write(folder, "content/slides.csv", "title,subtitle\nC,D\n");
+    write(folder, "content/deck.toml", "title = 'Botany'");
+    assert_eq!(run(folder, &["zip"], 0), "");
+    for (arguments, kept) in [
+        (&["zip", "talk.csv", "--content", "content"][..], "talk.zip"),
+        (&["zip"], "botany-2.zip"),
+    ] {
+        run_suggested_command(folder, &run(folder, arguments, 0));
+        let bytes = |name| fs::read(folder.join(name)).expect("it is written");
+        assert!(bytes(kept) == bytes("botany.zip"), "{kept}");
+    }
+}

@@ -325,7 +325,8 @@ fn missing_table_failure(path: &Path) -> Failure {
 fn missing_folder_failure(content: &Path) -> Failure {
     let tables = list_tables(Path::new("."));
     let table = tables.iter().find(|name| !name.ends_with(".txt"));
-    let remedy = if locate::is_deck_folder(Path::new(".")) && content == Path::new(DEFAULT_FOLDER) {
+    let is_inside = locate::is_inside_default_folder() && locate::is_deck_folder(Path::new("."));
+    let remedy = if is_inside && content == Path::new(DEFAULT_FOLDER) {
         "you are inside the deck's content folder; go up one level with `cd ..`".to_string()
     } else if Path::new(COURSE_FILE).is_file() {
         "this is the folder of a course; run this command in the folder of one of its lessons"

@@ -60,16 +60,20 @@ pub fn is_deck_folder(folder: &Path) -> bool {
     names.any(|name| folder.join(name).is_file())
 }
 
+/// Returns whether the current folder is the one that a command would use from one level up.
+pub fn is_inside_default_folder() -> bool {
+    std::env::current_dir().is_ok_and(|folder| folder.ends_with(DEFAULT_FOLDER))
+}
+
 /// Returns `slides.tsv` or its like, if the current folder has no other deck. Inside a project's
 /// `content`, the pages would be written to the wrong place.
 fn find_table_in_current_folder() -> Option<PathBuf> {
-    let is_inside = std::env::current_dir().is_ok_and(|it| it.ends_with(DEFAULT_FOLDER));
     let has_other = [DEFAULT_FOLDER, COURSE_FILE].map(|it| Path::new(it).exists());
     let table = SLIDE_TABLES
         .map(PathBuf::from)
         .into_iter()
         .find(|it| it.is_file());
-    table.filter(|_| !is_inside && !has_other.contains(&true))
+    table.filter(|_| !is_inside_default_folder() && !has_other.contains(&true))
 }
 
 /// Returns the name that a table has among the files of its deck, or fails with a remedy.

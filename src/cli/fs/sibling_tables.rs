@@ -32,7 +32,7 @@ pub fn list_tables(folder: &Path) -> Vec<String> {
 }
 
 /// Returns the other tables in the folder of a table.
-pub fn list_sibling_tables(table: &Path) -> Vec<PathBuf> {
+fn list_sibling_tables(table: &Path) -> Vec<PathBuf> {
     let mut paths = table_paths(disk::parent_folder(table));
     paths.retain(|path| path.file_name() != table.file_name());
     paths
