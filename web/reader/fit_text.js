@@ -27,6 +27,8 @@ const CODE_NARROWEST = 0.6;
 const IMAGE_HEIGHT = 0.92;
 /** Before diagrams get less than this part of the room, the words around them shrink. */
 const DIAGRAMS_LEAST = 0.65;
+/** A diagram of which this part fits gets smaller letters rather than scroll. */
+const NEARLY_ALL = 0.88;
 
 /**
  * Arranges this slide, and again whenever its room changes.
@@ -178,11 +180,15 @@ function leaveRoomForDiagrams(text) {
   const diagrams = findAll(".mermaid", text);
   const height = parseFloat(text.style.getPropertyValue("--height")) / IMAGE_HEIGHT;
   const rows = new Set(diagrams.map((diagram) => diagram.closest(".columns") ?? diagram));
+  for (const diagram of diagrams) diagram.classList.remove("nearly-fits");
   text.style.setProperty("--room", `${height}px`);
   const excess = text.offsetHeight - height;
   const highest = Math.max(...diagrams.map((diagram) => diagram.offsetHeight));
   const room = Math.max(highest - excess / rows.size - 2, (DIAGRAMS_LEAST * height) / rows.size);
   text.style.setProperty("--room", `${room}px`);
+  for (const diagram of diagrams) {
+    diagram.classList.toggle("nearly-fits", room > NEARLY_ALL * diagram.scrollHeight);
+  }
 }
 
 /** The width of the block around an element. @type {(part: Element) => number} */

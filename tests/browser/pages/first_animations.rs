@@ -25,8 +25,15 @@ pub async fn long_diagram_scrolls_to_each_new_message(browser: &mut Browser) {
         .press_keys(&char::from(Key::Right).to_string().repeat(28))
         .await;
     browser
-        .wait_for("document.querySelector('.mermaid').scrollTop > 0")
+        .wait_for("document.querySelector('.mermaid.scrolled')?.scrollTop > 0")
         .await;
+}
+
+pub async fn text_beside_a_diagram_keeps_its_size(browser: &mut Browser) {
+    let caption = "\"- Order\n::right::\n```mermaid\nsequenceDiagram\nA->>B: hello\n```\"";
+    open_second_slide(browser, "beside-mermaid", caption, "").await;
+    let size = "parseFloat(getComputedStyle(document.querySelector('.columns li')).fontSize)";
+    browser.wait_for(&format!("{size} >= 24")).await;
 }
 
 pub async fn story_without_a_protocol_plays(browser: &mut Browser) {

@@ -17,6 +17,7 @@ in_engine! { chromium, CHROMIUM:
     accessibility::shipped_deck_passes_axe,
     errors::page_errors_are_detected,
     first_animations::long_diagram_scrolls_to_each_new_message,
+    first_animations::text_beside_a_diagram_keeps_its_size,
     first_animations::story_without_a_protocol_plays,
     keys::every_key_in_the_help_works,
     keys::keys_pressed_while_loading_are_not_lost,
