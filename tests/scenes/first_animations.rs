@@ -95,6 +95,55 @@ fn a_sequence_diagram_is_drawn_from_a_cell_or_a_file_and_its_labels_stay_text() 
     }
 }
 
+const CALL: (&str, &str) = ("call.mmd", "sequenceDiagram\nA->>B: hello\n");
+
+#[test]
+fn a_diagram_from_a_file_keeps_its_side_caption_and_description() {
+    let caption = "![right 40%: A call](call.mmd 'Figure 1')<br><br>Words";
+    let (page, messages) = build(caption, "", &[CALL]);
+    assert_eq!(messages, "");
+    let parts = [
+        ">Words</p>",
+        "--share:40",
+        "aria-label=\"A call",
+        "<small>Figure 1",
+    ];
+    assert!(parts.map(|part| page.find(part).expect(part)).is_sorted());
+}
+
+#[test]
+fn a_diagram_that_is_not_shown_as_it_is_meant_gets_one_warning() {
+    let huge = CALL.1.repeat(10_000);
+    for (caption, expected) in [
+        ("sequenceDiagram<br>    A->>B: a", "```mermaid"),
+        ("```<br>sequenceDiagram<br>A->>B: a<br>```", "```mermaid"),
+        (
+            "```mermaid<br>sequenceDiagram<br>A->>B: $$a$$<br>```",
+            "formula",
+        ),
+        ("![40%: A call](call.mmd)", "size is ignored"),
+        ("- ![left: A call](call.mmd)", "side is ignored"),
+        ("![Calls](huge.mmd)", "left out"),
+    ] {
+        let (_, messages) = build(caption, "", &[CALL, ("huge.mmd", &huge)]);
+        assert!(messages.contains(expected), "{caption}: {messages}");
+        assert_eq!(messages.matches("warning:").count(), 1, "{messages}");
+    }
+}
+
+#[test]
+fn a_self_closing_break_stays_in_its_label_whatever_else_the_row_has() {
+    let diagram = "```mermaid<br>sequenceDiagram <br>A->>B: pay<br/>five<br />euros<br>```";
+    for table in [
+        format!("Title\tContent\tImage\nA\t{diagram}\t\n"),
+        format!("title\tsubtitle\nA\tDear <name><br>{diagram}\n"),
+    ] {
+        let (site, messages) = try_build(&make_inputs(table.as_bytes(), ""));
+        let page = page_html(&site.expect(&messages), "index.html");
+        assert!(page.contains(">five</text>"), "{table}{messages}");
+    }
+}
+
 #[test]
 fn a_diagram_that_cannot_be_drawn_stays_code_with_a_warning_at_its_line() {
     for (diagram, position) in [

@@ -112,7 +112,7 @@ fn wrap_if_visible(block: Kind, mut nodes: Vec<Node>) -> Vec<Node> {
 }
 
 /// Gives the columns without a width what the others leave, if any has one.
-fn share_remaining_width(columns: &mut [Node]) {
+pub fn share_remaining_width(columns: &mut [Node]) {
     let mut given = 0_u32;
     let mut n_others = 0;
     for column in columns.iter() {

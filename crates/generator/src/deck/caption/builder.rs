@@ -47,14 +47,17 @@ impl TreeBuilder {
     }
 
     /// Adds a block that is written like running text. A paragraph goes on after it.
-    pub fn push_block_amid_text(&mut self, block: Kind) {
+    pub fn push_block_amid_text(&mut self, block: Node) {
         let around = self.open.iter().rfind(|(kind, _)| kind.is_block());
-        if !matches!(around, Some((Kind::Paragraph, _))) {
-            return self.push(block);
+        let is_in_paragraph = matches!(around, Some((Kind::Paragraph, _)));
+        if is_in_paragraph {
+            self.close_block();
         }
-        self.close_block();
-        self.push(block);
-        self.open(Kind::Paragraph);
+        self.prepare_for(&block.kind);
+        self.nodes.push(block);
+        if is_in_paragraph {
+            self.open(Kind::Paragraph);
+        }
     }
 
     /// Adds a text of the prepared Markdown, with the markers in it.

@@ -1,5 +1,6 @@
 //! Reports what a text must not contain, and what its author has probably not meant.
 
+use crate::deck::caption::diagrams::warn_about_missing_fence;
 use crate::deck::caption::context::LinkTarget;
 use crate::deck::caption::input::{Input, TextKind};
 use crate::deck::caption::tags::HtmlTag;
@@ -119,6 +120,7 @@ impl Checker {
                 "start the caption with a word",
             ),
             Event::Text(_) => {
+                self.has_warned_about_lines |= warn_about_missing_fence(input, &range);
                 warn_about_other_tools_markup(input, range.clone());
                 self.check_written_line_break(input, range.clone());
                 self.check_malformed_math_and_images(input, range);

@@ -92,6 +92,7 @@ pub fn render_slide_text(
 ) -> Caption {
     let (mut tree, images) = parse_blocks(cell, TextKind::SlideText, context, diagnostics);
     let n_steps = steps::number_steps(&mut tree, reveal);
+    diagrams::move_to_sides(&mut tree);
     Caption {
         images,
         n_steps,

@@ -269,6 +269,7 @@ impl<'a> TextParser<'a> {
             let diagram = diagrams::convert_block(&mut self.input, code, range);
             self.tree.push(diagram);
         } else {
+            diagrams::check_unmarked_code(&mut self.input, kind, &code, range);
             let block = code_blocks::render_code_block(&mut self.input, kind, code, range);
             self.tree.push(Kind::Code(Box::new(block)));
         }
@@ -284,9 +285,7 @@ impl<'a> TextParser<'a> {
             is_on_slide: self.input.kind == TextKind::SlideText && self.checker.depth == 1,
         };
         if raw.name.to_lowercase().ends_with(".mmd") {
-            if let Some(diagram) = diagrams::convert_file(&mut self.input, raw.name, &raw.range) {
-                self.tree.push_block_amid_text(diagram);
-            }
+            self.skipped_until = diagrams::place_file(&mut self.input, &raw, &mut self.tree);
             return;
         }
         self.skipped_until = self.images.place(&mut self.input, &raw, &mut self.tree);

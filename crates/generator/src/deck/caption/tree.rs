@@ -68,7 +68,7 @@ pub enum Kind {
     Cell(Option<&'static str>),
     /// A block of code.
     Code(Box<CodeBlock>),
-    /// A sequence diagram.
+    /// A sequence diagram. Its child is the text below it, if it has one.
     Diagram(Box<DiagramFigure>),
     /// Columns side by side.
     Columns,
@@ -105,6 +105,10 @@ pub struct DiagramFigure {
     pub diagram: mermaid::diagram::Diagram,
     /// The number of steps before its first message, if its text appears in steps.
     pub n_steps_before: Option<usize>,
+    /// The side of the slide's text on which the author wants it: `left` or `right`.
+    pub side: Option<&'static str>,
+    /// The width that it gets there, in percent.
+    pub width: Option<u32>,
 }
 
 /// An image that has been loaded.

@@ -195,13 +195,10 @@ fn starts_list_item_or_fenced_div(line: &str) -> bool {
 /// Returns a cell for editing line by line: `<br>` becomes a newline, unless the cell already has
 /// newlines.
 pub fn br_tags_to_newlines(cell: &str) -> String {
-    let mut text = cell.to_string();
-    if !cell.contains('\n') {
-        for tag in BR_TAGS {
-            text = text.replace(tag, "\n");
-        }
+    if cell.contains('\n') {
+        return cell.to_string();
     }
-    text
+    replace_br_tags(cell, ["\n"; 3])
 }
 
 /// Replaces each `<br>` with a Markdown line break of the same length in bytes, so that all other
@@ -211,11 +208,33 @@ pub fn br_tags_to_hard_breaks(text: &str) -> Cow<'_, str> {
         return Cow::Borrowed(text);
     }
     // In Markdown, two or more spaces at the end of a line make a line break.
-    Cow::Owned(
-        text.replace("<br>", "   \n")
-            .replace("<br/>", "    \n")
-            .replace("<br />", "     \n"),
-    )
+    Cow::Owned(replace_br_tags(text, ["   \n", "    \n", "     \n"]))
+}
+
+/// Replaces each of [`BR_TAGS`] with its line end. In a diagram whose lines end with `<br>`, the
+/// other two stay, because they break a label.
+fn replace_br_tags(text: &str, line_ends: [&str; 3]) -> String {
+    let mut is_in_diagram = false;
+    let mut lines = Vec::new();
+    for line in text.split(BR_TAGS[0]) {
+        let after_fence = line.rsplit_once("```").or_else(|| line.rsplit_once("~~~"));
+        if is_in_diagram && after_fence.is_none() {
+            lines.push(line.to_string());
+            continue;
+        }
+        is_in_diagram = after_fence.is_some_and(|(_, info)| names_mermaid(info));
+        let line = line.replace(BR_TAGS[1], line_ends[1]);
+        lines.push(line.replace(BR_TAGS[2], line_ends[2]));
+    }
+    lines.join(line_ends[0])
+}
+
+/// Whether the text after an opening fence says Mermaid, perhaps with options.
+pub fn names_mermaid(info: &str) -> bool {
+    let language = info
+        .split(|letter: char| !letter.is_alphanumeric())
+        .find(|word| !word.is_empty());
+    language.is_some_and(|language| language.eq_ignore_ascii_case("mermaid"))
 }
 
 /// Replaces the no-break spaces that word processors put around list markers with ordinary spaces
