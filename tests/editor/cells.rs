@@ -249,3 +249,25 @@ fn an_outline_keeps_its_header_and_its_columns() {
     );
     assert_eq!(read_slide(&mut workspace, 1)["cells"]["subtitle"], "- c");
 }
+
+#[test]
+fn an_edited_card_returns_to_its_columns() {
+    for (table, caption) in [
+        (
+            "Front\tPoint 1\tBack\nQ\told a\told b\n",
+            "- new a\n\n. . .\n\nnew b",
+        ),
+        ("#separator:tab\nQ\told\nR\tS\n", "new"),
+    ] {
+        let mut workspace = workspace_with_table(table);
+        let slide = read_slide(&mut workspace, 0);
+        save(
+            &mut workspace,
+            &set_cell_request(&slide, "subtitle", caption),
+        );
+        assert_eq!(
+            read_all(&workspace)["slides.tsv"],
+            table.replace("old", "new")
+        );
+    }
+}

@@ -59,6 +59,7 @@ fn columns_are_read_by_their_usual_names() {
             "#separator:tab\n#html:true\n#columns:Front\tBack\n<div>Q</div>\t<p>A</p>",
             "Q||A|",
         ),
+        ("Question,Point 1,Answer\nQ,a,", "Q||a|"),
         ("Text\nOne, two", "||One, two|"),
         ("Name,State,Description\nT,Ohio,C", "T||C|"),
         (
@@ -110,15 +111,163 @@ fn the_advice_settles_the_columns_and_names_no_number_or_note() {
         ("month_or_title,text\nT,C", "T||C|"),
         ("Cue,Bild,Thema,Inhalt\n,a.jpg,T,C", "T||C|"),
         ("title,subtitle,bullets\nT,C,D", "T||C D|"),
+        (
+            "title,subtitle,Content,Image,Point 1,Point 2\nT,C,D,a heap.svg,e,f",
+            "T||C D e f|",
+        ),
+        (
+            "Topic,Name,Content,Body,Text,Bullets\nT,Ada,C,D,E,f",
+            "T||C D E f|",
+        ),
     ] {
-        let (_, diagnostics) = parse(table, "");
-        let help = &diagnostics[0].help.as_ref().expect("it has one").text;
-        let (slides, diagnostics) = parse(table, &help[help.find("[columns]").expect(help)..]);
+        for settings in ["", "[columns]\nsubtitle = []\nnotes = 'Of another table'"] {
+            assert_eq!(last_texts(&follow_advice(table, settings)), expected);
+        }
+    }
+}
+
+/// Does what all messages say, twice. After that, there must be none.
+fn follow_advice(table: &str, settings: &str) -> Vec<Slide> {
+    let mut settings = settings.to_string();
+    for _ in 0..2 {
+        for diagnostic in parse(table, &settings).1 {
+            let help = diagnostic.help.expect("it has one").text;
+            let (instruction, section) = help.split_at(help.find("\n[columns]").expect(&help));
+            if instruction.contains("replace") {
+                assert_eq!(settings.contains("another"), section.contains("another"));
+                settings.clear();
+            }
+            settings += section;
+        }
+    }
+    let (slides, diagnostics) = parse(table, &settings);
+    assert_eq!(diagnostics, [], "{table}\n{settings}");
+    slides
+}
+
+/// Returns the HTML of the last card before and after its pause.
+fn last_card(slides: &[Slide]) -> (String, &str) {
+    let slide = slides.last().expect("the table has slides");
+    let html = &slide.caption.html;
+    assert!(slide.is_card && slide.caption.images.backdrop.is_none());
+    let (front, back) = html.split_once("data-step").expect(html);
+    let figures = slide.caption.images.figures_html();
+    (format!("{}{figures}{front}", slide.heading().html), back)
+}
+
+#[test]
+fn each_part_of_a_card_is_on_its_side() {
+    let chosen = "[columns]\nquestion = 'X'\nanswer = 'Y'";
+    for (table, settings, question, answer) in [
+        ("X,Y\nHund,dog", chosen, "Hund", "dog"),
+        ("Topic,X,Y\nPets,Hund,dog", chosen, "Hund", "dog"),
+        ("Frage;Antwort\nHund;dog", "", "Hund", "dog"),
+        ("Front,Back\nHund,![a](a heap.svg)", "", "Hund", "<img"),
+        ("Front,Back\nHund,![bg a](a heap.svg)", "", "Hund", "<img"),
+        ("Front,Back,Image\nHund,dog,a heap.svg", "", "Hund", "<img"),
+        ("Front,Image,Back\n,a heap.svg,dog", "", "<img", "dog"),
+        ("Front,Back\n\"One\ntwo\",dog", "", "One<br>", "dog"),
+        ("Front,Back\nOne<div>two</div>,dog", "", "One<br>", "dog"),
+        ("Q,Point 1,Answer,onebyone\nQ,cat,dog,1", "", "cat", "dog"),
+        ("Question,Answer,A,B\nQ,dog,1,2", "", "B: 2", "dog"),
+        (
+            "Q,Option A,Option B,Correct Answer\nQ,x,y,dog",
+            "",
+            "B: y",
+            "dog",
+        ),
+        (
+            "Q,Answer,question details\nQ,dog,```<br>a<br>```",
+            "",
+            "<pre",
+            "dog",
+        ),
+        (
+            "Q,Back,question details\nQ,<p>dog</p>,<div>cat</div>",
+            "",
+            "cat",
+            "dog",
+        ),
+        ("#separator:tab\n#html:true\nHund\tdog", "", "Hund", "dog"),
+        (
+            "#separator:Semicolon\n#deck column:1\nD;a, b, c;d\nD;Hund;dog;x",
+            "",
+            "Hund",
+            "dog",
+        ),
+        (
+            "#html:true\n#columns:Front\tBack\n#tags column:3\nHund\tdog",
+            "",
+            "Hund",
+            "dog",
+        ),
+        (
+            "Front\tBack\n#separator:tab\n#tags column:3\nHund\tdog",
+            "",
+            "Hund",
+            "dog",
+        ),
+    ] {
+        let slides = follow_advice(table, settings);
+        let (front, back) = last_card(&slides);
+        assert!(front.contains(question), "{table}: {front}");
+        assert!(!front.contains(answer) && back.contains(answer), "{table}");
+    }
+}
+
+#[test]
+fn what_a_card_cannot_show_gets_one_warning() {
+    for (row, remedy) in [
+        ("Which? <img src='a heap.svg'>,A", "`question details`"),
+        (
+            "<div>Which? <img src='a.svg'></div>,A",
+            "`question details`",
+        ),
+        ("![a](a.svg),A", "`question details`"),
+        ("\"Why?\n```\na\n```\",A", "`question details`"),
+        ("\"Why?\n$$a\n+b$$\",A", "`<br>`"),
+        ("In {{c1::Lima}},", "move the missing words"),
+        ("Q,dog [sound:dog.mp3]", "remove it"),
+    ] {
+        let (_, diagnostics) = parse(&format!("Front,Back\n{row}"), "");
+        assert!(
+            diagnostics.len() == 1 && !has_errors(&diagnostics),
+            "{row}: {diagnostics:?}"
+        );
+        let help = diagnostics[0].help.as_ref().expect("it has one");
+        assert!(help.text.contains(remedy), "{row}");
+    }
+    assert_eq!(parse("Front,Back\nWhat is <img>?,`{{c1::a}}`", "").1, []);
+}
+
+#[test]
+fn a_column_of_bullets_is_a_list() {
+    for cell in [
+        "• a • b",
+        "a • b",
+        "a<br>b",
+        "\"a\n\nb\"",
+        "- a<br>- b",
+        "• a<br>• b",
+    ] {
+        let slides = follow_advice(&format!("Title,Bullets\nT,{cell}"), "");
         assert_eq!(
-            (last_texts(&slides).as_str(), diagnostics.len()),
-            (expected, 0)
+            slides[0].caption.html, "<ul>\n<li>a</li>\n<li>b</li>\n</ul>",
+            "{cell}"
         );
     }
+}
+
+#[test]
+fn rows_above_a_supposed_header_get_a_warning() {
+    let cards = "hot,cold\nfront,back\nold,new";
+    let (_, diagnostics) = parse(&format!("Word,Opposite\n{cards}"), "");
+    assert!(diagnostics[0].message.contains("above the header"));
+    assert_eq!(
+        follow_advice(&format!("question,answer\n{cards}"), "").len(),
+        3
+    );
+    assert_eq!(follow_advice(&format!("#html:true\n{cards}"), "").len(), 3);
 }
 
 #[test]

@@ -23,7 +23,10 @@ fn deck_with(table: &str, keys: &str) -> Inputs {
 
 #[test]
 fn an_inserted_row_keeps_the_pictures_in_place_or_warns() {
-    let (site, messages) = try_build(&deck_with("state,title,subtitle\n,New,a\n1,Old,b", ""));
+    let (site, messages) = try_build(&deck_with(
+        "state,title,subtitle\n,New,a\n,Too,a\n1,Old,b",
+        "",
+    ));
     assert_eq!(messages, "");
     assert!(page_html(&site.expect("it builds"), "1.html").contains("It pays."));
 
@@ -33,6 +36,7 @@ fn an_inserted_row_keeps_the_pictures_in_place_or_warns() {
         "pictures may be on the wrong slides",
         "slides.tsv:3:1",
         "last-state = 2",
+        "`state` of each new row empty",
     ] {
         assert!(messages.contains(part), "{messages}");
     }
@@ -179,6 +183,7 @@ fn a_table_as_people_first_write_it_gets_the_right_remedy() {
             "title,subtitle\nA,\"- One\n<br><br>![B](b.svg)\"",
             "an empty line before it",
         ),
+        ("title,subtitle\nA,B<br><br>---", "remove this line"),
         ("title,subtitle,Photo\nA,B,b.svg", "[columns]"),
         (
             "title,subtitle\nA,![B](screenshot.png)",

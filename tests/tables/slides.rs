@@ -18,6 +18,7 @@ pub fn parse_slide_table(table: &[u8], found: &mut Diagnostics) -> Vec<Slide> {
         macros: &Default::default(),
         files: &BTreeMap::new(),
         translation: None,
+        reveal: Default::default(),
     };
     slides::parse_slides(&source, &SceneNames::default(), &captions, false, found).visible
 }

@@ -1,6 +1,7 @@
 //! What the texts of a deck are rendered with: its pages, roles, files and language.
 
 use crate::deck::caption::sanitizer::ROLES;
+use crate::deck::caption::steps::Reveal;
 use crate::deck::formula::macros::Macros;
 use crate::deck::value_names::ValueNames;
 use crate::table::translation::Translation;
@@ -80,11 +81,13 @@ pub struct CaptionContext<'a> {
     pub files: &'a BTreeMap<String, Vec<u8>>,
     /// The translation, if the pages are in another language.
     pub translation: Option<&'a Translation>,
+    /// The steps in which the slide of the text appears.
+    pub reveal: Reveal,
 }
 
 impl CaptionContext<'_> {
     /// Returns the cell in the language of the pages.
-    pub(super) fn translate_cell<'c>(&'c self, cell: &Cell<'c>) -> Cell<'c> {
+    pub(crate) fn translate_cell<'c>(&'c self, cell: &Cell<'c>) -> Cell<'c> {
         match self.translation {
             Some(translation) => translation.translate_cell(cell),
             None => cell.clone(),

@@ -80,7 +80,10 @@ impl SlideImages {
         let Some(image) = load_image(input, raw, options, description) else {
             return end;
         };
-        if options.fills && raw.is_on_slide && self.backdrop.is_none() {
+        let reveal = input.context.reveal;
+        let is_after_pause = reveal.begins_with_pause || text.has_pause;
+        let is_answer = reveal.is_card && is_after_pause;
+        if options.fills && raw.is_on_slide && !is_answer && self.backdrop.is_none() {
             self.backdrop = Some(Box::new(render_backdrop(input, &image, description)));
             return end;
         }
@@ -91,7 +94,7 @@ impl SlideImages {
             sizing: None,
         };
         let has_own_place = input.markdown.has_columns()
-            || text.has_pause
+            || is_after_pause
             || options.width.is_some() && options.side.is_none();
         if raw.is_on_slide && !has_own_place {
             if self.figures.is_empty() {

@@ -30,11 +30,15 @@ pub use crate::deck::caption::steps::Reveal;
 use crate::deck::caption::images::SlideImages;
 use crate::deck::caption::input::{Input, TextKind};
 use crate::deck::caption::tree::{Kind, Node, Tree};
-use crate::deck::markdown::html_to_markdown::{convert_html_in_blocks, convert_obvious_html};
+use crate::deck::markdown::html_to_markdown::{Destination, convert_html};
 use crate::deck::markdown::{self, PreparedMarkdown, foreign_markup};
 use crate::diagnostic::{Diagnostic, Diagnostics};
 use crate::table::tsv::Cell;
 use std::borrow::Cow;
+
+/// The remedy for anything that does not fit into the question of a flash card.
+pub const QUESTION_DETAILS_HELP: &str = "move it to a new column with the header `question \
+    details`, which is shown below the question; a table without a header needs one for that";
 
 /// A caption, ready for a page.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -86,12 +90,11 @@ impl Caption {
 /// place of their own, and it can appear in steps.
 pub fn render_slide_text(
     cell: &Cell<'_>,
-    reveal: Reveal,
     context: &CaptionContext<'_>,
     diagnostics: &mut Diagnostics,
 ) -> Caption {
     let (mut tree, images) = parse_blocks(cell, TextKind::SlideText, context, diagnostics);
-    let n_steps = steps::number_steps(&mut tree, reveal);
+    let n_steps = steps::number_steps(&mut tree, context.reveal);
     diagrams::move_to_sides(&mut tree);
     Caption {
         images,
@@ -126,14 +129,36 @@ pub fn render_inline_markdown(
     context: &CaptionContext<'_>,
     diagnostics: &mut Diagnostics,
 ) -> Caption {
-    let Cell { text, span } = context.translate_cell(cell);
-    let text = &convert_obvious_html(text, false);
+    let cell = context.translate_cell(cell);
+    let text = &convert_html(&cell, Destination::Line, diagnostics);
+    let span = cell.span;
     let cell = &Cell { text, span };
     let markdown = PreparedMarkdown::from_single_line(cell.text);
     let line = parse_markdown(cell, &markdown, TextKind::Line, context, diagnostics);
     // The parser makes a paragraph of any text, but a line goes inside another element.
     let tree = line.map_or_else(|| literal_text(cell), |(tree, _)| unwrap_paragraph(tree));
     Caption::from_tree(tree, cell)
+}
+
+/// Renders the blocks of a text as the lines of a heading. Reports nothing.
+pub fn render_blocks_as_lines(cell: &Cell<'_>, context: &CaptionContext<'_>) -> Caption {
+    fn flatten(nodes: Vec<Node>, line: &mut Vec<Node>) {
+        for node in nodes {
+            if !node.kind.is_block() {
+                line.push(node);
+                continue;
+            }
+            if line.last().is_some_and(|last| last.kind != Kind::Break) {
+                line.push(Node::new(Kind::Break, Vec::new()));
+            }
+            flatten(node.children, line);
+        }
+    }
+
+    let blocks = render_caption(cell, context, &mut Vec::new()).tree;
+    let mut line = Vec::new();
+    flatten(blocks.0, &mut line);
+    Caption::from_tree(Tree(line), cell)
 }
 
 /// Renders speaker notes. Invalid markup is shown as it is written, and the plain text is the
@@ -143,11 +168,11 @@ pub fn render_speaker_notes(
     context: &CaptionContext<'_>,
     diagnostics: &mut Diagnostics,
 ) -> Caption {
-    let Cell { text, span } = context.translate_cell(cell);
-    let text = convert_obvious_html(text, true);
+    let cell = context.translate_cell(cell);
+    let text = convert_html(&cell, Destination::Notes, diagnostics);
     let cell = Cell {
         text: text.trim(),
-        span,
+        span: cell.span,
     };
 
     let markdown = PreparedMarkdown::from_cell(cell.text);
@@ -166,8 +191,9 @@ fn parse_blocks(
     context: &CaptionContext<'_>,
     diagnostics: &mut Diagnostics,
 ) -> (Tree, SlideImages) {
-    let Cell { text, span } = context.translate_cell(cell);
-    let text = &convert_html_in_blocks(text);
+    let cell = context.translate_cell(cell);
+    let text = &convert_html(&cell, Destination::Blocks, diagnostics);
+    let span = cell.span;
     let cell = &Cell { text, span };
     let lines = markdown::expand_line_ending_br_tags(cell.text);
     let (public, warnings) = foreign_markup::blank_hidden_blocks(&lines);
@@ -242,7 +268,7 @@ mod tests {
     fn render_in_language(language: &str, text: &str, kind: TextKind) -> (Caption, Diagnostics) {
         render_with(language, text, |cell, captions, diagnostics| match kind {
             TextKind::SlideText => {
-                super::render_slide_text(cell, super::Reveal::default(), captions, diagnostics)
+                super::render_slide_text(cell, captions, diagnostics)
             }
             _ => super::render_caption(cell, captions, diagnostics),
         })
@@ -274,6 +300,7 @@ mod tests {
             macros: &Macros::default(),
             files: &BTreeMap::from(files),
             translation: None,
+            reveal: super::Reveal::default(),
         };
         let caption = render(&cell, &context, &mut diagnostics);
         (caption, diagnostics)

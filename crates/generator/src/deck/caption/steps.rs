@@ -7,6 +7,8 @@ use crate::deck::caption::tree::{Kind, Marker, Node, Tree};
 pub struct Reveal {
     /// Whether each point of a list is a step, and so is a text after a list.
     pub is_one_by_one: bool,
+    /// Whether it is on a flash card, whose answer follows the first pause.
+    pub is_card: bool,
     /// Whether all of it is hidden at first, like the answer on a flash card.
     pub begins_with_pause: bool,
 }
@@ -16,6 +18,7 @@ pub fn number_steps(tree: &mut Tree, reveal: Reveal) -> usize {
     let mut steps = Steps {
         is_one_by_one: reveal.is_one_by_one,
         is_paused: reveal.begins_with_pause,
+        is_on_front: reveal.is_card,
         ..Steps::default()
     };
     steps.number(&mut tree.0, 0, false);
@@ -30,6 +33,8 @@ struct Steps {
     /// The step at which the next block appears, unless it begins a new one.
     current: usize,
     is_paused: bool,
+    /// Whether this is still the front of a flash card, which appears at once.
+    is_on_front: bool,
     /// Whether the block before was a point that appeared by itself.
     follows_point: bool,
 }
@@ -39,13 +44,14 @@ impl Steps {
     fn number(&mut self, nodes: &mut [Node], outer_step: usize, is_in_point: bool) {
         for node in nodes {
             self.is_paused |= node.kind == Kind::Marker(Marker::Pause);
+            self.is_on_front &= !self.is_paused;
             if !can_appear(&node.kind) {
                 self.number(&mut node.children, outer_step, is_in_point);
                 continue;
             }
 
             let is_item = node.kind == Kind::Item;
-            let is_point = self.is_one_by_one && is_item && !is_in_point;
+            let is_point = self.is_one_by_one && is_item && !is_in_point && !self.is_on_front;
             let is_text_after_point = self.follows_point && !is_in_point;
             if self.is_paused || is_point || is_text_after_point {
                 self.last += 1;

@@ -11,7 +11,9 @@ pub enum Meaning {
     Headline,
     /// The front of a flash card.
     Question,
-    /// Its back.
+    /// What stands below the question, such as code or an image.
+    QuestionDetails,
+    /// The back of a flash card.
     Answer,
     Text,
     /// A whole list in one cell.
@@ -25,12 +27,13 @@ pub enum Meaning {
 }
 
 /// The names for each meaning, as [`simplify`] returns them.
-const NAMES: [(Meaning, &str); 11] = [
+const NAMES: [(Meaning, &str); 12] = [
     (Meaning::Title, "title"),
     (Meaning::Heading, "heading header"),
     (Meaning::Topic, "topic name"),
     (Meaning::Headline, "headline"),
     (Meaning::Question, "question q front term word"),
+    (Meaning::QuestionDetails, "questiondetail"),
     (
         Meaning::Answer,
         "answer back definition meaning translation",
@@ -72,6 +75,15 @@ pub fn meaning_of(header: &str) -> Option<Meaning> {
         .iter()
         .filter_map(|suffix| name.strip_suffix(suffix));
     [name].into_iter().chain(without_suffix).find_map(look_up)
+}
+
+/// Returns the letter or digit of a column that may be one of several choices: `B`, or `Option 2`.
+pub fn choice_label(header: &str) -> Option<char> {
+    const WORDS: &str = "option opt choice answer alternative antwort choix réponse opción";
+    let mut name = simplify(header);
+    let label = name.pop()?;
+    let is_choice = name.is_empty() || WORDS.split(' ').any(|word| word == name);
+    (is_choice && matches!(label, 'a'..='h' | '1'..='8')).then(|| label.to_ascii_uppercase())
 }
 
 fn look_up(name: &str) -> Option<Meaning> {

@@ -3,6 +3,7 @@
 //! `[columns]` in `deck.toml` comes first, then our own names, and then the names that other people
 //! use. An unknown column is never put on the slides, because it may be private.
 
+use crate::deck::columns::advice::{Advice, could_be_shown, quote_header, use_if_left_out};
 use crate::deck::columns::names::{Meaning, meaning_of};
 use crate::deck::columns::{COLUMNS, CellType, SlideColumn};
 use crate::deck::image::has_image_extension;
@@ -12,7 +13,7 @@ use crate::diagnostic::{Diagnostic, Source, truncate_for_message};
 use crate::table::header::bare_name;
 use crate::table::rows::normalize_name;
 use crate::table::schema::{Column, FoundColumn, Schema};
-use crate::table::toml_reader::{self, TableReader, to_toml_string_literal};
+use crate::table::toml_reader::{self, TableReader};
 use std::collections::BTreeMap;
 
 /// The use of a column. The parts of a caption are in the order in which they are shown.
@@ -22,6 +23,8 @@ pub enum ColumnUse {
     Own(SlideColumn),
     /// A caption that appears after a pause.
     Answer,
+    /// A text whose lines are the items of a list.
+    List,
     /// An item of the list in the caption.
     Point,
     /// The file name of an image in the caption.
@@ -32,12 +35,10 @@ pub enum ColumnUse {
     Unknown,
 }
 
-/// A first row with a longer cell is a slide rather than a header.
-const HEADER_CHARS_MAX: usize = 60;
-
-const TITLE: ColumnUse = ColumnUse::Own(SlideColumn::Title);
-const TEXT: ColumnUse = ColumnUse::Own(SlideColumn::Subtitle);
+pub(super) const TITLE: ColumnUse = ColumnUse::Own(SlideColumn::Title);
+pub(super) const TEXT: ColumnUse = ColumnUse::Own(SlideColumn::Subtitle);
 const HEADLINE: ColumnUse = ColumnUse::Own(SlideColumn::Headline);
+const QUESTION: ColumnUse = ColumnUse::Own(SlideColumn::Question);
 const NOTES: ColumnUse = ColumnUse::Own(SlideColumn::Notes);
 
 impl ColumnUse {
@@ -46,6 +47,7 @@ impl ColumnUse {
         match self {
             ColumnUse::Own(column) => column.name(),
             ColumnUse::Answer => "answer",
+            ColumnUse::List => TEXT.key(),
             ColumnUse::Point => "points",
             ColumnUse::Image => "image",
             ColumnUse::Number | ColumnUse::Unknown => "ignored",
@@ -54,7 +56,7 @@ impl ColumnUse {
 
     /// Whether it is the running text of a caption.
     pub fn is_text(self) -> bool {
-        matches!(self, TEXT | ColumnUse::Answer)
+        matches!(self, TEXT | ColumnUse::Answer | ColumnUse::List)
     }
 
     /// Whether it is any part of a caption.
@@ -69,6 +71,10 @@ pub struct SlideSchema {
     /// The uses that `[columns]` gives, by the normalized header of their column. Several tables
     /// may share these settings, so a table need not have all of these columns.
     chosen: BTreeMap<String, ColumnUse>,
+    /// The headers as `[columns]` spells them, if the deck has that section.
+    pub(super) section: Option<BTreeMap<ColumnUse, Vec<String>>>,
+    /// Whether the deck has a `deck.toml`, which need not be next to its table.
+    pub(super) has_settings: bool,
 }
 
 impl SlideSchema {
@@ -77,8 +83,11 @@ impl SlideSchema {
         let ignored = &mut Vec::new();
         let bytes = files.get("deck.toml").map_or(&[][..], Vec::as_slice);
         let source = Source::from_bytes("", bytes, ignored);
-        toml_reader::parse(&source, ignored, |mut keys| SlideSchema::take(&mut keys))
-            .unwrap_or_default()
+        let schema = toml_reader::parse(&source, ignored, |mut keys| SlideSchema::take(&mut keys));
+        SlideSchema {
+            has_settings: !bytes.is_empty(),
+            ..schema.unwrap_or_default()
+        }
     }
 
     /// Takes `[columns]` from the keys of `deck.toml`.
@@ -95,11 +104,13 @@ impl SlideSchema {
             ColumnUse::Image,
             ColumnUse::Unknown,
         ];
+        let section = schema.section.insert(BTreeMap::new());
         for column_use in own.chain(others) {
             for header in keys.take_string_or_strings(column_use.key()) {
                 schema
                     .chosen
                     .insert(normalize_name(&header.value), column_use);
+                section.entry(column_use).or_default().push(header.value);
             }
         }
         keys.report_unknown_keys();
@@ -113,6 +124,7 @@ impl SlideSchema {
     /// If two columns could be meant, or none.
     pub fn assign_uses(&self, found: &[FoundColumn]) -> Result<Vec<ColumnUse>, Box<Diagnostic>> {
         let mut header = ColumnAssignment {
+            schema: self,
             found,
             uses: found.iter().map(|column| self.chosen_use(column)).collect(),
         };
@@ -124,6 +136,8 @@ impl SlideSchema {
             header.assign_caption()?;
             header.assign_own_names(could_be_own_column);
         }
+        header.assign_front_of_card();
+        header.mark_lists();
         header.assign_first(Meaning::Notes, NOTES);
         header.assign_all(Meaning::Number, ColumnUse::Number);
 
@@ -136,54 +150,18 @@ impl SlideSchema {
             column_use.is_text() || matches!(*column_use, TITLE | ColumnUse::Point)
         };
         if !uses.iter().any(is_words) {
-            return Err(Box::new(header.no_text_error()));
+            return Err(Box::new(
+                Advice::new(self, found, &uses).into_no_text_error(),
+            ));
         }
         Ok(uses)
     }
 
-    fn chosen_use(&self, column: &FoundColumn) -> Option<ColumnUse> {
-        self.chosen.get(&normalize_name(&column.header)).copied()
+    pub(super) fn chosen_use(&self, column: &FoundColumn) -> Option<ColumnUse> {
+        let find = |header: &str| self.chosen.get(&normalize_name(header)).copied();
+        // Advice shortens a long header.
+        find(&column.header).or_else(|| find(&truncate_for_message(&column.header)))
     }
-
-    /// Warns if the slides get no title or no text, although an ignored column may be that.
-    fn warn_about_unused_text(&self, reader: &Reader, found: &[FoundColumn], uses: &[ColumnUse]) {
-        let mut unused = found.iter().zip(uses).filter_map(|(column, column_use)| {
-            let is_open = *column_use == ColumnUse::Unknown && self.chosen_use(column).is_none();
-            (is_open && could_be_shown(column)).then_some(column)
-        });
-        let has_text = uses
-            .iter()
-            .any(|column_use| column_use.is_text() || *column_use == ColumnUse::Point);
-
-        if !has_text {
-            if let Some(column) = unused.max_by_key(|column| count_words(column)) {
-                let help = showing_help(&setting_line(TEXT, column));
-                reader.warning(&column.span, "the slides have no text", help);
-            }
-        } else if !uses.contains(&TITLE)
-            && let Some(column) = unused.find(|column| is_like_title(column))
-        {
-            let help = showing_help(&setting_line(TITLE, column));
-            reader.warning(&column.span, "the slides have no titles", help);
-        }
-    }
-}
-
-/// Warns about a column that only a table without our own header would show. Returns whether it is
-/// such a column.
-fn warn_if_left_out(reader: &Reader, column: &FoundColumn, text: &FoundColumn) -> bool {
-    let line = match meaning_of(&column.header) {
-        Some(Meaning::Text | Meaning::List) => list_line(TEXT, [text, column]),
-        Some(Meaning::Point) => setting_line(ColumnUse::Point, column),
-        Some(Meaning::Image) => setting_line(ColumnUse::Image, column),
-        _ => return false,
-    };
-    let message = format!(
-        "the column {} is ignored, because the table has `subtitle`",
-        quote_header(column)
-    );
-    reader.warning(&column.span, message, showing_help(&line));
-    true
 }
 
 impl Schema for SlideSchema {
@@ -208,9 +186,17 @@ impl Schema for SlideSchema {
                 return None;
             }
         };
-        self.warn_about_unused_text(reader, found, &uses);
-
         let is_own_header = has_own_header(found);
+        let advice = Advice::new(self, found, &uses);
+        let warning = if is_own_header {
+            advice.into_left_out_warning()
+        } else {
+            advice.into_unused_text_warning()
+        };
+        if let Some(warning) = warning {
+            reader.report(warning);
+        }
+
         let first_text = uses.iter().position(|column_use| column_use.is_text());
         let mut names = Vec::new();
         for (position, (column, column_use)) in found.iter().zip(uses).enumerate() {
@@ -220,7 +206,7 @@ impl Schema for SlideSchema {
                 _ if !is_own_header || self.chosen_use(column).is_some() => false,
                 ColumnUse::Own(own) => own_column(column) == Some(own),
                 ColumnUse::Unknown if own_column(column).is_none() => {
-                    !first_text.is_some_and(|text| warn_if_left_out(reader, column, &found[text]))
+                    use_if_left_out(column).is_none()
                 }
                 _ => false,
             };
@@ -286,6 +272,7 @@ pub fn describe_uses(found: &[FoundColumn], uses: &[ColumnUse]) -> Option<String
 
 /// The columns of a header, with the uses that they have got so far.
 struct ColumnAssignment<'a> {
+    schema: &'a SlideSchema,
     found: &'a [FoundColumn],
     uses: Vec<Option<ColumnUse>>,
 }
@@ -322,11 +309,15 @@ impl ColumnAssignment<'_> {
         meaning: Meaning,
         column_use: ColumnUse,
     ) -> Result<(), Box<Diagnostic>> {
-        if let [first, second, ..] = self.free_columns(meaning)[..]
-            && !self.has(column_use)
-        {
-            let error = ambiguity_error(column_use, &self.found[first], &self.found[second]);
-            return Err(Box::new(error));
+        let mut candidates = self.free_columns(meaning);
+        if candidates.len() > 1 && !self.has(column_use) {
+            if column_use == TEXT {
+                candidates.extend(self.free_lists());
+            }
+            let advice = Advice::new(self.schema, self.found, &[]);
+            return Err(Box::new(
+                advice.into_ambiguity_error(column_use, &candidates),
+            ));
         }
         self.assign_first(meaning, column_use);
         Ok(())
@@ -352,9 +343,14 @@ impl ColumnAssignment<'_> {
 
     fn assign_title(&mut self) -> Result<(), Box<Diagnostic>> {
         use Meaning::{Heading, Headline, Question, Title, Topic};
-        for meaning in [Title, Heading, Topic, Headline, Question] {
+        for meaning in [Title, Heading, Topic, Headline] {
             self.assign_only(meaning, TITLE)?;
         }
+        if self.has(QUESTION) {
+            return self.assign_only(Headline, HEADLINE);
+        }
+
+        self.assign_only(Question, TITLE)?;
         // A flash card with a topic has that as a label above its question.
         if self.has(ColumnUse::Answer) || !self.free_columns(Meaning::Answer).is_empty() {
             self.assign_only(Question, HEADLINE)?;
@@ -367,11 +363,8 @@ impl ColumnAssignment<'_> {
             self.assign_only(Meaning::Answer, ColumnUse::Answer)?;
             if !self.has(ColumnUse::Answer) {
                 self.assign_only(Meaning::Text, TEXT)?;
-                // In a quiz, `points` are a score.
-                for position in self.free_columns(Meaning::List) {
-                    let column = &self.found[position];
-                    self.uses[position] =
-                        (column.samples.is_empty() || could_be_shown(column)).then_some(TEXT);
+                for position in self.free_lists() {
+                    self.uses[position] = Some(TEXT);
                 }
             }
         }
@@ -382,37 +375,39 @@ impl ColumnAssignment<'_> {
         Ok(())
     }
 
-    /// Returns the error for a table in which no column is known to be for the slides.
-    fn no_text_error(&self) -> Diagnostic {
-        let mut texts = Vec::new();
-        for (column, column_use) in self.found.iter().zip(&self.uses) {
-            if column_use.is_none() && could_be_shown(column) {
-                texts.push(column);
+    /// Returns the free columns that hold lists. In a quiz, `points` are a score.
+    fn free_lists(&self) -> Vec<usize> {
+        let mut lists = self.free_columns(Meaning::List);
+        lists.retain(|position| {
+            let column = &self.found[*position];
+            column.samples.is_empty() || could_be_shown(column)
+        });
+        lists
+    }
+
+    /// Beside an answer, or without a title, `question` is a heading and not that of a story.
+    fn assign_front_of_card(&mut self) {
+        let is_card = self.has(ColumnUse::Answer);
+        if is_card {
+            self.assign_all(Meaning::QuestionDetails, TEXT);
+        }
+
+        let Some(question) = self.uses.iter().position(|other| *other == Some(QUESTION)) else {
+            return;
+        };
+        if !self.has(TITLE) {
+            self.uses[question] = Some(TITLE);
+        } else if is_card && !self.has(HEADLINE) {
+            self.uses[question] = Some(HEADLINE);
+        }
+    }
+
+    fn mark_lists(&mut self) {
+        for (column, column_use) in self.found.iter().zip(&mut self.uses) {
+            if *column_use == Some(TEXT) && meaning_of(&column.header) == Some(Meaning::List) {
+                *column_use = Some(ColumnUse::List);
             }
         }
-
-        let mut lines = Vec::new();
-        if !texts.is_empty() {
-            let title_position = texts.iter().position(|column| is_like_title(column));
-            let title = texts.remove(title_position.unwrap_or(0));
-            let text = texts.into_iter().max_by_key(|column| count_words(column));
-            lines.push(setting_line(TITLE, title));
-            lines.extend(text.map(|column| setting_line(TEXT, column)));
-        }
-
-        let mut help = "if this row is already a slide, insert one above it that names each \
-                        column: `title` and `subtitle`, or `question` and `answer`, \
-                        then `point 1`, `point 2` and so on for a list, and any word for the rest"
-            .to_string();
-        let has_sentence = self
-            .found
-            .iter()
-            .any(|column| column.header.chars().count() > HEADER_CHARS_MAX);
-        if !lines.is_empty() && !has_sentence {
-            help += &format!("\nif it is the header, {}", settings_help(&lines));
-        }
-        let message = "cannot tell which columns go on the slides";
-        Diagnostic::error(self.found[0].span.clone(), message).help(help)
     }
 }
 
@@ -434,106 +429,4 @@ fn has_own_header(found: &[FoundColumn]) -> bool {
 fn could_be_own_column(own: SlideColumn, column: &FoundColumn) -> bool {
     let is_number = |cell: &String| parse_whole_number(cell).is_some();
     own.spec().cell_type != CellType::Number || column.samples.iter().all(is_number)
-}
-
-/// Whether advice may name a column for the slides: it has words, and does not sound private.
-fn could_be_shown(column: &FoundColumn) -> bool {
-    const PRIVATE_WORDS: [&str; 8] = [
-        "note",
-        "notiz",
-        "nota",
-        "comment",
-        "kommentar",
-        "priva",
-        "intern",
-        "speaker",
-    ];
-    let name = column.header.to_lowercase();
-    let is_words = |cell: &&String| {
-        cell.contains(char::is_alphabetic)
-            && !has_image_extension(cell)
-            && !cell.starts_with("http")
-    };
-    let is_mostly_words = 2 * column.samples.iter().filter(is_words).count() > column.samples.len();
-    let sounds_private = PRIVATE_WORDS.iter().any(|word| name.contains(word));
-    !name.is_empty() && is_mostly_words && !sounds_private
-}
-
-fn is_like_title(column: &FoundColumn) -> bool {
-    const WORDS: [&str; 9] = [
-        "title",
-        "titel",
-        "titre",
-        "título",
-        "titolo",
-        "заголовок",
-        "标题",
-        "タイトル",
-        "제목",
-    ];
-    let name = column.header.to_lowercase();
-    WORDS.iter().any(|word| name.contains(word))
-}
-
-fn count_words(column: &FoundColumn) -> usize {
-    column
-        .samples
-        .iter()
-        .map(|cell| cell.split_whitespace().count())
-        .sum()
-}
-
-fn ambiguity_error(column_use: ColumnUse, first: &FoundColumn, second: &FoundColumn) -> Diagnostic {
-    let key = column_use.key();
-    let message = format!(
-        "both {} and {} could be the `{key}`",
-        quote_header(first),
-        quote_header(second)
-    );
-    let help = if normalize_name(&first.header) == normalize_name(&second.header) {
-        "rename one of them".to_string()
-    } else if column_use.is_text() {
-        let line = list_line(column_use, [first, second]);
-        format!(
-            "list those that readers should see: {}",
-            settings_help(&[line])
-        )
-    } else {
-        format!(
-            "choose one: {}",
-            settings_help(&[setting_line(column_use, first)])
-        )
-    };
-    Diagnostic::error(second.span.clone(), message).help(help)
-}
-
-fn quote_header(column: &FoundColumn) -> String {
-    format!(
-        "`{}`",
-        truncate_for_message(&column.header).replace('\n', " ")
-    )
-}
-
-fn setting_line(column_use: ColumnUse, column: &FoundColumn) -> String {
-    let header = to_toml_string_literal(&truncate_for_message(&column.header));
-    format!("{} = {header}", column_use.key())
-}
-
-fn list_line(column_use: ColumnUse, columns: [&FoundColumn; 2]) -> String {
-    let [first, second] = columns.map(|column| to_toml_string_literal(&column.header));
-    format!("{} = [{first}, {second}]", column_use.key())
-}
-
-fn showing_help(line: &str) -> String {
-    format!(
-        "if readers should see this column, {}",
-        settings_help(&[line.to_string()])
-    )
-}
-
-fn settings_help(lines: &[String]) -> String {
-    format!(
-        "write this at the end of a file `deck.toml` next to the table:\n[columns]\n{}",
-        lines.join("\n")
-    )
 }

@@ -1,5 +1,6 @@
 //! Turns the table of slides into slides, in their order.
 
+mod cards;
 pub(crate) mod cells;
 pub(crate) mod page_names;
 pub(crate) mod row_order;
@@ -152,14 +153,13 @@ pub fn parse_slides(
     diagnostics: &mut Diagnostics,
 ) -> Slides {
     let joined = JoinedTable::parse(source, captions.files, diagnostics);
-    let has_answers = joined.has_answers();
-    let table = joined.table;
-    warn_about_hidden_columns(&table, diagnostics);
+    let table = &joined.table;
+    warn_about_hidden_columns(table, diagnostics);
 
     let last_state = scenes.last_state.as_ref().map(|state| state.value);
-    let rows = number_and_sort_rows(&table, last_state, diagnostics);
-    let shown = slide_scenes::assign_scenes_to_slides(scenes, &table, &rows, diagnostics);
-    let order = OrderedRows::new(&table, rows, shown, has_numbered_pages, diagnostics);
+    let rows = number_and_sort_rows(table, last_state, diagnostics);
+    let shown = slide_scenes::assign_scenes_to_slides(scenes, table, &rows, diagnostics);
+    let order = OrderedRows::new(table, rows, shown, has_numbered_pages, diagnostics);
 
     if order.rows.is_empty() && !order.hidden.is_empty() {
         let help = "clear a cell in the `hidden` column, or unhide a row in the spreadsheet";
@@ -188,7 +188,7 @@ pub fn parse_slides(
             break;
         }
         let n_before = diagnostics.len();
-        slides.push(order.build_slide(index, has_answers, &captions, diagnostics));
+        slides.push(order.build_slide(index, &joined, &captions, diagnostics));
         has_failed |= has_errors(&diagnostics[n_before..]);
     }
 
@@ -371,7 +371,7 @@ impl<'t> OrderedRows<'t> {
     fn build_slide(
         &self,
         index: usize,
-        has_answer: bool,
+        joined: &JoinedTable,
         captions: &CaptionContext<'_>,
         diagnostics: &mut Diagnostics,
     ) -> Slide {
@@ -388,13 +388,20 @@ impl<'t> OrderedRows<'t> {
         let is_one_by_one =
             parse_flag(table, row, SlideColumn::OneByOne, diagnostics) == Some(true);
         let has = |column| non_empty_cell(table, row, column).is_some();
+        let has_front = joined.has_front(self.rows[index].index);
+        let has_question = has_front || has(SlideColumn::Title) || has(SlideColumn::Headline);
+        let is_card = joined.has_answers() && has_question;
         let reveal = Reveal {
             is_one_by_one,
-            begins_with_pause: has_answer
-                && (has(SlideColumn::Title) || has(SlideColumn::Headline)),
+            is_card,
+            begins_with_pause: is_card && !has_front,
+        };
+        let captions = &CaptionContext {
+            reveal,
+            ..*captions
         };
         let mut render = |column| match cell_unless_column_hidden(table, row, column) {
-            Some(cell) => render_cell(&cell, column, reveal, captions, diagnostics),
+            Some(cell) => render_cell(&cell, column, captions, diagnostics),
             None => Caption::default(),
         };
 
@@ -413,7 +420,7 @@ impl<'t> OrderedRows<'t> {
             more: render(SlideColumn::More),
             notes: render(SlideColumn::Notes),
             is_one_by_one,
-            is_card: reveal.begins_with_pause,
+            is_card,
             opacity: non_empty_cell(table, row, SlideColumn::Opacity)
                 .map_or(1.0, |cell| parse_opacity(&cell, diagnostics)),
             navigation: parse_navigation(table, row, diagnostics),
@@ -442,11 +449,11 @@ impl RawSlide {
     }
 
     /// Returns the classes of the tags in its text, such as `proposer`.
-    pub fn caption_classes(&self) -> impl Iterator<Item = &str> {
+    pub fn caption_classes(&self) -> impl Iterator<Item = String> {
         let text = self.non_empty_cell(SlideColumn::Subtitle).unwrap_or("");
         find_tags(text)
             .into_iter()
-            .filter_map(|tag| tag.attribute("class"))
+            .filter_map(|tag| tag.attribute("class").map(String::from))
     }
 
     /// Returns the first line of its headline, title or text.
@@ -486,16 +493,19 @@ pub fn parse_raw_slides(source: &Arc<Source>, files: &BTreeMap<String, Vec<u8>>)
 fn render_cell(
     cell: &Cell<'_>,
     column: SlideColumn,
-    reveal: Reveal,
     captions: &CaptionContext<'_>,
     diagnostics: &mut Diagnostics,
 ) -> Caption {
-    match column.text_format().expect("it is a text column") {
-        TextFormat::Line => caption::render_inline_markdown(cell, captions, diagnostics),
-        TextFormat::Caption => caption::render_slide_text(cell, reveal, captions, diagnostics),
+    let rendered = match column.text_format().expect("it is a text column") {
+        TextFormat::Line => cards::render_heading(cell, captions, diagnostics),
+        TextFormat::Caption => caption::render_slide_text(cell, captions, diagnostics),
         TextFormat::Block => caption::render_caption(cell, captions, diagnostics),
         TextFormat::Notes => caption::render_speaker_notes(cell, captions, diagnostics),
+    };
+    if column.is_public_text() {
+        cards::warn_about_gaps_and_sounds(cell, &rendered, diagnostics);
     }
+    rendered
 }
 
 /// Parses the navigation of a slide. Everything is allowed unless the row says otherwise.

@@ -164,7 +164,8 @@ fn renumbering_warning(scenes: &SceneNames<'_>, rows: &[NumberedRow<'_>]) -> Opt
         last.value
     );
     let help = format!(
-        "to keep each picture with its text, name its scene in a `scene` column; or update \
+        "to keep each picture with its text, give the rows their old numbers, and leave the \
+         `state` of each new row empty; or name each scene in a `scene` column; or update \
          `slides` in scenes.toml, and set `last-state = {state}`"
     );
     let warning = Diagnostic::warning(span.clone(), message).help(help);

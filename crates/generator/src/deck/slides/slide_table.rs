@@ -1,7 +1,10 @@
 //! Parses the table of slides, and joins the columns that make up a caption: its text, its points
 //! and its image. An edited caption is split into those columns again.
+//!
+//! On a flash card, the columns to the left of the answer are its front. A pause follows them.
 
 use crate::deck::columns::SlideColumn;
+use crate::deck::columns::names::{Meaning, choice_label, meaning_of};
 use crate::deck::columns::uses::{ColumnUse, SlideSchema, describe_uses};
 use crate::deck::image::{find_image_file, has_image_extension};
 use crate::deck::markdown::br_tags_to_newlines;
@@ -9,10 +12,15 @@ use crate::diagnostic::{Diagnostic, Diagnostics, Source};
 use crate::table::cells::RawCell;
 use crate::table::header::bare_name;
 use crate::table::tsv::{self, Table};
-use std::collections::BTreeMap;
+use pulldown_cmark::{Event, Options, Parser, Tag};
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 const PARAGRAPH_BREAK: &str = "\n\n";
+/// What separates the front of a flash card from its back.
+const PAUSE: &str = "\n\n. . .\n\n";
+/// The pasted bullets and dashes, and the start of a LaTeX command.
+const MARKED_LINE_STARTS: &str = "•◦▪▫‣⁃●○■□➢·\u{f0b7}\u{f0a7}\u{f0d8}–—\\";
 
 /// A table whose column `subtitle` has the whole caption of each row.
 pub struct JoinedTable {
@@ -20,6 +28,20 @@ pub struct JoinedTable {
     pub table: Table,
     /// The use of each column of the header. Empty if that has an error.
     uses: Vec<ColumnUse>,
+    /// The columns of the caption, in the order in which it shows them.
+    parts: Vec<CaptionPart>,
+    /// The indexes of the rows whose caption begins with the front of a flash card.
+    rows_with_front: BTreeSet<usize>,
+}
+
+/// A column that is a part of the caption.
+struct CaptionPart {
+    position: usize,
+    column_use: ColumnUse,
+    /// Whether it appears with the question of a flash card.
+    is_on_front: bool,
+    /// What precedes a choice, such as `B: `, because the answer may be just that letter.
+    label: Option<String>,
 }
 
 impl JoinedTable {
@@ -37,7 +59,12 @@ impl JoinedTable {
             schema.assign_uses(&table.found).unwrap_or_default()
         };
 
-        let mut joined = JoinedTable { table, uses };
+        let mut joined = JoinedTable {
+            parts: list_caption_parts(&table, &uses),
+            rows_with_front: BTreeSet::new(),
+            table,
+            uses,
+        };
         if joined.has_caption_in_parts() {
             for row in 0..joined.table.rows.len() {
                 joined.join_caption(row, files, diagnostics);
@@ -49,6 +76,11 @@ impl JoinedTable {
     /// Whether the rows are flash cards, whose captions appear after a pause.
     pub fn has_answers(&self) -> bool {
         self.uses.contains(&ColumnUse::Answer)
+    }
+
+    /// Whether the caption of a flash card has a front, and so its own pause before any answer.
+    pub fn has_front(&self, row: usize) -> bool {
+        self.rows_with_front.contains(&row)
     }
 
     /// Says how the columns are read, unless they have our own names.
@@ -73,10 +105,10 @@ impl JoinedTable {
         }
 
         // A cell that the slide does not show, such as an idea for an image, must not be replaced.
-        let mut positions = self.caption_positions();
+        let mut parts: Vec<&CaptionPart> = self.parts.iter().collect();
         if let Some(row) = row.and_then(|row| self.table.rows.get(row)) {
             let cells = self.table.raw_cells_of_row_at(row.start);
-            positions.retain(|position| {
+            parts.retain(|CaptionPart { position, .. }| {
                 let cell = cells
                     .get(*position)
                     .filter(|cell| !cell.is_blank(&self.table.source.text));
@@ -84,36 +116,70 @@ impl JoinedTable {
             });
         }
 
+        let (front, back) = parts.split_at(parts.partition_point(|part| part.is_on_front));
+        let mut cells = Vec::new();
+        let mut rest = caption.to_string();
+        if !front.is_empty() {
+            let (question, answer) = match caption.split_once(PAUSE.trim_end()) {
+                Some(sides) => sides,
+                None if row.is_some_and(|row| self.has_front(row)) => (caption, ""),
+                None => ("", caption),
+            };
+            // What fits no column of the front stays with the answer.
+            let left_over = self.split_side(question, front, &mut cells);
+            rest = [&left_over, answer.trim_start_matches('\n')].join(PARAGRAPH_BREAK);
+            rest = rest.trim_matches('\n').to_string();
+        }
+
+        let left_over = self.split_side(&rest, back, &mut cells);
+        if !back.iter().any(|part| part.column_use.is_text()) {
+            cells.insert(0, (own_name.to_string(), left_over));
+        }
+        cells
+    }
+
+    /// Adds a cell for each of `parts`. Returns what is left over if none of them takes any text.
+    fn split_side(
+        &self,
+        text: &str,
+        parts: &[&CaptionPart],
+        cells: &mut Vec<(String, String)>,
+    ) -> String {
+        let mut paragraphs: Vec<&str> = text.split(PARAGRAPH_BREAK).collect();
         let mut names = Vec::new();
         let mut uses = Vec::new();
-        for position in positions {
-            names.push(bare_name(&self.table.columns[position]));
-            uses.push(self.uses[position]);
+        for part in parts {
+            let name = bare_name(&self.table.columns[part.position]);
+            if let Some(label) = &part.label {
+                let index = paragraphs.iter().position(|words| words.starts_with(label));
+                let choice = index.map_or("", |index| &paragraphs.remove(index)[label.len()..]);
+                cells.push((name, choice.to_string()));
+            } else {
+                names.push(name);
+                uses.push(part.column_use);
+            }
         }
-        if !uses.iter().any(|column_use| column_use.is_text()) {
-            names.insert(0, own_name.to_string());
+
+        let has_text = uses.iter().any(|column_use| column_use.is_text());
+        if !has_text {
             uses.insert(0, ColumnUse::Own(SlideColumn::Subtitle));
         }
-        names
-            .into_iter()
-            .zip(split_into_parts(caption, &uses))
-            .collect()
+        let mut texts = split_into_parts(&paragraphs.join(PARAGRAPH_BREAK), &uses);
+        let left_over = if has_text {
+            String::new()
+        } else {
+            texts.remove(0)
+        };
+        cells.extend(names.into_iter().zip(texts));
+        left_over
     }
 
     fn has_caption_in_parts(&self) -> bool {
-        match self.caption_positions()[..] {
+        match &self.parts[..] {
             [] => false,
-            [only] => !self.uses[only].is_text(),
+            [only] => !matches!(only.column_use, ColumnUse::Own(_) | ColumnUse::Answer),
             _ => true,
         }
-    }
-
-    /// Returns the positions of the caption's columns, in the order in which it shows them.
-    fn caption_positions(&self) -> Vec<usize> {
-        let mut positions: Vec<usize> = (0..self.uses.len()).collect();
-        positions.retain(|position| self.uses[*position].is_in_caption());
-        positions.sort_by_key(|position| self.uses[*position]);
-        positions
     }
 
     fn join_caption(
@@ -125,11 +191,11 @@ impl JoinedTable {
         let row_start = self.table.rows[row].start;
         let cells = self.table.raw_cells_of_row_at(row_start);
         let mut shown = Vec::new();
-        for position in self.caption_positions() {
-            if let Some(cell) = cells.get(position)
-                && self.is_shown(position, cell, files, diagnostics)
+        for part in &self.parts {
+            if let Some(cell) = cells.get(part.position)
+                && self.is_shown(part.position, cell, files, diagnostics)
             {
-                shown.push((self.uses[position], cell));
+                shown.push((part, cell));
             }
         }
 
@@ -138,11 +204,25 @@ impl JoinedTable {
         let range = start.unwrap_or(row_start)..end.unwrap_or(row_start);
 
         let source_text = &self.table.source.text;
-        let caption = join_parts(
-            shown
+        let [front, back] = [true, false].map(|is_on_front| {
+            let side = shown
                 .iter()
-                .map(|(column_use, cell)| (*column_use, cell.text(source_text))),
-        );
+                .filter(|(part, _)| part.is_on_front == is_on_front);
+            join_parts(side.map(|(part, cell)| {
+                let label = part.label.clone().unwrap_or_default();
+                (part.column_use, label + cell.text(source_text))
+            }))
+        });
+        let caption = if front.is_empty() {
+            back
+        } else {
+            self.rows_with_front.insert(row);
+            if back.is_empty() {
+                front
+            } else {
+                front + PAUSE + &back
+            }
+        };
         self.table.rows[row].replace_cell(
             SlideColumn::Subtitle as usize,
             RawCell::with_text(range, caption),
@@ -200,8 +280,41 @@ impl JoinedTable {
     }
 }
 
+fn list_caption_parts(table: &Table, uses: &[ColumnUse]) -> Vec<CaptionPart> {
+    let answer = uses.iter().position(|other| *other == ColumnUse::Answer);
+    let mut parts = Vec::new();
+    for (position, (column, &column_use)) in table.found.iter().zip(uses).enumerate() {
+        if !column_use.is_in_caption() {
+            continue;
+        }
+        let is_beside_answer = answer.is_some() && column_use != ColumnUse::Answer;
+        let choice = choice_label(&column.header).filter(|_| is_beside_answer);
+        let belongs_to_question = choice.is_some()
+            || meaning_of(&column.header) == Some(Meaning::QuestionDetails)
+            || answer.is_some_and(|answer| position < answer);
+        let label = choice.filter(|_| column_use.is_text());
+        parts.push(CaptionPart {
+            position,
+            column_use,
+            is_on_front: is_beside_answer && belongs_to_question,
+            label: label.map(|letter| format!("{letter}: ")),
+        });
+    }
+
+    parts.sort_by_key(|part| {
+        let is_answer = part.column_use == ColumnUse::Answer;
+        (
+            !part.is_on_front,
+            !is_answer,
+            part.label.is_some(),
+            part.column_use,
+        )
+    });
+    parts
+}
+
 /// Returns the Markdown for these cells.
-fn join_parts<'a>(parts: impl Iterator<Item = (ColumnUse, &'a str)>) -> String {
+fn join_parts(parts: impl Iterator<Item = (ColumnUse, String)>) -> String {
     let mut caption = String::new();
     let mut follows_point = false;
     for (column_use, text) in parts.filter(|(_, text)| !text.trim().is_empty()) {
@@ -215,7 +328,7 @@ fn join_parts<'a>(parts: impl Iterator<Item = (ColumnUse, &'a str)>) -> String {
         }
         follows_point = is_point;
 
-        let text = br_tags_to_newlines(text);
+        let text = br_tags_to_newlines(&text);
         caption += &match column_use {
             ColumnUse::Point => {
                 let words = text
@@ -224,11 +337,52 @@ fn join_parts<'a>(parts: impl Iterator<Item = (ColumnUse, &'a str)>) -> String {
                     .trim_start_matches("• ");
                 format!("- {}", words.replace('\n', "\n  "))
             }
+            ColumnUse::List => list_markdown(&text),
             ColumnUse::Image => image_markdown(text.trim()),
             _ => text,
         };
     }
     caption
+}
+
+/// Makes a point of each line, and of the words between bullet signs. A cell that has blocks of its
+/// own, or is a list already, stays as it is.
+fn list_markdown(text: &str) -> String {
+    let options = Options::ENABLE_TABLES | Options::ENABLE_MATH;
+    let has_blocks = Parser::new_ext(text, options).any(|event| match event {
+        Event::Start(tag) => !matches!(
+            tag,
+            Tag::Paragraph | Tag::Emphasis | Tag::Strong | Tag::Link { .. }
+        ),
+        other => matches!(other, Event::DisplayMath(_) | Event::Rule),
+    });
+    if has_blocks || text.lines().any(|line| line.starts_with("::")) {
+        return text.to_string();
+    }
+
+    let text = text.trim();
+    let lines: Vec<&str> = if text.contains(['\n', '`']) {
+        text.lines().collect()
+    } else {
+        text.split(['•', '●', '▪']).collect()
+    };
+    let mut points = Vec::new();
+    for line in lines
+        .into_iter()
+        .map(str::trim)
+        .filter(|line| !line.is_empty())
+    {
+        if line.starts_with(|first| MARKED_LINE_STARTS.contains(first)) {
+            return text.to_string();
+        }
+        let is_pause = line == PAUSE.trim();
+        points.push(if is_pause {
+            line.to_string()
+        } else {
+            format!("- {line}")
+        });
+    }
+    points.join("\n")
 }
 
 /// The table has no description of an image, so the words of its file name have to do.
@@ -267,6 +421,7 @@ fn split_into_parts(caption: &str, uses: &[ColumnUse]) -> Vec<String> {
             ColumnUse::Point if first_point == Some(index) && last.lines().count() <= n_points => {
                 last.lines().map(|line| line.strip_prefix("- ")).collect()
             }
+            ColumnUse::List => (list_markdown(last) == *last).then(|| vec![*last]),
             column_use => (column_use.is_text() && paragraphs.len() > 1).then(|| vec![*last]),
         };
         if let Some(parts) = parts {
@@ -279,7 +434,7 @@ fn split_into_parts(caption: &str, uses: &[ColumnUse]) -> Vec<String> {
     cells[0] = paragraphs.join(PARAGRAPH_BREAK);
 
     // If splitting would change the caption, all of it goes into the text column.
-    if join_parts(uses.iter().copied().zip(cells.iter().map(String::as_str))) != caption {
+    if join_parts(uses.iter().copied().zip(cells.iter().cloned())) != caption {
         cells.fill(String::new());
         cells[0] = caption.to_string();
     }

@@ -106,7 +106,7 @@ pub fn is_section_opener(index: usize, slide: &Slide) -> bool {
     let has_only_subtitles = blocks.iter().all(is_subtitle) && headings.count() <= 1;
 
     // The first of some flash cards is short, too.
-    let is_flash_card = blocks.first().is_some_and(|block| block.step > 0);
+    let is_flash_card = slide.is_card || blocks.first().is_some_and(|block| block.step > 0);
     let is_short_first_slide = index == 0
         && !is_flash_card
         && slide.caption.text.split_whitespace().count() <= OPENING_WORDS_MAX;

@@ -103,6 +103,7 @@ pub(super) fn caption_context<'a>(
         macros,
         files: &content.files,
         translation,
+        reveal: Default::default(),
     }
 }
 

@@ -60,6 +60,7 @@ impl<'a> Assets<'a> {
             macros: &self.macros,
             files: &self.images,
             translation: None,
+            reveal: Default::default(),
         };
         let span = Source::new("", text).span(0..text.len());
         let mut diagnostics = Vec::new();
