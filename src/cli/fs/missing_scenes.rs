@@ -64,7 +64,7 @@ fn has_scenes(folder: &Path) -> bool {
 
 fn names_paxos_role(row: &RawSlide) -> bool {
     row.caption_classes()
-        .any(|class| PAXOS_ROLES.contains(&class))
+        .any(|class| PAXOS_ROLES.contains(&class.as_str()))
 }
 
 /// Returns the commands that copy the lesson into a free folder, unless there is a copy already,

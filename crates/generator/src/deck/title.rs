@@ -2,6 +2,7 @@
 
 use crate::deck::columns::SlideColumn;
 use crate::deck::markdown::br_tags_to_newlines;
+use crate::deck::markdown::html_to_markdown::convert_html_in_line;
 use crate::deck::slides::parse_raw_slides;
 use crate::diagnostic::{Diagnostic, Diagnostics, Source};
 use pulldown_cmark::{Event, Parser};
@@ -50,6 +51,7 @@ fn title_from_file_name(path: &str) -> String {
 }
 
 fn to_plain_text(cell: &str) -> String {
+    let cell = &convert_html_in_line(cell);
     // A title has no blocks. With a word before it, `1. Basics` is not a list.
     let markdown = format!("x {}", br_tags_to_newlines(cell).replace('\n', " "));
     let mut text = String::new();

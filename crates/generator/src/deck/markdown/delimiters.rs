@@ -1,5 +1,5 @@
-//! Chooses the fillers around asterisks and dollar signs, which decide whether the parser takes
-//! them for the delimiters of emphasis and formulas.
+//! Chooses the fillers around asterisks, underscores and dollar signs, which decide whether the
+//! parser takes them for the delimiters of emphasis and formulas.
 
 use crate::deck::markdown::filler::{Insertions, LETTER_THEN_SPACE, SPACE_THEN_LETTER};
 use std::ops::Range;
@@ -16,10 +16,12 @@ pub struct DelimiterScanner {
     word_end: usize,
     /// Whether the dollar signs of that word begin shell variables.
     has_shell_variables: bool,
+    /// Whether the last underscores may have begun emphasis.
+    has_open_underscores: bool,
 }
 
 impl DelimiterScanner {
-    /// Returns the fillers for a run of asterisks or dollar signs. Runs must come in order.
+    /// Returns the fillers for a run of delimiters. Runs must come in order.
     pub fn fillers_around(&mut self, text: &str, run: Range<usize>) -> Insertions {
         let is_dollar = text[run.start..].starts_with('$');
         if is_dollar && run.start >= self.word_end {
@@ -32,6 +34,9 @@ impl DelimiterScanner {
         let after = text[run.end..].chars().next();
         if before == Some('\\') {
             return Insertions::default();
+        }
+        if text[run.start..].starts_with('_') {
+            return self.fillers_around_underscores(before, run.len(), after);
         }
         if !is_dollar {
             return fillers_around_asterisks(before, after);
@@ -48,12 +53,44 @@ impl DelimiterScanner {
             Insertions::default()
         }
     }
+
+    /// Keeps two blanks, as in `(___) or (___)`, from emphasizing the words between them.
+    fn fillers_around_underscores(
+        &mut self,
+        before: Option<char>,
+        length: usize,
+        after: Option<char>,
+    ) -> Insertions {
+        let is_enclosed = matches!(
+            before.zip(after),
+            Some(('(', ')') | ('[', ']') | ('"', '"') | ('\'', '\'') | ('“', '”') | ('„', '“'))
+        );
+        // No emphasized text begins with the punctuation that ends a phrase.
+        let ends_phrase = after.is_some_and(|sign| ".,;:!?)]/-%”’»」）。、".contains(sign));
+        let is_blank = is_enclosed
+            || (length > 2
+                && ends_phrase
+                && !self.has_open_underscores
+                && !before.is_some_and(|sign| sign.is_alphanumeric() || sign == '/'));
+
+        if is_blank {
+            return Insertions {
+                before: LETTER_THEN_SPACE,
+                after: SPACE_THEN_LETTER,
+            };
+        }
+        if length > 2 {
+            self.has_open_underscores =
+                !self.has_open_underscores && after.is_some_and(|sign| !sign.is_whitespace());
+        }
+        Insertions::default()
+    }
 }
 
-/// Finds the next run of asterisks or dollar signs at or after `offset`. A run such as `**` or `$$`
-/// is one delimiter, so no filler may go inside it.
+/// Finds the next run of asterisks, underscores or dollar signs at or after `offset`. A run such as
+/// `**` or `$$` is one delimiter, so no filler may go inside it.
 pub fn find_delimiter_run(text: &str, offset: usize) -> Option<Range<usize>> {
-    let start = offset + text[offset..].find(['*', '$'])?;
+    let start = offset + text[offset..].find(['*', '$', '_'])?;
     let sign = &text[start..=start];
     let rest = text[start..].trim_start_matches(sign);
     Some(start..text.len() - rest.len())

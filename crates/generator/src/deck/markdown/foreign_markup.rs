@@ -22,7 +22,7 @@ pub struct MarkupWarning {
 }
 
 /// The classes of the blocks that Pandoc and Quarto keep from the audience.
-const HIDDEN_CLASSES: [&str; 4] = ["notes", "speaker-notes", "hidden", "content-hidden"];
+pub const HIDDEN_CLASSES: [&str; 4] = ["notes", "speaker-notes", "hidden", "content-hidden"];
 
 /// The hint for a text that seems to be meant for the speaker.
 pub const MOVE_NOTES_HINT: &str = "if it is for the speaker, move it to the `notes` column";

@@ -1,349 +1,355 @@
 //! Turns the ordinary HTML in a cell into Markdown, and a `<placeholder>` into text.
 //!
+//! A cell mixes both languages, so we first decide which tags are meant as HTML, and remove the
+//! hidden elements. html5ever builds a tree from the others, in which all the rest is text.
+//!
 //! The result is checked and sanitized like any other Markdown. A cell that has only the tags that
 //! our Markdown allows stays as it is, and so do tags that must be refused, such as a script.
 
 use crate::deck::caption::tags::HtmlTag;
-use crate::deck::code::highlight::html_to_plain_text;
-use crate::deck::markdown::br_tags_to_newlines;
-use crate::deck::markdown::html_tags::{FoundTag, find_tags};
+use crate::deck::markdown::foreign_markup::{HIDDEN_CLASSES, MOVE_NOTES_HINT};
+use crate::deck::markdown::html_tags::{COMMENT, FoundTag, find_tags};
+use crate::deck::markdown::html_tree::parse_html;
+use crate::deck::markdown::html_writer::{self, CONTAINERS, LITERAL_BRACKET, PARAGRAPHS};
+use crate::deck::markdown::{br_tags_to_hard_breaks, br_tags_to_newlines};
+use crate::diagnostic::{Diagnostic, Diagnostics};
+use crate::table::tsv::Cell;
 use std::borrow::Cow;
+use std::ops::Range;
 
-/// The elements that only separate paragraphs.
-const BLOCKS: &str = "article blockquote body caption center dd div dl dt figcaption figure footer \
-                      header hr html main p section";
-/// Those whose content is shown without any change.
-const WRAPPERS: &str = "abbr big cite col colgroup font ins label nobr tbody tfoot thead time wbr";
+/// The elements of running text.
+const INLINE: &str = "a abbr acronym b bdi bdo big cite code del dfn em font i img ins kbd label \
+                      mark nobr picture q rb rp rt ruby s samp small span strike strong sub sup \
+                      time tt u var";
+const OTHER_ELEMENTS: &str = "br h1 h2 h3 h4 h5 h6 li ol pre source table ul wbr";
+const TABLE_PARTS: &str = "caption col colgroup tbody td tfoot th thead tr";
+/// Those that have no content, and so no end tag.
+const VOID: &str = "br col embed hr img input link meta source wbr";
 /// Those that a slide cannot show, or that may be private.
 const REFUSED: &str = "aside audio button canvas details embed form iframe input link math meta \
                        object script style svg template video";
-/// The end tags that show that a title or notes are HTML.
-const OBVIOUS_END_TAGS: [&str; 4] = ["</a>", "</div>", "</li>", "</span>"];
-/// The style rules that hide an element, in lower case and without spaces.
-const HIDING_STYLES: [&str; 2] = ["display:none", "visibility:hidden"];
-/// The classes that keep an element from the audience.
-const HIDING_CLASSES: [&str; 3] = ["notes", "speaker-notes", "hidden"];
-/// Lists that are nested more deeply are indented no further, so that the result stays small.
-const LIST_DEPTH_MAX: usize = 8;
+/// The prefixes of Office's own elements, such as `<o:p>`.
+const OFFICE_PREFIXES: [&str; 4] = ["o:", "st1:", "v:", "w:"];
+/// How the comments begin that programs put around what is copied.
+const CLIPBOARD_COMMENTS: [&str; 6] = [
+    "<!--StartFragment",
+    "<!--EndFragment",
+    "<!--[if ",
+    "<!--[endif",
+    "<![if ",
+    "<![endif",
+];
+/// The properties and values that hide an element.
+const HIDING_STYLES: [(&str, &str); 5] = [
+    ("display", "none"),
+    ("visibility", "hidden"),
+    ("visibility", "collapse"),
+    ("content-visibility", "hidden"),
+    ("mso-hide", "all"),
+];
+/// Inside so many elements, further inline ones are ignored. The parser may copy all that are open
+/// into each paragraph.
+const OPEN_ELEMENTS_MAX: usize = 64;
 
-/// Converts a text that can have paragraphs and lists.
+/// Where a text is shown.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Destination {
+    /// On a slide, with paragraphs and lists.
+    Blocks,
+    /// In a title or another single line.
+    Line,
+    /// In the speaker's notes, from which nothing needs to be hidden.
+    Notes,
+}
+
+/// Converts a cell, and reports the hidden elements that are left out.
+pub fn convert_html<'a>(
+    cell: &Cell<'a>,
+    destination: Destination,
+    diagnostics: &mut Diagnostics,
+) -> Cow<'a, str> {
+    let (markdown, hidden) = convert(cell.text, destination);
+    for HiddenElement {
+        start_tag,
+        is_error,
+    } in hidden
+    {
+        let span = cell.subspan(start_tag.clone());
+        let diagnostic = if is_error {
+            let source = cell.text[start_tag].replace('\n', " ");
+            Diagnostic::error(span, format!("`{source}` is not allowed in a caption"))
+        } else {
+            Diagnostic::warning(
+                span,
+                "this marks speaker notes or hidden text, which is left out",
+            )
+        };
+        diagnostics.push(diagnostic.help(MOVE_NOTES_HINT));
+    }
+    markdown
+}
+
+/// Converts a text that can have paragraphs and lists, without any report.
 pub fn convert_html_in_blocks(cell: &str) -> Cow<'_, str> {
-    convert(cell, true)
+    convert(cell, Destination::Blocks).0
 }
 
-/// Converts a title or notes. These show unknown tags as text, as in “What `<p>` and `</p>` mean”,
-/// so they are only converted if they are clearly HTML.
-pub fn convert_obvious_html(cell: &str, has_blocks: bool) -> Cow<'_, str> {
-    let trimmed = cell.trim();
-    let is_wrapped = trimmed.starts_with('<') && trimmed.ends_with('>') && cell.contains("</");
-    if is_wrapped || OBVIOUS_END_TAGS.iter().any(|tag| cell.contains(tag)) {
-        convert(cell, has_blocks)
-    } else {
-        cell.into()
-    }
+/// Converts a title, without any report.
+pub fn convert_html_in_line(cell: &str) -> Cow<'_, str> {
+    convert(cell, Destination::Line).0
 }
 
-fn convert(cell: &str, has_blocks: bool) -> Cow<'_, str> {
-    let may_have_tags = cell.split('<').skip(1).any(|rest| !rest.starts_with("br>"));
-    let is_allowed = |tag: &FoundTag<'_>| HtmlTag::parse(&cell[tag.range.clone()]).is_some();
-    if !may_have_tags || find_tags(cell).iter().all(is_allowed) {
-        return cell.into();
-    }
+struct HiddenElement {
+    start_tag: Range<usize>,
+    is_error: bool,
+}
 
-    // The result has real line breaks, beside which `<br>` would no longer end a line.
-    let text = if has_blocks && !cell.contains("</td>") {
-        br_tags_to_newlines(cell)
-    } else {
-        cell.to_string()
+fn convert(cell: &str, destination: Destination) -> (Cow<'_, str>, Vec<HiddenElement>) {
+    if cell.split('<').skip(1).all(|rest| rest.starts_with("br>")) {
+        return (cell.into(), Vec::new());
+    }
+    let mixed = MixedText {
+        cell,
+        // A title has no blocks, so nothing in it is a block of code.
+        tags: find_tags(&if destination == Destination::Line {
+            as_one_line(cell)
+        } else {
+            cell.into()
+        }),
+        destination,
+        breaks_lines_with_tags: destination != Destination::Line && !cell.contains('\n'),
     };
-
-    let mut writer = MarkdownWriter {
-        has_blocks,
-        ..MarkdownWriter::default()
-    };
-    writer.write_html(&text);
-    writer.markdown.trim_end().to_string().into()
-}
-
-fn is_among(names: &str, name: &str) -> bool {
-    names.split(' ').any(|known| known == name)
-}
-
-/// Whether the audience of a web page would not see this element.
-fn is_hidden(start: &FoundTag<'_>) -> bool {
-    if start.partner.is_none() {
-        return false;
+    if !mixed.needs_conversion() {
+        return (cell.into(), Vec::new());
     }
 
-    let style = start.attribute("style").unwrap_or_default();
-    let style = style.replace(' ', "").to_lowercase();
-    let classes = start.attribute("class").unwrap_or_default();
-
-    start.attribute("hidden").is_some()
-        || HIDING_STYLES.iter().any(|rule| style.contains(rule))
-        || HIDING_CLASSES.iter().any(|class| is_among(classes, class))
+    let (html, hidden) = mixed.to_html();
+    let options = html_writer::Options {
+        has_blocks: destination != Destination::Line,
+        breaks_lines_in_tables: mixed.breaks_lines_with_tags,
+    };
+    (
+        html_writer::write_markdown(&parse_html(&html), options).into(),
+        hidden,
+    )
 }
 
-#[derive(Default)]
-struct MarkdownWriter {
-    markdown: String,
-    /// Whether the result may have several lines. Otherwise, blocks are separated by spaces.
-    has_blocks: bool,
-    /// The open lists, from the outermost, each with its next number if it has numbers.
-    lists: Vec<Option<u16>>,
-    table: Option<OpenTable>,
-    /// Whether a block has just begun or ended, so that spaces are only the layout of the HTML.
-    is_at_boundary: bool,
+/// Replaces all line breaks with spaces of the same length.
+fn as_one_line(cell: &str) -> Cow<'_, str> {
+    let line = br_tags_to_hard_breaks(cell).replace('\n', " ");
+    let words = line.trim_start();
+    ("x".repeat(line.len() - words.len()) + words).into()
 }
 
-#[derive(Default)]
-struct OpenTable {
-    /// The number of finished rows.
-    n_rows: usize,
-    /// The number of cells in the current row.
-    n_cells: usize,
+/// A cell with Markdown and HTML.
+struct MixedText<'a> {
+    cell: &'a str,
+    tags: Vec<FoundTag>,
+    destination: Destination,
+    /// Whether `<br>` stands for a newline, because the cell has none.
+    breaks_lines_with_tags: bool,
 }
 
-impl MarkdownWriter {
-    /// Writes the tags of a text, and the words between them.
-    fn write_html(&mut self, html: &str) {
-        let tags = find_tags(html);
+impl MixedText<'_> {
+    fn needs_conversion(&self) -> bool {
+        let tags = || self.tags.iter();
+        if tags().any(|tag| is_hidden(tag) || self.is_comment_in_line(tag)) {
+            return true;
+        }
+        if tags().all(|tag| self.is_allowed(tag)) {
+            let has_blocks = self.destination != Destination::Line;
+            return has_blocks && tags().any(|tag| self.spans_paragraphs(tag));
+        }
+
+        // Titles and notes show other tags as text, as in “What `<p>` and `</p>` mean”.
+        let trimmed = self.cell.trim();
+        self.destination == Destination::Blocks
+            || (trimmed.starts_with('<') && trimmed.ends_with('>') && trimmed.contains("</"))
+            || tags().any(|tag| self.is_clearly_html(tag))
+    }
+
+    fn is_clearly_html(&self, tag: &FoundTag) -> bool {
+        if tag.is_end {
+            return tag.is_among("a div li span") || is_from_office(tag);
+        }
+        if tag.partner.is_none() {
+            return tag.name == "img" && tag.has_values();
+        }
+        let is_inline = tag.is_among(INLINE) && !self.is_allowed(tag);
+        (is_inline && !self.stands_like_word(tag)) || (is_convertible(tag) && tag.has_values())
+    }
+
+    /// Returns HTML in which all but the tags to be converted is escaped, and what is left out.
+    fn to_html(&self) -> (String, Vec<HiddenElement>) {
+        let mut html = String::new();
+        let mut hidden = Vec::new();
+        let mut open: Vec<&FoundTag> = Vec::new();
         let mut done = 0;
 
-        for tag in &tags {
-            // The tags inside a block of code have been written with it.
+        for tag in &self.tags {
             if tag.range.start < done {
                 continue;
             }
-            self.write_text(&html[done..tag.range.start]);
+            html += &self.escape(&self.cell[done..tag.range.start]);
             done = tag.range.end;
 
-            let partner = tag.partner.map(|index| &tags[index]);
-            match partner {
-                Some(start) if tag.is_end => self.write_tag(tag, start, html),
-                Some(end) if tag.name == "pre" && self.has_blocks => {
-                    self.write_code(&html[done..end.range.start]);
-                    done = end.range.end;
+            let is_private = is_hidden(tag) || self.is_comment_in_line(tag);
+            if self.is_from_clipboard(tag) {
+                done = self.element_end(tag);
+            } else if is_private && self.destination != Destination::Notes {
+                done = self.element_end(tag);
+                // Decks with such a span, or with anything in a title, have always built.
+                let is_tolerated = self.is_allowed(tag) || tag.partner.is_none();
+                hidden.push(HiddenElement {
+                    start_tag: tag.range.clone(),
+                    is_error: self.destination == Destination::Blocks && !is_tolerated,
+                });
+            } else {
+                html += &self.tag_to_html(tag, &open);
+                open.retain(|start| self.element_end(start) > done);
+                if !tag.is_end && tag.partner.is_some() && open.len() < OPEN_ELEMENTS_MAX {
+                    open.push(tag);
                 }
-                _ => self.write_tag(tag, tag, html),
             }
         }
-
-        self.write_text(&html[done..]);
+        (html + &self.escape(&self.cell[done..]), hidden)
     }
 
-    fn write_text(&mut self, mut text: &str) {
-        if self.is_at_boundary {
-            text = text.trim_start();
-            self.is_at_boundary = text.is_empty();
-        }
+    fn tag_to_html(&self, tag: &FoundTag, open: &[&FoundTag]) -> String {
+        let source = &self.cell[tag.range.clone()];
+        let start = tag
+            .partner
+            .filter(|_| tag.is_end)
+            .map_or(tag, |index| &self.tags[index]);
+        let is_inside = |names| open.iter().any(|outer| outer.is_among(names));
+        let is_lone = tag.partner.is_none() && !tag.is_among(VOID);
 
-        if self.table.is_some() {
-            self.markdown += &text.replace('\n', " ").replace('|', "\\|");
-        } else {
-            self.markdown += text;
-        }
-    }
-
-    /// Ends a block with `separator`, which may also begin the next.
-    fn write_boundary(&mut self, separator: &str) {
-        self.markdown.truncate(self.markdown.trim_end().len());
-        self.markdown += if self.has_blocks { separator } else { " " };
-        self.is_at_boundary = true;
-    }
-
-    fn end_paragraph(&mut self) {
-        if self.lists.is_empty() && self.table.is_none() {
-            self.write_boundary("\n\n");
-        } else if !self.is_at_boundary {
-            self.write_boundary(" ");
-        }
-    }
-
-    fn write_code(&mut self, html: &str) {
-        let code = html_to_plain_text(html);
-        self.write_boundary(&format!("\n\n````\n{}\n````\n\n", code.trim_matches('\n')));
-    }
-
-    /// Writes one tag of the element that begins with `start`.
-    fn write_tag(&mut self, tag: &FoundTag<'_>, start: &FoundTag<'_>, text: &str) {
-        let source = &text[tag.range.clone()];
-        let is_element = self.is_element(tag, text);
-        let is_allowed = HtmlTag::parse(&text[start.range.clone()]).is_some();
-
-        // A refused tag stays as it is, so that the check of the Markdown reports it.
-        if is_allowed || (is_element && (is_among(REFUSED, &tag.name) || is_hidden(start))) {
-            self.write_text(source);
-        } else if is_element {
-            self.convert_tag(tag, start, source);
-        } else {
-            self.write_escaped_tag(source);
-        }
-    }
-
-    fn write_escaped_tag(&mut self, source: &str) {
-        self.write_text(&format!("\\{source}"));
-    }
-
-    /// Writes the Markdown that stands for a tag. `source` is the tag as it is in the cell.
-    fn convert_tag(&mut self, tag: &FoundTag<'_>, start: &FoundTag<'_>, source: &str) {
-        let name = tag.name.as_str();
-        let slash = if tag.is_end { "/" } else { "" };
-
-        match name {
-            "a" => self.write_link_tag(tag, start),
-            "img" => self.write_image(tag),
-            "h1" | "h2" | "h3" | "h4" | "h5" | "h6" => {
-                self.write_boundary(if tag.is_end { "\n\n" } else { "\n\n## " });
-            }
-            "ul" | "ol" | "li" => self.write_list_tag(tag),
-            "table" | "tr" | "th" | "td" => self.write_table_tag(tag),
-            "tt" | "kbd" | "samp" | "pre" => self.write_text(&format!("<{slash}code>")),
-            "strike" => self.write_text(&format!("<{slash}s>")),
-            _ if is_among(BLOCKS, name) => self.end_paragraph(),
-            _ if name == "span" || is_among(WRAPPERS, name) => {}
-            "br" => self.write_text("<br>"),
-            // Our Markdown may allow the element in lower case and without its attributes.
-            _ if HtmlTag::parse(&format!("<{name}>")).is_some() => {
-                self.write_text(&format!("<{slash}{name}>"));
-            }
-            _ => self.write_escaped_tag(source),
-        }
-    }
-
-    /// Whether a tag is meant as HTML, unlike those in `git add <file>` and “a `<table>` has rows”.
-    fn is_element(&self, tag: &FoundTag<'_>, text: &str) -> bool {
-        if tag.partner.is_some() {
-            return true;
-        }
-
-        match tag.name.as_str() {
+        // The tags in `git add <file>` and “a `<table>` has rows” are not meant as HTML.
+        let is_element = match tag.name.as_str() {
+            _ if tag.partner.is_some() || is_from_office(tag) => true,
             "br" | "wbr" => true,
-            "p" | "hr" => !stands_like_word(tag, text),
-            "li" => !self.lists.is_empty(),
-            "tr" | "th" | "td" | "col" => self.table.is_some(),
+            "p" | "hr" => !self.stands_like_word(tag),
+            "li" | "dd" | "dt" | "rt" | "rp" => is_inside("ul ol dl ruby"),
             "a" => false,
-            _ => tag.attributes.contains('='),
-        }
-    }
-
-    fn write_link_tag(&mut self, tag: &FoundTag<'_>, start: &FoundTag<'_>) {
-        let Some(target) = start.attribute("href") else {
-            return;
+            _ if tag.is_among(TABLE_PARTS) => is_inside("table"),
+            _ => tag.has_values(),
         };
-        if tag.is_end {
-            self.write_text(&format!("](<{}>)", target.trim()));
+
+        // These stay as they are, for the check of the Markdown to report or to accept.
+        let is_refused = tag.name == COMMENT || (is_element && tag.is_among(REFUSED));
+        if is_refused || (self.is_allowed(start) && (is_lone || self.wraps_markdown(start))) {
+            self.escape(source)
+        } else if !is_element || !is_convertible(tag) {
+            self.escape(&source.replacen('<', LITERAL_BRACKET, 1))
+        } else if (is_lone && tag.name == "p") || (tag.is_among(TABLE_PARTS) && !is_inside("table"))
+        {
+            "<hr>".to_string()
+        } else if tag.is_among(INLINE)
+            && !tag.is_among("img rp rt")
+            && (is_lone || open.len() == OPEN_ELEMENTS_MAX)
+        {
+            String::new()
+        } else if let Some(HtmlTag::RoleStart(role)) =
+            HtmlTag::parse(source).filter(|_| !is_hidden(tag))
+        {
+            format!("<span data-synod-role='{}'>", self.escape(role))
         } else {
-            self.write_text("[");
+            source.to_string()
         }
     }
 
-    fn write_image(&mut self, tag: &FoundTag<'_>) {
-        let file = tag.attribute("src").unwrap_or_default();
-        let description = tag.attribute("alt").unwrap_or_default();
-        let description = description.replace(['[', ']'], "");
-        self.write_text(&format!("![{description}](<{file}>)"));
-    }
-
-    fn write_list_tag(&mut self, tag: &FoundTag<'_>) {
-        match tag.name.as_str() {
-            "li" if tag.is_end => {}
-            "li" => self.begin_list_item(),
-            _ if tag.is_end => self.end_list(),
-            _ => self.begin_list(tag),
-        }
-    }
-
-    fn begin_list(&mut self, tag: &FoundTag<'_>) {
-        self.end_paragraph();
-
-        let is_numbered = tag.name == "ol";
-        let start = tag.attribute("start").unwrap_or_default();
-        let first_number = start.parse().unwrap_or(1);
-        self.lists.push(is_numbered.then_some(first_number));
-    }
-
-    fn end_list(&mut self) {
-        self.lists.pop();
-        self.end_paragraph();
-    }
-
-    fn begin_list_item(&mut self) {
-        let depth = self.lists.len().saturating_sub(1).min(LIST_DEPTH_MAX);
-        let indentation = "    ".repeat(depth);
-        let marker = self.lists.last_mut().map_or("-".to_string(), next_marker);
-
-        // A blank line has to stay, because only a list that begins at 1 can interrupt a paragraph.
-        let follows_blank_line = self.markdown.ends_with("\n\n");
-        let gap = if follows_blank_line { "\n\n" } else { "\n" };
-        self.write_boundary(&format!("{gap}{indentation}{marker} "));
-    }
-
-    /// End tags are optional in a table, so any tag of a row or of the table ends the open row.
-    fn write_table_tag(&mut self, tag: &FoundTag<'_>) {
-        match tag.name.as_str() {
-            "table" => {
-                self.end_table_row();
-                self.table = (!tag.is_end).then(OpenTable::default);
-                self.write_boundary("\n\n");
-            }
-            "tr" => self.end_table_row(),
-            _ if tag.is_end => {}
-            _ => self.begin_table_cell(),
-        }
-    }
-
-    fn begin_table_cell(&mut self) {
-        let Some(table) = &mut self.table else {
-            return;
-        };
-        let separator = if table.n_cells > 0 {
-            " | "
-        } else if table.n_rows > 0 {
-            "\n| "
+    fn escape(&self, text: &str) -> String {
+        let lines = if self.breaks_lines_with_tags {
+            &br_tags_to_newlines(text)
         } else {
-            "\n\n| "
+            text
         };
-        table.n_cells += 1;
-        self.write_boundary(separator);
+        lines.replace('&', "&amp;").replace('<', "&lt;")
     }
 
-    fn end_table_row(&mut self) {
-        let Some(table) = &mut self.table else {
-            return;
-        };
-        if table.n_cells == 0 {
-            return;
+    /// Returns the offset after an element. One that is never closed takes the rest of the cell.
+    fn element_end(&self, start: &FoundTag) -> usize {
+        match start.partner {
+            Some(end) => self.tags[end].range.end,
+            None if start.name == COMMENT || start.is_among(VOID) => start.range.end,
+            None => self.cell.len(),
         }
+    }
 
-        // In Markdown, the first row is the header, and needs a rule below it.
-        let mut ending = " |".to_string();
-        if table.n_rows == 0 {
-            ending += &format!("\n|{}", "---|".repeat(table.n_cells));
-        }
+    fn is_allowed(&self, tag: &FoundTag) -> bool {
+        HtmlTag::parse(&self.cell[tag.range.clone()]).is_some()
+    }
 
-        table.n_rows += 1;
-        table.n_cells = 0;
-        self.write_boundary(&ending);
+    fn is_comment_in_line(&self, tag: &FoundTag) -> bool {
+        self.destination == Destination::Line && self.cell[tag.range.clone()].starts_with("<!--")
+    }
+
+    /// Whether a program has added this to what was copied.
+    fn is_from_clipboard(&self, tag: &FoundTag) -> bool {
+        let source = &self.cell[tag.range.clone()];
+        let is_page = self.tags.iter().take(2).any(|first| first.name == "html");
+        CLIPBOARD_COMMENTS
+            .iter()
+            .any(|start| source.starts_with(start))
+            || (is_page && tag.range.start == 0 && tag.name == COMMENT)
+            || (tag.name == "meta" && tag.attribute("charset").is_some())
+            || (tag.name == "head" && !tag.is_end && tag.partner.is_some() && is_page)
+    }
+
+    /// Returns what is between a start tag and its end tag, with newlines for `<br>`.
+    fn content(&self, start: &FoundTag) -> Cow<'_, str> {
+        let end = start.partner.map_or(0, |end| self.tags[end].range.start);
+        br_tags_to_hard_breaks(self.cell.get(start.range.end..end).unwrap_or_default())
+    }
+
+    fn spans_paragraphs(&self, start: &FoundTag) -> bool {
+        html_writer::has_blank_line(&self.content(start))
+    }
+
+    /// Whether a tag stands alone above blocks of Markdown, as `<small>` may above a table.
+    fn wraps_markdown(&self, start: &FoundTag) -> bool {
+        let after = &self.cell[start.range.end..];
+        let block = after
+            .strip_prefix("\n\n")
+            .or(after.strip_prefix("<br><br>"));
+        start.partner.is_some() && block.is_some_and(|block| block.starts_with(['|', '`', '#']))
+    }
+
+    /// Whether a tag is set apart from its neighbours like a word in a sentence.
+    fn stands_like_word(&self, tag: &FoundTag) -> bool {
+        let before = &self.cell[..tag.range.start];
+        let after = &self.cell[tag.range.end..];
+        (before.is_empty() || before.ends_with(' '))
+            && !after.starts_with(|next: char| next.is_alphanumeric() || next == '<')
     }
 }
 
-/// Whether a tag is set apart from its neighbours like a word in a sentence.
-fn stands_like_word(tag: &FoundTag<'_>, text: &str) -> bool {
-    let before = &text[..tag.range.start];
-    let after = &text[tag.range.end..];
-    (before.is_empty() || before.ends_with(' '))
-        && !after.starts_with(|next: char| next.is_alphanumeric() || next == '<')
+fn is_convertible(tag: &FoundTag) -> bool {
+    let kinds = [INLINE, CONTAINERS, PARAGRAPHS, TABLE_PARTS, OTHER_ELEMENTS];
+    kinds.iter().any(|names| tag.is_among(names)) || is_from_office(tag)
 }
 
-/// Returns the marker for the next item of a list, and counts that item.
-fn next_marker(next_number: &mut Option<u16>) -> String {
-    let Some(number) = next_number else {
-        return "-".to_string();
+fn is_from_office(tag: &FoundTag) -> bool {
+    OFFICE_PREFIXES
+        .iter()
+        .any(|prefix| tag.name.starts_with(prefix))
+}
+
+/// Whether a tag begins an element that the audience of a web page would not see.
+fn is_hidden(tag: &FoundTag) -> bool {
+    let is_hiding = |class: &str| HIDDEN_CLASSES.contains(&class.to_lowercase().as_str());
+    let hides = tag.attribute("hidden").is_some()
+        || tag.classes().any(is_hiding)
+        || HIDING_STYLES
+            .iter()
+            .any(|(property, value)| tag.has_style(property, value));
+    // `<a hidden file>` is a placeholder.
+    let is_element = || {
+        tag.partner.is_some()
+            || tag.has_values()
+            || (is_convertible(tag) && tag.attributes.len() == 1)
     };
-    let marker = format!("{number}.");
-    *number = number.saturating_add(1);
-    marker
+    hides && !tag.is_end && is_element()
 }
 
 #[cfg(test)]
@@ -380,7 +386,7 @@ mod tests {
                 "git add \\<file name>, List\\<T>",
             ),
             ("The <p> tag, `<p>`", "The \\<p> tag, `<p>`"),
-            ("<div hidden>a</div>", "<div hidden>a</div>"),
+            ("<div hidden>a</div>b", "b"),
             (
                 "<b>a</b><br>```<br><p><br>```",
                 "<b>a</b><br>```<br><p><br>```",

@@ -20,6 +20,8 @@ pub(crate) mod filler;
 pub(crate) mod foreign_markup;
 pub(crate) mod html_tags;
 pub(crate) mod html_to_markdown;
+mod html_tree;
+mod html_writer;
 mod latex;
 pub(crate) mod markers;
 pub(crate) mod pasted;
@@ -119,11 +121,17 @@ impl PreparedMarkdown {
         let mut scanner = DelimiterScanner::default();
         let mut done = 0;
 
-        while let Some(run) = find_delimiter_run(lines, done) {
+        let mut scanned = 0;
+        while let Some(run) = find_delimiter_run(lines, scanned) {
+            scanned = run.end;
+            let fillers = scanner.fillers_around(lines, run.clone());
+            // An underscore does not end a web address.
+            if lines[run.start..].starts_with('_') && fillers.before.is_empty() {
+                continue;
+            }
+
             self.append_with_autolinks(lines, done..run.start);
             done = run.end;
-
-            let fillers = scanner.fillers_around(lines, run.clone());
             self.append_synthetic_text(fillers.before);
             self.text.push_str(&lines[run]);
             self.append_synthetic_text(fillers.after);
