@@ -1,6 +1,7 @@
 //! Tests the pages of a deck, apart from their pictures.
 
 pub mod markup;
+pub mod pasted_html;
 pub mod preview_cache;
 pub mod templates;
 pub mod text_blocks;

@@ -1,7 +1,7 @@
 //! Reports what a text must not contain, and what its author has probably not meant.
 
-use crate::deck::caption::diagrams::warn_about_missing_fence;
 use crate::deck::caption::context::LinkTarget;
+use crate::deck::caption::diagrams::warn_about_missing_fence;
 use crate::deck::caption::input::{Input, TextKind};
 use crate::deck::caption::tags::HtmlTag;
 use crate::deck::caption::{formulas, links};
@@ -10,7 +10,7 @@ use crate::deck::markdown::as_typed::{starts_with_amount, up_to_closing_parenthe
 use crate::deck::markdown::foreign_markup;
 use crate::deck::markdown::markers;
 use crate::diagnostic::suggest;
-use pulldown_cmark::{Event, LinkType, Tag, TagEnd};
+use pulldown_cmark::{Event, LinkType, Options, Parser, Tag, TagEnd};
 use std::ops::Range;
 
 /// The maximum nesting depth of lists, quotes, links and so on. It bounds all recursion over the
@@ -32,6 +32,10 @@ pub struct Checker {
     cell_end: usize,
     /// Whether there is a warning about the lines of the text. Its remedy applies to all of them.
     has_warned_about_lines: bool,
+    /// The same for the boxes of a task list.
+    has_warned_about_tasks: bool,
+    /// The end of the last word that has been checked for lost backslashes.
+    path_end: usize,
 }
 
 impl Checker {
@@ -66,6 +70,7 @@ impl Checker {
             Event::Start(Tag::Image { .. }) => {
                 let help = match input.kind {
                     TextKind::Notes => "describe it in words; speaker notes cannot contain images",
+                    _ if input.context.reveal.is_card => super::QUESTION_DETAILS_HELP,
                     _ => "move the image to the `subtitle` or `more` column",
                 };
                 input.report_error(range.clone(), "images cannot be shown here", help);
@@ -117,20 +122,36 @@ impl Checker {
             Event::Rule => input.report_error(
                 range,
                 "a caption cannot contain a horizontal line",
-                "start the caption with a word",
+                "remove this line; for a pause, write `. . .`, and for a new slide, add a row",
             ),
+            _ => self.check_intention(input, event, range),
+        }
+    }
+
+    /// Reports what is valid Markdown, but probably not what its author has meant.
+    fn check_intention(&mut self, input: &mut Input<'_>, event: &Event<'_>, range: Range<usize>) {
+        match event {
             Event::Text(_) => {
                 self.has_warned_about_lines |= warn_about_missing_fence(input, &range);
                 warn_about_other_tools_markup(input, range.clone());
                 self.check_written_line_break(input, range.clone());
+                self.check_backslash_in_path(input, range.start);
+                check_emoji_names(input, range.clone());
                 self.check_malformed_math_and_images(input, range);
             }
             Event::SoftBreak | Event::HardBreak => self.check_lost_indentation(input, range.start),
             Event::Start(Tag::BlockQuote(_)) => check_accidental_quotation(input, range.start),
-            Event::Start(Tag::Strong) => check_accidental_bold(input, range),
+            Event::Start(Tag::Strong) => {
+                check_lost_blanks(input, range.clone());
+                check_accidental_bold(input, range);
+            }
             Event::End(TagEnd::Paragraph) => self.report_unclosed_tags_and_reset(input),
-            Event::Start(Tag::Emphasis) => check_accidental_emphasis(input, range.start),
+            Event::Start(Tag::Emphasis) => {
+                check_accidental_emphasis(input, range.start);
+                check_lost_blanks(input, range);
+            }
             Event::Start(Tag::List(None)) => check_mixed_list_markers(input, range.start),
+            Event::Start(Tag::Item) => self.check_task_list(input, range),
             Event::End(TagEnd::TableCell) => self.cell_end = range.end,
             Event::End(TagEnd::TableRow) => self.check_extra_table_cells(input, range.end),
             _ => {}
@@ -162,6 +183,49 @@ impl Checker {
                 "for a line break, replace each `\\n` with `<br>`; to show it, write `\\\\n`";
             let start = before.len();
             input.report_warning(start..start + 2, "`\\n` is shown as it is written", help);
+        }
+    }
+
+    /// Warns about a path such as `C:\a\.b`, if the parser has dropped a backslash before `offset`.
+    fn check_backslash_in_path(&mut self, input: &mut Input<'_>, offset: usize) {
+        let (before, rest) = input.text.split_at(offset);
+        let Some(earlier) = before.strip_suffix('\\') else {
+            return;
+        };
+        // Within a path, a backslash is doubled on purpose.
+        let is_doubled = earlier.ends_with('\\')
+            || (rest.starts_with('\\') && earlier.ends_with(char::is_alphanumeric));
+        if offset < self.path_end || is_doubled {
+            return;
+        }
+        let is_in_word = |sign: char| !matches!(sign, ' ' | '\n');
+        let start = before.trim_end_matches(is_in_word).len();
+        self.path_end = input.text.len() - rest.trim_start_matches(is_in_word).len();
+
+        if is_unescaped_path(&input.text[start..self.path_end]) {
+            let message = "a backslash before punctuation is not shown";
+            let help = "put a path between backticks, or write each backslash twice";
+            input.report_warning(offset - 1..offset, message, help);
+        }
+    }
+
+    /// Warns about an item that begins with a box, as in `- [x] done`.
+    fn check_task_list(&mut self, input: &mut Input<'_>, item: Range<usize>) {
+        let line = input.text[item.clone()].lines().next().unwrap_or_default();
+        if self.has_warned_about_tasks || input.kind == TextKind::Notes || !line.contains('[') {
+            return;
+        }
+        let mut events = Parser::new_ext(line, Options::ENABLE_TASKLISTS).into_offset_iter();
+        if let Some((_, mark)) = events.find(|(event, _)| matches!(event, Event::TaskListMarker(_)))
+        {
+            self.has_warned_about_tasks = true;
+            let message = "the boxes of a task list are shown as they are written";
+            let help = "replace `[x]` with ✓ and `[ ]` with ☐, or put them between backticks";
+            input.report_warning(
+                item.start + mark.start..item.start + mark.end,
+                message,
+                help,
+            );
         }
     }
 
@@ -311,6 +375,60 @@ pub fn warn_about_other_tools_markup(input: &mut Input<'_>, range: Range<usize>)
 
     for warning in foreign_markup::detect_unsupported_inline_markup(text, range) {
         input.report_warning(warning.range, warning.message, warning.help);
+    }
+}
+
+/// Whether a word is a Windows path with single backslashes, and not just escaped Markdown.
+fn is_unescaped_path(word: &str) -> bool {
+    let word = word.trim_start_matches(|sign: char| sign.is_control() || "(\"“*".contains(sign));
+    let is_on_server = word
+        .strip_prefix(r"\\")
+        .is_some_and(|server| server.starts_with(char::is_alphanumeric));
+    let word = word.replace(r"\\", "/");
+    let mut parts = word.split('\\');
+    let root = parts.next().unwrap_or_default();
+    let is_drive = root.len() == 2 && root.ends_with(':');
+
+    parts.any(|name| {
+        let is_pattern = name.starts_with("*.") && root.ends_with(char::is_alphanumeric);
+        let is_name = name
+            .trim_start_matches('.')
+            .starts_with(char::is_alphabetic);
+        is_on_server || is_drive || is_pattern || is_name
+    })
+}
+
+/// Warns about two blanks that emphasize the words between them, as in `___ing and un___`.
+fn check_lost_blanks(input: &mut Input<'_>, range: Range<usize>) {
+    let typed = &input.text[range.clone()];
+    let is_outermost = !input.text[..range.start].ends_with('_');
+    if is_outermost && typed.starts_with("___") && typed.contains([' ', '(', ')', '\n']) {
+        let message = "these underscores emphasize the text between them, so they are not shown";
+        let help = "for a blank, write `\\_\\_\\_`; for bold italics, write `***words***`";
+        input.report_warning(range, message, help);
+    }
+}
+
+/// Warns about the names that chat programs replace with an emoji, such as `:tada:`.
+fn check_emoji_names(input: &mut Input<'_>, range: Range<usize>) {
+    let text = input.text;
+    let is_in_name = |sign: char| matches!(sign, 'a'..='z' | '0'..='9' | '_' | '+' | '-');
+    let is_in_word = |sign: char| sign.is_alphanumeric() || ":[\\".contains(sign);
+
+    for (offset, _) in text[range.clone()].match_indices(':') {
+        let start = range.start + offset;
+        let rest = text[start + 1..].trim_start_matches(is_in_name);
+        let name = &text[start + 1..text.len() - rest.len()];
+        let is_name = name.contains(char::is_alphabetic) || ["+1", "-1", "100"].contains(&name);
+        let is_apart = !text[..start].ends_with(is_in_word)
+            && rest
+                .strip_prefix(':')
+                .is_some_and(|after| !after.starts_with(char::is_alphanumeric));
+        if is_name && is_apart && input.kind != TextKind::Notes {
+            let message = format!("`:{name}:` is shown as it is written, not as an emoji");
+            let help = "paste the emoji itself, or put the name between backticks";
+            input.report_warning(start..start + name.len() + "::".len(), message, help);
+        }
     }
 }
 
