@@ -11,6 +11,7 @@ pub mod browser;
 pub mod command;
 pub mod deck;
 pub mod files;
+pub mod mixed_talk;
 pub mod pdf_files;
 pub mod reference_runs;
 pub mod studio_build;

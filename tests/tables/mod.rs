@@ -1,6 +1,7 @@
 //! Tests how a table becomes slides, in any format and language.
 
 pub mod leftovers;
+mod mixed_content;
 pub mod other_columns;
 pub mod own_table;
 pub mod slides;

@@ -2,6 +2,7 @@
 
 pub mod animated_svg;
 pub mod files;
+mod mixed_content;
 pub mod powerpoint;
 
 in_engine! { chromium, CHROMIUM:
@@ -11,6 +12,7 @@ in_engine! { chromium, CHROMIUM:
     files::png_has_double_resolution,
     files::pdf_has_the_chosen_pages_and_bookmarks,
     files::link_preview_shows_the_whole_slide,
+    mixed_content::every_public_word_is_exported_and_no_private_one,
     powerpoint::texts_stay_text,
     powerpoint::sequence_diagram_is_drawn_once,
     powerpoint::long_diagram_continues_under_its_participants,
