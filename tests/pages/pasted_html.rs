@@ -35,6 +35,7 @@ fn html_keeps_its_meaning() {
             "<meta charset=utf-8><b style='font-weight:normal'><p>a</p></b>",
             "<p>a</p>",
         ),
+        (r"$5 or \(b\)", "$5 or <math><mi>b</mi>"),
         ("(___) or (___)", "(___) or (___)"),
         (r"a\_b at 10:30:00 in a::b::c", "a_b at 10:30:00 in a::b::c"),
     ] {

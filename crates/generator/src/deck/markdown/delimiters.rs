@@ -1,7 +1,7 @@
 //! Chooses the fillers around asterisks, underscores and dollar signs, which decide whether the
 //! parser takes them for the delimiters of emphasis and formulas.
 
-use crate::deck::markdown::filler::{Insertions, LETTER_THEN_SPACE, SPACE_THEN_LETTER};
+use crate::deck::markdown::filler::{Insertions, LETTER, LETTER_THEN_SPACE, SPACE_THEN_LETTER};
 use std::ops::Range;
 
 /// From here on, Unicode has the scripts of East Asia.
@@ -121,9 +121,15 @@ fn is_punctuation(letter: char) -> bool {
 /// formula, and after a letter or a digit, it must not begin one.
 fn fillers_around_dollar(before: Option<char>, after: Option<char>) -> Insertions {
     let is_price = after.is_some_and(|after| after.is_ascii_digit());
+    // One that stands for `\(` follows a filler, and must not end a formula either.
+    let is_opening = before == Some(LETTER);
     let ends_word = before.is_some_and(|before| before.is_ascii_alphanumeric());
     Insertions {
-        before: if is_price { LETTER_THEN_SPACE } else { "" },
+        before: if is_price || is_opening {
+            LETTER_THEN_SPACE
+        } else {
+            ""
+        },
         after: if ends_word { SPACE_THEN_LETTER } else { "" },
     }
 }
