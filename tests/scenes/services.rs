@@ -125,6 +125,13 @@ fn commas_separate_assignments_except_in_brackets() {
 fn the_sign_of_a_calculation_is_no_part_of_a_name() {
     let (page, _) = build(&story("tries += 1"), "");
     assert!(page.contains("+= 1"));
+
+    let scene = story("a = 1, tries+=1, id=2, C++=3") + "\nshow = ['tries', 'id', 'C++']";
+    let (page, messages) = build(&scene, "");
+    assert!(
+        page.contains("+=1") && !messages.contains("error"),
+        "{messages}"
+    );
 }
 
 #[test]

@@ -208,18 +208,22 @@ impl StepParser<'_> {
     /// Parses `a = 1, b = x, y`. A comma begins another assignment only if that has its own `=`.
     fn parse_assignments(&self, text: &str) -> Option<Vec<Assignment>> {
         let mut parts: Vec<(&str, String)> = Vec::new();
+        let mut has_sign = false;
         for part in split_outside_brackets(text) {
             // In `query = a=1, b=2`, the signs without spaces belong to the value.
-            let is_in_value = parts.last().is_some_and(|(_, value)| value.contains('='));
+            let is_in_value =
+                !has_sign && parts.last().is_some_and(|(_, value)| value.contains('='));
             let has_spaces = part.contains(" = ") || (is_in_value && text.contains(" = "));
             if let Some((name, value)) = part.split_once(if has_spaces { " = " } else { "=" })
                 && !name.trim().is_empty()
             {
                 self.warn_about_calculation(part, name, value);
-                // The sign in `tries += 1` is no part of the name.
+                // The sign in `tries += 1` is no part of the name, unlike those in `C++=1`.
                 let before_sign = name.trim_end_matches(OPERATORS);
-                let has_sign =
-                    !has_spaces && before_sign != name && before_sign.trim_start().ends_with(' ');
+                let n_signs = name.len() - before_sign.len();
+                has_sign = !has_spaces
+                    && !before_sign.trim().is_empty()
+                    && (n_signs == 1 || n_signs > 1 && before_sign.ends_with(' '));
                 if has_sign {
                     parts.push((before_sign, part[before_sign.len()..].to_string()));
                 } else {
