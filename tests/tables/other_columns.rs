@@ -164,11 +164,29 @@ fn each_part_of_a_card_is_on_its_side() {
         ("Frage;Antwort\nHund;dog", "", "Hund", "dog"),
         ("Front,Back\nHund,![a](a heap.svg)", "", "Hund", "<img"),
         ("Front,Back\nHund,![bg a](a heap.svg)", "", "Hund", "<img"),
-        ("Front,Back,Image\nHund,dog,a heap.svg", "", "Hund", "<img"),
+        ("Front,Back,Image\nHund,dog,a heap.svg", "", "<img", "dog"),
+        (
+            "Q,BackImage,Back\nHund,a heap.svg,dog",
+            "columns.image = 'BackImage'",
+            "Hund",
+            "<img",
+        ),
+        (
+            "X,Text,Y\nHund,barks,dog",
+            &format!("{chosen}\nsubtitle = 'Text'"),
+            "Hund",
+            "barks",
+        ),
         ("Front,Image,Back\n,a heap.svg,dog", "", "<img", "dog"),
         ("Front,Back\n\"One\ntwo\",dog", "", "One<br>", "dog"),
         ("Front,Back\nOne<div>two</div>,dog", "", "One<br>", "dog"),
-        ("Q,Point 1,Answer,onebyone\nQ,cat,dog,1", "", "cat", "dog"),
+        ("Q,Point 1,Answer\nHund,barks,dog", "", "Hund", "barks"),
+        (
+            "Q,A,Answer,onebyone\nQ,cat,dog,1",
+            "columns.points = 'A'",
+            "cat",
+            "dog",
+        ),
         ("Question,Answer,A,B\nQ,dog,1,2", "", "B: 2", "dog"),
         (
             "Q,Option A,Option B,Correct Answer\nQ,x,y,dog",
@@ -188,6 +206,14 @@ fn each_part_of_a_card_is_on_its_side() {
             "cat",
             "dog",
         ),
+    ] {
+        assert_sides(table, settings, question, answer);
+    }
+}
+
+#[test]
+fn the_first_two_fields_from_anki_are_the_sides() {
+    for (table, settings, question, answer) in [
         ("#separator:tab\n#html:true\nHund\tdog", "", "Hund", "dog"),
         (
             "#separator:Semicolon\n#deck column:1\nD;a, b, c;d\nD;Hund;dog;x",
@@ -208,11 +234,15 @@ fn each_part_of_a_card_is_on_its_side() {
             "dog",
         ),
     ] {
-        let slides = follow_advice(table, settings);
-        let (front, back) = last_card(&slides);
-        assert!(front.contains(question), "{table}: {front}");
-        assert!(!front.contains(answer) && back.contains(answer), "{table}");
+        assert_sides(table, settings, question, answer);
     }
+}
+
+fn assert_sides(table: &str, settings: &str, question: &str, answer: &str) {
+    let slides = follow_advice(table, settings);
+    let (front, back) = last_card(&slides);
+    assert!(front.contains(question), "{table}: {front}");
+    assert!(!front.contains(answer) && back.contains(answer), "{table}");
 }
 
 #[test]

@@ -292,3 +292,49 @@ fn build_with_translation(slides: &str, rows: &str) -> (String, String) {
     let site = site.unwrap_or_else(|| panic!("{messages}"));
     (site.translations["de"].files["index.html"].text(), messages)
 }
+
+#[test]
+fn a_caption_keeps_the_translation_of_its_plainly_joined_columns() {
+    for (table, settings, row) in [
+        (
+            "Title,Bullets\n1,cat<br>dog",
+            "",
+            "cat<br>dog\tKatze<br>Hund",
+        ),
+        ("Title,Bullets,Text\n1,cat,dog", "", "cat<br><br>dog\tHund"),
+        (
+            "Q,A,Answer\n1,cat,dog",
+            "columns.points = 'A'",
+            "dog<br><br>- cat\tHund<br><br>- Katze",
+        ),
+        (
+            "Q,Answer,Image\n1,dog,a.svg",
+            "",
+            "dog<br><br>![a](<a.svg>)\tHund<br><br>![Tier](<a.svg>)",
+        ),
+    ] {
+        let mut inputs = make_inputs(table.as_bytes(), "");
+        inputs.extras.advice = true;
+        let drawing = "<svg xmlns='http://www.w3.org/2000/svg' viewBox='0 0 9 9'/>";
+        let files = &mut inputs.content.files;
+        files.insert("a.svg".into(), drawing.into());
+        files.insert(
+            "deck.toml".into(),
+            format!("title = '1'\n{settings}").into(),
+        );
+        files.insert(
+            "translations/de.tsv".into(),
+            format!("text\ttranslation\n{row}").into(),
+        );
+
+        let (site, messages) = try_build(&inputs);
+        assert_eq!(messages, "", "{table}");
+        let page = site.expect("it builds").translations["de"].files["index.html"].text();
+        assert!(page.contains("Hund"), "{table}");
+        assert_eq!(
+            page.contains("data-step=\"1\">Hund"),
+            table.contains("Answer"),
+            "{table}"
+        );
+    }
+}

@@ -118,6 +118,23 @@ impl Translation {
         }
     }
 
+    /// Gives `text` the translation of its `former` spelling, passed through `adapt`, unless it has
+    /// its own.
+    pub fn carry_over(&mut self, former: &str, text: &str, adapt: impl Fn(&str) -> String) {
+        let [former_key, key] = [former, text].map(normalize_for_lookup);
+        let filled = |key: &str| {
+            let listed = self.texts.get(key);
+            listed.filter(|(_, translation)| !translation.value.trim().is_empty())
+        };
+        if filled(&key).is_none()
+            && let Some((original, mut translation)) = filled(&former_key).cloned()
+        {
+            translation.value = adapt(&translation.value);
+            self.texts.insert(key, (original, translation));
+        }
+        self.used_keys.get_mut().insert(former_key);
+    }
+
     /// Looks up a translation, and records the text as used and, if need be, as missing.
     fn lookup_and_record_use(&self, text: &str, span: Option<&Span>) -> Option<&Spanned<String>> {
         let key = normalize_for_lookup(text);

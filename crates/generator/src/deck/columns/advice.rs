@@ -290,7 +290,8 @@ fn count_words(column: &FoundColumn) -> usize {
 }
 
 /// Whether a column sounds like the back of a flash card, which must not be shown at once.
-fn is_like_answer(column: &FoundColumn) -> bool {
+/// Whether a word of the header names the answer or the back of a card.
+pub fn is_like_answer(column: &FoundColumn) -> bool {
     const WORDS: &str = "answer answers correct correctanswer solution back antwort lösung richtig \
                          rückseite übersetzung bedeutung réponse verso traduction définition \
                          respuesta solución reverso traducción definición risposta resposta \

@@ -3,7 +3,7 @@
 //! The header parser, messages, completion, translation, the editor and the test of
 //! `docs/decks.md` all read this table. Messages list the columns in its order.
 
-mod advice;
+pub(crate) mod advice;
 pub(crate) mod names;
 pub mod uses;
 

@@ -1,9 +1,11 @@
 //! Parses the table of slides, and joins the columns that make up a caption: its text, its points
 //! and its image. An edited caption is split into those columns again.
 //!
-//! On a flash card, the columns to the left of the answer are its front. A pause follows them.
+//! On a flash card, choices, `question details` and a column of images are its front. A pause
+//! follows them.
 
 use crate::deck::columns::SlideColumn;
+use crate::deck::columns::advice::is_like_answer;
 use crate::deck::columns::names::{Meaning, choice_label, meaning_of};
 use crate::deck::columns::uses::{ColumnUse, SlideSchema, describe_uses};
 use crate::deck::image::{find_image_file, has_image_extension};
@@ -11,6 +13,8 @@ use crate::deck::markdown::br_tags_to_newlines;
 use crate::diagnostic::{Diagnostic, Diagnostics, Source};
 use crate::table::cells::RawCell;
 use crate::table::header::bare_name;
+use crate::table::schema::FoundColumn;
+use crate::table::translation::Translation;
 use crate::table::tsv::{self, Table};
 use pulldown_cmark::{Event, Options, Parser, Tag};
 use std::collections::{BTreeMap, BTreeSet};
@@ -42,6 +46,16 @@ struct CaptionPart {
     is_on_front: bool,
     /// What precedes a choice, such as `B: `, because the answer may be just that letter.
     label: Option<String>,
+}
+
+impl CaptionPart {
+    /// Returns its use, with a list counted as any other text.
+    fn plain_use(&self) -> ColumnUse {
+        match self.column_use {
+            ColumnUse::List => ColumnUse::Own(SlideColumn::Subtitle),
+            other => other,
+        }
+    }
 }
 
 impl JoinedTable {
@@ -136,6 +150,53 @@ impl JoinedTable {
             cells.insert(0, (own_name.to_string(), left_over));
         }
         cells
+    }
+
+    /// Applies the translations that list a caption as earlier versions joined it: without sides,
+    /// letters of choices or added bullets.
+    pub fn carry_over_translations(
+        &self,
+        translation: &mut Translation,
+        files: &BTreeMap<String, Vec<u8>>,
+    ) {
+        if !self.has_caption_in_parts() {
+            return;
+        }
+        let mut parts: Vec<&CaptionPart> = self.parts.iter().collect();
+        parts.sort_by_key(|part| (part.plain_use(), part.position));
+
+        for (index, row) in self.table.rows.iter().enumerate() {
+            let Some(caption) = self.table.cell(row, SlideColumn::Subtitle as usize) else {
+                continue;
+            };
+            let cells = self.table.raw_cells_of_row_at(row.start);
+            let mut texts = Vec::new();
+            let mut n_front_images = 0;
+            for part in &parts {
+                if let Some(cell) = cells.get(part.position)
+                    && self.is_shown(part.position, cell, files, &mut Vec::new())
+                {
+                    texts.push((
+                        part.plain_use(),
+                        cell.text(&self.table.source.text).to_string(),
+                    ));
+                    n_front_images +=
+                        usize::from(part.is_on_front && part.column_use == ColumnUse::Image);
+                }
+            }
+
+            let former = match &texts[..] {
+                [(only, text)] if parts.len() == 1 && only.is_text() => text.clone(),
+                _ => join_parts(texts.into_iter()),
+            };
+            translation.carry_over(&former, caption.text, |translated| {
+                if self.has_front(index) {
+                    insert_pause(translated, n_front_images)
+                } else {
+                    translated.to_string()
+                }
+            });
+        }
     }
 
     /// Adds a cell for each of `parts`. Returns what is left over if none of them takes any text.
@@ -281,17 +342,17 @@ impl JoinedTable {
 }
 
 fn list_caption_parts(table: &Table, uses: &[ColumnUse]) -> Vec<CaptionPart> {
-    let answer = uses.iter().position(|other| *other == ColumnUse::Answer);
+    let has_answer = uses.contains(&ColumnUse::Answer);
     let mut parts = Vec::new();
     for (position, (column, &column_use)) in table.found.iter().zip(uses).enumerate() {
         if !column_use.is_in_caption() {
             continue;
         }
-        let is_beside_answer = answer.is_some() && column_use != ColumnUse::Answer;
+        let is_beside_answer = has_answer && column_use != ColumnUse::Answer;
         let choice = choice_label(&column.header).filter(|_| is_beside_answer);
         let belongs_to_question = choice.is_some()
             || meaning_of(&column.header) == Some(Meaning::QuestionDetails)
-            || answer.is_some_and(|answer| position < answer);
+            || column_use == ColumnUse::Image && !is_image_of_answer(column);
         let label = choice.filter(|_| column_use.is_text());
         parts.push(CaptionPart {
             position,
@@ -301,16 +362,40 @@ fn list_caption_parts(table: &Table, uses: &[ColumnUse]) -> Vec<CaptionPart> {
         });
     }
 
-    parts.sort_by_key(|part| {
-        let is_answer = part.column_use == ColumnUse::Answer;
-        (
-            !part.is_on_front,
-            !is_answer,
-            part.label.is_some(),
-            part.column_use,
-        )
-    });
+    parts.sort_by_key(|part| (!part.is_on_front, part.label.is_some(), part.plain_use()));
     parts
+}
+
+/// Whether the header of a column of images is like `Answer image` or `BackImage`.
+fn is_image_of_answer(column: &FoundColumn) -> bool {
+    const FIRST_WORD_CHARS_MAX: usize = 20;
+    let mut splits = column
+        .header
+        .char_indices()
+        .take(FIRST_WORD_CHARS_MAX)
+        .map(|(offset, _)| column.header.split_at(offset));
+    is_like_answer(column)
+        || splits.any(|(first, second)| {
+            let meanings = [first, second].map(meaning_of);
+            meanings.contains(&Some(Meaning::Answer)) && meanings.contains(&Some(Meaning::Image))
+        })
+}
+
+/// Divides a translated card that has no sides. Any of its words may be the answer, so only the
+/// images at its end move before the pause.
+fn insert_pause(caption: &str, n_front_images: usize) -> String {
+    let caption = br_tags_to_newlines(caption);
+    let paragraphs: Vec<&str> = caption.trim().split(PARAGRAPH_BREAK).collect();
+    let last = paragraphs.iter().rev().take(n_front_images);
+    let n_images = last
+        .take_while(|text| text.starts_with("![") && !text.contains('\n'))
+        .count();
+    let (back, front) = paragraphs.split_at(paragraphs.len() - n_images);
+    if back.is_empty() {
+        return caption;
+    }
+    let card = front.join(PARAGRAPH_BREAK) + PAUSE + &back.join(PARAGRAPH_BREAK);
+    card.trim_start().to_string()
 }
 
 /// Returns the Markdown for these cells.

@@ -82,7 +82,14 @@ pub fn load_translation(
 ) -> Option<Translation> {
     let name = format!("{TRANSLATIONS_DIR}{language}");
     let table = load_table(content, &name, language, diagnostics)?;
-    Some(Translation::parse(language, &table, diagnostics))
+    let mut translation = Translation::parse(language, &table, diagnostics);
+
+    let ignored = &mut Vec::new();
+    if let Some(slides) = load_table(content, "slides", language, ignored) {
+        JoinedTable::parse(&slides, &content.files, ignored)
+            .carry_over_translations(&mut translation, &content.files);
+    }
+    Some(translation)
 }
 
 /// Parses `deck.toml`, which is optional, and applies `translation` if there is one.
