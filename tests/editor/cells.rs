@@ -254,8 +254,8 @@ fn an_outline_keeps_its_header_and_its_columns() {
 fn an_edited_card_returns_to_its_columns() {
     for (table, caption) in [
         (
-            "Front\tPoint 1\tBack\nQ\told a\told b\n",
-            "- new a\n\n. . .\n\nnew b",
+            "Front\tQuestion details\tBack\nQ\told a\told b\n",
+            "new a\n\n. . .\n\nnew b",
         ),
         ("#separator:tab\nQ\told\nR\tS\n", "new"),
     ] {
@@ -270,4 +270,17 @@ fn an_edited_card_returns_to_its_columns() {
             table.replace("old", "new")
         );
     }
+}
+
+#[test]
+fn a_file_from_anki_needs_a_header_for_a_new_column() {
+    let mut workspace = workspace_with_table("#separator:tab\nQ\tA\n");
+    let request = set_cell_request(&read_slide(&mut workspace, 0), "notes", "N");
+    let response = refuse(&mut workspace, &request).to_string();
+    assert!(response.contains("`card front`, `card back`"), "{response}");
+
+    let mut workspace = workspace_with_table("#separator:tab\ncard front\tcard back\nQ\tA\n");
+    let request = set_cell_request(&read_slide(&mut workspace, 0), "notes", "N");
+    save(&mut workspace, &request);
+    assert!(read_all(&workspace)["slides.tsv"].ends_with("back\tnotes\nQ\tA\tN\n"));
 }

@@ -12,6 +12,7 @@ mod shift;
 mod workbook;
 mod xml;
 
+use crate::anki;
 use crate::cells;
 use crate::change::Change;
 use crate::schema::Schema;
@@ -52,6 +53,10 @@ pub fn apply_change(
         check_rows_and_column_names(&before, &after)?;
         if after == before {
             return Ok(bytes.to_vec());
+        }
+
+        if after.columns != before.columns {
+            check_header_exists(path, &table)?;
         }
 
         let task = WriteTask {
@@ -291,6 +296,27 @@ fn is_workbook(path: &str) -> bool {
 
 fn missing_row_or_column_message(path: &str) -> String {
     format!("`{path}` no longer has this row or column: reload the page and try again")
+}
+
+/// Rejects a file from Anki whose columns are only implied by its settings.
+fn check_header_exists(path: &str, table: &Table) -> Result<(), String> {
+    if !anki::is_setting(&table.source.text[table.header_start..]) {
+        return Ok(());
+    }
+    let names: Vec<&str> = table
+        .found
+        .iter()
+        .map(|column| column.header.as_str())
+        .collect();
+    let separator = match table.separator {
+        '\t' => "tabs".to_string(),
+        other => format!("`{other}`"),
+    };
+    Err(format!(
+        "this change needs a new column, but `{path}` has no header: above its first card, add a \
+         line with the names `{}`, separated by {separator}",
+        names.join("`, `")
+    ))
 }
 
 /// Rejects a change that leaves no rows, a blank row, or two columns with the same name.
