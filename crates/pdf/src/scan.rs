@@ -5,6 +5,7 @@
 
 use crate::Error;
 use crate::mark::{Mark, MarkKind, Region};
+use crate::streams::is_oversized_inline_image;
 use crate::strings::{decode_text_string, to_searchable_text};
 use crate::text::PlacedGlyph;
 use hayro_svg::hayro_interpret::font::{Glyph, GlyphRun};
@@ -278,7 +279,16 @@ impl<'a> Device<'a> for PageScan {
     }
 
     fn draw_image(&mut self, image: Image<'a, '_>, props: ImageDrawProps<'a>) {
-        self.count_pixels(u64::from(image.width()) * u64::from(image.height()));
+        let n_pixels = u64::from(image.width()) * u64::from(image.height());
+        self.count_pixels(n_pixels);
+        let is_oversized = match &image {
+            Image::Raster(raster) => is_oversized_inline_image(raster.stream(), n_pixels),
+            Image::Stencil(stencil) => is_oversized_inline_image(stencil.stream(), n_pixels),
+        };
+        if is_oversized {
+            refuse(Error::TooLarge);
+        }
+
         let frame = Rect::new(0.0, 0.0, image.width().into(), image.height().into());
         let bounds = props.transform.transform_rect_bbox(frame);
 

@@ -8,6 +8,7 @@ use flate2::read::{DeflateDecoder, ZlibDecoder};
 use hayro_svg::hayro_syntax::bit_reader::BitReader;
 use hayro_svg::hayro_syntax::object::{Array, Dict, FromBytes, Name, Object, Stream};
 use hayro_svg::hayro_syntax::{Filter, Pdf};
+use std::collections::BTreeSet;
 use std::io::{self, Read};
 
 /// The maximum size of all unpacked streams, apart from pixels and attached files, in bytes.
@@ -34,9 +35,38 @@ const LZW_BITS_MAX: u32 = 12;
 
 /// Whether the streams of a PDF are within the limit.
 pub fn fit_when_unpacked(pdf: &Pdf) -> bool {
+    let mut contents = BTreeSet::new();
+    for page in pdf.pages().iter() {
+        let only = page.raw().get::<Stream<'_>>("Contents");
+        contents.extend(only.map(|stream| stream.obj_id().obj_number));
+        if let Some(list) = page.raw().get::<Array<'_>>("Contents") {
+            contents.extend(
+                list.iter::<Stream<'_>>()
+                    .map(|stream| stream.obj_id().obj_number),
+            );
+        }
+    }
+
     let mut bytes_left = UNPACKED_BYTES_MAX;
     for stream in pdf.objects().into_iter().filter_map(Object::into_stream) {
-        match bytes_left.checked_sub(measure(&stream, bytes_left)) {
+        // What a page, a form or a pattern draws counts in full, whatever else it claims to be.
+        let is_content =
+            contents.contains(&stream.obj_id().obj_number) || stream.dict().contains_key("BBox");
+        let n_pixels = if is_content {
+            0
+        } else {
+            read_pixel_count(&stream)
+        };
+        let kind = stream.dict().get::<Name<'_>>("Type");
+        let is_attached = !is_content
+            && n_pixels == 0
+            && kind.is_some_and(|kind| kind.as_str() == "EmbeddedFile");
+        // An image that is too large is refused later, with the number of its page.
+        if is_attached || n_pixels > IMAGE_PIXELS_MAX {
+            continue;
+        }
+
+        match bytes_left.checked_sub(measure(&stream, n_pixels, bytes_left)) {
             Some(rest) => bytes_left = rest,
             None => return false,
         }
@@ -44,20 +74,16 @@ pub fn fit_when_unpacked(pdf: &Pdf) -> bool {
     true
 }
 
-/// Returns the unpacked size of a stream without its pixels. Stops once it is above `bytes_max`.
-fn measure(stream: &Stream<'_>, bytes_max: u64) -> u64 {
-    let entries = stream.dict();
-    let is_attached = entries
-        .get::<Name<'_>>("Type")
-        .is_some_and(|kind| kind.as_str() == "EmbeddedFile");
-    let filters = stream.filters();
-    if is_attached || filters.is_empty() {
-        return 0;
-    }
+/// Whether an image is inline, so that [`fit_when_unpacked`] has not seen it, and above the limit.
+pub fn is_oversized_inline_image(stream: &Stream<'_>, n_pixels: u64) -> bool {
+    stream.dict().obj_id().is_none()
+        && measure(stream, n_pixels, UNPACKED_BYTES_MAX) > UNPACKED_BYTES_MAX
+}
 
-    // An image that is too large is refused later, with the number of its page.
-    let n_pixels = read_pixel_count(stream);
-    if n_pixels > IMAGE_PIXELS_MAX {
+/// Returns the unpacked size of a stream without its pixels. Stops once it is above `bytes_max`.
+fn measure(stream: &Stream<'_>, n_pixels: u64, bytes_max: u64) -> u64 {
+    let filters = stream.filters();
+    if filters.is_empty() {
         return 0;
     }
 
@@ -69,7 +95,7 @@ fn measure(stream: &Stream<'_>, bytes_max: u64) -> u64 {
     }
 
     let limit = pixel_bytes + bytes_max + 1;
-    let mut all_parameters = list_parameters(entries).into_iter();
+    let mut all_parameters = list_parameters(stream.dict()).into_iter();
     let mut n_bytes = 0;
     for (index, filter) in filters.iter().enumerate() {
         let parameters = all_parameters.next().unwrap_or_default();
@@ -223,6 +249,43 @@ mod tests {
     }
 
     #[test]
+    fn inline_images_and_mislabelled_content_count() {
+        // Each pair of these bytes unpacks to 128.
+        let packed = deflate(&vec![129; 5 << 20]);
+        let image = [
+            b"BI /W 1 /H 1 /BPC 8 /CS /G /F [/Fl /RL] ID ",
+            &packed[..],
+            b" EI ",
+        ]
+        .concat();
+        for (entries, content) in [
+            ("/Filter [/Fl /RL] /Type /EmbeddedFile", &packed),
+            ("/Filter [/Fl /RL] /Width 99999 /Height 99999", &packed),
+            ("", &image),
+        ] {
+            let start = format!(
+                "%PDF-1.4\n1 0 obj << /Type /Catalog /Pages 2 0 R >> endobj\n\
+                 2 0 obj << /Type /Pages /Kids [3 0 R] /Count 1 >> endobj\n\
+                 3 0 obj << /Type /Page /Parent 2 0 R /Contents 4 0 R >> endobj\n\
+                 4 0 obj << {entries} /Length {} >>\nstream\n",
+                content.len()
+            );
+            let end = b"\nendstream endobj\ntrailer << /Root 1 0 R >>";
+            let pdf =
+                super::Pdf::new([start.as_bytes(), content, end].concat()).expect("it is a PDF");
+            assert_eq!(super::fit_when_unpacked(&pdf), entries.is_empty());
+            if entries.is_empty() {
+                let scan = std::panic::AssertUnwindSafe(|| crate::scan_pages(&pdf).is_ok());
+                let refusal = std::panic::catch_unwind(scan).expect_err("it is refused");
+                assert!(matches!(
+                    refusal.downcast_ref(),
+                    Some(crate::Error::TooLarge)
+                ));
+            }
+        }
+    }
+
+    #[test]
     fn the_output_of_every_filter_counts() {
         let spaces = deflate(&[b' '; 9_000]);
         for (filters, packed, expected) in [
@@ -239,7 +302,7 @@ mod tests {
             );
             let source = [start.as_bytes(), packed, b"\nendstream"].concat();
             let stream = Stream::from_bytes(&source).expect("it is a stream");
-            assert_eq!(measure(&stream, 20_000), expected as u64, "{filters}");
+            assert_eq!(measure(&stream, 0, 20_000), expected as u64, "{filters}");
         }
     }
 }
