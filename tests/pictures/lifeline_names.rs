@@ -11,7 +11,13 @@ fn services_with_the_same_initial_have_full_names_on_their_lifelines() {
                 story = [{ say = 'Save.', do = 'payments > postgres: insert' }]";
     let scene = &parse_scenes("en", &[], text.as_bytes())["s"];
     let looks = &shared_content("replicated-log").looks;
-    let slices = draw_diagram_in_page_slices(&scene.picture, scene.play().unwrap(), looks, &[], "");
+    let slices = draw_diagram_in_page_slices(
+        &scene.picture,
+        scene.play().expect("the page has it"),
+        looks,
+        &[],
+        "",
+    );
     for svg in [&slices[0].svg, &draw_print_picture(scene, None, looks)] {
         assert!(svg.to_lowercase().contains(">postgres</text>"), "{svg}");
     }

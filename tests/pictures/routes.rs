@@ -2,7 +2,7 @@
 
 use support::reference_runs::parse_scenes;
 use support::suite::quick_or_full;
-use synod::draw::frame::wires::{route, shift_for_reply};
+use synod::draw::frame::wires::shift_for_reply;
 use synod::draw::geometry::connection::smooth;
 use synod::draw::geometry::{Point, Rect, polyline};
 use synod::draw::layout::Layout;
@@ -86,7 +86,7 @@ fn list_faults(picture: &Picture, layout: &Layout) -> Vec<String> {
     let mut faults = Vec::new();
     for &(one, other) in picture.connections.union(&picture.omitted_connections) {
         for (from, to) in [(one, other), (other, one)] {
-            let wire = route(layout, from, to);
+            let wire = layout.route(from, to);
             let reply = shift_for_reply(layout, &wire, [from, to], layout.font.value_size);
             for (kind, corners) in [("wire", wire), ("reply", reply)] {
                 let fault = find_fault(&smooth(corners), from, to, layout);

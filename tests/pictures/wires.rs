@@ -8,8 +8,10 @@ use synod::moment::key_frames::build_key_frames;
 fn a_still_has_no_wires_across_its_arcs() {
     let content = shared_content("replicated-log");
     let mut scenes = content.scenes.iter();
-    let scene = scenes.find(|scene| scene.parsed.name == "stable").unwrap();
-    let frames = build_key_frames(&scene.picture, scene.play().unwrap());
+    let scene = scenes
+        .find(|scene| scene.parsed.name == "stable")
+        .expect("the page has it");
+    let frames = build_key_frames(&scene.picture, scene.play().expect("the page has it"));
     let count_wires = |index: usize| {
         let picture = draw_print_picture(scene, Some(&frames[index]), &content.looks);
         picture.matches("route stays").count()

@@ -4,6 +4,7 @@
 //! `docs/decks.md` all read this table. Messages list the columns in its order.
 
 pub(crate) mod advice;
+pub(crate) mod assign;
 pub(crate) mod names;
 pub mod uses;
 

@@ -6,8 +6,9 @@
 
 use crate::deck::columns::SlideColumn;
 use crate::deck::columns::advice::is_like_answer;
+use crate::deck::columns::assign::describe_uses;
 use crate::deck::columns::names::{Meaning, choice_label, meaning_of};
-use crate::deck::columns::uses::{ColumnUse, SlideSchema, describe_uses};
+use crate::deck::columns::uses::{ColumnUse, SlideSchema};
 use crate::deck::image::{find_image_file, has_image_extension};
 use crate::deck::markdown::br_tags_to_newlines;
 use crate::diagnostic::{Diagnostic, Diagnostics, Source};

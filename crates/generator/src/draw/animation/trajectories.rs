@@ -6,7 +6,7 @@
 
 use crate::draw::animation::keyframes::Waypoint;
 use crate::draw::frame::slots::SlotFinder;
-use crate::draw::frame::{wall, wires};
+use crate::draw::frame::wall;
 use crate::draw::geometry::connection::{cut_corners, measure_message_pill};
 use crate::draw::geometry::polyline::{self, Polyline, point_at};
 use crate::draw::geometry::{Point, Rect};
@@ -115,7 +115,7 @@ fn list_envelopes(play: &Play) -> Vec<Envelope> {
 
 /// Returns the wire of a message. If it is lost during a partition, the wire ends at the wall.
 fn route_trip(trip: &MessageTrip, play: &Play, frames: &[KeyFrame], layout: &Layout) -> Polyline {
-    let wire = cut_corners(&wires::route(layout, trip.flight.from, trip.flight.to));
+    let wire = cut_corners(&layout.route(trip.flight.from, trip.flight.to));
 
     let beat_ends_ms = &play.story.schedule.beat_ends_ms;
     let last_beat = beat_ends_ms.partition_point(|end_ms| *end_ms < trip.interval.end);

@@ -5,7 +5,6 @@
 //! equals, the first. Labels are placed greedily: none moves to make room for a later one.
 
 use crate::draw::frame::placer::Placer;
-use crate::draw::frame::wires::route;
 use crate::draw::geometry::polyline::{self, Polyline, point_at};
 use crate::draw::geometry::{ORIGIN, Point, Rect, Size, point};
 use crate::draw::number::count_to_i32;
@@ -244,14 +243,14 @@ impl Placer<'_> {
         if !self.picture.options.is_scripted || !flights.iter().any(is_reply) {
             return false;
         }
-        let corners = route(self.layout, from, to);
+        let corners = self.layout.route(from, to);
         let along = corners[corners.len() - 1].minus(corners[0]);
         along.y.abs() > along.x.abs()
     }
 
     pub(super) fn is_on_arc(&self, index: usize) -> bool {
         let Flight { from, to, .. } = self.moment.flights[index];
-        from.role == to.role && route(self.layout, from, to).len() > 2
+        from.role == to.role && self.layout.route(from, to).len() > 2
     }
 
     /// Returns whether a message is lost on an arc that passes other actors, and not at a wall.

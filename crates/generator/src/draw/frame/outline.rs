@@ -6,7 +6,7 @@ use crate::draw::frame::occupied::ItemKind;
 use crate::draw::frame::placer::{Layer, NoteTone, Placer};
 use crate::draw::number::count_to_i32;
 use crate::draw::parts::figure::{corner_radius, draw_rounded_rect};
-use crate::draw::parts::shape_parts::{ring_rect, with_fill};
+use crate::draw::parts::shape_parts::with_fill;
 use crate::moment::outlines::Outline;
 use crate::scene::cast::Actor;
 use svg::node::element::{Group, Rectangle};
@@ -72,8 +72,7 @@ impl Placer<'_> {
             return draw_rounded_rect("member-halo", area, corner_radius(layout.font) + width);
         }
 
-        let centre = layout.actor_rects[&actor].centre();
-        let circle = ring_rect(card).shifted(centre).grown(width);
+        let circle = layout.ring_rect(actor).grown(width);
         draw_rounded_rect("member-halo", circle, circle.width / 2)
     }
 

@@ -4,7 +4,6 @@
 
 use crate::draw::frame::occupied::ItemKind;
 use crate::draw::frame::placer::Placer;
-use crate::draw::frame::wires;
 use crate::draw::geometry::polyline::point_at;
 use crate::draw::geometry::{Point, Rect, Side, Size};
 use crate::draw::layout::queue;
@@ -123,7 +122,7 @@ impl Placer<'_> {
         for &role in sender_roles.into_iter().flatten() {
             for sender in self.picture.cast.actors_of_role(role) {
                 if sender != actor {
-                    let middle = point_at(&wires::route(self.layout, sender, actor), 50);
+                    let middle = point_at(&self.layout.route(sender, actor), 50);
                     total_offset += middle.x - actor_x;
                 }
             }

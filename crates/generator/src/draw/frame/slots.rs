@@ -5,7 +5,6 @@ use crate::draw::frame::actors::visible_actors;
 use crate::draw::frame::labels::{LABEL_GAP, WIRE_STEPS};
 use crate::draw::frame::occupied::{ItemKind, Occupied};
 use crate::draw::frame::placer::Placer;
-use crate::draw::frame::wires;
 use crate::draw::geometry::connection::{cut_corners, measure_message_pill};
 use crate::draw::geometry::polyline::point_at;
 use crate::draw::geometry::{ORIGIN, Point, Rect, Size, point, text_rect};
@@ -105,7 +104,7 @@ impl<'a> SlotFinder<'a> {
             picture, layout, ..
         } = self.placer;
         let text = picture.widest_messages.get(&(from.role, to.role))?;
-        let wire = cut_corners(&wires::route(layout, from, to));
+        let wire = cut_corners(&layout.route(from, to));
 
         let one_line = measure_message_pill(text, layout.font, 1);
         let two_lines = measure_message_pill(text, layout.font, 2);

@@ -9,7 +9,6 @@
 
 use crate::draw::frame::occupied::ItemKind;
 use crate::draw::frame::placer::{Layer, NoteTone, Placer};
-use crate::draw::frame::wires;
 use crate::draw::geometry::polyline::{self, Polyline, point_at};
 use crate::draw::geometry::{ORIGIN, Point, Rect, Size, point};
 use crate::draw::layout::Layout;
@@ -135,7 +134,7 @@ impl Placer<'_> {
         let flights = self.moment.flights.iter();
         flights
             .filter(|flight| !divided.contains(&flight.from) || !divided.contains(&flight.to))
-            .map(|flight| wires::route(self.layout, flight.from, flight.to))
+            .map(|flight| self.layout.route(flight.from, flight.to))
             .collect()
     }
 

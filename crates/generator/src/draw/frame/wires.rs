@@ -26,27 +26,6 @@ const LOOP_LENGTH_EM: i32 = 2;
 /// The room that its label is assumed to need, in percent of the font size.
 const LOOP_LABEL_PERCENT: Size = Size::new(400, 100);
 
-/// Returns the corners of the route from one actor to another. If the layout has none, it is
-/// straight.
-pub fn route(layout: &Layout, from: Actor, to: Actor) -> Polyline {
-    let ends = (from.min(to), from.max(to));
-    let mut connections = layout.connections.iter();
-    let Some(route) = connections.find(|route| (route.from, route.to) == ends) else {
-        let sender = layout.actor_rect_without_bubble(from);
-        let receiver = layout.actor_rect_without_bubble(to);
-        return vec![
-            sender.nearest_to(receiver.centre()),
-            receiver.nearest_to(sender.centre()),
-        ];
-    };
-
-    let mut corners = route.corners.clone();
-    if from > to {
-        corners.reverse();
-    }
-    corners
-}
-
 impl Placer<'_> {
     /// Reserves and returns the wire of each message.
     pub(super) fn place_wires(&mut self) -> Vec<Polyline> {
@@ -73,7 +52,7 @@ impl Placer<'_> {
             ));
         }
 
-        let mut corners = route(self.layout, from, to);
+        let mut corners = self.layout.route(from, to);
         let flights = self.moment.flights;
         let has_reply = flights
             .iter()

@@ -13,6 +13,11 @@ pub const CELLS_MAX: usize = 4;
 /// cell, or stands beside it if there is only one.
 pub const OVERFLOW_MARKER_WIDTH: i32 = 190;
 
+/// The diameter of the ring around a shape, in percent of the shape's radius.
+const RING_DIAMETER_PERCENT: i32 = 222;
+/// The distance from the card of a service to its ring.
+const NAMED_RING_GAP: i32 = 4;
+
 // These lengths are in percent of the font size of values.
 /// The maximum width of all cells of a list together.
 const CELLS_WIDTH_MAX: i32 = 1150;
@@ -243,4 +248,13 @@ pub fn outline_rect(card: &ActorCard, outset: i32) -> Rect {
         width: card.body_width + 2 * outset,
         height: card.height - card.bubble_height + 2 * outset,
     }
+}
+
+/// Returns the bounds of an actor's ring: a circle around its shape, or a frame around a service.
+pub fn ring_rect(card: &ActorCard) -> Rect {
+    if card.name.is_some() {
+        return outline_rect(card, NAMED_RING_GAP);
+    }
+    let diameter = card.radius * RING_DIAMETER_PERCENT / 100;
+    Rect::from_centre(card.badge, Size::square(diameter))
 }

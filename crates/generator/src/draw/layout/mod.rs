@@ -36,7 +36,6 @@ pub mod viewport;
 
 use crate::draw::geometry::{Point, Rect, Side, Size};
 use crate::draw::layout::card::{ActorCard, FontMetrics};
-use crate::draw::parts::shape_parts;
 use crate::scene::cast::Actor;
 use std::collections::BTreeMap;
 
@@ -111,6 +110,27 @@ impl Layout {
         own
     }
 
+    /// Returns the corners of the route from one actor to another. If the layout has none, it is
+    /// straight.
+    pub fn route(&self, from: Actor, to: Actor) -> Vec<Point> {
+        let ends = (from.min(to), from.max(to));
+        let mut connections = self.connections.iter();
+        let Some(route) = connections.find(|route| (route.from, route.to) == ends) else {
+            let sender = self.actor_rect_without_bubble(from);
+            let receiver = self.actor_rect_without_bubble(to);
+            return vec![
+                sender.nearest_to(receiver.centre()),
+                receiver.nearest_to(sender.centre()),
+            ];
+        };
+
+        let mut corners = route.corners.clone();
+        if from > to {
+            corners.reverse();
+        }
+        corners
+    }
+
     /// Returns the side of a role on which its notes stand.
     pub fn note_side(&self, role: usize) -> Option<Side> {
         self.shapes.as_ref()?.note_sides.get(&role).copied()
@@ -135,7 +155,7 @@ impl Layout {
 
     /// Returns the square around the ring of an actor's shape.
     pub fn ring_rect(&self, actor: Actor) -> Rect {
-        shape_parts::ring_rect(self.card(actor)).shifted(self.actor_rects[&actor].centre())
+        card::ring_rect(self.card(actor)).shifted(self.actor_rects[&actor].centre())
     }
 
     /// Returns the bounding box of an actor without its speech bubble.

@@ -209,7 +209,7 @@ pub fn corner_radius(font: FontMetrics) -> i32 {
 /// Around a bare badge, and around a shape, it is a circle.
 pub(crate) fn ring_geometry(card: &ActorCard, outset: i32, font: FontMetrics) -> CardBorder {
     let area = if card.is_shape {
-        shape_parts::ring_rect(card)
+        card::ring_rect(card)
     } else {
         card::outline_rect(card, outset)
     };

@@ -1,8 +1,7 @@
 //! Draws the parts that only shapes have: marks, the labels behind values, and their headers.
 
-use crate::draw::geometry::{Point, Rect, Size, point};
+use crate::draw::geometry::{Point, Rect, point};
 use crate::draw::layout::Layout;
-use crate::draw::layout::card::{ActorCard, outline_rect};
 use crate::draw::layout::value_size::{CHIP_HEIGHT, value_width_percent};
 use crate::draw::number::format_percent_as_em;
 use crate::scene::cast::Actor;
@@ -10,10 +9,6 @@ use crate::scene::picture::palette::{Fill, Mark};
 use crate::scene::{DisplayRegister, Picture};
 use svg::node::element::{Circle, Group, Path, Rectangle, Text};
 
-/// The diameter of the ring around a shape, in percent of the shape's radius.
-const RING_DIAMETER_PERCENT: i32 = 222;
-/// The distance from the card of a service to its ring.
-const NAMED_RING_GAP: i32 = 4;
 /// The radius of the corners of the label behind a value, in percent of the font size.
 const CHIP_CORNER_PERCENT: i32 = 28;
 
@@ -28,15 +23,6 @@ pub struct RegisterHeader<'a> {
     pub text: &'a str,
     /// Its bounding box, or `None` if the layout hides it.
     pub area: Option<Rect>,
-}
-
-/// Returns the bounds of an actor's ring: a circle around its shape, or a frame around a service.
-pub fn ring_rect(card: &ActorCard) -> Rect {
-    if card.name.is_some() {
-        return outline_rect(card, NAMED_RING_GAP);
-    }
-    let diameter = card.radius * RING_DIAMETER_PERCENT / 100;
-    Rect::from_centre(card.badge, Size::square(diameter))
 }
 
 /// Sets the attribute by which the style sheet colours an element.

@@ -1,7 +1,7 @@
 //! Spreads the actors of each column of a system across the picture.
 
+use crate::draw::layout::system::planner::{ARROW_LENGTH_MIN, Planner, Spacing};
 use crate::draw::layout::system::route::ARC_DEPTH;
-use crate::draw::layout::system::{ARROW_LENGTH_MIN, Planner, Spacing};
 use crate::draw::number::count_to_i32;
 use crate::scene::cast::Actor;
 use std::ops::Range;

@@ -5,39 +5,28 @@
 //! module spreads the columns along it, and `route` joins them.
 
 mod column;
+pub(super) mod planner;
 pub(super) mod route;
 
-use crate::draw::geometry::{Point, Rect, Side, Size, point};
+use crate::draw::geometry::{Rect, Side, Size};
 use crate::draw::layout::figure::Form;
-use crate::draw::layout::needs::{LanePair, Needs, list_pairs};
+use crate::draw::layout::needs::{Needs, list_pairs};
 use crate::draw::layout::plan::{Block, Formation, Plan};
 use crate::draw::layout::scale::{MEDIUM, Scale};
 use crate::draw::layout::system::column::Column;
+use crate::draw::layout::system::planner::{ARROW_LENGTH_MIN, Planner, Spacing};
 use crate::draw::number::count_to_i32;
-use crate::scene::cast::Actor;
-use std::collections::BTreeSet;
 
 /// The margin for the ring or the dark border of a card, in units.
 const RING_ROOM: i32 = 3;
 
 // These lengths are in percent of the font size.
-/// The shortest arrow that still has a shaft.
-const ARROW_LENGTH_MIN: i32 = 200;
 /// The part of an arrow that its label leaves visible.
 const ARROW_BESIDE_LABEL: i32 = 210;
 /// The least room for labels where wires fan out, which would otherwise be too steep to tell apart.
 const FAN_ROOM: i32 = 280;
 /// The most that a gap grows beyond what it needs.
 const GAP_GROWTH_MAX: i32 = 700;
-
-/// How much room the messages get.
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Spacing {
-    /// Labels fit on their arrows.
-    Comfortable,
-    /// If need be, labels stand beside their arrows. This is for the smallest scale.
-    Tight,
-}
 
 /// Returns the plan for one size, or `None` if the actors do not fit into `frame`. On a phone, the
 /// plan may be higher than that.
@@ -77,18 +66,6 @@ pub(super) fn place(
         (planner.form, planner.n_lines, planner.spacing) = attempt;
         planner.plan(columns)
     })
-}
-
-/// One attempt to place a system. It has no hidden roles, so a role's index is that of its lane.
-struct Planner<'a> {
-    needs: &'a Needs<'a>,
-    wires: BTreeSet<(Actor, Actor)>,
-    scale: Scale,
-    frame: Rect,
-    form: Form,
-    /// The most lines in a label.
-    n_lines: usize,
-    spacing: Spacing,
 }
 
 impl Planner<'_> {
@@ -185,49 +162,5 @@ impl Planner<'_> {
             start += column.depth + gap;
         }
         blocks
-    }
-
-    fn cell(&self, role: usize) -> Rect {
-        self.needs.lanes[role].cell(self.form, self.scale)
-    }
-
-    fn label_size(&self, one: usize, other: usize) -> Size {
-        self.needs
-            .label_size(LanePair::new(one, other), self.scale.font, self.n_lines)
-    }
-
-    fn are_joined(&self, one: Actor, other: Actor) -> bool {
-        self.wires.contains(&(one.min(other), one.max(other)))
-    }
-
-    /// Whether one of these roles is in the box.
-    fn has_box(&self, roles: &[usize]) -> bool {
-        let cluster = self.needs.picture().cluster.as_ref();
-        cluster.is_some_and(|cluster| roles.iter().any(|role| cluster.roles.contains(role)))
-    }
-
-    fn along(&self, size: Size) -> i32 {
-        if self.needs.is_tall {
-            size.height
-        } else {
-            size.width
-        }
-    }
-
-    fn across(&self, size: Size) -> i32 {
-        if self.needs.is_tall {
-            size.width
-        } else {
-            size.height
-        }
-    }
-
-    fn point(&self, along: i32, across: i32) -> Point {
-        let offset = if self.needs.is_tall {
-            point(across, along)
-        } else {
-            point(along, across)
-        };
-        self.frame.centre().plus(offset)
     }
 }
