@@ -20,7 +20,7 @@ use tempfile::TempDir;
 
 /// The pages that list the keys of a scene, beginning with those that need no protocol. Their
 /// examples extend the starter deck.
-const SCENE_PAGES: [&str; 6] = [
+const SCENE_PAGES: [&str; 7] = [
     "docs/still-pictures.md",
     "docs/playing.md",
     "docs/stories.md",

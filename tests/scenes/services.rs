@@ -84,9 +84,11 @@ fn services_differ_in_colour_and_styling_one_changes_no_other() {
     let classes = |settings| {
         let (page, _) = build(&scene, settings);
         roles.map(|role| {
-            let (before, _) = page.split_once(&format!(" data-role=\"{role}\"")).unwrap();
-            let (_, rest) = before.rsplit_once("class=\"").unwrap();
-            rest.split('"').next().unwrap().to_string()
+            let (before, _) = page
+                .split_once(&format!(" data-role=\"{role}\""))
+                .expect("the page has it");
+            let (_, rest) = before.rsplit_once("class=\"").expect("the page has it");
+            rest.split('"').next().expect("the page has it").to_string()
         })
     };
     let plain = classes("");

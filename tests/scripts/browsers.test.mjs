@@ -52,7 +52,8 @@ const HARMLESS_IN_STYLES = {
     text-wrap, text-wrap-style, text-wrap-style:auto,
     text-wrap:balance, text-wrap:pretty, text-wrap:wrap, word-break:auto-phrase`,
   "they only matter on paper, as the manual says": `@page, break-after:avoid, break-before:avoid,
-    orphans, page, size, white-space-collapse, white-space-collapse:preserve, widows, zoom`,
+    box-decoration-break, orphans, page, size,
+    white-space-collapse, white-space-collapse:preserve, widows, zoom`,
 };
 
 /** The newer syntax of regular expressions, by MDN's names. */

@@ -8,12 +8,19 @@ var hm=Object.defineProperty;var wa=(t,e)=>{for(var n in e)hm(t,n,{get:e[n],enum
 .mermaid svg { display: block; width: 100%; height: auto; overflow: visible; font-size: 16px; font-weight: 500; text-anchor: middle; }
 .mermaid > .for-narrow, :is(.columns, #more) .mermaid > .for-wide { display: none; }
 :is(.columns, #more) .mermaid > .for-narrow { display: block; }
+.mermaid + p { text-align: center; }
 /* A sheet cannot scroll, and shows all of it. */
 .sheet .mermaid { --smallest: 0px; }
 @media screen {
   .mermaid:not(.sheet *) { max-height: var(--room, none); overflow: auto; }
+  .mermaid.nearly-fits:not(.sheet *) { --smallest: 0.9rem; }
   .mermaid:not(.sheet *) > div { min-width: calc(var(--w) * 11px / 16); padding-bottom: 2px; }
   .mermaid:not(.sheet *) svg:first-child { position: sticky; top: 0; background: var(--back); }
+  /* Once rows have gone under the participants, which are \`--head\` high, the next ones fade out below a line and an arrow. */
+  .mermaid.scrolled > div::before {
+    content: "\u2191"; position: sticky; top: calc(var(--head) - 1px); z-index: 1; display: block; box-sizing: border-box; height: 2.2rem; margin-bottom: -2.2rem;
+    border-top: 2px dashed var(--muted); background: linear-gradient(var(--back) 25%, transparent); color: var(--muted); font-size: 1.3rem; font-weight: 700; line-height: 1.3; text-align: left;
+  }
   [data-tab] [data-points] .mermaid g[data-step]:not(.seen) { visibility: hidden; }
 }
 @media screen and (max-width: 48rem) {
