@@ -36,6 +36,30 @@ fn html_keeps_its_meaning() {
             "<p>a</p>",
         ),
         (r"$5 or \(b\)", "$5 or <math><mi>b</mi>"),
+        (
+            "10<span style='vertical-align:super'>3</span>",
+            "10<sup>3</sup>",
+        ),
+        (
+            "H<span style='vertical-align:sub'>2</span>",
+            "H<sub>2</sub>",
+        ),
+        ("<p style='text-decoration:line-through'>a</p>", "<s>a</s>"),
+        (
+            "<span style='font-weight:700;font-style:italic'>a</span>",
+            "<b><i>a</i></b>",
+        ),
+        ("5 <span style='font-family:Symbol'>m</span>s", "μs"),
+        (
+            "<div style='font-size:0'><p style='font-size:9px'>a</p></div>",
+            "<p>a</p>",
+        ),
+        ("<pre>a<span class=linenos>1</span>curl</pre>", "acurl"),
+        (
+            "<p style='mso-list:l0 level1'><span style='mso-list:Ignore'>1.</span>a</p>\
+             <p style='mso-list:l0 level2'><span style='mso-list:Ignore'>o&nbsp;</span>b</p>",
+            "<li>b</li></ul></li></ol>",
+        ),
         ("(___) or (___)", "(___) or (___)"),
         (r"a\_b at 10:30:00 in a::b::c", "a_b at 10:30:00 in a::b::c"),
     ] {
@@ -57,6 +81,12 @@ fn hidden_elements_are_in_no_file() {
         "<i style='DISPLAY: /**/ none'>Classified</i>",
         "<span class=“hidden”>Classified",
         "<!-- Classified -->",
+        "<span style='opacity:0'>Classified</span>",
+        "<span style='font-size:0.0pt !important'>Classified</span>",
+        "<span style='color:transparent'>Classified</span>",
+        "<span style='mso-hide:all'>Classified</span>",
+        "<span class='d-none'>Classified</span>",
+        "<span class='a is-hidden'>Classified</span>",
     ] {
         let table = format!(
             "title\theadline\tsubtitle\tmore\nA {title}\tB {title}\tC {span}\t$5{span}/$6\n"
@@ -71,12 +101,45 @@ fn hidden_elements_are_in_no_file() {
 }
 
 #[test]
+fn a_hidden_element_ends_where_a_browser_ends_it() {
+    for text in [
+        "<table><tr><td>a<tr hidden><td>Classified<tr><td>Kept</table>",
+        "<table><tr><td>a<td hidden>Classified</table><p>Kept</p>",
+        "<table><tr><td><span hidden>Classified<td>Kept</table>",
+        "<ul><li hidden>a<ul><li>Classified</ul>Classified<li>Kept</ul>",
+        "<dl><dt>a<dd hidden>Classified<dt>Kept</dl>",
+        "<p hidden>Classified<p>Kept",
+        "<p style='opacity:0'>Classified</p>Kept",
+    ] {
+        let (page, messages) = build_slide("A", text);
+        assert!(
+            page.contains("Kept") && !page.contains("Classified"),
+            "{text}"
+        );
+        assert!(messages.contains("left out"), "{text}");
+    }
+}
+
+#[test]
+fn an_error_quotes_only_what_was_typed() {
+    let table = b"title\tsubtitle\nA\t<p>a</p><details><summary>b</summary>c</details>\n";
+    let (_, messages) = try_build(&make_inputs(table, ""));
+    assert!(
+        messages.contains("`<details>`") && !messages.contains('\\'),
+        "{messages}"
+    );
+}
+
+#[test]
 fn what_is_not_shown_as_it_is_meant_gets_a_warning() {
     for (text, expected) in [
         (r"C:\Garden\.plans\_old", "a backslash before"),
         (r"\\files\*.txt", "a backslash before"),
         ("___ing and un___", "these underscores"),
         ("- [x] done<br>- [ ] open", "task list"),
+        ("<ol type=a start=3><li>a</ol>", "renumbered"),
+        ("<ol reversed><li>a</ol>", "renumbered"),
+        ("<p style='mso-list:l0 level2'>o a</p>", "from Word"),
         ("Done :white_check_mark:", "not as an emoji"),
     ] {
         let (_, messages) = build_slide("A", text);

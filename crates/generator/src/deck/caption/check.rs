@@ -331,7 +331,12 @@ impl Checker {
                 }
             }
             None => {
-                let message = format!("`{}` is not allowed in a caption", html.trim());
+                // After the first tag, backslashes may come from the conversion of HTML.
+                let quoted = match html.find('>') {
+                    Some(end) if html.contains('\\') => &html[..=end],
+                    _ => html,
+                };
+                let message = format!("`{}` is not allowed in a caption", quoted.trim());
                 let help = if ["<!--", "notes", "hidden"]
                     .iter()
                     .any(|sign| html.contains(sign))

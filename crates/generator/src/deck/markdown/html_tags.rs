@@ -3,7 +3,7 @@
 //! The Markdown parser says where HTML can be, html5ever reads each tag, and cssparser its style.
 
 use crate::deck::markdown::expand_line_ending_br_tags;
-use cssparser::{Delimiter, ParseError};
+use cssparser::{Delimiter, ParseError, ToCss};
 use html5ever::Attribute;
 use html5ever::tokenizer::{
     BufferQueue, TagKind, Token, TokenSink, TokenSinkResult, Tokenizer, TokenizerOpts,
@@ -64,6 +64,23 @@ impl FoundTag {
             });
         }
         is_set
+    }
+
+    /// Returns the last value that its style gives a property, as words in lower case.
+    pub fn style(&self, property: &str) -> Option<String> {
+        let mut parser = cssparser::Parser::new(self.attribute("style")?);
+        let mut value = None;
+        while !parser.is_exhausted() {
+            let _ = parser.parse_until_after(Delimiter::Semicolon, |declaration| {
+                declaration.expect_ident_matching(property)?;
+                declaration.expect_colon()?;
+                let words = std::iter::from_fn(|| Some(declaration.next().ok()?.to_css_string()));
+                let words: Vec<_> = words.take_while(|word| word != "!").collect();
+                value = Some(words.join(" ").to_lowercase());
+                Ok::<(), ParseError<()>>(())
+            });
+        }
+        value
     }
 
     /// Whether its name is in a list that is separated by spaces.

@@ -11,7 +11,7 @@ use crate::deck::markdown::foreign_markup::{HIDDEN_CLASSES, MOVE_NOTES_HINT};
 use crate::deck::markdown::html_tags::{COMMENT, FoundTag, find_tags};
 use crate::deck::markdown::html_tree::parse_html;
 use crate::deck::markdown::html_writer::{self, CONTAINERS, LITERAL_BRACKET, PARAGRAPHS};
-use crate::deck::markdown::{br_tags_to_hard_breaks, br_tags_to_newlines};
+use crate::deck::markdown::{br_tags_to_hard_breaks, br_tags_to_newlines, html_styles};
 use crate::diagnostic::{Diagnostic, Diagnostics};
 use crate::table::tsv::Cell;
 use std::borrow::Cow;
@@ -62,29 +62,35 @@ pub enum Destination {
     Notes,
 }
 
-/// Converts a cell, and reports the hidden elements that are left out.
+/// Converts a cell, and reports what is left out or changed.
 pub fn convert_html<'a>(
     cell: &Cell<'a>,
     destination: Destination,
     diagnostics: &mut Diagnostics,
 ) -> Cow<'a, str> {
-    let (markdown, hidden) = convert(cell.text, destination);
-    for HiddenElement {
-        start_tag,
-        is_error,
-    } in hidden
-    {
+    let (markdown, losses) = convert(cell.text, destination);
+    for (start_tag, loss) in losses {
         let span = cell.subspan(start_tag.clone());
-        let diagnostic = if is_error {
-            let source = cell.text[start_tag].replace('\n', " ");
-            Diagnostic::error(span, format!("`{source}` is not allowed in a caption"))
-        } else {
-            Diagnostic::warning(
+        diagnostics.push(match loss {
+            Loss::Hidden { is_error: true } => {
+                let source = cell.text[start_tag].replace('\n', " ");
+                Diagnostic::error(span, format!("`{source}` is not allowed in a caption"))
+                    .help(MOVE_NOTES_HINT)
+            }
+            Loss::Hidden { is_error: false } => Diagnostic::warning(
                 span,
                 "this marks speaker notes or hidden text, which is left out",
             )
-        };
-        diagnostics.push(diagnostic.help(MOVE_NOTES_HINT));
+            .help(MOVE_NOTES_HINT),
+            Loss::Numbering => {
+                Diagnostic::warning(span, "this list is renumbered upwards, with digits")
+                    .help("to keep its labels, use `<ul>` and type them into the items")
+            }
+            Loss::WordList => {
+                Diagnostic::warning(span, "this list item from Word is shown as a paragraph")
+                    .help("write it as a line that starts with `- `, and indent it to nest it")
+            }
+        });
     }
     markdown
 }
@@ -99,12 +105,17 @@ pub fn convert_html_in_line(cell: &str) -> Cow<'_, str> {
     convert(cell, Destination::Line).0
 }
 
-struct HiddenElement {
-    start_tag: Range<usize>,
-    is_error: bool,
+/// What the Markdown lacks of an element.
+enum Loss {
+    Hidden { is_error: bool },
+    Numbering,
+    WordList,
 }
 
-fn convert(cell: &str, destination: Destination) -> (Cow<'_, str>, Vec<HiddenElement>) {
+/// Each loss with the range of its start tag.
+type Losses = Vec<(Range<usize>, Loss)>;
+
+fn convert(cell: &str, destination: Destination) -> (Cow<'_, str>, Losses) {
     if cell.split('<').skip(1).all(|rest| rest.starts_with("br>")) {
         return (cell.into(), Vec::new());
     }
@@ -123,14 +134,14 @@ fn convert(cell: &str, destination: Destination) -> (Cow<'_, str>, Vec<HiddenEle
         return (cell.into(), Vec::new());
     }
 
-    let (html, hidden) = mixed.to_html();
+    let (html, losses) = mixed.to_html();
     let options = html_writer::Options {
         has_blocks: destination != Destination::Line,
         breaks_lines_in_tables: mixed.breaks_lines_with_tags,
     };
     (
         html_writer::write_markdown(&parse_html(&html), options).into(),
-        hidden,
+        losses,
     )
 }
 
@@ -153,7 +164,7 @@ struct MixedText<'a> {
 impl MixedText<'_> {
     fn needs_conversion(&self) -> bool {
         let tags = || self.tags.iter();
-        if tags().any(|tag| is_hidden(tag) || self.is_comment_in_line(tag)) {
+        if tags().any(|tag| self.is_private(tag)) {
             return true;
         }
         if tags().all(|tag| self.is_allowed(tag)) {
@@ -180,9 +191,9 @@ impl MixedText<'_> {
     }
 
     /// Returns HTML in which all but the tags to be converted is escaped, and what is left out.
-    fn to_html(&self) -> (String, Vec<HiddenElement>) {
+    fn to_html(&self) -> (String, Losses) {
         let mut html = String::new();
-        let mut hidden = Vec::new();
+        let mut losses = Vec::new();
         let mut open: Vec<&FoundTag> = Vec::new();
         let mut done = 0;
 
@@ -193,18 +204,20 @@ impl MixedText<'_> {
             html += &self.escape(&self.cell[done..tag.range.start]);
             done = tag.range.end;
 
-            let is_private = is_hidden(tag) || self.is_comment_in_line(tag);
-            if self.is_from_clipboard(tag) {
+            let is_line_number = html_styles::is_line_number(tag)
+                && open.iter().any(|outer| outer.is_among("code pre"));
+            if self.is_from_clipboard(tag) || is_line_number {
                 done = self.element_end(tag);
-            } else if is_private && self.destination != Destination::Notes {
-                done = self.element_end(tag);
+            } else if self.is_private(tag) && self.destination != Destination::Notes {
+                done = self
+                    .implied_end(tag, &open)
+                    .unwrap_or(self.element_end(tag));
                 // Decks with such a span, or with anything in a title, have always built.
-                let is_tolerated = self.is_allowed(tag) || tag.partner.is_none();
-                hidden.push(HiddenElement {
-                    start_tag: tag.range.clone(),
-                    is_error: self.destination == Destination::Blocks && !is_tolerated,
-                });
+                let is_tolerated = self.is_allowed(tag) || tag.partner.is_none() || !is_hidden(tag);
+                let is_error = self.destination == Destination::Blocks && !is_tolerated;
+                losses.push((tag.range.clone(), Loss::Hidden { is_error }));
             } else {
+                losses.extend(self.list_loss(tag).map(|loss| (tag.range.clone(), loss)));
                 html += &self.tag_to_html(tag, &open);
                 open.retain(|start| self.element_end(start) > done);
                 if !tag.is_end && tag.partner.is_some() && open.len() < OPEN_ELEMENTS_MAX {
@@ -212,7 +225,7 @@ impl MixedText<'_> {
                 }
             }
         }
-        (html + &self.escape(&self.cell[done..]), hidden)
+        (html + &self.escape(&self.cell[done..]), losses)
     }
 
     fn tag_to_html(&self, tag: &FoundTag, open: &[&FoundTag]) -> String {
@@ -250,7 +263,7 @@ impl MixedText<'_> {
         {
             String::new()
         } else if let Some(HtmlTag::RoleStart(role)) =
-            HtmlTag::parse(source).filter(|_| !is_hidden(tag))
+            HtmlTag::parse(source).filter(|_| !self.is_private(tag))
         {
             format!("<span data-synod-role='{}'>", self.escape(role))
         } else {
@@ -274,6 +287,81 @@ impl MixedText<'_> {
             None if start.name == COMMENT || start.is_among(VOID) => start.range.end,
             None => self.cell.len(),
         }
+    }
+
+    /// Returns where a browser ends an element whose end tag is optional or missing.
+    fn implied_end(&self, start: &FoundTag, open: &[&FoundTag]) -> Option<usize> {
+        let parent = open.iter().rfind(|outer| outer.is_among("dl ol table ul"));
+        let siblings = match (
+            start.name.as_str(),
+            parent.map(|parent| parent.name.as_str()),
+        ) {
+            ("tbody" | "tfoot" | "thead", _) => "tbody tfoot thead",
+            ("colgroup" | "tr", _) => "tbody tfoot thead tr",
+            ("caption" | "td" | "th", _) => TABLE_PARTS,
+            ("li", _) => "li",
+            ("dd" | "dt", _) => "dd dt",
+            ("rp" | "rt", _) => "rb rp rt",
+            ("p", _) => "address dd dt figcaption h1 h2 h3 h4 h5 h6 li ol p pre table td th tr ul",
+            _ if start.partner.is_some() || start.name == COMMENT || start.is_among(VOID) => {
+                return None;
+            }
+            (_, Some("table")) => TABLE_PARTS,
+            ("div" | "span", Some(_)) => "dd dt li",
+            ("div" | "span", None) => "",
+            _ => return None,
+        };
+
+        let mut nested_end = 0;
+        for tag in self.tags_after(start) {
+            if tag.range.start < nested_end {
+                continue;
+            }
+            if tag.is_end {
+                if tag.name == start.name && start.partner.is_some() {
+                    return Some(tag.range.end);
+                }
+                let is_outer = tag
+                    .partner
+                    .is_some_and(|index| self.tags[index].range.start < start.range.start);
+                if is_outer && (tag.name == "ruby" || !tag.is_among(INLINE)) {
+                    return Some(tag.range.start);
+                }
+            } else if tag.is_among(siblings) || (start.name == "p" && tag.is_among(CONTAINERS)) {
+                return Some(tag.range.start);
+            } else if tag.is_among("dl ol table ul") {
+                nested_end = self.element_end(tag);
+            }
+        }
+        None
+    }
+
+    fn tags_after(&self, start: &FoundTag) -> &[FoundTag] {
+        &self.tags[self
+            .tags
+            .partition_point(|tag| tag.range.start < start.range.end)..]
+    }
+
+    fn tags_inside(&self, start: &FoundTag) -> &[FoundTag] {
+        let (after, end) = (self.tags_after(start), self.element_end(start));
+        &after[..after.partition_point(|tag| tag.range.start < end)]
+    }
+
+    /// Whether a tag begins something that readers must not get.
+    fn is_private(&self, tag: &FoundTag) -> bool {
+        is_hidden(tag)
+            || self.is_comment_in_line(tag)
+            || (!tag.is_end && html_styles::is_invisible(tag, self.tags_inside(tag)))
+    }
+
+    fn list_loss(&self, tag: &FoundTag) -> Option<Loss> {
+        if html_styles::has_other_numbering(tag) && tag.partner.is_some() {
+            return Some(Loss::Numbering);
+        }
+        html_styles::word_list_level(tag)?;
+        let mut inner = self.tags_inside(tag).iter();
+        let is_converted = tag.partner.is_some() && inner.any(html_styles::is_word_list_marker);
+        (!is_converted).then_some(Loss::WordList)
     }
 
     fn is_allowed(&self, tag: &FoundTag) -> bool {

@@ -7,7 +7,7 @@ use crate::deck::caption::tags::HtmlTag;
 use crate::deck::markdown::filler::LETTER;
 use crate::deck::markdown::html_tags::{FoundTag, decode_entities};
 use crate::deck::markdown::html_tree::{HtmlNode, ROOT, collect_text};
-use crate::deck::markdown::{latex, strip_list_marker};
+use crate::deck::markdown::{html_styles, latex, strip_list_marker};
 use pulldown_cmark::{Event, Parser, Tag};
 
 /// The blocks that authors also put around lines of Markdown.
@@ -63,6 +63,10 @@ struct Writer<'a> {
     n_begun_styles: usize,
     /// The open lists, from the outermost, each with its next number if it has numbers.
     lists: Vec<Option<u16>>,
+    /// The open levels of the latest list from Word, which consists of paragraphs.
+    word_levels: Vec<u8>,
+    /// The length of the Markdown after that list's latest item.
+    word_list_end: usize,
     /// Whether a block has just begun or ended, so that spaces are only the layout of the HTML.
     is_at_boundary: bool,
 }
@@ -75,6 +79,8 @@ struct Context {
     is_literal: bool,
     is_code: bool,
     is_in_table: bool,
+    is_in_word_list: bool,
+    has_symbol_font: bool,
     /// Whether a newline is only a space.
     joins_lines: bool,
 }
@@ -92,9 +98,26 @@ impl<'a> Writer<'a> {
     }
 
     fn write_children(&mut self, node: &'a HtmlNode) {
+        let n_outer_styles = self.styles.len();
+        // Blocks of Markdown cannot be inside an inline element.
+        if self.context.is_literal || !node.tag.is_among(CONTAINERS) {
+            for name in html_styles::elements_for_style(&node.tag) {
+                let style = Style {
+                    start: format!("<{name}>"),
+                    end: format!("</{name}>"),
+                };
+                if !self.styles.contains(&style) {
+                    self.styles.push(style);
+                }
+            }
+        }
+
         let outer = self.context;
+        let has_symbol_font =
+            html_styles::chooses_symbol_font(&node.tag).unwrap_or(outer.has_symbol_font);
         for child in self.children(node) {
             self.context.depth += 1;
+            self.context.has_symbol_font = has_symbol_font;
             if child.tag.name.is_empty() || outer.depth > DEPTH_MAX {
                 self.write_text(&collect_text(self.nodes, child));
             } else {
@@ -102,6 +125,8 @@ impl<'a> Writer<'a> {
             }
             self.context = outer;
         }
+        self.end_styles(n_outer_styles);
+        self.styles.truncate(n_outer_styles);
     }
 
     fn write_element(&mut self, node: &'a HtmlNode) {
@@ -111,7 +136,13 @@ impl<'a> Writer<'a> {
         self.context.joins_lines |= !self.options.breaks_lines_in_tables
             && tag.classes().any(|class| class.starts_with("Mso"));
 
+        if let Some(level) = html_styles::word_list_level(tag).filter(|_| has_blocks)
+            && let Some(marker) = self.find_word_list_marker(node)
+        {
+            return self.write_word_list_item(node, level, marker.trim());
+        }
         match tag.name.as_str() {
+            _ if self.context.is_in_word_list && html_styles::is_word_list_marker(tag) => {}
             "html" | "body" => self.write_children(node),
             "br" if self.is_at_boundary => {}
             "br" => self.markdown += "<br>",
@@ -185,6 +216,11 @@ impl<'a> Writer<'a> {
             joins_lines,
             ..
         } = self.context;
+        let text = if self.context.has_symbol_font {
+            &html_styles::convert_symbol_font(text)
+        } else {
+            text
+        };
         let mut text = if is_code {
             escape_code(text)
         } else if is_literal {
@@ -333,6 +369,46 @@ impl<'a> Writer<'a> {
             self.write_boundary(&format!("{gap}{}{marker} ", "    ".repeat(depth)));
         }
         self.write_block_content(node);
+    }
+
+    fn find_word_list_marker(&self, paragraph: &'a HtmlNode) -> Option<String> {
+        let mut pending = vec![paragraph];
+        while let Some(node) = pending.pop() {
+            if html_styles::is_word_list_marker(&node.tag) {
+                let marker = collect_text(self.nodes, node).replace(LETTER, "");
+                return Some(decode_entities(&marker));
+            }
+            pending.extend(self.children(node));
+        }
+        None
+    }
+
+    fn write_word_list_item(&mut self, node: &'a HtmlNode, level: u8, marker: &str) {
+        if self.markdown.len() != self.word_list_end {
+            self.word_levels.clear();
+        }
+        let number = marker.trim_end_matches(['.', ')']).parse::<u16>().ok();
+        // Only a list that begins at 1 can interrupt a paragraph.
+        let needs_gap = self
+            .word_levels
+            .last()
+            .is_none_or(|last| *last < level && number.unwrap_or(1) != 1);
+        let gap = if needs_gap { "\n\n" } else { "\n" };
+        self.word_levels.retain(|outer| *outer < level);
+        let indent = "    ".repeat(self.word_levels.len().min(LIST_DEPTH_MAX));
+        self.word_levels.push(level);
+
+        let marker = match number {
+            Some(number) => format!("{number}."),
+            // Markdown cannot count with `a)` or `1.2`, so these stay as text.
+            None if marker.chars().count() > 1 => format!("- {}", escape_code(marker)),
+            None => "-".to_string(),
+        };
+        self.write_boundary(&format!("{gap}{indent}{marker} "));
+        self.context.is_in_word_list = true;
+        self.write_block_content(node);
+        self.write_boundary("\n\n");
+        self.word_list_end = self.markdown.len();
     }
 
     fn write_table(&mut self, table: &'a HtmlNode) {
@@ -512,7 +588,7 @@ fn escape_signs(text: &str) -> String {
             let precedes_letter = || word[offset + 1..].starts_with(char::is_alphanumeric);
             match sign {
                 '_' if precedes_letter() && escaped.ends_with(char::is_alphanumeric) => {
-                    escaped.push(sign)
+                    escaped.push(sign);
                 }
                 '\\' | '*' | '_' | '~' | '`' | '$' if !stays => escaped.extend(['\\', sign]),
                 '[' | ']' if has_lone_bracket => escaped += &to_entity(sign),

@@ -18,6 +18,7 @@ mod code_blocks;
 mod delimiters;
 pub(crate) mod filler;
 pub(crate) mod foreign_markup;
+mod html_styles;
 pub(crate) mod html_tags;
 pub(crate) mod html_to_markdown;
 mod html_tree;
