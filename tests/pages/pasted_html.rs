@@ -60,6 +60,23 @@ fn html_keeps_its_meaning() {
              <p style='mso-list:l0 level2'><span style='mso-list:Ignore'>o&nbsp;</span>b</p>",
             "<li>b</li></ul></li></ol>",
         ),
+        (
+            "<pre><code>x</code> <button class=copy-button>copy</button></pre>",
+            "<code>x</code></pre>",
+        ),
+        ("<p>a\nb</p>", "<p>a b</p>"),
+        ("<ul><li>a\nb</ul>", "<li>a b</li>"),
+        ("<summary>History</summary>a", "<p>History</p><p>a</p>"),
+        (
+            "<pre><code class=language-json>[1]</code></pre>",
+            "class=\"code-constant\"",
+        ),
+        ("<p>a<a href='#x'>#</a></p>", "<p>a</p>"),
+        ("<p><span class='pre'>--flag</span></p>", "flag"),
+        (
+            "<p style='mso-list:l0 level1'><![if !supportLists]>·&nbsp;<![endif]>a</p>",
+            "<li>a</li>",
+        ),
         ("(___) or (___)", "(___) or (___)"),
         (r"a\_b at 10:30:00 in a::b::c", "a_b at 10:30:00 in a::b::c"),
     ] {
@@ -121,6 +138,25 @@ fn a_hidden_element_ends_where_a_browser_ends_it() {
 }
 
 #[test]
+fn a_warning_points_to_what_was_typed() {
+    let line = "<p class='one two three'><a href='gone.html'>a</a></p>\n";
+    let (_, messages) = build_slide("A", &format!("<h2>b</h2>\n{line}{line}"));
+    assert!(
+        messages.contains(":3:35") && messages.contains(":4:35"),
+        "{messages}"
+    );
+}
+
+#[test]
+fn a_printed_card_has_its_topic() {
+    let (site, _) = try_build(&make_inputs(
+        b"Topic\tQuestion\tAnswer\nKeys\tWhy?\tSo\n",
+        "",
+    ));
+    assert!(page_html(&site.unwrap(), "print.html").contains("data-topic=\"Keys\""));
+}
+
+#[test]
 fn an_error_quotes_only_what_was_typed() {
     let table = b"title\tsubtitle\nA\t<p>a</p><details><summary>b</summary>c</details>\n";
     let (_, messages) = try_build(&make_inputs(table, ""));
@@ -140,6 +176,8 @@ fn what_is_not_shown_as_it_is_meant_gets_a_warning() {
         ("<ol type=a start=3><li>a</ol>", "renumbered"),
         ("<ol reversed><li>a</ol>", "renumbered"),
         ("<p style='mso-list:l0 level2'>o a</p>", "from Word"),
+        ("<a href='#x'>a</a>", "address is incomplete"),
+        ("<a href='/wiki/A'>a</a>", "address is incomplete"),
         ("Done :white_check_mark:", "not as an emoji"),
     ] {
         let (_, messages) = build_slide("A", text);

@@ -342,6 +342,8 @@ impl Checker {
                     .any(|sign| html.contains(sign))
                 {
                     foreign_markup::MOVE_NOTES_HINT
+                } else if html.contains("<details") || html.contains("</details") {
+                    "remove `<details>` and `</details>` to show what is between them"
                 } else {
                     "remove it, or put it between backticks to show it as code"
                 };
@@ -447,11 +449,12 @@ fn check_role_exists(input: &mut Input<'_>, class: &str, range: Range<usize>) {
 
     let message = format!("unknown role `{class}`");
     let help = suggest::unknown_name_help(class, roles.classes.keys().map(String::as_str));
-    // Unless it is a typo, the class comes from somebody else's style sheet.
+    // Unless it is a typo, the class comes from somebody else's style sheet. Pasted HTML is full of
+    // those.
     let is_typo = help.instead.as_ref().is_some_and(|fix| fix.meant.is_some());
     if is_typo {
         input.report_error(range, message, help);
-    } else {
+    } else if !input.is_converted() {
         input.report_warning(range, message, help);
     }
 }

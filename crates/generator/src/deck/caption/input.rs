@@ -25,6 +25,8 @@ pub struct Input<'a> {
     pub text: &'a str,
     pub markdown: &'a PreparedMarkdown,
     pub cell: &'a Cell<'a>,
+    /// The cell before its HTML was converted to Markdown.
+    pub typed: &'a Cell<'a>,
     pub kind: TextKind,
     pub context: &'a CaptionContext<'a>,
     pub diagnostics: &'a mut Diagnostics,
@@ -36,6 +38,11 @@ impl Input<'_> {
     /// Markdown, so that old decks build.
     pub fn tolerates_invalid_markup(&self) -> bool {
         matches!(self.kind, TextKind::Line | TextKind::Notes)
+    }
+
+    /// Whether the cell had HTML that has been converted.
+    pub fn is_converted(&self) -> bool {
+        self.typed.text.trim() != self.cell.text.trim()
     }
 
     pub fn report_warning(
@@ -66,8 +73,37 @@ impl Input<'_> {
 
     /// Converts a range of the prepared Markdown to a span in the source file.
     fn source_span(&self, range: Range<usize>) -> Span {
-        self.cell.subspan(
-            self.markdown.to_cell_offset(range.start)..self.markdown.to_cell_offset(range.end),
+        let range =
+            self.markdown.to_cell_offset(range.start)..self.markdown.to_cell_offset(range.end);
+        if !self.is_converted() {
+            return self.cell.subspan(range);
+        }
+        find_as_typed(self.typed.text, self.cell.text, range).map_or_else(
+            || self.typed.span.clone(),
+            |found| self.typed.subspan(found),
         )
     }
+}
+
+/// Finds a part of a converted text in what was typed: all of it, or else its link target, or else
+/// its longest word. The conversion keeps the order, so repetitions are told apart by counting.
+fn find_as_typed(typed: &str, converted: &str, range: Range<usize>) -> Option<Range<usize>> {
+    let part = converted.get(range.clone())?;
+    let target = part
+        .rsplit_once("](<")
+        .and_then(|(_, rest)| rest.strip_suffix(">)"));
+    let word = part
+        .split(|sign: char| !sign.is_alphanumeric())
+        .max_by_key(|word| word.len());
+    let pieces = [Some(part), Some(part.trim()), target, word]
+        .into_iter()
+        .flatten();
+
+    pieces.filter(|piece| !piece.is_empty()).find_map(|piece| {
+        let n_earlier = converted[..range.start + part.find(piece)?]
+            .matches(piece)
+            .count();
+        let (start, _) = typed.match_indices(piece).nth(n_earlier)?;
+        Some(start..start + piece.len())
+    })
 }

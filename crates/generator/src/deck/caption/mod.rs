@@ -129,12 +129,19 @@ pub fn render_inline_markdown(
     context: &CaptionContext<'_>,
     diagnostics: &mut Diagnostics,
 ) -> Caption {
-    let cell = context.translate_cell(cell);
-    let text = &convert_html(&cell, Destination::Line, diagnostics);
-    let span = cell.span;
+    let typed = context.translate_cell(cell);
+    let text = &convert_html(&typed, Destination::Line, diagnostics);
+    let span = typed.span.clone();
     let cell = &Cell { text, span };
     let markdown = PreparedMarkdown::from_single_line(cell.text);
-    let line = parse_markdown(cell, &markdown, TextKind::Line, context, diagnostics);
+    let line = parse_markdown(
+        &typed,
+        cell,
+        &markdown,
+        TextKind::Line,
+        context,
+        diagnostics,
+    );
     // The parser makes a paragraph of any text, but a line goes inside another element.
     let tree = line.map_or_else(|| literal_text(cell), |(tree, _)| unwrap_paragraph(tree));
     Caption::from_tree(tree, cell)
@@ -168,15 +175,22 @@ pub fn render_speaker_notes(
     context: &CaptionContext<'_>,
     diagnostics: &mut Diagnostics,
 ) -> Caption {
-    let cell = context.translate_cell(cell);
-    let text = convert_html(&cell, Destination::Notes, diagnostics);
+    let typed = context.translate_cell(cell);
+    let text = convert_html(&typed, Destination::Notes, diagnostics);
     let cell = Cell {
         text: text.trim(),
-        span: cell.span,
+        span: typed.span.clone(),
     };
 
     let markdown = PreparedMarkdown::from_cell(cell.text);
-    let notes = parse_markdown(&cell, &markdown, TextKind::Notes, context, diagnostics);
+    let notes = parse_markdown(
+        &typed,
+        &cell,
+        &markdown,
+        TextKind::Notes,
+        context,
+        diagnostics,
+    );
     let tree = notes.map_or_else(|| literal_text(&cell), |(tree, _)| tree);
     Caption {
         text: markdown::br_tags_to_hard_breaks(cell.text).into_owned(),
@@ -191,9 +205,9 @@ fn parse_blocks(
     context: &CaptionContext<'_>,
     diagnostics: &mut Diagnostics,
 ) -> (Tree, SlideImages) {
-    let cell = context.translate_cell(cell);
-    let text = &convert_html(&cell, Destination::Blocks, diagnostics);
-    let span = cell.span;
+    let typed = context.translate_cell(cell);
+    let text = &convert_html(&typed, Destination::Blocks, diagnostics);
+    let span = typed.span.clone();
     let cell = &Cell { text, span };
     let lines = markdown::expand_line_ending_br_tags(cell.text);
     let (public, warnings) = foreign_markup::blank_hidden_blocks(&lines);
@@ -202,11 +216,12 @@ fn parse_blocks(
     }));
 
     let markdown = PreparedMarkdown::from_cell(&public);
-    parse_markdown(cell, &markdown, kind, context, diagnostics).unwrap_or_default()
+    parse_markdown(&typed, cell, &markdown, kind, context, diagnostics).unwrap_or_default()
 }
 
 /// Parses prepared Markdown. Returns `None` if the text is nested too deeply.
 fn parse_markdown(
+    typed: &Cell<'_>,
     cell: &Cell<'_>,
     markdown: &PreparedMarkdown,
     kind: TextKind,
@@ -220,6 +235,7 @@ fn parse_markdown(
         text: &markdown.text,
         markdown,
         cell,
+        typed,
         kind,
         context,
         diagnostics,
@@ -267,9 +283,7 @@ mod tests {
 
     fn render_in_language(language: &str, text: &str, kind: TextKind) -> (Caption, Diagnostics) {
         render_with(language, text, |cell, captions, diagnostics| match kind {
-            TextKind::SlideText => {
-                super::render_slide_text(cell, captions, diagnostics)
-            }
+            TextKind::SlideText => super::render_slide_text(cell, captions, diagnostics),
             _ => super::render_caption(cell, captions, diagnostics),
         })
     }

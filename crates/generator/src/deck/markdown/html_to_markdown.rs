@@ -6,6 +6,7 @@
 //! The result is checked and sanitized like any other Markdown. A cell that has only the tags that
 //! our Markdown allows stays as it is, and so do tags that must be refused, such as a script.
 
+use crate::deck::caption::links;
 use crate::deck::caption::tags::HtmlTag;
 use crate::deck::markdown::foreign_markup::{HIDDEN_CLASSES, MOVE_NOTES_HINT};
 use crate::deck::markdown::html_tags::{COMMENT, FoundTag, find_tags};
@@ -39,6 +40,8 @@ const CLIPBOARD_COMMENTS: [&str; 6] = [
     "<![if ",
     "<![endif",
 ];
+/// What Word puts before the bullet or number of a list item. The next comment ends that.
+const WORD_MARKER_STARTS: [&str; 2] = ["<![if !supportLists]>", "<!--[if !supportLists]-->"];
 /// The properties and values that hide an element.
 const HIDING_STYLES: [(&str, &str); 5] = [
     ("display", "none"),
@@ -86,8 +89,12 @@ pub fn convert_html<'a>(
                 Diagnostic::warning(span, "this list is renumbered upwards, with digits")
                     .help("to keep its labels, use `<ul>` and type them into the items")
             }
+            Loss::Link => {
+                Diagnostic::warning(span, "this address is incomplete, so the link becomes text")
+                    .help("write its whole address, starting with `https://`, or remove the link")
+            }
             Loss::WordList => {
-                Diagnostic::warning(span, "this list item from Word is shown as a paragraph")
+                Diagnostic::warning(span, "this list item from Word loses its indentation")
                     .help("write it as a line that starts with `- `, and indent it to nest it")
             }
         });
@@ -108,6 +115,7 @@ pub fn convert_html_in_line(cell: &str) -> Cow<'_, str> {
 /// What the Markdown lacks of an element.
 enum Loss {
     Hidden { is_error: bool },
+    Link,
     Numbering,
     WordList,
 }
@@ -137,7 +145,7 @@ fn convert(cell: &str, destination: Destination) -> (Cow<'_, str>, Losses) {
     let (html, losses) = mixed.to_html();
     let options = html_writer::Options {
         has_blocks: destination != Destination::Line,
-        breaks_lines_in_tables: mixed.breaks_lines_with_tags,
+        breaks_lines_with_tags: mixed.breaks_lines_with_tags,
     };
     (
         html_writer::write_markdown(&parse_html(&html), options).into(),
@@ -196,6 +204,7 @@ impl MixedText<'_> {
         let mut losses = Vec::new();
         let mut open: Vec<&FoundTag> = Vec::new();
         let mut done = 0;
+        let mut is_in_word_marker = false;
 
         for tag in &self.tags {
             if tag.range.start < done {
@@ -204,9 +213,13 @@ impl MixedText<'_> {
             html += &self.escape(&self.cell[done..tag.range.start]);
             done = tag.range.end;
 
-            let is_line_number = html_styles::is_line_number(tag)
-                && open.iter().any(|outer| outer.is_among("code pre"));
-            if self.is_from_clipboard(tag) || is_line_number {
+            if self.starts_word_marker(tag) {
+                is_in_word_marker = true;
+                html += "<span style='mso-list:Ignore'>";
+            } else if self.is_from_clipboard(tag) || self.is_page_control(tag, &open) {
+                if tag.name == COMMENT && std::mem::take(&mut is_in_word_marker) {
+                    html += "</span>";
+                }
                 done = self.element_end(tag);
             } else if self.is_private(tag) && self.destination != Destination::Notes {
                 done = self
@@ -217,7 +230,7 @@ impl MixedText<'_> {
                 let is_error = self.destination == Destination::Blocks && !is_tolerated;
                 losses.push((tag.range.clone(), Loss::Hidden { is_error }));
             } else {
-                losses.extend(self.list_loss(tag).map(|loss| (tag.range.clone(), loss)));
+                losses.extend(self.find_loss(tag).map(|loss| (tag.range.clone(), loss)));
                 html += &self.tag_to_html(tag, &open);
                 open.retain(|start| self.element_end(start) > done);
                 if !tag.is_end && tag.partner.is_some() && open.len() < OPEN_ELEMENTS_MAX {
@@ -262,6 +275,8 @@ impl MixedText<'_> {
             && (is_lone || open.len() == OPEN_ELEMENTS_MAX)
         {
             String::new()
+        } else if is_link_within_site(tag) {
+            "<a>".to_string()
         } else if let Some(HtmlTag::RoleStart(role)) =
             HtmlTag::parse(source).filter(|_| !self.is_private(tag))
         {
@@ -354,14 +369,38 @@ impl MixedText<'_> {
             || (!tag.is_end && html_styles::is_invisible(tag, self.tags_inside(tag)))
     }
 
-    fn list_loss(&self, tag: &FoundTag) -> Option<Loss> {
+    fn find_loss(&self, tag: &FoundTag) -> Option<Loss> {
+        if is_link_within_site(tag) {
+            return Some(Loss::Link);
+        }
         if html_styles::has_other_numbering(tag) && tag.partner.is_some() {
             return Some(Loss::Numbering);
         }
         html_styles::word_list_level(tag)?;
         let mut inner = self.tags_inside(tag).iter();
-        let is_converted = tag.partner.is_some() && inner.any(html_styles::is_word_list_marker);
+        let is_marker = |tag| html_styles::is_word_list_marker(tag) || self.starts_word_marker(tag);
+        let is_converted = tag.partner.is_some() && inner.any(is_marker);
         (!is_converted).then_some(Loss::WordList)
+    }
+
+    fn starts_word_marker(&self, tag: &FoundTag) -> bool {
+        WORD_MARKER_STARTS.contains(&&self.cell[tag.range.clone()])
+    }
+
+    /// Whether a tag begins a line number, a button that copies code, or a heading's permalink.
+    fn is_page_control(&self, tag: &FoundTag, open: &[&FoundTag]) -> bool {
+        let is_inside = |names| open.iter().any(|outer| outer.is_among(names));
+        if is_link_within_site(tag) {
+            return ["", "#", "¶", "§"].contains(&self.content(tag).trim())
+                || tag.classes().any(|class| class == "headerlink");
+        }
+        if tag.name == "button" && !tag.is_end && tag.partner.is_some() {
+            let element = &self.cell[tag.range.start..self.element_end(tag)];
+            return is_inside("div pre")
+                && !is_inside("code")
+                && element.to_lowercase().contains("copy");
+        }
+        html_styles::is_line_number(tag) && is_inside("code pre")
     }
 
     fn is_allowed(&self, tag: &FoundTag) -> bool {
@@ -415,6 +454,21 @@ impl MixedText<'_> {
 fn is_convertible(tag: &FoundTag) -> bool {
     let kinds = [INLINE, CONTAINERS, PARAGRAPHS, TABLE_PARTS, OTHER_ELEMENTS];
     kinds.iter().any(|names| tag.is_among(names)) || is_from_office(tag)
+}
+
+/// Whether a tag begins a link that only works on the site from which it was copied.
+fn is_link_within_site(tag: &FoundTag) -> bool {
+    let target = tag.attribute("href").unwrap_or_default().trim();
+    let path = target
+        .trim_start_matches("./")
+        .split('#')
+        .next()
+        .unwrap_or_default();
+    let is_relative = target.starts_with(['#', '/']) || (path.contains('/') && !path.contains(':'));
+    let is_ours = target == links::MORE
+        || links::is_page_of_other_deck(target)
+        || links::is_link_from_translation(target);
+    tag.name == "a" && !tag.is_end && tag.partner.is_some() && is_relative && !is_ours
 }
 
 fn is_from_office(tag: &FoundTag) -> bool {

@@ -7,14 +7,14 @@ use crate::deck::caption::tags::HtmlTag;
 use crate::deck::markdown::filler::LETTER;
 use crate::deck::markdown::html_tags::{FoundTag, decode_entities};
 use crate::deck::markdown::html_tree::{HtmlNode, ROOT, collect_text};
-use crate::deck::markdown::{html_styles, latex, strip_list_marker};
+use crate::deck::markdown::{html_styles, latex, names_mermaid, strip_list_marker};
 use pulldown_cmark::{Event, Parser, Tag};
 
 /// The blocks that authors also put around lines of Markdown.
 pub const CONTAINERS: &str = "article blockquote body center div dl figure footer header hgroup hr \
                               html main nav section";
 /// The blocks that hold running text.
-pub const PARAGRAPHS: &str = "address caption dd dt figcaption p";
+pub const PARAGRAPHS: &str = "address caption dd dt figcaption p summary";
 /// Stands for the `<` of a placeholder, which has to be escaped everywhere but in code.
 pub const LITERAL_BRACKET: &str = "<\u{2}";
 
@@ -30,8 +30,8 @@ const MERGED_COLUMNS_MAX: usize = 32;
 pub struct Options {
     /// Whether the result may have several lines.
     pub has_blocks: bool,
-    /// Whether a newline in a table was a `<br>`, and not just the layout of the source.
-    pub breaks_lines_in_tables: bool,
+    /// Whether a newline was a `<br>`, and not just the layout of the source.
+    pub breaks_lines_with_tags: bool,
 }
 
 /// Writes a whole tree.
@@ -133,7 +133,7 @@ impl<'a> Writer<'a> {
         let tag = &node.tag;
         let has_blocks = self.has_blocks();
         // Word wraps the lines of its source.
-        self.context.joins_lines |= !self.options.breaks_lines_in_tables
+        self.context.joins_lines |= !self.options.breaks_lines_with_tags
             && tag.classes().any(|class| class.starts_with("Mso"));
 
         if let Some(level) = html_styles::word_list_level(tag).filter(|_| has_blocks)
@@ -186,6 +186,10 @@ impl<'a> Writer<'a> {
             has_blank_line(space)
         };
         self.context.is_literal = !is_markdown;
+        // The source of a page wraps its running text anywhere. A blank line is typed on purpose.
+        self.context.joins_lines |= !self.options.breaks_lines_with_tags
+            && !node.tag.is_among(CONTAINERS)
+            && !self.children(node).any(|child| has_blank_line(&child.text));
         self.write_children(node);
     }
 
@@ -315,12 +319,16 @@ impl<'a> Writer<'a> {
         }
     }
 
-    fn write_code_block(&mut self, node: &HtmlNode) {
+    fn write_code_block(&mut self, node: &'a HtmlNode) {
+        let mut elements = self.children(node).chain([node]);
+        let language = elements
+            .find_map(|element| find_language(&element.tag))
+            .unwrap_or_default();
         let code = decode_entities(&collect_text(self.nodes, node).replace(LETTER, ""));
         let longest_run = code.split(|sign| sign != '`').map(str::len).max();
         let fence = "`".repeat(longest_run.unwrap_or(0).max(3) + 1);
         let code = code.trim_matches('\n');
-        self.write_boundary(&format!("\n\n{fence}\n{code}\n{fence}\n\n"));
+        self.write_boundary(&format!("\n\n{fence}{language}\n{code}\n{fence}\n\n"));
     }
 
     fn write_image(&mut self, tag: &FoundTag) {
@@ -423,7 +431,7 @@ impl<'a> Writer<'a> {
         let n_columns = rows.iter().map(Vec::len).max().unwrap_or(0);
 
         self.context.is_in_table = true;
-        self.context.joins_lines = !self.options.breaks_lines_in_tables;
+        self.context.joins_lines = !self.options.breaks_lines_with_tags;
         for (index, mut row) in rows.into_iter().enumerate() {
             // In Markdown, the first row is the header. It decides the width, and needs a rule.
             let is_header = index == 0;
@@ -480,6 +488,18 @@ impl<'a> Writer<'a> {
         }
         rows
     }
+}
+
+/// Returns the language that a class gives to code. The source of a diagram stays plain code.
+fn find_language(tag: &FoundTag) -> Option<&str> {
+    let is_in_name = |sign: char| sign.is_ascii_alphanumeric() || "+#-".contains(sign);
+    tag.classes()
+        .find_map(|class| {
+            class
+                .strip_prefix("language-")
+                .or(class.strip_prefix("lang-"))
+        })
+        .filter(|name| name.chars().all(is_in_name) && !names_mermaid(name))
 }
 
 /// Returns the markup for an inline element, if it has any.
