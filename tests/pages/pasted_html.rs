@@ -102,6 +102,8 @@ fn hidden_elements_are_in_no_file() {
         "<span style='font-size:0.0pt !important'>Classified</span>",
         "<span style='color:transparent'>Classified</span>",
         "<span style='mso-hide:all'>Classified</span>",
+        "<div style='mso-element:comment'>Classified</div>",
+        "<p class=MsoCommentText>Classified</p>",
         "<span class='d-none'>Classified</span>",
         "<span class='a is-hidden'>Classified</span>",
     ] {
@@ -174,6 +176,11 @@ fn what_is_not_shown_as_it_is_meant_gets_a_warning() {
         ("___ing and un___", "these underscores"),
         ("- [x] done<br>- [ ] open", "task list"),
         ("<ol type=a start=3><li>a</ol>", "renumbered"),
+        ("<div style='white-space:pre'>  a</div>", "shown as prose"),
+        (
+            "<p><span style='font-family:Wingdings'>à</span></p>",
+            "shown as letters",
+        ),
         ("<ol reversed><li>a</ol>", "renumbered"),
         ("<p style='mso-list:l0 level2'>o a</p>", "from Word"),
         ("<a href='#x'>a</a>", "address is incomplete"),

@@ -316,3 +316,12 @@ fn a_struck_out_cell_gets_a_warning() {
     let (_, diagnostics) = parse_file("slides.ods", &build_ods(sheet), "");
     assert!(diagnostics[0].message.contains("strikethrough"));
 }
+
+#[test]
+fn a_column_that_seems_to_hide_rows_gets_advice_that_works() {
+    let table = "Heading,Body,Hide?\nA,a,\nB,b,yes\n";
+    let (_, diagnostics) = parse(table, "");
+    assert!(diagnostics[0].message.contains("hides no slides"));
+    let (slides, diagnostics) = parse(&table.replace("Hide?", "hidden"), "");
+    assert_eq!((slides.len(), diagnostics.len()), (1, 0));
+}

@@ -36,7 +36,14 @@ pub fn is_invisible(tag: &FoundTag, inner: &[FoundTag]) -> bool {
         .classes()
         .any(|class| INVISIBLE_CLASSES.contains(&class));
 
-    (has_class && !tag.classes().any(shows_if_wide))
+    // Word shows a reviewer's comment in the margin, but copies it with the text.
+    let is_comment = tag
+        .style("mso-element")
+        .is_some_and(|kind| kind.starts_with("comment"))
+        || tag.classes().any(|class| class.starts_with("MsoComment"));
+
+    is_comment
+        || (has_class && !tag.classes().any(shows_if_wide))
         || tag.style("opacity").is_some_and(is_zero)
         || (tag.style("font-size").is_some_and(is_zero) && is_inherited("font-size"))
         || (tag.has_style("color", "transparent") && !shows_background && is_inherited("color"))
@@ -121,4 +128,15 @@ pub fn is_line_number(tag: &FoundTag) -> bool {
         "lnt",
     ];
     tag.name == "span" && tag.partner.is_some() && tag.classes().any(|class| names.contains(&class))
+}
+
+/// Whether a block keeps its spaces by its style, as code that is copied from an editor does.
+pub fn is_styled_as_code(tag: &FoundTag) -> bool {
+    tag.name == "div" && tag.has_style("white-space", "pre")
+}
+
+/// Whether a tag chooses a font such as Wingdings, in which `à` is an arrow.
+pub fn chooses_picture_font(tag: &FoundTag) -> bool {
+    tag.style("font-family")
+        .is_some_and(|fonts| fonts.contains("dings"))
 }

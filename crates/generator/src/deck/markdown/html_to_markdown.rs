@@ -89,6 +89,12 @@ pub fn convert_html<'a>(
                 Diagnostic::warning(span, "this list is renumbered upwards, with digits")
                     .help("to keep its labels, use `<ul>` and type them into the items")
             }
+            Loss::Code => Diagnostic::warning(span, "this looks like code, but is shown as prose")
+                .help("paste it as plain text, between two lines of three backticks"),
+            Loss::PictureFont => {
+                Diagnostic::warning(span, "the symbols of this font are shown as letters")
+                    .help("replace this element with the symbol itself, such as `→`")
+            }
             Loss::Link => {
                 Diagnostic::warning(span, "this address is incomplete, so the link becomes text")
                     .help("write its whole address, starting with `https://`, or remove the link")
@@ -114,9 +120,15 @@ pub fn convert_html_in_line(cell: &str) -> Cow<'_, str> {
 
 /// What the Markdown lacks of an element.
 enum Loss {
-    Hidden { is_error: bool },
+    Hidden {
+        is_error: bool,
+    },
     Link,
     Numbering,
+    /// Code that only its style marks as such.
+    Code,
+    /// Letters that a font turns into pictures.
+    PictureFont,
     WordList,
 }
 
@@ -375,6 +387,17 @@ impl MixedText<'_> {
         }
         if html_styles::has_other_numbering(tag) && tag.partner.is_some() {
             return Some(Loss::Numbering);
+        }
+        if html_styles::is_styled_as_code(tag) {
+            return Some(Loss::Code);
+        }
+        if html_styles::chooses_picture_font(tag)
+            && !self
+                .tags_inside(tag)
+                .iter()
+                .any(html_styles::is_word_list_marker)
+        {
+            return Some(Loss::PictureFont);
         }
         html_styles::word_list_level(tag)?;
         let mut inner = self.tags_inside(tag).iter();
