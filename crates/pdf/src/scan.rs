@@ -5,7 +5,7 @@
 
 use crate::Error;
 use crate::mark::{Mark, MarkKind, Region};
-use crate::streams::is_oversized_inline_image;
+use crate::streams::{IMAGE_PIXELS_MAX, is_oversized_inline_image, read_pixel_count};
 use crate::strings::{decode_text_string, to_searchable_text};
 use crate::text::PlacedGlyph;
 use hayro_svg::hayro_interpret::font::{Glyph, GlyphRun};
@@ -24,8 +24,6 @@ use std::mem::take;
 use std::panic::resume_unwind;
 use std::rc::Rc;
 
-/// The maximum number of pixels in one image. Decoding takes about ten bytes of memory for each.
-pub const IMAGE_PIXELS_MAX: u64 = 80_000_000;
 /// The maximum number of pixels in all images of a page. Each use of an image is decoded again.
 pub const PAGE_PIXELS_MAX: u64 = 250_000_000;
 /// The maximum number of marks, clipping paths and groups on a page.
@@ -96,13 +94,6 @@ pub fn scan_page<'a>(page: &'a Page<'a>, number: usize, cache: &InterpreterCache
         refuse(Error::TooDetailed(number));
     }
     scan
-}
-
-/// Returns the number of pixels that a stream declares, which is 0 if it is not an image.
-pub fn read_pixel_count(stream: &Stream<'_>) -> u64 {
-    let width = stream.dict().get::<u32>("Width").unwrap_or(0);
-    let height = stream.dict().get::<u32>("Height").unwrap_or(0);
-    u64::from(width) * u64::from(height)
 }
 
 /// Ends the conversion. Nothing but unwinding can stop the library in the middle of a page.

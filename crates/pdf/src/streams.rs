@@ -3,7 +3,6 @@
 //! A stream may have a chain of filters, such as ASCII85 and then Flate. We count the output of
 //! each without storing it. Only if it fits does the library unpack it, as the input of the next.
 
-use crate::scan::{IMAGE_PIXELS_MAX, read_pixel_count};
 use flate2::read::{DeflateDecoder, ZlibDecoder};
 use hayro_svg::hayro_syntax::bit_reader::BitReader;
 use hayro_svg::hayro_syntax::object::{Array, Dict, FromBytes, Name, Object, Stream};
@@ -13,6 +12,8 @@ use std::io::{self, Read};
 
 /// The maximum size of all unpacked streams, apart from pixels and attached files, in bytes.
 pub const UNPACKED_BYTES_MAX: u64 = 256 << 20;
+/// The maximum number of pixels in one image. Decoding takes about ten bytes of memory for each.
+pub const IMAGE_PIXELS_MAX: u64 = 80_000_000;
 /// The maximum size of a pixel: four channels of 16 bits, and a byte for the filter of a row.
 const PIXEL_BYTES_MAX: u64 = 9;
 /// The highest compression ratio that Deflate can reach.
@@ -78,6 +79,13 @@ pub fn fit_when_unpacked(pdf: &Pdf) -> bool {
 pub fn is_oversized_inline_image(stream: &Stream<'_>, n_pixels: u64) -> bool {
     stream.dict().obj_id().is_none()
         && measure(stream, n_pixels, UNPACKED_BYTES_MAX) > UNPACKED_BYTES_MAX
+}
+
+/// Returns the number of pixels that a stream declares, which is 0 if it is not an image.
+pub fn read_pixel_count(stream: &Stream<'_>) -> u64 {
+    let width = stream.dict().get::<u32>("Width").unwrap_or(0);
+    let height = stream.dict().get::<u32>("Height").unwrap_or(0);
+    u64::from(width) * u64::from(height)
 }
 
 /// Returns the unpacked size of a stream without its pixels. Stops once it is above `bytes_max`.
