@@ -155,7 +155,9 @@ fn a_printed_card_has_its_topic() {
         b"Topic\tQuestion\tAnswer\nKeys\tWhy?\tSo\n",
         "",
     ));
-    assert!(page_html(&site.unwrap(), "print.html").contains("data-topic=\"Keys\""));
+    assert!(
+        page_html(&site.expect("the page has it"), "print.html").contains("data-topic=\"Keys\"")
+    );
 }
 
 #[test]

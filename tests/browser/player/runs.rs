@@ -34,9 +34,10 @@ const INTERACTIVE_SLIDES: [(u32, &str); 15] = [
     (22, "client 1"),
 ];
 
-/// The state of the whole picture, as text.
+/// The state of the whole picture, as text. A client's last register is drawn first, on its shape.
 pub const PICTURE_STATE: &str = "[...document.querySelectorAll('[data-actor]')].map((actor) => \
     [actor.dataset.actor, actor.dataset.alive, ...[...actor.querySelectorAll('[data-value]')]\
+    .sort((one, other) => one.matches('.check-mark') - other.matches('.check-mark'))\
     .map((value) => value.dataset.value)].join(' ')).join('|')";
 
 pub async fn open_slide(browser: &Browser, state: u32, fragment: &str) {
