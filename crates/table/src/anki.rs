@@ -1,7 +1,6 @@
 //! Turns the settings with which Anki begins a file of flash cards into the header that it lacks.
 
 use crate::cells::{self, COLUMNS_MAX, RawCell};
-use crate::tsv::ROWS_MAX;
 use std::ops::Range;
 
 /// The start of the line that names the fields. Anki reads it, but never writes it.
@@ -28,9 +27,15 @@ pub fn declared_separator(lines: &[&str]) -> Option<char> {
 }
 
 /// Returns a header that takes the place of the last setting. Settings such as `#deck column:1`
-/// name some columns, and the first two of the others are the front and the back.
-pub fn implied_header(text: &str, last_setting: &Range<usize>, separator: char) -> Vec<RawCell> {
-    let mut names = vec![None; count_columns(text, last_setting.end + 1, separator)];
+/// name some columns, and the first two of the others are the front and the back. Reads at
+/// most `rows_max` rows.
+pub fn implied_header(
+    text: &str,
+    last_setting: &Range<usize>,
+    separator: char,
+    rows_max: usize,
+) -> Vec<RawCell> {
+    let mut names = vec![None; count_columns(text, last_setting.end + 1, separator, rows_max)];
     for (key, value) in text[..last_setting.end].lines().filter_map(parse_setting) {
         if key.ends_with(" column")
             && let Ok(number @ 1..) = value.parse::<usize>()
@@ -65,9 +70,9 @@ fn parse_setting(text: &str) -> Option<(&str, &str)> {
 }
 
 /// Returns the width of the widest row, because each type of note has its own number of fields.
-fn count_columns(text: &str, mut offset: usize, separator: char) -> usize {
+fn count_columns(text: &str, mut offset: usize, separator: char, rows_max: usize) -> usize {
     let mut n_columns = 2;
-    for _ in 0..ROWS_MAX {
+    for _ in 0..rows_max {
         if offset >= text.len() || n_columns > COLUMNS_MAX {
             break;
         }

@@ -315,7 +315,7 @@ fn parse_header(
     let source_text = &reader.source.text;
     let row = cells[0].range.start..cells[cells.len() - 1].range.end;
     if reader.source.cells.is_empty() && anki::is_setting(&source_text[row.clone()]) {
-        cells = anki::implied_header(source_text, &row, table.separator);
+        cells = anki::implied_header(source_text, &row, table.separator, ROWS_MAX);
     } else {
         warn_about_rows_above_header(reader, table, &cells);
     }
