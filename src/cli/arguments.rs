@@ -4,15 +4,15 @@ use crate::cli::pdf_reader::{SlidePart, slide_part_parser};
 use crate::cli::render::browser::Size;
 use clap::builder::{PossibleValue, PossibleValuesParser};
 use clap::{Args, CommandFactory, Parser, Subcommand};
-use generator::authoring::record::RecordingStop;
-use generator::deck::settings;
+use deck::settings;
 use generator::page::context::ExitLink;
 use generator::page::course::series::SITE_SEARCH_PAGE;
-use generator::scene::run::link::{self, RunLink};
 use generator::site::exam::SHEETS_MAX;
 use generator::site::is_slide_table;
+use scene::run::link::{self, RunLink};
 use std::path::{Component, Path, PathBuf};
 use std::str::FromStr;
+use verify::authoring::record::RecordingStop;
 use workspace::deck_files::table_format;
 
 /// The first port that a server tries, unless `--port` names another.

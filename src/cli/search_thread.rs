@@ -1,12 +1,12 @@
 //! Runs the search job of a workspace on a thread, for `synod watch` and the language server.
 
 use generator::site::Progress;
-use generator::verify::session::SearchEvent;
 use std::ops::ControlFlow;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::{Duration, Instant};
+use verify::session::SearchEvent;
 use workspace::rebuild::{JobId, SearchJob, SearchOutcome};
 
 /// How often progress is reported at most.

@@ -4,13 +4,13 @@
 use crate::checker::paxos::{LOSSES, parse_protocol, search_exhaustively};
 use std::collections::BTreeSet;
 use support::reference_runs::{self, CHOICES, RANKS};
-use synod::authoring::transcript;
 use synod::checker::finding::Finding;
 use synod::protocol::program::ClaimId;
 use synod::protocol::value::ActorId;
 use synod::scene::play::Play;
 use synod::simulation::timeline::{ClickAction, Timeline, Until, play_run};
 use synod::simulation::timing::Timing;
+use synod::verify::authoring::transcript;
 
 /// An action with a parameter is equivalent to one action for each value of the parameter.
 #[test]

@@ -3,13 +3,13 @@
 use crate::checker::paxos::{LOSSES, parse_protocol, search_exhaustively};
 use std::collections::BTreeSet;
 use support::reference_runs::{self, GENERALS};
-use synod::authoring::transcript;
 use synod::checker::finding::Violation;
 use synod::diagnostic::{Diagnostics, Source, report};
 use synod::protocol::value::ActorId;
 use synod::scene::play::Play;
 use synod::scene::run::link;
 use synod::simulation::timeline::{ClickAction, Until, play_run};
+use synod::verify::authoring::transcript;
 
 #[test]
 fn three_generals_cannot_agree_if_one_is_a_traitor_but_four_can() {

@@ -3,13 +3,13 @@
 use crate::checker::paxos::{LOSSES, parse_protocol, search_exhaustively};
 use std::collections::BTreeSet;
 use support::reference_runs::{self, INITIAL_VALUES};
-use synod::authoring::transcript;
 use synod::protocol::format;
 use synod::protocol::value::ActorId;
 use synod::scene::play::Play;
 use synod::scene::run::link;
 use synod::simulation::moves::Move;
 use synod::simulation::timeline::{Until, play_run};
+use synod::verify::authoring::transcript;
 
 #[test]
 fn a_search_tries_every_initial_value() {

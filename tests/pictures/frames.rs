@@ -10,10 +10,10 @@ use synod::draw::layout::arrange::arrange_picture;
 use synod::draw::layout::bounds::room_for_frames;
 use synod::draw::layout::neighbours::link_neighbours;
 use synod::draw::layout::viewport::{BESIDE_PANEL, PRINT_FRAME, TALL, WIDE};
-use synod::moment::Moment;
-use synod::moment::OpeningMoment;
-use synod::moment::key_frames::build_key_frames;
-use synod::moment::preview::build_preview;
+use synod::scene::picture::key_frames::build_key_frames;
+use synod::scene::picture::moment::Moment;
+use synod::scene::picture::moment::OpeningMoment;
+use synod::scene::picture::preview::build_preview;
 use synod::site::content::Content;
 
 /// Describes each text that another text, a shape or a token covers, and each that a line strikes

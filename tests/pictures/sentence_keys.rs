@@ -6,8 +6,8 @@ use crate::pictures::callouts::printed_pictures;
 use crate::pictures::colours::make_deck;
 use crate::pictures::emphasis::COMMITTEE;
 use support::deck::{build_or_panic, page_html, try_build};
-use synod::authoring::transcript::format_transcript;
 use synod::site::Inputs;
+use synod::verify::authoring::transcript::format_transcript;
 
 /// Returns a scene with more keys. Its first sentence has the requests, and its second the replies.
 fn committee(keys: &str, [first, second]: [&str; 2]) -> String {

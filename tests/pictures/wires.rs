@@ -2,7 +2,7 @@
 
 use crate::course::lessons::shared_content;
 use synod::draw::still::draw_print_picture;
-use synod::moment::key_frames::build_key_frames;
+use synod::scene::picture::key_frames::build_key_frames;
 
 #[test]
 fn a_still_has_no_wires_across_its_arcs() {

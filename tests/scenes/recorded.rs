@@ -4,9 +4,6 @@
 use crate::course::lessons::{lesson_folders, shared_content};
 use support::reference_runs;
 use support::suite::quick_or_full;
-use synod::authoring::story_source::{
-    Sentence, edit_to_set_labels, edit_to_set_story, story_sentences_from_source,
-};
 use synod::diagnostic::reader::Reader;
 use synod::protocol::value::Value;
 use synod::scene::Scene;
@@ -17,6 +14,9 @@ use synod::story::RawBeat;
 use synod::story::record::placeholder_beat;
 use synod::story::record::{BeatScript, RecordedBeat, derive_scripts_from_recording};
 use synod::story::solve::find_run_for_story;
+use synod::verify::authoring::story_source::{
+    Sentence, edit_to_set_labels, edit_to_set_story, story_sentences_from_source,
+};
 
 /// Parses a file whose only scene is called `a`.
 fn parse_scene(text: &str) -> Scene {

@@ -4,13 +4,13 @@
 use expect_test::expect_file;
 use std::collections::BTreeMap;
 use support::reference_runs::{self, built_in_words, read_content_file, read_repository_file};
-use synod::authoring::transcript;
 use synod::protocol::format;
 use synod::protocol::program::RoleId;
 use synod::scene::Scene;
 use synod::scene::play::Play;
 use synod::simulation::timeline::{RunConfig, Until, play_run};
 use synod::story;
+use synod::verify::authoring::transcript;
 
 /// Returns the scenes whose stories have sentences written by the author.
 fn narrated_plays(scenes: &BTreeMap<String, Scene>) -> impl Iterator<Item = (&str, &Play)> {

@@ -7,17 +7,6 @@
 //! [`diagnostic::Diagnostic`], never a panic.
 
 pub mod archive;
-pub mod assemble;
-pub mod authoring;
-pub mod deck;
-pub mod draw;
-mod measure;
-pub mod moment;
 pub mod page;
-mod pseudocode;
 pub mod rules;
-pub mod scene;
 pub mod site;
-pub mod verify;
-
-pub use {checker, diagnostic, protocol, simulation, story, table, words};

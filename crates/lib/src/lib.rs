@@ -19,7 +19,11 @@
 //! items. Everything else is internal, and can change at any time.
 
 #[doc(hidden)]
-pub use {generator::*, tla, trace, workspace, workspace::import, workspace::studio};
+pub use {
+    ::verify::authoring, checker, deck, draw, generator::*, protocol, scene, scene::assemble,
+    scene::picture as moment, simulation, story, table, tla, trace, words, workspace,
+    workspace::import, workspace::studio,
+};
 
 /// The command line.
 #[cfg(not(target_family = "wasm"))]
@@ -31,40 +35,38 @@ pub mod cli {
 
 /// Errors and warnings, with their positions in the input.
 pub mod diagnostic {
-    pub use generator::diagnostic::{
+    pub use ::diagnostic::{
         CellWarning, Diagnostic, Diagnostics, Severity, SheetCell, Source, Span, has_errors, report,
     };
     #[doc(hidden)]
-    pub use generator::diagnostic::{
-        CellWarning as Note, Span as Place, has_errors as any_mistake, *,
-    };
+    pub use ::diagnostic::{CellWarning as Note, Span as Place, has_errors as any_mistake, *};
 
     /// The remedy for an error.
     pub mod help {
         #[doc(hidden)]
-        pub use generator::diagnostic::help::Suggestion as Instead;
-        pub use generator::diagnostic::help::{Help, Suggestion};
+        pub use ::diagnostic::help::Suggestion as Instead;
+        pub use ::diagnostic::help::{Help, Suggestion};
     }
 }
 
 /// A build, its inputs and its results.
 pub mod site {
+    pub use ::verify::SearchMode;
+    pub use ::verify::cache::ResultCache;
+    pub use ::verify::session::{SearchEvent, Verdict};
     pub use generator::page::chunks::Contents;
     pub use generator::page::context::Card;
     pub use generator::page::course::series::Series;
     pub use generator::site::{BuildOptions, Folder, Inputs, Progress, ProgressCallback, Site};
     #[doc(hidden)]
     pub use generator::site::{BuildOptions as Extras, ProgressCallback as OnBuild, *};
-    pub use generator::verify::SearchMode;
-    pub use generator::verify::cache::ResultCache;
-    pub use generator::verify::session::{SearchEvent, Verdict};
 
     /// Builds a deck in all its languages and reports to `on_progress` regularly. Adds errors and
     /// warnings to `diagnostics`; returns `None` if there is an error.
     pub fn build(
         inputs: &Inputs,
         on_progress: &mut ProgressCallback<'_>,
-        diagnostics: &mut generator::diagnostic::Diagnostics,
+        diagnostics: &mut ::diagnostic::Diagnostics,
     ) -> Option<Site> {
         let other_decks = None;
         generator::site::build(inputs, other_decks, on_progress, diagnostics)
@@ -80,9 +82,9 @@ pub mod page {
 
 #[doc(hidden)]
 pub mod verify {
-    pub use generator::verify::{SearchMode as Searches, *};
+    pub use ::verify::{SearchMode as Searches, *};
 
     pub mod session {
-        pub use generator::verify::session::{SearchEvent as News, *};
+        pub use ::verify::session::{SearchEvent as News, *};
     }
 }

@@ -7,9 +7,9 @@ use crate::plan::{DisplayPlan, DisplayedValue, TEXT_MAX, truncate_label};
 use crate::raw::{TraceEnd, TraceVerdict};
 use crate::settings::TraceSettings;
 use crate::snapshot::Snapshot;
-use generator::deck::columns::SlideColumn;
-use generator::scene::schema::SceneKey;
+use deck::columns::SlideColumn;
 use protocol::format::replace_none_with_dash;
+use scene::schema::SceneKey;
 use std::collections::BTreeMap;
 use table::apostrophe;
 

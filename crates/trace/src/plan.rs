@@ -6,7 +6,7 @@ use crate::raw::State;
 use crate::settings::TraceSettings;
 use crate::value::Value;
 use diagnostic::{Diagnostic, Diagnostics, suggest};
-use generator::scene::cast::ACTORS_PER_ROLE_MAX;
+use scene::cast::ACTORS_PER_ROLE_MAX;
 use std::collections::{BTreeMap, BTreeSet};
 use table::toml_reader::Spanned;
 

@@ -4,8 +4,8 @@
 //! templates are in `templates/`. All paths are relative, with `/` between folders.
 
 use crate::slice::SCENES_FILE;
+use deck::image;
 use generator::archive::Files;
-use generator::deck::image;
 use generator::site::TRANSLATIONS_DIR;
 use generator::site::read::files::TABLE_EXTENSIONS;
 use generator::site::{Inputs, TABLE_PATH_ENTRY, TRANSLATIONS_PATH_ENTRY, is_slide_table};

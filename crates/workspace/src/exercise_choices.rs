@@ -1,16 +1,16 @@
 //! Turns a scene into the choices that the editor offers for a new exercise, in the words of its
 //! picture.
 
-use generator::moment::space::reserve_space;
-use generator::scene::Scene;
-use generator::scene::exercise::resolve::name_of_action;
-use generator::scene::picture::reserved_space::ReservedSpace;
-use generator::scene::play::Play;
-use generator::scene::run::Run;
 use protocol::analysis::names::default_plural;
 use protocol::format::{format_register, replace_none_with_dash};
 use protocol::program::{Program, RegisterId, Trigger};
 use protocol::value::{ActorId, Value};
+use scene::Scene;
+use scene::exercise::resolve::name_of_action;
+use scene::picture::reserved_space::ReservedSpace;
+use scene::picture::space::reserve_space;
+use scene::play::Play;
+use scene::run::Run;
 use serde::Serialize;
 
 /// The things that an exercise in a scene can ask about.

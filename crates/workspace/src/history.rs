@@ -8,7 +8,7 @@
 use crate::error::EditError;
 use crate::transaction::{FileChange, SaveChanges, Transaction};
 use crate::validate::validate_reverted_deck;
-use generator::deck::image::has_image_extension;
+use deck::image::has_image_extension;
 use generator::site::Inputs;
 use serde::Serialize;
 use std::hash::{DefaultHasher, Hash, Hasher};

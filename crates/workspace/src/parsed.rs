@@ -1,21 +1,21 @@
 //! Parses the files of the workspace once per version, for all queries and edits.
 
 use crate::error::EditError;
+use deck::slides::{self, RawSlide, Slide};
 use diagnostic::{Diagnostics, Source};
-use generator::deck::slides::{self, RawSlide, Slide};
-use generator::scene::Scene;
-use generator::scene::play::Play;
 use generator::site::content::Content;
 use generator::site::read::files::find_table_file;
 use generator::site::read::files::load_table;
 use generator::site::read::load_translation;
 use generator::site::read::templates::merge_with_built_in_templates;
 use generator::site::{Folder, Inputs};
-use generator::verify::SearchMode;
+use scene::Scene;
+use scene::play::Play;
 use std::mem;
 use std::ops::ControlFlow;
 use std::sync::Arc;
 use table::translation::Translation;
+use verify::SearchMode;
 
 /// One version of a deck in one language. Searches contribute only their cached results.
 pub struct ParsedDeck {

@@ -5,15 +5,15 @@ use crate::error::{Problem, Replacement};
 use crate::ide::diagnostics::suggested_replacements;
 use crate::slice::SCENES_FILE;
 use anstream::adapter::strip_str;
+use deck::columns::COLUMNS;
+use deck::slides::slide_table::JoinedTable;
 use diagnostic::report::{self, RENDERED_MAX};
 use diagnostic::{Diagnostic, Diagnostics, Severity, Span};
-use generator::authoring::story_source::CHANGES;
-use generator::deck::columns::COLUMNS;
-use generator::deck::slides::slide_table::JoinedTable;
-use generator::scene::schema::SceneKey;
 use generator::site::{Folder, is_slide_table};
+use scene::schema::SceneKey;
 use story::errors::WITHOUT_STORY_HELP;
 use table::toml_patch::{find_keys_at, find_toml_strings};
+use verify::authoring::story_source::CHANGES;
 
 // The positions in a path of keys such as `scene.NAME.story.SENTENCE.callouts.TARGET`.
 const SCENE_KEY_INDEX: usize = 2;

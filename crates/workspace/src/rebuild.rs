@@ -16,11 +16,11 @@ use crate::problems;
 use anstream::adapter::strip_str;
 use diagnostic::{Diagnostic, Diagnostics, Severity, Source, report};
 use generator::site::{self, Inputs, Progress, ProgressCallback, Site};
-use generator::verify::SearchMode;
-use generator::verify::cache::ResultCache;
 use serde::{Deserialize, Serialize};
 use std::ops::ControlFlow;
 use std::sync::Arc;
+use verify::SearchMode;
+use verify::cache::ResultCache;
 
 /// The number of search results above which those of earlier versions of the deck are dropped. They
 /// spare a search after an undo, but every rebuild has to serialize and parse them.

@@ -1,9 +1,8 @@
 //! Generates `web/api.d.ts`, the scripts' view of our requests, responses and scenes, from the
 //! Rust types, and `web/diagram_kinds.js` from the table of diagrams.
 
-use generator::deck;
 use generator::page::player::wire;
-use generator::scene::diagram::KINDS;
+use scene::diagram::KINDS;
 use std::any::TypeId;
 use std::collections::BTreeMap;
 use std::{env, fs};

@@ -1,17 +1,17 @@
 //! Cuts a deck down to what matters at an offset in one of its files, so that it can be parsed
 //! again while somebody types.
 
+use deck::columns::{Presence, SlideColumn};
+use deck::image::has_image_extension;
 use diagnostic::Source;
-use generator::deck::columns::{Presence, SlideColumn};
-use generator::deck::image::has_image_extension;
-use generator::scene::schema::SceneKey;
 use generator::site::{Folder, Inputs};
-use generator::verify::SearchMode;
+use scene::schema::SceneKey;
 use std::collections::BTreeSet;
 use std::ops::Range;
 use std::sync::Arc;
 use table::toml_reader::to_toml_string_literal;
 use table::toml_syntax::{Section, find_subtable_sections};
+use verify::SearchMode;
 
 /// The file of all scenes.
 pub const SCENES_FILE: &str = "scenes.toml";

@@ -6,8 +6,8 @@
 //! slide that is not found keeps its anchor, and gets its identifier back if its row returns.
 
 use crate::parsed::ParsedDeck;
-use generator::deck::columns::SlideColumn;
-use generator::deck::slides::{RawSlide, Slide};
+use deck::columns::SlideColumn;
+use deck::slides::{RawSlide, Slide};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 use std::hash::{DefaultHasher, Hash, Hasher};

@@ -11,20 +11,20 @@
 use crate::deck_files::{CONTENT_FOLDER, SEARCH_CACHE_FILE, SETTINGS_FILE};
 use crate::parsed::ParsedDeck;
 use crate::slice::{self, SCENES_FILE};
+use deck::settings::{self, Settings};
 use diagnostic::{Diagnostics, Source};
+use draw::still;
 use generator::archive::Files;
-use generator::deck::settings::{self, Settings};
-use generator::draw::still;
 use generator::page::templates;
 use generator::page::templates::styles::{self, Styles};
 use generator::site::course::{COURSE_FILE, parse_course};
 use generator::site::read::templates::merge_with_built_in_templates;
 use generator::site::{Folder, Inputs};
-use generator::verify::SearchMode;
 use include_dir::Dir;
 use serde::{Deserialize, Serialize};
 use std::ops::Range;
 use std::path::Path;
+use verify::SearchMode;
 
 /// The folder in which all built-in lessons but Paxos are stored.
 const LESSONS_FOLDER: &str = "lessons/";

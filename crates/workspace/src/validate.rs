@@ -10,12 +10,12 @@ use crate::parsed::ParsedDeck;
 use crate::problems;
 use crate::slice::SCENES_FILE;
 use crate::transaction::Transaction;
+use deck::slides::Slide;
 use diagnostic::report::RENDERED_MAX;
 use diagnostic::{Diagnostic, Diagnostics, Severity, Span, has_errors};
-use generator::deck::slides::Slide;
-use generator::scene::Scene;
 use generator::site::Inputs;
 use generator::site::read::files::translation_languages;
+use scene::Scene;
 use simulation::world::World;
 
 /// Parses the patched deck and checks it. `page` is the file name of the page being edited.

@@ -18,9 +18,9 @@ use crate::cli::fs::withdrawn::find_stray_lessons;
 use crate::cli::render::previews;
 use crate::cli::render::screen::{ScreenFormat, render_page_of_built_deck};
 use crate::cli::terminal::print::{print_diagnostics, print_unless_quiet, print_warning};
+use deck::image;
 use diagnostic::{Diagnostic, Diagnostics, Source, format_count_with_noun};
 use generator::archive::{self, Files};
-use generator::deck::image;
 use generator::page::context::Card;
 use generator::page::course::series::{
     SOURCE_ARCHIVE, STUDIO_FOLDER, Series, SiteDeck, url_to_copy_deck_in_studio,

@@ -5,8 +5,8 @@ use crate::cli::failure::Failure;
 use crate::cli::fs::{disk, files};
 use crate::cli::terminal::print::{print_diagnostics, print_unless_quiet};
 use diagnostic::{Diagnostics, format_count_with_noun, has_errors};
-use generator::scene::homework::grade::{GradeRequest, grade_table};
 use generator::site;
+use scene::homework::grade::{GradeRequest, grade_table};
 use std::ops::ControlFlow;
 use std::path::{Path, PathBuf};
 

@@ -5,11 +5,11 @@ use crate::cli::failure::Failure;
 use crate::cli::fs::files;
 use crate::cli::terminal::print::{print_diagnostics, print_unless_quiet};
 use diagnostic::{Diagnostic, Diagnostics, has_errors};
-use generator::authoring::record::{RecordingStop, story_from_recorded_run};
-use generator::scene::run::link::RunLink;
 use generator::site::{self, content::find_playable_scene};
-use generator::verify::SearchMode;
+use scene::run::link::RunLink;
 use std::ops::ControlFlow;
+use verify::SearchMode;
+use verify::authoring::record::{RecordingStop, story_from_recorded_run};
 
 /// Prints the lines that make this run the story of a scene.
 pub fn print_recorded_story(

@@ -5,14 +5,14 @@ use crate::cli::failure::Failure;
 use crate::cli::fs::{disk, files};
 use crate::cli::terminal::print::{print_diagnostics, print_unless_quiet};
 use diagnostic::{Diagnostics, Source, format_count_with_noun, has_errors};
-use generator::authoring::accept::{OutdatedSentence, find_outdated_sentences};
-use generator::authoring::transcript;
-use generator::scene::Scene;
-use generator::scene::run::Run;
 use generator::site::content::{Content, find_playable_scene};
 use generator::site::{self, Inputs};
-use generator::verify::SearchMode;
+use scene::Scene;
+use scene::run::Run;
 use std::ops::ControlFlow;
+use verify::SearchMode;
+use verify::authoring::accept::{OutdatedSentence, find_outdated_sentences};
+use verify::authoring::transcript;
 use workspace::slice::SCENES_FILE;
 
 /// Prints each sentence of `scene`, or of all scenes that play, with what happens during it.

@@ -4,7 +4,7 @@ use crate::cli::arguments::Options;
 use crate::cli::failure::Failure;
 use crate::cli::fs::disk;
 use crate::cli::terminal::print::{print_bytes, print_unless_quiet};
-use generator::deck::settings;
+use deck::settings;
 use generator::page::templates::built_in;
 
 /// Writes a copy of the built-in theme to the deck's own templates, as the theme `name`, or prints

@@ -11,7 +11,7 @@ use generator::site::Inputs;
 use generator::site::TRANSLATIONS_DIR;
 use generator::site::read::files::TABLE_EXTENSIONS;
 use generator::site::translations::find_missing_translations;
-use generator::verify::SearchMode;
+use verify::SearchMode;
 
 /// The byte order mark. Without it, Excel takes a table for text in a legacy encoding.
 const BYTE_ORDER_MARK: char = '\u{FEFF}';

@@ -11,20 +11,20 @@ use crate::cli::fs::locate::{self, DEFAULT_FOLDER};
 use crate::cli::fs::named_images;
 use crate::cli::fs::sibling_tables::list_tables;
 use crate::cli::terminal::print::shell_quote;
+use deck::image;
+use deck::image::raster_image;
+use deck::settings::is_language_tag;
 use diagnostic::{Source, format_thousands, suggest};
 use generator::archive::Files;
-use generator::deck::image;
-use generator::deck::image::raster_image;
-use generator::deck::settings::is_language_tag;
 use generator::site::TRANSLATIONS_DIR;
 use generator::site::course::COURSE_FILE;
 use generator::site::read::files::TABLE_EXTENSIONS;
 use generator::site::{
     BuildOptions, Folder, Inputs, SLIDE_TABLES, TABLE_PATH_ENTRY, TRANSLATIONS_PATH_ENTRY,
 };
-use generator::verify::SearchMode;
 use std::io::{self, ErrorKind};
 use std::path::{MAIN_SEPARATOR, Path, PathBuf};
+use verify::SearchMode;
 use walkdir::{DirEntry, WalkDir};
 use workspace::deck_files::{
     FileKind, PROTOCOLS_FOLDER, SEARCH_CACHE_FILE, SETTINGS_FILE, classify_file,

@@ -3,11 +3,11 @@
 
 use crate::cli::failure::Failure;
 use crate::cli::fs::disk;
+use deck::columns::uses::SlideSchema;
+use deck::image;
+use deck::image::raster_image;
+use deck::image::uses::list_image_names;
 use diagnostic::{Diagnostics, Source, suggest};
-use generator::deck::columns::uses::SlideSchema;
-use generator::deck::image;
-use generator::deck::image::raster_image;
-use generator::deck::image::uses::list_image_names;
 use generator::site::TRANSLATIONS_DIR;
 use generator::site::is_slide_table;
 use std::collections::BTreeMap;

@@ -5,7 +5,7 @@
 
 use crate::cli::fs::disk;
 use crate::cli::fs::named_images::list_cells;
-use generator::deck::columns::uses::SlideSchema;
+use deck::columns::uses::SlideSchema;
 use generator::site::TRANSLATIONS_DIR;
 use std::collections::BTreeSet;
 use std::fs;

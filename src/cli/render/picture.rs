@@ -10,10 +10,10 @@ use crate::cli::render::browser::{self, Browser, Size, WINDOW_CHROME_HEIGHT};
 use crate::cli::render::pixels::{Animation, Pixels};
 use crate::cli::terminal::print::{print_bytes, print_diagnostics, print_unless_quiet};
 use diagnostic::Diagnostics;
-use generator::draw::animation::AnimatedSvg;
+use draw::animation::AnimatedSvg;
 use generator::site::animation::render_scene_animation;
-use generator::verify::SearchMode;
 use std::path::Path;
+use verify::SearchMode;
 
 /// The text before and after the hash in the last line of a file.
 const TRAILER_AFFIXES: (&str, &str) = ("<!-- synod picture ", " -->\n");

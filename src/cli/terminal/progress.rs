@@ -8,11 +8,11 @@ use crate::cli::terminal::verdict_report;
 use diagnostic::escape::escape_single_line;
 use diagnostic::{format_count_with_noun, format_thousands};
 use generator::site::Progress;
-use generator::verify::session::{SearchEvent, Verdict};
 use std::collections::BTreeMap;
 use std::io::IsTerminal;
 use std::ops::ControlFlow;
 use std::time::{Duration, Instant};
+use verify::session::{SearchEvent, Verdict};
 
 /// How long a command runs before any progress is shown.
 const INITIAL_DELAY: Duration = Duration::from_millis(500);

@@ -3,8 +3,8 @@
 use checker::finding::Unit;
 use checker::result::SearchResult;
 use diagnostic::format_count_with_noun;
-use generator::verify::session::Verdict;
 use std::time::Duration;
+use verify::session::Verdict;
 
 /// Formats the result of a search: its size and duration, then what it reached and how runs end.
 /// `elapsed` is `None` for a cached result.

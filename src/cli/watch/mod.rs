@@ -23,9 +23,9 @@ use crate::cli::terminal::print::{eprint_styled, open_in_browser, print_unless_q
 use crate::cli::watch::folder_watcher::{FolderWatcher, WatchEvent};
 use crate::cli::watch::save::EditorRequest;
 use crate::cli::watch::serve::Server;
+use deck::image::has_image_extension;
 use diagnostic::escape::escape_for_terminal;
 use diagnostic::{Diagnostic, format_count_with_noun, report};
-use generator::deck::image::has_image_extension;
 use generator::page::documents::talk;
 use generator::site::{BuildOptions, Folder, Inputs, Site};
 use serde_json::Value;

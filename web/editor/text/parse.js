@@ -74,7 +74,7 @@ export function parseInline(text) {
 
 /**
  * Whether a slide keeps a sign, a number or a file name of this block that Markdown would not; see
- * `crates/generator/src/deck/markdown/as_typed.rs`. Rich text would lose it when it is saved.
+ * `crates/deck/src/markdown/as_typed.rs`. Rich text would lose it when it is saved.
  *
  * @param {string} source @param {Token[]} tokens
  */

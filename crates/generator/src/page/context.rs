@@ -4,14 +4,13 @@
 //! Styles and scripts are the larger part of most pages. Each is a [`Value`] that many pages share,
 //! so that it is copied only into the finished page.
 
-use crate::draw::animation::Subtitle;
 use crate::page::slide::exercise::{ExerciseContext, VariantContext};
 use crate::page::slide::homework::GoalTable;
-use crate::table::toml_reader::Spanned;
-use crate::words;
+use draw::animation::Subtitle;
 use serde::Serialize;
 use std::borrow::Cow;
 use std::collections::BTreeMap;
+use table::toml_reader::Spanned;
 use tera::Value;
 
 /// The data that every page needs.

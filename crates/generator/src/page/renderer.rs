@@ -1,7 +1,5 @@
 //! What all pages of a deck are rendered with. Each kind of page adds its methods in its own file.
 
-use crate::deck::Deck;
-use crate::draw::style::look::RoleLooks;
 use crate::page::context::{
     DeckContext, ExitLink, OtherLanguage, PageHead, PrintedScene, TextDirection,
 };
@@ -12,6 +10,8 @@ use crate::page::csp::POLICY_PLACEHOLDER;
 use crate::page::player::wire::scene::SceneMode;
 use crate::page::slide::{order, slide_keys};
 use crate::page::templates::Templates;
+use deck::Deck;
+use draw::style::look::RoleLooks;
 use std::collections::BTreeMap;
 use std::sync::{Mutex, OnceLock, PoisonError};
 use tera::Value;

@@ -1,15 +1,15 @@
 //! Turns the chosen rules of a protocol into a figure like those in papers: the state and the rules
 //! of each role, in columns. On a slide, it has a step for each role, or for each part of one.
 
-use crate::deck::code::highlight::escape_html;
-use crate::deck::slides::Slide;
-use crate::draw::style::look::RoleLooks;
-use crate::pseudocode::printer::Printer;
 use crate::rules::columns::{ParagraphColumn, fill_steps};
 use crate::rules::paragraphs::{Paragraph, print_role};
-use crate::scene::Scene;
-use crate::scene::algorithm::Algorithm;
-use crate::words::Words;
+use deck::code::highlight::escape_html;
+use deck::slides::Slide;
+use draw::style::look::RoleLooks;
+use scene::Scene;
+use scene::algorithm::Algorithm;
+use scene::pseudocode::printer::Printer;
+use words::Words;
 
 /// The number of lines that fit in a column on a slide, with the sizes in `algorithm.css`.
 const COLUMN_LINES: usize = 19;

@@ -1,17 +1,17 @@
 //! Turns an event into the heading of the rule view, which says what has happened:
 //! `A2 gets accept(serial 1, request add 10) from P1`.
 
-use crate::deck::code::highlight::escape_html;
-use crate::protocol::program::Trigger;
-use crate::protocol::value::Value;
-use crate::pseudocode::code::{FIXED_SPACE, with_spaces};
-use crate::pseudocode::group::RuleGroup;
-use crate::pseudocode::trace::Trace;
-use crate::pseudocode::values::abbreviate;
-use crate::scene::picture::palette::Palette;
-use crate::scene::play::Play;
-use crate::simulation::timeline::Event;
-use crate::words::fill_placeholders;
+use deck::code::highlight::escape_html;
+use protocol::program::Trigger;
+use protocol::value::Value;
+use scene::picture::palette::Palette;
+use scene::play::Play;
+use scene::pseudocode::code::{FIXED_SPACE, with_spaces};
+use scene::pseudocode::group::RuleGroup;
+use scene::pseudocode::trace::Trace;
+use scene::pseudocode::values::abbreviate;
+use simulation::timeline::Event;
+use words::fill_placeholders;
 
 /// The fewest characters of a name that needs no `=`. `n 1` would not read as a name and a value.
 const BARE_NAME_LENGTH_MIN: usize = 3;

@@ -1,15 +1,15 @@
 //! Turns the state and the rules of a role into the paragraphs of a figure, and measures them.
 
-use crate::deck::code::highlight::escape_html;
-use crate::diagnostic::Source;
-use crate::measure::WordWidths;
-use crate::protocol::ast::{RegisterNode, RuleHead};
-use crate::protocol::lexer::tokenize;
-use crate::protocol::program::RoleId;
-use crate::pseudocode::code::{Code, FIXED_SPACE, Spelling, with_spaces};
-use crate::pseudocode::group::{Alternative, RuleGroup, group_rules};
-use crate::pseudocode::line::{DEPTH_MAX, LineKind, RuleLine};
-use crate::pseudocode::printer::Printer;
+use deck::code::highlight::escape_html;
+use deck::measure::WordWidths;
+use diagnostic::Source;
+use protocol::ast::{RegisterNode, RuleHead};
+use protocol::lexer::tokenize;
+use protocol::program::RoleId;
+use scene::pseudocode::code::{Code, FIXED_SPACE, Spelling, with_spaces};
+use scene::pseudocode::group::{Alternative, RuleGroup, group_rules};
+use scene::pseudocode::line::{DEPTH_MAX, LineKind, RuleLine};
+use scene::pseudocode::printer::Printer;
 
 /// The sizes on a slide of 1280 by 720 pixels, as in `algorithm.css`.
 const FONT_PX: i32 = 20;

@@ -3,24 +3,24 @@
 //!
 //! `web/player/simulation/subject.js` and `web/player/rule_card.js` choose and mark likewise.
 
-use crate::deck::code::highlight::escape_html;
-use crate::moment::beats::{PlayedEvent, find_subject, play_events};
-use crate::protocol::ast::RuleNode;
-use crate::protocol::program::{Program, RoleId, Trigger};
-use crate::protocol::value::Value;
-use crate::protocol::visit;
-use crate::pseudocode::code::with_spaces;
-use crate::pseudocode::group::{Alternative, RuleGroup, group_rules, source_lines_of};
-use crate::pseudocode::line::{DEPTH_MAX, LineKind, RuleLine, RuleRow};
-use crate::pseudocode::printer::{Printer, absent_labels};
-use crate::pseudocode::trace::{RowMark, Trace};
-use crate::pseudocode::values::abbreviate;
 use crate::rules::heading::render_heading;
-use crate::scene::Scene;
-use crate::scene::algorithm::Algorithm;
-use crate::scene::picture::palette::Palette;
-use crate::scene::play::Play;
-use crate::scene::run::Run;
+use deck::code::highlight::escape_html;
+use protocol::ast::RuleNode;
+use protocol::program::{Program, RoleId, Trigger};
+use protocol::value::Value;
+use protocol::visit;
+use scene::Scene;
+use scene::algorithm::Algorithm;
+use scene::picture::beats::{PlayedEvent, find_subject, play_events};
+use scene::picture::palette::Palette;
+use scene::play::Play;
+use scene::pseudocode::code::with_spaces;
+use scene::pseudocode::group::{Alternative, RuleGroup, group_rules, source_lines_of};
+use scene::pseudocode::line::{DEPTH_MAX, LineKind, RuleLine, RuleRow};
+use scene::pseudocode::printer::{Printer, absent_labels};
+use scene::pseudocode::trace::{RowMark, Trace};
+use scene::pseudocode::values::abbreviate;
+use scene::run::Run;
 
 /// Renders all groups of rules that the actors of a scene have.
 pub fn render_rules(run: &Run) -> String {

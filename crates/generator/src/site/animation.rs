@@ -1,15 +1,15 @@
 //! Turns a scene of a deck into a picture that moves by itself, and chooses one for the front page.
 
-use crate::deck::Deck;
-use crate::diagnostic::{Diagnostic, Diagnostics, has_errors, suggest};
-use crate::draw::animation;
-use crate::draw::animation::AnimatedSvg;
 use crate::page::documents::picture;
 use crate::page::templates::Templates;
-use crate::scene::Scene;
-use crate::scene::play::Play;
 use crate::site::content::{find_playable_scene, load_for_export};
 use crate::site::inputs::Inputs;
+use deck::Deck;
+use diagnostic::{Diagnostic, Diagnostics, has_errors, suggest};
+use draw::animation;
+use draw::animation::AnimatedSvg;
+use scene::Scene;
+use scene::play::Play;
 
 /// The maximum duration of an animation, in seconds.
 const ANIMATION_SECONDS_MAX: u32 = 120;

@@ -1,12 +1,11 @@
 //! The third stage of a build: runs the model checker on the protocols and scenes of a deck.
 
-use crate::diagnostic::{Diagnostic, Diagnostics, Source, has_errors};
 use crate::site::inputs::{Inputs, Progress, ProgressCallback};
 use crate::site::parse::ParsedContent;
-use crate::verify;
-use crate::verify::Verification;
-use crate::verify::cache::ResultCache;
-use crate::verify::session::SearchEvent;
+use diagnostic::{Diagnostic, Diagnostics, Source, has_errors};
+use verify::Verification;
+use verify::cache::ResultCache;
+use verify::session::SearchEvent;
 
 /// The results of all searches of a deck.
 pub(super) struct CheckResults {

@@ -1,28 +1,28 @@
 //! The fourth stage of a build, and its result: a deck whose scenes have run, but have no pages.
 
-use crate::assemble::assemble_scenes;
-use crate::deck::Deck;
-use crate::deck::caption::Caption;
-use crate::deck::slides::Slide;
-use crate::diagnostic::{Diagnostic, Diagnostics, Source, has_errors, suggest};
-use crate::draw::layout::neighbours::link_neighbours;
-use crate::draw::style::look::RoleLooks;
 use crate::page::templates::built_in::TemplateFiles;
-use crate::scene::Scene;
-use crate::scene::run::Run;
 use crate::site::check::{CheckResults, check_claims};
 use crate::site::inputs::{BuildOptions, Folder, Inputs, Progress, ProgressCallback};
 use crate::site::parse::{ParsedContent, parse_sources};
 use crate::site::read::templates::merge_with_built_in_templates;
 use crate::site::read::{load_translation, read_sources};
-use crate::table::translation::Translation;
-use crate::verify::cache::ResultCache;
-use crate::verify::session::Verdict;
-use crate::verify::{coverage, outside};
-use crate::words::Words;
+use deck::Deck;
+use deck::caption::Caption;
+use deck::slides::Slide;
+use diagnostic::{Diagnostic, Diagnostics, Source, has_errors, suggest};
+use draw::layout::neighbours::link_neighbours;
+use draw::style::look::RoleLooks;
+use scene::Scene;
+use scene::assemble::assemble_scenes;
+use scene::run::Run;
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::ControlFlow;
 use std::sync::Arc;
+use table::translation::Translation;
+use verify::cache::ResultCache;
+use verify::session::Verdict;
+use verify::{coverage, outside};
+use words::Words;
 
 /// A parsed deck with the results of its searches.
 #[derive(Debug)]

@@ -1,17 +1,17 @@
 //! Turns `course.toml` into the title, the parts and the lessons of a course, and its moved slides
 //! into pages that redirect.
 
-use crate::diagnostic::reader::Reader;
-use crate::diagnostic::{Diagnostic, Diagnostics, Source, suggest};
 use crate::page::chunks::Contents;
 use crate::page::course::front_page;
 use crate::page::course::series::encode_path_segment;
 use crate::site::front_page::load_site_templates;
 use crate::site::inputs::Folder;
 use crate::site::output::Site;
-use crate::table::toml_reader::{self, Spanned, TableReader};
+use diagnostic::reader::Reader;
+use diagnostic::{Diagnostic, Diagnostics, Source, suggest};
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
+use table::toml_reader::{self, Spanned, TableReader};
 
 /// The name of the file.
 pub const COURSE_FILE: &str = "course.toml";

@@ -1,17 +1,17 @@
 //! Turns the exercises of a deck and a seed into pages with exam sheets and their answer key.
 
-use crate::diagnostic::{Diagnostic, Diagnostics, Source, format_count_with_noun, has_errors};
 use crate::page::documents::exam::ExamTask;
 use crate::page::documents::links;
 use crate::page::renderer::PageRenderer;
 use crate::page::templates::Templates;
-use crate::scene::Scene;
-use crate::scene::run::variants::VariantBuilder;
 use crate::site::content;
 use crate::site::content::scenes_by_slide;
 use crate::site::inputs::Inputs;
-use crate::verify::exercise::{Request, generate_variants};
+use diagnostic::{Diagnostic, Diagnostics, Source, format_count_with_noun, has_errors};
+use scene::Scene;
+use scene::run::variants::VariantBuilder;
 use std::collections::BTreeSet;
+use verify::exercise::{Request, generate_variants};
 
 /// The number of variants to look for in each exercise. It must not depend on the number of sheets,
 /// or one more sheet would change the others.

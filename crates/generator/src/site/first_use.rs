@@ -1,7 +1,7 @@
 //! Maps the span of a text to the slide on which readers first see it.
 
-use crate::diagnostic::Span;
 use crate::site::content::Content;
+use diagnostic::Span;
 use std::collections::BTreeMap;
 
 /// Where readers first see a text. It sorts in the order in which translators get the texts.

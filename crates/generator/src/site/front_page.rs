@@ -1,6 +1,5 @@
 //! Turns the cards of several decks into the front page and the search of their site.
 
-use crate::diagnostic::{Diagnostics, has_errors};
 use crate::page::context::{Card, ExitLink};
 use crate::page::course::front_page;
 use crate::page::course::series::SITE_SEARCH_PAGE;
@@ -8,7 +7,7 @@ use crate::page::templates::{Templates, built_in};
 use crate::site::inputs::Folder;
 use crate::site::output::Site;
 use crate::site::read::templates::merge_with_built_in_templates;
-use crate::{deck, words};
+use diagnostic::{Diagnostics, has_errors};
 use std::sync::Arc;
 
 /// Builds the front page and the search of several decks from the folder name and card of each.

@@ -1,11 +1,11 @@
 //! The files and options that a build gets, and the progress that it reports.
 
 use crate::page::course::series::Series;
-use crate::verify::SearchMode;
-use crate::verify::cache::ResultCache;
-use crate::verify::session::SearchEvent;
 use std::collections::BTreeMap;
 use std::ops::ControlFlow;
+use verify::SearchMode;
+use verify::cache::ResultCache;
+use verify::session::SearchEvent;
 
 /// The folder with the texts in other languages.
 pub const TRANSLATIONS_DIR: &str = "translations/";
@@ -89,7 +89,7 @@ pub struct Inputs {
     /// The deck's own files that replace built-in templates.
     pub templates: Folder,
     /// The contents of `.checks`: the search cache, as serialized by
-    /// [`crate::verify::cache::ResultCache::write`].
+    /// [`verify::cache::ResultCache::write`].
     pub checks: String,
     /// The build options.
     pub extras: BuildOptions,

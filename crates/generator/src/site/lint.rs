@@ -5,33 +5,34 @@
 //! do not fit, stories that are hard to follow, answers that are easy to guess, and colours with
 //! low contrast.
 
-use crate::deck::Deck;
-use crate::deck::caption::tree::{Kind, Node, Tree};
-use crate::deck::image::has_image_extension;
-use crate::deck::slides::Slide;
-use crate::diagnostic::{Diagnostic, Diagnostics, Source, truncate_for_message};
-use crate::draw::layout::value_size::value_width_percent;
-use crate::draw::still;
-use crate::draw::style::theme::{DEFAULT_VALUE_COLOURS, parse_theme_colours};
-use crate::measure::{WordWidths, regular_text_width};
 use crate::page::slide::fit;
 use crate::page::slide::long_caption::LongCaption;
 use crate::page::slide::steps::count_text_steps;
-use crate::protocol::format;
-use crate::protocol::program::{Rule, Trigger};
-use crate::protocol::value::{ActorId, Value};
-use crate::scene::Scene;
-use crate::scene::exercise::Exercise;
-use crate::scene::exercise::variant::Variant;
-use crate::scene::picture::labels::{MESSAGE_CHARS_MAX, message_label};
-use crate::scene::picture::palette::Fill;
-use crate::scene::play::Play;
-use crate::scene::run::JudgedAnswer;
-use crate::simulation::timeline::Event;
-use crate::simulation::world::World;
-use crate::story::Until;
+use crate::page::templates::built_in::DEFAULT_VALUE_COLOURS;
+use deck::Deck;
+use deck::caption::tree::{Kind, Node, Tree};
+use deck::image::has_image_extension;
+use deck::measure::{WordWidths, regular_text_width};
+use deck::slides::Slide;
+use diagnostic::{Diagnostic, Diagnostics, Source, truncate_for_message};
+use draw::layout::value_size::value_width_percent;
+use draw::still;
+use draw::style::theme::parse_theme_colours;
+use protocol::format;
+use protocol::program::{Rule, Trigger};
+use protocol::value::{ActorId, Value};
+use scene::Scene;
+use scene::exercise::Exercise;
+use scene::exercise::variant::Variant;
+use scene::picture::labels::{MESSAGE_CHARS_MAX, message_label};
+use scene::picture::palette::Fill;
+use scene::play::Play;
+use scene::run::JudgedAnswer;
+use simulation::timeline::Event;
+use simulation::world::World;
 use std::collections::BTreeSet;
 use std::sync::Arc;
+use story::Until;
 
 /// The minimum contrast between text and its background (WCAG 2.2, 1.4.3).
 const CONTRAST_MIN: f64 = 4.5;

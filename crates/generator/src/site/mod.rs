@@ -27,7 +27,6 @@ pub use inputs::{
 };
 pub use output::{Site, SlidePage};
 
-use crate::diagnostic::Diagnostics;
 use crate::page::course::series::SiteDeck;
 use crate::site::check::check_claims;
 use crate::site::content::run_scenes;
@@ -36,6 +35,7 @@ use crate::site::read::read_sources;
 use crate::site::read::templates::merge_with_built_in_templates;
 use crate::site::render::{RenderTarget, render_site};
 use crate::site::translations::in_each_language;
+use diagnostic::Diagnostics;
 
 /// Builds a deck in all its languages, and reports to `on_progress` regularly. If all `decks` of
 /// the site are known, links to any other deck become plain text.

@@ -1,10 +1,10 @@
 //! The result of a build: the files of a deck, and what commands need to know about them.
 
-use crate::deck::slides::Slide;
 use crate::page::chunks::Contents;
 use crate::page::context::Card;
 use crate::page::slide::steps::count_text_steps;
-use crate::scene::Scene;
+use deck::slides::Slide;
+use scene::Scene;
 use std::borrow::Cow;
 use std::collections::{BTreeMap, BTreeSet};
 

@@ -4,7 +4,6 @@
 //! scenes. So these are only parsed again if another file has changed. Errors are not reported
 //! here: the whole build follows, and reports them.
 
-use crate::diagnostic::{Diagnostics, has_errors};
 use crate::page::chunks::Contents;
 use crate::page::player::wire::scene::SceneMode;
 use crate::page::renderer::PageRenderer;
@@ -17,10 +16,11 @@ use crate::site::read::files::find_table_file;
 use crate::site::read::templates::merge_with_built_in_templates;
 use crate::site::read::{load_settings, load_translation};
 use crate::site::translations::other_language_links;
-use crate::table::translation::Translation;
+use diagnostic::{Diagnostics, has_errors};
 use std::collections::BTreeMap;
 use std::ops::ControlFlow;
 use std::sync::Arc;
+use table::translation::Translation;
 
 /// Some slides of a deck, rendered ahead of the whole build.
 pub struct Preview {

@@ -1,9 +1,5 @@
 //! The last stage of a build: turns slides and their scenes into the files of a site.
 
-use crate::checker::threads;
-use crate::deck::{Deck, settings};
-use crate::diagnostic::{Diagnostics, has_errors};
-use crate::draw::style::look::RoleLooks;
 use crate::page::chunks::Contents;
 use crate::page::course::series::{SiteDeck, url_from_translation};
 use crate::page::csp::FinishedPage;
@@ -13,15 +9,19 @@ use crate::page::slide::steps::count_text_steps;
 use crate::page::templates;
 use crate::page::templates::built_in::TemplateFiles;
 use crate::page::templates::{Templates, deprecations};
-use crate::scene::Scene;
 use crate::site::animation::choose_front_page_scene;
 use crate::site::content::{Content, scenes_by_slide};
 use crate::site::inputs::{BuildOptions, Inputs, Progress, ProgressCallback};
 use crate::site::lint;
 use crate::site::output::{Site, SlidePage};
 use crate::site::translations::{Edition, other_language_links};
-use crate::table::translation::Translation;
+use checker::threads;
+use deck::{Deck, settings};
+use diagnostic::{Diagnostics, has_errors};
+use draw::style::look::RoleLooks;
+use scene::Scene;
 use std::collections::BTreeMap;
+use table::translation::Translation;
 
 /// What the pages of a deck depend on besides its content.
 pub(super) struct RenderTarget<'a> {

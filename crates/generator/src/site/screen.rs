@@ -1,14 +1,14 @@
 //! Turns the files of a deck into the page from which its PowerPoint file and its PDF file for
 //! screens are made.
 
-use crate::diagnostic::{Diagnostic, Diagnostics, Source, has_errors, suggest};
 use crate::page::documents::links;
 use crate::page::renderer::PageRenderer;
 use crate::page::templates::Templates;
-use crate::scene::Scene;
 use crate::site::content;
 use crate::site::content::scenes_by_slide;
 use crate::site::inputs::Inputs;
+use diagnostic::{Diagnostic, Diagnostics, Source, has_errors, suggest};
+use scene::Scene;
 
 /// What to export.
 #[derive(Clone, Copy, Debug, Default)]

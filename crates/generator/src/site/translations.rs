@@ -1,6 +1,5 @@
 //! Repeats a build for each translation of a deck, and finds the texts that a translation lacks.
 
-use crate::diagnostic::{Diagnostics, Severity, Source, has_errors};
 use crate::page::context::OtherLanguage;
 use crate::page::templates::built_in;
 use crate::page::templates::built_in::TemplateFiles;
@@ -11,8 +10,9 @@ use crate::site::output::Site;
 use crate::site::read::files::{translation_languages, warn_about_ignored_translations};
 use crate::site::read::load_translation;
 use crate::site::read::templates::merge_with_built_in_templates;
-use crate::table::translation::Translation;
+use diagnostic::{Diagnostics, Severity, Source, has_errors};
 use std::ops::ControlFlow;
+use table::translation::Translation;
 
 /// The language in which a deck is being built.
 #[derive(Clone, Copy)]

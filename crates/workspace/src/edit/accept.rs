@@ -6,8 +6,8 @@ use crate::error::EditError;
 use crate::parsed::ParsedDeck;
 use crate::slice::SCENES_FILE;
 use crate::transaction::Transaction;
-use generator::authoring::accept::find_outdated_sentences;
 use serde::Deserialize;
+use verify::authoring::accept::find_outdated_sentences;
 
 /// A request to write down what each sentence of a story changes.
 #[derive(Debug, Deserialize)]

@@ -8,7 +8,7 @@ use crate::error::EditError;
 use crate::outline::{cell_text, translate};
 use crate::parsed::ParsedDeck;
 use crate::transaction::Transaction;
-use generator::deck::columns::SlideColumn;
+use deck::columns::SlideColumn;
 use serde::Deserialize;
 use table::change::Change;
 use table::toml_patch::{KeyValue, find_toml_strings};

@@ -8,17 +8,17 @@ use crate::error::EditError;
 use crate::parsed::ParsedDeck;
 use crate::transaction::Transaction;
 use diagnostic::{Diagnostics, Source, Span};
-use generator::authoring::record;
-use generator::scene::Scene;
-use generator::scene::play::Play;
-use generator::scene::schema::SceneKey;
 use protocol::format;
 use protocol::program::{MessageId, Program, RegisterId};
 use protocol::value::ActorId;
+use scene::Scene;
+use scene::play::Play;
+use scene::schema::SceneKey;
 use serde::Deserialize;
 use simulation::world::World;
 use std::collections::BTreeSet;
 use table::toml_patch::{KeyValue, find_toml_strings};
+use verify::authoring::record;
 use words::capitalize_sentences;
 
 /// The maximum number of conditions that are offered.

@@ -7,19 +7,17 @@ use crate::deck_files::SETTINGS_FILE;
 use crate::error::EditError;
 use crate::parsed::ParsedDeck;
 use crate::slice::decode_text_file;
+use deck::code::highlight::escape_html;
+use deck::columns::SlideColumn;
+use deck::slides::Slide;
+use deck::{Deck, Group, markdown};
 use diagnostic::{Span, has_errors};
-use generator::deck::code::highlight::escape_html;
-use generator::deck::columns::SlideColumn;
-use generator::deck::slides::Slide;
-use generator::deck::{Deck, Group, markdown};
-use generator::moment::describe;
-use generator::scene::Scene;
-use generator::scene::parse::picture_keys::{
-    split_register_name_and_value, split_sender_receiver_label,
-};
-use generator::scene::schema::SceneKey;
 use generator::site::Inputs;
 use protocol::program::Program;
+use scene::Scene;
+use scene::parse::picture_keys::{split_register_name_and_value, split_sender_receiver_label};
+use scene::picture::describe;
+use scene::schema::SceneKey;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 use std::fmt;

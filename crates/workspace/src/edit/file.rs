@@ -9,7 +9,7 @@ use crate::ide::rename::rename_symbol_at;
 use crate::parsed::ParsedDeck;
 use crate::slice::{SCENES_FILE, decode_text_file};
 use crate::transaction::Transaction;
-use generator::scene::schema::SceneKey;
+use scene::schema::SceneKey;
 use serde::Deserialize;
 use table::toml_patch::{KeyValue, minimal_edit, read_value};
 

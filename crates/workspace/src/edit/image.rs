@@ -8,9 +8,9 @@ use crate::slice::decode_text_file;
 use crate::transaction::Transaction;
 use base64::Engine;
 use base64::prelude::BASE64_STANDARD;
-use generator::deck::caption::diagrams::render_whole_diagram;
-use generator::deck::image::raster_image::normalize_to_nfc;
-use generator::deck::image::{
+use deck::caption::diagrams::render_whole_diagram;
+use deck::image::raster_image::normalize_to_nfc;
+use deck::image::{
     EXTENSIONS, FILE_BYTES_MAX, TOTAL_BYTES_MAX, find_image_file, has_image_extension,
 };
 use generator::site::{Folder, Inputs};

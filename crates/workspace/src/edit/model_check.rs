@@ -5,19 +5,19 @@ use crate::slice::{
     SCENES_FILE, decode_text_file, reduce_deck_to_offset_context, scene_names_and_ranges,
 };
 use crate::transaction::Transaction;
+use checker::result::SearchResult;
+use deck::image::has_image_extension;
 use diagnostic::Diagnostics;
-use generator::checker::result::SearchResult;
-use generator::deck::image::has_image_extension;
-use generator::scene::Scene;
 use generator::site::{self, Inputs, Progress};
-use generator::verify::SearchMode;
-use generator::verify::session::SearchEvent;
 use protocol::ast::Runs;
 use protocol::lexer::{SpannedToken, Token, tokenize};
 use protocol::program::{Program, Search};
+use scene::Scene;
 use std::collections::BTreeMap;
 use std::ops::ControlFlow;
 use table::toml_patch::Edit;
+use verify::SearchMode;
+use verify::session::SearchEvent;
 
 /// The maximum number of states in one search. More take longer than an author wants to wait; the
 /// next build finishes the search in the background.

@@ -7,7 +7,7 @@ use crate::error::EditError;
 use crate::import::pdf::{PdfDocument, plan_import};
 use crate::parsed::ParsedDeck;
 use crate::transaction::Transaction;
-use generator::deck::image::{FILE_BYTES_MAX, TOTAL_BYTES_MAX, has_image_extension};
+use deck::image::{FILE_BYTES_MAX, TOTAL_BYTES_MAX, has_image_extension};
 
 /// An import of a PDF.
 pub struct PdfEdit {

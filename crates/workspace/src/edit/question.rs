@@ -7,11 +7,11 @@ use crate::edit::{Edit, EditOutcome};
 use crate::error::EditError;
 use crate::parsed::ParsedDeck;
 use crate::transaction::Transaction;
-use generator::authoring::record::run_from_url_or_opening;
-use generator::deck::columns::SlideColumn;
-use generator::scene::schema::SceneKey;
+use deck::columns::SlideColumn;
+use scene::schema::SceneKey;
 use serde::Deserialize;
 use table::toml_patch::KeyValue;
+use verify::authoring::record::run_from_url_or_opening;
 
 /// A request to set the question that readers answer before they see a run.
 #[derive(Debug, Deserialize)]

@@ -3,8 +3,8 @@
 use crate::error::EditError;
 use crate::parsed::SlideTable;
 use crate::transaction::Transaction;
-use generator::deck::columns::SlideColumn;
-use generator::deck::columns::uses::SlideSchema;
+use deck::columns::SlideColumn;
+use deck::columns::uses::SlideSchema;
 use generator::site::Folder;
 use generator::site::read::parse_slide_table;
 use table::change::Change;

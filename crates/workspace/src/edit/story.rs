@@ -5,17 +5,17 @@ use crate::edit::{Edit, EditOutcome};
 use crate::error::EditError;
 use crate::parsed::ParsedDeck;
 use crate::transaction::Transaction;
-use generator::authoring::accept::find_outdated_sentences;
-use generator::authoring::record::{self, RecordingStop};
-use generator::authoring::story_source::{self, Sentence};
-use generator::scene::Scene;
-use generator::scene::play::Play;
-use generator::scene::schema::SceneKey;
+use scene::Scene;
+use scene::play::Play;
+use scene::schema::SceneKey;
 use serde::{Deserialize, Serialize};
 use simulation::timeline::ClickAction;
 use story::record::{BeatScript, RecordError};
 use story::sentences::describe_event;
 use table::toml_patch::KeyValue;
+use verify::authoring::accept::find_outdated_sentences;
+use verify::authoring::record::{self, RecordingStop};
+use verify::authoring::story_source::{self, Sentence};
 
 /// A request to replace the beats of a story. Those that stay keep their formatting.
 #[derive(Debug, Deserialize)]

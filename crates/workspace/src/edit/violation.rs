@@ -5,12 +5,12 @@ use crate::edit::model_check::{STATES_MAX, cut_own_searches_short, model_check_s
 use crate::error::EditError;
 use crate::parsed::ParsedDeck;
 use crate::transaction::Transaction;
+use checker::finding::Unit;
 use diagnostic::Severity;
-use generator::checker::finding::Unit;
-use generator::scene::play::Play;
-use generator::scene::schema::SceneKey;
 use generator::site::Inputs;
 use protocol::claim::ClaimKind;
+use scene::play::Play;
+use scene::schema::SceneKey;
 use serde::Serialize;
 use simulation::fault::{FAULTS, Fault};
 use table::toml_patch::KeyValue;

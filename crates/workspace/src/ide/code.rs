@@ -12,12 +12,12 @@ use crate::slice::decode_text_file;
 use crate::transaction::Transaction;
 use diagnostic::{Diagnostics, Severity, Source};
 use generator::site::{self, Inputs};
-use generator::verify::SearchMode;
 use protocol::highlight::Highlight;
 use serde::{Deserialize, Serialize};
 use std::mem;
 use std::ops::{ControlFlow, Range};
 use std::sync::Arc;
+use verify::SearchMode;
 
 /// A request from the code editor.
 #[derive(Debug, Deserialize)]

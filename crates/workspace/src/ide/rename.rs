@@ -12,10 +12,10 @@ use crate::slice::{SCENES_FILE, blank_unselected_scenes, decode_text_file};
 use diagnostic::help::Suggestion;
 use diagnostic::{Diagnostic, Diagnostics, Source, Span};
 use generator::site::{self, Inputs};
-use generator::verify::SearchMode;
 use protocol::analysis::names::{default_plural, legacy_plural};
 use std::ops::{ControlFlow, Range};
 use std::sync::Arc;
+use verify::SearchMode;
 
 /// How often a deck is parsed again at most. Each corrected error may uncover others.
 const ROUNDS_MAX: usize = 12;

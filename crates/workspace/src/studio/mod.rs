@@ -24,13 +24,13 @@ use crate::rebuild::SearchJob;
 use crate::starter::{self, Lesson};
 use crate::studio::api::{StudioEvent, StudioRequest, StudioResponse};
 use crate::transaction::FileChange;
+use deck::image::raster_image;
 use generator::archive::{self, Files};
-use generator::deck::image::raster_image;
 use generator::site::read::parse_deck_title;
 use generator::site::{Inputs, Progress};
-use generator::verify::session::SearchEvent;
 use std::ops::ControlFlow;
 use std::sync::Arc;
+use verify::session::SearchEvent;
 
 /// The token that makes pages editable. It is no secret: only our own scripts run on them.
 const TOKEN: &str = "here";

@@ -1,9 +1,6 @@
 //! Turns the cards of several decks into the pages that they share: the front page, the search, and
 //! redirects from one deck to another.
 
-use crate::diagnostic::{Diagnostic, Diagnostics};
-use crate::draw::animation::{self, InlineAnimation};
-use crate::draw::still;
 use crate::page::chunks::Contents;
 use crate::page::context::{
     Card, DeckContext, ExitLink, FrontPage, FrontPageEntry, PageHead, Prerequisite, RedirectPage,
@@ -14,9 +11,12 @@ use crate::page::course::series::{SITE_SEARCH_PAGE, STUDIO_FOLDER, encode_path_s
 use crate::page::csp::{POLICY_PLACEHOLDER, insert_csp};
 use crate::page::renderer::PageRenderer;
 use crate::page::templates::Templates;
-use crate::scene::{Scene, diagram};
-use crate::story::reading_time_ms;
-use crate::table::toml_reader::Spanned;
+use diagnostic::{Diagnostic, Diagnostics};
+use draw::animation::{self, InlineAnimation};
+use draw::still;
+use scene::{Scene, diagram};
+use story::reading_time_ms;
+use table::toml_reader::Spanned;
 use tera::Value;
 
 const MS_PER_MINUTE: u64 = 60_000;

@@ -1,10 +1,6 @@
 //! Turns the public texts of a deck into an index, and the indexes of one or more decks into the
 //! page that searches them. `web/search/` has its script.
 
-use crate::deck::caption::links::MORE;
-use crate::deck::caption::tree::{self, Kind, Node};
-use crate::deck::slides::Slide;
-use crate::diagnostic::Diagnostics;
 use crate::page::context::PageHead;
 use crate::page::csp::{FinishedPage, POLICY_PLACEHOLDER, insert_csp};
 use crate::page::embed::to_script_safe_json;
@@ -12,7 +8,11 @@ use crate::page::renderer::PageRenderer;
 use crate::page::slide::steps::{count_steps, count_text_steps};
 use crate::page::slide::text;
 use crate::page::templates::Templates;
-use crate::scene::Scene;
+use deck::caption::links::MORE;
+use deck::caption::tree::{self, Kind, Node};
+use deck::slides::Slide;
+use diagnostic::Diagnostics;
+use scene::Scene;
 use serde::{Serialize, Serializer};
 use tera::Value;
 

@@ -1,12 +1,12 @@
 //! Turns variants of exercises into exam sheets and their answer key.
 
-use crate::diagnostic::Diagnostics;
-use crate::draw::still;
 use crate::page::context::PageHead;
 use crate::page::csp::{FinishedPage, insert_csp};
 use crate::page::renderer::PageRenderer;
 use crate::page::slide::exercise::{VariantContext, build_variant_context};
-use crate::scene::Scene;
+use diagnostic::Diagnostics;
+use draw::still;
+use scene::Scene;
 use serde::Serialize;
 use sha2::{Digest, Sha256};
 use tera::Value;

@@ -1,16 +1,16 @@
 //! Turns a deck into its overview page, where the browser's search finds the text of every slide.
 
-use crate::deck::columns::SlideColumn;
-use crate::deck::slides::Slide;
-use crate::diagnostic::Diagnostics;
-use crate::draw::still;
 use crate::page::context::{OverviewEntry, OverviewPage};
 use crate::page::csp::{FinishedPage, insert_csp_allowing_frames};
 use crate::page::documents::shared_images::SharedImages;
 use crate::page::renderer::PageRenderer;
 use crate::page::slide::text;
 use crate::page::templates::styles;
-use crate::scene::Scene;
+use deck::columns::SlideColumn;
+use deck::slides::Slide;
+use diagnostic::Diagnostics;
+use draw::still;
+use scene::Scene;
 use tera::Value;
 
 /// Renders the overview. `scenes` has one entry per slide.

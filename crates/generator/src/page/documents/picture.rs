@@ -1,12 +1,12 @@
 //! Turns a scene into a standalone picture.
 
-use crate::deck::Deck;
-use crate::deck::slides::Slide;
-use crate::draw::animation::{self, AnimatedSvg, SvgMetadata};
-use crate::draw::style::look::RoleLooks;
 use crate::page::templates::{Templates, styles};
-use crate::scene::Scene;
-use crate::scene::run::Run;
+use deck::Deck;
+use deck::slides::Slide;
+use draw::animation::{self, AnimatedSvg, SvgMetadata};
+use draw::style::look::RoleLooks;
+use scene::Scene;
+use scene::run::Run;
 
 /// Renders a scene's story as an animated SVG in the colours of the deck. Its title is that of the
 /// first slide with the scene.

@@ -4,13 +4,6 @@
 //! the whole deck, with every step of each story as a space-time diagram. At its top, readers can
 //! choose slides only, several per sheet, or with notes; CSS does the rest.
 
-use crate::diagnostic::Diagnostics;
-use crate::draw::diagram::space_time_diagram::{self, DiagramSlice};
-use crate::draw::still;
-use crate::draw::style::look::RoleLooks;
-use crate::moment::poster::find_poster;
-use crate::moment::preview::{build_asked_frame, frame_alt_text};
-use crate::moment::{describe, key_frames};
 use crate::page::context::{
     DiagramPart, PrintPage, PrintedFrame, PrintedScene, PrintedStory, Sheet,
 };
@@ -29,9 +22,16 @@ use crate::page::slide::text::{self, TextStyles};
 use crate::page::templates::styles;
 use crate::rules::algorithm::AlgorithmFigure;
 use crate::rules::view;
-use crate::scene::Scene;
-use crate::scene::play::Play;
+use diagnostic::Diagnostics;
+use draw::diagram::space_time_diagram::{self, DiagramSlice};
+use draw::still;
+use draw::style::look::RoleLooks;
 use memchr::memmem;
+use scene::Scene;
+use scene::picture::poster::find_poster;
+use scene::picture::preview::{build_asked_frame, frame_alt_text};
+use scene::picture::{describe, key_frames};
+use scene::play::Play;
 use std::sync::Arc;
 use tera::Value;
 

@@ -4,11 +4,6 @@
 //! still picture for each scene, and no player. A click on a sentence puts the slide's
 //! own page over that picture, so the page stays quick however many scenes it has.
 
-use crate::deck::caption::links::MORE;
-use crate::diagnostic::Diagnostics;
-use crate::draw::still;
-use crate::moment::key_frames::build_key_frames;
-use crate::moment::preview::frame_alt_text;
 use crate::page::context::{ExitLink, HeadingContext, PageHead};
 use crate::page::csp::{FinishedPage, insert_csp_allowing_frames};
 use crate::page::documents::links::{LINK_PREFIX, rewrite_links};
@@ -20,7 +15,12 @@ use crate::page::slide::sentences::sentence_html_with_unsaid_verdict;
 use crate::page::slide::text;
 use crate::page::templates::styles;
 use crate::rules::algorithm::AlgorithmFigure;
-use crate::scene::Scene;
+use deck::caption::links::MORE;
+use diagnostic::Diagnostics;
+use draw::still;
+use scene::Scene;
+use scene::picture::key_frames::build_key_frames;
+use scene::picture::preview::frame_alt_text;
 use serde::Serialize;
 use tera::Value;
 

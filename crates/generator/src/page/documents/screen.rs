@@ -3,13 +3,6 @@
 //!
 //! The page is no part of a site.
 
-use crate::deck::slides::Slide;
-use crate::diagnostic::Diagnostics;
-use crate::draw::layout::viewport::{BESIDE_PANEL, WIDE};
-use crate::draw::still;
-use crate::moment::poster::find_poster;
-use crate::moment::preview::opening_alt_text;
-use crate::moment::{describe, key_frames};
 use crate::page::context::{HeadingContext, PageHead};
 use crate::page::csp::{FinishedPage, insert_csp};
 use crate::page::renderer::PageRenderer;
@@ -21,10 +14,17 @@ use crate::page::slide::text;
 use crate::page::templates::styles;
 use crate::rules::algorithm::AlgorithmFigure;
 use crate::rules::view;
-use crate::scene::play::Play;
-use crate::scene::{Picture, Scene};
-use crate::story::sentences;
+use deck::slides::Slide;
+use diagnostic::Diagnostics;
+use draw::layout::viewport::{BESIDE_PANEL, WIDE};
+use draw::still;
+use scene::picture::poster::find_poster;
+use scene::picture::preview::opening_alt_text;
+use scene::picture::{describe, key_frames};
+use scene::play::Play;
+use scene::{Picture, Scene};
 use serde::Serialize;
+use story::sentences;
 use tera::Value;
 
 /// The style sheets of the page. Those for paper are left out, because it looks like the screen.

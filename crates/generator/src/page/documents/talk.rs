@@ -1,7 +1,6 @@
 //! Turns a deck into the files for giving a talk: `present.html`, a window that shows the pages in
 //! a frame, and `deck.html`, the same with all pages embedded, to send by email.
 
-use crate::diagnostic::Diagnostics;
 use crate::page::context::{Sheet, TalkPage};
 use crate::page::csp::{FinishedPage, insert_csp_allowing_frames};
 use crate::page::documents::dedup::SharedStrings;
@@ -11,7 +10,8 @@ use crate::page::embed;
 use crate::page::renderer::PageRenderer;
 use crate::page::slide::steps::count_steps;
 use crate::page::slide::text::TextStyles;
-use crate::scene::Scene;
+use diagnostic::Diagnostics;
+use scene::Scene;
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 

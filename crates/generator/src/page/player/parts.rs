@@ -1,14 +1,14 @@
 //! Decides which parts of the player a page embeds. They are the modules in `web/player/parts/`.
 
-use crate::deck::slides::Slide;
 use crate::page::player::wire::json::Fields;
 use crate::page::player::wire::scene::WireScene;
-use crate::protocol::program::{Program, Trigger};
-use crate::scene::Scene;
-use crate::scene::run::Run;
-use crate::simulation::fault::Fault;
-use crate::simulation::timeline::ClickAction;
+use deck::slides::Slide;
+use protocol::program::{Program, Trigger};
+use scene::Scene;
+use scene::run::Run;
 use serde_json::Value;
+use simulation::fault::Fault;
+use simulation::timeline::ClickAction;
 
 /// The names of all program nodes that need `lists.js`, as they are serialized.
 const LIST_NODE_NAMES: [&str; 19] = [

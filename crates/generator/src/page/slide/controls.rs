@@ -1,25 +1,25 @@
 //! Turns a run into the texts and controls around its picture.
 
-use crate::deck::code::highlight::escape_html;
-use crate::deck::slides::Slide;
-use crate::draw::diagram::space_time_diagram;
-use crate::draw::style::look::RoleLooks;
-use crate::moment::describe;
 use crate::page::context::{
     AnswerContext, CastVariant, DareContext, EndingContext, NumberContext, PlayContext,
 };
 use crate::page::slide::sentences::{list_earlier_violations, story_sentences_html};
 use crate::page::slide::{homework, listing};
-use crate::protocol::format;
-use crate::protocol::program::{Claim, LabelId};
 use crate::rules::algorithm::AlgorithmFigure;
 use crate::rules::view;
-use crate::scene::Scene;
-use crate::scene::play::Play;
-use crate::scene::run::{DareSolution, Run, link};
-use crate::simulation::claims;
-use crate::words::Words;
+use deck::code::highlight::escape_html;
+use deck::slides::Slide;
+use draw::diagram::space_time_diagram;
+use draw::style::look::RoleLooks;
+use protocol::format;
+use protocol::program::{Claim, LabelId};
+use scene::Scene;
+use scene::picture::describe;
+use scene::play::Play;
+use scene::run::{DareSolution, Run, link};
+use simulation::claims;
 use std::collections::BTreeMap;
+use words::Words;
 
 /// Builds the template variables of a scene that plays. `json` is the data for the player.
 pub(super) fn build_play_context(
@@ -208,9 +208,8 @@ fn format_outcome(words: &Words, label: &str, outcome: &str) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::diagnostic::Diagnostics;
     use crate::page::templates::built_in;
-    use crate::words;
+    use diagnostic::Diagnostics;
     use std::sync::Arc;
 
     #[test]

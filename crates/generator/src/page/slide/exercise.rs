@@ -1,17 +1,17 @@
 //! Turns the variants of an exercise into what its page and its sheets show.
 
-use crate::deck::code::highlight::escape_html;
-use crate::moment::describe;
-use crate::moment::exercise::blank_name;
-use crate::protocol::format;
-use crate::protocol::value::Value;
-use crate::scene::Scene;
-use crate::scene::exercise::variant::{Part, Solution, Variant};
-use crate::scene::exercise::{Exercise, Question};
-use crate::scene::run::Run;
-use crate::words::Words;
+use deck::code::highlight::escape_html;
+use protocol::format;
+use protocol::value::Value;
+use scene::Scene;
+use scene::exercise::variant::{Part, Solution, Variant};
+use scene::exercise::{Exercise, Question};
+use scene::picture::describe;
+use scene::picture::exercise::blank_name;
+use scene::run::Run;
 use serde::Serialize;
 use std::collections::BTreeSet;
+use words::Words;
 
 /// An exercise on the page of its slide.
 #[derive(Debug, Serialize)]

@@ -4,10 +4,10 @@
 //! The numbers match `slide.css`, `plain.css` and `text.css` in `templates/style/`. On slides
 //! without a drawn picture, the browser measures the text and picks its size.
 
-use crate::deck::caption::Caption;
-use crate::deck::caption::tree::{Kind, Node};
-use crate::deck::code::highlight::html_to_plain_text;
-use crate::measure::{TextWidth, WordWidths};
+use deck::caption::Caption;
+use deck::caption::tree::{Kind, Node};
+use deck::code::highlight::html_to_plain_text;
+use deck::measure::{TextWidth, WordWidths};
 
 /// The length of the CSS variable `--unit` on that screen, in pixels.
 pub const UNIT_PX: i32 = 16;
@@ -373,7 +373,7 @@ impl Measurer {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::deck::caption::render_for_test;
+    use deck::caption::render_for_test;
 
     #[test]
     fn a_text_is_split_into_lines_rows_and_paragraphs() {

@@ -1,12 +1,12 @@
 //! Decides which part a slide plays in its deck, such as the cover, and what heading it gets.
 
-use crate::deck::code::highlight::escape_html;
-use crate::deck::slides::Slide;
 use crate::page::context::HeadingContext;
 use crate::page::renderer::PageRenderer;
 use crate::page::slide::text;
 use crate::page::slide::text::caption_and_standalone_images;
-use crate::scene::Scene;
+use deck::code::highlight::escape_html;
+use deck::slides::Slide;
+use scene::Scene;
 use std::borrow::Cow;
 
 impl PageRenderer<'_> {

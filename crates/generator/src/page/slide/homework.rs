@@ -1,15 +1,15 @@
 //! Turns the goal of homework into the table on its page. That does not give the solution away.
 
-use crate::deck::code::highlight::escape_html;
-use crate::protocol::ast::Operator;
-use crate::protocol::claim::ClaimKind;
-use crate::protocol::program::{Condition, Expr, Register, RegisterId, TextPart};
-use crate::protocol::value::{ActorId, Value};
-use crate::protocol::{format, visit};
-use crate::scene::play::Play;
-use crate::simulation::claims::Observation;
-use crate::simulation::world::World;
+use deck::code::highlight::escape_html;
+use protocol::ast::Operator;
+use protocol::claim::ClaimKind;
+use protocol::program::{Condition, Expr, Register, RegisterId, TextPart};
+use protocol::value::{ActorId, Value};
+use protocol::{format, visit};
+use scene::play::Play;
 use serde::Serialize;
+use simulation::claims::Observation;
+use simulation::world::World;
 use std::collections::BTreeMap;
 
 /// The values that a goal asks for. Without rows if it asks for none in particular.

@@ -1,9 +1,9 @@
 //! Turns a slide into the link preview that chats and social networks show: a URL, a text and an
 //! image.
 
-use crate::deck::slides::Slide;
 use crate::page::context::LinkPreview;
 use crate::page::renderer::PageRenderer;
+use deck::slides::Slide;
 
 /// The width of preview images, in pixels. The large networks recommend 1200 by 630.
 pub const WIDTH: u32 = 1200;

@@ -5,10 +5,10 @@
 //! readers may toggle carry their label: `<code data-line='adopt'>`. Lines that are `off` are
 //! omitted, unless the scene enables them or lets readers do so.
 
-use crate::deck::code::highlight::highlight_protocol_line;
-use crate::draw::style::look::RoleLooks;
-use crate::protocol::program::{LabelId, Program, Rule, Statement};
-use crate::protocol::visit;
+use deck::code::highlight::highlight_protocol_line;
+use draw::style::look::RoleLooks;
+use protocol::program::{LabelId, Program, Rule, Statement};
+use protocol::visit;
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::RangeInclusive;
 

@@ -4,12 +4,12 @@
 //! smaller size. Beyond that, the browser scales the picture down, and finally scrolls. The
 //! measures are pixels at 1280 by 720, as in `pictured.css` and `narration.css`.
 
-use crate::deck::caption::Caption;
-use crate::deck::slides::Slide;
-use crate::draw::layout::arrange::arrange_picture;
-use crate::draw::layout::viewport::{Viewport, WIDE};
 use crate::page::slide::fit;
-use crate::scene::Scene;
+use deck::caption::Caption;
+use deck::slides::Slide;
+use draw::layout::arrange::arrange_picture;
+use draw::layout::viewport::{Viewport, WIDE};
+use scene::Scene;
 
 /// A caption with more words stays in view during a run, below its sentences.
 pub const BRIEF_WORDS_MAX: usize = 25;
@@ -154,7 +154,7 @@ fn have_same_cast(one: Option<&Scene>, other: Option<&Scene>) -> bool {
 #[cfg(test)]
 mod tests {
     use super::LongCaption;
-    use crate::deck::caption::render_for_test;
+    use deck::caption::render_for_test;
 
     #[test]
     fn the_picture_gives_way_before_the_caption_gets_smaller() {

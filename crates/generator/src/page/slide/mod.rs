@@ -17,9 +17,6 @@ pub(crate) mod steps;
 pub(crate) mod style;
 pub(crate) mod text;
 
-use crate::deck::columns::SlideColumn;
-use crate::deck::slides::Slide;
-use crate::diagnostic::Diagnostics;
 use crate::page::context::{PageHead, RedirectPage, SlideContext, SlidePageContext};
 use crate::page::csp::{FinishedPage, insert_csp, insert_csp_allowing_frames};
 use crate::page::renderer::PageRenderer;
@@ -29,7 +26,10 @@ use crate::page::slide::script::Player;
 use crate::page::slide::steps::{count_text_steps, last_step_url};
 use crate::page::slide::style::{fitting_font_size_css, word_count_class};
 use crate::page::slide::text::caption_and_standalone_images;
-use crate::scene::Scene;
+use deck::columns::SlideColumn;
+use deck::slides::Slide;
+use diagnostic::Diagnostics;
+use scene::Scene;
 use std::collections::BTreeMap;
 use std::mem::take;
 

@@ -4,7 +4,7 @@
 //! Every page contains both lists. If they grew with the deck, the total size would be quadratic,
 //! so regular runs are compressed.
 
-use crate::deck::slides::Slide;
+use deck::slides::Slide;
 
 /// The minimum number of slides in a run that is worth compressing.
 const RUN_LENGTH_MIN: usize = 4;

@@ -1,12 +1,5 @@
 //! Draws the pictures on a slide's page, with the CSS that chooses among their layouts.
 
-use crate::draw::stage::SlidePicture;
-use crate::draw::stage::for_player::PictureData;
-use crate::draw::style::css;
-use crate::draw::{stage, still};
-use crate::moment::describe;
-use crate::moment::poster::find_poster;
-use crate::moment::preview::{build_preview, opening_alt_text};
 use crate::page::context::{CastVariant, PosterContext};
 use crate::page::player::wire::exercise::WireExercise;
 use crate::page::player::wire::json::to_non_empty_fields;
@@ -19,7 +12,14 @@ use crate::page::{
     embed,
 };
 use crate::rules::algorithm::AlgorithmFigure;
-use crate::scene::Scene;
+use draw::stage::SlidePicture;
+use draw::stage::for_player::PictureData;
+use draw::style::css;
+use draw::{stage, still};
+use scene::Scene;
+use scene::picture::describe;
+use scene::picture::poster::find_poster;
+use scene::picture::preview::{build_preview, opening_alt_text};
 use std::collections::BTreeMap;
 use std::mem::take;
 

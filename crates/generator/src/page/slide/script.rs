@@ -1,6 +1,5 @@
 //! Chooses the smallest script that can show a slide, and serializes its scene for that.
 
-use crate::draw::stage::for_player::PictureData;
 use crate::page::embed;
 use crate::page::player::parts;
 use crate::page::player::wire::earlier::EarlierFields;
@@ -8,7 +7,8 @@ use crate::page::player::wire::json::to_non_empty_fields;
 use crate::page::player::wire::scene::WireScene;
 use crate::page::renderer::PageRenderer;
 use crate::page::slide::text;
-use crate::scene::Scene;
+use draw::stage::for_player::PictureData;
+use scene::Scene;
 use std::collections::BTreeMap;
 use tera::Value;
 

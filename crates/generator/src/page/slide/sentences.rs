@@ -1,9 +1,9 @@
 //! Turns the beats of a story into sentences in HTML, with the verdicts that they reach.
 
-use crate::deck::code::highlight::escape_html;
-use crate::scene::Scene;
-use crate::scene::play::Play;
-use crate::story::Story;
+use deck::code::highlight::escape_html;
+use scene::Scene;
+use scene::play::Play;
+use story::Story;
 
 /// Returns the sentences of a story as HTML. If none is the author's, the player adds the verdict.
 pub(super) fn story_sentences_html(scene: &Scene, play: &Play) -> Vec<String> {

@@ -3,7 +3,7 @@
 //! Readers' browsers store these keys, so how they are computed is a stored format. If a text is
 //! edited, its key changes, and the browser falls back on the name of the page.
 
-use crate::deck::slides::Slide;
+use deck::slides::Slide;
 use rustc_hash::FxHashMap;
 use sha2::{Digest, Sha256};
 

@@ -1,8 +1,8 @@
 //! Counts the presses of Next that stay on a slide.
 
-use crate::deck::slides::Slide;
 use crate::rules::algorithm::AlgorithmFigure;
-use crate::scene::Scene;
+use deck::slides::Slide;
+use scene::Scene;
 
 /// Counts the steps within a slide: the beats of its story, or those of its text.
 pub(crate) fn count_steps(slide: &Slide, scene: Option<&Scene>) -> usize {

@@ -1,17 +1,17 @@
 //! Chooses the style sheets of a slide, and writes the CSS that fits its texts into their places.
 
-use crate::deck::code::highlight::html_to_plain_text;
-use crate::deck::slides::Slide;
-use crate::draw::layout::viewport::WIDE;
-use crate::draw::number::format_two_decimals_max;
 use crate::page::player::parts;
 use crate::page::renderer::{PageRenderer, SlideStyle};
 use crate::page::slide::fit::UNIT_PX;
 use crate::page::slide::long_caption::{LongCaption, SHORT_WORDS_MAX};
 use crate::page::slide::text::TextStyles;
 use crate::page::slide::{fit, long_caption, text};
-use crate::scene::Scene;
-use crate::scene::run::Run;
+use deck::code::highlight::html_to_plain_text;
+use deck::slides::Slide;
+use draw::layout::viewport::WIDE;
+use draw::number::format_two_decimals_max;
+use scene::Scene;
+use scene::run::Run;
 use tera::Value;
 
 /// The most words in a text of each length class but the last.

@@ -1,11 +1,11 @@
 //! Decides where the text and the images of a slide go, and which style sheets they need.
 
-use crate::deck::caption::Caption;
-use crate::deck::caption::images::{Backdrop, SlideImages};
-use crate::deck::caption::tree::{Kind, Node};
-use crate::deck::columns::SlideColumn;
-use crate::deck::slides::Slide;
-use crate::scene::Scene;
+use deck::caption::Caption;
+use deck::caption::images::{Backdrop, SlideImages};
+use deck::caption::tree::{Kind, Node};
+use deck::columns::SlideColumn;
+use deck::slides::Slide;
+use scene::Scene;
 use std::borrow::Cow;
 
 /// The maximum number of words below the headline of a slide that opens a deck.

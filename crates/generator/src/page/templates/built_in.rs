@@ -1,12 +1,12 @@
 //! The built-in templates: everything in `templates/`, and the scripts of pages from
 //! `web/bundles/`. A deck can replace each file with its own.
 
-use crate::diagnostic::{Diagnostics, Source};
-use crate::scene::diagram::with_kinds;
-use crate::words::{self, Words};
+use diagnostic::{Diagnostics, Source};
 use include_dir::{Dir, include_dir};
+use scene::diagram::with_kinds;
 use std::collections::BTreeMap;
 use std::sync::{Arc, LazyLock};
+use words::{self, Words};
 
 /// Templates by their path in `templates/`, with `/` between folders.
 pub type TemplateFiles = BTreeMap<String, Arc<Source>>;
@@ -44,6 +44,14 @@ macro_rules! embed_diagrams {
 }
 /// The scripts of diagrams, which a deck can override likewise.
 static DIAGRAMS: &[(&str, &str)] = with_kinds!(embed_diagrams);
+
+/// The style sheet with the colours of values, for themes that do not set them.
+pub const DEFAULT_VALUE_COLOURS: &str = include_str!(concat!(
+    env!("CARGO_MANIFEST_DIR"),
+    "/",
+    env!("SYNOD_FILES"),
+    "/templates/style/values.css"
+));
 
 /// The core of the player and its parts. They only fit each other, so a deck can only replace all
 /// of them at once.

@@ -6,9 +6,9 @@
 //! turn black. Each rule that uses a new feature is therefore followed by an equivalent under
 //! `@supports not`. This also works for a deck's custom themes and styles.
 
-use crate::draw::style::css::{self, Rule};
-use crate::draw::style::theme;
 use cssparser::Token;
+use draw::style::css::{self, Rule};
+use draw::style::theme;
 use std::fmt::Write;
 
 /// A CSS feature that a browser may lack.

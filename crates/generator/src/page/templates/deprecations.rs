@@ -1,13 +1,13 @@
 //! Detects custom templates and scripts that were written for an earlier version of Synod, and
 //! suggests replacements.
 
-use crate::diagnostic::{Diagnostic, Diagnostics, Source};
-use crate::draw::style::css::parse_css_rules;
 use crate::page::templates::built_in::{self, TemplateFiles};
 use crate::page::templates::sheet_version::slide_sheet_version;
-use crate::scene::Scene;
-use crate::words::Words;
+use diagnostic::{Diagnostic, Diagnostics, Source};
+use draw::style::css::parse_css_rules;
+use scene::Scene;
 use std::sync::Arc;
+use words::Words;
 
 /// Returns the files that the deck adds or overrides.
 fn custom_template_files(files: &TemplateFiles) -> impl Iterator<Item = (&String, &Arc<Source>)> {

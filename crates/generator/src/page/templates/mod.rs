@@ -8,17 +8,17 @@ pub mod scripts;
 mod sheet_version;
 pub mod styles;
 
-use crate::diagnostic::{Diagnostic, Diagnostics, Source, Span, truncate_for_message};
 use crate::page::chunks::{self, ChunkWriter, Contents};
 use crate::page::csp::{self, HashCache, PageResources, PageWithoutPolicy};
 use crate::page::documents::links;
 use crate::page::templates::built_in::TemplateFiles;
 use crate::page::templates::scripts::Scripts;
 use crate::page::templates::styles::Styles;
-use crate::words::{self, Words};
+use diagnostic::{Diagnostic, Diagnostics, Source, Span, truncate_for_message};
 use serde::Serialize;
 use std::sync::{Arc, OnceLock};
 use tera::{Context, ErrorKind, Kwargs, State, Tera, TeraResult, Value};
+use words::{self, Words};
 
 /// The template variables that hold styles.
 const STYLE_VARIABLES: &[&str] = &["style"];

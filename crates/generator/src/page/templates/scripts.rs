@@ -4,14 +4,14 @@
 //! Each script is prefixed with the translations that it uses: `words.undo` is `"Undo"`. The script
 //! that runs before the first paint and that of the printable document need none.
 
-use crate::diagnostic::{Diagnostic, Diagnostics, Source};
 use crate::page::chunks::as_str_or_empty;
 use crate::page::embed;
 use crate::page::templates::built_in::{self, TemplateFiles};
-use crate::words::Words;
+use diagnostic::{Diagnostic, Diagnostics, Source};
 use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex, OnceLock, PoisonError};
 use tera::Value;
+use words::Words;
 
 /// Sequences that close a script early or hide its end tag, even inside a string, each with a safe
 /// equivalent.
@@ -160,8 +160,8 @@ fn report_script_closing_sequences(source: &Arc<Source>, diagnostics: &mut Diagn
 #[cfg(test)]
 mod tests {
     use super::report_script_closing_sequences;
-    use crate::diagnostic::Source;
     use crate::page::templates::built_in;
+    use diagnostic::Source;
 
     #[test]
     fn an_unsafe_sequence_is_an_error_with_a_span() {

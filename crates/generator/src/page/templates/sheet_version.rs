@@ -3,7 +3,7 @@
 //! Since version 8, a sheet says so in its first line. An older one belongs to the release whose
 //! rules it shares most, so that an author can add or remove a few.
 
-use crate::draw::style::css::parse_css_rules;
+use draw::style::css::parse_css_rules;
 use std::collections::BTreeSet;
 
 /// What stands before the version in a sheet.

@@ -1,11 +1,11 @@
 //! Turns the files of `templates/style/` into the CSS of pages. A page contains only the style
 //! sheets that it uses.
 
-use crate::diagnostic::Source;
 use crate::page::templates::built_in::{self, TemplateFiles};
 use crate::page::templates::{css_fallbacks, deprecations};
-use crate::scene::Scene;
-use crate::scene::diagram::Diagram;
+use diagnostic::Source;
+use scene::Scene;
+use scene::diagram::Diagram;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Arc, Mutex, OnceLock, PoisonError};
 
@@ -130,8 +130,8 @@ fn escape_for_style_element(style: &str) -> String {
 #[cfg(test)]
 mod tests {
     use super::{Styles, strip_comments_and_indentation};
-    use crate::diagnostic::Source;
     use crate::page::templates::built_in;
+    use diagnostic::Source;
 
     #[test]
     fn a_style_keeps_its_meaning() {

@@ -1,26 +1,15 @@
 //! The second stage of a build: turns the texts of a deck into protocols, scenes and slides.
 //!
-//! The parsers are in [`crate::protocol`], [`crate::scene::parse`] and [`crate::deck`]. This module
+//! The parsers are in [`protocol`], [`scene::parse`] and [`deck`]. This module
 //! calls them in the order in which they depend on each other.
 
 mod protocols;
 mod scene_texts;
 pub(super) mod slides;
 
-use crate::deck::settings::{Settings, ValueSetting};
-use crate::deck::value_names::ValueNames;
-use crate::deck::{Deck, settings};
-use crate::diagnostic::{Diagnostics, has_errors};
-use crate::draw::style::look::RoleLooks;
-use crate::moment::opening::describes_system;
 use crate::page::templates;
-use crate::page::templates::built_in::TemplateFiles;
+use crate::page::templates::built_in::{DEFAULT_VALUE_COLOURS, TemplateFiles};
 use crate::page::templates::deprecations;
-use crate::scene::ParsedScene;
-use crate::scene::parse::parse_scenes;
-use crate::scene::parse::setup::SceneEnvironment;
-use crate::scene::play::Protocols;
-use crate::scene::texts::SceneTexts;
 use crate::site::parse::protocols::{
     add_protocol_value_translations, parse_protocols, role_display_names,
 };
@@ -30,8 +19,19 @@ use crate::site::parse::slides::{
 };
 use crate::site::read::DeckSources;
 use crate::site::read::files::load_optional_file;
-use crate::words::Words;
+use deck::settings::{Settings, ValueSetting};
+use deck::value_names::ValueNames;
+use deck::{Deck, settings};
+use diagnostic::{Diagnostics, has_errors};
+use draw::style::look::RoleLooks;
+use scene::ParsedScene;
+use scene::parse::parse_scenes;
+use scene::parse::setup::SceneEnvironment;
+use scene::picture::opening::describes_system;
+use scene::play::Protocols;
+use scene::texts::SceneTexts;
 use std::sync::Arc;
+use words::Words;
 
 /// Everything that the files of a deck say, before any search has run.
 pub(super) struct ParsedContent {
@@ -101,7 +101,10 @@ pub(super) fn parse_sources(
             &Vec::from_iter(systems.map(|scene| &scene.cast)),
             role_settings,
         )
-        .with_theme_colours(theme_css(settings.as_ref(), template_files));
+        .with_theme_colours(
+            theme_css(settings.as_ref(), template_files),
+            DEFAULT_VALUE_COLOURS,
+        );
     let roles = looks.to_caption_roles(is_complete, value_names);
     let captions = caption_context(content, &roles, &language, &macros, translation);
 

@@ -1,17 +1,16 @@
 //! Compiles the protocols of a deck, with the names that its settings and its translation give.
 
-use crate::deck::settings::RoleSettings;
-use crate::deck::value_names::ValueNames;
-use crate::diagnostic::{Diagnostics, Source};
-use crate::protocol;
-use crate::protocol::analysis::names::legacy_plural;
-use crate::protocol::program::{Program, RoleName};
-use crate::scene::cast::RoleNames;
-use crate::scene::play::Protocols;
 use crate::site::inputs::Folder;
-use crate::table::translation::Translation;
-use crate::words::Words;
+use deck::settings::RoleSettings;
+use deck::value_names::ValueNames;
+use diagnostic::{Diagnostics, Source};
+use protocol::analysis::names::legacy_plural;
+use protocol::program::{Program, RoleName};
+use scene::cast::RoleNames;
+use scene::play::Protocols;
 use std::sync::Arc;
+use table::translation::Translation;
+use words::Words;
 
 /// Parses all files `protocols/*.protocol`. One with errors is entered as `None`.
 pub(super) fn parse_protocols(

@@ -1,16 +1,16 @@
 //! Renders the Markdown in scenes and in the comments of protocols as HTML.
 
-use crate::deck::caption;
-use crate::deck::caption::tree::Kind;
-use crate::deck::caption::{Caption, CaptionContext};
-use crate::diagnostic::{Diagnostic, Diagnostics, Source, Span};
-use crate::scene::ParsedScene;
-use crate::scene::play::Protocols;
-use crate::scene::texts::SceneTexts;
-use crate::table::toml_reader::Spanned;
-use crate::table::tsv::Cell;
+use deck::caption;
+use deck::caption::tree::Kind;
+use deck::caption::{Caption, CaptionContext};
+use diagnostic::{Diagnostic, Diagnostics, Source, Span};
+use scene::ParsedScene;
+use scene::play::Protocols;
+use scene::texts::SceneTexts;
 use std::collections::BTreeMap;
 use std::sync::Arc;
+use table::toml_reader::Spanned;
+use table::tsv::Cell;
 
 /// The prefix of protocol comments that are shown to readers.
 const READER_COMMENT_PREFIX: &str = "#:";

@@ -1,22 +1,21 @@
 //! Parses the table of slides against the scenes of its deck.
 
-use crate::deck;
-use crate::deck::Deck;
-use crate::deck::caption::{CaptionContext, CaptionRoles};
-use crate::deck::formula::macros::Macros;
-use crate::deck::settings::Settings;
-use crate::deck::slides::slide_scenes::SceneNames;
-use crate::deck::value_names::ValueNames;
-use crate::diagnostic::{Diagnostic, Diagnostics, Source};
-use crate::draw::style::look::RoleLooks;
 use crate::page::templates::built_in::TemplateFiles;
 use crate::page::templates::deprecations;
-use crate::scene::{ParsedScene, Scene};
 use crate::site::inputs::{Folder, Inputs};
 use crate::site::read::files::load_table;
 use crate::site::read::load_settings;
-use crate::table::translation::Translation;
+use deck::Deck;
+use deck::caption::{CaptionContext, CaptionRoles};
+use deck::formula::macros::Macros;
+use deck::settings::Settings;
+use deck::slides::slide_scenes::SceneNames;
+use deck::value_names::ValueNames;
+use diagnostic::{Diagnostic, Diagnostics, Source};
+use draw::style::look::RoleLooks;
+use scene::{ParsedScene, Scene};
 use std::sync::Arc;
+use table::translation::Translation;
 
 /// The table of slides, with the scenes that it can refer to.
 pub(super) struct SlideSources<'a> {

@@ -1,10 +1,10 @@
 //! Finds the tables and other files of a deck by name, and gives advice about misnamed ones.
 
-use crate::diagnostic::{Diagnostic, Diagnostics, Source};
 use crate::site::inputs::{Folder, TRANSLATIONS_DIR};
-use crate::table::sheet;
+use diagnostic::{Diagnostic, Diagnostics, Source};
 use std::collections::BTreeSet;
 use std::sync::Arc;
+use table::sheet;
 
 /// The file extensions of tables, in order of precedence.
 pub const TABLE_EXTENSIONS: [&str; 5] = ["tsv", "csv", "xlsx", "xlsm", "ods"];

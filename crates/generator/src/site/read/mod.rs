@@ -3,18 +3,17 @@
 pub mod files;
 pub mod templates;
 
-use crate::deck::settings;
-use crate::deck::settings::Settings;
-use crate::deck::slides::slide_table::JoinedTable;
-use crate::diagnostic::{Diagnostic, Diagnostics, Source};
 use crate::page::templates::built_in::TemplateFiles;
 use crate::page::templates::{built_in, list_theme_names};
 use crate::site::inputs::{Folder, Inputs, TRANSLATIONS_DIR};
 use crate::site::read::files::{load_optional_file, load_table};
-use crate::table::translation::Translation;
-use crate::words::Words;
-use crate::{deck, words};
+use deck::settings;
+use deck::settings::Settings;
+use deck::slides::slide_table::JoinedTable;
+use diagnostic::{Diagnostic, Diagnostics, Source};
 use std::sync::Arc;
+use table::translation::Translation;
+use words::Words;
 
 /// What has to be known about a deck before its protocols, scenes and slides can be parsed.
 pub(super) struct DeckSources<'a> {

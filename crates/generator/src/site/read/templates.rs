@@ -1,9 +1,9 @@
 //! Merges a deck's own templates with the built-in ones.
 
-use crate::diagnostic::{Diagnostic, Diagnostics, Source, suggest};
 use crate::page::templates::built_in::TemplateFiles;
 use crate::page::templates::{built_in, deprecations};
 use crate::site::inputs::Folder;
+use diagnostic::{Diagnostic, Diagnostics, Source, suggest};
 use std::sync::Arc;
 
 /// Returns the built-in templates, overridden and extended by the deck's own. Warns about those

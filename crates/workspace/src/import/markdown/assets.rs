@@ -1,9 +1,9 @@
 //! Collects the images and macros of an imported deck, and checks them as a build would.
 
+use deck::caption::{CaptionContext, CaptionRoles, render_caption};
+use deck::formula::macros::Macros;
+use deck::image::{self, Image};
 use diagnostic::{Severity, Source};
-use generator::deck::caption::{CaptionContext, CaptionRoles, render_caption};
-use generator::deck::formula::macros::Macros;
-use generator::deck::image::{self, Image};
 use importer::host::{CopiedImage, Host, count_text_bytes, is_too_long};
 use std::cell::Cell as Counter;
 use std::collections::BTreeMap;

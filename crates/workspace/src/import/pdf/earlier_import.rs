@@ -2,9 +2,9 @@
 
 use crate::import::pdf::page_files::{Files, find_unused_folder, page_path};
 use crate::import::pdf::page_matching::{PageMatch, match_pages};
-use generator::deck::columns::SlideColumn;
-use generator::deck::image::pdf_page::{self, PageText};
-use generator::deck::slides::RawSlide;
+use deck::columns::SlideColumn;
+use deck::image::pdf_page::{self, PageText};
+use deck::slides::RawSlide;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// A folder is an earlier version of a PDF if more than one in so many of its pages are still

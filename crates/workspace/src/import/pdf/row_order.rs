@@ -4,7 +4,7 @@
 //! own slides after it form a group, which stays together.
 
 use crate::import::pdf::earlier_import::{EarlierImport, find_page, shows_page};
-use generator::deck::slides::RawSlide;
+use deck::slides::RawSlide;
 
 /// A row of the table after an import.
 pub enum Row<'r> {

@@ -3,9 +3,9 @@
 use crate::import::pdf::earlier_import::{EarlierImport, shows_page};
 use crate::import::pdf::page_files::{Files, folder_name};
 use crate::import::pdf::titles::{escape_markdown, list_titles};
-use generator::deck::columns::SlideColumn;
-use generator::deck::image::pdf_page;
-use generator::deck::slides::RawSlide;
+use deck::columns::SlideColumn;
+use deck::image::pdf_page;
+use deck::slides::RawSlide;
 use std::collections::{BTreeMap, BTreeSet};
 use table::change::Change;
 

@@ -1,13 +1,13 @@
 //! The claims that the player evaluates during a run.
 
 use crate::page::player::wire::json::json_array;
-use crate::protocol::claim::{ClaimKind, Never};
-use crate::protocol::program::{Claim, Condition, Expr, RegisterId, RoleId, TextPart};
-use crate::protocol::value;
-use crate::scene::play::Play;
-use crate::scene::run::verdict;
-use crate::simulation::claims;
+use protocol::claim::{ClaimKind, Never};
+use protocol::program::{Claim, Condition, Expr, RegisterId, RoleId, TextPart};
+use protocol::value;
+use scene::play::Play;
+use scene::run::verdict;
 use serde::Serialize;
+use simulation::claims;
 use ts_rs::TS;
 
 /// The claims that a page judges.

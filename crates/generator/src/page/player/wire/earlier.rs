@@ -1,11 +1,11 @@
 //! The fields that only a deck's copy of an earlier player reads. Ours gets finished frames.
 
 use crate::page::player::wire::json::json_array;
-use crate::protocol::value::ActorId;
-use crate::scene::Scene;
-use crate::scene::picture::callout::Callout;
-use crate::scene::picture::flight::Arrow;
-use crate::scene::play::Play;
+use protocol::value::ActorId;
+use scene::Scene;
+use scene::picture::callout::Callout;
+use scene::picture::flight::Arrow;
+use scene::play::Play;
 use serde::Serialize;
 
 /// The arrows and callouts that earlier players place themselves.

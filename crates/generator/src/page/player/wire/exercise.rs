@@ -1,12 +1,12 @@
 //! An exercise as its page carries it, for `web/exercise/`.
 
-use crate::draw::stage::for_player::PictureData;
 use crate::page::player::wire::json::to_fields;
 use crate::page::player::wire::json::{Fields, json_array};
 use crate::page::player::wire::scene::{SceneMode, WireScene};
 use crate::page::player::wire::story::WireStory;
-use crate::scene::Scene;
-use crate::scene::exercise::variant::Variant;
+use draw::stage::for_player::PictureData;
+use scene::Scene;
+use scene::exercise::variant::Variant;
 use serde::Serialize;
 use ts_rs::TS;
 

@@ -1,12 +1,12 @@
 //! How the player draws a scene. Roles and registers get their indices in the program here.
 
-use crate::moment::fill_candidate::register_id;
 use crate::page::player::wire::json::json_array;
-use crate::protocol::format;
-use crate::protocol::program::{MessageId, Program, RegisterId, Role, RoleId};
-use crate::scene::picture::palette::Fill;
-use crate::scene::play::Play;
-use crate::scene::{Scene, View};
+use protocol::format;
+use protocol::program::{MessageId, Program, RegisterId, Role, RoleId};
+use scene::picture::fill_candidate::register_id;
+use scene::picture::palette::Fill;
+use scene::play::Play;
+use scene::{Scene, View};
 use serde::Serialize;
 use std::collections::BTreeSet;
 use ts_rs::TS;

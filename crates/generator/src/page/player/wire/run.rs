@@ -3,18 +3,18 @@
 use crate::page::player::wire::claims::WireClaims;
 use crate::page::player::wire::json::{json_array, to_fields};
 use crate::page::player::wire::story::{WireClick, WireDare, WireStory};
-use crate::protocol::evaluate::SENDS_MAX;
-use crate::protocol::program::Program;
-use crate::protocol::value::{ActorId, LIST_MAX};
-use crate::scene::controls::{AimedFault, Button, Controls};
-use crate::scene::play::Play;
-use crate::scene::run::Run;
-use crate::simulation::fault::{FAULTS, FaultTarget};
-use crate::simulation::settle::{ACTS_MAX, Drive};
-use crate::simulation::story_timing::TIMED_ACTION_GAP_MS;
-use crate::simulation::timeline::{EVENTS_MAX, MESSAGES_MAX, RUN_MS_MAX, TRAVEL_MS};
-use crate::simulation::timing::{FIFO_GAP_MS, Timing};
+use protocol::evaluate::SENDS_MAX;
+use protocol::program::Program;
+use protocol::value::{ActorId, LIST_MAX};
+use scene::controls::{AimedFault, Button, Controls};
+use scene::play::Play;
+use scene::run::Run;
 use serde::{Serialize, Serializer};
+use simulation::fault::{FAULTS, FaultTarget};
+use simulation::settle::{ACTS_MAX, Drive};
+use simulation::story_timing::TIMED_ACTION_GAP_MS;
+use simulation::timeline::{EVENTS_MAX, MESSAGES_MAX, RUN_MS_MAX, TRAVEL_MS};
+use simulation::timing::{FIFO_GAP_MS, Timing};
 use ts_rs::TS;
 
 /// The part of a scene that does not depend on how it is drawn.

@@ -1,15 +1,15 @@
 //! A whole scene as its page carries it.
 
-use crate::draw::stage::for_player::PictureData;
 use crate::page::player::wire::json::json_array;
 use crate::page::player::wire::picture::WirePicture;
 use crate::page::player::wire::run::{WireRun, list_role_sizes};
 use crate::page::player::wire::story::WireClick;
 use crate::page::player::wire::switches::{WireSwitch, list_switches};
-use crate::protocol::value::ActorId;
-use crate::scene::Scene;
-use crate::scene::homework::hand_in::fingerprint;
-use crate::scene::play::Play;
+use draw::stage::for_player::PictureData;
+use protocol::value::ActorId;
+use scene::Scene;
+use scene::homework::hand_in::fingerprint;
+use scene::play::Play;
 use serde::Serialize;
 use std::collections::BTreeMap;
 use ts_rs::TS;

@@ -1,12 +1,12 @@
 //! The runs that the player replays: stories, the solutions of dares, and their clicks.
 
 use crate::page::player::wire::json::json_array;
-use crate::protocol::program::{Expr, MessageId};
-use crate::protocol::value::ActorId;
-use crate::scene::run::DareSolution;
-use crate::simulation::timeline::{Click, ClickAction, StorySchedule};
-use crate::story::{Story, Until};
+use protocol::program::{Expr, MessageId};
+use protocol::value::ActorId;
+use scene::run::DareSolution;
 use serde::{Serialize, Serializer};
+use simulation::timeline::{Click, ClickAction, StorySchedule};
+use story::{Story, Until};
 use ts_rs::TS;
 
 json_array! {

@@ -4,8 +4,8 @@ use crate::page::player::wire::json::{Fields, json_array, to_fields, to_non_empt
 use crate::page::player::wire::picture::WirePicture;
 use crate::page::player::wire::run::WireRun;
 use crate::page::player::wire::story::{WireClick, WireDare, WireStory};
-use crate::scene::Scene;
-use crate::scene::run::Run;
+use scene::Scene;
+use scene::run::Run;
 use serde::Serialize;
 
 json_array! {

@@ -1,0 +1,172 @@
+//! Turns HTML into a tree as a browser does, which supplies missing tags and repairs the nesting.
+
+use crate::markdown::html_tags::FoundTag;
+use html5ever::tendril::{StrTendril, TendrilSink};
+use html5ever::tree_builder::{ElementFlags, NodeOrText, QuirksMode, TreeSink};
+use html5ever::{Attribute, ParseOpts, QualName};
+use std::borrow::Cow;
+use std::cell::{Ref, RefCell};
+
+/// The index of the document itself.
+pub const ROOT: usize = 0;
+
+/// An element or a text. Nodes refer to each other by their indices.
+#[derive(Default)]
+pub struct HtmlNode {
+    /// The start tag of an element, without a range.
+    pub tag: FoundTag,
+    /// Empty in an element.
+    pub text: String,
+    pub children: Vec<usize>,
+    parent: Option<usize>,
+    name: Option<QualName>,
+}
+
+/// Parses the content of a page's body.
+pub fn parse_html(html: &str) -> Vec<HtmlNode> {
+    let nodes = Nodes(RefCell::new(vec![HtmlNode::default()]));
+    html5ever::parse_document(nodes, ParseOpts::default())
+        .one(format!("<!doctype html><body>{html}"))
+}
+
+/// Returns the text in a node, with its line breaks.
+pub fn collect_text(nodes: &[HtmlNode], node: &HtmlNode) -> String {
+    let mut text = String::new();
+    let mut pending = vec![node];
+    while let Some(node) = pending.pop() {
+        if node.tag.name == "br" || (node.tag.is_among("div p") && !text.ends_with('\n')) {
+            text.push('\n');
+        }
+        text += &node.text;
+        pending.extend(node.children.iter().rev().map(|child| &nodes[*child]));
+    }
+    text
+}
+
+struct Nodes(RefCell<Vec<HtmlNode>>);
+
+impl Nodes {
+    fn add(&self, node: HtmlNode) -> usize {
+        let mut nodes = self.0.borrow_mut();
+        nodes.push(node);
+        nodes.len() - 1
+    }
+
+    /// Inserts a child before `sibling`, or else at the end. Neighbouring texts are joined.
+    fn insert(&self, parent: usize, sibling: Option<usize>, child: NodeOrText<usize>) {
+        let mut nodes = self.0.borrow_mut();
+        let children = &nodes[parent].children;
+        let position = sibling
+            .and_then(|sibling| children.iter().rposition(|child| *child == sibling))
+            .unwrap_or(children.len());
+        let previous = children[..position].last().copied();
+
+        let child = match child {
+            NodeOrText::AppendNode(node) => node,
+            NodeOrText::AppendText(text) => {
+                if let Some(previous) = previous.filter(|node| nodes[*node].name.is_none()) {
+                    return nodes[previous].text.push_str(&text);
+                }
+                nodes.push(HtmlNode {
+                    text: text.to_string(),
+                    ..HtmlNode::default()
+                });
+                nodes.len() - 1
+            }
+        };
+        nodes[child].parent = Some(parent);
+        nodes[parent].children.insert(position, child);
+    }
+}
+
+impl TreeSink for Nodes {
+    type Handle = usize;
+    type Output = Vec<HtmlNode>;
+    type ElemName<'a> = Ref<'a, QualName>;
+
+    fn finish(self) -> Vec<HtmlNode> {
+        self.0.into_inner()
+    }
+
+    fn get_document(&self) -> usize {
+        ROOT
+    }
+
+    fn elem_name<'a>(&'a self, target: &'a usize) -> Ref<'a, QualName> {
+        Ref::map(self.0.borrow(), |nodes| {
+            nodes[*target].name.as_ref().expect("it is an element")
+        })
+    }
+
+    fn create_element(&self, name: QualName, attributes: Vec<Attribute>, _: ElementFlags) -> usize {
+        let tag = FoundTag {
+            name: name.local.to_string(),
+            attributes,
+            ..FoundTag::default()
+        };
+        self.add(HtmlNode {
+            tag,
+            name: Some(name),
+            ..HtmlNode::default()
+        })
+    }
+
+    fn create_comment(&self, _: StrTendril) -> usize {
+        self.add(HtmlNode::default())
+    }
+
+    fn create_pi(&self, _: StrTendril, _: StrTendril) -> usize {
+        self.add(HtmlNode::default())
+    }
+
+    fn append(&self, parent: &usize, child: NodeOrText<usize>) {
+        self.insert(*parent, None, child);
+    }
+
+    fn append_before_sibling(&self, sibling: &usize, child: NodeOrText<usize>) {
+        self.append_based_on_parent_node(sibling, &ROOT, child);
+    }
+
+    fn append_based_on_parent_node(
+        &self,
+        sibling: &usize,
+        other: &usize,
+        child: NodeOrText<usize>,
+    ) {
+        if let NodeOrText::AppendNode(node) = &child {
+            self.remove_from_parent(node);
+        }
+        let parent = self.0.borrow()[*sibling].parent;
+        self.insert(parent.unwrap_or(*other), Some(*sibling), child);
+    }
+
+    fn remove_from_parent(&self, target: &usize) {
+        let mut nodes = self.0.borrow_mut();
+        if let Some(parent) = nodes[*target].parent.take() {
+            nodes[parent].children.retain(|child| child != target);
+        }
+    }
+
+    fn reparent_children(&self, node: &usize, parent: &usize) {
+        let children = std::mem::take(&mut self.0.borrow_mut()[*node].children);
+        for child in children {
+            self.append(parent, NodeOrText::AppendNode(child));
+        }
+    }
+
+    fn get_template_contents(&self, target: &usize) -> usize {
+        *target
+    }
+
+    fn same_node(&self, one: &usize, other: &usize) -> bool {
+        one == other
+    }
+
+    fn parse_error(&self, _: Cow<'static, str>) {}
+
+    fn set_quirks_mode(&self, _: QuirksMode) {}
+
+    fn add_attrs_if_missing(&self, _: &usize, _: Vec<Attribute>) {}
+
+    fn append_doctype_to_document(&self, _: StrTendril, _: StrTendril, _: StrTendril) {}
+}

@@ -1,0 +1,319 @@
+//! Prepares the text of a cell for the Markdown parser, and maps offsets in the result back to the
+//! cell.
+//!
+//! A cell may be a single line, so `<br>` ends a line. The rules of Markdown also need some help:
+//!
+//! - Next to punctuation, asterisks only count if there is a space on their other side. Chinese and
+//!   Japanese have no spaces between words, so the asterisks in `これは**「重要」**です` would be
+//!   left standing.
+//! - Amounts of money and the variables of a shell look like formulas: `$5/$6`, `$HOME/$USER`.
+//! - An address on the web is a link only between `<` and `>`, and people just type it.
+//! - In a title, nothing begins a list or a table: `1. Introduction` is just that.
+//!
+//! Where neighbouring characters decide this, we insert filler characters that the parser takes for
+//! a letter or a space, and remove them from the result.
+
+pub mod as_typed;
+mod code_blocks;
+mod delimiters;
+pub mod filler;
+pub mod foreign_markup;
+mod html_styles;
+pub mod html_tags;
+pub mod html_to_markdown;
+mod html_tree;
+mod html_writer;
+mod latex;
+pub mod markers;
+pub mod pasted;
+pub mod punctuation;
+
+use crate::caption::links;
+use crate::markdown::code_blocks::CodeFenceTracker;
+use crate::markdown::delimiters::{DelimiterScanner, find_delimiter_run};
+use crate::markdown::filler::{LETTER_THEN_SPACE, SPACE};
+use std::borrow::Cow;
+use std::ops::Range;
+use table::cells::NO_BREAK_SPACE;
+
+/// The ways to write a line break in HTML.
+const BR_TAGS: [&str; 3] = ["<br>", "<br/>", "<br />"];
+
+/// The text of a cell, prepared for the parser.
+pub struct PreparedMarkdown {
+    /// The text.
+    pub text: String,
+    /// The offsets in `text` of all inserted bytes, in ascending order.
+    inserted_offsets: Vec<usize>,
+}
+
+impl PreparedMarkdown {
+    /// Prepares a cell that may have several lines and blocks.
+    pub fn from_cell(cell: &str) -> PreparedMarkdown {
+        let lines = expand_line_ending_br_tags(cell);
+        let lines = latex::convert_latex_delimiters(&lines);
+        let mut markdown = PreparedMarkdown::with_capacity(lines.len());
+        let is_only_line = !lines.trim().contains('\n');
+
+        for line in pasted::convert_lines(&normalize_list_marker_spaces(&lines)) {
+            markdown.append_synthetic_text(line.insertions.before);
+            // Four spaces per level nest the item in the one above it.
+            markdown.append_synthetic_text(&"    ".repeat(line.depth));
+            if line.is_code {
+                markdown.text.push_str(&line.text);
+            } else {
+                markdown.append_line(&line.text, is_only_line);
+            }
+            markdown.append_synthetic_text(line.insertions.after);
+        }
+
+        markdown
+    }
+
+    /// Prepares a cell that is a single line, such as a title.
+    pub fn from_single_line(cell: &str) -> PreparedMarkdown {
+        let mut markdown = PreparedMarkdown::with_capacity(cell.len());
+        // A line that begins with a letter is not a list, a quotation or a heading.
+        markdown.append_synthetic_text(LETTER_THEN_SPACE);
+        markdown.append_with_fillers(&latex::convert_latex_delimiters(&cell.replace('\n', " ")));
+        markdown
+    }
+
+    /// Whether a line begins a column.
+    pub fn has_columns(&self) -> bool {
+        self.text.contains(markers::COLUMN)
+    }
+
+    /// Converts an offset in the prepared text to the offset in the cell.
+    pub fn to_cell_offset(&self, offset: usize) -> usize {
+        let n_inserted = self
+            .inserted_offsets
+            .partition_point(|inserted| *inserted < offset);
+        offset - n_inserted
+    }
+
+    fn with_capacity(capacity: usize) -> PreparedMarkdown {
+        PreparedMarkdown {
+            text: String::with_capacity(capacity),
+            inserted_offsets: Vec::new(),
+        }
+    }
+
+    /// Appends a line, and keeps the parser from misreading its first sign or its image names.
+    fn append_line(&mut self, line: &str, is_only_line: bool) {
+        let mut done = 0;
+        if let Some(sign) = as_typed::find_literal_sign(line, is_only_line) {
+            self.text.push_str(&line[..sign]);
+            self.append_synthetic_text(LETTER_THEN_SPACE);
+            done = sign;
+        }
+
+        for name in as_typed::find_image_names_with_spaces(line) {
+            self.append_with_fillers(&line[done..name.start]);
+            self.append_in_angle_brackets(&line[name.clone()]);
+            done = name.end;
+        }
+        self.append_with_fillers(&line[done..]);
+    }
+
+    /// Appends source text, with fillers around the asterisks and dollar signs that need them.
+    fn append_with_fillers(&mut self, lines: &str) {
+        let lines = &*markers::convert_highlights(lines);
+        let mut scanner = DelimiterScanner::default();
+        let mut done = 0;
+
+        let mut scanned = 0;
+        while let Some(run) = find_delimiter_run(lines, scanned) {
+            scanned = run.end;
+            let fillers = scanner.fillers_around(lines, run.clone());
+            // An underscore does not end a web address.
+            if lines[run.start..].starts_with('_') && fillers.before.is_empty() {
+                continue;
+            }
+
+            self.append_with_autolinks(lines, done..run.start);
+            done = run.end;
+            self.append_synthetic_text(fillers.before);
+            self.text.push_str(&lines[run]);
+            self.append_synthetic_text(fillers.after);
+        }
+
+        self.append_with_autolinks(lines, done..lines.len());
+    }
+
+    /// Appends a part of `lines`, and turns bare URLs into links.
+    fn append_with_autolinks(&mut self, lines: &str, part: Range<usize>) {
+        let mut done = part.start;
+
+        while let Some(url) = links::find_bare_url(lines, done..part.end) {
+            self.text.push_str(&lines[done..url.start]);
+            self.append_in_angle_brackets(&lines[url.clone()]);
+            done = url.end;
+        }
+
+        self.text.push_str(&lines[done..part.end]);
+    }
+
+    fn append_in_angle_brackets(&mut self, address: &str) {
+        self.append_synthetic_text("<");
+        self.text.push_str(address);
+        self.append_synthetic_text(">");
+    }
+
+    /// Appends characters that are not in the cell, and records their offsets.
+    fn append_synthetic_text(&mut self, characters: &str) {
+        let offset = self.text.len();
+        self.inserted_offsets
+            .extend(offset..offset + characters.len());
+        self.text.push_str(characters);
+    }
+}
+
+/// Replaces each `<br>` that ends a line with a line break. All offsets stay the same.
+///
+/// If the cell has real newlines, a `<br>` may be part of a table cell or of code. Then it ends a
+/// line only where list items or block fences are written on one line.
+pub fn expand_line_ending_br_tags(cell: &str) -> Cow<'_, str> {
+    if !cell.contains('\n') || !cell.contains("<br") {
+        return br_tags_to_hard_breaks(cell);
+    }
+
+    let mut fence = CodeFenceTracker::default();
+    let mut output = String::with_capacity(cell.len());
+    for line in cell.split_inclusive('\n') {
+        let is_literal = fence.scan_line_is_code(line) || line.contains('|');
+        let broken = br_tags_to_hard_breaks(line);
+        if !is_literal && broken.lines().skip(1).any(starts_list_item_or_fenced_div) {
+            output.push_str(&broken);
+        } else {
+            output.push_str(line);
+        }
+    }
+    Cow::Owned(output)
+}
+
+/// Returns whether a line begins with a list marker, or with Pandoc's `:::`.
+fn starts_list_item_or_fenced_div(line: &str) -> bool {
+    let marker = line.split_whitespace().next().unwrap_or_default();
+    let is_number = |digits: &str| digits.parse::<u32>().is_ok();
+    ["-", "*", "+"].contains(&marker)
+        || marker.strip_suffix('.').is_some_and(is_number)
+        || marker.starts_with(":::")
+}
+
+/// Returns a cell for editing line by line: `<br>` becomes a newline, unless the cell already has
+/// newlines.
+pub fn br_tags_to_newlines(cell: &str) -> String {
+    if cell.contains('\n') {
+        return cell.to_string();
+    }
+    replace_br_tags(cell, ["\n"; 3])
+}
+
+/// Replaces each `<br>` with a Markdown line break of the same length in bytes, so that all other
+/// characters keep their positions.
+pub fn br_tags_to_hard_breaks(text: &str) -> Cow<'_, str> {
+    if !text.contains("<br") {
+        return Cow::Borrowed(text);
+    }
+    // In Markdown, two or more spaces at the end of a line make a line break.
+    Cow::Owned(replace_br_tags(text, ["   \n", "    \n", "     \n"]))
+}
+
+/// Replaces each of [`BR_TAGS`] with its line end. In a diagram whose lines end with `<br>`, the
+/// other two stay, because they break a label.
+fn replace_br_tags(text: &str, line_ends: [&str; 3]) -> String {
+    let mut is_in_diagram = false;
+    let mut lines = Vec::new();
+    for line in text.split(BR_TAGS[0]) {
+        let after_fence = line.rsplit_once("```").or_else(|| line.rsplit_once("~~~"));
+        if is_in_diagram && after_fence.is_none() {
+            lines.push(line.to_string());
+            continue;
+        }
+        is_in_diagram = after_fence.is_some_and(|(_, info)| names_mermaid(info));
+        let line = line.replace(BR_TAGS[1], line_ends[1]);
+        lines.push(line.replace(BR_TAGS[2], line_ends[2]));
+    }
+    lines.join(line_ends[0])
+}
+
+/// Whether the text after an opening fence says Mermaid, perhaps with options.
+pub fn names_mermaid(info: &str) -> bool {
+    let language = info
+        .split(|letter: char| !letter.is_alphanumeric())
+        .find(|word| !word.is_empty());
+    language.is_some_and(|language| language.eq_ignore_ascii_case("mermaid"))
+}
+
+/// Replaces the no-break spaces that word processors put around list markers with ordinary spaces
+/// of the same length in bytes. Otherwise, the marker would not begin a list.
+fn normalize_list_marker_spaces(lines: &str) -> Cow<'_, str> {
+    if !lines.contains(NO_BREAK_SPACE) {
+        return Cow::Borrowed(lines);
+    }
+    Cow::Owned(
+        lines
+            .split_inclusive('\n')
+            .map(normalize_marker_spaces_in_line)
+            .collect(),
+    )
+}
+
+fn normalize_marker_spaces_in_line(line: &str) -> String {
+    let Some(item) = strip_list_marker(line) else {
+        return line.to_string();
+    };
+    // A no-break space has two bytes in UTF-8, so it becomes two spaces.
+    let marker = &line[..line.len() - item.len()];
+    marker.replace(NO_BREAK_SPACE, "  ") + item
+}
+
+/// If a line is an item of a list, returns what follows its marker and one space.
+fn strip_list_marker(line: &str) -> Option<&str> {
+    let unindented = line.trim_start_matches([' ', NO_BREAK_SPACE]);
+    let after_number = unindented.trim_start_matches(|letter: char| letter.is_ascii_digit());
+    let after_marker = if after_number.len() < unindented.len() {
+        after_number.strip_prefix(['.', ')'])?
+    } else {
+        unindented.strip_prefix(['-', '*', '+'])?
+    };
+    after_marker.strip_prefix([' ', NO_BREAK_SPACE])
+}
+
+/// Returns whether the dollar sign at `range` of a prepared text has fillers on both sides, so that
+/// it can neither begin nor end a formula.
+pub fn is_dollar_escaped_by_fillers(text: &str, range: Range<usize>) -> bool {
+    text[..range.start].ends_with(SPACE) && text[range.end..].starts_with(SPACE)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::PreparedMarkdown;
+    use crate::markdown::filler::strip_filler_chars;
+
+    #[test]
+    fn fillers_are_removable_and_offsets_map_back() {
+        for text in [
+            "**“重要”**です",
+            "これは**「重要」**です",
+            "US$5/$6 と *「x」*で",
+            "a*b*",
+            "$$",
+        ] {
+            for markdown in [
+                PreparedMarkdown::from_cell(text),
+                PreparedMarkdown::from_single_line(text),
+            ] {
+                assert_eq!(strip_filler_chars(&markdown.text), text);
+                for (at, letter) in markdown.text.char_indices() {
+                    let cell = &text[markdown.to_cell_offset(at)..];
+                    assert!(
+                        letter.is_control() || cell.starts_with(letter),
+                        "{text} at {at}"
+                    );
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,166 @@
+//! Turns the cause of a violation into marks around its values, and a bracket that joins its
+//! actors.
+
+use crate::frame::actors::padded_value_rect;
+use crate::frame::occupied::ItemKind;
+use crate::frame::placer::{Layer, Placer};
+use crate::geometry::polyline::Polyline;
+use crate::geometry::{Point, Rect, Side, Size, point};
+use crate::layout::value_size::CHIP_HEIGHT;
+use crate::parts::figure::draw_rounded_rect;
+use crate::parts::figure::ring_geometry;
+use crate::parts::{bracket, state_tag};
+use scene::cast::Actor;
+use scene::diagram::DiagramKind;
+use scene::picture::overlay::Blame;
+use svg::node::element::{Circle, Group, Path, Text};
+
+/// The diameter of the sign, in percent of the font size of messages.
+const SIGN_PERCENT: i32 = 130;
+/// How far the sign on a bracket may overlap other things.
+const SIGN_OVERLAP_MAX: i32 = 1;
+/// The places for the sign of one actor, in radii from the centre of its shape, the best first. The
+/// upper right corner comes late, because it is for the cross of a crash.
+const SIGN_OFFSETS: [Point; 6] = [
+    point(-1, -1),
+    point(-1, 1),
+    point(1, 1),
+    point(1, -1),
+    point(-1, 0),
+    point(0, 0),
+];
+
+/// A bracket that joins the actors of a violation.
+struct BlameBracket {
+    lines: Vec<Polyline>,
+    sign: Rect,
+}
+
+impl Placer<'_> {
+    pub(super) fn place_blame(&mut self) {
+        let Some(blame) = &self.moment.overlay.blame else {
+            return;
+        };
+        let mut actors = blame.actors.clone();
+        actors.retain(|actor| !self.picture.options.hidden_roles.contains(&actor.role));
+        if self.is_left_to_grid(blame, &actors) {
+            return;
+        }
+
+        // An actor gets a ring unless a value or a tag shows what is wrong with it.
+        let mut path = String::new();
+        for &actor in &actors {
+            let values = self.list_blamed_values(blame, actor);
+            if values.is_empty() && state_tag::current_text(self.picture, actor).is_none() {
+                let centre = self.layout.actor_rects[&actor].centre();
+                let ring = ring_geometry(self.layout.card(actor), 0, self.layout.font);
+                path += &ring_path(ring.area.shifted(centre), ring.corner_radius);
+            }
+            for value in values {
+                self.occupied.value_frames.push(value);
+                self.add(Layer::Blame, self.draw_value_mark(value));
+            }
+        }
+
+        // The actors share one sign on a bracket, or else each has its own.
+        let mut signs = Vec::new();
+        if let Some(BlameBracket { lines, sign }) = self.join_with_bracket(&actors) {
+            path += &bracket::path_data(&lines);
+            signs.push(sign);
+        } else {
+            signs.extend(actors.iter().filter_map(|actor| self.find_corner(*actor)));
+        }
+        self.add(Layer::Blame, Path::new().set("d", path));
+
+        let symbol = if blame.is_disagreement { "≠" } else { "!" };
+        for area in signs {
+            self.occupied.add(area, ItemKind::Shape, "");
+            self.add(Layer::Blame, draw_sign(symbol, area));
+        }
+    }
+
+    /// Returns whether the values that differ are in a grid below the cards, where the player
+    /// frames them. A bracket under the cards would seem to compare the cards' own values.
+    fn is_left_to_grid(&self, blame: &Blame, actors: &[Actor]) -> bool {
+        let diagram = self.picture.diagram.as_ref();
+        let shows_other_values = |actor: &Actor| {
+            !self.layout.card(*actor).slots.is_empty()
+                && self.list_blamed_values(blame, *actor).is_empty()
+        };
+        blame.is_disagreement
+            && diagram.is_some_and(|diagram| matches!(*diagram.kind, DiagramKind::Grid(_)))
+            && self.bracket_side(actors) == Some(Side::Below)
+            && actors.iter().all(shows_other_values)
+    }
+
+    /// Lists the areas of an actor's values that break the claim, as far as the picture shows them.
+    fn list_blamed_values(&self, blame: &Blame, actor: Actor) -> Vec<Rect> {
+        let mut areas = Vec::new();
+        for &(owner, index) in &blame.values {
+            if owner == actor {
+                areas.extend(padded_value_rect(self.picture, self.layout, actor, index));
+            }
+        }
+        areas
+    }
+
+    fn draw_value_mark(&self, value: Rect) -> Group {
+        let chip_height = self.layout.font.percent_of_value_size(CHIP_HEIGHT);
+        let corner_radius = chip_height / 4;
+        Group::new()
+            .set("class", "value blamed")
+            .add(draw_rounded_rect("chip", value, corner_radius))
+    }
+
+    /// Reserves a bracket beside several actors of a lane, if its sign has room.
+    fn join_with_bracket(&mut self, actors: &[Actor]) -> Option<BlameBracket> {
+        if actors.len() < 2 {
+            return None;
+        }
+        let side = self.bracket_side(actors)?;
+        let cards = self.bounds_of(actors)?;
+
+        let depth = bracket::depth(1 + self.count_brackets(actors[0].role), self.layout.font);
+        let sign = self.sign_rect(cards.grown(depth).project(side, cards.centre()));
+        if !self.occupied.is_free(sign, -SIGN_OVERLAP_MAX) {
+            return None;
+        }
+        let lines = self.add_bracket(actors)?;
+        Some(BlameBracket { lines, sign })
+    }
+
+    /// Finds a corner of a shape at which its own sign covers no text.
+    fn find_corner(&self, actor: Actor) -> Option<Rect> {
+        let centre = self.layout.shape_centre(actor);
+        let radius = self.layout.card(actor).radius;
+        SIGN_OFFSETS
+            .into_iter()
+            .map(|Point { x, y }| self.sign_rect(centre.plus(point(x * radius, y * radius))))
+            .find(|sign| !self.occupied.covers_text(*sign))
+    }
+
+    fn sign_rect(&self, centre: Point) -> Rect {
+        Rect::from_centre(centre, Size::square(self.percent_of_font(SIGN_PERCENT)))
+    }
+}
+
+fn draw_sign(symbol: &str, area: Rect) -> Group {
+    Group::new()
+        .set("class", "sign")
+        .set("transform", area.centre().to_svg_translate())
+        .add(Circle::new().set("r", area.width / 2))
+        .add(Text::new(symbol).set("dy", ".35em"))
+}
+
+/// Returns the path of a rectangle with rounded corners, which may be a circle.
+fn ring_path(area: Rect, radius: i32) -> String {
+    let corner = |x: i32, y: i32| format!("a{radius} {radius} 0 0 1 {} {}", x * radius, y * radius);
+    let inner = area.grown(-radius);
+    [
+        format!("M{} {}{}", area.left(), inner.top(), corner(1, -1)),
+        format!("H{}{}", inner.right(), corner(1, 1)),
+        format!("V{}{}", inner.bottom(), corner(-1, 1)),
+        format!("H{}{}z", inner.left(), corner(-1, -1)),
+    ]
+    .concat()
+}

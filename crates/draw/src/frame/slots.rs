@@ -1,0 +1,179 @@
+//! Finds the slots that any run fills: for the label on each wire, and for the messages that
+//! wait in a game. They are free whatever the actors hold.
+
+use crate::frame::actors::visible_actors;
+use crate::frame::labels::{LABEL_GAP, WIRE_STEPS};
+use crate::frame::occupied::{ItemKind, Occupied};
+use crate::frame::placer::Placer;
+use crate::geometry::connection::{cut_corners, measure_message_pill};
+use crate::geometry::polyline::point_at;
+use crate::geometry::{ORIGIN, Point, Rect, Size, point, text_rect};
+use crate::layout::Layout;
+use crate::layout::value_size::{CHIP_HEIGHT, value_width_percent};
+use crate::parts::state_tag;
+use crate::style::look::RoleLooks;
+use scene::Picture;
+use scene::cast::Actor;
+use scene::picture::moment::Moment;
+use scene::picture::overlay::Overlay;
+use serde::Serialize;
+use std::collections::BTreeMap;
+use ts_rs::TS;
+
+/// The size of a label with the reason for a refusal, in percent of its font size.
+const REFUSAL_SIZE_PERCENT: Size = Size::new(820, 260);
+/// The widths that are tried if the widest label has no room, in percent of its width.
+const NARROW_WIDTHS_PERCENT: [i32; 2] = [70, 45];
+/// The gap between a wire and a label above or below it, in percent of the font size.
+const VERTICAL_GAP_PERCENT: i32 = 75;
+/// A label that stays within this part at one end of its wire would seem to belong to that actor.
+const WIRE_END_PERCENT: i32 = 30;
+
+/// Slots do not depend on what a single moment draws across the actors.
+static EMPTY_OVERLAY: Overlay = Overlay::EMPTY;
+
+/// The part of a wire along which a label can travel without covering anything.
+#[derive(Clone, Copy, Debug, Serialize, TS)]
+pub struct LabelSlot {
+    /// Where that begins, in percent of the wire.
+    pub start: i32,
+    /// Where it ends.
+    pub end: i32,
+    /// The largest label. Its centre is relative to its point of the wire.
+    pub area: Rect,
+}
+
+/// Finds the slots of one layout.
+pub struct SlotFinder<'a> {
+    placer: Placer<'a>,
+}
+
+/// A point of a wire at which a label is tried.
+struct WireStop {
+    percent: i32,
+    place: Point,
+}
+
+impl<'a> SlotFinder<'a> {
+    /// Reserves the room for every tag, for the widest values and for the whole diagram.
+    pub fn new(
+        picture: &'a Picture,
+        looks: &'a RoleLooks,
+        layout: &'a Layout,
+        bounds: Rect,
+    ) -> SlotFinder<'a> {
+        let moment = Moment::without_sentence(picture, &[], &EMPTY_OVERLAY);
+        let mut placer = Placer::new(moment, looks, layout, bounds);
+        for actor in visible_actors(picture) {
+            reserve_for_actor(picture, layout, actor, &mut placer.occupied);
+        }
+
+        let diagram_parts = layout.shapes.iter().flat_map(|shapes| &shapes.obstacles);
+        for area in diagram_parts.chain(&layout.diagram_area) {
+            placer.occupied.add(*area, ItemKind::Shape, "");
+        }
+        SlotFinder { placer }
+    }
+
+    /// Finds the longest free part of a wire for a label of this size, on it or else beside it.
+    pub fn find_label(&self, wire: &[Point], size: Size) -> Option<LabelSlot> {
+        let stops: Vec<WireStop> = (1..WIRE_STEPS)
+            .map(|step| 100 * step / WIRE_STEPS)
+            .map(|percent| WireStop {
+                percent,
+                place: point_at(wire, percent),
+            })
+            .collect();
+
+        let x = size.width / 2 + self.placer.font_size;
+        let y = size.height / 2 + self.placer.percent_of_font(VERTICAL_GAP_PERCENT);
+        let offsets = [ORIGIN, point(0, -y), point(-x, 0), point(x, 0), point(0, y)];
+        offsets
+            .into_iter()
+            .find_map(|offset| self.find_free_part(&stops, Rect::from_centre(offset, size)))
+    }
+
+    /// Finds the slot for the labels between two actors. If the widest has no room, others may.
+    pub fn find_label_between(
+        &self,
+        from: Actor,
+        to: Actor,
+        may_refuse: bool,
+    ) -> Option<LabelSlot> {
+        let Placer {
+            picture, layout, ..
+        } = self.placer;
+        let text = picture.widest_messages.get(&(from.role, to.role))?;
+        let wire = cut_corners(&layout.route(from, to));
+
+        let one_line = measure_message_pill(text, layout.font, 1);
+        let two_lines = measure_message_pill(text, layout.font, 2);
+        let mut sizes = Vec::new();
+        if may_refuse {
+            let refusal = REFUSAL_SIZE_PERCENT.scaled(self.placer.font_size);
+            sizes.extend([one_line.max(refusal), two_lines.max(refusal)]);
+        }
+        sizes.extend([one_line, two_lines]);
+
+        // On its wire, a label is best even if it takes two lines.
+        let mut beside_wire = None;
+        for size in sizes {
+            let Some(slot) = self.find_label(&wire, size) else {
+                continue;
+            };
+            if slot.area.centre() == ORIGIN {
+                return Some(slot);
+            }
+            beside_wire.get_or_insert(slot);
+        }
+        if beside_wire.is_some() {
+            return beside_wire;
+        }
+
+        NARROW_WIDTHS_PERCENT.into_iter().find_map(|percent| {
+            let width = one_line.width * percent / 100;
+            self.find_label(&wire, Size { width, ..one_line })
+        })
+    }
+
+    /// Finds the slots in which messages wait at each actor. All of a role have equally many, which
+    /// may be none.
+    pub fn find_queues(&mut self) -> BTreeMap<Actor, Vec<Rect>> {
+        self.placer.place_queues()
+    }
+
+    /// Finds the longest series of stops at which an area, relative to each, is free.
+    fn find_free_part(&self, stops: &[WireStop], area: Rect) -> Option<LabelSlot> {
+        let occupied = &self.placer.occupied;
+        let free_parts = stops.split(|stop| !occupied.is_free(area.shifted(stop.place), LABEL_GAP));
+        let longest = free_parts.max_by_key(|part| part.len())?;
+
+        let start = longest.first()?.percent;
+        let end = longest.last()?.percent;
+        let reaches_middle = start < 100 - WIRE_END_PERCENT && end > WIRE_END_PERCENT;
+        reaches_middle.then_some(LabelSlot { start, end, area })
+    }
+}
+
+/// Reserves the room for the widest tag and the widest values that an actor may get.
+fn reserve_for_actor(picture: &Picture, layout: &Layout, actor: Actor, occupied: &mut Occupied) {
+    let card = layout.card(actor);
+    if !card.is_shape {
+        return;
+    }
+    let centre = layout.actor_rects[&actor].centre();
+
+    let tag_width_percent = state_tag::reserved_width_percent(picture, actor.role);
+    let tag_size = state_tag::tag_size(tag_width_percent, layout.font);
+    if tag_size.width > 0 {
+        let place = centre.plus(state_tag::tag_position(card));
+        occupied.add(text_rect(place, tag_size), ItemKind::Text, "");
+    }
+
+    for (slot, (_, register)) in card.slots.iter().zip(picture.visible_registers(actor)) {
+        let size_percent = Size::new(value_width_percent(register), CHIP_HEIGHT);
+        let size = size_percent.scaled(layout.font.value_size);
+        let area = Rect::from_centre(centre.plus(slot.value), size);
+        occupied.add(area, ItemKind::Text, "");
+    }
+}

@@ -1,0 +1,171 @@
+//! Turns the route between two actors into the wire that a message follows in a frame.
+
+use crate::frame::occupied::Occupied;
+use crate::frame::placer::Placer;
+use crate::frame::wall;
+use crate::geometry::connection::{shift_left, smooth};
+use crate::geometry::polyline::{self, Polyline};
+use crate::geometry::{ORIGIN, Point, Rect, Side, Size};
+use crate::layout::Layout;
+use scene::cast::Actor;
+use scene::picture::flight::Flight;
+
+/// How far an arrow keeps to the left of its wire if another leads back, in percent of the font
+/// size.
+const REPLY_OFFSET_PERCENT: i32 = 40;
+/// The same for two straight arrows alone, so that both labels have room on them.
+const LONE_REPLY_OFFSET_PERCENT: i32 = 90;
+/// How far inside an actor an arrow aims, to avoid its round corners, in the same unit.
+const CORNER_PERCENT: i32 = 20;
+/// How far beyond its end it has to get there, in multiples of the font size.
+const AIM_LENGTH_EM: i32 = 3;
+/// The gap between an actor and the end of an arrow.
+const ACTOR_GAP: i32 = 3;
+/// How far the loop of a message to its own sender reaches out, in multiples of the font size.
+const LOOP_LENGTH_EM: i32 = 2;
+/// The room that its label is assumed to need, in percent of the font size.
+const LOOP_LABEL_PERCENT: Size = Size::new(400, 100);
+
+impl Placer<'_> {
+    /// Reserves and returns the wire of each message.
+    pub(super) fn place_wires(&mut self) -> Vec<Polyline> {
+        let flights = self.moment.flights;
+        let wires: Vec<Polyline> = flights.iter().map(|flight| self.wire(flight)).collect();
+
+        let texts = self.occupied.list_bare_texts();
+        for wire in &wires {
+            for piece in polyline::interrupt(wire.clone(), &texts) {
+                self.occupied.add_line(piece);
+            }
+        }
+        wires
+    }
+
+    fn wire(&self, flight: &Flight) -> Polyline {
+        let Flight { from, to, .. } = *flight;
+        if from == to {
+            return smooth(route_loop(
+                self.layout,
+                from,
+                self.font_size,
+                &self.occupied,
+            ));
+        }
+
+        let mut corners = self.layout.route(from, to);
+        let flights = self.moment.flights;
+        let has_reply = flights
+            .iter()
+            .any(|other| other.from == to && other.to == from);
+        if has_reply {
+            let is_alone = corners.len() == 2 && flights.len() == 2;
+            let offset = if is_alone {
+                LONE_REPLY_OFFSET_PERCENT
+            } else {
+                REPLY_OFFSET_PERCENT
+            };
+            corners = shift_for_reply(
+                self.layout,
+                &corners,
+                [from, to],
+                self.percent_of_font(offset),
+            );
+        }
+
+        let line = smooth(corners);
+        match &self.moment.overlay.partition {
+            Some(sides) if !flight.status.is_at_receiver() => {
+                wall::cut_at_wall(line, flight, sides, self.layout)
+            }
+            _ => line,
+        }
+    }
+}
+
+/// Moves a route to its left by up to `offset`, to make way for the arrow that leads back. It moves
+/// less if it would miss one of its two actors, or touch a third.
+pub fn shift_for_reply(
+    layout: &Layout,
+    corners: &[Point],
+    ends: [Actor; 2],
+    offset: i32,
+) -> Polyline {
+    (1..=offset)
+        .rev()
+        .find_map(|offset| {
+            let mut shifted = shift_left(corners, offset);
+            let last = shifted.len() - 1;
+            shifted[0] = attach(layout, ends[0], shifted[1], shifted[0])?;
+            shifted[last] = attach(layout, ends[1], shifted[last - 1], shifted[last])?;
+            (!crosses_third(layout, &shifted, ends)).then_some(shifted)
+        })
+        .unwrap_or_else(|| corners.to_vec())
+}
+
+/// Returns where a line from `before` through `end` has to stop for an actor, unless it misses.
+fn attach(layout: &Layout, actor: Actor, before: Point, end: Point) -> Option<Point> {
+    // Hidden actors are points, and diagrams have places of their own for the ends of wires.
+    let card = layout.card(actor);
+    if card.radius <= 1 || layout.diagram_area.is_some() {
+        return Some(end);
+    }
+
+    let body = layout.actor_rect_without_bubble(actor);
+    let target = body.grown(-layout.font.percent_of_value_size(CORNER_PERCENT));
+    let length = before.distance_to(end);
+    let inside = (length..length + AIM_LENGTH_EM * layout.font.value_size)
+        .map(|distance| before.towards(end, distance))
+        .find(|point| target.contains(Rect::from_point(*point)))?;
+
+    // A round shape does not fill its bounding box, so an arrow may end in that.
+    let border = body.grown(ACTOR_GAP);
+    if !card.has_border && border.contains(Rect::from_point(end)) {
+        return Some(end);
+    }
+    Some(border.exit(inside, before)).filter(|end| *end != before)
+}
+
+/// Returns whether the curve of some corners touches an actor besides those at its ends.
+fn crosses_third(layout: &Layout, corners: &[Point], ends: [Actor; 2]) -> bool {
+    let curve = smooth(corners.to_vec());
+    let mut others = layout
+        .actor_rects
+        .keys()
+        .filter(|actor| !ends.contains(actor));
+    others.any(|actor| polyline::crosses(&curve, layout.actor_rect_without_bubble(*actor)))
+}
+
+/// Routes a message from an actor to itself, on the side that has the most room.
+fn route_loop(layout: &Layout, actor: Actor, font_size: i32, occupied: &Occupied) -> Polyline {
+    let shape = layout.actor_rect_without_bubble(actor);
+    let outwards = if shape.x < 0 { Side::Left } else { Side::Right };
+    let sides = [outwards, outwards.opposite(), Side::Above, Side::Below];
+    let loops = sides.map(|side| loop_corners(shape, side, font_size));
+
+    // Room for the loop matters more than room for its label.
+    let best = loops.into_iter().min_by_key(|corners| {
+        let tip = corners[1].part_way(corners[2], 1, 2);
+        let label = Rect::from_centre(tip, LOOP_LABEL_PERCENT.scaled(font_size));
+        let is_loop_blocked = !occupied.is_free(polyline::bounds(corners), 0);
+        let is_label_blocked = !occupied.is_free(label, 0);
+        let is_misleading = crosses_third(layout, corners, [actor; 2]);
+        (is_misleading, is_loop_blocked, is_label_blocked)
+    });
+    best.unwrap_or_default()
+}
+
+/// Returns the four corners of a loop on one side of a shape.
+fn loop_corners(shape: Rect, side: Side, font_size: i32) -> Polyline {
+    let length = LOOP_LENGTH_EM * font_size;
+    let half_width = length / 3;
+
+    let base = shape.project(side, shape.centre()).moved(side, ACTOR_GAP);
+    let tip = base.moved(side, length);
+    let across = ORIGIN.moved(side, half_width).turned_left();
+    vec![
+        base.minus(across),
+        tip.minus(across),
+        tip.plus(across),
+        base.plus(across),
+    ]
+}

@@ -1,0 +1,233 @@
+//! Turns a plan into the layout of one picture: its own cards at the planned places, with their
+//! names, headings, panels and wires.
+
+use crate::geometry::{ORIGIN, Point, Rect, point};
+use crate::layout::figure::{Figure, Form};
+use crate::layout::needs::{LanePair, Needs, list_pairs};
+use crate::layout::plan::{Block, Formation, MARGIN, Plan};
+use crate::layout::route::Router;
+use crate::layout::{Connection, Layout, ShapeLayout};
+use scene::View;
+use scene::cast::Actor;
+use std::collections::BTreeMap;
+
+/// The furthest that the name of a role moves to be level with the others, in units.
+const NAME_TOLERANCE: i32 = 24;
+/// The extra gap between the name of a band and its cards, in percent of the font size.
+const NAME_CARD_GAP: i32 = 25;
+/// The most by which the panel of a row is higher than its actor, in percent of the font size.
+const ROW_GROWTH_MAX: i32 = 150;
+
+/// Puts the picture's own cards at the places of a plan, and connects them.
+pub(super) fn assemble(needs: &Needs<'_>, plan: &Plan) -> Layout {
+    let picture = needs.picture();
+    // The first figure of each lane is that of this picture.
+    let figures: Vec<Figure> = needs
+        .lanes
+        .iter()
+        .zip(&plan.blocks)
+        .filter_map(|(lane, block)| lane.figures(block.form, plan.scale).next())
+        .collect();
+
+    let mut shapes = ShapeLayout::default();
+    let mut actor_rects = BTreeMap::new();
+    let mut cards = Vec::new();
+    let mut name_positions = Vec::new();
+    let mut lane_areas = BTreeMap::new();
+    for role in 0..needs.lanes.len() {
+        let index = needs.lane_of(role);
+        let block = &plan.blocks[index];
+        let figure = &figures[index];
+        for (number, anchor) in (1..).zip(&block.anchors) {
+            actor_rects.insert(Actor { role, number }, figure.bounds().shifted(*anchor));
+        }
+        cards.push(figure.card.clone());
+
+        let mut area = block.bounds();
+        let mut name = place_name(needs, plan, index, figure);
+        if needs.is_visible(index) {
+            // The name and the headings make way for the panel of the first row.
+            let rise = add_rows(needs, plan, index, figure, &mut shapes);
+            name.y -= rise;
+            for (slot, heading) in figure.headings.iter().enumerate() {
+                let heading = heading.shifted(block.anchors[0]).shifted(point(0, -rise));
+                shapes.headers.insert((role, slot), heading);
+                area = area.union(heading);
+            }
+            if block.formation != Formation::Circle {
+                shapes.note_sides.insert(role, block.note_side);
+            }
+        }
+        if name.width > 0 {
+            area = area.union(name);
+        }
+        name_positions.push(name.centre());
+        lane_areas.insert(index, area);
+    }
+
+    if !needs.is_in_bands() && shapes.headers.is_empty() && !needs.has_continued_rows() {
+        align_names(&mut name_positions);
+    }
+    shapes.used_areas.extend(lane_areas.values());
+
+    Layout {
+        font: plan.scale.font,
+        cards,
+        actor_rects,
+        connections: connect(&Router {
+            needs,
+            plan,
+            figures: &figures,
+        }),
+        name_positions,
+        cluster: place_box(needs, plan, &lane_areas),
+        message_lines_max: plan.message_lines,
+        size: plan.size,
+        is_tall: needs.is_in_bands(),
+        shapes: (picture.view == View::Shapes).then_some(shapes),
+        diagram_area: plan.diagram_area,
+    }
+}
+
+/// Returns the area of a role's name, above its first actor.
+fn place_name(needs: &Needs<'_>, plan: &Plan, index: usize, figure: &Figure) -> Rect {
+    let lane = &needs.lanes[index];
+    let block = &plan.blocks[index];
+    let font = plan.scale.font;
+    let size = lane.name_size(font);
+    let first_actor = figure.bounds().shifted(block.anchors[0]);
+    let mut centre = point(first_actor.x, first_actor.top() - font.heading_height() / 2);
+
+    let has_headings = !figure.headings.is_empty() || lane.is_continued;
+    if block.form == Form::TableRow && has_headings {
+        centre.x = first_actor.left() + size.width / 2;
+    } else if block.formation == Formation::Row {
+        // In a band, wires come from above, so the name keeps to the left edge.
+        centre.x = MARGIN + (size.width - plan.size.width) / 2;
+        let fits_beside = centre.x + size.width / 2 + plan.scale.card_gap < first_actor.left();
+        if fits_beside {
+            centre.y = block.anchors[0].y;
+        }
+    }
+
+    // In a band, it moves further up as far as there is room.
+    if block.formation == Formation::Row && centre.y < first_actor.top() {
+        let gap = plan.scale.em(NAME_CARD_GAP);
+        let ceiling = match plan.blocks[..index].last() {
+            Some(above) => above.bounds().bottom() + size.height,
+            None => -plan.size.height / 2,
+        };
+        centre.y -= (centre.y - size.height / 2 - ceiling).clamp(0, gap);
+    }
+    Rect::from_centre(centre, size)
+}
+
+/// Raises the names that are almost level with the highest one, which would look like an accident.
+fn align_names(positions: &mut [Point]) {
+    let Some(top) = positions.iter().map(|position| position.y).min() else {
+        return;
+    };
+    for position in positions {
+        if position.y - top <= NAME_TOLERANCE {
+            position.y = top;
+        }
+    }
+}
+
+/// Records the area of each actor of a lane that a sentence can highlight. Rows that continue in a
+/// diagram get panels, which fill their lane. Returns how far these reach above the figures.
+fn add_rows(
+    needs: &Needs<'_>,
+    plan: &Plan,
+    index: usize,
+    figure: &Figure,
+    shapes: &mut ShapeLayout,
+) -> i32 {
+    let lane = &needs.lanes[index];
+    let block = &plan.blocks[index];
+    let has_texts =
+        !figure.card.slots.is_empty() || (block.form == Form::TableRow && lane.has_tags());
+    let has_unframed_texts = has_texts && !figure.card.has_border;
+
+    let diagram = if lane.is_continued && !needs.is_tall {
+        plan.diagram_area
+    } else {
+        None
+    };
+    let rise = if diagram.is_some() {
+        measure_spare_height(block, plan) / 2
+    } else {
+        0
+    };
+
+    for (number, anchor) in (1..).zip(&block.anchors) {
+        let mut row = figure.body().shifted(*anchor);
+        if let Some(diagram) = diagram {
+            let end = point(diagram.right() + plan.scale.padding_x, row.bottom() + rise);
+            row = Rect::from_corners(point(row.left(), row.top() - rise), end);
+        }
+        if diagram.is_some() || has_unframed_texts {
+            shapes.panels.push(row);
+        }
+        let role = lane.role;
+        shapes.rows.insert(Actor { role, number }, row);
+    }
+    rise
+}
+
+/// Returns how much higher the rows of a column could be.
+fn measure_spare_height(block: &Block, plan: &Plan) -> i32 {
+    let above = block.bounds().top() + plan.size.height / 2 - plan.scale.font.heading_height();
+    let between = match block.anchors[..] {
+        [first, second, ..] => second.y - first.y - block.cell.height - plan.scale.card_gap / 2,
+        _ => i32::MAX,
+    };
+    between
+        .min(2 * above)
+        .clamp(0, plan.scale.em(ROW_GROWTH_MAX))
+}
+
+/// Routes a wire between each pair of actors that needs one.
+fn connect(router: &Router<'_>) -> Vec<Connection> {
+    let picture = router.needs.picture();
+    let always_drawn = match picture.view {
+        View::Cards => &picture.connections,
+        View::Shapes => &picture.permanent_connections,
+    };
+
+    let mut connections = Vec::new();
+    let obstacles = router.find_obstacles();
+    for &(from, to) in list_pairs(picture).union(&picture.omitted_connections) {
+        let route = router.route(from, to);
+        let detour = router.find_detour(&route, [from, to], &obstacles);
+        connections.push(Connection {
+            from,
+            to,
+            is_detour: detour.is_some(),
+            corners: detour.unwrap_or(route),
+            is_drawn: always_drawn.contains(&(from, to)),
+        });
+    }
+    connections
+}
+
+/// Returns the box around some roles, if there is one. Its title is on its upper edge.
+fn place_box(needs: &Needs<'_>, plan: &Plan, lane_areas: &BTreeMap<usize, Rect>) -> Option<Rect> {
+    let LanePair { first, last } = needs.boxed_lanes()?;
+    let mut inner = lane_areas[&first];
+    // In a row, the box also surrounds the roles between its own.
+    let picture = needs.picture();
+    let roles = &picture.cluster.as_ref()?.roles;
+    let is_inside = |index: &usize| picture.columns().is_none() || roles.contains(index);
+    for index in (first..=last).filter(is_inside) {
+        let block = &plan.blocks[index];
+        let arcs = block
+            .bounds()
+            .shifted(ORIGIN.moved(block.arc_side, block.arc_room));
+        inner = inner.union(lane_areas[&index]).union(arcs);
+    }
+
+    let spacing = needs.box_spacing(plan.scale);
+    inner.width = inner.width.max(spacing.title.width);
+    Some(inner.grown(spacing.padding))
+}

@@ -1,0 +1,342 @@
+//! Places the roles one below the other: on a phone, and where a single role has a row to itself.
+//!
+//! Each role takes the first formation that is narrow enough. The bands are then stacked with the
+//! least gaps that they need, and the spare height goes to the diagram and to these gaps.
+
+use crate::geometry::{Rect, Size, point};
+use crate::layout::circle;
+use crate::layout::figure::Form;
+use crate::layout::needs::Needs;
+use crate::layout::plan::{self, Block, Formation, Plan};
+use crate::layout::scale::{SMALL, Scale, TINY};
+use crate::number::count_to_i32;
+use crate::parts::bracket;
+
+// These lengths are in percent of the font size.
+/// What an arrow needs besides its label.
+const ARROW_ROOM: i32 = 130;
+/// The most that a gap gets of the spare height.
+const EXTRA_GAP_MAX: i32 = 600;
+/// The room beside a column for the wires that lead to its actors.
+const SIDE_ROOM: i32 = 250;
+/// The gap above a diagram.
+const DIAGRAM_GAP: i32 = 100;
+/// The spare height that a picture keeps on a phone: a line for notes at each end.
+const PHONE_NOTES_ROOM: i32 = 400;
+/// The height that a circle leaves for each hidden role.
+const HIDDEN_ROLE_ROOM: i32 = 350;
+/// The height that it leaves in any case.
+const CIRCLE_MARGIN: i32 = 120;
+/// The height for the reason of a refusal.
+const REASON_ROOM: i32 = 240;
+
+/// The share of the spare height for a gap with wires or brackets.
+const USED_GAP_WEIGHT: i32 = 3;
+/// The share for any other gap.
+const EMPTY_GAP_WEIGHT: i32 = 1;
+/// The percentage of its share that a gap gets if it is next to a hidden role.
+const HIDDEN_GAP_SHARE: i32 = 25;
+/// The preferred gap between two peers with a straight wire, in percent of the band's width.
+const PAIR_GAP: i32 = 40;
+/// The percentage of a label's width that the arcs beside a column make room for.
+const ARC_LABEL_SHARE: i32 = 75;
+/// The fewest actors that form the columns of a table.
+const TABLE_COLUMNS_MIN: i32 = 3;
+
+/// Returns the plan for one size, which may be higher than `frame`. Returns `None` if it is wider.
+pub(super) fn place(needs: &Needs<'_>, scale: Scale, frame: Rect) -> Option<Plan> {
+    let diagram = needs.diagram_size(scale.font);
+    if diagram.is_some_and(|diagram| diagram.min.width > frame.width) {
+        return None;
+    }
+
+    let for_diagram = diagram.map_or(0, |diagram| scale.em(DIAGRAM_GAP) + diagram.min.height);
+    let bands = Bands {
+        needs,
+        scale,
+        room: Size {
+            width: frame.width,
+            height: frame.height - for_diagram,
+        },
+    };
+    let mut blocks: Vec<Block> = (0..needs.lanes.len())
+        .map(|index| bands.build(index))
+        .collect::<Option<_>>()?;
+
+    let mut gaps: Vec<i32> = (0..=blocks.len())
+        .map(|index| bands.measure_gap(index, &blocks))
+        .collect();
+    let cards_height: i32 = blocks.iter().map(|block| block.bounds().height).sum();
+    let height_min = cards_height + gaps.iter().sum::<i32>() + for_diagram;
+
+    // The diagram gets up to half of the spare height, and the gaps share the rest.
+    let spare = (frame.height - height_min).max(0);
+    let diagram_growth = diagram.map_or(0, |diagram| {
+        (spare / 2).min(diagram.max.height - diagram.min.height)
+    });
+    bands.widen_gaps(&mut gaps, spare - diagram_growth);
+    let content_height = cards_height + gaps.iter().sum::<i32>() + for_diagram + diagram_growth;
+
+    // A phone has better uses for the height that is still left.
+    let mut size = frame.size();
+    if needs.is_tall {
+        size.height = size.height.min(content_height + scale.em(PHONE_NOTES_ROOM));
+    }
+    size.height = size.height.max(content_height);
+
+    let picture_area = Rect::from_centre(frame.centre(), size);
+    bands.stack(&mut blocks, &gaps, picture_area, content_height);
+    let diagram_area = diagram.map(|diagram| {
+        let height = diagram.min.height + diagram_growth;
+        Rect {
+            x: frame.x,
+            y: frame.y + (content_height - height) / 2,
+            width: frame.width.min(diagram.max.width),
+            height,
+        }
+    });
+
+    Some(Plan {
+        scale,
+        blocks,
+        diagram_area,
+        size,
+        message_lines: 1,
+    })
+}
+
+/// Builds and measures the bands of a picture at one scale.
+struct Bands<'a> {
+    needs: &'a Needs<'a>,
+    scale: Scale,
+    /// What the diagram leaves.
+    room: Size,
+}
+
+impl Bands<'_> {
+    /// Returns the first formation of a lane that is narrow enough.
+    fn build(&self, index: usize) -> Option<Block> {
+        let Bands {
+            needs,
+            scale,
+            mut room,
+        } = *self;
+        if needs.is_circle() && needs.is_visible(index) {
+            let n_hidden = count_to_i32(needs.lanes.len()) - 1;
+            room.height -= n_hidden * scale.em(HIDDEN_ROLE_ROOM) + scale.em(CIRCLE_MARGIN);
+            return circle::place(needs, index, scale, room);
+        }
+
+        for &form in self.list_row_forms(index) {
+            if let Some(row) = self.build_row(index, form) {
+                return Some(row);
+            }
+        }
+
+        // Wires from other roles are hard to follow to a column, so smaller cards come first.
+        let is_alone = needs.visible_lanes().len() == 1;
+        let is_small = scale.font.value_size <= SMALL.font.value_size;
+        let may_be_column = scale.font == TINY.font || (is_alone && is_small);
+        if !may_be_column {
+            return None;
+        }
+        [Form::TableRow, Form::Wide, Form::Stacked]
+            .into_iter()
+            .find_map(|form| self.build_column(index, form))
+    }
+
+    /// Lists the forms to try in a row, the best first.
+    fn list_row_forms(&self, index: usize) -> &'static [Form] {
+        let has_one_value = self.needs.lanes[index].n_values() == 1;
+        // A phone is short of height, so it begins with the low forms.
+        if self.needs.is_tall && has_one_value {
+            &[Form::Wide, Form::Compact, Form::Upright, Form::TableColumn]
+        } else if self.needs.is_tall {
+            &[Form::Wide, Form::Stacked, Form::TableColumn, Form::Upright]
+        } else if has_one_value {
+            &[Form::Stacked, Form::Upright, Form::TableColumn]
+        } else {
+            &[Form::Stacked, Form::TableColumn]
+        }
+    }
+
+    /// Puts the actors of a lane side by side, if they fit.
+    fn build_row(&self, index: usize, form: Form) -> Option<Block> {
+        let Bands { needs, scale, room } = *self;
+        let lane = &needs.lanes[index];
+        if form == Form::TableColumn && lane.n_actors < TABLE_COLUMNS_MIN {
+            return None;
+        }
+
+        // The headings of a table stand to the left of its first actor.
+        let cell = lane.cell(form, scale);
+        let headings = lane.figures(form, scale).flat_map(|figure| figure.headings);
+        let indent = cell.left() - headings.fold(cell, Rect::union).left();
+        let width = room.width - indent;
+
+        // Two peers send straight across the gap between them, if a label has room there.
+        let is_pair = lane.n_actors == 2 && needs.has_peers(index);
+        let label = needs.peer_label_size(index, scale.font, 2);
+        let pair_gap = label.width + 2 * scale.em(ARROW_ROOM);
+        let is_straight = is_pair && (!needs.is_tall || 2 * cell.width + pair_gap <= width);
+        let gap = if is_straight {
+            pair_gap
+        } else {
+            scale.card_gap
+        };
+        if lane.n_actors * cell.width + (lane.n_actors - 1) * gap > width {
+            return None;
+        }
+
+        let preferred_pitch = if is_straight {
+            cell.width + pair_gap.max(width * PAIR_GAP / 100)
+        } else if needs.is_tall {
+            (width + gap) / lane.n_actors
+        } else {
+            (cell.width + 2 * gap).max(width / (lane.n_actors + 1))
+        };
+        let pitch_max = (width - cell.width) / (lane.n_actors - 1).max(1);
+        let pitch = preferred_pitch.min(pitch_max);
+
+        let mut block = Block::line(Formation::Row, form, cell, lane.n_actors, pitch);
+        block.shift(point(indent / 2, 0));
+        if needs.has_peers(index) && !is_straight {
+            let label = needs.peer_label_size(index, scale.font, 1);
+            block.arc_room = plan::arc_room(lane.n_actors, label.height, scale);
+        }
+        Some(block)
+    }
+
+    /// Puts the actors of a lane one below the other, if they fit with their wires beside them.
+    fn build_column(&self, index: usize, form: Form) -> Option<Block> {
+        let Bands { needs, scale, room } = *self;
+        let lane = &needs.lanes[index];
+        if form == Form::TableRow && lane.n_actors == 1 {
+            return None;
+        }
+
+        let cell = lane.cell(form, scale);
+        let label = needs.peer_label_size(index, scale.font, 2);
+        let side_room = if needs.has_peers(index) {
+            plan::arc_room(lane.n_actors, label.width * ARC_LABEL_SHARE / 100, scale)
+        } else if needs.links.is_empty() {
+            0
+        } else {
+            scale.em(SIDE_ROOM)
+        };
+        if side_room + cell.width > room.width {
+            return None;
+        }
+
+        let pitch = cell.height + 2 * scale.card_gap;
+        let mut block = Block::line(Formation::Column, form, cell, lane.n_actors, pitch);
+        block.arc_room = (2 * side_room).min(room.width - cell.width);
+        block.shift(point(block.arc_room / 2, 0));
+        Some(block)
+    }
+
+    /// Returns the space before a band. One more gap follows the last band.
+    fn measure_gap(&self, index: usize, blocks: &[Block]) -> i32 {
+        let Bands { needs, scale, .. } = *self;
+        let font = scale.font;
+        let mut gap = if needs.is_visible(index) {
+            self.room_above(index, &blocks[index])
+        } else {
+            scale.card_gap
+        };
+
+        if needs.has_wires_before(index) {
+            let label = needs.gap_label_size(index, font, 1);
+            let for_reason = if needs.has_refusals() && needs.busiest_gap(font) == Some(index) {
+                scale.em(REASON_ROOM)
+            } else {
+                0
+            };
+            gap = gap.max(label.height + for_reason + scale.em(ARROW_ROOM));
+        }
+
+        if index > 0 && needs.is_visible(index - 1) && !needs.is_circle() {
+            let above = &needs.lanes[index - 1];
+            // On a phone, notes move below the picture if they have to.
+            gap = if needs.is_tall {
+                gap.max(bracket::depth(above.n_brackets, font) + gap / 2)
+            } else {
+                gap.max(above.notes_size(font, font.message_font_size(), 1).height)
+            };
+        }
+
+        let spacing = needs.box_spacing(scale);
+        match needs.boxed_lanes() {
+            Some(boxed) if index > 0 && boxed.first == index => gap + spacing.title.height,
+            Some(boxed) if boxed.last + 1 == index => gap + spacing.padding,
+            _ => gap,
+        }
+    }
+
+    /// Returns the room that a visible band needs for its name, headings, tags and arcs.
+    fn room_above(&self, index: usize, block: &Block) -> i32 {
+        let font = self.scale.font;
+        if block.form == Form::TableRow {
+            return font.heading_height();
+        }
+
+        // Even a band without a name keeps a margin.
+        let name = self.needs.lanes[index].name_size(font);
+        let for_texts = name.height.max(font.tag_font_size() / 2);
+        if block.formation == Formation::Row {
+            for_texts.max(block.arc_room)
+        } else {
+            for_texts
+        }
+    }
+
+    /// Shares spare height among the gaps between bands, according to their weights. The label of
+    /// a bracket below the last band comes first, because anywhere else it would name other actors.
+    fn widen_gaps(&self, gaps: &mut [i32], mut spare: i32) {
+        if let (Some(lane), Some(below)) = (self.needs.lanes.last(), gaps.last_mut())
+            && lane.n_brackets > 0
+            && !self.needs.is_circle()
+        {
+            let font = self.scale.font;
+            let missing = lane.notes_size(font, font.label_font_size(), 1).height - *below;
+            if (0..=spare).contains(&missing) {
+                *below += missing;
+                spare -= missing;
+            }
+        }
+
+        let between_bands = 1..self.needs.lanes.len();
+        let total_weight: i32 = between_bands.clone().map(|gap| self.weigh_gap(gap)).sum();
+        for gap in between_bands {
+            let mut extra = spare * self.weigh_gap(gap) / total_weight;
+            if !self.needs.is_inner_gap(gap) {
+                extra = extra * HIDDEN_GAP_SHARE / 100;
+            }
+            gaps[gap] += extra.min(self.scale.em(EXTRA_GAP_MAX));
+        }
+    }
+
+    fn weigh_gap(&self, gap: usize) -> i32 {
+        let has_brackets = self.needs.lanes[gap - 1].n_brackets > 0;
+        if has_brackets || self.needs.has_wires_before(gap) {
+            USED_GAP_WEIGHT
+        } else {
+            EMPTY_GAP_WEIGHT
+        }
+    }
+
+    /// Stacks the blocks in the middle of `area`, and moves hidden ones to its nearer edge.
+    fn stack(&self, blocks: &mut [Block], gaps: &[i32], area: Rect, content_height: i32) {
+        let mut y = area.y - content_height / 2;
+        for (index, block) in blocks.iter_mut().enumerate() {
+            block.shift(point(area.x, y + gaps[index] - block.bounds().top()));
+            y = block.bounds().bottom();
+
+            if !self.needs.is_visible(index) {
+                let is_above = index < self.needs.visible_lanes()[0];
+                let edge = if is_above { area.top() } else { area.bottom() };
+                block.shift(point(0, edge - y));
+            }
+        }
+    }
+}

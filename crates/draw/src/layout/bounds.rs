@@ -1,0 +1,73 @@
+//! The room that a picture takes, and the room that its frames may use.
+
+use crate::geometry::{Rect, Size, point};
+use crate::layout::Layout;
+use crate::layout::viewport::WIDE;
+
+/// How far texts may reach into the margins beside and below a picture as wide as a slide.
+const OVERHANG: Size = Size {
+    width: 44,
+    height: 14,
+};
+/// The margin around the contents of a picture, in percent of the font size.
+const CONTENT_MARGIN: i32 = 40;
+/// Half the height of a role's name, in the same unit.
+const NAME_HALF_HEIGHT: i32 = 60;
+
+/// Returns the area in which the texts of frames may stand.
+pub fn room_for_frames(layout: &Layout) -> Rect {
+    let picture = Rect::from_centre(point(0, 0), layout.size);
+    if picture.width < WIDE.width {
+        return picture;
+    }
+    Rect {
+        y: OVERHANG.height / 2,
+        width: picture.width + 2 * OVERHANG.width,
+        height: picture.height + OVERHANG.height,
+        ..picture
+    }
+}
+
+/// Returns the bounding box of a picture, with a small margin.
+pub fn content_bounds(layout: &Layout) -> Rect {
+    used_bounds(layout).grown(layout.font.percent_of_value_size(CONTENT_MARGIN))
+}
+
+/// Returns the bounding box of everything in a picture.
+pub fn used_bounds(layout: &Layout) -> Rect {
+    let areas = list_used_areas(layout).into_iter();
+    let bounds = areas.reduce(Rect::union).expect("a cast has an actor");
+    let mut top = bounds.top();
+    let mut bottom = bounds.bottom();
+
+    // A single role has no name.
+    if layout.name_positions.len() > 1 {
+        let half_height = layout.font.percent_of_value_size(NAME_HALF_HEIGHT);
+        for name in &layout.name_positions {
+            top = top.min(name.y - half_height);
+            bottom = bottom.max(name.y + half_height);
+        }
+    }
+
+    Rect::from_corners(point(bounds.left(), top), point(bounds.right(), bottom))
+}
+
+/// Lists the areas of the actors, the wires, the box around roles, the diagram and the panels.
+fn list_used_areas(layout: &Layout) -> Vec<Rect> {
+    let square_around = |centre| Rect::from_centre(centre, Size::square(layout.font.value_size));
+
+    let mut areas: Vec<Rect> = layout.actor_rects.values().copied().collect();
+    for connection in &layout.connections {
+        areas.extend(connection.corners.iter().copied().map(square_around));
+    }
+    if let Some(cluster) = layout.cluster {
+        let title = square_around(point(cluster.x, cluster.top()));
+        areas.extend([cluster, title]);
+    }
+    areas.extend(layout.diagram_area);
+    if let Some(shapes) = &layout.shapes {
+        areas.extend(&shapes.used_areas);
+        areas.extend(&shapes.panels);
+    }
+    areas
+}

@@ -1,0 +1,389 @@
+//! Places the roles side by side, each in a lane with its name above it.
+//!
+//! The search is first-fit. Each lane starts in the best form that is low enough, and then one lane
+//! after another switches to its narrowest form, until the gaps have the width that they need.
+
+use crate::geometry::{Rect, Side, Size, point};
+use crate::layout::figure::Form;
+use crate::layout::lane_needs::Lane;
+use crate::layout::needs::{DiagramSize, Needs};
+use crate::layout::plan::{self, Block, Formation, Plan, TRUNK_PITCH};
+use crate::layout::scale::{SMALL, Scale};
+use crate::layout::{circle, gaps};
+use crate::number::count_to_i32;
+
+/// With this many actors, a lane becomes a table rather than make the whole picture smaller.
+const TABLE_ACTORS_MIN: i32 = 4;
+/// The most values that have their names above them. More would read as one long list.
+const PAIRS_MAX: usize = 2;
+/// With more values than this, any lane may become a table at a small scale.
+const SMALL_CARD_VALUES_MAX: usize = 4;
+/// With this many lanes, cards with few values are narrow from the start.
+const CROWDED_LANES_MIN: usize = 4;
+/// The width that a circle leaves for each hidden role, in percent of the font size.
+const HIDDEN_ROLE_ROOM: i32 = gaps::HIDDEN_GAP + 50;
+/// The margin below the last trunk, in the same unit.
+const TRUNK_MARGIN: i32 = 20;
+/// The gap that cards keep if there is room, in percent of their least gap.
+const PREFERRED_CARD_GAP: i32 = 150;
+
+/// Returns the plan for one size, or `None` if the actors do not fit into `frame`.
+pub(super) fn place(needs: &Needs<'_>, scale: Scale, frame: Rect) -> Option<Plan> {
+    let diagram = needs.diagram_size(scale.font);
+    let is_table = needs.has_continued_rows();
+    if diagram.is_some_and(|diagram| !is_table && diagram.min.height > frame.height) {
+        return None;
+    }
+    let columns = Columns {
+        needs,
+        scale,
+        frame,
+        diagram,
+    };
+    if needs.is_circle() {
+        return gaps::spread(needs, scale, frame, columns.build_circle()?, diagram);
+    }
+
+    let candidates = columns.list_candidates()?;
+
+    // Notes are best in the margins, where no wires are. Many lanes need that width themselves.
+    let plan = columns.find_first_fit(&candidates, OuterNotes::InMargins);
+    if plan.is_none() && needs.visible_lanes().len() > 2 {
+        return columns.find_first_fit(&candidates, OuterNotes::InGaps);
+    }
+    plan
+}
+
+/// Where the notes of the first and the last lane stand.
+#[derive(Clone, Copy, PartialEq)]
+enum OuterNotes {
+    InMargins,
+    InGaps,
+}
+
+/// Builds the columns of a picture at one scale.
+struct Columns<'a> {
+    needs: &'a Needs<'a>,
+    scale: Scale,
+    frame: Rect,
+    diagram: Option<DiagramSize>,
+}
+
+impl Columns<'_> {
+    /// Lists the choices of a form for each lane, from the widest to the narrowest. Returns `None`
+    /// if a lane is too high in every form.
+    fn list_candidates(&self) -> Option<Vec<Vec<Form>>> {
+        let lanes = &self.needs.lanes;
+        let forms_by_lane: Vec<_> = lanes.iter().map(|lane| self.list_forms(lane)).collect();
+        if forms_by_lane.iter().any(Vec::is_empty) {
+            return None;
+        }
+
+        // The cards with the fewest values are the first to turn narrow.
+        let mut flexible: Vec<usize> = (0..lanes.len())
+            .filter(|index| forms_by_lane[*index].len() > 1)
+            .collect();
+        flexible.sort_by_key(|index| lanes[*index].n_values());
+
+        // Among many groups they do so anyway, because crossing wires need every unit.
+        let is_crowded =
+            self.needs.visible_lanes().len() >= CROWDED_LANES_MIN && !self.needs.has_only_singles();
+        let n_narrow_min = if is_crowded {
+            flexible.partition_point(|index| lanes[*index].n_values() <= PAIRS_MAX)
+        } else {
+            0
+        };
+
+        let mut candidates: Vec<Vec<Form>> = Vec::new();
+        for n_narrow in n_narrow_min..=flexible.len() {
+            let (narrow, wide) = flexible.split_at(n_narrow);
+            if let Some(&last_narrow) = narrow.last()
+                && let Some(&first_wide) = wide.first()
+                && look_alike(&lanes[last_narrow], &lanes[first_wide])
+            {
+                continue;
+            }
+
+            let chosen = forms_by_lane.iter().enumerate().map(|(index, forms)| {
+                if narrow.contains(&index) {
+                    forms[forms.len() - 1]
+                } else {
+                    forms[0]
+                }
+            });
+            candidates.push(chosen.collect());
+        }
+
+        if let Some(mirrored) = candidates.first().and_then(|forms| self.mirror_last(forms)) {
+            candidates.insert(0, mirrored);
+        }
+        Some(candidates)
+    }
+
+    /// Turns the cards of the last lane inwards, if no slide has cards both there and in the lane
+    /// before. The two then share their room, so every slide is centred although no shape moves.
+    fn mirror_last(&self, forms: &[Form]) -> Option<Vec<Form>> {
+        let Columns { needs, scale, .. } = *self;
+        let ([_, .., before, last], [.., Form::Wide, Form::Wide]) = (&needs.lanes[..], forms)
+        else {
+            return None;
+        };
+        let index = forms.len() - 1;
+
+        let mut slides = before.contents.iter().zip(&last.contents);
+        let take_turns = last.n_values() > 0
+            && slides.all(|(one, other)| one.values.is_empty() || other.values.is_empty());
+        let is_gap_free = needs.is_inner_gap(index)
+            && !needs.has_wires_before(index)
+            && !needs.has_peers(index - 1)
+            && needs.boxed_lanes().is_none();
+        let is_plain = |lane: &Lane<'_>| {
+            let mut contents = lane.contents.iter();
+            contents.all(|role| role.classic.is_none() && role.bubble_width == 0)
+        };
+        if !(take_turns && is_gap_free && is_plain(before) && is_plain(last)) {
+            return None;
+        }
+
+        let fits = last.cell(Form::Wide, scale).width <= before.cell(Form::Wide, scale).width;
+        fits.then(|| [&forms[..index], &[Form::Mirrored]].concat())
+    }
+
+    /// Returns the plan for the first of the candidates that leaves the gaps enough width.
+    fn find_first_fit(&self, candidates: &[Vec<Form>], outer_notes: OuterNotes) -> Option<Plan> {
+        candidates.iter().find_map(|forms| {
+            let mut blocks = self.build_columns(forms);
+            for (index, block) in blocks.iter_mut().enumerate() {
+                self.reserve_arcs(index, block);
+                block.note_side = self.choose_note_side(index, block, outer_notes);
+            }
+            gaps::spread(self.needs, self.scale, self.frame, blocks, self.diagram)
+        })
+    }
+
+    /// Returns the block of the role that stands in a circle, among those of hidden roles.
+    fn build_circle(&self) -> Option<Vec<Block>> {
+        let Columns {
+            needs,
+            scale,
+            frame,
+            ..
+        } = *self;
+        let for_diagram = self.diagram.map_or(0, |diagram| {
+            gaps::before_diagram(needs, scale) + diagram.min.width
+        });
+        let n_hidden = count_to_i32(needs.lanes.len()) - 1;
+        let for_hidden = n_hidden * scale.em(HIDDEN_ROLE_ROOM);
+        let room = Size {
+            width: frame.width - for_diagram - for_hidden - scale.card_gap,
+            height: frame.height - 2 * scale.card_gap,
+        };
+
+        let mut blocks = Vec::new();
+        for (index, lane) in needs.lanes.iter().enumerate() {
+            let mut block = if lane.is_hidden {
+                let cell = lane.cell(Form::Wide, scale);
+                Block::line(
+                    Formation::Column,
+                    Form::Wide,
+                    cell,
+                    lane.n_actors,
+                    2 * scale.radius,
+                )
+            } else {
+                circle::place(needs, index, scale, room)?
+            };
+            block.shift(point(0, frame.y));
+            blocks.push(block);
+        }
+        Some(blocks)
+    }
+
+    /// Returns the area for cards: below the headings, and above the trunks or the legend.
+    fn room(&self) -> Rect {
+        let mut above = self.scale.font.heading_height();
+        let mut below = self.diagram.map_or(0, |diagram| diagram.footer);
+
+        let n_trunks = count_to_i32(self.needs.list_trunks().len());
+        if n_trunks > 0 {
+            above += self.scale.padding_y;
+            below += n_trunks * self.scale.em(TRUNK_PITCH) + self.scale.em(TRUNK_MARGIN);
+        }
+
+        Rect {
+            y: self.frame.y + (above - below) / 2,
+            height: self.frame.height - above - below,
+            ..self.frame
+        }
+    }
+
+    /// Returns the height of a lane whose cells are as close together as they may be.
+    fn packed_height(&self, lane: &Lane<'_>, form: Form, cell: Rect) -> i32 {
+        let gap = if form == Form::TableRow {
+            self.scale.card_gap / 2
+        } else {
+            self.scale.card_gap
+        };
+        lane.n_actors * cell.height + (lane.n_actors - 1) * gap
+    }
+
+    /// Lists the forms in which a lane is low enough: the best one, and then ever narrower ones.
+    fn list_forms(&self, lane: &Lane<'_>) -> Vec<Form> {
+        let height_max = self.room().height;
+        let fits = |form: Form, cell: Rect| self.packed_height(lane, form, cell) <= height_max;
+
+        let mut forms = Vec::new();
+        let mut narrowest = i32::MAX;
+        for &form in self.list_card_forms(lane) {
+            let cell = lane.cell(form, self.scale);
+            if fits(form, cell) && cell.width < narrowest {
+                forms.push(form);
+                narrowest = cell.width;
+            }
+        }
+
+        // A table is the last resort.
+        if forms.is_empty()
+            && self.may_be_table(lane)
+            && fits(Form::TableRow, lane.cell(Form::TableRow, self.scale))
+        {
+            forms.push(Form::TableRow);
+        }
+        forms
+    }
+
+    /// Lists the forms of cards that suit a lane, the best first.
+    fn list_card_forms(&self, lane: &Lane<'_>) -> &'static [Form] {
+        let has_only_singles = self.needs.has_only_singles();
+        let has_few_values = lane.n_values() <= PAIRS_MAX;
+        if lane.is_continued {
+            &[]
+        } else if has_only_singles && has_few_values {
+            &[Form::Stacked, Form::Upright]
+        } else if has_only_singles {
+            &[Form::Stacked, Form::Wide]
+        } else if has_few_values {
+            &[Form::Wide, Form::Compact, Form::Stacked, Form::Upright]
+        } else {
+            &[Form::Wide, Form::Stacked]
+        }
+    }
+
+    fn may_be_table(&self, lane: &Lane<'_>) -> bool {
+        // Alone, a table has all the width that it wants.
+        let is_alone = self.needs.visible_lanes().len() == 1;
+        let is_small = self.scale.font.value_size <= SMALL.font.value_size;
+        let has_too_many_values = is_small && lane.n_values() > SMALL_CARD_VALUES_MAX;
+        lane.is_continued || is_alone || has_too_many_values || lane.n_actors >= TABLE_ACTORS_MIN
+    }
+
+    /// Returns the column of each lane at its height.
+    fn build_columns(&self, forms: &[Form]) -> Vec<Block> {
+        let lanes = &self.needs.lanes;
+        let room = self.room();
+        let cells: Vec<Rect> = lanes
+            .iter()
+            .zip(forms)
+            .map(|(lane, form)| lane.cell(*form, self.scale))
+            .collect();
+        let all_cells = cells.iter().copied().fold(cells[0], Rect::union);
+
+        let mut blocks = Vec::new();
+        for (index, lane) in lanes.iter().enumerate() {
+            // Lanes with equally many actors have the same rows.
+            let alike = lanes
+                .iter()
+                .zip(&cells)
+                .filter(|(other, _)| other.n_actors == lane.n_actors);
+            let height = alike.map(|(_, cell)| cell.height).fold(0, i32::max);
+            let pitch = self.choose_pitch(lane, height, room.height);
+            let cell = cells[index];
+            let mut block =
+                Block::line(Formation::Column, forms[index], cell, lane.n_actors, pitch);
+
+            // Single shapes stay level, even if one has a longer list.
+            let is_level = self.needs.has_only_singles() && all_cells.height <= room.height;
+            let offset_y = if is_level {
+                cell.y - all_cells.y
+            } else if lane.n_values() == 0 {
+                // The tag of a bare shape must not tilt its wires.
+                let spare_height = (room.height - block.bounds().height).max(0);
+                cell.y.clamp(0, spare_height / 2)
+            } else {
+                0
+            };
+            block.shift(point(0, room.y + offset_y));
+            blocks.push(block);
+        }
+        blocks
+    }
+
+    /// Returns the distance from one actor to the next. They stay close enough to be seen as a
+    /// group, unless the queues of a game need the height.
+    fn choose_pitch(&self, lane: &Lane<'_>, cell_height: i32, height: i32) -> i32 {
+        let is_game = !self.needs.picture().traffic.queued_labels.is_empty();
+        let share = if is_game {
+            height / lane.n_actors
+        } else {
+            // This leaves the height of half an actor free.
+            height * 2 / (2 * lane.n_actors + 1)
+        };
+        let preferred = share.max(cell_height + self.scale.card_gap * PREFERRED_CARD_GAP / 100);
+        let pitch_max = (height - cell_height) / (lane.n_actors - 1).max(1);
+        preferred.min(pitch_max)
+    }
+
+    /// Makes room for the arcs between peers, on the side where they are least in the way.
+    fn reserve_arcs(&self, index: usize, block: &mut Block) {
+        let Columns { needs, scale, .. } = *self;
+        if !needs.has_peers(index) {
+            return;
+        }
+
+        let lane = &needs.lanes[index];
+        let mut label_width = needs.peer_label_size(index, scale.font, 2).width;
+        // The table of an exercise matters more than the runs that explain it.
+        if needs.picture().options.is_exercise {
+            label_width /= 2;
+        }
+        block.arc_room = plan::arc_room(lane.n_actors, label_width, scale);
+
+        let is_first = !needs.is_inner_gap(index);
+        block.arc_side = if is_first || lane.is_continued {
+            Side::Left
+        } else {
+            Side::Right
+        };
+    }
+
+    /// Returns the side of a lane on which its notes are least in the way.
+    fn choose_note_side(&self, index: usize, block: &Block, outer_notes: OuterNotes) -> Side {
+        let needs = self.needs;
+        let lane = &needs.lanes[index];
+        if lane.n_actors == 1 {
+            let font = self.scale.font;
+            let notes = lane.notes_size(font, font.message_font_size(), 1);
+            let room_below = self.frame.bottom() - block.bounds().bottom();
+            if room_below >= notes.height {
+                return Side::Below;
+            }
+        }
+
+        let is_first = !needs.is_inner_gap(index);
+        let is_last = !needs.is_inner_gap(index + 1);
+        let is_left_free = !needs.has_wires_before(index);
+        let is_left = if is_first {
+            !is_last && outer_notes == OuterNotes::InMargins
+        } else if is_last {
+            outer_notes == OuterNotes::InGaps || (index > 1 && is_left_free)
+        } else {
+            is_left_free && needs.has_wires_before(index + 1)
+        };
+        if is_left { Side::Left } else { Side::Right }
+    }
+}
+
+/// Returns whether two lanes are such similar groups that their cards should have the same form.
+fn look_alike(one: &Lane<'_>, other: &Lane<'_>) -> bool {
+    one.n_actors > 2 && one.n_actors == other.n_actors && one.n_values() == other.n_values()
+}

@@ -1,0 +1,109 @@
+//! Measures what the actors of a role show, independent of the size at which they are drawn.
+
+use crate::geometry::Size;
+use crate::layout::card;
+use crate::layout::classic_card::CardContents;
+use crate::layout::value_size::{is_short_number, value_width_percent};
+use crate::parts::{card_name, state_tag};
+use deck::measure;
+use scene::{DisplayRegister, Picture, ValueForm, View};
+
+/// The width of the arrow from an old value to the new one, in percent of its font size.
+const ARROW_WIDTH: i32 = 120;
+
+/// What the actors of a role show. Each width is in percent of its own font size.
+#[derive(Clone, Debug)]
+pub struct RoleContents {
+    /// The size of their names, if they are services.
+    pub name: Option<Size>,
+    /// Whether they have a shape.
+    pub has_shape: bool,
+    /// The visible registers.
+    pub values: Vec<ValueWidths>,
+    /// Whether all actors have the same registers, so that headings can name them.
+    pub is_uniform: bool,
+    /// The width of the widest tag that names a state; 0 for none.
+    pub tag_width: i32,
+    /// The width of the widest speech bubble.
+    pub bubble_width: i32,
+    /// Whether their rows continue in a grid, whose panels take the place of cards.
+    pub is_continued: bool,
+    /// What they show instead with `picture = "cards"`.
+    pub classic: Option<CardContents>,
+}
+
+/// The widths of the texts of one register.
+#[derive(Clone, Copy, Debug, Default)]
+pub struct ValueWidths {
+    /// Its name.
+    pub name: i32,
+    /// Its widest value.
+    pub value: i32,
+    /// The number that it has just replaced; 0 if there is no need for one.
+    pub old_value: i32,
+    /// Whether it is a row of cells.
+    pub is_list: bool,
+}
+
+impl RoleContents {
+    /// Measures the role at this index of the cast.
+    pub fn measure(picture: &Picture, role: usize) -> RoleContents {
+        let may_change = !picture.traffic.kinds.is_empty() && !picture.options.is_exercise;
+        let mut values: Vec<ValueWidths> = Vec::new();
+        let mut names_by_actor: Vec<Vec<&str>> = Vec::new();
+        let mut bubble_width = 0;
+
+        for actor in picture.cast.actors_of_role(role) {
+            let mut names = Vec::new();
+            for (slot, (_, register)) in picture.visible_registers(actor).enumerate() {
+                if slot == values.len() {
+                    values.push(ValueWidths::default());
+                }
+                values[slot].widen_for(register, may_change);
+                names.push(register.name.as_str());
+            }
+            names_by_actor.push(names);
+
+            if let Some(text) = picture.bubbles.get(&actor) {
+                bubble_width = bubble_width.max(card::speech_bubble_width_percent(text));
+            }
+        }
+
+        let continued_role = picture
+            .diagram
+            .as_ref()
+            .and_then(|diagram| diagram.continued_role());
+        RoleContents {
+            name: picture
+                .system
+                .as_ref()
+                .map(|_| card_name::measure(picture, role)),
+            has_shape: picture.has_shape(role),
+            values,
+            is_uniform: can_share_headings(names_by_actor),
+            tag_width: state_tag::reserved_width_percent(picture, role),
+            bubble_width,
+            is_continued: continued_role == Some(role),
+            classic: (picture.view == View::Cards).then(|| CardContents::measure(picture, role)),
+        }
+    }
+}
+
+impl ValueWidths {
+    /// Makes room for the register of one more actor.
+    fn widen_for(&mut self, register: &DisplayRegister, may_change: bool) {
+        let name_width = measure::regular_text_width(&register.name, 100);
+        self.name = self.name.max(name_width);
+        self.value = self.value.max(value_width_percent(register));
+        self.is_list |= matches!(register.form, ValueForm::Cells { .. });
+        if may_change && is_short_number(register) {
+            self.old_value = card::max_value_width_percent(register) + ARROW_WIDTH;
+        }
+    }
+}
+
+/// Returns whether each actor's list of register names is a prefix of the longest list.
+fn can_share_headings(mut names_by_actor: Vec<Vec<&str>>) -> bool {
+    names_by_actor.sort_by_key(Vec::len);
+    names_by_actor.is_sorted_by(|shorter, longer| longer.starts_with(shorter))
+}

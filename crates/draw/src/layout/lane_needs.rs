@@ -1,0 +1,158 @@
+//! Turns one role of the pictures that share a layout into what its lane needs room for: its
+//! actors, its name and its notes.
+
+use crate::geometry::{Rect, Size};
+use crate::layout::card::{self, FontMetrics};
+use crate::layout::contents::RoleContents;
+use crate::layout::figure::{self, Figure, Form};
+use crate::layout::scale::Scale;
+use crate::parts::headings::role_name;
+use crate::parts::{bracket, note};
+use deck::measure;
+use scene::Picture;
+use std::collections::BTreeSet;
+
+/// The actors of one role.
+pub(super) struct Lane<'a> {
+    /// Its index in the cast.
+    pub role: usize,
+    pub n_actors: i32,
+    /// What they show in each picture.
+    pub contents: Vec<RoleContents>,
+    /// The width of the role's name, in percent of its font size; 0 if it has none.
+    name_width: i32,
+    /// The words that stand beside them at some time.
+    notes: BTreeSet<&'a str>,
+    /// The most brackets that do so at once.
+    pub n_brackets: i32,
+    /// Whether the scene hides them. They are then points at the edge of the picture.
+    pub is_hidden: bool,
+    /// Whether their rows continue in the diagram.
+    pub is_continued: bool,
+}
+
+impl<'a> Lane<'a> {
+    /// Measures a role in all pictures. The first is the one that is being arranged.
+    pub fn measure(pictures: &[&'a Picture], role: usize, is_continued: bool) -> Lane<'a> {
+        let (_, n_actors) = pictures[0].cast.roles[role];
+        let mut lane = Lane {
+            role,
+            n_actors: i32::from(n_actors),
+            contents: pictures
+                .iter()
+                .map(|picture| RoleContents::measure(picture, role))
+                .collect(),
+            name_width: measure::bold_text_width(&role_name(pictures[0], role), 100),
+            notes: BTreeSet::new(),
+            n_brackets: 0,
+            is_hidden: pictures[0].options.hidden_roles.contains(&role),
+            is_continued,
+        };
+        for picture in pictures {
+            lane.add_callouts(picture);
+            lane.add_outlines(picture);
+        }
+        lane
+    }
+
+    /// Returns the most values that one of its actors shows.
+    pub fn n_values(&self) -> usize {
+        self.contents
+            .iter()
+            .map(|contents| contents.values.len())
+            .max()
+            .unwrap_or(0)
+    }
+
+    /// Returns whether its actors may get a tag in the picture that is being arranged.
+    pub fn has_tags(&self) -> bool {
+        self.contents[0].tag_width > 0
+    }
+
+    /// Returns the size of the role's name, with the space around it.
+    pub fn name_size(&self, font: FontMetrics) -> Size {
+        if self.name_width == 0 {
+            return Size::ZERO;
+        }
+        Size {
+            width: self.name_width * font.label_font_size() / 100,
+            height: font.heading_height(),
+        }
+    }
+
+    /// Returns the room that its brackets and its largest note need beside or below it.
+    pub fn notes_size(&self, font: FontMetrics, font_size: i32, n_lines: usize) -> Size {
+        let sizes = self
+            .notes
+            .iter()
+            .map(|text| note::measure(text, font_size, n_lines));
+        let Some(largest) = sizes.reduce(Size::max) else {
+            return Size::ZERO;
+        };
+        let before = bracket::depth(self.n_brackets.max(1), font) + 2 * note::GAP;
+        Size {
+            width: before + largest.width,
+            height: before + largest.height,
+        }
+    }
+
+    /// Lays out its actors in each picture.
+    pub fn figures(&self, form: Form, scale: Scale) -> impl Iterator<Item = Figure> {
+        self.contents.iter().map(move |contents| {
+            if self.is_hidden {
+                return Figure {
+                    card: card::badge_only_card(1),
+                    headings: Vec::new(),
+                };
+            }
+            figure::lay_out(contents, form, scale, self.name_size(scale.font).width)
+        })
+    }
+
+    /// Returns the room around the shape of an actor that is enough in every picture.
+    pub fn cell(&self, form: Form, scale: Scale) -> Rect {
+        let bounds = self.figures(form, scale).map(|figure| figure.bounds());
+        let mut cell = bounds.reduce(Rect::union).expect("there is a picture");
+
+        // The values of a mirrored card borrow their room from the lane before.
+        if form == Form::Mirrored {
+            cell.width = 2 * cell.right();
+            cell.x = 0;
+        }
+        cell
+    }
+
+    /// Records the callouts about its actors. One that is about several of them needs a bracket.
+    fn add_callouts(&mut self, picture: &'a Picture) {
+        let by_moment = picture.options.callouts.by_moment();
+        for callout in by_moment.into_iter().flatten().flatten() {
+            let actors = callout.actors.iter();
+            let n_own_actors = actors.filter(|actor| actor.role == self.role).count();
+            if n_own_actors > 0 {
+                self.notes.insert(&callout.text);
+            }
+            if n_own_actors > 1 {
+                self.n_brackets = self.n_brackets.max(1);
+            }
+        }
+    }
+
+    /// Records the brackets and the names of the outlined sets of its actors.
+    fn add_outlines(&mut self, picture: &'a Picture) {
+        let options = &picture.options;
+        if !options.outlined_roles.contains(&self.role) {
+            return;
+        }
+
+        // A still picture has one set, and in a run two may overlap.
+        let n_sets = if options.outlines.is_empty() { 1 } else { 2 };
+        self.n_brackets = self.n_brackets.max(n_sets);
+
+        for name in &picture.traffic.outline_names {
+            self.notes.insert(name);
+        }
+        if let Some(cluster) = &picture.cluster {
+            self.notes.insert(&cluster.title);
+        }
+    }
+}

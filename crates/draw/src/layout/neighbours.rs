@@ -1,0 +1,175 @@
+//! Finds the consecutive slides whose pictures share a layout, so that their actors hold still.
+//!
+//! Runs of similar scenes are grouped greedily: a scene joins the group before it, unless the
+//! shared layout would be too small. Sizes are compared by *rank*, the index into the scales of a
+//! slide, so a higher rank is a smaller picture.
+
+use crate::layout::arrange::arrange_picture;
+use crate::layout::needs::Needs;
+use crate::layout::viewport::WIDE;
+use scene::picture::Neighbours;
+use scene::{Picture, Scene};
+use std::collections::BTreeSet;
+use std::sync::Arc;
+
+/// The most scenes that share a layout. Each is measured for every other.
+const GROUP_MAX: usize = 12;
+
+/// Scenes that follow each other, and can share a layout.
+struct SceneGroup {
+    /// Their indices.
+    members: Vec<usize>,
+    /// The lowest rank that one of them has alone.
+    best_rank: usize,
+    /// The rank of the layout that they share.
+    rank: usize,
+}
+
+/// Tells each picture about its neighbours. `order` has the index of each slide's scene. A scene on
+/// several slides has the neighbours of the first.
+pub fn link_neighbours(scenes: &mut [Scene], order: &[Option<usize>]) {
+    for scene in scenes.iter_mut() {
+        scene.picture.neighbours = None;
+    }
+
+    let mut groups = Vec::new();
+    for run in list_similar_runs(scenes, order) {
+        groups.extend(split_into_groups(scenes, &run));
+    }
+
+    for group in groups.into_iter().filter(|group| group.members.len() > 1) {
+        let neighbours = collect_neighbours(scenes, &group.members, group.rank);
+        for index in group.members {
+            scenes[index].picture.neighbours = Some(Arc::clone(&neighbours));
+        }
+    }
+}
+
+/// Lists the runs of two or more consecutive scenes of the same kind.
+fn list_similar_runs(scenes: &[Scene], order: &[Option<usize>]) -> Vec<Vec<usize>> {
+    let mut order = order.to_vec();
+    order.dedup();
+
+    // A scene that comes back later, or cannot share, ends a run like a slide without a scene.
+    let mut seen = BTreeSet::new();
+    for slide in &mut order {
+        let Some(index) = *slide else { continue };
+        let is_first_use = seen.insert(index);
+        if !is_first_use || !may_share(&scenes[index]) {
+            *slide = None;
+        }
+    }
+
+    let runs = order.chunk_by(|one, other| match (*one, *other) {
+        (Some(one), Some(other)) => have_same_kind(&scenes[one].picture, &scenes[other].picture),
+        _ => false,
+    });
+    runs.filter(|run| run.len() > 1)
+        .map(|run| run.iter().flatten().copied().collect())
+        .collect()
+}
+
+/// Exercises and the figures of algorithms have pages of another form.
+fn may_share(scene: &Scene) -> bool {
+    scene.parsed.exercise.is_none()
+        && scene.parsed.algorithm.is_none()
+        && scene.number_variants.is_empty()
+}
+
+/// Returns whether two pictures have the same actors, and show them in the same way.
+fn have_same_kind(one: &Picture, other: &Picture) -> bool {
+    let is_game = |picture: &Picture| !picture.traffic.queued_labels.is_empty();
+    one.cast.roles == other.cast.roles
+        && one.options.hidden_roles == other.options.hidden_roles
+        && one.view == other.view
+        && one.system == other.system
+        && one.sequence_diagram.is_some() == other.sequence_diagram.is_some()
+        && is_game(one) == is_game(other)
+        && have_same_diagram(one, other)
+        && have_same_formation(one, other)
+}
+
+fn have_same_diagram(one: &Picture, other: &Picture) -> bool {
+    match (&one.diagram, &other.diagram) {
+        (Some(diagram), Some(other_diagram)) => {
+            diagram.name() == other_diagram.name()
+                && diagram.continued_role() == other_diagram.continued_role()
+                && one.traffic.is_endless == other.traffic.is_endless
+        }
+        (None, None) => true,
+        _ => false,
+    }
+}
+
+fn have_same_formation(one: &Picture, other: &Picture) -> bool {
+    let one = Needs::measure(vec![one], None, false);
+    let other = Needs::measure(vec![other], None, false);
+    let is_lone_circle = |needs: &Needs<'_>| needs.is_circle() && needs.picture().diagram.is_none();
+    is_lone_circle(&one) == is_lone_circle(&other)
+        && one.is_in_bands() == other.is_in_bands()
+        && one.boxed_lanes() == other.boxed_lanes()
+}
+
+/// Adds each scene to the group before it, unless that costs one of them more than one size.
+fn split_into_groups(scenes: &[Scene], run: &[usize]) -> Vec<SceneGroup> {
+    let mut groups: Vec<SceneGroup> = Vec::new();
+    for &index in run {
+        let own_rank = rank_of(&scenes[index].picture);
+        if let Some(group) = groups.last_mut()
+            && let Some(joined) = group.join(scenes, index, own_rank)
+        {
+            *group = joined;
+        } else {
+            groups.push(SceneGroup {
+                members: vec![index],
+                best_rank: own_rank,
+                rank: own_rank,
+            });
+        }
+    }
+    groups
+}
+
+impl SceneGroup {
+    /// Returns the group with one more scene, unless it is full or its pictures would be too small.
+    fn join(&self, scenes: &[Scene], index: usize, own_rank: usize) -> Option<SceneGroup> {
+        let smallest = WIDE.scales.len() - 1;
+        let least_rank = self.rank.max(own_rank);
+        if self.members.len() == GROUP_MAX || least_rank > smallest {
+            return None;
+        }
+
+        let mut members = self.members.clone();
+        members.push(index);
+        let mut picture = scenes[index].picture.clone();
+        picture.neighbours = Some(collect_neighbours(scenes, &members, least_rank));
+        let rank = rank_of(&picture).max(least_rank);
+        let best_rank = self.best_rank.min(own_rank);
+
+        // The smallest size is hard to read in a room, so no picture takes it for another.
+        let is_acceptable = rank == best_rank || (rank == best_rank + 1 && rank < smallest);
+        is_acceptable.then_some(SceneGroup {
+            members,
+            best_rank,
+            rank,
+        })
+    }
+}
+
+fn collect_neighbours(scenes: &[Scene], members: &[usize], rank: usize) -> Arc<Neighbours> {
+    Arc::new(Neighbours {
+        pictures: members
+            .iter()
+            .map(|index| scenes[*index].picture.clone())
+            .collect(),
+        font_size: WIDE.scales[rank].font.value_size,
+    })
+}
+
+/// Counts the sizes that are too large for a picture on a slide.
+fn rank_of(picture: &Picture) -> usize {
+    let layout = arrange_picture(picture, WIDE);
+    let font_size = layout.font.value_size * WIDE.width / layout.size.width;
+    WIDE.scales
+        .partition_point(|scale| scale.font.value_size > font_size)
+}

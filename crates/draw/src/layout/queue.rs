@@ -1,0 +1,52 @@
+//! Measures the slots in which the messages of a game wait at their receivers.
+
+use crate::geometry::{Rect, Size};
+use crate::layout::card::FontMetrics;
+use deck::measure;
+use scene::Picture;
+
+/// The gap between two slots, and between them and their actor.
+pub const GAP: i32 = 4;
+/// The largest font size in a slot.
+const FONT_MAX: i32 = 22;
+
+// These lengths are in percent of the font size in a slot.
+/// The room for the sender and the margins.
+const SENDER_WIDTH: i32 = 290;
+/// The most room for a label.
+const LABEL_WIDTH_MAX: i32 = 950;
+/// The height of a slot.
+const HEIGHT: i32 = 160;
+
+/// Returns the font size in a slot.
+pub fn font_size(font: FontMetrics) -> i32 {
+    font.label_font_size().min(FONT_MAX)
+}
+
+/// Returns the size that the slots of a role should have. It has no width if nothing waits there.
+pub fn slot_size(picture: &Picture, role: usize, font: FontMetrics) -> Size {
+    let width = match picture.traffic.queued_labels.get(&role) {
+        Some(label) => SENDER_WIDTH + measure::bold_text_width(label, 100).min(LABEL_WIDTH_MAX),
+        None => 0,
+    };
+    let size = Size {
+        width,
+        height: HEIGHT,
+    };
+    size.scaled(font_size(font))
+}
+
+/// Divides an area into slots, from the middle outwards, so that the first is beside its actor.
+pub fn divide(area: Rect, count: i32) -> Vec<Rect> {
+    // The key is twice the distance from the middle, which keeps it an integer.
+    let mut indices: Vec<i32> = (0..count).collect();
+    indices.sort_by_key(|index| (2 * index + 1 - count).abs());
+
+    let pitch = area.height / count;
+    let slots = indices.into_iter().map(|index| Rect {
+        y: area.top() + index * pitch + pitch / 2,
+        height: pitch - GAP,
+        ..area
+    });
+    slots.collect()
+}

@@ -1,0 +1,78 @@
+//! The settings of one attempt to place a system, and the sizes that follow from them.
+
+use crate::geometry::{Point, Rect, Size, point};
+use crate::layout::figure::Form;
+use crate::layout::needs::{LanePair, Needs};
+use crate::layout::scale::Scale;
+use scene::cast::Actor;
+use std::collections::BTreeSet;
+
+/// The shortest arrow that still has a shaft, in percent of the font size.
+pub(super) const ARROW_LENGTH_MIN: i32 = 200;
+
+/// How much room the messages get.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Spacing {
+    /// Labels fit on their arrows.
+    Comfortable,
+    /// If need be, labels stand beside their arrows. This is for the smallest scale.
+    Tight,
+}
+
+/// One attempt to place a system. It has no hidden roles, so a role's index is that of its lane.
+pub(super) struct Planner<'a> {
+    pub needs: &'a Needs<'a>,
+    pub wires: BTreeSet<(Actor, Actor)>,
+    pub scale: Scale,
+    pub frame: Rect,
+    pub form: Form,
+    /// The most lines in a label.
+    pub n_lines: usize,
+    pub spacing: Spacing,
+}
+
+impl Planner<'_> {
+    pub fn cell(&self, role: usize) -> Rect {
+        self.needs.lanes[role].cell(self.form, self.scale)
+    }
+
+    pub fn label_size(&self, one: usize, other: usize) -> Size {
+        self.needs
+            .label_size(LanePair::new(one, other), self.scale.font, self.n_lines)
+    }
+
+    pub fn are_joined(&self, one: Actor, other: Actor) -> bool {
+        self.wires.contains(&(one.min(other), one.max(other)))
+    }
+
+    /// Whether one of these roles is in the box.
+    pub fn has_box(&self, roles: &[usize]) -> bool {
+        let cluster = self.needs.picture().cluster.as_ref();
+        cluster.is_some_and(|cluster| roles.iter().any(|role| cluster.roles.contains(role)))
+    }
+
+    pub fn along(&self, size: Size) -> i32 {
+        if self.needs.is_tall {
+            size.height
+        } else {
+            size.width
+        }
+    }
+
+    pub fn across(&self, size: Size) -> i32 {
+        if self.needs.is_tall {
+            size.width
+        } else {
+            size.height
+        }
+    }
+
+    pub fn point(&self, along: i32, across: i32) -> Point {
+        let offset = if self.needs.is_tall {
+            point(across, along)
+        } else {
+            point(along, across)
+        };
+        self.frame.centre().plus(offset)
+    }
+}

@@ -1,0 +1,109 @@
+//! Traces the bracket that joins some actors of a lane, with a tick at each of them.
+//!
+//! `web/player/draw/outlines.js` draws a simpler one in the reader's own runs.
+
+use crate::geometry::polyline::{self, Polyline};
+use crate::geometry::{Point, Rect, Side};
+use crate::layout::card::FontMetrics;
+
+/// The gap between a card and its tick.
+const TICK_GAP: i32 = 5;
+/// The distance between the dots beside a card that the bracket skips.
+const DOT_GAP: i32 = 12;
+
+/// A short line from a bracket towards a card.
+struct BracketTick {
+    /// The end on the bracket.
+    base: Point,
+    /// The end at the card.
+    tip: Point,
+}
+
+/// Returns how far this many brackets reach out from their cards.
+pub fn depth(n_brackets: i32, font: FontMetrics) -> i32 {
+    if n_brackets == 0 {
+        return 0;
+    }
+    TICK_GAP + n_brackets * font.message_font_size() / 2
+}
+
+/// Returns the lines of a bracket beside runs of adjacent cards. Between two runs it is dotted, so
+/// that it does not seem to include what it skips. `level` counts the brackets there from 1.
+pub fn trace(runs: &[Vec<Rect>], side: Side, level: i32, font: FontMetrics) -> Vec<Polyline> {
+    let tick = |card: Rect, quarters| place_tick(card, quarters, side, level, font);
+
+    let mut lines = Vec::new();
+    let mut previous_end = None;
+    for cards in runs {
+        // The outer ticks are the bent ends of the bracket.
+        let first = tick(cards[0], -1);
+        let last = tick(cards[cards.len() - 1], 1);
+        lines.push(vec![first.tip, first.base, last.base, last.tip]);
+
+        if let [_, inner_cards @ .., _] = &cards[..] {
+            for card in inner_cards {
+                let inner = tick(*card, 0);
+                lines.push(vec![inner.tip, inner.base]);
+            }
+        }
+
+        if let Some(end) = previous_end {
+            lines.extend(trace_dots(end, first.base, side));
+        }
+        previous_end = Some(last.base);
+    }
+    lines
+}
+
+/// Formats these lines as SVG path data.
+pub fn path_data(lines: &[Polyline]) -> String {
+    lines.iter().map(|line| polyline::path_data(line)).collect()
+}
+
+/// Returns the tick that is some quarters of a card's length away from the middle of its side.
+fn place_tick(card: Rect, quarters: i32, side: Side, level: i32, font: FontMetrics) -> BracketTick {
+    // The ticks of two brackets at one card must not lie on each other.
+    let stagger = (level - 1) * TICK_GAP * 3 / 2;
+    let offset = quarters * card.size().towards(side.along()) / 4 + stagger;
+    let place = card.centre().moved(side.along(), offset);
+    BracketTick {
+        base: card.grown(depth(level, font)).project(side, place),
+        tip: card.grown(TICK_GAP).project(side, place),
+    }
+}
+
+/// Returns the dots between two points, each as a line of one unit.
+fn trace_dots(from: Point, to: Point, side: Side) -> impl Iterator<Item = Polyline> {
+    let length = (to.x - from.x).abs() + (to.y - from.y).abs();
+    let n_gaps = length / DOT_GAP;
+    (1..n_gaps).map(move |nth| {
+        let dot = from.part_way(to, nth, n_gaps);
+        vec![dot, dot.moved(side.along(), 1)]
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::geometry::point;
+    use crate::layout::scale::MEDIUM;
+
+    #[test]
+    fn no_solid_line_passes_a_card_that_is_skipped() {
+        let card = |y| Rect::from_corners(point(0, y - 40), point(100, y + 40));
+        let lines = trace(
+            &[vec![card(-100)], vec![card(100)]],
+            Side::Right,
+            1,
+            MEDIUM.font,
+        );
+        let areas = lines.iter().map(|line| polyline::bounds(line));
+        let beside: Vec<_> = areas
+            .filter(|area| area.top() < 40 && area.bottom() > -40)
+            .collect();
+        assert!(
+            beside.len() > 2 && beside.iter().all(|dot| dot.height <= 2),
+            "{beside:?}"
+        );
+    }
+}

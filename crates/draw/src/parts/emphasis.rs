@@ -1,0 +1,78 @@
+//! Draws the panels behind actors, and marks those that a sentence is about.
+
+use crate::geometry::{Rect, Size};
+use crate::layout::Layout;
+use crate::parts::figure;
+use crate::style::look::RoleLooks;
+use scene::Picture;
+use scene::cast::Actor;
+use svg::node::element::{Group, Rectangle};
+
+/// The radius of the disc that lifts a shape, in percent of the shape's radius.
+const DISC_PERCENT: i32 = 130;
+
+/// Draws the quiet panels behind actors, if there are any.
+pub fn draw_panels(layout: &Layout) -> Option<Group> {
+    let panels = &layout.shapes.as_ref()?.panels;
+    if panels.is_empty() {
+        return None;
+    }
+
+    let radius = figure::corner_radius(layout.font);
+    let mut group = Group::new();
+    for panel in panels {
+        let has_diagram = layout.diagram_area.is_some_and(|area| panel.contains(area));
+        let class = if has_diagram {
+            "ground of-diagram"
+        } else {
+            "ground"
+        };
+        group = group.add(figure::draw_rounded_rect(class, *panel, radius));
+    }
+    Some(group)
+}
+
+/// Draws the panel that lifts the row of an actor off the page, if it has one.
+pub fn draw_lift(layout: &Layout, actor: Actor) -> Option<Rectangle> {
+    let shapes = layout.shapes.as_ref()?;
+    let row = *shapes.rows.get(&actor)?;
+    let card = layout.card(actor);
+
+    // Around a shape alone, a rectangle would look like a second shape.
+    if !card.has_border && !shapes.panels.contains(&row) {
+        let radius = card.radius * DISC_PERCENT / 100;
+        let disc = Rect::from_centre(layout.shape_centre(actor), Size::square(2 * radius));
+        return Some(figure::draw_rounded_rect("lift disc", disc, radius));
+    }
+
+    let radius = figure::corner_radius(layout.font);
+    Some(figure::draw_rounded_rect("lift", row.grown(1), radius + 1))
+}
+
+/// Marks an actor that a sentence is about: it lifts its row, or else puts a halo around its shape
+/// or a border on its card.
+pub fn draw_highlight(
+    picture: &Picture,
+    looks: &RoleLooks,
+    layout: &Layout,
+    actor: Actor,
+) -> Group {
+    // If all rows of a lane were lifted, none would stand out.
+    let (_, n_actors) = picture.cast.roles[actor.role];
+    let mut lane = picture.cast.actors_of_role(actor.role);
+    let is_whole_lane = n_actors > 1 && lane.all(|other| picture.highlighted.contains(&other));
+    if is_whole_lane || picture.options.hidden_roles.contains(&actor.role) {
+        return Group::new();
+    }
+    if let Some(lift) = draw_lift(layout, actor) {
+        return Group::new().add(lift);
+    }
+
+    let card = layout.card(actor);
+    let class = if card.is_shape { "halo" } else { "look" };
+    let centre = layout.actor_rects[&actor].centre();
+    Group::new()
+        .set("class", looks.look_of_actor(&picture.cast, actor).class)
+        .set("transform", centre.to_svg_translate())
+        .add(figure::draw_ring(class, card, 0, layout.font))
+}

@@ -1,0 +1,137 @@
+//! Draws what lies behind the actors at every moment: their wires, the box around a cluster, and
+//! the names of lifelines.
+
+use crate::geometry::connection::curve_path_data;
+use crate::layout::{Connection, Layout};
+use crate::parts::card_name;
+use crate::parts::figure::draw_rounded_rect;
+use crate::parts::headings::title_rect;
+use scene::Picture;
+use scene::diagram::DiagramKind;
+use scene::picture::flight::Flight;
+use svg::node::element::{Group, Path, Text};
+
+/// The most wires that stay while a step plays. More would hide the ones in use.
+const STAYING_WIRES_MAX: usize = 9;
+
+/// What the wires are drawn for.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum WirePurpose {
+    /// A still picture without messages.
+    Opening,
+    /// A still picture of a step.
+    Step,
+    /// The player, which also needs the invisible ones, and the names of their ends.
+    Player,
+}
+
+/// Lists the wires that are drawn in every step.
+pub fn list_staying<'a>(picture: &Picture, layout: &'a Layout) -> Vec<&'a Connection> {
+    let mut wires: Vec<&Connection> = layout.connections.iter().collect();
+    wires.retain(|wire| wire.is_drawn || is_idle(picture, layout, wire));
+    // The wires of a system are its architecture.
+    if wires.len() > STAYING_WIRES_MAX && picture.system.is_none() {
+        wires.retain(|wire| wire.is_drawn);
+    }
+    wires
+}
+
+/// Draws the box around a cluster, the wires, and the title of the box. Wires make way for the
+/// arrows of `flights`.
+pub fn draw(picture: &Picture, layout: &Layout, purpose: WirePurpose, flights: &[Flight]) -> Group {
+    let mut group = Group::new().set("class", "wide");
+    if let Some(area) = layout.cluster
+        && picture.cluster.is_some()
+    {
+        group = group.add(draw_rounded_rect("cluster", area, layout.font.value_size));
+    }
+
+    let staying = list_staying(picture, layout);
+    for wire in &layout.connections {
+        let (mut class, is_visible) = if wire.is_drawn {
+            ("connection".to_string(), true)
+        } else if !is_idle(picture, layout, wire) {
+            ("route".to_string(), false)
+        } else if staying.contains(&wire) {
+            ("route stays".to_string(), !confuses_arrows(wire, flights))
+        } else {
+            ("route idle".to_string(), purpose == WirePurpose::Opening)
+        };
+        if picture.blocked_connections.contains(&(wire.from, wire.to)) {
+            class += " cut";
+        }
+
+        let line = Path::new()
+            .set("class", class)
+            .set("d", curve_path_data(&wire.corners));
+        if purpose == WirePurpose::Player {
+            let ends = [wire.from, wire.to].map(|actor| picture.cast.actor_name(actor));
+            group = group.add(line.set("data-between", ends.join(", ")));
+        } else if is_visible {
+            group = group.add(line);
+        }
+    }
+
+    for (actor, area) in layout
+        .shapes
+        .iter()
+        .flat_map(|shapes| &shapes.lifeline_names)
+    {
+        let name = card_name::draw(picture, *actor, *area).set("class", "lifeline-name");
+        group = group.add(name.set("font-weight", 700).set("stroke", "none"));
+    }
+
+    // The title comes last so that no line crosses it.
+    if let Some(area) = layout.cluster
+        && let Some(cluster) = &picture.cluster
+    {
+        let place = title_rect(&cluster.title, area, layout.font);
+        let title = Text::new(cluster.title.as_str())
+            .set("class", "title")
+            .set("dy", ".35em");
+        group = group.add(draw_rounded_rect("behind-title", place, 0));
+        group = group.add(title.set("x", place.x).set("y", place.y));
+    }
+    group
+}
+
+/// Returns whether a wire lies between two opposite arrows, or leads across the arcs between peers.
+/// `web/player/draw/stage.js` hides the same ones.
+fn confuses_arrows(wire: &Connection, flights: &[Flight]) -> bool {
+    let has_arrow = |ends| {
+        flights
+            .iter()
+            .any(|flight| (flight.from, flight.to) == ends)
+    };
+    let is_third_line = has_arrow((wire.from, wire.to)) && has_arrow((wire.to, wire.from));
+
+    let joins_peers = |flight: &Flight| flight.from.role == flight.to.role;
+    let is_among_peers = !flights.is_empty() && flights.iter().all(joins_peers);
+    is_third_line || (is_among_peers && wire.from.role != wire.to.role)
+}
+
+/// Returns whether a wire shows who talks to whom even while no message is on it.
+fn is_idle(picture: &Picture, layout: &Layout, wire: &Connection) -> bool {
+    if picture.omitted_connections.contains(&(wire.from, wire.to)) {
+        return false;
+    }
+
+    let hidden = &picture.options.hidden_roles;
+    let has_hidden_end = hidden.contains(&wire.from.role) || hidden.contains(&wire.to.role);
+
+    // Arcs between the rows of a lane would look like messages.
+    let is_arc =
+        picture.columns().is_none() && wire.from.role == wire.to.role && wire.corners.len() > 2;
+    let has_own_lines = picture.diagram.as_ref().is_some_and(|diagram| {
+        matches!(*diagram.kind, DiagramKind::Ring(_) | DiagramKind::Bars(_))
+    });
+
+    // On a phone, those that skip a band without a trunk would crowd the gaps between its cards.
+    let passes_cards = layout.is_tall
+        && picture.system.is_none()
+        && (wire.corners.len() == 2 || wire.is_detour)
+        && (wire.from.role + 1..wire.to.role).any(|role| !hidden.contains(&role));
+
+    // An exercise is about what actors hold, and about the messages that it shows.
+    !has_hidden_end && !is_arc && !passes_cards && !has_own_lines && !picture.options.is_exercise
+}

@@ -1,0 +1,254 @@
+//! What the player needs to paint a picture without searching for any place: the frames of its
+//! story, and the slots that all other runs fill. `web/api.d.ts` is generated from these types.
+
+use crate::frame::Frame;
+use crate::frame::placer::Layer;
+use crate::frame::slots::{LabelSlot, SlotFinder};
+use crate::geometry::{ORIGIN, Point, Rect, Size, point};
+use crate::layout::bounds::used_bounds;
+use crate::layout::{Layout, queue};
+use crate::markup;
+use crate::parts::state_tag;
+use crate::stage::staged::Staged;
+use crate::style::look::RoleLooks;
+use protocol::program::RegisterId;
+use scene::Picture;
+use scene::cast::Actor;
+use scene::picture::key_frames::KeyFrame;
+use scene::picture::traffic::Tally;
+use scene::play::Play;
+use serde::Serialize;
+use std::collections::BTreeMap;
+use svg::node::element::Group;
+use ts_rs::TS;
+
+/// The height of the row for a note, in percent of its font size.
+const NOTE_HEIGHT_PERCENT: i32 = 120;
+
+/// The picture of one cast.
+#[derive(Debug, Serialize, TS)]
+#[serde(rename_all = "camelCase")]
+pub struct PictureData {
+    /// Its layouts, by the class of their parts: `wide`, `beside` and `tall`.
+    pub layouts: BTreeMap<&'static str, PlayerLayout>,
+    /// Always empty. Copies of earlier players look up the shapes of their tokens here.
+    #[ts(skip)]
+    pub tokens: BTreeMap<String, String>,
+    /// The sets whose progress is shown at their owners.
+    pub tallies: Vec<TallyData>,
+    /// The ids of the actors that take part in each sentence of the story.
+    pub involved: Vec<Vec<usize>>,
+    /// The markup of the different layers. The picture has them in a template, from which
+    /// the player copies them, so that no script has to parse a text as markup.
+    #[serde(skip)]
+    pub parts: Vec<String>,
+}
+
+/// The places of everything in one viewport. Lengths are in the units of the picture.
+#[derive(Debug, Serialize, TS)]
+#[serde(rename_all = "camelCase")]
+pub struct PlayerLayout {
+    /// The font size of labels.
+    #[serde(rename = "letter")]
+    pub label_font_size: i32,
+    /// The font size of queues.
+    #[serde(rename = "smallLetter")]
+    pub queue_font_size: i32,
+    /// The font size of tags, tallies, reasons and old values.
+    #[serde(rename = "tagLetter")]
+    pub tag_font_size: i32,
+    /// Whether the messages of a game wait in a list below the picture, instead of in queues.
+    pub has_list: bool,
+    /// The area that everything stays in.
+    pub bounds: Rect,
+    /// The slots of each actor, by its id.
+    pub actors: Vec<ActorSlots>,
+    /// The slot for a label on each wire, in the order of the paths in the picture.
+    pub labels: Vec<Option<LabelSlot>>,
+    /// The row below the picture, for a reason that has no room in a label.
+    pub note: Rect,
+    /// The index of each layer among the parts: when the slide opens, and after each sentence of
+    /// its story.
+    pub frames: Vec<BTreeMap<Layer, usize>>,
+}
+
+/// The places that belong to an actor.
+#[derive(Debug, Serialize, TS)]
+pub struct ActorSlots {
+    /// The square around its shape, or its card.
+    pub shape: Rect,
+    /// The same with its values.
+    pub area: Rect,
+    /// The middle of its tally, if it has one.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub tally: Option<Point>,
+    /// The direction in which its brackets stand, unless it is in a circle.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub side: Option<Point>,
+    /// The slots for the messages that wait for readers to deliver them.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub queue: Option<Vec<Rect>>,
+}
+
+/// A set that has to reach a certain size.
+#[derive(Debug, Serialize, TS)]
+pub struct TallyData {
+    /// The name of its owners' role.
+    pub role: String,
+    /// The index of its register.
+    pub register: u8,
+    /// Its name for readers.
+    pub label: String,
+    /// The size that it has to reach.
+    pub needed: i32,
+}
+
+impl PictureData {
+    /// Describes a scene with the key frames of its story, in each of these viewports.
+    pub(super) fn new(
+        picture: &Picture,
+        play: &Play,
+        looks: &RoleLooks,
+        story: &[KeyFrame],
+        viewports: &[Staged],
+    ) -> PictureData {
+        let tallies = picture.traffic.tallies.iter();
+        let actors = list_actors_by_id(picture, play);
+        let involved = story.iter().map(|frame| list_ids(&frame.involved, &actors));
+
+        let mut layouts = BTreeMap::new();
+        let mut parts = Vec::new();
+        for staged in viewports {
+            let layout = describe_layout(picture, play, looks, staged, &mut parts);
+            layouts.insert(staged.class, layout);
+        }
+
+        PictureData {
+            layouts,
+            tokens: BTreeMap::new(),
+            tallies: tallies
+                .map(|tally| describe_tally(picture, tally))
+                .collect(),
+            involved: involved.collect(),
+            parts,
+        }
+    }
+}
+
+/// Describes one layout, and adds the markup of its frames to `parts`.
+fn describe_layout(
+    picture: &Picture,
+    play: &Play,
+    looks: &RoleLooks,
+    staged: &Staged,
+    parts: &mut Vec<String>,
+) -> PlayerLayout {
+    let layout = &staged.layout;
+    let is_game = play.drive.has_manual_delivery() && !picture.options.is_exercise;
+    let has_list = is_game && staged.is_phone;
+    let may_refuse = !picture.options.refusals.is_empty() || play.program.source.text.contains('✕');
+
+    // The messages of a game wait in queues or in a list. All others have labels on their wires.
+    let mut finder = SlotFinder::new(picture, looks, layout, staged.bounds);
+    let mut labels = Vec::new();
+    let mut queues = BTreeMap::new();
+    if !is_game {
+        for wire in &layout.connections {
+            labels.push(finder.find_label_between(wire.from, wire.to, may_refuse));
+        }
+    } else if !has_list {
+        queues = finder.find_queues();
+    }
+
+    let actors = list_actors_by_id(picture, play).into_iter();
+    let actors = actors.map(|actor| describe_actor(picture, layout, actor, queues.remove(&actor)));
+    let frames = staged.frames.iter();
+    let frames = frames.map(|frame| describe_frame(frame, is_game, parts));
+
+    PlayerLayout {
+        label_font_size: layout.font.message_font_size(),
+        queue_font_size: queue::font_size(layout.font),
+        tag_font_size: layout.font.tag_font_size(),
+        has_list,
+        bounds: staged.bounds,
+        actors: actors.collect(),
+        labels,
+        note: note_row(layout),
+        frames: frames.collect(),
+    }
+}
+
+fn describe_actor(
+    picture: &Picture,
+    layout: &Layout,
+    actor: Actor,
+    queue: Option<Vec<Rect>>,
+) -> ActorSlots {
+    let card = layout.card(actor);
+    let centre = layout.actor_rects[&actor].centre();
+    let tallies = &picture.traffic.tallies;
+    let has_tally = card.is_shape && tallies.iter().any(|tally| tally.role == actor.role);
+    let note_side = layout.note_side(actor.role);
+
+    ActorSlots {
+        shape: layout.shape_rect(actor),
+        area: layout.whole_rect(actor),
+        tally: has_tally.then(|| centre.plus(state_tag::tag_position(card))),
+        side: note_side.map(|side| ORIGIN.moved(side, 1)),
+        queue,
+    }
+}
+
+fn describe_tally(picture: &Picture, tally: &Tally) -> TallyData {
+    let (role, _) = &picture.cast.roles[tally.role];
+    let RegisterId(register) = tally.register;
+    TallyData {
+        role: role.clone(),
+        register,
+        label: tally.label.clone(),
+        needed: tally.needed,
+    }
+}
+
+/// Adds the layers of a frame to `parts`, and returns their indices there.
+fn describe_frame(frame: &Frame, is_game: bool, parts: &mut Vec<String>) -> BTreeMap<Layer, usize> {
+    let mut indices = BTreeMap::new();
+    for (&layer, group) in &frame.layers {
+        // The player draws diagrams itself, and the messages of a game wait in its queues.
+        let is_drawn_by_player = layer == Layer::Diagram || (is_game && layer == Layer::Messages);
+        if !is_drawn_by_player {
+            indices.insert(layer, add_part(parts, group));
+        }
+    }
+    indices
+}
+
+/// Adds a part unless it is known, and returns its index.
+fn add_part(parts: &mut Vec<String>, part: &Group) -> usize {
+    let markup = markup::serialize_for_script(part);
+    if let Some(index) = parts.iter().position(|known| *known == markup) {
+        return index;
+    }
+    parts.push(markup);
+    parts.len() - 1
+}
+
+fn note_row(layout: &Layout) -> Rect {
+    let height = layout.font.tag_font_size() * NOTE_HEIGHT_PERCENT / 100;
+    let centre = point(0, used_bounds(layout).bottom() + height / 2);
+    Rect::from_centre(centre, Size::new(layout.size.width, height))
+}
+
+fn list_actors_by_id(picture: &Picture, play: &Play) -> Vec<Actor> {
+    let to_actor = |id| play.actor_id_to_cast_actor(&picture.cast, id);
+    play.cluster.actors().filter_map(to_actor).collect()
+}
+
+/// Returns the ids of some actors, in ascending order.
+fn list_ids(actors: &[Actor], all_by_id: &[Actor]) -> Vec<usize> {
+    let ids = 0..all_by_id.len();
+    ids.filter(|id| actors.contains(&all_by_id[*id])).collect()
+}

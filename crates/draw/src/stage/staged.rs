@@ -1,0 +1,188 @@
+//! Lays out a scene in one viewport, and draws the parts that differ from those in other viewports.
+
+use crate::diagram::sequence_diagram::draw_sequence_diagram;
+use crate::frame::occupied::ItemKind;
+use crate::frame::placer::Layer;
+use crate::frame::{Frame, place_frame};
+use crate::geometry::Rect;
+use crate::layout::bounds::room_for_frames;
+use crate::layout::viewport::Viewport;
+use crate::layout::{Layout, arrange};
+use crate::parts::emphasis::{draw_highlight, draw_lift, draw_panels};
+use crate::parts::wiring::{self, WirePurpose};
+use crate::style::look::RoleLooks;
+use scene::picture::key_frames::{KeyFrame, build_key_frames};
+use scene::picture::moment::OpeningMoment;
+use scene::picture::preview::build_preview;
+use scene::{Picture, Scene};
+use svg::node::element::Group;
+
+/// The moments that a slide shows.
+pub(super) struct SlideMoments<'a> {
+    opening: OpeningMoment<'a>,
+    /// What the player shows instead of the opening, if anything.
+    preview: Option<KeyFrame>,
+    /// The moment after each sentence.
+    pub story: Vec<KeyFrame>,
+}
+
+/// The picture of a slide in one viewport.
+pub(super) struct Staged {
+    /// The class of the parts that belong to this viewport.
+    pub class: &'static str,
+    pub is_phone: bool,
+    pub layout: Layout,
+    /// The area in which everything but the notes stays.
+    pub bounds: Rect,
+    /// The height that notes need below that.
+    pub footer: i32,
+    /// What the page shows before any script runs.
+    pub layers: Layers,
+    /// What the player shows when the slide opens, and after each sentence.
+    pub frames: Vec<Frame>,
+}
+
+/// The parts of a picture that belong to one layout, from the bottom up.
+pub(super) struct Layers {
+    pub below_actors: Vec<Group>,
+    pub above_actors: Vec<Group>,
+}
+
+impl<'a> SlideMoments<'a> {
+    pub fn from_scene(scene: &'a Scene) -> SlideMoments<'a> {
+        let picture = &scene.picture;
+        SlideMoments {
+            opening: OpeningMoment::of(scene),
+            preview: build_preview(scene),
+            story: match scene.play() {
+                Some(play) if !picture.options.is_exercise => build_key_frames(picture, play),
+                _ => Vec::new(),
+            },
+        }
+    }
+}
+
+/// Places the moments of a scene in one viewport.
+pub(super) fn stage_picture(
+    moments: &SlideMoments<'_>,
+    looks: &RoleLooks,
+    class: &'static str,
+    viewport: Viewport,
+) -> Staged {
+    let picture = moments.opening.picture;
+    let layout = arrange::arrange_picture(picture, viewport);
+    let bounds = room_for_frames(&layout);
+    let place = |moment| place_frame(moment, looks, &layout, bounds);
+
+    let opening = place(moments.opening.moment());
+    let layers = draw_layers(picture, looks, &layout, &opening);
+
+    let mut frames = match &moments.preview {
+        Some(preview) => vec![place(preview.into())],
+        None => vec![opening],
+    };
+    for key_frame in &moments.story {
+        frames.push(place(key_frame.into()));
+    }
+
+    Staged {
+        class,
+        is_phone: viewport.is_tall,
+        layout,
+        bounds,
+        footer: footer_height(&frames, bounds),
+        layers,
+        frames,
+    }
+}
+
+/// Returns how far the notes of any frame reach below the bounds.
+fn footer_height(frames: &[Frame], bounds: Rect) -> i32 {
+    let mut height = 0;
+    for item in frames.iter().flat_map(|frame| &frame.occupied.items) {
+        if item.kind == ItemKind::Plate {
+            height = height.max(item.area.bottom() - bounds.bottom());
+        }
+    }
+
+    // The picture moves up by half of it, so it has to be even.
+    height + height % 2
+}
+
+/// Draws the background and the opening frame.
+fn draw_layers(picture: &Picture, looks: &RoleLooks, layout: &Layout, opening: &Frame) -> Layers {
+    let mut below_actors = draw_background(picture, looks, layout);
+    let mut above_actors = Vec::new();
+
+    // Without a script, a sequence diagram is whole.
+    if let Some(history) = &picture.sequence_diagram {
+        let (whole, _) = draw_sequence_diagram(picture, history, looks, layout);
+        below_actors.push(whole);
+    }
+
+    for (&layer, group) in &opening.layers {
+        let copy = copy_opening_layer(picture, layer, group);
+        if layer.is_below_actors() {
+            below_actors.extend(copy);
+        } else {
+            above_actors.extend(copy);
+        }
+    }
+    Layers {
+        below_actors,
+        above_actors,
+    }
+}
+
+/// Draws the panels, the highlights and the wires, from the bottom up.
+fn draw_background(picture: &Picture, looks: &RoleLooks, layout: &Layout) -> Vec<Group> {
+    let mut layers = Vec::new();
+    layers.extend(draw_panels(layout));
+    if layout.shapes.is_some() {
+        for &actor in &picture.highlighted {
+            layers.push(draw_highlight(picture, looks, layout, actor));
+        }
+    }
+    if picture.plays() {
+        layers.extend(draw_lifts(picture, layout));
+    }
+
+    let purpose = if picture.plays() {
+        WirePurpose::Player
+    } else {
+        WirePurpose::Opening
+    };
+    let mut wires = wiring::draw(picture, layout, purpose, &picture.still.flights);
+    wires.get_attributes_mut().remove("class");
+    layers.push(wires.set("data-lines", layout.message_lines_max));
+    layers
+}
+
+/// Draws the panel of every row. The player shows those that a sentence is about.
+fn draw_lifts(picture: &Picture, layout: &Layout) -> Option<Group> {
+    let actors = picture.cast.actors();
+    let lifts: Vec<_> = actors
+        .filter_map(|actor| draw_lift(layout, actor))
+        .collect();
+    if lifts.is_empty() {
+        return None;
+    }
+    let group = Group::new().set("class", "lifts");
+    Some(lifts.into_iter().fold(group, Group::add))
+}
+
+/// Returns a layer of the opening frame as the page has it, unless the page leaves it out.
+fn copy_opening_layer(picture: &Picture, layer: Layer, group: &Group) -> Option<Group> {
+    let wrapped = || Group::new().add(group.clone());
+    match layer {
+        Layer::Diagram if picture.sequence_diagram.is_some() => None,
+        Layer::Diagram => Some(group.clone()),
+        Layer::Messages if !picture.plays() => Some(wrapped()),
+        // The script of an exercise removes these before it plays a run.
+        Layer::Messages if picture.options.is_exercise => Some(wrapped().set("data-given", "")),
+        // Copies of earlier players would leave them in place.
+        Layer::Messages => None,
+        // The player removes these, and paints its frames.
+        _ => Some(wrapped().set("class", "opening")),
+    }
+}

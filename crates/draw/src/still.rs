@@ -1,0 +1,319 @@
+//! Paints frames as pictures that do not move: for the overview, for paper, and for exports.
+
+use crate::frame::{Frame, place_frame};
+use crate::geometry::{ORIGIN, Rect, Size};
+use crate::layout::bounds::{content_bounds, room_for_frames};
+use crate::layout::viewport::{BESIDE_PANEL, PRINT_FRAME, TALL, Viewport, WIDE};
+use crate::layout::{Layout, arrange};
+use crate::parts::emphasis::{draw_highlight, draw_panels};
+use crate::parts::headings::draw_role_names;
+use crate::parts::shape_parts;
+use crate::parts::wiring::{self, WirePurpose};
+use crate::stage::{self, FALLBACK_WIDTH};
+use crate::style::look::RoleLooks;
+use crate::{markup, to_inline_svg};
+use scene::cast::Actor;
+use scene::picture::key_frames::{self, KeyFrame};
+use scene::picture::moment::{Moment, OpeningMoment};
+use scene::picture::overlay::Overlay;
+use scene::picture::palette::Fill;
+use scene::picture::preview::build_preview;
+use scene::{DisplayRegister, Picture, Scene};
+use std::collections::BTreeMap;
+use svg::node::Blob;
+use svg::node::element::{Group, SVG};
+
+/// The width of thumbnails if the CSS is blocked.
+const FALLBACK_THUMBNAIL_WIDTH: &str = "320";
+/// The aspect ratio of thumbnails.
+const THUMBNAIL_ASPECT: Size = Size {
+    width: 16,
+    height: 9,
+};
+/// The least width that a thumbnail shows, in units. It keeps a small cast from being blown up.
+const THUMBNAIL_VIEW_WIDTH_MIN: i32 = WIDE.width * 3 / 5;
+/// Phones get a picture of their own if its font size exceeds this percentage of the usual one's.
+const PHONE_FONT_THRESHOLD: i32 = 110;
+
+/// Draws a small, purely visual copy of a slide's picture: nothing in it is labelled or focusable.
+/// Shapes show the end of their story, because most stories of a deck begin alike.
+pub fn draw_thumbnail(scene: &Scene, looks: &RoleLooks) -> String {
+    let variant = scene.first_variant_as_still_picture();
+    let scene = variant.as_ref().unwrap_or(scene);
+    let picture = &scene.picture;
+    let wide = arrange::arrange_picture(picture, WIDE);
+
+    let shows_end = wide.shapes.is_some() && picture.sequence_diagram.is_none();
+    let final_frame = if shows_end {
+        key_frames::build_final_frame(scene)
+    } else {
+        None
+    };
+    let no_overlay = Overlay::EMPTY;
+    let moment = match &final_frame {
+        Some(frame) => Moment::from(frame),
+        None => Moment::without_sentence(picture, &picture.still.flights, &no_overlay),
+    };
+
+    let pictures = paint(&[moment], looks, &wide, thumbnail_view);
+    serialize(pictures, FALLBACK_THUMBNAIL_WIDTH, looks).concat()
+}
+
+/// Draws a frame or the initial picture for print, cropped to its contents.
+pub fn draw_print_picture(scene: &Scene, frame: Option<&KeyFrame>, looks: &RoleLooks) -> String {
+    let wide = arrange::arrange_picture(&scene.picture, WIDE);
+    draw_one(scene, frame, looks, &wide, |used| used)
+}
+
+/// Draws a frame or the initial picture for the reading page, and another for phones if its text is
+/// larger there. They are not cropped, so that nothing moves when the slide's own picture replaces
+/// them.
+pub fn draw_reading_pictures(
+    scene: &Scene,
+    frame: Option<&KeyFrame>,
+    looks: &RoleLooks,
+) -> (String, Option<String>) {
+    let usual = arrange::arrange_picture(&scene.picture, BESIDE_PANEL);
+    let tall = arrange::arrange_picture(&scene.picture, TALL);
+    let threshold = font_size_on_phone(&usual) * PHONE_FONT_THRESHOLD / 100;
+    let is_tall_better = font_size_on_phone(&tall) > threshold;
+
+    let draw = |layout| draw_one(scene, frame, looks, layout, |used| full_view(layout, used));
+    (draw(&usual), is_tall_better.then(|| draw(&tall)))
+}
+
+/// Draws the moment that a cover shows where scripts do not run.
+pub fn draw_poster(frame: &KeyFrame, looks: &RoleLooks) -> String {
+    let mut layout = arrange::arrange_picture(&frame.picture, BESIDE_PANEL);
+    // `cover.css` hides the panels on the page, too.
+    if let Some(shapes) = &mut layout.shapes {
+        shapes.panels.clear();
+    }
+
+    let pictures = paint(&[frame.into()], looks, &layout, |used| used);
+    serialize(pictures, FALLBACK_WIDTH, looks).concat()
+}
+
+/// Draws the beats of a scene for print.
+pub fn draw_key_frames_for_print(frames: &[KeyFrame], looks: &RoleLooks) -> Vec<String> {
+    let Some(first) = frames.first() else {
+        return Vec::new();
+    };
+    // A single frame is printed below the picture of its slide, and so has the same layout.
+    let viewport = if frames.len() == 1 { WIDE } else { PRINT_FRAME };
+    let layout = arrange::arrange_picture(&first.picture, viewport);
+    let moments: Vec<Moment<'_>> = frames.iter().map(Moment::from).collect();
+    let pictures = paint(&moments, looks, &layout, |used| used);
+    serialize(pictures, FALLBACK_WIDTH, looks)
+}
+
+/// Draws the initial picture and then each beat, as large as on a screen.
+pub fn draw_frames_for_screen(
+    scene: &Scene,
+    looks: &RoleLooks,
+    frames: &[KeyFrame],
+    viewport: Viewport,
+) -> Vec<String> {
+    let layout = arrange::arrange_picture(&scene.picture, viewport);
+
+    let preview = build_preview(scene);
+    let opening = OpeningMoment::of(scene);
+    let mut moments = vec![preview.as_ref().map_or(opening.moment(), Moment::from)];
+    moments.extend(frames.iter().map(Moment::from));
+
+    // The minimum width keeps a small cast from being blown up.
+    let pictures = paint(&moments, looks, &layout, |used| Rect {
+        width: used.width.max(layout.size.width),
+        ..used
+    });
+    pictures
+        .into_iter()
+        .map(|svg| to_inline_svg(svg.into(), looks))
+        .collect()
+}
+
+/// Returns the font size of values on a 1280 by 720 screen, in pixels.
+pub fn value_font_size_px(picture: &Picture) -> i32 {
+    let wide = arrange::arrange_picture(picture, WIDE);
+    wide.font.value_size * WIDE.width / wide.size.width
+}
+
+/// Returns the font size of values once a layout is scaled to fit a phone, in hundredths of a unit.
+fn font_size_on_phone(layout: &Layout) -> i32 {
+    let hundredths = 100 * layout.font.value_size;
+    let fitting_width = hundredths * TALL.width / layout.size.width;
+    let fitting_height = hundredths * TALL.height / layout.size.height;
+    fitting_width.min(fitting_height)
+}
+
+/// Grows the used area of a picture to the proportions of a thumbnail.
+fn thumbnail_view(used: Rect) -> Rect {
+    let width_for_height = used.height * THUMBNAIL_ASPECT.width / THUMBNAIL_ASPECT.height;
+    let width = used
+        .width
+        .max(width_for_height)
+        .max(THUMBNAIL_VIEW_WIDTH_MIN);
+    Rect {
+        width,
+        height: width * THUMBNAIL_ASPECT.height / THUMBNAIL_ASPECT.width,
+        ..used
+    }
+}
+
+/// Returns the whole area of a layout, made higher if there are notes below it.
+fn full_view(layout: &Layout, used: Rect) -> Rect {
+    let whole = Rect::from_centre(ORIGIN, layout.size);
+    let has_notes = used.bottom() - whole.bottom() > layout.font.value_size;
+    if has_notes {
+        whole.union(Rect { width: 0, ..used })
+    } else {
+        whole
+    }
+}
+
+/// Draws a frame of the story, or else the moment before the story begins.
+fn draw_one(
+    scene: &Scene,
+    frame: Option<&KeyFrame>,
+    looks: &RoleLooks,
+    layout: &Layout,
+    choose_view: impl Fn(Rect) -> Rect,
+) -> String {
+    let opening = OpeningMoment::of(scene);
+    let moment = frame.map_or(opening.moment(), Moment::from);
+    let pictures = paint(&[moment], looks, layout, choose_view);
+    serialize(pictures, FALLBACK_WIDTH, looks).concat()
+}
+
+/// Serializes pictures, with the width that they have if the CSS is blocked.
+fn serialize(pictures: Vec<SVG>, fallback_width: &str, looks: &RoleLooks) -> Vec<String> {
+    pictures
+        .into_iter()
+        .map(|svg| to_inline_svg(svg.set("width", fallback_width).into(), looks))
+        .collect()
+}
+
+/// Paints some moments in one layout and with one view, so that actors stay in place.
+/// `choose_view` gets the area that they use.
+fn paint(
+    moments: &[Moment<'_>],
+    looks: &RoleLooks,
+    layout: &Layout,
+    choose_view: impl Fn(Rect) -> Rect,
+) -> Vec<SVG> {
+    let room = room_for_frames(layout);
+    let mut used = content_bounds(layout);
+    let mut frames = Vec::new();
+    for &moment in moments {
+        let frame = place_frame(moment, looks, layout, room);
+        used = frame.occupied.extent(used);
+        frames.push(frame);
+    }
+    let view = choose_view(used);
+
+    let mut painter = FramePainter {
+        looks,
+        layout,
+        figures: BTreeMap::new(),
+    };
+    let pictures = moments.iter().zip(frames).map(|(moment, frame)| {
+        SVG::new()
+            .set("class", "stage")
+            .set("viewBox", view.to_view_box())
+            .set("aria-hidden", "true")
+            .add(painter.paint(*moment, frame))
+    });
+    pictures.collect()
+}
+
+/// Paints the frames of one scene.
+struct FramePainter<'a> {
+    looks: &'a RoleLooks,
+    layout: &'a Layout,
+    /// The markup of each actor in the previous picture, cached because most do not change.
+    figures: BTreeMap<Actor, (ActorAppearance, Blob)>,
+}
+
+/// The state of an actor that can differ between the pictures of one scene.
+#[derive(PartialEq)]
+struct ActorAppearance {
+    has_bubble: bool,
+    is_dead: bool,
+    is_isolated: bool,
+    fill: Option<Fill>,
+    registers: Option<Vec<DisplayRegister>>,
+}
+
+impl FramePainter<'_> {
+    /// Paints the actors of a moment between the layers of its frame.
+    fn paint(&mut self, moment: Moment<'_>, frame: Frame) -> Group {
+        let picture = moment.picture;
+        let mut world = self.draw_background(moment);
+
+        let (layers_below, layers_above): (Vec<_>, Vec<_>) = frame
+            .layers
+            .into_iter()
+            .partition(|(layer, _)| layer.is_below_actors());
+        for (_, contents) in layers_below {
+            world = world.add(contents);
+        }
+        for actor in picture.cast.actors() {
+            world = world.add(self.draw_actor_cached(picture, actor));
+        }
+
+        // Names go on top because the ring around an isolated actor would cross that of its role.
+        world = world.add(draw_role_names(picture, self.looks, self.layout));
+        if let Some(headers) = shape_parts::draw_headers(picture, self.layout) {
+            world = world.add(headers);
+        }
+        for (_, contents) in layers_above {
+            world = world.add(contents);
+        }
+        world
+    }
+
+    /// Draws the root group with the panels, the highlights and the wiring.
+    fn draw_background(&self, moment: Moment<'_>) -> Group {
+        let FramePainter { looks, layout, .. } = *self;
+        let picture = moment.picture;
+
+        let mut world = stage::root_group(picture, layout);
+        if let Some(panels) = draw_panels(layout) {
+            world = world.add(panels);
+        }
+        if layout.shapes.is_some() {
+            for &actor in moment.subjects.iter().chain(&picture.highlighted) {
+                world = world.add(draw_highlight(picture, looks, layout, actor));
+            }
+        }
+
+        let is_step = !moment.flights.is_empty() || !moment.subjects.is_empty();
+        let purpose = if is_step && picture.still.flights.is_empty() {
+            WirePurpose::Step
+        } else {
+            WirePurpose::Opening
+        };
+        world.add(wiring::draw(picture, layout, purpose, moment.flights))
+    }
+
+    /// Draws an actor at its position, or reuses its markup if it has not changed.
+    fn draw_actor_cached(&mut self, picture: &Picture, actor: Actor) -> Blob {
+        let appearance = ActorAppearance {
+            has_bubble: picture.bubbles.contains_key(&actor),
+            is_dead: picture.dead.contains(&actor),
+            is_isolated: picture.isolated.contains(&actor),
+            fill: picture.palette.fill_of_actor(picture, actor),
+            registers: picture.registers.get(&actor).cloned(),
+        };
+        if let Some((cached_appearance, figure)) = self.figures.get(&actor)
+            && *cached_appearance == appearance
+        {
+            return figure.clone();
+        }
+
+        let figure = stage::draw_positioned_actor(picture, self.looks, self.layout, actor);
+        let figure = Blob::new(markup::serialize_svg_with_fallbacks(&figure, self.looks));
+        self.figures.insert(actor, (appearance, figure.clone()));
+        figure
+    }
+}

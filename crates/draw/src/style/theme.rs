@@ -1,0 +1,110 @@
+//! Parses the colours out of a theme's CSS.
+
+use crate::style::css;
+use std::collections::BTreeMap;
+use std::ops::Range;
+
+/// How much of a colour remains when it is mixed with black for lines, in percent.
+const LINE_STRENGTH: u32 = 70;
+/// How much of it remains when it is mixed with white for a tint, in percent.
+const TINT_STRENGTH: u32 = 30;
+/// The largest value of a colour channel.
+const CHANNEL_MAX: u32 = 255;
+
+/// A colour of a theme.
+#[derive(Debug)]
+pub struct ThemeColour {
+    /// Its CSS value in light and in dark mode.
+    pub modes: [String; 2],
+    /// The byte range of its declaration in the theme.
+    pub range: Range<usize>,
+}
+
+/// Parses the custom properties of a theme, by name without the `--`.
+pub fn parse_theme_colours(css: &str) -> BTreeMap<&str, ThemeColour> {
+    let mut colours = BTreeMap::new();
+    let rules = css::parse_css_rules(css);
+    for block in rules.iter().filter_map(|rule| rule.block) {
+        for (name, value) in css::parse_css_declarations(block) {
+            let Some(bare_name) = name.strip_prefix("--") else {
+                continue;
+            };
+
+            // Both are slices of the theme, so the pointers give their offsets.
+            let start = name.as_ptr() as usize - css.as_ptr() as usize;
+            let end = value.as_ptr() as usize + value.len() - css.as_ptr() as usize;
+            let colour = ThemeColour {
+                modes: resolve_light_dark(value),
+                range: start..end,
+            };
+            colours.insert(bare_name, colour);
+        }
+    }
+    colours
+}
+
+/// Returns the darker tone of a colour that is used for lines, as `values.css` mixes it.
+pub fn darken(colour: &str) -> String {
+    map_channels(colour, |channel| channel * LINE_STRENGTH / 100)
+}
+
+/// Returns the tint of a colour.
+pub fn lighten(colour: &str) -> String {
+    map_channels(colour, |channel| {
+        CHANNEL_MAX - (CHANNEL_MAX - channel) * TINT_STRENGTH / 100
+    })
+}
+
+/// Mixes two colours in equal parts. Returns the first unless both are `#rrggbb`.
+pub fn mix(one: &str, other: &str) -> String {
+    let (Some(first), Some(second)) = (parse_hex_colour(one), parse_hex_colour(other)) else {
+        return one.to_string();
+    };
+    let [red, green, blue] = [0, 1, 2].map(|channel| first[channel].midpoint(second[channel]));
+    format!("#{red:02x}{green:02x}{blue:02x}")
+}
+
+/// Resolves `light-dark()` in a CSS value, for light and for dark mode.
+pub fn resolve_light_dark(value: &str) -> [String; 2] {
+    let light = css::replace_function_calls(value, "light-dark", |arguments| arguments[0].clone());
+    // Taking the last argument, not the second, also copes with a call that has only one.
+    let dark = css::replace_function_calls(value, "light-dark", |arguments| {
+        arguments[arguments.len() - 1].clone()
+    });
+    [light, dark]
+}
+
+/// Changes each channel of `#rrggbb`. A colour in another notation stays as it is.
+fn map_channels(colour: &str, change: fn(u32) -> u32) -> String {
+    let Some(channels) = parse_hex_colour(colour) else {
+        return colour.to_string();
+    };
+    let [red, green, blue] = channels.map(u32::from).map(change);
+    format!("#{red:02x}{green:02x}{blue:02x}")
+}
+
+/// Parses `#rrggbb` into its channels.
+fn parse_hex_colour(colour: &str) -> Option<[u8; 3]> {
+    let digits = colour.strip_prefix('#')?;
+    if digits.len() != "rrggbb".len() {
+        return None;
+    }
+    let [_, red, green, blue] = u32::from_str_radix(digits, 16).ok()?.to_be_bytes();
+    Some([red, green, blue])
+}
+
+#[cfg(test)]
+mod tests {
+    use super::parse_theme_colours;
+
+    #[test]
+    fn a_colour_may_have_brackets_and_comments_around_it() {
+        let theme = "/* --ink: red; */ :root { /* text: */ --ink: light-dark(rgb(0, 0, 0), #eee); \
+                     --paper: white }";
+        let colours = parse_theme_colours(theme);
+        assert_eq!(colours["ink"].modes, ["rgb(0, 0, 0)", "#eee"]);
+        assert_eq!(colours["paper"].modes, ["white", "white"]);
+        let at = colours["ink"].range.clone();
+        assert_eq!(&theme[at], "--ink: light-dark(rgb(0, 0, 0), #eee)");
+    }
+}

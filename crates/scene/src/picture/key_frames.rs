@@ -1,0 +1,435 @@
+//! Turns the beats of a scene into key frames: the picture at the end of each sentence, and
+//! the messages that it is about.
+
+use crate::cast::Actor;
+use crate::diagram::DiagramKind;
+use crate::picture::beats::{PlayedEvent, find_subject, play_events};
+use crate::picture::equality::EMPTY_VALUES;
+use crate::picture::flight::{Flight, FlightStatus, Origin, Weight};
+use crate::picture::labels;
+use crate::picture::labels::message_label;
+use crate::picture::numbering::number_flights;
+use crate::picture::outlines::keep_for_sentence;
+use crate::picture::overlay::{Overlay, OverlayFinder, find_partition};
+use crate::picture::reason::{find_reason, may_need_reason};
+use crate::picture::resting::{BeatEnd, RestingMessage};
+use crate::picture::still::StillPicture;
+use crate::play::Play;
+use crate::{Picture, Scene, ValueForm, View};
+use protocol::format::replace_none_with_dash;
+use simulation::timeline::Event;
+use simulation::world::{Envelope, World};
+use std::collections::{BTreeMap, BTreeSet};
+
+/// The most actors that a sentence is taken to be about because it has changed them.
+const CHANGED_SUBJECTS_MAX: usize = 3;
+
+/// The most messages in a picture at rest. More could not be told apart.
+const FLIGHTS_MAX: usize = 40;
+
+/// A beat of a run as a picture.
+#[derive(Debug)]
+pub struct KeyFrame {
+    /// The actors at the end of the beat.
+    pub picture: Picture,
+    /// The messages that are shown, in the order in which they were sent.
+    pub flights: Vec<Flight>,
+    /// The actors that its sentence is about.
+    pub subjects: Vec<Actor>,
+    /// These, and all others that take part. The rest recede.
+    pub involved: Vec<Actor>,
+    /// The time at which the events began that it shows, unless that is the opening.
+    pub since_ms: Option<u32>,
+    /// The values that the beat has replaced.
+    pub replaced: Vec<ReplacedValue>,
+    /// What is drawn across its actors.
+    pub overlay: Overlay,
+}
+
+/// The earlier value of a register.
+#[derive(Debug)]
+pub struct ReplacedValue {
+    /// Whose it is.
+    pub actor: Actor,
+    /// The index of the register in [`Picture::registers`].
+    pub index: usize,
+    /// Its text.
+    pub text: String,
+}
+
+/// Returns a key frame for each beat of the story.
+pub fn build_key_frames(picture: &Picture, play: &Play) -> Vec<KeyFrame> {
+    build_first_key_frames(picture, play, usize::MAX)
+}
+
+/// Returns the key frames of the first `n_frames` beats, or of all if there are fewer.
+pub fn build_first_key_frames(picture: &Picture, play: &Play, n_frames: usize) -> Vec<KeyFrame> {
+    let mut replay = KeyFrameReplay {
+        picture,
+        play,
+        overlays: OverlayFinder::new(picture, play),
+        world: play.opening.clone(),
+        events: Vec::new(),
+        beat_of_events: 0,
+    };
+
+    let mut frames = Vec::new();
+    for index in 0..play.story.beats.len().min(n_frames) {
+        replay.play_beat(index);
+        frames.push(replay.build_frame(index, &frames));
+    }
+    frames
+}
+
+impl KeyFrame {
+    /// Returns a moment that no sentence is about.
+    pub fn without_sentence(picture: Picture, flights: Vec<Flight>, overlay: Overlay) -> KeyFrame {
+        KeyFrame {
+            picture,
+            flights,
+            subjects: Vec::new(),
+            involved: Vec::new(),
+            replaced: Vec::new(),
+            since_ms: None,
+            overlay,
+        }
+    }
+
+    /// Adds all who take part in the sentence, and leaves only their outlines.
+    fn add_involved(&mut self) {
+        for flight in &self.flights {
+            if flight.weight == Weight::Main && flight.status != FlightStatus::Lost {
+                self.involved.extend([flight.from, flight.to]);
+            }
+        }
+        for callout in &self.overlay.callouts {
+            self.involved.extend(&callout.actors);
+        }
+        self.involved.extend(&self.subjects);
+        self.involved.sort_unstable();
+        self.involved.dedup();
+
+        let hidden = &self.picture.options.hidden_roles;
+        let mut actors = self.picture.cast.actors();
+        let has_bystander =
+            actors.any(|actor| !self.involved.contains(&actor) && !hidden.contains(&actor.role));
+        if has_bystander && !self.subjects.is_empty() {
+            keep_for_sentence(&mut self.overlay.outlines, &self.involved);
+        }
+    }
+}
+
+/// Returns the end of the story without any messages, if the scene has a story.
+pub fn build_final_frame(scene: &Scene) -> Option<KeyFrame> {
+    let picture = &scene.picture;
+    let play = scene.play()?;
+    let end_ms = *play.story.schedule.beat_ends_ms.last()?;
+
+    let world = play.world_after_story();
+    let snapshot = take_snapshot(picture, play, &world, end_ms);
+    let overlay = OverlayFinder::new(picture, play).find(&snapshot, &world, end_ms);
+    Some(KeyFrame::without_sentence(snapshot, Vec::new(), overlay))
+}
+
+/// Returns the actors that the sentence of a beat is about: those that it names, or else the few
+/// whose values differ between the pictures before and after it.
+pub fn subjects_of_beat(
+    play: &Play,
+    beat_index: usize,
+    before: &Picture,
+    after: &Picture,
+) -> Vec<Actor> {
+    let ids = play.story.beats[beat_index].look.iter();
+    let named: Vec<Actor> = ids
+        .filter_map(|id| play.actor_id_to_cast_actor(&after.cast, *id))
+        .collect();
+    if !named.is_empty() {
+        return named;
+    }
+
+    let changed = list_changed(before, after);
+    if changed.len() > CHANGED_SUBJECTS_MAX {
+        return Vec::new();
+    }
+    changed
+}
+
+/// Converts messages to flights, as far as the picture can show them.
+pub(super) fn messages_to_flights(
+    picture: &Picture,
+    play: &Play,
+    messages: Vec<RestingMessage<'_>>,
+) -> Vec<Flight> {
+    let flights = messages.into_iter().filter_map(|message| {
+        let mut flight = envelope_to_flight(picture, play, message.envelope, message.status)?;
+        flight.weight = message.weight;
+        Some(flight)
+    });
+    flights.take(FLIGHTS_MAX).collect()
+}
+
+/// Returns all messages that are in flight in a world, as the picture shows them.
+pub(super) fn list_flying(picture: &Picture, play: &Play, world: &World) -> Vec<Flight> {
+    world
+        .flying
+        .iter()
+        .filter_map(|envelope| envelope_to_flight(picture, play, envelope, FlightStatus::InFlight))
+        .collect()
+}
+
+/// Returns a message as a picture shows it, if both its ends are in the picture, and one is
+/// visible.
+pub fn envelope_to_flight(
+    picture: &Picture,
+    play: &Play,
+    envelope: &Envelope,
+    status: FlightStatus,
+) -> Option<Flight> {
+    if let Some(diagram) = &picture.diagram
+        && !diagram.shows_messages()
+    {
+        return None;
+    }
+
+    let from = play.actor_id_to_cast_actor(&picture.cast, envelope.from)?;
+    let to = play.actor_id_to_cast_actor(&picture.cast, envelope.to)?;
+    let hidden = &picture.options.hidden_roles;
+    if hidden.contains(&from.role) && hidden.contains(&to.role) {
+        return None;
+    }
+
+    let label = message_label(&play.program, &play.cluster, envelope);
+    Some(Flight {
+        weight: Weight::Main,
+        origin: Some(Origin {
+            id: envelope.id,
+            name: envelope.message.name,
+            nth: envelope.nth,
+        }),
+        from,
+        to,
+        is_refusal: picture.options.refusals.contains(&envelope.message.name),
+        fill: picture.palette.fill_of_message(play, envelope, &label),
+        label,
+        status,
+    })
+}
+
+/// Returns a still picture of the world that a story has reached at `time_ms`.
+pub fn take_snapshot(picture: &Picture, play: &Play, world: &World, time_ms: u32) -> Picture {
+    let mut dead = BTreeSet::new();
+    let mut isolated = BTreeSet::new();
+    let mut registers = picture.registers.clone();
+
+    for id in play.cluster.actors() {
+        let Some(actor) = play.actor_id_to_cast_actor(&picture.cast, id) else {
+            continue;
+        };
+        let state = &world.actors[id];
+
+        if !state.alive {
+            dead.insert(actor);
+        }
+
+        if state.is_disconnected() {
+            isolated.insert(actor);
+        }
+
+        // Only the contents are replaced. The reserved sizes stay, so every snapshot has the same
+        // cards.
+        let now = labels::displayed_registers_of_actor(play, world, id);
+        for (register, now) in registers.entry(actor).or_default().iter_mut().zip(now) {
+            register.form.set_contents_keeping_size(now.form);
+            register.value = now.value;
+            register.raw = now.raw;
+        }
+    }
+    // A wall shows who is split off.
+    if let Some([split_off, _]) = find_partition(picture, play, world) {
+        isolated.retain(|actor| !split_off.contains(actor));
+    }
+    registers.retain(|_, registers| !registers.is_empty());
+
+    Picture {
+        dead,
+        isolated,
+        registers,
+        bubbles: BTreeMap::new(),
+        blocked_connections: labels::find_blocked_connections(
+            &picture.cast,
+            &picture.connections,
+            play,
+            world,
+        ),
+        description: None,
+        diagram: picture.diagram.as_ref().map(|diagram| diagram.at(time_ms)),
+        sequence_diagram: None,
+        still: StillPicture::default(),
+        drive: None,
+        ..picture.clone()
+    }
+}
+
+/// A story that is replayed beat by beat.
+struct KeyFrameReplay<'a> {
+    /// The picture on which the scene opens.
+    picture: &'a Picture,
+    play: &'a Play,
+    overlays: OverlayFinder<'a>,
+    world: World,
+    /// The events that the current sentence is about.
+    events: Vec<PlayedEvent<'a>>,
+    /// The index of the beat in which they have happened.
+    beat_of_events: usize,
+}
+
+impl KeyFrameReplay<'_> {
+    /// Advances to the end of the beat with this index.
+    fn play_beat(&mut self, index: usize) {
+        let KeyFrameReplay { picture, play, .. } = *self;
+        let beat = &play.story.beats[index];
+        let opens_rule = play.controls.opens_rule;
+        let needs_trace = |event: &Event| opens_rule || may_need_reason(picture, play, beat, event);
+        let events = play_events(play, index, &mut self.world, needs_trace);
+
+        // A sentence in which nothing happens comments on the events of the one before.
+        if events.is_empty() && keeps_earlier_messages(picture) {
+            return;
+        }
+        self.events = events;
+        self.beat_of_events = index;
+    }
+
+    /// Builds the frame of the beat that has just been played, given those of the earlier beats.
+    fn build_frame(&self, index: usize, earlier: &[KeyFrame]) -> KeyFrame {
+        let KeyFrameReplay { picture, play, .. } = *self;
+        let beat = &play.story.beats[index];
+        let ends_ms = &play.story.schedule.beat_ends_ms;
+
+        let previous_beat = self.beat_of_events.checked_sub(1);
+        let before = previous_beat.map_or(picture, |previous| &earlier[previous].picture);
+        let after = self.snapshot_with_history(ends_ms[index]);
+        let changed = list_changed(before, &after);
+
+        let subject = find_subject(play, index, &self.events);
+        let beat_end = BeatEnd {
+            picture,
+            play,
+            beat,
+            events: &self.events,
+            rule_event: if play.controls.opens_rule {
+                subject
+            } else {
+                None
+            },
+            world: &self.world,
+            has_subject: !beat.look.is_empty() || !changed.is_empty(),
+        };
+
+        let mut overlay = self.overlays.find(&after, &self.world, ends_ms[index]);
+        overlay.callouts = picture.options.callouts.after(index + 1).to_vec();
+        if self.beat_of_events == index && self.can_show_reason(&overlay) {
+            overlay.reason = find_reason(picture, play, beat, &self.events, subject);
+        }
+
+        let mut frame = KeyFrame {
+            overlay,
+            flights: choose_flights(beat_end, index),
+            subjects: subjects_of_beat(play, index, before, &after),
+            involved: changed,
+            replaced: find_replaced_values(before, &after),
+            since_ms: previous_beat.map(|previous| ends_ms[previous]),
+            picture: after,
+        };
+        frame.add_involved();
+        frame
+    }
+
+    /// Returns a picture of the current world, with the sequence diagram up to `time_ms`.
+    fn snapshot_with_history(&self, time_ms: u32) -> Picture {
+        let mut sequence_diagram = self.picture.sequence_diagram.clone();
+        if let Some(diagram) = &mut sequence_diagram {
+            diagram.now = time_ms;
+        }
+        Picture {
+            sequence_diagram,
+            ..take_snapshot(self.picture, self.play, &self.world, time_ms)
+        }
+    }
+
+    /// An author's own words take the place of a comparison, unless the rule is shown, too.
+    fn can_show_reason(&self, overlay: &Overlay) -> bool {
+        self.picture.view == View::Shapes
+            && self.picture.sequence_diagram.is_none()
+            && (overlay.callouts.is_empty() || self.play.controls.opens_rule)
+    }
+}
+
+/// Returns whether messages stay in the picture during a sentence without events. Outlines and
+/// rings already show what has come of them.
+fn keeps_earlier_messages(picture: &Picture) -> bool {
+    let kind = picture.diagram.as_ref().map(|diagram| &*diagram.kind);
+    picture.options.outlines.is_empty() && !matches!(kind, Some(DiagramKind::Ring(_)))
+}
+
+/// Returns the messages at the end of the beat with this index.
+fn choose_flights(beat_end: BeatEnd<'_>, index: usize) -> Vec<Flight> {
+    let BeatEnd { picture, play, .. } = beat_end;
+    if picture.sequence_diagram.is_some() {
+        return Vec::new();
+    }
+
+    let messages = match picture.options.arrows.get(&index) {
+        Some(chosen) => chosen
+            .iter()
+            .map(|(envelope, status)| RestingMessage::new(envelope, *status))
+            .collect(),
+        None if play.is_scripted() => beat_end.list_all_messages(),
+        None => beat_end.choose_messages(),
+    };
+    let mut flights = messages_to_flights(picture, play, messages);
+    if play.is_scripted() {
+        number_flights(&mut flights, beat_end.events);
+    }
+    flights
+}
+
+/// Returns the actors whose values differ between two pictures.
+fn list_changed(before: &Picture, after: &Picture) -> Vec<Actor> {
+    let changed = after.cast.actors().filter(|&actor| {
+        let old = before.visible_registers(actor);
+        old.ne(after.visible_registers(actor))
+            || before.check_mark_register(actor) != after.check_mark_register(actor)
+    });
+    changed.collect()
+}
+
+/// Returns the values of one picture that differ in the next, unless they were empty.
+fn find_replaced_values(before: &Picture, after: &Picture) -> Vec<ReplacedValue> {
+    let mut replaced = Vec::new();
+    for actor in after.cast.actors() {
+        let old_registers = before.visible_registers(actor);
+        let new_registers = after.visible_registers(actor);
+        for ((index, old), (_, new)) in old_registers.zip(new_registers) {
+            if old.value == new.value {
+                continue;
+            }
+
+            let text = replace_none_with_dash(&old.value);
+            let is_empty =
+                text.split(", ").all(|entry| EMPTY_VALUES.contains(&entry)) || old.raw == "none";
+            // That the count of a set has grown by one goes without saying.
+            if matches!(old.form, ValueForm::Text(_)) && !is_empty && !old.is_set {
+                replaced.push(ReplacedValue { actor, index, text });
+            } else if after.system.is_some() {
+                // A service has its change underlined even so.
+                replaced.push(ReplacedValue {
+                    actor,
+                    index,
+                    text: String::new(),
+                });
+            }
+        }
+    }
+    replaced
+}

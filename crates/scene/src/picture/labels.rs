@@ -1,0 +1,229 @@
+//! Turns the registers and messages of a run into the labels that a picture displays.
+
+use crate::cast::{Actor, Cast};
+use crate::picture::channels;
+use crate::play::Play;
+use crate::{DisplayRegister, ValueForm};
+use deck::measure::bold_text_width;
+use protocol::cluster::Cluster;
+use protocol::evaluate::{Message, initial_registers};
+use protocol::format::{self, replace_none_with_dash};
+use protocol::program::{
+    Expr, Function, Program, Register, RegisterId, RegisterText, RoleId, TextPart,
+};
+use protocol::value::{ActorId, Value};
+use simulation::world::{Envelope, World};
+use std::collections::{BTreeMap, BTreeSet};
+
+/// The maximum number of characters that a message shows in flight.
+pub const MESSAGE_CHARS_MAX: usize = 32;
+
+/// Returns the connections on which no message gets through in a world.
+pub fn find_blocked_connections(
+    cast: &Cast,
+    connections: &BTreeSet<(Actor, Actor)>,
+    play: &Play,
+    world: &World,
+) -> BTreeSet<(Actor, Actor)> {
+    let ids: BTreeMap<Actor, ActorId> = play
+        .cluster
+        .actors()
+        .filter_map(|id| Some((play.actor_id_to_cast_actor(cast, id)?, id)))
+        .collect();
+
+    let mut cut = BTreeSet::new();
+    for (from, to) in connections {
+        if let (Some(one), Some(other)) = (ids.get(from), ids.get(to))
+            && world
+                .find_disconnected_endpoint(play.rules(), *one, *other)
+                .is_some()
+        {
+            cut.insert((*from, *to));
+        }
+    }
+    cut
+}
+
+impl ValueForm {
+    /// Takes over the contents of `later`, and keeps the reserved space.
+    pub fn set_contents_keeping_size(&mut self, later: ValueForm) {
+        match (self, later) {
+            (ValueForm::Cells { items, .. }, ValueForm::Cells { items: later, .. }) => {
+                *items = later;
+            }
+            (ValueForm::Dots { members, .. }, ValueForm::Dots { members: later, .. }) => {
+                *members = later;
+            }
+            _ => {}
+        }
+    }
+}
+
+/// Returns the label of a message: the text from the protocol, or else the name of the message and
+/// its arguments.
+pub fn message_label(program: &Program, cluster: &Cluster, envelope: &Envelope) -> String {
+    let Envelope { message, shown, .. } = envelope;
+    let text = if shown.is_empty() {
+        default_message_label(program, cluster, message)
+    } else {
+        shown.clone()
+    };
+
+    match text.char_indices().nth(MESSAGE_CHARS_MAX) {
+        Some((end, _)) => format!("{}…", &text[..end]),
+        None => text,
+    }
+}
+
+/// Returns the name of a message, followed by its arguments.
+fn default_message_label(program: &Program, cluster: &Cluster, message: &Message) -> String {
+    let name = program.messages[message.name].replace('_', " ");
+    let carried = message
+        .carries
+        .iter()
+        .map(|value| match value {
+            Value::None => "–".to_string(),
+            value => format::format_value(program, cluster, value),
+        })
+        .collect::<Vec<_>>()
+        .join(", ");
+
+    if carried.is_empty() {
+        name
+    } else {
+        format!("{name} {carried}")
+    }
+}
+
+/// Returns the registers of an actor that the picture displays.
+pub fn displayed_registers_of_actor(
+    play: &Play,
+    world: &World,
+    id: ActorId,
+) -> Vec<DisplayRegister> {
+    let values = &world.actors[id].registers;
+    format_register_values(play, world, id)
+        .map(|(register_id, register, text, form)| DisplayRegister {
+            name: register.picture_label().unwrap_or_default().to_string(),
+            form,
+            value: text,
+            raw: format::format_machine_readable(
+                &play.program,
+                &play.cluster,
+                &values[register_id],
+            ),
+            register: register.name.clone(),
+            is_hidden: false,
+            is_set: matches!(values[register_id], Value::Set(_)),
+            is_served_flag: register.picture_label() == Some("served")
+                && play.program.roles[play.cluster.role_of(id)].outside
+                && is_empty_at_first(play, id, register_id),
+        })
+        .collect()
+}
+
+/// Returns whether a register is displayed as `none` until something happens.
+fn is_empty_at_first(play: &Play, id: ActorId, register: RegisterId) -> bool {
+    initial_registers(&play.program, &play.cluster, id, None).is_ok_and(|values| {
+        let text = format::format_register(&play.program, &play.cluster, id, &values, register);
+        text.unwrap_or_default() == "none"
+    })
+}
+
+/// Returns the displayed registers of an actor, each with the text and the form of its value.
+pub fn format_register_values<'a>(
+    play: &'a Play,
+    world: &'a World,
+    id: ActorId,
+) -> impl Iterator<Item = (RegisterId, &'a Register, String, ValueForm)> {
+    let Play {
+        program, cluster, ..
+    } = play;
+    let role = cluster.role_of(id);
+    let values = &world.actors[id].registers;
+
+    (0..)
+        .map(RegisterId)
+        .zip(&program.roles[role].registers)
+        .filter_map(move |(register_id, register)| {
+            let template = register.shown.as_ref()?;
+            let text = format::format_register(program, cluster, id, values, register_id)
+                .unwrap_or_default();
+            let form =
+                value_as_cells_or_dots(play, role, register_id, template, &values[register_id])
+                    .unwrap_or_else(|| ValueForm::Text(replace_none_with_dash(&text)));
+            Some((register_id, register, text, form))
+        })
+}
+
+/// Returns the text for an item of a list. Actors get their initials, which keep the cells narrow.
+pub fn cell_text(play: &Play, item: &Value) -> String {
+    match item {
+        Value::Actor(id) => format::actor_abbreviation(&play.program, &play.cluster, *id),
+        _ => replace_none_with_dash(&format::format_value(&play.program, &play.cluster, item)),
+    }
+}
+
+/// Returns the form of a value that is more than text: a list, or a set of actors of one role.
+fn value_as_cells_or_dots(
+    play: &Play,
+    role: RoleId,
+    register: RegisterId,
+    template: &RegisterText,
+    value: &Value,
+) -> Option<ValueForm> {
+    let members = || channels::infer_role_of_set_members(&play.program, role, register);
+    match (value, template.value.as_slice()) {
+        (Value::List(all), []) => {
+            let items: Vec<String> = all.iter().map(|item| cell_text(play, item)).collect();
+            let widest = items.iter().max_by_key(|item| bold_text_width(item, 100));
+            Some(ValueForm::Cells {
+                len_max: items.len(),
+                widest: widest.cloned().unwrap_or_default(),
+                items,
+            })
+        }
+        (Value::Set(set), []) => Some(set_as_dots(play, *set, members()?, false)),
+        // `{count(votes)}/{majority(acceptors)}`
+        (
+            Value::Set(set),
+            [
+                TextPart::Value(counted),
+                TextPart::Words(slash),
+                TextPart::Value(of),
+            ],
+        ) if slash == "/" && *counted == Function::Count.call(Expr::Register(register)) => {
+            let (of, shows_majority) = match of {
+                Expr::Function(Function::Majority, all) => (role_if_set_of_all_actors(all)?, true),
+                Expr::Function(Function::Count, all) => (role_if_set_of_all_actors(all)?, false),
+                _ => return None,
+            };
+
+            // The dots of one role say nothing about a set of another.
+            let is_of_role = members().is_none_or(|role| role == of);
+            // A single dot does not look like a count, but `0/1` does.
+            let has_several = play.cluster.actors_of_role(of).count() > 1;
+            (is_of_role && has_several).then(|| set_as_dots(play, *set, of, shows_majority))
+        }
+        _ => None,
+    }
+}
+
+/// Returns a dot for each actor of a role. `member_bits` has a bit for each actor id in the set.
+fn set_as_dots(play: &Play, member_bits: u64, role: RoleId, shows_majority: bool) -> ValueForm {
+    let actors = play.cluster.actors_of_role(role);
+    ValueForm::Dots {
+        members: actors
+            .map(|actor| member_bits >> actor.0 & 1 == 1)
+            .collect(),
+        shows_majority,
+    }
+}
+
+/// Returns the role if the expression is the set of all its actors.
+fn role_if_set_of_all_actors(set: &Expr) -> Option<RoleId> {
+    match set {
+        Expr::Everyone(role) => Some(*role),
+        _ => None,
+    }
+}

@@ -1,0 +1,122 @@
+//! Turns a scene into what is visible at one moment of its run: colours, values, messages,
+//! outlines and walls, and their description in words. `draw` places all that.
+
+use crate::cast::Actor;
+use crate::picture::flight::Flight;
+use crate::picture::key_frames::{KeyFrame, ReplacedValue};
+use crate::picture::outlines::find_opening_outlines;
+use crate::picture::overlay::{Overlay, find_partition};
+use crate::picture::preview::list_opening_flights;
+use crate::picture::sequence_diagram::SequenceDiagram;
+use crate::{Picture, Scene};
+
+/// What a picture shows.
+#[derive(Clone, Copy)]
+pub struct Moment<'a> {
+    /// The actors with their values.
+    pub picture: &'a Picture,
+    /// The messages.
+    pub flights: &'a [Flight],
+    /// The sequence diagram, which is drawn instead of the messages.
+    pub history: Option<&'a SequenceDiagram>,
+    /// The actors that its sentence is about.
+    pub subjects: &'a [Actor],
+    /// The values that were replaced during its sentence.
+    pub replaced: &'a [ReplacedValue],
+    /// The time at which the events of its sentence began.
+    pub since_ms: Option<u32>,
+    /// What is drawn across the actors.
+    pub overlay: &'a Overlay,
+}
+
+impl<'a> Moment<'a> {
+    /// Returns a moment that no sentence is about.
+    pub fn without_sentence(
+        picture: &'a Picture,
+        flights: &'a [Flight],
+        overlay: &'a Overlay,
+    ) -> Moment<'a> {
+        Moment {
+            picture,
+            flights,
+            history: picture.sequence_diagram.as_ref(),
+            subjects: &[],
+            replaced: &[],
+            since_ms: None,
+            overlay,
+        }
+    }
+}
+
+impl<'a> From<&'a KeyFrame> for Moment<'a> {
+    fn from(frame: &'a KeyFrame) -> Moment<'a> {
+        Moment {
+            picture: &frame.picture,
+            flights: &frame.flights,
+            history: frame.picture.sequence_diagram.as_ref(),
+            subjects: &frame.subjects,
+            replaced: &frame.replaced,
+            since_ms: frame.since_ms,
+            overlay: &frame.overlay,
+        }
+    }
+}
+
+/// The moment before a story begins, which is all that a still picture has.
+pub struct OpeningMoment<'a> {
+    /// The picture on which the scene opens.
+    pub picture: &'a Picture,
+    /// The picture to draw if there is a wall. Actors behind one are not also marked as isolated.
+    walled: Option<Picture>,
+    flights: Vec<Flight>,
+    history: Option<SequenceDiagram>,
+    overlay: Overlay,
+}
+
+impl<'a> OpeningMoment<'a> {
+    /// Finds the opening moment of a scene.
+    pub fn of(scene: &'a Scene) -> OpeningMoment<'a> {
+        let picture = &scene.picture;
+        let play = scene.play();
+
+        // A still picture shows its whole sequence diagram, but one that plays starts at time 0.
+        let mut history = picture.sequence_diagram.clone();
+        if let Some(history) = &mut history
+            && picture.plays()
+        {
+            history.now = 0;
+        }
+
+        let mut overlay = Overlay {
+            partition: play.and_then(|play| find_partition(picture, play, &play.opening)),
+            outlines: find_opening_outlines(picture, play),
+            ..Overlay::EMPTY
+        };
+        // The callouts of a preview are about another moment.
+        if picture.options.preview.is_none() {
+            overlay.callouts = picture.options.callouts.after(0).to_vec();
+        }
+
+        let walled = overlay.partition.as_ref().map(|[split_off, _]| {
+            let mut walled = picture.clone();
+            walled.isolated.retain(|actor| !split_off.contains(actor));
+            walled
+        });
+        OpeningMoment {
+            picture,
+            walled,
+            flights: list_opening_flights(scene),
+            history,
+            overlay,
+        }
+    }
+
+    /// Returns it as a moment to be placed.
+    pub fn moment(&self) -> Moment<'_> {
+        let picture = self.walled.as_ref().unwrap_or(self.picture);
+        Moment {
+            history: self.history.as_ref(),
+            ..Moment::without_sentence(picture, &self.flights, &self.overlay)
+        }
+    }
+}

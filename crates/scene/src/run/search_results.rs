@@ -1,0 +1,306 @@
+//! Turns a parsed scene and the results of its searches into its [`Run`]: the story that it asks
+//! for, the endings of its runs, and the claims that break in its variants.
+
+use crate::ParsedScene;
+use crate::parse::options::RunQuery;
+use crate::play::Play;
+use crate::run::guess::AnswerShuffler;
+use crate::run::variants::VariantBuilder;
+use crate::run::{Findings, JudgedAnswer, Run, verdict};
+use crate::texts::SceneTexts;
+use checker::finding::Unit;
+use checker::result::SearchResult;
+use deck::caption::tree::Kind;
+use diagnostic::{Diagnostic, Diagnostics, format_thousands};
+use protocol::claim::ClaimKind;
+use protocol::program::ClaimId;
+use simulation::claims::condition_holds_in_world;
+use simulation::moves::{self, Move};
+
+/// The search results for a scene. A result is missing if its search has been deferred.
+#[derive(Debug, Default)]
+pub struct SceneSearchResults {
+    /// The result for the scene itself.
+    pub own: Option<SearchResult>,
+    /// The result for each variant with a switched line.
+    pub switches: Vec<Option<SearchResult>>,
+    /// The result for each combination of the numbers that readers may change.
+    pub number_variants: Vec<Option<SearchResult>>,
+    /// The result for each claim on which an answer depends.
+    pub answers: Vec<(ClaimId, SearchResult)>,
+}
+
+/// Builds the run of each scene that plays. It is an error if one asks for a run that does not
+/// exist. `results` may be empty, if nothing was searched.
+pub fn build_runs(
+    scenes: &[ParsedScene],
+    texts: Vec<SceneTexts>,
+    results: &[SceneSearchResults],
+    diagnostics: &mut Diagnostics,
+) -> Vec<Option<Run>> {
+    let mut shuffler = AnswerShuffler::default();
+    let postponed = SceneSearchResults::default();
+    let mut runs = Vec::new();
+    for (index, (scene, texts)) in scenes.iter().zip(texts).enumerate() {
+        let results = results.get(index).unwrap_or(&postponed);
+        let run = build_run(scene, texts, results, scenes, &mut shuffler, diagnostics);
+        runs.push(run);
+    }
+    runs
+}
+
+/// Builds the run of the variant that has this index in `results`. It shows the claim that breaks,
+/// or says how much was searched if none does.
+pub fn build_variant_run(variant: &Play, results: &[Option<SearchResult>], index: usize) -> Run {
+    let Some(Some(result)) = results.get(index) else {
+        return variant.clone().into();
+    };
+    let claim = result.violated_claim(&variant.program);
+    let mut play = Play {
+        judges_steps: !claim.is_some_and(|id| variant.program.claims[id].is_invariant()),
+        ..variant.clone()
+    };
+    let run = play.decode_found_run(result);
+
+    // A variant keeps `find` only for a dare, where readers look for the run themselves.
+    let mut dare = None;
+    if play.find.is_some() {
+        dare = Some(play.solve_dare(run.as_deref(), result));
+    } else {
+        // There is nothing to show if the page cannot judge it, as when a goal is merely out of
+        // reach.
+        let is_shown = run.is_some_and(|run| play.append_found_run_to_story(&run, None).is_ok());
+        if !is_shown || play.story.verdict.is_none() {
+            play.story.clone_from(&variant.story);
+            play.story.verdict = verdict::find_first_violation_or_goal(&play, play.story.events());
+        }
+    }
+
+    Run {
+        findings: Findings {
+            summary: summarize_search_result(&play, result),
+            holds: result.broken.is_empty(),
+            dare,
+            ..Findings::default()
+        },
+        ..play.into()
+    }
+}
+
+/// Builds the run of one of the deck's `scenes`, unless it is a still picture.
+fn build_run(
+    scene: &ParsedScene,
+    texts: SceneTexts,
+    results: &SceneSearchResults,
+    scenes: &[ParsedScene],
+    shuffler: &mut AnswerShuffler,
+    diagnostics: &mut Diagnostics,
+) -> Option<Run> {
+    let own = results.own.as_ref();
+    let mut play = with_plain_sentences(scene.play.as_ref()?, &texts);
+    // The result for an exercise has only its variants.
+    let findings = match own {
+        Some(result) if scene.exercise.is_none() => apply_result(&mut play, result, diagnostics),
+        _ => Findings::default(),
+    };
+    let answers = list_judged_answers(&play, &texts, results, diagnostics);
+
+    let builder = VariantBuilder::new(scene, &texts);
+    let variants = own.and_then(|result| builder?.build_all(&result.variants));
+    let switches = scene.switch_variants.iter().enumerate();
+    let switches =
+        switches.map(|(index, variant)| build_variant_run(variant, &results.switches, index));
+    let mut algorithms = scenes.iter().filter_map(|scene| scene.algorithm.as_ref());
+    Some(Run {
+        answers: shuffler.shuffle(&scene.name, answers),
+        exercise_variants: variants.unwrap_or_default(),
+        switch_variants: switches.collect(),
+        algorithm: algorithms
+            .find(|algorithm| algorithm.protocol == play.protocol)
+            .cloned(),
+        play,
+        findings,
+        texts,
+    })
+}
+
+/// Returns the answers of a guess in the author's order, judged as far as the searches allow.
+fn list_judged_answers(
+    play: &Play,
+    texts: &SceneTexts,
+    results: &SceneSearchResults,
+    diagnostics: &mut Diagnostics,
+) -> Vec<JudgedAnswer> {
+    // A story that ends with a `find` is incomplete if its search was postponed.
+    let is_complete = results.own.is_some() || play.find.as_ref().is_none_or(|find| find.is_dare);
+    let verdicts = if is_complete {
+        play.judge_answers(&results.answers, diagnostics)
+            .unwrap_or_default()
+    } else {
+        Vec::new()
+    };
+
+    let mut answers = Vec::new();
+    for (index, answer) in play.answers.iter().enumerate() {
+        answers.push(JudgedAnswer {
+            say: answer.say.clone(),
+            html: texts.html_of(&answer.say).to_string(),
+            is_right: verdicts.get(index).copied().flatten(),
+        });
+    }
+    answers
+}
+
+/// Returns the play with the plain text of each sentence. The source serves as that unless the two
+/// really differ: a formula becomes its characters, images and speaker notes are left out, and a
+/// translation replaces it.
+fn with_plain_sentences(play: &Play, texts: &SceneTexts) -> Play {
+    let mut play = play.clone();
+    for beat in &mut play.story.beats {
+        let (Some(say), Some(sentence)) = (&beat.say, texts.sentence_of(beat)) else {
+            continue;
+        };
+        let has_other_text = sentence
+            .tree
+            .has(|kind| matches!(kind, Kind::Formula(_) | Kind::Image(_)));
+        if has_other_text || say.value.contains(":::") || texts.is_translated {
+            beat.text.clone_from(&sentence.text);
+        }
+    }
+    play
+}
+
+/// Gives the play the run that it asks for, and returns what else its search has found.
+fn apply_result(play: &mut Play, result: &SearchResult, diagnostics: &mut Diagnostics) -> Findings {
+    let mut findings = Findings {
+        outcomes: result.outcomes.clone(),
+        endings: result.endings.clone(),
+        ..Findings::default()
+    };
+    let Some(find) = &play.find else {
+        return findings;
+    };
+
+    let run = play.decode_found_run(result);
+    if play.homework.is_some() {
+        let clicks = run.and_then(|moves| play.moves_to_clicks(&moves));
+        let moves: Vec<_> = clicks.iter().flatten().map(|click| click.action).collect();
+        play.prove_with_search(&moves, result, diagnostics);
+    } else if find.is_dare {
+        findings.dare = Some(play.solve_dare(run.as_deref(), result));
+    } else if let Some(run) = run {
+        if let Err(error) = play.append_found_run_to_story(&run, result.repeats_from) {
+            diagnostics.push(play.diagnose(&error));
+        }
+    } else {
+        diagnostics.push(run_not_found_error(play, find, result));
+    }
+    findings
+}
+
+impl Play {
+    /// Decodes the moves of the run in a search result, if it has one.
+    fn decode_found_run(&self, result: &SearchResult) -> Option<Vec<Move>> {
+        let run = moves::decode_moves(
+            self.rules(),
+            &self.search_start_world(),
+            self.drive,
+            &result.run,
+        );
+        run.filter(|run| !run.is_empty())
+    }
+}
+
+/// Describes for readers which claim is broken, or how much was searched without breaking one.
+fn summarize_search_result(play: &Play, result: &SearchResult) -> String {
+    let Play { words, program, .. } = play;
+    let holds = |name| words.format_plural(name, result.states, &format_thousands(result.states));
+
+    if result.broken.is_empty() {
+        return match (result.counted, result.complete) {
+            (Unit::Walks, _) => holds("holds_in_walks"),
+            (Unit::Runs, _) => holds("holds_in_runs"),
+            (Unit::States, true) => holds("holds_in_all"),
+            (Unit::States, false) => holds("holds_in_first"),
+        };
+    }
+
+    // A runtime error stops a run without breaking a claim.
+    let Some(claim) = result.violated_claim(program) else {
+        return words.format_text("some_run_stops", &[("why", &result.broken)]);
+    };
+
+    let claim = &program.claims[claim];
+    let name = verdict::quote_claim_name(words, &claim.name);
+    match claim.kind {
+        ClaimKind::Never(_) => verdict::describe_broken_step_claim(words, program, claim),
+        ClaimKind::Possible => words.format_text("is_out_of_reach", &[("claim", &name)]),
+        _ => words.format_text("is_broken", &[("claim", &name)]),
+    }
+}
+
+/// Returns the error for a `find` whose search has produced no run.
+fn run_not_found_error(play: &Play, find: &RunQuery, result: &SearchResult) -> Diagnostic {
+    let name = &find.name;
+    let claim = &play.program.claims[find.claim];
+    let is_goal = claim.kind == ClaimKind::Goal;
+    let is_at_start = (is_goal || claim.is_invariant())
+        && condition_holds_in_world(play.rules(), &claim.condition, &play.world_after_script())
+            == Ok(is_goal);
+
+    let begins = if play.scripted_steps.is_empty() {
+        "when the slide opens"
+    } else {
+        "when the story ends"
+    };
+
+    // The first arm that matches wins. A claim that is broken although there is no run was broken
+    // without a single move.
+    let (message, help) = match (&claim.kind, result.complete) {
+        (ClaimKind::Possible, _) if !result.broken.is_empty() => (
+            format!("`{name}` is already unreachable when the slide opens"),
+            "start the scene earlier, or remove `find`",
+        ),
+        (ClaimKind::Possible, true) => (
+            format!("`{name}` always stays possible in this scene"),
+            "disable the line that keeps it possible with `without = [\"LABEL\"]`, or remove \
+             `find`",
+        ),
+
+        _ if is_at_start => {
+            let is_so = if is_goal { "reached" } else { "broken" };
+            (
+                format!("`{name}` is already {is_so} {begins}"),
+                "start the scene earlier, for example with `drive = \"step\"`, or remove `find`",
+            )
+        }
+
+        (ClaimKind::Eventually, _) if !result.broken.is_empty() => (
+            format!("nothing has to happen in this scene, so `{name}` may never happen"),
+            "remove `find`, or let something happen before the slide opens: `start = …`",
+        ),
+        (ClaimKind::Eventually, true) => (
+            format!("`{name}` always happens in this scene"),
+            "disable the line that makes it happen with `without = [\"LABEL\"]`, or remove `find`",
+        ),
+        (ClaimKind::Eventually, false) => (
+            format!("the search could not determine whether `{name}` happens"),
+            "use a smaller cast, or lower a limit",
+        ),
+
+        (_, true) => (
+            format!("no run of this scene leads to `{name}`"),
+            "use a larger cast, or remove the line that prevents it",
+        ),
+        (_, false) => {
+            let states = format_thousands(result.states);
+            let orders = format_thousands(play.budget.orders.into());
+            (
+                format!("`{name}` was not found in {states} states or in {orders} random runs"),
+                "use a smaller cast, or lower a limit",
+            )
+        }
+    };
+
+    Diagnostic::error(find.span.clone(), message).help(help)
+}

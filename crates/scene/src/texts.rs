@@ -1,0 +1,65 @@
+//! Turns the Markdown in the keys of a scene into HTML, in the language of its page.
+
+use crate::ParsedScene;
+use crate::exercise::Exercise;
+use deck::caption::Caption;
+use std::collections::BTreeMap;
+use std::sync::Arc;
+use story::Beat;
+use table::toml_reader::Spanned;
+
+/// The rendered texts of a scene that plays, by their Markdown.
+#[derive(Clone, Debug, Default)]
+pub struct SceneTexts {
+    /// The introduction that its protocol addresses to readers.
+    pub introduction: Arc<Caption>,
+    /// The author's sentences in the story.
+    pub sentences: BTreeMap<String, Arc<Caption>>,
+    /// Whether they are translations of their Markdown.
+    pub is_translated: bool,
+    /// The HTML of its answers, its controls and its exercise.
+    others: BTreeMap<String, String>,
+}
+
+impl SceneTexts {
+    /// Renders each text of a scene. `introductions` has those of the protocols, by name.
+    pub fn render(
+        scene: &ParsedScene,
+        introductions: &BTreeMap<&str, Arc<Caption>>,
+        is_translated: bool,
+        mut render: impl FnMut(&Spanned<String>) -> Caption,
+    ) -> SceneTexts {
+        let Some(play) = &scene.play else {
+            return SceneTexts::default();
+        };
+
+        let mut sentences = BTreeMap::new();
+        for text in play.story.beats.iter().filter_map(|beat| beat.say.as_ref()) {
+            sentences.insert(text.value.clone(), Arc::new(render(text)));
+        }
+
+        let mut others = BTreeMap::new();
+        let questions = scene.exercise.iter().flat_map(Exercise::texts);
+        for text in play.answer_and_control_texts().chain(questions) {
+            others.insert(text.value.clone(), render(text).html);
+        }
+
+        let introduction = introductions.get(play.protocol.as_str());
+        SceneTexts {
+            introduction: introduction.cloned().unwrap_or_default(),
+            sentences,
+            is_translated,
+            others,
+        }
+    }
+
+    /// Returns the author's sentence for a beat of the story, if it has one.
+    pub fn sentence_of(&self, beat: &Beat) -> Option<&Caption> {
+        Some(self.sentences.get(&beat.say.as_ref()?.value)?)
+    }
+
+    /// Returns the HTML of an answer, a control or a part of the exercise.
+    pub fn html_of(&self, markdown: &Spanned<String>) -> &str {
+        self.others.get(&markdown.value).map_or("", String::as_str)
+    }
+}

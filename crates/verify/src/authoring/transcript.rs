@@ -1,0 +1,151 @@
+//! Turns the story of a scene into a transcript for its author: each sentence, with what really
+//! happens during it.
+
+use crate::authoring::story_source::{self, Sentence};
+use protocol::format;
+use scene::Scene;
+use scene::exercise::variant::Solution;
+use scene::picture::labels::message_label;
+use scene::play::Play;
+use scene::run::Run;
+use simulation::story_timing::will_be_lost_on_arrival;
+use simulation::world::{Envelope, World};
+use story::record::{BeatScript, phrase_for_event};
+use story::sentences::describe_event;
+
+/// Lists the variants of an exercise: the state of each, and its answers with their reasons.
+pub fn format_variants(scene: &Scene) -> String {
+    let (Some(play), Some(_)) = (scene.play(), &scene.parsed.exercise) else {
+        return String::new();
+    };
+    if scene.exercise_variants().is_empty() {
+        return "    no variants yet; build the deck to generate them\n".to_string();
+    }
+
+    let mut text = String::new();
+    for (number, variant) in (1..).zip(scene.exercise_variants()) {
+        text.push_str(&format!("{number:>2}. {}\n", strip_tags(&variant.ask)));
+        text.push_str(&format_actor_states(play, &variant.world));
+        for part in &variant.parts {
+            let answer = match &part.solution {
+                Solution::Possible(true) => "yes",
+                Solution::Possible(false) => "no",
+                Solution::Value { text, .. } => text,
+            };
+            let line = format!("    - {} → {answer}. {}", part.label, part.reason);
+            text.push_str(&format!("{}\n", strip_tags(line.trim_end())));
+        }
+        for run in &variant.runs {
+            text.push_str(&format!("      run: {}\n", run.sentences.join(" ")));
+        }
+    }
+    text
+}
+
+/// Returns a line for each actor, with the values of its registers.
+fn format_actor_states(play: &Play, world: &World) -> String {
+    let mut text = String::new();
+    for (actor, name) in play.rules().actor_names() {
+        let state = &world.actors[actor];
+        let registers = &play.rules().role(actor).registers;
+
+        let mut entries = Vec::new();
+        for (register, value) in registers.iter().zip(&state.registers) {
+            let value = format::format_value(&play.program, &play.cluster, value);
+            entries.push(format!("{} {value}", register.name));
+        }
+        if !state.alive {
+            entries.push("crashed".to_string());
+        }
+        text.push_str(&format!("      {name}: {}\n", entries.join("; ")));
+    }
+    text
+}
+
+/// Returns sanitized HTML as plain text.
+fn strip_tags(html: &str) -> String {
+    let mut pieces = html.split('<');
+    let first = pieces.next().unwrap_or_default();
+    let rest = pieces.map(|piece| piece.split_once('>').map_or("", |(_, after)| after));
+    let text: String = [first].into_iter().chain(rest).collect();
+    text.replace("&lt;", "<")
+        .replace("&gt;", ">")
+        .replace("&amp;", "&")
+}
+
+/// Lists each sentence, the events during it, the labelled registers that it changes, and the
+/// messages in flight when it ends; then the answers, with a tick at the right one.
+pub fn format_transcript(run: &Run) -> String {
+    let play = &run.play;
+    let mut text = String::new();
+    let states = play.story_states();
+
+    for (index, beat) in play.story.beats.iter().enumerate() {
+        text.push_str(&format!("{:>2}. {}\n", index + 1, beat.text));
+
+        for event in play.story.events_of_beat(index) {
+            if let Some(description) = describe_event(&play.words, play.rules(), event) {
+                let phrase = match phrase_for_event(play.rules(), event) {
+                    Some(phrase) if !play.is_scripted() => format!("  `{}`", phrase.text),
+                    _ => String::new(),
+                };
+                text.push_str(&format!("      - {description}{phrase}\n"));
+            }
+        }
+
+        for entry in states.format_changes(index, &|register| play.has_label(register)) {
+            text.push_str(&format!("      changes {entry}\n"));
+        }
+
+        let world = states.world_after(index);
+        let flying: Vec<String> = world
+            .flying
+            .iter()
+            .map(|envelope| describe_message_in_flight(play, world, envelope))
+            .collect();
+        if !flying.is_empty() {
+            text.push_str(&format!("      on the way: {}\n", flying.join("; ")));
+        }
+    }
+
+    for answer in &run.answers {
+        let sign = match answer.is_right {
+            Some(true) => "✓",
+            Some(false) => " ",
+            None => "?",
+        };
+        text.push_str(&format!("    {sign} {}\n", answer.say.value));
+    }
+    text
+}
+
+fn describe_message_in_flight(play: &Play, world: &World, envelope: &Envelope) -> String {
+    let label = message_label(&play.program, &play.cluster, envelope);
+    let [from, to] = [envelope.from, envelope.to]
+        .map(|actor| format::actor_display_name(&play.program, &play.cluster, actor));
+    let is_lost = will_be_lost_on_arrival(play.rules(), world, envelope);
+    let lost = if is_lost { " (will be lost)" } else { "" };
+    format!("{label}, {from} to {to}{lost}")
+}
+
+/// Returns the TOML for a first draft of a story, made of the sentences of the protocol.
+pub fn draft_story_toml(play: &Play) -> String {
+    let mut story = Vec::new();
+    for (index, beat) in play.story.beats.iter().enumerate() {
+        // Clicks and faults go into `do`, and everything that follows from them into `until`.
+        let mut wording = BeatScript::default();
+        for event in play.story.events_of_beat(index) {
+            match phrase_for_event(play.rules(), event) {
+                Some(phrase) if phrase.is_manual => wording.does.push(phrase.text),
+                Some(phrase) => wording.until.push(phrase.text),
+                None => {}
+            }
+        }
+        story.push(Sentence {
+            say: beat.text.clone(),
+            wording,
+            changes: Vec::new(),
+        });
+    }
+    format!("{}\n", story_source::format_story_as_toml(&story))
+}
