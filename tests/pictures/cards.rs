@@ -2,18 +2,29 @@
 
 use crate::course::lessons::shared_content;
 use crate::pictures::colours::{KITCHEN, kitchen, make_deck, pictures};
+use std::sync::Arc;
 use support::deck::{build_or_panic, page_html, try_build};
-use synod::draw::layout::arrange::arrange_picture;
-use synod::draw::layout::neighbours::link_neighbours;
-use synod::draw::layout::viewport::{TALL, WIDE};
+use synod::draw::layout::Layout;
+use synod::draw::layout::viewport::{TALL, Viewport, WIDE};
+use synod::draw::storyboard::{Storyboard, Storyboards};
 use synod::scene::Scene;
 use synod::site::content::load_for_export;
 
-fn parse_neighbours(scenes: &str) -> Vec<Scene> {
+/// Lays out scenes as if consecutive slides showed them.
+fn arrange_neighbours(scenes: &[Scene], viewport: Viewport) -> Vec<Arc<Layout>> {
+    let looks = Default::default();
+    let names = scenes.iter().map(|scene| Some(scene.parsed.name.as_str()));
+    let storyboards = Storyboards::new(names, scenes, &looks);
+    storyboards
+        .all()
+        .iter()
+        .map(|storyboard| storyboard.layout(viewport))
+        .collect()
+}
+
+fn parse_scenes(scenes: &str) -> Vec<Scene> {
     let inputs = make_deck("", scenes, "");
-    let (mut content, _) = load_for_export(&inputs, None, &mut Vec::new()).expect("it parses");
-    let order: Vec<_> = (0..content.scenes.len()).map(Some).collect();
-    link_neighbours(&mut content.scenes, &order);
+    let (content, _) = load_for_export(&inputs, None, &mut Vec::new()).expect("it parses");
     content.scenes
 }
 
@@ -24,7 +35,7 @@ fn the_last_paxos_slides_have_the_third_size_and_no_wire_touches_a_card() {
         let scene = scenes
             .find(|scene| scene.parsed.name == name)
             .expect("it exists");
-        let arrangement = arrange_picture(&scene.picture, WIDE);
+        let arrangement = Storyboard::alone(scene, &Default::default()).layout(WIDE);
         assert_eq!(
             (arrangement.font.value_size, arrangement.size),
             (22, WIDE.size())
@@ -54,7 +65,7 @@ fn neighbours_hold_still_unless_that_costs_two_sizes() {
         )
     };
     let six = ["a", "b", "c", "d", "e", "f"].map(|name| format!("{name} = \"mushroom soup\""));
-    let scenes = parse_neighbours(
+    let scenes = parse_scenes(
         &[
             scene("a", "n = 1"),
             scene("b", "dish = \"soup\""),
@@ -64,13 +75,15 @@ fn neighbours_hold_still_unless_that_costs_two_sizes() {
     );
 
     for viewport in [WIDE, TALL] {
-        let [first, second] = [0, 1].map(|index| arrange_picture(&scenes[index].picture, viewport));
+        let [first, second] =
+            [0, 1].map(|index| arrange_neighbours(&scenes, viewport).remove(index));
         for actor in scenes[0].picture.cast.actors() {
             assert_eq!(first.shape_centre(actor), second.shape_centre(actor));
         }
     }
     let sizes = [0, 1, 2].map(|index| {
-        arrange_picture(&scenes[index].picture, WIDE)
+        arrange_neighbours(&scenes, WIDE)
+            .remove(index)
             .font
             .value_size
     });
@@ -186,11 +199,11 @@ fn a_highlighted_role_keeps_its_colour() {
 
 #[test]
 fn values_beside_their_names_end_at_the_same_edge() {
-    let scenes = parse_neighbours(
+    let scenes = parse_scenes(
         "[scene.a]\ncast = { guest = 1, cook = 2 }\n\
          registers.cook = { pots = \"1\", dish = \"onion soup\" }\n",
     );
-    let layout = arrange_picture(&scenes[0].picture, WIDE);
+    let layout = arrange_neighbours(&scenes, WIDE).remove(0);
     let [short, long] = [0, 1].map(|index| {
         let slot = layout.cards[1].slots[index];
         slot.value.x + slot.text_end.expect("it is beside its name")
@@ -201,11 +214,10 @@ fn values_beside_their_names_end_at_the_same_edge() {
 #[test]
 fn bare_shapes_are_centred_although_a_neighbour_has_cards() {
     let cast = "cast = { guest = 3, cook = 3 }";
-    let scenes = parse_neighbours(&format!(
+    let scenes = parse_scenes(&format!(
         "[scene.a]\n{cast}\n[scene.b]\n{cast}\n[scene.c]\n{cast}\nregisters.cook = {{ n = 1 }}\n"
     ));
-    for Scene { picture, .. } in &scenes {
-        let layout = arrange_picture(picture, WIDE);
+    for (Scene { picture, .. }, layout) in scenes.iter().zip(arrange_neighbours(&scenes, WIDE)) {
         let actors = picture.cast.actors();
         let sum: i32 = actors.map(|actor| layout.shape_centre(actor).x).sum();
         assert!((sum / 6).abs() <= 12, "{sum}");
@@ -214,14 +226,16 @@ fn bare_shapes_are_centred_although_a_neighbour_has_cards() {
 
 #[test]
 fn slides_that_present_one_role_each_are_centred_and_have_names_beside_values() {
-    let mut scenes = shared_content("paxos").scenes.clone();
-    let order = ["roles", "proposers", "acceptors", "learners"]
-        .map(|name| scenes.iter().position(|scene| scene.parsed.name == name));
-    link_neighbours(&mut scenes, &order);
+    let scenes = ["roles", "proposers", "acceptors", "learners"].map(|name| {
+        let mut scenes = shared_content("paxos").scenes.iter();
+        scenes
+            .find(|scene| scene.parsed.name == name)
+            .expect("it exists")
+            .clone()
+    });
 
     let mut places = Vec::new();
-    for index in order {
-        let layout = arrange_picture(&scenes[index.expect("it exists")].picture, WIDE);
+    for layout in arrange_neighbours(&scenes, WIDE) {
         for slot in layout.cards.iter().flat_map(|card| &card.slots) {
             assert_eq!(slot.name.map(|name| name.y), Some(slot.value.y));
         }

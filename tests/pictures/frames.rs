@@ -6,14 +6,11 @@ use synod::draw::frame::place_frame;
 use synod::draw::frame::placer::Layer;
 use synod::draw::geometry::Rect;
 use synod::draw::layout::Layout;
-use synod::draw::layout::arrange::arrange_picture;
 use synod::draw::layout::bounds::room_for_frames;
-use synod::draw::layout::neighbours::link_neighbours;
 use synod::draw::layout::viewport::{BESIDE_PANEL, PRINT_FRAME, TALL, WIDE};
-use synod::scene::picture::key_frames::build_key_frames;
+use synod::draw::storyboard::{Storyboard, Storyboards};
 use synod::scene::picture::moment::Moment;
 use synod::scene::picture::moment::OpeningMoment;
-use synod::scene::picture::preview::build_preview;
 use synod::site::content::Content;
 
 /// Describes each text that another text, a shape or a token covers, and each that a line strikes
@@ -107,35 +104,29 @@ fn list_callouts_on_cells(occupied: &Occupied, moment: Moment<'_>) -> Vec<String
 /// Returns the faults of a deck, and the number of its frames and of those with notes.
 fn check_deck(content: &Content) -> (Vec<String>, [[usize; 2]; 4]) {
     let (mut faults, mut counts) = (Vec::new(), [[0; 2]; 4]);
-    let mut scenes = content.scenes.clone();
-    let slides = content.deck.iter().flat_map(|deck| &deck.slides);
-    let order: Vec<_> = slides
-        .map(|slide| {
-            scenes
-                .iter()
-                .position(|scene| slide.scene.as_ref() == Some(&scene.parsed.name))
-        })
-        .collect();
-    link_neighbours(&mut scenes, &order);
+    let deck = content.deck.as_ref().expect("it is valid");
+    let storyboards = Storyboards::new(deck.scene_names(), &content.scenes, &content.looks);
 
-    for scene in scenes.iter().filter(|it| it.parsed.algorithm.is_none()) {
-        let variant = scene.first_variant_as_still_picture();
-        let scene = variant.as_ref().unwrap_or(scene);
+    for storyboard in storyboards.all().iter().map(Storyboard::for_paper) {
+        let scene = storyboard.scene();
+        if scene.parsed.algorithm.is_some() {
+            continue;
+        }
         let opening = OpeningMoment::of(scene);
-        let told = scene
-            .play()
-            .into_iter()
-            .flat_map(|it| build_key_frames(&scene.picture, it));
-        let key_frames: Vec<_> = told.chain(build_preview(scene)).collect();
+        let key_frames: Vec<_> = storyboard
+            .key_frames()
+            .iter()
+            .chain(storyboard.preview())
+            .collect();
 
         for (viewport, counts) in [WIDE, BESIDE_PANEL, TALL, PRINT_FRAME]
             .iter()
             .zip(&mut counts)
         {
-            let arrangement = arrange_picture(&scene.picture, *viewport);
+            let arrangement = storyboard.layout(*viewport);
             let moments = [opening.moment()].into_iter();
             for (number, moment) in moments
-                .chain(key_frames.iter().map(Moment::from))
+                .chain(key_frames.iter().copied().map(Moment::from))
                 .enumerate()
             {
                 let bounds = room_for_frames(&arrangement);
@@ -168,7 +159,7 @@ fn check_deck(content: &Content) -> (Vec<String>, [[usize; 2]; 4]) {
 fn a_token_on_a_text_is_a_fault() {
     let content = shared_content("paxos");
     let scene = &content.scenes[1];
-    let arrangement = arrange_picture(&scene.picture, WIDE);
+    let arrangement = Storyboard::alone(scene, &content.looks).layout(WIDE);
     let bounds = room_for_frames(&arrangement);
     let mut occupied = place_frame(
         OpeningMoment::of(scene).moment(),
@@ -195,7 +186,7 @@ fn a_token_on_a_text_is_a_fault() {
 fn a_text_on_a_ring_or_a_border_is_a_fault() {
     let content = shared_content("paxos");
     let scene = &content.scenes[1];
-    let layout = arrange_picture(&scene.picture, WIDE);
+    let layout = Storyboard::alone(scene, &content.looks).layout(WIDE);
     let opening = OpeningMoment::of(scene);
     let bounds = room_for_frames(&layout);
     let mut occupied = place_frame(opening.moment(), &content.looks, &layout, bounds).occupied;

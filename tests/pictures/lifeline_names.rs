@@ -3,7 +3,7 @@
 use crate::course::lessons::shared_content;
 use support::reference_runs::parse_scenes;
 use synod::draw::diagram::space_time_diagram::draw_diagram_in_page_slices;
-use synod::draw::still::draw_print_picture;
+use synod::draw::storyboard::Storyboard;
 
 #[test]
 fn services_with_the_same_initial_have_full_names_on_their_lifelines() {
@@ -18,7 +18,10 @@ fn services_with_the_same_initial_have_full_names_on_their_lifelines() {
         &[],
         "",
     );
-    for svg in [&slices[0].svg, &draw_print_picture(scene, None, looks)] {
+    for svg in [
+        &slices[0].svg,
+        &Storyboard::alone(scene, looks).draw_print_picture(None),
+    ] {
         assert!(svg.to_lowercase().contains(">postgres</text>"), "{svg}");
     }
 }

@@ -6,8 +6,8 @@ use synod::draw::frame::wires::shift_for_reply;
 use synod::draw::geometry::connection::smooth;
 use synod::draw::geometry::{Point, Rect, polyline};
 use synod::draw::layout::Layout;
-use synod::draw::layout::arrange::arrange_picture;
 use synod::draw::layout::viewport::{BESIDE_PANEL, PRINT_FRAME, TALL, WIDE};
+use synod::draw::storyboard::Storyboard;
 use synod::scene::Picture;
 use synod::scene::cast::Actor;
 use synod::simulation::rng::SeededRng;
@@ -115,9 +115,10 @@ fn arrows_join_their_actors_and_pass_through_nobody_else() {
     let mut failures = Vec::new();
     for seed in 0..quick_or_full(80, 400) {
         let text = write_scene(seed);
-        let picture = &parse_scenes("en", &[], text.as_bytes())["s"].picture;
+        let scene = &parse_scenes("en", &[], text.as_bytes())["s"];
         for viewport in [WIDE, BESIDE_PANEL, TALL, PRINT_FRAME] {
-            if let Some(fault) = list_faults(picture, &arrange_picture(picture, viewport)).first() {
+            let layout = Storyboard::alone(scene, &Default::default()).layout(viewport);
+            if let Some(fault) = list_faults(&scene.picture, &layout).first() {
                 failures.push(format!(
                     "seed {seed}, {} wide: {fault}\n{text}",
                     viewport.width

@@ -10,8 +10,8 @@ use support::deck::{build_or_panic, page_html};
 use support::suite::quick_or_full;
 use synod::diagnostic::{has_errors, report};
 use synod::draw::geometry::{Rect, point};
-use synod::draw::layout::arrange::arrange_picture;
 use synod::draw::layout::viewport::{BESIDE_PANEL, PRINT_FRAME, TALL, WIDE};
+use synod::draw::storyboard::Storyboard;
 use synod::site;
 
 const ROLES: [&str; 5] = ["client", "coordinator", "x", "replica", "learner"];
@@ -72,7 +72,7 @@ fn check_layout(scene: &str) -> Result<(), TestCaseError> {
 
     for viewport in [WIDE, BESIDE_PANEL, TALL, PRINT_FRAME] {
         let started = Instant::now();
-        let arrangement = arrange_picture(&content.scenes[0].picture, viewport);
+        let arrangement = Storyboard::alone(&content.scenes[0], &content.looks).layout(viewport);
         prop_assert!(started.elapsed() < Duration::from_secs(10), "{scene}");
 
         let headers = &arrangement

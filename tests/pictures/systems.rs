@@ -3,8 +3,8 @@
 use crate::pictures::colours::make_deck;
 use support::deck::{build_or_panic, page_html};
 use synod::draw::geometry::polyline;
-use synod::draw::layout::arrange::arrange_picture;
 use synod::draw::layout::viewport::WIDE;
+use synod::draw::storyboard::Storyboard;
 use synod::site::content::load_for_export;
 
 /// Returns the columns of each scene, such as `a | b c`, or `lanes`.
@@ -112,7 +112,7 @@ fn a_long_chain_uses_the_height_for_its_labels() {
         format!("[scene.s]\ncast = {{ {cast} }}\nstory = [{{ say = 'Go.', do = {steps:?} }}]\n");
     let inputs = make_deck("", &scene, "");
     let (content, _) = load_for_export(&inputs, None, &mut Vec::new()).expect("it parses");
-    let layout = arrange_picture(&content.scenes[0].picture, WIDE);
+    let layout = Storyboard::alone(&content.scenes[0], &content.looks).layout(WIDE);
     assert_eq!(layout.connections.len(), steps.len());
     for wire in &layout.connections {
         assert!(

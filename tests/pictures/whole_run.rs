@@ -3,8 +3,8 @@
 
 use crate::pictures::colours::{KITCHEN, kitchen, make_deck, pictures};
 use support::deck::{build_or_panic, page_html};
-use synod::draw::layout::arrange::arrange_picture;
 use synod::draw::layout::viewport::WIDE;
+use synod::draw::storyboard::Storyboard;
 use synod::site::content::load_for_export;
 
 #[test]
@@ -24,7 +24,8 @@ fn no_actor_moves_in_a_translated_series() {
     let table = "text\ttranslation\nsoup\tHochzeitssuppe mit Nudeln\n";
     (inputs.content.files).insert("translations/de.tsv".into(), table.into());
     let (content, _) = load_for_export(&inputs, Some("de"), &mut Vec::new()).expect("it parses");
-    let [a, b] = [0, 1].map(|it| arrange_picture(&content.scenes[it].picture, WIDE));
+    let [a, b] =
+        [0, 1].map(|it| Storyboard::alone(&content.scenes[it], &content.looks).layout(WIDE));
     assert_eq!(format!("{a:?}"), format!("{b:?}"));
 }
 

@@ -1,8 +1,7 @@
 //! Tests which wires a still picture leaves out.
 
 use crate::course::lessons::shared_content;
-use synod::draw::still::draw_print_picture;
-use synod::scene::picture::key_frames::build_key_frames;
+use synod::draw::storyboard::Storyboard;
 
 #[test]
 fn a_still_has_no_wires_across_its_arcs() {
@@ -11,9 +10,10 @@ fn a_still_has_no_wires_across_its_arcs() {
     let scene = scenes
         .find(|scene| scene.parsed.name == "stable")
         .expect("the page has it");
-    let frames = build_key_frames(&scene.picture, scene.play().expect("the page has it"));
+    let storyboard = Storyboard::alone(scene, &content.looks);
+    let frames = storyboard.key_frames();
     let count_wires = |index: usize| {
-        let picture = draw_print_picture(scene, Some(&frames[index]), &content.looks);
+        let picture = storyboard.draw_print_picture(Some(&frames[index]));
         picture.matches("route stays").count()
     };
 

@@ -46,6 +46,11 @@ pub struct Deck {
 }
 
 impl Deck {
+    /// Returns the name of the scene on each slide, in order, with `None` for a slide of text.
+    pub fn scene_names(&self) -> impl Iterator<Item = Option<&str>> {
+        self.slides.iter().map(|slide| slide.scene.as_deref())
+    }
+
     /// Gives each link to another deck the target that `change` returns for its folder and its
     /// page. Without one, it becomes plain text.
     pub fn change_links_to_other_decks(&mut self, change: &dyn Fn(&str, &str) -> Option<String>) {

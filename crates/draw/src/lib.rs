@@ -18,6 +18,7 @@ pub mod number;
 pub mod parts;
 pub mod stage;
 pub mod still;
+pub mod storyboard;
 pub mod style;
 
 use crate::style::look::RoleLooks;

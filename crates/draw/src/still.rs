@@ -2,14 +2,15 @@
 
 use crate::frame::{Frame, place_frame};
 use crate::geometry::{ORIGIN, Rect, Size};
+use crate::layout::Layout;
 use crate::layout::bounds::{content_bounds, room_for_frames};
 use crate::layout::viewport::{BESIDE_PANEL, PRINT_FRAME, TALL, Viewport, WIDE};
-use crate::layout::{Layout, arrange};
 use crate::parts::emphasis::{draw_highlight, draw_panels};
 use crate::parts::headings::draw_role_names;
 use crate::parts::shape_parts;
 use crate::parts::wiring::{self, WirePurpose};
 use crate::stage::{self, FALLBACK_WIDTH};
+use crate::storyboard::Storyboard;
 use crate::style::look::RoleLooks;
 use crate::{markup, to_inline_svg};
 use scene::cast::Actor;
@@ -17,8 +18,7 @@ use scene::picture::key_frames::{self, KeyFrame};
 use scene::picture::moment::{Moment, OpeningMoment};
 use scene::picture::overlay::Overlay;
 use scene::picture::palette::Fill;
-use scene::picture::preview::build_preview;
-use scene::{DisplayRegister, Picture, Scene};
+use scene::{DisplayRegister, Picture};
 use std::collections::BTreeMap;
 use svg::node::Blob;
 use svg::node::element::{Group, SVG};
@@ -35,107 +35,145 @@ const THUMBNAIL_VIEW_WIDTH_MIN: i32 = WIDE.width * 3 / 5;
 /// Phones get a picture of their own if its font size exceeds this percentage of the usual one's.
 const PHONE_FONT_THRESHOLD: i32 = 110;
 
-/// Draws a small, purely visual copy of a slide's picture: nothing in it is labelled or focusable.
-/// Shapes show the end of their story, because most stories of a deck begin alike.
-pub fn draw_thumbnail(scene: &Scene, looks: &RoleLooks) -> String {
-    let variant = scene.first_variant_as_still_picture();
-    let scene = variant.as_ref().unwrap_or(scene);
-    let picture = &scene.picture;
-    let wide = arrange::arrange_picture(picture, WIDE);
+impl Storyboard<'_> {
+    /// Draws a small, purely visual copy of the picture: nothing in it is labelled or focusable.
+    /// Shapes show the end of their story, because most stories of a deck begin alike.
+    pub fn draw_thumbnail(&self) -> String {
+        let shown = self.for_paper();
+        let picture = &shown.scene().picture;
+        let wide = shown.layout(WIDE);
 
-    let shows_end = wide.shapes.is_some() && picture.sequence_diagram.is_none();
-    let final_frame = if shows_end {
-        key_frames::build_final_frame(scene)
-    } else {
-        None
-    };
-    let no_overlay = Overlay::EMPTY;
-    let moment = match &final_frame {
-        Some(frame) => Moment::from(frame),
-        None => Moment::without_sentence(picture, &picture.still.flights, &no_overlay),
-    };
+        let shows_end = wide.shapes.is_some() && picture.sequence_diagram.is_none();
+        let final_frame = if shows_end {
+            key_frames::build_final_frame(shown.scene())
+        } else {
+            None
+        };
+        let no_overlay = Overlay::EMPTY;
+        let moment = match &final_frame {
+            Some(frame) => Moment::from(frame),
+            None => Moment::without_sentence(picture, &picture.still.flights, &no_overlay),
+        };
 
-    let pictures = paint(&[moment], looks, &wide, thumbnail_view);
-    serialize(pictures, FALLBACK_THUMBNAIL_WIDTH, looks).concat()
-}
-
-/// Draws a frame or the initial picture for print, cropped to its contents.
-pub fn draw_print_picture(scene: &Scene, frame: Option<&KeyFrame>, looks: &RoleLooks) -> String {
-    let wide = arrange::arrange_picture(&scene.picture, WIDE);
-    draw_one(scene, frame, looks, &wide, |used| used)
-}
-
-/// Draws a frame or the initial picture for the reading page, and another for phones if its text is
-/// larger there. They are not cropped, so that nothing moves when the slide's own picture replaces
-/// them.
-pub fn draw_reading_pictures(
-    scene: &Scene,
-    frame: Option<&KeyFrame>,
-    looks: &RoleLooks,
-) -> (String, Option<String>) {
-    let usual = arrange::arrange_picture(&scene.picture, BESIDE_PANEL);
-    let tall = arrange::arrange_picture(&scene.picture, TALL);
-    let threshold = font_size_on_phone(&usual) * PHONE_FONT_THRESHOLD / 100;
-    let is_tall_better = font_size_on_phone(&tall) > threshold;
-
-    let draw = |layout| draw_one(scene, frame, looks, layout, |used| full_view(layout, used));
-    (draw(&usual), is_tall_better.then(|| draw(&tall)))
-}
-
-/// Draws the moment that a cover shows where scripts do not run.
-pub fn draw_poster(frame: &KeyFrame, looks: &RoleLooks) -> String {
-    let mut layout = arrange::arrange_picture(&frame.picture, BESIDE_PANEL);
-    // `cover.css` hides the panels on the page, too.
-    if let Some(shapes) = &mut layout.shapes {
-        shapes.panels.clear();
+        let pictures = self.paint(&[moment], &wide, thumbnail_view);
+        self.serialize(pictures, FALLBACK_THUMBNAIL_WIDTH).concat()
     }
 
-    let pictures = paint(&[frame.into()], looks, &layout, |used| used);
-    serialize(pictures, FALLBACK_WIDTH, looks).concat()
-}
+    /// Draws a frame or the initial picture for print, cropped to its contents.
+    pub fn draw_print_picture(&self, frame: Option<&KeyFrame>) -> String {
+        self.draw_one(frame, &self.layout(WIDE), |used| used)
+    }
 
-/// Draws the beats of a scene for print.
-pub fn draw_key_frames_for_print(frames: &[KeyFrame], looks: &RoleLooks) -> Vec<String> {
-    let Some(first) = frames.first() else {
-        return Vec::new();
-    };
-    // A single frame is printed below the picture of its slide, and so has the same layout.
-    let viewport = if frames.len() == 1 { WIDE } else { PRINT_FRAME };
-    let layout = arrange::arrange_picture(&first.picture, viewport);
-    let moments: Vec<Moment<'_>> = frames.iter().map(Moment::from).collect();
-    let pictures = paint(&moments, looks, &layout, |used| used);
-    serialize(pictures, FALLBACK_WIDTH, looks)
-}
+    /// Draws a frame or the initial picture for the reading page, and another for phones if its
+    /// text is larger there. They are not cropped, so that nothing moves when the slide's own
+    /// picture replaces them.
+    pub fn draw_reading_pictures(&self, frame: Option<&KeyFrame>) -> (String, Option<String>) {
+        let usual = self.layout(BESIDE_PANEL);
+        let tall = self.layout(TALL);
+        let threshold = font_size_on_phone(&usual) * PHONE_FONT_THRESHOLD / 100;
+        let is_tall_better = font_size_on_phone(&tall) > threshold;
 
-/// Draws the initial picture and then each beat, as large as on a screen.
-pub fn draw_frames_for_screen(
-    scene: &Scene,
-    looks: &RoleLooks,
-    frames: &[KeyFrame],
-    viewport: Viewport,
-) -> Vec<String> {
-    let layout = arrange::arrange_picture(&scene.picture, viewport);
+        let draw = |layout: &Layout| self.draw_one(frame, layout, |used| full_view(layout, used));
+        (draw(&usual), is_tall_better.then(|| draw(&tall)))
+    }
 
-    let preview = build_preview(scene);
-    let opening = OpeningMoment::of(scene);
-    let mut moments = vec![preview.as_ref().map_or(opening.moment(), Moment::from)];
-    moments.extend(frames.iter().map(Moment::from));
+    /// Draws the moment that a cover shows where scripts do not run, if there is one.
+    pub fn draw_poster(&self) -> Option<String> {
+        let frame = &self.poster()?.frame;
+        let mut layout = self.arrange(&frame.picture, BESIDE_PANEL);
+        // `cover.css` hides the panels on the page, too.
+        if let Some(shapes) = &mut layout.shapes {
+            shapes.panels.clear();
+        }
+        Some(self.draw_one(Some(frame), &layout, |used| used))
+    }
 
-    // The minimum width keeps a small cast from being blown up.
-    let pictures = paint(&moments, looks, &layout, |used| Rect {
-        width: used.width.max(layout.size.width),
-        ..used
-    });
-    pictures
-        .into_iter()
-        .map(|svg| to_inline_svg(svg.into(), looks))
-        .collect()
-}
+    /// Draws the end of each sentence for print.
+    pub fn draw_key_frames_for_print(&self) -> Vec<String> {
+        let frames = self.key_frames();
+        let Some(first) = frames.first() else {
+            return Vec::new();
+        };
+        // A single frame is printed below the picture of its slide, and so has the same layout.
+        let viewport = if frames.len() == 1 { WIDE } else { PRINT_FRAME };
+        let layout = self.arrange(&first.picture, viewport);
+        let moments: Vec<Moment<'_>> = frames.iter().map(Moment::from).collect();
+        let pictures = self.paint(&moments, &layout, |used| used);
+        self.serialize(pictures, FALLBACK_WIDTH)
+    }
 
-/// Returns the font size of values on a 1280 by 720 screen, in pixels.
-pub fn value_font_size_px(picture: &Picture) -> i32 {
-    let wide = arrange::arrange_picture(picture, WIDE);
-    wide.font.value_size * WIDE.width / wide.size.width
+    /// Draws the initial picture and then each of `frames`, as large as on a screen.
+    pub fn draw_frames_for_screen(&self, frames: &[KeyFrame], viewport: Viewport) -> Vec<String> {
+        let layout = self.layout(viewport);
+        let opening = OpeningMoment::of(self.scene());
+        let mut moments = vec![self.preview().map_or(opening.moment(), Moment::from)];
+        moments.extend(frames.iter().map(Moment::from));
+
+        // The minimum width keeps a small cast from being blown up.
+        let pictures = self.paint(&moments, &layout, |used| Rect {
+            width: used.width.max(layout.size.width),
+            ..used
+        });
+        pictures
+            .into_iter()
+            .map(|svg| to_inline_svg(svg.into(), self.looks()))
+            .collect()
+    }
+
+    /// Draws a frame of the story, or else the moment before the story begins.
+    fn draw_one(
+        &self,
+        frame: Option<&KeyFrame>,
+        layout: &Layout,
+        choose_view: impl Fn(Rect) -> Rect,
+    ) -> String {
+        let opening = OpeningMoment::of(self.scene());
+        let moment = frame.map_or(opening.moment(), Moment::from);
+        let pictures = self.paint(&[moment], layout, choose_view);
+        self.serialize(pictures, FALLBACK_WIDTH).concat()
+    }
+
+    /// Serializes pictures, with the width that they have if the CSS is blocked.
+    fn serialize(&self, pictures: Vec<SVG>, fallback_width: &str) -> Vec<String> {
+        pictures
+            .into_iter()
+            .map(|svg| to_inline_svg(svg.set("width", fallback_width).into(), self.looks()))
+            .collect()
+    }
+
+    /// Paints some moments in one layout and with one view, so that actors stay in place.
+    /// `choose_view` gets the area that they use.
+    fn paint(
+        &self,
+        moments: &[Moment<'_>],
+        layout: &Layout,
+        choose_view: impl Fn(Rect) -> Rect,
+    ) -> Vec<SVG> {
+        let looks = self.looks();
+        let room = room_for_frames(layout);
+        let mut used = content_bounds(layout);
+        let mut frames = Vec::new();
+        for &moment in moments {
+            let frame = place_frame(moment, looks, layout, room);
+            used = frame.occupied.extent(used);
+            frames.push(frame);
+        }
+        let view = choose_view(used);
+
+        let mut painter = FramePainter {
+            looks,
+            layout,
+            figures: BTreeMap::new(),
+        };
+        let pictures = moments.iter().zip(frames).map(|(moment, frame)| {
+            SVG::new()
+                .set("class", "stage")
+                .set("viewBox", view.to_view_box())
+                .set("aria-hidden", "true")
+                .add(painter.paint(*moment, frame))
+        });
+        pictures.collect()
+    }
 }
 
 /// Returns the font size of values once a layout is scaled to fit a phone, in hundredths of a unit.
@@ -169,61 +207,6 @@ fn full_view(layout: &Layout, used: Rect) -> Rect {
     } else {
         whole
     }
-}
-
-/// Draws a frame of the story, or else the moment before the story begins.
-fn draw_one(
-    scene: &Scene,
-    frame: Option<&KeyFrame>,
-    looks: &RoleLooks,
-    layout: &Layout,
-    choose_view: impl Fn(Rect) -> Rect,
-) -> String {
-    let opening = OpeningMoment::of(scene);
-    let moment = frame.map_or(opening.moment(), Moment::from);
-    let pictures = paint(&[moment], looks, layout, choose_view);
-    serialize(pictures, FALLBACK_WIDTH, looks).concat()
-}
-
-/// Serializes pictures, with the width that they have if the CSS is blocked.
-fn serialize(pictures: Vec<SVG>, fallback_width: &str, looks: &RoleLooks) -> Vec<String> {
-    pictures
-        .into_iter()
-        .map(|svg| to_inline_svg(svg.set("width", fallback_width).into(), looks))
-        .collect()
-}
-
-/// Paints some moments in one layout and with one view, so that actors stay in place.
-/// `choose_view` gets the area that they use.
-fn paint(
-    moments: &[Moment<'_>],
-    looks: &RoleLooks,
-    layout: &Layout,
-    choose_view: impl Fn(Rect) -> Rect,
-) -> Vec<SVG> {
-    let room = room_for_frames(layout);
-    let mut used = content_bounds(layout);
-    let mut frames = Vec::new();
-    for &moment in moments {
-        let frame = place_frame(moment, looks, layout, room);
-        used = frame.occupied.extent(used);
-        frames.push(frame);
-    }
-    let view = choose_view(used);
-
-    let mut painter = FramePainter {
-        looks,
-        layout,
-        figures: BTreeMap::new(),
-    };
-    let pictures = moments.iter().zip(frames).map(|(moment, frame)| {
-        SVG::new()
-            .set("class", "stage")
-            .set("viewBox", view.to_view_box())
-            .set("aria-hidden", "true")
-            .add(painter.paint(*moment, frame))
-    });
-    pictures.collect()
 }
 
 /// Paints the frames of one scene.

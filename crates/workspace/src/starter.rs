@@ -13,7 +13,7 @@ use crate::parsed::ParsedDeck;
 use crate::slice::{self, SCENES_FILE};
 use deck::settings::{self, Settings};
 use diagnostic::{Diagnostics, Source};
-use draw::still;
+use draw::storyboard::Storyboard;
 use generator::archive::Files;
 use generator::page::templates;
 use generator::page::templates::styles::{self, Styles};
@@ -242,7 +242,7 @@ impl Lesson {
         sheets.extend(styles::diagram_styles([scene]));
         let theme = templates::theme_file_path(&settings.theme);
         let style = Styles::new(&files, &theme).concat_with_common(&sheets);
-        let thumbnail = still::draw_thumbnail(scene, &content.looks);
+        let thumbnail = Storyboard::alone(scene, &content.looks).draw_thumbnail();
         Some(format!(
             "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 320 180\">\
              <style><![CDATA[{style}svg.stage{{height:100%}}]]></style>{thumbnail}</svg>"

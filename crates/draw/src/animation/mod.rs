@@ -21,9 +21,8 @@ use crate::animation::story::AnimatedStory;
 use crate::animation::subtitles::SubtitleTrack;
 use crate::geometry::Rect;
 use crate::number::format_two_decimals_max;
-use crate::style::look::RoleLooks;
+use crate::storyboard::Storyboard;
 use crate::{markup, stage, to_inline_svg};
-use scene::Picture;
 use scene::picture::describe;
 use scene::picture::key_frames::KeyFrame;
 use scene::play::Play;
@@ -66,16 +65,16 @@ pub struct AnimatedSvg {
 
 /// Draws a scene's story as a standalone animated SVG.
 pub fn draw_animated_svg(
-    picture: &Picture,
+    storyboard: &Storyboard<'_>,
     run: &Run,
-    looks: &RoleLooks,
     metadata: SvgMetadata<'_>,
 ) -> AnimatedSvg {
+    let picture = &storyboard.scene().picture;
     let duration_ms = loop_duration_ms(&run.play);
     // The poster frame is the last millisecond, because intervals exclude their end.
     let mut keyframes = Keyframes::new("", duration_ms, duration_ms - 1);
 
-    let story = AnimatedStory::new(picture, &run.play, looks, duration_ms);
+    let story = AnimatedStory::new(storyboard, &run.play, duration_ms);
     let (stage, stage_bottom) = fit_stage(story.bounds);
     let stage = stage.add(story.draw(&mut keyframes));
 
@@ -112,7 +111,7 @@ pub fn draw_animated_svg(
         .add(transcript);
 
     // XML does not allow control characters, not even escaped.
-    let mut svg = markup::serialize_svg_with_fallbacks(&svg, looks);
+    let mut svg = markup::serialize_svg_with_fallbacks(&svg, storyboard.looks());
     svg.retain(|character| character == '\n' || !character.is_control());
     AnimatedSvg {
         svg,
@@ -143,14 +142,13 @@ pub struct Subtitle {
 
 /// Draws a scene's story for embedding in a page. All names in its CSS begin with `prefix`.
 pub fn draw_inline_animation(
-    picture: &Picture,
+    storyboard: &Storyboard<'_>,
     play: &Play,
-    looks: &RoleLooks,
     prefix: &str,
 ) -> InlineAnimation {
     let duration_ms = loop_duration_ms(play);
-    let story = AnimatedStory::new(picture, play, looks, duration_ms);
-    let poster_ms = choose_poster_ms(play, &story.key_frames);
+    let story = AnimatedStory::new(storyboard, play, duration_ms);
+    let poster_ms = choose_poster_ms(play, storyboard.key_frames());
     let mut keyframes = Keyframes::new(prefix, duration_ms, poster_ms);
     let world = story.draw(&mut keyframes);
 
@@ -183,7 +181,7 @@ pub fn draw_inline_animation(
         keyframes.css
     );
     InlineAnimation {
-        svg: to_inline_svg(svg.into(), looks),
+        svg: to_inline_svg(svg.into(), storyboard.looks()),
         style,
         subtitles,
     }

@@ -12,17 +12,18 @@ use crate::frame::placer::Layer;
 use crate::frame::slots::SlotFinder;
 use crate::frame::{Frame, place_frame};
 use crate::geometry::{ORIGIN, Rect, connection};
+use crate::layout::Layout;
 use crate::layout::bounds::{content_bounds, room_for_frames};
 use crate::layout::viewport::PRINT_FRAME;
-use crate::layout::{Layout, arrange};
 use crate::parts::headings::draw_role_names;
 use crate::parts::wiring::{self, WirePurpose};
 use crate::parts::{emphasis, figure, messages, shape_parts};
+use crate::storyboard::Storyboard;
 use crate::style::look::RoleLooks;
 use crate::{diagram, markup, stage};
 use scene::Picture;
 use scene::cast::Actor;
-use scene::picture::key_frames::{KeyFrame, build_key_frames};
+use scene::picture::key_frames::KeyFrame;
 use scene::picture::moment::Moment;
 use scene::play::Play;
 use std::ops::Range;
@@ -33,7 +34,7 @@ pub(super) struct AnimatedStory<'a> {
     /// The bounding box of everything.
     pub bounds: Rect,
     /// What each beat shows.
-    pub key_frames: Vec<KeyFrame>,
+    key_frames: &'a [KeyFrame],
     picture: &'a Picture,
     play: &'a Play,
     looks: &'a RoleLooks,
@@ -67,20 +68,21 @@ struct MovingMessage {
 impl<'a> AnimatedStory<'a> {
     /// Lays out a story for a loop that lasts `duration_ms`.
     pub fn new(
-        picture: &'a Picture,
+        storyboard: &'a Storyboard<'_>,
         play: &'a Play,
-        looks: &'a RoleLooks,
         duration_ms: u32,
     ) -> AnimatedStory<'a> {
+        let picture = &storyboard.scene().picture;
+        let looks = storyboard.looks();
         let snapshots = StorySnapshots::record(picture, play);
-        let key_frames = build_key_frames(picture, play);
+        let key_frames = storyboard.key_frames();
         let is_sequence_diagram = picture.sequence_diagram.is_some();
         let opening = if is_sequence_diagram {
             picture
         } else {
             snapshots.first()
         };
-        let layout = arrange::arrange_picture(opening, PRINT_FRAME);
+        let layout = storyboard.arrange(opening, PRINT_FRAME);
         let mut bounds = content_bounds(&layout);
 
         // A sequence diagram has arrows instead of moving messages.
@@ -88,7 +90,7 @@ impl<'a> AnimatedStory<'a> {
             Vec::new()
         } else {
             let slots = SlotFinder::new(opening, looks, &layout, bounds);
-            plan_trajectories(picture, play, &key_frames, &layout, &slots)
+            plan_trajectories(picture, play, key_frames, &layout, &slots)
         };
 
         let room = room_for_frames(&layout);

@@ -30,11 +30,14 @@ macro_rules! dispatch {
         /// Places the actors of a picture together with its diagram.
         pub(super) fn arrange(
             picture: &Picture,
+            neighbours: &[Picture],
             diagram: &Diagram,
             viewport: Viewport,
         ) -> Layout {
             match &*diagram.kind {
-                $(DiagramKind::$kind(settings) => $name::arrange(picture, settings, viewport)),+
+                $(DiagramKind::$kind(settings) => {
+                    $name::arrange(picture, neighbours, settings, viewport)
+                })+
             }
         }
 

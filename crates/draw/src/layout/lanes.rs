@@ -24,18 +24,17 @@ const VIEWPORT_GROWTH: i32 = 4;
 /// Arranges the actors of a picture, and leaves room for a diagram if there is one.
 pub fn arrange(
     picture: &Picture,
+    neighbours: &[Picture],
     viewport: Viewport,
     diagram: Option<DiagramRequest<'_>>,
 ) -> Layout {
     let mut pictures = vec![picture];
-    if let Some(neighbours) = &picture.neighbours {
-        pictures.extend(&neighbours.pictures);
-    }
+    pictures.extend(neighbours);
     let needs = Needs::measure(pictures, diagram, viewport.is_tall);
     let plan = find_plan(&needs, viewport);
 
     // Neighbours were chosen for a whole slide. Elsewhere, they must not make a picture overflow.
-    if picture.neighbours.is_some() && overflows(plan.size, viewport.size()) {
+    if !neighbours.is_empty() && overflows(plan.size, viewport.size()) {
         let own_needs = Needs::measure(vec![picture], diagram, viewport.is_tall);
         let own_plan = find_plan(&own_needs, viewport);
         if overflows(plan.size, own_plan.size) {

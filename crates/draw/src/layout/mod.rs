@@ -1,6 +1,6 @@
 //! Turns a picture into a layout: the position of every actor, and the routes between them.
 //!
-//! `needs` measures what a picture and its [`neighbours`] have to show, and [`figure`] lays out one
+//! `needs` measures what a picture and its neighbours have to show, and [`figure`] lays out one
 //! actor. `columns` and `bands` make a `plan` of where the actors stand at one [`scale`], or fail.
 //! [`lanes`] takes the largest scale that works, `assemble` turns its plan into a layout, and
 //! `route` adds the wires. For services that share columns, `system` makes the plan instead.
@@ -10,7 +10,6 @@
 //! *trunk* is the shared path of the wires that skip a lane. The rows of a lane are *continued* if
 //! they extend into a diagram.
 
-pub mod arrange;
 mod assemble;
 mod bands;
 pub mod bounds;
@@ -25,7 +24,6 @@ mod gaps;
 mod lane_needs;
 pub mod lanes;
 pub mod needs;
-pub mod neighbours;
 mod plan;
 pub mod queue;
 mod route;

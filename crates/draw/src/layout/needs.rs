@@ -335,3 +335,13 @@ impl<'a> Needs<'a> {
             .fold(Size::ZERO, Size::max)
     }
 }
+
+/// Returns whether the actors of two pictures stand alike: in a circle, in bands or in columns.
+pub(crate) fn have_same_formation(one: &Picture, other: &Picture) -> bool {
+    let one = Needs::measure(vec![one], None, false);
+    let other = Needs::measure(vec![other], None, false);
+    let is_lone_circle = |needs: &Needs<'_>| needs.is_circle() && needs.picture().diagram.is_none();
+    is_lone_circle(&one) == is_lone_circle(&other)
+        && one.is_in_bands() == other.is_in_bands()
+        && one.boxed_lanes() == other.boxed_lanes()
+}

@@ -15,11 +15,12 @@ use crate::parts::{figure, shape_parts};
 use crate::stage::for_player::PictureData;
 use crate::stage::stage_css::VIEW_BOX_SIDE;
 use crate::stage::staged::{SlideMoments, Staged, stage_picture};
+use crate::storyboard::Storyboard;
 use crate::style::look::RoleLooks;
 use crate::to_inline_svg;
+use scene::Picture;
 use scene::cast::Actor;
 use scene::diagram::DiagramKind;
-use scene::{Picture, Scene};
 use svg::node::element::{Group, SVG};
 
 /// The viewports of a page, each with the class of the parts that belong to it.
@@ -58,18 +59,20 @@ pub struct ArrangementStyle {
 
 /// Draws the picture of a slide. On a wide screen, it is lower by `caption_height`, which a long
 /// caption takes.
-pub fn draw_slide_picture(scene: &Scene, looks: &RoleLooks, caption_height: i32) -> SlidePicture {
+pub fn draw_slide_picture(storyboard: &Storyboard<'_>, caption_height: i32) -> SlidePicture {
+    let scene = storyboard.scene();
+    let looks = storyboard.looks();
     let picture = &scene.picture;
     let mut viewports = PAGE_VIEWPORTS;
     let [(_, wide_viewport), ..] = &mut viewports;
     wide_viewport.height -= caption_height;
 
-    let moments = SlideMoments::from_scene(scene);
+    let moments = SlideMoments::new(storyboard);
     let mut staged =
-        viewports.map(|(class, viewport)| stage_picture(&moments, looks, class, viewport));
+        viewports.map(|(class, viewport)| stage_picture(storyboard, &moments, class, viewport));
     let data = scene
         .play()
-        .map(|play| PictureData::new(picture, play, looks, &moments.story, &staged));
+        .map(|play| PictureData::new(picture, play, looks, moments.story, &staged));
 
     let world = draw_world(picture, looks, &mut staged);
     let mut svg = to_inline_svg(empty_stage().add(world).into(), looks);

@@ -5,25 +5,26 @@ use crate::frame::occupied::ItemKind;
 use crate::frame::placer::Layer;
 use crate::frame::{Frame, place_frame};
 use crate::geometry::Rect;
+use crate::layout::Layout;
 use crate::layout::bounds::room_for_frames;
 use crate::layout::viewport::Viewport;
-use crate::layout::{Layout, arrange};
 use crate::parts::emphasis::{draw_highlight, draw_lift, draw_panels};
 use crate::parts::wiring::{self, WirePurpose};
+use crate::storyboard::Storyboard;
 use crate::style::look::RoleLooks;
-use scene::picture::key_frames::{KeyFrame, build_key_frames};
+use scene::Picture;
+use scene::picture::key_frames::KeyFrame;
 use scene::picture::moment::OpeningMoment;
-use scene::picture::preview::build_preview;
-use scene::{Picture, Scene};
+use std::sync::Arc;
 use svg::node::element::Group;
 
 /// The moments that a slide shows.
 pub(super) struct SlideMoments<'a> {
     opening: OpeningMoment<'a>,
     /// What the player shows instead of the opening, if anything.
-    preview: Option<KeyFrame>,
+    preview: Option<&'a KeyFrame>,
     /// The moment after each sentence.
-    pub story: Vec<KeyFrame>,
+    pub story: &'a [KeyFrame],
 }
 
 /// The picture of a slide in one viewport.
@@ -31,7 +32,7 @@ pub(super) struct Staged {
     /// The class of the parts that belong to this viewport.
     pub class: &'static str,
     pub is_phone: bool,
-    pub layout: Layout,
+    pub layout: Arc<Layout>,
     /// The area in which everything but the notes stays.
     pub bounds: Rect,
     /// The height that notes need below that.
@@ -49,14 +50,15 @@ pub(super) struct Layers {
 }
 
 impl<'a> SlideMoments<'a> {
-    pub fn from_scene(scene: &'a Scene) -> SlideMoments<'a> {
-        let picture = &scene.picture;
+    pub fn new(storyboard: &'a Storyboard<'_>) -> SlideMoments<'a> {
+        let scene = storyboard.scene();
         SlideMoments {
             opening: OpeningMoment::of(scene),
-            preview: build_preview(scene),
-            story: match scene.play() {
-                Some(play) if !picture.options.is_exercise => build_key_frames(picture, play),
-                _ => Vec::new(),
+            preview: storyboard.preview(),
+            story: if scene.picture.options.is_exercise {
+                &[]
+            } else {
+                storyboard.key_frames()
             },
         }
     }
@@ -64,24 +66,25 @@ impl<'a> SlideMoments<'a> {
 
 /// Places the moments of a scene in one viewport.
 pub(super) fn stage_picture(
+    storyboard: &Storyboard<'_>,
     moments: &SlideMoments<'_>,
-    looks: &RoleLooks,
     class: &'static str,
     viewport: Viewport,
 ) -> Staged {
     let picture = moments.opening.picture;
-    let layout = arrange::arrange_picture(picture, viewport);
+    let looks = storyboard.looks();
+    let layout = storyboard.layout(viewport);
     let bounds = room_for_frames(&layout);
     let place = |moment| place_frame(moment, looks, &layout, bounds);
 
     let opening = place(moments.opening.moment());
     let layers = draw_layers(picture, looks, &layout, &opening);
 
-    let mut frames = match &moments.preview {
+    let mut frames = match moments.preview {
         Some(preview) => vec![place(preview.into())],
         None => vec![opening],
     };
-    for key_frame in &moments.story {
+    for key_frame in moments.story {
         frames.push(place(key_frame.into()));
     }
 

@@ -11,7 +11,9 @@ use crate::page::player::wire::scene::SceneMode;
 use crate::page::slide::{order, slide_keys};
 use crate::page::templates::Templates;
 use deck::Deck;
+use draw::storyboard::Storyboards;
 use draw::style::look::RoleLooks;
+use scene::Scene;
 use std::collections::BTreeMap;
 use std::sync::{Mutex, OnceLock, PoisonError};
 use tera::Value;
@@ -20,6 +22,9 @@ use tera::Value;
 pub struct PageRenderer<'a> {
     pub(crate) deck: &'a Deck,
     pub(crate) looks: &'a RoleLooks,
+    pub(crate) storyboards: &'a Storyboards<'a>,
+    /// The scene of each slide.
+    pub(crate) scenes: Vec<Option<&'a Scene>>,
     pub(crate) deck_context: DeckContext,
     /// `deck_context`, serialized once for all pages.
     pub(crate) deck_value: Value,
@@ -60,6 +65,7 @@ impl<'a> PageRenderer<'a> {
     pub fn new(
         deck: &'a Deck,
         looks: &'a RoleLooks,
+        storyboards: &'a Storyboards<'a>,
         templates: &'a Templates,
         series: Option<&'a Series>,
         languages: Vec<OtherLanguage>,
@@ -103,6 +109,8 @@ impl<'a> PageRenderer<'a> {
         PageRenderer {
             deck,
             looks,
+            storyboards,
+            scenes: storyboards.scenes_by_slide(),
             deck_value: Value::from_serializable(&context),
             deck_context: context,
             templates,

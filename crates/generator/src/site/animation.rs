@@ -8,6 +8,7 @@ use deck::Deck;
 use diagnostic::{Diagnostic, Diagnostics, has_errors, suggest};
 use draw::animation;
 use draw::animation::AnimatedSvg;
+use draw::storyboard::Storyboard;
 use scene::Scene;
 use scene::play::Play;
 
@@ -40,30 +41,37 @@ pub fn render_scene_animation(
 /// last of the scenes with the most beats.
 pub(super) fn choose_front_page_scene<'a>(
     deck: &Deck,
-    scenes: &'a [Scene],
+    storyboards: &'a [Storyboard<'a>],
     diagnostics: &mut Diagnostics,
-) -> Option<&'a Scene> {
-    let longest = || animatable_scenes(scenes).max_by_key(|(_, play)| play.story.beats.len());
+) -> Option<&'a Storyboard<'a>> {
+    let longest = || animatable_scenes(storyboards).max_by_key(|(_, play)| play.story.beats.len());
     let Some(chosen) = &deck.settings.picture else {
-        return longest().map(|(scene, _)| scene);
+        return longest().map(|(storyboard, _)| storyboard);
     };
 
     let is_chosen = |scene: &Scene| scene.parsed.name == chosen.value;
-    let chosen_scene = animatable_scenes(scenes).find(|(scene, _)| is_chosen(scene));
+    let chosen_scene =
+        animatable_scenes(storyboards).find(|(storyboard, _)| is_chosen(storyboard.scene()));
     // A scene whose run is still to be found by a search has no story yet, so we do not warn about
     // it.
     let is_searched = |scene: &Scene| scene.play().is_some_and(|play| play.find.is_some());
-    let mut scenes_of_name = scenes.iter().filter(|scene| is_chosen(scene));
+    let mut scenes_of_name = storyboards
+        .iter()
+        .map(Storyboard::scene)
+        .filter(|scene| is_chosen(scene));
 
     if chosen_scene.is_none() && !scenes_of_name.any(is_searched) {
         let name = &chosen.value;
         let message = format!("there is no scene `{name}` with a story or demo to show");
-        let names = animatable_scenes(scenes).map(|(scene, _)| scene.parsed.name.as_str());
+        let names = animatable_scenes(storyboards)
+            .map(|(storyboard, _)| storyboard.scene().parsed.name.as_str());
         let warning = Diagnostic::warning(chosen.span.clone(), message);
         diagnostics.push(warning.help(suggest::unknown_name_help(name, names)));
     }
 
-    chosen_scene.or_else(longest).map(|(scene, _)| scene)
+    chosen_scene
+        .or_else(longest)
+        .map(|(storyboard, _)| storyboard)
 }
 
 /// Returns an error message and a hint if a scene cannot be animated.
@@ -93,10 +101,12 @@ fn reason_scene_cannot_be_animated(name: &str, play: &Play) -> Option<(String, S
 }
 
 /// Returns the scenes that have a story or a demo that is short enough to animate.
-fn animatable_scenes(scenes: &[Scene]) -> impl Iterator<Item = (&Scene, &Play)> + Clone {
-    let plays = scenes
+fn animatable_scenes<'a>(
+    storyboards: &'a [Storyboard<'a>],
+) -> impl Iterator<Item = (&'a Storyboard<'a>, &'a Play)> + Clone {
+    let plays = storyboards
         .iter()
-        .filter_map(|scene| Some((scene, scene.play()?)));
+        .filter_map(|storyboard| Some((storyboard, storyboard.scene().play()?)));
     plays.filter(|(_, play)| {
         let seconds = animation::loop_duration_ms(play).div_ceil(1000);
         !play.story.beats.is_empty() && seconds <= ANIMATION_SECONDS_MAX

@@ -1,4 +1,4 @@
-//! The fourth stage of a build, and its result: a deck whose scenes have run, but have no pages.
+//! The stages of a build up to drawing, and their result: a deck whose scenes have run.
 
 use crate::page::templates::built_in::TemplateFiles;
 use crate::site::check::{CheckResults, check_claims};
@@ -7,15 +7,11 @@ use crate::site::parse::{ParsedContent, parse_sources};
 use crate::site::read::templates::merge_with_built_in_templates;
 use crate::site::read::{load_translation, read_sources};
 use deck::Deck;
-use deck::caption::Caption;
-use deck::slides::Slide;
 use diagnostic::{Diagnostic, Diagnostics, Source, has_errors, suggest};
-use draw::layout::neighbours::link_neighbours;
 use draw::style::look::RoleLooks;
 use scene::Scene;
 use scene::assemble::assemble_scenes;
 use scene::run::Run;
-use std::collections::{BTreeMap, BTreeSet};
 use std::ops::ControlFlow;
 use std::sync::Arc;
 use table::translation::Translation;
@@ -44,7 +40,7 @@ pub struct Content {
 }
 
 /// Gives each scene its run and its opening picture.
-pub(super) fn run_scenes(
+fn run_scenes(
     parsed: ParsedContent,
     checked: CheckResults,
     options: BuildOptions,
@@ -75,7 +71,8 @@ pub(super) fn run_scenes(
 }
 
 impl Content {
-    /// Goes through the stages of [`crate::site::build`] that come before drawing.
+    /// Reads, parses, checks and runs a deck. Each of these stages adds its errors and warnings to
+    /// `diagnostics`, and passes on whatever is valid, so that one build reports all errors.
     pub fn load(
         inputs: &Inputs,
         translation: Option<&Translation>,
@@ -83,33 +80,17 @@ impl Content {
         on_progress: &mut ProgressCallback<'_>,
         diagnostics: &mut Diagnostics,
     ) -> Content {
+        // Read the settings and the table, whichever format that has.
         let sources = read_sources(inputs, translation, template_files, diagnostics);
+
+        // Parse the protocols, the scenes that play them, and the rows that show those.
         let parsed = parse_sources(sources, diagnostics);
+
+        // Check every claim with the model checker, unless its result is cached.
         let checked = check_claims(inputs, &parsed, on_progress, diagnostics);
+
+        // Run each scene, with what the searches have found.
         run_scenes(parsed, checked, inputs.extras, diagnostics)
-    }
-
-    /// Removes the stories and guesses from the scenes if the deck turns them off. This is only for
-    /// its slides: the stories are still checked, and can be edited and exported as pictures.
-    pub(super) fn apply_story_setting(&mut self) {
-        if let Some(deck) = &mut self.deck
-            && !deck.settings.has_stories
-        {
-            self.scenes = self.scenes.drain(..).map(Scene::without_story).collect();
-            remove_questions(deck, &self.scenes);
-        }
-    }
-
-    /// Gives the pictures of consecutive slides one layout where they can share it, so that actors
-    /// hold still when the slide turns.
-    pub(super) fn share_layouts(&mut self) {
-        let names = self.scenes.iter().map(|scene| &scene.parsed.name);
-        let indices: BTreeMap<&String, usize> = names.zip(0..).collect();
-        let slides = self.deck.iter().flat_map(|deck| &deck.slides);
-        let order: Vec<_> = slides
-            .map(|slide| indices.get(slide.scene.as_ref()?).copied())
-            .collect();
-        link_neighbours(&mut self.scenes, &order);
     }
 }
 
@@ -176,37 +157,4 @@ pub fn find_playable_scene<'a>(
     });
 
     None
-}
-
-/// Returns the scene of each slide, in the order of the slides.
-pub(super) fn scenes_by_slide<'a>(deck: &Deck, scenes: &'a [Scene]) -> Vec<Option<&'a Scene>> {
-    let by_name: BTreeMap<&str, &Scene> = scenes
-        .iter()
-        .map(|scene| (scene.parsed.name.as_str(), scene))
-        .collect();
-    let scene = |slide: &Slide| by_name.get(slide.scene.as_deref()?).copied();
-    deck.slides.iter().map(scene).collect()
-}
-
-/// Removes the questions that stand in for a headline until a story ends. Those of games and
-/// exercises stay.
-fn remove_questions(deck: &mut Deck, scenes: &[Scene]) {
-    let mut story_scenes = BTreeSet::new();
-    for scene in scenes {
-        let Some(play) = scene.play() else { continue };
-        let is_game = play.find.as_ref().is_some_and(|query| query.is_dare);
-        if !is_game && scene.parsed.exercise.is_none() {
-            story_scenes.insert(&scene.parsed.name);
-        }
-    }
-
-    for slide in &mut deck.slides {
-        let had_story = slide
-            .scene
-            .as_ref()
-            .is_some_and(|name| story_scenes.contains(name));
-        if had_story && !slide.heading_text().is_empty() {
-            slide.question = Caption::default();
-        }
-    }
 }

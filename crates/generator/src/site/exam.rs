@@ -2,11 +2,10 @@
 
 use crate::page::documents::exam::ExamTask;
 use crate::page::documents::links;
-use crate::page::renderer::PageRenderer;
 use crate::page::templates::Templates;
 use crate::site::content;
-use crate::site::content::scenes_by_slide;
 use crate::site::inputs::Inputs;
+use crate::site::slideshow::Slideshow;
 use diagnostic::{Diagnostic, Diagnostics, Source, format_count_with_noun, has_errors};
 use scene::Scene;
 use scene::run::variants::VariantBuilder;
@@ -42,15 +41,16 @@ pub fn render_exam(
     exam: Exam<'_>,
     diagnostics: &mut Diagnostics,
 ) -> Option<[String; 2]> {
-    let (content, files) = content::load_for_export(inputs, exam.language, diagnostics)?;
+    let (mut content, files) = content::load_for_export(inputs, exam.language, diagnostics)?;
     if has_errors(diagnostics) {
         return None;
     }
-    let deck = content.deck.as_ref()?;
+    let slideshow = Slideshow::new(&mut content)?;
+    let Slideshow { content, deck, .. } = slideshow;
     // A build gives these warnings. Here, they would hide those about the exam.
     diagnostics.clear();
 
-    let scenes = scenes_by_slide(deck, &content.scenes);
+    let scenes = slideshow.storyboards.scenes_by_slide();
     let tasks = build_tasks(&scenes, exam.seed, diagnostics)?;
 
     let counts: Vec<usize> = tasks
@@ -67,7 +67,7 @@ pub fn render_exam(
         .collect();
 
     let templates = Templates::new(&files, &deck.settings.theme, &content.words, diagnostics);
-    let pages = PageRenderer::new(deck, &content.looks, &templates, None, Vec::new());
+    let pages = slideshow.renderer(&templates, None, Vec::new());
     let pages = pages.render_exam(&tasks, &sheets, diagnostics)?;
     let address = &deck.settings.address;
     Some(pages.map(|page| links::make_links_absolute_or_disable(&page.html.text(), address)))

@@ -16,7 +16,7 @@ use deck::measure::{WordWidths, regular_text_width};
 use deck::slides::Slide;
 use diagnostic::{Diagnostic, Diagnostics, Source, truncate_for_message};
 use draw::layout::value_size::value_width_percent;
-use draw::still;
+use draw::storyboard::{Storyboard, Storyboards};
 use draw::style::theme::parse_theme_colours;
 use protocol::format;
 use protocol::program::{Rule, Trigger};
@@ -57,16 +57,17 @@ const COLOUR_PAIRS: [(&str, &[&str]); 3] = [
 /// Warns about slides, texts and scenes that readers cannot see, or not without scrolling.
 pub fn warn_about_unseen_content(
     deck: &Deck,
-    slide_scenes: &[Option<&Scene>],
+    storyboards: &Storyboards<'_>,
     scenes: &[Scene],
     diagnostics: &mut Diagnostics,
 ) {
+    let slide_scenes = &storyboards.scenes_by_slide();
     warn_about_navigation_dead_ends(deck, diagnostics);
     warn_about_ignored_cover_parts(&deck.slides[0], slide_scenes[0], diagnostics);
-    for (slide, scene) in deck.slides.iter().zip(slide_scenes) {
-        warn_about_long_caption(slide, *scene, diagnostics);
+    for (index, slide) in deck.slides.iter().enumerate() {
+        warn_about_long_caption(slide, storyboards.of_slide(index), diagnostics);
         diagnostics.extend(misread_caption_warning(slide));
-        warn_if_one_by_one_has_no_effect(slide, *scene, diagnostics);
+        warn_if_one_by_one_has_no_effect(slide, slide_scenes[index], diagnostics);
     }
 
     let unused = find_unused_scenes(deck, slide_scenes, scenes);
@@ -182,6 +183,7 @@ fn used_scene_names(deck: &Deck) -> BTreeSet<&str> {
 /// Runs the optional checks on the slides, scenes and theme of a deck.
 pub fn run_optional_lints(
     deck: &Deck,
+    storyboards: &Storyboards<'_>,
     scenes: &[Scene],
     theme: Option<&Arc<Source>>,
     diagnostics: &mut Diagnostics,
@@ -191,9 +193,12 @@ pub fn run_optional_lints(
     }
 
     let shown = used_scene_names(deck);
-    let is_shown = |scene: &&Scene| shown.contains(scene.parsed.name.as_str());
-    for scene in scenes.iter().filter(is_shown) {
-        warn_if_picture_text_too_small(scene, diagnostics);
+    for storyboard in storyboards.all() {
+        let scene = storyboard.scene();
+        if !shown.contains(scene.parsed.name.as_str()) {
+            continue;
+        }
+        warn_if_picture_text_too_small(storyboard, diagnostics);
         if let Some(exercise) = &scene.parsed.exercise {
             warn_about_guessable_exercise(exercise, scene.exercise_variants(), diagnostics);
         }
@@ -235,8 +240,9 @@ fn warn_about_cut_labels(play: &Play, diagnostics: &mut Diagnostics) {
 const FONT_SIZE_MIN: i32 = 14;
 
 /// Warns if a picture is too crowded to be legible.
-fn warn_if_picture_text_too_small(scene: &Scene, diagnostics: &mut Diagnostics) {
-    let size = still::value_font_size_px(&scene.picture);
+fn warn_if_picture_text_too_small(storyboard: &Storyboard<'_>, diagnostics: &mut Diagnostics) {
+    let scene = storyboard.scene();
+    let size = storyboard.value_font_size_px();
     if size < FONT_SIZE_MIN {
         let message =
             format!("the values in this picture are only about {size} pixels high at 1280×720");
@@ -576,10 +582,16 @@ fn warn_about_long_headline(slide: &Slide, diagnostics: &mut Diagnostics) {
 }
 
 /// Warns about a caption that makes readers scroll.
-fn warn_about_long_caption(slide: &Slide, scene: Option<&Scene>, diagnostics: &mut Diagnostics) {
+fn warn_about_long_caption(
+    slide: &Slide,
+    storyboard: Option<&Storyboard<'_>>,
+    diagnostics: &mut Diagnostics,
+) {
     let caption = &slide.caption;
-    let fits = match scene {
-        Some(scene) => LongCaption::measure(caption, scene).is_none_or(|long| !long.overflows),
+    let fits = match storyboard {
+        Some(storyboard) => {
+            LongCaption::measure(caption, storyboard).is_none_or(|long| !long.overflows)
+        }
         None => fit::fits_below_headline(caption, !caption.images.figures.is_empty()),
     };
 

@@ -18,6 +18,7 @@ pub mod preview;
 pub mod read;
 mod render;
 pub mod screen;
+mod slideshow;
 pub mod translations;
 
 pub use content::load_content;
@@ -28,14 +29,15 @@ pub use inputs::{
 pub use output::{Site, SlidePage};
 
 use crate::page::course::series::SiteDeck;
-use crate::site::check::check_claims;
-use crate::site::content::run_scenes;
-use crate::site::parse::parse_sources;
-use crate::site::read::read_sources;
+use crate::page::templates::Templates;
+use crate::site::content::Content;
 use crate::site::read::templates::merge_with_built_in_templates;
-use crate::site::render::{RenderTarget, render_site};
+use crate::site::render::{RenderTarget, link_to_other_decks, render_site};
+use crate::site::slideshow::Slideshow;
 use crate::site::translations::in_each_language;
+use deck::settings::DEFAULT_THEME;
 use diagnostic::Diagnostics;
+use diagnostic::has_errors;
 
 /// Builds a deck in all its languages, and reports to `on_progress` regularly. If all `decks` of
 /// the site are known, links to any other deck become plain text.
@@ -49,23 +51,24 @@ pub fn build(
     diagnostics: &mut Diagnostics,
 ) -> Option<Site> {
     in_each_language(inputs, diagnostics, |inputs, edition, diagnostics| {
-        // Read the templates, the settings and the table, whichever format that has.
+        // Read, parse, check and run the deck.
+        let translation = edition.translation();
         let files = merge_with_built_in_templates(&inputs.templates, diagnostics);
-        let sources = read_sources(inputs, edition.translation(), &files, diagnostics);
+        let mut content = Content::load(inputs, translation, &files, on_progress, diagnostics);
 
-        // Parse the protocols, the scenes that play them, and the rows that show those.
-        let parsed = parse_sources(sources, diagnostics);
+        // The templates are checked even if the deck has errors, so one build reports both.
+        let theme = content
+            .deck
+            .as_ref()
+            .map_or(DEFAULT_THEME, |deck| &deck.settings.theme);
+        let templates = Templates::new(&files, theme, &content.words, diagnostics);
+        if has_errors(diagnostics) {
+            return None;
+        }
+        link_to_other_decks(content.deck.as_mut()?, decks, translation);
 
-        // Check every claim with the model checker, unless its result is cached.
-        let checked = check_claims(inputs, &parsed, on_progress, diagnostics);
-
-        // Run each scene, with what the searches have found.
-        let mut content = run_scenes(parsed, checked, inputs.extras, diagnostics);
-        content.apply_story_setting();
-
-        // Drawing begins with the layouts that neighbouring slides share. Frames are only painted
-        // as a page needs them, so that a long deck does not hold all its pictures twice.
-        content.share_layouts();
+        // Give each scene its storyboard, from which all its pictures are drawn.
+        let slideshow = Slideshow::new(&mut content)?;
 
         // Render a page for each slide, and then the overview, the handout and the others.
         let target = RenderTarget {
@@ -73,7 +76,8 @@ pub fn build(
             decks,
             edition,
             files: &files,
+            templates: &templates,
         };
-        render_site(content, &target, on_progress, diagnostics)
+        render_site(&slideshow, &target, on_progress, diagnostics)
     })
 }

@@ -6,15 +6,15 @@
 
 use crate::page::chunks::Contents;
 use crate::page::player::wire::scene::SceneMode;
-use crate::page::renderer::PageRenderer;
 use crate::page::templates::Templates;
 use crate::page::templates::built_in::TemplateFiles;
-use crate::site::content::{Content, scenes_by_slide};
+use crate::site::content::Content;
 use crate::site::inputs::{Inputs, Progress};
 use crate::site::parse::slides::reparse_slides;
 use crate::site::read::files::find_table_file;
 use crate::site::read::templates::merge_with_built_in_templates;
 use crate::site::read::{load_settings, load_translation};
+use crate::site::slideshow::Slideshow;
 use crate::site::translations::other_language_links;
 use diagnostic::{Diagnostics, has_errors};
 use std::collections::BTreeMap;
@@ -65,7 +65,7 @@ impl PreviewCache {
 
         let slides = self
             .deck
-            .as_ref()
+            .as_mut()
             .and_then(|parsed| parsed.render_slides(paths, SceneMode::Playing));
         slides.unwrap_or_default()
     }
@@ -74,7 +74,7 @@ impl PreviewCache {
 /// Renders the slide at `path` for an author who records a story on it. Returns `None` if there is
 /// no such slide, or if the deck has errors.
 pub fn render_slide_for_story_recording(inputs: &Inputs, path: &str) -> Option<Contents> {
-    let parsed = PreviewDeck::parse(inputs, language_of_page(path))?;
+    let mut parsed = PreviewDeck::parse(inputs, language_of_page(path))?;
     let mut slides = parsed.render_slides(&[path.to_string()], SceneMode::Recording)?;
     slides.remove(path)
 }
@@ -92,15 +92,13 @@ impl PreviewDeck {
         // Without the translation, the settings have the language of the original.
         let settings = load_settings(&inputs.content, &files, None, &mut diagnostics)?;
         let on_progress = &mut |_: Progress<'_>| ControlFlow::Continue(());
-        let mut content = Content::load(
+        let content = Content::load(
             inputs,
             translation.as_ref(),
             &files,
             on_progress,
             &mut diagnostics,
         );
-        content.apply_story_setting();
-        content.share_layouts();
         let templates = Templates::new(&files, &settings.theme, &content.words, &mut diagnostics);
 
         (!has_errors(&diagnostics)).then(|| PreviewDeck {
@@ -144,33 +142,30 @@ impl PreviewDeck {
         );
 
         self.content.deck = deck;
-        self.content.apply_story_setting();
-        self.content.share_layouts();
         (!has_errors(&diagnostics)).then_some(self)
     }
 
     fn render_slides(
-        &self,
+        &mut self,
         paths: &[String],
         mode: SceneMode,
     ) -> Option<BTreeMap<String, Contents>> {
-        let Content { deck, looks, .. } = &self.content;
-        let deck = deck.as_ref()?;
-        let scenes = scenes_by_slide(deck, &self.content.scenes);
-
+        let slideshow = Slideshow::new(&mut self.content)?;
+        let deck = slideshow.deck;
         let translation = self.translation.as_ref();
         let languages =
             other_language_links(&self.inputs, translation, &self.deck_language, &self.files);
         let series = self.inputs.series.as_ref();
-        let pages = PageRenderer::new(deck, looks, &self.templates, series, languages)
+        let pages = slideshow
+            .renderer(&self.templates, series, languages)
             .with_scene_mode(mode);
 
         let mut rendered = BTreeMap::new();
         for path in paths {
             let (language, name) = split_language_prefix(path);
-            if language == self.language()
+            if language == translation.map(|translation| translation.language.as_str())
                 && let Some(index) = deck.slides.iter().position(|slide| slide.page == name)
-                && let Some(page) = pages.render_slide(index, &scenes, &mut Diagnostics::new())
+                && let Some(page) = pages.render_slide(index, &mut Diagnostics::new())
             {
                 rendered.insert(path.clone(), page.html);
             }

@@ -10,16 +10,14 @@ use crate::page::templates;
 use crate::page::templates::built_in::TemplateFiles;
 use crate::page::templates::{Templates, deprecations};
 use crate::site::animation::choose_front_page_scene;
-use crate::site::content::{Content, scenes_by_slide};
 use crate::site::inputs::{BuildOptions, Inputs, Progress, ProgressCallback};
 use crate::site::lint;
 use crate::site::output::{Site, SlidePage};
+use crate::site::slideshow::Slideshow;
 use crate::site::translations::{Edition, other_language_links};
 use checker::threads;
-use deck::{Deck, settings};
+use deck::Deck;
 use diagnostic::{Diagnostics, has_errors};
-use draw::style::look::RoleLooks;
-use scene::Scene;
 use std::collections::BTreeMap;
 use table::translation::Translation;
 
@@ -30,50 +28,44 @@ pub(super) struct RenderTarget<'a> {
     pub decks: Option<&'a [SiteDeck]>,
     pub edition: Edition<'a>,
     pub files: &'a TemplateFiles,
+    pub templates: &'a Templates,
 }
 
-/// Renders all pages of a deck. Returns `None` if this or an earlier stage has found an error.
+/// Renders all pages of a deck. Returns `None` if there is an error.
 pub(super) fn render_site(
-    content: Content,
+    slideshow: &Slideshow<'_>,
     target: &RenderTarget<'_>,
     on_progress: &mut ProgressCallback<'_>,
     diagnostics: &mut Diagnostics,
 ) -> Option<Site> {
-    // The templates are checked even if the deck has errors, so one build reports both.
-    let theme = content
-        .deck
-        .as_ref()
-        .map_or(settings::DEFAULT_THEME, |deck| &deck.settings.theme);
-    let templates = Templates::new(target.files, theme, &content.words, diagnostics);
-    if has_errors(diagnostics) {
-        return None;
-    }
-
-    let mut deck = content.deck?;
-    link_to_other_decks(&mut deck, target.decks, target.edition.translation());
-    let scenes = scenes_by_slide(&deck, &content.scenes);
+    let Slideshow {
+        content,
+        deck,
+        storyboards,
+    } = slideshow;
+    let scenes = storyboards.scenes_by_slide();
     let options = target.inputs.extras;
 
     deprecations::warn_about_homework_in_old_templates(target.files, &scenes, diagnostics);
-    lint::warn_about_unseen_content(&deck, &scenes, &content.scenes, diagnostics);
+    lint::warn_about_unseen_content(deck, storyboards, &content.scenes, diagnostics);
     if options.advice {
         let theme = target
             .files
             .get(&templates::theme_file_path(&deck.settings.theme));
-        lint::run_optional_lints(&deck, &content.scenes, theme, diagnostics);
+        lint::run_optional_lints(deck, storyboards, &content.scenes, theme, diagnostics);
     }
     let front_page_scene = if deck.settings.has_stories {
-        choose_front_page_scene(&deck, &content.scenes, diagnostics)
+        choose_front_page_scene(deck, storyboards.all(), diagnostics)
     } else {
         None
     };
 
-    let pages = create_renderer(&deck, &content.looks, &templates, target);
+    let pages = create_renderer(slideshow, target);
     let mut site = Site {
         title: deck.settings.title.clone(),
         address: deck.settings.address.clone(),
-        files: render_all_pages(&pages, &deck, &scenes, options, on_progress, diagnostics)?,
-        card: pages.build_front_page_card(&scenes, front_page_scene),
+        files: render_all_pages(&pages, options, on_progress, diagnostics)?,
+        card: pages.build_front_page_card(front_page_scene),
         checks: content.search_cache.write(),
         unsearched: content.n_postponed,
         ..Site::default()
@@ -92,14 +84,12 @@ pub(super) fn render_site(
 }
 
 fn create_renderer<'a>(
-    deck: &'a Deck,
-    looks: &'a RoleLooks,
-    templates: &'a Templates,
+    slideshow: &'a Slideshow<'_>,
     target: &RenderTarget<'a>,
 ) -> PageRenderer<'a> {
     let translation = target.edition.translation();
     let original_language = match target.edition {
-        Edition::Original => &deck.settings.language,
+        Edition::Original => &slideshow.deck.settings.language,
         Edition::Translated {
             original_language, ..
         } => original_language,
@@ -109,17 +99,16 @@ fn create_renderer<'a>(
 
     match target.inputs.series.as_ref() {
         // A translation has its own search, and no card on the front page.
-        Some(series) if translation.is_some() => {
-            PageRenderer::new(deck, looks, templates, None, languages)
-                .with_links_from_translation(series, target.decks.unwrap_or_default())
-        }
-        series => PageRenderer::new(deck, looks, templates, series, languages),
+        Some(series) if translation.is_some() => slideshow
+            .renderer(target.templates, None, languages)
+            .with_links_from_translation(series, target.decks.unwrap_or_default()),
+        series => slideshow.renderer(target.templates, series, languages),
     }
 }
 
 /// Makes plain text of the links to decks that the site lacks, and adjusts those of a translation,
 /// which lies one folder deeper.
-fn link_to_other_decks(
+pub(super) fn link_to_other_decks(
     deck: &mut Deck,
     decks: Option<&[SiteDeck]>,
     translation: Option<&Translation>,
@@ -144,8 +133,6 @@ type NamedPage = (String, FinishedPage);
 /// Renders all pages of a deck, and returns them by file name.
 fn render_all_pages(
     pages: &PageRenderer<'_>,
-    deck: &Deck,
-    scenes: &[Option<&Scene>],
     options: BuildOptions,
     on_progress: &mut ProgressCallback<'_>,
     diagnostics: &mut Diagnostics,
@@ -153,8 +140,8 @@ fn render_all_pages(
     // The other pages take as long as all slides together, so we render both in parallel.
     let (slides, others) = run_in_parallel(
         diagnostics,
-        |diagnostics| render_slide_pages(pages, deck, scenes, on_progress, diagnostics),
-        |diagnostics| render_auxiliary_pages(pages, scenes, options.notes, diagnostics),
+        |diagnostics| render_slide_pages(pages, on_progress, diagnostics),
+        |diagnostics| render_auxiliary_pages(pages, options.notes, diagnostics),
     );
     let (slides, mut others) = (slides?, others?);
 
@@ -164,8 +151,7 @@ fn render_all_pages(
         let inner = slides.iter().chain(overview);
         let inner = inner.map(|(name, page)| (&**name, page)).collect();
 
-        let single =
-            pages.render_deck_as_single_file(scenes, &inner, options.notes, diagnostics)?;
+        let single = pages.render_deck_as_single_file(&inner, options.notes, diagnostics)?;
         others.push(("deck.html".to_string(), single));
     }
 
@@ -176,19 +162,14 @@ fn render_all_pages(
 /// Renders the page of each slide, and a redirect from its former name if it has one.
 fn render_slide_pages(
     pages: &PageRenderer<'_>,
-    deck: &Deck,
-    scenes: &[Option<&Scene>],
     on_progress: &mut ProgressCallback<'_>,
     diagnostics: &mut Diagnostics,
 ) -> Option<Vec<NamedPage>> {
-    let mut rendered = Vec::with_capacity(scenes.len());
-    for (index, slide) in deck.slides.iter().enumerate() {
+    let mut rendered = Vec::with_capacity(pages.deck.slides.len());
+    for (index, slide) in pages.deck.slides.iter().enumerate() {
         // A template that fails for one slide would fail for the next one too, so stop at the
         // first.
-        rendered.push((
-            slide.page.clone(),
-            pages.render_slide(index, scenes, diagnostics)?,
-        ));
+        rendered.push((slide.page.clone(), pages.render_slide(index, diagnostics)?));
         if let Some(former) = &slide.former_page {
             rendered.push((
                 former.clone(),
@@ -198,7 +179,7 @@ fn render_slide_pages(
         // The callback can cancel only searches, so its answer does not matter here.
         let _ = on_progress(Progress::Pages {
             pages: index + 1,
-            of: scenes.len(),
+            of: pages.deck.slides.len(),
         });
     }
     Some(rendered)
@@ -207,31 +188,30 @@ fn render_slide_pages(
 /// Renders the overview, the presenter window, the printout, the page to read and the search.
 fn render_auxiliary_pages(
     pages: &PageRenderer<'_>,
-    scenes: &[Option<&Scene>],
     with_notes: bool,
     diagnostics: &mut Diagnostics,
 ) -> Option<Vec<NamedPage>> {
     let mut others = vec![
         (
             "overview.html".to_string(),
-            overview::render_overview(pages, scenes, diagnostics)?,
+            overview::render_overview(pages, diagnostics)?,
         ),
         (
             "present.html".to_string(),
-            pages.render_presenter_page(scenes, with_notes, diagnostics)?,
+            pages.render_presenter_page(with_notes, diagnostics)?,
         ),
         (
             "print.html".to_string(),
-            pages.render_print_page(scenes, with_notes, diagnostics)?,
+            pages.render_print_page(with_notes, diagnostics)?,
         ),
         (
             pages.deck_context.read.clone(),
-            pages.render_reading_page(scenes, diagnostics)?,
+            pages.render_reading_page(diagnostics)?,
         ),
     ];
     // The decks of a site share one search.
     if !pages.deck_context.above {
-        let search = pages.render_search_page(scenes, diagnostics)?;
+        let search = pages.render_search_page(diagnostics)?;
         others.push((pages.deck_context.search.clone(), search));
     }
     Some(others)

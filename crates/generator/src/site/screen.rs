@@ -2,11 +2,10 @@
 //! screens are made.
 
 use crate::page::documents::links;
-use crate::page::renderer::PageRenderer;
 use crate::page::templates::Templates;
 use crate::site::content;
-use crate::site::content::scenes_by_slide;
 use crate::site::inputs::Inputs;
+use crate::site::slideshow::Slideshow;
 use diagnostic::{Diagnostic, Diagnostics, Source, has_errors, suggest};
 use scene::Scene;
 
@@ -29,14 +28,13 @@ pub fn render_screen_page(
     diagnostics: &mut Diagnostics,
 ) -> Option<String> {
     let (mut content, files) = content::load_for_export(inputs, selection.language, diagnostics)?;
-    content.apply_story_setting();
-    content.share_layouts();
     if has_errors(diagnostics) {
         return None;
     }
-    let deck = content.deck.as_ref()?;
+    let slideshow = Slideshow::new(&mut content)?;
+    let Slideshow { content, deck, .. } = slideshow;
 
-    let scenes = scenes_by_slide(deck, &content.scenes);
+    let scenes = slideshow.storyboards.scenes_by_slide();
     if let Some(name) = selection.scene
         && let Some(error) = check_scene(name, &scenes, inputs)
     {
@@ -45,8 +43,8 @@ pub fn render_screen_page(
     }
 
     let templates = Templates::new(&files, &deck.settings.theme, &content.words, diagnostics);
-    let pages = PageRenderer::new(deck, &content.looks, &templates, None, Vec::new());
-    let page = pages.render_screen_page(&scenes, selection.scene, selection.notes, diagnostics)?;
+    let pages = slideshow.renderer(&templates, None, Vec::new());
+    let page = pages.render_screen_page(selection.scene, selection.notes, diagnostics)?;
     let page = links::make_links_absolute_or_disable(&page.html.text(), &deck.settings.address);
     (!has_errors(diagnostics)).then_some(page)
 }

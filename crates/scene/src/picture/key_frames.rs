@@ -28,7 +28,7 @@ const CHANGED_SUBJECTS_MAX: usize = 3;
 const FLIGHTS_MAX: usize = 40;
 
 /// A beat of a run as a picture.
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 pub struct KeyFrame {
     /// The actors at the end of the beat.
     pub picture: Picture,
@@ -47,7 +47,7 @@ pub struct KeyFrame {
 }
 
 /// The earlier value of a register.
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 pub struct ReplacedValue {
     /// Whose it is.
     pub actor: Actor,
@@ -59,11 +59,6 @@ pub struct ReplacedValue {
 
 /// Returns a key frame for each beat of the story.
 pub fn build_key_frames(picture: &Picture, play: &Play) -> Vec<KeyFrame> {
-    build_first_key_frames(picture, play, usize::MAX)
-}
-
-/// Returns the key frames of the first `n_frames` beats, or of all if there are fewer.
-pub fn build_first_key_frames(picture: &Picture, play: &Play, n_frames: usize) -> Vec<KeyFrame> {
     let mut replay = KeyFrameReplay {
         picture,
         play,
@@ -74,7 +69,7 @@ pub fn build_first_key_frames(picture: &Picture, play: &Play, n_frames: usize) -
     };
 
     let mut frames = Vec::new();
-    for index in 0..play.story.beats.len().min(n_frames) {
+    for index in 0..play.story.beats.len() {
         replay.play_beat(index);
         frames.push(replay.build_frame(index, &frames));
     }

@@ -21,7 +21,6 @@ pub mod outlines;
 pub mod overlay;
 pub mod palette;
 pub mod poster;
-pub mod preview;
 pub mod reason;
 pub mod record_sequence;
 pub mod reserved_space;
@@ -107,31 +106,9 @@ pub struct Picture {
     pub drive: Option<Drive>,
     /// The words of its page, in the deck's language.
     pub words: Arc<Words>,
-    /// The pictures with which it shares its layout, if there are any.
-    pub neighbours: Option<Arc<Neighbours>>,
-}
-
-/// Consecutive slides with the same cast, on which actors keep their size and their places.
-#[derive(Debug)]
-pub struct Neighbours {
-    /// All their pictures.
-    pub pictures: Vec<Picture>,
-    /// The font size of their values on a slide.
-    pub font_size: i32,
 }
 
 impl Picture {
-    /// Counts the rows of answers and other controls that it leaves room for.
-    pub fn count_control_rows(&self) -> i32 {
-        let others = self
-            .neighbours
-            .iter()
-            .flat_map(|neighbours| &neighbours.pictures);
-        others
-            .map(|picture| picture.options.n_control_rows)
-            .fold(self.options.n_control_rows, i32::max)
-    }
-
     /// Returns the roles in each column, unless each has a lane of its own.
     pub fn columns(&self) -> Option<&[Vec<usize>]> {
         self.system.as_ref()?.columns.as_deref()

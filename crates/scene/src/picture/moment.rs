@@ -3,10 +3,10 @@
 
 use crate::cast::Actor;
 use crate::picture::flight::Flight;
-use crate::picture::key_frames::{KeyFrame, ReplacedValue};
+use crate::picture::key_frames::{KeyFrame, ReplacedValue, messages_to_flights};
 use crate::picture::outlines::find_opening_outlines;
 use crate::picture::overlay::{Overlay, find_partition};
-use crate::picture::preview::list_opening_flights;
+use crate::picture::resting::list_pending;
 use crate::picture::sequence_diagram::SequenceDiagram;
 use crate::{Picture, Scene};
 
@@ -119,4 +119,16 @@ impl<'a> OpeningMoment<'a> {
             ..Moment::without_sentence(picture, &self.flights, &self.overlay)
         }
     }
+}
+
+/// Returns the messages that are on their way before anything has happened.
+fn list_opening_flights(scene: &Scene) -> Vec<Flight> {
+    let picture = &scene.picture;
+    if let Some(play) = scene.play()
+        && !picture.options.is_exercise
+        && picture.sequence_diagram.is_none()
+    {
+        return messages_to_flights(picture, play, list_pending(&play.opening));
+    }
+    picture.still.flights.clone()
 }

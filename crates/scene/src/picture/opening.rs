@@ -118,7 +118,6 @@ fn build_picture(
         still,
         drive: play.map(|play| play.drive),
         words: scene.words.clone(),
-        neighbours: None,
     }
 }
 

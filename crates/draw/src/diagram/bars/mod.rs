@@ -29,7 +29,12 @@ const END_OF_STORY: Option<u32> = Some(u32::MAX);
 
 /// Arranges the lanes with the cheapest font and height at which the whole story fits, or else with
 /// the smallest legible font.
-pub(super) fn arrange(picture: &Picture, settings: &Bars, mut viewport: Viewport) -> Layout {
+pub(super) fn arrange(
+    picture: &Picture,
+    _neighbours: &[Picture],
+    settings: &Bars,
+    mut viewport: Viewport,
+) -> Layout {
     let story = settings.at(END_OF_STORY, &picture.palette);
     loop {
         if let Some(layout) = arrange_within(picture, settings, &story, viewport) {

@@ -37,12 +37,17 @@ const PLOT_HEIGHTS_WIDE: RangeInclusive<i32> = 450..=1200;
 const PLOT_HEIGHTS_TALL: RangeInclusive<i32> = 260..=450;
 
 /// Places the actors, and the chart after them.
-pub(super) fn arrange(picture: &Picture, _: &Chart, viewport: Viewport) -> Layout {
+pub(super) fn arrange(
+    picture: &Picture,
+    neighbours: &[Picture],
+    _: &Chart,
+    viewport: Viewport,
+) -> Layout {
     let request = DiagramRequest {
         measure: &|picture, font| measure_chart(picture, font, viewport),
         role: None,
     };
-    let mut layout = lanes::arrange(picture, viewport, Some(request));
+    let mut layout = lanes::arrange(picture, neighbours, viewport, Some(request));
 
     // The reserved area becomes a panel, and the chart gets what is inside the padding.
     let padding = layout.font.percent_of_value_size(2 * PADDING);

@@ -30,19 +30,24 @@ use svg::node::element::Group;
 const REQUIRED_CELLS_MAX: usize = 6;
 
 /// Places the actors, and leaves the area that the grid fills.
-pub(super) fn arrange(picture: &Picture, grid: &Grid, viewport: Viewport) -> Layout {
+pub(super) fn arrange(
+    picture: &Picture,
+    neighbours: &[Picture],
+    grid: &Grid,
+    viewport: Viewport,
+) -> Layout {
     // Even a phone may have room for rows, and then no actor is drawn twice.
     if viewport.is_tall && picture.cast.roles.len() == 1 && !needs_circle(picture, grid) {
         let as_wide = Viewport {
             is_tall: false,
             ..viewport
         };
-        let in_rows = arrange_within(picture, grid, as_wide);
+        let in_rows = arrange_within(picture, neighbours, grid, as_wide);
         if in_rows.size == viewport.size() {
             return in_rows;
         }
     }
-    arrange_within(picture, grid, viewport)
+    arrange_within(picture, neighbours, grid, viewport)
 }
 
 /// Draws the grid at one time of its story.
@@ -109,13 +114,18 @@ pub(super) fn find(
     Some(Rect { y, ..cell })
 }
 
-fn arrange_within(picture: &Picture, grid: &Grid, viewport: Viewport) -> Layout {
+fn arrange_within(
+    picture: &Picture,
+    neighbours: &[Picture],
+    grid: &Grid,
+    viewport: Viewport,
+) -> Layout {
     let continues_rows = !needs_circle(picture, grid);
     let request = DiagramRequest {
         measure: &|picture, font| measure_grid(picture, font, viewport),
         role: continues_rows.then_some(grid.role),
     };
-    let mut layout = lanes::arrange(picture, viewport, Some(request));
+    let mut layout = lanes::arrange(picture, neighbours, viewport, Some(request));
 
     // The reserved area is replaced by the one that the grid really covers.
     let contents = GridContents::measure(picture, grid, viewport.size(), viewport.is_tall);

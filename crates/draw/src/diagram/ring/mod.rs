@@ -25,7 +25,12 @@ use svg::node::element::Group;
 const N_FONTS_SKIPPED: usize = 2;
 
 /// Places the actors of a picture around its ring, with the largest font that fits.
-pub(super) fn arrange(picture: &Picture, ring: &Ring, mut viewport: Viewport) -> Layout {
+pub(super) fn arrange(
+    picture: &Picture,
+    _neighbours: &[Picture],
+    ring: &Ring,
+    mut viewport: Viewport,
+) -> Layout {
     let contents: Vec<RoleContents> = (0..picture.cast.roles.len())
         .map(|role| RoleContents::measure(picture, role))
         .collect();

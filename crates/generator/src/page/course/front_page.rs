@@ -13,7 +13,7 @@ use crate::page::renderer::PageRenderer;
 use crate::page::templates::Templates;
 use diagnostic::{Diagnostic, Diagnostics};
 use draw::animation::{self, InlineAnimation};
-use draw::still;
+use draw::storyboard::Storyboard;
 use scene::{Scene, diagram};
 use story::reading_time_ms;
 use table::toml_reader::Spanned;
@@ -22,20 +22,16 @@ use tera::Value;
 const MS_PER_MINUTE: u64 = 60_000;
 
 impl PageRenderer<'_> {
-    /// Builds the deck's card for the front page. `scenes` has one entry per slide, and `featured`
+    /// Builds the deck's card for the front page. `featured`
     /// is the scene to animate.
-    pub fn build_front_page_card(
-        &self,
-        scenes: &[Option<&Scene>],
-        featured: Option<&Scene>,
-    ) -> Card {
+    pub fn build_front_page_card(&self, featured: Option<&Storyboard<'_>>) -> Card {
         let settings = &self.deck.settings;
         let words = &self.templates.words;
-        let minutes = self.reading_minutes(scenes);
+        let minutes = self.reading_minutes();
 
-        let picture = self.draw_card_picture(scenes, featured).unwrap_or_default();
+        let picture = self.draw_card_picture(featured).unwrap_or_default();
         let search_index = match self.series {
-            Some(_) => self.build_search_index(scenes),
+            Some(_) => self.build_search_index(),
             None => String::new(),
         };
 
@@ -65,42 +61,43 @@ impl PageRenderer<'_> {
     }
 
     /// Animates the featured scene, or else draws the first one. Returns `None` outside a series.
-    fn draw_card_picture(
-        &self,
-        scenes: &[Option<&Scene>],
-        featured: Option<&Scene>,
-    ) -> Option<InlineAnimation> {
+    fn draw_card_picture(&self, featured: Option<&Storyboard<'_>>) -> Option<InlineAnimation> {
         let series = self.series?;
-        if let Some(scene) = featured
-            && let Some(play) = scene.play()
+        if let Some(storyboard) = featured
+            && let Some(play) = storyboard.scene().play()
         {
             // All cards share one page, so their animations need distinct names.
             let name = format!("d{}", series.nth);
-            let drawn = animation::draw_inline_animation(&scene.picture, play, self.looks, &name);
+            let drawn = animation::draw_inline_animation(storyboard, play, &name);
             return Some(drawn);
         }
 
-        let first_scene = scenes.iter().flatten().next()?;
+        let first = (0..self.scenes.len()).find_map(|index| self.storyboards.of_slide(index))?;
         Some(InlineAnimation {
-            svg: still::draw_thumbnail(first_scene, self.looks),
+            svg: first.draw_thumbnail(),
             ..InlineAnimation::default()
         })
     }
 
     /// Estimates the time to read every slide and watch every story, in minutes.
-    fn reading_minutes(&self, scenes: &[Option<&Scene>]) -> u64 {
-        let slides = self.deck.slides.iter().zip(scenes).map(|(slide, scene)| {
-            let play = scene.and_then(Scene::play);
-            let story_ms = play
-                .and_then(|play| play.story.schedule.beat_ends_ms.last())
-                .copied()
-                .unwrap_or(0);
+    fn reading_minutes(&self) -> u64 {
+        let slides = self
+            .deck
+            .slides
+            .iter()
+            .zip(&self.scenes)
+            .map(|(slide, scene)| {
+                let play = scene.and_then(Scene::play);
+                let story_ms = play
+                    .and_then(|play| play.story.schedule.beat_ends_ms.last())
+                    .copied()
+                    .unwrap_or(0);
 
-            // A caption asks a question, and thinking about it takes as long as reading it.
-            reading_time_ms(slide.heading_text())
-                + 2 * reading_time_ms(&slide.caption.text)
-                + story_ms
-        });
+                // A caption asks a question, and thinking about it takes as long as reading it.
+                reading_time_ms(slide.heading_text())
+                    + 2 * reading_time_ms(&slide.caption.text)
+                    + story_ms
+            });
         slides.map(u64::from).sum::<u64>().div_ceil(MS_PER_MINUTE)
     }
 }

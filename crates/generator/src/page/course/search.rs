@@ -71,10 +71,10 @@ impl Serialize for Passage {
 impl PageRenderer<'_> {
     /// Returns the JSON with the page, the number and the passages of each slide. The first passage
     /// is the heading.
-    pub fn build_search_index(&self, scenes: &[Option<&Scene>]) -> String {
+    pub fn build_search_index(&self) -> String {
         let slides = &self.deck.slides;
         let mut entries = Vec::with_capacity(slides.len());
-        for (index, (slide, scene)) in slides.iter().zip(scenes).enumerate() {
+        for (index, (slide, scene)) in slides.iter().zip(&self.scenes).enumerate() {
             let mut passages = list_passages(slide, self.heading_text(slide), *scene);
             if self.is_cover(index) {
                 passages.push(Passage::at_step(0, &self.deck_context.description));
@@ -93,17 +93,13 @@ impl PageRenderer<'_> {
     }
 
     /// Renders the page that searches only this deck.
-    pub fn render_search_page(
-        &self,
-        scenes: &[Option<&Scene>],
-        diagnostics: &mut Diagnostics,
-    ) -> Option<FinishedPage> {
+    pub fn render_search_page(&self, diagnostics: &mut Diagnostics) -> Option<FinishedPage> {
         let deck = &self.deck_context;
         let decks = [SearchedDeck {
             folder: String::new(),
             title: &deck.title,
             read: &deck.read,
-            index: &self.build_search_index(scenes),
+            index: &self.build_search_index(),
         }];
         render_search_page(
             self.templates,

@@ -5,7 +5,7 @@ use crate::page::csp::{FinishedPage, insert_csp};
 use crate::page::renderer::PageRenderer;
 use crate::page::slide::exercise::{VariantContext, build_variant_context};
 use diagnostic::Diagnostics;
-use draw::still;
+use draw::storyboard::Storyboard;
 use scene::Scene;
 use serde::Serialize;
 use sha2::{Digest, Sha256};
@@ -80,7 +80,7 @@ impl PageRenderer<'_> {
         let variants = scene.exercise_variants().iter();
         let variants = variants.filter_map(|variant| {
             let shown = scene.variant_as_still_picture(variant)?;
-            let picture = still::draw_print_picture(&shown, None, self.looks);
+            let picture = Storyboard::alone(&shown, self.looks).draw_print_picture(None);
             Some(build_variant_context(scene, variant, &shown, picture))
         });
         TaskContext {

@@ -9,23 +9,21 @@ use crate::page::templates::styles;
 use deck::columns::SlideColumn;
 use deck::slides::Slide;
 use diagnostic::Diagnostics;
-use draw::still;
 use scene::Scene;
 use tera::Value;
 
-/// Renders the overview. `scenes` has one entry per slide.
+/// Renders the overview.
 pub fn render_overview(
     pages: &PageRenderer<'_>,
-    scenes: &[Option<&Scene>],
     diagnostics: &mut Diagnostics,
 ) -> Option<FinishedPage> {
     let templates = pages.templates;
     let mut slides = Vec::new();
-    for (slide, scene) in pages.deck.slides.iter().zip(scenes) {
-        slides.push(build_overview_entry(pages, slide, *scene));
+    for index in 0..pages.deck.slides.len() {
+        slides.push(build_overview_entry(pages, index));
     }
 
-    let stylesheets = list_stylesheets(&pages.deck.slides, scenes);
+    let stylesheets = list_stylesheets(&pages.deck.slides, &pages.scenes);
     let thumbnails = slides.iter_mut().filter_map(|entry| entry.picture.as_mut());
     let image_css = SharedImages::extract_repeated(thumbnails.collect());
     let style = templates.styles.concat_with_common(&stylesheets) + &image_css;
@@ -64,13 +62,10 @@ fn list_stylesheets(slides: &[Slide], scenes: &[Option<&Scene>]) -> Vec<&'static
     names
 }
 
-fn build_overview_entry(
-    pages: &PageRenderer<'_>,
-    slide: &Slide,
-    scene: Option<&Scene>,
-) -> OverviewEntry {
-    let thumbnail = match scene {
-        Some(scene) => Some(still::draw_thumbnail(scene, pages.looks)),
+fn build_overview_entry(pages: &PageRenderer<'_>, index: usize) -> OverviewEntry {
+    let slide = &pages.deck.slides[index];
+    let thumbnail = match pages.storyboards.of_slide(index) {
+        Some(storyboard) => Some(storyboard.draw_thumbnail()),
         None => images_as_thumbnail(slide),
     };
     // `state` is the slide's number in the table. Above the last displayed number, it cannot be
@@ -84,7 +79,7 @@ fn build_overview_entry(
         heading: pages.heading_text(slide).to_string(),
         untitled: slide.heading_text().is_empty() && slide.page != pages.deck.slides[0].page,
         picture: thumbnail,
-        words: searchable_text(slide, scene),
+        words: searchable_text(slide, pages.scenes[index]),
     }
 }
 

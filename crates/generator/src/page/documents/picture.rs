@@ -4,6 +4,7 @@ use crate::page::templates::{Templates, styles};
 use deck::Deck;
 use deck::slides::Slide;
 use draw::animation::{self, AnimatedSvg, SvgMetadata};
+use draw::storyboard::Storyboard;
 use draw::style::look::RoleLooks;
 use scene::Scene;
 use scene::run::Run;
@@ -38,5 +39,5 @@ pub fn render_animated_svg(
         language: &deck.settings.language,
         style: &style,
     };
-    animation::draw_animated_svg(&scene.picture, run, looks, metadata)
+    animation::draw_animated_svg(&Storyboard::alone(scene, looks), run, metadata)
 }

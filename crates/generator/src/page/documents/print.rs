@@ -24,13 +24,11 @@ use crate::rules::algorithm::AlgorithmFigure;
 use crate::rules::view;
 use diagnostic::Diagnostics;
 use draw::diagram::space_time_diagram::{self, DiagramSlice};
-use draw::still;
+use draw::storyboard::Storyboard;
 use draw::style::look::RoleLooks;
 use memchr::memmem;
 use scene::Scene;
-use scene::picture::poster::find_poster;
-use scene::picture::preview::{build_asked_frame, frame_alt_text};
-use scene::picture::{describe, key_frames};
+use scene::picture::describe;
 use scene::play::Play;
 use std::sync::Arc;
 use tera::Value;
@@ -42,23 +40,21 @@ const FRAMES_PER_SHEET_MAX: usize = 4;
 const SHORT_STORY_STEPS_MAX: usize = 5;
 
 impl PageRenderer<'_> {
-    /// Renders the printable document, with speaker notes if `has_notes`. `scenes` has one entry
-    /// per slide.
+    /// Renders the printable document, with speaker notes if `has_notes`.
     pub fn render_print_page(
         &self,
-        scenes: &[Option<&Scene>],
         has_notes: bool,
         diagnostics: &mut Diagnostics,
     ) -> Option<FinishedPage> {
         let words = &self.templates.words;
         let title = words.format_text("on_paper", &[("deck", &self.deck_context.title)]);
-        let mut sheets = self.build_print_sheets(scenes, has_notes);
-        let style =
-            self.print_css(scenes) + &SharedImages::extract_repeated(list_sheet_html(&mut sheets));
+        let mut sheets = self.build_print_sheets(has_notes);
+        let style = self.print_css(&self.scenes)
+            + &SharedImages::extract_repeated(list_sheet_html(&mut sheets));
         let context = PrintPage {
             head: self.build_page_head(title, Value::safe_string(&style), "".into()),
             sheets,
-            algorithms: self.render_offered_algorithms(scenes),
+            algorithms: self.render_offered_algorithms(),
             has_notes,
             script: self.templates.scripts.get("paper"),
         };
@@ -68,8 +64,8 @@ impl PageRenderer<'_> {
     }
 
     /// Renders the figures that slides offer, unless a slide shows them.
-    pub(crate) fn render_offered_algorithms(&self, scenes: &[Option<&Scene>]) -> Vec<String> {
-        let scenes = || scenes.iter().flatten();
+    pub(crate) fn render_offered_algorithms(&self) -> Vec<String> {
+        let scenes = || self.scenes.iter().flatten();
         let mut printed: Vec<_> = scenes().flat_map(|scene| &scene.parsed.algorithm).collect();
         let mut figures = Vec::new();
         let runs = scenes().flat_map(|scene| &scene.run);
@@ -136,13 +132,9 @@ impl PageRenderer<'_> {
     }
 
     /// Builds the print version of every slide, with the diagrams of their stories.
-    pub(crate) fn build_print_sheets(
-        &self,
-        scenes: &[Option<&Scene>],
-        has_notes: bool,
-    ) -> Vec<Sheet<'_>> {
-        let mut sheets = Vec::with_capacity(scenes.len());
-        for (index, scene) in scenes.iter().enumerate() {
+    pub(crate) fn build_print_sheets(&self, has_notes: bool) -> Vec<Sheet<'_>> {
+        let mut sheets = Vec::with_capacity(self.scenes.len());
+        for (index, scene) in self.scenes.iter().enumerate() {
             let mut sheet = self.build_print_sheet(index, *scene);
             let slide = &self.deck.slides[index];
             if has_notes {
@@ -199,9 +191,9 @@ impl PageRenderer<'_> {
         let (caption, images) = text::caption_and_standalone_images(slide, scene);
 
         // The page of a slide and the printable document show the same pictures.
-        let printed = scene.map(|scene| {
+        let printed = self.storyboards.of_slide(index).map(|storyboard| {
             self.print_cache[index]
-                .get_or_init(|| draw_printed_scene(scene, self.looks, self.is_cover(index)))
+                .get_or_init(|| draw_printed_scene(storyboard, self.is_cover(index)))
                 .clone()
         });
         let PrintedScene {
@@ -283,11 +275,13 @@ fn strip_redundant_attributes(svg: &str) -> String {
 }
 
 /// Draws the print version of a scene.
-fn draw_printed_scene(scene: &Scene, looks: &RoleLooks, is_cover: bool) -> PrintedScene {
+fn draw_printed_scene(storyboard: &Storyboard<'_>, is_cover: bool) -> PrintedScene {
+    let scene = storyboard.scene();
     if let Some(algorithm) = &scene.parsed.algorithm {
         return PrintedScene {
             picture: Some(
-                AlgorithmFigure::new(algorithm, &scene.picture.words).render_whole(looks),
+                AlgorithmFigure::new(algorithm, &scene.picture.words)
+                    .render_whole(storyboard.looks()),
             ),
             ..PrintedScene::default()
         };
@@ -295,22 +289,21 @@ fn draw_printed_scene(scene: &Scene, looks: &RoleLooks, is_cover: bool) -> Print
 
     // An exercise is printed as its first variant.
     let variant = scene.exercise_variants().first();
-    let variant_scene = scene.first_variant_as_still_picture();
-    let shown = variant_scene.as_ref().unwrap_or(scene);
+    let shown = storyboard.for_paper();
     let exercise =
-        variant.map(|variant| build_variant_context(scene, variant, shown, String::new()));
+        variant.map(|variant| build_variant_context(scene, variant, shown.scene(), String::new()));
 
-    let asked = build_asked_frame(shown);
-    let picture = if is_cover && let Some(poster) = find_poster(scene) {
-        still::draw_poster(&poster.frame, looks)
+    let asked = shown.asked_frame();
+    let picture = if is_cover && let Some(poster) = storyboard.draw_poster() {
+        poster
     } else {
-        still::draw_print_picture(shown, asked.as_ref(), looks)
+        shown.draw_print_picture(asked)
     };
     PrintedScene {
         exercise: exercise.map(Into::into),
         picture: Some(picture),
-        description: frame_alt_text(shown, asked.as_ref()),
-        play: play_if_it_has_story(scene).map(|play| draw_story_frames(scene, play, looks)),
+        description: shown.alt_text(asked),
+        play: play_if_it_has_story(scene).map(|play| draw_story_frames(storyboard, play)),
     }
 }
 
@@ -328,11 +321,9 @@ fn play_if_it_has_story(scene: &Scene) -> Option<&Play> {
 }
 
 /// Draws a story as one picture per beat.
-fn draw_story_frames(scene: &Scene, play: &Play, looks: &RoleLooks) -> PrintedStory {
-    let pictures = still::draw_key_frames_for_print(
-        &key_frames::build_key_frames(&scene.picture, play),
-        looks,
-    );
+fn draw_story_frames(storyboard: &Storyboard<'_>, play: &Play) -> PrintedStory {
+    let scene = storyboard.scene();
+    let pictures = storyboard.draw_key_frames_for_print();
     let mut rules = view::render_rule_of_each_beat(scene).into_iter();
     let mut frames: Vec<PrintedFrame> = pictures
         .into_iter()

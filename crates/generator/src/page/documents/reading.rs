@@ -17,10 +17,8 @@ use crate::page::templates::styles;
 use crate::rules::algorithm::AlgorithmFigure;
 use deck::caption::links::MORE;
 use diagnostic::Diagnostics;
-use draw::still;
+use draw::storyboard::Storyboard;
 use scene::Scene;
-use scene::picture::key_frames::build_key_frames;
-use scene::picture::preview::frame_alt_text;
 use serde::Serialize;
 use tera::Value;
 
@@ -94,15 +92,11 @@ struct SectionFigure {
 }
 
 impl PageRenderer<'_> {
-    /// Renders the page to read. `scenes` has one entry per slide.
-    pub fn render_reading_page(
-        &self,
-        scenes: &[Option<&Scene>],
-        diagnostics: &mut Diagnostics,
-    ) -> Option<FinishedPage> {
-        let mut slides = Vec::with_capacity(scenes.len());
+    /// Renders the page to read.
+    pub fn render_reading_page(&self, diagnostics: &mut Diagnostics) -> Option<FinishedPage> {
+        let mut slides = Vec::with_capacity(self.scenes.len());
         let mut previous_section = "";
-        for (index, scene) in scenes.iter().enumerate() {
+        for (index, scene) in self.scenes.iter().enumerate() {
             let mut slide = self.build_section(index, *scene);
             let section = slide.headings.section;
             slide.opens_section = section != previous_section && !section.is_empty();
@@ -111,7 +105,7 @@ impl PageRenderer<'_> {
         }
 
         let captions = slides.iter_mut().map(|slide| &mut slide.caption).collect();
-        let style = self.reading_css(scenes) + &SharedImages::extract_repeated(captions);
+        let style = self.reading_css() + &SharedImages::extract_repeated(captions);
 
         let title = self.deck_context.title.clone();
         let scripts = &self.templates.scripts;
@@ -121,15 +115,15 @@ impl PageRenderer<'_> {
             has_stories: slides.iter().any(|slide| !slide.told.is_empty()),
             slides,
             learn: &self.deck.settings.learn,
-            algorithms: self.render_offered_algorithms(scenes),
+            algorithms: self.render_offered_algorithms(),
             onward: self.next_deck_link(),
         };
         let page = self.templates.render("read.html", &context, diagnostics)?;
         Some(insert_csp_allowing_frames(page, &[]))
     }
 
-    fn reading_css(&self, scenes: &[Option<&Scene>]) -> String {
-        let slides = self.deck.slides.iter().zip(scenes);
+    fn reading_css(&self) -> String {
+        let slides = self.deck.slides.iter().zip(&self.scenes);
         let text_styles: text::TextStyles = slides
             .map(|(slide, scene)| text::TextStyles::of_slide(slide, *scene))
             .collect();
@@ -138,7 +132,9 @@ impl PageRenderer<'_> {
             "stage", "history", "player", "values", "shapes", "emphasis", "tokens", "cards",
         ];
         names.extend(text_styles.names());
-        names.extend(styles::diagram_styles(scenes.iter().flatten().copied()));
+        names.extend(styles::diagram_styles(
+            self.scenes.iter().flatten().copied(),
+        ));
         names.extend(["algorithm", "homework", "read"]);
         self.templates.styles.concat_with_common(&names)
     }
@@ -169,9 +165,10 @@ impl PageRenderer<'_> {
 
         // The cover becomes the title of the page, without its scene.
         let is_cover = self.is_cover(index);
-        let scene = if is_cover { None } else { scene };
-        let figure = scene
-            .map(|scene| self.draw_section_figure(scene))
+        let storyboard = self.storyboards.of_slide(index).filter(|_| !is_cover);
+        let scene = storyboard.map(Storyboard::scene);
+        let figure = storyboard
+            .map(|storyboard| self.draw_section_figure(storyboard))
             .unwrap_or_default();
 
         let play = scene.and_then(Scene::play);
@@ -216,7 +213,8 @@ impl PageRenderer<'_> {
     }
 
     /// Draws a scene's algorithm, the first variant of its exercise, or the end of its story.
-    fn draw_section_figure(&self, scene: &Scene) -> SectionFigure {
+    fn draw_section_figure(&self, storyboard: &Storyboard<'_>) -> SectionFigure {
+        let scene = storyboard.scene();
         if let Some(algorithm) = &scene.parsed.algorithm {
             let figure = AlgorithmFigure::new(algorithm, &scene.picture.words);
             return SectionFigure {
@@ -225,20 +223,14 @@ impl PageRenderer<'_> {
             };
         }
 
-        let variant = scene.first_variant_as_still_picture();
-        let shown = variant.as_ref().unwrap_or(scene);
+        let shown = storyboard.for_paper();
         // The text beside it ends with the answer, and so does the picture.
-        let last_frame = match scene.play() {
-            Some(play) if variant.is_none() => build_key_frames(&scene.picture, play).pop(),
-            _ => None,
-        };
-
-        let (picture, tall_picture) =
-            still::draw_reading_pictures(shown, last_frame.as_ref(), self.looks);
+        let last_frame = shown.key_frames().last();
+        let (picture, tall_picture) = shown.draw_reading_pictures(last_frame);
         SectionFigure {
             picture,
             tall_picture: tall_picture.unwrap_or_default(),
-            described: frame_alt_text(shown, last_frame.as_ref()),
+            described: shown.alt_text(last_frame),
             algorithm: String::new(),
         }
     }

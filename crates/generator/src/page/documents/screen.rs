@@ -17,10 +17,8 @@ use crate::rules::view;
 use deck::slides::Slide;
 use diagnostic::Diagnostics;
 use draw::layout::viewport::{BESIDE_PANEL, WIDE};
-use draw::still;
-use scene::picture::poster::find_poster;
-use scene::picture::preview::opening_alt_text;
-use scene::picture::{describe, key_frames};
+use draw::storyboard::Storyboard;
+use scene::picture::describe;
 use scene::play::Play;
 use scene::{Picture, Scene};
 use serde::Serialize;
@@ -88,28 +86,27 @@ struct ScreenSheet {
 }
 
 impl PageRenderer<'_> {
-    /// Renders the sheets of all slides, or of the first one that shows the scene `only`. `scenes`
-    /// has one entry per slide.
+    /// Renders the sheets of all slides, or of the first one that shows the scene `only`.
     pub fn render_screen_page(
         &self,
-        scenes: &[Option<&Scene>],
         only: Option<&str>,
         has_notes: bool,
         diagnostics: &mut Diagnostics,
     ) -> Option<FinishedPage> {
-        let mut indices: Vec<usize> = (0..scenes.len()).collect();
+        let mut indices: Vec<usize> = (0..self.scenes.len()).collect();
         if let Some(name) = only {
-            indices.retain(|index| scenes[*index].is_some_and(|scene| scene.parsed.name == name));
+            indices
+                .retain(|index| self.scenes[*index].is_some_and(|scene| scene.parsed.name == name));
             // A cover may share its scene with a slide that tells the story.
             indices.sort_by_key(|index| self.is_cover(*index));
             indices.truncate(1);
         }
         let slides = indices.into_iter().map(|index| {
             let is_cover = self.is_cover(index) && only.is_none();
-            self.build_screen_slide(index, scenes[index], is_cover, has_notes)
+            self.build_screen_slide(index, self.scenes[index], is_cover, has_notes)
         });
 
-        let diagrams = styles::diagram_styles(scenes.iter().flatten().copied());
+        let diagrams = styles::diagram_styles(self.scenes.iter().flatten().copied());
         let names = STYLES.into_iter().chain(diagrams);
         let names = names.chain(["backdrop", "rule", "algorithm", "screen"]);
         let style: String = names.map(|name| self.templates.styles.get(name)).collect();
@@ -143,8 +140,8 @@ impl PageRenderer<'_> {
             picture: images.unwrap_or_default(),
             ..ScreenSheet::default()
         };
-        let mut sheets = match scene {
-            Some(scene) => self.build_scene_sheets(scene, opening, is_cover, slide),
+        let mut sheets = match self.storyboards.of_slide(index) {
+            Some(storyboard) => self.build_scene_sheets(storyboard, opening, is_cover, slide),
             None => vec![opening],
         };
 
@@ -206,11 +203,12 @@ impl PageRenderer<'_> {
     /// tells no story.
     fn build_scene_sheets(
         &self,
-        scene: &Scene,
+        storyboard: &Storyboard<'_>,
         opening: ScreenSheet,
         is_cover: bool,
         slide: &Slide,
     ) -> Vec<ScreenSheet> {
+        let scene = storyboard.scene();
         if let Some(figure) = AlgorithmFigure::on_slide(slide, Some(scene)) {
             let steps = figure.render_each_step(self.looks).into_iter();
             let sheets = steps.map(|picture| ScreenSheet {
@@ -222,30 +220,31 @@ impl PageRenderer<'_> {
 
         // A file cannot check answers, so an exercise becomes its first variant and the answer.
         if let Some(variant) = scene.exercise_variants().first()
-            && let Some(still) = scene.first_variant_as_still_picture()
+            && let Some(still) = storyboard.first_variant()
         {
-            let context = build_variant_context(scene, variant, &still, String::new());
-            let mut sheets = self.build_scene_sheets(&still, opening, is_cover, slide);
+            let context = build_variant_context(scene, variant, still.scene(), String::new());
+            let mut sheets = self.build_scene_sheets(still, opening, is_cover, slide);
             add_exercise_and_answer(&mut sheets, &context);
             return sheets;
         }
 
         let play = if is_cover { None } else { scene.play() };
-        let frames = match play {
-            Some(play) => key_frames::build_key_frames(&scene.picture, play),
-            None => Vec::new(),
+        let frames = if is_cover {
+            &[]
+        } else {
+            storyboard.key_frames()
         };
         let is_narrow = is_cover || play.is_some_and(|play| play.controls.opens_rule);
         let viewport = if is_narrow { BESIDE_PANEL } else { WIDE };
-        let mut pictures = still::draw_frames_for_screen(scene, self.looks, &frames, viewport);
+        let mut pictures = storyboard.draw_frames_for_screen(frames, viewport);
 
-        if is_cover && let Some(poster) = find_poster(scene) {
-            pictures[0] = still::draw_poster(&poster.frame, self.looks);
+        if is_cover && let Some(poster) = storyboard.draw_poster() {
+            pictures[0] = poster;
         }
 
         let mut sheets = vec![ScreenSheet {
             picture: pictures.remove(0),
-            described: opening_alt_text(scene),
+            described: storyboard.alt_text(storyboard.preview()),
             ..opening
         }];
         let Some(play) = play else {
@@ -253,7 +252,7 @@ impl PageRenderer<'_> {
         };
 
         let mut rules = view::render_rule_of_each_beat(scene).into_iter();
-        for (index, (picture, frame)) in pictures.into_iter().zip(&frames).enumerate() {
+        for (index, (picture, frame)) in pictures.into_iter().zip(frames).enumerate() {
             let sentence = sentence_html_with_unsaid_verdict(scene, play, index);
             sheets.push(ScreenSheet {
                 beat: index + 1,

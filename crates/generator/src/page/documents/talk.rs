@@ -11,7 +11,6 @@ use crate::page::renderer::PageRenderer;
 use crate::page::slide::steps::count_steps;
 use crate::page::slide::text::TextStyles;
 use diagnostic::Diagnostics;
-use scene::Scene;
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 
@@ -28,7 +27,6 @@ impl PageRenderer<'_> {
     /// Renders the presenter window, with speaker notes if `has_notes`.
     pub fn render_presenter_page(
         &self,
-        scenes: &[Option<&Scene>],
         has_notes: bool,
         diagnostics: &mut Diagnostics,
     ) -> Option<FinishedPage> {
@@ -43,7 +41,7 @@ impl PageRenderer<'_> {
         let style = templates.styles.concat_with_common(&stylesheets);
 
         let mut talk = json!({ "hasNotes": has_notes });
-        talk["pages"] = self.slide_list_json(scenes, has_notes, |_| None).into();
+        talk["pages"] = self.slide_list_json(has_notes, |_| None).into();
         let context = self.build_presenter_page_context(&style, &talk, Vec::new(), false);
         let page = templates.render("present.html", &context, diagnostics)?;
         Some(insert_csp_allowing_frames(page, &[]))
@@ -53,7 +51,6 @@ impl PageRenderer<'_> {
     /// disabled. `pages` are the finished pages, by file name.
     pub fn render_deck_as_single_file(
         &self,
-        scenes: &[Option<&Scene>],
         pages: &BTreeMap<&str, &FinishedPage>,
         has_notes: bool,
         diagnostics: &mut Diagnostics,
@@ -67,9 +64,7 @@ impl PageRenderer<'_> {
             |name: &str| Some(shared.encode_page_with_references(pages.get(name)?.html.chunks()));
 
         let mut talk = json!({ "hasNotes": has_notes });
-        talk["pages"] = self
-            .slide_list_json(scenes, has_notes, &mut encode_page)
-            .into();
+        talk["pages"] = self.slide_list_json(has_notes, &mut encode_page).into();
         talk["overview"] = encode_page(OVERVIEW).into();
         // This must come last: the table fills up while the pages above are encoded.
         let mut images = SharedImages::default();
@@ -78,11 +73,12 @@ impl PageRenderer<'_> {
             .map(|text| self.encode_shared_string(text, &mut images))
             .collect();
 
-        let mut sheets = self.build_print_sheets(scenes, has_notes);
+        let mut sheets = self.build_print_sheets(has_notes);
         for html in list_sheet_html(&mut sheets) {
             images.replace_in(html);
         }
-        let style = self.print_css(scenes) + templates.styles.get("present") + &images.to_css();
+        let style =
+            self.print_css(&self.scenes) + templates.styles.get("present") + &images.to_css();
         let context = self.build_presenter_page_context(&style, &talk, sheets, has_notes);
         let page = templates.render("deck.html", &context, diagnostics)?;
 
@@ -145,12 +141,11 @@ impl PageRenderer<'_> {
     /// embedded page for a file name, if pages are embedded.
     fn slide_list_json(
         &self,
-        scenes: &[Option<&Scene>],
         has_notes: bool,
         mut page_html: impl FnMut(&str) -> Option<Value>,
     ) -> Vec<Value> {
-        let mut pages = Vec::with_capacity(scenes.len());
-        for (slide, scene) in self.deck.slides.iter().zip(scenes) {
+        let mut pages = Vec::with_capacity(self.scenes.len());
+        for (slide, scene) in self.deck.slides.iter().zip(&self.scenes) {
             let mut page = json!({
                 "name": slide.page,
                 "title": self.window_title(slide),

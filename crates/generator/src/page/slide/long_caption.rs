@@ -7,8 +7,8 @@
 use crate::page::slide::fit;
 use deck::caption::Caption;
 use deck::slides::Slide;
-use draw::layout::arrange::arrange_picture;
 use draw::layout::viewport::{Viewport, WIDE};
+use draw::storyboard::{Storyboard, Storyboards};
 use scene::Scene;
 
 /// A caption with more words stays in view during a run, below its sentences.
@@ -53,18 +53,18 @@ pub struct LongCaption {
 
 impl LongCaption {
     /// Returns `None` if the caption below a scene takes no room from the picture.
-    pub fn measure(caption: &Caption, scene: &Scene) -> Option<LongCaption> {
+    pub fn measure(caption: &Caption, storyboard: &Storyboard<'_>) -> Option<LongCaption> {
         let can_spare = |extra_height: i32| {
             let viewport = Viewport {
                 height: WIDE.height - extra_height,
                 ..WIDE
             };
-            arrange_picture(&scene.picture, viewport).size.width == WIDE.width
+            storyboard.layout(viewport).size.width == WIDE.width
         };
-        let plays = scene.run.is_some();
+        let plays = storyboard.scene().run.is_some();
         let n_words = caption.text.split_whitespace().count();
         let is_medium = n_words > BRIEF_WORDS_MAX && n_words <= SHORT_WORDS_MAX;
-        if is_medium && plays && scene.picture.count_control_rows() == 0 {
+        if is_medium && plays && storyboard.count_control_rows() == 0 {
             return LongCaption::keep_size(caption).filter(|kept| can_spare(kept.extra_height));
         }
         LongCaption::choose_size(caption, plays, can_spare)
@@ -121,15 +121,16 @@ impl LongCaption {
 
 /// Returns the height that each slide's picture gives up. Neighbours with the same cast give up the
 /// same, so that the length of a caption moves no actor.
-pub fn share_extra_heights(slides: &[Slide], scenes: &[Option<&Scene>]) -> Vec<i32> {
+pub fn share_extra_heights(slides: &[Slide], storyboards: &Storyboards<'_>) -> Vec<i32> {
+    let scenes = storyboards.scenes_by_slide();
     let mut heights = Vec::new();
     for neighbours in scenes.chunk_by(|one, next| have_same_cast(*one, *next)) {
-        let mut shared = 0;
-        for (slide, scene) in slides[heights.len()..].iter().zip(neighbours) {
-            let long = scene.and_then(|scene| LongCaption::measure(&slide.caption, scene));
-            shared = shared.max(long.map_or(0, |long| long.extra_height));
-        }
-        heights.resize(heights.len() + neighbours.len(), shared);
+        let end = heights.len() + neighbours.len();
+        let captions = (heights.len()..end).filter_map(|index| {
+            LongCaption::measure(&slides[index].caption, storyboards.of_slide(index)?)
+        });
+        let shared = captions.map(|long| long.extra_height).fold(0, i32::max);
+        heights.resize(end, shared);
     }
     heights
 }

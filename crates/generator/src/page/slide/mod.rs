@@ -38,11 +38,10 @@ impl PageRenderer<'_> {
     pub fn render_slide(
         &self,
         index: usize,
-        scenes: &[Option<&Scene>],
         diagnostics: &mut Diagnostics,
     ) -> Option<FinishedPage> {
         let mut style_hashes = Vec::new();
-        let context = self.build_slide_page_context(index, scenes, &mut style_hashes);
+        let context = self.build_slide_page_context(index, &mut style_hashes);
         let mut page = self.templates.render("page.html", &context, diagnostics)?;
         page.resources.styles.append(&mut style_hashes);
 
@@ -68,16 +67,17 @@ impl PageRenderer<'_> {
     fn build_slide_page_context(
         &self,
         index: usize,
-        scenes: &[Option<&Scene>],
         style_hashes: &mut Vec<String>,
     ) -> SlidePageContext<'_> {
         let slide = &self.deck.slides[index];
-        let scene = scenes[index];
-        let mut drawn = self.draw_scene(index, scenes, style_hashes);
+        let scene = self.scenes[index];
+        let mut drawn = self.draw_scene(index, style_hashes);
 
-        let caption_height = self.caption_height(index, scenes);
-        let sizes = fitting_font_size_css(self.heading_text(slide), slide, scene, caption_height);
-        let style = self.slide_css(index, scenes, sizes, take(&mut drawn.css));
+        let storyboard = self.storyboards.of_slide(index);
+        let caption_height = self.caption_height(index);
+        let sizes =
+            fitting_font_size_css(self.heading_text(slide), slide, storyboard, caption_height);
+        let style = self.slide_css(index, sizes, take(&mut drawn.css));
 
         // An exercise has a script and data of its own.
         let is_exercise = drawn.exercise.is_some();
@@ -94,7 +94,7 @@ impl PageRenderer<'_> {
                 ..self.build_page_head(self.window_title(slide), style, early_script)
             },
             script: self.select_script(index, scene, player.as_ref(), is_exercise),
-            slide: self.build_slide_context(index, scenes, drawn, player),
+            slide: self.build_slide_context(index, drawn, player),
             sheet: scene.map(|scene| self.build_minified_print_sheet(index, scene)),
         }
     }
@@ -102,20 +102,19 @@ impl PageRenderer<'_> {
     fn build_slide_context(
         &self,
         index: usize,
-        scenes: &[Option<&Scene>],
         drawn: DrawnScene,
         player: Option<Player>,
     ) -> SlideContext<'_> {
         let slides = &self.deck.slides;
         let slide = &slides[index];
-        let scene = scenes[index];
+        let scene = self.scenes[index];
         let is_cover = self.is_cover(index);
         let is_last = index + 1 == slides.len();
         let shows_progress = self.shows_progress(index);
         let (caption, images) = caption_and_standalone_images(slide, scene);
 
         let can_go_back = index > 0 && slide.navigation.back;
-        let prev = can_go_back.then(|| last_step_url(&slides[index - 1], scenes[index - 1]));
+        let prev = can_go_back.then(|| last_step_url(&slides[index - 1], self.scenes[index - 1]));
         let next = match slides.get(index + 1) {
             Some(following) => slide.navigation.next.then(|| following.page.clone()),
             None => self.next_deck_link().map(|link| link.page),
@@ -146,13 +145,13 @@ impl PageRenderer<'_> {
             state: slide.number,
             page: &slide.page,
             headings: self.build_heading_context(index, scene),
-            score: is_last && has_guesses(slides, scenes),
+            score: is_last && has_guesses(slides, &self.scenes),
             summary: is_last && !is_cover && !slide.more.html.is_empty(),
             pages: shows_progress.then(|| self.list_pages()),
             keys: shows_progress.then(|| self.slide_keys.join(" ")),
             key: &self.slide_keys[index],
             cover: is_cover,
-            poster: scene.and_then(|scene| self.build_poster_context(scene, is_cover)),
+            poster: self.build_poster_context(index),
             caption,
             points: count_text_steps(slide, scene),
             length: word_count_class(&slide.caption.text),
@@ -167,7 +166,7 @@ impl PageRenderer<'_> {
             first: index == 0,
             onward,
             reset: slide.navigation.reset,
-            hint: self.shows_legend(index, scenes),
+            hint: self.shows_legend(index),
             stage: drawn.html.or(images),
             described: drawn.description,
             exercise: drawn.exercise.map(Box::new),

@@ -12,14 +12,13 @@ use crate::page::{
     embed,
 };
 use crate::rules::algorithm::AlgorithmFigure;
+use draw::stage;
 use draw::stage::SlidePicture;
 use draw::stage::for_player::PictureData;
+use draw::storyboard::Storyboard;
 use draw::style::css;
-use draw::{stage, still};
 use scene::Scene;
 use scene::picture::describe;
-use scene::picture::poster::find_poster;
-use scene::picture::preview::{build_preview, opening_alt_text};
 use std::collections::BTreeMap;
 use std::mem::take;
 
@@ -51,17 +50,13 @@ pub(super) struct DrawnScene {
 impl PageRenderer<'_> {
     /// Draws the scene of the slide at `index`, if it has one. The hashes of any `<style>` elements
     /// in its pictures are added to `style_hashes`.
-    pub(super) fn draw_scene(
-        &self,
-        index: usize,
-        scenes: &[Option<&Scene>],
-        style_hashes: &mut Vec<String>,
-    ) -> DrawnScene {
+    pub(super) fn draw_scene(&self, index: usize, style_hashes: &mut Vec<String>) -> DrawnScene {
         let mut drawn = DrawnScene::default();
-        let Some(scene) = scenes[index] else {
+        let Some(storyboard) = self.storyboards.of_slide(index) else {
             return drawn;
         };
-        let caption_height = self.caption_height(index, scenes);
+        let scene = storyboard.scene();
+        let caption_height = self.caption_height(index);
         drawn.casts = self.draw_cast_variants(scene, caption_height, style_hashes, &mut drawn.data);
 
         drawn.exercise = self.build_exercise_context(scene, style_hashes);
@@ -73,13 +68,13 @@ impl PageRenderer<'_> {
             return drawn;
         }
 
-        drawn.description = opening_alt_text(scene);
+        drawn.description = storyboard.alt_text(storyboard.preview());
         if let Some(figure) = AlgorithmFigure::on_slide(&self.deck.slides[index], Some(scene)) {
             drawn.html = Some(figure.render_in_steps(self.looks));
             return drawn;
         }
 
-        let picture = stage::draw_slide_picture(scene, self.looks, caption_height);
+        let picture = stage::draw_slide_picture(storyboard, caption_height);
         let css = responsive_layout_css(&picture, self.is_cover(index), scene.run.is_some());
         if drawn.casts.is_empty() {
             drawn.html = Some(picture.svg);
@@ -97,29 +92,26 @@ impl PageRenderer<'_> {
     }
 
     /// Returns the height that long captions take from the picture of a slide.
-    pub(super) fn caption_height(&self, index: usize, scenes: &[Option<&Scene>]) -> i32 {
-        let share = || long_caption::share_extra_heights(&self.deck.slides, scenes);
+    pub(super) fn caption_height(&self, index: usize) -> i32 {
+        let share = || long_caption::share_extra_heights(&self.deck.slides, self.storyboards);
         self.caption_heights.get_or_init(share)[index]
     }
 
     /// Draws the later moment on which a slide opens: the poster of a cover, or a story's preview.
-    pub(super) fn build_poster_context(
-        &self,
-        scene: &Scene,
-        is_cover: bool,
-    ) -> Option<PosterContext> {
-        if is_cover {
-            let poster = find_poster(scene)?;
+    pub(super) fn build_poster_context(&self, index: usize) -> Option<PosterContext> {
+        let storyboard = self.storyboards.of_slide(index)?;
+        if self.is_cover(index) {
             return Some(PosterContext {
-                time_ms: poster.time_ms,
-                picture: still::draw_poster(&poster.frame, self.looks),
+                time_ms: storyboard.poster()?.time_ms,
+                picture: storyboard.draw_poster()?,
             });
         }
 
+        let scene = storyboard.scene();
         let beat_index = scene.picture.options.preview? - 1;
         Some(PosterContext {
             time_ms: *scene.play()?.story.schedule.beat_ends_ms.get(beat_index)?,
-            picture: still::draw_print_picture(scene, build_preview(scene).as_ref(), self.looks),
+            picture: storyboard.draw_print_picture(storyboard.preview()),
         })
     }
 
@@ -138,7 +130,7 @@ impl PageRenderer<'_> {
         let mut variants = Vec::new();
         for variant in scene.exercise_variants() {
             let shown = scene.scene_of_variant(variant)?;
-            let picture = stage::draw_slide_picture(&shown, self.looks, 0);
+            let picture = stage::draw_slide_picture(&Storyboard::alone(&shown, self.looks), 0);
             let style = responsive_layout_css(&picture, false, true);
             let svg = embed_style_in_svg(&picture.svg, &style, style_hashes);
             variants.push(exercise::build_variant_context(scene, variant, &shown, svg));
@@ -167,7 +159,8 @@ impl PageRenderer<'_> {
         for index in scene.parsed.variant_indices_with_new_cast() {
             let variant = &scene.number_variants[index];
             let Some(play) = variant.play() else { continue };
-            let mut picture = stage::draw_slide_picture(variant, self.looks, caption_height);
+            let mut picture =
+                stage::draw_slide_picture(&Storyboard::alone(variant, self.looks), caption_height);
             let Some(data) = picture.data.take() else {
                 continue;
             };

@@ -10,6 +10,7 @@ use deck::code::highlight::html_to_plain_text;
 use deck::slides::Slide;
 use draw::layout::viewport::WIDE;
 use draw::number::format_two_decimals_max;
+use draw::storyboard::Storyboard;
 use scene::Scene;
 use scene::run::Run;
 use tera::Value;
@@ -23,12 +24,11 @@ impl PageRenderer<'_> {
     pub(super) fn slide_css(
         &self,
         index: usize,
-        scenes: &[Option<&Scene>],
         mut text_css: String,
         picture_css: String,
     ) -> Value {
         let slide = &self.deck.slides[index];
-        let beside_answers = scenes[index].and_then(|scene| fit_beside_answers(slide, scene));
+        let beside_answers = self.scenes[index].and_then(|scene| fit_beside_answers(slide, scene));
         if let Some(fit::BesideAnswers { is_low }) = beside_answers {
             // Copies of an earlier `answers.css` read the size of the text, too.
             text_css += &format!(".said{{--fits-beside:1.75;--is-low:{}}}", u8::from(is_low));
@@ -41,21 +41,16 @@ impl PageRenderer<'_> {
             text_css.insert_str(0, &format!("[role=status]{{opacity:{opacity}}}"));
         }
         self.cached_css(SlideStyle {
-            stylesheets: self.select_stylesheets(index, scenes, beside_answers.is_some()),
+            stylesheets: self.select_stylesheets(index, beside_answers.is_some()),
             text_css,
             picture_css,
         })
     }
 
     /// Returns the names of the style sheets that the slide at `index` needs.
-    fn select_stylesheets(
-        &self,
-        index: usize,
-        scenes: &[Option<&Scene>],
-        has_answers_beside: bool,
-    ) -> Vec<&'static str> {
+    fn select_stylesheets(&self, index: usize, has_answers_beside: bool) -> Vec<&'static str> {
         let slide = &self.deck.slides[index];
-        let scene = scenes[index];
+        let scene = self.scenes[index];
         let is_cover = self.is_cover(index);
         let has_custom_code = self.templates.has_custom_code;
         let [rich_text, blocks, mermaid] = TextStyles::of_slide(slide, scene).names();
@@ -63,7 +58,10 @@ impl PageRenderer<'_> {
         let is_drawn = scene.is_some();
         let plays = scene.is_some_and(|scene| scene.run.is_some());
         let is_exercise = scene.is_some_and(|scene| scene.parsed.exercise.is_some());
-        let has_neighbours = scene.is_some_and(|scene| scene.picture.neighbours.is_some());
+        let has_neighbours = self
+            .storyboards
+            .of_slide(index)
+            .is_some_and(Storyboard::has_neighbours);
         let has_sequence_diagram =
             scene.is_some_and(|scene| scene.picture.sequence_diagram.is_some());
         let diagram = scene.and_then(|scene| Some(scene.picture.diagram.as_ref()?.name()));
@@ -103,7 +101,7 @@ impl PageRenderer<'_> {
             ("narration", plays),
             ("rule", plays),
             ("algorithm", scene.is_some_and(has_algorithm)),
-            ("hint", self.shows_legend(index, scenes)),
+            ("hint", self.shows_legend(index)),
             ("paper", is_drawn),
             ("cover-sheet", is_drawn && is_cover),
         ];
@@ -117,7 +115,7 @@ impl PageRenderer<'_> {
 pub(super) fn fitting_font_size_css(
     heading: &str,
     slide: &Slide,
-    scene: Option<&Scene>,
+    storyboard: Option<&Storyboard<'_>>,
     caption_height: i32,
 ) -> String {
     let units = |size: i32| format_two_decimals_max(f64::from(size) / f64::from(UNIT_PX));
@@ -125,10 +123,11 @@ pub(super) fn fitting_font_size_css(
     let heading_size = fit::largest_fitting_headline_size(heading);
     let question_size = fit::largest_fitting_headline_size(&slide.question.text);
     let headline = units(heading_size.min(question_size));
-    let Some(scene) = scene else {
+    let Some(storyboard) = storyboard else {
         return format!("h1{{--fits:{headline}}}");
     };
 
+    let scene = storyboard.scene();
     let sentences = scene
         .run
         .iter()
@@ -144,13 +143,13 @@ pub(super) fn fitting_font_size_css(
         let band = units(long_caption::USUAL_BAND_HEIGHT + caption_height);
         css += &format!("main{{--shared-height:{band}}}");
     }
-    if scene.picture.neighbours.is_some() {
+    if storyboard.has_neighbours() {
         // Its place must not depend on the texts around it; see `neighbours.css`.
-        let for_controls = scene.picture.count_control_rows() * WIDE.control_row_height;
+        let for_controls = storyboard.count_control_rows() * WIDE.control_row_height;
         let height = units(WIDE.height - for_controls - caption_height);
         css += &format!("main{{--picture-height:{height}}}");
     }
-    if let Some(long) = LongCaption::measure(&slide.caption, scene) {
+    if let Some(long) = LongCaption::measure(&slide.caption, storyboard) {
         css += &format!(".under{{--long-size:calc({}/{UNIT_PX})}}", long.font_size);
         css += &format!(".under{{--long-columns:{}}}", long.n_columns);
     }

@@ -4,10 +4,9 @@
 //! shared layout would be too small. Sizes are compared by *rank*, the index into the scales of a
 //! slide, so a higher rank is a smaller picture.
 
-use crate::layout::arrange::arrange_picture;
-use crate::layout::needs::Needs;
+use crate::layout::needs::have_same_formation;
 use crate::layout::viewport::WIDE;
-use scene::picture::Neighbours;
+use crate::storyboard::arrange::{Neighbours, arrange_picture};
 use scene::{Picture, Scene};
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -25,24 +24,22 @@ struct SceneGroup {
     rank: usize,
 }
 
-/// Tells each picture about its neighbours. `order` has the index of each slide's scene. A scene on
+/// Returns the neighbours of each scene. `order` has the index of each slide's scene. A scene on
 /// several slides has the neighbours of the first.
-pub fn link_neighbours(scenes: &mut [Scene], order: &[Option<usize>]) {
-    for scene in scenes.iter_mut() {
-        scene.picture.neighbours = None;
-    }
-
+pub fn find_neighbours(scenes: &[Scene], order: &[Option<usize>]) -> Vec<Option<Arc<Neighbours>>> {
     let mut groups = Vec::new();
     for run in list_similar_runs(scenes, order) {
         groups.extend(split_into_groups(scenes, &run));
     }
 
+    let mut by_scene = vec![None; scenes.len()];
     for group in groups.into_iter().filter(|group| group.members.len() > 1) {
         let neighbours = collect_neighbours(scenes, &group.members, group.rank);
         for index in group.members {
-            scenes[index].picture.neighbours = Some(Arc::clone(&neighbours));
+            by_scene[index] = Some(Arc::clone(&neighbours));
         }
     }
+    by_scene
 }
 
 /// Lists the runs of two or more consecutive scenes of the same kind.
@@ -101,20 +98,11 @@ fn have_same_diagram(one: &Picture, other: &Picture) -> bool {
     }
 }
 
-fn have_same_formation(one: &Picture, other: &Picture) -> bool {
-    let one = Needs::measure(vec![one], None, false);
-    let other = Needs::measure(vec![other], None, false);
-    let is_lone_circle = |needs: &Needs<'_>| needs.is_circle() && needs.picture().diagram.is_none();
-    is_lone_circle(&one) == is_lone_circle(&other)
-        && one.is_in_bands() == other.is_in_bands()
-        && one.boxed_lanes() == other.boxed_lanes()
-}
-
 /// Adds each scene to the group before it, unless that costs one of them more than one size.
 fn split_into_groups(scenes: &[Scene], run: &[usize]) -> Vec<SceneGroup> {
     let mut groups: Vec<SceneGroup> = Vec::new();
     for &index in run {
-        let own_rank = rank_of(&scenes[index].picture);
+        let own_rank = rank_of(&scenes[index].picture, None);
         if let Some(group) = groups.last_mut()
             && let Some(joined) = group.join(scenes, index, own_rank)
         {
@@ -141,9 +129,8 @@ impl SceneGroup {
 
         let mut members = self.members.clone();
         members.push(index);
-        let mut picture = scenes[index].picture.clone();
-        picture.neighbours = Some(collect_neighbours(scenes, &members, least_rank));
-        let rank = rank_of(&picture).max(least_rank);
+        let neighbours = collect_neighbours(scenes, &members, least_rank);
+        let rank = rank_of(&scenes[index].picture, Some(&neighbours)).max(least_rank);
         let best_rank = self.best_rank.min(own_rank);
 
         // The smallest size is hard to read in a room, so no picture takes it for another.
@@ -167,8 +154,8 @@ fn collect_neighbours(scenes: &[Scene], members: &[usize], rank: usize) -> Arc<N
 }
 
 /// Counts the sizes that are too large for a picture on a slide.
-fn rank_of(picture: &Picture) -> usize {
-    let layout = arrange_picture(picture, WIDE);
+fn rank_of(picture: &Picture, neighbours: Option<&Neighbours>) -> usize {
+    let layout = arrange_picture(picture, neighbours, WIDE);
     let font_size = layout.font.value_size * WIDE.width / layout.size.width;
     WIDE.scales
         .partition_point(|scale| scale.font.value_size > font_size)
