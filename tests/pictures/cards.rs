@@ -37,17 +37,17 @@ fn the_last_paxos_slides_have_the_third_size_and_no_wire_touches_a_card() {
             .expect("it exists");
         let arrangement = Storyboard::alone(scene, &Default::default()).layout(WIDE);
         assert_eq!(
-            (arrangement.font.value_size, arrangement.size),
+            (arrangement.font().value_size, arrangement.size()),
             (22, WIDE.size())
         );
 
         for piece in arrangement
-            .connections
+            .connections()
             .iter()
             .flat_map(|wire| wire.corners.windows(2))
         {
             for place in (0..=20).map(|step| piece[0].part_way(piece[1], step, 20)) {
-                let mut cards = arrangement.actor_rects.values();
+                let mut cards = arrangement.actor_rects();
                 assert!(
                     cards.all(|card| card.nearest_to(place) != place),
                     "{name}: {place:?}"
@@ -84,7 +84,7 @@ fn neighbours_hold_still_unless_that_costs_two_sizes() {
     let sizes = [0, 1, 2].map(|index| {
         arrange_neighbours(&scenes, WIDE)
             .remove(index)
-            .font
+            .font()
             .value_size
     });
     assert!(matches!(sizes, [33, 33, ..=22]), "{sizes:?}");
@@ -205,7 +205,7 @@ fn values_beside_their_names_end_at_the_same_edge() {
     );
     let layout = arrange_neighbours(&scenes, WIDE).remove(0);
     let [short, long] = [0, 1].map(|index| {
-        let slot = layout.cards[1].slots[index];
+        let slot = layout.cards()[1].slots[index];
         slot.value.x + slot.text_end.expect("it is beside its name")
     });
     assert!((short - long).abs() <= 1, "{short}, {long}");
@@ -236,15 +236,15 @@ fn slides_that_present_one_role_each_are_centred_and_have_names_beside_values() 
 
     let mut places = Vec::new();
     for layout in arrange_neighbours(&scenes, WIDE) {
-        for slot in layout.cards.iter().flat_map(|card| &card.slots) {
+        for slot in layout.cards().iter().flat_map(|card| &card.slots) {
             assert_eq!(slot.name.map(|name| name.y), Some(slot.value.y));
         }
-        let areas = layout.actor_rects.values().copied();
+        let areas = layout.actor_rects();
         let all = areas.reduce(|all, area| all.union(area));
         assert!(all.is_some_and(|all| all.x.abs() <= 12), "{all:?}");
-        let actors = layout.actor_rects.keys();
+        let actors = layout.actors();
         places.push(Vec::from_iter(
-            actors.map(|&actor| layout.shape_centre(actor)),
+            actors.map(|actor| layout.shape_centre(actor)),
         ));
     }
     places.dedup();

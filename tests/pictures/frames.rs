@@ -62,18 +62,18 @@ fn list_frame_faults(occupied: &Occupied) -> Vec<String> {
 /// Describes each text that the ring of a shape or the border of a card touches.
 fn list_outline_faults(occupied: &Occupied, layout: &Layout) -> Vec<String> {
     let mut faults = Vec::new();
-    let actors = layout.actor_rects.keys().copied();
+    let actors = layout.actors();
     for actor in actors.filter(|actor| layout.card(*actor).is_shape) {
         let ring = layout.ring_rect(actor);
         let border = layout.whole_rect(actor);
-        let mut panels = layout.shapes.iter().flat_map(|shapes| &shapes.panels);
+        let mut panels = layout.shapes().panels().iter();
         let has_border = layout.card(actor).has_border || panels.any(|panel| *panel == border);
 
         for Item { area, kind, text } in &occupied.items {
             if *kind != ItemKind::Text {
                 continue;
             }
-            let gap = area.nearest_to(ring.centre()).minus(ring.centre());
+            let gap = area.nearest_to(ring.centre()) - ring.centre();
             let touches_ring = match layout.card(actor).name {
                 Some(_) => ring.overlaps(*area, 1) && !ring.contains(area.grown(1)),
                 None => gap.x.pow(2) + gap.y.pow(2) <= (ring.width / 2).pow(2),

@@ -74,11 +74,8 @@ fn find_fault(line: &[Point], from: Actor, to: Actor, layout: &Layout) -> Option
             return Some(format!("misses {actor:?}"));
         }
     }
-    let mut others = layout
-        .actor_rects
-        .keys()
-        .filter(|actor| ![from, to].contains(actor));
-    let third = others.find(|actor| polyline::crosses(line, body(**actor).grown(-1)))?;
+    let mut others = layout.actors().filter(|actor| ![from, to].contains(actor));
+    let third = others.find(|actor| polyline::crosses(line, body(*actor).grown(-1)))?;
     Some(format!("passes through {third:?}"))
 }
 
@@ -87,7 +84,7 @@ fn list_faults(picture: &Picture, layout: &Layout) -> Vec<String> {
     for &(one, other) in picture.connections.union(&picture.omitted_connections) {
         for (from, to) in [(one, other), (other, one)] {
             let wire = layout.route(from, to);
-            let reply = shift_for_reply(layout, &wire, [from, to], layout.font.value_size);
+            let reply = shift_for_reply(layout, &wire, [from, to], layout.font().value_size);
             for (kind, corners) in [("wire", wire), ("reply", reply)] {
                 let fault = find_fault(&smooth(corners), from, to, layout);
                 faults.extend(fault.map(|fault| format!("{kind} {from:?} > {to:?} {fault}")));
@@ -95,14 +92,15 @@ fn list_faults(picture: &Picture, layout: &Layout) -> Vec<String> {
         }
     }
 
-    for (actor, area) in &layout.actor_rects {
-        let mut earlier = layout.actor_rects.range(..actor);
-        if earlier.any(|(_, other)| other.overlaps(*area, 0)) {
+    for (index, actor) in layout.actors().enumerate() {
+        let area = layout.actor_rect(actor);
+        let mut earlier = layout.actor_rects().take(index);
+        if earlier.any(|other| other.overlaps(area, 0)) {
             faults.push(format!("{actor:?} overlaps another card"));
         }
-        if let (Some(cluster), Some(boxed)) = (&picture.cluster, layout.cluster)
+        if let (Some(cluster), Some(boxed)) = (&picture.cluster, layout.cluster())
             && picture.system.is_some()
-            && cluster.roles.contains(&actor.role) != boxed.overlaps(*area, 0)
+            && cluster.roles.contains(&actor.role) != boxed.overlaps(area, 0)
         {
             faults.push(format!("{actor:?} is on the wrong side of the box"));
         }

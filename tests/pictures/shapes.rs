@@ -75,15 +75,11 @@ fn check_layout(scene: &str) -> Result<(), TestCaseError> {
         let arrangement = Storyboard::alone(&content.scenes[0], &content.looks).layout(viewport);
         prop_assert!(started.elapsed() < Duration::from_secs(10), "{scene}");
 
-        let headers = &arrangement
-            .shapes
-            .as_ref()
-            .expect("it is the default")
-            .headers;
-        let all = arrangement.actor_rects.values().chain(headers.values());
-        let all: Vec<Rect> = all.copied().collect();
+        prop_assert!(arrangement.has_shapes(), "it is the default");
+        let headers = arrangement.shapes().headers();
+        let all: Vec<Rect> = arrangement.actor_rects().chain(headers).collect();
         // Halving an odd size may cost a unit on each side.
-        let mut frame = Rect::from_centre(point(0, 0), arrangement.size);
+        let mut frame = Rect::from_centre(point(0, 0), arrangement.size());
         (frame.width, frame.height) = (frame.width + 2, frame.height + 2);
         for (index, rect) in all.iter().enumerate() {
             prop_assert!(frame.contains(*rect), "{rect:?} leaves {frame:?}\n{scene}");

@@ -113,10 +113,10 @@ fn a_long_chain_uses_the_height_for_its_labels() {
     let inputs = make_deck("", &scene, "");
     let (content, _) = load_for_export(&inputs, None, &mut Vec::new()).expect("it parses");
     let layout = Storyboard::alone(&content.scenes[0], &content.looks).layout(WIDE);
-    assert_eq!(layout.connections.len(), steps.len());
-    for wire in &layout.connections {
+    assert_eq!(layout.connections().len(), steps.len());
+    for wire in layout.connections() {
         assert!(
-            polyline::length(&wire.corners) > 10 * layout.font.value_size,
+            polyline::length(&wire.corners) > 10 * layout.font().value_size,
             "{wire:?}"
         );
     }

@@ -43,7 +43,7 @@ impl Storyboard<'_> {
         let picture = &shown.scene().picture;
         let wide = shown.layout(WIDE);
 
-        let shows_end = wide.shapes.is_some() && picture.sequence_diagram.is_none();
+        let shows_end = wide.has_shapes() && picture.sequence_diagram.is_none();
         let final_frame = if shows_end {
             key_frames::build_final_frame(shown.scene())
         } else {
@@ -80,11 +80,8 @@ impl Storyboard<'_> {
     /// Draws the moment that a cover shows where scripts do not run, if there is one.
     pub fn draw_poster(&self) -> Option<String> {
         let frame = &self.poster()?.frame;
-        let mut layout = self.arrange(&frame.picture, BESIDE_PANEL);
         // `cover.css` hides the panels on the page, too.
-        if let Some(shapes) = &mut layout.shapes {
-            shapes.panels.clear();
-        }
+        let layout = self.arrange(&frame.picture, BESIDE_PANEL).without_panels();
         Some(self.draw_one(Some(frame), &layout, |used| used))
     }
 
@@ -111,7 +108,7 @@ impl Storyboard<'_> {
 
         // The minimum width keeps a small cast from being blown up.
         let pictures = self.paint(&moments, &layout, |used| Rect {
-            width: used.width.max(layout.size.width),
+            width: used.width.max(layout.size().width),
             ..used
         });
         pictures
@@ -178,9 +175,9 @@ impl Storyboard<'_> {
 
 /// Returns the font size of values once a layout is scaled to fit a phone, in hundredths of a unit.
 fn font_size_on_phone(layout: &Layout) -> i32 {
-    let hundredths = 100 * layout.font.value_size;
-    let fitting_width = hundredths * TALL.width / layout.size.width;
-    let fitting_height = hundredths * TALL.height / layout.size.height;
+    let hundredths = 100 * layout.font().value_size;
+    let fitting_width = hundredths * TALL.width / layout.size().width;
+    let fitting_height = hundredths * TALL.height / layout.size().height;
     fitting_width.min(fitting_height)
 }
 
@@ -200,8 +197,8 @@ fn thumbnail_view(used: Rect) -> Rect {
 
 /// Returns the whole area of a layout, made higher if there are notes below it.
 fn full_view(layout: &Layout, used: Rect) -> Rect {
-    let whole = Rect::from_centre(ORIGIN, layout.size);
-    let has_notes = used.bottom() - whole.bottom() > layout.font.value_size;
+    let whole = Rect::from_centre(ORIGIN, layout.size());
+    let has_notes = used.bottom() - whole.bottom() > layout.font().value_size;
     if has_notes {
         whole.union(Rect { width: 0, ..used })
     } else {
@@ -264,7 +261,7 @@ impl FramePainter<'_> {
         if let Some(panels) = draw_panels(layout) {
             world = world.add(panels);
         }
-        if layout.shapes.is_some() {
+        if layout.has_shapes() {
             for &actor in moment.subjects.iter().chain(&picture.highlighted) {
                 world = world.add(draw_highlight(picture, looks, layout, actor));
             }

@@ -131,9 +131,10 @@ impl<'a> AnimatedStory<'a> {
 
         // A shape is highlighted by a panel behind it, and a card by a border on top of it.
         let highlights = self.draw_highlights(keyframes);
-        let (highlights_behind, highlights_on_top) = match layout.shapes {
-            Some(_) => (highlights, Group::new()),
-            None => (Group::new(), highlights),
+        let (highlights_behind, highlights_on_top) = if layout.has_shapes() {
+            (highlights, Group::new())
+        } else {
+            (Group::new(), highlights)
         };
         world = world.add(highlights_behind);
 
@@ -295,20 +296,20 @@ impl<'a> AnimatedStory<'a> {
             wire,
             ..
         } = trajectory;
-        let font = self.layout.font;
+        let font = self.layout.font();
         let with_style = |part| messages::with_style(part, self.picture, self.looks, flight);
 
         let label = trajectory.label_waypoints.as_ref().map(|waypoints| {
             let pill = messages::Pill {
                 text: &flight.label,
-                n_lines: self.layout.message_lines_max,
+                n_lines: self.layout.message_lines_max(),
                 reason: None,
                 font,
             };
             keyframes.move_along(with_style(pill.draw(ORIGIN, 100)), interval, waypoints)
         });
 
-        let direction = wire[wire.len() - 1].minus(wire[0]);
+        let direction = wire[wire.len() - 1] - wire[0];
         let token = messages::draw_token(flight, Some(direction), font.message_font_size());
         let token = keyframes.move_along(with_style(token), interval, &trajectory.token_waypoints);
 
@@ -337,7 +338,7 @@ impl<'a> AnimatedStory<'a> {
             (is_dead, is_isolated, fill, mark, served)
         });
 
-        let centre = self.layout.actor_rects[&actor].centre();
+        let centre = self.layout.actor_centre(actor);
         let mut group = Group::new().set("transform", centre.to_svg_translate());
         for (interval, picture) in intervals {
             let figure = self.draw_figure(picture, actor, &interval, keyframes);
@@ -359,7 +360,7 @@ impl<'a> AnimatedStory<'a> {
             .looks
             .look_of_actor(&self.snapshots.first().cast, actor);
         let mut group =
-            figure::draw_actor_without_registers(picture, actor, look, card, self.layout.font);
+            figure::draw_actor_without_registers(picture, actor, look, card, self.layout.font());
 
         for (slot, (index, register)) in picture.visible_registers(actor).enumerate() {
             if card.slots[slot].name.is_some() {
@@ -380,7 +381,7 @@ impl<'a> AnimatedStory<'a> {
                     slot,
                     index,
                     card,
-                    self.layout.font,
+                    self.layout.font(),
                 );
                 group = group.add(keyframes.show_with_entrance(value, &interval, entrance));
             }

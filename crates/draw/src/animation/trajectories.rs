@@ -136,13 +136,17 @@ fn plan_label(
     slots: &SlotFinder<'_>,
     reservations: &mut Vec<LabelReservation>,
 ) -> Option<Vec<Waypoint>> {
-    let size = measure_message_pill(&trip.flight.label, layout.font, layout.message_lines_max);
+    let size = measure_message_pill(
+        &trip.flight.label,
+        layout.font(),
+        layout.message_lines_max(),
+    );
     let slot = slots.find_label(wire, size)?;
 
     // The label follows its token only along the part of the wire where it has room.
     let waypoints = list_waypoints(&trip.interval, |percent| {
         let on_wire = point_at(wire, percent.clamp(slot.start, slot.end));
-        on_wire.plus(slot.area.centre())
+        on_wire + slot.area.centre()
     });
 
     let centres: Vec<Point> = waypoints.iter().map(|waypoint| waypoint.position).collect();

@@ -44,7 +44,7 @@ impl<'a> Canvas<'a> {
 
     /// Like [`Canvas::report_text`], for a text in the font size of labels.
     pub fn report_label(self, text: &str, anchor: Point, side: Option<Side>) {
-        self.report_text(text, self.layout.font.label_font_size(), anchor, side);
+        self.report_text(text, self.layout.font().label_font_size(), anchor, side);
     }
 
     /// Returns a colour of the theme in light mode, or grey if the theme lacks it.

@@ -393,7 +393,7 @@ impl<'a> SpaceTimeDiagram<'a> {
         let y = self.moment_y[&time_ms];
         group
             .add(Path::new().set("d", format!("M0 {y}H{}", self.width)))
-            .add(text_on_baseline(sign, point(0, y).plus(SIGN_OFFSET)))
+            .add(text_on_baseline(sign, point(0, y) + SIGN_OFFSET))
     }
 
     /// Draws a lane, dashed while its actor is down or isolated, with a cross where it crashes.

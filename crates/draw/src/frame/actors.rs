@@ -27,7 +27,7 @@ const FRAMED_VALUE_BOX: Size = Size {
 
 /// Records the actors as they are in this picture, with their headings and their wires.
 pub(super) fn record_actors(picture: &Picture, layout: &Layout, bounds: Rect) -> Occupied {
-    let panels = layout.shapes.iter().flat_map(|shapes| &shapes.panels);
+    let panels = layout.shapes().panels();
     let mut occupied = Occupied {
         bounds,
         items: Vec::new(),
@@ -37,27 +37,23 @@ pub(super) fn record_actors(picture: &Picture, layout: &Layout, bounds: Rect) ->
         empty_cells: Vec::new(),
         dashed_cells: Vec::new(),
         diagram_marks: Vec::new(),
-        panels: panels.copied().chain(layout.cluster).collect(),
+        panels: panels.iter().copied().chain(layout.cluster()).collect(),
     };
 
     for heading in list_headings(picture, layout) {
         occupied.add(heading.area, ItemKind::Text, &heading.text);
     }
-    for (actor, area) in layout
-        .shapes
-        .iter()
-        .flat_map(|shapes| &shapes.lifeline_names)
-    {
+    for (actor, area) in layout.shapes().lifeline_names() {
         occupied.add(
             *area,
             ItemKind::Text,
             &card_name::full_name(picture, *actor),
         );
     }
-    if let Some(area) = layout.cluster
+    if let Some(area) = layout.cluster()
         && let Some(cluster) = &picture.cluster
     {
-        let title = title_rect(&cluster.title, area, layout.font);
+        let title = title_rect(&cluster.title, area, layout.font());
         occupied.add(title, ItemKind::Plate, &cluster.title);
     }
     for actor in visible_actors(picture) {
@@ -118,7 +114,7 @@ fn measure_value(
     let position = visible.position(|(other, _)| other == index)?;
     let slot = card.slots.get(position)?;
     let register = &picture.registers[&actor][index];
-    let mut centre = layout.actor_rects[&actor].centre().plus(slot.value);
+    let mut centre = layout.actor_centre(actor) + slot.value;
 
     // A value without a colour may be much narrower than its slot.
     let mut size_percent = Size::new(value_width_percent(register), CHIP_HEIGHT);
@@ -129,10 +125,10 @@ fn measure_value(
         let width =
             measure::bold_text_width(&text, 100).min(size_percent.width - BARE_VALUE_BOX.width);
         size_percent = Size::new(width + bare_box.width, bare_box.height);
-        centre.x += bare_text_offset(&text, *slot, layout.font);
+        centre.x += bare_text_offset(&text, *slot, layout.font());
     }
 
-    let mut size = size_percent.scaled(layout.font.value_size);
+    let mut size = size_percent.scaled(layout.font().value_size);
     // An odd height would lose a unit when it is halved, and pointers would end inside the chip.
     if size_percent.height == CHIP_HEIGHT {
         size.height += size.height % 2;
@@ -142,12 +138,12 @@ fn measure_value(
 
 fn record_actor(picture: &Picture, layout: &Layout, actor: Actor, occupied: &mut Occupied) {
     let card = layout.card(actor);
-    let centre = layout.actor_rects[&actor].centre();
+    let centre = layout.actor_centre(actor);
     let name = picture.cast.actor_name(actor);
 
     occupied.add(layout.shape_rect(actor), ItemKind::Shape, &name);
     if let Some(text) = picture.bubbles.get(&actor) {
-        let area = bubble::bubble_rect(text, card, layout.font).shifted(centre);
+        let area = bubble::bubble_rect(text, card, layout.font()).shifted(centre);
         occupied.add(area, ItemKind::Plate, text);
     }
     if !card.is_shape {
@@ -158,8 +154,8 @@ fn record_actor(picture: &Picture, layout: &Layout, actor: Actor, occupied: &mut
         occupied.add(layout.whole_rect(actor), ItemKind::Surface, &name);
     }
     if let Some(text) = state_tag::current_text(picture, actor) {
-        let size = state_tag::tag_size(measure::bold_text_width(text, 100), layout.font);
-        let place = centre.plus(state_tag::tag_position(card));
+        let size = state_tag::tag_size(measure::bold_text_width(text, 100), layout.font());
+        let place = centre + state_tag::tag_position(card);
         occupied.add(text_rect(place, size), ItemKind::Text, text);
     }
     if shape_parts::has_crown(picture, actor) && !picture.dead.contains(&actor) {
@@ -172,14 +168,14 @@ fn record_actor(picture: &Picture, layout: &Layout, actor: Actor, occupied: &mut
 }
 
 fn record_registers(picture: &Picture, layout: &Layout, actor: Actor, occupied: &mut Occupied) {
-    let centre = layout.actor_rects[&actor].centre();
-    let font_size = layout.font.label_font_size();
+    let centre = layout.actor_centre(actor);
+    let font_size = layout.font().label_font_size();
     let slots = &layout.card(actor).slots;
 
     for (slot, (index, register)) in slots.iter().zip(picture.visible_registers(actor)) {
         if let Some(start) = slot.name {
             let width = measure::regular_text_width(&register.name, font_size);
-            let middle = centre.plus(start).moved(Side::Right, width / 2);
+            let middle = centre + start.moved(Side::Right, width / 2);
             let area = text_rect(middle, Size::new(width, font_size));
             occupied.add(area, ItemKind::Text, &register.name);
         }

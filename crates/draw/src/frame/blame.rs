@@ -52,8 +52,8 @@ impl Placer<'_> {
         for &actor in &actors {
             let values = self.list_blamed_values(blame, actor);
             if values.is_empty() && state_tag::current_text(self.picture, actor).is_none() {
-                let centre = self.layout.actor_rects[&actor].centre();
-                let ring = ring_geometry(self.layout.card(actor), 0, self.layout.font);
+                let centre = self.layout.actor_centre(actor);
+                let ring = ring_geometry(self.layout.card(actor), 0, self.layout.font());
                 path += &ring_path(ring.area.shifted(centre), ring.corner_radius);
             }
             for value in values {
@@ -105,7 +105,7 @@ impl Placer<'_> {
     }
 
     fn draw_value_mark(&self, value: Rect) -> Group {
-        let chip_height = self.layout.font.percent_of_value_size(CHIP_HEIGHT);
+        let chip_height = self.layout.font().percent_of_value_size(CHIP_HEIGHT);
         let corner_radius = chip_height / 4;
         Group::new()
             .set("class", "value blamed")
@@ -120,7 +120,7 @@ impl Placer<'_> {
         let side = self.bracket_side(actors)?;
         let cards = self.bounds_of(actors)?;
 
-        let depth = bracket::depth(1 + self.count_brackets(actors[0].role), self.layout.font);
+        let depth = bracket::depth(1 + self.count_brackets(actors[0].role), self.layout.font());
         let sign = self.sign_rect(cards.grown(depth).project(side, cards.centre()));
         if !self.occupied.is_free(sign, -SIGN_OVERLAP_MAX) {
             return None;
@@ -135,7 +135,7 @@ impl Placer<'_> {
         let radius = self.layout.card(actor).radius;
         SIGN_OFFSETS
             .into_iter()
-            .map(|Point { x, y }| self.sign_rect(centre.plus(point(x * radius, y * radius))))
+            .map(|direction| self.sign_rect(centre + direction * radius))
             .find(|sign| !self.occupied.covers_text(*sign))
     }
 

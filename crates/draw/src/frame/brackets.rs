@@ -19,7 +19,7 @@ impl Placer<'_> {
         if members.iter().any(|member| member.role != role) {
             return None;
         }
-        self.layout.note_side(role)
+        self.layout.shapes().note_side(role)
     }
 
     /// Reserves a bracket outside of the earlier ones of its lane, and returns its lines.
@@ -28,7 +28,7 @@ impl Placer<'_> {
         let mut members = members.to_vec();
         members.sort_unstable();
         let level = 1 + self.count_brackets(members[0].role);
-        let lines = bracket::trace(&self.list_runs(&members), side, level, self.layout.font);
+        let lines = bracket::trace(&self.list_runs(&members), side, level, self.layout.font());
 
         self.brackets.push(members);
         for line in &lines {
@@ -53,7 +53,7 @@ impl Placer<'_> {
         let longest = self.list_runs(members).into_iter().max_by_key(Vec::len)?;
         let cards = Rect::enclosing(&longest)?;
 
-        let depth = bracket::depth(self.count_brackets(members[0].role), self.layout.font);
+        let depth = bracket::depth(self.count_brackets(members[0].role), self.layout.font());
         self.find_plate_beside(text, cards.grown(depth), side)
             .or_else(|| self.find_plate_beside(text, cards.grown(OPPOSITE_GAP), side.opposite()))
     }

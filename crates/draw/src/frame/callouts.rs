@@ -183,7 +183,7 @@ impl Placer<'_> {
             };
             self.find_plate_beside(text, start, Side::Below)?
         } else {
-            let with_headings = grid.grown(self.layout.font.value_size);
+            let with_headings = grid.grown(self.layout.font().value_size);
             let plate = self.find_plate_beside(text, with_headings, Side::Above);
             plate.filter(|plate| !self.is_on_another_card(plate.area.grown(self.font_size), &[]))?
         };
@@ -209,7 +209,7 @@ impl Placer<'_> {
         if value.is_some_and(|value| !value.overlaps(card, 0)) {
             return None;
         }
-        let note_side = self.layout.note_side(actor.role)?;
+        let note_side = self.layout.shapes().note_side(actor.role)?;
         let mut anchors = self.list_anchors(card, value, note_side);
         // On that side, a pointer would cross the bracket of a violation.
         let has_bracket = self.brackets.iter().any(|members| members.contains(&actor));
@@ -218,7 +218,7 @@ impl Placer<'_> {
         }
 
         // Without room for a pointer, the plate touches its card.
-        let depth = bracket::depth(self.count_brackets(actor.role).max(1), self.layout.font);
+        let depth = bracket::depth(self.count_brackets(actor.role).max(1), self.layout.font());
         for gap in [depth, 0] {
             for &CalloutAnchor { area, side } in &anchors {
                 let beyond_gap = Rect::from_centre(area.centre().moved(side, gap), area.size());

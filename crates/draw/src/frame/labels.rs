@@ -170,7 +170,7 @@ impl Placer<'_> {
     /// arrows are crowded, so a label may also hang on one that is not level.
     fn list_positions(&self, samples: &[Point], size: Size) -> impl Iterator<Item = WirePosition> {
         let steps = 1..samples.len() - 1;
-        let along = samples[samples.len() - 1].minus(samples[0]);
+        let along = samples[samples.len() - 1] - samples[0];
         let may_hang = self.picture.options.is_scripted && 3 * along.y.abs() > along.x.abs();
         let flag_steps = if may_hang { steps.clone() } else { 0..0 };
         steps
@@ -244,7 +244,7 @@ impl Placer<'_> {
             return false;
         }
         let corners = self.layout.route(from, to);
-        let along = corners[corners.len() - 1].minus(corners[0]);
+        let along = corners[corners.len() - 1] - corners[0];
         along.y.abs() > along.x.abs()
     }
 
@@ -307,7 +307,8 @@ impl Placer<'_> {
             total += cost::HIDES_BACKGROUND;
         }
         let Flight { from, to, .. } = self.moment.flights[index];
-        let is_in_circle = from.role == to.role && self.layout.note_side(from.role).is_none();
+        let is_in_circle =
+            from.role == to.role && self.layout.shapes().note_side(from.role).is_none();
         let surroundings = area.grown(self.font_size / 2);
         if is_in_circle && self.occupied.count_faint_lines(surroundings) > 1 {
             total += cost::HIDES_CROSSING;
@@ -354,9 +355,10 @@ impl Placer<'_> {
 
     fn is_near_bystander(&self, area: Rect, index: usize) -> bool {
         let Flight { from, to, .. } = self.moment.flights[index];
-        let mut actors = self.layout.actor_rects.iter();
-        actors
-            .any(|(actor, card)| ![from, to].contains(actor) && card.overlaps(area, self.font_size))
+        self.layout
+            .actors()
+            .filter(|actor| ![from, to].contains(actor))
+            .any(|actor| self.layout.actor_rect(actor).overlaps(area, self.font_size))
     }
 }
 
@@ -413,7 +415,7 @@ fn flags_at_step(samples: &[Point], step: usize, size: Size) -> [WirePosition; 6
         let is_beside_wire = shift.abs() == beyond;
         WirePosition {
             percent: 100 * count_to_i32(step) / WIRE_STEPS,
-            area: Rect::from_centre(samples[step].plus(point(shift, 0)), size),
+            area: Rect::from_centre(samples[step] + point(shift, 0), size),
             is_beside_wire,
             cost: if is_beside_wire {
                 cost::BEYOND_OTHER_LABEL
@@ -426,13 +428,9 @@ fn flags_at_step(samples: &[Point], step: usize, size: Size) -> [WirePosition; 6
 
 /// Returns the position on one sample of a wire, and those at a right angle to the wire there.
 fn positions_at_step(samples: &[Point], step: usize, size: Size) -> [WirePosition; 5] {
-    let along = samples[step + 1].minus(samples[step - 1]);
+    let along = samples[step + 1] - samples[step - 1];
     let length = along.distance_to(ORIGIN).max(1);
-    let rightwards = if along.x < 0 {
-        ORIGIN.minus(along)
-    } else {
-        along
-    };
+    let rightwards = if along.x < 0 { -along } else { along };
     let up = rightwards.turned_left();
 
     // With its centre at this distance from the wire, the label just touches it.
@@ -452,7 +450,7 @@ fn positions_at_step(samples: &[Point], step: usize, size: Size) -> [WirePositio
         let offset = point(up.x * distance / length, up.y * distance / length);
         WirePosition {
             percent,
-            area: Rect::from_centre(samples[step].plus(offset), size),
+            area: Rect::from_centre(samples[step] + offset, size),
             is_beside_wire: offset != ORIGIN,
             cost,
         }

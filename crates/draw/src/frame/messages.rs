@@ -106,7 +106,7 @@ impl Placer<'_> {
             text,
             n_lines: 1,
             reason,
-            font: self.layout.font,
+            font: self.layout.font(),
         }
     }
 
@@ -324,7 +324,7 @@ impl Placer<'_> {
         let flight = &self.moment.flights[index];
         let ahead = point_at(wire, percent + TOKEN_STEP_PERCENT);
         let behind = point_at(wire, percent - TOKEN_STEP_PERCENT);
-        let direction = (flight.weight == Weight::Aside).then_some(ahead.minus(behind));
+        let direction = (flight.weight == Weight::Aside).then_some(ahead - behind);
         let token = draw_token(flight, direction, self.font_size);
         Some(WireMark {
             index,

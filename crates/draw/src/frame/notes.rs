@@ -59,8 +59,8 @@ impl Placer<'_> {
 
     /// Fills each row with as many notes as fit.
     fn break_into_rows<'n>(&self, notes: &'n [Note]) -> Vec<Vec<MeasuredNote<'n>>> {
-        let font_size = self.layout.font.label_font_size();
-        let width_max = self.layout.size.width;
+        let font_size = self.layout.font().label_font_size();
+        let width_max = self.layout.size().width;
 
         let mut rows: Vec<Vec<MeasuredNote<'n>>> = Vec::new();
         for note in notes {
@@ -86,7 +86,7 @@ impl Placer<'_> {
         let mut left = (GAP - row_width(&row)) / 2;
         // A single note moves to its actors. Below another one, it would seem to be about that.
         if let [MeasuredNote { note, plate }] = &row[..] {
-            let leeway = (self.layout.size.width - plate.area.width).max(0) / 2;
+            let leeway = (self.layout.size().width - plate.area.width).max(0) / 2;
             left += note.x.clamp(-leeway, leeway);
         }
 

@@ -69,7 +69,7 @@ impl Placer<'_> {
         let card = layout.card(actor);
         if card.has_border {
             let area = layout.whole_rect(actor).grown(width);
-            return draw_rounded_rect("member-halo", area, corner_radius(layout.font) + width);
+            return draw_rounded_rect("member-halo", area, corner_radius(layout.font()) + width);
         }
 
         let circle = layout.ring_rect(actor).grown(width);

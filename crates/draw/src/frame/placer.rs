@@ -114,7 +114,7 @@ impl<'a> Placer<'a> {
             picture: moment.picture,
             looks,
             layout,
-            font_size: layout.font.message_font_size(),
+            font_size: layout.font().message_font_size(),
             occupied: record_actors(moment.picture, layout, bounds),
             layers: BTreeMap::new(),
             notes: Vec::new(),

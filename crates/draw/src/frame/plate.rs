@@ -133,7 +133,7 @@ impl Placer<'_> {
 
     /// Lists the ways to write a text, the best first.
     fn list_plates<'t>(&self, text: &'t str) -> Vec<Plate<'t>> {
-        let font = self.layout.font;
+        let font = self.layout.font();
         let mut plates = Vec::new();
         for lines in list_forms(text) {
             for font_size in [self.font_size, font.label_font_size(), font.tag_font_size()] {
@@ -196,7 +196,7 @@ impl Placer<'_> {
             total += cost::NEARER_TO_ANOTHER_CARD;
         }
         let is_foreign = |row: &Rect| row.overlaps(area, 0) && !row.overlaps(whole, 0);
-        let mut rows = self.layout.shapes.iter().flat_map(|shapes| &shapes.panels);
+        let mut rows = self.layout.shapes().panels().iter();
         if rows.any(is_foreign) {
             total += cost::IN_ANOTHER_ROW;
         }
@@ -249,7 +249,7 @@ impl Placer<'_> {
     fn is_nearer_to_another_card(&self, area: Rect, targets: &[Rect]) -> bool {
         let layout = self.layout;
         let middle = Rect::from_point(area.centre());
-        let actors = layout.actor_rects.keys().copied();
+        let actors = layout.actors();
         let nearest = actors
             .filter(|actor| layout.card(*actor).has_border)
             .map(|actor| layout.whole_rect(actor))
@@ -278,6 +278,6 @@ fn ring_around(target: Rect, size: Size, gap: i32) -> impl Iterator<Item = Point
         let right = point(corner.x + gap, slide.y);
         let left = point(-corner.x - gap, slide.y);
         let below = point(slide.x, corner.y + gap);
-        [above, right, left, below].map(|offset| target.centre().plus(offset))
+        [above, right, left, below].map(|offset| target.centre() + offset)
     })
 }

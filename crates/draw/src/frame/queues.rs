@@ -44,7 +44,7 @@ struct QueuePlace {
 impl Placer<'_> {
     /// Reserves the queues, and returns the slots of each actor that has one.
     pub(super) fn place_queues(&mut self) -> BTreeMap<Actor, Vec<Rect>> {
-        for panel in self.layout.shapes.iter().flat_map(|shapes| &shapes.panels) {
+        for panel in self.layout.shapes().panels() {
             self.occupied.add(*panel, ItemKind::Shape, "");
         }
 
@@ -59,7 +59,7 @@ impl Placer<'_> {
     }
 
     fn find_queues_of_role(&self, role: usize) -> Vec<QueuePlace> {
-        let forms = list_queue_forms(queue::slot_size(self.picture, role, self.layout.font));
+        let forms = list_queue_forms(queue::slot_size(self.picture, role, self.layout.font()));
         for sides in [QueueSides::Arrivals, QueueSides::Any] {
             for &form in &forms {
                 if let Some(places) = self.fit_queues(role, form, sides) {

@@ -78,7 +78,7 @@ impl Placer<'_> {
 
     fn write_before_value(&mut self, replaced: &ReplacedValue, value: Rect) -> Option<Group> {
         let text = format!("{}→", replaced.text);
-        let font_size = self.layout.font.tag_font_size();
+        let font_size = self.layout.font().tag_font_size();
         let width = measure::regular_text_width(&text, font_size);
         let gap = font_size / 4;
         let centre = point(value.left() - gap - width / 2, value.y);
@@ -101,7 +101,7 @@ impl Placer<'_> {
             return false;
         }
 
-        let left_margin = self.layout.font.tag_font_size() / 6;
+        let left_margin = self.layout.font().tag_font_size() / 6;
         let needed = area.shifted(point(-left_margin, 0));
         let mut items = self.occupied.items.iter();
         !items.any(|item| item.kind != ItemKind::Surface && item.area.overlaps(needed, ITEM_GAP))
@@ -161,13 +161,13 @@ impl Placer<'_> {
 
         let mut places = vec![(row, Side::Right), (row, Side::Left)];
         let is_only_value = layout.card(actor).slots.len() == 1;
-        if is_only_value && layout.note_side(actor.role) == Some(Side::Below) {
+        if is_only_value && layout.shapes().note_side(actor.role) == Some(Side::Below) {
             places.insert(0, (card, Side::Below));
         }
 
         for lines in note::list_forms(text) {
             for &(area, side) in &places {
-                let plate = Plate::new(lines.clone(), layout.font.tag_font_size());
+                let plate = Plate::new(lines.clone(), layout.font().tag_font_size());
                 if let Some(placed) = self.slide_beside(plate, area, side)
                     && !self.is_on_another_card(placed.area, &[actor])
                 {

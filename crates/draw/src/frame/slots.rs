@@ -68,8 +68,8 @@ impl<'a> SlotFinder<'a> {
             reserve_for_actor(picture, layout, actor, &mut placer.occupied);
         }
 
-        let diagram_parts = layout.shapes.iter().flat_map(|shapes| &shapes.obstacles);
-        for area in diagram_parts.chain(&layout.diagram_area) {
+        let diagram_parts = layout.shapes().obstacles();
+        for area in diagram_parts.iter().chain(&layout.diagram_area()) {
             placer.occupied.add(*area, ItemKind::Shape, "");
         }
         SlotFinder { placer }
@@ -106,8 +106,8 @@ impl<'a> SlotFinder<'a> {
         let text = picture.widest_messages.get(&(from.role, to.role))?;
         let wire = cut_corners(&layout.route(from, to));
 
-        let one_line = measure_message_pill(text, layout.font, 1);
-        let two_lines = measure_message_pill(text, layout.font, 2);
+        let one_line = measure_message_pill(text, layout.font(), 1);
+        let two_lines = measure_message_pill(text, layout.font(), 2);
         let mut sizes = Vec::new();
         if may_refuse {
             let refusal = REFUSAL_SIZE_PERCENT.scaled(self.placer.font_size);
@@ -161,19 +161,19 @@ fn reserve_for_actor(picture: &Picture, layout: &Layout, actor: Actor, occupied:
     if !card.is_shape {
         return;
     }
-    let centre = layout.actor_rects[&actor].centre();
+    let centre = layout.actor_centre(actor);
 
     let tag_width_percent = state_tag::reserved_width_percent(picture, actor.role);
-    let tag_size = state_tag::tag_size(tag_width_percent, layout.font);
+    let tag_size = state_tag::tag_size(tag_width_percent, layout.font());
     if tag_size.width > 0 {
-        let place = centre.plus(state_tag::tag_position(card));
+        let place = centre + state_tag::tag_position(card);
         occupied.add(text_rect(place, tag_size), ItemKind::Text, "");
     }
 
     for (slot, (_, register)) in card.slots.iter().zip(picture.visible_registers(actor)) {
         let size_percent = Size::new(value_width_percent(register), CHIP_HEIGHT);
-        let size = size_percent.scaled(layout.font.value_size);
-        let area = Rect::from_centre(centre.plus(slot.value), size);
+        let size = size_percent.scaled(layout.font().value_size);
+        let area = Rect::from_centre(centre + slot.value, size);
         occupied.add(area, ItemKind::Text, "");
     }
 }

@@ -79,7 +79,7 @@ impl Placer<'_> {
         // On a card, the name and the next line are too close for a gap.
         let card = self.layout.card(actor);
         let is_at_name = card.slots.iter().any(|slot| slot.name.is_some())
-            && self.layout.actor_rects[&actor].overlaps(value, 0);
+            && self.layout.actor_rect(actor).overlaps(value, 0);
         if card.has_border || is_at_name {
             value
         } else {
@@ -169,10 +169,10 @@ impl Placer<'_> {
         }
 
         // Time runs to the right or downwards.
-        let is_vertical = self.layout.is_tall && !has_bars;
+        let is_vertical = self.layout.is_tall() && !has_bars;
         let events = self.occupied.diagram_marks.iter().copied();
         let on_timeline = events.filter(|event| {
-            let offset = event.centre().minus(shape.centre());
+            let offset = event.centre() - shape.centre();
             let across = if is_vertical { offset.x } else { offset.y };
             across.abs() < TIMELINE_TOLERANCE
         });

@@ -165,7 +165,7 @@ impl Placer<'_> {
         let mut area = self.bounds_of(&actors).expect("each side has an actor");
 
         let side_of = |actor| partition.iter().position(|side| side.contains(actor));
-        for route in &self.layout.connections {
+        for route in self.layout.connections() {
             if let Some(from) = side_of(&route.from)
                 && let Some(to) = side_of(&route.to)
                 && from != to
@@ -205,7 +205,7 @@ fn balance_at(place: Point, partition: &Partition, layout: &Layout) -> i32 {
 fn distance_to_nearest(place: Point, actors: &[Actor], layout: &Layout) -> i32 {
     let mut nearest = i32::MAX;
     for &actor in actors {
-        let Point { x, y } = layout.whole_rect(actor).nearest_to(place).minus(place);
+        let Point { x, y } = layout.whole_rect(actor).nearest_to(place) - place;
         nearest = nearest.min(point(SUBUNITS * x, SUBUNITS * y).distance_to(ORIGIN));
     }
     nearest

@@ -106,14 +106,14 @@ pub fn shift_for_reply(
 fn attach(layout: &Layout, actor: Actor, before: Point, end: Point) -> Option<Point> {
     // Hidden actors are points, and diagrams have places of their own for the ends of wires.
     let card = layout.card(actor);
-    if card.radius <= 1 || layout.diagram_area.is_some() {
+    if card.radius <= 1 || layout.diagram_area().is_some() {
         return Some(end);
     }
 
     let body = layout.actor_rect_without_bubble(actor);
-    let target = body.grown(-layout.font.percent_of_value_size(CORNER_PERCENT));
+    let target = body.grown(-layout.font().percent_of_value_size(CORNER_PERCENT));
     let length = before.distance_to(end);
-    let inside = (length..length + AIM_LENGTH_EM * layout.font.value_size)
+    let inside = (length..length + AIM_LENGTH_EM * layout.font().value_size)
         .map(|distance| before.towards(end, distance))
         .find(|point| target.contains(Rect::from_point(*point)))?;
 
@@ -128,11 +128,8 @@ fn attach(layout: &Layout, actor: Actor, before: Point, end: Point) -> Option<Po
 /// Returns whether the curve of some corners touches an actor besides those at its ends.
 fn crosses_third(layout: &Layout, corners: &[Point], ends: [Actor; 2]) -> bool {
     let curve = smooth(corners.to_vec());
-    let mut others = layout
-        .actor_rects
-        .keys()
-        .filter(|actor| !ends.contains(actor));
-    others.any(|actor| polyline::crosses(&curve, layout.actor_rect_without_bubble(*actor)))
+    let mut others = layout.actors().filter(|actor| !ends.contains(actor));
+    others.any(|actor| polyline::crosses(&curve, layout.actor_rect_without_bubble(actor)))
 }
 
 /// Routes a message from an actor to itself, on the side that has the most room.
@@ -162,10 +159,5 @@ fn loop_corners(shape: Rect, side: Side, font_size: i32) -> Polyline {
     let base = shape.project(side, shape.centre()).moved(side, ACTOR_GAP);
     let tip = base.moved(side, length);
     let across = ORIGIN.moved(side, half_width).turned_left();
-    vec![
-        base.minus(across),
-        tip.minus(across),
-        tip.plus(across),
-        base.plus(across),
-    ]
+    vec![base - across, tip - across, tip + across, base + across]
 }

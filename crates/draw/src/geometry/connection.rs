@@ -66,11 +66,11 @@ pub fn smooth(mut corners: Vec<Point>) -> Vec<Point> {
 /// Moves a route to the left of its direction.
 pub fn shift_left(corners: &[Point], distance: i32) -> Vec<Point> {
     let mut shifted = Vec::with_capacity(corners.len());
-    for (index, corner) in corners.iter().enumerate() {
+    for (index, &corner) in corners.iter().enumerate() {
         let previous = corners[index.saturating_sub(1)];
         let next = corners[(index + 1).min(corners.len() - 1)];
-        let left = next.minus(previous).turned_left();
-        shifted.push(corner.towards(corner.plus(left), distance));
+        let left = (next - previous).turned_left();
+        shifted.push(corner.towards(corner + left, distance));
     }
     shifted
 }

@@ -3,7 +3,9 @@
 pub mod connection;
 pub mod polyline;
 
-/// A point in a picture.
+use std::ops::{Add, AddAssign, Div, Mul, Neg, Sub};
+
+/// A point in a picture, or the vector from one point to another.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, serde::Serialize, ts_rs::TS)]
 pub struct Point {
     /// The horizontal position; it grows to the right.
@@ -70,16 +72,6 @@ impl Point {
         format!("translate({} {})", self.x, self.y)
     }
 
-    /// Returns the sum of two vectors.
-    pub fn plus(self, other: Point) -> Point {
-        point(self.x + other.x, self.y + other.y)
-    }
-
-    /// Returns the vector from `other` to this point.
-    pub fn minus(self, other: Point) -> Point {
-        point(self.x - other.x, self.y - other.y)
-    }
-
     /// Returns this vector, turned to the left by a right angle.
     pub fn turned_left(self) -> Point {
         point(self.y, -self.x)
@@ -87,8 +79,7 @@ impl Point {
 
     /// Returns the point after `part` of `whole` equal steps to `target`.
     pub fn part_way(self, target: Point, part: i32, whole: i32) -> Point {
-        let Point { x, y } = target.minus(self);
-        self.plus(point(x * part / whole, y * part / whole))
+        self + (target - self) * part / whole
     }
 
     /// Returns the distance to another point, rounded down.
@@ -102,8 +93,54 @@ impl Point {
     /// Returns the point at this distance in the direction of `target`.
     pub fn towards(self, target: Point, distance: i32) -> Point {
         let length = self.distance_to(target).max(1);
-        let step = |from: i32, to: i32| from + (to - from) * distance / length;
-        point(step(self.x, target.x), step(self.y, target.y))
+        self.part_way(target, distance, length)
+    }
+}
+
+impl Add for Point {
+    type Output = Point;
+
+    fn add(self, other: Point) -> Point {
+        point(self.x + other.x, self.y + other.y)
+    }
+}
+
+impl AddAssign for Point {
+    fn add_assign(&mut self, other: Point) {
+        *self = *self + other;
+    }
+}
+
+impl Sub for Point {
+    type Output = Point;
+
+    fn sub(self, other: Point) -> Point {
+        point(self.x - other.x, self.y - other.y)
+    }
+}
+
+impl Neg for Point {
+    type Output = Point;
+
+    fn neg(self) -> Point {
+        point(-self.x, -self.y)
+    }
+}
+
+impl Mul<i32> for Point {
+    type Output = Point;
+
+    fn mul(self, factor: i32) -> Point {
+        point(self.x * factor, self.y * factor)
+    }
+}
+
+/// Rounds both coordinates towards zero.
+impl Div<i32> for Point {
+    type Output = Point;
+
+    fn div(self, divisor: i32) -> Point {
+        point(self.x / divisor, self.y / divisor)
     }
 }
 
@@ -213,7 +250,7 @@ impl Rect {
 
     /// Returns the same rectangle, moved by a vector.
     pub fn shifted(self, by: Point) -> Rect {
-        Rect::from_centre(self.centre().plus(by), self.size())
+        Rect::from_centre(self.centre() + by, self.size())
     }
 
     /// Returns it with each edge moved outwards. It shrinks no further than to its centre.
@@ -245,8 +282,8 @@ impl Rect {
 
     /// Returns the point at which the line from `inside` to `outside` leaves it.
     pub fn exit(self, inside: Point, outside: Point) -> Point {
-        let line = outside.minus(inside);
-        let room = self.nearest_to(outside).minus(inside);
+        let line = outside - inside;
+        let room = self.nearest_to(outside) - inside;
 
         // The line leaves on the axis on which it first runs out of room.
         let per_mille = |part: i32, whole: i32| {

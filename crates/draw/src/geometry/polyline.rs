@@ -101,8 +101,8 @@ pub fn crosses(line: &[Point], area: Rect) -> bool {
 /// The separating axis test: a segment misses a rectangle if their projections are apart on the x
 /// axis, on the y axis, or at a right angle to the segment. Lengths are doubled to avoid rounding.
 fn segment_crosses(start: Point, end: Point, area: Rect) -> bool {
-    let segment = end.minus(start);
-    let centre = area.centre().minus(start);
+    let segment = end - start;
+    let centre = area.centre() - start;
     if (2 * centre.x - segment.x).abs() >= area.width + segment.x.abs()
         || (2 * centre.y - segment.y).abs() >= area.height + segment.y.abs()
     {

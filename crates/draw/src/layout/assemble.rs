@@ -2,11 +2,13 @@
 //! names, headings, panels and wires.
 
 use crate::geometry::{ORIGIN, Point, Rect, point};
+use crate::layout::builder::LayoutBuilder;
 use crate::layout::figure::{Figure, Form};
 use crate::layout::needs::{LanePair, Needs, list_pairs};
 use crate::layout::plan::{Block, Formation, MARGIN, Plan};
 use crate::layout::route::Router;
-use crate::layout::{Connection, Layout, ShapeLayout};
+use crate::layout::shapes::{HeaderId, ShapeLayout};
+use crate::layout::{Connection, Format, Layout};
 use scene::View;
 use scene::cast::Actor;
 use std::collections::BTreeMap;
@@ -51,11 +53,11 @@ pub(super) fn assemble(needs: &Needs<'_>, plan: &Plan) -> Layout {
             name.y -= rise;
             for (slot, heading) in figure.headings.iter().enumerate() {
                 let heading = heading.shifted(block.anchors[0]).shifted(point(0, -rise));
-                shapes.headers.insert((role, slot), heading);
+                shapes.place_header(HeaderId { role, slot }, heading);
                 area = area.union(heading);
             }
             if block.formation != Formation::Circle {
-                shapes.note_sides.insert(role, block.note_side);
+                shapes.place_notes(role, block.note_side);
             }
         }
         if name.width > 0 {
@@ -65,27 +67,31 @@ pub(super) fn assemble(needs: &Needs<'_>, plan: &Plan) -> Layout {
         lane_areas.insert(index, area);
     }
 
-    if !needs.is_in_bands() && shapes.headers.is_empty() && !needs.has_continued_rows() {
+    if !needs.is_in_bands() && shapes.headers().len() == 0 && !needs.has_continued_rows() {
         align_names(&mut name_positions);
     }
-    shapes.used_areas.extend(lane_areas.values());
 
-    Layout {
+    for &area in lane_areas.values() {
+        shapes.mark_used(area);
+    }
+
+    LayoutBuilder::new(choose_format(needs, plan), cards, actor_rects)
+        .connections(connect(needs, plan, &figures))
+        .name_positions(name_positions)
+        .cluster(place_box(needs, plan, &lane_areas))
+        .diagram_area(plan.diagram_area)
+        .shapes(shapes)
+        .build(&picture.cast)
+}
+
+fn choose_format(needs: &Needs<'_>, plan: &Plan) -> Format {
+    let picture = needs.picture();
+    Format {
+        view: picture.view,
         font: plan.scale.font,
-        cards,
-        actor_rects,
-        connections: connect(&Router {
-            needs,
-            plan,
-            figures: &figures,
-        }),
-        name_positions,
-        cluster: place_box(needs, plan, &lane_areas),
-        message_lines_max: plan.message_lines,
         size: plan.size,
         is_tall: needs.is_in_bands(),
-        shapes: (picture.view == View::Shapes).then_some(shapes),
-        diagram_area: plan.diagram_area,
+        message_lines_max: plan.message_lines,
     }
 }
 
@@ -167,10 +173,10 @@ fn add_rows(
             row = Rect::from_corners(point(row.left(), row.top() - rise), end);
         }
         if diagram.is_some() || has_unframed_texts {
-            shapes.panels.push(row);
+            shapes.add_panel(row);
         }
         let role = lane.role;
-        shapes.rows.insert(Actor { role, number }, row);
+        shapes.place_row(Actor { role, number }, row);
     }
     rise
 }
@@ -188,8 +194,13 @@ fn measure_spare_height(block: &Block, plan: &Plan) -> i32 {
 }
 
 /// Routes a wire between each pair of actors that needs one.
-fn connect(router: &Router<'_>) -> Vec<Connection> {
-    let picture = router.needs.picture();
+fn connect(needs: &Needs<'_>, plan: &Plan, figures: &[Figure]) -> Vec<Connection> {
+    let router = Router {
+        needs,
+        plan,
+        figures,
+    };
+    let picture = needs.picture();
     let always_drawn = match picture.view {
         View::Cards => &picture.connections,
         View::Shapes => &picture.permanent_connections,

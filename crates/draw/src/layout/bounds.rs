@@ -16,7 +16,7 @@ const NAME_HALF_HEIGHT: i32 = 60;
 
 /// Returns the area in which the texts of frames may stand.
 pub fn room_for_frames(layout: &Layout) -> Rect {
-    let picture = Rect::from_centre(point(0, 0), layout.size);
+    let picture = Rect::from_centre(point(0, 0), layout.size());
     if picture.width < WIDE.width {
         return picture;
     }
@@ -30,7 +30,7 @@ pub fn room_for_frames(layout: &Layout) -> Rect {
 
 /// Returns the bounding box of a picture, with a small margin.
 pub fn content_bounds(layout: &Layout) -> Rect {
-    used_bounds(layout).grown(layout.font.percent_of_value_size(CONTENT_MARGIN))
+    used_bounds(layout).grown(layout.font().percent_of_value_size(CONTENT_MARGIN))
 }
 
 /// Returns the bounding box of everything in a picture.
@@ -41,9 +41,9 @@ pub fn used_bounds(layout: &Layout) -> Rect {
     let mut bottom = bounds.bottom();
 
     // A single role has no name.
-    if layout.name_positions.len() > 1 {
-        let half_height = layout.font.percent_of_value_size(NAME_HALF_HEIGHT);
-        for name in &layout.name_positions {
+    if layout.name_positions().len() > 1 {
+        let half_height = layout.font().percent_of_value_size(NAME_HALF_HEIGHT);
+        for name in layout.name_positions() {
             top = top.min(name.y - half_height);
             bottom = bottom.max(name.y + half_height);
         }
@@ -54,20 +54,18 @@ pub fn used_bounds(layout: &Layout) -> Rect {
 
 /// Lists the areas of the actors, the wires, the box around roles, the diagram and the panels.
 fn list_used_areas(layout: &Layout) -> Vec<Rect> {
-    let square_around = |centre| Rect::from_centre(centre, Size::square(layout.font.value_size));
+    let square_around = |centre| Rect::from_centre(centre, Size::square(layout.font().value_size));
 
-    let mut areas: Vec<Rect> = layout.actor_rects.values().copied().collect();
-    for connection in &layout.connections {
+    let mut areas: Vec<Rect> = layout.actor_rects().collect();
+    for connection in layout.connections() {
         areas.extend(connection.corners.iter().copied().map(square_around));
     }
-    if let Some(cluster) = layout.cluster {
+    if let Some(cluster) = layout.cluster() {
         let title = square_around(point(cluster.x, cluster.top()));
         areas.extend([cluster, title]);
     }
-    areas.extend(layout.diagram_area);
-    if let Some(shapes) = &layout.shapes {
-        areas.extend(&shapes.used_areas);
-        areas.extend(&shapes.panels);
-    }
+    areas.extend(layout.diagram_area());
+    areas.extend(layout.shapes().used_areas());
+    areas.extend(layout.shapes().panels());
     areas
 }

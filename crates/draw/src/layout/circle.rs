@@ -69,7 +69,7 @@ pub(super) fn place(needs: &Needs<'_>, index: usize, scale: Scale, room: Size) -
         };
         for radii in candidates {
             let anchors = directions.iter().map(|(x, y)| {
-                point(x * radii.width / UNIT, y * radii.height / UNIT).minus(cell.centre())
+                point(x * radii.width / UNIT, y * radii.height / UNIT) - cell.centre()
             });
             let block = Block {
                 formation: Formation::Circle,

@@ -13,6 +13,7 @@
 mod assemble;
 mod bands;
 pub mod bounds;
+pub(crate) mod builder;
 pub mod card;
 mod circle;
 pub mod classic_card;
@@ -28,62 +29,145 @@ mod plan;
 pub mod queue;
 mod route;
 pub mod scale;
+pub mod shapes;
 mod system;
 pub mod value_size;
 pub mod viewport;
 
-use crate::geometry::{Point, Rect, Side, Size};
+use crate::geometry::{Point, Rect, Size};
 use crate::layout::card::{ActorCard, FontMetrics};
-use scene::cast::Actor;
+use crate::layout::shapes::ShapeLayout;
+use scene::View;
+use scene::cast::{Actor, Cast};
 use std::collections::BTreeMap;
 
-/// The position of everything in a picture, relative to its centre (0, 0).
+/// The places of everything that stays still during a run, relative to the centre of the picture.
+///
+/// Methods that take an actor panic if it is not in the cast that the layout was built for.
 #[derive(Clone, Debug)]
 pub struct Layout {
-    /// The font size and the row height.
-    pub font: FontMetrics,
-    /// The card of each role.
-    pub cards: Vec<ActorCard>,
+    format: Format,
+    /// The card of each role, in the order of the cast. All actors of a role share it.
+    cards: Vec<ActorCard>,
     /// The bounding box of each actor, including its speech bubble.
-    pub actor_rects: BTreeMap<Actor, Rect>,
-    /// The lines along which messages travel.
-    pub connections: Vec<Connection>,
-    /// The centre of each role's name.
-    pub name_positions: Vec<Point>,
-    /// The box around some roles, if there is one.
-    pub cluster: Option<Rect>,
-    /// The maximum number of lines in a message.
-    pub message_lines_max: usize,
-    /// The size of the picture: that of its viewport, or more if the cast does not fit there.
-    pub size: Size,
-    /// Whether roles are arranged in rows.
-    pub is_tall: bool,
-    /// The parts that only shapes have. `None` for cards.
-    pub shapes: Option<ShapeLayout>,
-    /// The area of the scene's diagram, if it has one of its own.
-    pub diagram_area: Option<Rect>,
-}
-
-/// The positions of the parts that only shapes have.
-#[derive(Clone, Debug, Default)]
-pub struct ShapeLayout {
-    /// The side of each role that has room for its notes and brackets. A circle has none.
-    pub note_sides: BTreeMap<usize, Side>,
-    /// The panels behind diagrams, and behind the rows that continue in one.
-    pub panels: Vec<Rect>,
-    /// The panel behind each actor that a sentence is about. Without one, it gets a halo.
-    pub rows: BTreeMap<Actor, Rect>,
-    /// The bounding boxes of the headers, by role and by position among its visible registers.
-    pub headers: BTreeMap<(usize, usize), Rect>,
-    /// The full name at the start of each lifeline, if there is room for these.
-    pub lifeline_names: BTreeMap<Actor, Rect>,
-    /// The parts of a diagram that messages must not cover, if it has no area of its own.
-    pub obstacles: Vec<Rect>,
-    /// Rectangles that together contain everything in the picture.
-    pub used_areas: Vec<Rect>,
+    actor_rects: BTreeMap<Actor, Rect>,
+    /// Sorted by their ends, with at most one for each pair of actors.
+    connections: Vec<Connection>,
+    /// One for each role, or none at all.
+    name_positions: Vec<Point>,
+    cluster: Option<Rect>,
+    diagram_area: Option<Rect>,
+    /// Empty if the actors are plain cards.
+    shapes: ShapeLayout,
 }
 
 impl Layout {
+    /// Asserts the invariants that the module's documentation lists.
+    fn assert_complete(&self, cast: &Cast) {
+        let n_roles = cast.roles.len();
+        assert!(self.actors().eq(cast.actors()), "each actor has a place");
+        assert_eq!(self.cards.len(), n_roles, "each role has a card");
+        assert!(
+            self.name_positions.is_empty() || self.name_positions.len() == n_roles,
+            "either all roles have a place for their name, or none has"
+        );
+
+        for wire in &self.connections {
+            assert!(wire.from < wire.to, "a wire starts at the earlier actor");
+            assert!(
+                self.has_actor(wire.from) && self.has_actor(wire.to),
+                "a wire joins actors of the cast"
+            );
+            assert!(wire.corners.len() >= 2, "a wire has two ends");
+        }
+        let pairs = self.connections.iter().map(|wire| (wire.from, wire.to));
+        assert!(
+            pairs.is_sorted_by(|one, next| one < next),
+            "wires are sorted, and none is repeated"
+        );
+        self.shapes.assert_belongs_to(cast);
+    }
+
+    /// Returns the size of the picture: that of its viewport, or more if the cast does not fit.
+    pub fn size(&self) -> Size {
+        self.format.size
+    }
+
+    /// Returns the font sizes for which the texts have room.
+    pub fn font(&self) -> FontMetrics {
+        self.format.font
+    }
+
+    /// Returns whether the roles follow each other downwards, rather than from left to right.
+    pub fn is_tall(&self) -> bool {
+        self.format.is_tall
+    }
+
+    /// Returns the number of lines into which the label of a message may be broken.
+    pub fn message_lines_max(&self) -> usize {
+        self.format.message_lines_max
+    }
+
+    /// Returns whether the actors are coloured shapes, rather than plain cards.
+    pub fn has_shapes(&self) -> bool {
+        self.format.view == View::Shapes
+    }
+
+    /// Returns the panels, headers and other parts around shapes. Plain cards have none of them.
+    pub fn shapes(&self) -> &ShapeLayout {
+        &self.shapes
+    }
+
+    /// Returns the centre of each role's name. It is empty in diagrams that name no roles.
+    pub fn name_positions(&self) -> &[Point] {
+        &self.name_positions
+    }
+
+    /// Returns the box that groups some roles, if there is one.
+    pub fn cluster(&self) -> Option<Rect> {
+        self.cluster
+    }
+
+    /// Returns the area of the scene's diagram, if that stands apart from the actors.
+    pub fn diagram_area(&self) -> Option<Rect> {
+        self.diagram_area
+    }
+
+    /// Returns the wires along which messages travel.
+    pub fn connections(&self) -> &[Connection] {
+        &self.connections
+    }
+
+    /// Lists the actors in the order of the cast.
+    pub fn actors(&self) -> impl Iterator<Item = Actor> + Clone {
+        self.actor_rects.keys().copied()
+    }
+
+    /// Returns whether an actor has a place.
+    pub fn has_actor(&self, actor: Actor) -> bool {
+        self.actor_rects.contains_key(&actor)
+    }
+
+    /// Lists the bounding boxes of all actors, in the order of the cast.
+    pub fn actor_rects(&self) -> impl Iterator<Item = Rect> {
+        self.actor_rects.values().copied()
+    }
+
+    /// Returns the bounding box of an actor, including its speech bubble.
+    pub fn actor_rect(&self, actor: Actor) -> Rect {
+        self.actor_rects[&actor]
+    }
+
+    /// Returns the point to which the positions on an actor's card are relative.
+    pub fn actor_centre(&self, actor: Actor) -> Point {
+        self.actor_rect(actor).centre()
+    }
+
+    /// Returns the card of each role, in the order of the cast.
+    pub fn cards(&self) -> &[ActorCard] {
+        &self.cards
+    }
+
     /// Returns the card of an actor.
     pub fn card(&self, actor: Actor) -> &ActorCard {
         &self.cards[actor.role]
@@ -91,21 +175,16 @@ impl Layout {
 
     /// Returns the centre of an actor's shape.
     pub fn shape_centre(&self, actor: Actor) -> Point {
-        self.actor_rects[&actor]
-            .centre()
-            .plus(self.card(actor).badge)
+        self.actor_centre(actor) + self.card(actor).badge
     }
 
     /// Returns the area of an actor with its values, and with its panel if it has one.
     pub fn whole_rect(&self, actor: Actor) -> Rect {
         let own = self.actor_rect_without_bubble(actor);
-        if let Some(shapes) = &self.shapes
-            && let Some(row) = shapes.rows.get(&actor)
-            && shapes.panels.contains(row)
-        {
-            return row.union(own);
+        match self.shapes.row(actor) {
+            Some(row) if self.shapes.panels().contains(&row) => row.union(own),
+            _ => own,
         }
-        own
     }
 
     /// Returns the corners of the route from one actor to another. If the layout has none, it is
@@ -123,18 +202,15 @@ impl Layout {
         };
 
         let mut corners = route.corners.clone();
+        // Both directions share one connection, which starts at the earlier actor.
         if from > to {
             corners.reverse();
         }
         corners
     }
 
-    /// Returns the side of a role on which its notes stand.
-    pub fn note_side(&self, role: usize) -> Option<Side> {
-        self.shapes.as_ref()?.note_sides.get(&role).copied()
-    }
-
-    /// Returns the square around an actor's shape, the row with its name, or its plain card.
+    /// Returns the part of an actor that identifies it. That is the row with the name for a
+    /// service, the square around a shape, and the whole of a plain card.
     pub fn shape_rect(&self, actor: Actor) -> Rect {
         let card = self.card(actor);
         if let Some(name) = card.name {
@@ -143,7 +219,7 @@ impl Layout {
                 width: card.body_width,
                 ..name
             };
-            header.shifted(self.actor_rects[&actor].centre())
+            header.shifted(self.actor_centre(actor))
         } else if card.is_shape {
             Rect::from_centre(self.shape_centre(actor), Size::square(2 * card.radius))
         } else {
@@ -153,22 +229,51 @@ impl Layout {
 
     /// Returns the square around the ring of an actor's shape.
     pub fn ring_rect(&self, actor: Actor) -> Rect {
-        card::ring_rect(self.card(actor)).shifted(self.actor_rects[&actor].centre())
+        card::ring_rect(self.card(actor)).shifted(self.actor_centre(actor))
     }
 
     /// Returns the bounding box of an actor without its speech bubble.
     pub fn actor_rect_without_bubble(&self, actor: Actor) -> Rect {
-        let rect = self.actor_rects[&actor];
-        let body = card::outline_rect(self.card(actor), 0);
-        Rect {
-            x: rect.x + body.x,
-            y: rect.y + body.y,
-            ..body
+        card::outline_rect(self.card(actor), 0).shifted(self.actor_centre(actor))
+    }
+
+    /// Turns the area that was reserved for a diagram into a panel, and leaves the diagram what is
+    /// inside. `padding` is that of two opposite sides together. Plain cards get no panel.
+    pub(crate) fn put_diagram_on_panel(&mut self, padding: i32) {
+        if self.has_shapes()
+            && let Some(area) = &mut self.diagram_area
+        {
+            self.shapes.add_panel(*area);
+            self.shapes.mark_used(*area);
+            area.width -= padding;
+            area.height -= padding;
         }
+    }
+
+    /// Replaces the area that was reserved for a diagram by the one that it really covers, if any.
+    /// A grid only knows that once the actors, whose rows it continues, have their places.
+    pub(crate) fn fit_diagram_area(&mut self, covered: Option<Rect>) {
+        self.diagram_area = covered;
+    }
+
+    /// Returns the same layout without any panels, as a cover shows it.
+    pub(crate) fn without_panels(mut self) -> Layout {
+        self.shapes.remove_panels();
+        self
     }
 }
 
-/// A line between two actors.
+/// The choices that apply to a whole layout. [`Layout`] has a method that describes each.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Format {
+    pub view: View,
+    pub font: FontMetrics,
+    pub size: Size,
+    pub is_tall: bool,
+    pub message_lines_max: usize,
+}
+
+/// The wire between two actors.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Connection {
     /// The actor that comes first in the cast.

@@ -69,7 +69,7 @@ impl Block {
             } else {
                 point(0, offset)
             };
-            centre.minus(cell.centre())
+            centre - cell.centre()
         });
         Block {
             formation,
@@ -91,7 +91,7 @@ impl Block {
     /// Moves all its actors by a vector.
     pub fn shift(&mut self, by: Point) {
         for anchor in &mut self.anchors {
-            *anchor = anchor.plus(by);
+            *anchor += by;
         }
     }
 }

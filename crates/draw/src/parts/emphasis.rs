@@ -13,15 +13,17 @@ const DISC_PERCENT: i32 = 130;
 
 /// Draws the quiet panels behind actors, if there are any.
 pub fn draw_panels(layout: &Layout) -> Option<Group> {
-    let panels = &layout.shapes.as_ref()?.panels;
+    let panels = layout.shapes().panels();
     if panels.is_empty() {
         return None;
     }
 
-    let radius = figure::corner_radius(layout.font);
+    let radius = figure::corner_radius(layout.font());
     let mut group = Group::new();
     for panel in panels {
-        let has_diagram = layout.diagram_area.is_some_and(|area| panel.contains(area));
+        let has_diagram = layout
+            .diagram_area()
+            .is_some_and(|area| panel.contains(area));
         let class = if has_diagram {
             "ground of-diagram"
         } else {
@@ -34,18 +36,18 @@ pub fn draw_panels(layout: &Layout) -> Option<Group> {
 
 /// Draws the panel that lifts the row of an actor off the page, if it has one.
 pub fn draw_lift(layout: &Layout, actor: Actor) -> Option<Rectangle> {
-    let shapes = layout.shapes.as_ref()?;
-    let row = *shapes.rows.get(&actor)?;
+    let shapes = layout.shapes();
+    let row = shapes.row(actor)?;
     let card = layout.card(actor);
 
     // Around a shape alone, a rectangle would look like a second shape.
-    if !card.has_border && !shapes.panels.contains(&row) {
+    if !card.has_border && !shapes.panels().contains(&row) {
         let radius = card.radius * DISC_PERCENT / 100;
         let disc = Rect::from_centre(layout.shape_centre(actor), Size::square(2 * radius));
         return Some(figure::draw_rounded_rect("lift disc", disc, radius));
     }
 
-    let radius = figure::corner_radius(layout.font);
+    let radius = figure::corner_radius(layout.font());
     Some(figure::draw_rounded_rect("lift", row.grown(1), radius + 1))
 }
 
@@ -70,9 +72,9 @@ pub fn draw_highlight(
 
     let card = layout.card(actor);
     let class = if card.is_shape { "halo" } else { "look" };
-    let centre = layout.actor_rects[&actor].centre();
+    let centre = layout.actor_centre(actor);
     Group::new()
         .set("class", looks.look_of_actor(&picture.cast, actor).class)
         .set("transform", centre.to_svg_translate())
-        .add(figure::draw_ring(class, card, 0, layout.font))
+        .add(figure::draw_ring(class, card, 0, layout.font()))
 }

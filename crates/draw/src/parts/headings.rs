@@ -57,11 +57,11 @@ pub fn role_name(picture: &Picture, index: usize) -> String {
 
 /// Lists the names of the roles and the headers of their values, each with its area.
 pub fn list_headings(picture: &Picture, layout: &Layout) -> Vec<PlacedHeading> {
-    let font_size = layout.font.label_font_size();
+    let font_size = layout.font().label_font_size();
     let mut headings = Vec::new();
 
-    if layout.name_positions.len() > 1 {
-        for (text, centre) in role_names(picture).zip(&layout.name_positions) {
+    if layout.name_positions().len() > 1 {
+        for (text, centre) in role_names(picture).zip(layout.name_positions()) {
             let width = measure::bold_text_width(&text, font_size);
             let area = text_rect(*centre, Size::new(width, font_size));
             headings.push(PlacedHeading { area, text });
@@ -86,12 +86,12 @@ pub fn draw_role_names(picture: &Picture, looks: &RoleLooks, layout: &Layout) ->
     let mut group = Group::new()
         .set("class", "roles")
         .set("aria-hidden", "true");
-    if layout.name_positions.len() < 2 {
+    if layout.name_positions().len() < 2 {
         return group;
     }
 
     let names = role_names(picture).zip(&picture.cast.roles);
-    for ((name, (role, _)), position) in names.zip(&layout.name_positions) {
+    for ((name, (role, _)), position) in names.zip(layout.name_positions()) {
         let text = Text::new(name)
             .set("class", looks.look_of_role(role).class)
             .set("transform", position.to_svg_translate())

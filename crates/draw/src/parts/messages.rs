@@ -183,9 +183,9 @@ fn draw_arrowhead(line: &[Point], font_size: i32) -> Path {
     let tip = line[line.len() - 1];
     let behind = point_at(line, percent_before_end(line, length).clamp(0, 99));
     let base = tip.towards(behind, length);
-    let across = tip.minus(behind).turned_left();
-    let left = base.towards(base.plus(across), half_width);
-    let right = base.towards(base.minus(across), half_width);
+    let across = (tip - behind).turned_left();
+    let left = base.towards(base + across, half_width);
+    let right = base.towards(base - across, half_width);
 
     let corners = [tip, left, right].map(|Point { x, y }| format!("{x} {y}"));
     Path::new()

@@ -2,6 +2,7 @@
 
 use crate::geometry::{Point, Rect, point};
 use crate::layout::Layout;
+use crate::layout::shapes::HeaderId;
 use crate::layout::value_size::{CHIP_HEIGHT, value_width_percent};
 use crate::number::format_percent_as_em;
 use scene::cast::Actor;
@@ -97,9 +98,9 @@ pub fn draw_headers(picture: &Picture, layout: &Layout) -> Option<Group> {
 
 /// Lists the headers in the order in which [`draw_headers`] draws them. Cards have none.
 pub fn list_headers<'a>(picture: &'a Picture, layout: &Layout) -> Vec<RegisterHeader<'a>> {
-    let Some(shapes) = &layout.shapes else {
+    if !layout.has_shapes() {
         return Vec::new();
-    };
+    }
     let diagram = picture.diagram.as_ref();
     let continued_role = diagram.and_then(|diagram| diagram.continued_role());
 
@@ -118,7 +119,7 @@ pub fn list_headers<'a>(picture: &'a Picture, layout: &Layout) -> Vec<RegisterHe
             if !register.name.is_empty() {
                 headers.push(RegisterHeader {
                     text: &register.name,
-                    area: shapes.headers.get(&(role, slot)).copied(),
+                    area: layout.shapes().header(HeaderId { role, slot }),
                 });
             }
         }

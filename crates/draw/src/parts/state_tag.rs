@@ -137,7 +137,7 @@ pub fn tag_rect(width_percent: i32, radius: i32, font: FontMetrics) -> Rect {
 
 /// Returns the centre of the tags of a card.
 pub fn tag_position(card: &ActorCard) -> Point {
-    card.badge.plus(card.tag_offset)
+    card.badge + card.tag_offset
 }
 
 /// Draws a leader's word below "isolated". The style sheet shows the group while the actor is

@@ -27,7 +27,7 @@ pub enum WirePurpose {
 
 /// Lists the wires that are drawn in every step.
 pub fn list_staying<'a>(picture: &Picture, layout: &'a Layout) -> Vec<&'a Connection> {
-    let mut wires: Vec<&Connection> = layout.connections.iter().collect();
+    let mut wires: Vec<&Connection> = layout.connections().iter().collect();
     wires.retain(|wire| wire.is_drawn || is_idle(picture, layout, wire));
     // The wires of a system are its architecture.
     if wires.len() > STAYING_WIRES_MAX && picture.system.is_none() {
@@ -40,14 +40,14 @@ pub fn list_staying<'a>(picture: &Picture, layout: &'a Layout) -> Vec<&'a Connec
 /// arrows of `flights`.
 pub fn draw(picture: &Picture, layout: &Layout, purpose: WirePurpose, flights: &[Flight]) -> Group {
     let mut group = Group::new().set("class", "wide");
-    if let Some(area) = layout.cluster
+    if let Some(area) = layout.cluster()
         && picture.cluster.is_some()
     {
-        group = group.add(draw_rounded_rect("cluster", area, layout.font.value_size));
+        group = group.add(draw_rounded_rect("cluster", area, layout.font().value_size));
     }
 
     let staying = list_staying(picture, layout);
-    for wire in &layout.connections {
+    for wire in layout.connections() {
         let (mut class, is_visible) = if wire.is_drawn {
             ("connection".to_string(), true)
         } else if !is_idle(picture, layout, wire) {
@@ -72,20 +72,16 @@ pub fn draw(picture: &Picture, layout: &Layout, purpose: WirePurpose, flights: &
         }
     }
 
-    for (actor, area) in layout
-        .shapes
-        .iter()
-        .flat_map(|shapes| &shapes.lifeline_names)
-    {
+    for (actor, area) in layout.shapes().lifeline_names() {
         let name = card_name::draw(picture, *actor, *area).set("class", "lifeline-name");
         group = group.add(name.set("font-weight", 700).set("stroke", "none"));
     }
 
     // The title comes last so that no line crosses it.
-    if let Some(area) = layout.cluster
+    if let Some(area) = layout.cluster()
         && let Some(cluster) = &picture.cluster
     {
-        let place = title_rect(&cluster.title, area, layout.font);
+        let place = title_rect(&cluster.title, area, layout.font());
         let title = Text::new(cluster.title.as_str())
             .set("class", "title")
             .set("dy", ".35em");
@@ -127,7 +123,7 @@ fn is_idle(picture: &Picture, layout: &Layout, wire: &Connection) -> bool {
     });
 
     // On a phone, those that skip a band without a trunk would crowd the gaps between its cards.
-    let passes_cards = layout.is_tall
+    let passes_cards = layout.is_tall()
         && picture.system.is_none()
         && (wire.corners.len() == 2 || wire.is_detour)
         && (wire.from.role + 1..wire.to.role).any(|role| !hidden.contains(&role));

@@ -156,7 +156,7 @@ fn describe_layout(
     let mut labels = Vec::new();
     let mut queues = BTreeMap::new();
     if !is_game {
-        for wire in &layout.connections {
+        for wire in layout.connections() {
             labels.push(finder.find_label_between(wire.from, wire.to, may_refuse));
         }
     } else if !has_list {
@@ -169,9 +169,9 @@ fn describe_layout(
     let frames = frames.map(|frame| describe_frame(frame, is_game, parts));
 
     PlayerLayout {
-        label_font_size: layout.font.message_font_size(),
-        queue_font_size: queue::font_size(layout.font),
-        tag_font_size: layout.font.tag_font_size(),
+        label_font_size: layout.font().message_font_size(),
+        queue_font_size: queue::font_size(layout.font()),
+        tag_font_size: layout.font().tag_font_size(),
         has_list,
         bounds: staged.bounds,
         actors: actors.collect(),
@@ -188,15 +188,15 @@ fn describe_actor(
     queue: Option<Vec<Rect>>,
 ) -> ActorSlots {
     let card = layout.card(actor);
-    let centre = layout.actor_rects[&actor].centre();
+    let centre = layout.actor_centre(actor);
     let tallies = &picture.traffic.tallies;
     let has_tally = card.is_shape && tallies.iter().any(|tally| tally.role == actor.role);
-    let note_side = layout.note_side(actor.role);
+    let note_side = layout.shapes().note_side(actor.role);
 
     ActorSlots {
         shape: layout.shape_rect(actor),
         area: layout.whole_rect(actor),
-        tally: has_tally.then(|| centre.plus(state_tag::tag_position(card))),
+        tally: has_tally.then(|| centre + state_tag::tag_position(card)),
         side: note_side.map(|side| ORIGIN.moved(side, 1)),
         queue,
     }
@@ -237,9 +237,9 @@ fn add_part(parts: &mut Vec<String>, part: &Group) -> usize {
 }
 
 fn note_row(layout: &Layout) -> Rect {
-    let height = layout.font.tag_font_size() * NOTE_HEIGHT_PERCENT / 100;
+    let height = layout.font().tag_font_size() * NOTE_HEIGHT_PERCENT / 100;
     let centre = point(0, used_bounds(layout).bottom() + height / 2);
-    Rect::from_centre(centre, Size::new(layout.size.width, height))
+    Rect::from_centre(centre, Size::new(layout.size().width, height))
 }
 
 fn list_actors_by_id(picture: &Picture, play: &Play) -> Vec<Actor> {

@@ -99,14 +99,11 @@ pub(super) fn root_group(picture: &Picture, layout: &Layout) -> Group {
         Some(DiagramKind::Bars(bars)) => Some(bars),
         _ => None,
     };
-    let shapes = layout.shapes.as_ref();
+
     let classes = [
         ("world", true),
-        ("shapes", shapes.is_some()),
-        (
-            "has-ground",
-            shapes.is_some_and(|shapes| !shapes.panels.is_empty()),
-        ),
+        ("shapes", layout.has_shapes()),
+        ("has-ground", !layout.shapes().panels().is_empty()),
         (
             "has-lanes",
             bars.is_some() || picture.sequence_diagram.is_some(),
@@ -121,7 +118,7 @@ pub(super) fn root_group(picture: &Picture, layout: &Layout) -> Group {
         .filter_map(|(class, applies)| applies.then_some(class));
     Group::new()
         .set("class", Vec::from_iter(classes).join(" "))
-        .set("font-size", layout.font.value_size)
+        .set("font-size", layout.font().value_size)
 }
 
 /// Draws an actor at its position.
@@ -133,8 +130,8 @@ pub(super) fn draw_positioned_actor(
 ) -> Group {
     let look = looks.look_of_actor(&picture.cast, actor);
     let card = layout.card(actor);
-    let figure = figure::draw_actor(picture, actor, look, card, layout.font);
-    let centre = layout.actor_rects[&actor].centre();
+    let figure = figure::draw_actor(picture, actor, look, card, layout.font());
+    let centre = layout.actor_centre(actor);
     figure.set("transform", centre.to_svg_translate())
 }
 

@@ -17,20 +17,20 @@ pub const VIEW_BOX_SIDE: i32 = WIDE.height;
 
 /// Returns the scale at which a layout fills a slide's picture.
 pub fn zoom(layout: &Layout, footer: i32) -> String {
-    let side = layout.size.width.min(layout.size.height + footer);
+    let side = layout.size().width.min(layout.size().height + footer);
     format_two_decimals_max(f64::from(VIEW_BOX_SIDE) / f64::from(side))
 }
 
 /// Returns the smallest size in pixels at which all text of a picture is legible.
 pub fn min_legible_size(layout: &Layout, footer: i32) -> Size {
     // An initial is scaled with its badge. The shapes of a hidden role are points.
-    let mut smallest = layout.font.tag_font_size();
+    let mut smallest = layout.font().tag_font_size();
     for card in layout
-        .cards
+        .cards()
         .iter()
         .filter(|card| card.radius > 1 && card.name.is_none())
     {
-        let font_size = badge::initial_font_size(card, layout.font);
+        let font_size = badge::initial_font_size(card, layout.font());
         smallest = smallest.min(font_size * badge::badge_scale_percent(card) / 100);
     }
     let smallest = smallest.max(1);
@@ -38,22 +38,22 @@ pub fn min_legible_size(layout: &Layout, footer: i32) -> Size {
     // Rounds up, so that the text is never smaller than the limit.
     let scale_up = |size: i32| (size * LEGIBLE_FONT_PX + smallest - 1) / smallest;
     Size {
-        width: scale_up(layout.size.width),
-        height: scale_up(layout.size.height + footer),
+        width: scale_up(layout.size().width),
+        height: scale_up(layout.size().height + footer),
     }
 }
 
 /// Returns the CSS rule with the aspect ratio and the minimum height of a picture.
 pub fn picture_size_css(layout: &Layout, footer: i32) -> String {
-    let width = layout.size.width;
-    let height = layout.size.height + footer;
+    let width = layout.size().width;
+    let height = layout.size().height + footer;
     let least = min_legible_size(layout, footer).height;
     // Copies of earlier players and style sheets read the font size of labels from `--name`.
-    let label = layout.font.label_font_size();
+    let label = layout.font().label_font_size();
     format!(
         ".stage{{--ratio:{width}/{height};--least:{least}px;--with-notes:{height}/{}}}\
          .world{{--name:{label}px}}",
-        layout.size.height
+        layout.size().height
     )
 }
 
@@ -70,7 +70,7 @@ pub fn value_alignment_css(picture: &Picture, layout: &Layout) -> String {
     if actors.any(|actor| picture.check_mark_register(actor).is_some()) {
         style += check_mark::CSS;
     }
-    for (card, (role, _)) in layout.cards.iter().zip(&picture.cast.roles) {
+    for (card, (role, _)) in layout.cards().iter().zip(&picture.cast.roles) {
         for (index, slot) in card.slots.iter().enumerate() {
             if let Some(end) = slot.text_end {
                 style += &format!("{} .v{index}{{--end:{end}px}}", role_selector(role));
@@ -82,7 +82,7 @@ pub fn value_alignment_css(picture: &Picture, layout: &Layout) -> String {
 
 /// Returns the CSS rules that move everything to its position in this layout.
 pub fn css_to_apply_layout(picture: &Picture, layout: &Layout, footer: i32) -> String {
-    let font = layout.font;
+    let font = layout.font();
     let zoom = zoom(layout, footer);
     let rise = css_translate(point(0, -footer / 2));
     let mut style = format!(
@@ -91,7 +91,7 @@ pub fn css_to_apply_layout(picture: &Picture, layout: &Layout, footer: i32) -> S
         font.value_size
     );
 
-    for (index, position) in (1..).zip(&layout.name_positions) {
+    for (index, position) in (1..).zip(layout.name_positions()) {
         let declarations = css_to_place(*position);
         style += &format!(".roles :nth-child({index}){{{declarations}}}");
     }
@@ -101,19 +101,19 @@ pub fn css_to_apply_layout(picture: &Picture, layout: &Layout, footer: i32) -> S
         style += &format!(".headers :nth-child({index}){{{declarations}}}");
     }
 
-    for (role, card) in layout.cards.iter().enumerate() {
+    for (role, card) in layout.cards().iter().enumerate() {
         let selector = role_selector(picture.cast.name_of_role(role));
         for rule in card_css_rules(card, font) {
             style += &format!("{selector} {rule}");
         }
     }
 
-    for (actor, area) in &layout.actor_rects {
-        let selector = format!("[data-actor=\"{}\"]", picture.cast.actor_name(*actor));
-        style += &format!("{selector}{{{}}}", css_to_place(area.centre()));
+    for actor in layout.actors() {
+        let selector = format!("[data-actor=\"{}\"]", picture.cast.actor_name(actor));
+        style += &format!("{selector}{{{}}}", css_to_place(layout.actor_centre(actor)));
 
-        if let Some(text) = picture.bubbles.get(actor) {
-            let position = bubble::bubble_position(text, layout.card(*actor), font);
+        if let Some(text) = picture.bubbles.get(&actor) {
+            let position = bubble::bubble_position(text, layout.card(actor), font);
             style += &format!("{selector} .bubble{{{}}}", css_to_place(position));
         }
     }

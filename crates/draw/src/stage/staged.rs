@@ -141,7 +141,7 @@ fn draw_layers(picture: &Picture, looks: &RoleLooks, layout: &Layout, opening: &
 fn draw_background(picture: &Picture, looks: &RoleLooks, layout: &Layout) -> Vec<Group> {
     let mut layers = Vec::new();
     layers.extend(draw_panels(layout));
-    if layout.shapes.is_some() {
+    if layout.has_shapes() {
         for &actor in &picture.highlighted {
             layers.push(draw_highlight(picture, looks, layout, actor));
         }
@@ -157,7 +157,7 @@ fn draw_background(picture: &Picture, looks: &RoleLooks, layout: &Layout) -> Vec
     };
     let mut wires = wiring::draw(picture, layout, purpose, &picture.still.flights);
     wires.get_attributes_mut().remove("class");
-    layers.push(wires.set("data-lines", layout.message_lines_max));
+    layers.push(wires.set("data-lines", layout.message_lines_max()));
     layers
 }
 

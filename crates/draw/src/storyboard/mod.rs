@@ -233,6 +233,6 @@ impl<'a> Storyboard<'a> {
     /// Returns the font size of values on a 1280 by 720 screen, in pixels.
     pub fn value_font_size_px(&self) -> i32 {
         let wide = self.layout(WIDE);
-        wide.font.value_size * WIDE.width / wide.size.width
+        wide.font().value_size * WIDE.width / wide.size().width
     }
 }

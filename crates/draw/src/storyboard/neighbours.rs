@@ -156,7 +156,7 @@ fn collect_neighbours(scenes: &[Scene], members: &[usize], rank: usize) -> Arc<N
 /// Counts the sizes that are too large for a picture on a slide.
 fn rank_of(picture: &Picture, neighbours: Option<&Neighbours>) -> usize {
     let layout = arrange_picture(picture, neighbours, WIDE);
-    let font_size = layout.font.value_size * WIDE.width / layout.size.width;
+    let font_size = layout.font().value_size * WIDE.width / layout.size().width;
     WIDE.scales
         .partition_point(|scale| scale.font.value_size > font_size)
 }

@@ -40,14 +40,14 @@ impl BarMetrics {
     /// Reads the measurements from a layout.
     pub fn new(layout: &Layout) -> BarMetrics {
         let empty = Rect::from_centre(ORIGIN, Size::ZERO);
-        let area = layout.diagram_area.unwrap_or(empty);
-        let axis_height = layout.font.percent_of_value_size(AXIS_HEIGHT);
+        let area = layout.diagram_area().unwrap_or(empty);
+        let axis_height = layout.font().percent_of_value_size(AXIS_HEIGHT);
         BarMetrics {
             start: area.left().into(),
             end: area.right().into(),
             numbers_y: (area.bottom() - axis_height / 2).into(),
-            font_size: layout.font.value_size.into(),
-            is_narrow: layout.is_tall,
+            font_size: layout.font().value_size.into(),
+            is_narrow: layout.is_tall(),
         }
     }
 

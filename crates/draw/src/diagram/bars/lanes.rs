@@ -5,10 +5,13 @@
 use crate::diagram::bars::axis::AXIS_HEIGHT;
 use crate::geometry::connection::{self, CLEARANCE};
 use crate::geometry::{Rect, point};
+use crate::layout::builder::LayoutBuilder;
 use crate::layout::card::{self, ActorCard, FontMetrics};
+use crate::layout::shapes::ShapeLayout;
 use crate::layout::viewport::Viewport;
-use crate::layout::{Connection, Layout, ShapeLayout};
+use crate::layout::{Connection, Format, Layout};
 use scene::Picture;
+use scene::View;
 use scene::cast::Actor;
 use scene::diagram::bars::Bars;
 use std::collections::BTreeMap;
@@ -88,46 +91,43 @@ pub fn arrange(
         actor_rects.insert(actor, Rect::from_centre(centre, card.size()));
     }
 
-    let mut panels = Vec::new();
+    let mut shapes = ShapeLayout::default();
+    shapes.mark_used(Rect::from_corners(point(left, top), point(right, bottom)));
     let half_height = pitch / 2 - MARGIN / 2;
     for rect in actor_rects.values() {
-        panels.push(Rect::from_corners(
+        shapes.add_panel(Rect::from_corners(
             point(left + gutter - MARGIN / 2, rect.y - half_height),
             point(right, rect.y + half_height),
         ));
     }
 
-    Some(Layout {
+    let format = Format {
+        view: View::Shapes,
         font,
-        cards: vec![card; picture.cast.roles.len()],
-        connections: route_through_gutter(picture, &actor_rects, left, gutter),
-        actor_rects,
-        name_positions: Vec::new(),
-        cluster: None,
-        message_lines_max: limits.message_lines_max,
         size: viewport.size(),
         is_tall: viewport.is_tall,
-        shapes: Some(ShapeLayout {
-            used_areas: vec![Rect::from_corners(point(left, top), point(right, bottom))],
-            panels,
-            ..ShapeLayout::default()
-        }),
-        diagram_area: Some(area),
-    })
+        message_lines_max: limits.message_lines_max,
+    };
+    let connections = route_through_gutter(picture, &actor_rects, left, gutter);
+    let builder = LayoutBuilder::new(format, vec![card; picture.cast.roles.len()], actor_rects)
+        .connections(connections)
+        .diagram_area(Some(area))
+        .shapes(shapes);
+    Some(builder.build(&picture.cast))
 }
 
 /// Returns the y coordinate of each lane. The band of a shared value comes last.
 pub fn lane_ys(settings: &Bars, layout: &Layout) -> Vec<i64> {
     let mut ys = Vec::new();
     for (actor, _) in &settings.lanes {
-        ys.push(i64::from(layout.actor_rects[actor].y));
+        ys.push(i64::from(layout.actor_centre(*actor).y));
     }
 
     if settings.has_shared_band()
         && let Some(&first) = ys.iter().min()
         && let Some(&last) = ys.iter().max()
     {
-        let top = layout.diagram_area.map_or(0, Rect::top);
+        let top = layout.diagram_area().map_or(0, Rect::top);
         let half_pitch = first - i64::from(top);
         ys.push(last + 2 * half_pitch);
     }

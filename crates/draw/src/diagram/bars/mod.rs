@@ -114,7 +114,7 @@ fn arrange_within(
 
         let has_smallest_font = fallback
             .as_ref()
-            .is_none_or(|other| font.value_size < other.font.value_size);
+            .is_none_or(|other| font.value_size < other.font().value_size);
         if has_smallest_font {
             fallback = Some(layout);
         }

@@ -49,22 +49,14 @@ pub(super) fn arrange(
     };
     let mut layout = lanes::arrange(picture, neighbours, viewport, Some(request));
 
-    // The reserved area becomes a panel, and the chart gets what is inside the padding.
-    let padding = layout.font.percent_of_value_size(2 * PADDING);
-    if let Some(area) = &mut layout.diagram_area
-        && let Some(shapes) = &mut layout.shapes
-    {
-        shapes.panels.push(*area);
-        shapes.used_areas.push(*area);
-        area.width -= padding;
-        area.height -= padding;
-    }
+    let padding = layout.font().percent_of_value_size(2 * PADDING);
+    layout.put_diagram_on_panel(padding);
     layout
 }
 
 /// Draws the chart at the time of the canvas.
 pub(super) fn draw(chart: &Chart, canvas: Canvas<'_>) -> Group {
-    let Some(area) = canvas.layout.diagram_area else {
+    let Some(area) = canvas.layout.diagram_area() else {
         return Group::new();
     };
     canvas.report(Obstacle::Surface(area));
@@ -81,7 +73,7 @@ pub(super) fn draw(chart: &Chart, canvas: Canvas<'_>) -> Group {
         .set("stroke", "none")
         .set("aria-label", describe(chart, samples))
         .add(invisible_obstacle(rectangle(area)))
-        .add(header::draw(chart, current, canvas.layout.font, area))
+        .add(header::draw(chart, current, canvas.layout.font(), area))
         .add(plot::draw(chart, canvas, area, fill))
 }
 

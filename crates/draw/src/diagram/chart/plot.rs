@@ -22,7 +22,7 @@ const ARROWHEAD: &str = "m-9-5l9 5-9 5";
 
 /// Draws the plot in the part of the chart's area that the header leaves.
 pub(super) fn draw(chart: &Chart, canvas: Canvas<'_>, area: Rect, fill: Option<Fill>) -> Group {
-    let font_size = canvas.layout.font.label_font_size();
+    let font_size = canvas.layout.font().label_font_size();
 
     // The target is written to the left of the plot, and the highest steps are labelled above it.
     let mut left = area.left();
@@ -30,7 +30,7 @@ pub(super) fn draw(chart: &Chart, canvas: Canvas<'_>, area: Rect, fill: Option<F
         let label = format_number(chart.target);
         left += measure::bold_text_width(&label, font_size) + margin(font_size);
     }
-    let top = area.top() + header::height(chart, canvas.layout.font, area.width) + font_size;
+    let top = area.top() + header::height(chart, canvas.layout.font(), area.width) + font_size;
     let size = Size {
         width: (area.right() - left).max(WIDTH_MIN_EM * font_size),
         height: (area.bottom() - top - margin(font_size)).max(font_size),
@@ -77,7 +77,7 @@ fn draw_target(chart: &Chart, canvas: Canvas<'_>, y: i32, width: i32) -> Group {
         .draw_line("chart-axis", format!("M0 0H{width}"), "muted", STROKE_WIDTH)
         .set("stroke-dasharray", "7 6");
     let label = Text::new(format_number(chart.target))
-        .set("x", -margin(canvas.layout.font.label_font_size()))
+        .set("x", -margin(canvas.layout.font().label_font_size()))
         .set("dy", DY_CENTRED)
         .set("text-anchor", "end");
 

@@ -45,7 +45,7 @@ impl GridPainter<'_> {
             .set("data-prefix", prefix.as_str())
             .set("aria-hidden", "true")
             .set("fill", self.theme_colour("muted"))
-            .set("font-size", canvas.layout.font.label_font_size())
+            .set("font-size", canvas.layout.font().label_font_size())
             .add(title)
             .add(self.draw_legend());
 
@@ -70,12 +70,13 @@ impl GridPainter<'_> {
     /// first index alone, it would then look like a header that is off centre.
     fn repeats_title(&self) -> bool {
         let header = format!("{} #{}", self.grid.title, self.positions.n_cells);
-        let width = measure::regular_text_width(&header, self.canvas.layout.font.label_font_size());
+        let width =
+            measure::regular_text_width(&header, self.canvas.layout.font().label_font_size());
         width <= self.positions.cell_pitch - self.em(HEADER_GAP)
     }
 
     fn draw_legend(&self) -> Group {
-        let legend = self.contents.legend(self.canvas.layout.font);
+        let legend = self.contents.legend(self.canvas.layout.font());
         let symbol_size = Size::square(self.em(SYMBOL_SIZE));
 
         // It starts below the first cell, unless it would stick out on the right.
@@ -85,14 +86,14 @@ impl GridPainter<'_> {
         // Rounding may push the grid a little beyond the picture, where a phone would cut it off.
         let bottom = bounds
             .bottom()
-            .min(self.canvas.layout.size.height / 2 - ROUNDING_SLACK);
+            .min(self.canvas.layout.size().height / 2 - ROUNDING_SLACK);
         let origin = point(left, bottom - self.em(LEGEND_INSET));
 
         let mut group = Group::new()
             .set("class", "legend")
             .set("text-anchor", "start");
         for item in legend.items {
-            let start = origin.plus(item.offset);
+            let start = origin + item.offset;
             let centre = start.moved(Side::Right, symbol_size.width / 2);
             let area = Rect::from_centre(centre, symbol_size);
             self.canvas.report(Obstacle::Surface(area));

@@ -43,7 +43,7 @@ pub(super) fn arrange(
             ..viewport
         };
         let in_rows = arrange_within(picture, neighbours, grid, as_wide);
-        if in_rows.size == viewport.size() {
+        if in_rows.size() == viewport.size() {
             return in_rows;
         }
     }
@@ -55,7 +55,7 @@ pub(super) fn draw(grid: &Grid, canvas: Canvas<'_>) -> Group {
     let Canvas {
         picture, layout, ..
     } = canvas;
-    let contents = GridContents::measure(picture, grid, layout.size, layout.is_tall);
+    let contents = GridContents::measure(picture, grid, layout.size(), layout.is_tall());
     let Some(positions) = GridPositions::new(picture, &contents, layout) else {
         return Group::new();
     };
@@ -92,7 +92,7 @@ pub(super) fn find(
     register: usize,
     entry: Option<usize>,
 ) -> Option<Rect> {
-    let contents = GridContents::measure(picture, grid, layout.size, layout.is_tall);
+    let contents = GridContents::measure(picture, grid, layout.size(), layout.is_tall());
     let positions = GridPositions::new(picture, &contents, layout)?;
     let row = usize::from(actor.number) - 1;
     let y = *positions.row_ys.get(row)?;
@@ -127,10 +127,9 @@ fn arrange_within(
     };
     let mut layout = lanes::arrange(picture, neighbours, viewport, Some(request));
 
-    // The reserved area is replaced by the one that the grid really covers.
     let contents = GridContents::measure(picture, grid, viewport.size(), viewport.is_tall);
     let positions = GridPositions::new(picture, &contents, &layout);
-    layout.diagram_area = positions.map(|positions| positions.bounds);
+    layout.fit_diagram_area(positions.map(|positions| positions.bounds));
     layout
 }
 

@@ -83,7 +83,7 @@ impl GridPainter<'_> {
 
     /// Converts a percentage of the font size to units.
     pub fn em(&self, percent: i32) -> i32 {
-        self.canvas.layout.font.percent_of_value_size(percent)
+        self.canvas.layout.font().percent_of_value_size(percent)
     }
 
     /// Returns a colour of the theme in light mode.

@@ -53,8 +53,8 @@ impl GridPositions {
         contents: &GridContents<'_>,
         layout: &Layout,
     ) -> Option<GridPositions> {
-        let area = layout.diagram_area?;
-        let font = layout.font;
+        let area = layout.diagram_area()?;
+        let font = layout.font();
         let em = |percent| font.percent_of_value_size(percent);
 
         let rows = if contents.is_table {
@@ -146,9 +146,9 @@ impl GridRows {
 
         let pitch = match ys[..] {
             [first, second, ..] => second - first,
-            _ => contents.row_pitch_limits(layout.font).max,
+            _ => contents.row_pitch_limits(layout.font()).max,
         };
-        let preferred = preferred_cell_height(contents, layout) + contents.row_gap(layout.font);
+        let preferred = preferred_cell_height(contents, layout) + contents.row_gap(layout.font());
         let height = preferred.min(pitch);
 
         let mut bottom = ys[ys.len() - 1] + height / 2;
@@ -157,7 +157,7 @@ impl GridRows {
         }
 
         GridRows {
-            heading_y: layout.name_positions[role].y,
+            heading_y: layout.name_positions()[role].y,
             ys,
             height,
             bottom,
@@ -167,8 +167,8 @@ impl GridRows {
 
 /// Returns the height at which a cell matches the shape beside it, and holds its text.
 fn preferred_cell_height(contents: &GridContents<'_>, layout: &Layout) -> i32 {
-    let font = layout.font;
-    let for_shape = layout.cards[contents.grid.role].radius * CELL_HEIGHT / 100;
+    let font = layout.font();
+    let for_shape = layout.cards()[contents.grid.role].radius * CELL_HEIGHT / 100;
 
     let mut height = for_shape.max(font.percent_of_value_size(CELL_HEIGHT_MIN));
     if contents.has_two_lines() {

@@ -54,7 +54,7 @@ impl GridPainter<'_> {
 
         if let Some(x) = self.positions.name_x {
             self.canvas
-                .report_text(name, layout.font.value_size, point(x, y), None);
+                .report_text(name, layout.font().value_size, point(x, y), None);
             group = group.add(text_at(name, point(x, 0)).set("class", "row-name"));
         }
 
@@ -144,7 +144,7 @@ impl GridPainter<'_> {
 
     fn add_two_lines(&self, cell: Group, value: &str, detail: &str, area: Rect) -> Group {
         // The value moves up by two thirds of the second line.
-        let detail_font_size = self.canvas.layout.font.tag_font_size();
+        let detail_font_size = self.canvas.layout.font().tag_font_size();
         let value = self
             .fitted_text(value, area)
             .set("y", -detail_font_size * 2 / 3);
@@ -209,7 +209,7 @@ impl GridPainter<'_> {
     fn fitted_text(&self, text: &str, area: Rect) -> Text {
         let room = area.width * TEXT_SHARE / 100;
         let drawn = text_at(text, area.centre());
-        if measure::bold_text_width(text, self.canvas.layout.font.value_size) <= room {
+        if measure::bold_text_width(text, self.canvas.layout.font().value_size) <= room {
             return drawn;
         }
         drawn

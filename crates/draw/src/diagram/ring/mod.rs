@@ -60,8 +60,7 @@ pub(super) fn arrange(
 /// Draws the ring at the time of the canvas.
 pub(super) fn draw(ring: &Ring, canvas: Canvas<'_>) -> Group {
     // The planner lists the bounding box of the ring first.
-    let shapes = canvas.layout.shapes.as_ref();
-    let Some(area) = shapes.and_then(|shapes| shapes.used_areas.first()) else {
+    let Some(area) = canvas.layout.shapes().used_areas().first() else {
         return Group::new();
     };
 

@@ -63,7 +63,7 @@ impl Oval {
     /// Returns the bounding box of the ellipse with the same stretch and another radius.
     pub fn bounds(self, radius: i32) -> Rect {
         let corner = point(radius + self.stretch, radius);
-        Rect::from_corners(ORIGIN.minus(corner), corner)
+        Rect::from_corners(-corner, corner)
     }
 
     /// Returns whether a rectangle reaches into the ring.

@@ -68,7 +68,7 @@ impl RingPainter<'_> {
             .set("role", "img")
             .set("stroke", "none")
             .set("aria-label", ring.describe(self.state))
-            .set("font-size", self.canvas.layout.font.label_font_size())
+            .set("font-size", self.canvas.layout.font().label_font_size())
             .set("font-weight", BOLD)
             .set("transform", self.centre.to_svg_translate());
 
@@ -148,8 +148,8 @@ impl RingPainter<'_> {
         let layout = self.canvas.layout;
         let actor = self.actor(member);
         let card = layout.card(actor);
-        let card_centre = layout.actor_rects[&actor].centre().minus(self.centre);
-        let shape_centre = card_centre.plus(card.badge);
+        let card_centre = layout.actor_centre(actor) - self.centre;
+        let shape_centre = card_centre + card.badge;
 
         let home = self.ring.members[member].home;
         let angle = angle_of_place(self.ring, home.unwrap_or(0));
@@ -168,7 +168,7 @@ impl RingPainter<'_> {
     /// eighth, and so on.
     fn numbered_places(&self) -> impl Iterator<Item = usize> {
         let n_places = self.ring.size;
-        let font_size = self.canvas.layout.font.label_font_size();
+        let font_size = self.canvas.layout.font().label_font_size();
         let widest = measure::bold_text_width(&n_places.to_string(), font_size);
         let needed = widest + font_size * NUMBER_GAP / 100;
 
@@ -187,7 +187,7 @@ impl RingPainter<'_> {
         let position = self.oval.point_at(angle, self.oval.numbers_radius());
         let number = self.ring.number_of_place(place).to_string();
         self.canvas
-            .report_label(&number, position.plus(self.centre), None);
+            .report_label(&number, position + self.centre, None);
 
         let (group, _) = self.group_for_owners("ring-number", &self.state.owners[place]);
         group
@@ -241,8 +241,8 @@ impl RingPainter<'_> {
             tail = coordinates(tail),
             radii = self.arc_radii(radius),
             tip = coordinates(tip),
-            outer_barb = coordinates(base.plus(BARB_OFFSET)),
-            inner_barb = coordinates(base.minus(BARB_OFFSET)),
+            outer_barb = coordinates(base + BARB_OFFSET),
+            inner_barb = coordinates(base - BARB_OFFSET),
         );
         self.canvas
             .draw_line("ring-direction", data, "line", LINE_WIDTH)
@@ -284,7 +284,7 @@ impl RingPainter<'_> {
 
     fn pin_rect(&self, place: usize) -> Rect {
         let angle = angle_of_place(self.ring, place);
-        self.oval.pin_rect(angle, self.canvas.layout.font)
+        self.oval.pin_rect(angle, self.canvas.layout.font())
     }
 
     fn actor(&self, member: usize) -> Actor {

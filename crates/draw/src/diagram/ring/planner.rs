@@ -7,14 +7,17 @@
 use crate::diagram::ring::oval::{Oval, TURN, angle_of_place};
 use crate::diagram::ring::route::RingRouter;
 use crate::geometry::{ORIGIN, Point, Rect, Size, point};
+use crate::layout::builder::LayoutBuilder;
 use crate::layout::card::{ActorCard, FontMetrics};
 use crate::layout::contents::RoleContents;
 use crate::layout::figure::{self, Form, shape_extent};
 use crate::layout::scale::Scale;
-use crate::layout::{Connection, Layout, ShapeLayout};
+use crate::layout::shapes::ShapeLayout;
+use crate::layout::{Connection, Format, Layout};
 use crate::number::count_to_i32;
 use deck::measure;
 use scene::Picture;
+use scene::View;
 use scene::cast::Actor;
 use scene::diagram::ring::Ring;
 use scene::picture::describe;
@@ -184,7 +187,7 @@ impl RingPlanner<'_> {
             };
             let placed = RingActor {
                 card: card.clone(),
-                shape_centre: centre.plus(card.badge),
+                shape_centre: centre + card.badge,
                 angle: None,
             };
             candidate.actors.insert(actor, placed);
@@ -232,7 +235,7 @@ impl RingPlanner<'_> {
             name_positions,
             bounds,
         } = candidate;
-        let shift = ORIGIN.minus(bounds.centre());
+        let shift = -bounds.centre();
 
         let cards = (0..self.picture.cast.roles.len())
             .map(|role| actors[&Actor { role, number: 1 }].card.clone())
@@ -241,30 +244,26 @@ impl RingPlanner<'_> {
             .iter()
             .map(|(actor, placed)| (*actor, placed.rect().shifted(shift)))
             .collect();
-        let obstacles = self.obstacles(*oval);
-        let shapes = ShapeLayout {
-            obstacles: obstacles.iter().map(|rect| rect.shifted(shift)).collect(),
-            // `draw` expects the ring first.
-            used_areas: vec![
-                oval.bounds(oval.radius).shifted(shift),
-                bounds.shifted(shift),
-            ],
-            ..ShapeLayout::default()
-        };
+        let mut shapes = ShapeLayout::default();
+        for obstacle in self.obstacles(*oval) {
+            shapes.add_obstacle(obstacle.shifted(shift));
+        }
+        // `draw` expects the ring first.
+        shapes.mark_used(oval.bounds(oval.radius).shifted(shift));
+        shapes.mark_used(bounds.shifted(shift));
 
-        Layout {
+        let format = Format {
+            view: View::Shapes,
             font: self.font,
-            cards,
-            actor_rects,
-            connections: self.connections(candidate, shift),
-            name_positions: name_positions.iter().map(|name| name.plus(shift)).collect(),
-            cluster: None,
-            message_lines_max: 2,
             size: self.picture_size(*bounds),
             is_tall: self.is_tall,
-            shapes: Some(shapes),
-            diagram_area: None,
-        }
+            message_lines_max: 2,
+        };
+        LayoutBuilder::new(format, cards, actor_rects)
+            .connections(self.connections(candidate, shift))
+            .name_positions(name_positions.iter().map(|&name| name + shift).collect())
+            .shapes(shapes)
+            .build(&self.picture.cast)
     }
 
     /// Returns the bounding boxes of the numbers and pins. Messages keep away from them, but may
@@ -298,7 +297,7 @@ impl RingPlanner<'_> {
             connections.push(Connection {
                 from,
                 to,
-                corners: route.into_iter().map(|corner| corner.plus(shift)).collect(),
+                corners: route.into_iter().map(|corner| corner + shift).collect(),
                 is_drawn: false,
                 is_detour: false,
             });
@@ -364,7 +363,7 @@ impl RingCandidate {
 
 impl RingActor {
     fn rect(&self) -> Rect {
-        Rect::from_centre(self.shape_centre.minus(self.card.badge), self.card.size())
+        Rect::from_centre(self.shape_centre - self.card.badge, self.card.size())
     }
 }
 

@@ -94,13 +94,9 @@ pub(super) struct TimeAxis {
 impl TimeAxis {
     /// Creates the axis that reaches from the actors of a layout to its far edge.
     pub fn new(layout: &Layout, diagram: &SequenceDiagram) -> TimeAxis {
-        let direction = TimeDirection::for_window(layout.is_tall);
-        let font_size = layout.font.value_size;
-        let badge = layout
-            .actor_rects
-            .values()
-            .next()
-            .expect("a cast has an actor");
+        let direction = TimeDirection::for_window(layout.is_tall());
+        let font_size = layout.font().value_size;
+        let badge = layout.actor_rects().next().expect("a cast has an actor");
         let actor_centre = direction.along(badge.centre());
 
         // Marks without a time hold the initial values, which need room before the first event.
@@ -112,8 +108,8 @@ impl TimeAxis {
         let initial_space = (initial_lengths.max().unwrap_or(0) + font_size) / 2;
 
         let step = match direction {
-            TimeDirection::Right => layout.font.percent_of_value_size(STEP_RIGHT),
-            TimeDirection::Down => layout.font.percent_of_value_size(STEP_DOWN),
+            TimeDirection::Right => layout.font().percent_of_value_size(STEP_RIGHT),
+            TimeDirection::Down => layout.font().percent_of_value_size(STEP_DOWN),
         };
         let offsets = pack_moments(diagram, font_size, step, direction);
 
@@ -121,7 +117,7 @@ impl TimeAxis {
             direction,
             actor_centre,
             start: actor_centre + badge.width / 2 + initial_space,
-            end: direction.length(layout.size) / 2 - MARGIN,
+            end: direction.length(layout.size()) / 2 - MARGIN,
             font_size,
             step,
             // There is one step before the first moment, and one after the last.

@@ -3,9 +3,11 @@
 use crate::diagram::sequence_diagram::axis::{MARGIN, TimeDirection};
 use crate::diagram::sequence_diagram::labels::ValueLabel;
 use crate::geometry::{ORIGIN, Rect, Size};
+use crate::layout::builder::LayoutBuilder;
 use crate::layout::card::{self, ActorCard, FontMetrics};
+use crate::layout::shapes::ShapeLayout;
 use crate::layout::viewport::Viewport;
-use crate::layout::{Layout, ShapeLayout};
+use crate::layout::{Format, Layout};
 use crate::parts::card_name;
 use scene::cast::Actor;
 use scene::picture::sequence_diagram::SequenceDiagram;
@@ -119,27 +121,27 @@ impl LifelineSpacing {
             ..card::badge_only_card(self.badge_radius)
         };
         let actor_rects = self.place_badges(picture);
-        let shapes = is_shape.then(|| ShapeLayout {
-            panels: self.panels(&actor_rects),
-            lifeline_names: self.place_names(&actor_rects),
-            ..ShapeLayout::default()
-        });
+        let mut shapes = ShapeLayout::default();
+        for panel in self.panels(&actor_rects) {
+            shapes.add_panel(panel);
+        }
+        for (actor, area) in self.place_names(&actor_rects) {
+            shapes.place_lifeline_name(actor, area);
+        }
 
-        Layout {
+        let format = Format {
+            view: picture.view,
             font: self.font,
-            cards: vec![card; picture.cast.roles.len()],
-            actor_rects,
-            connections: Vec::new(),
-            name_positions: Vec::new(),
-            shapes,
-            diagram_area: None,
-            // No box is drawn for this. It makes `content_bounds` include the whole diagram, and
-            // not only the badges.
-            cluster: Some(self.bounds()),
-            message_lines_max: 1,
             size: self.viewport.size(),
             is_tall: self.viewport.is_tall,
-        }
+            message_lines_max: 1,
+        };
+        LayoutBuilder::new(format, vec![card; picture.cast.roles.len()], actor_rects)
+            .shapes(shapes)
+            // No box is drawn for this. It makes `content_bounds` include the whole diagram, and
+            // not only the badges.
+            .cluster(Some(self.bounds()))
+            .build(&picture.cast)
     }
 
     fn place_badges(&self, picture: &Picture) -> BTreeMap<Actor, Rect> {

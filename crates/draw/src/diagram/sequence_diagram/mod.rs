@@ -108,7 +108,7 @@ fn group_with_player_data(
     let lifeline_offsets: Vec<i32> = picture
         .cast
         .actors()
-        .map(|actor| axis.direction.across(layout.actor_rects[&actor].centre()))
+        .map(|actor| axis.direction.across(layout.actor_centre(actor)))
         .collect();
 
     let mut group = Group::new()

@@ -248,7 +248,7 @@ impl<'a> SequencePainter<'a> {
             TimeDirection::Right => (size.height + font_size) / 2,
             TimeDirection::Down => size.width / 2 + font_size * 3 / 4,
         };
-        Rect::from_centre(event.plus(direction.point(0, sign * distance)), size)
+        Rect::from_centre(event + direction.point(0, sign * distance), size)
     }
 
     /// Counts the arrows that join an event to later lifelines, minus those to earlier ones.
@@ -402,7 +402,7 @@ impl<'a> SequencePainter<'a> {
     }
 
     fn lifeline_offset(&self, actor: Actor) -> i32 {
-        let badge = self.layout.actor_rects[&actor];
+        let badge = self.layout.actor_rect(actor);
         self.axis.direction.across(badge.centre())
     }
 

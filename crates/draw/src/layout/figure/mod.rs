@@ -69,7 +69,7 @@ impl Figure {
             Some(_) => card::outline_rect(&self.card, 0).centre(),
             None => self.card.badge,
         };
-        Rect::from_centre(ORIGIN.minus(anchor), self.card.size())
+        Rect::from_centre(-anchor, self.card.size())
     }
 
     /// Returns its bounding box without its speech bubble.
@@ -419,7 +419,7 @@ impl Builder<'_> {
 
     /// Turns the parts into a card, whose positions are relative to its own centre.
     fn finish(self, parts: Parts) -> Figure {
-        let badge = ORIGIN.minus(parts.border.centre());
+        let badge = -parts.border.centre();
         let card = ActorCard {
             width: parts.border.width,
             body_width: parts.border.width,
@@ -455,8 +455,8 @@ fn is_crowded(scale: Scale) -> bool {
 
 fn shift_slots(slots: Vec<RegisterSlot>, by: Point) -> Vec<RegisterSlot> {
     let shifted = slots.into_iter().map(|slot| RegisterSlot {
-        name: slot.name.map(|name| name.plus(by)),
-        value: slot.value.plus(by),
+        name: slot.name.map(|name| name + by),
+        value: slot.value + by,
         ..slot
     });
     shifted.collect()

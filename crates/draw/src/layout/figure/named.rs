@@ -65,7 +65,7 @@ pub(super) fn lay_out(contents: &RoleContents, name: Size, form: Form, scale: Sc
         badge,
         radius,
         name: Some(Rect::from_centre(point(icon.width / 2, header_y), name)),
-        tag_offset: point(0, texts_top + texts.size.height + tag.height / 2).minus(badge),
+        tag_offset: point(0, texts_top + texts.size.height + tag.height / 2) - badge,
         slots: shift_slots(texts.slots, point(-texts.size.width / 2, texts_top)),
         has_border: true,
         is_shape: true,

@@ -154,7 +154,7 @@ impl Planner<'_> {
             for place in &column.places {
                 let block = &mut blocks[place.actor.role];
                 let centre = self.point(start + place.along, place.across);
-                block.anchors.push(centre.minus(block.cell.centre()));
+                block.anchors.push(centre - block.cell.centre());
                 if self.needs.lanes[place.actor.role].n_actors == 1 {
                     block.note_side = Side::Below;
                 }

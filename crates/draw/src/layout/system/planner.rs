@@ -73,6 +73,6 @@ impl Planner<'_> {
         } else {
             point(along, across)
         };
-        self.frame.centre().plus(offset)
+        self.frame.centre() + offset
     }
 }

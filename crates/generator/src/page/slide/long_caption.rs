@@ -59,7 +59,7 @@ impl LongCaption {
                 height: WIDE.height - extra_height,
                 ..WIDE
             };
-            storyboard.layout(viewport).size.width == WIDE.width
+            storyboard.layout(viewport).size().width == WIDE.width
         };
         let plays = storyboard.scene().run.is_some();
         let n_words = caption.text.split_whitespace().count();
