@@ -207,7 +207,8 @@ fn stories_open_at_their_beginning_and_fit_two_lines() {
     for name in lessons.into_keys() {
         for scene in &shared_content(&name).scenes {
             assert_eq!(
-                scene.picture.options.preview, None,
+                scene.picture.options().preview,
+                None,
                 "{name}: {}",
                 scene.parsed.name
             );

@@ -77,7 +77,7 @@ fn neighbours_hold_still_unless_that_costs_two_sizes() {
     for viewport in [WIDE, TALL] {
         let [first, second] =
             [0, 1].map(|index| arrange_neighbours(&scenes, viewport).remove(index));
-        for actor in scenes[0].picture.cast.actors() {
+        for actor in scenes[0].picture.cast().actors() {
             assert_eq!(first.shape_centre(actor), second.shape_centre(actor));
         }
     }
@@ -218,7 +218,7 @@ fn bare_shapes_are_centred_although_a_neighbour_has_cards() {
         "[scene.a]\n{cast}\n[scene.b]\n{cast}\n[scene.c]\n{cast}\nregisters.cook = {{ n = 1 }}\n"
     ));
     for (Scene { picture, .. }, layout) in scenes.iter().zip(arrange_neighbours(&scenes, WIDE)) {
-        let actors = picture.cast.actors();
+        let actors = picture.cast().actors();
         let sum: i32 = actors.map(|actor| layout.shape_centre(actor).x).sum();
         assert!((sum / 6).abs() <= 12, "{sum}");
     }

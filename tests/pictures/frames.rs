@@ -9,8 +9,8 @@ use synod::draw::layout::Layout;
 use synod::draw::layout::bounds::room_for_frames;
 use synod::draw::layout::viewport::{BESIDE_PANEL, PRINT_FRAME, TALL, WIDE};
 use synod::draw::storyboard::{Storyboard, Storyboards};
-use synod::scene::picture::moment::Moment;
-use synod::scene::picture::moment::OpeningMoment;
+use synod::scene::picture::frames::moment::Moment;
+use synod::scene::picture::frames::moment::OpeningMoment;
 use synod::site::content::Content;
 
 /// Describes each text that another text, a shape or a token covers, and each that a line strikes
@@ -192,7 +192,12 @@ fn a_text_on_a_ring_or_a_border_is_a_fault() {
     let mut occupied = place_frame(opening.moment(), &content.looks, &layout, bounds).occupied;
     assert!(list_outline_faults(&occupied, &layout).is_empty());
 
-    let server = scene.picture.cast.actors().last().expect("it has a server");
+    let server = scene
+        .picture
+        .cast()
+        .actors()
+        .last()
+        .expect("it has a server");
     for (outline, fault) in [
         (layout.ring_rect(server), "a ring touches"),
         (layout.whole_rect(server), "a border touches"),

@@ -81,7 +81,7 @@ fn find_fault(line: &[Point], from: Actor, to: Actor, layout: &Layout) -> Option
 
 fn list_faults(picture: &Picture, layout: &Layout) -> Vec<String> {
     let mut faults = Vec::new();
-    for &(one, other) in picture.connections.union(&picture.omitted_connections) {
+    for (one, other) in picture.connections().with_omitted() {
         for (from, to) in [(one, other), (other, one)] {
             let wire = layout.route(from, to);
             let reply = shift_for_reply(layout, &wire, [from, to], layout.font().value_size);
@@ -98,8 +98,8 @@ fn list_faults(picture: &Picture, layout: &Layout) -> Vec<String> {
         if earlier.any(|other| other.overlaps(area, 0)) {
             faults.push(format!("{actor:?} overlaps another card"));
         }
-        if let (Some(cluster), Some(boxed)) = (&picture.cluster, layout.cluster())
-            && picture.system.is_some()
+        if let (Some(cluster), Some(boxed)) = (picture.cluster(), layout.cluster())
+            && picture.shows_system()
             && cluster.roles.contains(&actor.role) != boxed.overlaps(area, 0)
         {
             faults.push(format!("{actor:?} is on the wrong side of the box"));

@@ -13,7 +13,7 @@ fn columns(protocol: &str, scenes: &str) -> Vec<String> {
     let (content, _) = load_for_export(&inputs, None, &mut Vec::new()).expect("it parses");
     let mut described = Vec::new();
     for picture in content.scenes.iter().map(|scene| &scene.picture) {
-        let name = |role: &usize| picture.cast.name_of_role(*role);
+        let name = |role: &usize| picture.cast().name_of_role(*role);
         let names = |roles: &Vec<usize>| Vec::from_iter(roles.iter().map(name)).join(" ");
         described.push(match picture.columns() {
             Some(columns) => Vec::from_iter(columns.iter().map(names)).join(" | "),

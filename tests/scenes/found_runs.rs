@@ -1003,7 +1003,11 @@ fn a_hidden_register_stays_hidden_when_a_later_scene_changes_it() {
                   [scene.b]\nafter = \"a\"\nregisters = { server = [\"term 2\"] }\n";
     let deck = make_inputs(b"scene\ttitle\tsubtitle\na\tA\tA\nb\tB\tB\n", scenes);
     let content = read_clean_content("series", &deck);
-    let registers = content.scenes[1].picture.registers.values().flatten();
+    let picture = &content.scenes[1].picture;
+    let registers = picture
+        .cast()
+        .actors()
+        .flat_map(|actor| picture.registers(actor));
     let hidden: Vec<_> = registers.map(|it| it.is_hidden).collect();
     assert_eq!(hidden, [false, true]);
 }

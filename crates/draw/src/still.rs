@@ -14,10 +14,10 @@ use crate::storyboard::Storyboard;
 use crate::style::look::RoleLooks;
 use crate::{markup, to_inline_svg};
 use scene::cast::Actor;
-use scene::picture::key_frames::{self, KeyFrame};
-use scene::picture::moment::{Moment, OpeningMoment};
-use scene::picture::overlay::Overlay;
-use scene::picture::palette::Fill;
+use scene::picture::colours::palette::Fill;
+use scene::picture::frames::key_frames::{self, KeyFrame};
+use scene::picture::frames::moment::{Moment, OpeningMoment};
+use scene::picture::frames::overlay::Overlay;
 use scene::{DisplayRegister, Picture};
 use std::collections::BTreeMap;
 use svg::node::Blob;
@@ -43,7 +43,7 @@ impl Storyboard<'_> {
         let picture = &shown.scene().picture;
         let wide = shown.layout(WIDE);
 
-        let shows_end = wide.has_shapes() && picture.sequence_diagram.is_none();
+        let shows_end = wide.has_shapes() && picture.sequence_diagram().is_none();
         let final_frame = if shows_end {
             key_frames::build_final_frame(shown.scene())
         } else {
@@ -52,7 +52,7 @@ impl Storyboard<'_> {
         let no_overlay = Overlay::EMPTY;
         let moment = match &final_frame {
             Some(frame) => Moment::from(frame),
-            None => Moment::without_sentence(picture, &picture.still.flights, &no_overlay),
+            None => Moment::without_sentence(picture, &picture.still().flights, &no_overlay),
         };
 
         let pictures = self.paint(&[moment], &wide, thumbnail_view);
@@ -221,7 +221,7 @@ struct ActorAppearance {
     is_dead: bool,
     is_isolated: bool,
     fill: Option<Fill>,
-    registers: Option<Vec<DisplayRegister>>,
+    registers: Vec<DisplayRegister>,
 }
 
 impl FramePainter<'_> {
@@ -237,7 +237,7 @@ impl FramePainter<'_> {
         for (_, contents) in layers_below {
             world = world.add(contents);
         }
-        for actor in picture.cast.actors() {
+        for actor in picture.cast().actors() {
             world = world.add(self.draw_actor_cached(picture, actor));
         }
 
@@ -262,13 +262,18 @@ impl FramePainter<'_> {
             world = world.add(panels);
         }
         if layout.has_shapes() {
-            for &actor in moment.subjects.iter().chain(&picture.highlighted) {
+            for actor in moment
+                .subjects
+                .iter()
+                .copied()
+                .chain(picture.highlighted_actors())
+            {
                 world = world.add(draw_highlight(picture, looks, layout, actor));
             }
         }
 
         let is_step = !moment.flights.is_empty() || !moment.subjects.is_empty();
-        let purpose = if is_step && picture.still.flights.is_empty() {
+        let purpose = if is_step && picture.still().flights.is_empty() {
             WirePurpose::Step
         } else {
             WirePurpose::Opening
@@ -279,11 +284,11 @@ impl FramePainter<'_> {
     /// Draws an actor at its position, or reuses its markup if it has not changed.
     fn draw_actor_cached(&mut self, picture: &Picture, actor: Actor) -> Blob {
         let appearance = ActorAppearance {
-            has_bubble: picture.bubbles.contains_key(&actor),
-            is_dead: picture.dead.contains(&actor),
-            is_isolated: picture.isolated.contains(&actor),
-            fill: picture.palette.fill_of_actor(picture, actor),
-            registers: picture.registers.get(&actor).cloned(),
+            has_bubble: picture.bubble(actor).is_some(),
+            is_dead: picture.is_dead(actor),
+            is_isolated: picture.is_isolated(actor),
+            fill: picture.palette().fill_of_actor(picture, actor),
+            registers: picture.registers(actor).to_vec(),
         };
         if let Some((cached_appearance, figure)) = self.figures.get(&actor)
             && *cached_appearance == appearance

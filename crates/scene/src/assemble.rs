@@ -1,16 +1,14 @@
 //! Turns parsed scenes and the results of their searches into scenes with runs and pictures.
 
 use crate::exercise::variant::Variant;
-use crate::picture::callout::Callouts;
-use crate::picture::colouring::{WordStyles, build_palette, choose_word_styles};
-use crate::picture::opening::build_opening_picture;
-use crate::picture::reserved_space::ReservedSpace;
+use crate::picture::colours::{WordStyles, build_palette, choose_word_styles};
+use crate::picture::space::ReservedSpace;
 use crate::picture::space::reserve_space;
 use crate::picture::still::{reserve_space_per_series, series_start_index};
 use crate::run::Run;
 use crate::run::search_results::{SceneSearchResults, build_runs, build_variant_run};
 use crate::texts::SceneTexts;
-use crate::{ParsedScene, Scene};
+use crate::{ParsedScene, Picture, Scene};
 use deck::settings::ValueSetting;
 use diagnostic::Diagnostics;
 
@@ -65,7 +63,7 @@ fn assemble_scene(
     let palette = build_palette(&parsed, space, styles);
     let play = run.as_ref().map(|run| &run.play);
     Scene {
-        picture: build_opening_picture(&parsed, play, space, palette.into()),
+        picture: Picture::opening(&parsed, play, space, palette),
         parsed: parsed.into(),
         run,
         number_variants: Vec::new(),
@@ -115,9 +113,9 @@ impl Scene {
             ..self.run.clone()?
         };
         let space = reserve_space(&run, &self.parsed.cast);
-        let palette = self.picture.palette.clone();
+        let palette = self.picture.palette().clone();
         Some(Scene {
-            picture: build_opening_picture(&self.parsed, Some(&run.play), &space, palette),
+            picture: Picture::opening(&self.parsed, Some(&run.play), &space, palette),
             parsed: self.parsed.clone(),
             run: Some(run),
             number_variants: Vec::new(),
@@ -145,17 +143,13 @@ impl Scene {
         run.play.answers.clear();
         run.answers.clear();
 
-        let options = &mut self.picture.options;
-        options.callouts = Callouts::new(vec![options.callouts.after(0).to_vec()]);
-        options.arrows = Default::default();
-        options.preview = None;
-        options.ask = None;
+        self.picture.forget_sentences();
 
         // The story has made the clicks of the hidden roles.
         if had_story {
-            options.hidden_roles.clear();
+            self.picture.reveal_hidden_roles();
             for variant in &mut self.number_variants {
-                variant.picture.options.hidden_roles.clear();
+                variant.picture.reveal_hidden_roles();
             }
         }
         self

@@ -78,7 +78,7 @@ impl Scene {
     pub fn sentence_html(&self, beat: &Beat) -> String {
         let run = self.run.as_ref();
         match run.and_then(|run| run.texts.sentence_of(beat)) {
-            Some(sentence) => self.picture.palette.colour_bold_values(sentence).into(),
+            Some(sentence) => self.picture.palette().colour_bold_values(sentence).into(),
             None => escape_html(&beat.text),
         }
     }

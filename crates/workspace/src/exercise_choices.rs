@@ -7,7 +7,7 @@ use protocol::program::{Program, RegisterId, Trigger};
 use protocol::value::{ActorId, Value};
 use scene::Scene;
 use scene::exercise::resolve::name_of_action;
-use scene::picture::reserved_space::ReservedSpace;
+use scene::picture::space::ReservedSpace;
 use scene::picture::space::reserve_space;
 use scene::play::Play;
 use scene::run::Run;
@@ -54,7 +54,7 @@ pub fn list_exercise_choices(scene: &Scene) -> ExerciseChoices {
         }
     }
 
-    let space = reserve_space(run, &scene.picture.cast);
+    let space = reserve_space(run, scene.picture.cast());
     let first_actors = play.program.role_ids();
     let first_actors = first_actors.filter_map(|role| play.cluster.actors_of_role(role).next());
     let roles = first_actors.filter_map(|actor| list_role_choices(scene, play, &space, actor));
@@ -68,17 +68,17 @@ fn list_role_choices(
     space: &ReservedSpace,
     id: ActorId,
 ) -> Option<RoleChoices> {
-    let actor = play.actor_id_to_cast_actor(&scene.picture.cast, id)?;
+    let actor = play.actor_id_to_cast_actor(scene.picture.cast(), id)?;
     let role = play.rules().role(id);
     let mut choices = RoleChoices {
         name: role.name.clone(),
         members: format!("one in {}", default_plural(&role.name)),
-        has_several: scene.picture.cast.actors_of_role(actor.role).count() > 1,
+        has_several: scene.picture.cast().actors_of_role(actor.role).count() > 1,
         conditions: Vec::new(),
         values: Vec::new(),
     };
 
-    let shown_registers = scene.picture.registers.get(&actor)?;
+    let shown_registers = scene.picture.registers(actor);
     for (index, shown) in shown_registers.iter().enumerate() {
         let mut registers = (0..).map(RegisterId).zip(&role.registers);
         let (register, _) = registers.find(|(_, declared)| declared.name == shown.register)?;

@@ -14,7 +14,7 @@ use protocol::program::{Expr, Program, Register, Role};
 use protocol::value::Value;
 use scene::Scene;
 use scene::algorithm::{Algorithm, list_bookkeeping_names, list_rules};
-use scene::picture::palette::{Fill, Mark};
+use scene::picture::colours::palette::{Fill, Mark};
 use scene::schema::{ProtocolUse, SceneKey, ValueType};
 use serde::Serialize;
 use simulation::fault::FAULTS;

@@ -24,7 +24,7 @@ use crate::number::format_two_decimals_max;
 use crate::storyboard::Storyboard;
 use crate::{markup, stage, to_inline_svg};
 use scene::picture::describe;
-use scene::picture::key_frames::KeyFrame;
+use scene::picture::frames::key_frames::KeyFrame;
 use scene::play::Play;
 use scene::run::Run;
 use serde::Serialize;
@@ -82,7 +82,7 @@ pub fn draw_animated_svg(
     let sentences = subtitles::list_sentences(&run.play);
     let track = SubtitleTrack {
         run,
-        palette: &picture.palette,
+        palette: picture.palette(),
         sentences: &sentences,
         is_right_to_left,
     };

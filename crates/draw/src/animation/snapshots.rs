@@ -2,7 +2,6 @@
 //! the same.
 
 use scene::Picture;
-use scene::picture::key_frames::take_snapshot;
 use scene::play::Play;
 use std::ops::Range;
 
@@ -23,7 +22,7 @@ impl StorySnapshots {
         let mut world = play.opening.clone();
         let mut snapshots = vec![TimedPicture {
             time_ms: 0,
-            picture: take_snapshot(picture, play, &world, 0),
+            picture: picture.snapshot(play, &world, 0),
         }];
 
         for event in play.story.events() {
@@ -36,7 +35,7 @@ impl StorySnapshots {
             }
             snapshots.push(TimedPicture {
                 time_ms,
-                picture: take_snapshot(picture, play, &world, time_ms),
+                picture: picture.snapshot(play, &world, time_ms),
             });
         }
         StorySnapshots { snapshots }

@@ -23,8 +23,8 @@ use crate::style::look::RoleLooks;
 use crate::{diagram, markup, stage};
 use scene::Picture;
 use scene::cast::Actor;
-use scene::picture::key_frames::KeyFrame;
-use scene::picture::moment::Moment;
+use scene::picture::frames::key_frames::KeyFrame;
+use scene::picture::frames::moment::Moment;
 use scene::play::Play;
 use std::ops::Range;
 use svg::node::element::{Group, Path};
@@ -76,7 +76,7 @@ impl<'a> AnimatedStory<'a> {
         let looks = storyboard.looks();
         let snapshots = StorySnapshots::record(picture, play);
         let key_frames = storyboard.key_frames();
-        let is_sequence_diagram = picture.sequence_diagram.is_some();
+        let is_sequence_diagram = picture.sequence_diagram().is_some();
         let opening = if is_sequence_diagram {
             picture
         } else {
@@ -151,7 +151,7 @@ impl<'a> AnimatedStory<'a> {
             .partition(|version| version.layer.is_below_actors());
         world = world.add(draw_layers(&layers_below, keyframes));
         world = world.add(self.draw_messages(keyframes));
-        for actor in self.picture.cast.actors() {
+        for actor in self.picture.cast().actors() {
             world = world.add(self.draw_actor(actor, keyframes));
         }
         world
@@ -186,7 +186,7 @@ impl<'a> AnimatedStory<'a> {
 
     /// Draws the sequence diagram, if there is one. Each of its parts appears at its own time.
     fn draw_sequence_diagram(&self, keyframes: &mut Keyframes) -> Option<Group> {
-        let history = self.picture.sequence_diagram.as_ref()?;
+        let history = self.picture.sequence_diagram()?;
         let mut group = Group::new().set("class", "history");
         for part in draw_diagram_as_timed_shapes(self.picture, history, self.looks, &self.layout) {
             let interval = keyframes.clip_to_loop(&part.time);
@@ -329,9 +329,9 @@ impl<'a> AnimatedStory<'a> {
     fn draw_actor(&self, actor: Actor, keyframes: &mut Keyframes) -> Group {
         let whole_loop = keyframes.whole_loop();
         let intervals = self.snapshots.split_by_key(&whole_loop, |picture| {
-            let is_dead = picture.dead.contains(&actor);
-            let is_isolated = picture.isolated.contains(&actor);
-            let fill = picture.palette.fill_of_actor(picture, actor);
+            let is_dead = picture.is_dead(actor);
+            let is_isolated = picture.is_isolated(actor);
+            let fill = picture.palette().fill_of_actor(picture, actor);
             let mark = shape_parts::mark_of_actor(picture, actor);
             let check_mark = picture.check_mark_register(actor);
             let served = check_mark.map(|register| register.value.clone());
@@ -358,7 +358,7 @@ impl<'a> AnimatedStory<'a> {
         let card = self.layout.card(actor);
         let look = self
             .looks
-            .look_of_actor(&self.snapshots.first().cast, actor);
+            .look_of_actor(self.snapshots.first().cast(), actor);
         let mut group =
             figure::draw_actor_without_registers(picture, actor, look, card, self.layout.font());
 
@@ -367,7 +367,7 @@ impl<'a> AnimatedStory<'a> {
                 group = group.add(figure::draw_register_name(register, slot, card));
             }
 
-            let read_register = |snapshot: &Picture| snapshot.registers[&actor][index].clone();
+            let read_register = |snapshot: &Picture| snapshot.registers(actor)[index].clone();
             for (interval, snapshot) in self.snapshots.split_by_key(lifetime, read_register) {
                 // A value that appears together with its figure does not count as a change.
                 let entrance = if interval.start > lifetime.start {

@@ -6,7 +6,7 @@ use crate::animation::keyframes::Keyframes;
 use crate::animation::timing::beat_interval_ms;
 use crate::number::count_to_i32;
 use deck::measure::{self, WordWidths};
-use scene::picture::palette::{Fill, Palette, find_word};
+use scene::picture::colours::palette::{Fill, Palette, find_word};
 use scene::play::Play;
 use scene::run::Run;
 use std::cmp::Reverse;

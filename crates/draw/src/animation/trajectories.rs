@@ -13,8 +13,8 @@ use crate::geometry::{Point, Rect};
 use crate::layout::Layout;
 use scene::Picture;
 use scene::picture::flight::{Flight, FlightStatus};
-use scene::picture::key_frames::{KeyFrame, envelope_to_flight};
-use scene::picture::record_sequence;
+use scene::picture::frames::key_frames::{KeyFrame, envelope_to_flight};
+use scene::picture::sequence_diagram::message_arrivals_and_losses;
 use scene::play::Play;
 use simulation::timeline::TRAVEL_MS;
 use simulation::world::Envelope;
@@ -78,7 +78,7 @@ struct LabelReservation {
 
 /// Replays the story, and lists the messages that the picture shows.
 fn list_trips(picture: &Picture, play: &Play) -> Vec<MessageTrip> {
-    let ends = record_sequence::message_arrivals_and_losses(play);
+    let ends = message_arrivals_and_losses(play);
     let mut trips = Vec::new();
     for envelope in list_envelopes(play) {
         let Some(&(sent_ms, _)) = play.story.run.flights.get(&envelope.id) else {

@@ -2,7 +2,7 @@
 
 use crate::parts::shape_parts::with_fill;
 use crate::style::look::RoleLooks;
-use scene::picture::palette::{Fill, Palette};
+use scene::picture::colours::palette::{Fill, Palette};
 use svg::Node;
 use svg::node::element::Group;
 

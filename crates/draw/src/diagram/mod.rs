@@ -52,7 +52,7 @@ with_kinds!(dispatch);
 
 /// Draws the diagram of a picture, if it has one.
 pub(super) fn draw(picture: &Picture, looks: &RoleLooks, layout: &Layout) -> Option<Group> {
-    let diagram = picture.diagram.as_ref()?;
+    let diagram = picture.diagram()?;
     let (drawn, _) = draw_at(picture, diagram, looks, layout, diagram.now_ms);
     Some(drawn)
 }
@@ -66,7 +66,7 @@ pub(super) fn find_in_grid(
     register: usize,
     entry: Option<usize>,
 ) -> Option<Rect> {
-    match &*picture.diagram.as_ref()?.kind {
+    match &*picture.diagram()?.kind {
         DiagramKind::Grid(settings) if settings.role == actor.role => {
             grid::find(picture, settings, layout, actor, register, entry)
         }

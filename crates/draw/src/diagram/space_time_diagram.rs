@@ -96,7 +96,7 @@ pub fn draw_diagram_in_page_slices(
     id: &str,
 ) -> Vec<DiagramSlice> {
     let diagram = SpaceTimeDiagram::new(play, looks, story, WIDTH_PAPER);
-    let services = (picture.options.is_scripted || picture.system.is_some()).then_some(picture);
+    let services = (picture.is_scripted() || picture.shows_system()).then_some(picture);
     let mut slices: Vec<DiagramSlice> = Vec::new();
     let mut top = 0;
     let mut first_sentence = 0;
@@ -291,7 +291,7 @@ impl<'a> SpaceTimeDiagram<'a> {
 
         for actor in self.play.cluster.actors() {
             if let Some(picture) = services
-                && let Some(service) = self.play.actor_id_to_cast_actor(&picture.cast, actor)
+                && let Some(service) = self.play.actor_id_to_cast_actor(picture.cast(), actor)
             {
                 svg = svg.add(self.draw_full_name(actor, &card_name::full_name(picture, service)));
                 continue;

@@ -51,7 +51,7 @@ pub(super) fn record_actors(picture: &Picture, layout: &Layout, bounds: Rect) ->
         );
     }
     if let Some(area) = layout.cluster()
-        && let Some(cluster) = &picture.cluster
+        && let Some(cluster) = picture.cluster()
     {
         let title = title_rect(&cluster.title, area, layout.font());
         occupied.add(title, ItemKind::Plate, &cluster.title);
@@ -72,9 +72,9 @@ pub(super) fn record_actors(picture: &Picture, layout: &Layout, bounds: Rect) ->
 
 /// Returns the actors whose roles are not hidden.
 pub(super) fn visible_actors(picture: &Picture) -> impl Iterator<Item = Actor> {
-    let hidden = &picture.options.hidden_roles;
+    let hidden = &picture.options().hidden_roles;
     picture
-        .cast
+        .cast()
         .actors()
         .filter(|actor| !hidden.contains(&actor.role))
 }
@@ -113,13 +113,13 @@ fn measure_value(
     let mut visible = picture.visible_registers(actor);
     let position = visible.position(|(other, _)| other == index)?;
     let slot = card.slots.get(position)?;
-    let register = &picture.registers[&actor][index];
+    let register = &picture.registers(actor)[index];
     let mut centre = layout.actor_centre(actor) + slot.value;
 
     // A value without a colour may be much narrower than its slot.
     let mut size_percent = Size::new(value_width_percent(register), CHIP_HEIGHT);
     let is_text = matches!(register.form, ValueForm::Text(_));
-    let palette = &picture.palette;
+    let palette = picture.palette();
     if is_text && palette.fill_of_register(picture, actor, index).is_none() {
         let text = replace_none_with_dash(&register.value);
         let width =
@@ -139,10 +139,10 @@ fn measure_value(
 fn record_actor(picture: &Picture, layout: &Layout, actor: Actor, occupied: &mut Occupied) {
     let card = layout.card(actor);
     let centre = layout.actor_centre(actor);
-    let name = picture.cast.actor_name(actor);
+    let name = picture.cast().actor_name(actor);
 
     occupied.add(layout.shape_rect(actor), ItemKind::Shape, &name);
-    if let Some(text) = picture.bubbles.get(&actor) {
+    if let Some(text) = picture.bubble(actor) {
         let area = bubble::bubble_rect(text, card, layout.font()).shifted(centre);
         occupied.add(area, ItemKind::Plate, text);
     }
@@ -158,7 +158,7 @@ fn record_actor(picture: &Picture, layout: &Layout, actor: Actor, occupied: &mut
         let place = centre + state_tag::tag_position(card);
         occupied.add(text_rect(place, size), ItemKind::Text, text);
     }
-    if shape_parts::has_crown(picture, actor) && !picture.dead.contains(&actor) {
+    if shape_parts::has_crown(picture, actor) && !picture.is_dead(actor) {
         let offset = card.radius * CROWN_OFFSET_PERCENT / 100;
         let place = layout.shape_centre(actor).moved(Side::Above, offset);
         let crown = Rect::from_centre(place, Size::square(card.radius / 2));

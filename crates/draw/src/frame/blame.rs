@@ -12,7 +12,7 @@ use crate::parts::figure::ring_geometry;
 use crate::parts::{bracket, state_tag};
 use scene::cast::Actor;
 use scene::diagram::DiagramKind;
-use scene::picture::overlay::Blame;
+use scene::picture::frames::overlay::Blame;
 use svg::node::element::{Circle, Group, Path, Text};
 
 /// The diameter of the sign, in percent of the font size of messages.
@@ -42,7 +42,7 @@ impl Placer<'_> {
             return;
         };
         let mut actors = blame.actors.clone();
-        actors.retain(|actor| !self.picture.options.hidden_roles.contains(&actor.role));
+        actors.retain(|actor| !self.picture.hides_role(actor.role));
         if self.is_left_to_grid(blame, &actors) {
             return;
         }
@@ -82,7 +82,7 @@ impl Placer<'_> {
     /// Returns whether the values that differ are in a grid below the cards, where the player
     /// frames them. A bracket under the cards would seem to compare the cards' own values.
     fn is_left_to_grid(&self, blame: &Blame, actors: &[Actor]) -> bool {
-        let diagram = self.picture.diagram.as_ref();
+        let diagram = self.picture.diagram();
         let shows_other_values = |actor: &Actor| {
             !self.layout.card(*actor).slots.is_empty()
                 && self.list_blamed_values(blame, *actor).is_empty()

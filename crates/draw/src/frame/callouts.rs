@@ -84,7 +84,7 @@ impl Placer<'_> {
     }
 
     fn alt_text(&self, callout: &Callout) -> String {
-        let name_of = |actor: &Actor| self.picture.cast.display_name(*actor);
+        let name_of = |actor: &Actor| self.picture.cast().display_name(*actor);
         let names: Vec<String> = callout.actors.iter().map(name_of).collect();
         format!("{}: {}", names.join(", "), callout.text)
     }
@@ -123,7 +123,7 @@ impl Placer<'_> {
 
     /// Returns the bounding box of a grid's cells and swatches, if these frames are in it.
     fn grid_around(&self, frames: &[Rect]) -> Option<Rect> {
-        if !matches!(*self.picture.diagram.as_ref()?.kind, DiagramKind::Grid(_)) {
+        if !matches!(*self.picture.diagram()?.kind, DiagramKind::Grid(_)) {
             return None;
         }
         let cells = self

@@ -15,7 +15,7 @@ impl Placer<'_> {
             layout,
             ..
         } = *self;
-        let (drawn, mut obstacles) = match (self.moment.history, &picture.diagram) {
+        let (drawn, mut obstacles) = match (self.moment.history, picture.diagram()) {
             (Some(history), _) => {
                 sequence_diagram::draw_sequence_diagram(picture, history, looks, layout)
             }
@@ -24,7 +24,7 @@ impl Placer<'_> {
         };
 
         // A page also shows the entries that the sentence has removed from a grid.
-        if let Some(grid) = &picture.diagram
+        if let Some(grid) = picture.diagram()
             && matches!(*grid.kind, DiagramKind::Grid(_))
             && !self.moment.overlay.callouts.is_empty()
         {

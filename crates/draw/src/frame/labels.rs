@@ -171,7 +171,7 @@ impl Placer<'_> {
     fn list_positions(&self, samples: &[Point], size: Size) -> impl Iterator<Item = WirePosition> {
         let steps = 1..samples.len() - 1;
         let along = samples[samples.len() - 1] - samples[0];
-        let may_hang = self.picture.options.is_scripted && 3 * along.y.abs() > along.x.abs();
+        let may_hang = self.picture.is_scripted() && 3 * along.y.abs() > along.x.abs();
         let flag_steps = if may_hang { steps.clone() } else { 0..0 };
         steps
             .flat_map(move |step| positions_at_step(samples, step, size))
@@ -240,7 +240,7 @@ impl Placer<'_> {
         let flights = self.moment.flights;
         let Flight { from, to, .. } = flights[index];
         let is_reply = |other: &Flight| other.from == to && other.to == from;
-        if !self.picture.options.is_scripted || !flights.iter().any(is_reply) {
+        if !self.picture.is_scripted() || !flights.iter().any(is_reply) {
             return false;
         }
         let corners = self.layout.route(from, to);
@@ -328,7 +328,7 @@ impl Placer<'_> {
         copies: &[usize],
         wires: &[Polyline],
     ) -> i32 {
-        if !self.picture.options.is_scripted {
+        if !self.picture.is_scripted() {
             return 0;
         }
         let area = position.area;

@@ -47,7 +47,7 @@ impl Placer<'_> {
             labels.insert(label.index, label);
         }
 
-        if self.picture.options.is_scripted {
+        if self.picture.is_scripted() {
             for label in self.place_stacked_labels(&mut groups, wires) {
                 labels.insert(label.index, label);
             }
@@ -121,13 +121,13 @@ impl Placer<'_> {
 
             // Messages that readers have to pick among need labels of their own.
             let is_choice = flight.status == FlightStatus::Held
-                || (self.picture.options.is_exercise && flight.status == FlightStatus::InFlight);
+                || (self.picture.is_exercise() && flight.status == FlightStatus::InFlight);
             // Different services may be on opposite sides, so they share no label.
             let roles = |flight: &Flight| (flight.from.role, flight.to.role);
             let group = groups.iter_mut().find(|copies| {
                 let first = &flights[copies[0]];
                 are_copies(first, flight)
-                    && (self.picture.system.is_none() || roles(first) == roles(flight))
+                    && (!self.picture.shows_system() || roles(first) == roles(flight))
             });
             match group {
                 Some(copies) if !is_choice => copies.push(index),
@@ -158,7 +158,7 @@ impl Placer<'_> {
     /// message which is refused.
     fn place_label_with_reason(&mut self, wires: &[Polyline]) -> Option<WireMark> {
         // In a game, the player shows buttons instead of labels.
-        if !self.picture.traffic.queued_labels.is_empty() {
+        if !self.picture.traffic().queued_labels.is_empty() {
             return None;
         }
 
@@ -268,9 +268,7 @@ impl Placer<'_> {
             let arrives_instead =
                 |other: &Flight| other.has_same_way(flight) && other.status.is_at_receiver();
             let is_unmarked_loss = flight.status == FlightStatus::Lost && mark.is_none();
-            if self.picture.options.is_scripted
-                && is_unmarked_loss
-                && flights.iter().any(arrives_instead)
+            if self.picture.is_scripted() && is_unmarked_loss && flights.iter().any(arrives_instead)
             {
                 continue;
             }
@@ -291,7 +289,7 @@ impl Placer<'_> {
             let styled = quiet.as_ref().unwrap_or(flight);
             let style = |group| with_style(group, self.picture, self.looks, styled);
             let trail = draw_trail(&wires[index], percent, flight, &texts, self.font_size);
-            let ends = [flight.from, flight.to].map(|actor| self.picture.cast.actor_name(actor));
+            let ends = [flight.from, flight.to].map(|actor| self.picture.cast().actor_name(actor));
             trails = trails.add(style(trail).set("data-between", ends.join(", ")));
             if let Some(mark) = mark {
                 marks = marks.add(self.identify(style(mark.drawing), flight));
@@ -339,10 +337,10 @@ impl Placer<'_> {
         let Some(origin) = flight.origin else {
             return mark;
         };
-        let kind = self.picture.traffic.kinds.get(&origin.name);
+        let kind = self.picture.traffic().kinds.get(&origin.name);
         mark.set("data-message", kind.map_or("", String::as_str))
-            .set("data-from", self.picture.cast.actor_name(flight.from))
-            .set("data-to", self.picture.cast.actor_name(flight.to))
+            .set("data-from", self.picture.cast().actor_name(flight.from))
+            .set("data-to", self.picture.cast().actor_name(flight.to))
             .set("data-nth", origin.nth)
     }
 }

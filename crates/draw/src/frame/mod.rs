@@ -30,7 +30,7 @@ use crate::frame::placer::{Layer, Placer};
 use crate::geometry::Rect;
 use crate::layout::Layout;
 use crate::style::look::RoleLooks;
-use scene::picture::moment::Moment;
+use scene::picture::frames::moment::Moment;
 use std::collections::BTreeMap;
 use svg::node::element::Group;
 

@@ -8,7 +8,7 @@ use crate::number::count_to_i32;
 use crate::parts::figure::{corner_radius, draw_rounded_rect};
 use crate::parts::shape_parts::with_fill;
 use scene::cast::Actor;
-use scene::picture::outlines::Outline;
+use scene::picture::frames::outlines::Outline;
 use svg::node::element::{Group, Rectangle};
 
 /// The width that each set adds to the halo of a member.
@@ -37,11 +37,16 @@ impl Placer<'_> {
 
     /// Writes the names of the sets, and points out an actor that is the only one they share.
     pub(super) fn label_outlines(&mut self) {
-        let actors = self.picture.cast.actors();
+        let actors = self.picture.cast().actors();
         let shared: Vec<Actor> = actors.filter(|actor| self.is_shared(*actor)).collect();
         if shared.len() == 1 {
             let group = Group::new().set("class", "set-label");
-            self.label_members(self.picture.words.text("in_both"), &shared, &shared, group);
+            self.label_members(
+                self.picture.words().text("in_both"),
+                &shared,
+                &shared,
+                group,
+            );
         }
 
         let overlay = self.moment.overlay;
@@ -79,7 +84,7 @@ impl Placer<'_> {
     /// Without a colour of its own, a set has that of its members' role.
     fn group_for(&self, outline: &Outline, class: &str) -> Group {
         let member = outline.members[0];
-        let look = self.looks.look_of_actor(&self.picture.cast, member);
+        let look = self.looks.look_of_actor(self.picture.cast(), member);
         let group = Group::new().set("class", format!("{} {class}", look.class));
         with_fill(group, outline.fill)
     }

@@ -7,7 +7,7 @@ use crate::layout::Layout;
 use crate::style::look::RoleLooks;
 use scene::Picture;
 use scene::cast::Actor;
-use scene::picture::moment::Moment;
+use scene::picture::frames::moment::Moment;
 use std::collections::BTreeMap;
 use svg::Node;
 use svg::node::element::Group;

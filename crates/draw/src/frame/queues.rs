@@ -49,7 +49,7 @@ impl Placer<'_> {
         }
 
         let mut slots = BTreeMap::new();
-        for &role in self.picture.traffic.queued_labels.keys() {
+        for &role in self.picture.traffic().queued_labels.keys() {
             for place in self.find_queues_of_role(role) {
                 self.occupied.add(place.area, ItemKind::Shape, "");
                 slots.insert(place.actor, queue::divide(place.area, place.n_slots));
@@ -78,7 +78,7 @@ impl Placer<'_> {
         sides: QueueSides,
     ) -> Option<Vec<QueuePlace>> {
         let mut places: Vec<QueuePlace> = Vec::new();
-        for actor in self.picture.cast.actors_of_role(role) {
+        for actor in self.picture.cast().actors_of_role(role) {
             let centres = self.list_queue_centres(actor, form.size, sides).into_iter();
             let mut areas = centres.map(|centre| Rect::from_centre(centre, form.size));
             let area = areas.find(|area| {
@@ -115,12 +115,12 @@ impl Placer<'_> {
 
     /// Returns the side from which the messages that wait at an actor mostly come: left or right.
     fn side_of_arrivals(&self, actor: Actor) -> Side {
-        let sender_roles = self.picture.traffic.queued_senders.get(&actor.role);
+        let sender_roles = self.picture.traffic().queued_senders.get(&actor.role);
         let actor_x = self.layout.whole_rect(actor).x;
 
         let mut total_offset = 0;
         for &role in sender_roles.into_iter().flatten() {
-            for sender in self.picture.cast.actors_of_role(role) {
+            for sender in self.picture.cast().actors_of_role(role) {
                 if sender != actor {
                     let middle = point_at(&self.layout.route(sender, actor), 50);
                     total_offset += middle.x - actor_x;

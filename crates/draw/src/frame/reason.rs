@@ -12,7 +12,7 @@ impl Placer<'_> {
             return;
         };
         let actor = reason.actor;
-        if self.picture.options.hidden_roles.contains(&actor.role) {
+        if self.picture.hides_role(actor.role) {
             return;
         }
 

@@ -8,7 +8,7 @@ use crate::geometry::{Rect, Side, Size, point, polyline, text_rect};
 use crate::parts::note::{self, Plate};
 use deck::measure;
 use scene::cast::Actor;
-use scene::picture::key_frames::ReplacedValue;
+use scene::picture::frames::key_frames::ReplacedValue;
 use svg::node::element::{Group, Path, Text};
 
 /// The gap between an old value and the edge of its card.
@@ -25,7 +25,7 @@ impl Placer<'_> {
             else {
                 continue;
             };
-            if self.picture.system.is_some() {
+            if self.picture.shows_system() {
                 self.underline(replaced, value);
             }
             if replaced.text.is_empty() {
@@ -46,7 +46,7 @@ impl Placer<'_> {
     fn underline(&mut self, &ReplacedValue { actor, index, .. }: &ReplacedValue, value: Rect) {
         let fill = self
             .picture
-            .palette
+            .palette()
             .fill_of_register(self.picture, actor, index);
         if fill.is_some() || self.widen_to_frame(value) != value {
             return;
@@ -60,7 +60,7 @@ impl Placer<'_> {
                 value.width
             ),
         );
-        let look = self.looks.look_of_actor(&self.picture.cast, actor);
+        let look = self.looks.look_of_actor(self.picture.cast(), actor);
         self.add(
             Layer::Replaced,
             Group::new().set("class", look.class).add(line),
@@ -120,7 +120,7 @@ impl Placer<'_> {
             return None;
         }
 
-        let words = &self.picture.words;
+        let words = self.picture.words();
         let text = words.format_text("was", &[("value", &replaced.text)]);
         let plate = self.find_plate_for_old_value(&text, replaced.actor, value)?;
         self.occupied.add(plate.area, ItemKind::Plate, &text);

@@ -14,8 +14,8 @@ use crate::parts::state_tag;
 use crate::style::look::RoleLooks;
 use scene::Picture;
 use scene::cast::Actor;
-use scene::picture::moment::Moment;
-use scene::picture::overlay::Overlay;
+use scene::picture::frames::moment::Moment;
+use scene::picture::frames::overlay::Overlay;
 use serde::Serialize;
 use std::collections::BTreeMap;
 use ts_rs::TS;
@@ -103,7 +103,7 @@ impl<'a> SlotFinder<'a> {
         let Placer {
             picture, layout, ..
         } = self.placer;
-        let text = picture.widest_messages.get(&(from.role, to.role))?;
+        let text = picture.widest_message(from.role, to.role)?;
         let wire = cut_corners(&layout.route(from, to));
 
         let one_line = measure_message_pill(text, layout.font(), 1);

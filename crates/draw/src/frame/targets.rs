@@ -55,7 +55,7 @@ impl Placer<'_> {
         name: &str,
         entry: Option<usize>,
     ) -> Option<Rect> {
-        let mut registers = self.picture.registers.get(&actor)?.iter().enumerate();
+        let mut registers = self.picture.registers(actor).iter().enumerate();
         let (index, register) = registers.find(|(_, shown)| shown.register == name)?;
         let Some(area) = padded_value_rect(self.picture, self.layout, actor, index) else {
             return diagram::find_in_grid(self.picture, self.layout, actor, index, entry);
@@ -162,7 +162,7 @@ impl Placer<'_> {
 
     /// On the timeline that starts at a shape, a callout is about what has happened last.
     fn find_last_event(&self, shape: Rect) -> Option<Rect> {
-        let diagram = self.picture.diagram.as_ref();
+        let diagram = self.picture.diagram();
         let has_bars = diagram.is_some_and(|diagram| matches!(*diagram.kind, DiagramKind::Bars(_)));
         if !has_bars && self.moment.history.is_none() {
             return None;

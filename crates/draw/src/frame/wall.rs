@@ -16,7 +16,7 @@ use crate::layout::bounds::content_bounds;
 use deck::measure;
 use scene::cast::Actor;
 use scene::picture::flight::Flight;
-use scene::picture::overlay::Partition;
+use scene::picture::frames::overlay::Partition;
 use std::fmt::Write;
 use svg::node::element::{Path, Text};
 
@@ -108,7 +108,7 @@ impl Placer<'_> {
         if self.moment.overlay.partition.is_none() {
             return;
         }
-        let text = self.picture.words.text("partition");
+        let text = self.picture.words().text("partition");
         let size = Size {
             width: measure::bold_text_width(text, self.font_size) + self.font_size / 2,
             height: self.font_size,

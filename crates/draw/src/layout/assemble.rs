@@ -81,13 +81,13 @@ pub(super) fn assemble(needs: &Needs<'_>, plan: &Plan) -> Layout {
         .cluster(place_box(needs, plan, &lane_areas))
         .diagram_area(plan.diagram_area)
         .shapes(shapes)
-        .build(&picture.cast)
+        .build(picture.cast())
 }
 
 fn choose_format(needs: &Needs<'_>, plan: &Plan) -> Format {
     let picture = needs.picture();
     Format {
-        view: picture.view,
+        view: picture.view(),
         font: plan.scale.font,
         size: plan.size,
         is_tall: needs.is_in_bands(),
@@ -201,14 +201,14 @@ fn connect(needs: &Needs<'_>, plan: &Plan, figures: &[Figure]) -> Vec<Connection
         figures,
     };
     let picture = needs.picture();
-    let always_drawn = match picture.view {
-        View::Cards => &picture.connections,
-        View::Shapes => &picture.permanent_connections,
+    let always_drawn = match picture.view() {
+        View::Cards => picture.connections().drawn(),
+        View::Shapes => picture.connections().permanent(),
     };
 
     let mut connections = Vec::new();
     let obstacles = router.find_obstacles();
-    for &(from, to) in list_pairs(picture).union(&picture.omitted_connections) {
+    for &(from, to) in list_pairs(picture).union(picture.connections().omitted()) {
         let route = router.route(from, to);
         let detour = router.find_detour(&route, [from, to], &obstacles);
         connections.push(Connection {
@@ -228,7 +228,7 @@ fn place_box(needs: &Needs<'_>, plan: &Plan, lane_areas: &BTreeMap<usize, Rect>)
     let mut inner = lane_areas[&first];
     // In a row, the box also surrounds the roles between its own.
     let picture = needs.picture();
-    let roles = &picture.cluster.as_ref()?.roles;
+    let roles = &picture.cluster()?.roles;
     let is_inside = |index: &usize| picture.columns().is_none() || roles.contains(index);
     for index in (first..=last).filter(is_inside) {
         let block = &plan.blocks[index];

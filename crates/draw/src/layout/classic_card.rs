@@ -69,7 +69,7 @@ impl CardContents {
         let mut widest_bubble = 0;
         let mut has_cells = false;
 
-        for actor in picture.cast.actors_of_role(role) {
+        for actor in picture.cast().actors_of_role(role) {
             for (slot, (_, register)) in picture.visible_registers(actor).enumerate() {
                 if slot == registers.len() {
                     registers.push(RegisterWidths::default());
@@ -83,7 +83,7 @@ impl CardContents {
                 has_cells |= matches!(register.form, ValueForm::Cells { .. });
             }
 
-            if let Some(text) = picture.bubbles.get(&actor) {
+            if let Some(text) = picture.bubble(actor) {
                 widest_bubble = widest_bubble.max(speech_bubble_width_percent(text));
             }
         }

@@ -321,7 +321,7 @@ impl Columns<'_> {
     /// Returns the distance from one actor to the next. They stay close enough to be seen as a
     /// group, unless the queues of a game need the height.
     fn choose_pitch(&self, lane: &Lane<'_>, cell_height: i32, height: i32) -> i32 {
-        let is_game = !self.needs.picture().traffic.queued_labels.is_empty();
+        let is_game = !self.needs.picture().traffic().queued_labels.is_empty();
         let share = if is_game {
             height / lane.n_actors
         } else {
@@ -343,7 +343,7 @@ impl Columns<'_> {
         let lane = &needs.lanes[index];
         let mut label_width = needs.peer_label_size(index, scale.font, 2).width;
         // The table of an exercise matters more than the runs that explain it.
-        if needs.picture().options.is_exercise {
+        if needs.picture().is_exercise() {
             label_width /= 2;
         }
         block.arc_room = plan::arc_room(lane.n_actors, label_width, scale);

@@ -48,12 +48,12 @@ pub struct ValueWidths {
 impl RoleContents {
     /// Measures the role at this index of the cast.
     pub fn measure(picture: &Picture, role: usize) -> RoleContents {
-        let may_change = !picture.traffic.kinds.is_empty() && !picture.options.is_exercise;
+        let may_change = !picture.traffic().kinds.is_empty() && !picture.is_exercise();
         let mut values: Vec<ValueWidths> = Vec::new();
         let mut names_by_actor: Vec<Vec<&str>> = Vec::new();
         let mut bubble_width = 0;
 
-        for actor in picture.cast.actors_of_role(role) {
+        for actor in picture.cast().actors_of_role(role) {
             let mut names = Vec::new();
             for (slot, (_, register)) in picture.visible_registers(actor).enumerate() {
                 if slot == values.len() {
@@ -64,27 +64,23 @@ impl RoleContents {
             }
             names_by_actor.push(names);
 
-            if let Some(text) = picture.bubbles.get(&actor) {
+            if let Some(text) = picture.bubble(actor) {
                 bubble_width = bubble_width.max(card::speech_bubble_width_percent(text));
             }
         }
 
         let continued_role = picture
-            .diagram
-            .as_ref()
+            .diagram()
             .and_then(|diagram| diagram.continued_role());
         RoleContents {
-            name: picture
-                .system
-                .as_ref()
-                .map(|_| card_name::measure(picture, role)),
+            name: picture.system().map(|_| card_name::measure(picture, role)),
             has_shape: picture.has_shape(role),
             values,
             is_uniform: can_share_headings(names_by_actor),
             tag_width: state_tag::reserved_width_percent(picture, role),
             bubble_width,
             is_continued: continued_role == Some(role),
-            classic: (picture.view == View::Cards).then(|| CardContents::measure(picture, role)),
+            classic: (picture.view() == View::Cards).then(|| CardContents::measure(picture, role)),
         }
     }
 }

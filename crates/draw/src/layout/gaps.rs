@@ -153,7 +153,7 @@ pub(super) fn before_diagram(needs: &Needs<'_>, scale: Scale) -> i32 {
 /// Returns whether [`MESSAGE_ROOM_MIN`] applies.
 fn needs_room_for_messages(needs: &Needs<'_>) -> bool {
     let has_wires_between_lanes = needs.links.keys().any(|link| link.first != link.last);
-    has_wires_between_lanes && !needs.is_circle() && !needs.picture().options.is_exercise
+    has_wires_between_lanes && !needs.is_circle() && !needs.picture().is_exercise()
 }
 
 /// Returns the width of a lane with its name, and with the title of a box around it.
@@ -286,7 +286,7 @@ impl Gaps<'_> {
         }
 
         // The messages of hidden roles are rarely drawn, and those of exercises only explain.
-        let is_secondary = !needs.is_inner_gap(gap) || needs.picture().options.is_exercise;
+        let is_secondary = !needs.is_inner_gap(gap) || needs.picture().is_exercise();
         if is_secondary && (n_lines > 1 || needs.is_circle()) {
             return scale.em(HIDDEN_GAP);
         }
@@ -356,7 +356,7 @@ impl Gaps<'_> {
     fn room_for_queues_in(&self, picture: &Picture, gap: usize) -> i32 {
         let Gaps { needs, scale, .. } = *self;
         let mut room = 0;
-        for (&role, senders) in &picture.traffic.queued_senders {
+        for (&role, senders) in &picture.traffic().queued_senders {
             // A queue faces its first sender in another lane, or else the arcs of its peers.
             let receiver = needs.lane_of(role);
             let mut sender_lanes = senders.iter().map(|sender| needs.lane_of(*sender));

@@ -34,7 +34,7 @@ pub(super) struct Lane<'a> {
 impl<'a> Lane<'a> {
     /// Measures a role in all pictures. The first is the one that is being arranged.
     pub fn measure(pictures: &[&'a Picture], role: usize, is_continued: bool) -> Lane<'a> {
-        let (_, n_actors) = pictures[0].cast.roles[role];
+        let (_, n_actors) = pictures[0].cast().roles[role];
         let mut lane = Lane {
             role,
             n_actors: i32::from(n_actors),
@@ -45,7 +45,7 @@ impl<'a> Lane<'a> {
             name_width: measure::bold_text_width(&role_name(pictures[0], role), 100),
             notes: BTreeSet::new(),
             n_brackets: 0,
-            is_hidden: pictures[0].options.hidden_roles.contains(&role),
+            is_hidden: pictures[0].options().hidden_roles.contains(&role),
             is_continued,
         };
         for picture in pictures {
@@ -124,7 +124,7 @@ impl<'a> Lane<'a> {
 
     /// Records the callouts about its actors. One that is about several of them needs a bracket.
     fn add_callouts(&mut self, picture: &'a Picture) {
-        let by_moment = picture.options.callouts.by_moment();
+        let by_moment = picture.options().callouts.by_moment();
         for callout in by_moment.into_iter().flatten().flatten() {
             let actors = callout.actors.iter();
             let n_own_actors = actors.filter(|actor| actor.role == self.role).count();
@@ -139,7 +139,7 @@ impl<'a> Lane<'a> {
 
     /// Records the brackets and the names of the outlined sets of its actors.
     fn add_outlines(&mut self, picture: &'a Picture) {
-        let options = &picture.options;
+        let options = picture.options();
         if !options.outlined_roles.contains(&self.role) {
             return;
         }
@@ -148,10 +148,10 @@ impl<'a> Lane<'a> {
         let n_sets = if options.outlines.is_empty() { 1 } else { 2 };
         self.n_brackets = self.n_brackets.max(n_sets);
 
-        for name in &picture.traffic.outline_names {
+        for name in &picture.traffic().outline_names {
             self.notes.insert(name);
         }
-        if let Some(cluster) = &picture.cluster {
+        if let Some(cluster) = picture.cluster() {
             self.notes.insert(&cluster.title);
         }
     }

@@ -103,7 +103,7 @@ fn try_scale(needs: &Needs<'_>, mut scale: Scale, viewport: Viewport) -> Option<
     frame.height -= title.height + padding;
     frame.width -= 2 * padding;
     // The checkboxes of an exercise stand beside its actors.
-    if needs.picture().options.has_checkboxes && !viewport.is_tall {
+    if needs.picture().options().has_checkboxes && !viewport.is_tall {
         frame.width -= 2 * CHECKBOX_ROOM;
     }
     if title.width > frame.width {

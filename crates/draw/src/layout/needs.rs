@@ -92,8 +92,8 @@ pub(super) struct RoleBoxSpacing {
 
 /// Returns the pairs of actors that need a route, each in the order of the cast.
 pub(super) fn list_pairs(picture: &Picture) -> BTreeSet<(Actor, Actor)> {
-    let mut pairs = picture.connections.clone();
-    for flight in &picture.still.flights {
+    let mut pairs = picture.connections().drawn().clone();
+    for flight in &picture.still().flights {
         if flight.from != flight.to {
             pairs.insert((flight.from.min(flight.to), flight.from.max(flight.to)));
         }
@@ -109,7 +109,7 @@ impl<'a> Needs<'a> {
         is_tall: bool,
     ) -> Needs<'a> {
         let continued_role = diagram.and_then(|diagram| diagram.role);
-        let mut lanes: Vec<Lane<'a>> = (0..pictures[0].cast.roles.len())
+        let mut lanes: Vec<Lane<'a>> = (0..pictures[0].cast().roles.len())
             .map(|role| Lane::measure(&pictures, role, continued_role == Some(role)))
             .collect();
 
@@ -188,12 +188,12 @@ impl<'a> Needs<'a> {
     pub fn has_refusals(&self) -> bool {
         self.pictures
             .iter()
-            .any(|picture| !picture.options.refusals.is_empty())
+            .any(|picture| !picture.options().refusals.is_empty())
     }
 
     /// Returns the gap with the most wires, or else with the widest label, if messages move at all.
     pub fn busiest_gap(&self, font: FontMetrics) -> Option<usize> {
-        let is_still = |picture: &&Picture| picture.traffic.kinds.is_empty();
+        let is_still = |picture: &&Picture| picture.traffic().kinds.is_empty();
         if self.pictures.iter().all(is_still) {
             return None;
         }
@@ -252,9 +252,8 @@ impl<'a> Needs<'a> {
 
         // Rows that continue in a diagram stay in a line. On a phone, the diagram is a separate
         // table, so they may form a circle if a line would leave no room for messages.
-        let is_crowded = self.is_tall
-            && lane.n_actors > PHONE_LINE_ACTORS_MAX
-            && !self.picture().options.is_exercise;
+        let is_crowded =
+            self.is_tall && lane.n_actors > PHONE_LINE_ACTORS_MAX && !self.picture().is_exercise();
         if lane.is_continued && !is_crowded {
             return false;
         }
@@ -281,7 +280,7 @@ impl<'a> Needs<'a> {
 
     /// Returns the first and the last lane in the box around some roles, if there is one.
     pub fn boxed_lanes(&self) -> Option<LanePair> {
-        let roles = self.picture().cluster.as_ref()?.roles.iter();
+        let roles = self.picture().cluster()?.roles.iter();
         let lanes = roles
             .map(|role| self.lane_of(*role))
             .filter(|index| self.is_visible(*index));
@@ -290,7 +289,7 @@ impl<'a> Needs<'a> {
 
     /// Returns the padding inside that box and the size of its title, which are 0 without a box.
     pub fn box_spacing(&self, scale: Scale) -> RoleBoxSpacing {
-        let cluster = match &self.picture().cluster {
+        let cluster = match self.picture().cluster() {
             Some(cluster) if self.boxed_lanes().is_some() => cluster,
             _ => return RoleBoxSpacing::default(),
         };
@@ -298,7 +297,7 @@ impl<'a> Needs<'a> {
             width: measure::bold_text_width(&cluster.title, 100) + BOX_TITLE_PADDING,
             height: BOX_TITLE_HEIGHT,
         };
-        let padding = match self.picture().system {
+        let padding = match self.picture().system() {
             Some(_) => SYSTEM_BOX_PADDING,
             None => BOX_PADDING,
         };
@@ -321,7 +320,7 @@ impl<'a> Needs<'a> {
                 continue;
             }
             let labels = self.links.entry(link).or_default();
-            if let Some(widest) = picture.widest_messages.get(&(from, to)) {
+            if let Some(widest) = picture.widest_message(from, to) {
                 labels.insert(widest);
             }
         }
@@ -340,7 +339,8 @@ impl<'a> Needs<'a> {
 pub(crate) fn have_same_formation(one: &Picture, other: &Picture) -> bool {
     let one = Needs::measure(vec![one], None, false);
     let other = Needs::measure(vec![other], None, false);
-    let is_lone_circle = |needs: &Needs<'_>| needs.is_circle() && needs.picture().diagram.is_none();
+    let is_lone_circle =
+        |needs: &Needs<'_>| needs.is_circle() && needs.picture().diagram().is_none();
     is_lone_circle(&one) == is_lone_circle(&other)
         && one.is_in_bands() == other.is_in_bands()
         && one.boxed_lanes() == other.boxed_lanes()

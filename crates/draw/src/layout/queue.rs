@@ -25,7 +25,7 @@ pub fn font_size(font: FontMetrics) -> i32 {
 
 /// Returns the size that the slots of a role should have. It has no width if nothing waits there.
 pub fn slot_size(picture: &Picture, role: usize, font: FontMetrics) -> Size {
-    let width = match picture.traffic.queued_labels.get(&role) {
+    let width = match picture.traffic().queued_labels.get(&role) {
         Some(label) => SENDER_WIDTH + measure::bold_text_width(label, 100).min(LABEL_WIDTH_MAX),
         None => 0,
     };

@@ -119,7 +119,7 @@ impl Router<'_> {
 
     /// Returns the actors that wires have to avoid.
     pub fn find_obstacles(&self) -> Obstacles {
-        let actors = self.needs.picture().cast.actors();
+        let actors = self.needs.picture().cast().actors();
         let bodies: Vec<(Actor, Rect)> = actors
             .filter(|actor| self.needs.is_visible(self.needs.lane_of(actor.role)))
             .map(|actor| (actor, self.find_end(actor).body))

@@ -106,7 +106,7 @@ pub fn initial_of(picture: &Picture, actor: Actor, card: &ActorCard) -> BadgeIni
         };
     }
 
-    let (_, n_actors) = picture.cast.roles[actor.role];
+    let (_, n_actors) = picture.cast().roles[actor.role];
     let mut text = abbreviate_role(picture, actor.role);
     if n_actors > 1 {
         text.push_str(&actor.number.to_string());
@@ -122,11 +122,11 @@ fn custom_name(picture: &Picture, actor: Actor, card: &ActorCard) -> Option<Stri
     if card.name.is_some() {
         return Some(card_name::full_name(picture, actor));
     }
-    if let Some(name) = picture.still.names.get(&actor) {
+    if let Some(name) = picture.still().names.get(&actor) {
         return Some(name.clone());
     }
-    let (role, n_actors) = &picture.cast.roles[actor.role];
-    let names = picture.cast.display_names.get(role)?;
+    let (role, n_actors) = &picture.cast().roles[actor.role];
+    let names = picture.cast().display_names.get(role)?;
 
     // Short names need no abbreviation, which readers would have to look up.
     let has_room = card.is_shape && card.radius >= NAME_RADIUS_MIN;
@@ -143,19 +143,19 @@ fn custom_name(picture: &Picture, actor: Actor, card: &ActorCard) -> Option<Stri
 /// Returns the initial of a role. If an actor of another role would get the same text, a letter
 /// follows in which their names differ.
 fn abbreviate_role(picture: &Picture, index: usize) -> String {
-    let (role, n_actors) = &picture.cast.roles[index];
+    let (role, n_actors) = &picture.cast().roles[index];
     let name = describe::role_display_name(picture, role, 1);
     let mut initial = format::uppercase_initial(&name);
 
     // Above lanes, the names of the roles tell them apart.
-    let diagram = picture.diagram.as_ref();
+    let diagram = picture.diagram();
     let has_bars = diagram.is_some_and(|diagram| matches!(*diagram.kind, DiagramKind::Bars(_)));
-    if picture.sequence_diagram.is_none() && !has_bars {
+    if picture.sequence_diagram().is_none() && !has_bars {
         return initial;
     }
 
     let mut similar_names = Vec::new();
-    for (other_index, (other_role, n_others)) in picture.cast.roles.iter().enumerate() {
+    for (other_index, (other_role, n_others)) in picture.cast().roles.iter().enumerate() {
         let is_only_one_numbered = (*n_actors > 1) != (*n_others > 1);
         if other_index == index || is_only_one_numbered {
             continue;

@@ -18,10 +18,10 @@ const BASELINE: i32 = 35;
 
 /// Returns the name of an actor as its author wrote it, with a number if its role has several.
 pub fn full_name(picture: &Picture, actor: Actor) -> String {
-    if let Some(name) = picture.still.names.get(&actor) {
+    if let Some(name) = picture.still().names.get(&actor) {
         return name.clone();
     }
-    let cast = &picture.cast;
+    let cast = picture.cast();
     let role = cast.role_name(actor);
     let called = cast.display_names.get(role);
     if cast.role_size(actor.role) == 1 && called.is_none_or(|called| called.names.is_empty()) {
@@ -33,9 +33,9 @@ pub fn full_name(picture: &Picture, actor: Actor) -> String {
 /// Returns the room that the names of a role need, in percent of their font size.
 pub fn measure(picture: &Picture, role: usize) -> Size {
     let mut size = Size::ZERO;
-    for actor in picture.cast.actors_of_role(role) {
+    for actor in picture.cast().actors_of_role(role) {
         let name = full_name(picture, actor);
-        let lines = wrap(&name, picture.cast.role_size(actor.role));
+        let lines = wrap(&name, picture.cast().role_size(actor.role));
         size = size.max(Size::new(
             widest(&lines),
             count_to_i32(lines.len()) * LINE_HEIGHT,
@@ -47,7 +47,7 @@ pub fn measure(picture: &Picture, role: usize) -> Size {
 /// Draws the name of an actor in the middle of `area`. To players, it is the card's initial.
 pub fn draw(picture: &Picture, actor: Actor, area: Rect) -> Group {
     let name = full_name(picture, actor);
-    let lines = wrap(&name, picture.cast.role_size(actor.role));
+    let lines = wrap(&name, picture.cast().role_size(actor.role));
     let mut offset = BASELINE - (count_to_i32(lines.len()) - 1) * LINE_HEIGHT / 2;
     let mut group = Group::new()
         .set("class", "initial full-name")

@@ -60,10 +60,10 @@ pub fn draw_highlight(
     actor: Actor,
 ) -> Group {
     // If all rows of a lane were lifted, none would stand out.
-    let (_, n_actors) = picture.cast.roles[actor.role];
-    let mut lane = picture.cast.actors_of_role(actor.role);
-    let is_whole_lane = n_actors > 1 && lane.all(|other| picture.highlighted.contains(&other));
-    if is_whole_lane || picture.options.hidden_roles.contains(&actor.role) {
+    let (_, n_actors) = picture.cast().roles[actor.role];
+    let mut lane = picture.cast().actors_of_role(actor.role);
+    let is_whole_lane = n_actors > 1 && lane.all(|other| picture.is_highlighted(other));
+    if is_whole_lane || picture.hides_role(actor.role) {
         return Group::new();
     }
     if let Some(lift) = draw_lift(layout, actor) {
@@ -74,7 +74,7 @@ pub fn draw_highlight(
     let class = if card.is_shape { "halo" } else { "look" };
     let centre = layout.actor_centre(actor);
     Group::new()
-        .set("class", looks.look_of_actor(&picture.cast, actor).class)
+        .set("class", looks.look_of_actor(picture.cast(), actor).class)
         .set("transform", centre.to_svg_translate())
         .add(figure::draw_ring(class, card, 0, layout.font()))
 }

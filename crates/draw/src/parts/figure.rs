@@ -40,7 +40,7 @@ pub fn draw_actor(
     let mut group = draw_actor_without_registers(picture, actor, look, card, font);
     for (slot, (index, register)) in picture.visible_registers(actor).enumerate() {
         let mut value = draw_register_value(picture, actor, slot, index, card, font);
-        if picture.still.changed.contains(&(actor, index)) {
+        if picture.still().changed.contains(&(actor, index)) {
             value = Group::new().set("class", "changed").add(value);
         }
         group = group
@@ -48,7 +48,7 @@ pub fn draw_actor(
             .add(value);
     }
 
-    match picture.bubbles.get(&actor) {
+    match picture.bubble(actor) {
         Some(text) => group.add(draw_speech_bubble(text, card, font)),
         None => group,
     }
@@ -57,10 +57,10 @@ pub fn draw_actor(
 /// Returns whether a shape has the colour of its role. Without any values to show, or with a colour
 /// of its own, an empty shape would say less. Before a name, it would look like a checkbox.
 pub fn is_solid(picture: &Picture, look: RoleLook, actor: Actor) -> bool {
-    let is_left_empty = picture.chosen_fills.get(&actor.role) == Some(&None);
+    let is_left_empty = picture.is_left_unfilled(actor.role);
     look.is_individual
-        || picture.system.is_some()
-        || (!picture.palette.styles_actors() && !is_left_empty)
+        || picture.shows_system()
+        || (!picture.palette().styles_actors() && !is_left_empty)
 }
 
 /// Draws the figure without registers and speech bubble.
@@ -75,7 +75,7 @@ pub fn draw_actor_without_registers(
     let classes = figure_classes(picture, actor, look, card, tags.is_some());
     let mut group = Group::new().set("class", classes);
     if !presents_role(picture, actor) {
-        group = shape_parts::with_fill(group, picture.palette.fill_of_actor(picture, actor));
+        group = shape_parts::with_fill(group, picture.palette().fill_of_actor(picture, actor));
     }
     if let Some(mark) = shape_parts::mark_of_actor(picture, actor) {
         group = group.set("data-mark", mark.name());
@@ -93,7 +93,7 @@ pub fn draw_actor_without_registers(
     }
 
     // A picture that plays needs the ring even while it is hidden, because the player may show it.
-    if picture.plays() || picture.isolated.contains(&actor) {
+    if picture.plays() || picture.is_isolated(actor) {
         group = group.add(draw_ring("ring", card, RING_GAP, font));
     }
 
@@ -134,7 +134,7 @@ pub fn draw_register_value(
     card: &ActorCard,
     font: FontMetrics,
 ) -> Group {
-    let register = &picture.registers[&actor][index];
+    let register = &picture.registers(actor)[index];
     // Cells and dots are drawn leftwards from their right edge. Beside a shape, they are centred.
     let right = if card.is_shape {
         card::max_value_width_percent(register) / 2
@@ -157,7 +157,7 @@ pub fn draw_register_value(
             let mut text = Text::new(text).set("dy", ".35em");
             let mut group = Group::new();
             if card.is_shape {
-                let fill = picture.palette.fill_of_register(picture, actor, index);
+                let fill = picture.palette().fill_of_register(picture, actor, index);
                 group = shape_parts::with_fill(group, fill).add(shape_parts::draw_chip(register));
                 if fill.is_none() && offset != 0 {
                     text = text.set("transform", point(offset, 0).to_svg_translate());
@@ -167,7 +167,7 @@ pub fn draw_register_value(
         }
         ValueForm::Cells { items, widest, .. } => {
             classes.push("cells");
-            let entries = colour_entries(items, &register.value, &picture.palette);
+            let entries = colour_entries(items, &register.value, picture.palette());
             let n_cells = card::visible_list_cell_count(&register.form);
             let cell_width = card::list_cell_width_percent(widest);
             draw_list_cells(&entries, cell_width, n_cells, right)
@@ -190,10 +190,10 @@ pub fn draw_register_value(
 
 /// Adds the attributes by which tests, scripts and screen readers identify the actor.
 pub fn add_data_and_aria_attributes(figure: Group, picture: &Picture, actor: Actor) -> Group {
-    let is_alive = !picture.dead.contains(&actor);
+    let is_alive = !picture.is_dead(actor);
     figure
-        .set("data-actor", picture.cast.actor_name(actor))
-        .set("data-role", picture.cast.role_name(actor))
+        .set("data-actor", picture.cast().actor_name(actor))
+        .set("data-role", picture.cast().role_name(actor))
         .set("data-alive", is_alive.to_string())
         .set("role", "img")
         .set("aria-label", describe::actor_alt_text(picture, actor))
@@ -246,11 +246,11 @@ pub fn draw_rounded_rect(class: &str, area: Rect, corner_radius: i32) -> Rectang
 /// Returns whether a still picture highlights the whole role of an actor. Its shapes then keep the
 /// colour that the role's name has in the caption, unless the author has chosen a `fill`.
 fn presents_role(picture: &Picture, actor: Actor) -> bool {
-    let mut peers = picture.cast.actors_of_role(actor.role);
-    peers.all(|peer| picture.highlighted.contains(&peer))
-        && picture.traffic.kinds.is_empty()
+    let mut peers = picture.cast().actors_of_role(actor.role);
+    peers.all(|peer| picture.is_highlighted(peer))
+        && picture.traffic().kinds.is_empty()
         && !picture.plays()
-        && !picture.chosen_fills.contains_key(&actor.role)
+        && !picture.has_chosen_fill(actor.role)
 }
 
 fn figure_classes(
@@ -261,17 +261,17 @@ fn figure_classes(
     has_tags: bool,
 ) -> String {
     let has_values = picture.visible_registers(actor).next().is_some();
-    let is_hidden = picture.options.hidden_roles.contains(&actor.role);
-    let is_lit = picture.highlighted.contains(&actor);
+    let is_hidden = picture.hides_role(actor.role);
+    let is_lit = picture.is_highlighted(actor);
     let has_role_colour = is_solid(picture, look, actor) || presents_role(picture, actor);
     let optional_classes = [
         ("figure", card.is_shape),
         ("solid", card.is_shape && has_role_colour),
-        ("dead", picture.dead.contains(&actor)),
-        ("isolated", picture.isolated.contains(&actor)),
+        ("dead", picture.is_dead(actor)),
+        ("isolated", picture.is_isolated(actor)),
         ("offstage", is_hidden),
         ("lit", is_lit),
-        ("dim", !picture.highlighted.is_empty() && !is_lit),
+        ("dim", picture.has_highlights() && !is_lit),
         ("service", card.name.is_some()),
         ("has-tags", has_tags),
         ("has-panel", !card.is_shape && has_values),

@@ -30,22 +30,22 @@ pub fn title_rect(title: &str, area: Rect, font: FontMetrics) -> Rect {
 /// Returns the name above a role. That of a hidden one is empty, and so is that of the only one
 /// left. Services have their names on their cards.
 pub fn role_name(picture: &Picture, index: usize) -> String {
-    let hidden = &picture.options.hidden_roles;
-    if picture.system.is_some()
+    let hidden = &picture.options().hidden_roles;
+    if picture.shows_system()
         || hidden.contains(&index)
-        || hidden.len() + 1 >= picture.cast.roles.len()
+        || hidden.len() + 1 >= picture.cast().roles.len()
     {
         return String::new();
     }
-    let (role, n_actors) = &picture.cast.roles[index];
+    let (role, n_actors) = &picture.cast().roles[index];
     // A name such as `s3` gets neither a capital nor a plural.
-    if !is_plain_name(role) && !picture.cast.display_names.contains_key(role) {
+    if !is_plain_name(role) && !picture.cast().display_names.contains_key(role) {
         return role.clone();
     }
     let name = describe::role_display_name(picture, role, *n_actors);
 
     // A name with capitals of its own, such as "iPhone", stays as it is.
-    if picture.view == View::Cards || name.chars().any(char::is_uppercase) {
+    if picture.view() == View::Cards || name.chars().any(char::is_uppercase) {
         return name;
     }
     let mut letters = name.chars();
@@ -90,7 +90,7 @@ pub fn draw_role_names(picture: &Picture, looks: &RoleLooks, layout: &Layout) ->
         return group;
     }
 
-    let names = role_names(picture).zip(&picture.cast.roles);
+    let names = role_names(picture).zip(&picture.cast().roles);
     for ((name, (role, _)), position) in names.zip(layout.name_positions()) {
         let text = Text::new(name)
             .set("class", looks.look_of_role(role).class)
@@ -102,5 +102,5 @@ pub fn draw_role_names(picture: &Picture, looks: &RoleLooks, layout: &Layout) ->
 }
 
 fn role_names(picture: &Picture) -> impl Iterator<Item = String> {
-    (0..picture.cast.roles.len()).map(|index| role_name(picture, index))
+    (0..picture.cast().roles.len()).map(|index| role_name(picture, index))
 }

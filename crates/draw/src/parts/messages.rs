@@ -39,7 +39,7 @@ pub fn with_style(
     looks: &RoleLooks,
     flight: &Flight,
 ) -> Group {
-    let look = looks.look_of_actor(&picture.cast, flight.from);
+    let look = looks.look_of_actor(picture.cast(), flight.from);
     let mut classes = format!("{} {}", look.class, group.get_attributes_mut()["class"]);
     if figure::is_solid(picture, look, flight.from) {
         classes += " of-solid";

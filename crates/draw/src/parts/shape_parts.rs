@@ -6,7 +6,7 @@ use crate::layout::shapes::HeaderId;
 use crate::layout::value_size::{CHIP_HEIGHT, value_width_percent};
 use crate::number::format_percent_as_em;
 use scene::cast::Actor;
-use scene::picture::palette::{Fill, Mark};
+use scene::picture::colours::palette::{Fill, Mark};
 use scene::{DisplayRegister, Picture};
 use svg::node::element::{Circle, Group, Path, Rectangle, Text};
 
@@ -36,7 +36,7 @@ pub fn with_fill(group: Group, fill: Option<Fill>) -> Group {
 
 /// Returns the mark that an actor has in this picture.
 pub fn mark_of_actor(picture: &Picture, actor: Actor) -> Option<Mark> {
-    picture.palette.mark_of(picture.registers.get(&actor)?)
+    picture.palette().mark_of(picture.registers(actor))
 }
 
 /// Returns whether an actor has a crown in this picture.
@@ -54,7 +54,7 @@ pub fn add_marks(mut badge: Group, picture: &Picture, actor: Actor) -> Group {
         badge = badge.add(show_if(draw_crown(), is_crowned));
     }
 
-    let is_dead = picture.dead.contains(&actor);
+    let is_dead = picture.is_dead(actor);
     if is_dead || plays {
         let cross = Group::new()
             .set("class", "crashed")
@@ -101,17 +101,17 @@ pub fn list_headers<'a>(picture: &'a Picture, layout: &Layout) -> Vec<RegisterHe
     if !layout.has_shapes() {
         return Vec::new();
     }
-    let diagram = picture.diagram.as_ref();
+    let diagram = picture.diagram();
     let continued_role = diagram.and_then(|diagram| diagram.continued_role());
 
     let mut headers = Vec::new();
-    for (role, (_, n_actors)) in picture.cast.roles.iter().enumerate() {
+    for (role, (_, n_actors)) in picture.cast().roles.iter().enumerate() {
         // A single actor has its labels in front of its values.
         if *n_actors <= 1 && continued_role != Some(role) {
             continue;
         }
         let n_registers = |actor: &Actor| picture.visible_registers(*actor).count();
-        let Some(fullest) = picture.cast.actors_of_role(role).max_by_key(n_registers) else {
+        let Some(fullest) = picture.cast().actors_of_role(role).max_by_key(n_registers) else {
             continue;
         };
 
@@ -138,8 +138,8 @@ pub fn place_or_hide(text: Text, position: Option<Point>) -> Text {
 
 /// A tag says more than a crown, and both would crowd the rows.
 fn may_have_crown(picture: &Picture, actor: Actor) -> bool {
-    let has_tag = |word: &String| picture.hidden_words.contains(&(actor.role, word.clone()));
-    let mut marks = picture.palette.marks.iter();
+    let has_tag = |word: &String| picture.hides_word(actor.role, word);
+    let mut marks = picture.palette().marks.iter();
     marks.any(|(word, mark)| *mark == Mark::Crown && !has_tag(word))
 }
 

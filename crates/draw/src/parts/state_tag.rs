@@ -9,7 +9,7 @@ use deck::measure;
 use scene::Picture;
 use scene::cast::Actor;
 use scene::diagram::DiagramKind;
-use scene::picture::palette::Mark;
+use scene::picture::colours::palette::Mark;
 use scene::picture::traffic::Tally;
 use svg::node::element::{Group, Text};
 
@@ -81,7 +81,7 @@ pub fn draw_tags(
     let stands_free = !card.has_border && card.slots.is_empty() && card.tag_offset.y > 0;
     let find = |state| tags.iter().find(|tag| tag.state == state);
     if stands_free
-        && picture.traffic.is_endless
+        && picture.traffic().is_endless
         && find(TaggedState::Isolated).is_some()
         && let Some(leader) = find(TaggedState::Marked(Mark::Crown))
     {
@@ -110,7 +110,7 @@ pub fn reserved_width_percent(picture: &Picture, role: usize) -> i32 {
     }
 
     // In the reader's own run, a tally takes the place of a tag.
-    for tally in &picture.traffic.tallies {
+    for tally in &picture.traffic().tallies {
         if tally.role == role {
             widest = widest.max(tally_width_percent(tally));
         }
@@ -161,22 +161,22 @@ fn tally_width_percent(tally: &Tally) -> i32 {
 /// Lists the tags that the actors of a role may get.
 fn list_tags(picture: &Picture, role: usize) -> Vec<StateTag<'_>> {
     let mut tags = Vec::new();
-    if picture.failing_roles.contains(&role) {
+    if picture.may_fail(role) {
         tags.push(StateTag {
             state: TaggedState::Dead,
-            text: picture.words.text("crashed"),
+            text: picture.words().text("crashed"),
         });
         tags.push(StateTag {
             state: TaggedState::Isolated,
-            text: picture.words.text("isolated"),
+            text: picture.words().text("isolated"),
         });
     }
 
     // A mark gets a tag if it stands for one word, which the picture does not show anyway.
-    let marks = &picture.palette.marks;
+    let marks = &picture.palette().marks;
     for (word, mark) in marks {
         let is_only_word = marks.iter().filter(|(_, other)| other == mark).count() == 1;
-        if is_only_word && picture.hidden_words.contains(&(role, word.clone())) {
+        if is_only_word && picture.hides_word(role, word) {
             tags.push(StateTag {
                 state: TaggedState::Marked(*mark),
                 text: word,
@@ -188,14 +188,14 @@ fn list_tags(picture: &Picture, role: usize) -> Vec<StateTag<'_>> {
 
 /// Sequence diagrams and bars need no tags: they show a crash where it happens.
 fn has_timelines(picture: &Picture) -> bool {
-    let kind = picture.diagram.as_ref().map(|diagram| &*diagram.kind);
-    picture.sequence_diagram.is_some() || matches!(kind, Some(DiagramKind::Bars(_)))
+    let kind = picture.diagram().map(|diagram| &*diagram.kind);
+    picture.sequence_diagram().is_some() || matches!(kind, Some(DiagramKind::Bars(_)))
 }
 
 fn current_state(picture: &Picture, actor: Actor) -> Option<TaggedState> {
-    if picture.dead.contains(&actor) {
+    if picture.is_dead(actor) {
         Some(TaggedState::Dead)
-    } else if picture.isolated.contains(&actor) {
+    } else if picture.is_isolated(actor) {
         Some(TaggedState::Isolated)
     } else {
         mark_of_actor(picture, actor).map(TaggedState::Marked)

@@ -30,7 +30,7 @@ pub fn list_staying<'a>(picture: &Picture, layout: &'a Layout) -> Vec<&'a Connec
     let mut wires: Vec<&Connection> = layout.connections().iter().collect();
     wires.retain(|wire| wire.is_drawn || is_idle(picture, layout, wire));
     // The wires of a system are its architecture.
-    if wires.len() > STAYING_WIRES_MAX && picture.system.is_none() {
+    if wires.len() > STAYING_WIRES_MAX && !picture.shows_system() {
         wires.retain(|wire| wire.is_drawn);
     }
     wires
@@ -41,7 +41,7 @@ pub fn list_staying<'a>(picture: &Picture, layout: &'a Layout) -> Vec<&'a Connec
 pub fn draw(picture: &Picture, layout: &Layout, purpose: WirePurpose, flights: &[Flight]) -> Group {
     let mut group = Group::new().set("class", "wide");
     if let Some(area) = layout.cluster()
-        && picture.cluster.is_some()
+        && picture.cluster().is_some()
     {
         group = group.add(draw_rounded_rect("cluster", area, layout.font().value_size));
     }
@@ -57,7 +57,7 @@ pub fn draw(picture: &Picture, layout: &Layout, purpose: WirePurpose, flights: &
         } else {
             ("route idle".to_string(), purpose == WirePurpose::Opening)
         };
-        if picture.blocked_connections.contains(&(wire.from, wire.to)) {
+        if picture.is_blocked(wire.from, wire.to) {
             class += " cut";
         }
 
@@ -65,7 +65,7 @@ pub fn draw(picture: &Picture, layout: &Layout, purpose: WirePurpose, flights: &
             .set("class", class)
             .set("d", curve_path_data(&wire.corners));
         if purpose == WirePurpose::Player {
-            let ends = [wire.from, wire.to].map(|actor| picture.cast.actor_name(actor));
+            let ends = [wire.from, wire.to].map(|actor| picture.cast().actor_name(actor));
             group = group.add(line.set("data-between", ends.join(", ")));
         } else if is_visible {
             group = group.add(line);
@@ -79,7 +79,7 @@ pub fn draw(picture: &Picture, layout: &Layout, purpose: WirePurpose, flights: &
 
     // The title comes last so that no line crosses it.
     if let Some(area) = layout.cluster()
-        && let Some(cluster) = &picture.cluster
+        && let Some(cluster) = picture.cluster()
     {
         let place = title_rect(&cluster.title, area, layout.font());
         let title = Text::new(cluster.title.as_str())
@@ -108,26 +108,26 @@ fn confuses_arrows(wire: &Connection, flights: &[Flight]) -> bool {
 
 /// Returns whether a wire shows who talks to whom even while no message is on it.
 fn is_idle(picture: &Picture, layout: &Layout, wire: &Connection) -> bool {
-    if picture.omitted_connections.contains(&(wire.from, wire.to)) {
+    if picture.connections().is_omitted(wire.from, wire.to) {
         return false;
     }
 
-    let hidden = &picture.options.hidden_roles;
+    let hidden = &picture.options().hidden_roles;
     let has_hidden_end = hidden.contains(&wire.from.role) || hidden.contains(&wire.to.role);
 
     // Arcs between the rows of a lane would look like messages.
     let is_arc =
         picture.columns().is_none() && wire.from.role == wire.to.role && wire.corners.len() > 2;
-    let has_own_lines = picture.diagram.as_ref().is_some_and(|diagram| {
+    let has_own_lines = picture.diagram().is_some_and(|diagram| {
         matches!(*diagram.kind, DiagramKind::Ring(_) | DiagramKind::Bars(_))
     });
 
     // On a phone, those that skip a band without a trunk would crowd the gaps between its cards.
     let passes_cards = layout.is_tall()
-        && picture.system.is_none()
+        && !picture.shows_system()
         && (wire.corners.len() == 2 || wire.is_detour)
         && (wire.from.role + 1..wire.to.role).any(|role| !hidden.contains(&role));
 
     // An exercise is about what actors hold, and about the messages that it shows.
-    !has_hidden_end && !is_arc && !passes_cards && !has_own_lines && !picture.options.is_exercise
+    !has_hidden_end && !is_arc && !passes_cards && !has_own_lines && !picture.is_exercise()
 }

@@ -14,7 +14,7 @@ use crate::style::look::RoleLooks;
 use protocol::program::RegisterId;
 use scene::Picture;
 use scene::cast::Actor;
-use scene::picture::key_frames::KeyFrame;
+use scene::picture::frames::key_frames::KeyFrame;
 use scene::picture::traffic::Tally;
 use scene::play::Play;
 use serde::Serialize;
@@ -115,7 +115,7 @@ impl PictureData {
         story: &[KeyFrame],
         viewports: &[Staged],
     ) -> PictureData {
-        let tallies = picture.traffic.tallies.iter();
+        let tallies = picture.traffic().tallies.iter();
         let actors = list_actors_by_id(picture, play);
         let involved = story.iter().map(|frame| list_ids(&frame.involved, &actors));
 
@@ -147,9 +147,10 @@ fn describe_layout(
     parts: &mut Vec<String>,
 ) -> PlayerLayout {
     let layout = &staged.layout;
-    let is_game = play.drive.has_manual_delivery() && !picture.options.is_exercise;
+    let is_game = play.drive.has_manual_delivery() && !picture.is_exercise();
     let has_list = is_game && staged.is_phone;
-    let may_refuse = !picture.options.refusals.is_empty() || play.program.source.text.contains('✕');
+    let may_refuse =
+        !picture.options().refusals.is_empty() || play.program.source.text.contains('✕');
 
     // The messages of a game wait in queues or in a list. All others have labels on their wires.
     let mut finder = SlotFinder::new(picture, looks, layout, staged.bounds);
@@ -189,7 +190,7 @@ fn describe_actor(
 ) -> ActorSlots {
     let card = layout.card(actor);
     let centre = layout.actor_centre(actor);
-    let tallies = &picture.traffic.tallies;
+    let tallies = &picture.traffic().tallies;
     let has_tally = card.is_shape && tallies.iter().any(|tally| tally.role == actor.role);
     let note_side = layout.shapes().note_side(actor.role);
 
@@ -203,7 +204,7 @@ fn describe_actor(
 }
 
 fn describe_tally(picture: &Picture, tally: &Tally) -> TallyData {
-    let (role, _) = &picture.cast.roles[tally.role];
+    let (role, _) = &picture.cast().roles[tally.role];
     let RegisterId(register) = tally.register;
     TallyData {
         role: role.clone(),
@@ -243,7 +244,7 @@ fn note_row(layout: &Layout) -> Rect {
 }
 
 fn list_actors_by_id(picture: &Picture, play: &Play) -> Vec<Actor> {
-    let to_actor = |id| play.actor_id_to_cast_actor(&picture.cast, id);
+    let to_actor = |id| play.actor_id_to_cast_actor(picture.cast(), id);
     play.cluster.actors().filter_map(to_actor).collect()
 }
 

@@ -95,7 +95,7 @@ pub fn draw_slide_picture(storyboard: &Storyboard<'_>, caption_height: i32) -> S
 
 /// Creates the empty group that will contain everything.
 pub(super) fn root_group(picture: &Picture, layout: &Layout) -> Group {
-    let bars = match picture.diagram.as_ref().map(|diagram| &*diagram.kind) {
+    let bars = match picture.diagram().map(|diagram| &*diagram.kind) {
         Some(DiagramKind::Bars(bars)) => Some(bars),
         _ => None,
     };
@@ -106,7 +106,7 @@ pub(super) fn root_group(picture: &Picture, layout: &Layout) -> Group {
         ("has-ground", !layout.shapes().panels().is_empty()),
         (
             "has-lanes",
-            bars.is_some() || picture.sequence_diagram.is_some(),
+            bars.is_some() || picture.sequence_diagram().is_some(),
         ),
         (
             "hides-messages",
@@ -128,7 +128,7 @@ pub(super) fn draw_positioned_actor(
     layout: &Layout,
     actor: Actor,
 ) -> Group {
-    let look = looks.look_of_actor(&picture.cast, actor);
+    let look = looks.look_of_actor(picture.cast(), actor);
     let card = layout.card(actor);
     let figure = figure::draw_actor(picture, actor, look, card, layout.font());
     let centre = layout.actor_centre(actor);
@@ -164,7 +164,7 @@ fn draw_world(picture: &Picture, looks: &RoleLooks, staged: &mut [Staged; 3]) ->
 fn draw_actors_with_headings(picture: &Picture, looks: &RoleLooks, layout: &Layout) -> Vec<Group> {
     let mut parts = vec![draw_role_names(picture, looks, layout)];
     parts.extend(shape_parts::draw_headers(picture, layout));
-    for actor in picture.cast.actors() {
+    for actor in picture.cast().actors() {
         let figure = draw_positioned_actor(picture, looks, layout, actor);
         parts.push(figure::add_data_and_aria_attributes(figure, picture, actor));
     }

@@ -66,11 +66,11 @@ pub fn value_alignment_css(picture: &Picture, layout: &Layout) -> String {
          transform:translate(calc(var(--end) - 50%))}\
          [data-role] [data-fill]>.chip+text{transform:none}",
     );
-    let mut actors = picture.cast.actors();
+    let mut actors = picture.cast().actors();
     if actors.any(|actor| picture.check_mark_register(actor).is_some()) {
         style += check_mark::CSS;
     }
-    for (card, (role, _)) in layout.cards().iter().zip(&picture.cast.roles) {
+    for (card, (role, _)) in layout.cards().iter().zip(&picture.cast().roles) {
         for (index, slot) in card.slots.iter().enumerate() {
             if let Some(end) = slot.text_end {
                 style += &format!("{} .v{index}{{--end:{end}px}}", role_selector(role));
@@ -102,17 +102,17 @@ pub fn css_to_apply_layout(picture: &Picture, layout: &Layout, footer: i32) -> S
     }
 
     for (role, card) in layout.cards().iter().enumerate() {
-        let selector = role_selector(picture.cast.name_of_role(role));
+        let selector = role_selector(picture.cast().name_of_role(role));
         for rule in card_css_rules(card, font) {
             style += &format!("{selector} {rule}");
         }
     }
 
     for actor in layout.actors() {
-        let selector = format!("[data-actor=\"{}\"]", picture.cast.actor_name(actor));
+        let selector = format!("[data-actor=\"{}\"]", picture.cast().actor_name(actor));
         style += &format!("{selector}{{{}}}", css_to_place(layout.actor_centre(actor)));
 
-        if let Some(text) = picture.bubbles.get(&actor) {
+        if let Some(text) = picture.bubble(actor) {
             let position = bubble::bubble_position(text, layout.card(actor), font);
             style += &format!("{selector} .bubble{{{}}}", css_to_place(position));
         }

@@ -13,8 +13,8 @@ use crate::parts::wiring::{self, WirePurpose};
 use crate::storyboard::Storyboard;
 use crate::style::look::RoleLooks;
 use scene::Picture;
-use scene::picture::key_frames::KeyFrame;
-use scene::picture::moment::OpeningMoment;
+use scene::picture::frames::key_frames::KeyFrame;
+use scene::picture::frames::moment::OpeningMoment;
 use std::sync::Arc;
 use svg::node::element::Group;
 
@@ -55,7 +55,7 @@ impl<'a> SlideMoments<'a> {
         SlideMoments {
             opening: OpeningMoment::of(scene),
             preview: storyboard.preview(),
-            story: if scene.picture.options.is_exercise {
+            story: if scene.picture.is_exercise() {
                 &[]
             } else {
                 storyboard.key_frames()
@@ -118,7 +118,7 @@ fn draw_layers(picture: &Picture, looks: &RoleLooks, layout: &Layout, opening: &
     let mut above_actors = Vec::new();
 
     // Without a script, a sequence diagram is whole.
-    if let Some(history) = &picture.sequence_diagram {
+    if let Some(history) = picture.sequence_diagram() {
         let (whole, _) = draw_sequence_diagram(picture, history, looks, layout);
         below_actors.push(whole);
     }
@@ -142,7 +142,7 @@ fn draw_background(picture: &Picture, looks: &RoleLooks, layout: &Layout) -> Vec
     let mut layers = Vec::new();
     layers.extend(draw_panels(layout));
     if layout.has_shapes() {
-        for &actor in &picture.highlighted {
+        for actor in picture.highlighted_actors() {
             layers.push(draw_highlight(picture, looks, layout, actor));
         }
     }
@@ -155,7 +155,7 @@ fn draw_background(picture: &Picture, looks: &RoleLooks, layout: &Layout) -> Vec
     } else {
         WirePurpose::Opening
     };
-    let mut wires = wiring::draw(picture, layout, purpose, &picture.still.flights);
+    let mut wires = wiring::draw(picture, layout, purpose, &picture.still().flights);
     wires.get_attributes_mut().remove("class");
     layers.push(wires.set("data-lines", layout.message_lines_max()));
     layers
@@ -163,7 +163,7 @@ fn draw_background(picture: &Picture, looks: &RoleLooks, layout: &Layout) -> Vec
 
 /// Draws the panel of every row. The player shows those that a sentence is about.
 fn draw_lifts(picture: &Picture, layout: &Layout) -> Option<Group> {
-    let actors = picture.cast.actors();
+    let actors = picture.cast().actors();
     let lifts: Vec<_> = actors
         .filter_map(|actor| draw_lift(layout, actor))
         .collect();
@@ -178,11 +178,11 @@ fn draw_lifts(picture: &Picture, layout: &Layout) -> Option<Group> {
 fn copy_opening_layer(picture: &Picture, layer: Layer, group: &Group) -> Option<Group> {
     let wrapped = || Group::new().add(group.clone());
     match layer {
-        Layer::Diagram if picture.sequence_diagram.is_some() => None,
+        Layer::Diagram if picture.sequence_diagram().is_some() => None,
         Layer::Diagram => Some(group.clone()),
         Layer::Messages if !picture.plays() => Some(wrapped()),
         // The script of an exercise removes these before it plays a run.
-        Layer::Messages if picture.options.is_exercise => Some(wrapped().set("data-given", "")),
+        Layer::Messages if picture.is_exercise() => Some(wrapped().set("data-given", "")),
         // Copies of earlier players would leave them in place.
         Layer::Messages => None,
         // The player removes these, and paints its frames.

@@ -34,11 +34,11 @@ pub fn arrange_picture(
         viewport.fonts = &viewport.fonts[n_larger..];
     }
 
-    if let Some(history) = &picture.sequence_diagram {
+    if let Some(history) = picture.sequence_diagram() {
         return sequence_diagram::arrange_lifelines(picture, history, viewport);
     }
     let others = neighbours.map_or(&[][..], |neighbours| &neighbours.pictures);
-    match &picture.diagram {
+    match picture.diagram() {
         Some(diagram) => diagram::arrange(picture, others, diagram, viewport),
         None => lanes::arrange(picture, others, viewport, None),
     }
@@ -51,6 +51,6 @@ pub fn count_control_rows(picture: &Picture, neighbours: Option<&Neighbours>) ->
         .into_iter()
         .flat_map(|neighbours| &neighbours.pictures);
     others
-        .map(|other| other.options.n_control_rows)
-        .fold(picture.options.n_control_rows, i32::max)
+        .map(|other| other.options().n_control_rows)
+        .fold(picture.options().n_control_rows, i32::max)
 }

@@ -26,8 +26,8 @@ use crate::storyboard::arrange::{Neighbours, arrange_picture, count_control_rows
 use crate::storyboard::neighbours::find_neighbours;
 use crate::style::look::RoleLooks;
 use scene::picture::describe::picture_alt_text;
-use scene::picture::key_frames::{KeyFrame, build_key_frames};
-use scene::picture::poster::{Poster, find_poster};
+use scene::picture::frames::key_frames::{KeyFrame, build_key_frames};
+use scene::picture::frames::poster::{Poster, find_poster};
 use scene::{Picture, Scene};
 use std::borrow::Cow;
 use std::collections::BTreeMap;
@@ -155,7 +155,7 @@ impl<'a> Storyboard<'a> {
     /// Returns the later moment on which the slide opens, if a sentence has `preview = true`.
     /// `web/player/preview.js` shows the same moment.
     pub fn preview(&self) -> Option<&KeyFrame> {
-        let options = &self.scene.picture.options;
+        let options = self.scene.picture.options();
         let build = || {
             let mut frame = self.frame_after(options.preview?)?.clone();
             // The slide still asks its question, so the explanations of that sentence must wait.
@@ -169,7 +169,7 @@ impl<'a> Storyboard<'a> {
     /// Returns the moment that the slide's question is about: the end of the sentence with
     /// `ask = true`, or else the preview. `None` stands for the opening.
     pub fn asked_frame(&self) -> Option<&KeyFrame> {
-        match self.scene.picture.options.ask {
+        match self.scene.picture.options().ask {
             Some(n_sentences) => self.frame_after(n_sentences),
             None => self.preview(),
         }
@@ -191,7 +191,7 @@ impl<'a> Storyboard<'a> {
     pub fn alt_text(&self, frame: Option<&KeyFrame>) -> String {
         let opening = &self.scene.picture;
         match frame {
-            Some(frame) if opening.description.is_none() => picture_alt_text(&frame.picture),
+            Some(frame) if opening.description().is_none() => picture_alt_text(&frame.picture),
             _ => picture_alt_text(opening),
         }
     }
@@ -214,7 +214,8 @@ impl<'a> Storyboard<'a> {
     /// than the opening. No other output shares those layouts, so they are not kept.
     pub(crate) fn arrange(&self, picture: &Picture, viewport: Viewport) -> Layout {
         assert_eq!(
-            picture.cast, self.scene.picture.cast,
+            picture.cast(),
+            self.scene.picture.cast(),
             "the picture is of this scene"
         );
         arrange_picture(picture, self.neighbours.as_deref(), viewport)

@@ -75,23 +75,23 @@ fn may_share(scene: &Scene) -> bool {
 
 /// Returns whether two pictures have the same actors, and show them in the same way.
 fn have_same_kind(one: &Picture, other: &Picture) -> bool {
-    let is_game = |picture: &Picture| !picture.traffic.queued_labels.is_empty();
-    one.cast.roles == other.cast.roles
-        && one.options.hidden_roles == other.options.hidden_roles
-        && one.view == other.view
-        && one.system == other.system
-        && one.sequence_diagram.is_some() == other.sequence_diagram.is_some()
+    let is_game = |picture: &Picture| !picture.traffic().queued_labels.is_empty();
+    one.cast().roles == other.cast().roles
+        && one.options().hidden_roles == other.options().hidden_roles
+        && one.view() == other.view()
+        && one.system() == other.system()
+        && one.sequence_diagram().is_some() == other.sequence_diagram().is_some()
         && is_game(one) == is_game(other)
         && have_same_diagram(one, other)
         && have_same_formation(one, other)
 }
 
 fn have_same_diagram(one: &Picture, other: &Picture) -> bool {
-    match (&one.diagram, &other.diagram) {
+    match (one.diagram(), other.diagram()) {
         (Some(diagram), Some(other_diagram)) => {
             diagram.name() == other_diagram.name()
                 && diagram.continued_role() == other_diagram.continued_role()
-                && one.traffic.is_endless == other.traffic.is_endless
+                && one.traffic().is_endless == other.traffic().is_endless
         }
         (None, None) => true,
         _ => false,

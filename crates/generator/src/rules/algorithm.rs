@@ -38,7 +38,7 @@ impl AlgorithmFigure {
     pub fn on_slide(slide: &Slide, scene: Option<&Scene>) -> Option<AlgorithmFigure> {
         let scene = scene?;
         let algorithm = scene.parsed.algorithm.as_ref()?;
-        let words = &scene.picture.words;
+        let words = scene.picture.words();
         let column_lines = if slide.caption.html.is_empty() {
             COLUMN_LINES
         } else {

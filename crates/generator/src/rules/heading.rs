@@ -4,7 +4,7 @@
 use deck::code::highlight::escape_html;
 use protocol::program::Trigger;
 use protocol::value::Value;
-use scene::picture::palette::Palette;
+use scene::picture::colours::palette::Palette;
 use scene::play::Play;
 use scene::pseudocode::code::{FIXED_SPACE, with_spaces};
 use scene::pseudocode::group::RuleGroup;

@@ -11,8 +11,8 @@ use protocol::value::Value;
 use protocol::visit;
 use scene::Scene;
 use scene::algorithm::Algorithm;
-use scene::picture::beats::{PlayedEvent, find_subject, play_events};
-use scene::picture::palette::Palette;
+use scene::picture::colours::palette::Palette;
+use scene::picture::frames::beats::{PlayedEvent, find_subject, play_events};
 use scene::play::Play;
 use scene::pseudocode::code::with_spaces;
 use scene::pseudocode::group::{Alternative, RuleGroup, group_rules, source_lines_of};
@@ -76,7 +76,7 @@ pub fn render_rule_of_each_beat(scene: &Scene) -> Vec<String> {
         }
 
         let html = find_subject(play, index, &events)
-            .and_then(|subject| render_event(run, &scene.picture.palette, subject))
+            .and_then(|subject| render_event(run, scene.picture.palette(), subject))
             .unwrap_or_else(|| format!("<p>{}</p>", escape_html(play.words.text("rule_none"))));
         views.push(format!("<div class='rule' dir='ltr'>{html}</div>"));
     }

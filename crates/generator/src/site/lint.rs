@@ -24,8 +24,8 @@ use protocol::value::{ActorId, Value};
 use scene::Scene;
 use scene::exercise::Exercise;
 use scene::exercise::variant::Variant;
+use scene::picture::colours::palette::Fill;
 use scene::picture::labels::{MESSAGE_CHARS_MAX, message_label};
-use scene::picture::palette::Fill;
 use scene::play::Play;
 use scene::run::JudgedAnswer;
 use simulation::timeline::Event;
@@ -257,7 +257,7 @@ fn warn_if_picture_text_too_small(storyboard: &Storyboard<'_>, diagnostics: &mut
 /// Returns the name of the register whose column is the widest, with that of its role.
 fn find_widest_register(scene: &Scene) -> Option<String> {
     let picture = &scene.picture;
-    let registers = picture.cast.actors().flat_map(|actor| {
+    let registers = picture.cast().actors().flat_map(|actor| {
         let visible = picture.visible_registers(actor);
         visible.map(move |(_, register)| (actor, register))
     });
@@ -266,7 +266,7 @@ fn find_widest_register(scene: &Scene) -> Option<String> {
         value_width_percent(register).max(name_width_percent)
     })?;
 
-    let role = picture.cast.role_name(actor);
+    let role = picture.cast().role_name(actor);
     Some(format!("{role}.{}", widest.register))
 }
 

@@ -3,7 +3,7 @@
 use crate::diagram::Diagram;
 use crate::parse::options::resolve_message;
 use crate::parse::picture_keys::ActorResolver;
-use crate::picture::channels::infer_role_of_set_members;
+use crate::picture::wiring::channels::infer_role_of_set_members;
 use crate::play::Play;
 use crate::schema::RawScene;
 use crate::{ParsedScene, View};

@@ -2,10 +2,10 @@
 //! messages in flight, and the box.
 
 use crate::cast::{Actor, Cast};
-use crate::picture::channels;
 use crate::picture::flight::{Flight, FlightStatus, Weight};
 use crate::picture::options::PictureOptions;
 use crate::picture::still::{self, StillPicture};
+use crate::picture::wiring::channels;
 use crate::schema::{RawCluster, RawScene};
 use crate::{ClusterBox, DisplayRegister, ParsedScene, ValueForm, View};
 use diagnostic::help::Help;

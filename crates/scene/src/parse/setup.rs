@@ -9,7 +9,7 @@ use crate::parse::options::{
     resolve_find_or_dare, resolve_limits, resolve_timings,
 };
 use crate::parse::{numbers, switches};
-use crate::picture::channels;
+use crate::picture::wiring::channels;
 use crate::play::{Play, Protocols};
 use crate::schema::{RawCast, RawScene};
 use deck::value_names::ValueNames;

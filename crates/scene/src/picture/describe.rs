@@ -14,18 +14,18 @@ use words::{Words, capitalize_sentences};
 /// Describes the picture as a whole, in full sentences. The registers of each actor are in its
 /// [`actor_alt_text`] instead.
 pub fn picture_alt_text(picture: &Picture) -> String {
-    if let Some(description) = &picture.description {
-        return description.clone();
+    if let Some(description) = picture.description() {
+        return description.to_string();
     }
 
-    let words = &*picture.words;
+    let words = &*picture.words();
     let mut sentences = vec![describe_cast_and_messages(picture)];
 
-    if let Some(cluster) = &picture.cluster {
+    if let Some(cluster) = picture.cluster() {
         let roles = cluster
             .roles
             .iter()
-            .map(|role| &picture.cast.roles[*role])
+            .map(|role| &picture.cast().roles[*role])
             .map(|(role, number)| count_with_role_name(picture, role, *number));
         let roles = match &cluster.actors[..] {
             [] => join_with_and(words, &roles.collect::<Vec<_>>()),
@@ -35,7 +35,7 @@ pub fn picture_alt_text(picture: &Picture) -> String {
         sentences.push(words.format_text("box_around", &parts));
     }
 
-    let dead: Vec<Actor> = picture.dead.iter().copied().collect();
+    let dead: Vec<Actor> = picture.dead_actors().collect();
     // The set is sorted by role, so this makes one sentence per role.
     for actors in dead.chunk_by(|one, other| one.role == other.role) {
         sentences.push(sentence_about_actors(
@@ -46,7 +46,7 @@ pub fn picture_alt_text(picture: &Picture) -> String {
         ));
     }
 
-    let isolated: Vec<Actor> = picture.isolated.iter().copied().collect();
+    let isolated: Vec<Actor> = picture.isolated_actors().collect();
     for actors in isolated.chunk_by(|one, other| one.role == other.role) {
         sentences.push(sentence_about_actors(
             picture,
@@ -56,8 +56,8 @@ pub fn picture_alt_text(picture: &Picture) -> String {
         ));
     }
 
-    if !picture.highlighted.is_empty() {
-        let highlighted: Vec<Actor> = picture.highlighted.iter().copied().collect();
+    if picture.has_highlights() {
+        let highlighted: Vec<Actor> = picture.highlighted_actors().collect();
         sentences.push(sentence_about_actors(
             picture,
             "stands_out",
@@ -83,7 +83,7 @@ fn sentence_about_actors(
     actors: &[Actor],
 ) -> String {
     // “Every acceptor” is singular, too.
-    let whole_role = picture.cast.actors_of_role(actors[0].role);
+    let whole_role = picture.cast().actors_of_role(actors[0].role);
     let is_whole_role = whole_role.eq(actors.iter().copied());
     let key = if actors.len() == 1 || is_whole_role {
         singular_key
@@ -91,7 +91,7 @@ fn sentence_about_actors(
         plural_key
     };
     picture
-        .words
+        .words()
         .format_text(key, &[("who", &list_actor_names(picture, actors))])
 }
 
@@ -130,12 +130,12 @@ pub fn describe_reached_limit(play: &Play, timing_index: usize, run: &Timeline) 
 /// Returns the name of an actor for readers: `acceptor 2`, `Käufer 2` or `Alice`. It has to agree
 /// with the names in the sentences of a protocol.
 fn actor_display_name(picture: &Picture, actor: Actor) -> String {
-    if let Some(name) = picture.still.names.get(&actor) {
+    if let Some(name) = picture.still().names.get(&actor) {
         return name.clone();
     }
 
-    let (role, count) = &picture.cast.roles[actor.role];
-    let called = picture.cast.display_names.get(role);
+    let (role, count) = &picture.cast().roles[actor.role];
+    let called = picture.cast().display_names.get(role);
     if let Some(own) = called.and_then(|called| called.actor_name(actor.number)) {
         return own.to_string();
     }
@@ -150,28 +150,28 @@ fn actor_display_name(picture: &Picture, actor: Actor) -> String {
 
 /// Whether a role has a display name and only one actor, so that it reads "Alice", not "1 Alice".
 fn is_sole_actor_with_custom_name(picture: &Picture, role: &str, n_actors: u8) -> bool {
-    n_actors == 1 && picture.cast.display_names.contains_key(role)
+    n_actors == 1 && picture.cast().display_names.contains_key(role)
 }
 
 /// Describes an actor by its name and its state: `server 1, crashed`.
 pub fn actor_alt_text(picture: &Picture, actor: Actor) -> String {
     let mut label = actor_display_name(picture, actor);
-    if picture.dead.contains(&actor) {
-        label.push_str(&format!(", {}", picture.words.text("crashed")));
+    if picture.is_dead(actor) {
+        label.push_str(&format!(", {}", picture.words().text("crashed")));
     }
 
-    if picture.isolated.contains(&actor) {
-        label.push_str(&format!(", {}", picture.words.text("isolated")));
+    if picture.is_isolated(actor) {
+        label.push_str(&format!(", {}", picture.words().text("isolated")));
     }
 
-    if let Some(says) = picture.bubbles.get(&actor) {
-        let says = picture.words.format_text("says", &[("sentence", says)]);
+    if let Some(says) = picture.bubble(actor) {
+        let says = picture.words().format_text("says", &[("sentence", says)]);
         label.push_str(&format!(", {says}"));
     }
 
-    if let Some(registers) = picture.registers.get(&actor) {
+    if picture.has_register_list(actor) {
         label.push_str(": ");
-        label.push_str(&describe_registers(registers));
+        label.push_str(&describe_registers(picture.registers(actor)));
     }
 
     label
@@ -180,22 +180,22 @@ pub fn actor_alt_text(picture: &Picture, actor: Actor) -> String {
 /// Returns the sentence that lists the cast and the messages in flight.
 fn describe_cast_and_messages(picture: &Picture) -> String {
     let mut all = Vec::new();
-    for (role, number) in &picture.cast.roles {
+    for (role, number) in &picture.cast().roles {
         all.push(count_with_role_name(picture, role, *number));
     }
 
     for Flight {
         from, to, label, ..
-    } in &picture.still.flights
+    } in &picture.still().flights
     {
         let from = actor_display_name(picture, *from);
         let to = actor_display_name(picture, *to);
         let parts = [("message", label.as_str()), ("from", &from), ("to", &to)];
-        all.push(picture.words.format_text("message_between", &parts));
+        all.push(picture.words().format_text("message_between", &parts));
     }
 
-    let cast = join_with_and(&picture.words, &all);
-    picture.words.format_text("shows", &[("cast", &cast)])
+    let cast = join_with_and(picture.words(), &all);
+    picture.words().format_text("shows", &[("cast", &cast)])
 }
 
 fn count_with_role_name(picture: &Picture, role: &str, n_actors: u8) -> String {
@@ -209,14 +209,14 @@ fn count_with_role_name(picture: &Picture, role: &str, n_actors: u8) -> String {
 
 /// Returns the name of a role for readers, in the singular or the plural.
 pub fn role_display_name(picture: &Picture, role: &str, n_actors: u8) -> String {
-    if let Some(RoleName { one, many, .. }) = picture.cast.display_names.get(role) {
+    if let Some(RoleName { one, many, .. }) = picture.cast().display_names.get(role) {
         return if n_actors == 1 { one } else { many }.clone();
     }
     if n_actors == 1 {
         return role.to_string();
     }
 
-    let declared = picture.plurals.get(role).cloned();
+    let declared = picture.declared_plural(role).map(str::to_string);
     declared.unwrap_or_else(|| default_plural(role))
 }
 
@@ -232,7 +232,7 @@ fn describe_registers(registers: &[DisplayRegister]) -> String {
 fn list_actor_names(picture: &Picture, actors: &[Actor]) -> String {
     let mut phrases = Vec::new();
 
-    for (role_index, (role, number)) in picture.cast.roles.iter().enumerate() {
+    for (role_index, (role, number)) in picture.cast().roles.iter().enumerate() {
         let members: Vec<Actor> = actors
             .iter()
             .filter(|actor| actor.role == role_index)
@@ -240,7 +240,7 @@ fn list_actor_names(picture: &Picture, actors: &[Actor]) -> String {
             .collect();
         if members.len() > 1 && members.len() == usize::from(*number) {
             let role = role_display_name(picture, role, 1);
-            phrases.push(picture.words.format_text("every", &[("role", &role)]));
+            phrases.push(picture.words().format_text("every", &[("role", &role)]));
         } else {
             phrases.extend(
                 members
@@ -250,7 +250,7 @@ fn list_actor_names(picture: &Picture, actors: &[Actor]) -> String {
         }
     }
 
-    join_with_and(&picture.words, &phrases)
+    join_with_and(picture.words(), &phrases)
 }
 
 fn join_with_and(words: &Words, items: &[String]) -> String {

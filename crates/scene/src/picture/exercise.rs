@@ -6,9 +6,10 @@ use crate::cast::Actor;
 use crate::diagram::Diagram;
 use crate::exercise::Question;
 use crate::exercise::variant::{Blank, Solution, Variant};
-use crate::picture::key_frames::{list_flying, take_snapshot};
+use crate::picture::State;
+use crate::picture::frames::key_frames::list_flying;
 use crate::picture::labels::{displayed_registers_of_actor, message_label};
-use crate::picture::record_sequence::VALUE_SEPARATOR;
+use crate::picture::sequence_diagram::VALUE_SEPARATOR;
 use crate::picture::sequence_diagram::{EventMark, SequenceDiagram};
 use crate::picture::still::StillPicture;
 use crate::play::Play;
@@ -135,10 +136,7 @@ impl Scene {
         let scene = self.scene_of_variant(variant)?;
         Some(Scene {
             run: None,
-            picture: Picture {
-                drive: None,
-                ..scene.picture
-            },
+            picture: scene.picture.into_still(),
             ..scene
         })
     }
@@ -146,7 +144,6 @@ impl Scene {
     /// Returns a variant of this exercise as a scene that opens on its state.
     pub fn scene_of_variant(&self, variant: &Variant) -> Option<Scene> {
         let original = self.play()?;
-        let cast = &self.parsed.cast;
         let play = if self.parsed.shows_history() {
             let beats = vec![(Beat::default(), variant.setup.clone())];
             original.with_story(beats).ok()?
@@ -157,32 +154,7 @@ impl Scene {
             }
         };
 
-        let diagram = self.picture.diagram.as_ref().map(|diagram| Diagram {
-            now_ms: play.story.schedule.beat_ends_ms.last().copied(),
-            ..diagram.of_story(&play, cast)
-        });
-        let sequence_diagram = self
-            .parsed
-            .sequence_diagram
-            .as_ref()
-            .map(|settings| SequenceDiagram::from_story(settings, cast, &play));
-        // A sequence diagram has its own arrows for the messages.
-        let flights = match sequence_diagram {
-            Some(_) => Vec::new(),
-            None => list_flying(&self.picture, &play, &variant.world),
-        };
-
-        let mut picture = Picture {
-            diagram,
-            sequence_diagram,
-            still: StillPicture {
-                flights,
-                ..StillPicture::default()
-            },
-            drive: Some(play.drive),
-            ..take_snapshot(&self.picture, &play, &variant.world, 0)
-        };
-        picture.replace_answers_with_blanks(variant, &play);
+        let picture = self.picture.of_variant(&self.parsed, variant, &play);
         Some(Scene {
             parsed: self.parsed.clone(),
             run: Some(play.into()),
@@ -193,6 +165,38 @@ impl Scene {
 }
 
 impl Picture {
+    /// Returns the picture on which a variant of an exercise opens, with blanks for its answers.
+    fn of_variant(&self, scene: &ParsedScene, variant: &Variant, play: &Play) -> Picture {
+        let cast = self.cast();
+        let diagram = self.diagram().map(|diagram| Diagram {
+            now_ms: play.story.schedule.beat_ends_ms.last().copied(),
+            ..diagram.of_story(play, cast)
+        });
+        let sequence_diagram = scene
+            .sequence_diagram
+            .as_ref()
+            .map(|settings| SequenceDiagram::from_story(settings, cast, play));
+        // A sequence diagram has its own arrows for the messages.
+        let flights = match sequence_diagram {
+            Some(_) => Vec::new(),
+            None => list_flying(self, play, &variant.world),
+        };
+
+        let state = State {
+            diagram,
+            sequence_diagram,
+            still: StillPicture {
+                flights,
+                ..StillPicture::default()
+            },
+            drive: Some(play.drive),
+            ..self.snapshot(play, &variant.world, 0).state
+        };
+        let mut picture = Picture::new(self.shared.clone(), state);
+        picture.replace_answers_with_blanks(variant, play);
+        picture
+    }
+
     fn replace_answers_with_blanks(&mut self, variant: &Variant, play: &Play) {
         for (index, part) in variant.parts.iter().enumerate() {
             let Solution::Value {
@@ -202,7 +206,7 @@ impl Picture {
             else {
                 continue;
             };
-            let Some(actor) = play.actor_id_to_cast_actor(&self.cast, blank.actor) else {
+            let Some(actor) = play.actor_id_to_cast_actor(self.cast(), blank.actor) else {
                 continue;
             };
 
@@ -210,7 +214,7 @@ impl Picture {
             let register = &play.rules().role(blank.actor).registers[blank.register].name;
             self.blank_out_register(actor, register, &name);
 
-            if let Some(diagram) = &mut self.sequence_diagram
+            if let Some(diagram) = &mut self.state.sequence_diagram
                 && let Some(step) = blank.step
                 && let Some(event) = play.story.events().get(step)
             {
@@ -225,7 +229,7 @@ impl Picture {
 
     /// Shows the name of a blank in the place of a register's value.
     fn blank_out_register(&mut self, actor: Actor, register: &str, name: &str) {
-        let displayed = self.registers.get_mut(&actor).into_iter().flatten();
+        let displayed = self.state.registers.get_mut(&actor).into_iter().flatten();
         for display in displayed.filter(|display| display.register == register) {
             display.value = name.to_string();
             display.raw = name.to_string();

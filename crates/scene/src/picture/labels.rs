@@ -1,7 +1,7 @@
 //! Turns the registers and messages of a run into the labels that a picture displays.
 
 use crate::cast::{Actor, Cast};
-use crate::picture::channels;
+use crate::picture::wiring::channels;
 use crate::play::Play;
 use crate::{DisplayRegister, ValueForm};
 use deck::measure::bold_text_width;

@@ -1,7 +1,14 @@
-//! The contents of a sequence diagram (`picture = "lines"`), which `moment` records.
+//! Turns a run into a sequence diagram (`picture = "lines"`): the values of each actor after each
+//! of its events, and the messages between these events.
 
-use crate::cast::Actor;
-use std::collections::BTreeSet;
+use crate::cast::{Actor, Cast};
+use crate::picture::labels::{displayed_registers_of_actor, message_label};
+use crate::play::Play;
+use protocol::format::replace_none_with_dash;
+use protocol::value::ActorId;
+use simulation::fault::Fault;
+use simulation::world::{Envelope, EnvelopeId, Step, World};
+use std::collections::{BTreeMap, BTreeSet};
 
 /// What the keys of a scene say about its sequence diagram.
 #[derive(Clone, Debug)]
@@ -53,4 +60,190 @@ pub struct MessageArrow {
     pub arrives_at: Option<u32>,
     /// Whether it gets lost.
     pub is_lost: bool,
+}
+
+/// What stands between the values of a mark. The drawing splits the text there to stack them.
+pub(super) const VALUE_SEPARATOR: &str = " · ";
+
+impl SequenceDiagram {
+    /// Builds the diagram of the whole story.
+    pub fn from_story(
+        settings: &SequenceDiagramSettings,
+        cast: &Cast,
+        play: &Play,
+    ) -> SequenceDiagram {
+        let moments: BTreeSet<u32> = play
+            .story
+            .events()
+            .iter()
+            .map(|event| event.time_ms)
+            .collect();
+        let mut diagram = SequenceDiagram {
+            moments: moments.into_iter().collect(),
+            // Later than every event, but before `u32::MAX`, which the drawing uses for "never".
+            now: u32::MAX - 1,
+            hidden: settings.hidden.clone(),
+            ..SequenceDiagram::default()
+        };
+
+        let mut world = play.opening.clone();
+        let mut last_values = diagram.add_opening_marks(cast, play);
+
+        let ends = message_arrivals_and_losses(play);
+        for envelope in &world.flying {
+            diagram
+                .arrows
+                .extend(message_arrow(cast, play, &ends, envelope, None));
+        }
+
+        for event in play.story.events() {
+            let _ = world.apply(play.rules(), event.step);
+
+            for envelope in &world.flying {
+                if event.outcome.sent.contains(&envelope.id) {
+                    let arrow = message_arrow(cast, play, &ends, envelope, Some(event.time_ms));
+                    diagram.arrows.extend(arrow);
+                }
+            }
+
+            let id = event.outcome.actor;
+            let Some(actor) = play.actor_id_to_cast_actor(cast, id) else {
+                continue;
+            };
+
+            match event.step {
+                Step::ActorFault(fault @ (Fault::Kill | Fault::Restart), _) => {
+                    let is_up = fault == Fault::Restart;
+                    diagram
+                        .crashes_and_restarts
+                        .push((actor, event.time_ms, is_up));
+                }
+                Step::Deliver(_) | Step::Act(_) | Step::Do(..) if !event.outcome.lost => {
+                    let changed_values =
+                        diagram.format_changes(&mut last_values[id], play, &world, id);
+                    diagram.add_or_merge_mark(EventMark {
+                        actor,
+                        at: Some(event.time_ms),
+                        changed_values,
+                    });
+                }
+                _ => {}
+            }
+        }
+        diagram
+    }
+
+    /// Marks the state in which each actor begins, and returns the values of each.
+    fn add_opening_marks(&mut self, cast: &Cast, play: &Play) -> Vec<Vec<String>> {
+        let world = &play.opening;
+        let mut values = vec![Vec::new(); world.actors.len()];
+        for id in play.cluster.actors() {
+            let Some(actor) = play.actor_id_to_cast_actor(cast, id) else {
+                continue;
+            };
+
+            let changed_values = self.format_changes(&mut values[id], play, world, id);
+            self.marks.push(EventMark {
+                actor,
+                at: None,
+                changed_values,
+            });
+
+            // Time 0 marks an actor that is down from the start, whose lifeline gets no cross.
+            if !world.actors[id].alive {
+                self.crashes_and_restarts.push((actor, 0, false));
+            }
+        }
+        values
+    }
+
+    /// Lists the values of an actor that differ from `last_values`, except empty and hidden ones,
+    /// and updates `last_values`.
+    fn format_changes(
+        &self,
+        last_values: &mut Vec<String>,
+        play: &Play,
+        world: &World,
+        id: ActorId,
+    ) -> String {
+        let role = &play.rules().role(id).name;
+        let mut registers = displayed_registers_of_actor(play, world, id);
+        registers.retain(|shown| !self.hidden.contains(&format!("{role}.{}", shown.register)));
+
+        let mut values = Vec::new();
+        let mut changed = Vec::new();
+        for (index, register) in registers.iter().enumerate() {
+            let value = replace_none_with_dash(&register.value);
+            if value != "–" && last_values.get(index) != Some(&value) {
+                changed.push(value.clone());
+            }
+            values.push(value);
+        }
+
+        *last_values = values;
+        changed.join(VALUE_SEPARATOR)
+    }
+
+    /// Adds a mark. The events of an actor at the same time share one, with the last values that
+    /// changed.
+    fn add_or_merge_mark(&mut self, mark: EventMark) {
+        let mut before = self.marks.iter_mut().rev();
+        match before.find(|known| known.actor == mark.actor && known.at == mark.at) {
+            Some(known) if !mark.changed_values.is_empty() => *known = mark,
+            Some(_) => {}
+            None => self.marks.push(mark),
+        }
+    }
+}
+
+/// Returns the arrow of a message, if both its sender and its receiver are in the picture.
+fn message_arrow(
+    cast: &Cast,
+    play: &Play,
+    outcomes: &MessageOutcomes,
+    envelope: &Envelope,
+    sent_at: Option<u32>,
+) -> Option<MessageArrow> {
+    let end = outcomes.get(&envelope.id);
+    Some(MessageArrow {
+        from: play.actor_id_to_cast_actor(cast, envelope.from)?,
+        to: play.actor_id_to_cast_actor(cast, envelope.to)?,
+        label: message_label(&play.program, &play.cluster, envelope),
+        sent_at,
+        arrives_at: end.map(|end| end.time_ms),
+        is_lost: end.is_some_and(|end| end.is_lost),
+    })
+}
+
+/// How the way of a message ends.
+#[derive(Clone, Copy, Debug)]
+pub struct MessageOutcome {
+    /// When it arrives or gets lost.
+    pub time_ms: u32,
+    /// Whether it gets lost.
+    pub is_lost: bool,
+}
+
+/// The outcomes of the messages of a story.
+pub type MessageOutcomes = BTreeMap<EnvelopeId, MessageOutcome>;
+
+/// Returns the outcome of each message that arrives or gets lost during the story.
+pub fn message_arrivals_and_losses(play: &Play) -> MessageOutcomes {
+    let mut ends = BTreeMap::new();
+
+    for event in play.story.events() {
+        let is_end = matches!(
+            event.step,
+            Step::Deliver(_) | Step::MessageFault(Fault::Drop, _)
+        );
+        if is_end && let Some(envelope) = &event.outcome.envelope {
+            let end = MessageOutcome {
+                time_ms: event.time_ms,
+                is_lost: event.outcome.lost,
+            };
+            ends.entry(envelope.id).or_insert(end);
+        }
+    }
+
+    ends
 }

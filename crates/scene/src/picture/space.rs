@@ -1,22 +1,263 @@
-//! Turns the run of a scene into the space that its picture needs for everything that readers may
-//! see.
+//! Finds the space that a picture needs for everything that readers may see.
+//!
+//! If a card grew with its values, its neighbours would move while the scene plays. So
+//! [`reserve_space`] watches the story and some random runs, and collects the widest values and
+//! messages in a [`ReservedSpace`]. On the way, it also collects the values that need colours.
 
 use crate::cast::{Actor, Cast};
 use crate::picture::labels::{format_register_values, message_label};
-use crate::picture::reserved_space::{ReservedSpace, ValueKind};
 use crate::play::Play;
 use crate::run::Run;
 use crate::run::random_runs::{FAULTS, RUNS, visit_worlds_of_random_run};
+use crate::{DisplayRegister, ValueForm};
+use deck::measure::bold_text_width;
 use protocol::cluster::Cluster;
 use protocol::evaluate::Registers;
-use protocol::program::Program;
+use protocol::program::{MessageId, Program};
+use protocol::value::Value;
 use rustc_hash::FxHashSet;
 use simulation::fault::Fault;
 use simulation::settle::Drive;
 use simulation::timing::Timing;
 use simulation::world::{Connectivity, EnvelopeId, World};
-use std::collections::VecDeque;
+use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::sync::{Arc, Mutex, PoisonError};
+
+/// The number of different values of a register that are collected. It is far more than there are
+/// colours, because one word can be a part of many texts.
+const SEEN_VALUES_MAX: usize = 40;
+
+/// The values that a register has had.
+#[derive(Clone, Debug, Default)]
+pub struct SeenValues {
+    /// Their texts, in the order in which they first appear.
+    pub texts: Vec<String>,
+    /// How many of these appear in the story.
+    pub n_in_story: usize,
+    /// Whether an actor's value changes during the story.
+    pub changes_in_story: bool,
+    /// The kind of the values.
+    pub kind: ValueKind,
+}
+
+/// The kind of a value, as far as its colour depends on it.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub enum ValueKind {
+    /// No value that could fill a shape.
+    #[default]
+    Nothing,
+    Word,
+    Number,
+    /// An actor, a list or a record.
+    Other,
+}
+
+impl ValueKind {
+    pub fn of(value: &Value) -> ValueKind {
+        match value {
+            Value::None | Value::Set(_) | Value::Table(..) | Value::Truth(_) => ValueKind::Nothing,
+            Value::Word(_) => ValueKind::Word,
+            Value::Number(_) => ValueKind::Number,
+            Value::Actor(_) | Value::List(_) | Value::Record(_) => ValueKind::Other,
+        }
+    }
+}
+
+impl SeenValues {
+    /// Returns the texts that can contain words. An empty list is written as `empty`, which is not
+    /// the word of that name.
+    pub fn texts_with_words(&self) -> impl Iterator<Item = &String> {
+        self.texts
+            .iter()
+            .filter(|text| self.kind == ValueKind::Word || *text != "empty")
+    }
+
+    fn add(&mut self, text: &str, kind: ValueKind) {
+        self.kind = self.kind.max(kind);
+        if self.texts.len() < SEEN_VALUES_MAX && !self.texts.iter().any(|known| known == text) {
+            self.texts.push(text.to_string());
+        }
+    }
+}
+
+/// What runs have shown about a kind of message.
+#[derive(Clone, Debug)]
+pub struct SeenKind {
+    pub id: MessageId,
+    /// The widest label from each role to each other.
+    pub widest: BTreeMap<(usize, usize), String>,
+}
+
+/// The largest values and messages seen so far.
+#[derive(Default)]
+pub struct ReservedSpace {
+    /// By the index of the actor's role and the index of the register on its card.
+    registers: BTreeMap<(usize, usize), WidestValue>,
+    /// The values that readers may see, by the same indices.
+    pub seen_values: BTreeMap<(usize, usize), SeenValues>,
+    /// The first value of each actor's registers, and the keys of `seen_values` for those that
+    /// change.
+    first_values: BTreeMap<(Actor, usize), String>,
+    changed: BTreeSet<(usize, usize)>,
+    /// Some of the labels of messages that readers may see.
+    pub message_labels: BTreeSet<String>,
+    /// The widest of all labels between each pair of roles, with the lower index first.
+    pub widest_messages: BTreeMap<(usize, usize), String>,
+    /// The kinds of messages, in the order in which they first appear.
+    pub kinds: Vec<SeenKind>,
+    /// The roles of which an actor has crashed or been cut off.
+    pub failing_roles: BTreeSet<usize>,
+    /// The actors between which messages travelled, each pair in the order of the cast.
+    pub connections: BTreeSet<(Actor, Actor)>,
+}
+
+/// The largest value that a register has had, for each form of display.
+#[derive(Default)]
+struct WidestValue {
+    text: String,
+    cells: usize,
+    cell: String,
+}
+
+impl ReservedSpace {
+    /// Reserves space for the registers of an actor.
+    pub fn reserve_for_registers<'f>(
+        &mut self,
+        actor: Actor,
+        forms: impl IntoIterator<Item = &'f ValueForm>,
+    ) {
+        for (index, form) in forms.into_iter().enumerate() {
+            let widest = self.registers.entry((actor.role, index)).or_default();
+            match form {
+                ValueForm::Text(text) => keep_wider_text(&mut widest.text, text),
+                ValueForm::Cells {
+                    len_max: most,
+                    widest: cell,
+                    ..
+                } => widest.reserve_cells(*most, cell),
+                ValueForm::Dots { .. } => {}
+            }
+        }
+    }
+
+    /// Notes a value of an actor's register with this index.
+    pub fn note_value(&mut self, actor: Actor, index: usize, text: &str, kind: ValueKind) {
+        let first = self.first_values.entry((actor, index));
+        if first.or_insert_with(|| text.to_string()) != text {
+            self.changed.insert((actor.role, index));
+        }
+        self.seen_values
+            .entry((actor.role, index))
+            .or_default()
+            .add(text, kind);
+    }
+
+    /// Notes that the values so far are those of the story.
+    pub fn end_story(&mut self) {
+        for (key, seen) in &mut self.seen_values {
+            seen.changes_in_story = self.changed.contains(key);
+            seen.n_in_story = seen.texts.len();
+        }
+    }
+
+    /// Reserves space for a message. One that an actor sends to itself appears next to it.
+    pub fn reserve_for_message(&mut self, from: Actor, to: Actor, label: &str) {
+        if self.message_labels.len() < SEEN_VALUES_MAX && !self.message_labels.contains(label) {
+            self.message_labels.insert(label.to_string());
+        }
+        if from == to {
+            return;
+        }
+        self.connections.insert((from.min(to), from.max(to)));
+        let roles = (from.role.min(to.role), from.role.max(to.role));
+        keep_wider_text(self.widest_messages.entry(roles).or_default(), label);
+    }
+
+    /// Notes the label of a message of some kind, between two roles.
+    pub fn note_kind(&mut self, id: MessageId, roles: (usize, usize), label: &str) {
+        let index = self.kinds.iter().position(|kind| kind.id == id);
+        let index = index.unwrap_or_else(|| {
+            self.kinds.push(SeenKind {
+                id,
+                widest: BTreeMap::new(),
+            });
+            self.kinds.len() - 1
+        });
+        keep_wider_text(self.kinds[index].widest.entry(roles).or_default(), label);
+    }
+
+    /// Reserves everything that `other` has reserved.
+    pub fn merge(&mut self, other: &ReservedSpace) {
+        for (key, more) in &other.registers {
+            let widest = self.registers.entry(*key).or_default();
+            keep_wider_text(&mut widest.text, &more.text);
+            widest.reserve_cells(more.cells, &more.cell);
+        }
+
+        for (key, more) in &other.seen_values {
+            let seen = self.seen_values.entry(*key).or_default();
+            for text in &more.texts {
+                seen.add(text, more.kind);
+            }
+        }
+
+        for (roles, label) in &other.widest_messages {
+            keep_wider_text(self.widest_messages.entry(*roles).or_default(), label);
+        }
+        for SeenKind { id, widest } in &other.kinds {
+            for (roles, label) in widest {
+                self.note_kind(*id, *roles, label);
+            }
+        }
+        self.message_labels
+            .extend(other.message_labels.iter().cloned());
+        self.failing_roles.extend(&other.failing_roles);
+        self.connections.extend(&other.connections);
+    }
+
+    /// Returns the registers of each actor, widened to this space.
+    pub fn widen_registers(
+        &self,
+        registers: &BTreeMap<Actor, Vec<DisplayRegister>>,
+    ) -> BTreeMap<Actor, Vec<DisplayRegister>> {
+        let mut registers = registers.clone();
+        for (actor, shown) in &mut registers {
+            for (index, register) in shown.iter_mut().enumerate() {
+                let Some(known) = self.registers.get(&(actor.role, index)) else {
+                    continue;
+                };
+                match &mut register.form {
+                    ValueForm::Text(text) => keep_wider_text(text, &known.text),
+                    ValueForm::Cells {
+                        len_max: most,
+                        widest,
+                        ..
+                    } => {
+                        *most = (*most).max(known.cells);
+                        keep_wider_text(widest, &known.cell);
+                    }
+                    ValueForm::Dots { .. } => {}
+                }
+            }
+        }
+        registers
+    }
+}
+
+/// Replaces `widest` if `text` is wider, which does not follow from the number of its letters.
+pub fn keep_wider_text(widest: &mut String, text: &str) {
+    if text != widest && bold_text_width(text, 100) > bold_text_width(widest, 100) {
+        *widest = text.to_string();
+    }
+}
+
+impl WidestValue {
+    /// Reserves space for `count` cells, the widest of which holds this text.
+    fn reserve_cells(&mut self, count: usize, widest: &str) {
+        self.cells = self.cells.max(count);
+        keep_wider_text(&mut self.cell, widest);
+    }
+}
 
 /// Reserves space for everything that readers may see: in the story, with any seed, with lines
 /// switched, and after clicks of their own.

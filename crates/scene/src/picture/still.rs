@@ -3,7 +3,7 @@
 
 use crate::cast::Actor;
 use crate::picture::flight::Flight;
-use crate::picture::reserved_space::{ReservedSpace, ValueKind};
+use crate::picture::space::{ReservedSpace, ValueKind};
 use crate::{DisplayRegister, ParsedScene};
 use std::collections::{BTreeMap, BTreeSet};
 

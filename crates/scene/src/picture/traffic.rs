@@ -2,6 +2,7 @@
 //! game, and the sets that get a tally or a bracket.
 
 use crate::ParsedScene;
+use crate::picture::space::{SeenKind, keep_wider_text};
 use crate::play::Play;
 use protocol::ast::Operator;
 use protocol::eval_expr::EvalContext;
@@ -44,14 +45,6 @@ pub struct Tally {
     pub needed: i32,
 }
 
-/// What runs have shown about a kind of message.
-#[derive(Clone, Debug)]
-pub struct SeenKind {
-    pub id: MessageId,
-    /// The widest label from each role to each other.
-    pub widest: BTreeMap<(usize, usize), String>,
-}
-
 /// Describes the traffic of a scene in whose runs these kinds have been seen.
 pub fn describe_traffic(scene: &ParsedScene, play: &Play, seen: &[SeenKind]) -> Traffic {
     let mut traffic = Traffic {
@@ -72,7 +65,7 @@ pub fn describe_traffic(scene: &ParsedScene, play: &Play, seen: &[SeenKind]) -> 
         }
         for ((from, to), label) in &kind.widest {
             let widest = traffic.queued_labels.entry(*to).or_default();
-            super::reserved_space::keep_wider_text(widest, label);
+            keep_wider_text(widest, label);
             traffic.queued_senders.entry(*to).or_default().insert(*from);
         }
     }

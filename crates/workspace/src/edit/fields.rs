@@ -332,7 +332,7 @@ fn scene_string_to_html_pieces(key: SceneKey, path: &[&str], text: &str) -> Vec<
 
 /// Lists the display names of the roles and actors in a scene.
 fn role_and_actor_name_fields(scene: &Scene) -> Vec<TextField> {
-    let cast = &scene.picture.cast;
+    let cast = scene.picture.cast();
     let roles = cast.roles.iter().map(|(role, count)| {
         let location = TextLocation::Role { role: role.clone() };
         let name = cast

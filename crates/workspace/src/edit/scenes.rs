@@ -278,18 +278,15 @@ fn list_look_settings(look: RoleLook, is_service: bool) -> Vec<(&'static str, &'
 
 /// Whether a role appears in a picture of a system.
 fn is_service(deck: &ParsedDeck, role: &str) -> bool {
-    let pictures = deck.content.scenes.iter().map(|scene| &scene.picture);
-    pictures
-        .filter(|picture| picture.system.is_some())
-        .flat_map(|picture| &picture.cast.roles)
-        .any(|(name, _)| name == role)
+    let mut scenes = deck.content.scenes.iter();
+    scenes.any(|scene| scene.picture.shows_service(role))
 }
 
 fn list_roles_in_casts(deck: &ParsedDeck) -> BTreeSet<String> {
     deck.content
         .scenes
         .iter()
-        .flat_map(|scene| &scene.picture.cast.roles)
+        .flat_map(|scene| &scene.picture.cast().roles)
         .map(|(role, _)| role.clone())
         .collect()
 }

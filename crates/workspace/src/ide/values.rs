@@ -9,7 +9,7 @@ use crate::ide::{TextEdit, is_protocol};
 use crate::slice::decode_text_file;
 use diagnostic::Source;
 use generator::site::Inputs;
-use scene::picture::palette::{Fill, Mark};
+use scene::picture::colours::palette::{Fill, Mark};
 use std::collections::BTreeSet;
 use std::ops::Range;
 use std::sync::Arc;

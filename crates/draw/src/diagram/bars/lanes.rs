@@ -86,7 +86,7 @@ pub fn arrange(
         ..card::badge_only_card(radius)
     };
     let mut actor_rects = BTreeMap::new();
-    for (row, actor) in (0..).zip(picture.cast.actors()) {
+    for (row, actor) in (0..).zip(picture.cast().actors()) {
         let centre = point(actor_x, top + row * pitch + pitch / 2);
         actor_rects.insert(actor, Rect::from_centre(centre, card.size()));
     }
@@ -109,11 +109,11 @@ pub fn arrange(
         message_lines_max: limits.message_lines_max,
     };
     let connections = route_through_gutter(picture, &actor_rects, left, gutter);
-    let builder = LayoutBuilder::new(format, vec![card; picture.cast.roles.len()], actor_rects)
+    let builder = LayoutBuilder::new(format, vec![card; picture.cast().roles.len()], actor_rects)
         .connections(connections)
         .diagram_area(Some(area))
         .shapes(shapes);
-    Some(builder.build(&picture.cast))
+    Some(builder.build(picture.cast()))
 }
 
 /// Returns the y coordinate of each lane. The band of a shared value comes last.
@@ -156,8 +156,7 @@ fn gutter_width(
 
     let n_lines = limits.message_lines_max;
     let widths = picture
-        .widest_messages
-        .values()
+        .widest_messages()
         .map(|message| connection::measure_message_pill(message, font, n_lines).width);
     widths.max().map_or(0, |width| width + 2 * CLEARANCE)
 }
@@ -176,7 +175,7 @@ fn route_through_gutter(
     let middle = gutter_left + gutter_width / 2;
     let right = gutter_left + gutter_width;
     let mut connections = Vec::new();
-    for &(from, to) in picture.connections.union(&picture.omitted_connections) {
+    for (from, to) in picture.connections().with_omitted() {
         let start = point(right, actor_rects[&from].y);
         let end = point(right, actor_rects[&to].y);
         let corners = [start, point(middle, start.y), point(middle, end.y), end];

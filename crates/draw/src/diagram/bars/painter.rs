@@ -7,7 +7,7 @@ use crate::diagram::label_colour::{fill_of_label, with_value_colour};
 use crate::diagram::obstacle::Obstacle;
 use crate::geometry::{Point, Rect, Side, point};
 use scene::diagram::bars::{Bar, Bars, Effect};
-use scene::picture::palette::Fill;
+use scene::picture::colours::palette::Fill;
 use svg::node::element::{Circle, Group, Path, Text};
 
 /// The maximum number of intervals between the numbers on the axis.
@@ -50,7 +50,7 @@ impl BarsPainter<'_> {
             return group;
         }
 
-        let label = format!("{} →", self.canvas.picture.words.text("time"));
+        let label = format!("{} →", self.canvas.picture.words().text("time"));
         self.canvas
             .report_label(&label, to_point(end, numbers_y), Some(Side::Left));
         let label = draw_text(&label, end, numbers_y)
@@ -87,7 +87,7 @@ impl BarsPainter<'_> {
 
     /// Lists the bars with their times, for readers who cannot see them.
     pub fn describe(&self) -> String {
-        let mut description = format!("{}.", self.canvas.picture.words.text("time"));
+        let mut description = format!("{}.", self.canvas.picture.words().text("time"));
         for bar in self.bars {
             if let Some(name) = self.actor_name(bar.lane) {
                 description += &format!(" {name}:");
@@ -200,7 +200,7 @@ impl BarsPainter<'_> {
             .set("class", self.class_of(bar))
             .set("data-lane", bar.lane);
         let mut group = with_value_colour(group, outline, self.fill_of(bar), looks);
-        if let Some(mark) = picture.palette.mark_of_text(&bar.label) {
+        if let Some(mark) = picture.palette().mark_of_text(&bar.label) {
             group = group.set("data-mark", mark.name());
         }
 
@@ -252,7 +252,7 @@ impl BarsPainter<'_> {
             _ => return "band".to_string(),
         };
 
-        let role = looks.look_of_actor(&picture.cast, actor).class;
+        let role = looks.look_of_actor(picture.cast(), actor).class;
         let is_cut_by_crash = bar.to.is_some() && bar.result.is_none();
         if is_cut_by_crash {
             format!("{role} bar cut")
@@ -267,7 +267,7 @@ impl BarsPainter<'_> {
         [bar.result.as_ref(), Some(&bar.label), written]
             .into_iter()
             .flatten()
-            .find_map(|text| fill_of_label(&self.canvas.picture.palette, text))
+            .find_map(|text| fill_of_label(self.canvas.picture.palette(), text))
     }
 
     /// Returns the band that begins where an operation takes effect.

@@ -63,7 +63,7 @@ pub(super) fn draw(chart: &Chart, canvas: Canvas<'_>) -> Group {
 
     let samples = chart.samples_until(canvas.now_ms);
     let current = samples.last().and_then(|sample| sample.value);
-    let palette = &canvas.picture.palette;
+    let palette = canvas.picture.palette();
     let fill = palette
         .fill_of_text(&chart.title)
         .or_else(|| palette.fill_of_text(&chart.words));
@@ -79,7 +79,7 @@ pub(super) fn draw(chart: &Chart, canvas: Canvas<'_>) -> Group {
 
 /// Returns the sizes at which the chart of a picture can be drawn, if it has one.
 fn measure_chart(picture: &Picture, font: FontMetrics, viewport: Viewport) -> Option<DiagramSize> {
-    let DiagramKind::Chart(chart) = &*picture.diagram.as_ref()?.kind else {
+    let DiagramKind::Chart(chart) = &*picture.diagram()?.kind else {
         return None;
     };
     let em = |percent| font.percent_of_value_size(percent);

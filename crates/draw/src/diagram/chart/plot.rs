@@ -10,7 +10,7 @@ use crate::diagram::label_colour::colour_name;
 use crate::geometry::{ORIGIN, Point, Rect, Size, point};
 use deck::measure;
 use scene::diagram::chart::Chart;
-use scene::picture::palette::Fill;
+use scene::picture::colours::palette::Fill;
 use svg::node::element::{Group, Path, Text};
 
 /// The width of all lines, in units.
@@ -56,7 +56,7 @@ pub(super) fn draw(chart: &Chart, canvas: Canvas<'_>, area: Rect, fill: Option<F
 
     // The axis is labelled only at the opening. Later, the curve explains it, and needs the room.
     if canvas.now_ms.is_none() {
-        let label = Text::new(canvas.picture.words.text("time"))
+        let label = Text::new(canvas.picture.words().text("time"))
             .set("class", "chart-time")
             .set("text-anchor", "end")
             .set("x", size.width)

@@ -277,8 +277,8 @@ impl GridColumnWidths {
 
 /// Returns whether peers need a circle for their messages. Their lists are then a table beside it.
 pub fn needs_circle(picture: &Picture, grid: &Grid) -> bool {
-    let has_many_peers = picture.cast.roles.len() == 1 && grid.names.len() >= CIRCLE_PEERS_MIN;
-    has_many_peers && picture.traffic.is_endless && !picture.options.is_exercise
+    let has_many_peers = picture.cast().roles.len() == 1 && grid.names.len() >= CIRCLE_PEERS_MIN;
+    has_many_peers && picture.traffic().is_endless && !picture.is_exercise()
 }
 
 /// Looks up registers in the first actor of a grid, for their names and forms.
@@ -287,8 +287,8 @@ pub fn registers_of_first_actor<'a>(
     grid: &Grid,
     wanted: &[LabelledRegister],
 ) -> impl Iterator<Item = &'a DisplayRegister> {
-    let first = picture.cast.actors_of_role(grid.role).next();
-    let registers = first.and_then(|actor| picture.registers.get(&actor));
+    let first = picture.cast().actors_of_role(grid.role).next();
+    let registers = first.map(|actor| picture.registers(actor));
     wanted
         .iter()
         .filter_map(move |register| registers?.get(register.displayed))
@@ -300,7 +300,7 @@ fn list_entry_texts(picture: &Picture, grid: &Grid, is_table: bool) -> Vec<Strin
     let mut texts = grid.legend.clone();
     let has_room = !is_table && grid.pointers.is_empty();
     if has_room && let [solid] = &grid.legend[..] {
-        texts.push(picture.words.format_text("not_yet", &[("state", solid)]));
+        texts.push(picture.words().format_text("not_yet", &[("state", solid)]));
     }
     texts
 }
@@ -315,5 +315,5 @@ fn widest_detail(grid: &Grid) -> Option<i32> {
 
 fn is_one_role_without_values(picture: &Picture) -> bool {
     let shows_values = |actor| picture.visible_registers(actor).next().is_some();
-    picture.cast.roles.len() == 1 && !picture.cast.actors().any(shows_values)
+    picture.cast().roles.len() == 1 && !picture.cast().actors().any(shows_values)
 }

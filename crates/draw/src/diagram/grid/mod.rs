@@ -37,7 +37,7 @@ pub(super) fn arrange(
     viewport: Viewport,
 ) -> Layout {
     // Even a phone may have room for rows, and then no actor is drawn twice.
-    if viewport.is_tall && picture.cast.roles.len() == 1 && !needs_circle(picture, grid) {
+    if viewport.is_tall && picture.cast().roles.len() == 1 && !needs_circle(picture, grid) {
         let as_wide = Viewport {
             is_tall: false,
             ..viewport
@@ -75,7 +75,7 @@ pub(super) fn draw(grid: &Grid, canvas: Canvas<'_>) -> Group {
         .set("fill", painter.theme_colour("ink"))
         .add(invisible_obstacle(rectangle(painter.positions.bounds)))
         .add(painter.draw_head());
-    let actors = picture.cast.actors_of_role(grid.role);
+    let actors = picture.cast().actors_of_role(grid.role);
     for (index, (actor, row)) in actors.zip(rows).enumerate() {
         group = group.add(painter.draw_row(index, actor, row));
     }
@@ -107,7 +107,7 @@ pub(super) fn find(
     }
 
     // An entry that is not visible gets the nearest cell.
-    let rows = grid.rows_at(picture.diagram.as_ref()?.now_ms);
+    let rows = grid.rows_at(picture.diagram()?.now_ms);
     let entry = entry.unwrap_or(rows.get(row)?.entries.len());
     let position = entry.saturating_sub(first_index(rows, positions.n_cells));
     let cell = positions.cell(position.min(positions.n_cells - 1));
@@ -135,7 +135,7 @@ fn arrange_within(
 
 /// Returns the sizes at which the grid of a picture can be drawn, if it has one.
 fn measure_grid(picture: &Picture, font: FontMetrics, viewport: Viewport) -> Option<DiagramSize> {
-    let DiagramKind::Grid(grid) = &*picture.diagram.as_ref()?.kind else {
+    let DiagramKind::Grid(grid) = &*picture.diagram()?.kind else {
         return None;
     };
 

@@ -7,7 +7,7 @@ use crate::diagram::grid::positions::GridPositions;
 use crate::diagram::label_colour::colour_name;
 use crate::geometry::{Point, Rect};
 use scene::diagram::grid::Grid;
-use scene::picture::palette::Fill;
+use scene::picture::colours::palette::Fill;
 use svg::node::element::{Group, Path};
 
 /// The opacity of provisional entries, and of the row of a crashed actor.

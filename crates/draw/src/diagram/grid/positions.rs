@@ -141,7 +141,7 @@ impl GridRows {
     /// Aligns each row with the shape of its actor, and the heading with the name of their role.
     fn beside_actors(picture: &Picture, contents: &GridContents<'_>, layout: &Layout) -> GridRows {
         let role = contents.grid.role;
-        let actors = picture.cast.actors_of_role(role);
+        let actors = picture.cast().actors_of_role(role);
         let ys: Vec<i32> = actors.map(|actor| layout.shape_centre(actor).y).collect();
 
         let pitch = match ys[..] {
@@ -152,7 +152,7 @@ impl GridRows {
         let height = preferred.min(pitch);
 
         let mut bottom = ys[ys.len() - 1] + height / 2;
-        if let Some(last) = picture.cast.actors_of_role(role).last() {
+        if let Some(last) = picture.cast().actors_of_role(role).last() {
             bottom = bottom.max(layout.whole_rect(last).bottom());
         }
 

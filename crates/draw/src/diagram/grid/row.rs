@@ -13,7 +13,7 @@ use deck::measure;
 use scene::DisplayRegister;
 use scene::cast::Actor;
 use scene::diagram::grid::{Entry, EntryColour, Row, fill_of_number};
-use scene::picture::palette::Fill;
+use scene::picture::colours::palette::Fill;
 use svg::node::element::{Group, Text};
 
 /// The part of the width of a box that its text may fill, in percent.
@@ -36,7 +36,7 @@ impl GridPainter<'_> {
             layout,
             ..
         } = self.canvas;
-        let class = looks.look_of_actor(&picture.cast, actor).class;
+        let class = looks.look_of_actor(picture.cast(), actor).class;
         let name = &self.grid.names[index];
         let y = self.positions.row_ys[index];
 
@@ -46,7 +46,7 @@ impl GridPainter<'_> {
             .set("font-weight", BOLD)
             .set("role", "img")
             .set("aria-label", self.describe(name, row));
-        if picture.dead.contains(&actor) {
+        if picture.is_dead(actor) {
             group = group
                 .set("class", format!("{class} grid-row dead"))
                 .set("fill-opacity", FADED_OPACITY);
@@ -71,11 +71,11 @@ impl GridPainter<'_> {
     }
 
     fn column_registers(&self, actor: Actor) -> impl Iterator<Item = &DisplayRegister> {
-        let registers = self.canvas.picture.registers.get(&actor);
+        let registers = self.canvas.picture.registers(actor);
         self.grid
             .columns
             .iter()
-            .filter_map(move |column| registers?.get(column.displayed))
+            .filter_map(move |column| registers.get(column.displayed))
     }
 
     /// Draws the value of a register in its column.
@@ -83,7 +83,7 @@ impl GridPainter<'_> {
         let has_colours_of_entries = self.grid.coloured_column == Some(column);
         let fill = match register.raw.parse() {
             Ok(number) if has_colours_of_entries => fill_of_number(number),
-            _ => self.canvas.picture.palette.fill_of_text(&register.value),
+            _ => self.canvas.picture.palette().fill_of_text(&register.value),
         };
 
         let background = rectangle(area)
@@ -201,7 +201,7 @@ impl GridPainter<'_> {
     fn fill_of(&self, entry: &Entry) -> Option<Fill> {
         match &entry.colour {
             EntryColour::Number(number) => fill_of_number(*number),
-            EntryColour::Text(text) => self.canvas.picture.palette.fill_of_text(text),
+            EntryColour::Text(text) => self.canvas.picture.palette().fill_of_text(text),
         }
     }
 

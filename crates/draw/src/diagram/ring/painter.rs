@@ -259,17 +259,17 @@ impl RingPainter<'_> {
         let actor = self.actor(first);
         let ownership = if owners.len() > 1 {
             PlaceOwnership::Contested
-        } else if picture.dead.contains(&actor) {
+        } else if picture.is_dead(actor) {
             PlaceOwnership::Down
         } else {
             PlaceOwnership::Owned
         };
-        let accent = looks.look_of_actor(&picture.cast, actor).class;
+        let accent = looks.look_of_actor(picture.cast(), actor).class;
         let group = Group::new()
             .set("class", format!("{class} {accent}"))
             .set("data-owner", ownership.name());
 
-        let fill = picture.palette.fill_of_actor(picture, actor);
+        let fill = picture.palette().fill_of_actor(picture, actor);
         let colour = match ownership {
             PlaceOwnership::Down => "quiet".to_string(),
             PlaceOwnership::Owned | PlaceOwnership::Contested => colour_name(fill, "quiet"),

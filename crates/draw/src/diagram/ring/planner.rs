@@ -121,7 +121,7 @@ impl RingPlanner<'_> {
 
     /// Places the members of the ring at least the angle `separation` apart, then the other roles.
     fn place_actors(&self, oval: Oval, separation: i32) -> RingCandidate {
-        let n_roles = self.picture.cast.roles.len();
+        let n_roles = self.picture.cast().roles.len();
         let mut candidate = RingCandidate {
             oval,
             actors: BTreeMap::new(),
@@ -130,7 +130,7 @@ impl RingPlanner<'_> {
             bounds: oval.bounds(self.orbit(oval.radius) + self.shape_radius()),
         };
 
-        let members = self.picture.cast.actors_of_role(self.ring.role);
+        let members = self.picture.cast().actors_of_role(self.ring.role);
         for (actor, angle) in members.zip(spread_angles(self.ring, separation)) {
             let member = self.place_member(oval, angle);
             candidate.bounds = candidate.bounds.union(member.rect());
@@ -169,7 +169,7 @@ impl RingPlanner<'_> {
 
     /// Puts a role in a column to the left of everything so far, or in a row above it.
     fn place_other_role(&self, role: usize, candidate: &mut RingCandidate) {
-        let cast = &self.picture.cast;
+        let cast = self.picture.cast();
         let (name, count) = &cast.roles[role];
         let bounds = candidate.bounds;
         let card = self.card(role, Form::Stacked);
@@ -237,7 +237,7 @@ impl RingPlanner<'_> {
         } = candidate;
         let shift = -bounds.centre();
 
-        let cards = (0..self.picture.cast.roles.len())
+        let cards = (0..self.picture.cast().roles.len())
             .map(|role| actors[&Actor { role, number: 1 }].card.clone())
             .collect();
         let actor_rects = actors
@@ -263,7 +263,7 @@ impl RingPlanner<'_> {
             .connections(self.connections(candidate, shift))
             .name_positions(name_positions.iter().map(|&name| name + shift).collect())
             .shapes(shapes)
-            .build(&self.picture.cast)
+            .build(self.picture.cast())
     }
 
     /// Returns the bounding boxes of the numbers and pins. Messages keep away from them, but may
@@ -292,7 +292,7 @@ impl RingPlanner<'_> {
         };
 
         let mut connections = Vec::new();
-        for (from, to) in &self.picture.connections | &self.picture.omitted_connections {
+        for (from, to) in self.picture.connections().with_omitted() {
             let route = self.route(&router, &actors[&from], &actors[&to]);
             connections.push(Connection {
                 from,

@@ -6,7 +6,7 @@ use crate::diagram::obstacle::Obstacle;
 use crate::geometry::{Point, Size, point, text_rect};
 use crate::style::look::RoleLooks;
 use deck::measure;
-use scene::picture::palette::{Fill, Palette};
+use scene::picture::colours::palette::{Fill, Palette};
 use scene::picture::sequence_diagram::EventMark;
 use svg::node::element::{Group, Rectangle};
 

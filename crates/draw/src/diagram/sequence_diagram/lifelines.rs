@@ -68,7 +68,7 @@ impl LifelineSpacing {
             TimeDirection::Right => viewport.height - MARGIN,
             TimeDirection::Down => viewport.width,
         };
-        let n_lifelines = i32::try_from(picture.cast.actors().count()).expect("a cast is small");
+        let n_lifelines = i32::try_from(picture.cast().actors().count()).expect("a cast is small");
         let n_gaps = (n_lifelines - 1).max(1);
         let pitch = ((room - 2 * outer_room) / n_gaps).min(PITCH_MAX);
 
@@ -87,10 +87,10 @@ impl LifelineSpacing {
 
     /// Adds room for full names, if the story has no protocol and they fit side by side.
     pub fn with_names(mut self, picture: &Picture) -> Option<LifelineSpacing> {
-        if !picture.options.is_scripted || picture.view != View::Shapes {
+        if !picture.is_scripted() || picture.view() != View::Shapes {
             return None;
         }
-        let name = (0..picture.cast.roles.len())
+        let name = (0..picture.cast().roles.len())
             .map(|role| card_name::measure(picture, role))
             .fold(Size::ZERO, Size::max)
             .scaled(self.font.label_font_size());
@@ -115,7 +115,7 @@ impl LifelineSpacing {
 
     /// Places each actor at the start of its lifeline.
     pub fn build_layout(&self, picture: &Picture) -> Layout {
-        let is_shape = picture.view == View::Shapes;
+        let is_shape = picture.view() == View::Shapes;
         let card = ActorCard {
             is_shape,
             ..card::badge_only_card(self.badge_radius)
@@ -130,18 +130,18 @@ impl LifelineSpacing {
         }
 
         let format = Format {
-            view: picture.view,
+            view: picture.view(),
             font: self.font,
             size: self.viewport.size(),
             is_tall: self.viewport.is_tall,
             message_lines_max: 1,
         };
-        LayoutBuilder::new(format, vec![card; picture.cast.roles.len()], actor_rects)
+        LayoutBuilder::new(format, vec![card; picture.cast().roles.len()], actor_rects)
             .shapes(shapes)
             // No box is drawn for this. It makes `content_bounds` include the whole diagram, and
             // not only the badges.
             .cluster(Some(self.bounds()))
-            .build(&picture.cast)
+            .build(picture.cast())
     }
 
     fn place_badges(&self, picture: &Picture) -> BTreeMap<Actor, Rect> {
@@ -157,7 +157,7 @@ impl LifelineSpacing {
         let size = Size::square(2 * self.badge_radius);
 
         let mut badges = BTreeMap::new();
-        for (index, actor) in (0..).zip(picture.cast.actors()) {
+        for (index, actor) in (0..).zip(picture.cast().actors()) {
             // The lifelines are centred on the middle of the picture.
             let across = (2 * index + 1 - self.n_lifelines) * self.pitch / 2;
             let centre = self.direction.point(along, across);

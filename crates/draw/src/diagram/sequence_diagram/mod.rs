@@ -45,12 +45,12 @@ pub fn arrange_lifelines(
         let fits = |layout: &Layout| {
             spacing.has_room_for_labels() && TimeAxis::new(layout, diagram).has_room_for(diagram)
         };
-        if fits(&layout) && (named.is_some() || !picture.options.is_scripted) {
+        if fits(&layout) && (named.is_some() || !picture.is_scripted()) {
             return layout;
         }
 
         // Services do without their names only if these fit at no size.
-        if picture.options.is_scripted && unnamed.is_none() {
+        if picture.is_scripted() && unnamed.is_none() {
             unnamed = Some(spacing.build_layout(picture)).filter(fits);
         }
         last = Some(layout);
@@ -106,7 +106,7 @@ fn group_with_player_data(
         axis.story_length,
     ];
     let lifeline_offsets: Vec<i32> = picture
-        .cast
+        .cast()
         .actors()
         .map(|actor| axis.direction.across(layout.actor_centre(actor)))
         .collect();

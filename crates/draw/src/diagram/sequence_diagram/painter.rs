@@ -83,7 +83,7 @@ impl<'a> SequencePainter<'a> {
             looks,
             layout,
             label_style: SequenceLabelStyle {
-                palette: &picture.palette,
+                palette: picture.palette(),
                 looks,
                 font_size: axis.font_size,
             },
@@ -96,7 +96,7 @@ impl<'a> SequencePainter<'a> {
     /// Draws all parts, in painting order.
     pub fn draw(mut self) -> Vec<TimedShape> {
         let mut parts = Vec::new();
-        for actor in self.picture.cast.actors() {
+        for actor in self.picture.cast().actors() {
             parts.extend(self.draw_lifeline_versions(actor));
         }
 
@@ -366,7 +366,7 @@ impl<'a> SequencePainter<'a> {
     /// Returns points along the arrows that labels keep off, but not on the one with these ends.
     fn points_on_other_arrows(&self, start: Point, end: Point) -> Vec<Rect> {
         // Labels avoid arrows only in exercises. While a run plays, they would have to jump.
-        if !self.picture.options.is_exercise {
+        if !self.picture.is_exercise() {
             return Vec::new();
         }
 
@@ -386,13 +386,13 @@ impl<'a> SequencePainter<'a> {
 
     /// Returns an empty group in the colour of an actor's role.
     fn actor_group(&self, actor: Actor) -> Group {
-        let look = self.looks.look_of_actor(&self.picture.cast, actor);
+        let look = self.looks.look_of_actor(self.picture.cast(), actor);
         Group::new().set("class", look.class)
     }
 
     /// Returns an empty group in the colours of the sender and of the value of a message.
     fn arrow_group(&self, arrow: &MessageArrow) -> Group {
-        let fill = fill_of_label(&self.picture.palette, &arrow.label);
+        let fill = fill_of_label(self.picture.palette(), &arrow.label);
         with_fill(self.actor_group(arrow.from), fill)
     }
 

@@ -99,7 +99,7 @@ impl Planner<'_> {
     /// Moves the cards of a long chain up and down in turn. Side by side, they would leave their
     /// arrows no room for labels, while most of the height stays empty.
     pub(super) fn zigzag(&self, columns: &mut [Column]) {
-        if self.needs.picture().cluster.is_some() {
+        if self.needs.picture().cluster().is_some() {
             return;
         }
         let half = self.frame.height / 2;
@@ -127,7 +127,7 @@ impl Planner<'_> {
 
     /// Returns the actors outside the box, and those in it.
     fn split_at_box(&self, roles: &[usize]) -> [Vec<Actor>; 2] {
-        let cast = &self.needs.picture().cast;
+        let cast = self.needs.picture().cast();
         let actors = roles.iter().flat_map(|role| cast.actors_of_role(*role));
         let (inside, outside) = actors.partition(|actor| self.has_box(&[actor.role]));
         [outside, inside]

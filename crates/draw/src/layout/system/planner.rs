@@ -47,7 +47,7 @@ impl Planner<'_> {
 
     /// Whether one of these roles is in the box.
     pub fn has_box(&self, roles: &[usize]) -> bool {
-        let cluster = self.needs.picture().cluster.as_ref();
+        let cluster = self.needs.picture().cluster();
         cluster.is_some_and(|cluster| roles.iter().any(|role| cluster.roles.contains(role)))
     }
 

@@ -32,7 +32,7 @@ impl Router<'_> {
         let end = self.border_of(to);
 
         // In a chain, nothing is beside the two cards, so a steep wire need not hug their sides.
-        let cast = &self.needs.picture().cast;
+        let cast = self.needs.picture().cast();
         let is_alone =
             |actor: Actor| columns[column_of(actor)].len() == 1 && cast.role_size(actor.role) == 1;
         if column != column_of(to) && !(is_alone(from) && is_alone(to)) {

@@ -280,7 +280,7 @@ fn draw_printed_scene(storyboard: &Storyboard<'_>, is_cover: bool) -> PrintedSce
     if let Some(algorithm) = &scene.parsed.algorithm {
         return PrintedScene {
             picture: Some(
-                AlgorithmFigure::new(algorithm, &scene.picture.words)
+                AlgorithmFigure::new(algorithm, scene.picture.words())
                     .render_whole(storyboard.looks()),
             ),
             ..PrintedScene::default()
@@ -310,7 +310,7 @@ fn draw_printed_scene(storyboard: &Storyboard<'_>, is_cover: bool) -> PrintedSce
 /// Returns the sentence that leads to the question. Without it, a quiz could not be answered.
 fn write_asking_sentence(scene: &Scene) -> Option<String> {
     let play = scene.play()?;
-    let number = scene.picture.options.ask?;
+    let number = scene.picture.options().ask?;
     Some(sentence_html_with_unsaid_verdict(scene, play, number - 1))
 }
 

@@ -201,7 +201,7 @@ impl PageRenderer<'_> {
             algorithm: figure.algorithm,
             told: sentences,
             n_before_question: scene
-                .and_then(|scene| scene.picture.options.ask)
+                .and_then(|scene| scene.picture.options().ask)
                 .unwrap_or(0),
             answer: right_answers.map(|answer| answer.say).collect(),
             opens_section: false,
@@ -216,7 +216,7 @@ impl PageRenderer<'_> {
     fn draw_section_figure(&self, storyboard: &Storyboard<'_>) -> SectionFigure {
         let scene = storyboard.scene();
         if let Some(algorithm) = &scene.parsed.algorithm {
-            let figure = AlgorithmFigure::new(algorithm, &scene.picture.words);
+            let figure = AlgorithmFigure::new(algorithm, scene.picture.words());
             return SectionFigure {
                 algorithm: figure.render_whole(self.looks),
                 ..SectionFigure::default()

@@ -292,7 +292,7 @@ fn add_exercise_and_answer(sheets: &mut Vec<ScreenSheet>, variant: &VariantConte
 /// the headline, which answers it.
 fn add_question(sheets: &mut [ScreenSheet], slide: &Slide, scene: &Scene) {
     let answers = build_answer_contexts(slide, Some(scene));
-    let asking_beat = scene.picture.options.ask.unwrap_or(0);
+    let asking_beat = scene.picture.options().ask.unwrap_or(0);
     sheets[asking_beat].answers = answers.into_iter().map(|answer| answer.say).collect();
 
     let has_question = !slide.question.text.is_empty();

@@ -37,7 +37,7 @@ pub fn select_bundles(
         ("player/dare", run.dare.is_some()),
         ("player/endings", run.endings.is_some()),
         ("player/guess", asks),
-        ("player/history", scene.picture.sequence_diagram.is_some()),
+        ("player/history", scene.picture.sequence_diagram().is_some()),
         ("player/homework", wire.homework.is_some()),
         ("player/lists", has_lists),
         ("player/numbers", has_numbers),
@@ -45,7 +45,10 @@ pub fn select_bundles(
         ("player/preview", picture.preview.is_some() && !is_cover),
         ("player/queues", has_queues(scene)),
         ("player/switches", has_switches),
-        ("player/tallies", !scene.picture.traffic.tallies.is_empty()),
+        (
+            "player/tallies",
+            !scene.picture.traffic().tallies.is_empty(),
+        ),
         ("player/timers", has_timers(run.program)),
         ("player/values", !run.values.is_empty()),
         ("player/wall", can_be_partitioned(wire)),
@@ -105,7 +108,7 @@ fn can_be_partitioned(wire: &WireScene<'_>) -> bool {
 
 /// Whether messages wait for readers to deliver them.
 pub fn has_queues(scene: &Scene) -> bool {
-    !scene.picture.options.is_exercise
+    !scene.picture.is_exercise()
         && scene
             .play()
             .is_some_and(|play| play.drive.has_manual_delivery())
@@ -117,7 +120,7 @@ pub fn has_extra_controls(scene: &Scene) -> bool {
         return false;
     };
 
-    scene.picture.sequence_diagram.is_some()
+    scene.picture.sequence_diagram().is_some()
         || play.drive.has_manual_delivery()
         || findings.dare.is_some()
         || play.endings.is_some() && !findings.endings.is_empty()

@@ -89,7 +89,7 @@ pub fn build_variant_context(
         Some(part) if part.member.is_none() => AnswerFormat::YesNo,
         _ => AnswerFormat::Options,
     };
-    let words = &scene.picture.words;
+    let words = scene.picture.words();
     let answer = match kind {
         AnswerFormat::Values => format_values(&parts),
         AnswerFormat::YesNo => escape_html(words.text(&format!("exercise_{}", parts[0].solution))),
@@ -109,7 +109,7 @@ pub fn build_variant_context(
 fn build_part_context(scene: &Scene, variant: &Variant, index: usize, part: &Part) -> PartContext {
     let actor = match (&part.member, scene.play()) {
         (Some(Value::Actor(id)), Some(play)) => {
-            play.actor_id_to_cast_actor(&scene.picture.cast, *id)
+            play.actor_id_to_cast_actor(scene.picture.cast(), *id)
         }
         _ => None,
     };
@@ -127,7 +127,9 @@ fn build_part_context(scene: &Scene, variant: &Variant, index: usize, part: &Par
 
     PartContext {
         label: part.label.clone(),
-        actor: actor.map_or(String::new(), |actor| scene.picture.cast.actor_name(actor)),
+        actor: actor.map_or(String::new(), |actor| {
+            scene.picture.cast().actor_name(actor)
+        }),
         blank: blank.map_or(String::new(), |_| blank_name(index)),
         solution: solution.to_string(),
         reason: part.reason.clone(),

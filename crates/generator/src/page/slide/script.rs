@@ -60,7 +60,7 @@ impl PageRenderer<'_> {
         player: Option<&Player>,
         is_exercise: bool,
     ) -> Value {
-        let diagram = scene.and_then(|scene| Some(scene.picture.diagram.as_ref()?.name()));
+        let diagram = scene.and_then(|scene| Some(scene.picture.diagram()?.name()));
         let has_figure = scene.is_some_and(|scene| scene.parsed.algorithm.is_some());
 
         let mut names = Vec::from_iter(diagram);

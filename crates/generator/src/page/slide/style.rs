@@ -63,8 +63,8 @@ impl PageRenderer<'_> {
             .of_slide(index)
             .is_some_and(Storyboard::has_neighbours);
         let has_sequence_diagram =
-            scene.is_some_and(|scene| scene.picture.sequence_diagram.is_some());
-        let diagram = scene.and_then(|scene| Some(scene.picture.diagram.as_ref()?.name()));
+            scene.is_some_and(|scene| scene.picture.sequence_diagram().is_some());
+        let diagram = scene.and_then(|scene| Some(scene.picture.diagram()?.name()));
 
         // The sheets are concatenated in this order, so later ones win ties in the cascade.
         let candidates = [
@@ -200,7 +200,7 @@ fn fit_beside_answers(slide: &Slide, scene: &Scene) -> Option<fit::BesideAnswers
     let beats = &play.story.beats;
     let asking = scene
         .picture
-        .options
+        .options()
         .ask
         .and_then(|number| beats.get(number - 1));
     let sentences = asking.into_iter().chain(beats.last());

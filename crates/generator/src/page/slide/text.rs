@@ -155,7 +155,7 @@ pub fn caption_and_standalone_images<'s>(
     let Caption { html, images, .. } = &slide.caption;
     let backdrop = images.backdrop.as_ref();
     if let Some(scene) = scene {
-        let html = scene.picture.palette.colour_bold_values(&slide.caption);
+        let html = scene.picture.palette().colour_bold_values(&slide.caption);
         let backdrop = backdrop.map_or("", |backdrop| &backdrop.image);
         let inline_images = [backdrop, &images.figures_html()].concat();
         if inline_images.is_empty() {

@@ -87,7 +87,7 @@ impl Styles {
 pub fn diagram_styles<'s>(scenes: impl IntoIterator<Item = &'s Scene>) -> BTreeSet<&'static str> {
     let diagrams = scenes
         .into_iter()
-        .filter_map(|scene| scene.picture.diagram.as_ref());
+        .filter_map(|scene| scene.picture.diagram());
     diagrams.map(Diagram::name).collect()
 }
 

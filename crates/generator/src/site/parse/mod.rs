@@ -27,7 +27,7 @@ use draw::style::look::RoleLooks;
 use scene::ParsedScene;
 use scene::parse::parse_scenes;
 use scene::parse::setup::SceneEnvironment;
-use scene::picture::opening::describes_system;
+use scene::picture::wiring::describes_system;
 use scene::play::Protocols;
 use scene::texts::SceneTexts;
 use std::sync::Arc;

@@ -16,7 +16,7 @@ use crate::diagram::bars::intervals::{
 };
 use crate::diagram::keys::RawBars;
 use crate::diagram::replay::replay_story;
-use crate::picture::palette::Palette;
+use crate::picture::colours::palette::Palette;
 use crate::play::Play;
 use diagnostic::reader::Reader;
 use protocol::format;

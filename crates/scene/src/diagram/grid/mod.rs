@@ -7,8 +7,8 @@ mod resolve;
 
 use crate::cast::Cast;
 use crate::diagram::replay::replay_story;
+use crate::picture::colours::palette::Fill;
 use crate::picture::labels::cell_text;
-use crate::picture::palette::Fill;
 use crate::play::Play;
 use protocol::format;
 use protocol::program::RoleId;

@@ -40,7 +40,7 @@ impl<'a> EarlierFields<'a> {
     /// Returns `None` for a still picture.
     pub fn new(scene: &'a Scene) -> Option<EarlierFields<'a>> {
         let play = scene.play()?;
-        let options = &scene.picture.options;
+        let options = scene.picture.options();
         let mut fields = EarlierFields::default();
 
         if !options.arrows.is_empty() {
@@ -72,7 +72,7 @@ fn convert_arrows(arrows: &[Arrow]) -> Vec<WireArrow> {
 
 fn convert_callout<'a>(scene: &Scene, play: &Play, callout: &'a Callout) -> WireCallout<'a> {
     let actors = play.cluster.actors().filter(|id| {
-        let actor = play.actor_id_to_cast_actor(&scene.picture.cast, *id);
+        let actor = play.actor_id_to_cast_actor(scene.picture.cast(), *id);
         actor.is_some_and(|actor| callout.actors.contains(&actor))
     });
     WireCallout {

@@ -74,7 +74,7 @@ impl<'a> WireExercise<'a> {
             story: WireStory::from_schedule(&run.schedule),
             sentences: &run.sentences,
         });
-        let diagram = shown.picture.diagram.as_ref();
+        let diagram = shown.picture.diagram();
         self.variants.push(WireVariant {
             diagram: diagram.map(|diagram| diagram.to_wire()),
             runs: runs.collect(),

@@ -3,8 +3,8 @@
 use crate::page::player::wire::json::json_array;
 use protocol::format;
 use protocol::program::{MessageId, Program, RegisterId, Role, RoleId};
-use scene::picture::fill_candidate::register_id;
-use scene::picture::palette::Fill;
+use scene::picture::colours::fill_candidate::register_id;
+use scene::picture::colours::palette::Fill;
 use scene::play::Play;
 use scene::{Scene, View};
 use serde::Serialize;
@@ -79,9 +79,10 @@ json_array! {
 impl<'a> WirePicture<'a> {
     pub fn new(scene: &'a Scene, play: &Play) -> WirePicture<'a> {
         let picture = &scene.picture;
-        let options = &picture.options;
+        let options = picture.options();
         WirePicture {
-            palette: (picture.view == View::Shapes).then(|| convert_palette(scene, &play.program)),
+            palette: (picture.view() == View::Shapes)
+                .then(|| convert_palette(scene, &play.program)),
             outlines: (!options.outlines.is_empty()).then(|| WireOutlines {
                 sets: &options.outlines,
                 roles_of_members: to_protocol_roles(&options.outlined_roles, scene, &play.program),
@@ -91,13 +92,13 @@ impl<'a> WirePicture<'a> {
             ask: options.ask,
             preview: options.preview,
             initials: list_custom_initials(play),
-            diagram: picture.diagram.as_ref().map(|diagram| diagram.to_wire()),
+            diagram: picture.diagram().map(|diagram| diagram.to_wire()),
         }
     }
 }
 
 fn convert_palette<'a>(scene: &'a Scene, program: &Program) -> WirePalette<'a> {
-    let palette = &scene.picture.palette;
+    let palette = scene.picture.palette();
     WirePalette {
         words: palette
             .words
@@ -135,8 +136,8 @@ fn convert_palette<'a>(scene: &'a Scene, program: &Program) -> WirePalette<'a> {
 }
 
 fn find_fill_source(scene: &Scene, role: &Role) -> Option<WireFillSource> {
-    let index_in_cast = scene.picture.cast.role_index(&role.name)?;
-    let source = scene.picture.palette.sources.get(&index_in_cast)?;
+    let index_in_cast = scene.picture.cast().role_index(&role.name)?;
+    let source = scene.picture.palette().sources.get(&index_in_cast)?;
 
     // A palette only counts the registers that are shown.
     let registers = &role.registers;
@@ -150,7 +151,7 @@ fn find_fill_source(scene: &Scene, role: &Role) -> Option<WireFillSource> {
 /// Converts indices of the picture's roles to those of the protocol's.
 fn to_protocol_roles(roles: &BTreeSet<usize>, scene: &Scene, program: &Program) -> Vec<usize> {
     let is_among = |index: &usize| {
-        let in_cast = scene.picture.cast.role_index(&program.roles[*index].name);
+        let in_cast = scene.picture.cast().role_index(&program.roles[*index].name);
         in_cast.is_some_and(|role| roles.contains(&role))
     };
     (0..program.roles.len()).filter(is_among).collect()

@@ -2,10 +2,10 @@
 //! in which everybody who can act at the start does so. `web/player/cover.js` plays the same run.
 
 use crate::cast::Actor;
+use crate::picture::colours::palette::Fill;
 use crate::picture::flight::Flight;
-use crate::picture::key_frames::{KeyFrame, list_flying, take_snapshot};
-use crate::picture::overlay::OverlayFinder;
-use crate::picture::palette::Fill;
+use crate::picture::frames::key_frames::{KeyFrame, list_flying};
+use crate::picture::frames::overlay::OverlayFinder;
 use crate::play::Play;
 use crate::{Picture, Scene};
 use simulation::timeline::{Click, ClickAction, Timeline, Until, play_run};
@@ -77,7 +77,7 @@ fn play_cover_run(play: &Play) -> Option<Timeline> {
 }
 
 fn build_poster(picture: &Picture, play: &Play, world: &World, time_ms: u32) -> Poster {
-    let snapshot = take_snapshot(picture, play, world, time_ms);
+    let snapshot = picture.snapshot(play, world, time_ms);
     let flights = list_flying(picture, play, world);
 
     // A cover explains nothing yet.
@@ -94,7 +94,7 @@ fn build_poster(picture: &Picture, play: &Play, world: &World, time_ms: u32) -> 
 /// Messages that cross tell less.
 fn score(frame: &KeyFrame) -> usize {
     let picture = &frame.picture;
-    let is_visible = |actor: &Actor| !picture.options.hidden_roles.contains(&actor.role);
+    let is_visible = |actor: &Actor| !picture.hides_role(actor.role);
     let flights: Vec<&Flight> = frame
         .flights
         .iter()
@@ -107,10 +107,10 @@ fn score(frame: &KeyFrame) -> usize {
     }
 
     let actor_fills: Vec<Fill> = picture
-        .cast
+        .cast()
         .actors()
         .filter(is_visible)
-        .filter_map(|actor| picture.palette.fill_of_actor(picture, actor))
+        .filter_map(|actor| picture.palette().fill_of_actor(picture, actor))
         .collect();
     let n_actor_colours = count_distinct(&actor_fills);
     let n_message_colours = count_distinct(flights.iter().filter_map(|flight| flight.fill));

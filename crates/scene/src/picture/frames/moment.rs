@@ -3,10 +3,10 @@
 
 use crate::cast::Actor;
 use crate::picture::flight::Flight;
-use crate::picture::key_frames::{KeyFrame, ReplacedValue, messages_to_flights};
-use crate::picture::outlines::find_opening_outlines;
-use crate::picture::overlay::{Overlay, find_partition};
-use crate::picture::resting::list_pending;
+use crate::picture::frames::key_frames::{KeyFrame, ReplacedValue, messages_to_flights};
+use crate::picture::frames::outlines::find_opening_outlines;
+use crate::picture::frames::overlay::{Overlay, find_partition};
+use crate::picture::frames::resting::list_pending;
 use crate::picture::sequence_diagram::SequenceDiagram;
 use crate::{Picture, Scene};
 
@@ -39,7 +39,7 @@ impl<'a> Moment<'a> {
         Moment {
             picture,
             flights,
-            history: picture.sequence_diagram.as_ref(),
+            history: picture.sequence_diagram(),
             subjects: &[],
             replaced: &[],
             since_ms: None,
@@ -53,7 +53,7 @@ impl<'a> From<&'a KeyFrame> for Moment<'a> {
         Moment {
             picture: &frame.picture,
             flights: &frame.flights,
-            history: frame.picture.sequence_diagram.as_ref(),
+            history: frame.picture.sequence_diagram(),
             subjects: &frame.subjects,
             replaced: &frame.replaced,
             since_ms: frame.since_ms,
@@ -80,7 +80,7 @@ impl<'a> OpeningMoment<'a> {
         let play = scene.play();
 
         // A still picture shows its whole sequence diagram, but one that plays starts at time 0.
-        let mut history = picture.sequence_diagram.clone();
+        let mut history = picture.sequence_diagram().cloned();
         if let Some(history) = &mut history
             && picture.plays()
         {
@@ -93,15 +93,14 @@ impl<'a> OpeningMoment<'a> {
             ..Overlay::EMPTY
         };
         // The callouts of a preview are about another moment.
-        if picture.options.preview.is_none() {
-            overlay.callouts = picture.options.callouts.after(0).to_vec();
+        if picture.options().preview.is_none() {
+            overlay.callouts = picture.options().callouts.after(0).to_vec();
         }
 
-        let walled = overlay.partition.as_ref().map(|[split_off, _]| {
-            let mut walled = picture.clone();
-            walled.isolated.retain(|actor| !split_off.contains(actor));
-            walled
-        });
+        let walled = overlay
+            .partition
+            .as_ref()
+            .map(|[split_off, _]| picture.clone().with_wall_around(split_off));
         OpeningMoment {
             picture,
             walled,
@@ -125,10 +124,10 @@ impl<'a> OpeningMoment<'a> {
 fn list_opening_flights(scene: &Scene) -> Vec<Flight> {
     let picture = &scene.picture;
     if let Some(play) = scene.play()
-        && !picture.options.is_exercise
-        && picture.sequence_diagram.is_none()
+        && !picture.is_exercise()
+        && picture.sequence_diagram().is_none()
     {
         return messages_to_flights(picture, play, list_pending(&play.opening));
     }
-    picture.still.flights.clone()
+    picture.still().flights.clone()
 }

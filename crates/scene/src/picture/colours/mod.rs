@@ -6,12 +6,16 @@
 //!
 //! In a picture of a system, readers take green for healthy, so only the author gives colours.
 
-use crate::picture::equality::{self, EMPTY_VALUES};
-use crate::picture::fill_candidate::register_id;
-use crate::picture::fill_source;
-use crate::picture::opening::shows_system;
-use crate::picture::palette::{Fill, Mark, Palette, contains_word};
-use crate::picture::reserved_space::ReservedSpace;
+pub mod equality;
+pub mod fill_candidate;
+mod fill_source;
+pub mod palette;
+
+use crate::picture::colours::equality::EMPTY_VALUES;
+use crate::picture::colours::fill_candidate::register_id;
+use crate::picture::colours::palette::{Fill, Mark, Palette, contains_word};
+use crate::picture::space::ReservedSpace;
+use crate::picture::wiring::shows_system;
 use crate::play::Play;
 use crate::{ParsedScene, View};
 use deck::settings::ValueSetting;
@@ -85,7 +89,7 @@ pub fn choose_word_styles(
     let styles = colour_words(&words_by_scene, &chosen);
     let mut styles_by_scene = Vec::new();
     for ((scene, space), mut words) in scenes.iter().zip(spaces).zip(words_by_scene) {
-        let is_neutral = shows_system(scene, space);
+        let is_neutral = shows_system(scene, &space.connections);
         if is_neutral {
             words.retain(|word| {
                 chosen.contains_key(&word.name) || is_in_chosen_fill(word, scene, space)

@@ -1,7 +1,7 @@
 //! The colours of the values in a scene, and the lookups that turn a text into a colour.
 //!
 //! Everything is keyed by the text that readers see, so one table serves registers, messages,
-//! speech bubbles and sentences, in any language. [`crate::picture::colouring`] fills it.
+//! speech bubbles and sentences, in any language. [`crate::picture::colours`] fills it.
 //! `web/player/draw/palette.js` has the same lookups.
 
 use crate::cast::Actor;
@@ -217,7 +217,7 @@ impl Palette {
     /// Returns the colour of an actor in the scene's current state.
     pub fn fill_of_actor(&self, picture: &Picture, actor: Actor) -> Option<Fill> {
         let Some((source, text)) = self.source_value(picture, actor) else {
-            return self.fill_of_text(picture.bubbles.get(&actor)?);
+            return self.fill_of_text(picture.bubble(actor)?);
         };
         if !source.is_by_equality {
             return self.fill_of_text(text);
@@ -232,7 +232,7 @@ impl Palette {
         if source.is_some_and(|source| source.index == index) {
             return self.fill_of_actor(picture, actor);
         }
-        let text = &picture.registers.get(&actor)?.get(index)?.value;
+        let text = &picture.registers(actor).get(index)?.value;
         if self.labelled.contains(&(actor.role, index)) {
             return self.look_up_compared(text)?;
         }
@@ -296,7 +296,7 @@ impl Palette {
         actor: Actor,
     ) -> Option<(FillSource, &'s str)> {
         let source = *self.sources.get(&actor.role)?;
-        let register = picture.registers.get(&actor)?.get(source.index)?;
+        let register = picture.registers(actor).get(source.index)?;
         Some((source, &register.value))
     }
 
@@ -319,17 +319,15 @@ impl Palette {
     fn lend_fill(&self, picture: &Picture, text: &str) -> Option<Fill> {
         let mut taken: BTreeSet<Fill> = self.words.iter().map(|(_, fill)| *fill).collect();
         for (role, index) in &self.labelled {
-            for actor in picture.cast.actors_of_role(*role) {
-                if let Some(registers) = picture.registers.get(&actor)
-                    && let Some(register) = registers.get(*index)
-                {
+            for actor in picture.cast().actors_of_role(*role) {
+                if let Some(register) = picture.registers(actor).get(*index) {
                     taken.extend(self.look_up_compared(&register.value).flatten());
                 }
             }
         }
 
         let mut unknown = BTreeSet::new();
-        for actor in picture.cast.actors() {
+        for actor in picture.cast().actors() {
             if let Some((source, value)) = self.source_value(picture, actor)
                 && source.is_by_equality
             {

@@ -5,8 +5,8 @@
 
 use crate::cast::Actor;
 use crate::picture::callout::Callout;
-use crate::picture::outlines::{Outline, find_outlines};
-use crate::picture::reason::RefusalReason;
+use crate::picture::frames::outlines::{Outline, find_outlines};
+use crate::picture::frames::reason::RefusalReason;
 use crate::play::Play;
 use crate::run::verdict::{self, Reads};
 use crate::{Picture, View};
@@ -98,7 +98,7 @@ impl<'a> OverlayFinder<'a> {
     /// Returns the overlay for the world that the story has reached at `time_ms`, and that
     /// `snapshot` shows. Cards have none.
     pub fn find(&self, snapshot: &Picture, world: &World, time_ms: u32) -> Overlay {
-        if self.picture.view == View::Cards {
+        if self.picture.view() == View::Cards {
             return Overlay::EMPTY;
         }
 
@@ -163,7 +163,7 @@ impl<'a> OverlayFinder<'a> {
         let mut actors = Vec::new();
         let mut suspects = Vec::new();
         for (id, registers) in reads {
-            let Some(actor) = play.actor_id_to_cast_actor(&picture.cast, *id) else {
+            let Some(actor) = play.actor_id_to_cast_actor(picture.cast(), *id) else {
                 continue;
             };
             actors.push(actor);
@@ -204,7 +204,7 @@ impl<'a> OverlayFinder<'a> {
 /// Returns the sides of the partition in a world, if a wall can stand between them.
 pub fn find_partition(picture: &Picture, play: &Play, world: &World) -> Option<Partition> {
     let is_split_off = |id: ActorId| world.actors[id].network == Connectivity::SplitOff;
-    if picture.view == View::Cards || !play.cluster.actors().any(is_split_off) {
+    if picture.view() == View::Cards || !play.cluster.actors().any(is_split_off) {
         return None;
     }
 
@@ -219,7 +219,7 @@ pub fn find_partition(picture: &Picture, play: &Play, world: &World) -> Option<P
         } else {
             &mut others
         };
-        side.extend(play.actor_id_to_cast_actor(&picture.cast, id));
+        side.extend(play.actor_id_to_cast_actor(picture.cast(), id));
     }
 
     if split_off.is_empty() || others.is_empty() {
@@ -251,7 +251,7 @@ impl SuspectValue<'_> {
 
     /// Returns the index of its register in [`Picture::registers`].
     fn index_in(&self, picture: &Picture) -> Option<usize> {
-        let displayed = picture.registers.get(&self.actor)?;
+        let displayed = picture.registers(self.actor);
         displayed
             .iter()
             .position(|display| display.register == self.register)

@@ -3,8 +3,8 @@
 
 use crate::Picture;
 use crate::cast::Actor;
-use crate::picture::beats::{PlayedEvent, is_awaited};
-use crate::picture::resting::is_named_in;
+use crate::picture::frames::beats::{PlayedEvent, is_awaited};
+use crate::picture::frames::resting::is_named_in;
 use crate::play::Play;
 use crate::pseudocode::group::list_operands;
 use crate::pseudocode::relation::ValueRelation;
@@ -57,7 +57,7 @@ pub(super) fn may_need_reason(picture: &Picture, play: &Play, beat: &Beat, event
     if outcome.sent.is_empty() {
         is_pointed_out(play, beat, event)
     } else {
-        !picture.options.refusals.is_empty()
+        !picture.options().refusals.is_empty()
     }
 }
 
@@ -91,7 +91,7 @@ pub(super) fn find_reason(
 }
 
 fn is_refusal(picture: &Picture, played: &PlayedEvent<'_>, trace: &Trace) -> bool {
-    let refusals = &picture.options.refusals;
+    let refusals = &picture.options().refusals;
     if played
         .sent
         .iter()
@@ -164,7 +164,7 @@ fn explain(picture: &Picture, play: &Play, event: &Event, trace: &Trace) -> Opti
 
     let registers = &play.rules().role(outcome.actor).registers;
     Some(RefusalReason {
-        actor: play.actor_id_to_cast_actor(&picture.cast, outcome.actor)?,
+        actor: play.actor_id_to_cast_actor(picture.cast(), outcome.actor)?,
         registers: comparison
             .registers
             .iter()

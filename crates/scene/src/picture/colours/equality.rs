@@ -3,9 +3,11 @@
 //! the scene.
 
 use crate::ParsedScene;
-use crate::picture::fill_candidate::{FillCandidate, choose_main_register, list_candidates};
-use crate::picture::palette::{Fill, Palette, contains_word, parse_amount};
-use crate::picture::reserved_space::{ReservedSpace, ValueKind};
+use crate::picture::colours::fill_candidate::{
+    FillCandidate, choose_main_register, list_candidates,
+};
+use crate::picture::colours::palette::{Fill, Palette, contains_word, parse_amount};
+use crate::picture::space::{ReservedSpace, ValueKind};
 use protocol::format;
 
 /// The texts of values that stand for nothing, and leave a shape empty.

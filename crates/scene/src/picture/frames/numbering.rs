@@ -4,8 +4,8 @@
 //! `shop > bank: pay` and `bank > shop: done`, the labels are "1) pay" and "2) done". The copies of
 //! one message, alone, get no numbers.
 
-use crate::picture::beats::PlayedEvent;
 use crate::picture::flight::{Flight, Weight};
+use crate::picture::frames::beats::PlayedEvent;
 
 /// Puts a number before each label, if there are several. The copies of a broadcast share theirs.
 pub(super) fn number_flights(flights: &mut [Flight], events: &[PlayedEvent<'_>]) {

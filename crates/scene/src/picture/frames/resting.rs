@@ -7,8 +7,8 @@
 //! Finally, each message gets a weight, or is left out if it would distract from the arrivals.
 
 use crate::Picture;
-use crate::picture::beats::PlayedEvent;
 use crate::picture::flight::{FlightStatus, Weight};
+use crate::picture::frames::beats::PlayedEvent;
 use crate::picture::labels::message_label;
 use crate::play::Play;
 use protocol::value::ActorId;
@@ -291,14 +291,12 @@ impl<'e> BeatEnd<'e> {
     fn has_visible_effect(self, arrival: PlayedArrival<'_>) -> bool {
         let BeatEnd { picture, play, .. } = self;
         let receiver = arrival.envelope.to;
-        let Some(actor) = play.actor_id_to_cast_actor(&picture.cast, receiver) else {
+        let Some(actor) = play.actor_id_to_cast_actor(picture.cast(), receiver) else {
             return false;
         };
-        let Some(displayed) = picture.registers.get(&actor) else {
-            return false;
-        };
+        let displayed = picture.registers(actor);
 
-        let fill_source = picture.palette.sources.get(&actor.role);
+        let fill_source = picture.palette().sources.get(&actor.role);
         let registers = &play.rules().role(receiver).registers;
         displayed.iter().enumerate().any(|(index, display)| {
             let fills_shape = fill_source.is_some_and(|source| source.index == index);
@@ -448,7 +446,7 @@ impl<'e> BeatEnd<'e> {
 
     fn is_refusal(self, envelope: &Envelope) -> bool {
         self.picture
-            .options
+            .options()
             .refusals
             .contains(&envelope.message.name)
     }
@@ -458,8 +456,8 @@ impl<'e> BeatEnd<'e> {
     }
 
     fn is_hidden(self, id: ActorId) -> bool {
-        let actor = self.play.actor_id_to_cast_actor(&self.picture.cast, id);
-        actor.is_none_or(|actor| self.picture.options.hidden_roles.contains(&actor.role))
+        let actor = self.play.actor_id_to_cast_actor(self.picture.cast(), id);
+        actor.is_none_or(|actor| self.picture.hides_role(actor.role))
     }
 }
 

@@ -3,23 +3,20 @@
 
 use crate::cast::Actor;
 use crate::diagram::DiagramKind;
-use crate::picture::beats::{PlayedEvent, find_subject, play_events};
-use crate::picture::equality::EMPTY_VALUES;
+use crate::picture::colours::equality::EMPTY_VALUES;
 use crate::picture::flight::{Flight, FlightStatus, Origin, Weight};
-use crate::picture::labels;
+use crate::picture::frames::beats::{PlayedEvent, find_subject, play_events};
+use crate::picture::frames::numbering::number_flights;
+use crate::picture::frames::outlines::keep_for_sentence;
+use crate::picture::frames::overlay::{Overlay, OverlayFinder};
+use crate::picture::frames::reason::{find_reason, may_need_reason};
+use crate::picture::frames::resting::{BeatEnd, RestingMessage};
 use crate::picture::labels::message_label;
-use crate::picture::numbering::number_flights;
-use crate::picture::outlines::keep_for_sentence;
-use crate::picture::overlay::{Overlay, OverlayFinder, find_partition};
-use crate::picture::reason::{find_reason, may_need_reason};
-use crate::picture::resting::{BeatEnd, RestingMessage};
-use crate::picture::still::StillPicture;
 use crate::play::Play;
 use crate::{Picture, Scene, ValueForm, View};
 use protocol::format::replace_none_with_dash;
 use simulation::timeline::Event;
 use simulation::world::{Envelope, World};
-use std::collections::{BTreeMap, BTreeSet};
 
 /// The most actors that a sentence is taken to be about because it has changed them.
 const CHANGED_SUBJECTS_MAX: usize = 3;
@@ -104,8 +101,8 @@ impl KeyFrame {
         self.involved.sort_unstable();
         self.involved.dedup();
 
-        let hidden = &self.picture.options.hidden_roles;
-        let mut actors = self.picture.cast.actors();
+        let hidden = &self.picture.options().hidden_roles;
+        let mut actors = self.picture.cast().actors();
         let has_bystander =
             actors.any(|actor| !self.involved.contains(&actor) && !hidden.contains(&actor.role));
         if has_bystander && !self.subjects.is_empty() {
@@ -121,7 +118,7 @@ pub fn build_final_frame(scene: &Scene) -> Option<KeyFrame> {
     let end_ms = *play.story.schedule.beat_ends_ms.last()?;
 
     let world = play.world_after_story();
-    let snapshot = take_snapshot(picture, play, &world, end_ms);
+    let snapshot = picture.snapshot(play, &world, end_ms);
     let overlay = OverlayFinder::new(picture, play).find(&snapshot, &world, end_ms);
     Some(KeyFrame::without_sentence(snapshot, Vec::new(), overlay))
 }
@@ -136,7 +133,7 @@ pub fn subjects_of_beat(
 ) -> Vec<Actor> {
     let ids = play.story.beats[beat_index].look.iter();
     let named: Vec<Actor> = ids
-        .filter_map(|id| play.actor_id_to_cast_actor(&after.cast, *id))
+        .filter_map(|id| play.actor_id_to_cast_actor(after.cast(), *id))
         .collect();
     if !named.is_empty() {
         return named;
@@ -164,7 +161,7 @@ pub(super) fn messages_to_flights(
 }
 
 /// Returns all messages that are in flight in a world, as the picture shows them.
-pub(super) fn list_flying(picture: &Picture, play: &Play, world: &World) -> Vec<Flight> {
+pub(crate) fn list_flying(picture: &Picture, play: &Play, world: &World) -> Vec<Flight> {
     world
         .flying
         .iter()
@@ -180,15 +177,15 @@ pub fn envelope_to_flight(
     envelope: &Envelope,
     status: FlightStatus,
 ) -> Option<Flight> {
-    if let Some(diagram) = &picture.diagram
+    if let Some(diagram) = picture.diagram()
         && !diagram.shows_messages()
     {
         return None;
     }
 
-    let from = play.actor_id_to_cast_actor(&picture.cast, envelope.from)?;
-    let to = play.actor_id_to_cast_actor(&picture.cast, envelope.to)?;
-    let hidden = &picture.options.hidden_roles;
+    let from = play.actor_id_to_cast_actor(picture.cast(), envelope.from)?;
+    let to = play.actor_id_to_cast_actor(picture.cast(), envelope.to)?;
+    let hidden = &picture.options().hidden_roles;
     if hidden.contains(&from.role) && hidden.contains(&to.role) {
         return None;
     }
@@ -203,66 +200,11 @@ pub fn envelope_to_flight(
         }),
         from,
         to,
-        is_refusal: picture.options.refusals.contains(&envelope.message.name),
-        fill: picture.palette.fill_of_message(play, envelope, &label),
+        is_refusal: picture.options().refusals.contains(&envelope.message.name),
+        fill: picture.palette().fill_of_message(play, envelope, &label),
         label,
         status,
     })
-}
-
-/// Returns a still picture of the world that a story has reached at `time_ms`.
-pub fn take_snapshot(picture: &Picture, play: &Play, world: &World, time_ms: u32) -> Picture {
-    let mut dead = BTreeSet::new();
-    let mut isolated = BTreeSet::new();
-    let mut registers = picture.registers.clone();
-
-    for id in play.cluster.actors() {
-        let Some(actor) = play.actor_id_to_cast_actor(&picture.cast, id) else {
-            continue;
-        };
-        let state = &world.actors[id];
-
-        if !state.alive {
-            dead.insert(actor);
-        }
-
-        if state.is_disconnected() {
-            isolated.insert(actor);
-        }
-
-        // Only the contents are replaced. The reserved sizes stay, so every snapshot has the same
-        // cards.
-        let now = labels::displayed_registers_of_actor(play, world, id);
-        for (register, now) in registers.entry(actor).or_default().iter_mut().zip(now) {
-            register.form.set_contents_keeping_size(now.form);
-            register.value = now.value;
-            register.raw = now.raw;
-        }
-    }
-    // A wall shows who is split off.
-    if let Some([split_off, _]) = find_partition(picture, play, world) {
-        isolated.retain(|actor| !split_off.contains(actor));
-    }
-    registers.retain(|_, registers| !registers.is_empty());
-
-    Picture {
-        dead,
-        isolated,
-        registers,
-        bubbles: BTreeMap::new(),
-        blocked_connections: labels::find_blocked_connections(
-            &picture.cast,
-            &picture.connections,
-            play,
-            world,
-        ),
-        description: None,
-        diagram: picture.diagram.as_ref().map(|diagram| diagram.at(time_ms)),
-        sequence_diagram: None,
-        still: StillPicture::default(),
-        drive: None,
-        ..picture.clone()
-    }
 }
 
 /// A story that is replayed beat by beat.
@@ -303,7 +245,7 @@ impl KeyFrameReplay<'_> {
 
         let previous_beat = self.beat_of_events.checked_sub(1);
         let before = previous_beat.map_or(picture, |previous| &earlier[previous].picture);
-        let after = self.snapshot_with_history(ends_ms[index]);
+        let after = picture.snapshot_with_history(play, &self.world, ends_ms[index]);
         let changed = list_changed(before, &after);
 
         let subject = find_subject(play, index, &self.events);
@@ -322,7 +264,7 @@ impl KeyFrameReplay<'_> {
         };
 
         let mut overlay = self.overlays.find(&after, &self.world, ends_ms[index]);
-        overlay.callouts = picture.options.callouts.after(index + 1).to_vec();
+        overlay.callouts = picture.options().callouts.after(index + 1).to_vec();
         if self.beat_of_events == index && self.can_show_reason(&overlay) {
             overlay.reason = find_reason(picture, play, beat, &self.events, subject);
         }
@@ -340,22 +282,10 @@ impl KeyFrameReplay<'_> {
         frame
     }
 
-    /// Returns a picture of the current world, with the sequence diagram up to `time_ms`.
-    fn snapshot_with_history(&self, time_ms: u32) -> Picture {
-        let mut sequence_diagram = self.picture.sequence_diagram.clone();
-        if let Some(diagram) = &mut sequence_diagram {
-            diagram.now = time_ms;
-        }
-        Picture {
-            sequence_diagram,
-            ..take_snapshot(self.picture, self.play, &self.world, time_ms)
-        }
-    }
-
     /// An author's own words take the place of a comparison, unless the rule is shown, too.
     fn can_show_reason(&self, overlay: &Overlay) -> bool {
-        self.picture.view == View::Shapes
-            && self.picture.sequence_diagram.is_none()
+        self.picture.view() == View::Shapes
+            && self.picture.sequence_diagram().is_none()
             && (overlay.callouts.is_empty() || self.play.controls.opens_rule)
     }
 }
@@ -363,18 +293,18 @@ impl KeyFrameReplay<'_> {
 /// Returns whether messages stay in the picture during a sentence without events. Outlines and
 /// rings already show what has come of them.
 fn keeps_earlier_messages(picture: &Picture) -> bool {
-    let kind = picture.diagram.as_ref().map(|diagram| &*diagram.kind);
-    picture.options.outlines.is_empty() && !matches!(kind, Some(DiagramKind::Ring(_)))
+    let kind = picture.diagram().map(|diagram| &*diagram.kind);
+    picture.options().outlines.is_empty() && !matches!(kind, Some(DiagramKind::Ring(_)))
 }
 
 /// Returns the messages at the end of the beat with this index.
 fn choose_flights(beat_end: BeatEnd<'_>, index: usize) -> Vec<Flight> {
     let BeatEnd { picture, play, .. } = beat_end;
-    if picture.sequence_diagram.is_some() {
+    if picture.sequence_diagram().is_some() {
         return Vec::new();
     }
 
-    let messages = match picture.options.arrows.get(&index) {
+    let messages = match picture.options().arrows.get(&index) {
         Some(chosen) => chosen
             .iter()
             .map(|(envelope, status)| RestingMessage::new(envelope, *status))
@@ -391,7 +321,7 @@ fn choose_flights(beat_end: BeatEnd<'_>, index: usize) -> Vec<Flight> {
 
 /// Returns the actors whose values differ between two pictures.
 fn list_changed(before: &Picture, after: &Picture) -> Vec<Actor> {
-    let changed = after.cast.actors().filter(|&actor| {
+    let changed = after.cast().actors().filter(|&actor| {
         let old = before.visible_registers(actor);
         old.ne(after.visible_registers(actor))
             || before.check_mark_register(actor) != after.check_mark_register(actor)
@@ -402,7 +332,7 @@ fn list_changed(before: &Picture, after: &Picture) -> Vec<Actor> {
 /// Returns the values of one picture that differ in the next, unless they were empty.
 fn find_replaced_values(before: &Picture, after: &Picture) -> Vec<ReplacedValue> {
     let mut replaced = Vec::new();
-    for actor in after.cast.actors() {
+    for actor in after.cast().actors() {
         let old_registers = before.visible_registers(actor);
         let new_registers = after.visible_registers(actor);
         for ((index, old), (_, new)) in old_registers.zip(new_registers) {
@@ -416,7 +346,7 @@ fn find_replaced_values(before: &Picture, after: &Picture) -> Vec<ReplacedValue>
             // That the count of a set has grown by one goes without saying.
             if matches!(old.form, ValueForm::Text(_)) && !is_empty && !old.is_set {
                 replaced.push(ReplacedValue { actor, index, text });
-            } else if after.system.is_some() {
+            } else if after.shows_system() {
                 // A service has its change underlined even so.
                 replaced.push(ReplacedValue {
                     actor,

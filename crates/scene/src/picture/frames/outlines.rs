@@ -4,7 +4,7 @@
 
 use crate::Picture;
 use crate::cast::Actor;
-use crate::picture::palette::Fill;
+use crate::picture::colours::palette::Fill;
 use crate::play::Play;
 use protocol::format;
 use protocol::program::{Register, RegisterId};
@@ -61,7 +61,7 @@ pub fn find_opening_outlines(picture: &Picture, play: Option<&Play>) -> Vec<Outl
     if let Some(play) = play {
         return find_outlines(picture, play, &play.opening);
     }
-    let Some(cluster) = &picture.cluster else {
+    let Some(cluster) = picture.cluster() else {
         return Vec::new();
     };
     let Some(&first_member) = cluster.actors.first() else {
@@ -73,7 +73,7 @@ pub fn find_opening_outlines(picture: &Picture, play: Option<&Play>) -> Vec<Outl
         owner: None,
         name: cluster.title.clone(),
         label: cluster.title.clone(),
-        fill: picture.palette.fill_of_actor(picture, first_member),
+        fill: picture.palette().fill_of_actor(picture, first_member),
     }]
 }
 
@@ -89,7 +89,7 @@ fn add_outlines_of_owner(
     let role = play.cluster.role_of(id);
     let has_peers = play.cluster.actors_of_role(role).count() > 1;
     let registers: Vec<RegisterId> = picture
-        .options
+        .options()
         .outlines
         .iter()
         .filter(|(owner_role, _)| *owner_role == role)
@@ -109,18 +109,18 @@ fn add_outlines_of_owner(
     }
 
     for (register, members) in sets {
-        let owner = play.actor_id_to_cast_actor(&picture.cast, id);
+        let owner = play.actor_id_to_cast_actor(picture.cast(), id);
         let name = name_with_count(picture, owner, register);
         let label = if has_peers {
             let who = format::actor_abbreviation(&play.program, &play.cluster, id);
             picture
-                .words
+                .words()
                 .format_text("set_of", &[("who", &who), ("name", &name)])
         } else {
             name.clone()
         };
 
-        let owner_fill = owner.and_then(|owner| picture.palette.fill_of_actor(picture, owner));
+        let owner_fill = owner.and_then(|owner| picture.palette().fill_of_actor(picture, owner));
         let preferred = if has_peers {
             owner_fill
         } else if registers.len() > 1 {
@@ -146,7 +146,7 @@ fn add_outlines_of_owner(
 fn fill_of_new_member(picture: &Picture, members: &[Actor], earlier: &[Outline]) -> Option<Fill> {
     let is_outlined = |actor: &Actor| earlier.iter().any(|other| other.members.contains(actor));
     let member = members.iter().find(|member| !is_outlined(member))?;
-    picture.palette.fill_of_actor(picture, *member)
+    picture.palette().fill_of_actor(picture, *member)
 }
 
 /// Returns the members of a set that the layout has left room around.
@@ -155,8 +155,8 @@ fn list_members(picture: &Picture, play: &Play, value: &Value) -> Vec<Actor> {
         return Vec::new();
     };
     actors_in_set(*set)
-        .filter_map(|id| play.actor_id_to_cast_actor(&picture.cast, id))
-        .filter(|actor| picture.options.outlined_roles.contains(&actor.role))
+        .filter_map(|id| play.actor_id_to_cast_actor(picture.cast(), id))
+        .filter(|actor| picture.options().outlined_roles.contains(&actor.role))
         .collect()
 }
 
@@ -172,7 +172,7 @@ fn name_with_count(picture: &Picture, owner: Option<Actor>, register: &Register)
         return name.to_string();
     }
 
-    let displayed = owner.and_then(|owner| picture.registers.get(&owner));
+    let displayed = owner.map(|owner| picture.registers(owner));
     for display in displayed.into_iter().flatten() {
         if display.register == register.name && display.is_hidden && !display.value.is_empty() {
             return format!("{name}: {}", display.value);

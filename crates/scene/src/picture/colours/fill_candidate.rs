@@ -1,9 +1,9 @@
 //! Turns the labelled registers of a scene into candidates for filling the shapes of their role,
 //! and picks the best of them.
 
-use crate::picture::fill_source::{self, Mentions};
-use crate::picture::palette::{Fill, FillSource, Palette, contains_word, parse_amount};
-use crate::picture::reserved_space::{ReservedSpace, SeenValues, ValueKind};
+use crate::picture::colours::fill_source::{self, Mentions};
+use crate::picture::colours::palette::{Fill, FillSource, Palette, contains_word, parse_amount};
+use crate::picture::space::{ReservedSpace, SeenValues, ValueKind};
 use crate::{DisplayRegister, ParsedScene, ValueForm};
 use protocol::program::{MessageId, Program, RegisterId, RoleId};
 use std::cmp::Reverse;

@@ -1,0 +1,15 @@
+//! Turns a story into the frames that show it at rest: one for the end of each sentence.
+//!
+//! Start with [`key_frames`]. It replays the story with [`beats`], lets [`resting`] choose the
+//! messages to show, and adds an [`overlay`] with [`outlines`] and the [`reason`] for a refusal.
+//! [`poster`] chooses the frame for a cover, and [`moment`] is the view of a frame that is drawn.
+
+pub mod beats;
+pub mod key_frames;
+pub mod moment;
+mod numbering;
+pub mod outlines;
+pub mod overlay;
+pub mod poster;
+pub mod reason;
+pub mod resting;
