@@ -4,6 +4,8 @@
 //! A published package has its own copies, which Cargo makes from the links in this folder. A
 //! checkout cannot rely on those links, because Git on Windows turns them into text files.
 
+#![expect(clippy::disallowed_macros, reason = "Cargo reads what this prints")]
+
 use std::path::Path;
 
 fn main() {

@@ -1,6 +1,11 @@
 //! Generates `web/api.d.ts`, the scripts' view of our requests, responses and scenes, from the
 //! Rust types, and `web/diagram_kinds.js` from the table of diagrams.
 
+#![expect(
+    clippy::disallowed_methods,
+    reason = "this test updates generated files"
+)]
+
 use generator::page::player::wire;
 use scene::diagram::KINDS;
 use std::any::TypeId;
