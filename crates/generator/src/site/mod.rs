@@ -1,7 +1,23 @@
 //! Turns the files of a deck into the files of a site: all of them, or none if there is an error.
 //!
-//! [`build`] shows the stages. The editor and the exports stop after some of them, with a
-//! [`content::Content`].
+//! [`build`] takes a deck through six stages. Each has a result of its own, which the next reads:
+//!
+//! | stage  | module      | result                                                     |
+//! |--------|-------------|------------------------------------------------------------|
+//! | read   | `read`      | the settings, and the table of slides as rows of cells     |
+//! | parse  | `parse`     | protocols, scenes and slides                               |
+//! | check  | `check`     | the model checker's verdicts, and the runs that it found   |
+//! | run    | `content`   | a [`Content`], in which each scene has a run and a picture |
+//! | draw   | `slideshow` | a storyboard for each scene                                |
+//! | render | `render`    | a [`Site`], with the bytes of every page                   |
+//!
+//! An error does not end a stage. If `scenes.toml` misspells a role and row 7 names a missing
+//! image, the author learns of both at once. Only the searches are skipped then, because they can
+//! take minutes, and nothing is drawn or rendered.
+//!
+//! Other callers use the same stages. The editor stops after [`Content::load`] to validate a
+//! change. [`preview`] goes on to render single slides, and [`screen`] and [`exam`] render the
+//! pages from which PowerPoint and PDF files are made.
 
 pub mod animation;
 mod check;
@@ -36,8 +52,7 @@ use crate::site::render::{RenderTarget, link_to_other_decks, render_site};
 use crate::site::slideshow::Slideshow;
 use crate::site::translations::in_each_language;
 use deck::settings::DEFAULT_THEME;
-use diagnostic::Diagnostics;
-use diagnostic::has_errors;
+use diagnostic::{Diagnostics, has_errors};
 
 /// Builds a deck in all its languages, and reports to `on_progress` regularly. If all `decks` of
 /// the site are known, links to any other deck become plain text.

@@ -1,4 +1,19 @@
 //! Turns a slide and its scene into the HTML of the slide's page.
+//!
+//! A page must work when it is sent around alone, so it carries everything that it needs, and no
+//! more. For slide 15 of the Paxos deck, that is:
+//!
+//! - its headline and caption, with the font sizes at which they `fit`;
+//! - the SVG of its scene, and the CSS that rearranges it for other windows (`picture`);
+//! - the style sheets for a slide that plays, but not those for exercises or covers (`style`);
+//! - the scene as JSON, and the parts of the player that it uses (`script`);
+//! - its own print version, and links to slides 14 and 16.
+//!
+//! This module collects these into the variables of `templates/page.html`. A deck may have its own
+//! copy of that template, so the variables keep their names; [`SlideContext`] explains each.
+//!
+//! The finished page gets a content security policy that allows only its own scripts and styles,
+//! by their hashes. So nothing that slips through in an author's text can run.
 
 pub(crate) mod controls;
 pub mod exercise;
@@ -41,8 +56,10 @@ impl PageRenderer<'_> {
         diagnostics: &mut Diagnostics,
     ) -> Option<FinishedPage> {
         let mut style_hashes = Vec::new();
-        let context = self.build_slide_page_context(index, &mut style_hashes);
+        let drawn = self.draw_scene(index, &mut style_hashes);
+        let context = self.build_slide_page_context(index, drawn);
         let mut page = self.templates.render("page.html", &context, diagnostics)?;
+        // Pictures that the player can swap have `<style>` elements of their own.
         page.resources.styles.append(&mut style_hashes);
 
         // In full screen, a page shows the next slides in a frame.
@@ -62,16 +79,14 @@ impl PageRenderer<'_> {
         Some(insert_csp(page))
     }
 
-    /// Builds the template variables for the slide at `index`. If its pictures contain `<style>`
-    /// elements, their hashes are added to `style_hashes`.
+    /// Builds the template variables for the slide at `index`.
     fn build_slide_page_context(
         &self,
         index: usize,
-        style_hashes: &mut Vec<String>,
+        mut drawn: DrawnScene,
     ) -> SlidePageContext<'_> {
         let slide = &self.deck.slides[index];
         let scene = self.scenes[index];
-        let mut drawn = self.draw_scene(index, style_hashes);
 
         let storyboard = self.storyboards.of_slide(index);
         let caption_height = self.caption_height(index);
@@ -99,6 +114,7 @@ impl PageRenderer<'_> {
         }
     }
 
+    /// Builds the variable `slide`, which has all that is visible on the page.
     fn build_slide_context(
         &self,
         index: usize,
@@ -113,12 +129,7 @@ impl PageRenderer<'_> {
         let shows_progress = self.shows_progress(index);
         let (caption, images) = caption_and_standalone_images(slide, scene);
 
-        let can_go_back = index > 0 && slide.navigation.back;
-        let prev = can_go_back.then(|| last_step_url(&slides[index - 1], self.scenes[index - 1]));
-        let next = match slides.get(index + 1) {
-            Some(following) => slide.navigation.next.then(|| following.page.clone()),
-            None => self.next_deck_link().map(|link| link.page),
-        };
+        // The last slide of a lesson leads to the next lesson, or else back to the course.
         let onward = if is_last {
             self.next_deck_link().or_else(|| self.front_page_link())
         } else {
@@ -159,10 +170,11 @@ impl PageRenderer<'_> {
             opens: self.is_opening(index, scene),
             text_cover: self.is_text_cover(index, scene),
             filled: text::find_backdrop(slide, scene).is_some(),
+            // Only copies of earlier templates read this.
             beside: false,
             columns: column_html_for_templates(slide),
-            prev,
-            next,
+            prev: self.previous_url(index),
+            next: self.next_url(index),
             first: index == 0,
             onward,
             reset: slide.navigation.reset,
@@ -171,6 +183,27 @@ impl PageRenderer<'_> {
             described: drawn.description,
             exercise: drawn.exercise.map(Box::new),
             play,
+        }
+    }
+
+    /// Returns where Back leads, if the slide has that button: to the slide before, with all its
+    /// points already shown.
+    fn previous_url(&self, index: usize) -> Option<String> {
+        let slides = &self.deck.slides;
+        let previous = index.checked_sub(1)?;
+        let has_button = slides[index].navigation.back;
+        has_button.then(|| last_step_url(&slides[previous], self.scenes[previous]))
+    }
+
+    /// Returns where Next leads, if the slide has that button.
+    fn next_url(&self, index: usize) -> Option<String> {
+        let slides = &self.deck.slides;
+        match slides.get(index + 1) {
+            Some(following) => slides[index]
+                .navigation
+                .next
+                .then(|| following.page.clone()),
+            None => self.next_deck_link().map(|link| link.page),
         }
     }
 }

@@ -1,4 +1,13 @@
-//! A whole scene as its page carries it.
+//! A whole scene as its page carries it: the JSON in its element `#scene`.
+//!
+//! A reader may click anybody at any time, so a page cannot carry finished runs. It carries what
+//! determines them, and the player simulates them again. For slide 15 of the Paxos deck, that is
+//! the rules of Paxos as data, a cast of four, the story's clicks and delays, the random numbers
+//! that time all other messages, and the places in the picture where labels may go.
+//!
+//! Small records are written as arrays, because every page repeats them. A version of a homework
+//! becomes `[permutation, dead, start, fingerprint]`; the player gives these their names again.
+//! Decks may have copies of earlier players, so a field never changes its name or its position.
 
 use crate::page::player::wire::json::json_array;
 use crate::page::player::wire::picture::WirePicture;
