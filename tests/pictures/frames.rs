@@ -1,13 +1,13 @@
 //! Tests that nothing covers anything, at the end of every sentence of every lesson.
 
 use crate::course::lessons::{deck_folders, shared_content};
+use synod::draw::frame::Frame;
 use synod::draw::frame::occupied::{Item, ItemKind, Occupied};
-use synod::draw::frame::place_frame;
 use synod::draw::frame::placer::Layer;
 use synod::draw::geometry::Rect;
 use synod::draw::layout::Layout;
-use synod::draw::layout::bounds::room_for_frames;
 use synod::draw::layout::viewport::{BESIDE_PANEL, PRINT_FRAME, TALL, WIDE};
+use synod::draw::parts::drawing::Drawing;
 use synod::draw::storyboard::{Storyboard, Storyboards};
 use synod::scene::picture::frames::moment::Moment;
 use synod::scene::picture::frames::moment::OpeningMoment;
@@ -129,8 +129,8 @@ fn check_deck(content: &Content) -> (Vec<String>, [[usize; 2]; 4]) {
                 .chain(key_frames.iter().copied().map(Moment::from))
                 .enumerate()
             {
-                let bounds = room_for_frames(&arrangement);
-                let frame = place_frame(moment, &content.looks, &arrangement, bounds);
+                let drawing = Drawing::new(&scene.picture, &content.looks, &arrangement);
+                let frame = Frame::place(drawing, moment);
                 let mut found = list_faults(&frame.occupied);
                 found.extend(list_frame_faults(&frame.occupied));
                 found.extend(list_outline_faults(&frame.occupied, &arrangement));
@@ -160,14 +160,8 @@ fn a_token_on_a_text_is_a_fault() {
     let content = shared_content("paxos");
     let scene = &content.scenes[1];
     let arrangement = Storyboard::alone(scene, &content.looks).layout(WIDE);
-    let bounds = room_for_frames(&arrangement);
-    let mut occupied = place_frame(
-        OpeningMoment::of(scene).moment(),
-        &content.looks,
-        &arrangement,
-        bounds,
-    )
-    .occupied;
+    let drawing = Drawing::new(&scene.picture, &content.looks, &arrangement);
+    let mut occupied = Frame::place(drawing, OpeningMoment::of(scene).moment()).occupied;
     assert!(list_faults(&occupied).is_empty());
 
     let token = Item {
@@ -188,8 +182,8 @@ fn a_text_on_a_ring_or_a_border_is_a_fault() {
     let scene = &content.scenes[1];
     let layout = Storyboard::alone(scene, &content.looks).layout(WIDE);
     let opening = OpeningMoment::of(scene);
-    let bounds = room_for_frames(&layout);
-    let mut occupied = place_frame(opening.moment(), &content.looks, &layout, bounds).occupied;
+    let drawing = Drawing::new(&scene.picture, &content.looks, &layout);
+    let mut occupied = Frame::place(drawing, opening.moment()).occupied;
     assert!(list_outline_faults(&occupied, &layout).is_empty());
 
     let server = scene

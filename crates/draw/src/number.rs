@@ -1,4 +1,87 @@
-//! Converts counts to lengths, and formats fractions in the same way in all pictures and CSS.
+//! Percentages, counts as lengths, and one way to format fractions in all pictures and CSS.
+
+use deck::measure;
+use std::ops::{Add, Div, Mul, Neg, Sub};
+
+/// A length relative to another one, most often to the font size.
+///
+/// A picture is measured once and then tried at several sizes, so most lengths start out relative.
+/// They cannot be mixed with units until [`Percent::of`] has said what they are relative to.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub struct Percent(pub i32);
+
+impl Percent {
+    /// No length at all.
+    pub const ZERO: Percent = Percent(0);
+    /// The whole length.
+    pub const FULL: Percent = Percent(100);
+
+    /// Returns this part of a length, rounded towards zero: 138% of 27 is 37.
+    #[inline]
+    pub const fn of(self, whole: i32) -> i32 {
+        whole * self.0 / 100
+    }
+
+    /// Returns how much `part` is of `whole`, rounded towards zero.
+    pub const fn ratio(part: i32, whole: i32) -> Percent {
+        Percent(100 * part / whole)
+    }
+
+    /// Returns the width of a bold text, relative to its font size.
+    pub fn bold_width(text: &str) -> Percent {
+        Percent(measure::bold_text_width(text, 100))
+    }
+
+    /// Returns the width of a regular text, relative to its font size.
+    pub fn regular_width(text: &str) -> Percent {
+        Percent(measure::regular_text_width(text, 100))
+    }
+
+    /// Returns it as the factor of a `scale` transform: 1.5 for 150%.
+    pub fn to_factor(self) -> f64 {
+        f64::from(self.0) / 100.0
+    }
+}
+
+impl Add for Percent {
+    type Output = Percent;
+
+    fn add(self, other: Percent) -> Percent {
+        Percent(self.0 + other.0)
+    }
+}
+
+impl Sub for Percent {
+    type Output = Percent;
+
+    fn sub(self, other: Percent) -> Percent {
+        Percent(self.0 - other.0)
+    }
+}
+
+impl Neg for Percent {
+    type Output = Percent;
+
+    fn neg(self) -> Percent {
+        Percent(-self.0)
+    }
+}
+
+impl Mul<Percent> for i32 {
+    type Output = Percent;
+
+    fn mul(self, percent: Percent) -> Percent {
+        Percent(self * percent.0)
+    }
+}
+
+impl Div<i32> for Percent {
+    type Output = Percent;
+
+    fn div(self, divisor: i32) -> Percent {
+        Percent(self.0 / divisor)
+    }
+}
 
 /// Rounds to a hundredth: `12.5`, `3`, `-0.25`. Never `-0`, never `1e-7`.
 pub fn format_two_decimals_max(value: f64) -> String {
@@ -13,7 +96,7 @@ pub fn format_two_decimals_max(value: f64) -> String {
 }
 
 /// Formats a length in percent of the font size as `em`.
-pub fn format_percent_as_em(percent: i32) -> String {
+pub fn format_percent_as_em(Percent(percent): Percent) -> String {
     // Every picture has hundreds of these, and integers print several times as fast as floats.
     let sign = if percent < 0 { "-" } else { "" };
     let whole = percent.unsigned_abs() / 100;
@@ -31,13 +114,23 @@ pub fn count_to_i32(count: usize) -> i32 {
 
 #[cfg(test)]
 mod tests {
-    use super::{format_percent_as_em, format_two_decimals_max};
+    use super::{Percent, format_percent_as_em, format_two_decimals_max};
+
+    #[test]
+    fn percentages_round_towards_zero() {
+        assert_eq!(Percent(138).of(27), 37);
+        assert_eq!(Percent(50).of(-3), -1);
+        assert_eq!(Percent::ratio(2, 3), Percent(66));
+    }
 
     #[test]
     fn lengths_in_em_are_written_like_other_numbers() {
         for percent in -250..250 {
             let number = format_two_decimals_max(f64::from(percent) / 100.0);
-            assert_eq!(format_percent_as_em(percent), format!("{number}em"));
+            assert_eq!(
+                format_percent_as_em(Percent(percent)),
+                format!("{number}em")
+            );
         }
     }
 

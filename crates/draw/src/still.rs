@@ -1,24 +1,24 @@
 //! Paints frames as pictures that do not move: for the overview, for paper, and for exports.
 
-use crate::frame::{Frame, place_frame};
+use crate::frame::Frame;
 use crate::geometry::{ORIGIN, Rect, Size};
 use crate::layout::Layout;
-use crate::layout::bounds::{content_bounds, room_for_frames};
+use crate::layout::bounds::content_bounds;
 use crate::layout::viewport::{BESIDE_PANEL, PRINT_FRAME, TALL, Viewport, WIDE};
-use crate::parts::emphasis::{draw_highlight, draw_panels};
-use crate::parts::headings::draw_role_names;
+use crate::number::Percent;
+use crate::parts::drawing::Drawing;
+use crate::parts::emphasis::draw_panels;
 use crate::parts::shape_parts;
 use crate::parts::wiring::{self, WirePurpose};
-use crate::stage::{self, FALLBACK_WIDTH};
+use crate::stage::FALLBACK_WIDTH;
 use crate::storyboard::Storyboard;
-use crate::style::look::RoleLooks;
 use crate::{markup, to_inline_svg};
+use scene::DisplayRegister;
 use scene::cast::Actor;
 use scene::picture::colours::palette::Fill;
 use scene::picture::frames::key_frames::{self, KeyFrame};
 use scene::picture::frames::moment::{Moment, OpeningMoment};
 use scene::picture::frames::overlay::Overlay;
-use scene::{DisplayRegister, Picture};
 use std::collections::BTreeMap;
 use svg::node::Blob;
 use svg::node::element::{Group, SVG};
@@ -33,7 +33,7 @@ const THUMBNAIL_ASPECT: Size = Size {
 /// The least width that a thumbnail shows, in units. It keeps a small cast from being blown up.
 const THUMBNAIL_VIEW_WIDTH_MIN: i32 = WIDE.width * 3 / 5;
 /// Phones get a picture of their own if its font size exceeds this percentage of the usual one's.
-const PHONE_FONT_THRESHOLD: i32 = 110;
+const PHONE_FONT_THRESHOLD: Percent = Percent(110);
 
 impl Storyboard<'_> {
     /// Draws a small, purely visual copy of the picture: nothing in it is labelled or focusable.
@@ -70,7 +70,7 @@ impl Storyboard<'_> {
     pub fn draw_reading_pictures(&self, frame: Option<&KeyFrame>) -> (String, Option<String>) {
         let usual = self.layout(BESIDE_PANEL);
         let tall = self.layout(TALL);
-        let threshold = font_size_on_phone(&usual) * PHONE_FONT_THRESHOLD / 100;
+        let threshold = PHONE_FONT_THRESHOLD.of(font_size_on_phone(&usual));
         let is_tall_better = font_size_on_phone(&tall) > threshold;
 
         let draw = |layout: &Layout| self.draw_one(frame, layout, |used| full_view(layout, used));
@@ -146,20 +146,21 @@ impl Storyboard<'_> {
         layout: &Layout,
         choose_view: impl Fn(Rect) -> Rect,
     ) -> Vec<SVG> {
-        let looks = self.looks();
-        let room = room_for_frames(layout);
+        let Some(first) = moments.first() else {
+            return Vec::new();
+        };
+        let drawing = Drawing::new(first.picture, self.looks(), layout);
         let mut used = content_bounds(layout);
         let mut frames = Vec::new();
         for &moment in moments {
-            let frame = place_frame(moment, looks, layout, room);
+            let frame = Frame::place(drawing, moment);
             used = frame.occupied.extent(used);
             frames.push(frame);
         }
         let view = choose_view(used);
 
         let mut painter = FramePainter {
-            looks,
-            layout,
+            drawing,
             figures: BTreeMap::new(),
         };
         let pictures = moments.iter().zip(frames).map(|(moment, frame)| {
@@ -208,8 +209,8 @@ fn full_view(layout: &Layout, used: Rect) -> Rect {
 
 /// Paints the frames of one scene.
 struct FramePainter<'a> {
-    looks: &'a RoleLooks,
-    layout: &'a Layout,
+    /// Shows the moment that is being painted.
+    drawing: Drawing<'a>,
     /// The markup of each actor in the previous picture, cached because most do not change.
     figures: BTreeMap<Actor, (ActorAppearance, Blob)>,
 }
@@ -224,10 +225,11 @@ struct ActorAppearance {
     registers: Vec<DisplayRegister>,
 }
 
-impl FramePainter<'_> {
+impl<'a> FramePainter<'a> {
     /// Paints the actors of a moment between the layers of its frame.
-    fn paint(&mut self, moment: Moment<'_>, frame: Frame) -> Group {
+    fn paint(&mut self, moment: Moment<'a>, frame: Frame) -> Group {
         let picture = moment.picture;
+        self.drawing = self.drawing.showing(picture);
         let mut world = self.draw_background(moment);
 
         let (layers_below, layers_above): (Vec<_>, Vec<_>) = frame
@@ -238,12 +240,12 @@ impl FramePainter<'_> {
             world = world.add(contents);
         }
         for actor in picture.cast().actors() {
-            world = world.add(self.draw_actor_cached(picture, actor));
+            world = world.add(self.draw_actor_cached(actor));
         }
 
         // Names go on top because the ring around an isolated actor would cross that of its role.
-        world = world.add(draw_role_names(picture, self.looks, self.layout));
-        if let Some(headers) = shape_parts::draw_headers(picture, self.layout) {
+        world = world.add(self.drawing.draw_role_names());
+        if let Some(headers) = shape_parts::draw_headers(picture, self.drawing.layout()) {
             world = world.add(headers);
         }
         for (_, contents) in layers_above {
@@ -254,10 +256,10 @@ impl FramePainter<'_> {
 
     /// Draws the root group with the panels, the highlights and the wiring.
     fn draw_background(&self, moment: Moment<'_>) -> Group {
-        let FramePainter { looks, layout, .. } = *self;
+        let layout = self.drawing.layout();
         let picture = moment.picture;
 
-        let mut world = stage::root_group(picture, layout);
+        let mut world = self.drawing.root_group();
         if let Some(panels) = draw_panels(layout) {
             world = world.add(panels);
         }
@@ -268,7 +270,7 @@ impl FramePainter<'_> {
                 .copied()
                 .chain(picture.highlighted_actors())
             {
-                world = world.add(draw_highlight(picture, looks, layout, actor));
+                world = world.add(self.drawing.draw_highlight(actor));
             }
         }
 
@@ -282,7 +284,8 @@ impl FramePainter<'_> {
     }
 
     /// Draws an actor at its position, or reuses its markup if it has not changed.
-    fn draw_actor_cached(&mut self, picture: &Picture, actor: Actor) -> Blob {
+    fn draw_actor_cached(&mut self, actor: Actor) -> Blob {
+        let picture = self.drawing.picture();
         let appearance = ActorAppearance {
             has_bubble: picture.bubble(actor).is_some(),
             is_dead: picture.is_dead(actor),
@@ -296,8 +299,11 @@ impl FramePainter<'_> {
             return figure.clone();
         }
 
-        let figure = stage::draw_positioned_actor(picture, self.looks, self.layout, actor);
-        let figure = Blob::new(markup::serialize_svg_with_fallbacks(&figure, self.looks));
+        let figure = self.drawing.draw_actor(actor);
+        let figure = Blob::new(markup::serialize_svg_with_fallbacks(
+            &figure,
+            self.drawing.looks(),
+        ));
         self.figures.insert(actor, (appearance, figure.clone()));
         figure
     }

@@ -8,19 +8,20 @@ use crate::animation::snapshots::StorySnapshots;
 use crate::animation::timing::{beat_interval_ms, rest_interval_ms};
 use crate::animation::trajectories::{Trajectory, plan_trajectories};
 use crate::diagram::sequence_diagram::draw_diagram_as_timed_shapes;
+use crate::frame::Frame;
 use crate::frame::placer::Layer;
 use crate::frame::slots::SlotFinder;
-use crate::frame::{Frame, place_frame};
 use crate::geometry::{ORIGIN, Rect, connection};
-use crate::layout::Layout;
-use crate::layout::bounds::{content_bounds, room_for_frames};
+use crate::layout::bounds::content_bounds;
 use crate::layout::viewport::PRINT_FRAME;
-use crate::parts::headings::draw_role_names;
+use crate::layout::{Layout, state_tag};
+use crate::number::Percent;
+use crate::parts::drawing::Drawing;
 use crate::parts::wiring::{self, WirePurpose};
 use crate::parts::{emphasis, figure, messages, shape_parts};
 use crate::storyboard::Storyboard;
 use crate::style::look::RoleLooks;
-use crate::{diagram, markup, stage};
+use crate::{diagram, markup};
 use scene::Picture;
 use scene::cast::Actor;
 use scene::picture::frames::key_frames::KeyFrame;
@@ -83,21 +84,21 @@ impl<'a> AnimatedStory<'a> {
             snapshots.first()
         };
         let layout = storyboard.arrange(opening, PRINT_FRAME);
+        let drawing = Drawing::new(opening, looks, &layout);
         let mut bounds = content_bounds(&layout);
 
         // A sequence diagram has arrows instead of moving messages.
         let trajectories = if is_sequence_diagram {
             Vec::new()
         } else {
-            let slots = SlotFinder::new(opening, looks, &layout, bounds);
+            let slots = SlotFinder::new(drawing, bounds);
             plan_trajectories(picture, play, key_frames, &layout, &slots)
         };
 
-        let room = room_for_frames(&layout);
         let mut rests = Vec::new();
         for (index, key_frame) in key_frames.iter().enumerate() {
             let interval = rest_interval_ms(play, index, duration_ms);
-            let frame = place_frame(key_frame.into(), looks, &layout, room);
+            let frame = Frame::place(drawing, key_frame.into());
             bounds = frame.occupied.extent(bounds);
             rests.push(RestingFrame { interval, frame });
         }
@@ -118,7 +119,7 @@ impl<'a> AnimatedStory<'a> {
     /// Draws the stage from back to front, and adds its animations to `keyframes`.
     pub fn draw(&self, keyframes: &mut Keyframes) -> Group {
         let layout = &self.layout;
-        let mut world = stage::root_group(self.picture, layout);
+        let mut world = self.drawing().root_group();
         if let Some(panels) = emphasis::draw_panels(layout) {
             world = world.add(panels);
         }
@@ -156,8 +157,12 @@ impl<'a> AnimatedStory<'a> {
         }
         world
             .add(highlights_on_top)
-            .add(draw_role_names(self.picture, self.looks, layout))
+            .add(self.drawing().draw_role_names())
             .add(draw_layers(&layers_above, keyframes))
+    }
+
+    fn drawing(&self) -> Drawing<'_> {
+        Drawing::new(self.picture, self.looks, &self.layout)
     }
 
     /// Draws the wires, and draws them again whenever a beat's arrows hide other ones.
@@ -188,7 +193,7 @@ impl<'a> AnimatedStory<'a> {
     fn draw_sequence_diagram(&self, keyframes: &mut Keyframes) -> Option<Group> {
         let history = self.picture.sequence_diagram()?;
         let mut group = Group::new().set("class", "history");
-        for part in draw_diagram_as_timed_shapes(self.picture, history, self.looks, &self.layout) {
+        for part in draw_diagram_as_timed_shapes(self.drawing(), history) {
             let interval = keyframes.clip_to_loop(&part.time);
             group = group.add(keyframes.show_during(part.shape, &interval));
         }
@@ -201,8 +206,7 @@ impl<'a> AnimatedStory<'a> {
         for (index, frame) in self.key_frames.iter().enumerate() {
             let interval = beat_interval_ms(self.play, index, keyframes.duration_ms);
             for &actor in &frame.subjects {
-                let highlight =
-                    emphasis::draw_highlight(&frame.picture, self.looks, &self.layout, actor);
+                let highlight = self.drawing().showing(&frame.picture).draw_highlight(actor);
                 group = group.add(keyframes.show_during(highlight, &interval));
             }
         }
@@ -213,13 +217,13 @@ impl<'a> AnimatedStory<'a> {
     fn draw_diagram_versions(&self, keyframes: &mut Keyframes) -> Vec<Group> {
         let whole_loop = keyframes.whole_loop();
         let intervals = self.snapshots.split_by_key(&whole_loop, |picture| {
-            let diagram = diagram::draw(picture, self.looks, &self.layout)?;
+            let diagram = diagram::draw(self.drawing().showing(picture))?;
             Some(markup::serialize_svg_with_fallbacks(&diagram, self.looks))
         });
 
         let mut versions = Vec::new();
         for (interval, picture) in intervals {
-            if let Some(diagram) = diagram::draw(picture, self.looks, &self.layout) {
+            if let Some(diagram) = diagram::draw(self.drawing().showing(picture)) {
                 versions.push(keyframes.show_during(diagram, &interval));
             }
         }
@@ -306,7 +310,11 @@ impl<'a> AnimatedStory<'a> {
                 reason: None,
                 font,
             };
-            keyframes.move_along(with_style(pill.draw(ORIGIN, 100)), interval, waypoints)
+            keyframes.move_along(
+                with_style(pill.draw(ORIGIN, Percent::FULL)),
+                interval,
+                waypoints,
+            )
         });
 
         let direction = wire[wire.len() - 1] - wire[0];
@@ -332,7 +340,7 @@ impl<'a> AnimatedStory<'a> {
             let is_dead = picture.is_dead(actor);
             let is_isolated = picture.is_isolated(actor);
             let fill = picture.palette().fill_of_actor(picture, actor);
-            let mark = shape_parts::mark_of_actor(picture, actor);
+            let mark = state_tag::mark_of_actor(picture, actor);
             let check_mark = picture.check_mark_register(actor);
             let served = check_mark.map(|register| register.value.clone());
             (is_dead, is_isolated, fill, mark, served)

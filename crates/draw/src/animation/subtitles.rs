@@ -4,7 +4,7 @@
 use crate::animation::canvas::{MARGIN, WIDTH};
 use crate::animation::keyframes::Keyframes;
 use crate::animation::timing::beat_interval_ms;
-use crate::number::count_to_i32;
+use crate::number::{Percent, count_to_i32};
 use deck::measure::{self, WordWidths};
 use scene::picture::colours::palette::{Fill, Palette, find_word};
 use scene::play::Play;
@@ -34,7 +34,7 @@ const SEGMENT_INSET: i32 = 2;
 /// The smallest font size of the transcript. If even that does not fit, it overflows.
 const TRANSCRIPT_FONT_SIZE_MIN: i32 = 6;
 /// Its line height, in percent of its font size.
-const TRANSCRIPT_LINE_HEIGHT: i32 = 125;
+const TRANSCRIPT_LINE_HEIGHT: Percent = Percent(125);
 
 /// Returns the sentence of each beat, followed by the verdict if the run reaches one in that beat.
 pub(super) fn list_sentences(play: &Play) -> Vec<String> {
@@ -208,5 +208,5 @@ fn choose_transcript_font_size(items: &[String], available_height: i32) -> i32 {
 }
 
 fn transcript_height(n_lines: usize, font_size: i32) -> i32 {
-    count_to_i32(n_lines) * font_size * TRANSCRIPT_LINE_HEIGHT / 100
+    TRANSCRIPT_LINE_HEIGHT.of(count_to_i32(n_lines) * font_size)
 }

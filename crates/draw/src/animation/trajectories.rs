@@ -7,10 +7,11 @@
 use crate::animation::keyframes::Waypoint;
 use crate::frame::slots::SlotFinder;
 use crate::frame::wall;
-use crate::geometry::connection::{cut_corners, measure_message_pill};
+use crate::geometry::connection::cut_corners;
 use crate::geometry::polyline::{self, Polyline, point_at};
 use crate::geometry::{Point, Rect};
 use crate::layout::Layout;
+use crate::layout::message::measure_message_pill;
 use scene::Picture;
 use scene::picture::flight::{Flight, FlightStatus};
 use scene::picture::frames::key_frames::{KeyFrame, envelope_to_flight};

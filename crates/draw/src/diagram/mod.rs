@@ -17,7 +17,7 @@ use crate::diagram::obstacle::Obstacle;
 use crate::geometry::Rect;
 use crate::layout::Layout;
 use crate::layout::viewport::Viewport;
-use crate::style::look::RoleLooks;
+use crate::parts::drawing::Drawing;
 use scene::Picture;
 use scene::cast::Actor;
 use scene::diagram::{Diagram, DiagramKind, with_kinds};
@@ -51,9 +51,10 @@ macro_rules! dispatch {
 with_kinds!(dispatch);
 
 /// Draws the diagram of a picture, if it has one.
-pub(super) fn draw(picture: &Picture, looks: &RoleLooks, layout: &Layout) -> Option<Group> {
+pub(super) fn draw(drawing: Drawing<'_>) -> Option<Group> {
+    let picture = drawing.picture();
     let diagram = picture.diagram()?;
-    let (drawn, _) = draw_at(picture, diagram, looks, layout, diagram.now_ms);
+    let (drawn, _) = draw_at(drawing, diagram, diagram.now_ms);
     Some(drawn)
 }
 
@@ -76,12 +77,13 @@ pub(super) fn find_in_grid(
 
 /// Draws a diagram as it is at some time of the story, and lists its obstacles.
 pub(super) fn draw_at(
-    picture: &Picture,
+    drawing: Drawing<'_>,
     diagram: &Diagram,
-    looks: &RoleLooks,
-    layout: &Layout,
     now_ms: Option<u32>,
 ) -> (Group, Vec<Obstacle>) {
+    let picture = drawing.picture();
+    let looks = drawing.looks();
+    let layout = drawing.layout();
     let obstacles = RefCell::default();
     let canvas = Canvas {
         picture,

@@ -2,9 +2,10 @@
 
 use crate::layout::card::FontMetrics;
 use crate::layout::viewport::Viewport;
+use crate::number::Percent;
 
 /// By how much a picture grows in each direction if nothing fits, in percent.
-const GROWTH: i32 = 25;
+const GROWTH: Percent = Percent(25);
 
 /// A font and a height to try.
 pub struct SizingCandidate {
@@ -25,7 +26,7 @@ pub fn candidates_by_cost(viewport: Viewport, font_cost_max: i32) -> Vec<SizingC
 
         let font = FontMetrics::for_size(font_choice.size);
         for height_choice in viewport.heights {
-            let height = viewport.height * height_choice.percent / 100;
+            let height = height_choice.percent.of(viewport.height);
             candidates.push(SizingCandidate {
                 font,
                 viewport: Viewport { height, ..viewport },
@@ -42,8 +43,8 @@ pub fn candidates_by_cost(viewport: Viewport, font_cost_max: i32) -> Vec<SizingC
 /// Gives a viewport more units. The picture is then scaled down to the same space.
 pub fn enlarge(viewport: Viewport) -> Viewport {
     Viewport {
-        width: viewport.width + viewport.width * GROWTH / 100,
-        height: viewport.height + viewport.height * GROWTH / 100,
+        width: viewport.width + GROWTH.of(viewport.width),
+        height: viewport.height + GROWTH.of(viewport.height),
         ..viewport
     }
 }

@@ -11,8 +11,8 @@
 
 use crate::diagram::elements::{cross_path_data, segment_path_data};
 use crate::geometry::{Point, point};
-use crate::number::{count_to_i32, format_two_decimals_max};
-use crate::parts::card_name;
+use crate::layout::card_name;
+use crate::number::{Percent, count_to_i32, format_two_decimals_max};
 use crate::style::look::{RoleLook, RoleLooks};
 use crate::to_inline_svg;
 use deck::measure;
@@ -314,11 +314,13 @@ impl<'a> SpaceTimeDiagram<'a> {
         let lines = wrap_name(name, room);
         let width = measure_name(&lines);
         let n_lines = count_to_i32(lines.len());
-        let fit_height = 100 * HEADER_HEIGHT / (n_lines * LINE_HEIGHT + NAME_GAP);
-        let percent = (100 * room / width.max(1)).min(fit_height).min(100);
+        let fit_height = Percent::ratio(HEADER_HEIGHT, n_lines * LINE_HEIGHT + NAME_GAP);
+        let percent = Percent::ratio(room, width.max(1))
+            .min(fit_height)
+            .min(Percent::FULL);
 
         let centre = point(self.lane_x(actor), HEADER_HEIGHT / 2).to_svg_translate();
-        let scale = format_two_decimals_max(f64::from(percent) / 100.0);
+        let scale = format_two_decimals_max(percent.to_factor());
         let mut group = Group::new().set("transform", format!("{centre} scale({scale})"));
         let mut y = HEADER_BASELINE - (HEADER_HEIGHT + (n_lines - 1) * LINE_HEIGHT) / 2;
         for line in lines {

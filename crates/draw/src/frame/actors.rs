@@ -1,27 +1,28 @@
 //! Turns the actors of a picture into the areas that they occupy. Every frame starts with these.
 
 use crate::frame::occupied::{ItemKind, Occupied};
-use crate::geometry::{Rect, Side, Size, polyline, text_rect};
-use crate::layout::Layout;
+use crate::geometry::{Rect, RelativeSize, Side, Size, polyline, text_rect};
 use crate::layout::value_size::{CHIP_HEIGHT, CHIP_PADDING, bare_text_offset, value_width_percent};
+use crate::layout::{Layout, card_name, state_tag};
+use crate::number::Percent;
 use crate::parts::headings::{list_headings, title_rect};
-use crate::parts::{bubble, card_name, shape_parts, state_tag, wiring};
+use crate::parts::{bubble, shape_parts, wiring};
 use deck::measure;
 use protocol::format::replace_none_with_dash;
 use scene::cast::Actor;
 use scene::{Picture, ValueForm};
 
 /// The distance from the centre of a shape to that of its crown, in percent of its radius.
-const CROWN_OFFSET_PERCENT: i32 = 100;
+const CROWN_OFFSET_PERCENT: Percent = Percent(100);
 /// The padding of a value without a colour, both sides together, and its height, in percent of the
 /// font size.
-const BARE_VALUE_BOX: Size = Size {
-    width: 15,
-    height: 95,
+const BARE_VALUE_BOX: RelativeSize = RelativeSize {
+    width: Percent(15),
+    height: Percent(95),
 };
 /// The same for the frame around such a value.
-const FRAMED_VALUE_BOX: Size = Size {
-    width: CHIP_PADDING + 10,
+const FRAMED_VALUE_BOX: RelativeSize = RelativeSize {
+    width: Percent(CHIP_PADDING.0 + 10),
     height: CHIP_HEIGHT,
 };
 
@@ -104,7 +105,7 @@ fn measure_value(
     layout: &Layout,
     actor: Actor,
     index: usize,
-    bare_box: Size,
+    bare_box: RelativeSize,
 ) -> Option<Rect> {
     let card = layout.card(actor);
     if !card.is_shape {
@@ -117,18 +118,17 @@ fn measure_value(
     let mut centre = layout.actor_centre(actor) + slot.value;
 
     // A value without a colour may be much narrower than its slot.
-    let mut size_percent = Size::new(value_width_percent(register), CHIP_HEIGHT);
+    let mut size_percent = RelativeSize::new(value_width_percent(register), CHIP_HEIGHT);
     let is_text = matches!(register.form, ValueForm::Text(_));
     let palette = picture.palette();
     if is_text && palette.fill_of_register(picture, actor, index).is_none() {
         let text = replace_none_with_dash(&register.value);
-        let width =
-            measure::bold_text_width(&text, 100).min(size_percent.width - BARE_VALUE_BOX.width);
-        size_percent = Size::new(width + bare_box.width, bare_box.height);
+        let width = Percent::bold_width(&text).min(size_percent.width - BARE_VALUE_BOX.width);
+        size_percent = RelativeSize::new(width + bare_box.width, bare_box.height);
         centre.x += bare_text_offset(&text, *slot, layout.font());
     }
 
-    let mut size = size_percent.scaled(layout.font().value_size);
+    let mut size = size_percent.at(layout.font().value_size);
     // An odd height would lose a unit when it is halved, and pointers would end inside the chip.
     if size_percent.height == CHIP_HEIGHT {
         size.height += size.height % 2;
@@ -154,12 +154,12 @@ fn record_actor(picture: &Picture, layout: &Layout, actor: Actor, occupied: &mut
         occupied.add(layout.whole_rect(actor), ItemKind::Surface, &name);
     }
     if let Some(text) = state_tag::current_text(picture, actor) {
-        let size = state_tag::tag_size(measure::bold_text_width(text, 100), layout.font());
+        let size = state_tag::tag_size(Percent::bold_width(text), layout.font());
         let place = centre + state_tag::tag_position(card);
         occupied.add(text_rect(place, size), ItemKind::Text, text);
     }
     if shape_parts::has_crown(picture, actor) && !picture.is_dead(actor) {
-        let offset = card.radius * CROWN_OFFSET_PERCENT / 100;
+        let offset = CROWN_OFFSET_PERCENT.of(card.radius);
         let place = layout.shape_centre(actor).moved(Side::Above, offset);
         let crown = Rect::from_centre(place, Size::square(card.radius / 2));
         occupied.add(crown, ItemKind::Shape, &name);

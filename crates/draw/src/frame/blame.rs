@@ -6,17 +6,19 @@ use crate::frame::occupied::ItemKind;
 use crate::frame::placer::{Layer, Placer};
 use crate::geometry::polyline::Polyline;
 use crate::geometry::{Point, Rect, Side, Size, point};
+use crate::layout::note::bracket_depth;
+use crate::layout::state_tag;
 use crate::layout::value_size::CHIP_HEIGHT;
-use crate::parts::figure::draw_rounded_rect;
-use crate::parts::figure::ring_geometry;
-use crate::parts::{bracket, state_tag};
+use crate::number::Percent;
+use crate::parts::bracket;
+use crate::parts::figure::{draw_rounded_rect, ring_geometry};
 use scene::cast::Actor;
 use scene::diagram::DiagramKind;
 use scene::picture::frames::overlay::Blame;
 use svg::node::element::{Circle, Group, Path, Text};
 
 /// The diameter of the sign, in percent of the font size of messages.
-const SIGN_PERCENT: i32 = 130;
+const SIGN_PERCENT: Percent = Percent(130);
 /// How far the sign on a bracket may overlap other things.
 const SIGN_OVERLAP_MAX: i32 = 1;
 /// The places for the sign of one actor, in radii from the centre of its shape, the best first. The
@@ -120,7 +122,7 @@ impl Placer<'_> {
         let side = self.bracket_side(actors)?;
         let cards = self.bounds_of(actors)?;
 
-        let depth = bracket::depth(1 + self.count_brackets(actors[0].role), self.layout.font());
+        let depth = bracket_depth(1 + self.count_brackets(actors[0].role), self.layout.font());
         let sign = self.sign_rect(cards.grown(depth).project(side, cards.centre()));
         if !self.occupied.is_free(sign, -SIGN_OVERLAP_MAX) {
             return None;

@@ -3,9 +3,9 @@
 use crate::frame::placer::Placer;
 use crate::geometry::polyline::Polyline;
 use crate::geometry::{Rect, Side};
+use crate::layout::note::{Plate, bracket_depth};
 use crate::number::count_to_i32;
 use crate::parts::bracket;
-use crate::parts::note::Plate;
 use scene::cast::Actor;
 use svg::node::element::Path;
 
@@ -53,7 +53,7 @@ impl Placer<'_> {
         let longest = self.list_runs(members).into_iter().max_by_key(Vec::len)?;
         let cards = Rect::enclosing(&longest)?;
 
-        let depth = bracket::depth(self.count_brackets(members[0].role), self.layout.font());
+        let depth = bracket_depth(self.count_brackets(members[0].role), self.layout.font());
         self.find_plate_beside(text, cards.grown(depth), side)
             .or_else(|| self.find_plate_beside(text, cards.grown(OPPOSITE_GAP), side.opposite()))
     }

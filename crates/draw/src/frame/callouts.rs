@@ -10,8 +10,7 @@ use crate::frame::placer::{Layer, NoteTone, Placer};
 use crate::frame::plate::pointer_ends;
 use crate::frame::targets::Targets;
 use crate::geometry::{Rect, Side, polyline};
-use crate::parts::bracket;
-use crate::parts::note::Plate;
+use crate::layout::note::{Plate, bracket_depth};
 use scene::cast::Actor;
 use scene::diagram::DiagramKind;
 use scene::picture::callout::Callout;
@@ -218,7 +217,7 @@ impl Placer<'_> {
         }
 
         // Without room for a pointer, the plate touches its card.
-        let depth = bracket::depth(self.count_brackets(actor.role).max(1), self.layout.font());
+        let depth = bracket_depth(self.count_brackets(actor.role).max(1), self.layout.font());
         for gap in [depth, 0] {
             for &CalloutAnchor { area, side } in &anchors {
                 let beyond_gap = Rect::from_centre(area.centre().moved(side, gap), area.size());

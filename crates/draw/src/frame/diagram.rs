@@ -10,16 +10,11 @@ use scene::diagram::DiagramKind;
 impl Placer<'_> {
     pub(super) fn place_diagram(&mut self) {
         let Placer {
-            picture,
-            looks,
-            layout,
-            ..
+            drawing, picture, ..
         } = *self;
         let (drawn, mut obstacles) = match (self.moment.history, picture.diagram()) {
-            (Some(history), _) => {
-                sequence_diagram::draw_sequence_diagram(picture, history, looks, layout)
-            }
-            (None, Some(own)) => diagram::draw_at(picture, own, looks, layout, own.now_ms),
+            (Some(history), _) => sequence_diagram::draw_sequence_diagram(drawing, history),
+            (None, Some(own)) => diagram::draw_at(drawing, own, own.now_ms),
             (None, None) => return,
         };
 
@@ -28,7 +23,7 @@ impl Placer<'_> {
             && matches!(*grid.kind, DiagramKind::Grid(_))
             && !self.moment.overlay.callouts.is_empty()
         {
-            let (_, earlier) = diagram::draw_at(picture, grid, looks, layout, self.moment.since_ms);
+            let (_, earlier) = diagram::draw_at(drawing, grid, self.moment.since_ms);
             obstacles.extend(
                 earlier
                     .into_iter()

@@ -7,7 +7,7 @@
 use crate::frame::placer::Placer;
 use crate::geometry::polyline::{self, Polyline, point_at};
 use crate::geometry::{ORIGIN, Point, Rect, Size, point};
-use crate::number::count_to_i32;
+use crate::number::{Percent, count_to_i32};
 use crate::parts::messages::Pill;
 use scene::picture::flight::{Flight, FlightStatus};
 
@@ -20,7 +20,7 @@ pub(super) const LABEL_GAP: i32 = 3;
 /// The gap between a label and the wire beside it.
 const WIRE_GAP: i32 = 8;
 /// The size of a label that is shrunk to fit.
-const SHRUNK_PERCENT: i32 = 86;
+const SHRUNK_PERCENT: Percent = Percent(86);
 
 // The places at which messages rest, in percent of their wires.
 const NEAR_SENDER_PERCENT: i32 = 35;
@@ -84,7 +84,7 @@ pub(super) struct LabelPlace {
 /// One way to write a label.
 #[derive(Clone, Copy)]
 pub(super) struct PillForm {
-    pub scale_percent: i32,
+    pub scale_percent: Percent,
     pub n_lines: usize,
     size: Size,
     cost: i32,
@@ -387,7 +387,7 @@ fn list_pill_forms(pill: Pill<'_>) -> Vec<PillForm> {
     let two_lines = Pill { n_lines: 2, ..pill }.size();
 
     let mut forms = Vec::new();
-    for (scale_percent, scale_cost) in [(100, 0), (SHRUNK_PERCENT, cost::SHRUNK)] {
+    for (scale_percent, scale_cost) in [(Percent::FULL, 0), (SHRUNK_PERCENT, cost::SHRUNK)] {
         forms.push(PillForm {
             scale_percent,
             n_lines: 1,

@@ -287,7 +287,7 @@ impl Placer<'_> {
                 ..flight.clone()
             });
             let styled = quiet.as_ref().unwrap_or(flight);
-            let style = |group| with_style(group, self.picture, self.looks, styled);
+            let style = |group| with_style(group, self.picture, self.drawing.looks(), styled);
             let trail = draw_trail(&wires[index], percent, flight, &texts, self.font_size);
             let ends = [flight.from, flight.to].map(|actor| self.picture.cast().actor_name(actor));
             trails = trails.add(style(trail).set("data-between", ends.join(", ")));

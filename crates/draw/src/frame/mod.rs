@@ -1,9 +1,29 @@
-//! Turns a moment and a layout into a frame, in which every shape, wire and text has its
-//! place. Pages, handouts and exports all paint frames.
+//! Turns one moment of a run into a [`Frame`], in which every arrow and text has its place.
 //!
-//! Actors and diagrams come first, and everything else takes the room that is left, according to
-//! one record of what is [`occupied`]. A text without room becomes a note below the picture.
-//! [`slots`] has the places for runs that are not known ahead.
+//! A layout fixes where the actors stand, but messages and explanations change with each sentence
+//! of a story, and must not cover the actors or each other. Take the second sentence of the Paxos
+//! scene `prepare`. A message is on its way, and the author has attached a *callout*, a short
+//! remark, to the acceptor:
+//!
+//! ```text
+//! +----------+                    +----------+
+//! | proposer |---[ prepare 1 ]--->| acceptor |
+//! +----------+                    +----------+
+//!                                 no vote yet
+//! ```
+//!
+//! [`Frame::place`] first records the actors and their texts as [`Occupied`]. It then adds the
+//! arrow, tries positions along it for the label, and records the best. Last, it looks for a free
+//! spot near the acceptor for the callout. The frame has two layers, `Messages` and `Callouts`.
+//!
+//! The search is greedy: each part avoids those before it, and the parts with the least choice go
+//! first. Actors never move to make room. A callout that fits nowhere is not dropped, but becomes a
+//! note below the picture. `tests/pictures/frames.rs` checks that none is lost, and that by the
+//! frame's own record, no text lies under another text, a shape or a line. That leaves out moving
+//! messages, so `tests/browser/covered.js` also measures what a browser has drawn.
+//!
+//! [`placer`] holds a frame while it is built, and the private modules add one kind of part each.
+//! [`slots`] finds places for the reader's own runs, whose moments are not known ahead.
 
 mod actors;
 mod blame;
@@ -27,9 +47,8 @@ pub mod wires;
 
 use crate::frame::occupied::Occupied;
 use crate::frame::placer::{Layer, Placer};
-use crate::geometry::Rect;
-use crate::layout::Layout;
-use crate::style::look::RoleLooks;
+use crate::layout::bounds::room_for_frames;
+use crate::parts::drawing::Drawing;
 use scene::picture::frames::moment::Moment;
 use std::collections::BTreeMap;
 use svg::node::element::Group;
@@ -42,25 +61,37 @@ pub struct Frame {
     pub occupied: Occupied,
 }
 
-/// Places a moment. Everything but the notes stays inside `bounds`.
-pub fn place_frame(moment: Moment<'_>, looks: &RoleLooks, layout: &Layout, bounds: Rect) -> Frame {
-    let mut placer = Placer::new(moment, looks, layout, bounds);
-    // Whatever has the fewest places to choose from comes first.
-    placer.place_diagram();
-    placer.place_outlines();
-    let wall = placer.place_wall();
-    let wires = placer.place_wires();
-    let targets = placer.mark_targets();
-    placer.place_blame();
-    let is_reason_shown = placer.place_messages(&wires);
-    placer.place_reason(is_reason_shown);
-    placer.place_callouts(targets);
-    placer.label_outlines();
-    placer.label_wall(&wall);
-    placer.place_replaced_values();
-    placer.place_notes();
-    Frame {
-        layers: placer.layers,
-        occupied: placer.occupied,
+impl Frame {
+    /// Finds a place for everything that `moment` adds to the actors of `drawing`.
+    pub fn place(drawing: Drawing<'_>, moment: Moment<'_>) -> Frame {
+        let mut placer = Placer::new(drawing, moment, room_for_frames(drawing.layout()));
+
+        // Lines and marks come first, because the actors that they belong to decide where they go.
+        // Outlines join the members of a set, the wall shows a partition, targets are what callouts
+        // point at, and blame marks the values that violate a claim.
+        placer.place_diagram();
+        placer.place_outlines();
+        let wall = placer.place_wall();
+        let wires = placer.place_wires();
+        let targets = placer.mark_targets();
+        placer.place_blame();
+
+        // The label of a message has to stay near its arrow. The reason for a refusal needs a place
+        // of its own only if no label has shown it.
+        let is_reason_shown = placer.place_messages(&wires);
+        placer.place_reason(is_reason_shown);
+
+        // The other texts have more places to choose from, so they take the room that is left.
+        placer.place_callouts(targets);
+        placer.label_outlines();
+        placer.label_wall(&wall);
+        placer.place_replaced_values();
+
+        // Only now is it known which texts have found no room, and go below the picture.
+        placer.place_notes();
+        Frame {
+            layers: placer.layers,
+            occupied: placer.occupied,
+        }
     }
 }

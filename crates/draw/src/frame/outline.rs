@@ -84,7 +84,10 @@ impl Placer<'_> {
     /// Without a colour of its own, a set has that of its members' role.
     fn group_for(&self, outline: &Outline, class: &str) -> Group {
         let member = outline.members[0];
-        let look = self.looks.look_of_actor(self.picture.cast(), member);
+        let look = self
+            .drawing
+            .looks()
+            .look_of_actor(self.picture.cast(), member);
         let group = Group::new().set("class", format!("{} {class}", look.class));
         with_fill(group, outline.fill)
     }

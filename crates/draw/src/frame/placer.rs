@@ -4,7 +4,8 @@ use crate::frame::actors::{record_actors, visible_actors};
 use crate::frame::occupied::Occupied;
 use crate::geometry::Rect;
 use crate::layout::Layout;
-use crate::style::look::RoleLooks;
+use crate::number::Percent;
+use crate::parts::drawing::Drawing;
 use scene::Picture;
 use scene::cast::Actor;
 use scene::picture::frames::moment::Moment;
@@ -90,8 +91,9 @@ impl NoteTone {
 /// Builds a frame.
 pub(super) struct Placer<'a> {
     pub moment: Moment<'a>,
+    pub drawing: Drawing<'a>,
+    // The picture and the layout of `drawing`, which almost every step reads.
     pub picture: &'a Picture,
-    pub looks: &'a RoleLooks,
     pub layout: &'a Layout,
     /// The font size of messages and notes.
     pub font_size: i32,
@@ -103,16 +105,12 @@ pub(super) struct Placer<'a> {
 }
 
 impl<'a> Placer<'a> {
-    pub fn new(
-        moment: Moment<'a>,
-        looks: &'a RoleLooks,
-        layout: &'a Layout,
-        bounds: Rect,
-    ) -> Placer<'a> {
+    pub fn new(drawing: Drawing<'a>, moment: Moment<'a>, bounds: Rect) -> Placer<'a> {
+        let layout = drawing.layout();
         Placer {
             moment,
+            drawing: drawing.showing(moment.picture),
             picture: moment.picture,
-            looks,
             layout,
             font_size: layout.font().message_font_size(),
             occupied: record_actors(moment.picture, layout, bounds),
@@ -132,8 +130,8 @@ impl<'a> Placer<'a> {
     }
 
     /// Returns a percentage of the font size, in units.
-    pub fn percent_of_font(&self, percent: i32) -> i32 {
-        self.font_size * percent / 100
+    pub fn percent_of_font(&self, percent: Percent) -> i32 {
+        percent.of(self.font_size)
     }
 
     /// Returns whether an area reaches into the card or the row of any actor but these.

@@ -8,8 +8,8 @@
 use crate::frame::occupied::{Item, ItemKind};
 use crate::frame::placer::Placer;
 use crate::geometry::{Point, Rect, Side, Size, point, polyline};
-use crate::number::count_to_i32;
-use crate::parts::note::{self, Plate, list_forms};
+use crate::layout::note::{self, Plate, list_forms};
+use crate::number::{Percent, count_to_i32};
 
 /// The gaps between a target and the rings around it, in percent of the font size.
 const RING_GAPS_PERCENT: [i32; 8] = [55, 95, 140, 200, 270, 360, 470, 600];
@@ -157,7 +157,7 @@ impl Placer<'_> {
             if gap_percent >= limit {
                 break;
             }
-            let gap = self.percent_of_font(gap_percent);
+            let gap = self.percent_of_font(Percent(gap_percent));
             let rings = anchors
                 .iter()
                 .flat_map(|anchor| ring_around(*anchor, size, gap));

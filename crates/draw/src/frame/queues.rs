@@ -7,13 +7,14 @@ use crate::frame::placer::Placer;
 use crate::geometry::polyline::point_at;
 use crate::geometry::{Point, Rect, Side, Size};
 use crate::layout::queue;
+use crate::number::Percent;
 use scene::cast::Actor;
 use std::collections::BTreeMap;
 
 /// The most messages in a queue.
 const SLOTS_MAX: i32 = 4;
 /// The widths that are tried, in percent of what the labels need.
-const WIDTHS_PERCENT: [i32; 3] = [100, 85, 70];
+const WIDTHS_PERCENT: [Percent; 3] = [Percent(100), Percent(85), Percent(70)];
 /// The gap between two queues of a role.
 const NEIGHBOUR_GAP: i32 = 6;
 /// The gap between a queue and other things.
@@ -141,7 +142,7 @@ fn list_queue_forms(slot: Size) -> Vec<QueueForm> {
     for width_percent in WIDTHS_PERCENT {
         for n_slots in (1..=SLOTS_MAX).rev() {
             let size = Size {
-                width: slot.width * width_percent / 100,
+                width: width_percent.of(slot.width),
                 height: n_slots * (slot.height + queue::GAP),
             };
             forms.push(QueueForm { size, n_slots });

@@ -5,7 +5,7 @@ use crate::frame::actors::value_rect;
 use crate::frame::occupied::ItemKind;
 use crate::frame::placer::{Layer, Placer};
 use crate::geometry::{Rect, Side, Size, point, polyline, text_rect};
-use crate::parts::note::{self, Plate};
+use crate::layout::note::{self, Plate};
 use deck::measure;
 use scene::cast::Actor;
 use scene::picture::frames::key_frames::ReplacedValue;
@@ -60,7 +60,10 @@ impl Placer<'_> {
                 value.width
             ),
         );
-        let look = self.looks.look_of_actor(self.picture.cast(), actor);
+        let look = self
+            .drawing
+            .looks()
+            .look_of_actor(self.picture.cast(), actor);
         self.add(
             Layer::Replaced,
             Group::new().set("class", look.class).add(line),

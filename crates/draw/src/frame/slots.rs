@@ -5,13 +5,14 @@ use crate::frame::actors::visible_actors;
 use crate::frame::labels::{LABEL_GAP, WIRE_STEPS};
 use crate::frame::occupied::{ItemKind, Occupied};
 use crate::frame::placer::Placer;
-use crate::geometry::connection::{cut_corners, measure_message_pill};
+use crate::geometry::connection::cut_corners;
 use crate::geometry::polyline::point_at;
-use crate::geometry::{ORIGIN, Point, Rect, Size, point, text_rect};
-use crate::layout::Layout;
+use crate::geometry::{ORIGIN, Point, Rect, RelativeSize, Size, point, text_rect};
+use crate::layout::message::measure_message_pill;
 use crate::layout::value_size::{CHIP_HEIGHT, value_width_percent};
-use crate::parts::state_tag;
-use crate::style::look::RoleLooks;
+use crate::layout::{Layout, state_tag};
+use crate::number::Percent;
+use crate::parts::drawing::Drawing;
 use scene::Picture;
 use scene::cast::Actor;
 use scene::picture::frames::moment::Moment;
@@ -21,11 +22,11 @@ use std::collections::BTreeMap;
 use ts_rs::TS;
 
 /// The size of a label with the reason for a refusal, in percent of its font size.
-const REFUSAL_SIZE_PERCENT: Size = Size::new(820, 260);
+const REFUSAL_SIZE_PERCENT: RelativeSize = RelativeSize::new(Percent(820), Percent(260));
 /// The widths that are tried if the widest label has no room, in percent of its width.
-const NARROW_WIDTHS_PERCENT: [i32; 2] = [70, 45];
+const NARROW_WIDTHS_PERCENT: [Percent; 2] = [Percent(70), Percent(45)];
 /// The gap between a wire and a label above or below it, in percent of the font size.
-const VERTICAL_GAP_PERCENT: i32 = 75;
+const VERTICAL_GAP_PERCENT: Percent = Percent(75);
 /// A label that stays within this part at one end of its wire would seem to belong to that actor.
 const WIRE_END_PERCENT: i32 = 30;
 
@@ -56,14 +57,11 @@ struct WireStop {
 
 impl<'a> SlotFinder<'a> {
     /// Reserves the room for every tag, for the widest values and for the whole diagram.
-    pub fn new(
-        picture: &'a Picture,
-        looks: &'a RoleLooks,
-        layout: &'a Layout,
-        bounds: Rect,
-    ) -> SlotFinder<'a> {
+    pub fn new(drawing: Drawing<'a>, bounds: Rect) -> SlotFinder<'a> {
+        let picture = drawing.picture();
+        let layout = drawing.layout();
         let moment = Moment::without_sentence(picture, &[], &EMPTY_OVERLAY);
-        let mut placer = Placer::new(moment, looks, layout, bounds);
+        let mut placer = Placer::new(drawing, moment, bounds);
         for actor in visible_actors(picture) {
             reserve_for_actor(picture, layout, actor, &mut placer.occupied);
         }
@@ -110,7 +108,7 @@ impl<'a> SlotFinder<'a> {
         let two_lines = measure_message_pill(text, layout.font(), 2);
         let mut sizes = Vec::new();
         if may_refuse {
-            let refusal = REFUSAL_SIZE_PERCENT.scaled(self.placer.font_size);
+            let refusal = REFUSAL_SIZE_PERCENT.at(self.placer.font_size);
             sizes.extend([one_line.max(refusal), two_lines.max(refusal)]);
         }
         sizes.extend([one_line, two_lines]);
@@ -131,7 +129,7 @@ impl<'a> SlotFinder<'a> {
         }
 
         NARROW_WIDTHS_PERCENT.into_iter().find_map(|percent| {
-            let width = one_line.width * percent / 100;
+            let width = percent.of(one_line.width);
             self.find_label(&wire, Size { width, ..one_line })
         })
     }
@@ -171,8 +169,8 @@ fn reserve_for_actor(picture: &Picture, layout: &Layout, actor: Actor, occupied:
     }
 
     for (slot, (_, register)) in card.slots.iter().zip(picture.visible_registers(actor)) {
-        let size_percent = Size::new(value_width_percent(register), CHIP_HEIGHT);
-        let size = size_percent.scaled(layout.font().value_size);
+        let size_percent = RelativeSize::new(value_width_percent(register), CHIP_HEIGHT);
+        let size = size_percent.at(layout.font().value_size);
         let area = Rect::from_centre(centre + slot.value, size);
         occupied.add(area, ItemKind::Text, "");
     }

@@ -13,6 +13,7 @@ use crate::geometry::polyline::{self, Polyline, point_at};
 use crate::geometry::{ORIGIN, Point, Rect, Size, point};
 use crate::layout::Layout;
 use crate::layout::bounds::content_bounds;
+use crate::number::Percent;
 use deck::measure;
 use scene::cast::Actor;
 use scene::picture::flight::Flight;
@@ -29,7 +30,7 @@ const SUBUNITS: i32 = 16;
 /// Half the width of the wall, which has to stay inside the picture.
 const HALF_WIDTH: i32 = 5;
 /// How far the wall reaches beyond the actors and their routes, in percent of the font size.
-const OVERHANG_PERCENT: i32 = 150;
+const OVERHANG_PERCENT: Percent = Percent(150);
 /// The gap between the wall and what interrupts it.
 const ITEM_GAP: i32 = 3;
 /// The gap between its label and other things.

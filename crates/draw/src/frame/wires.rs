@@ -5,18 +5,19 @@ use crate::frame::placer::Placer;
 use crate::frame::wall;
 use crate::geometry::connection::{shift_left, smooth};
 use crate::geometry::polyline::{self, Polyline};
-use crate::geometry::{ORIGIN, Point, Rect, Side, Size};
+use crate::geometry::{ORIGIN, Point, Rect, RelativeSize, Side};
 use crate::layout::Layout;
+use crate::number::Percent;
 use scene::cast::Actor;
 use scene::picture::flight::Flight;
 
 /// How far an arrow keeps to the left of its wire if another leads back, in percent of the font
 /// size.
-const REPLY_OFFSET_PERCENT: i32 = 40;
+const REPLY_OFFSET_PERCENT: Percent = Percent(40);
 /// The same for two straight arrows alone, so that both labels have room on them.
-const LONE_REPLY_OFFSET_PERCENT: i32 = 90;
+const LONE_REPLY_OFFSET_PERCENT: Percent = Percent(90);
 /// How far inside an actor an arrow aims, to avoid its round corners, in the same unit.
-const CORNER_PERCENT: i32 = 20;
+const CORNER_PERCENT: Percent = Percent(20);
 /// How far beyond its end it has to get there, in multiples of the font size.
 const AIM_LENGTH_EM: i32 = 3;
 /// The gap between an actor and the end of an arrow.
@@ -24,7 +25,7 @@ const ACTOR_GAP: i32 = 3;
 /// How far the loop of a message to its own sender reaches out, in multiples of the font size.
 const LOOP_LENGTH_EM: i32 = 2;
 /// The room that its label is assumed to need, in percent of the font size.
-const LOOP_LABEL_PERCENT: Size = Size::new(400, 100);
+const LOOP_LABEL_PERCENT: RelativeSize = RelativeSize::new(Percent(400), Percent(100));
 
 impl Placer<'_> {
     /// Reserves and returns the wire of each message.
@@ -142,7 +143,7 @@ fn route_loop(layout: &Layout, actor: Actor, font_size: i32, occupied: &Occupied
     // Room for the loop matters more than room for its label.
     let best = loops.into_iter().min_by_key(|corners| {
         let tip = corners[1].part_way(corners[2], 1, 2);
-        let label = Rect::from_centre(tip, LOOP_LABEL_PERCENT.scaled(font_size));
+        let label = Rect::from_centre(tip, LOOP_LABEL_PERCENT.at(font_size));
         let is_loop_blocked = !occupied.is_free(polyline::bounds(corners), 0);
         let is_label_blocked = !occupied.is_free(label, 0);
         let is_misleading = crosses_third(layout, corners, [actor; 2]);

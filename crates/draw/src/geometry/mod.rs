@@ -3,6 +3,7 @@
 pub mod connection;
 pub mod polyline;
 
+use crate::number::Percent;
 use std::ops::{Add, AddAssign, Div, Mul, Neg, Sub};
 
 /// A point in a picture, or the vector from one point to another.
@@ -24,7 +25,7 @@ pub const fn point(x: i32, y: i32) -> Point {
 pub const ORIGIN: Point = point(0, 0);
 
 /// The height of the letters of a text, in percent of its line.
-const LETTER_HEIGHT_PERCENT: i32 = 90;
+const LETTER_HEIGHT_PERCENT: Percent = Percent(90);
 
 /// A side of a rectangle, or the direction in which it faces.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -80,6 +81,11 @@ impl Point {
     /// Returns the point after `part` of `whole` equal steps to `target`.
     pub fn part_way(self, target: Point, part: i32, whole: i32) -> Point {
         self + (target - self) * part / whole
+    }
+
+    /// Returns the point after a percentage of the way to `target`.
+    pub fn percent_towards(self, target: Point, Percent(part): Percent) -> Point {
+        self.part_way(target, part, 100)
     }
 
     /// Returns the distance to another point, rounded down.
@@ -166,10 +172,10 @@ impl Size {
     }
 
     /// Returns a percentage of it.
-    pub fn scaled(self, percent: i32) -> Size {
+    pub fn scaled(self, percent: Percent) -> Size {
         Size {
-            width: self.width * percent / 100,
-            height: self.height * percent / 100,
+            width: percent.of(self.width),
+            height: percent.of(self.height),
         }
     }
 
@@ -195,6 +201,32 @@ impl Size {
             width: side,
             height: side,
         }
+    }
+}
+
+/// A width and a height, both relative to a font size.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct RelativeSize {
+    /// The distance from the left edge to the right.
+    pub width: Percent,
+    /// The distance from the top edge to the bottom.
+    pub height: Percent,
+}
+
+impl RelativeSize {
+    /// Shorthand for `RelativeSize { width, height }`.
+    pub const fn new(width: Percent, height: Percent) -> RelativeSize {
+        RelativeSize { width, height }
+    }
+
+    /// Returns the size in units at this font size.
+    pub fn at(self, font_size: i32) -> Size {
+        Size::new(self.width.of(font_size), self.height.of(font_size))
+    }
+
+    /// Returns the smallest size that holds either.
+    pub fn max(self, other: RelativeSize) -> RelativeSize {
+        RelativeSize::new(self.width.max(other.width), self.height.max(other.height))
     }
 }
 
@@ -398,7 +430,7 @@ pub fn points_on_ellipse(count: i32) -> Vec<(i32, i32)> {
 
 /// Returns the area of a line of text, without the space above and below its letters.
 pub(super) fn text_rect(centre: Point, Size { width, height }: Size) -> Rect {
-    let height = height * LETTER_HEIGHT_PERCENT / 100;
+    let height = LETTER_HEIGHT_PERCENT.of(height);
     Rect::from_centre(centre, Size { width, height })
 }
 

@@ -1,6 +1,7 @@
 //! Measures and cuts lines with corners.
 
 use crate::geometry::{ORIGIN, Point, Rect, point};
+use crate::number::Percent;
 
 /// The longest step in which a line is followed to find the ends of a gap, in units.
 const CUT_STEP: i32 = 3;
@@ -10,7 +11,7 @@ pub type Polyline = Vec<Point>;
 
 /// Returns the point after this percentage of the length of a line.
 pub fn point_at(line: &[Point], percent: i32) -> Point {
-    let mut remaining = length(line) * percent / 100;
+    let mut remaining = Percent(percent).of(length(line));
     for ends in line.windows(2) {
         let piece = ends[0].distance_to(ends[1]);
         if remaining <= piece && piece > 0 {
@@ -39,7 +40,7 @@ pub fn length(line: &[Point]) -> i32 {
 
 /// Returns the start of a line, up to a percentage of its length.
 pub fn truncate(line: &[Point], percent: i32) -> Polyline {
-    let wanted_length = length(line) * percent / 100;
+    let wanted_length = Percent(percent).of(length(line));
     let mut start = Vec::new();
     for (index, corner) in line.iter().enumerate() {
         if length(&line[..=index]) >= wanted_length {

@@ -4,11 +4,13 @@
 use crate::geometry::{ORIGIN, Point, Rect, point};
 use crate::layout::builder::LayoutBuilder;
 use crate::layout::figure::{Figure, Form};
-use crate::layout::needs::{LanePair, Needs, list_pairs};
+use crate::layout::index::{LaneIndex, PerLane};
+use crate::layout::needs::{Needs, list_pairs};
 use crate::layout::plan::{Block, Formation, MARGIN, Plan};
 use crate::layout::route::Router;
 use crate::layout::shapes::{HeaderId, ShapeLayout};
 use crate::layout::{Connection, Format, Layout};
+use crate::number::Percent;
 use scene::View;
 use scene::cast::Actor;
 use std::collections::BTreeMap;
@@ -16,18 +18,18 @@ use std::collections::BTreeMap;
 /// The furthest that the name of a role moves to be level with the others, in units.
 const NAME_TOLERANCE: i32 = 24;
 /// The extra gap between the name of a band and its cards, in percent of the font size.
-const NAME_CARD_GAP: i32 = 25;
+const NAME_CARD_GAP: Percent = Percent(25);
 /// The most by which the panel of a row is higher than its actor, in percent of the font size.
-const ROW_GROWTH_MAX: i32 = 150;
+const ROW_GROWTH_MAX: Percent = Percent(150);
 
 /// Puts the picture's own cards at the places of a plan, and connects them.
 pub(super) fn assemble(needs: &Needs<'_>, plan: &Plan) -> Layout {
     let picture = needs.picture();
     // The first figure of each lane is that of this picture.
-    let figures: Vec<Figure> = needs
+    let figures: PerLane<Figure> = needs
         .lanes
         .iter()
-        .zip(&plan.blocks)
+        .zip(plan.blocks.iter())
         .filter_map(|(lane, block)| lane.figures(block.form, plan.scale).next())
         .collect();
 
@@ -96,7 +98,7 @@ fn choose_format(needs: &Needs<'_>, plan: &Plan) -> Format {
 }
 
 /// Returns the area of a role's name, above its first actor.
-fn place_name(needs: &Needs<'_>, plan: &Plan, index: usize, figure: &Figure) -> Rect {
+fn place_name(needs: &Needs<'_>, plan: &Plan, index: LaneIndex, figure: &Figure) -> Rect {
     let lane = &needs.lanes[index];
     let block = &plan.blocks[index];
     let font = plan.scale.font;
@@ -119,8 +121,8 @@ fn place_name(needs: &Needs<'_>, plan: &Plan, index: usize, figure: &Figure) -> 
     // In a band, it moves further up as far as there is room.
     if block.formation == Formation::Row && centre.y < first_actor.top() {
         let gap = plan.scale.em(NAME_CARD_GAP);
-        let ceiling = match plan.blocks[..index].last() {
-            Some(above) => above.bounds().bottom() + size.height,
+        let ceiling = match index.previous() {
+            Some(above) => plan.blocks[above].bounds().bottom() + size.height,
             None => -plan.size.height / 2,
         };
         centre.y -= (centre.y - size.height / 2 - ceiling).clamp(0, gap);
@@ -145,7 +147,7 @@ fn align_names(positions: &mut [Point]) {
 fn add_rows(
     needs: &Needs<'_>,
     plan: &Plan,
-    index: usize,
+    index: LaneIndex,
     figure: &Figure,
     shapes: &mut ShapeLayout,
 ) -> i32 {
@@ -194,7 +196,7 @@ fn measure_spare_height(block: &Block, plan: &Plan) -> i32 {
 }
 
 /// Routes a wire between each pair of actors that needs one.
-fn connect(needs: &Needs<'_>, plan: &Plan, figures: &[Figure]) -> Vec<Connection> {
+fn connect(needs: &Needs<'_>, plan: &Plan, figures: &PerLane<Figure>) -> Vec<Connection> {
     let router = Router {
         needs,
         plan,
@@ -223,14 +225,20 @@ fn connect(needs: &Needs<'_>, plan: &Plan, figures: &[Figure]) -> Vec<Connection
 }
 
 /// Returns the box around some roles, if there is one. Its title is on its upper edge.
-fn place_box(needs: &Needs<'_>, plan: &Plan, lane_areas: &BTreeMap<usize, Rect>) -> Option<Rect> {
-    let LanePair { first, last } = needs.boxed_lanes()?;
-    let mut inner = lane_areas[&first];
+fn place_box(
+    needs: &Needs<'_>,
+    plan: &Plan,
+    lane_areas: &BTreeMap<LaneIndex, Rect>,
+) -> Option<Rect> {
+    let boxed = needs.boxed_lanes()?;
+    let mut inner = lane_areas[&boxed.first];
     // In a row, the box also surrounds the roles between its own.
     let picture = needs.picture();
     let roles = &picture.cluster()?.roles;
-    let is_inside = |index: &usize| picture.columns().is_none() || roles.contains(index);
-    for index in (first..=last).filter(is_inside) {
+    let is_inside = |index: &LaneIndex| {
+        picture.columns().is_none() || roles.contains(&needs.lanes[*index].role)
+    };
+    for index in boxed.spanned().filter(is_inside) {
         let block = &plan.blocks[index];
         let arcs = block
             .bounds()

@@ -6,40 +6,41 @@
 use crate::geometry::{Rect, Size, point};
 use crate::layout::circle;
 use crate::layout::figure::Form;
+use crate::layout::index::{GapIndex, LaneIndex, PerLane};
 use crate::layout::needs::Needs;
+use crate::layout::note::bracket_depth;
 use crate::layout::plan::{self, Block, Formation, Plan};
 use crate::layout::scale::{SMALL, Scale, TINY};
-use crate::number::count_to_i32;
-use crate::parts::bracket;
+use crate::number::{Percent, count_to_i32};
 
 // These lengths are in percent of the font size.
 /// What an arrow needs besides its label.
-const ARROW_ROOM: i32 = 130;
+const ARROW_ROOM: Percent = Percent(130);
 /// The most that a gap gets of the spare height.
-const EXTRA_GAP_MAX: i32 = 600;
+const EXTRA_GAP_MAX: Percent = Percent(600);
 /// The room beside a column for the wires that lead to its actors.
-const SIDE_ROOM: i32 = 250;
+const SIDE_ROOM: Percent = Percent(250);
 /// The gap above a diagram.
-const DIAGRAM_GAP: i32 = 100;
+const DIAGRAM_GAP: Percent = Percent(100);
 /// The spare height that a picture keeps on a phone: a line for notes at each end.
-const PHONE_NOTES_ROOM: i32 = 400;
+const PHONE_NOTES_ROOM: Percent = Percent(400);
 /// The height that a circle leaves for each hidden role.
-const HIDDEN_ROLE_ROOM: i32 = 350;
+const HIDDEN_ROLE_ROOM: Percent = Percent(350);
 /// The height that it leaves in any case.
-const CIRCLE_MARGIN: i32 = 120;
+const CIRCLE_MARGIN: Percent = Percent(120);
 /// The height for the reason of a refusal.
-const REASON_ROOM: i32 = 240;
+const REASON_ROOM: Percent = Percent(240);
 
 /// The share of the spare height for a gap with wires or brackets.
 const USED_GAP_WEIGHT: i32 = 3;
 /// The share for any other gap.
 const EMPTY_GAP_WEIGHT: i32 = 1;
 /// The percentage of its share that a gap gets if it is next to a hidden role.
-const HIDDEN_GAP_SHARE: i32 = 25;
+const HIDDEN_GAP_SHARE: Percent = Percent(25);
 /// The preferred gap between two peers with a straight wire, in percent of the band's width.
-const PAIR_GAP: i32 = 40;
+const PAIR_GAP: Percent = Percent(40);
 /// The percentage of a label's width that the arcs beside a column make room for.
-const ARC_LABEL_SHARE: i32 = 75;
+const ARC_LABEL_SHARE: Percent = Percent(75);
 /// The fewest actors that form the columns of a table.
 const TABLE_COLUMNS_MIN: i32 = 3;
 
@@ -59,11 +60,14 @@ pub(super) fn place(needs: &Needs<'_>, scale: Scale, frame: Rect) -> Option<Plan
             height: frame.height - for_diagram,
         },
     };
-    let mut blocks: Vec<Block> = (0..needs.lanes.len())
+    let mut blocks: PerLane<Block> = needs
+        .lanes
+        .indices()
         .map(|index| bands.build(index))
         .collect::<Option<_>>()?;
 
-    let mut gaps: Vec<i32> = (0..=blocks.len())
+    let mut gaps: Vec<i32> = blocks
+        .gaps()
         .map(|index| bands.measure_gap(index, &blocks))
         .collect();
     let cards_height: i32 = blocks.iter().map(|block| block.bounds().height).sum();
@@ -115,7 +119,7 @@ struct Bands<'a> {
 
 impl Bands<'_> {
     /// Returns the first formation of a lane that is narrow enough.
-    fn build(&self, index: usize) -> Option<Block> {
+    fn build(&self, index: LaneIndex) -> Option<Block> {
         let Bands {
             needs,
             scale,
@@ -146,7 +150,7 @@ impl Bands<'_> {
     }
 
     /// Lists the forms to try in a row, the best first.
-    fn list_row_forms(&self, index: usize) -> &'static [Form] {
+    fn list_row_forms(&self, index: LaneIndex) -> &'static [Form] {
         let has_one_value = self.needs.lanes[index].n_values() == 1;
         // A phone is short of height, so it begins with the low forms.
         if self.needs.is_tall && has_one_value {
@@ -161,7 +165,7 @@ impl Bands<'_> {
     }
 
     /// Puts the actors of a lane side by side, if they fit.
-    fn build_row(&self, index: usize, form: Form) -> Option<Block> {
+    fn build_row(&self, index: LaneIndex, form: Form) -> Option<Block> {
         let Bands { needs, scale, room } = *self;
         let lane = &needs.lanes[index];
         if form == Form::TableColumn && lane.n_actors < TABLE_COLUMNS_MIN {
@@ -189,7 +193,7 @@ impl Bands<'_> {
         }
 
         let preferred_pitch = if is_straight {
-            cell.width + pair_gap.max(width * PAIR_GAP / 100)
+            cell.width + pair_gap.max(PAIR_GAP.of(width))
         } else if needs.is_tall {
             (width + gap) / lane.n_actors
         } else {
@@ -208,7 +212,7 @@ impl Bands<'_> {
     }
 
     /// Puts the actors of a lane one below the other, if they fit with their wires beside them.
-    fn build_column(&self, index: usize, form: Form) -> Option<Block> {
+    fn build_column(&self, index: LaneIndex, form: Form) -> Option<Block> {
         let Bands { needs, scale, room } = *self;
         let lane = &needs.lanes[index];
         if form == Form::TableRow && lane.n_actors == 1 {
@@ -218,7 +222,7 @@ impl Bands<'_> {
         let cell = lane.cell(form, scale);
         let label = needs.peer_label_size(index, scale.font, 2);
         let side_room = if needs.has_peers(index) {
-            plan::arc_room(lane.n_actors, label.width * ARC_LABEL_SHARE / 100, scale)
+            plan::arc_room(lane.n_actors, ARC_LABEL_SHARE.of(label.width), scale)
         } else if needs.links.is_empty() {
             0
         } else {
@@ -236,16 +240,17 @@ impl Bands<'_> {
     }
 
     /// Returns the space before a band. One more gap follows the last band.
-    fn measure_gap(&self, index: usize, blocks: &[Block]) -> i32 {
+    fn measure_gap(&self, index: GapIndex, blocks: &PerLane<Block>) -> i32 {
         let Bands { needs, scale, .. } = *self;
         let font = scale.font;
-        let mut gap = if needs.is_visible(index) {
-            self.room_above(index, &blocks[index])
+        let below = index.lane_after();
+        let mut gap = if needs.is_visible(below) {
+            self.room_above(below, &blocks[below])
         } else {
             scale.card_gap
         };
 
-        if needs.has_wires_before(index) {
+        if needs.has_wires_across(index) {
             let label = needs.gap_label_size(index, font, 1);
             let for_reason = if needs.has_refusals() && needs.busiest_gap(font) == Some(index) {
                 scale.em(REASON_ROOM)
@@ -255,11 +260,14 @@ impl Bands<'_> {
             gap = gap.max(label.height + for_reason + scale.em(ARROW_ROOM));
         }
 
-        if index > 0 && needs.is_visible(index - 1) && !needs.is_circle() {
-            let above = &needs.lanes[index - 1];
+        if let Some(above) = index.lane_before()
+            && needs.is_visible(above)
+            && !needs.is_circle()
+        {
+            let above = &needs.lanes[above];
             // On a phone, notes move below the picture if they have to.
             gap = if needs.is_tall {
-                gap.max(bracket::depth(above.n_brackets, font) + gap / 2)
+                gap.max(bracket_depth(above.n_brackets, font) + gap / 2)
             } else {
                 gap.max(above.notes_size(font, font.message_font_size(), 1).height)
             };
@@ -267,14 +275,16 @@ impl Bands<'_> {
 
         let spacing = needs.box_spacing(scale);
         match needs.boxed_lanes() {
-            Some(boxed) if index > 0 && boxed.first == index => gap + spacing.title.height,
-            Some(boxed) if boxed.last + 1 == index => gap + spacing.padding,
+            Some(boxed) if below != LaneIndex::FIRST && boxed.first == below => {
+                gap + spacing.title.height
+            }
+            Some(boxed) if boxed.last.gap_after() == index => gap + spacing.padding,
             _ => gap,
         }
     }
 
     /// Returns the room that a visible band needs for its name, headings, tags and arcs.
-    fn room_above(&self, index: usize, block: &Block) -> i32 {
+    fn room_above(&self, index: LaneIndex, block: &Block) -> i32 {
         let font = self.scale.font;
         if block.form == Form::TableRow {
             return font.heading_height();
@@ -305,20 +315,21 @@ impl Bands<'_> {
             }
         }
 
-        let between_bands = 1..self.needs.lanes.len();
+        let between_bands = self.needs.lanes.gaps_between();
         let total_weight: i32 = between_bands.clone().map(|gap| self.weigh_gap(gap)).sum();
         for gap in between_bands {
             let mut extra = spare * self.weigh_gap(gap) / total_weight;
             if !self.needs.is_inner_gap(gap) {
-                extra = extra * HIDDEN_GAP_SHARE / 100;
+                extra = HIDDEN_GAP_SHARE.of(extra);
             }
-            gaps[gap] += extra.min(self.scale.em(EXTRA_GAP_MAX));
+            gaps[gap.position()] += extra.min(self.scale.em(EXTRA_GAP_MAX));
         }
     }
 
-    fn weigh_gap(&self, gap: usize) -> i32 {
-        let has_brackets = self.needs.lanes[gap - 1].n_brackets > 0;
-        if has_brackets || self.needs.has_wires_before(gap) {
+    fn weigh_gap(&self, gap: GapIndex) -> i32 {
+        let [above, _] = self.needs.lanes.beside(gap);
+        let has_brackets = above.n_brackets > 0;
+        if has_brackets || self.needs.has_wires_across(gap) {
             USED_GAP_WEIGHT
         } else {
             EMPTY_GAP_WEIGHT
@@ -326,10 +337,13 @@ impl Bands<'_> {
     }
 
     /// Stacks the blocks in the middle of `area`, and moves hidden ones to its nearer edge.
-    fn stack(&self, blocks: &mut [Block], gaps: &[i32], area: Rect, content_height: i32) {
+    fn stack(&self, blocks: &mut PerLane<Block>, gaps: &[i32], area: Rect, content_height: i32) {
         let mut y = area.y - content_height / 2;
-        for (index, block) in blocks.iter_mut().enumerate() {
-            block.shift(point(area.x, y + gaps[index] - block.bounds().top()));
+        for (index, block) in blocks.indices().zip(blocks.iter_mut()) {
+            block.shift(point(
+                area.x,
+                y + gaps[index.gap_before().position()] - block.bounds().top(),
+            ));
             y = block.bounds().bottom();
 
             if !self.needs.is_visible(index) {

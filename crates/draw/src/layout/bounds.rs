@@ -3,6 +3,7 @@
 use crate::geometry::{Rect, Size, point};
 use crate::layout::Layout;
 use crate::layout::viewport::WIDE;
+use crate::number::Percent;
 
 /// How far texts may reach into the margins beside and below a picture as wide as a slide.
 const OVERHANG: Size = Size {
@@ -10,9 +11,9 @@ const OVERHANG: Size = Size {
     height: 14,
 };
 /// The margin around the contents of a picture, in percent of the font size.
-const CONTENT_MARGIN: i32 = 40;
+const CONTENT_MARGIN: Percent = Percent(40);
 /// Half the height of a role's name, in the same unit.
-const NAME_HALF_HEIGHT: i32 = 60;
+const NAME_HALF_HEIGHT: Percent = Percent(60);
 
 /// Returns the area in which the texts of frames may stand.
 pub fn room_for_frames(layout: &Layout) -> Rect {

@@ -2,8 +2,7 @@
 //! longest value that readers may see, so nothing moves during a run.
 
 use crate::geometry::{Point, Rect, Size, point};
-use crate::number::count_to_i32;
-use deck::measure;
+use crate::number::{Percent, count_to_i32};
 use scene::{DisplayRegister, ValueForm};
 
 /// The maximum number of cells of a list on a card. Of a longer list, the card shows the last
@@ -11,28 +10,30 @@ use scene::{DisplayRegister, ValueForm};
 pub const CELLS_MAX: usize = 4;
 /// The width of the overflow marker (`+2…`), in percent of the font size. It replaces the first
 /// cell, or stands beside it if there is only one.
-pub const OVERFLOW_MARKER_WIDTH: i32 = 190;
+pub const OVERFLOW_MARKER_WIDTH: Percent = Percent(190);
 
+/// The distance between an actor and the ring around it.
+pub const RING_GAP: i32 = 5;
 /// The diameter of the ring around a shape, in percent of the shape's radius.
-const RING_DIAMETER_PERCENT: i32 = 222;
+const RING_DIAMETER_PERCENT: Percent = Percent(222);
 /// The distance from the card of a service to its ring.
 const NAMED_RING_GAP: i32 = 4;
 
 // These lengths are in percent of the font size of values.
 /// The maximum width of all cells of a list together.
-const CELLS_WIDTH_MAX: i32 = 1150;
+const CELLS_WIDTH_MAX: Percent = Percent(1150);
 /// The least width of a cell, which makes it about square.
-const CELL_WIDTH_MIN: i32 = 140;
+const CELL_WIDTH_MIN: Percent = Percent(140);
 /// The padding at each side of a cell.
-const CELL_PADDING: i32 = 26;
+const CELL_PADDING: Percent = Percent(26);
 /// The distance at which the dots of a set are drawn.
-pub const DOT_PITCH: i32 = 95;
+pub const DOT_PITCH: Percent = Percent(95);
 /// The padding at each side of a speech bubble.
-const BUBBLE_PADDING: i32 = 50;
+const BUBBLE_PADDING: Percent = Percent(50);
 /// The height for a speech bubble. With its tail it takes 175, which leaves 15 above the actor.
-const BUBBLE_ROOM: i32 = 190;
+const BUBBLE_ROOM: Percent = Percent(190);
 /// The height of a row, unless a scale sets its own.
-const ROW_HEIGHT: i32 = 140;
+const ROW_HEIGHT: Percent = Percent(140);
 
 /// The font size of names grows by this percentage of that of values.
 const LABEL_FONT_SLOPE: i32 = 68;
@@ -45,7 +46,7 @@ const FONT_STEP: i32 = 2;
 /// The smallest font size of tags, in units, unless names are even smaller.
 const TAG_FONT_MIN: i32 = 15;
 /// The height of a heading with its gap, in percent of the font size of names.
-const HEADING_HEIGHT: i32 = 155;
+const HEADING_HEIGHT: Percent = Percent(155);
 
 /// The font size and the row height of a card, in units.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -61,7 +62,7 @@ impl FontMetrics {
     pub fn for_size(value_size: i32) -> FontMetrics {
         FontMetrics {
             value_size,
-            row_height: value_size * ROW_HEIGHT / 100,
+            row_height: ROW_HEIGHT.of(value_size),
         }
     }
 
@@ -92,14 +93,14 @@ impl FontMetrics {
     }
 
     /// Converts a length in percent of the label font size to units.
-    pub(super) fn percent_of_label_size(self, percent: i32) -> i32 {
-        self.label_font_size() * percent / 100
+    pub(super) fn percent_of_label_size(self, percent: Percent) -> i32 {
+        percent.of(self.label_font_size())
     }
 
     /// Converts a length in percent of the value font size to units.
     #[inline]
-    pub fn percent_of_value_size(self, percent: i32) -> i32 {
-        self.value_size * percent / 100
+    pub fn percent_of_value_size(self, percent: Percent) -> i32 {
+        percent.of(self.value_size)
     }
 }
 
@@ -153,12 +154,10 @@ impl ActorCard {
 }
 
 /// Returns the maximum width of a register's value, in percent of the font size.
-pub fn max_value_width_percent(register: &DisplayRegister) -> i32 {
+pub fn max_value_width_percent(register: &DisplayRegister) -> Percent {
     match &register.form {
         // Even an empty value gets the width of one digit.
-        ValueForm::Text(widest) => {
-            measure::bold_text_width(widest, 100).max(measure::bold_text_width("8", 100))
-        }
+        ValueForm::Text(widest) => Percent::bold_width(widest).max(Percent::bold_width("8")),
         ValueForm::Cells {
             widest, len_max, ..
         } => {
@@ -176,8 +175,8 @@ pub fn max_value_width_percent(register: &DisplayRegister) -> i32 {
 }
 
 /// Returns the width of a list cell with this text, padding included, in percent of the font size.
-pub fn list_cell_width_percent(widest_text: &str) -> i32 {
-    (measure::bold_text_width(widest_text, 100) + 2 * CELL_PADDING).max(CELL_WIDTH_MIN)
+pub fn list_cell_width_percent(widest_text: &str) -> Percent {
+    (Percent::bold_width(widest_text) + 2 * CELL_PADDING).max(CELL_WIDTH_MIN)
 }
 
 /// Returns how many cells of a list a card shows; 0 for other values.
@@ -189,18 +188,18 @@ pub fn visible_list_cell_count(form: &ValueForm) -> usize {
         return 0;
     };
     // Wide entries get fewer cells, but even an empty list or a very wide entry gets one.
-    let fit = usize::try_from(CELLS_WIDTH_MAX / list_cell_width_percent(widest)).unwrap_or(0);
+    let fit = usize::try_from(CELLS_WIDTH_MAX.0 / list_cell_width_percent(widest).0).unwrap_or(0);
     (*len_max).min(CELLS_MAX).min(fit).max(1)
 }
 
 /// Returns the width of a speech bubble, in percent of the value font size.
-pub fn speech_bubble_width_percent(text: &str) -> i32 {
-    measure::regular_text_width(text, 100) + 2 * BUBBLE_PADDING
+pub fn speech_bubble_width_percent(text: &str) -> Percent {
+    Percent::regular_width(text) + 2 * BUBBLE_PADDING
 }
 
 /// Makes room above a card for a speech bubble whose width is in percent of the font size.
-pub fn add_bubble_above(card: ActorCard, bubble_width: i32, font: FontMetrics) -> ActorCard {
-    if bubble_width == 0 {
+pub fn add_bubble_above(card: ActorCard, bubble_width: Percent, font: FontMetrics) -> ActorCard {
+    if bubble_width == Percent::ZERO {
         return card;
     }
     // The speech bubble is at the top, so everything else moves down by half its height.
@@ -255,6 +254,6 @@ pub fn ring_rect(card: &ActorCard) -> Rect {
     if card.name.is_some() {
         return outline_rect(card, NAMED_RING_GAP);
     }
-    let diameter = card.radius * RING_DIAMETER_PERCENT / 100;
+    let diameter = RING_DIAMETER_PERCENT.of(card.radius);
     Rect::from_centre(card.badge, Size::square(diameter))
 }

@@ -4,9 +4,11 @@
 
 use crate::geometry::{Rect, Side, Size, point, points_on_ellipse, polyline};
 use crate::layout::figure::Form;
+use crate::layout::index::LaneIndex;
 use crate::layout::needs::Needs;
 use crate::layout::plan::{Block, Formation};
 use crate::layout::scale::Scale;
+use crate::number::Percent;
 
 /// The step by which a circle grows until its wires are long enough.
 const STEP: usize = 16;
@@ -21,29 +23,34 @@ const MANY_ACTORS_MIN: usize = 6;
 
 // These lengths are in percent of the font size.
 /// The least distance between two actors.
-const GAP_MIN: i32 = 220;
+const GAP_MIN: Percent = Percent(220);
 /// The same among few actors.
-const GAP_MIN_AMONG_FEW: i32 = 330;
+const GAP_MIN_AMONG_FEW: Percent = Percent(330);
 /// What a level arrow needs besides its label.
-const ARROW_ROOM: i32 = 100;
+const ARROW_ROOM: Percent = Percent(100);
 
 // These proportions of the ellipse are in percent of its other axis.
 /// The least height on a phone.
-const TALL_HEIGHT_MIN: i32 = 50;
+const TALL_HEIGHT_MIN: Percent = Percent(50);
 /// The height that is tried first there.
-const TALL_HEIGHT_PREFERRED: i32 = 120;
+const TALL_HEIGHT_PREFERRED: Percent = Percent(120);
 /// The greatest height there, at which the page may scroll.
-const TALL_HEIGHT_MAX: i32 = 200;
+const TALL_HEIGHT_MAX: Percent = Percent(200);
 /// The width that is tried first in a wide picture.
-const WIDE_WIDTH_PREFERRED: i32 = 200;
+const WIDE_WIDTH_PREFERRED: Percent = Percent(200);
 /// The greatest width there.
-const WIDE_WIDTH_MAX: i32 = 250;
+const WIDE_WIDTH_MAX: Percent = Percent(250);
 /// The greatest height there.
-const WIDE_HEIGHT_MAX: i32 = 125;
+const WIDE_HEIGHT_MAX: Percent = Percent(125);
 
 /// Returns the circle of a lane, centred on the origin. It fills the height of `room`, or its width
 /// on a phone, and grows in the other direction as far as it has to.
-pub(super) fn place(needs: &Needs<'_>, index: usize, scale: Scale, room: Size) -> Option<Block> {
+pub(super) fn place(
+    needs: &Needs<'_>,
+    index: LaneIndex,
+    scale: Scale,
+    room: Size,
+) -> Option<Block> {
     let lane = &needs.lanes[index];
     // In a wide picture, the sides of a diamond are longer than the short ones of a rectangle.
     let directions = match lane.n_actors {
@@ -91,12 +98,12 @@ pub(super) fn place(needs: &Needs<'_>, index: usize, scale: Scale, room: Size) -
 /// Lists the radii to try on a phone: the `largest` width, and ever greater heights.
 fn list_tall_radii(largest: Size, scale: Scale) -> Vec<Size> {
     let width = largest.width;
-    let height_min = width * TALL_HEIGHT_MIN / 100;
-    let preferred_height = width * TALL_HEIGHT_PREFERRED / 100;
+    let height_min = TALL_HEIGHT_MIN.of(width);
+    let preferred_height = TALL_HEIGHT_PREFERRED.of(width);
     let first_height = largest.height.clamp(height_min, preferred_height);
     // At the smallest size, the page scrolls if it has to.
     let last_height = if scale.is_tiny() {
-        width * TALL_HEIGHT_MAX / 100
+        TALL_HEIGHT_MAX.of(width)
     } else {
         largest.height
     };
@@ -109,8 +116,8 @@ fn list_tall_radii(largest: Size, scale: Scale) -> Vec<Size> {
 fn list_wide_radii(largest: Size, cell: Rect) -> Vec<Size> {
     let height = largest.height.max(0);
     // The wider the cells are, the flatter the ellipse may be.
-    let preferred_width = height * WIDE_WIDTH_PREFERRED / 100 + cell.width / 4;
-    let width_max = height * WIDE_WIDTH_MAX / 100 + cell.width / 2;
+    let preferred_width = WIDE_WIDTH_PREFERRED.of(height) + cell.width / 4;
+    let width_max = WIDE_WIDTH_MAX.of(height) + cell.width / 2;
     let last_width = width_max.min(largest.width);
     let first_width = preferred_width.min(last_width);
 
@@ -118,7 +125,7 @@ fn list_wide_radii(largest: Size, cell: Rect) -> Vec<Size> {
         .step_by(STEP)
         .map(|width| Size {
             width,
-            height: height.min(width * WIDE_HEIGHT_MAX / 100),
+            height: height.min(WIDE_HEIGHT_MAX.of(width)),
         })
         .collect()
 }

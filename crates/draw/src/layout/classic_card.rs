@@ -6,33 +6,32 @@ use crate::layout::card::{
     ActorCard, FontMetrics, RegisterSlot, add_bubble_above, badge_only_card,
     max_value_width_percent, speech_bubble_width_percent,
 };
-use crate::number::count_to_i32;
-use deck::measure;
+use crate::number::{Percent, count_to_i32};
 use scene::{Picture, ValueForm};
 
 // These lengths are in percent of the font size of values.
 /// The radius of a badge without registers.
-const LONE_BADGE_RADIUS: i32 = 160;
+const LONE_BADGE_RADIUS: Percent = Percent(160);
 /// The radius of a badge beside its registers.
-const SIDE_BADGE_RADIUS: i32 = 125;
+const SIDE_BADGE_RADIUS: Percent = Percent(125);
 /// The radius of a badge above its registers.
-const TOP_BADGE_RADIUS: i32 = 120;
+const TOP_BADGE_RADIUS: Percent = Percent(120);
 /// The least distance between a name and its value beside the badge.
-const ROWS_NAME_GAP: i32 = 60;
+const ROWS_NAME_GAP: Percent = Percent(60);
 /// The same below the badge.
-const STACK_NAME_GAP: i32 = 40;
+const STACK_NAME_GAP: Percent = Percent(40);
 /// The padding of a card whose badge is on top.
-const STACK_PADDING: i32 = 50;
+const STACK_PADDING: Percent = Percent(50);
 /// The height of a text below its name.
-const TOWER_TEXT_HEIGHT: i32 = 125;
+const TOWER_TEXT_HEIGHT: Percent = Percent(125);
 /// The height of a list below its name. Cells are taller than text.
-const TOWER_CELLS_HEIGHT: i32 = 155;
+const TOWER_CELLS_HEIGHT: Percent = Percent(155);
 /// How far a value is raised above the middle of that height.
-const TOWER_VALUE_RISE: i32 = 3;
+const TOWER_VALUE_RISE: Percent = Percent(3);
 
 /// The padding of a card whose badge is at the side. It is in percent of the row height, so that it
 /// tightens along with the rows at small fonts.
-const ROWS_PADDING: i32 = 44;
+const ROWS_PADDING: Percent = Percent(44);
 
 /// How the parts of a card are arranged.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -50,7 +49,7 @@ pub enum CardForm {
 pub struct CardContents {
     registers: Vec<RegisterWidths>,
     /// The width of their widest speech bubble, in percent of the value font size.
-    bubble_width: i32,
+    bubble_width: Percent,
     /// Whether there are lists. Their cells are taller than text.
     has_cells: bool,
 }
@@ -58,15 +57,15 @@ pub struct CardContents {
 /// The widths of the name and the value of a register, in percent of their font sizes.
 #[derive(Clone, Copy, Debug, Default)]
 struct RegisterWidths {
-    name: i32,
-    value: i32,
+    name: Percent,
+    value: Percent,
 }
 
 impl CardContents {
     /// Measures the cards of the role at index `role` of the cast.
     pub fn measure(picture: &Picture, role: usize) -> CardContents {
         let mut registers: Vec<RegisterWidths> = Vec::new();
-        let mut widest_bubble = 0;
+        let mut widest_bubble = Percent::ZERO;
         let mut has_cells = false;
 
         for actor in picture.cast().actors_of_role(role) {
@@ -75,8 +74,7 @@ impl CardContents {
                     registers.push(RegisterWidths::default());
                 }
 
-                // The width at font size 100 is the width in percent.
-                let name_width = measure::regular_text_width(&register.name, 100);
+                let name_width = Percent::regular_width(&register.name);
                 let widths = &mut registers[slot];
                 widths.name = widths.name.max(name_width);
                 widths.value = widths.value.max(max_value_width_percent(register));
@@ -130,7 +128,7 @@ struct CardRowMetrics {
 
 /// Lays out names and values beside the badge.
 fn lay_out_beside_badge(contents: &CardContents, font: FontMetrics) -> ActorCard {
-    let padding = font.row_height * ROWS_PADDING / 100;
+    let padding = ROWS_PADDING.of(font.row_height);
     let radius = font.percent_of_value_size(SIDE_BADGE_RADIUS);
     let n_rows = count_to_i32(contents.registers.len());
     let text_width = side_by_side_width(contents, ROWS_NAME_GAP, font);
@@ -222,7 +220,7 @@ fn measure_tower_row(contents: &CardContents, font: FontMetrics) -> CardRowMetri
 }
 
 /// Returns the width of the widest register, with a gap between its name and its value.
-fn side_by_side_width(contents: &CardContents, gap_percent: i32, font: FontMetrics) -> i32 {
+fn side_by_side_width(contents: &CardContents, gap_percent: Percent, font: FontMetrics) -> i32 {
     let row_widths = contents.registers.iter().map(|widths| {
         font.percent_of_label_size(widths.name)
             + font.percent_of_value_size(gap_percent + widths.value)

@@ -5,12 +5,13 @@
 
 use crate::geometry::{Rect, Side, Size, point};
 use crate::layout::figure::Form;
+use crate::layout::index::{LaneIndex, PerLane};
 use crate::layout::lane_needs::Lane;
 use crate::layout::needs::{DiagramSize, Needs};
 use crate::layout::plan::{self, Block, Formation, Plan, TRUNK_PITCH};
 use crate::layout::scale::{SMALL, Scale};
 use crate::layout::{circle, gaps};
-use crate::number::count_to_i32;
+use crate::number::{Percent, count_to_i32};
 
 /// With this many actors, a lane becomes a table rather than make the whole picture smaller.
 const TABLE_ACTORS_MIN: i32 = 4;
@@ -21,11 +22,11 @@ const SMALL_CARD_VALUES_MAX: usize = 4;
 /// With this many lanes, cards with few values are narrow from the start.
 const CROWDED_LANES_MIN: usize = 4;
 /// The width that a circle leaves for each hidden role, in percent of the font size.
-const HIDDEN_ROLE_ROOM: i32 = gaps::HIDDEN_GAP + 50;
+const HIDDEN_ROLE_ROOM: Percent = Percent(gaps::HIDDEN_GAP.0 + 50);
 /// The margin below the last trunk, in the same unit.
-const TRUNK_MARGIN: i32 = 20;
+const TRUNK_MARGIN: Percent = Percent(20);
 /// The gap that cards keep if there is room, in percent of their least gap.
-const PREFERRED_CARD_GAP: i32 = 150;
+const PREFERRED_CARD_GAP: Percent = Percent(150);
 
 /// Returns the plan for one size, or `None` if the actors do not fit into `frame`.
 pub(super) fn place(needs: &Needs<'_>, scale: Scale, frame: Rect) -> Option<Plan> {
@@ -72,15 +73,16 @@ struct Columns<'a> {
 impl Columns<'_> {
     /// Lists the choices of a form for each lane, from the widest to the narrowest. Returns `None`
     /// if a lane is too high in every form.
-    fn list_candidates(&self) -> Option<Vec<Vec<Form>>> {
+    fn list_candidates(&self) -> Option<Vec<PerLane<Form>>> {
         let lanes = &self.needs.lanes;
-        let forms_by_lane: Vec<_> = lanes.iter().map(|lane| self.list_forms(lane)).collect();
+        let forms_by_lane: PerLane<_> = lanes.iter().map(|lane| self.list_forms(lane)).collect();
         if forms_by_lane.iter().any(Vec::is_empty) {
             return None;
         }
 
         // The cards with the fewest values are the first to turn narrow.
-        let mut flexible: Vec<usize> = (0..lanes.len())
+        let mut flexible: Vec<LaneIndex> = lanes
+            .indices()
             .filter(|index| forms_by_lane[*index].len() > 1)
             .collect();
         flexible.sort_by_key(|index| lanes[*index].n_values());
@@ -94,7 +96,7 @@ impl Columns<'_> {
             0
         };
 
-        let mut candidates: Vec<Vec<Form>> = Vec::new();
+        let mut candidates: Vec<PerLane<Form>> = Vec::new();
         for n_narrow in n_narrow_min..=flexible.len() {
             let (narrow, wide) = flexible.split_at(n_narrow);
             if let Some(&last_narrow) = narrow.last()
@@ -104,13 +106,16 @@ impl Columns<'_> {
                 continue;
             }
 
-            let chosen = forms_by_lane.iter().enumerate().map(|(index, forms)| {
-                if narrow.contains(&index) {
-                    forms[forms.len() - 1]
-                } else {
-                    forms[0]
-                }
-            });
+            let chosen = forms_by_lane
+                .indices()
+                .zip(forms_by_lane.iter())
+                .map(|(index, forms)| {
+                    if narrow.contains(&index) {
+                        forms[forms.len() - 1]
+                    } else {
+                        forms[0]
+                    }
+                });
             candidates.push(chosen.collect());
         }
 
@@ -122,38 +127,44 @@ impl Columns<'_> {
 
     /// Turns the cards of the last lane inwards, if no slide has cards both there and in the lane
     /// before. The two then share their room, so every slide is centred although no shape moves.
-    fn mirror_last(&self, forms: &[Form]) -> Option<Vec<Form>> {
+    fn mirror_last(&self, forms: &PerLane<Form>) -> Option<PerLane<Form>> {
         let Columns { needs, scale, .. } = *self;
-        let ([_, .., before, last], [.., Form::Wide, Form::Wide]) = (&needs.lanes[..], forms)
+        let ([_, .., before, last], [.., Form::Wide, Form::Wide]) = (&*needs.lanes, &**forms)
         else {
             return None;
         };
-        let index = forms.len() - 1;
+        let index = forms.last_index();
 
         let mut slides = before.contents.iter().zip(&last.contents);
         let take_turns = last.n_values() > 0
             && slides.all(|(one, other)| one.values.is_empty() || other.values.is_empty());
-        let is_gap_free = needs.is_inner_gap(index)
-            && !needs.has_wires_before(index)
-            && !needs.has_peers(index - 1)
+        let is_gap_free = needs.is_inner_gap(index.gap_before())
+            && !needs.has_wires_across(index.gap_before())
+            && !needs.has_peers(index.previous()?)
             && needs.boxed_lanes().is_none();
         let is_plain = |lane: &Lane<'_>| {
             let mut contents = lane.contents.iter();
-            contents.all(|role| role.classic.is_none() && role.bubble_width == 0)
+            contents.all(|role| role.classic.is_none() && role.bubble_width == Percent::ZERO)
         };
         if !(take_turns && is_gap_free && is_plain(before) && is_plain(last)) {
             return None;
         }
 
         let fits = last.cell(Form::Wide, scale).width <= before.cell(Form::Wide, scale).width;
-        fits.then(|| [&forms[..index], &[Form::Mirrored]].concat())
+        let mut mirrored: PerLane<Form> = forms.iter().copied().collect();
+        mirrored[index] = Form::Mirrored;
+        fits.then_some(mirrored)
     }
 
     /// Returns the plan for the first of the candidates that leaves the gaps enough width.
-    fn find_first_fit(&self, candidates: &[Vec<Form>], outer_notes: OuterNotes) -> Option<Plan> {
+    fn find_first_fit(
+        &self,
+        candidates: &[PerLane<Form>],
+        outer_notes: OuterNotes,
+    ) -> Option<Plan> {
         candidates.iter().find_map(|forms| {
             let mut blocks = self.build_columns(forms);
-            for (index, block) in blocks.iter_mut().enumerate() {
+            for (index, block) in blocks.indices().zip(blocks.iter_mut()) {
                 self.reserve_arcs(index, block);
                 block.note_side = self.choose_note_side(index, block, outer_notes);
             }
@@ -162,7 +173,7 @@ impl Columns<'_> {
     }
 
     /// Returns the block of the role that stands in a circle, among those of hidden roles.
-    fn build_circle(&self) -> Option<Vec<Block>> {
+    fn build_circle(&self) -> Option<PerLane<Block>> {
         let Columns {
             needs,
             scale,
@@ -180,7 +191,7 @@ impl Columns<'_> {
         };
 
         let mut blocks = Vec::new();
-        for (index, lane) in needs.lanes.iter().enumerate() {
+        for (index, lane) in needs.lanes.indices().zip(needs.lanes.iter()) {
             let mut block = if lane.is_hidden {
                 let cell = lane.cell(Form::Wide, scale);
                 Block::line(
@@ -196,7 +207,7 @@ impl Columns<'_> {
             block.shift(point(0, frame.y));
             blocks.push(block);
         }
-        Some(blocks)
+        Some(PerLane::from_iter(blocks))
     }
 
     /// Returns the area for cards: below the headings, and above the trunks or the legend.
@@ -278,22 +289,25 @@ impl Columns<'_> {
     }
 
     /// Returns the column of each lane at its height.
-    fn build_columns(&self, forms: &[Form]) -> Vec<Block> {
+    fn build_columns(&self, forms: &PerLane<Form>) -> PerLane<Block> {
         let lanes = &self.needs.lanes;
         let room = self.room();
-        let cells: Vec<Rect> = lanes
+        let cells: PerLane<Rect> = lanes
             .iter()
-            .zip(forms)
+            .zip(forms.iter())
             .map(|(lane, form)| lane.cell(*form, self.scale))
             .collect();
-        let all_cells = cells.iter().copied().fold(cells[0], Rect::union);
+        let all_cells = cells
+            .iter()
+            .copied()
+            .fold(cells[LaneIndex::FIRST], Rect::union);
 
         let mut blocks = Vec::new();
-        for (index, lane) in lanes.iter().enumerate() {
+        for (index, lane) in lanes.indices().zip(lanes.iter()) {
             // Lanes with equally many actors have the same rows.
             let alike = lanes
                 .iter()
-                .zip(&cells)
+                .zip(cells.iter())
                 .filter(|(other, _)| other.n_actors == lane.n_actors);
             let height = alike.map(|(_, cell)| cell.height).fold(0, i32::max);
             let pitch = self.choose_pitch(lane, height, room.height);
@@ -315,7 +329,7 @@ impl Columns<'_> {
             block.shift(point(0, room.y + offset_y));
             blocks.push(block);
         }
-        blocks
+        PerLane::from_iter(blocks)
     }
 
     /// Returns the distance from one actor to the next. They stay close enough to be seen as a
@@ -328,13 +342,13 @@ impl Columns<'_> {
             // This leaves the height of half an actor free.
             height * 2 / (2 * lane.n_actors + 1)
         };
-        let preferred = share.max(cell_height + self.scale.card_gap * PREFERRED_CARD_GAP / 100);
+        let preferred = share.max(cell_height + PREFERRED_CARD_GAP.of(self.scale.card_gap));
         let pitch_max = (height - cell_height) / (lane.n_actors - 1).max(1);
         preferred.min(pitch_max)
     }
 
     /// Makes room for the arcs between peers, on the side where they are least in the way.
-    fn reserve_arcs(&self, index: usize, block: &mut Block) {
+    fn reserve_arcs(&self, index: LaneIndex, block: &mut Block) {
         let Columns { needs, scale, .. } = *self;
         if !needs.has_peers(index) {
             return;
@@ -348,7 +362,7 @@ impl Columns<'_> {
         }
         block.arc_room = plan::arc_room(lane.n_actors, label_width, scale);
 
-        let is_first = !needs.is_inner_gap(index);
+        let is_first = !needs.is_inner_gap(index.gap_before());
         block.arc_side = if is_first || lane.is_continued {
             Side::Left
         } else {
@@ -357,7 +371,7 @@ impl Columns<'_> {
     }
 
     /// Returns the side of a lane on which its notes are least in the way.
-    fn choose_note_side(&self, index: usize, block: &Block, outer_notes: OuterNotes) -> Side {
+    fn choose_note_side(&self, index: LaneIndex, block: &Block, outer_notes: OuterNotes) -> Side {
         let needs = self.needs;
         let lane = &needs.lanes[index];
         if lane.n_actors == 1 {
@@ -369,15 +383,15 @@ impl Columns<'_> {
             }
         }
 
-        let is_first = !needs.is_inner_gap(index);
-        let is_last = !needs.is_inner_gap(index + 1);
-        let is_left_free = !needs.has_wires_before(index);
+        let is_first = !needs.is_inner_gap(index.gap_before());
+        let is_last = !needs.is_inner_gap(index.gap_after());
+        let is_left_free = !needs.has_wires_across(index.gap_before());
         let is_left = if is_first {
             !is_last && outer_notes == OuterNotes::InMargins
         } else if is_last {
-            outer_notes == OuterNotes::InGaps || (index > 1 && is_left_free)
+            outer_notes == OuterNotes::InGaps || (index > LaneIndex::SECOND && is_left_free)
         } else {
-            is_left_free && needs.has_wires_before(index + 1)
+            is_left_free && needs.has_wires_across(index.gap_after())
         };
         if is_left { Side::Left } else { Side::Right }
     }

@@ -1,21 +1,22 @@
 //! Measures what the actors of a role show, independent of the size at which they are drawn.
 
-use crate::geometry::Size;
-use crate::layout::card;
+use crate::geometry::RelativeSize;
 use crate::layout::classic_card::CardContents;
 use crate::layout::value_size::{is_short_number, value_width_percent};
-use crate::parts::{card_name, state_tag};
-use deck::measure;
+use crate::layout::{card, card_name, state_tag};
+use crate::number::Percent;
+use scene::cast::is_plain_name;
+use scene::picture::describe;
 use scene::{DisplayRegister, Picture, ValueForm, View};
 
 /// The width of the arrow from an old value to the new one, in percent of its font size.
-const ARROW_WIDTH: i32 = 120;
+const ARROW_WIDTH: Percent = Percent(120);
 
 /// What the actors of a role show. Each width is in percent of its own font size.
 #[derive(Clone, Debug)]
 pub struct RoleContents {
     /// The size of their names, if they are services.
-    pub name: Option<Size>,
+    pub name: Option<RelativeSize>,
     /// Whether they have a shape.
     pub has_shape: bool,
     /// The visible registers.
@@ -23,9 +24,9 @@ pub struct RoleContents {
     /// Whether all actors have the same registers, so that headings can name them.
     pub is_uniform: bool,
     /// The width of the widest tag that names a state; 0 for none.
-    pub tag_width: i32,
+    pub tag_width: Percent,
     /// The width of the widest speech bubble.
-    pub bubble_width: i32,
+    pub bubble_width: Percent,
     /// Whether their rows continue in a grid, whose panels take the place of cards.
     pub is_continued: bool,
     /// What they show instead with `picture = "cards"`.
@@ -36,11 +37,11 @@ pub struct RoleContents {
 #[derive(Clone, Copy, Debug, Default)]
 pub struct ValueWidths {
     /// Its name.
-    pub name: i32,
+    pub name: Percent,
     /// Its widest value.
-    pub value: i32,
+    pub value: Percent,
     /// The number that it has just replaced; 0 if there is no need for one.
-    pub old_value: i32,
+    pub old_value: Percent,
     /// Whether it is a row of cells.
     pub is_list: bool,
 }
@@ -51,7 +52,7 @@ impl RoleContents {
         let may_change = !picture.traffic().kinds.is_empty() && !picture.is_exercise();
         let mut values: Vec<ValueWidths> = Vec::new();
         let mut names_by_actor: Vec<Vec<&str>> = Vec::new();
-        let mut bubble_width = 0;
+        let mut bubble_width = Percent::ZERO;
 
         for actor in picture.cast().actors_of_role(role) {
             let mut names = Vec::new();
@@ -88,7 +89,7 @@ impl RoleContents {
 impl ValueWidths {
     /// Makes room for the register of one more actor.
     fn widen_for(&mut self, register: &DisplayRegister, may_change: bool) {
-        let name_width = measure::regular_text_width(&register.name, 100);
+        let name_width = Percent::regular_width(&register.name);
         self.name = self.name.max(name_width);
         self.value = self.value.max(value_width_percent(register));
         self.is_list |= matches!(register.form, ValueForm::Cells { .. });
@@ -102,4 +103,32 @@ impl ValueWidths {
 fn can_share_headings(mut names_by_actor: Vec<Vec<&str>>) -> bool {
     names_by_actor.sort_by_key(Vec::len);
     names_by_actor.is_sorted_by(|shorter, longer| longer.starts_with(shorter))
+}
+
+/// Returns the name above a role. That of a hidden one is empty, and so is that of the only one
+/// left. Services have their names on their cards.
+pub fn role_name(picture: &Picture, index: usize) -> String {
+    let hidden = &picture.options().hidden_roles;
+    if picture.shows_system()
+        || hidden.contains(&index)
+        || hidden.len() + 1 >= picture.cast().roles.len()
+    {
+        return String::new();
+    }
+    let (role, n_actors) = &picture.cast().roles[index];
+    // A name such as `s3` gets neither a capital nor a plural.
+    if !is_plain_name(role) && !picture.cast().display_names.contains_key(role) {
+        return role.clone();
+    }
+    let name = describe::role_display_name(picture, role, *n_actors);
+
+    // A name with capitals of its own, such as "iPhone", stays as it is.
+    if picture.view() == View::Cards || name.chars().any(char::is_uppercase) {
+        return name;
+    }
+    let mut letters = name.chars();
+    match letters.next() {
+        Some(first) => first.to_uppercase().chain(letters).collect(),
+        None => name,
+    }
 }

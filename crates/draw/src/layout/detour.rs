@@ -7,6 +7,7 @@
 use crate::geometry::connection::{round_corners, smooth};
 use crate::geometry::polyline::{self, Polyline};
 use crate::geometry::{Point, Rect, Side, point};
+use crate::number::Percent;
 use scene::cast::Actor;
 use std::cmp::Reverse;
 use std::collections::BinaryHeap;
@@ -17,7 +18,7 @@ const MARGIN_MIN: i32 = 3;
 const TOLERANCE: i32 = 2;
 /// The weight of the remaining distance, in percent. Above 100, the search accepts a slightly
 /// longer way, and ends much sooner in a large cast.
-const ESTIMATE_WEIGHT: i32 = 110;
+const ESTIMATE_WEIGHT: Percent = Percent(110);
 
 // These costs are lengths, in multiples of the font size.
 const BEND_COST: i32 = 1;
@@ -116,7 +117,7 @@ impl Obstacles {
                 {
                     costs[next] = least + extra;
                     previous[next] = Some(node);
-                    let estimate = nodes[next].distance_to(goal) * ESTIMATE_WEIGHT / 100;
+                    let estimate = ESTIMATE_WEIGHT.of(nodes[next].distance_to(goal));
                     queue.push((Reverse(costs[next] + estimate), next));
                 }
             }

@@ -4,36 +4,38 @@
 //! which wires cross.
 
 use crate::geometry::{Rect, Side, point};
-use crate::layout::needs::{DiagramSize, LanePair, Needs};
+use crate::layout::index::{GapIndex, LaneIndex, LanePair, PerLane};
+use crate::layout::needs::{DiagramSize, Needs};
+use crate::layout::note::bracket_depth;
 use crate::layout::plan::{Block, Formation, Plan};
 use crate::layout::queue;
 use crate::layout::scale::Scale;
-use crate::parts::bracket;
+use crate::number::Percent;
 use scene::Picture;
 
 // These lengths are in percent of the font size.
 /// The narrowest gap between two lanes. A trunk can turn in it.
-const GAP_MIN: i32 = 170;
+const GAP_MIN: Percent = Percent(170);
 /// What an arrow needs besides its label.
-const ARROW_ROOM: i32 = 180;
+const ARROW_ROOM: Percent = Percent(180);
 /// The same for a slanted wire with a wrapped label, above and below which it stays visible.
-const SLANTED_ARROW_ROOM: i32 = ARROW_ROOM / 4;
+const SLANTED_ARROW_ROOM: Percent = Percent(ARROW_ROOM.0 / 4);
 /// The narrowest gap in which crossing wires can be followed, and a refusal has room for its
 /// reason.
-const BUSY_GAP: i32 = 950;
+const BUSY_GAP: Percent = Percent(950);
 /// The room in which the messages of a hidden role come in.
-pub(super) const HIDDEN_GAP: i32 = 220;
+pub(super) const HIDDEN_GAP: Percent = Percent(220);
 /// The gap before a diagram.
-const DIAGRAM_GAP: i32 = 160;
+const DIAGRAM_GAP: Percent = Percent(160);
 /// The same if it continues the rows of the last lane.
-const CONTINUED_DIAGRAM_GAP: i32 = 30;
+const CONTINUED_DIAGRAM_GAP: Percent = Percent(30);
 /// What a queue needs besides its slots.
-const QUEUE_MARGIN: i32 = 100;
+const QUEUE_MARGIN: Percent = Percent(100);
 
 /// The widest gap, in percent of the picture's width.
-const GAP_MAX: i32 = 44;
+const GAP_MAX: Percent = Percent(44);
 /// The least that lanes must leave free if messages pass between them, in the same unit.
-const MESSAGE_ROOM_MIN: i32 = 25;
+const MESSAGE_ROOM_MIN: Percent = Percent(25);
 /// With more lanes than this, the margins get none of the spare width.
 const LANES_WITH_MARGINS_MAX: usize = 3;
 /// A share is counted in fractions of a unit, which keeps the rounding error small.
@@ -67,14 +69,15 @@ pub(super) fn spread(
     needs: &Needs<'_>,
     scale: Scale,
     frame: Rect,
-    mut blocks: Vec<Block>,
+    mut blocks: PerLane<Block>,
     diagram: Option<DiagramSize>,
 ) -> Option<Plan> {
-    let lane_widths: Vec<i32> = (0..blocks.len())
+    let lane_widths: PerLane<i32> = blocks
+        .indices()
         .map(|index| measure_lane(needs, scale, index, &blocks[index]))
         .collect();
     let room = frame.width - lane_widths.iter().sum::<i32>();
-    if needs_room_for_messages(needs) && room < frame.width * MESSAGE_ROOM_MIN / 100 {
+    if needs_room_for_messages(needs) && room < MESSAGE_ROOM_MIN.of(frame.width) {
         return None;
     }
 
@@ -94,18 +97,19 @@ pub(super) fn spread(
     // Labels wrap only if they do not fit on one line. `widths` has the gap before each lane, the
     // one after the last lane, and then the diagram.
     let (message_lines, widths) = [1, 2].into_iter().find_map(|n_lines| {
-        let spans = (0..=blocks.len()).map(|index| gaps.measure(index, n_lines));
+        let spans = blocks.gaps().map(|gap| gaps.measure(gap, n_lines));
         let spans: Vec<Span> = spans.chain(diagram_span).collect();
         Some((n_lines, divide(room, &spans)?))
     })?;
 
     // The lanes follow each other from left to right, and hidden ones move to the nearer edge.
     let mut x = frame.left() + (room - widths.iter().sum::<i32>()) / 2;
-    let spare_margin = widths[blocks.len()] - gaps.measure(blocks.len(), message_lines).min;
+    let last_gap = blocks.last_index().gap_after();
+    let spare_margin = widths[last_gap.position()] - gaps.measure(last_gap, message_lines).min;
     x += gaps.offset_to_centre_shapes().clamp(0, spare_margin);
     let first_visible = needs.visible_lanes()[0];
-    for (index, block) in blocks.iter_mut().enumerate() {
-        x += widths[index];
+    for (index, block) in blocks.indices().zip(blocks.iter_mut()) {
+        x += widths[index.gap_before().position()];
         let centre = if needs.is_visible(index) {
             x + lane_widths[index] / 2
         } else if index < first_visible {
@@ -119,10 +123,10 @@ pub(super) fn spread(
 
     // If rows continue in the diagram, the gap with their notes comes after it.
     if !needs.has_continued_rows() {
-        x += widths[blocks.len()];
+        x += widths[last_gap.position()];
     }
     let diagram_area = diagram.map(|diagram| {
-        let width = widths[blocks.len() + 1] - diagram_gap;
+        let width = widths[last_gap.position() + 1] - diagram_gap;
         let free_height = frame.height - 2 * scale.card_gap;
         Rect {
             x: x + diagram_gap + width / 2,
@@ -157,7 +161,7 @@ fn needs_room_for_messages(needs: &Needs<'_>) -> bool {
 }
 
 /// Returns the width of a lane with its name, and with the title of a box around it.
-fn measure_lane(needs: &Needs<'_>, scale: Scale, index: usize, block: &Block) -> i32 {
+fn measure_lane(needs: &Needs<'_>, scale: Scale, index: LaneIndex, block: &Block) -> i32 {
     let name = needs.lanes[index].name_size(scale.font);
     let width = block.bounds().width.max(name.width);
     if needs.boxed_lanes() == Some(LanePair::new(index, index)) {
@@ -189,11 +193,11 @@ fn divide(total: i32, spans: &[Span]) -> Option<Vec<i32>> {
     Some(widths(fitting).collect())
 }
 
-/// Measures gaps. Each has the index of the lane after it, and one more follows the last lane.
+/// Measures the gaps between the lanes, and the two margins.
 struct Gaps<'a> {
     needs: &'a Needs<'a>,
     scale: Scale,
-    blocks: &'a [Block],
+    blocks: &'a PerLane<Block>,
     /// The width of the picture.
     width: i32,
 }
@@ -202,7 +206,7 @@ impl Gaps<'_> {
     /// Returns how far to the right the lanes must move if the last one has bare shapes on most
     /// slides. The room for its cards is empty there, and would look like a wider margin.
     fn offset_to_centre_shapes(&self) -> i32 {
-        let last = self.blocks.len() - 1;
+        let last = self.blocks.last_index();
         let contents = &self.needs.lanes[last].contents;
         let bare = contents.iter().filter(|role| role.values.is_empty());
         let n_bare = bare.count();
@@ -210,26 +214,29 @@ impl Gaps<'_> {
         // The picture that is being arranged is listed twice, and must not tip the balance.
         let n_bare_slides = n_bare - usize::from(contents[0].values.is_empty());
         let is_mostly_bare = 2 * n_bare_slides >= contents.len();
-        if !is_mostly_bare || !self.needs.is_inner_gap(last) || self.needs.diagram.is_some() {
+        if !is_mostly_bare
+            || !self.needs.is_inner_gap(last.gap_before())
+            || self.needs.diagram.is_some()
+        {
             return 0;
         }
         self.blocks[last].cell.x
     }
 
     /// Measures a gap for labels and notes of up to `n_lines`.
-    fn measure(&self, gap: usize, n_lines: usize) -> Span {
+    fn measure(&self, gap: GapIndex, n_lines: usize) -> Span {
         let Gaps { needs, scale, .. } = *self;
-        let before = gap.checked_sub(1);
+        let before = gap.lane_before();
         let for_left_lane = before.map_or(0, |index| self.room_beside(index, Side::Right, n_lines));
-        let for_right_lane = self.room_beside(gap, Side::Left, n_lines);
+        let for_right_lane = self.room_beside(gap.lane_after(), Side::Left, n_lines);
         let mut min = for_left_lane
             .max(for_right_lane)
             .max(self.room_for_queues(gap))
             .max(self.room_for_wires(gap, n_lines));
 
         if !needs.is_inner_gap(gap) {
-            let is_margin =
-                needs.is_visible(gap) || before.is_some_and(|index| needs.is_visible(index));
+            let is_margin = needs.is_visible(gap.lane_after())
+                || before.is_some_and(|index| needs.is_visible(index));
             let has_share = is_margin && needs.visible_lanes().len() <= LANES_WITH_MARGINS_MAX;
             return Span {
                 min,
@@ -240,7 +247,7 @@ impl Gaps<'_> {
 
         min = min.max(scale.em(GAP_MIN));
         if let Some(boxed) = needs.boxed_lanes()
-            && (gap == boxed.first || gap == boxed.last + 1)
+            && (gap == boxed.first.gap_before() || gap == boxed.last.gap_after())
         {
             min += needs.box_spacing(scale).padding;
         }
@@ -249,15 +256,15 @@ impl Gaps<'_> {
         let max = if n_lines > 1 && !self.is_busy(gap) {
             self.measure(gap, 1).min
         } else {
-            self.width * GAP_MAX / 100
+            GAP_MAX.of(self.width)
         };
         let weight = self.weigh_inner_gap(gap);
         Span { min, max, weight }
     }
 
     /// Returns how much of the spare width a gap between two visible lanes gets.
-    fn weigh_inner_gap(&self, gap: usize) -> i32 {
-        if !self.needs.has_wires_before(gap) {
+    fn weigh_inner_gap(&self, gap: GapIndex) -> i32 {
+        if !self.needs.has_wires_across(gap) {
             return EMPTY_WEIGHT;
         }
         let is_only_gap = self.needs.visible_lanes().len() == 2;
@@ -269,19 +276,20 @@ impl Gaps<'_> {
     }
 
     /// Returns whether a gap has the most wires, and these cross or carry the reasons for refusals.
-    fn is_busy(&self, gap: usize) -> bool {
+    fn is_busy(&self, gap: GapIndex) -> bool {
         let needs = self.needs;
         if needs.busiest_gap(self.scale.font) != Some(gap) {
             return false;
         }
-        let has_crossings = needs.lanes[gap - 1].n_actors > 1 && needs.lanes[gap].n_actors > 1;
+        let [before, after] = needs.lanes.beside(gap);
+        let has_crossings = before.n_actors > 1 && after.n_actors > 1;
         has_crossings || needs.has_refusals()
     }
 
     /// Returns the room for the arrows that lead straight across a gap, with their labels.
-    fn room_for_wires(&self, gap: usize, n_lines: usize) -> i32 {
+    fn room_for_wires(&self, gap: GapIndex, n_lines: usize) -> i32 {
         let Gaps { needs, scale, .. } = *self;
-        if !needs.has_wires_before(gap) {
+        if !needs.has_wires_across(gap) {
             return 0;
         }
 
@@ -305,7 +313,7 @@ impl Gaps<'_> {
     }
 
     /// Returns the room for the arcs and the notes on one side of a lane.
-    fn room_beside(&self, index: usize, side: Side, n_lines: usize) -> i32 {
+    fn room_beside(&self, index: LaneIndex, side: Side, n_lines: usize) -> i32 {
         if !self.needs.is_visible(index) || self.blocks[index].formation == Formation::Circle {
             return 0;
         }
@@ -331,7 +339,7 @@ impl Gaps<'_> {
     }
 
     /// Returns the room for the notes of a lane, if labels have up to `n_label_lines`.
-    fn room_for_notes(&self, index: usize, n_label_lines: usize) -> i32 {
+    fn room_for_notes(&self, index: LaneIndex, n_label_lines: usize) -> i32 {
         let lane = &self.needs.lanes[index];
         let font = self.scale.font;
 
@@ -340,20 +348,20 @@ impl Gaps<'_> {
             lane.notes_size(font, font.label_font_size(), 2).width
         } else if lane.is_continued {
             // The empty cells of a grid have room for words.
-            bracket::depth(lane.n_brackets, font)
+            bracket_depth(lane.n_brackets, font)
         } else {
             lane.notes_size(font, font.tag_font_size(), 2).width
         }
     }
 
     /// Returns the room for the queues of a game that is enough in every picture.
-    fn room_for_queues(&self, gap: usize) -> i32 {
+    fn room_for_queues(&self, gap: GapIndex) -> i32 {
         let pictures = self.needs.pictures.iter();
         let rooms = pictures.map(|picture| self.room_for_queues_in(picture, gap));
         rooms.max().unwrap_or(0)
     }
 
-    fn room_for_queues_in(&self, picture: &Picture, gap: usize) -> i32 {
+    fn room_for_queues_in(&self, picture: &Picture, gap: GapIndex) -> i32 {
         let Gaps { needs, scale, .. } = *self;
         let mut room = 0;
         for (&role, senders) in &picture.traffic().queued_senders {
@@ -365,7 +373,11 @@ impl Gaps<'_> {
                 None => self.blocks[receiver].arc_side == Side::Right,
             };
 
-            let queue_gap = if is_right { receiver + 1 } else { receiver };
+            let queue_gap = if is_right {
+                receiver.gap_after()
+            } else {
+                receiver.gap_before()
+            };
             if queue_gap == gap && !needs.is_circle() {
                 room += queue::slot_size(picture, role, scale.font).width + scale.em(QUEUE_MARGIN);
             }

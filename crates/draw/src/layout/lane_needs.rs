@@ -3,12 +3,12 @@
 
 use crate::geometry::{Rect, Size};
 use crate::layout::card::{self, FontMetrics};
-use crate::layout::contents::RoleContents;
+use crate::layout::contents::{RoleContents, role_name};
 use crate::layout::figure::{self, Figure, Form};
+use crate::layout::note;
+use crate::layout::note::bracket_depth;
 use crate::layout::scale::Scale;
-use crate::parts::headings::role_name;
-use crate::parts::{bracket, note};
-use deck::measure;
+use crate::number::Percent;
 use scene::Picture;
 use std::collections::BTreeSet;
 
@@ -20,7 +20,7 @@ pub(super) struct Lane<'a> {
     /// What they show in each picture.
     pub contents: Vec<RoleContents>,
     /// The width of the role's name, in percent of its font size; 0 if it has none.
-    name_width: i32,
+    name_width: Percent,
     /// The words that stand beside them at some time.
     notes: BTreeSet<&'a str>,
     /// The most brackets that do so at once.
@@ -42,7 +42,7 @@ impl<'a> Lane<'a> {
                 .iter()
                 .map(|picture| RoleContents::measure(picture, role))
                 .collect(),
-            name_width: measure::bold_text_width(&role_name(pictures[0], role), 100),
+            name_width: Percent::bold_width(&role_name(pictures[0], role)),
             notes: BTreeSet::new(),
             n_brackets: 0,
             is_hidden: pictures[0].options().hidden_roles.contains(&role),
@@ -66,16 +66,16 @@ impl<'a> Lane<'a> {
 
     /// Returns whether its actors may get a tag in the picture that is being arranged.
     pub fn has_tags(&self) -> bool {
-        self.contents[0].tag_width > 0
+        self.contents[0].tag_width > Percent::ZERO
     }
 
     /// Returns the size of the role's name, with the space around it.
     pub fn name_size(&self, font: FontMetrics) -> Size {
-        if self.name_width == 0 {
+        if self.name_width == Percent::ZERO {
             return Size::ZERO;
         }
         Size {
-            width: self.name_width * font.label_font_size() / 100,
+            width: self.name_width.of(font.label_font_size()),
             height: font.heading_height(),
         }
     }
@@ -89,7 +89,7 @@ impl<'a> Lane<'a> {
         let Some(largest) = sizes.reduce(Size::max) else {
             return Size::ZERO;
         };
-        let before = bracket::depth(self.n_brackets.max(1), font) + 2 * note::GAP;
+        let before = bracket_depth(self.n_brackets.max(1), font) + 2 * note::GAP;
         Size {
             width: before + largest.width,
             height: before + largest.height,

@@ -1,20 +1,58 @@
-//! Turns a picture into a layout: the position of every actor, and the routes between them.
+//! Turns a picture into a [`Layout`]: the place of every actor, and the wires between them.
 //!
-//! `needs` measures what a picture and its neighbours have to show, and [`figure`] lays out one
-//! actor. `columns` and `bands` make a `plan` of where the actors stand at one [`scale`], or fail.
-//! [`lanes`] takes the largest scale that works, `assemble` turns its plan into a layout, and
-//! `route` adds the wires. For services that share columns, `system` makes the plan instead.
+//! Authors say who takes part in a scene, but never where they stand. We have to find places that
+//! suit the window, and that have room for the longest values and messages that readers may see,
+//! so that no actor moves while the scene plays.
 //!
-//! A *lane* holds the actors of one role: a column on a slide, a horizontal *band* on a phone. A
-//! *cell* is the room for one actor. *Peers* are actors of one lane that send to each other, and a
-//! *trunk* is the shared path of the wires that skip a lane. The rows of a lane are *continued* if
-//! they extend into a diagram.
+//! # Example
+//!
+//! The Paxos scene `prepare` has four roles with one actor each. A slide is 1152 units wide, with
+//! the origin at its centre, and gets this layout at font size 27:
+//!
+//! ```text
+//! x =    -508          -177                  275         508
+//!     +--------+   +----------+         +----------+ +---------+
+//!     | client |---| proposer |---------| acceptor | | learner |   shapes at y = -73
+//!     +--------+   +----------+         +----------+ +---------+
+//!         |             +------------------------------+  |
+//!         +-----------------------------------------------+
+//! ```
+//!
+//! Each actor is a *card*, which holds its shape and its values. Each role has a *lane*, which is
+//! a column here, and a horizontal *band* on a phone. The gaps differ, because each has room for
+//! the messages that cross it: the wire to the acceptor runs from x = -61 to 151, while nothing
+//! passes between the last two lanes. Wires that skip a lane go around it on a *trunk*.
+//!
+//! # Invariants
+//!
+//! `LayoutBuilder` is the only way to create a layout, and asserts that:
+//!
+//! - Exactly the actors of the cast have a place, and each role has a card.
+//! - Either every role has a place for its name, or none has.
+//! - A connection leads from an actor to a later one of the cast, and has at least two corners.
+//! - The connections are sorted, and no pair of actors has two.
+//!
+//! Afterwards, only the panels and the area of the diagram can change.
+//!
+//! # Where to read on
+//!
+//! 1. [`needs`] measures what a picture and its neighbouring slides have to show.
+//! 2. [`lanes`] tries each [`scale`] until the lanes fit into a *plan*, which gives each actor a
+//!    *cell* that is large enough on all those slides. Start reading there.
+//! 3. `assemble` puts the picture's own cards, which [`figure`] lays out, into these cells.
+//! 4. `route` adds the wires. Actors of one lane that send to each other are *peers*, and are
+//!    joined by arcs or stand in a circle.
+//!
+//! Services share columns, which the package `scene` chooses, and `system` makes their plan. A grid
+//! may *continue* the rows of the last lane. Rings, bars and lifelines place their actors
+//! themselves, in [`crate::diagram`].
 
 mod assemble;
 mod bands;
 pub mod bounds;
 pub(crate) mod builder;
 pub mod card;
+pub(crate) mod card_name;
 mod circle;
 pub mod classic_card;
 mod columns;
@@ -22,14 +60,18 @@ pub mod contents;
 mod detour;
 pub mod figure;
 mod gaps;
+mod index;
 mod lane_needs;
 pub mod lanes;
+pub(crate) mod message;
 pub mod needs;
+pub(crate) mod note;
 mod plan;
 pub mod queue;
 mod route;
 pub mod scale;
 pub mod shapes;
+pub(crate) mod state_tag;
 mod system;
 pub mod value_size;
 pub mod viewport;

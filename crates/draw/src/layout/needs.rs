@@ -1,15 +1,13 @@
 //! Turns pictures that share a layout into what they need room for: their lanes, the messages
 //! between these, and their diagram.
-//!
-//! Lanes are indexed by their position in the picture. A gap has the index of the lane after it.
 
-use crate::geometry::Size;
-use crate::geometry::connection::measure_message_pill;
+use crate::geometry::{RelativeSize, Size};
 use crate::layout::card::FontMetrics;
+use crate::layout::index::{GapIndex, LaneIndex, LanePair, PerLane};
 use crate::layout::lane_needs::Lane;
+use crate::layout::message::measure_message_pill;
 use crate::layout::scale::Scale;
-use crate::number::count_to_i32;
-use deck::measure;
+use crate::number::{Percent, count_to_i32};
 use scene::Picture;
 use scene::cast::Actor;
 use std::collections::{BTreeMap, BTreeSet};
@@ -21,19 +19,19 @@ const CIRCLE_ACTORS_MAX: i32 = 8;
 /// The most values of all of them together. More are easier to compare in columns.
 const CIRCLE_VALUES_MAX: i32 = 10;
 /// The widest value in a circle, in percent of the font size.
-const CIRCLE_VALUE_WIDTH_MAX: i32 = 850;
+const CIRCLE_VALUE_WIDTH_MAX: Percent = Percent(850);
 /// The most peers in a line that leave room for their messages on a phone.
 const PHONE_LINE_ACTORS_MAX: i32 = 4;
 
 // These lengths are in percent of the font size.
 /// The padding inside the box around some roles.
-const BOX_PADDING: i32 = 70;
+const BOX_PADDING: Percent = Percent(70);
 /// The same around services, which have no heading between them and its title.
-const SYSTEM_BOX_PADDING: i32 = 105;
+const SYSTEM_BOX_PADDING: Percent = Percent(105);
 /// The padding around its title, both sides together.
-const BOX_TITLE_PADDING: i32 = 100;
+const BOX_TITLE_PADDING: Percent = Percent(100);
 /// The height of its title.
-const BOX_TITLE_HEIGHT: i32 = 150;
+const BOX_TITLE_HEIGHT: Percent = Percent(150);
 
 /// A diagram that shares the picture with the actors.
 #[derive(Clone, Copy)]
@@ -59,28 +57,11 @@ pub struct DiagramSize {
 pub(super) struct Needs<'a> {
     /// The pictures. The first is the one that is being arranged.
     pub pictures: Vec<&'a Picture>,
-    pub lanes: Vec<Lane<'a>>,
+    pub lanes: PerLane<Lane<'a>>,
     /// The widest labels between each two lanes that have wires.
     pub links: BTreeMap<LanePair, BTreeSet<&'a str>>,
     pub diagram: Option<DiagramRequest<'a>>,
     pub is_tall: bool,
-}
-
-/// The positions of two lanes, in order. They may be the same.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) struct LanePair {
-    pub first: usize,
-    pub last: usize,
-}
-
-impl LanePair {
-    /// Orders two positions.
-    pub fn new(one: usize, other: usize) -> LanePair {
-        LanePair {
-            first: one.min(other),
-            last: one.max(other),
-        }
-    }
 }
 
 /// The room that the box around some roles takes.
@@ -109,7 +90,7 @@ impl<'a> Needs<'a> {
         is_tall: bool,
     ) -> Needs<'a> {
         let continued_role = diagram.and_then(|diagram| diagram.role);
-        let mut lanes: Vec<Lane<'a>> = (0..pictures[0].cast().roles.len())
+        let mut lanes: PerLane<Lane<'a>> = (0..pictures[0].cast().roles.len())
             .map(|role| Lane::measure(&pictures, role, continued_role == Some(role)))
             .collect();
 
@@ -140,35 +121,41 @@ impl<'a> Needs<'a> {
     }
 
     /// Returns the position of a role's lane.
-    pub fn lane_of(&self, role: usize) -> usize {
-        let lane = self.lanes.iter().position(|lane| lane.role == role);
+    pub fn lane_of(&self, role: usize) -> LaneIndex {
+        let lane = self
+            .lanes
+            .indices()
+            .find(|&index| self.lanes[index].role == role);
         lane.expect("every role has a lane")
     }
 
     /// Returns whether there is a lane at this position, and it is not hidden.
-    pub fn is_visible(&self, index: usize) -> bool {
+    pub fn is_visible(&self, index: LaneIndex) -> bool {
         self.lanes.get(index).is_some_and(|lane| !lane.is_hidden)
     }
 
     /// Lists the positions of the lanes that are not hidden.
-    pub fn visible_lanes(&self) -> Vec<usize> {
-        (0..self.lanes.len())
+    pub fn visible_lanes(&self) -> Vec<LaneIndex> {
+        self.lanes
+            .indices()
             .filter(|index| self.is_visible(*index))
             .collect()
     }
 
-    /// Returns whether the gap before a lane has a visible lane on both sides.
-    pub fn is_inner_gap(&self, index: usize) -> bool {
-        index > 0 && self.is_visible(index - 1) && self.is_visible(index)
+    /// Returns whether a gap has a visible lane on both sides.
+    pub fn is_inner_gap(&self, gap: GapIndex) -> bool {
+        gap.sides()
+            .is_some_and(|sides| self.is_visible(sides.first) && self.is_visible(sides.last))
     }
 
-    /// Returns whether wires lead straight across the gap before a lane.
-    pub fn has_wires_before(&self, index: usize) -> bool {
-        index > 0 && self.links.contains_key(&LanePair::new(index - 1, index))
+    /// Returns whether wires lead straight across a gap.
+    pub fn has_wires_across(&self, gap: GapIndex) -> bool {
+        gap.sides()
+            .is_some_and(|sides| self.links.contains_key(&sides))
     }
 
     /// Returns whether the actors of a lane send to each other.
-    pub fn has_peers(&self, index: usize) -> bool {
+    pub fn has_peers(&self, index: LaneIndex) -> bool {
         self.links.contains_key(&LanePair::new(index, index))
     }
 
@@ -192,16 +179,19 @@ impl<'a> Needs<'a> {
     }
 
     /// Returns the gap with the most wires, or else with the widest label, if messages move at all.
-    pub fn busiest_gap(&self, font: FontMetrics) -> Option<usize> {
+    pub fn busiest_gap(&self, font: FontMetrics) -> Option<GapIndex> {
         let is_still = |picture: &&Picture| picture.traffic().kinds.is_empty();
         if self.pictures.iter().all(is_still) {
             return None;
         }
 
-        let gaps = (1..self.lanes.len())
-            .filter(|gap| self.is_inner_gap(*gap) && self.has_wires_before(*gap));
+        let gaps = self
+            .lanes
+            .gaps_between()
+            .filter(|gap| self.is_inner_gap(*gap) && self.has_wires_across(*gap));
         gaps.max_by_key(|&gap| {
-            let n_wires = self.lanes[gap - 1].n_actors * self.lanes[gap].n_actors;
+            let [before, after] = self.lanes.beside(gap);
+            let n_wires = before.n_actors * after.n_actors;
             (n_wires, self.gap_label_size(gap, font, 1).width)
         })
     }
@@ -209,19 +199,20 @@ impl<'a> Needs<'a> {
     /// Lists the links that skip a visible lane, the shortest first.
     pub fn list_trunks(&self) -> Vec<LanePair> {
         let mut trunks: Vec<_> = self.links.keys().copied().collect();
-        trunks.retain(|link| (link.first + 1..link.last).any(|index| self.is_visible(index)));
-        trunks.sort_by_key(|link| link.last - link.first);
+        trunks.retain(|link| link.skipped().any(|index| self.is_visible(index)));
+        trunks.sort_by_key(|link| link.skipped().count());
         trunks
     }
 
     /// Returns the size of the largest label between the actors of one lane.
-    pub fn peer_label_size(&self, index: usize, font: FontMetrics, n_lines: usize) -> Size {
+    pub fn peer_label_size(&self, index: LaneIndex, font: FontMetrics, n_lines: usize) -> Size {
         self.label_size(LanePair::new(index, index), font, n_lines)
     }
 
     /// Returns the size of the largest label between the lanes on both sides of a gap.
-    pub fn gap_label_size(&self, gap: usize, font: FontMetrics, n_lines: usize) -> Size {
-        self.label_size(LanePair::new(gap - 1, gap), font, n_lines)
+    pub fn gap_label_size(&self, gap: GapIndex, font: FontMetrics, n_lines: usize) -> Size {
+        gap.sides()
+            .map_or(Size::ZERO, |sides| self.label_size(sides, font, n_lines))
     }
 
     /// Returns the sizes that suit the diagrams of all pictures.
@@ -293,8 +284,8 @@ impl<'a> Needs<'a> {
             Some(cluster) if self.boxed_lanes().is_some() => cluster,
             _ => return RoleBoxSpacing::default(),
         };
-        let title = Size {
-            width: measure::bold_text_width(&cluster.title, 100) + BOX_TITLE_PADDING,
+        let title = RelativeSize {
+            width: Percent::bold_width(&cluster.title) + BOX_TITLE_PADDING,
             height: BOX_TITLE_HEIGHT,
         };
         let padding = match self.picture().system() {
@@ -303,7 +294,7 @@ impl<'a> Needs<'a> {
         };
         RoleBoxSpacing {
             padding: scale.em(padding),
-            title: title.scaled(scale.font.value_size),
+            title: title.at(scale.font.value_size),
         }
     }
 

@@ -3,29 +3,31 @@
 
 use crate::geometry::{Point, Rect, Side, Size, point};
 use crate::layout::figure::Form;
+use crate::layout::index::PerLane;
 use crate::layout::scale::Scale;
+use crate::number::Percent;
 
 /// The distance between two trunks, and from the cards to the first, in percent of the font size.
-pub(super) const TRUNK_PITCH: i32 = 42;
+pub(super) const TRUNK_PITCH: Percent = Percent(42);
 
 /// The margin at the edges of a picture, for the borders of cards, in units.
 pub(super) const MARGIN: i32 = 1;
 
 // These lengths are in percent of the font size.
 /// The least room for the labels on the arcs between peers.
-const ARC_LABEL_ROOM_MIN: i32 = 150;
+const ARC_LABEL_ROOM_MIN: Percent = Percent(150);
 /// The most room for them. The longest label of all is rare, and can be set a little smaller.
-const ARC_LABEL_ROOM_MAX: i32 = 550;
+const ARC_LABEL_ROOM_MAX: Percent = Percent(550);
 /// The room for each arc that passes around a shorter one.
-const NESTED_ARC_ROOM: i32 = 60;
+const NESTED_ARC_ROOM: Percent = Percent(60);
 /// The room that is added once for all arcs of a lane.
-const ARC_MARGIN: i32 = 30;
+const ARC_MARGIN: Percent = Percent(30);
 
 /// The places of the actors and of the diagram at one scale.
 pub(super) struct Plan {
     pub scale: Scale,
     /// The actors of each lane.
-    pub blocks: Vec<Block>,
+    pub blocks: PerLane<Block>,
     pub diagram_area: Option<Rect>,
     /// The size of the picture. On a phone, its height depends on the actors.
     pub size: Size,

@@ -1,8 +1,8 @@
 //! Measures the slots in which the messages of a game wait at their receivers.
 
-use crate::geometry::{Rect, Size};
+use crate::geometry::{Rect, RelativeSize, Size};
 use crate::layout::card::FontMetrics;
-use deck::measure;
+use crate::number::Percent;
 use scene::Picture;
 
 /// The gap between two slots, and between them and their actor.
@@ -12,11 +12,11 @@ const FONT_MAX: i32 = 22;
 
 // These lengths are in percent of the font size in a slot.
 /// The room for the sender and the margins.
-const SENDER_WIDTH: i32 = 290;
+const SENDER_WIDTH: Percent = Percent(290);
 /// The most room for a label.
-const LABEL_WIDTH_MAX: i32 = 950;
+const LABEL_WIDTH_MAX: Percent = Percent(950);
 /// The height of a slot.
-const HEIGHT: i32 = 160;
+const HEIGHT: Percent = Percent(160);
 
 /// Returns the font size in a slot.
 pub fn font_size(font: FontMetrics) -> i32 {
@@ -26,14 +26,14 @@ pub fn font_size(font: FontMetrics) -> i32 {
 /// Returns the size that the slots of a role should have. It has no width if nothing waits there.
 pub fn slot_size(picture: &Picture, role: usize, font: FontMetrics) -> Size {
     let width = match picture.traffic().queued_labels.get(&role) {
-        Some(label) => SENDER_WIDTH + measure::bold_text_width(label, 100).min(LABEL_WIDTH_MAX),
-        None => 0,
+        Some(label) => SENDER_WIDTH + Percent::bold_width(label).min(LABEL_WIDTH_MAX),
+        None => Percent::ZERO,
     };
-    let size = Size {
+    let size = RelativeSize {
         width,
         height: HEIGHT,
     };
-    size.scaled(font_size(font))
+    size.at(font_size(font))
 }
 
 /// Divides an area into slots, from the middle outwards, so that the first is beside its actor.

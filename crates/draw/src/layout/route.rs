@@ -7,45 +7,46 @@ use crate::geometry::polyline::Polyline;
 use crate::geometry::{ORIGIN, Point, Rect, Side, point};
 use crate::layout::detour::Obstacles;
 use crate::layout::figure::{Figure, Form, shape_extent};
-use crate::layout::needs::{LanePair, Needs};
+use crate::layout::index::{LaneIndex, LanePair, PerLane};
+use crate::layout::needs::Needs;
 use crate::layout::plan::{Block, Formation, Plan, TRUNK_PITCH};
-use crate::number::count_to_i32;
+use crate::number::{Percent, count_to_i32};
 use scene::cast::Actor;
 
 /// The distance between an actor and the end of a wire.
 pub(super) const END_GAP: i32 = 3;
 /// How far the end of a wire leans towards the other one, in percent of their offset. This keeps
 /// arrowheads apart.
-const LEAN: i32 = 9;
+const LEAN: Percent = Percent(9);
 /// The middle part of a card's side in which wires may end, in percent of that side.
-const PORT_RANGE: i32 = 75;
+const PORT_RANGE: Percent = Percent(75);
 
 // These lengths are in percent of the font size.
 /// How far before a corner a wire begins to bend.
-const CORNER_REACH: i32 = 100;
+const CORNER_REACH: Percent = Percent(100);
 /// The greatest distance between two trunks, which has room for a label.
-const TRUNK_PITCH_MAX: i32 = 120;
+const TRUNK_PITCH_MAX: Percent = Percent(120);
 /// The distance between the trunks that leave a single actor.
-const TRUNK_PORT_PITCH: i32 = 100;
+const TRUNK_PORT_PITCH: Percent = Percent(100);
 /// The distance from a lane to the branch that leads from its actors to a trunk.
-const BRANCH_DISTANCE: i32 = 100;
+const BRANCH_DISTANCE: Percent = Percent(100);
 /// The greatest depth of the arc between two adjacent peers.
-const INNER_ARC_DEPTH_MAX: i32 = 260;
+const INNER_ARC_DEPTH_MAX: Percent = Percent(260);
 /// The greatest distance from one arc to the next longer one.
-const ARC_PITCH_MAX: i32 = 150;
+const ARC_PITCH_MAX: Percent = Percent(150);
 
 /// Finds the routes in one plan.
 pub(super) struct Router<'a> {
     pub needs: &'a Needs<'a>,
     pub plan: &'a Plan,
     /// The figure of each lane.
-    pub figures: &'a [Figure],
+    pub figures: &'a PerLane<Figure>,
 }
 
 /// An actor at which a wire ends.
 #[derive(Clone, Copy)]
 struct End {
-    lane: usize,
+    lane: LaneIndex,
     /// Its position in that lane.
     index: usize,
     /// Its card, or its shape with its tag.
@@ -72,7 +73,7 @@ impl End {
         if self.bare_radius.is_some() && side != Side::Below {
             return self.exit_towards(target);
         }
-        let leaning = self.centre.part_way(target, LEAN, 100);
+        let leaning = self.centre.percent_towards(target, LEAN);
         let inner = Rect::from_centre(self.body.centre(), self.body.size().scaled(PORT_RANGE));
         self.body
             .grown(END_GAP)
@@ -82,7 +83,7 @@ impl End {
     /// Returns how far from its centre a wire may end in one direction.
     fn port_room(self, direction: Side) -> i32 {
         let edge = self.body.project(direction, self.centre);
-        self.bare_radius.unwrap_or(self.centre.distance_to(edge)) * PORT_RANGE / 100
+        PORT_RANGE.of(self.bare_radius.unwrap_or(self.centre.distance_to(edge)))
     }
 
     /// Returns the point at which the straight line to `target` leaves it.
@@ -222,8 +223,8 @@ impl Router<'_> {
         let n_trunks = count_to_i32(trunks.len());
         let n_inner = count_to_i32(trunks.iter().position(|other| *other == link)?);
 
-        let blocks = &self.plan.blocks[link.first..=link.last];
-        let passed = blocks.iter().map(Block::bounds).reduce(Rect::union)?;
+        let blocks = link.spanned().map(|lane| &self.plan.blocks[lane]);
+        let passed = blocks.map(Block::bounds).reduce(Rect::union)?;
         let is_in_bands = self.needs.is_in_bands();
         let spare = if is_in_bands {
             self.plan.size.width / 2 - passed.right()

@@ -2,6 +2,7 @@
 //! never gives up its padding.
 
 use crate::layout::card::FontMetrics;
+use crate::number::Percent;
 
 /// The measures of cards at one size, in units.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -97,7 +98,7 @@ impl Scale {
     }
 
     /// Converts a length in percent of the font size of values to units.
-    pub fn em(self, percent: i32) -> i32 {
+    pub fn em(self, percent: Percent) -> i32 {
         self.font.percent_of_value_size(percent)
     }
 }

@@ -1,20 +1,21 @@
 //! Measures the values that stand beside shapes.
 
 use crate::layout::card::{self, FontMetrics, RegisterSlot};
+use crate::number::Percent;
 use deck::measure;
 use scene::{DisplayRegister, ValueForm};
 
 /// The padding around the text of a value, both sides together, in percent of the font size.
-pub const CHIP_PADDING: i32 = 50;
+pub const CHIP_PADDING: Percent = Percent(50);
 /// The least width of a value, in the same unit, so that one letter shows enough colour.
-const CHIP_WIDTH_MIN: i32 = 150;
+const CHIP_WIDTH_MIN: Percent = Percent(150);
 /// The height of the colour behind a value, in the same unit. It leaves a gap between two rows.
-pub const CHIP_HEIGHT: i32 = 114;
+pub const CHIP_HEIGHT: Percent = Percent(114);
 /// The most characters in a short number, its sign included.
 const SHORT_NUMBER_LENGTH_MAX: usize = 3;
 
 /// Returns the width that a value needs, in percent of the font size.
-pub fn value_width_percent(register: &DisplayRegister) -> i32 {
+pub fn value_width_percent(register: &DisplayRegister) -> Percent {
     let width = card::max_value_width_percent(register);
     match register.form {
         ValueForm::Text(_) => (width + CHIP_PADDING).max(CHIP_WIDTH_MIN),

@@ -2,6 +2,7 @@
 
 use crate::geometry::Size;
 use crate::layout::scale::{HUGE, LARGE, MEDIUM, NARROW, SMALL, Scale, TINY};
+use crate::number::Percent;
 
 /// The smallest font size on a screen, in pixels. If a picture would have to get smaller, the page
 /// scrolls instead.
@@ -31,7 +32,7 @@ pub struct Viewport {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct HeightChoice {
     /// The height, in percent of that of the viewport.
-    pub percent: i32,
+    pub percent: Percent,
     /// How much worse it is than the best.
     pub cost: i32,
 }
@@ -46,7 +47,10 @@ pub struct FontChoice {
 }
 
 const fn height(percent: i32, cost: i32) -> HeightChoice {
-    HeightChoice { percent, cost }
+    HeightChoice {
+        percent: Percent(percent),
+        cost,
+    }
 }
 
 const fn font(size: i32, cost: i32) -> FontChoice {

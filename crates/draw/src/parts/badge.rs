@@ -1,8 +1,8 @@
 //! Turns an actor into its badge: the shape of its role, with an initial or a short name in it.
 
 use crate::layout::card::{ActorCard, FontMetrics};
-use crate::number::format_two_decimals_max;
-use crate::parts::card_name;
+use crate::layout::card_name;
+use crate::number::{Percent, format_two_decimals_max};
 use crate::style::look::RoleLook;
 use deck::measure;
 use protocol::format;
@@ -15,9 +15,9 @@ use svg::node::element::{Circle, Group, Text};
 /// The radius at which badges are drawn, before they are scaled to fit their cards.
 const BADGE_RADIUS: i32 = 30;
 /// The radius of the role's shape in it.
-const SHAPE_RADIUS: i32 = BADGE_RADIUS * 90 / 100;
+const SHAPE_RADIUS: i32 = Percent(90).of(BADGE_RADIUS);
 /// The width to which a long name is scaled down: 80 % of the diameter.
-const NAME_WIDTH_MAX: i32 = 2 * BADGE_RADIUS * 80 / 100;
+const NAME_WIDTH_MAX: i32 = Percent(80).of(2 * BADGE_RADIUS);
 /// The most letters in a name that needs no abbreviation.
 const NAME_CHARS_MAX: usize = 3;
 /// The smallest shape that has room for such a name.
@@ -42,7 +42,7 @@ pub fn draw_badge(
     font: FontMetrics,
 ) -> Group {
     let font_size = initial_font_size(card, font);
-    let scale = format_two_decimals_max(f64::from(badge_scale_percent(card)) / 100.0);
+    let scale = format_two_decimals_max(badge_scale_percent(card).to_factor());
     let shape = Group::new().set("class", "shape");
     let shape = if picture.has_shape(actor.role) {
         shape.add(look.shape.draw(SHAPE_RADIUS))
@@ -71,23 +71,23 @@ pub fn draw_badge(
 fn draw_initial(initial: BadgeInitial, look: RoleLook, font_size: i32) -> Text {
     let shift = look.shape.initial_offset_y(BADGE_RADIUS);
     let width = measure::bold_text_width(&initial.text, font_size).max(1);
-    let fit_percent = 100 * NAME_WIDTH_MAX / width;
+    let fit_percent = Percent::ratio(NAME_WIDTH_MAX, width);
     let mut text = Text::new(initial.text)
         .set("class", "initial")
         .set("y", shift)
         .set("dy", ".35em");
 
     // Only the names that an author gives are fitted; numbered initials keep their size.
-    if initial.is_named && fit_percent < 100 {
-        let scale = format_two_decimals_max(f64::from(fit_percent) / 100.0);
+    if initial.is_named && fit_percent < Percent::FULL {
+        let scale = format_two_decimals_max(fit_percent.to_factor());
         text = text.set("transform", format!("scale({scale})"));
     }
     text
 }
 
 /// Returns the scale of the badge of a card, in percent.
-pub fn badge_scale_percent(card: &ActorCard) -> i32 {
-    card.radius * 100 / BADGE_RADIUS
+pub fn badge_scale_percent(card: &ActorCard) -> Percent {
+    Percent::ratio(card.radius, BADGE_RADIUS)
 }
 
 /// Returns the font size of the initial, before the badge is scaled. In a small shape it takes more

@@ -5,9 +5,8 @@
 use crate::geometry::polyline::{self, Polyline};
 use crate::geometry::{Point, Rect, Side};
 use crate::layout::card::FontMetrics;
+use crate::layout::note::{TICK_GAP, bracket_depth};
 
-/// The gap between a card and its tick.
-const TICK_GAP: i32 = 5;
 /// The distance between the dots beside a card that the bracket skips.
 const DOT_GAP: i32 = 12;
 
@@ -17,14 +16,6 @@ struct BracketTick {
     base: Point,
     /// The end at the card.
     tip: Point,
-}
-
-/// Returns how far this many brackets reach out from their cards.
-pub fn depth(n_brackets: i32, font: FontMetrics) -> i32 {
-    if n_brackets == 0 {
-        return 0;
-    }
-    TICK_GAP + n_brackets * font.message_font_size() / 2
 }
 
 /// Returns the lines of a bracket beside runs of adjacent cards. Between two runs it is dotted, so
@@ -67,7 +58,7 @@ fn place_tick(card: Rect, quarters: i32, side: Side, level: i32, font: FontMetri
     let offset = quarters * card.size().towards(side.along()) / 4 + stagger;
     let place = card.centre().moved(side.along(), offset);
     BracketTick {
-        base: card.grown(depth(level, font)).project(side, place),
+        base: card.grown(bracket_depth(level, font)).project(side, place),
         tip: card.grown(TICK_GAP).project(side, place),
     }
 }

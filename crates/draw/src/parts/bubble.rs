@@ -2,17 +2,17 @@
 //!
 //! Its lengths are in percent of the font size, because each layout of a picture has its own.
 
-use crate::geometry::{Point, Rect, Side, Size, point};
+use crate::geometry::{Point, Rect, RelativeSize, Side, point};
 use crate::layout::card::{self, ActorCard, FontMetrics};
-use crate::number::format_percent_as_em;
+use crate::number::{Percent, format_percent_as_em};
 use svg::node::element::{Group, Rectangle, Text};
 
-const HEIGHT: i32 = 145;
-const CORNER_RADIUS: i32 = 50;
+const HEIGHT: Percent = Percent(145);
+const CORNER_RADIUS: Percent = Percent(50);
 /// The side of the square that forms the tail.
-const TAIL_SIDE: i32 = 60;
+const TAIL_SIDE: Percent = Percent(60);
 /// The distance from the top of the bubble to that of the square.
-const TAIL_TOP: i32 = 110;
+const TAIL_TOP: Percent = Percent(110);
 
 /// Draws the speech bubble of an actor.
 pub fn draw_speech_bubble(message: &str, card: &ActorCard, font: FontMetrics) -> Group {
@@ -60,7 +60,8 @@ pub fn bubble_position(text: &str, card: &ActorCard, font: FontMetrics) -> Point
 
 /// Returns the area of a speech bubble without its tail, relative to the centre of its card.
 pub fn bubble_rect(text: &str, card: &ActorCard, font: FontMetrics) -> Rect {
-    let size = Size::new(card::speech_bubble_width_percent(text), HEIGHT).scaled(font.value_size);
+    let size =
+        RelativeSize::new(card::speech_bubble_width_percent(text), HEIGHT).at(font.value_size);
     let top = bubble_position(text, card, font);
     Rect::from_centre(top.moved(Side::Below, size.height / 2), size)
 }

@@ -1,48 +1,14 @@
-//! Measures and draws the full name on the card of a service.
+//! Draws the full name on the card of a service.
 
-use crate::geometry::{Rect, Size};
-use crate::number::{count_to_i32, format_percent_as_em};
-use deck::measure;
+use crate::geometry::Rect;
+use crate::layout::card_name::{LINE_HEIGHT, full_name, wrap};
+use crate::number::{Percent, count_to_i32, format_percent_as_em};
 use scene::Picture;
 use scene::cast::Actor;
 use svg::node::element::{Group, Text};
 
-/// The widest name that stays on one line, in percent of its font size: about 14 letters.
-const LINE_WIDTH_MAX: i32 = 760;
-/// The same for three or more actors of a role, which stand side by side on a phone.
-const GROUP_LINE_WIDTH_MAX: i32 = 560;
-/// The height of a line, in the same unit.
-const LINE_HEIGHT: i32 = 120;
-/// How far the baseline of a text is below its middle, in the same unit.
-const BASELINE: i32 = 35;
-
-/// Returns the name of an actor as its author wrote it, with a number if its role has several.
-pub fn full_name(picture: &Picture, actor: Actor) -> String {
-    if let Some(name) = picture.still().names.get(&actor) {
-        return name.clone();
-    }
-    let cast = picture.cast();
-    let role = cast.role_name(actor);
-    let called = cast.display_names.get(role);
-    if cast.role_size(actor.role) == 1 && called.is_none_or(|called| called.names.is_empty()) {
-        return cast.role_display_name(role).to_string();
-    }
-    cast.display_name(actor)
-}
-
-/// Returns the room that the names of a role need, in percent of their font size.
-pub fn measure(picture: &Picture, role: usize) -> Size {
-    let mut size = Size::ZERO;
-    for actor in picture.cast().actors_of_role(role) {
-        let name = full_name(picture, actor);
-        let lines = wrap(&name, picture.cast().role_size(actor.role));
-        size = size.max(Size::new(
-            widest(&lines),
-            count_to_i32(lines.len()) * LINE_HEIGHT,
-        ));
-    }
-    size
-}
+/// How far the baseline of a text is below its middle, in percent of its font size.
+const BASELINE: Percent = Percent(35);
 
 /// Draws the name of an actor in the middle of `area`. To players, it is the card's initial.
 pub fn draw(picture: &Picture, actor: Actor, area: Rect) -> Group {
@@ -54,37 +20,7 @@ pub fn draw(picture: &Picture, actor: Actor, area: Rect) -> Group {
         .set("transform", area.centre().to_svg_translate());
     for line in lines {
         group = group.add(Text::new(line).set("dy", format_percent_as_em(offset)));
-        offset += LINE_HEIGHT;
+        offset = offset + LINE_HEIGHT;
     }
     group
-}
-
-/// Breaks a long name between two of its words, as in `notification-service` or `OrderService`.
-fn wrap(name: &str, n_actors: u8) -> Vec<&str> {
-    let width_max = if n_actors > 2 {
-        GROUP_LINE_WIDTH_MAX
-    } else {
-        LINE_WIDTH_MAX
-    };
-    if widest(&[name]) <= width_max {
-        return vec![name];
-    }
-    let pairs = name.chars().zip(name.char_indices().skip(1));
-    let breaks = pairs.filter(|&(before, (_, after))| {
-        matches!(before, ' ' | '-' | '_' | '.' | '/')
-            || (before.is_lowercase() && after.is_uppercase())
-    });
-    // A number alone would look like a value.
-    breaks
-        .filter(|(_, (index, _))| name[*index..].parse::<u8>().is_err())
-        .map(|(_, (index, _))| vec![&name[..index], &name[index..]])
-        .min_by_key(|lines| widest(lines))
-        .unwrap_or_else(|| vec![name])
-}
-
-fn widest(lines: &[&str]) -> i32 {
-    lines
-        .iter()
-        .map(|line| measure::bold_text_width(line, 100))
-        .fold(0, i32::max)
 }

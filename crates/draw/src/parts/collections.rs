@@ -5,18 +5,18 @@
 use crate::layout::card;
 use crate::layout::card::DOT_PITCH;
 use crate::layout::value_size::CHIP_HEIGHT;
-use crate::number::{count_to_i32, format_percent_as_em};
+use crate::number::{Percent, count_to_i32, format_percent_as_em};
 use scene::picture::colours::palette::{Fill, Palette};
 use svg::node::element::{Circle, Group, Line, Rectangle, Text};
 
 /// The inset on each side of a cell, which separates it from its neighbours.
-const CELL_INSET: i32 = 6;
-const CELL_CORNER_RADIUS: i32 = 30;
+const CELL_INSET: Percent = Percent(6);
+const CELL_CORNER_RADIUS: Percent = Percent(30);
 /// The font size of the marker that counts hidden entries.
-const MARKER_FONT_SIZE: i32 = 75;
-const DOT_RADIUS: i32 = 34;
+const MARKER_FONT_SIZE: Percent = Percent(75);
+const DOT_RADIUS: Percent = Percent(34);
 /// The distance from the centres of the dots to the line that shows a majority.
-const UNDERLINE_OFFSET: i32 = 55;
+const UNDERLINE_OFFSET: Percent = Percent(55);
 
 /// An entry of a list, as its cell shows it.
 pub struct ListCellEntry<'a> {
@@ -46,9 +46,9 @@ pub fn colour_entries<'a>(
 /// hidden, an overflow marker in front says how many.
 pub fn draw_list_cells(
     entries: &[ListCellEntry<'_>],
-    cell_width: i32,
+    cell_width: Percent,
     n_cells: usize,
-    right: i32,
+    right: Percent,
 ) -> Group {
     // If there is only one cell, the marker stands beside it.
     let n_marker_cells = usize::from(entries.len() > n_cells && n_cells > 1);
@@ -88,7 +88,7 @@ pub fn draw_list_cells(
 
 /// Draws one dot for each actor that can be in a set, and fills those that are. If the protocol
 /// asks for a majority, a line under the dots shows that there is one.
-pub fn draw_membership_dots(members: &[bool], shows_majority: bool, right: i32) -> Group {
+pub fn draw_membership_dots(members: &[bool], shows_majority: bool, right: Percent) -> Group {
     let mut group = Group::new();
     let n_members = members.len();
     let last_x = right - DOT_PITCH / 2;
@@ -118,7 +118,7 @@ pub fn draw_membership_dots(members: &[bool], shows_majority: bool, right: i32) 
     group
 }
 
-fn draw_empty_cell(left: i32, width: i32) -> Rectangle {
+fn draw_empty_cell(left: Percent, width: Percent) -> Rectangle {
     Rectangle::new()
         .set("x", format_percent_as_em(left + CELL_INSET))
         .set("y", format_percent_as_em(-CHIP_HEIGHT / 2))
@@ -127,7 +127,7 @@ fn draw_empty_cell(left: i32, width: i32) -> Rectangle {
         .set("rx", format_percent_as_em(CELL_CORNER_RADIUS))
 }
 
-fn draw_overflow_marker(n_hidden: usize, x: i32) -> Text {
+fn draw_overflow_marker(n_hidden: usize, x: Percent) -> Text {
     let text = if n_hidden > 0 {
         format!("+{n_hidden}…")
     } else {
@@ -136,19 +136,22 @@ fn draw_overflow_marker(n_hidden: usize, x: i32) -> Text {
     // The marker has a smaller font, so its own `em` is smaller by that factor.
     Text::new(text)
         .set("class", "more")
-        .set("x", format_percent_as_em(x * 100 / MARKER_FONT_SIZE))
+        .set(
+            "x",
+            format_percent_as_em(Percent::ratio(x.0, MARKER_FONT_SIZE.0)),
+        )
         .set("dy", ".35em")
 }
 
 #[cfg(test)]
 mod tests {
-    use super::{ListCellEntry, draw_list_cells, draw_membership_dots};
+    use super::{ListCellEntry, Percent, draw_list_cells, draw_membership_dots};
 
     #[test]
     fn a_list_says_how_many_entries_it_hides() {
         let items = ["deposit", "withdraw", "pay"].map(|text| ListCellEntry { text, fill: None });
         for (count, shown, hidden) in [(3, 3, ""), (2, 1, "+2…"), (1, 1, "+2…")] {
-            let drawn = draw_list_cells(&items, 300, count, 0).to_string();
+            let drawn = draw_list_cells(&items, Percent(300), count, Percent::ZERO).to_string();
             let is_shown = |item: &&ListCellEntry<'_>| drawn.contains(item.text);
             assert_eq!(items.iter().filter(is_shown).count(), shown, "{drawn}");
             assert!(drawn.contains("pay") && drawn.contains(hidden), "{drawn}");
@@ -158,7 +161,8 @@ mod tests {
 
     #[test]
     fn each_member_of_a_set_has_its_own_dot() {
-        let drawn = |members: &[bool]| draw_membership_dots(members, true, 0).to_string();
+        let drawn =
+            |members: &[bool]| draw_membership_dots(members, true, Percent::ZERO).to_string();
         assert_ne!(drawn(&[false, true, true]), drawn(&[true, true, false]));
         // The line under the dots says that these are a majority.
         assert!(drawn(&[false, true, true]).contains("\"visible\""));

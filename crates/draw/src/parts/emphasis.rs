@@ -2,14 +2,13 @@
 
 use crate::geometry::{Rect, Size};
 use crate::layout::Layout;
+use crate::number::Percent;
 use crate::parts::figure;
-use crate::style::look::RoleLooks;
-use scene::Picture;
 use scene::cast::Actor;
 use svg::node::element::{Group, Rectangle};
 
 /// The radius of the disc that lifts a shape, in percent of the shape's radius.
-const DISC_PERCENT: i32 = 130;
+const DISC_PERCENT: Percent = Percent(130);
 
 /// Draws the quiet panels behind actors, if there are any.
 pub fn draw_panels(layout: &Layout) -> Option<Group> {
@@ -42,39 +41,11 @@ pub fn draw_lift(layout: &Layout, actor: Actor) -> Option<Rectangle> {
 
     // Around a shape alone, a rectangle would look like a second shape.
     if !card.has_border && !shapes.panels().contains(&row) {
-        let radius = card.radius * DISC_PERCENT / 100;
+        let radius = DISC_PERCENT.of(card.radius);
         let disc = Rect::from_centre(layout.shape_centre(actor), Size::square(2 * radius));
         return Some(figure::draw_rounded_rect("lift disc", disc, radius));
     }
 
     let radius = figure::corner_radius(layout.font());
     Some(figure::draw_rounded_rect("lift", row.grown(1), radius + 1))
-}
-
-/// Marks an actor that a sentence is about: it lifts its row, or else puts a halo around its shape
-/// or a border on its card.
-pub fn draw_highlight(
-    picture: &Picture,
-    looks: &RoleLooks,
-    layout: &Layout,
-    actor: Actor,
-) -> Group {
-    // If all rows of a lane were lifted, none would stand out.
-    let (_, n_actors) = picture.cast().roles[actor.role];
-    let mut lane = picture.cast().actors_of_role(actor.role);
-    let is_whole_lane = n_actors > 1 && lane.all(|other| picture.is_highlighted(other));
-    if is_whole_lane || picture.hides_role(actor.role) {
-        return Group::new();
-    }
-    if let Some(lift) = draw_lift(layout, actor) {
-        return Group::new().add(lift);
-    }
-
-    let card = layout.card(actor);
-    let class = if card.is_shape { "halo" } else { "look" };
-    let centre = layout.actor_centre(actor);
-    Group::new()
-        .set("class", looks.look_of_actor(picture.cast(), actor).class)
-        .set("transform", centre.to_svg_translate())
-        .add(figure::draw_ring(class, card, 0, layout.font()))
 }

@@ -2,11 +2,14 @@
 
 use crate::geometry::{Rect, point};
 use crate::layout::card::{self, ActorCard, FontMetrics};
+use crate::layout::state_tag;
 use crate::layout::value_size::{bare_text_offset, is_short_number};
+use crate::number::Percent;
 use crate::parts::badge::draw_badge;
 use crate::parts::bubble::draw_speech_bubble;
 use crate::parts::collections::{colour_entries, draw_list_cells, draw_membership_dots};
-use crate::parts::{card_name, check_mark, shape_parts, state_tag};
+use crate::parts::state_tag::draw_tags;
+use crate::parts::{card_name, check_mark, shape_parts};
 use crate::style::look::RoleLook;
 use protocol::format::replace_none_with_dash;
 use scene::cast::Actor;
@@ -14,12 +17,10 @@ use scene::picture::describe;
 use scene::{DisplayRegister, Picture, ValueForm};
 use svg::node::element::{Group, Rectangle, Text};
 
-/// The distance between an actor and the ring around it.
-pub const RING_GAP: i32 = 5;
 /// The radius of the corners of a ring around a card, in percent of the font size.
-const RING_CORNER_PERCENT: i32 = 50;
+const RING_CORNER_PERCENT: Percent = Percent(50);
 /// The radius of the corners of cards and panels, in percent of the font size.
-const CARD_CORNER_PERCENT: i32 = 62;
+const CARD_CORNER_PERCENT: Percent = Percent(62);
 /// The limit of that radius, in units.
 const CARD_CORNER_MAX: i32 = 14;
 
@@ -71,13 +72,13 @@ pub fn draw_actor_without_registers(
     card: &ActorCard,
     font: FontMetrics,
 ) -> Group {
-    let tags = state_tag::draw_tags(picture, actor, card, font).filter(|_| card.is_shape);
+    let tags = draw_tags(picture, actor, card, font).filter(|_| card.is_shape);
     let classes = figure_classes(picture, actor, look, card, tags.is_some());
     let mut group = Group::new().set("class", classes);
     if !presents_role(picture, actor) {
         group = shape_parts::with_fill(group, picture.palette().fill_of_actor(picture, actor));
     }
-    if let Some(mark) = shape_parts::mark_of_actor(picture, actor) {
+    if let Some(mark) = state_tag::mark_of_actor(picture, actor) {
         group = group.set("data-mark", mark.name());
     }
 
@@ -94,7 +95,7 @@ pub fn draw_actor_without_registers(
 
     // A picture that plays needs the ring even while it is hidden, because the player may show it.
     if picture.plays() || picture.is_isolated(actor) {
-        group = group.add(draw_ring("ring", card, RING_GAP, font));
+        group = group.add(draw_ring("ring", card, card::RING_GAP, font));
     }
 
     let mut badge = draw_badge(picture, actor, look, card, font);
@@ -139,7 +140,7 @@ pub fn draw_register_value(
     let right = if card.is_shape {
         card::max_value_width_percent(register) / 2
     } else {
-        0
+        Percent::ZERO
     };
 
     let mut classes = vec!["value"];

@@ -1,10 +1,10 @@
 //! Draws the parts of a message: its wire, its token and its label.
 
-use crate::geometry::connection::{self, PILL_LINE_PERCENT, PILL_PADDING_PERCENT};
 use crate::geometry::polyline::{self, point_at};
 use crate::geometry::{ORIGIN, Point, Rect, Size, point};
 use crate::layout::card::FontMetrics;
-use crate::number::format_two_decimals_max;
+use crate::layout::message::{self, PILL_LINE_PERCENT, PILL_PADDING_PERCENT};
+use crate::number::{Percent, format_two_decimals_max};
 use crate::parts::figure;
 use crate::parts::shape_parts::with_fill;
 use crate::style::look::RoleLooks;
@@ -14,16 +14,16 @@ use scene::picture::flight::{Flight, FlightStatus, Weight};
 use svg::node::element::{Group, Path, Text, Title};
 
 /// The length of an arrowhead and half its width, in percent of the font size of messages.
-const ARROWHEAD_LENGTH_PERCENT: i32 = 70;
-const ARROWHEAD_HALF_WIDTH_PERCENT: i32 = 36;
+const ARROWHEAD_LENGTH_PERCENT: Percent = Percent(70);
+const ARROWHEAD_HALF_WIDTH_PERCENT: Percent = Percent(36);
 /// How far before the tip the shaft of an arrow ends, so that its end is inside the arrowhead.
 const SHAFT_INSET: i32 = 8;
 /// The shortest shaft, in percent of its wire.
 const SHAFT_PERCENT_MIN: i32 = 50;
 /// The radius of the corners of a pill, in percent of the font size: half its height with one line.
-const PILL_CORNER_PERCENT: i32 = PILL_LINE_PERCENT / 2 + PILL_PADDING_PERCENT;
+const PILL_CORNER_PERCENT: Percent = Percent(PILL_LINE_PERCENT.0 / 2 + PILL_PADDING_PERCENT.0);
 /// The side of the square that a token takes, in percent of the font size.
-const TOKEN_PERCENT: i32 = 80;
+const TOKEN_PERCENT: Percent = Percent(80);
 /// The font size for which tokens are drawn, before they are scaled.
 const TOKEN_FONT: i32 = 22;
 /// The outlines of tokens: a dart that flies to the right, and a cross for one that is lost.
@@ -83,7 +83,7 @@ pub fn draw_trail(
 
 /// Returns the size of a token.
 pub fn token_size(font_size: i32) -> Size {
-    Size::square(font_size * TOKEN_PERCENT / 100)
+    Size::square(TOKEN_PERCENT.of(font_size))
 }
 
 /// Draws a message without a label, as a cross if it is lost, as a dart if it has to show a
@@ -118,7 +118,7 @@ pub struct Pill<'a> {
 
 impl Pill<'_> {
     pub fn size(self) -> Size {
-        let mut size = connection::measure_message_pill(self.text, self.font, self.n_lines);
+        let mut size = message::measure_message_pill(self.text, self.font, self.n_lines);
         if let Some(reason) = self.reason {
             let font_size = self.font.tag_font_size();
             let width = measure::bold_text_width(reason, font_size) + font_size;
@@ -128,24 +128,24 @@ impl Pill<'_> {
         size
     }
 
-    pub fn draw(self, centre: Point, scale_percent: i32) -> Group {
+    pub fn draw(self, centre: Point, scale_percent: Percent) -> Group {
         let mut transform = centre.to_svg_translate();
-        if scale_percent != 100 {
-            let scale = format_two_decimals_max(f64::from(scale_percent) / 100.0);
+        if scale_percent != Percent::FULL {
+            let scale = format_two_decimals_max(scale_percent.to_factor());
             transform += &format!(" scale({scale})");
         }
 
         let font_size = self.font.message_font_size();
         let area = Rect::from_centre(ORIGIN, self.size());
-        let corner_radius = font_size * PILL_CORNER_PERCENT / 100;
+        let corner_radius = PILL_CORNER_PERCENT.of(font_size);
         let mut group = Group::new()
             .set("class", "pill")
             .set("data-message", "")
             .set("transform", transform)
             .add(figure::draw_rounded_rect("capsule", area, corner_radius));
 
-        let mut top = area.top() + font_size * PILL_PADDING_PERCENT / 100;
-        for line in connection::wrap_message_text(self.text, self.n_lines) {
+        let mut top = area.top() + PILL_PADDING_PERCENT.of(font_size);
+        for line in message::wrap_message_text(self.text, self.n_lines) {
             group = group.add(draw_pill_line(&line, top, font_size));
             top += line_height(font_size);
         }
@@ -159,7 +159,7 @@ impl Pill<'_> {
 }
 
 fn line_height(font_size: i32) -> i32 {
-    font_size * PILL_LINE_PERCENT / 100
+    PILL_LINE_PERCENT.of(font_size)
 }
 
 fn draw_pill_line(text: &str, top: i32, font_size: i32) -> Text {
@@ -175,8 +175,8 @@ fn draw_wire_up_to(wire: &[Point], percent: i32, texts: &[Rect]) -> Path {
 
 /// Draws the arrowhead at the end of a line.
 fn draw_arrowhead(line: &[Point], font_size: i32) -> Path {
-    let length = font_size * ARROWHEAD_LENGTH_PERCENT / 100;
-    let half_width = font_size * ARROWHEAD_HALF_WIDTH_PERCENT / 100;
+    let length = ARROWHEAD_LENGTH_PERCENT.of(font_size);
+    let half_width = ARROWHEAD_HALF_WIDTH_PERCENT.of(font_size);
 
     // It takes its direction from the whole part of the line that it covers. On a very long
     // line, that is less than one percent.

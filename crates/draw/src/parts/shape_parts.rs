@@ -3,15 +3,16 @@
 use crate::geometry::{Point, Rect, point};
 use crate::layout::Layout;
 use crate::layout::shapes::HeaderId;
+use crate::layout::state_tag::mark_of_actor;
 use crate::layout::value_size::{CHIP_HEIGHT, value_width_percent};
-use crate::number::format_percent_as_em;
+use crate::number::{Percent, format_percent_as_em};
 use scene::cast::Actor;
 use scene::picture::colours::palette::{Fill, Mark};
 use scene::{DisplayRegister, Picture};
 use svg::node::element::{Circle, Group, Path, Rectangle, Text};
 
 /// The radius of the corners of the label behind a value, in percent of the font size.
-const CHIP_CORNER_PERCENT: i32 = 28;
+const CHIP_CORNER_PERCENT: Percent = Percent(28);
 
 // The marks on a badge whose radius is 30.
 const CROWN_PATH: &str = "M-10-25l-2-9 6.5 4 5.5-5.5 5.5 5.5 6.5-4-2 9z";
@@ -32,11 +33,6 @@ pub fn with_fill(group: Group, fill: Option<Fill>) -> Group {
         Some(fill) => group.set("data-fill", fill.name()),
         None => group,
     }
-}
-
-/// Returns the mark that an actor has in this picture.
-pub fn mark_of_actor(picture: &Picture, actor: Actor) -> Option<Mark> {
-    picture.palette().mark_of(picture.registers(actor))
 }
 
 /// Returns whether an actor has a crown in this picture.

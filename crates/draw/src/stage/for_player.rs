@@ -6,9 +6,10 @@ use crate::frame::placer::Layer;
 use crate::frame::slots::{LabelSlot, SlotFinder};
 use crate::geometry::{ORIGIN, Point, Rect, Size, point};
 use crate::layout::bounds::used_bounds;
-use crate::layout::{Layout, queue};
+use crate::layout::{Layout, queue, state_tag};
 use crate::markup;
-use crate::parts::state_tag;
+use crate::number::Percent;
+use crate::parts::drawing::Drawing;
 use crate::stage::staged::Staged;
 use crate::style::look::RoleLooks;
 use protocol::program::RegisterId;
@@ -23,7 +24,7 @@ use svg::node::element::Group;
 use ts_rs::TS;
 
 /// The height of the row for a note, in percent of its font size.
-const NOTE_HEIGHT_PERCENT: i32 = 120;
+const NOTE_HEIGHT_PERCENT: Percent = Percent(120);
 
 /// The picture of one cast.
 #[derive(Debug, Serialize, TS)]
@@ -153,7 +154,7 @@ fn describe_layout(
         !picture.options().refusals.is_empty() || play.program.source.text.contains('✕');
 
     // The messages of a game wait in queues or in a list. All others have labels on their wires.
-    let mut finder = SlotFinder::new(picture, looks, layout, staged.bounds);
+    let mut finder = SlotFinder::new(Drawing::new(picture, looks, layout), staged.bounds);
     let mut labels = Vec::new();
     let mut queues = BTreeMap::new();
     if !is_game {
@@ -238,7 +239,7 @@ fn add_part(parts: &mut Vec<String>, part: &Group) -> usize {
 }
 
 fn note_row(layout: &Layout) -> Rect {
-    let height = layout.font().tag_font_size() * NOTE_HEIGHT_PERCENT / 100;
+    let height = NOTE_HEIGHT_PERCENT.of(layout.font().tag_font_size());
     let centre = point(0, used_bounds(layout).bottom() + height / 2);
     Rect::from_centre(centre, Size::new(layout.size().width, height))
 }

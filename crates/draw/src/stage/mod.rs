@@ -1,16 +1,31 @@
-//! Turns a scene into the picture of a slide.
+//! Turns a storyboard into the picture of a slide: one SVG element that serves every screen.
 //!
-//! One set of figures serves all screens: its attributes position everything for a wide screen, and
-//! the CSS rules in [`SlidePicture`] move it on a phone and beside an open panel.
+//! A page has to suit a wide window, the space beside an open panel, and a phone, even if no script
+//! runs. Each of these has its own layout, but the player and screen readers should find each actor
+//! only once. So the actors are drawn for the wide layout, and CSS moves them for the other two.
+//! Wires change their shape, so each layout has its own, and CSS shows one set. In outline, the
+//! Paxos scene `prepare` becomes:
+//!
+//! ```text
+//! <svg class="stage">
+//!   <g class="world shapes" font-size="27">
+//!     <g class="wide">    <path d="M-61 -73L151 -73"/>    from the proposer to the acceptor
+//!     <g class="beside">  <path d="M-33 -37L98 -37"/>     the same wire beside a panel
+//!     <g class="tall">    <path d="M0 14L0 77"/>          and on a phone, leading down
+//!     <g data-actor="proposer 1">                         each actor, only once
+//!   <template>                                            the frames of the story
+//! ```
+//!
+//! `staged` places the frames in one viewport, [`stage_css`] writes the rules that switch layouts,
+//! and [`for_player`] describes the result for the script.
 
 pub mod for_player;
 pub mod stage_css;
 mod staged;
 
 use crate::geometry::{ORIGIN, Rect, Size};
-use crate::layout::Layout;
 use crate::layout::viewport::{BESIDE_PANEL, TALL, Viewport, WIDE};
-use crate::parts::headings::draw_role_names;
+use crate::parts::drawing::Drawing;
 use crate::parts::{figure, shape_parts};
 use crate::stage::for_player::PictureData;
 use crate::stage::stage_css::VIEW_BOX_SIDE;
@@ -19,8 +34,6 @@ use crate::storyboard::Storyboard;
 use crate::style::look::RoleLooks;
 use crate::to_inline_svg;
 use scene::Picture;
-use scene::cast::Actor;
-use scene::diagram::DiagramKind;
 use svg::node::element::{Group, SVG};
 
 /// The viewports of a page, each with the class of the parts that belong to it.
@@ -60,112 +73,123 @@ pub struct ArrangementStyle {
 /// Draws the picture of a slide. On a wide screen, it is lower by `caption_height`, which a long
 /// caption takes.
 pub fn draw_slide_picture(storyboard: &Storyboard<'_>, caption_height: i32) -> SlidePicture {
-    let scene = storyboard.scene();
-    let looks = storyboard.looks();
-    let picture = &scene.picture;
-    let mut viewports = PAGE_VIEWPORTS;
-    let [(_, wide_viewport), ..] = &mut viewports;
-    wide_viewport.height -= caption_height;
-
     let moments = SlideMoments::new(storyboard);
-    let mut staged =
-        viewports.map(|(class, viewport)| stage_picture(storyboard, &moments, class, viewport));
-    let data = scene
-        .play()
-        .map(|play| PictureData::new(picture, play, looks, moments.story, &staged));
+    let stage = Stage::new(storyboard, &moments, caption_height);
+    let play = storyboard.scene().play();
+    let data = play.map(|play| {
+        PictureData::new(
+            stage.picture,
+            play,
+            stage.looks,
+            moments.story,
+            &stage.views,
+        )
+    });
 
-    let world = draw_world(picture, looks, &mut staged);
-    let mut svg = to_inline_svg(empty_stage().add(world).into(), looks);
-    if let Some(data) = &data
-        && let Some(end) = svg.rfind("</svg>")
-    {
-        let template = format!("<template><svg>{}</svg></template>", data.parts.concat());
-        svg.insert_str(end, &format!("<foreignObject>{template}</foreignObject>"));
-    }
-
-    let [wide, beside, tall] = &staged;
+    let [wide, beside, tall] = &stage.views;
     SlidePicture {
-        svg,
-        wide: style_to_resize(picture, wide),
-        beside: style_to_rearrange(picture, beside),
-        tall: style_to_rearrange(picture, tall),
+        wide: stage.style_to_resize(wide),
+        beside: stage.style_to_rearrange(beside),
+        tall: stage.style_to_rearrange(tall),
+        svg: stage.into_svg(data.as_ref()),
         data,
     }
 }
 
-/// Creates the empty group that will contain everything.
-pub(super) fn root_group(picture: &Picture, layout: &Layout) -> Group {
-    let bars = match picture.diagram().map(|diagram| &*diagram.kind) {
-        Some(DiagramKind::Bars(bars)) => Some(bars),
-        _ => None,
-    };
-
-    let classes = [
-        ("world", true),
-        ("shapes", layout.has_shapes()),
-        ("has-ground", !layout.shapes().panels().is_empty()),
-        (
-            "has-lanes",
-            bars.is_some() || picture.sequence_diagram().is_some(),
-        ),
-        (
-            "hides-messages",
-            bars.is_some_and(|bars| !bars.shows_messages),
-        ),
-    ];
-    let classes = classes
-        .into_iter()
-        .filter_map(|(class, applies)| applies.then_some(class));
-    Group::new()
-        .set("class", Vec::from_iter(classes).join(" "))
-        .set("font-size", layout.font().value_size)
+/// The opening picture of a scene, placed in all viewports of a page.
+struct Stage<'a> {
+    picture: &'a Picture,
+    looks: &'a RoleLooks,
+    /// In the order of [`PAGE_VIEWPORTS`], so the wide one is first.
+    views: [Staged; 3],
 }
 
-/// Draws an actor at its position.
-pub(super) fn draw_positioned_actor(
-    picture: &Picture,
-    looks: &RoleLooks,
-    layout: &Layout,
-    actor: Actor,
-) -> Group {
-    let look = looks.look_of_actor(picture.cast(), actor);
-    let card = layout.card(actor);
-    let figure = figure::draw_actor(picture, actor, look, card, layout.font());
-    let centre = layout.actor_centre(actor);
-    figure.set("transform", centre.to_svg_translate())
+impl<'a> Stage<'a> {
+    fn new(
+        storyboard: &'a Storyboard<'_>,
+        moments: &SlideMoments<'_>,
+        caption_height: i32,
+    ) -> Stage<'a> {
+        let views = PAGE_VIEWPORTS.map(|(class, mut viewport)| {
+            if viewport == WIDE {
+                viewport.height -= caption_height;
+            }
+            stage_picture(storyboard, moments, class, viewport)
+        });
+        Stage {
+            picture: &storyboard.scene().picture,
+            looks: storyboard.looks(),
+            views,
+        }
+    }
+
+    /// Returns the style of the layout whose positions are already in the picture's attributes.
+    fn style_to_resize(&self, view: &Staged) -> ArrangementStyle {
+        ArrangementStyle {
+            style: stage_css::picture_size_css(&view.layout, view.footer)
+                + &stage_css::value_alignment_css(self.picture, &view.layout),
+            width_min: stage_css::min_legible_size(&view.layout, view.footer).width,
+        }
+    }
+
+    /// Returns the style of any other layout, which also has to move the actors.
+    fn style_to_rearrange(&self, view: &Staged) -> ArrangementStyle {
+        ArrangementStyle {
+            style: stage_css::css_to_apply_layout(self.picture, &view.layout, view.footer),
+            width_min: stage_css::min_legible_size(&view.layout, view.footer).width,
+        }
+    }
+
+    /// Serializes the picture, together with the frames that the player will copy into it.
+    fn into_svg(self, data: Option<&PictureData>) -> String {
+        let looks = self.looks;
+        let mut svg = to_inline_svg(empty_stage().add(self.into_world()).into(), looks);
+
+        // The frames are already markup, so they are inserted as text. Browsers do not render a
+        // `<template>`, but it is an HTML element, and so needs a `<foreignObject>` around it.
+        if let Some(data) = data
+            && let Some(end) = svg.rfind("</svg>")
+        {
+            let template = format!("<template><svg>{}</svg></template>", data.parts.concat());
+            svg.insert_str(end, &format!("<foreignObject>{template}</foreignObject>"));
+        }
+        svg
+    }
+
+    /// Draws one set of actors between the lower and the upper layers of all viewports.
+    fn into_world(mut self) -> Group {
+        let [wide, ..] = &self.views;
+        let drawing = Drawing::new(self.picture, self.looks, &wide.layout);
+        let actors = draw_actors_with_headings(drawing);
+
+        // Notes hang below the picture, so it rises by half their height to stay centred.
+        let mut world = drawing.root_group();
+        let zoom = stage_css::zoom(&wide.layout, wide.footer);
+        if zoom != "1" || wide.footer > 0 {
+            let rise = -wide.footer / 2;
+            world = world.set("transform", format!("scale({zoom}) translate(0 {rise})"));
+        }
+
+        for view in &mut self.views {
+            world = add_layers(world, view.class, &mut view.layers.below_actors);
+        }
+        for part in actors {
+            world = world.add(part);
+        }
+        for view in &mut self.views {
+            world = add_layers(world, view.class, &mut view.layers.above_actors);
+        }
+        world
+    }
 }
 
-/// Draws everything in the picture, and takes the layers of each viewport for that.
-///
-/// Lines and messages differ in shape between layouts, so each layout gets its own copy, marked by
-/// its class. Actors and names are drawn once, for a wide screen, and moved by CSS.
-fn draw_world(picture: &Picture, looks: &RoleLooks, staged: &mut [Staged; 3]) -> Group {
-    let [wide, ..] = &*staged;
-    let mut world = root_group(picture, &wide.layout);
-    let zoom = stage_css::zoom(&wide.layout, wide.footer);
-    if zoom != "1" || wide.footer > 0 {
-        let rise = -wide.footer / 2;
-        world = world.set("transform", format!("scale({zoom}) translate(0 {rise})"));
-    }
-    let actors = draw_actors_with_headings(picture, looks, &wide.layout);
-
-    for Staged { class, layers, .. } in staged.iter_mut() {
-        world = add_layers(world, class, &mut layers.below_actors);
-    }
-    for part in actors {
-        world = world.add(part);
-    }
-    for Staged { class, layers, .. } in staged.iter_mut() {
-        world = add_layers(world, class, &mut layers.above_actors);
-    }
-    world
-}
-
-fn draw_actors_with_headings(picture: &Picture, looks: &RoleLooks, layout: &Layout) -> Vec<Group> {
-    let mut parts = vec![draw_role_names(picture, looks, layout)];
-    parts.extend(shape_parts::draw_headers(picture, layout));
+/// Draws the parts that all viewports share, labelled for the player and for screen readers.
+fn draw_actors_with_headings(drawing: Drawing<'_>) -> Vec<Group> {
+    let picture = drawing.picture();
+    let mut parts = vec![drawing.draw_role_names()];
+    parts.extend(shape_parts::draw_headers(picture, drawing.layout()));
     for actor in picture.cast().actors() {
-        let figure = draw_positioned_actor(picture, looks, layout, actor);
+        let figure = drawing.draw_actor(actor);
         parts.push(figure::add_data_and_aria_attributes(figure, picture, actor));
     }
     parts
@@ -181,6 +205,8 @@ fn add_layers(mut world: Group, class: &str, layers: &mut Vec<Group>) -> Group {
     world
 }
 
+/// Creates the `<svg>` element. CSS cannot change its `viewBox`, so that is the same square for all
+/// layouts, and the group inside it is scaled instead.
 fn empty_stage() -> SVG {
     let square = Rect::from_centre(ORIGIN, Size::square(VIEW_BOX_SIDE));
     SVG::new()
@@ -193,21 +219,4 @@ fn empty_stage() -> SVG {
         .set("aria-describedby", "picture")
         .set("data-moving", 0)
         .set("data-time", 0)
-}
-
-/// Returns the style of the layout whose positions are already in the picture's attributes.
-fn style_to_resize(picture: &Picture, staged: &Staged) -> ArrangementStyle {
-    ArrangementStyle {
-        style: stage_css::picture_size_css(&staged.layout, staged.footer)
-            + &stage_css::value_alignment_css(picture, &staged.layout),
-        width_min: stage_css::min_legible_size(&staged.layout, staged.footer).width,
-    }
-}
-
-/// Returns the style of any other layout.
-fn style_to_rearrange(picture: &Picture, staged: &Staged) -> ArrangementStyle {
-    ArrangementStyle {
-        style: stage_css::css_to_apply_layout(picture, &staged.layout, staged.footer),
-        width_min: stage_css::min_legible_size(&staged.layout, staged.footer).width,
-    }
 }

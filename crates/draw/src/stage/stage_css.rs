@@ -2,12 +2,12 @@
 //! layout. `footer` is the height of what stands below a layout, such as notes.
 
 use crate::geometry::{Point, Rect, Size, point};
-use crate::layout::Layout;
-use crate::layout::card::{self, ActorCard, FontMetrics};
+use crate::layout::card::{self, ActorCard, FontMetrics, RING_GAP};
 use crate::layout::viewport::{LEGIBLE_FONT_PX, WIDE};
+use crate::layout::{Layout, state_tag};
 use crate::number::format_two_decimals_max;
 use crate::parts::figure::{self, CardBorder};
-use crate::parts::{badge, bubble, check_mark, shape_parts, state_tag};
+use crate::parts::{badge, bubble, check_mark, shape_parts};
 use scene::Picture;
 use scene::cast::is_plain_name;
 
@@ -31,7 +31,7 @@ pub fn min_legible_size(layout: &Layout, footer: i32) -> Size {
         .filter(|card| card.radius > 1 && card.name.is_none())
     {
         let font_size = badge::initial_font_size(card, layout.font());
-        smallest = smallest.min(font_size * badge::badge_scale_percent(card) / 100);
+        smallest = smallest.min(badge::badge_scale_percent(card).of(font_size));
     }
     let smallest = smallest.max(1);
 
@@ -141,11 +141,11 @@ fn card_css_rules(card: &ActorCard, font: FontMetrics) -> Vec<String> {
     } else {
         rules.push(border_rule(".panel", &figure::ring_geometry(card, 0, font)));
     }
-    let ring = figure::ring_geometry(card, figure::RING_GAP, font);
+    let ring = figure::ring_geometry(card, RING_GAP, font);
     rules.push(border_rule(".ring", &ring));
 
     let position = css_translate(card.badge);
-    let scale = format_two_decimals_max(f64::from(badge::badge_scale_percent(card)) / 100.0);
+    let scale = format_two_decimals_max(badge::badge_scale_percent(card).to_factor());
     let font_size = badge::initial_font_size(card, font);
     rules.push(format!(
         ".badge{{transform:{position} scale({scale});font-size:{font_size}px}}"

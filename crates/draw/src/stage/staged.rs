@@ -1,17 +1,17 @@
 //! Lays out a scene in one viewport, and draws the parts that differ from those in other viewports.
 
 use crate::diagram::sequence_diagram::draw_sequence_diagram;
+use crate::frame::Frame;
 use crate::frame::occupied::ItemKind;
 use crate::frame::placer::Layer;
-use crate::frame::{Frame, place_frame};
 use crate::geometry::Rect;
 use crate::layout::Layout;
 use crate::layout::bounds::room_for_frames;
 use crate::layout::viewport::Viewport;
-use crate::parts::emphasis::{draw_highlight, draw_lift, draw_panels};
+use crate::parts::drawing::Drawing;
+use crate::parts::emphasis::{draw_lift, draw_panels};
 use crate::parts::wiring::{self, WirePurpose};
 use crate::storyboard::Storyboard;
-use crate::style::look::RoleLooks;
 use scene::Picture;
 use scene::picture::frames::key_frames::KeyFrame;
 use scene::picture::frames::moment::OpeningMoment;
@@ -72,13 +72,13 @@ pub(super) fn stage_picture(
     viewport: Viewport,
 ) -> Staged {
     let picture = moments.opening.picture;
-    let looks = storyboard.looks();
     let layout = storyboard.layout(viewport);
     let bounds = room_for_frames(&layout);
-    let place = |moment| place_frame(moment, looks, &layout, bounds);
+    let drawing = Drawing::new(picture, storyboard.looks(), &layout);
+    let place = |moment| Frame::place(drawing, moment);
 
     let opening = place(moments.opening.moment());
-    let layers = draw_layers(picture, looks, &layout, &opening);
+    let layers = draw_layers(drawing, &opening);
 
     let mut frames = match moments.preview {
         Some(preview) => vec![place(preview.into())],
@@ -113,13 +113,14 @@ fn footer_height(frames: &[Frame], bounds: Rect) -> i32 {
 }
 
 /// Draws the background and the opening frame.
-fn draw_layers(picture: &Picture, looks: &RoleLooks, layout: &Layout, opening: &Frame) -> Layers {
-    let mut below_actors = draw_background(picture, looks, layout);
+fn draw_layers(drawing: Drawing<'_>, opening: &Frame) -> Layers {
+    let picture = drawing.picture();
+    let mut below_actors = draw_background(drawing);
     let mut above_actors = Vec::new();
 
     // Without a script, a sequence diagram is whole.
     if let Some(history) = picture.sequence_diagram() {
-        let (whole, _) = draw_sequence_diagram(picture, history, looks, layout);
+        let (whole, _) = draw_sequence_diagram(drawing, history);
         below_actors.push(whole);
     }
 
@@ -138,12 +139,14 @@ fn draw_layers(picture: &Picture, looks: &RoleLooks, layout: &Layout, opening: &
 }
 
 /// Draws the panels, the highlights and the wires, from the bottom up.
-fn draw_background(picture: &Picture, looks: &RoleLooks, layout: &Layout) -> Vec<Group> {
+fn draw_background(drawing: Drawing<'_>) -> Vec<Group> {
+    let picture = drawing.picture();
+    let layout = drawing.layout();
     let mut layers = Vec::new();
     layers.extend(draw_panels(layout));
     if layout.has_shapes() {
         for actor in picture.highlighted_actors() {
-            layers.push(draw_highlight(picture, looks, layout, actor));
+            layers.push(drawing.draw_highlight(actor));
         }
     }
     if picture.plays() {

@@ -1,20 +1,21 @@
 //! Turns the shape of an actor into SVG.
 
 use crate::geometry::{Point, point};
+use crate::number::Percent;
 use svg::node::element::{Circle, Element, Group, Path, Rectangle};
 
 // These lengths and corners are in percent of the shape's radius.
 const SQUARE: RoundedSquare = RoundedSquare {
-    half_side: 92,
-    corner_radius: 40,
+    half_side: Percent(92),
+    corner_radius: Percent(40),
 };
 const FRAME_OUTSIDE: RoundedSquare = RoundedSquare {
-    half_side: 96,
-    corner_radius: 40,
+    half_side: Percent(96),
+    corner_radius: Percent(40),
 };
 const FRAME_INSIDE: RoundedSquare = RoundedSquare {
-    half_side: 76,
-    corner_radius: 20,
+    half_side: Percent(76),
+    corner_radius: Percent(20),
 };
 const ARROW: &[(i32, i32)] = &[(-96, -90), (46, -90), (118, 0), (46, 90), (-96, 90)];
 const HEXAGON: &[(i32, i32)] = &[
@@ -26,16 +27,16 @@ const HEXAGON: &[(i32, i32)] = &[
     (-116, 0),
 ];
 const DIAMOND: &[(i32, i32)] = &[(0, -130), (130, 0), (0, 130), (-130, 0)];
-const DRUM_HALF_WIDTH: i32 = 96;
+const DRUM_HALF_WIDTH: Percent = Percent(96);
 /// Half the height of a drum's straight sides.
-const DRUM_HALF_HEIGHT: i32 = 72;
+const DRUM_HALF_HEIGHT: Percent = Percent(72);
 /// The vertical radius of the ellipses at both ends of a drum.
-const DRUM_LID_RADIUS: i32 = 26;
+const DRUM_LID_RADIUS: Percent = Percent(26);
 /// The lid takes up the top of a drum, so the initial moves down to the middle of the rest.
-const DRUM_INITIAL_OFFSET: i32 = 22;
+const DRUM_INITIAL_OFFSET: Percent = Percent(22);
 
 /// How much of a polygon's edge each rounded corner takes, in percent.
-const CORNER_ROUNDING: i32 = 20;
+const CORNER_ROUNDING: Percent = Percent(20);
 
 /// The shape of an actor.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -71,7 +72,7 @@ impl Shape {
     /// Returns how far below its centre an initial looks centred.
     pub fn initial_offset_y(self, radius: i32) -> i32 {
         match self {
-            Shape::Drum => radius * DRUM_INITIAL_OFFSET / 100,
+            Shape::Drum => DRUM_INITIAL_OFFSET.of(radius),
             _ => 0,
         }
     }
@@ -79,19 +80,19 @@ impl Shape {
 
 /// The proportions of a square, in percent of the shape's radius.
 struct RoundedSquare {
-    half_side: i32,
-    corner_radius: i32,
+    half_side: Percent,
+    corner_radius: Percent,
 }
 
 impl RoundedSquare {
     fn draw(&self, radius: i32) -> Rectangle {
-        let half_side = radius * self.half_side / 100;
+        let half_side = self.half_side.of(radius);
         Rectangle::new()
             .set("x", -half_side)
             .set("y", -half_side)
             .set("width", 2 * half_side)
             .set("height", 2 * half_side)
-            .set("rx", radius * self.corner_radius / 100)
+            .set("rx", self.corner_radius.of(radius))
     }
 }
 
@@ -99,15 +100,15 @@ impl RoundedSquare {
 fn draw_rounded_polygon(corners_percent: &[(i32, i32)], radius: i32) -> Path {
     let corners: Vec<Point> = corners_percent
         .iter()
-        .map(|(x, y)| point(x * radius / 100, y * radius / 100))
+        .map(|&(x, y)| point(Percent(x).of(radius), Percent(y).of(radius)))
         .collect();
 
     let mut curves = Vec::new();
     for (index, corner) in corners.iter().enumerate() {
         let previous = corners[(index + corners.len() - 1) % corners.len()];
         let next = corners[(index + 1) % corners.len()];
-        let from = corner.part_way(previous, CORNER_ROUNDING, 100);
-        let to = corner.part_way(next, CORNER_ROUNDING, 100);
+        let from = corner.percent_towards(previous, CORNER_ROUNDING);
+        let to = corner.percent_towards(next, CORNER_ROUNDING);
         curves.push(format!(
             "{} {}Q{} {} {} {}",
             from.x, from.y, corner.x, corner.y, to.x, to.y
@@ -118,9 +119,9 @@ fn draw_rounded_polygon(corners_percent: &[(i32, i32)], radius: i32) -> Path {
 
 /// Draws a cylinder, the usual symbol for storage.
 fn draw_drum(radius: i32) -> Group {
-    let half_width = radius * DRUM_HALF_WIDTH / 100;
-    let half_height = radius * DRUM_HALF_HEIGHT / 100;
-    let lid_radius = radius * DRUM_LID_RADIUS / 100;
+    let half_width = DRUM_HALF_WIDTH.of(radius);
+    let half_height = DRUM_HALF_HEIGHT.of(radius);
+    let lid_radius = DRUM_LID_RADIUS.of(radius);
     let height = 2 * half_height;
 
     let top_left = format!("M{} {}", -half_width, -half_height);

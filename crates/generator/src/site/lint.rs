@@ -12,10 +12,11 @@ use crate::page::templates::built_in::DEFAULT_VALUE_COLOURS;
 use deck::Deck;
 use deck::caption::tree::{Kind, Node, Tree};
 use deck::image::has_image_extension;
-use deck::measure::{WordWidths, regular_text_width};
+use deck::measure::WordWidths;
 use deck::slides::Slide;
 use diagnostic::{Diagnostic, Diagnostics, Source, truncate_for_message};
 use draw::layout::value_size::value_width_percent;
+use draw::number::Percent;
 use draw::storyboard::{Storyboard, Storyboards};
 use draw::style::theme::parse_theme_colours;
 use protocol::format;
@@ -262,7 +263,7 @@ fn find_widest_register(scene: &Scene) -> Option<String> {
         visible.map(move |(_, register)| (actor, register))
     });
     let (actor, widest) = registers.max_by_key(|(_, register)| {
-        let name_width_percent = regular_text_width(&register.name, 100);
+        let name_width_percent = Percent::regular_width(&register.name);
         value_width_percent(register).max(name_width_percent)
     })?;
 

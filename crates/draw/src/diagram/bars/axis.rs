@@ -4,6 +4,7 @@
 
 use crate::geometry::{ORIGIN, Rect, Size};
 use crate::layout::Layout;
+use crate::number::Percent;
 use scene::diagram::bars::{Bar, Bars};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -12,7 +13,7 @@ const STRETCH_MAX: i64 = 3;
 
 // These lengths are in percent of the font size.
 /// The height of the row below the lanes.
-pub const AXIS_HEIGHT: i32 = 130;
+pub const AXIS_HEIGHT: Percent = Percent(130);
 /// The padding around the text in a bar, both sides together.
 pub const TEXT_PADDING: i64 = 75;
 /// The estimated width of a character.

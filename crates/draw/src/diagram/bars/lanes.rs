@@ -3,41 +3,42 @@
 //! From left to right, there is a gutter for messages, the column of actors, and the area of bars.
 
 use crate::diagram::bars::axis::AXIS_HEIGHT;
-use crate::geometry::connection::{self, CLEARANCE};
-use crate::geometry::{Rect, point};
+use crate::geometry::{Rect, connection, point};
 use crate::layout::builder::LayoutBuilder;
 use crate::layout::card::{self, ActorCard, FontMetrics};
+use crate::layout::message::{self, CLEARANCE};
 use crate::layout::shapes::ShapeLayout;
 use crate::layout::viewport::Viewport;
 use crate::layout::{Connection, Format, Layout};
-use scene::Picture;
-use scene::View;
+use crate::number::Percent;
 use scene::cast::Actor;
 use scene::diagram::bars::Bars;
+use scene::{Picture, View};
 use std::collections::BTreeMap;
+use std::ops::Range;
 
 /// The margin at the edges, in units.
 const MARGIN: i32 = 8;
 /// The radius of an actor, in percent of the distance between two lanes.
-const RADIUS_OF_PITCH: i32 = 37;
+const RADIUS_OF_PITCH: Percent = Percent(37);
 
 // These lengths are in percent of the font size.
 /// The largest distance between two lanes.
-const PITCH_MAX: i32 = 430;
+const PITCH_MAX: Percent = Percent(430);
 /// The gap between an actor and the start of its lane.
-const ACTOR_GAP: i32 = 40;
+const ACTOR_GAP: Percent = Percent(40);
 /// The last number is centred on the end of the axis, so half of it needs this room beyond that.
-const LAST_NUMBER_ROOM: i32 = 80;
+const LAST_NUMBER_ROOM: Percent = Percent(80);
 
 const WIDE_LIMITS: BarLaneLimits = BarLaneLimits {
-    pitch_min: 235,
-    radius_max: 150,
+    pitch_min: Percent(235),
+    radius_max: Percent(150),
     message_lines_max: 1,
 };
 /// In a portrait window, bars and messages have two lines of text.
 const TALL_LIMITS: BarLaneLimits = BarLaneLimits {
-    pitch_min: 330,
-    radius_max: 125,
+    pitch_min: Percent(330),
+    radius_max: Percent(125),
     message_lines_max: 2,
 };
 
@@ -61,7 +62,7 @@ pub fn arrange(
     let top = -(n_lanes * pitch + em(AXIS_HEIGHT)) / 2;
     let bottom = -top;
 
-    let radius = (pitch * RADIUS_OF_PITCH / 100).min(em(limits.radius_max));
+    let radius = RADIUS_OF_PITCH.of(pitch).min(em(limits.radius_max));
     // The ring around an actor is a quarter larger than its shape.
     let ring_radius = radius * 5 / 4;
 
@@ -91,15 +92,9 @@ pub fn arrange(
         actor_rects.insert(actor, Rect::from_centre(centre, card.size()));
     }
 
-    let mut shapes = ShapeLayout::default();
-    shapes.mark_used(Rect::from_corners(point(left, top), point(right, bottom)));
-    let half_height = pitch / 2 - MARGIN / 2;
-    for rect in actor_rects.values() {
-        shapes.add_panel(Rect::from_corners(
-            point(left + gutter - MARGIN / 2, rect.y - half_height),
-            point(right, rect.y + half_height),
-        ));
-    }
+    let whole = Rect::from_corners(point(left, top), point(right, bottom));
+    let mut shapes = place_panels(&actor_rects, left + gutter - MARGIN / 2..right, pitch);
+    shapes.mark_used(whole);
 
     let format = Format {
         view: View::Shapes,
@@ -114,6 +109,19 @@ pub fn arrange(
         .diagram_area(Some(area))
         .shapes(shapes);
     Some(builder.build(picture.cast()))
+}
+
+/// Puts a panel behind the lane of each actor, across the same range of x coordinates.
+fn place_panels(actor_rects: &BTreeMap<Actor, Rect>, xs: Range<i32>, pitch: i32) -> ShapeLayout {
+    let mut shapes = ShapeLayout::default();
+    let half_height = pitch / 2 - MARGIN / 2;
+    for rect in actor_rects.values() {
+        shapes.add_panel(Rect::from_corners(
+            point(xs.start, rect.y - half_height),
+            point(xs.end, rect.y + half_height),
+        ));
+    }
+    shapes
 }
 
 /// Returns the y coordinate of each lane. The band of a shared value comes last.
@@ -137,9 +145,9 @@ pub fn lane_ys(settings: &Bars, layout: &Layout) -> Vec<i64> {
 /// The limits that depend on the kind of window.
 struct BarLaneLimits {
     /// The smallest distance between two lanes, in percent of the font size.
-    pitch_min: i32,
+    pitch_min: Percent,
     /// The largest radius of an actor, in percent of the font size.
-    radius_max: i32,
+    radius_max: Percent,
     message_lines_max: usize,
 }
 
@@ -157,7 +165,7 @@ fn gutter_width(
     let n_lines = limits.message_lines_max;
     let widths = picture
         .widest_messages()
-        .map(|message| connection::measure_message_pill(message, font, n_lines).width);
+        .map(|message| message::measure_message_pill(message, font, n_lines).width);
     widths.max().map_or(0, |width| width + 2 * CLEARANCE)
 }
 

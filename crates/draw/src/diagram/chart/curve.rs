@@ -1,13 +1,14 @@
 //! Turns the samples of a chart into a step curve. The origin is the top left corner of the plot.
 
 use crate::geometry::{Point, Size, point};
+use crate::number::Percent;
 use protocol::format::with_minus_sign;
 use scene::diagram::chart::{Chart, Sample};
 
 /// The maximum number of earlier values that are written above the curve.
 pub const STEP_LABELS_MAX: usize = 6;
 /// The part of the plot's width by which the current value reaches beyond the present, in percent.
-const LEAD: i32 = 14;
+const LEAD: Percent = Percent(14);
 
 /// The curve at one time.
 pub(super) struct Curve {
@@ -100,7 +101,7 @@ impl PlotAxes {
 
         PlotAxes {
             size,
-            lead: size.width * LEAD / 100,
+            lead: LEAD.of(size.width),
             span_ms: chart.span_ms(),
             value_min,
             value_max,

@@ -4,18 +4,19 @@ use crate::diagram::chart::curve::{count_characters, format_number};
 use crate::diagram::elements::{BOLD, DY_CENTRED, text_at};
 use crate::geometry::{Point, Rect, point};
 use crate::layout::card::FontMetrics;
+use crate::number::Percent;
 use deck::measure;
 use scene::diagram::chart::Chart;
 use svg::node::element::{Group, Text};
 
 /// The font size of the current number, in percent of that of values.
-const NUMBER_SIZE: i32 = 210;
+const NUMBER_SIZE: Percent = Percent(210);
 /// The number of its characters that fit at that size. A longer number is scaled down.
 const NUMBER_CHARS: i32 = 2;
 /// The room for each of these characters, in percent of their font size.
-const NUMBER_CHAR_WIDTH: i32 = 78;
+const NUMBER_CHAR_WIDTH: Percent = Percent(78);
 /// The line height of the title, in percent of its font size.
-const LINE_HEIGHT: i32 = 120;
+const LINE_HEIGHT: Percent = Percent(120);
 
 /// Returns the width at which the longest word of the title fits beside the number.
 pub fn width_min(chart: &Chart, font: FontMetrics) -> i32 {
@@ -27,7 +28,7 @@ pub fn width_min(chart: &Chart, font: FontMetrics) -> i32 {
 /// Returns the height of a header of this width.
 pub fn height(chart: &Chart, font: FontMetrics, width: i32) -> i32 {
     let n_lines = i32::try_from(title_lines(chart, font, width).len()).unwrap_or(1);
-    let title_height = n_lines * font.label_font_size() * LINE_HEIGHT / 100;
+    let title_height = LINE_HEIGHT.of(n_lines * font.label_font_size());
     title_height.max(font.percent_of_value_size(NUMBER_SIZE))
 }
 
@@ -42,7 +43,7 @@ pub fn draw(chart: &Chart, current: Option<i32>, font: FontMetrics, area: Rect) 
 
 fn draw_title(lines: &[String], font: FontMetrics, start: Point) -> Group {
     let n_lines = i32::try_from(lines.len()).unwrap_or(1);
-    let line_height = font.label_font_size() * LINE_HEIGHT / 100;
+    let line_height = LINE_HEIGHT.of(font.label_font_size());
     let first_y = start.y - line_height * (n_lines - 1) / 2;
 
     let mut title = Group::new()
@@ -57,8 +58,8 @@ fn draw_title(lines: &[String], font: FontMetrics, start: Point) -> Group {
 
 fn draw_number(value: Option<i32>, font: FontMetrics, end: Point) -> Group {
     let text = format_number(value);
-    let scale_percent = (100 * NUMBER_CHARS / count_characters(&text)).min(100);
-    let scale = f64::from(scale_percent) / 100.0;
+    let scale_percent = Percent::ratio(NUMBER_CHARS, count_characters(&text)).min(Percent::FULL);
+    let scale = scale_percent.to_factor();
     let number = Text::new(text)
         .set("transform", format!("scale({scale})"))
         .set("dy", DY_CENTRED);
@@ -78,5 +79,5 @@ fn title_lines(chart: &Chart, font: FontMetrics, header_width: i32) -> Vec<Strin
 }
 
 fn number_width(font: FontMetrics) -> i32 {
-    font.percent_of_value_size(NUMBER_SIZE * NUMBER_CHARS * NUMBER_CHAR_WIDTH / 100)
+    font.percent_of_value_size(Percent(NUMBER_CHAR_WIDTH.of(NUMBER_CHARS * NUMBER_SIZE.0)))
 }

@@ -16,6 +16,7 @@ use crate::layout::card::FontMetrics;
 use crate::layout::needs::{DiagramRequest, DiagramSize};
 use crate::layout::viewport::Viewport;
 use crate::layout::{Layout, lanes};
+use crate::number::Percent;
 use crate::parts::shape_parts::with_fill;
 use scene::Picture;
 use scene::diagram::DiagramKind;
@@ -28,13 +29,13 @@ const DESCRIBED_MAX: usize = 12;
 
 // These lengths are in percent of the font size.
 /// The space between the chart and the edge of its panel.
-const PADDING: i32 = 60;
+const PADDING: Percent = Percent(60);
 /// The limits of the width, unless a word of the title needs more.
-const WIDTH_MIN: i32 = 950;
-const WIDTH_MAX: i32 = 1400;
+const WIDTH_MIN: Percent = Percent(950);
+const WIDTH_MAX: Percent = Percent(1400);
 /// The limits of the height below the header, in a wide and in a portrait window.
-const PLOT_HEIGHTS_WIDE: RangeInclusive<i32> = 450..=1200;
-const PLOT_HEIGHTS_TALL: RangeInclusive<i32> = 260..=450;
+const PLOT_HEIGHTS_WIDE: RangeInclusive<Percent> = Percent(450)..=Percent(1200);
+const PLOT_HEIGHTS_TALL: RangeInclusive<Percent> = Percent(260)..=Percent(450);
 
 /// Places the actors, and the chart after them.
 pub(super) fn arrange(

@@ -7,9 +7,9 @@ use crate::diagram::grid::legend::GridLegend;
 use crate::geometry::Size;
 use crate::layout::card::FontMetrics;
 use crate::layout::needs::DiagramSize;
+use crate::layout::state_tag;
 use crate::layout::viewport::WIDE;
-use crate::number::count_to_i32;
-use crate::parts::state_tag;
+use crate::number::{Percent, count_to_i32};
 use deck::measure;
 use scene::diagram::grid::{CELLS_MIN, Grid, LabelledRegister};
 use scene::{DisplayRegister, Picture, ValueForm};
@@ -25,26 +25,32 @@ const CIRCLE_PEERS_MIN: usize = 4;
 
 // These lengths are in percent of the font size.
 /// The gap between two cells.
-pub const GAP: i32 = 20;
+pub const GAP: Percent = Percent(20);
 /// The smallest gap between two headers.
-pub const HEADER_GAP: i32 = 3 * GAP;
+pub const HEADER_GAP: Percent = Percent(3 * GAP.0);
 /// The distance from the end of the title to the middle of the first index.
-pub const INDEX_ROOM: i32 = 90;
+pub const INDEX_ROOM: Percent = Percent(90);
 /// The pitch of the rows of a table.
-const ROW_PITCH: PitchLimits = PitchLimits { min: 150, max: 310 };
+const ROW_PITCH: PitchLimits<Percent> = PitchLimits {
+    min: Percent(150),
+    max: Percent(310),
+};
 /// The pitch of cells, if their text is short.
-const CELL_PITCH: PitchLimits = PitchLimits { min: 170, max: 600 };
+const CELL_PITCH: PitchLimits<Percent> = PitchLimits {
+    min: Percent(170),
+    max: Percent(600),
+};
 /// The additional gap below a row for pointers.
-const POINTER_GAP: i32 = 25;
+const POINTER_GAP: Percent = Percent(25);
 /// The padding around the text of a cell, both sides together.
-const PADDING: i32 = 50;
-const PADDING_MAX: i32 = 4 * PADDING;
+const PADDING: Percent = Percent(50);
+const PADDING_MAX: Percent = Percent(4 * PADDING.0);
 /// The widest text of a cell. A longer one is compressed.
-const TEXT_WIDTH_MAX: i32 = 600;
+const TEXT_WIDTH_MAX: Percent = Percent(600);
 /// The room for a title above shapes that have no heading.
-const FREE_HEADING: i32 = 350;
+const FREE_HEADING: Percent = Percent(350);
 /// The room for a legend below the shapes.
-const FREE_FOOTER: i32 = 200;
+const FREE_FOOTER: Percent = Percent(200);
 
 /// The measurements of what a grid shows. Fields are in percent of the font size, and methods
 /// return units.
@@ -58,28 +64,28 @@ pub(super) struct GridContents<'a> {
     /// The legend's words for solid and for provisional entries.
     entry_texts: Vec<String>,
     /// The width of the tags that name the actors' states, in percent of their own font size.
-    tag_width: i32,
+    tag_width: Percent,
     /// The width of the longest name, with its gaps.
-    name_width: i32,
+    name_width: Percent,
     /// The width of the longest entry that readers may see.
-    text_width: i32,
+    text_width: Percent,
     /// The width of the second line of an entry, such as "term 1", if cells have one.
-    detail_width: Option<i32>,
+    detail_width: Option<Percent>,
     /// Whether no other heading stands before its title, which may then begin above the shapes.
     is_first_heading: bool,
 }
 
 /// The widths of the value and of the label of a column, each in percent of its own font size.
 pub(super) struct GridColumnWidths {
-    pub value: i32,
-    label: i32,
+    pub value: Percent,
+    label: Percent,
 }
 
-/// The smallest and the largest pitch.
+/// The smallest and the largest pitch, in units or in percent.
 #[derive(Clone, Copy)]
-pub(super) struct PitchLimits {
-    pub min: i32,
-    pub max: i32,
+pub(super) struct PitchLimits<Length = i32> {
+    pub min: Length,
+    pub max: Length,
 }
 
 impl<'a> GridContents<'a> {
@@ -92,14 +98,14 @@ impl<'a> GridContents<'a> {
     ) -> GridContents<'a> {
         let is_table = is_tall || needs_circle(picture, grid);
 
-        let mut text_width = 0;
+        let mut text_width = Percent::ZERO;
         let mut longest_list = 0;
         for list in registers_of_first_actor(picture, grid, &grid.lists) {
             if let ValueForm::Cells {
                 len_max, widest, ..
             } = &list.form
             {
-                text_width = text_width.max(measure::bold_text_width(widest, 100));
+                text_width = text_width.max(Percent::bold_width(widest));
                 longest_list = longest_list.max(*len_max);
             }
         }
@@ -115,10 +121,7 @@ impl<'a> GridContents<'a> {
             None
         };
 
-        let name_widths = grid
-            .names
-            .iter()
-            .map(|name| measure::bold_text_width(name, 100));
+        let name_widths = grid.names.iter().map(|name| Percent::bold_width(name));
         let columns = registers_of_first_actor(picture, grid, &grid.columns)
             .map(|register| GridColumnWidths::measure(grid, register))
             .collect();
@@ -130,7 +133,7 @@ impl<'a> GridContents<'a> {
             is_table,
             entry_texts: list_entry_texts(picture, grid, is_table),
             tag_width: state_tag::reserved_width_percent(picture, grid.role),
-            name_width: name_widths.max().unwrap_or(0) + 2 * GAP,
+            name_width: name_widths.max().unwrap_or_default() + 2 * GAP,
             text_width: text_width.min(TEXT_WIDTH_MAX),
             detail_width,
             is_first_heading: !is_table && is_one_role_without_values(picture),
@@ -216,7 +219,10 @@ impl<'a> GridContents<'a> {
         let min = em(CELL_PITCH.min.max(self.text_width + PADDING + GAP));
         let max = em(CELL_PITCH.max.max(self.text_width + PADDING_MAX + GAP));
 
-        let detail_width = self.detail_width.unwrap_or(0) * font.tag_font_size() / 100;
+        let detail_width = self
+            .detail_width
+            .unwrap_or_default()
+            .of(font.tag_font_size());
         let for_detail = detail_width + em(PADDING + 2 * GAP);
         PitchLimits {
             min: min.max(for_detail),
@@ -258,19 +264,19 @@ impl<'a> GridContents<'a> {
 impl GridColumnWidths {
     /// Returns the width of the column with its gap, in units.
     pub fn total(&self, font: FontMetrics) -> i32 {
-        let label = font.label_font_size() * self.label / 100;
+        let label = self.label.of(font.label_font_size());
         let value = font.percent_of_value_size(self.value);
         label.max(value) + font.percent_of_value_size(HEADER_GAP)
     }
 
     fn measure(grid: &Grid, register: &DisplayRegister) -> GridColumnWidths {
         let text_width = match &register.form {
-            ValueForm::Text(longest) => measure::bold_text_width(&grid.shorten(longest), 100),
+            ValueForm::Text(longest) => Percent::bold_width(&grid.shorten(longest)),
             _ => TEXT_WIDTH_MAX,
         };
         GridColumnWidths {
             value: (text_width.min(TEXT_WIDTH_MAX) + PADDING).max(CELL_PITCH.min),
-            label: measure::regular_text_width(&register.name, 100),
+            label: Percent::regular_width(&register.name),
         }
     }
 }
@@ -306,10 +312,10 @@ fn list_entry_texts(picture: &Picture, grid: &Grid, is_table: bool) -> Vec<Strin
 }
 
 /// Returns the width of the longest second line of an entry, in percent of its font size.
-fn widest_detail(grid: &Grid) -> Option<i32> {
+fn widest_detail(grid: &Grid) -> Option<Percent> {
     grid.entries_in_story()
         .filter_map(|entry| entry.lines.as_ref())
-        .map(|[_, detail]| measure::regular_text_width(detail, 100))
+        .map(|[_, detail]| Percent::regular_width(detail))
         .max()
 }
 

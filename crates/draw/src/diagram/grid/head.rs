@@ -8,14 +8,15 @@ use crate::diagram::grid::legend::{GridSymbol, LINE_HEIGHT, SYMBOL_ROOM};
 use crate::diagram::grid::painter::{GridCellKind, GridPainter};
 use crate::diagram::obstacle::Obstacle;
 use crate::geometry::{Point, Rect, Side, Size, point};
+use crate::number::Percent;
 use deck::measure;
 use svg::node::element::{Group, Text};
 
 // Lengths are in percent of the font size.
 /// The side of a symbol in the legend.
-const SYMBOL_SIZE: i32 = 70;
+const SYMBOL_SIZE: Percent = Percent(70);
 /// The distance from the middle of the legend's last row to the bottom of the grid.
-const LEGEND_INSET: i32 = LINE_HEIGHT * 2 / 5;
+const LEGEND_INSET: Percent = Percent(LINE_HEIGHT.0 * 2 / 5);
 
 impl GridPainter<'_> {
     /// Draws everything except the rows.

@@ -2,16 +2,17 @@
 
 use crate::geometry::{Point, point};
 use crate::layout::card::FontMetrics;
+use crate::number::Percent;
 use deck::measure;
 use scene::diagram::grid::Grid;
 
 // Lengths are in percent of the font size.
 /// The height of a row.
-pub const LINE_HEIGHT: i32 = 120;
+pub const LINE_HEIGHT: Percent = Percent(120);
 /// The width of a symbol with the gap before its text.
-pub const SYMBOL_ROOM: i32 = 100;
+pub const SYMBOL_ROOM: Percent = Percent(100);
 /// The gap between two items.
-const ITEM_GAP: i32 = 70;
+const ITEM_GAP: Percent = Percent(70);
 
 /// The items of a legend, and its size in units.
 pub(super) struct GridLegend<'a> {

@@ -6,6 +6,7 @@ use crate::diagram::grid::contents::GridContents;
 use crate::diagram::grid::positions::GridPositions;
 use crate::diagram::label_colour::colour_name;
 use crate::geometry::{Point, Rect};
+use crate::number::Percent;
 use scene::diagram::grid::Grid;
 use scene::picture::colours::palette::Fill;
 use svg::node::element::{Group, Path};
@@ -13,9 +14,9 @@ use svg::node::element::{Group, Path};
 /// The opacity of provisional entries, and of the row of a crashed actor.
 pub const FADED_OPACITY: f64 = 0.4;
 /// The radius of the corners of a cell, in percent of its height.
-const CORNER_RADIUS: i32 = 20;
+const CORNER_RADIUS: Percent = Percent(20);
 /// The radius of a pointer, in percent of the font size.
-const POINTER_RADIUS: i32 = 29;
+const POINTER_RADIUS: Percent = Percent(29);
 /// By how much an arrowhead is higher than a dot, in units.
 const ARROWHEAD_OVERSHOOT: i32 = 2;
 
@@ -42,7 +43,7 @@ pub(super) enum GridCellKind {
 impl GridPainter<'_> {
     /// Draws a cell without its text.
     pub fn draw_box(&self, area: Rect, kind: GridCellKind, fill: Option<Fill>) -> Group {
-        let outline = rectangle(area).set("rx", area.height * CORNER_RADIUS / 100);
+        let outline = rectangle(area).set("rx", CORNER_RADIUS.of(area.height));
         let outline = match kind {
             GridCellKind::Solid => outline
                 .set("fill", self.value_colour(fill, "surface"))
@@ -82,7 +83,7 @@ impl GridPainter<'_> {
     }
 
     /// Converts a percentage of the font size to units.
-    pub fn em(&self, percent: i32) -> i32 {
+    pub fn em(&self, percent: Percent) -> i32 {
         self.canvas.layout.font().percent_of_value_size(percent)
     }
 

@@ -4,20 +4,20 @@ use crate::diagram::grid::contents::{GAP, GridContents, ROUNDING_SLACK};
 use crate::geometry::{Rect, Size, point};
 use crate::layout::Layout;
 use crate::layout::card::FontMetrics;
-use crate::number::count_to_i32;
+use crate::number::{Percent, count_to_i32};
 use scene::Picture;
 use scene::diagram::grid::CELLS_MIN;
 
 /// The height of a cell beside a shape, in percent of the shape's radius.
-const CELL_HEIGHT: i32 = 170;
+const CELL_HEIGHT: Percent = Percent(170);
 
 // These lengths are in percent of the font size.
 /// The height that a cell asks for even beside a small shape.
-const CELL_HEIGHT_MIN: i32 = 180;
+const CELL_HEIGHT_MIN: Percent = Percent(180);
 /// The height that a cell with two lines needs in addition to its second line.
-const FIRST_LINE_HEIGHT: i32 = 170;
+const FIRST_LINE_HEIGHT: Percent = Percent(170);
 /// The height of the chip that shows a value in a column.
-const COLUMN_CHIP_HEIGHT: i32 = 130;
+const COLUMN_CHIP_HEIGHT: Percent = Percent(130);
 
 /// The positions of the parts of a grid, in units.
 pub(super) struct GridPositions {
@@ -168,7 +168,7 @@ impl GridRows {
 /// Returns the height at which a cell matches the shape beside it, and holds its text.
 fn preferred_cell_height(contents: &GridContents<'_>, layout: &Layout) -> i32 {
     let font = layout.font();
-    let for_shape = layout.cards()[contents.grid.role].radius * CELL_HEIGHT / 100;
+    let for_shape = CELL_HEIGHT.of(layout.cards()[contents.grid.role].radius);
 
     let mut height = for_shape.max(font.percent_of_value_size(CELL_HEIGHT_MIN));
     if contents.has_two_lines() {

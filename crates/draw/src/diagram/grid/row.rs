@@ -7,7 +7,7 @@ use crate::diagram::elements::{BOLD, REGULAR, rectangle, shown_if, text_at};
 use crate::diagram::grid::painter::{FADED_OPACITY, GridCellKind, GridPainter};
 use crate::diagram::obstacle::Obstacle;
 use crate::geometry::{Rect, point};
-use crate::number::count_to_i32;
+use crate::number::{Percent, count_to_i32};
 use crate::parts::shape_parts::with_fill;
 use deck::measure;
 use scene::DisplayRegister;
@@ -17,15 +17,15 @@ use scene::picture::colours::palette::Fill;
 use svg::node::element::{Group, Text};
 
 /// The part of the width of a box that its text may fill, in percent.
-const TEXT_SHARE: i32 = 90;
+const TEXT_SHARE: Percent = Percent(90);
 
 // These lengths are in percent of the font size.
 /// The distance from the middle of a cell to that of its second line.
-const DETAIL_DROP: i32 = 50;
+const DETAIL_DROP: Percent = Percent(50);
 /// The distance from the bottom of a cell to the middle of its pointers.
-const POINTER_DROP: i32 = 10;
+const POINTER_DROP: Percent = Percent(10);
 /// Half the distance between two pointers below one cell.
-const POINTER_HALF_PITCH: i32 = 32;
+const POINTER_HALF_PITCH: Percent = Percent(32);
 
 impl GridPainter<'_> {
     /// Draws the row with this index: its name, columns and cells.
@@ -207,7 +207,7 @@ impl GridPainter<'_> {
 
     /// Draws a text in the middle of a box, compressed if it is too wide.
     fn fitted_text(&self, text: &str, area: Rect) -> Text {
-        let room = area.width * TEXT_SHARE / 100;
+        let room = TEXT_SHARE.of(area.width);
         let drawn = text_at(text, area.centre());
         if measure::bold_text_width(text, self.canvas.layout.font().value_size) <= room {
             return drawn;

@@ -2,17 +2,17 @@
 
 use crate::geometry::{ORIGIN, Point, Rect, Size, point};
 use crate::layout::card::FontMetrics;
-use crate::number::count_to_i32;
+use crate::number::{Percent, count_to_i32};
 use scene::diagram::ring::Ring;
 
 /// A full turn, in the unit of angles. They begin at the top, and grow clockwise.
 pub const TURN: i32 = 7_200;
 /// The radius of the hole, in percent of that of the ring.
-pub const HOLE_RADIUS: i32 = 58;
+pub const HOLE_RADIUS: Percent = Percent(58);
 /// The radius of the circle of numbers, in percent of that of the ring.
-const NUMBERS_RADIUS: i32 = 79;
+const NUMBERS_RADIUS: Percent = Percent(79);
 /// The radius of a pin, in percent of the font size of labels.
-const PIN_RADIUS: i32 = 105;
+const PIN_RADIUS: Percent = Percent(105);
 /// 4π, rounded.
 const FOUR_PI: i32 = 13;
 /// Sines are rounded to four decimals, because their last digits differ between machines.
@@ -45,17 +45,17 @@ impl Oval {
 
     /// Returns the radius of the inner edge of the ring.
     pub fn hole_radius(self) -> i32 {
-        self.radius * HOLE_RADIUS / 100
+        HOLE_RADIUS.of(self.radius)
     }
 
     /// Returns the radius at which the numbers of the places are written.
     pub fn numbers_radius(self) -> i32 {
-        self.radius * NUMBERS_RADIUS / 100
+        NUMBERS_RADIUS.of(self.radius)
     }
 
     /// Returns the bounding box of the pin at an angle. It touches the ring from outside.
     pub fn pin_rect(self, angle: i32, font: FontMetrics) -> Rect {
-        let pin_radius = font.label_font_size() * PIN_RADIUS / 100;
+        let pin_radius = PIN_RADIUS.of(font.label_font_size());
         let centre = self.point_at(angle, self.radius + pin_radius);
         Rect::from_centre(centre, Size::square(2 * pin_radius))
     }

@@ -8,7 +8,7 @@ use crate::diagram::label_colour::colour_name;
 use crate::diagram::obstacle::Obstacle;
 use crate::diagram::ring::oval::{HOLE_RADIUS, Oval, TURN, angle_of_place, end_of_place};
 use crate::geometry::{Point, Rect, point, polyline};
-use crate::number::count_to_i32;
+use crate::number::{Percent, count_to_i32};
 use crate::parts::figure::draw_rounded_rect;
 use crate::parts::shape_parts::with_fill;
 use deck::measure;
@@ -23,14 +23,14 @@ const EDGE_WIDTH: i32 = 6;
 /// How far that gap reaches beyond the ring on both sides, in units.
 const EDGE_OVERHANG: i32 = 2;
 /// The distance from the centre of a shape at which its stem ends, in percent of its radius.
-const STEM_END: i32 = 75;
+const STEM_END: Percent = Percent(75);
 /// The smallest gap between two numbers, in percent of their font size.
-const NUMBER_GAP: i32 = 25;
+const NUMBER_GAP: Percent = Percent(25);
 /// The circumference of a circle, in percent of its radius.
-const CIRCUMFERENCE: i32 = 628;
+const CIRCUMFERENCE: Percent = Percent(628);
 
 /// The radius of the arrow in the hole, in percent of that of the hole.
-const ARROW_RADIUS: i32 = 72;
+const ARROW_RADIUS: Percent = Percent(72);
 /// The arrow covers this angle on each side of the top. So it stays above the middle, where the
 /// name of the role may be.
 const ARROW_HALF_ANGLE: i32 = TURN / 10;
@@ -154,7 +154,7 @@ impl RingPainter<'_> {
         let home = self.ring.members[member].home;
         let angle = angle_of_place(self.ring, home.unwrap_or(0));
         let start = self.oval.point_at(angle, self.oval.radius);
-        let end = shape_centre.towards(start, card.radius * STEM_END / 100);
+        let end = shape_centre.towards(start, STEM_END.of(card.radius));
         let data = segment_path_data(start, end);
         let stem = self
             .canvas
@@ -170,9 +170,9 @@ impl RingPainter<'_> {
         let n_places = self.ring.size;
         let font_size = self.canvas.layout.font().label_font_size();
         let widest = measure::bold_text_width(&n_places.to_string(), font_size);
-        let needed = widest + font_size * NUMBER_GAP / 100;
+        let needed = widest + NUMBER_GAP.of(font_size);
 
-        let circumference = self.oval.numbers_radius() * CIRCUMFERENCE / 100;
+        let circumference = CIRCUMFERENCE.of(self.oval.numbers_radius());
         let room_per_place = (circumference / count_to_i32(n_places)).max(1);
         let places_needed = usize::try_from((needed - 1) / room_per_place + 1).unwrap_or(1);
         let step = places_needed.next_power_of_two();
@@ -229,7 +229,8 @@ impl RingPainter<'_> {
     /// Draws the arrow in the hole, which says that places are counted clockwise.
     fn draw_direction(&self) -> Path {
         let oval = self.oval;
-        let radius = oval.radius * HOLE_RADIUS * ARROW_RADIUS / (100 * 100);
+        // The radius of the hole stays in hundredths of a unit, so that it is not rounded.
+        let radius = ARROW_RADIUS.of(oval.radius * HOLE_RADIUS.0) / 100;
         let tail = oval.point_at(-ARROW_HALF_ANGLE, radius);
         let tip = oval.point_at(ARROW_HALF_ANGLE, radius);
 

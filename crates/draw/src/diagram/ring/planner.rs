@@ -14,13 +14,12 @@ use crate::layout::figure::{self, Form, shape_extent};
 use crate::layout::scale::Scale;
 use crate::layout::shapes::ShapeLayout;
 use crate::layout::{Connection, Format, Layout};
-use crate::number::count_to_i32;
+use crate::number::{Percent, count_to_i32};
 use deck::measure;
-use scene::Picture;
-use scene::View;
 use scene::cast::Actor;
 use scene::diagram::ring::Ring;
 use scene::picture::describe;
+use scene::{Picture, View};
 use std::collections::BTreeMap;
 
 /// The margin at the edges of a picture, and the gap between two actors, in units.
@@ -30,7 +29,7 @@ const N_RADIUS_STEPS: i32 = 8;
 /// The smallest of these steps, in units.
 const RADIUS_STEP_MIN: usize = 4;
 /// By how much a ring may be wider than high, in percent of its radius. A slide is low and wide.
-const STRETCHES: &[i32] = &[70, 35, 0];
+const STRETCHES: &[Percent] = &[Percent(70), Percent(35), Percent(0)];
 /// The angle that the diagonal of a square takes up, in percent of a turn, if half its side is as
 /// long as the radius. This is a little more than √2 / π.
 const DIAGONAL_ANGLE: i32 = 47;
@@ -40,15 +39,15 @@ const EQUAL_SHARE: i32 = TURN / 9;
 const N_SPREAD_PASSES: usize = 100;
 
 // These lengths are in percent of the font size.
-const SHAPE_RADIUS: i32 = 122;
-const RING_RADIUS_MIN: i32 = 430;
-const CARD_PADDING_X: i32 = 40;
-const CARD_PADDING_Y: i32 = 20;
+const SHAPE_RADIUS: Percent = Percent(122);
+const RING_RADIUS_MIN: Percent = Percent(430);
+const CARD_PADDING_X: Percent = Percent(40);
+const CARD_PADDING_Y: Percent = Percent(20);
 /// The gap below a row of actors that are not on the ring, and beside a column of them.
-const ROW_GAP: i32 = 200;
-const COLUMN_GAP: i32 = 500;
+const ROW_GAP: Percent = Percent(200);
+const COLUMN_GAP: Percent = Percent(500);
 /// The height of the name of their role.
-const NAME_HEIGHT: i32 = 130;
+const NAME_HEIGHT: Percent = Percent(130);
 
 /// Arranges a picture with one font.
 pub(super) struct RingPlanner<'a> {
@@ -82,11 +81,15 @@ struct RingActor {
 impl RingPlanner<'_> {
     /// Returns the layout with the largest ring that fits.
     pub fn arrange(&self) -> Option<Layout> {
-        let stretches = if self.is_tall { &[0] } else { STRETCHES };
+        let stretches = if self.is_tall {
+            &[Percent::ZERO]
+        } else {
+            STRETCHES
+        };
         for radius in self.radii() {
             for separation in self.separations(radius) {
                 for percent in stretches {
-                    let stretch = radius * percent / 100;
+                    let stretch = percent.of(radius);
                     let candidate = self.place_actors(Oval { radius, stretch }, separation);
                     if self.fits(&candidate) {
                         return Some(self.build_layout(&candidate));
@@ -344,7 +347,7 @@ impl RingPlanner<'_> {
         self.em(SHAPE_RADIUS)
     }
 
-    fn em(&self, percent: i32) -> i32 {
+    fn em(&self, percent: Percent) -> i32 {
         self.font.percent_of_value_size(percent)
     }
 }

@@ -6,6 +6,7 @@
 use crate::diagram::sequence_diagram::labels::ValueLabel;
 use crate::geometry::{Point, Size, point};
 use crate::layout::Layout;
+use crate::number::Percent;
 use scene::cast::Actor;
 use scene::picture::sequence_diagram::SequenceDiagram;
 use std::collections::BTreeMap;
@@ -13,15 +14,15 @@ use std::collections::BTreeMap;
 /// The margin at the edges of the picture, in units.
 pub const MARGIN: i32 = 9;
 /// The minimum distance between two moments in each direction, in percent of the font size.
-const STEP_RIGHT: i32 = 300;
-const STEP_DOWN: i32 = 250;
+const STEP_RIGHT: Percent = Percent(300);
+const STEP_DOWN: Percent = Percent(250);
 /// The minimum number of steps that the time axis is scaled for, so that nothing moves during the
 /// first events.
 const STEPS_MIN: i32 = 6;
 /// The offsets of successive events, in percent of a step. With even spacing, an arrow that passes
 /// a lifeline would often seem to end at an event there.
-const JITTER_PERCENT: [i32; 4] = [0, 20, 5, JITTER_PERCENT_MAX];
-const JITTER_PERCENT_MAX: i32 = 25;
+const JITTER_PERCENT: [Percent; 4] = [Percent(0), Percent(20), Percent(5), JITTER_PERCENT_MAX];
+const JITTER_PERCENT_MAX: Percent = Percent(25);
 
 /// The direction in which the lifelines run.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -156,7 +157,7 @@ impl TimeAxis {
         let remaining = diagram.moments.iter().zip(&offsets).skip(n_dropped);
         for (index, (moment, offset)) in remaining.enumerate() {
             let stretched = (offset - origin) * available / length;
-            let jitter = step * JITTER_PERCENT[(index + 1) % JITTER_PERCENT.len()] / 100;
+            let jitter = JITTER_PERCENT[(index + 1) % JITTER_PERCENT.len()].of(step);
             positions.insert(*moment, self.start + stretched + jitter);
         }
         positions
@@ -185,7 +186,7 @@ fn pack_moments(
         latest_labels.insert(actor, PackedLabel { offset, length });
     }
 
-    let jitter_max = step * JITTER_PERCENT_MAX / 100;
+    let jitter_max = JITTER_PERCENT_MAX.of(step);
     let mut offsets = Vec::new();
     for &moment in &diagram.moments {
         let lengths = label_lengths(diagram, Some(moment), font_size, direction);

@@ -4,6 +4,7 @@ use crate::diagram::elements::text_at;
 use crate::diagram::label_colour::{fill_of_label, with_value_colour};
 use crate::diagram::obstacle::Obstacle;
 use crate::geometry::{Point, Size, point, text_rect};
+use crate::number::Percent;
 use crate::style::look::RoleLooks;
 use deck::measure;
 use scene::picture::colours::palette::{Fill, Palette};
@@ -13,12 +14,12 @@ use svg::node::element::{Group, Rectangle};
 /// The separator between the values in a mark.
 const VALUE_SEPARATOR: &str = " · ";
 /// The room for a text on a coloured chip, in percent of its estimated width.
-const CHIP_TEXT_ROOM: i32 = 110;
+const CHIP_TEXT_ROOM: Percent = Percent(110);
 
 // These lengths are in percent of the font size.
 /// The padding of a chip, both sides together.
-const CHIP_PADDING: i32 = 50;
-const LINE_HEIGHT: i32 = 120;
+const CHIP_PADDING: Percent = Percent(50);
+const LINE_HEIGHT: Percent = Percent(120);
 
 /// The values at an event, stacked, with their size.
 pub(super) struct ValueLabel<'a> {
@@ -65,8 +66,8 @@ impl SequenceLabelStyle<'_> {
         };
         let n_chips = i32::try_from(chips.len()).unwrap_or(i32::MAX);
 
-        let text_room = estimate_text_width(label, self.font_size) * CHIP_TEXT_ROOM / 100;
-        let total_width = text_room + self.font_size * CHIP_PADDING / 100;
+        let text_room = CHIP_TEXT_ROOM.of(estimate_text_width(label, self.font_size));
+        let total_width = text_room + CHIP_PADDING.of(self.font_size);
         let width = total_width / n_chips;
         let height = line_height(self.font_size);
         let corner_radius = self.font_size / 3;
@@ -105,5 +106,5 @@ pub fn estimate_text_width(text: &str, font_size: i32) -> i32 {
 
 /// Returns the distance between two stacked values.
 pub fn line_height(font_size: i32) -> i32 {
-    font_size * LINE_HEIGHT / 100
+    LINE_HEIGHT.of(font_size)
 }

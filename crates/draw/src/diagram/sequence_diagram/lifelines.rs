@@ -2,13 +2,13 @@
 
 use crate::diagram::sequence_diagram::axis::{MARGIN, TimeDirection};
 use crate::diagram::sequence_diagram::labels::ValueLabel;
-use crate::geometry::{ORIGIN, Rect, Size};
+use crate::geometry::{ORIGIN, Rect, RelativeSize, Size};
 use crate::layout::builder::LayoutBuilder;
 use crate::layout::card::{self, ActorCard, FontMetrics};
 use crate::layout::shapes::ShapeLayout;
 use crate::layout::viewport::Viewport;
-use crate::layout::{Format, Layout};
-use crate::parts::card_name;
+use crate::layout::{Format, Layout, card_name};
+use crate::number::Percent;
 use scene::cast::Actor;
 use scene::picture::sequence_diagram::SequenceDiagram;
 use scene::{Picture, View};
@@ -18,10 +18,10 @@ use std::collections::BTreeMap;
 const PITCH_MAX: i32 = 220;
 
 // These lengths are in percent of the font size.
-const BADGE_RADIUS: i32 = 130;
+const BADGE_RADIUS: Percent = Percent(130);
 /// The room between two lifelines in addition to the largest label, for each direction of time.
-const CLEARANCE_RIGHT: i32 = 250;
-const CLEARANCE_DOWN: i32 = 200;
+const CLEARANCE_RIGHT: Percent = Percent(250);
+const CLEARANCE_DOWN: Percent = Percent(200);
 
 /// The distances across the lifelines, in units.
 #[derive(Clone, Copy)]
@@ -92,8 +92,8 @@ impl LifelineSpacing {
         }
         let name = (0..picture.cast().roles.len())
             .map(|role| card_name::measure(picture, role))
-            .fold(Size::ZERO, Size::max)
-            .scaled(self.font.label_font_size());
+            .fold(RelativeSize::default(), RelativeSize::max)
+            .at(self.font.label_font_size());
         self.name = Some(name);
 
         let breadth = self.direction.breadth(name);

@@ -21,7 +21,7 @@ use crate::diagram::sequence_diagram::painter::{SequencePainter, TimedShape};
 use crate::diagram::sizing;
 use crate::layout::Layout;
 use crate::layout::viewport::Viewport;
-use crate::style::look::RoleLooks;
+use crate::parts::drawing::Drawing;
 use scene::Picture;
 use scene::picture::sequence_diagram::SequenceDiagram;
 use svg::node::element::Group;
@@ -60,17 +60,17 @@ pub fn arrange_lifelines(
 
 /// Draws the diagram as it is at `diagram.now`, and lists its obstacles.
 pub fn draw_sequence_diagram(
-    picture: &Picture,
+    drawing: Drawing<'_>,
     diagram: &SequenceDiagram,
-    looks: &RoleLooks,
-    layout: &Layout,
 ) -> (Group, Vec<Obstacle>) {
+    let picture = drawing.picture();
+    let layout = drawing.layout();
     let axis = TimeAxis::new(layout, diagram);
     let so_far = cut_off_overflow(diagram, axis);
 
     let mut group = group_with_player_data(picture, diagram, layout, axis);
     let mut obstacles = Vec::new();
-    for part in draw_diagram_as_timed_shapes(picture, &so_far, looks, layout) {
+    for part in draw_diagram_as_timed_shapes(drawing, &so_far) {
         if part.time.contains(&diagram.now) {
             group = group.add(part.shape);
             obstacles.extend(part.obstacles);
@@ -81,12 +81,10 @@ pub fn draw_sequence_diagram(
 
 /// Draws all parts of the diagram in painting order, each with the time when it is visible.
 pub fn draw_diagram_as_timed_shapes(
-    picture: &Picture,
+    drawing: Drawing<'_>,
     diagram: &SequenceDiagram,
-    looks: &RoleLooks,
-    layout: &Layout,
 ) -> Vec<TimedShape> {
-    SequencePainter::new(picture, diagram, looks, layout).draw()
+    SequencePainter::new(drawing, diagram).draw()
 }
 
 /// Returns an empty group with the attributes that the player reads to draw on the same axis.

@@ -12,6 +12,8 @@ use crate::diagram::sequence_diagram::labels::{
 };
 use crate::geometry::{Point, Rect, Size, point};
 use crate::layout::Layout;
+use crate::number::Percent;
+use crate::parts::drawing::Drawing;
 use crate::parts::shape_parts::with_fill;
 use crate::style::look::RoleLooks;
 use scene::Picture;
@@ -26,7 +28,7 @@ const FOR_EVER: u32 = u32::MAX;
 /// The positions to try for the label of a message, in percent of its arrow, best first.
 const LABEL_POSITIONS: [i32; 7] = [35, 45, 27, 55, 65, 20, 75];
 /// The distance that the label of a message keeps from other texts, in percent of the font size.
-const LABEL_MARGIN: i32 = 20;
+const LABEL_MARGIN: Percent = Percent(20);
 /// The number of steps in which an arrow is sampled, to see whether a label covers it.
 const N_ARROW_STEPS: i32 = 24;
 /// How far beyond the last moment an arrow aims if its arrival is unknown, in font sizes.
@@ -70,12 +72,10 @@ struct LifelineChange {
 
 impl<'a> SequencePainter<'a> {
     /// Creates a painter that has placed no label yet.
-    pub fn new(
-        picture: &'a Picture,
-        diagram: &'a SequenceDiagram,
-        looks: &'a RoleLooks,
-        layout: &'a Layout,
-    ) -> SequencePainter<'a> {
+    pub fn new(drawing: Drawing<'a>, diagram: &'a SequenceDiagram) -> SequencePainter<'a> {
+        let picture = drawing.picture();
+        let looks = drawing.looks();
+        let layout = drawing.layout();
         let axis = TimeAxis::new(layout, diagram);
         SequencePainter {
             picture,
@@ -346,7 +346,7 @@ impl<'a> SequencePainter<'a> {
         let candidates = LABEL_POSITIONS
             .map(|percent| Rect::from_centre(start.part_way(end, percent, 100), size));
 
-        let margin = font_size * LABEL_MARGIN / 100;
+        let margin = LABEL_MARGIN.of(font_size);
         let arrow_points = self.points_on_other_arrows(start, end);
         let free = candidates
             .into_iter()

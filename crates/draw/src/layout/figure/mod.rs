@@ -4,34 +4,35 @@
 
 mod named;
 
-use crate::geometry::{ORIGIN, Point, Rect, Size, point};
+use crate::geometry::{ORIGIN, Point, Rect, RelativeSize, Size, point};
 use crate::layout::card::{self, ActorCard, RegisterSlot};
 use crate::layout::classic_card::{self, CardForm};
 use crate::layout::contents::{RoleContents, ValueWidths};
 use crate::layout::scale::{MEDIUM, Scale};
+use crate::layout::state_tag;
 use crate::layout::value_size::CHIP_PADDING;
-use crate::parts::state_tag;
+use crate::number::Percent;
 
 /// The space around the centre of a shape, in percent of its radius. It includes its ring.
-const SHAPE_EXTENT: i32 = 114;
+const SHAPE_EXTENT: Percent = Percent(114);
 /// The radius of shapes in a table, in percent of the font size. The text matters more there.
-const TABLE_RADIUS: i32 = 100;
+const TABLE_RADIUS: Percent = Percent(100);
 /// The radius of a shape that makes room for its tag, in percent of the tag's font size. Its
 /// initial is then still as large as the tag.
-const TAGGED_RADIUS: i32 = 125;
+const TAGGED_RADIUS: Percent = Percent(125);
 /// The distance between two columns of a table, in the same unit. Their headings must not read as
 /// one phrase.
-const COLUMN_GAP: i32 = 100;
+const COLUMN_GAP: Percent = Percent(100);
 /// The least distance from a shape or a tag to the border of its card.
 const BORDER_GAP: i32 = 3;
 /// The height of a register's name, in percent of its font size.
-const NAME_HEIGHT: i32 = 118;
+const NAME_HEIGHT: Percent = Percent(118);
 /// The least gap between a name and its value, in percent of the card's horizontal padding.
-const NAME_GAP: i32 = 75;
+const NAME_GAP: Percent = Percent(75);
 /// The space at each side of a shape that stands beside its values, in the same unit.
-const SHAPE_PADDING: i32 = 90;
+const SHAPE_PADDING: Percent = Percent(90);
 /// The space at each side of the tag below such a shape, in the same unit.
-const TAG_PADDING: i32 = 80;
+const TAG_PADDING: Percent = Percent(80);
 
 /// How the parts of an actor are arranged.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -102,9 +103,9 @@ pub fn lay_out(contents: &RoleContents, form: Form, mut scale: Scale, name_width
         scale.radius = scale.em(TABLE_RADIUS);
     }
     let is_narrow = matches!(form, Form::Upright | Form::TableColumn);
-    let has_tag_and_values = contents.tag_width > 0 && !contents.values.is_empty();
+    let has_tag_and_values = contents.tag_width > Percent::ZERO && !contents.values.is_empty();
     if is_narrow && has_tag_and_values && is_crowded(scale) {
-        scale.radius = scale.font.tag_font_size() * TAGGED_RADIUS / 100;
+        scale.radius = TAGGED_RADIUS.of(scale.font.tag_font_size());
     }
     let builder = Builder { contents, scale };
     let parts = match form {
@@ -125,7 +126,7 @@ pub fn lay_out(contents: &RoleContents, form: Form, mut scale: Scale, name_width
 
 /// Returns the distance from the centre of a shape to the edge of its space.
 pub fn shape_extent(radius: i32) -> i32 {
-    radius * SHAPE_EXTENT / 100
+    SHAPE_EXTENT.of(radius)
 }
 
 /// Names and values, relative to their upper left corner.
@@ -167,11 +168,7 @@ impl Builder<'_> {
     }
 
     fn name_size(self, widths: &ValueWidths) -> Size {
-        Size {
-            width: widths.name,
-            height: NAME_HEIGHT,
-        }
-        .scaled(self.scale.font.label_font_size())
+        RelativeSize::new(widths.name, NAME_HEIGHT).at(self.scale.font.label_font_size())
     }
 
     /// Returns the room before a value for the one that it has replaced.
@@ -179,7 +176,7 @@ impl Builder<'_> {
         if self.scale.is_tiny() {
             return 0;
         }
-        widths.old_value * self.scale.font.tag_font_size() / 100
+        widths.old_value.of(self.scale.font.tag_font_size())
     }
 
     /// Aligns names to the left, and values to the right.
@@ -189,7 +186,7 @@ impl Builder<'_> {
 
         let mut width = 0;
         for widths in values {
-            let name = self.name_size(widths).width + scale.padding_x * NAME_GAP / 100;
+            let name = self.name_size(widths).width + NAME_GAP.of(scale.padding_x);
             width = width.max(name + self.old_value_width(widths) + scale.em(widths.value));
         }
 
@@ -268,8 +265,8 @@ impl Builder<'_> {
 
         // The shape leaves the middle only as far as its tag needs that.
         let middle = (with_tag.bottom() - height / 2).max(0);
-        let beside_tag = self.tag().right() + (padding_x * TAG_PADDING / 100).max(BORDER_GAP + 1);
-        let beside_shape = self.extent() + (padding_x * SHAPE_PADDING / 100).max(BORDER_GAP + 1);
+        let beside_tag = self.tag().right() + TAG_PADDING.of(padding_x).max(BORDER_GAP + 1);
+        let beside_shape = self.extent() + SHAPE_PADDING.of(padding_x).max(BORDER_GAP + 1);
         let half_width = beside_shape.max(beside_tag);
         let right = half_width + texts.size.width + padding_x;
         Parts {
@@ -399,7 +396,8 @@ impl Builder<'_> {
         let scale = self.scale;
         let values = &self.contents.values;
         let mut texts = self.names_beside_values();
-        texts.size.width = scale.em(values.iter().map(|widths| widths.value).max().unwrap_or(0));
+        let widest = values.iter().map(|widths| widths.value).max();
+        texts.size.width = scale.em(widest.unwrap_or_default());
         for slot in &mut texts.slots {
             slot.name = None;
             slot.text_end = None;

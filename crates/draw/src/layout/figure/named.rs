@@ -1,36 +1,42 @@
 //! Lays out the card of a service: its name, and below that its values and its tag.
 
-use crate::geometry::{Rect, Size, point};
+use crate::geometry::{Rect, RelativeSize, Size, point};
 use crate::layout::card::{self, ActorCard};
 use crate::layout::contents::RoleContents;
 use crate::layout::figure::{Builder, Figure, Form, ValueBlock, shift_slots};
 use crate::layout::scale::Scale;
+use crate::number::Percent;
 
 // These lengths are in percent of the font size.
 /// The radius of the shape before the name.
-const ICON_RADIUS: i32 = 72;
+const ICON_RADIUS: Percent = Percent(72);
 /// The gap between the two.
-const ICON_GAP: i32 = 25;
+const ICON_GAP: Percent = Percent(25);
 /// Without a shape, the badge only carries marks, such as the cross of a crash. With this radius,
 /// they are at the right corners of a card that has only a name.
-const MARKS_RADIUS: i32 = 115;
+const MARKS_RADIUS: Percent = Percent(115);
 /// How far the centre of that badge is from the upper right corner, in both directions.
-const MARKS_INSET: i32 = 95;
+const MARKS_INSET: Percent = Percent(95);
 /// The padding at each side.
-const PADDING: Size = Size::new(55, 40);
+const PADDING: RelativeSize = RelativeSize::new(Percent(55), Percent(40));
 /// The extra gap between the name of a value and the value, for the frame of a callout.
-const VALUE_GAP: i32 = 20;
+const VALUE_GAP: Percent = Percent(20);
 /// The least width of the contents, so that a short name has room for its wires.
-const WIDTH_MIN: i32 = 200;
+const WIDTH_MIN: Percent = Percent(200);
 
 /// Lays out a card whose name has the size `name`, in percent of its font size.
-pub(super) fn lay_out(contents: &RoleContents, name: Size, form: Form, scale: Scale) -> Figure {
+pub(super) fn lay_out(
+    contents: &RoleContents,
+    name: RelativeSize,
+    form: Form,
+    scale: Scale,
+) -> Figure {
     let builder = Builder { contents, scale };
-    let name = name.scaled(scale.font.value_size);
-    let padding = PADDING.scaled(scale.font.value_size);
+    let name = name.at(scale.font.value_size);
+    let padding = PADDING.at(scale.font.value_size);
     let tag = tag_size(builder);
     let icon = if contents.has_shape {
-        Size::new(2 * ICON_RADIUS + ICON_GAP, 2 * ICON_RADIUS).scaled(scale.font.value_size)
+        RelativeSize::new(2 * ICON_RADIUS + ICON_GAP, 2 * ICON_RADIUS).at(scale.font.value_size)
     } else {
         Size::ZERO
     };
@@ -91,7 +97,7 @@ fn lay_out_values(builder: Builder<'_>, form: Form, header_width: i32) -> ValueB
 }
 
 fn tag_size(builder: Builder<'_>) -> Size {
-    if builder.contents.tag_width == 0 {
+    if builder.contents.tag_width == Percent::ZERO {
         return Size::ZERO;
     }
     builder.tag().size()

@@ -2,19 +2,19 @@
 
 use crate::layout::system::planner::{ARROW_LENGTH_MIN, Planner, Spacing};
 use crate::layout::system::route::ARC_DEPTH;
-use crate::number::count_to_i32;
+use crate::number::{Percent, count_to_i32};
 use scene::cast::Actor;
 use std::ops::Range;
 
 // These lengths are in percent of the font size.
 /// The most that the gap between two cards grows beyond what it needs.
-const CARD_GAP_GROWTH_MAX: i32 = 500;
+const CARD_GAP_GROWTH_MAX: Percent = Percent(500);
 /// The distance between the two halves of a staggered row.
-const STAGGER_GAP: i32 = 100;
+const STAGGER_GAP: Percent = Percent(100);
 /// The same if wires join the two halves.
-const WIRED_STAGGER_GAP: i32 = 450;
+const WIRED_STAGGER_GAP: Percent = Percent(450);
 /// The furthest that a card moves to get a straight wire.
-const LEVEL_TOLERANCE: i32 = 200;
+const LEVEL_TOLERANCE: Percent = Percent(200);
 
 /// The actors of one column.
 #[derive(Default)]

@@ -10,23 +10,24 @@ pub(super) mod route;
 
 use crate::geometry::{Rect, Side, Size};
 use crate::layout::figure::Form;
+use crate::layout::index::PerLane;
 use crate::layout::needs::{Needs, list_pairs};
 use crate::layout::plan::{Block, Formation, Plan};
 use crate::layout::scale::{MEDIUM, Scale};
 use crate::layout::system::column::Column;
 use crate::layout::system::planner::{ARROW_LENGTH_MIN, Planner, Spacing};
-use crate::number::count_to_i32;
+use crate::number::{Percent, count_to_i32};
 
 /// The margin for the ring or the dark border of a card, in units.
 const RING_ROOM: i32 = 3;
 
 // These lengths are in percent of the font size.
 /// The part of an arrow that its label leaves visible.
-const ARROW_BESIDE_LABEL: i32 = 210;
+const ARROW_BESIDE_LABEL: Percent = Percent(210);
 /// The least room for labels where wires fan out, which would otherwise be too steep to tell apart.
-const FAN_ROOM: i32 = 280;
+const FAN_ROOM: Percent = Percent(280);
 /// The most that a gap grows beyond what it needs.
-const GAP_GROWTH_MAX: i32 = 700;
+const GAP_GROWTH_MAX: Percent = Percent(700);
 
 /// Returns the plan for one size, or `None` if the actors do not fit into `frame`. On a phone, the
 /// plan may be higher than that.
@@ -139,23 +140,27 @@ impl Planner<'_> {
         gap + self.needs.box_spacing(self.scale).padding
     }
 
-    fn build_blocks(&self, columns: &[Column], gaps: &[i32], length: i32) -> Vec<Block> {
+    fn build_blocks(&self, columns: &[Column], gaps: &[i32], length: i32) -> PerLane<Block> {
         let formation = if self.needs.is_tall {
             Formation::Row
         } else {
             Formation::Column
         };
-        let mut blocks: Vec<Block> = (0..self.needs.lanes.len())
-            .map(|role| Block::line(formation, self.form, self.cell(role), 0, 0))
+        let mut blocks: PerLane<Block> = self
+            .needs
+            .lanes
+            .iter()
+            .map(|lane| Block::line(formation, self.form, self.cell(lane.role), 0, 0))
             .collect();
 
         let mut start = -length / 2;
         for (column, gap) in columns.iter().zip(gaps.iter().chain(&[0])) {
             for place in &column.places {
-                let block = &mut blocks[place.actor.role];
+                let lane = self.needs.lane_of(place.actor.role);
+                let block = &mut blocks[lane];
                 let centre = self.point(start + place.along, place.across);
                 block.anchors.push(centre - block.cell.centre());
-                if self.needs.lanes[place.actor.role].n_actors == 1 {
+                if self.needs.lanes[lane].n_actors == 1 {
                     block.note_side = Side::Below;
                 }
             }

@@ -2,13 +2,15 @@
 
 use crate::geometry::{Point, Rect, Size, point};
 use crate::layout::figure::Form;
-use crate::layout::needs::{LanePair, Needs};
+use crate::layout::index::LanePair;
+use crate::layout::needs::Needs;
 use crate::layout::scale::Scale;
+use crate::number::Percent;
 use scene::cast::Actor;
 use std::collections::BTreeSet;
 
 /// The shortest arrow that still has a shaft, in percent of the font size.
-pub(super) const ARROW_LENGTH_MIN: i32 = 200;
+pub(super) const ARROW_LENGTH_MIN: Percent = Percent(200);
 
 /// How much room the messages get.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -19,7 +21,7 @@ pub enum Spacing {
     Tight,
 }
 
-/// One attempt to place a system. It has no hidden roles, so a role's index is that of its lane.
+/// One attempt to place a system.
 pub(super) struct Planner<'a> {
     pub needs: &'a Needs<'a>,
     pub wires: BTreeSet<(Actor, Actor)>,
@@ -33,12 +35,12 @@ pub(super) struct Planner<'a> {
 
 impl Planner<'_> {
     pub fn cell(&self, role: usize) -> Rect {
-        self.needs.lanes[role].cell(self.form, self.scale)
+        self.needs.lanes[self.needs.lane_of(role)].cell(self.form, self.scale)
     }
 
     pub fn label_size(&self, one: usize, other: usize) -> Size {
-        self.needs
-            .label_size(LanePair::new(one, other), self.scale.font, self.n_lines)
+        let link = LanePair::new(self.needs.lane_of(one), self.needs.lane_of(other));
+        self.needs.label_size(link, self.scale.font, self.n_lines)
     }
 
     pub fn are_joined(&self, one: Actor, other: Actor) -> bool {

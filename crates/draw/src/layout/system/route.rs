@@ -5,15 +5,15 @@ use crate::geometry::connection::cut_corners;
 use crate::geometry::polyline::{self, Polyline};
 use crate::geometry::{Point, Rect, Side};
 use crate::layout::route::{END_GAP, Router};
-use crate::number::count_to_i32;
+use crate::number::{Percent, count_to_i32};
 use scene::cast::Actor;
 
 /// The depth of an arc for each card that it passes, in percent of the font size.
-pub(super) const ARC_DEPTH: i32 = 170;
+pub(super) const ARC_DEPTH: Percent = Percent(170);
 /// How far the end of a wire leans towards the other one, in percent of their offset.
-const LEAN: i32 = 14;
+const LEAN: Percent = Percent(14);
 /// The middle part of a card's side in which wires may end, in percent of that side.
-const PORT_RANGE: i32 = 64;
+const PORT_RANGE: Percent = Percent(64);
 
 impl Router<'_> {
     /// Returns the corners of the route between two actors that stand in `columns`.
@@ -79,17 +79,15 @@ impl Router<'_> {
     }
 
     fn border_of(&self, actor: Actor) -> Rect {
-        let anchor = self.plan.blocks[actor.role].anchors[usize::from(actor.number) - 1];
-        self.figures[actor.role]
-            .body()
-            .shifted(anchor)
-            .grown(END_GAP)
+        let lane = self.needs.lane_of(actor.role);
+        let anchor = self.plan.blocks[lane].anchors[usize::from(actor.number) - 1];
+        self.figures[lane].body().shifted(anchor).grown(END_GAP)
     }
 }
 
 /// Returns the point on one side of a card at which the wire to `target` begins.
 fn port(card: Rect, side: Side, target: Rect) -> Point {
-    let leaning = card.centre().part_way(target.centre(), LEAN, 100);
+    let leaning = card.centre().percent_towards(target.centre(), LEAN);
     let inner = Rect::from_centre(card.centre(), card.size().scaled(PORT_RANGE));
     card.project(side, inner.nearest_to(leaning))
 }

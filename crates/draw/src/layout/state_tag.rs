@@ -1,0 +1,141 @@
+//! Chooses and measures the tags that name an actor's state: crashed, isolated, or a word that has
+//! a mark, such as `leader`. A layout has room for the widest tag that an actor may ever get.
+
+use crate::geometry::{Point, Rect, RelativeSize, Size, point};
+use crate::layout::card::{ActorCard, FontMetrics};
+use crate::layout::scale::SMALL;
+use crate::number::Percent;
+use scene::Picture;
+use scene::cast::Actor;
+use scene::diagram::DiagramKind;
+use scene::picture::colours::palette::Mark;
+use scene::picture::traffic::Tally;
+
+/// The height of a tag, in percent of its font size.
+const HEIGHT_PERCENT: Percent = Percent(104);
+/// The distance from the centre of a shape to the top of its tag, in percent of its radius.
+/// It clears the ring.
+const OFFSET_PERCENT: Percent = Percent(118);
+/// The same in small pictures, which have no height to spare.
+const TIGHT_OFFSET_PERCENT: Percent = Percent(112);
+/// The gap between the label of a tally and its boxes, in percent of its font size.
+const TALLY_GAP_PERCENT: Percent = Percent(15);
+
+/// A state of an actor that a tag can name.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum TaggedState {
+    Dead,
+    Isolated,
+    Marked(Mark),
+}
+
+/// A state with its name for readers.
+pub struct StateTag<'a> {
+    pub state: TaggedState,
+    pub text: &'a str,
+}
+
+/// Returns the text of the tag that an actor has in this picture, if any.
+pub fn current_text(picture: &Picture, actor: Actor) -> Option<&str> {
+    if has_timelines(picture) {
+        return None;
+    }
+    let current = current_state(picture, actor)?;
+    let tags = list_tags(picture, actor.role);
+    let tag = tags.iter().find(|tag| tag.state == current)?;
+    Some(tag.text)
+}
+
+/// Returns the width of the widest tag that an actor of a role may get, in percent of its font
+/// size.
+pub fn reserved_width_percent(picture: &Picture, role: usize) -> Percent {
+    let mut widest = Percent::ZERO;
+    for tag in list_tags(picture, role) {
+        widest = widest.max(Percent::bold_width(tag.text));
+    }
+
+    // In the reader's own run, a tally takes the place of a tag.
+    for tally in &picture.traffic().tallies {
+        if tally.role == role {
+            widest = widest.max(tally_width_percent(tally));
+        }
+    }
+    widest
+}
+
+/// Returns the size of a tag whose width is given in percent of its font size.
+pub fn tag_size(width_percent: Percent, font: FontMetrics) -> Size {
+    RelativeSize::new(width_percent, HEIGHT_PERCENT).at(font.tag_font_size())
+}
+
+/// Returns the area of a tag, relative to the centre of its shape.
+pub fn tag_rect(width_percent: Percent, radius: i32, font: FontMetrics) -> Rect {
+    let size = tag_size(width_percent, font);
+    let offset = if font.value_size > SMALL.font.value_size {
+        OFFSET_PERCENT
+    } else {
+        TIGHT_OFFSET_PERCENT
+    };
+    let top = offset.of(radius);
+    Rect::from_centre(point(0, top + size.height / 2), size)
+}
+
+/// Returns the centre of the tags of a card.
+pub fn tag_position(card: &ActorCard) -> Point {
+    card.badge + card.tag_offset
+}
+
+/// Returns the width of a tally, in percent of its font size. Each box is one font size wide.
+fn tally_width_percent(tally: &Tally) -> Percent {
+    Percent::regular_width(&tally.label) + TALLY_GAP_PERCENT + tally.needed * Percent::FULL
+}
+
+/// Lists the tags that the actors of a role may get.
+pub fn list_tags(picture: &Picture, role: usize) -> Vec<StateTag<'_>> {
+    let mut tags = Vec::new();
+    if picture.may_fail(role) {
+        tags.push(StateTag {
+            state: TaggedState::Dead,
+            text: picture.words().text("crashed"),
+        });
+        tags.push(StateTag {
+            state: TaggedState::Isolated,
+            text: picture.words().text("isolated"),
+        });
+    }
+
+    // A mark gets a tag if it stands for one word, which the picture does not show anyway.
+    let marks = &picture.palette().marks;
+    for (word, mark) in marks {
+        let is_only_word = marks.iter().filter(|(_, other)| other == mark).count() == 1;
+        if is_only_word && picture.hides_word(role, word) {
+            tags.push(StateTag {
+                state: TaggedState::Marked(*mark),
+                text: word,
+            });
+        }
+    }
+    tags
+}
+
+/// Sequence diagrams and bars need no tags: they show a crash where it happens.
+pub fn has_timelines(picture: &Picture) -> bool {
+    let kind = picture.diagram().map(|diagram| &*diagram.kind);
+    picture.sequence_diagram().is_some() || matches!(kind, Some(DiagramKind::Bars(_)))
+}
+
+/// Returns the state that gets a tag. A fault matters more than a mark.
+pub fn current_state(picture: &Picture, actor: Actor) -> Option<TaggedState> {
+    if picture.is_dead(actor) {
+        Some(TaggedState::Dead)
+    } else if picture.is_isolated(actor) {
+        Some(TaggedState::Isolated)
+    } else {
+        mark_of_actor(picture, actor).map(TaggedState::Marked)
+    }
+}
+
+/// Returns the mark that an actor has in this picture.
+pub fn mark_of_actor(picture: &Picture, actor: Actor) -> Option<Mark> {
+    picture.palette().mark_of(picture.registers(actor))
+}

@@ -1,0 +1,149 @@
+//! Joins the three things that all drawing needs: what to show, how it looks, and where it goes.
+
+use crate::layout::Layout;
+use crate::parts::emphasis::draw_lift;
+use crate::parts::figure;
+use crate::parts::headings::role_names;
+use crate::style::look::RoleLooks;
+use scene::Picture;
+use scene::cast::Actor;
+use scene::diagram::DiagramKind;
+use svg::node::element::{Group, Text};
+
+/// A picture that is ready to be drawn: each of its actors has a place in the layout.
+#[derive(Clone, Copy)]
+pub struct Drawing<'a> {
+    picture: &'a Picture,
+    looks: &'a RoleLooks,
+    layout: &'a Layout,
+}
+
+impl<'a> Drawing<'a> {
+    /// Joins a picture with a layout. Panics if that lacks one of its actors.
+    pub fn new(picture: &'a Picture, looks: &'a RoleLooks, layout: &'a Layout) -> Drawing<'a> {
+        assert!(
+            picture.cast().actors().all(|actor| layout.has_actor(actor)),
+            "each actor has a place"
+        );
+        Drawing {
+            picture,
+            looks,
+            layout,
+        }
+    }
+
+    /// Returns the drawing of another moment of the same scene, in the same places.
+    pub fn showing(self, picture: &'a Picture) -> Drawing<'a> {
+        Drawing::new(picture, self.looks, self.layout)
+    }
+
+    pub(crate) fn picture(self) -> &'a Picture {
+        self.picture
+    }
+
+    pub(crate) fn looks(self) -> &'a RoleLooks {
+        self.looks
+    }
+
+    pub(crate) fn layout(self) -> &'a Layout {
+        self.layout
+    }
+
+    /// Creates the empty group that will contain everything.
+    pub(crate) fn root_group(self) -> Group {
+        let Drawing {
+            picture, layout, ..
+        } = self;
+        let bars = match picture.diagram().map(|diagram| &*diagram.kind) {
+            Some(DiagramKind::Bars(bars)) => Some(bars),
+            _ => None,
+        };
+
+        let classes = [
+            ("world", true),
+            ("shapes", layout.has_shapes()),
+            ("has-ground", !layout.shapes().panels().is_empty()),
+            (
+                "has-lanes",
+                bars.is_some() || picture.sequence_diagram().is_some(),
+            ),
+            (
+                "hides-messages",
+                bars.is_some_and(|bars| !bars.shows_messages),
+            ),
+        ];
+        let classes = classes
+            .into_iter()
+            .filter_map(|(class, applies)| applies.then_some(class));
+        Group::new()
+            .set("class", Vec::from_iter(classes).join(" "))
+            .set("font-size", layout.font().value_size)
+    }
+
+    /// Draws an actor at its position.
+    pub(crate) fn draw_actor(self, actor: Actor) -> Group {
+        let Drawing {
+            picture,
+            looks,
+            layout,
+        } = self;
+        let look = looks.look_of_actor(picture.cast(), actor);
+        let card = layout.card(actor);
+        let figure = figure::draw_actor(picture, actor, look, card, layout.font());
+        let centre = layout.actor_centre(actor);
+        figure.set("transform", centre.to_svg_translate())
+    }
+
+    /// Draws the name of each role once, above its actors.
+    pub(crate) fn draw_role_names(self) -> Group {
+        let Drawing {
+            picture,
+            looks,
+            layout,
+        } = self;
+        let mut group = Group::new()
+            .set("class", "roles")
+            .set("aria-hidden", "true");
+        if layout.name_positions().len() < 2 {
+            return group;
+        }
+
+        let names = role_names(picture).zip(&picture.cast().roles);
+        for ((name, (role, _)), position) in names.zip(layout.name_positions()) {
+            let text = Text::new(name)
+                .set("class", looks.look_of_role(role).class)
+                .set("transform", position.to_svg_translate())
+                .set("dy", ".35em");
+            group = group.add(text);
+        }
+        group
+    }
+
+    /// Marks an actor that a sentence is about: it lifts its row, or else puts a halo around
+    /// its shape or a border on its card.
+    pub(crate) fn draw_highlight(self, actor: Actor) -> Group {
+        let Drawing {
+            picture,
+            looks,
+            layout,
+        } = self;
+        // If all rows of a lane were lifted, none would stand out.
+        let (_, n_actors) = picture.cast().roles[actor.role];
+        let mut lane = picture.cast().actors_of_role(actor.role);
+        let is_whole_lane = n_actors > 1 && lane.all(|other| picture.is_highlighted(other));
+        if is_whole_lane || picture.hides_role(actor.role) {
+            return Group::new();
+        }
+        if let Some(lift) = draw_lift(layout, actor) {
+            return Group::new().add(lift);
+        }
+
+        let card = layout.card(actor);
+        let class = if card.is_shape { "halo" } else { "look" };
+        let centre = layout.actor_centre(actor);
+        Group::new()
+            .set("class", looks.look_of_actor(picture.cast(), actor).class)
+            .set("transform", centre.to_svg_translate())
+            .add(figure::draw_ring(class, card, 0, layout.font()))
+    }
+}
