@@ -6,7 +6,7 @@ pub mod polyline;
 use crate::number::Percent;
 use std::ops::{Add, AddAssign, Div, Mul, Neg, Sub};
 
-/// A point in a picture, or the vector from one point to another.
+/// A point in a picture.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, serde::Serialize, ts_rs::TS)]
 pub struct Point {
     /// The horizontal position; it grows to the right.

@@ -72,10 +72,7 @@ pub(super) fn spread(
     mut blocks: PerLane<Block>,
     diagram: Option<DiagramSize>,
 ) -> Option<Plan> {
-    let lane_widths: PerLane<i32> = blocks
-        .indices()
-        .map(|index| measure_lane(needs, scale, index, &blocks[index]))
-        .collect();
+    let lane_widths = measure_lanes(needs, scale, &blocks);
     let room = frame.width - lane_widths.iter().sum::<i32>();
     if needs_room_for_messages(needs) && room < MESSAGE_ROOM_MIN.of(frame.width) {
         return None;
@@ -160,14 +157,17 @@ fn needs_room_for_messages(needs: &Needs<'_>) -> bool {
     has_wires_between_lanes && !needs.is_circle() && !needs.picture().is_exercise()
 }
 
-/// Returns the width of a lane with its name, and with the title of a box around it.
-fn measure_lane(needs: &Needs<'_>, scale: Scale, index: LaneIndex, block: &Block) -> i32 {
-    let name = needs.lanes[index].name_size(scale.font);
-    let width = block.bounds().width.max(name.width);
-    if needs.boxed_lanes() == Some(LanePair::new(index, index)) {
-        return width.max(needs.box_spacing(scale).title.width);
-    }
-    width
+/// Returns the width of each lane with its name, and with the title of a box around it.
+fn measure_lanes(needs: &Needs<'_>, scale: Scale, blocks: &PerLane<Block>) -> PerLane<i32> {
+    let widths = blocks.indices().map(|index| {
+        let name = needs.lanes[index].name_size(scale.font);
+        let width = blocks[index].bounds().width.max(name.width);
+        if needs.boxed_lanes() == Some(LanePair::new(index, index)) {
+            return width.max(needs.box_spacing(scale).title.width);
+        }
+        width
+    });
+    widths.collect()
 }
 
 /// Returns widths that are in proportion to their weights as far as their limits allow, and that
