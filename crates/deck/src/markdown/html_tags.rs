@@ -51,36 +51,42 @@ impl FoundTag {
         classes.split_whitespace()
     }
 
-    /// Whether its style sets a property to this keyword.
+    /// Whether any declaration of its style sets a property to this keyword.
     pub fn has_style(&self, property: &str, keyword: &str) -> bool {
-        let mut parser = cssparser::Parser::new(self.attribute("style").unwrap_or_default());
         let mut is_set = false;
-        while !parser.is_exhausted() {
-            let _ = parser.parse_until_after(Delimiter::Semicolon, |declaration| {
-                declaration.expect_ident_matching(property)?;
-                declaration.expect_colon()?;
-                is_set |= declaration.expect_ident_matching(keyword).is_ok();
-                Ok::<(), ParseError<()>>(())
-            });
-        }
+        self.for_each_style_value(property, |value| {
+            is_set |= value.expect_ident_matching(keyword).is_ok();
+        });
         is_set
     }
 
     /// Returns the last value that its style gives a property, as words in lower case.
     pub fn style(&self, property: &str) -> Option<String> {
-        let mut parser = cssparser::Parser::new(self.attribute("style")?);
-        let mut value = None;
+        let mut last = None;
+        self.for_each_style_value(property, |value| {
+            let words = std::iter::from_fn(|| Some(value.next().ok()?.to_css_string()));
+            let words: Vec<_> = words.take_while(|word| word != "!").collect();
+            last = Some(words.join(" ").to_lowercase());
+        });
+        last
+    }
+
+    /// Calls `visit` for each declaration of a property, with a parser for what follows the colon.
+    fn for_each_style_value(
+        &self,
+        property: &str,
+        mut visit: impl FnMut(&mut cssparser::Parser<'_>),
+    ) {
+        let mut parser = cssparser::Parser::new(self.attribute("style").unwrap_or_default());
         while !parser.is_exhausted() {
+            // An error only skips this declaration, which is malformed or has another property.
             let _ = parser.parse_until_after(Delimiter::Semicolon, |declaration| {
                 declaration.expect_ident_matching(property)?;
                 declaration.expect_colon()?;
-                let words = std::iter::from_fn(|| Some(declaration.next().ok()?.to_css_string()));
-                let words: Vec<_> = words.take_while(|word| word != "!").collect();
-                value = Some(words.join(" ").to_lowercase());
+                visit(declaration);
                 Ok::<(), ParseError<()>>(())
             });
         }
-        value
     }
 
     /// Whether its name is in a list that is separated by spaces.
