@@ -10,8 +10,7 @@ use crate::cli::terminal::progress::{ProgressLine, VerdictFilter};
 use crate::cli::{fs, render};
 use diagnostic::{Diagnostics, format_count_with_noun};
 use generator::page::course::series::SiteDeck;
-use generator::site::read::parse_slide_table;
-use generator::site::{self, BuildOptions, Inputs, Site};
+use generator::site::{self, BuildOptions, DeckReader, Inputs, Site};
 use std::path::Path;
 use std::time::{Duration, Instant};
 
@@ -23,7 +22,8 @@ pub fn build_and_write_deck(options: &Options, mut extras: BuildOptions) -> Resu
     extras.single |= fs::output::has_single_file_deck(&options.out);
 
     let inputs = read_build_inputs(options, extras)?;
-    let mut site = build_and_report(options, &inputs, None).inspect_err(print_if_build_failed)?;
+    let reader = DeckReader::new(&inputs);
+    let mut site = build_and_report(options, &reader, None).inspect_err(print_if_build_failed)?;
 
     fs::files::save_search_cache(&options.content, &inputs.checks, &site.checks);
     render::previews::add_link_preview_images(options, &mut site, true)?;
@@ -100,13 +100,13 @@ pub fn read_build_inputs(options: &Options, extras: BuildOptions) -> Result<Inpu
 /// Calls [`site::build`], and prints its progress, errors and warnings. Writes no files.
 pub fn build_and_report(
     options: &Options,
-    inputs: &Inputs,
+    reader: &DeckReader<'_>,
     decks: Option<&[SiteDeck]>,
 ) -> Result<Site, Failure> {
     let mut diagnostics = Diagnostics::new();
     let mut progress = ProgressLine::new(options, VerdictFilter::Uncached);
     let site = site::build(
-        inputs,
+        reader,
         decks,
         &mut |event| progress.update(event),
         &mut diagnostics,
@@ -114,7 +114,7 @@ pub fn build_and_report(
 
     progress.finish()?;
     print_diagnostics(options, &diagnostics);
-    print_column_uses(options, inputs);
+    print_column_uses(options, reader);
     site.ok_or(Failure::Content)
 }
 
@@ -126,8 +126,8 @@ pub fn print_if_build_failed(failure: &Failure) {
 }
 
 /// Says how the columns of the table are read, unless they have our own names.
-pub fn print_column_uses(options: &Options, inputs: &Inputs) {
-    let table = parse_slide_table(&inputs.content);
+pub fn print_column_uses(options: &Options, reader: &DeckReader<'_>) {
+    let table = reader.table(words::DEFAULT_LANGUAGE);
     if let Some(line) = table.and_then(|table| table.describe_columns()) {
         print_note(options, &line);
     }

@@ -4,7 +4,8 @@ use std::collections::BTreeMap;
 use support::deck::{HEADER, build_or_panic, make_inputs, page_html, try_build};
 use synod::deck::caption::{CaptionContext, CaptionRoles};
 use synod::deck::slides::slide_scenes::SceneNames;
-use synod::deck::slides::{self, Slide};
+use synod::deck::slides::slide_table::JoinedTable;
+use synod::deck::slides::{self, PageNaming, Slide};
 use synod::diagnostic::{Diagnostics, Source};
 
 /// Reads the slides of a table in a deck without scenes.
@@ -20,7 +21,9 @@ pub fn parse_slide_table(table: &[u8], found: &mut Diagnostics) -> Vec<Slide> {
         translation: None,
         reveal: Default::default(),
     };
-    slides::parse_slides(&source, &SceneNames::default(), &captions, false, found).visible
+    let table = JoinedTable::parse(&source, captions.files);
+    let scenes = SceneNames::default();
+    slides::parse_slides(&table, &scenes, &captions, PageNaming::ByScene, found).visible
 }
 
 /// Returns the title, number and page of each slide in a table whose rows are titled A, B, …

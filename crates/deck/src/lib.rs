@@ -1,8 +1,44 @@
 //! Turns the table of slides and `deck.toml` into the texts of a deck: its slides in order, and the
 //! footer and logo that they share.
 //!
-//! This module knows nothing of scenes but their names. Invalid rows become diagnostics, never
-//! panics.
+//! Authors write one row per slide, often in a spreadsheet. They choose their own names for the
+//! columns, copy and hide rows, and fill the cells with Markdown, formulas or pasted HTML. This
+//! package works out what they mean, so that later stages get a [`Deck`] with finished HTML, and
+//! never have to look at a cell.
+//!
+//! # Example
+//!
+//! These are some cells of the row for page 15 in `content/slides.tsv`:
+//!
+//! ```text
+//! page      15
+//! headline  Prepare: the proposer asks for promises
+//! subtitle  ... So in **phase 1**, ... Click the <span class='proposer'>proposer</span> ...
+//! scene     prepare
+//! ```
+//!
+//! 1. [`columns`] decides from the header what each column is for. Here, `subtitle` is the caption,
+//!    which is the text below the picture.
+//! 2. [`slides`] puts the row in its place, names its page `15.html`, and checks that the deck has
+//!    a scene called `prepare`.
+//! 3. [`markdown`] prepares each text, and [`caption`] parses it and writes HTML. `**phase 1**`
+//!    becomes `<strong>phase 1</strong>`. The class `proposer` names a role, so that word gets the
+//!    colour that proposers have in the picture.
+//!
+//! The result is a [`Slide`]. It only has the name of its scene, which other packages run and draw.
+//!
+//! # What always holds
+//!
+//! - A [`Deck`] has at least one slide, and the first is `index.html`.
+//! - Invalid input becomes a diagnostic with its position, never a panic. Parsing continues, so
+//!   callers must check the diagnostics for errors even if they get a deck.
+//! - Nothing here touches the disk. Images come from the files that the caller passes in.
+//!
+//! # Where to read on
+//!
+//! Start with [`slides::parse_slides`], and then read [`caption`], which calls on [`formula`],
+//! [`code`] and [`image`]. [`settings`] parses `deck.toml`, and [`measure`] computes the widths of
+//! texts for the packages that lay out pictures.
 
 pub mod caption;
 pub mod code;
@@ -22,11 +58,9 @@ pub use crate::columns::Group;
 use crate::caption::{Caption, CaptionContext};
 use crate::image::Image;
 use crate::settings::Settings;
-use crate::slides::Slide;
-use crate::slides::slide_scenes::SceneNames;
-use diagnostic::{Diagnostic, Diagnostics, Source};
+use crate::slides::{Slide, Slides};
+use diagnostic::{Diagnostic, Diagnostics};
 use std::collections::BTreeSet;
-use std::sync::Arc;
 use table::toml_reader::Spanned;
 use table::tsv::Cell;
 
@@ -46,6 +80,35 @@ pub struct Deck {
 }
 
 impl Deck {
+    /// Joins slides with their settings, and renders the footer and the logo. Returns `None` if no
+    /// slide is visible.
+    pub fn new(
+        settings: Settings,
+        slides: Slides,
+        captions: &CaptionContext<'_>,
+        diagnostics: &mut Diagnostics,
+    ) -> Option<Deck> {
+        let footer = match &settings.footer {
+            Some(text) => render_footer(text, captions, diagnostics),
+            None => Caption::default(),
+        };
+        let logo = match &settings.logo {
+            Some(name) => logo_css(name, captions, diagnostics).unwrap_or_default(),
+            None => String::new(),
+        };
+
+        if slides.visible.is_empty() {
+            return None;
+        }
+        Some(Deck {
+            settings,
+            slides: slides.visible,
+            hidden_scenes: slides.hidden_scenes,
+            footer,
+            logo,
+        })
+    }
+
     /// Returns the name of the scene on each slide, in order, with `None` for a slide of text.
     pub fn scene_names(&self) -> impl Iterator<Item = Option<&str>> {
         self.slides.iter().map(|slide| slide.scene.as_deref())
@@ -72,41 +135,6 @@ impl Deck {
             }
         }
     }
-}
-
-/// Parses the slides of a deck with these settings. They can show any of `scenes`. With
-/// `has_numbered_pages`, no page is named after its scene. Returns `None` if there are no slides or
-/// no settings.
-pub fn parse_deck(
-    settings: Option<Settings>,
-    slides: &Arc<Source>,
-    scenes: &SceneNames<'_>,
-    captions: &CaptionContext<'_>,
-    has_numbered_pages: bool,
-    diagnostics: &mut Diagnostics,
-) -> Option<Deck> {
-    let slides = slides::parse_slides(slides, scenes, captions, has_numbered_pages, diagnostics);
-    let settings = settings?;
-
-    let footer = match &settings.footer {
-        Some(text) => render_footer(text, captions, diagnostics),
-        None => Caption::default(),
-    };
-    let logo = match &settings.logo {
-        Some(name) => logo_css(name, captions, diagnostics).unwrap_or_default(),
-        None => String::new(),
-    };
-
-    if slides.visible.is_empty() {
-        return None;
-    }
-    Some(Deck {
-        settings,
-        slides: slides.visible,
-        hidden_scenes: slides.hidden_scenes,
-        footer,
-        logo,
-    })
 }
 
 fn render_footer(

@@ -18,7 +18,7 @@ pub const DEFAULT_THEME: &str = "calm";
 const TEXT_BYTES_MAX: usize = 10_000;
 
 /// The settings from `deck.toml`.
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 pub struct Settings {
     /// The title of the deck. If the file has none, loading the deck takes it from the table.
     pub title: String,

@@ -3,25 +3,21 @@
 use crate::columns::SlideColumn;
 use crate::markdown::br_tags_to_newlines;
 use crate::markdown::html_to_markdown::convert_html_in_line;
-use crate::slides::parse_raw_slides;
-use diagnostic::{Diagnostic, Diagnostics, Source};
+use crate::slides::list_raw_slides;
+use crate::slides::slide_table::JoinedTable;
+use diagnostic::{Diagnostic, Diagnostics};
 use pulldown_cmark::{Event, Parser};
-use std::collections::BTreeMap;
-use std::sync::Arc;
 
 /// The maximum length of such a title, in characters. Every page repeats it.
 const LENGTH_MAX: usize = 200;
 
 /// Returns the title of the first slide. If that is a cover, which has none, returns the name of
 /// the table's file, with a warning.
-pub fn derive_title(
-    table: &Arc<Source>,
-    files: &BTreeMap<String, Vec<u8>>,
-    diagnostics: &mut Diagnostics,
-) -> String {
-    let rows = parse_raw_slides(table, files);
+pub fn derive_title(joined: &JoinedTable, diagnostics: &mut Diagnostics) -> String {
+    let path = &joined.table.source.path;
+    let rows = list_raw_slides(joined);
     let Some(first) = rows.iter().find(|row| !row.is_hidden) else {
-        return title_from_file_name(&table.path);
+        return title_from_file_name(path);
     };
 
     for column in [SlideColumn::Title, SlideColumn::Headline] {
@@ -32,7 +28,7 @@ pub fn derive_title(
         }
     }
 
-    let title = title_from_file_name(&table.path);
+    let title = title_from_file_name(path);
     let message = format!("the deck has no title, so its cover says “{title}”");
     let help = "give this row a title, or write `title = \"…\"` in deck.toml";
     diagnostics.push(Diagnostic::warning(first.span.clone(), message).help(help));
@@ -66,7 +62,7 @@ fn to_plain_text(cell: &str) -> String {
 
 #[cfg(test)]
 mod tests {
-    use super::derive_title;
+    use super::{JoinedTable, derive_title};
     use diagnostic::Source;
 
     #[test]
@@ -78,11 +74,8 @@ mod tests {
         ] {
             let text = format!("title\tsubtitle\n{cell}\tText\n");
             let mut warnings = Vec::new();
-            let title = derive_title(
-                &Source::new("a.b/our_talk.tsv", text),
-                &[].into(),
-                &mut warnings,
-            );
+            let table = JoinedTable::parse(&Source::new("a.b/our_talk.tsv", text), &[].into());
+            let title = derive_title(&table, &mut warnings);
             assert_eq!((&*title, warnings.len()), (expected, n_warnings));
         }
     }

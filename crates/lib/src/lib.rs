@@ -69,7 +69,8 @@ pub mod site {
         diagnostics: &mut ::diagnostic::Diagnostics,
     ) -> Option<Site> {
         let other_decks = None;
-        generator::site::build(inputs, other_decks, on_progress, diagnostics)
+        let reader = DeckReader::new(inputs);
+        generator::site::build(&reader, other_decks, on_progress, diagnostics)
     }
 }
 

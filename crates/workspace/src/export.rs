@@ -4,7 +4,7 @@
 use crate::problems;
 use crate::rebuild::Build;
 use generator::archive::{self, Files};
-use generator::site::read::parse_deck_title;
+use generator::site::DeckReader;
 use generator::site::{BuildOptions, Inputs, Site};
 use serde::Deserialize;
 use std::ops::ControlFlow;
@@ -72,7 +72,8 @@ pub fn export_slides(inputs: Inputs, format: ExportFormat) -> Exported {
 ///
 /// If they are too large for an archive.
 pub fn export_editable_copy(inputs: &Inputs, files: &Files) -> Exported {
-    let folder = archive::folder_name_for_title(&parse_deck_title(inputs).unwrap_or_default());
+    let folder =
+        archive::folder_name_for_title(&DeckReader::new(inputs).title().unwrap_or_default());
     archive::pack(&folder, files)
         .map(|bytes| (format!("{folder}-editable.zip"), bytes))
         .map_err(|error| error.to_string())

@@ -1,19 +1,18 @@
 //! Parses the files of the workspace once per version, for all queries and edits.
 
 use crate::error::EditError;
+use deck::slides::slide_table::JoinedTable;
 use deck::slides::{self, RawSlide, Slide};
-use diagnostic::{Diagnostics, Source};
+use diagnostic::Diagnostics;
 use generator::site::content::Content;
 use generator::site::read::files::find_table_file;
-use generator::site::read::files::load_table;
-use generator::site::read::load_translation;
 use generator::site::read::templates::merge_with_built_in_templates;
+use generator::site::read::{DeckReader, parse_slide_table};
 use generator::site::{Folder, Inputs};
 use scene::Scene;
 use scene::play::Play;
 use std::mem;
 use std::ops::ControlFlow;
-use std::sync::Arc;
 use table::translation::Translation;
 use verify::SearchMode;
 
@@ -76,26 +75,31 @@ impl ParsedDeck {
         let searches = mem::replace(&mut inputs.searches, SearchMode::CachedOnly);
         let extras = mem::take(&mut inputs.extras);
 
+        let reader = DeckReader::new(inputs);
         let mut diagnostics = Diagnostics::new();
-        let translation = language
-            .and_then(|language| load_translation(&inputs.content, language, &mut diagnostics));
+        let translation =
+            language.and_then(|language| reader.translation(language, &mut diagnostics));
         // No edit changes a template, so their errors must not block one.
         let templates = merge_with_built_in_templates(&inputs.templates, &mut Diagnostics::new());
         let content = Content::load(
-            inputs,
+            &reader,
             translation.as_ref(),
             &templates,
             &mut |_| ControlFlow::Continue(()),
             &mut diagnostics,
         );
-        inputs.searches = searches;
-        inputs.extras = extras;
 
         // Rows are matched with slides by their spans, so both must come from the same text.
-        let table = match content.deck.as_ref().and_then(|deck| deck.slides.first()) {
-            Some(slide) => SlideTable::from_source(&inputs.content, &slide.span.source),
-            None => SlideTable::parse(&inputs.content),
+        let table_language = match &content.deck {
+            Some(deck) => &deck.settings.language,
+            None => words::DEFAULT_LANGUAGE,
         };
+        let table = reader
+            .table(table_language)
+            .and_then(|table| SlideTable::new(&inputs.content, &table));
+
+        inputs.searches = searches;
+        inputs.extras = extras;
         ParsedDeck {
             language: language.map(str::to_string),
             translation,
@@ -166,19 +170,14 @@ impl ParsedDeck {
 impl SlideTable {
     /// Parses only the table of slides of a deck.
     pub fn parse(files: &Folder) -> Option<SlideTable> {
-        let source = load_table(
-            files,
-            "slides",
-            words::DEFAULT_LANGUAGE,
-            &mut Diagnostics::new(),
-        )?;
-        SlideTable::from_source(files, &source)
+        let table = parse_slide_table(files)?;
+        SlideTable::new(files, &table)
     }
 
-    fn from_source(files: &Folder, source: &Arc<Source>) -> Option<SlideTable> {
+    fn new(files: &Folder, table: &JoinedTable) -> Option<SlideTable> {
         Some(SlideTable {
             file: find_table_file(files, "slides")?,
-            rows: slides::parse_raw_slides(source, &files.files),
+            rows: slides::list_raw_slides(table),
         })
     }
 }

@@ -8,7 +8,7 @@ use anstream::adapter::strip_str;
 use deck::columns::COLUMNS;
 use deck::slides::slide_table::JoinedTable;
 use diagnostic::report::{self, RENDERED_MAX};
-use diagnostic::{Diagnostic, Diagnostics, Severity, Span};
+use diagnostic::{Diagnostic, Severity, Span};
 use generator::site::{Folder, is_slide_table};
 use scene::schema::SceneKey;
 use story::errors::WITHOUT_STORY_HELP;
@@ -119,7 +119,7 @@ fn find_path_in_story(span: &Span) -> Vec<String> {
 }
 
 fn find_row(files: &Folder, span: &Span) -> Option<usize> {
-    let table = JoinedTable::parse(&span.source, &files.files, &mut Diagnostics::new()).table;
+    let table = JoinedTable::parse(&span.source, &files.files).table;
     table.rows.iter().position(|row| {
         let mut cells = (0..COLUMNS.len()).filter_map(|column| table.cell(row, column));
         cells.any(|cell| (cell.span.range.start..=cell.span.range.end).contains(&span.range.start))

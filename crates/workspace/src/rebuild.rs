@@ -83,7 +83,12 @@ impl Build {
         };
 
         let mut diagnostics = Diagnostics::new();
-        let site = site::build(&inputs, None, &mut collect, &mut diagnostics);
+        let site = site::build(
+            &site::DeckReader::new(&inputs),
+            None,
+            &mut collect,
+            &mut diagnostics,
+        );
         let build = Build {
             inputs,
             site,

@@ -28,9 +28,8 @@ use generator::page::course::series::{
 use generator::site::course::{Course, build_redirects};
 use generator::site::front_page::build_front_page;
 use generator::site::read::files::translation_languages;
-use generator::site::read::parse_deck_title;
 use generator::site::screen::Selection;
-use generator::site::{BuildOptions, Folder, Inputs, Site};
+use generator::site::{BuildOptions, DeckReader, Folder, Inputs, Site};
 use std::collections::BTreeMap;
 use std::env;
 use std::path::Path;
@@ -105,17 +104,17 @@ fn build_in_memory(
         print_warning(options, &warning);
     }
 
-    let inputs = read_series_inputs(&deck_options, &decks, site, destination)?;
+    let readers = read_series_inputs(&deck_options, &decks, site, destination)?;
     // The pages that the decks share use the templates of the first.
-    let templates = inputs[0].templates.clone();
-    for inputs in inputs.iter().filter(|_| site.studio.is_some()) {
+    let templates = readers[0].inputs().templates.clone();
+    for reader in readers.iter().filter(|_| site.studio.is_some()) {
         print_diagnostics(
             options,
-            &warn_about_scripts_beside_studio(&inputs.templates),
+            &warn_about_scripts_beside_studio(&reader.inputs().templates),
         );
     }
     let folders: Vec<&str> = decks.iter().map(|deck| deck.name.as_str()).collect();
-    let mut sites = build_all_decks(&deck_options, inputs, &folders, site.downloads)?;
+    let mut sites = build_all_decks(&deck_options, readers, &folders, site.downloads)?;
     for (site, lesson) in sites.iter_mut().zip(&course.lessons) {
         site.card.part.clone_from(&lesson.part);
     }
@@ -269,8 +268,8 @@ fn read_series_inputs(
     decks: &[DeckFolder],
     site: &SiteOptions,
     destination: Destination,
-) -> Result<Vec<Inputs>, Failure> {
-    let mut inputs = deck_options
+) -> Result<Vec<DeckReader<'static>>, Failure> {
+    let mut readers = deck_options
         .iter()
         .map(|options| {
             let extras = BuildOptions {
@@ -279,12 +278,12 @@ fn read_series_inputs(
                     && output::has_single_file_deck(&options.out),
                 ..BuildOptions::default()
             };
-            read_build_inputs(options, extras)
+            read_build_inputs(options, extras).map(DeckReader::from_owned)
         })
-        .collect::<Result<Vec<Inputs>, Failure>>()?;
+        .collect::<Result<Vec<_>, Failure>>()?;
 
-    let titles: Vec<Option<String>> = inputs.iter().map(parse_deck_title).collect();
-    for (index, inputs) in inputs.iter_mut().enumerate() {
+    let titles: Vec<Option<String>> = readers.iter().map(DeckReader::title).collect();
+    for (index, reader) in readers.iter_mut().enumerate() {
         let next = decks
             .get(index + 1)
             .zip(titles.get(index + 1).cloned().flatten())
@@ -294,13 +293,13 @@ fn read_series_inputs(
         } else {
             String::new()
         };
-        inputs.series = Some(Series {
+        reader.place_in_series(Series {
             nth: index,
             next,
             studio,
         });
     }
-    Ok(inputs)
+    Ok(readers)
 }
 
 /// Returns the options for building one of the decks.
@@ -313,12 +312,13 @@ fn options_for_series_deck(options: &Options, deck: &DeckFolder) -> Options {
 /// Builds all decks, and reports the errors of each. If any has some, nothing is written.
 fn build_all_decks(
     deck_options: &[Options],
-    inputs: Vec<Inputs>,
+    readers: Vec<DeckReader<'_>>,
     folders: &[&str],
     downloads: bool,
 ) -> Result<Vec<Site>, Failure> {
+    let inputs = || readers.iter().map(DeckReader::inputs);
     let originals = if downloads {
-        inputs.clone()
+        inputs().cloned().collect()
     } else {
         Vec::new()
     };
@@ -328,11 +328,11 @@ fn build_all_decks(
             .map(String::from)
             .collect(),
     };
-    let decks: Vec<SiteDeck> = folders.iter().zip(&inputs).map(describe).collect();
+    let decks: Vec<SiteDeck> = folders.iter().zip(inputs()).map(describe).collect();
     let sites = deck_options
         .iter()
-        .zip(inputs)
-        .map(|(deck_options, inputs)| build_deck_for_publishing(deck_options, inputs, &decks));
+        .zip(readers)
+        .map(|(deck_options, reader)| build_deck_for_publishing(deck_options, &reader, &decks));
     // The first failure must not keep the others from being built.
     let sites: Vec<Result<Site, Failure>> = sites.collect();
 
@@ -365,14 +365,15 @@ fn add_downloads(options: &Options, inputs: &Inputs, site: &mut Site) -> Result<
 
 fn build_deck_for_publishing(
     options: &Options,
-    inputs: Inputs,
+    reader: &DeckReader<'_>,
     decks: &[SiteDeck],
 ) -> Result<Site, Failure> {
-    let mut site = build_and_report(options, &inputs, Some(decks))?;
+    let inputs = reader.inputs();
+    let mut site = build_and_report(options, reader, Some(decks))?;
     files::save_search_cache(&options.content, &inputs.checks, &site.checks);
 
     if site.card.change {
-        let mut public = inputs;
+        let mut public = inputs.clone();
         remove_unused_images_and_stubs(&mut public.content.files);
         let archive = archive::pack(
             &archive::folder_name_for_title(&site.title),

@@ -5,7 +5,7 @@ use crate::cli::build::{build_and_report, read_build_inputs};
 use crate::cli::failure::Failure;
 use crate::cli::terminal::print::{print_bytes, print_unless_quiet};
 use diagnostic::{Diagnostic, Diagnostics, Severity, Span, report};
-use generator::site::{self, BuildOptions, Inputs};
+use generator::site::{self, BuildOptions, DeckReader, Inputs};
 use serde::Serialize;
 use std::ops::ControlFlow;
 use workspace::ide::diagnostics::quick_fixes;
@@ -71,7 +71,7 @@ struct Related {
 
 /// Checks a deck, and prints the result for people.
 pub fn check_deck(options: &Options) -> Result<(), Failure> {
-    build_and_report(options, &read_inputs(options)?, None)?;
+    build_and_report(options, &DeckReader::new(&read_inputs(options)?), None)?;
     print_unless_quiet(options, "no errors\n")
 }
 
@@ -84,7 +84,7 @@ pub fn check_deck_as_json(options: &Options) -> Result<(), Failure> {
 
     let mut diagnostics = Diagnostics::new();
     let site = site::build(
-        &inputs,
+        &DeckReader::new(&inputs),
         None,
         &mut |_| ControlFlow::Continue(()),
         &mut diagnostics,

@@ -15,7 +15,7 @@ use axum::http::{HeaderMap, StatusCode, header};
 use axum::middleware::from_fn;
 use axum::response::{IntoResponse, Response};
 use axum::routing::{get, post};
-use generator::site::read::parse_deck_title;
+use generator::site::DeckReader;
 use std::collections::BTreeMap;
 use std::env;
 use std::fs;
@@ -230,7 +230,8 @@ async fn list_lessons(State(state): State<ServerState>) -> Response {
                 quiet: true,
                 verbose: false,
             };
-            let title = parse_deck_title(&files::read_deck_without_images(&options).ok()?)?;
+            let title =
+                DeckReader::new(&files::read_deck_without_images(&options).ok()?).title()?;
             let name = entry.file_name().into_string().ok()?;
             Some(LessonSummary { name, title })
         })

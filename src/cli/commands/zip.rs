@@ -10,7 +10,7 @@ use crate::cli::fs::{disk, files};
 use crate::cli::terminal::print::print_unless_quiet;
 use diagnostic::format_count_with_noun;
 use generator::archive;
-use generator::site::{BuildOptions, Site};
+use generator::site::{BuildOptions, DeckReader, Site};
 use std::path::PathBuf;
 
 pub fn zip_deck_or_course(
@@ -44,7 +44,7 @@ fn build_deck(options: &Options, notes: bool) -> Result<Site, Failure> {
         ..BuildOptions::default()
     };
     let inputs = read_build_inputs(options, extras)?;
-    let site = build_and_report(options, &inputs, None)?;
+    let site = build_and_report(options, &DeckReader::new(&inputs), None)?;
     files::save_search_cache(&options.content, &inputs.checks, &site.checks);
     Ok(site)
 }

@@ -10,13 +10,14 @@ use crate::cli::render::picture::has_valid_checksum_trailer;
 use crate::cli::terminal::print::{print_diagnostics, print_unless_quiet};
 use diagnostic::Diagnostics;
 use generator::archive;
+use generator::site::DeckReader;
 use generator::site::exam::{Exam, render_exam};
 use std::path::PathBuf;
 
 /// Writes the sheets to `file`, and the answer key beside it.
 pub fn print_exam(options: &Options, file: Option<PathBuf>, exam: Exam<'_>) -> Result<(), Failure> {
     let mut inputs = files::read_deck(options)?;
-    let site = build_and_report(options, &inputs, None)?;
+    let site = build_and_report(options, &DeckReader::new(&inputs), None)?;
     files::save_search_cache(&options.content, &inputs.checks, &site.checks);
     if let Some(tag) = exam
         .language

@@ -11,7 +11,7 @@ use crate::cli::render::picture::{append_checksum_trailer, has_valid_checksum_tr
 use crate::cli::terminal::print::print_unless_quiet;
 use generator::archive;
 use generator::page::documents::links;
-use generator::site::{BuildOptions, Site};
+use generator::site::{BuildOptions, DeckReader, Site};
 use std::path::{Path, PathBuf};
 
 /// The document that contains the deck for paper.
@@ -34,7 +34,7 @@ pub fn print_deck_to_pdf(
         ..BuildOptions::default()
     };
     let inputs = read_build_inputs(options, extras)?;
-    let mut site = build_and_report(options, &inputs, None)?;
+    let mut site = build_and_report(options, &DeckReader::new(&inputs), None)?;
     files::save_search_cache(&options.content, &inputs.checks, &site.checks);
 
     if let Some(language) = language {

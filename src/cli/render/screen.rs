@@ -13,7 +13,7 @@ use crate::cli::terminal::print::{print_diagnostics, print_unless_quiet};
 use diagnostic::{Diagnostics, Severity};
 use generator::archive;
 use generator::site::screen::{Selection, render_screen_page};
-use generator::site::{Inputs, Site};
+use generator::site::{DeckReader, Inputs, Site};
 use memchr::memmem;
 use pptx::model::Presentation;
 use std::collections::BTreeSet;
@@ -85,7 +85,7 @@ pub fn export_for_screen(
         notes,
     };
     let inputs = files::read_deck(options)?;
-    let site = build_and_report(options, &inputs, None)?;
+    let site = build_and_report(options, &DeckReader::new(&inputs), None)?;
     files::save_search_cache(&options.content, &inputs.checks, &site.checks);
 
     let translated = |tag| {

@@ -9,12 +9,12 @@ use crate::cli::render::pdf::missing_translation_error;
 use crate::cli::render::picture::{append_checksum_trailer, has_valid_checksum_trailer};
 use crate::cli::render::pixels::Pixels;
 use crate::cli::terminal::print::print_unless_quiet;
-use generator::site::{Site, SlidePage};
+use generator::site::{DeckReader, Site, SlidePage};
 
 /// Builds the deck in memory, and writes a picture of one of its slides.
 pub fn write_screenshot(options: &Options, request: &ScreenshotOptions) -> Result<(), Failure> {
     let inputs = files::read_deck(options)?;
-    let site = build_and_report(options, &inputs, None)?;
+    let site = build_and_report(options, &DeckReader::new(&inputs), None)?;
     files::save_search_cache(&options.content, &inputs.checks, &site.checks);
     let site = match &request.language {
         Some(tag) => (site.translations.get(tag)).ok_or_else(|| missing_translation_error(tag))?,

@@ -27,7 +27,7 @@ use deck::image::has_image_extension;
 use diagnostic::escape::escape_for_terminal;
 use diagnostic::{Diagnostic, format_count_with_noun, report};
 use generator::page::documents::talk;
-use generator::site::{BuildOptions, Folder, Inputs, Site};
+use generator::site::{BuildOptions, DeckReader, Folder, Inputs, Site};
 use serde_json::Value;
 use std::path::PathBuf;
 use std::sync::Arc;
@@ -97,7 +97,7 @@ pub fn watch_and_serve_with_callback(
     // Build before announcing the address, so that the first visitor finds a deck there.
     watcher.set_paths(&watch.list_watched_paths());
     watch.rebuild_if_changed();
-    print_column_uses(options, watch.workspace.inputs());
+    print_column_uses(options, &DeckReader::new(watch.workspace.inputs()));
     let _ = print_unless_quiet(
         options,
         &format!("watching {}; {address}\n", options.deck_path().display()),

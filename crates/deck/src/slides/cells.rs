@@ -1,20 +1,90 @@
 //! Turns the cells of the table of slides into texts, numbers and flags.
 
 use crate::columns::SlideColumn;
-use diagnostic::{Diagnostic, Diagnostics, truncate_for_message};
+use diagnostic::{Diagnostic, Diagnostics, Span, truncate_for_message};
 use table::tsv::{Cell, Row, Table};
 
 /// The maximum state number of a slide.
 pub const STATE_MAX: u32 = 9_999_999;
 
-/// Returns the cell of a row in a column, if the table has that column.
-pub fn cell_in_column<'t>(table: &'t Table, row: &'t Row, column: SlideColumn) -> Option<Cell<'t>> {
-    table.cell(row, column as usize)
+/// The two columns that can hold the number of a slide. Only `state` also sorts the slides.
+pub const NUMBER_COLUMNS: [SlideColumn; 2] = [SlideColumn::State, SlideColumn::Page];
+
+/// The cells of one row. A [`Row`] only has offsets, so this keeps it with the table that has the
+/// text.
+#[derive(Clone, Copy)]
+pub struct RowCells<'t> {
+    table: &'t Table,
+    row: &'t Row,
 }
 
-/// Returns the cell of a row in a column, unless it is empty.
-pub fn non_empty_cell<'t>(table: &'t Table, row: &'t Row, column: SlideColumn) -> Option<Cell<'t>> {
-    cell_in_column(table, row, column).filter(|cell| !cell.text.trim().is_empty())
+impl<'t> RowCells<'t> {
+    /// Returns the rows of a table of slides, in the order of its file.
+    pub fn all(table: &'t Table) -> impl Iterator<Item = RowCells<'t>> {
+        table.rows.iter().map(move |row| RowCells { table, row })
+    }
+
+    /// Returns the cell in a column, if the table has that column.
+    pub fn get(self, column: SlideColumn) -> Option<Cell<'t>> {
+        self.table.cell(self.row, column as usize)
+    }
+
+    /// Returns the cell in a column, unless it is empty.
+    pub fn non_empty(self, column: SlideColumn) -> Option<Cell<'t>> {
+        self.get(column).filter(|cell| !cell.text.trim().is_empty())
+    }
+
+    /// Whether a cell has a text for readers that is left out, because a spreadsheet hides its
+    /// column. Hiding other columns, such as the notes, has no effect.
+    pub fn is_text_hidden(self, column: SlideColumn) -> bool {
+        let Some(cell) = self.non_empty(column) else {
+            return false;
+        };
+        column.is_public_text() && cell.span.cell().is_some_and(|place| place.is_column_hidden)
+    }
+
+    /// Whether a spreadsheet hides the whole row.
+    pub fn is_hidden_in_spreadsheet(self) -> bool {
+        self.row.is_hidden
+    }
+
+    /// Returns the span that stands for the whole row in messages: its number, or else its title.
+    pub fn span(self) -> Span {
+        let number = NUMBER_COLUMNS.iter().find_map(|column| self.get(*column));
+        let cell = number.or_else(|| self.get(SlideColumn::Title));
+        cell.expect("every row has a title").span
+    }
+
+    /// Finds the first cell with several words, even if its column is ignored.
+    pub fn find_several_words(self) -> Option<Span> {
+        let source = &self.table.source;
+        let cells = self.table.raw_cells_of_row_at(self.row.start);
+        let cell = cells
+            .iter()
+            .find(|cell| cell.text(&source.text).trim().contains(' '))?;
+        Some(source.span(cell.range.clone()))
+    }
+
+    /// Parses a cell as yes or no. Returns `None` if it is empty or the table lacks the column.
+    pub fn flag(self, column: SlideColumn, diagnostics: &mut Diagnostics) -> Option<bool> {
+        let cell = self.non_empty(column)?;
+        let text = cell.text.trim().to_lowercase();
+        let number = parse_whole_number(cell.text);
+
+        let is_yes = number == Some(1) || YES.contains(&text.as_str());
+        let is_no = number == Some(0) || NO.contains(&text.as_str());
+        if !is_yes && !is_no {
+            let message = format!(
+                "{} is not a valid value for `{}`",
+                quote_cell_text(cell.text),
+                column.name()
+            );
+            diagnostics.push(
+                Diagnostic::error(cell.span.clone(), message).help("write 0 for no or 1 for yes"),
+            );
+        }
+        Some(is_yes)
+    }
 }
 
 /// Parses a whole number as people, spreadsheets and scripts write it: `16`, `16.0`, `16,00`,
@@ -64,32 +134,6 @@ const YES: [&str; 10] = [
     "verdadero",
 ];
 const NO: [&str; 7] = ["no", "nein", "non", "false", "falsch", "faux", "falso"];
-
-/// Parses a cell as yes or no. Returns `None` if it is empty or the table lacks the column.
-pub fn parse_flag(
-    table: &Table,
-    row: &Row,
-    column: SlideColumn,
-    diagnostics: &mut Diagnostics,
-) -> Option<bool> {
-    let cell = non_empty_cell(table, row, column)?;
-    let text = cell.text.trim().to_lowercase();
-    let number = parse_whole_number(cell.text);
-
-    let is_yes = number == Some(1) || YES.contains(&text.as_str());
-    let is_no = number == Some(0) || NO.contains(&text.as_str());
-    if !is_yes && !is_no {
-        let message = format!(
-            "{} is not a valid value for `{}`",
-            quote_cell_text(cell.text),
-            column.name()
-        );
-        diagnostics.push(
-            Diagnostic::error(cell.span.clone(), message).help("write 0 for no or 1 for yes"),
-        );
-    }
-    Some(is_yes)
-}
 
 #[cfg(test)]
 mod tests {

@@ -1,31 +1,61 @@
-//! Turns the table of slides into slides, in their order.
+//! Turns the rows of the table into slides.
+//!
+//! A row cannot be rendered by itself. Its text may link to a later slide, and the file name of
+//! that slide depends on the other rows. So [`parse_slides`] makes two passes. The first builds an
+//! `Outline`, which gives each row a number, a position, a scene and a page. The second renders the
+//! Markdown in each visible row, and resolves its links against that outline.
+//!
+//! For example, `content/slides.tsv` has this row (shortened here):
+//!
+//! ```text
+//! page  headline                                 subtitle                 scene
+//! 15    Prepare: the proposer asks for promises  So in **phase 1**, ...   prepare
+//! ```
+//!
+//! The first pass gives it the number 15, the scene `prepare` and the page `15.html`, to which
+//! other rows can link as `15.html` or `prepare.html`. If the cell `page` were empty, the row would
+//! get an unused number, and its page would be `prepare.html`. The second pass renders `subtitle`
+//! into [`Slide::caption`], with `<strong>phase 1</strong>` in its HTML.
+//!
+//! The number that identifies a row is called its *state*, after the column `state`, which a table
+//! can have instead of `page`. These rules hold for every table:
+//!
+//! - No two slides have the same state, even if the author has copied a row with its number.
+//! - The first visible slide is `index.html`. Apart from that, hiding a slide renames no page.
+//! - An invalid number or flag is reported, and the rest of its row is still checked.
+//!
+//! [`slide_table`] parses the table, [`row_order`] numbers its rows, [`slide_scenes`] finds their
+//! scenes, and [`crate::caption`] renders a cell.
 
 mod cards;
 pub mod cells;
 pub mod page_names;
+mod raw;
 pub mod row_order;
 pub mod slide_scenes;
 pub mod slide_table;
 
+pub use raw::{RawSlide, list_raw_slides};
+
 use crate::caption::{self, Caption, CaptionContext, LinkTarget, Reveal};
 use crate::columns::{SlideColumn, TextFormat};
 use crate::image::{pdf_page, uses};
-use crate::markdown::html_tags::find_tags;
-use crate::slides::cells::{cell_in_column, non_empty_cell, parse_flag, quote_cell_text};
+use crate::slides::cells::{RowCells, quote_cell_text};
 use crate::slides::page_names::PageNames;
-use crate::slides::row_order::{NUMBER_COLUMNS, NumberedRow, number_and_sort_rows};
-use crate::slides::slide_scenes::SceneNames;
+use crate::slides::row_order::{NumberedRow, number_and_sort_rows};
+use crate::slides::slide_scenes::{SceneNames, assign_scenes_to_slides};
 use crate::slides::slide_table::JoinedTable;
-use diagnostic::{Diagnostic, Diagnostics, Source, Span, has_errors, is_diagnostic_limit_reached};
+use diagnostic::{Diagnostic, Diagnostics, Span, has_errors, is_diagnostic_limit_reached};
 use std::collections::{BTreeMap, BTreeSet};
-use std::sync::Arc;
 use table::translation::Translation;
-use table::tsv::{Cell, Row, Table};
+use table::tsv::{Cell, Table};
 
 /// The Latin, full-width and Arabic question marks.
 const QUESTION_MARKS: [char; 3] = ['?', '？', '؟'];
 /// The maximum number of words in a heading or caption that counts as a question.
 const QUESTION_WORDS_MAX: usize = 25;
+/// The highest opacity, which is also the default.
+const OPAQUE: f64 = 1.0;
 
 /// The slides of a table.
 #[derive(Debug, Default)]
@@ -39,7 +69,7 @@ pub struct Slides {
 /// One slide: a row of the table.
 #[derive(Debug)]
 pub struct Slide {
-    /// The number of its row, unique in the deck.
+    /// The number that identifies its row, from the column `state` or `page` if there is one.
     pub state: u32,
     /// Its position in the deck, as readers see it: from 0 if the cover has the state 0, otherwise
     /// from 1.
@@ -120,8 +150,8 @@ impl Slide {
         &self.heading().text
     }
 
-    /// Whether the slide asks something to which the answers of a guess can refer. A question
-    /// amid a long caption is rhetorical.
+    /// Whether the slide asks the reader a question, for which its scene can offer answers. A
+    /// question in the middle of a long caption is taken to be rhetorical.
     pub fn asks_question(&self) -> bool {
         let asks = |text: &str| {
             text.contains(QUESTION_MARKS) && text.split_whitespace().count() <= QUESTION_WORDS_MAX
@@ -141,350 +171,355 @@ pub struct Navigation {
     pub reset: bool,
 }
 
-/// Parses all slides. They can show any of `scenes`, and their captions may link to each other.
-/// With `has_numbered_pages`, no page is named after its scene. Errors go to `diagnostics`.
+impl Navigation {
+    /// Parses the navigation of a slide. Everything is allowed unless the row says otherwise.
+    fn parse(cells: RowCells<'_>, diagnostics: &mut Diagnostics) -> Navigation {
+        let mut allows = |column| cells.flag(column, diagnostics).unwrap_or(true);
+        Navigation {
+            back: allows(SlideColumn::PrevEnabled),
+            next: allows(SlideColumn::NextEnabled),
+            reset: allows(SlideColumn::ResetEnabled),
+        }
+    }
+}
+
+/// How to name the page of a row whose author has given it no number.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum PageNaming {
+    /// After its scene, if it has one, so that links to it survive when rows are inserted.
+    ByScene,
+    /// After the number that it is assigned, which older custom templates rely on.
+    ByNumber,
+}
+
+/// Builds the slides of a table, and reports its errors. The slides can show any of `scenes`.
 pub fn parse_slides(
-    source: &Arc<Source>,
+    table: &JoinedTable,
     scenes: &SceneNames<'_>,
     captions: &CaptionContext<'_>,
-    has_numbered_pages: bool,
+    naming: PageNaming,
     diagnostics: &mut Diagnostics,
 ) -> Slides {
-    let joined = JoinedTable::parse(source, captions.files, diagnostics);
-    let table = &joined.table;
-    warn_about_hidden_columns(table, diagnostics);
+    table.report(diagnostics);
+    warn_about_hidden_columns(&table.table, diagnostics);
+    let outline = Outline::new(table, scenes, naming, diagnostics);
 
-    let last_state = scenes.last_state.as_ref().map(|state| state.value);
-    let rows = number_and_sort_rows(table, last_state, diagnostics);
-    let shown = slide_scenes::assign_scenes_to_slides(scenes, table, &rows, diagnostics);
-    let order = OrderedRows::new(table, rows, shown, has_numbered_pages, diagnostics);
-
-    if order.rows.is_empty() && !order.hidden.is_empty() {
-        let help = "clear a cell in the `hidden` column, or unhide a row in the spreadsheet";
-        let all = Diagnostic::error(source.span(0..0), "every slide is hidden").help(help);
-        diagnostics.push(all);
-    }
-
-    if let Some(error) = uses::find_size_error(order.block_texts(), captions.files) {
+    // Rendering embeds the images in the texts, so their total size has to be checked first.
+    if let Some(error) = uses::find_size_error(outline.block_texts(), captions.files) {
         diagnostics.push(error);
         return Slides::default();
     }
 
-    let targets = order.list_link_targets(scenes);
+    let targets = LinkTargets::new(&outline, scenes);
     let captions = CaptionContext {
-        resolve_page: &|name| resolve_page(&targets, name),
+        resolve_page: &|name| targets.resolve(name),
         preserves_line_breaks: true,
         ..*captions
     };
-
-    let mut slides = Vec::with_capacity(order.rows.len());
-    let mut has_failed = has_errors(diagnostics);
-    for index in 0..order.rows.len() {
-        // Stop early only after errors: a deck with nothing but warnings is published, so it needs
-        // all of its slides.
-        if has_failed && is_diagnostic_limit_reached(diagnostics) {
-            break;
-        }
-        let n_before = diagnostics.len();
-        slides.push(order.build_slide(index, &joined, &captions, diagnostics));
-        has_failed |= has_errors(&diagnostics[n_before..]);
-    }
+    let visible = outline.render_slides(&captions, diagnostics);
 
     if let Some(translation) = captions.translation {
-        order.mark_hidden_texts_as_used(translation);
+        outline.mark_hidden_texts_as_used(translation);
     }
-
-    // A scene that only a hidden slide shows must not be reported as unused.
-    let hidden = order
-        .hidden
-        .iter()
-        .filter_map(|row| order.scene_names.get(&row.state));
     Slides {
-        visible: slides,
-        hidden_scenes: hidden.map(ToString::to_string).collect(),
+        visible,
+        hidden_scenes: outline.hidden_scenes(),
     }
 }
 
-/// Returns where a link leads, or `None` if its target cannot be the name of a slide.
-fn resolve_page(targets: &BTreeMap<String, LinkTarget>, name: &str) -> Option<LinkTarget> {
-    let name = name.strip_suffix(".html").unwrap_or(name);
-    if let Some(target) = targets.get(name) {
-        return Some(target.clone());
-    }
-
-    // The page of a row with the number `007` is `7.html`.
-    if let Ok(number) = name.parse::<u32>()
-        && let Some(target) = targets.get(&number.to_string())
-    {
-        return Some(target.clone());
-    }
-
-    let is_plain = |character: char| character.is_alphanumeric() || matches!(character, '-' | '_');
-    let is_slide_name = !name.is_empty() && name.chars().all(is_plain);
-    is_slide_name.then_some(LinkTarget::Unknown)
-}
-
-/// The rows of a table in the order of the slides, with the names of their pages.
-struct OrderedRows<'t> {
-    table: &'t Table,
-    /// The rows of the visible slides, in their order.
-    rows: Vec<NumberedRow<'t>>,
+/// What is known about the slides before any text is rendered: their order, scenes and pages.
+///
+/// Each row is either visible or hidden, and no two rows have the same state.
+struct Outline<'t> {
+    table: &'t JoinedTable,
+    /// The rows of the visible slides, in their order. A `position` is an index into this list.
+    visible: Vec<NumberedRow<'t>>,
     /// The rows of the hidden slides.
     hidden: Vec<NumberedRow<'t>>,
     /// The name of the scene that each slide shows, by state.
     scene_names: BTreeMap<u32, &'t str>,
 }
 
-impl<'t> OrderedRows<'t> {
-    /// Names the pages, and separates the hidden slides. These get names, too, so that hiding a
-    /// slide renames no other page.
+impl<'t> Outline<'t> {
+    /// Numbers and sorts the rows, finds their scenes, and names their pages.
     fn new(
-        table: &'t Table,
-        mut rows: Vec<NumberedRow<'t>>,
-        scene_names: BTreeMap<u32, &'t str>,
-        has_numbered_pages: bool,
+        table: &'t JoinedTable,
+        scenes: &SceneNames<'t>,
+        naming: PageNaming,
         diagnostics: &mut Diagnostics,
-    ) -> OrderedRows<'t> {
+    ) -> Outline<'t> {
+        let last_state = scenes.last_state.as_ref().map(|state| state.value);
+        let rows = number_and_sort_rows(&table.table, last_state, diagnostics);
+        let states: BTreeSet<u32> = rows.iter().map(|row| row.state).collect();
+        assert_eq!(states.len(), rows.len(), "two rows have the same state");
+
+        let scene_names = assign_scenes_to_slides(scenes, &table.table, &rows, diagnostics);
+        let mut outline = Outline {
+            table,
+            visible: rows,
+            hidden: Vec::new(),
+            scene_names,
+        };
+
+        // Hidden rows get names too, so that hiding a slide does not pass its name on to another.
+        if naming == PageNaming::ByScene {
+            outline.name_pages_after_scenes();
+        }
+        outline.separate_hidden_rows(diagnostics);
+        outline
+    }
+
+    /// Names the page of each row that has a scene, unless the author has given it a number.
+    fn name_pages_after_scenes(&mut self) {
         let mut names = PageNames::new();
-        for row in &mut rows {
-            let is_named_by_number = has_numbered_pages || row.has_explicit_state();
-            if !is_named_by_number && let Some(scene) = scene_names.get(&row.state) {
+        for row in &mut self.visible {
+            if !row.has_explicit_state()
+                && let Some(scene) = self.scene_names.get(&row.state)
+            {
                 row.page_name = names.assign_unique_name(scene);
             }
         }
+    }
 
-        let mut visible = Vec::new();
-        let mut hidden = Vec::new();
-        let mut unflagged = Vec::new();
-        for numbered in rows {
-            let is_flagged =
-                parse_flag(table, numbered.row, SlideColumn::Hidden, diagnostics).unwrap_or(false);
-            if numbered.row.is_hidden && !is_flagged {
-                unflagged.push(number_or_title_cell(table, numbered.row).span);
-            }
-
-            if numbered.row.is_hidden || is_flagged {
-                hidden.push(numbered);
+    /// Sets aside the rows that are hidden, whether by the column `hidden` or by a spreadsheet.
+    fn separate_hidden_rows(&mut self, diagnostics: &mut Diagnostics) {
+        let mut hidden_by_spreadsheet = Vec::new();
+        for row in std::mem::take(&mut self.visible) {
+            if row.cells.flag(SlideColumn::Hidden, diagnostics) == Some(true) {
+                self.hidden.push(row);
+            } else if row.cells.is_hidden_in_spreadsheet() {
+                hidden_by_spreadsheet.push(row.cells.span());
+                self.hidden.push(row);
             } else {
-                visible.push(numbered);
+                self.visible.push(row);
             }
         }
-        warn_about_hidden_rows(&unflagged, diagnostics);
+        warn_about_hidden_rows(&hidden_by_spreadsheet, diagnostics);
 
-        OrderedRows {
-            table,
-            rows: visible,
-            hidden,
-            scene_names,
+        if self.visible.is_empty() && !self.hidden.is_empty() {
+            let start = self.table.table.source.span(0..0);
+            let help = "clear a cell in the `hidden` column, or unhide a row in the spreadsheet";
+            diagnostics.push(Diagnostic::error(start, "every slide is hidden").help(help));
         }
     }
 
-    /// Returns where each name that a link may use leads: a page, the state of a slide, or a scene
-    /// or an imported page, which leads to the first slide that shows it.
-    fn list_link_targets(&self, scenes: &SceneNames<'_>) -> BTreeMap<String, LinkTarget> {
-        let page = |name: &str| (name.to_string(), LinkTarget::Page(format!("{name}.html")));
-        let mut targets = BTreeMap::from(["index", "overview"].map(page));
-
-        let shown = self
-            .rows
-            .iter()
-            .enumerate()
-            .map(|(index, row)| (row, LinkTarget::Page(self.page_file_name(index))));
-        let hidden = self.hidden.iter().map(|row| (row, LinkTarget::Hidden));
-        let all: Vec<(&NumberedRow<'_>, LinkTarget)> = shown.chain(hidden).collect();
-
-        // States go first, so that they win over a scene with a number as its name.
-        for (row, target) in &all {
-            targets.insert(row.state.to_string(), target.clone());
-        }
-
-        for (row, target) in all {
-            for name in self.link_names(row) {
-                targets
-                    .entry(name.to_string())
-                    .or_insert_with(|| target.clone());
-            }
-        }
-
-        for (scene, slides) in &scenes.slides {
-            let numbers = slides.iter().map(|slide| slide.value.to_string());
-            for name in numbers.chain([scene.to_string()]) {
-                targets.entry(name).or_insert(LinkTarget::LeftOut);
-            }
-        }
-        targets
-    }
-
-    /// Returns the names of a slide besides its state: of its scene, page and imported image.
-    fn link_names<'r>(&'r self, row: &'r NumberedRow<'_>) -> impl Iterator<Item = &'r str> {
-        // The cell also counts if the table is built without its scenes.
-        let scene_cell = non_empty_cell(self.table, row.row, SlideColumn::Scene);
-        let assigned_scene = self.scene_names.get(&row.state).copied();
-        let scene = assigned_scene.or(scene_cell.map(|cell| cell.text.trim()));
-
-        let caption = cell_in_column(self.table, row.row, SlideColumn::Subtitle);
-        let image = caption.and_then(|cell| pdf_page::find_page_name(cell.text));
-        [scene, row.page_name.as_deref(), image]
-            .into_iter()
-            .flatten()
-    }
-
-    /// Keeps the translations of hidden slides from being reported as obsolete.
-    fn mark_hidden_texts_as_used(&self, translation: &Translation) {
-        let columns = SlideColumn::text_columns();
-        for NumberedRow { row, .. } in &self.hidden {
-            let cells = columns
-                .iter()
-                .filter_map(|column| cell_in_column(self.table, row, *column));
-            for cell in cells {
-                translation.translate_if_available(cell.text);
-            }
-        }
-    }
-
-    /// Returns the file name of the page of a visible slide.
-    fn page_file_name(&self, index: usize) -> String {
-        if index == 0 {
-            return "index.html".to_string();
-        }
-        let row = &self.rows[index];
-        match &row.page_name {
-            Some(name) => format!("{name}.html"),
-            None => format!("{}.html", row.state),
-        }
-    }
-
-    /// Returns the cells of the visible slides that can have images.
-    fn block_texts(&self) -> impl Iterator<Item = Cell<'t>> {
-        let columns = SlideColumn::ALL
-            .iter()
-            .filter(|column| column.is_block_text());
-        self.rows.iter().flat_map(move |numbered| {
-            columns
-                .clone()
-                .filter_map(|column| cell_in_column(self.table, numbered.row, *column))
-        })
-    }
-
-    fn build_slide(
+    /// Renders the visible slides, in order.
+    fn render_slides(
         &self,
-        index: usize,
-        joined: &JoinedTable,
+        captions: &CaptionContext<'_>,
+        diagnostics: &mut Diagnostics,
+    ) -> Vec<Slide> {
+        let mut slides = Vec::with_capacity(self.visible.len());
+        let mut has_failed = has_errors(diagnostics);
+        for position in 0..self.visible.len() {
+            // Stop early only after errors: a deck with nothing but warnings is published, so it
+            // needs all of its slides.
+            if has_failed && is_diagnostic_limit_reached(diagnostics) {
+                break;
+            }
+            let n_before = diagnostics.len();
+            slides.push(self.render_slide(position, captions, diagnostics));
+            has_failed |= has_errors(&diagnostics[n_before..]);
+        }
+        slides
+    }
+
+    /// Renders the texts of one visible slide, and parses its other cells.
+    fn render_slide(
+        &self,
+        position: usize,
         captions: &CaptionContext<'_>,
         diagnostics: &mut Diagnostics,
     ) -> Slide {
-        let table = self.table;
-        let NumberedRow {
-            row,
-            state,
-            page_name: name,
-            ..
-        } = &self.rows[index];
-
-        // The first slide is always `index.html`, so its state never named its page.
-        let is_renamed = index > 0 && name.is_some();
-        let is_one_by_one =
-            parse_flag(table, row, SlideColumn::OneByOne, diagnostics) == Some(true);
-        let has = |column| non_empty_cell(table, row, column).is_some();
-        let has_front = joined.has_front(self.rows[index].index);
-        let has_question = has_front || has(SlideColumn::Title) || has(SlideColumn::Headline);
-        let is_card = joined.has_answers() && has_question;
-        let reveal = Reveal {
-            is_one_by_one,
-            is_card,
-            begins_with_pause: is_card && !has_front,
-        };
-        let captions = &CaptionContext {
+        let row = &self.visible[position];
+        let cells = row.cells;
+        let reveal = self.parse_reveal(row, diagnostics);
+        let captions = CaptionContext {
             reveal,
             ..*captions
         };
-        let mut render = |column| match cell_unless_column_hidden(table, row, column) {
-            Some(cell) => render_cell(&cell, column, captions, diagnostics),
-            None => Caption::default(),
+        let mut render = |column| match cells.get(column) {
+            Some(cell) if !cells.is_text_hidden(column) => {
+                render_cell(&cell, column, &captions, diagnostics)
+            }
+            _ => Caption::default(),
         };
 
+        // The first slide is always `index.html`, so its state never named its page.
+        let is_renamed = position > 0 && row.page_name.is_some();
         Slide {
-            state: *state,
-            // Counting starts at 0 if the first slide has the state 0, and otherwise at 1.
-            number: self.rows[0].state.min(1)
-                + u32::try_from(index).expect("a table has fewer rows"),
-            page: self.page_file_name(index),
-            former_page: is_renamed.then(|| format!("{state}.html")),
-            scene: self.scene_names.get(state).map(ToString::to_string),
+            state: row.state,
+            number: self.displayed_number(position),
+            page: self.page_file_name(position),
+            former_page: is_renamed.then(|| format!("{}.html", row.state)),
+            scene: self.scene(row).map(String::from),
             title: render(SlideColumn::Title),
             headline: render(SlideColumn::Headline),
             question: render(SlideColumn::Question),
             caption: render(SlideColumn::Subtitle),
             more: render(SlideColumn::More),
             notes: render(SlideColumn::Notes),
-            is_one_by_one,
+            is_one_by_one: reveal.is_one_by_one,
+            is_card: reveal.is_card,
+            opacity: cells
+                .non_empty(SlideColumn::Opacity)
+                .map_or(OPAQUE, |cell| parse_opacity(&cell, diagnostics)),
+            navigation: Navigation::parse(cells, diagnostics),
+            span: cells.span(),
+        }
+    }
+
+    /// Decides in which steps the caption of a row appears.
+    ///
+    /// In a table with a column of answers, each row that asks something is a flash card, and a
+    /// pause hides its answer. If the caption includes the front of the card, such as its choices,
+    /// it has that pause already. Otherwise all of it is the answer, so the pause comes first.
+    fn parse_reveal(&self, row: &NumberedRow<'_>, diagnostics: &mut Diagnostics) -> Reveal {
+        let has = |column| row.cells.non_empty(column).is_some();
+        let has_front = self.table.has_front(row.index);
+        let has_question = has_front || has(SlideColumn::Title) || has(SlideColumn::Headline);
+        let is_card = self.table.has_answers() && has_question;
+        Reveal {
+            is_one_by_one: row.cells.flag(SlideColumn::OneByOne, diagnostics) == Some(true),
             is_card,
-            opacity: non_empty_cell(table, row, SlideColumn::Opacity)
-                .map_or(1.0, |cell| parse_opacity(&cell, diagnostics)),
-            navigation: parse_navigation(table, row, diagnostics),
-            span: number_or_title_cell(table, row).span,
+            begins_with_pause: is_card && !has_front,
+        }
+    }
+
+    /// Returns the number that readers see on a slide. Unlike states, these numbers have no gaps.
+    fn displayed_number(&self, position: usize) -> u32 {
+        // Counting starts at 0 if the first slide has the state 0, and otherwise at 1.
+        let first = self.visible[0].state.min(1);
+        first + u32::try_from(position).expect("the number of rows is limited")
+    }
+
+    /// Returns the file name of the page of a visible slide.
+    fn page_file_name(&self, position: usize) -> String {
+        if position == 0 {
+            return "index.html".to_string();
+        }
+        let row = &self.visible[position];
+        match &row.page_name {
+            Some(name) => format!("{name}.html"),
+            None => format!("{}.html", row.state),
+        }
+    }
+
+    /// Returns the name of the scene that a row shows.
+    fn scene(&self, row: &NumberedRow<'_>) -> Option<&'t str> {
+        self.scene_names.get(&row.state).copied()
+    }
+
+    /// Returns the names that a link can use for a row, besides its state: those of its scene, of
+    /// its page, and of the imported PDF page that it shows.
+    fn link_names<'r>(&'r self, row: &'r NumberedRow<'_>) -> impl Iterator<Item = &'r str> {
+        // Falling back on the cell keeps links working when a table is built without its scenes.
+        let scene_cell = row.cells.non_empty(SlideColumn::Scene);
+        let scene = self.scene(row).or(scene_cell.map(|cell| cell.text.trim()));
+
+        let caption = row.cells.get(SlideColumn::Subtitle);
+        let image = caption.and_then(|cell| pdf_page::find_page_name(cell.text));
+        [scene, row.page_name.as_deref(), image]
+            .into_iter()
+            .flatten()
+    }
+
+    /// Returns the cells of the visible slides that can have images.
+    fn block_texts(&self) -> impl Iterator<Item = Cell<'t>> {
+        self.visible.iter().flat_map(|row| {
+            SlideColumn::ALL
+                .iter()
+                .filter(|column| column.is_block_text())
+                .filter_map(|column| row.cells.get(*column))
+        })
+    }
+
+    /// Returns the scenes of the hidden slides, which must not be reported as unused.
+    fn hidden_scenes(&self) -> BTreeSet<String> {
+        let scenes = self.hidden.iter().filter_map(|row| self.scene(row));
+        scenes.map(String::from).collect()
+    }
+
+    /// Looks up the texts of hidden slides, because a translation reports the entries that nobody
+    /// has looked up as obsolete.
+    fn mark_hidden_texts_as_used(&self, translation: &Translation) {
+        let columns = SlideColumn::text_columns();
+        for row in &self.hidden {
+            for cell in columns.iter().filter_map(|column| row.cells.get(*column)) {
+                translation.translate_if_available(cell.text);
+            }
         }
     }
 }
 
-/// A row of the table with the source of its cells, for editing.
-pub struct RawSlide {
-    /// Its index in the table.
-    pub row: usize,
-    /// The span that it has in common with its [`Slide`].
-    pub span: Span,
-    /// Whether the slide is hidden.
-    pub is_hidden: bool,
-    /// Its cells by column.
-    pub cells: BTreeMap<&'static str, String>,
+/// The names by which a text can link to a slide, and where each of them leads.
+struct LinkTargets {
+    by_name: BTreeMap<String, LinkTarget>,
 }
 
-impl RawSlide {
-    /// Returns the trimmed text of a cell, unless it is empty.
-    pub fn non_empty_cell(&self, column: SlideColumn) -> Option<&str> {
-        let text = self.cells.get(column.name())?.trim();
-        (!text.is_empty()).then_some(text)
+impl LinkTargets {
+    /// Collects the names in order of precedence. A scene that several slides show leads to the
+    /// first of them that is visible.
+    fn new(outline: &Outline<'_>, scenes: &SceneNames<'_>) -> LinkTargets {
+        let mut targets = LinkTargets {
+            by_name: BTreeMap::new(),
+        };
+        for name in ["index", "overview"] {
+            targets.add(name, &LinkTarget::Page(format!("{name}.html")));
+        }
+
+        let mut rows = Vec::new();
+        for (position, row) in outline.visible.iter().enumerate() {
+            rows.push((row, LinkTarget::Page(outline.page_file_name(position))));
+        }
+        rows.extend(outline.hidden.iter().map(|row| (row, LinkTarget::Hidden)));
+
+        // States go first, so that they win over a scene with a number as its name.
+        for (row, target) in &rows {
+            targets.add(row.state.to_string(), target);
+        }
+        for (row, target) in &rows {
+            for name in outline.link_names(row) {
+                targets.add(name, target);
+            }
+        }
+
+        // A name that only `scenes.toml` knows is not a typo: its row was left out of this table.
+        for (scene, slides) in &scenes.slides {
+            targets.add(*scene, &LinkTarget::LeftOut);
+            for slide in *slides {
+                targets.add(slide.value.to_string(), &LinkTarget::LeftOut);
+            }
+        }
+        targets
     }
 
-    /// Returns the classes of the tags in its text, such as `proposer`.
-    pub fn caption_classes(&self) -> impl Iterator<Item = String> {
-        let text = self.non_empty_cell(SlideColumn::Subtitle).unwrap_or("");
-        find_tags(text)
-            .into_iter()
-            .filter_map(|tag| tag.attribute("class").map(String::from))
+    /// Adds a name, unless it is taken.
+    fn add(&mut self, name: impl Into<String>, target: &LinkTarget) {
+        self.by_name
+            .entry(name.into())
+            .or_insert_with(|| target.clone());
     }
 
-    /// Returns the first line of its headline, title or text.
-    pub fn name(&self) -> &str {
-        use SlideColumn::{Headline, Subtitle, Title};
-        let mut texts = [Headline, Title, Subtitle].into_iter();
-        let text = texts.find_map(|column| self.non_empty_cell(column));
-        text.and_then(|text| text.lines().next()).unwrap_or("")
-    }
-}
+    /// Returns where a link leads, or `None` if its target cannot be the name of a slide.
+    fn resolve(&self, name: &str) -> Option<LinkTarget> {
+        let name = name.strip_suffix(".html").unwrap_or(name);
+        if let Some(target) = self.by_name.get(name) {
+            return Some(target.clone());
+        }
 
-/// Returns all rows of a table in the order of the slides, including hidden ones. Ignores errors.
-pub fn parse_raw_slides(source: &Arc<Source>, files: &BTreeMap<String, Vec<u8>>) -> Vec<RawSlide> {
-    let mut ignored = Diagnostics::new();
-    let table = JoinedTable::parse(source, files, &mut ignored).table;
-    let rows = number_and_sort_rows(&table, None, &mut ignored);
+        // The page of a row with the number `007` is `7.html`.
+        if let Ok(number) = name.parse::<u32>()
+            && let Some(target) = self.by_name.get(&number.to_string())
+        {
+            return Some(target.clone());
+        }
 
-    let mut slides = Vec::with_capacity(rows.len());
-    for numbered in rows {
-        let is_flagged =
-            parse_flag(&table, numbered.row, SlideColumn::Hidden, &mut ignored) == Some(true);
-        let cells = SlideColumn::ALL.iter().filter_map(|column| {
-            let cell = cell_in_column(&table, numbered.row, *column)?;
-            Some((column.name(), cell.text.to_string()))
-        });
-        slides.push(RawSlide {
-            row: numbered.index,
-            span: number_or_title_cell(&table, numbered.row).span,
-            is_hidden: is_flagged || numbered.row.is_hidden,
-            cells: cells.collect(),
-        });
+        let is_plain =
+            |character: char| character.is_alphanumeric() || matches!(character, '-' | '_');
+        let is_slide_name = !name.is_empty() && name.chars().all(is_plain);
+        is_slide_name.then_some(LinkTarget::Unknown)
     }
-    slides
 }
 
 /// Translates the Markdown in a text column and renders it in the format that the schema gives.
@@ -506,16 +541,6 @@ fn render_cell(
     rendered
 }
 
-/// Parses the navigation of a slide. Everything is allowed unless the row says otherwise.
-fn parse_navigation(table: &Table, row: &Row, diagnostics: &mut Diagnostics) -> Navigation {
-    let mut allows = |column| parse_flag(table, row, column, diagnostics).unwrap_or(true);
-    Navigation {
-        back: allows(SlideColumn::PrevEnabled),
-        next: allows(SlideColumn::NextEnabled),
-        reset: allows(SlideColumn::ResetEnabled),
-    }
-}
-
 /// Warns about rows that only a spreadsheet hides: their author may have forgotten them.
 fn warn_about_hidden_rows(rows: &[Span], diagnostics: &mut Diagnostics) {
     let Some(first) = rows.first() else {
@@ -533,40 +558,13 @@ fn warn_about_hidden_rows(rows: &[Span], diagnostics: &mut Diagnostics) {
     diagnostics.push(Diagnostic::warning(first.clone(), message).help(help));
 }
 
-/// Returns the cell that stands for the whole row in messages: its number, or else its title.
-fn number_or_title_cell<'t>(table: &'t Table, row: &'t Row) -> Cell<'t> {
-    let first = NUMBER_COLUMNS
-        .iter()
-        .find_map(|column| cell_in_column(table, row, *column))
-        .or_else(|| cell_in_column(table, row, SlideColumn::Title));
-    first.expect("every row has a title")
-}
-
-/// Returns the cell, unless it is a text for readers and a spreadsheet hides its column.
-fn cell_unless_column_hidden<'t>(
-    table: &'t Table,
-    row: &'t Row,
-    column: SlideColumn,
-) -> Option<Cell<'t>> {
-    cell_in_column(table, row, column)
-        .filter(|cell| !(column.is_public_text() && is_in_hidden_column(cell)))
-}
-
-fn is_in_hidden_column(cell: &Cell<'_>) -> bool {
-    let place = cell.span.cell();
-    !cell.text.trim().is_empty() && place.is_some_and(|cell| cell.is_column_hidden)
-}
-
 /// Warns about texts that readers would see if a spreadsheet did not hide their column.
 fn warn_about_hidden_columns(table: &Table, diagnostics: &mut Diagnostics) {
     let columns = SlideColumn::text_columns().into_iter();
     for column in columns.filter(|column| column.is_public_text()) {
         let name = column.name();
-        let cells = table
-            .rows
-            .iter()
-            .filter_map(|row| cell_in_column(table, row, column));
-        if let Some(Cell { span, .. }) = cells.into_iter().find(is_in_hidden_column) {
+        let first_hidden = RowCells::all(table).find(|cells| cells.is_text_hidden(column));
+        if let Some(Cell { span, .. }) = first_hidden.and_then(|cells| cells.get(column)) {
             let message = format!(
                 "the `{name}` column is hidden in the spreadsheet, so its text is not shown"
             );
@@ -579,12 +577,12 @@ fn warn_about_hidden_columns(table: &Table, diagnostics: &mut Diagnostics) {
 /// Parses an opacity, in which a spreadsheet may have written a decimal comma.
 fn parse_opacity(cell: &Cell<'_>, diagnostics: &mut Diagnostics) -> f64 {
     match cell.text.trim().replace(',', ".").parse() {
-        Ok(opacity) if (0.0..=1.0).contains(&opacity) => opacity,
+        Ok(opacity) if (0.0..=OPAQUE).contains(&opacity) => opacity,
         _ => {
             let message = format!("{} is not a valid opacity", quote_cell_text(cell.text));
             let help = "write a number from 0 (transparent) to 1 (opaque), like `0.8`";
             diagnostics.push(Diagnostic::error(cell.span.clone(), message).help(help));
-            1.0
+            OPAQUE
         }
     }
 }

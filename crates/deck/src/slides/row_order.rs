@@ -2,19 +2,17 @@
 
 use crate::columns::{CellType, SlideColumn};
 use crate::slides::cells::{
-    STATE_MAX, non_empty_cell, parse_flag, parse_whole_number, quote_cell_text,
+    NUMBER_COLUMNS, RowCells, STATE_MAX, parse_whole_number, quote_cell_text,
 };
 use diagnostic::{Diagnostic, Diagnostics, is_diagnostic_limit_reached};
 use std::collections::BTreeSet;
 use table::toml_reader::Spanned;
-use table::tsv::{Cell, Row, Table};
-
-/// The two columns that can hold the number of a slide. Only `state` also sorts the slides.
-pub const NUMBER_COLUMNS: [SlideColumn; 2] = [SlideColumn::State, SlideColumn::Page];
+use table::tsv::{Cell, Table};
 
 /// A row of the table with its slide number.
 pub struct NumberedRow<'t> {
-    pub row: &'t Row,
+    /// Its cells.
+    pub cells: RowCells<'t>,
     /// Its index in the table.
     pub index: usize,
     /// Its unique number.
@@ -53,19 +51,18 @@ pub fn number_and_sort_rows<'t>(
         SlideColumn::Page
     };
 
-    let parse = |row| parse_slide_number(&non_empty_cell(table, row, column)?, diagnostics);
-    let numbers: Vec<Option<Spanned<u32>>> = table.rows.iter().map(parse).collect();
+    let parse = |cells: RowCells<'_>| parse_slide_number(&cells.non_empty(column)?, diagnostics);
+    let numbers: Vec<Option<Spanned<u32>>> = RowCells::all(table).map(parse).collect();
     let rows = assign_states(table, numbers, last_state);
     let repetition_warning = repeated_number_warning(column, &rows);
 
     // A first row without text is the cover.
-    let is_slide =
-        |numbered: &NumberedRow<'_>| numbered.index == 0 || has_content(table, numbered.row);
+    let is_slide = |numbered: &NumberedRow<'_>| numbered.index == 0 || has_content(numbered.cells);
     let (mut rows, skipped): (Vec<_>, Vec<_>) = rows.into_iter().partition(is_slide);
     diagnostics.extend(
         skipped
             .iter()
-            .find_map(|numbered| skipped_text_warning(table, numbered.row)),
+            .find_map(|numbered| skipped_text_warning(numbered.cells)),
     );
     diagnostics.extend(repetition_warning);
 
@@ -88,7 +85,7 @@ fn assign_states(
 
     let mut taken = BTreeSet::new();
     let mut rows = Vec::with_capacity(numbers.len());
-    for (index, (row, written)) in table.rows.iter().zip(numbers).enumerate() {
+    for (index, (cells, written)) in RowCells::all(table).zip(numbers).enumerate() {
         let state = if let Some(number) = &written
             && taken.insert(number.value)
         {
@@ -98,7 +95,7 @@ fn assign_states(
             last_used
         };
         rows.push(NumberedRow {
-            row,
+            cells,
             index,
             state,
             written,
@@ -110,24 +107,21 @@ fn assign_states(
 
 /// Whether a row is a slide. People fill more rows than they need with a running number, which is
 /// in none of our columns, or with tick boxes.
-fn has_content(table: &Table, row: &Row) -> bool {
+fn has_content(cells: RowCells<'_>) -> bool {
     SlideColumn::ALL
         .iter()
         .any(|column| match column.spec().cell_type {
-            CellType::Flag => parse_flag(table, row, *column, &mut Vec::new()) == Some(true),
-            _ => non_empty_cell(table, row, *column).is_some(),
+            CellType::Flag => cells.flag(*column, &mut Vec::new()) == Some(true),
+            _ => cells.non_empty(*column).is_some(),
         })
 }
 
 /// Returns a warning if a row that is no slide has several words in a column that is ignored.
-fn skipped_text_warning(table: &Table, row: &Row) -> Option<Diagnostic> {
-    let cells = table.raw_cells_of_row_at(row.start);
-    let cell = cells
-        .iter()
-        .find(|cell| cell.text(&table.source.text).trim().contains(' '))?;
+fn skipped_text_warning(cells: RowCells<'_>) -> Option<Diagnostic> {
+    let span = cells.find_several_words()?;
     let message = "rows like this one get no slide, because their only text is in ignored columns";
     let help = "give them a title, or name this column under `[columns]` in deck.toml";
-    Some(Diagnostic::warning(table.source.span(cell.range.clone()), message).help(help))
+    Some(Diagnostic::warning(span, message).help(help))
 }
 
 /// Returns a warning if sorting changes the order, because moving a row then has no effect.

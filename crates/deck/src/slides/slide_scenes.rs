@@ -1,7 +1,6 @@
 //! Determines which scene each slide shows: its row names the scene, or the scene lists its slides.
 
 use crate::columns::SlideColumn;
-use crate::slides::cells::non_empty_cell;
 use crate::slides::row_order::NumberedRow;
 use diagnostic::{Diagnostic, Diagnostics, Span, suggest, truncate_for_message};
 use std::collections::{BTreeMap, BTreeSet};
@@ -26,7 +25,7 @@ pub fn assign_scenes_to_slides<'a>(
     rows: &[NumberedRow<'a>],
     diagnostics: &mut Diagnostics,
 ) -> BTreeMap<u32, &'a str> {
-    let mut assigned = read_scene_column(scenes, table, rows, diagnostics);
+    let mut assigned = read_scene_column(scenes, rows, diagnostics);
     let lists = index_slide_lists(scenes, diagnostics);
 
     // Without numbers, rows count from 1. If the lists need others, the table is for another talk.
@@ -78,13 +77,12 @@ struct SceneCell<'a> {
 /// Returns the scenes that rows name, by state. Reports unknown ones.
 fn read_scene_column<'a>(
     scenes: &SceneNames<'a>,
-    table: &'a Table,
     rows: &[NumberedRow<'a>],
     diagnostics: &mut Diagnostics,
 ) -> BTreeMap<u32, &'a str> {
     let mut cells = Vec::new();
     for row in rows {
-        if let Some(cell) = non_empty_cell(table, row.row, SlideColumn::Scene) {
+        if let Some(cell) = row.cells.non_empty(SlideColumn::Scene) {
             cells.push(SceneCell {
                 state: row.state,
                 name: cell.text.trim(),

@@ -26,6 +26,8 @@ const PARAGRAPH_BREAK: &str = "\n\n";
 const PAUSE: &str = "\n\n. . .\n\n";
 /// The pasted bullets and dashes, and the start of a LaTeX command.
 const MARKED_LINE_STARTS: &str = "•◦▪▫‣⁃●○■□➢·\u{f0b7}\u{f0a7}\u{f0d8}–—\\";
+/// The warning about a part of the caption that a spreadsheet hides.
+const HIDDEN_COLUMN: &str = "this column is hidden in the spreadsheet, so its text is not shown";
 
 /// A table whose column `subtitle` has the whole caption of each row.
 pub struct JoinedTable {
@@ -37,6 +39,8 @@ pub struct JoinedTable {
     parts: Vec<CaptionPart>,
     /// The indexes of the rows whose caption begins with the front of a flash card.
     rows_with_front: BTreeSet<usize>,
+    /// The errors and warnings from parsing it.
+    diagnostics: Diagnostics,
 }
 
 /// A column that is a part of the caption.
@@ -60,14 +64,12 @@ impl CaptionPart {
 }
 
 impl JoinedTable {
-    /// Parses the table of the deck that has these files.
-    pub fn parse(
-        source: &Arc<Source>,
-        files: &BTreeMap<String, Vec<u8>>,
-        diagnostics: &mut Diagnostics,
-    ) -> JoinedTable {
+    /// Parses the table of the deck that has these files. The table keeps its errors and warnings
+    /// for [`Self::report`], because it has several users, and only one of them should report them.
+    pub fn parse(source: &Arc<Source>, files: &BTreeMap<String, Vec<u8>>) -> JoinedTable {
+        let mut diagnostics = Diagnostics::new();
         let schema = SlideSchema::for_deck(files);
-        let table = tsv::parse(source, &schema, diagnostics);
+        let table = tsv::parse(source, &schema, &mut diagnostics);
         let uses = if table.found.is_empty() {
             Vec::new()
         } else {
@@ -77,15 +79,27 @@ impl JoinedTable {
         let mut joined = JoinedTable {
             parts: list_caption_parts(&table, &uses),
             rows_with_front: BTreeSet::new(),
+            diagnostics: Diagnostics::new(),
             table,
             uses,
         };
         if joined.has_caption_in_parts() {
             for row in 0..joined.table.rows.len() {
-                joined.join_caption(row, files, diagnostics);
+                joined.join_caption(row, files, &mut diagnostics);
             }
         }
+        joined.diagnostics = diagnostics;
         joined
+    }
+
+    /// Adds the errors and warnings from parsing the table to `diagnostics`.
+    pub fn report(&self, diagnostics: &mut Diagnostics) {
+        for diagnostic in &self.diagnostics {
+            // A hidden column gets no warning if there is a message about its header already.
+            if diagnostic.message != HIDDEN_COLUMN || !is_range_reported(diagnostic, diagnostics) {
+                diagnostics.push(diagnostic.clone());
+            }
+        }
     }
 
     /// Whether the rows are flash cards, whose captions appear after a pause.
@@ -307,14 +321,11 @@ impl JoinedTable {
         }
 
         if span.cell().is_some_and(|cell| cell.is_column_hidden) {
-            let message = "this column is hidden in the spreadsheet, so its text is not shown";
             let help = "unhide the column in the spreadsheet, or remove it";
             let warning =
-                Diagnostic::warning(self.table.found[position].span.clone(), message).help(help);
-            if !diagnostics
-                .iter()
-                .any(|earlier| earlier.place.range == warning.place.range)
-            {
+                Diagnostic::warning(self.table.found[position].span.clone(), HIDDEN_COLUMN)
+                    .help(help);
+            if !is_range_reported(&warning, diagnostics) {
                 diagnostics.push(warning);
             }
             return false;
@@ -340,6 +351,12 @@ impl JoinedTable {
         }
         true
     }
+}
+
+fn is_range_reported(diagnostic: &Diagnostic, earlier: &[Diagnostic]) -> bool {
+    earlier
+        .iter()
+        .any(|other| other.place.range == diagnostic.place.range)
 }
 
 fn list_caption_parts(table: &Table, uses: &[ColumnUse]) -> Vec<CaptionPart> {

@@ -3,9 +3,9 @@
 use crate::page::templates::built_in::TemplateFiles;
 use crate::site::check::{CheckResults, check_claims};
 use crate::site::inputs::{BuildOptions, Folder, Inputs, Progress, ProgressCallback};
-use crate::site::parse::{ParsedContent, parse_sources};
+use crate::site::parse::{DeckParser, ParsedContent};
+use crate::site::read::DeckReader;
 use crate::site::read::templates::merge_with_built_in_templates;
-use crate::site::read::{load_translation, read_sources};
 use deck::Deck;
 use diagnostic::{Diagnostic, Diagnostics, Source, has_errors, suggest};
 use draw::style::look::RoleLooks;
@@ -74,17 +74,18 @@ impl Content {
     /// Reads, parses, checks and runs a deck. Each of these stages adds its errors and warnings to
     /// `diagnostics`, and passes on whatever is valid, so that one build reports all errors.
     pub fn load(
-        inputs: &Inputs,
+        reader: &DeckReader<'_>,
         translation: Option<&Translation>,
         template_files: &TemplateFiles,
         on_progress: &mut ProgressCallback<'_>,
         diagnostics: &mut Diagnostics,
     ) -> Content {
         // Read the settings and the table, whichever format that has.
-        let sources = read_sources(inputs, translation, template_files, diagnostics);
+        let inputs = reader.inputs();
+        let sources = reader.read(translation, template_files, diagnostics);
 
         // Parse the protocols, the scenes that play them, and the rows that show those.
-        let parsed = parse_sources(sources, diagnostics);
+        let parsed = DeckParser::new(sources).parse(diagnostics);
 
         // Check every claim with the model checker, unless its result is cached.
         let checked = check_claims(inputs, &parsed, on_progress, diagnostics);
@@ -102,7 +103,8 @@ pub fn load_content(
     diagnostics: &mut Diagnostics,
 ) -> Content {
     let files = merge_with_built_in_templates(&inputs.templates, diagnostics);
-    Content::load(inputs, None, &files, on_progress, diagnostics)
+    let reader = DeckReader::new(inputs);
+    Content::load(&reader, None, &files, on_progress, diagnostics)
 }
 
 /// Parses and checks a deck in one language, and returns it with its templates. Returns `None` if
@@ -112,14 +114,15 @@ pub fn load_for_export(
     language: Option<&str>,
     diagnostics: &mut Diagnostics,
 ) -> Option<(Content, TemplateFiles)> {
+    let reader = DeckReader::new(inputs);
     let translation = match language {
-        Some(tag) => Some(load_translation(&inputs.content, tag, diagnostics)?),
+        Some(tag) => Some(reader.translation(tag, diagnostics)?),
         None => None,
     };
     let translation = translation.as_ref();
     let files = merge_with_built_in_templates(&inputs.templates, diagnostics);
     let on_progress = &mut |_: Progress<'_>| ControlFlow::Continue(());
-    let content = Content::load(inputs, translation, &files, on_progress, diagnostics);
+    let content = Content::load(&reader, translation, &files, on_progress, diagnostics);
     Some((content, files))
 }
 

@@ -43,6 +43,7 @@ pub use inputs::{
     TRANSLATIONS_DIR, TRANSLATIONS_PATH_ENTRY, is_slide_table,
 };
 pub use output::{Site, SlidePage};
+pub use read::DeckReader;
 
 use crate::page::course::series::SiteDeck;
 use crate::page::templates::Templates;
@@ -60,16 +61,17 @@ use diagnostic::{Diagnostics, has_errors};
 /// Each stage adds its errors and warnings to `diagnostics`, and passes on whatever is valid, so
 /// that one build reports all errors. Returns `None` if there is one.
 pub fn build(
-    inputs: &Inputs,
+    reader: &DeckReader<'_>,
     decks: Option<&[SiteDeck]>,
     on_progress: &mut ProgressCallback<'_>,
     diagnostics: &mut Diagnostics,
 ) -> Option<Site> {
-    in_each_language(inputs, diagnostics, |inputs, edition, diagnostics| {
+    in_each_language(reader, diagnostics, |reader, edition, diagnostics| {
         // Read, parse, check and run the deck.
+        let inputs = reader.inputs();
         let translation = edition.translation();
         let files = merge_with_built_in_templates(&inputs.templates, diagnostics);
-        let mut content = Content::load(inputs, translation, &files, on_progress, diagnostics);
+        let mut content = Content::load(reader, translation, &files, on_progress, diagnostics);
 
         // The templates are checked even if the deck has errors, so one build reports both.
         let theme = content

@@ -10,10 +10,10 @@ use crate::page::templates::Templates;
 use crate::page::templates::built_in::TemplateFiles;
 use crate::site::content::Content;
 use crate::site::inputs::{Inputs, Progress};
-use crate::site::parse::slides::reparse_slides;
+use crate::site::parse::DeckParser;
+use crate::site::read::DeckReader;
 use crate::site::read::files::find_table_file;
 use crate::site::read::templates::merge_with_built_in_templates;
-use crate::site::read::{load_settings, load_translation};
 use crate::site::slideshow::Slideshow;
 use crate::site::translations::other_language_links;
 use diagnostic::{Diagnostics, has_errors};
@@ -82,18 +82,19 @@ pub fn render_slide_for_story_recording(inputs: &Inputs, path: &str) -> Option<C
 impl PreviewDeck {
     /// Parses a whole deck, translated into `language` if given. Returns `None` if it has errors.
     fn parse(inputs: &Inputs, language: Option<&str>) -> Option<PreviewDeck> {
+        let reader = DeckReader::new(inputs);
         let mut diagnostics = Diagnostics::new();
         let translation = match language {
-            Some(tag) => Some(load_translation(&inputs.content, tag, &mut diagnostics)?),
+            Some(tag) => Some(reader.translation(tag, &mut diagnostics)?),
             None => None,
         };
 
         let files = merge_with_built_in_templates(&inputs.templates, &mut diagnostics);
         // Without the translation, the settings have the language of the original.
-        let settings = load_settings(&inputs.content, &files, None, &mut diagnostics)?;
+        let settings = reader.settings(&files, None, &mut diagnostics)?;
         let on_progress = &mut |_: Progress<'_>| ControlFlow::Continue(());
         let content = Content::load(
-            inputs,
+            &reader,
             translation.as_ref(),
             &files,
             on_progress,
@@ -127,15 +128,14 @@ impl PreviewDeck {
 
     /// Replaces the slides with those of `inputs`. Returns `None` if they have errors.
     fn reparse_slides(mut self, inputs: &Inputs) -> Option<PreviewDeck> {
+        let reader = DeckReader::new(inputs);
         let mut diagnostics = Diagnostics::new();
         // A translation records every lookup, so reusing ours would make it grow with every change.
         let translation = self
             .language()
-            .and_then(|tag| load_translation(&inputs.content, tag, &mut diagnostics));
-        let deck = reparse_slides(
-            inputs,
-            translation.as_ref(),
-            &self.files,
+            .and_then(|tag| reader.translation(tag, &mut diagnostics));
+        let sources = reader.read(translation.as_ref(), &self.files, &mut diagnostics);
+        let deck = DeckParser::new(sources).reparse_slides(
             &self.content.scenes,
             &self.content.looks,
             &mut diagnostics,

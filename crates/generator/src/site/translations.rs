@@ -7,8 +7,8 @@ use crate::site::content::Content;
 use crate::site::first_use::{FirstUse, FirstUseIndex};
 use crate::site::inputs::{Inputs, Progress, TRANSLATIONS_DIR};
 use crate::site::output::Site;
+use crate::site::read::DeckReader;
 use crate::site::read::files::{translation_languages, warn_about_ignored_translations};
-use crate::site::read::load_translation;
 use crate::site::read::templates::merge_with_built_in_templates;
 use diagnostic::{Diagnostics, Severity, Source, has_errors};
 use std::ops::ControlFlow;
@@ -36,11 +36,12 @@ impl<'a> Edition<'a> {
 /// Calls `build` for the original and then for each translation, and joins the results. Stops at
 /// the first that fails.
 pub(super) fn in_each_language(
-    inputs: &Inputs,
+    reader: &DeckReader<'_>,
     diagnostics: &mut Diagnostics,
-    mut build: impl FnMut(&Inputs, Edition<'_>, &mut Diagnostics) -> Option<Site>,
+    mut build: impl FnMut(&DeckReader<'_>, Edition<'_>, &mut Diagnostics) -> Option<Site>,
 ) -> Option<Site> {
-    let mut site = build(inputs, Edition::Original, diagnostics)?;
+    let inputs = reader.inputs();
+    let mut site = build(reader, Edition::Original, diagnostics)?;
     warn_about_ignored_translations(&inputs.content, diagnostics);
     let languages = translation_languages(&inputs.content);
     if languages.is_empty() {
@@ -48,23 +49,20 @@ pub(super) fn in_each_language(
     }
 
     // Translations reuse the search results.
-    let inputs = Inputs {
-        checks: site.checks.clone(),
-        ..inputs.clone()
-    };
+    let reader = reader.with_checks(site.checks.clone());
     let folder = format!("{}/{TRANSLATIONS_DIR}", inputs.content.name);
 
     for language in languages {
         let mut found = Diagnostics::new();
         let mut translated = None;
-        if let Some(translation) = load_translation(&inputs.content, language, &mut found)
+        if let Some(translation) = reader.translation(language, &mut found)
             && !has_errors(&found)
         {
             let edition = Edition::Translated {
                 translation: &translation,
                 original_language: &site.card.language,
             };
-            translated = build(&inputs, edition, &mut found);
+            translated = build(&reader, edition, &mut found);
             if inputs.extras.advice {
                 translation.report_missing_and_unused(&mut found);
             }
@@ -124,11 +122,12 @@ pub fn find_missing_translations(
     language: &str,
     diagnostics: &mut Diagnostics,
 ) -> MissingTranslations {
+    let reader = DeckReader::new(inputs);
     let is_new = !translation_languages(&inputs.content).contains(language);
     let translation = if is_new {
         Some(Translation::empty(language, &Source::new("", "")))
     } else {
-        load_translation(&inputs.content, language, diagnostics)
+        reader.translation(language, diagnostics)
     };
     let Some(translation) = translation else {
         return MissingTranslations::default();
@@ -137,7 +136,13 @@ pub fn find_missing_translations(
     let files = merge_with_built_in_templates(&inputs.templates, diagnostics);
     let on_progress = &mut |_: Progress<'_>| ControlFlow::Continue(());
     // The translation records each text that it is asked for and does not have.
-    let content = Content::load(inputs, Some(&translation), &files, on_progress, diagnostics);
+    let content = Content::load(
+        &reader,
+        Some(&translation),
+        &files,
+        on_progress,
+        diagnostics,
+    );
 
     let first_uses = FirstUseIndex::from_content(&content);
     let missing =

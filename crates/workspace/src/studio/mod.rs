@@ -26,7 +26,7 @@ use crate::studio::api::{StudioEvent, StudioRequest, StudioResponse};
 use crate::transaction::FileChange;
 use deck::image::raster_image;
 use generator::archive::{self, Files};
-use generator::site::read::parse_deck_title;
+use generator::site::DeckReader;
 use generator::site::{Inputs, Progress};
 use std::ops::ControlFlow;
 use std::sync::Arc;
@@ -207,7 +207,7 @@ impl Studio {
         };
         let response = StudioResponse::Build {
             status: Box::new(status),
-            title: parse_deck_title(self.workspace.inputs()),
+            title: DeckReader::new(self.workspace.inputs()).title(),
             job: self.workspace.search_job().map(|job| job.id),
         };
         (response, files)

@@ -16,6 +16,13 @@ pub fn find_table_file(content: &Folder, name: &str) -> Option<String> {
         .find(|file| content.files.contains_key(file))
 }
 
+/// Returns whether the file of a table is a spreadsheet, as opposed to text.
+pub(super) fn is_spreadsheet(file: &str) -> bool {
+    sheet::EXTENSIONS
+        .iter()
+        .any(|extension| file.ends_with(extension))
+}
+
 /// Loads the table `name`, and warns about other files that seem to be the same table. Spreadsheet
 /// cells are formatted for `language`.
 pub fn load_table(
@@ -53,10 +60,7 @@ pub fn load_table(
         diagnostics.push(Diagnostic::warning(unread.span(0..0), message).help(help));
     }
 
-    if sheet::EXTENSIONS
-        .iter()
-        .any(|extension| first.ends_with(extension))
-    {
+    if is_spreadsheet(first) {
         let path = content.display_path(first);
         sheet::read_spreadsheet(&path, &content.files[first], language, diagnostics)
     } else {

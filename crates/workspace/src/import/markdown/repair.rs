@@ -30,7 +30,7 @@ pub fn build_and_repair(deck: &mut Deck, inputs: &mut Inputs) -> Result<(), Stri
 
         let mut diagnostics = Vec::new();
         if site::build(
-            inputs,
+            &site::DeckReader::new(inputs),
             None,
             &mut |_| ControlFlow::Continue(()),
             &mut diagnostics,
