@@ -228,16 +228,22 @@ fn published_decks_are_short_and_show_why_each_rule_is_needed() {
         }
         for scene in read_clean_content(name, &deck).scenes {
             let play = scene.play().expect("every scene is played");
-            if !play.without.is_empty() {
-                let verdict = play.story.verdict.as_ref();
+            if !play.switches().removed().is_empty() {
+                let verdict = play.story().verdict.as_ref();
                 let is_broken = verdict.is_some_and(|verdict| !verdict.is_goal);
                 assert!(
                     is_broken,
                     "{name}: nothing breaks without {:?}",
-                    play.without
+                    play.switches().removed()
                 );
             }
-            shown.extend(play.without.iter().chain(&play.with).cloned());
+            shown.extend(
+                play.switches()
+                    .removed()
+                    .iter()
+                    .chain(play.switches().added())
+                    .cloned(),
+            );
         }
         assert_eq!(shown, labels, "{name} has a scene for each labelled line");
     }

@@ -311,7 +311,7 @@ fn search_from_opening(play: &Play, program: &Program) -> Finding {
     let spec = SearchSpec {
         rules: Rules {
             program,
-            cluster: &play.cluster,
+            cluster: play.cluster(),
         },
         start: play.search_start_world(),
         drive: Drive::Step,
@@ -363,7 +363,7 @@ fn without_the_own_term_line_a_scene_finds_figure_8() {
     assert_eq!(messages, "");
     let play = content.scenes[0].play().expect("it plays");
     let said = play
-        .story
+        .story()
         .events()
         .iter()
         .map(|it| it.outcome.sentence.clone());
@@ -379,7 +379,7 @@ fn without_the_own_term_line_a_scene_finds_figure_8() {
         FIGURE_8_SENTENCES.last().copied(),
         "it ends there"
     );
-    let verdict = play.story.verdict.as_ref().expect("something breaks");
+    let verdict = play.story().verdict.as_ref().expect("something breaks");
     assert!(
         verdict
             .text
@@ -397,7 +397,7 @@ fn without_the_own_term_line_figure_8_is_the_shortest_run() {
         let (content, messages) = read_figure_8_deck(crash, "without = [\"own-term\"]\n", 1);
         assert_eq!(messages, "");
         let play = content.scenes[0].play().expect("it plays");
-        let moves = search_from_opening(play, &play.program)
+        let moves = search_from_opening(play, play.program())
             .counterexample
             .expect("it breaks")
             .moves;
@@ -413,7 +413,7 @@ fn without_the_own_term_line_figure_8_is_the_shortest_run() {
             continue;
         }
         // Continuing from there, the entry of server 2 replaces the committed one and is committed.
-        let program = keep_only_invariant(&play.program, "state_machine_safety");
+        let program = keep_only_invariant(play.program(), "state_machine_safety");
         let moves = search_from_opening(play, &program)
             .counterexample
             .expect("it breaks")
@@ -447,7 +447,7 @@ fn with_the_own_term_line_nothing_breaks_behind_figure_8() {
         let (content, messages) = read_figure_8_deck(crash, "", 1);
         assert_eq!(messages, "");
         let play = content.scenes[0].play().expect("it plays");
-        let report = search_from_opening(play, &play.program);
+        let report = search_from_opening(play, play.program());
         assert!(
             report.complete && report.counterexample.is_none(),
             "{report:?}"

@@ -848,7 +848,8 @@ goal some_got
     let waiting = content.scenes[0]
         .play()
         .expect("it plays")
-        .opening
+        .opening()
+        .world()
         .actors
         .iter();
     assert_eq!(waiting.map(|actor| actor.inbox.len()).sum::<usize>(), 162);
@@ -874,7 +875,7 @@ fn a_scene_that_lacks_a_line_reaches_goals() {
         !content.scenes[0]
             .play()
             .expect("it plays")
-            .story
+            .story()
             .beats
             .is_empty()
     );
@@ -909,13 +910,13 @@ fn a_scene_finds_what_goes_wrong_without_a_line() {
         let (content, messages) = search_paxos_without(line, faults);
         assert_eq!(messages, "", "{line}");
         let play = content.scenes[0].play().expect("it plays");
-        assert!(!play.story.beats.is_empty(), "{line}");
+        assert!(!play.story().beats.is_empty(), "{line}");
         let broken = play
-            .program
+            .program()
             .find_claim("elections_agree")
             .expect("it is claimed");
-        let broken = &play.program.claims[broken].condition;
-        let holds = claims::condition_holds_in_world(play.rules(), broken, &play.story.run.world);
+        let broken = &play.program().claims[broken].condition;
+        let holds = claims::condition_holds_in_world(play.rules(), broken, &play.story().run.world);
         assert_eq!(holds, Ok(false), "{line}");
     }
 }

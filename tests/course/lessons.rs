@@ -166,12 +166,12 @@ fn every_story_lists_its_changes() {
 /// Returns for each sentence of a story whether it leaves values, messages and faults unchanged.
 fn find_still_sentences(play: &Play) -> Vec<bool> {
     let states = play.story_states();
-    let mut before = &play.opening;
+    let mut before = play.opening().world();
     let is_still = |index| {
         let after = states.world_after(index);
         std::mem::replace(&mut before, after) == after
     };
-    (0..play.story.beats.len()).map(is_still).collect()
+    (0..play.story().beats.len()).map(is_still).collect()
 }
 
 /// The first sentence may set the scene, and the last may draw the conclusion. In between, a reason
@@ -255,7 +255,7 @@ fn the_rules_in_one_seat_are_sufficient_and_necessary() {
     let dare = run.findings.dare.as_ref().expect("readers are dared");
     assert!(dare.complete && dare.run.is_none(), "{dare:?}");
     for part in ["promise", "help", "highest"] {
-        let is_it = |variant: &&Run| variant.play.variant_label.as_deref() == Some(part);
+        let is_it = |variant: &&Run| variant.play.variant_label() == Some(part);
         let variant = run
             .switch_variants
             .iter()
@@ -275,33 +275,34 @@ fn every_story_found_by_a_search_ends_at_its_verdict() {
         let mut n_plays = 0;
         for play in plays {
             n_plays += 1;
-            let end = play.story.verdict.as_ref();
+            let end = play.story().verdict.as_ref();
             // Without a `find`, or with a dare, a story may have a verdict only on purpose: because
             // the scene omits lines or turns on faulty ones, or a beat waits for a claim to fail.
-            let Some(find) = play.find.as_ref().filter(|find| !find.is_dare) else {
+            let Some(find) = play.search().query().filter(|find| !find.is_dare) else {
                 let words = end.map(|end| &end.text);
-                let mut until = play.story.beats.iter().flat_map(|beat| &beat.until);
+                let mut until = play.story().beats.iter().flat_map(|beat| &beat.until);
                 let is_told = until.any(|until| matches!(until, Until::Holds(_, false)));
-                let is_changed = !play.without.is_empty() || !play.with.is_empty();
+                let is_changed =
+                    !play.switches().removed().is_empty() || !play.switches().added().is_empty();
                 assert!(is_changed || is_told || end.is_none(), "{name}: {words:?}");
                 continue;
             };
             let end = end.unwrap_or_else(|| panic!("{name}: {:?} ends nowhere", find.span));
             assert_eq!(
                 end.event_index + 1,
-                play.story.events().len(),
+                play.story().events().len(),
                 "{name}: {}",
                 end.text
             );
             // If the run continues after its verdict, the claim may have changed again by the end.
-            let claim = &play.program.claims[find.claim];
+            let claim = &play.program().claims[find.claim];
             if matches!(claim.kind, ClaimKind::Invariant | ClaimKind::Goal)
-                && end.event_index + 1 == play.story.run.events.len()
+                && end.event_index + 1 == play.story().run.events.len()
             {
                 let holds = claims::condition_holds_in_world(
                     play.rules(),
                     &claim.condition,
-                    &play.story.run.world,
+                    &play.story().run.world,
                 );
                 assert_eq!(holds, Ok(end.is_goal), "{name}: {}", end.text);
             }

@@ -42,20 +42,20 @@ fn play_link(play: &Play, encoded_run: &str) -> Timeline {
 
 /// Returns the value of a register in each actor of a role that is up.
 fn register_values(play: &Play, world: &World, role: &str, register: &str) -> Vec<String> {
-    let role = play.program.find_role(role).expect("it has the role");
-    let mut registers = play.program.roles[role].registers.iter();
+    let role = play.program().find_role(role).expect("it has the role");
+    let mut registers = play.program().roles[role].registers.iter();
     let register = registers
         .position(|it| it.name == register)
         .expect("it has the register");
     let actors = play
-        .cluster
+        .cluster()
         .actors_of_role(role)
         .map(|actor| &world.actors[usize::from(actor.0)]);
     let values = actors
         .filter(|actor| actor.alive)
         .map(|actor| &actor.registers[register]);
     values
-        .map(|value| format::format_machine_readable(&play.program, &play.cluster, value))
+        .map(|value| format::format_machine_readable(play.program(), play.cluster(), value))
         .collect()
 }
 
@@ -69,17 +69,17 @@ fn play_with_leader_crashes(
     crash_times_ms: &[u32],
 ) -> Timeline {
     let stage = play.run_config(0);
-    let role = play.program.find_role("server").expect("servers lead");
+    let role = play.program().find_role("server").expect("servers lead");
     let mut clicks = initial_clicks.to_vec();
     for at in crash_times_ms {
         let now = timeline::play_run(stage, &clicks, Until::Time(*at))
             .expect("it plays")
             .world;
-        let leader = play.cluster.actors_of_role(role).find(|server| {
+        let leader = play.cluster().actors_of_role(role).find(|server| {
             let registers = &now.actors[usize::from(server.0)].registers;
             let holds = registers
                 .iter()
-                .map(|it| format::format_machine_readable(&play.program, &play.cluster, it));
+                .map(|it| format::format_machine_readable(play.program(), play.cluster(), it));
             now.actors[usize::from(server.0)].alive
                 && holds.into_iter().any(|it| it == leader_state)
         });
@@ -193,13 +193,13 @@ fn acceptors_that_have_not_voted_break_no_claim_about_votes() {
     deck.content.files.insert("slides.tsv".into(), table.into());
     let scenes = read_clean_content("a deck with many actors", &deck).scenes;
     let variants = find_run_of_slide(&scenes, 23).switch_variants.iter();
-    let lacks = |it: &&Play| it.variant_label.as_deref() == Some("keep-vote");
+    let lacks = |it: &&Play| it.variant_label() == Some("keep-vote");
     let struck = variants
         .map(|it| &it.play)
         .find(lacks)
         .expect("readers may strike it out");
     let verdict = struck
-        .story
+        .story()
         .verdict
         .as_ref()
         .expect("a search has found a run");
@@ -230,7 +230,7 @@ fn nobody_is_called_blocked_while_the_decision_is_on_its_way() {
     let scenes = &shared_content("two-phase-commit").scenes;
     for (slide, link) in [(4, "0/0a0.1k0"), (4, "0/0k0.0k1.0k2")] {
         let play = &find_run_of_slide(scenes, slide).play;
-        let mut world = play.opening.clone();
+        let mut world = play.opening().world().clone();
         let mut said = Vec::new();
         for event in &play_link(play, link).events {
             world
@@ -262,7 +262,7 @@ fn find_play<'s>(scenes: &'s [Scene], name: &str) -> &'s Play {
 /// Returns the sentence of the first goal that holds after the run of a link.
 fn goal_sentence_after(play: &Play, encoded_run: &str) -> String {
     let world = play_link(play, encoded_run).world;
-    let goal = play.program.claims.iter().find(|it| {
+    let goal = play.program().claims.iter().find(|it| {
         it.kind == ClaimKind::Goal
             && claims::condition_holds_in_world(play.rules(), &it.condition, &world) == Ok(true)
     });

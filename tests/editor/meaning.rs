@@ -25,8 +25,8 @@ const WORLDS_MAX: usize = 100;
 /// Returns reachable worlds, the end of the story first, and then random mixtures of them. Only the
 /// mixtures can break the invariants of a correct protocol.
 fn sample_worlds(play: &Play) -> Vec<World> {
-    let mut seen = vec![play.opening.clone()];
-    for event in play.story.events() {
+    let mut seen = vec![play.opening().world().clone()];
+    for event in play.story().events() {
         let mut world = seen[seen.len() - 1].clone();
         let outcome = world.apply(play.rules(), event.step);
         outcome.expect("the build has played this story");
@@ -98,7 +98,7 @@ fn find_rank_of_claim(
             .iter()
             .zip(&fails)
             .all(|(one, other)| one != other || one.is_none());
-        assert!(are_opposite, "{}", play.protocol);
+        assert!(are_opposite, "{}", play.protocol());
         wanted == if is { holds } else { fails }
     });
     Some(same)
@@ -107,8 +107,8 @@ fn find_rank_of_claim(
 /// The claims of a scene and the answers to its question, each with its kind and its text.
 fn list_authored_claims(play: &Play) -> Vec<(&'static str, String, Claim, ConditionPurpose)> {
     let mut claims = Vec::new();
-    for claim in &play.program.claims {
-        let text = play.full_program.source.text[claim.condition.range.clone()].to_string();
+    for claim in &play.program().claims {
+        let text = play.switches().full().source.text[claim.condition.range.clone()].to_string();
         match claim.kind {
             ClaimKind::Invariant => {
                 claims.push(("invariant", text, claim.clone(), ConditionPurpose::Never));
@@ -117,16 +117,16 @@ fn list_authored_claims(play: &Play) -> Vec<(&'static str, String, Claim, Condit
             _ => {}
         }
     }
-    for answer in &play.answers {
+    for answer in play.answers() {
         if let (RightIf::Holds(condition), Some(claim)) =
-            (&answer.right_if, play.program.claims.first())
+            (&answer.right_if, play.program().claims.first())
         {
             let claim = Claim {
                 condition: (**condition).clone(),
                 say: Vec::new(),
                 ..claim.clone()
             };
-            let text = format!("{} {}", play.span.range.start, answer.say.value);
+            let text = format!("{} {}", play.span().range.start, answer.say.value);
             claims.push(("answer", text, claim, ConditionPurpose::Answer));
         }
     }

@@ -92,7 +92,7 @@ fn final_register_values(play: &Play, register_index: usize, run: &str) -> Strin
         self::play_run(play.run_config(seed), &clicks, Until::Rest).expect("it can be played");
     let values = (1..=3u8).map(ActorId).map(|actor| {
         let registers = &run.world.actors[usize::from(actor.0)].registers;
-        format::format_value(&play.program, &play.cluster, &registers[register_index])
+        format::format_value(play.program(), play.cluster(), &registers[register_index])
     });
     values.collect::<Vec<_>>().join(" ")
 }
@@ -144,7 +144,8 @@ fn scenes_and_stories_set_initial_values() {
     assert!(draft.contains("do = \"participant 2: vote no\""), "{draft}");
     let demo =
         "demo = [\"participant 3: luck 2\", \"participant 2: vote no\", \"coordinator 1\"]\n";
-    let text = &parse_test_scene(demo).story.beats[0].text;
+    let play = parse_test_scene(demo);
+    let text = &play.story().beats[0].text;
     assert_eq!(
         text, "Participant 3: luck 2. Participant 2: vote no.",
         "they are one beat"

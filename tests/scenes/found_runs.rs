@@ -603,7 +603,7 @@ fn a_split_network_has_two_sides_and_clients_reach_both() {
             .remove("a")
             .and_then(|it| Some(it.run?.play))
             .expect("it plays");
-        let servers = &play.story.run.world.actors[1..];
+        let servers = &play.story().run.world.actors[1..];
         servers
             .iter()
             .map(|server| server.registers[0].clone())

@@ -455,10 +455,7 @@ fn every_version_of_the_shipped_tasks_can_be_done() {
     for (lesson, expected) in [("raft", &[6, 6, 24][..]), ("paxos-without", &[6, 6])] {
         let (deck, mut found) = (read_deck(&lesson_folders()[lesson]), Diagnostics::new());
         let content = site::load_content(&deck, &mut |_| ControlFlow::Continue(()), &mut found);
-        let tasks = content
-            .scenes
-            .iter()
-            .filter_map(|it| it.play()?.homework.as_ref());
+        let tasks = content.scenes.iter().filter_map(|it| it.play()?.homework());
         // A version for which the solution fails would be a copy of another.
         let counts = tasks.map(|task| {
             let versions = task.versions.iter().map(|it| &it.permutation);

@@ -133,7 +133,7 @@ fn list_lesson_stories() -> Vec<(String, Scene)> {
         let scenes = shared_content(&name).scenes.iter().cloned();
         let told = scenes.filter(|scene| {
             let play = scene.play();
-            play.is_some_and(|play| play.story.has_authored_sentences())
+            play.is_some_and(|play| play.story().has_authored_sentences())
         });
         all.extend(told.map(|scene| (format!("{name}, {}", scene.parsed.name), scene)));
     }
@@ -163,7 +163,7 @@ fn states_after_beats<'s>(
     play: &Play,
     sentences: impl Iterator<Item = Vec<&'s Step>>,
 ) -> ActorStates {
-    let mut world = play.opening.clone();
+    let mut world = play.opening().world().clone();
     let after = |steps: Vec<&Step>| {
         for step in steps {
             world.apply(play.rules(), *step).expect("it has happened");
@@ -179,7 +179,7 @@ fn states_after_beats<'s>(
 /// Records a run as a story and solves that story. Returns the number of beats after which both
 /// runs are in the same state.
 fn count_reproduced_beats(name: &str, play: &Play, parts: &[RecordedBeat]) -> usize {
-    let goes_on = play.find.is_some();
+    let goes_on = play.search().query().is_some();
     let recorded = derive_scripts_from_recording(play.run_config(0), goes_on, parts);
 
     let wordings = match recorded {
@@ -190,11 +190,12 @@ fn count_reproduced_beats(name: &str, play: &Play, parts: &[RecordedBeat]) -> us
         }
     };
 
-    let beats = (wordings.iter()).map(|it| placeholder_beat(&it.does, &it.until, &play.span));
+    let beats = (wordings.iter()).map(|it| placeholder_beat(&it.does, &it.until, play.span()));
     let beats: Vec<RawBeat> = beats.collect();
-    let reader = Reader::new(&play.span.source);
-    let (solved, _) = find_run_for_story(&beats, play.run_config(0), goes_on, &play.words, &reader)
-        .expect("it has been solved");
+    let reader = Reader::new(&play.span().source);
+    let (solved, _) =
+        find_run_for_story(&beats, play.run_config(0), goes_on, play.words(), &reader)
+            .expect("it has been solved");
 
     let recorded = parts
         .iter()
@@ -213,7 +214,7 @@ fn the_stories_of_lessons_are_reproduced_from_their_runs() {
     let (mut all, mut same) = (0, 0);
     for (name, scene) in list_lesson_stories() {
         let play = scene.play().expect("it plays");
-        let parts = split_into_beats(play.story.events(), &play.story.schedule.beat_ends_ms);
+        let parts = split_into_beats(play.story().events(), &play.story().schedule.beat_ends_ms);
         all += parts.len();
         same += count_reproduced_beats(&name, play, &parts);
     }
@@ -226,11 +227,11 @@ fn is_click(play: &Play, act: &ClickAction) -> bool {
     match act {
         ClickAction::Do(actor, choice) => {
             let rule = &play.rules().role(*actor).rules[choice.rule];
-            !play.drive.is_automatic()
+            !play.drive().is_automatic()
                 || rule.is_click_action()
                 || rule.register_chosen_at_start().is_some()
         }
-        ClickAction::Act(_) => !play.drive.is_automatic(),
+        ClickAction::Act(_) => !play.drive().is_automatic(),
         _ => true,
     }
 }
@@ -242,7 +243,7 @@ fn runs_that_readers_have_played_become_stories() {
     let (mut all, mut same) = (0, 0);
     for (name, scene) in list_lesson_stories() {
         let play = scene.play().expect("it plays");
-        let times = &play.story.schedule;
+        let times = &play.story().schedule;
         let clicks = times
             .clicks
             .iter()
@@ -269,7 +270,7 @@ fn a_crash_stays_after_what_its_author_has_waited_for() {
         story = [{ say = 'A', do = ['shop 1', 'consumer 1 gets sale', 'kill shop 1'] }]";
     let scenes = reference_runs::parse_scenes("en", &[("p", protocol.into())], scene.as_bytes());
     let play = scenes["a"].play().expect("it plays");
-    let parts = split_into_beats(play.story.events(), &play.story.schedule.beat_ends_ms);
+    let parts = split_into_beats(play.story().events(), &play.story().schedule.beat_ends_ms);
     let scripts = derive_scripts_from_recording(play.run_config(0), false, &parts);
     let does = &scripts.expect("it can be written")[0].does;
     assert_eq!(does, &["shop 1", "consumer 1 gets sale", "kill shop 1"]);
@@ -296,15 +297,15 @@ story = [{ say = \"Everybody talks at once.\", until = \"3 s\" },
     let (first, second) = (read(), read());
     let play = first["a"].play().expect("it plays");
     assert_eq!(
-        play.story.schedule,
-        second["a"].play().expect("it plays").story.schedule
+        play.story().schedule,
+        second["a"].play().expect("it plays").story().schedule
     );
 
     let live =
         timeline::play_run(play.run_config(0), &[], Until::Time(5_000)).expect("it can be played");
     let steps = |events: &[Event]| events.iter().map(|event| event.step).collect::<Vec<Step>>();
     assert!(live.events.len() > 30);
-    assert_eq!(steps(play.story.events()), steps(&live.events));
+    assert_eq!(steps(play.story().events()), steps(&live.events));
 }
 
 #[test]
@@ -312,7 +313,7 @@ fn a_demo_lets_time_pass_in_a_run_that_never_rests() {
     let scene = "[scene.a]\nprotocol = \"gossip\"\ncast = { node = 3 }\ndrive = \"auto\"
 demo = [\"2 s\", \"kill node 1\", \"1 s\"]";
     let scenes = reference_runs::parse_scenes("en", &[("gossip", GOSSIP.into())], scene.as_bytes());
-    let story = &scenes["a"].play().expect("it plays").story;
+    let story = &scenes["a"].play().expect("it plays").story();
     let crash = |event: &Event| matches!(event.step, Step::ActorFault(..));
     let at = story.events().iter().position(crash).expect("it happens");
     assert!(at > 5 && at + 3 < story.events().len());
@@ -341,11 +342,11 @@ story = [{ say = \"It asks twice.\", do = [\"client 1\", \"client 1\"] },
     let scenes = reference_runs::parse_scenes("en", &[("ask", protocol.into())], scene.as_bytes());
     let play = scenes["a"].play().expect("it plays");
     let got = |event: &Event| event.outcome.sentence.clone();
-    let said: Vec<String> = play.story.events_of_beat(1).iter().map(got).collect();
+    let said: Vec<String> = play.story().events_of_beat(1).iter().map(got).collect();
     let gets = |change| format!("server gets “request” from client and changes got {change}.");
     assert_eq!(said, ["from 0 to 2", "from 2 to 1"].map(gets));
 
-    let mut parts = split_into_beats(play.story.events(), &play.story.schedule.beat_ends_ms);
+    let mut parts = split_into_beats(play.story().events(), &play.story().schedule.beat_ends_ms);
     parts[1].events.truncate(1);
     let story =
         derive_scripts_from_recording(play.run_config(0), false, &parts).expect("it can be told");
@@ -384,13 +385,13 @@ role server
             reference_runs::parse_scenes("en", &[("ask", protocol.into())], scene.as_bytes());
         let play = scenes["a"].play().expect("it plays");
         let said = |event: &Event| event.outcome.sentence.clone();
-        let said: Vec<String> = play.story.events_of_beat(1).iter().map(said).collect();
+        let said: Vec<String> = play.story().events_of_beat(1).iter().map(said).collect();
         assert_eq!(
             said,
             ["server 2 gets “request” from client and changes got from 0 to 1."]
         );
 
-        let parts = split_into_beats(play.story.events(), &play.story.schedule.beat_ends_ms);
+        let parts = split_into_beats(play.story().events(), &play.story().schedule.beat_ends_ms);
         let again = derive_scripts_from_recording(play.run_config(0), false, &parts)
             .expect("it can be told");
         assert_eq!(again[0].does, ["client 1", "hold client 1 > server 2"]);

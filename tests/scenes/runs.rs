@@ -251,7 +251,7 @@ fn branches_are_comparable() {
     let scene = find_play(&scenes, "automatic");
     let rules = scene.rules();
     let base = both_client_clicks();
-    for timing in 0..scene.timings.len() {
+    for timing in 0..scene.timings().len() {
         let stage = scene.run_config(timing);
         let before = flight_times(&play_run(stage, &base, Until::Rest).expect("it plays"));
         for (role, number) in [("learner", 3), ("acceptor", 3), ("proposer", 3)] {
@@ -334,15 +334,15 @@ fn a_link_determines_the_state_of_all_actors() {
         act(2_600, ClickAction::ActorFault(Fault::Restart, ActorId(4))),
     ];
     let run = play_run(scene.run_config(1), &clicks, Until::Time(5_000)).expect("it plays");
-    let actors = scene.cluster.actors().map(|actor| {
-        let role = &scene.program.roles[scene.cluster.role_of(actor)];
+    let actors = scene.cluster().actors().map(|actor| {
+        let role = &scene.program().roles[scene.cluster().role_of(actor)];
         let state = &run.world.actors[usize::from(actor.0)];
         let mut words = vec![
-            format::actor_display_name(&scene.program, &scene.cluster, actor),
+            format::actor_display_name(scene.program(), scene.cluster(), actor),
             state.alive.to_string(),
         ];
         for (register, value) in role.registers.iter().zip(&state.registers) {
-            let raw = format::format_machine_readable(&scene.program, &scene.cluster, value);
+            let raw = format::format_machine_readable(scene.program(), scene.cluster(), value);
             words.extend(register.shown.is_some().then_some(raw));
         }
         words.join(" ")
@@ -382,8 +382,8 @@ fn each_slide_of_the_walkthrough_starts_where_the_last_one_ended() {
         "request", "prepare", "promise", "accept", "vote", "elected", "learn",
     ];
     for pair in names.windows(2) {
-        let end = &find_play(&scenes, pair[0]).story.run.world;
-        let start = &find_play(&scenes, pair[1]).opening;
+        let end = &find_play(&scenes, pair[0]).story().run.world;
+        let start = &find_play(&scenes, pair[1]).opening().world();
         assert_eq!(hash_world(end, false), hash_world(start, false), "{pair:?}");
     }
 }
@@ -416,7 +416,7 @@ fn on_slide_5_every_other_try_desynchronises_the_replicas() {
     let scenes = shipped_scenes();
     let play = find_play(&scenes, "broadcast");
     for clicks in races() {
-        for seed in 0..play.timings.len() {
+        for seed in 0..play.timings().len() {
             let run = play_run(play.run_config(seed), &clicks, Until::Rest).expect("it plays");
             let balances = distinct_values(play, &run.world, "replica", "balance");
             assert_eq!(balances.len() > 1, seed % 2 == 0, "seed {seed}: {clicks:?}");
@@ -434,7 +434,7 @@ fn slide_23_has_a_winner_within_20_seconds_despite_any_one_crash() {
             time_ms: 2_500,
             action: ClickAction::ActorFault(Fault::Kill, ActorId(victim)),
         });
-        for seed in 0..play.timings.len() {
+        for seed in 0..play.timings().len() {
             let run = play_run(play.run_config(seed), &clicks, Until::Time(20_000));
             let learnt = distinct_values(play, &run.expect("it plays").world, "learner", "request");
             assert!(
@@ -449,12 +449,12 @@ fn slide_23_has_a_winner_within_20_seconds_despite_any_one_crash() {
 fn slide_6_is_in_sync_in_every_world() {
     let scenes = shipped_scenes();
     let scene = find_play(&scenes, "primary");
-    let program = &scene.program;
+    let program = scene.program();
     assert!(
         program.claims.iter().any(|claim| claim.name == "in_sync"),
         "it is an invariant"
     );
-    let question = search_spec(scene.rules(), scene.drive, false);
+    let question = search_spec(scene.rules(), scene.drive(), false);
     let report = breadth_first::search(&question, BOUNDS, &mut |_, _| ControlFlow::Continue(()));
     assert_eq!((report.counterexample, report.complete), (None, true));
 }

@@ -17,7 +17,7 @@ fn narrated_plays(scenes: &BTreeMap<String, Scene>) -> impl Iterator<Item = (&st
     let plays = scenes
         .iter()
         .filter_map(|(name, scene)| Some((&**name, scene.play()?)));
-    plays.filter(|(_, play)| play.story.has_authored_sentences())
+    plays.filter(|(_, play)| play.story().has_authored_sentences())
 }
 
 fn render_transcripts(scenes: &BTreeMap<String, Scene>) -> String {
@@ -61,13 +61,13 @@ fn stories_of_other_protocols_can_be_told() {
 /// Returns, for each beat, the sentences that the protocol says about its events.
 fn sentences_by_beat(play: &Play) -> Vec<Vec<String>> {
     let said = |nth| {
-        play.story
+        play.story()
             .events_of_beat(nth)
             .iter()
             .map(|event| event.outcome.sentence.clone())
             .collect()
     };
-    (0..play.story.beats.len()).map(said).collect()
+    (0..play.story().beats.len()).map(said).collect()
 }
 
 /// Four typical changes by authors: actors no longer wait for clicks, an answer is sent twice,
@@ -154,18 +154,18 @@ fn without_adopt_the_story_of_slide_23_elects_the_other_request() {
     };
     for (play_of, expected) in [(whole, "add_10"), (&struck.play, "double")] {
         let stage = RunConfig {
-            story: Some(&whole.story.schedule),
+            story: Some(&whole.story().schedule),
             ..play_of.run_config(0)
         };
         let run = play_run(stage, &[], Until::Rest).expect("it plays");
         let learner = whole
-            .cluster
+            .cluster()
             .actors_of_role(RoleId(3))
             .next()
             .expect("there is a learner");
         let learnt = &run.world.actors[usize::from(learner.0)].registers[0];
         assert_eq!(
-            format::format_machine_readable(&whole.program, &whole.cluster, learnt),
+            format::format_machine_readable(whole.program(), whole.cluster(), learnt),
             expected
         );
     }
@@ -185,7 +185,7 @@ fn a_translated_story_is_the_same_run() {
     let english = reference_runs::shipped_scenes();
     let steps = |scenes: &BTreeMap<String, Scene>| {
         let play = scenes["automatic"].play().expect("it plays");
-        play.story
+        play.story()
             .events()
             .iter()
             .map(|event| event.step)
@@ -235,7 +235,7 @@ fn a_story_comes_to_the_claim_that_it_names() {
           { say = \"Who asks for request 2?\", until = \"proposer 2: propose\" },
           { say = \"Request 2 wins, too.\", until = \"elections_agree\" }]",
     );
-    assert!(play.story.verdict_in_beat(1).is_none() && play.story.verdict_in_beat(2).is_some());
+    assert!(play.story().verdict_in_beat(1).is_none() && play.story().verdict_in_beat(2).is_some());
 }
 
 /// If a liveness claim fails because the run simply stops, the sentence that says so has no events.
@@ -255,7 +255,7 @@ eventually news_spreads
         story = [{ say = \"Server 2 gets news.\", do = \"server 1\", until = \"rest\" },
           { say = \"It does not listen.\", until = \"news_spreads\" }]";
     let scenes = reference_runs::parse_scenes("en", &[("it", protocol.into())], scene.as_bytes());
-    let story = &scenes["it"].play().expect("it plays").story;
+    let story = &scenes["it"].play().expect("it plays").story();
     assert!(story.verdict_in_beat(0).is_none() && story.verdict_in_beat(1).is_some());
 }
 
@@ -264,7 +264,7 @@ fn generated_sentences(protocol: &str, scene: &str) -> Vec<String> {
     let scene = format!("[scene.it]\nprotocol = \"it\"\n{scene}");
     let scenes = reference_runs::parse_scenes("en", &[("it", protocol.into())], scene.as_bytes());
     let play = scenes["it"].play().expect("it plays");
-    play.story
+    play.story()
         .beats
         .iter()
         .map(|beat| beat.text.clone())
@@ -359,7 +359,7 @@ fn a_demo_ends_when_the_same_happens_again_and_again() {
         read_repository_file("tests/protocols/gossip.protocol"),
     )];
     let scenes = reference_runs::parse_scenes("en", &texts, scene.as_bytes());
-    let story = &scenes["one"].play().expect("it plays").story;
+    let story = &scenes["one"].play().expect("it plays").story();
     let said = story.events().iter().map(|event| &event.outcome.sentence);
     let know = said.filter(|said| said.ends_with("knows it now.")).count();
     assert_eq!(know, 5, "everybody hears of it");
@@ -372,7 +372,7 @@ fn a_sentence_is_true_only_if_its_messages_arrive() {
     let scenes = reference_runs::shipped_scenes();
     let play = scenes["broadcast"].play().expect("it plays");
     assert!(matches!(
-        &play.story.beats[1].until[..],
+        &play.story().beats[1].until[..],
         [story::Until::Gets(..)]
     ));
 }

@@ -434,7 +434,7 @@ pub fn sample_reference_runs(divisor: u32) -> (String, u32) {
             ..
         } in &run.switch_variants
         {
-            let label = variant.variant_label.as_ref().expect("it lacks a line");
+            let label = variant.variant_label().expect("it lacks a line");
             // Without a search result, the page shows the demo of the complete scene.
             let drawn = if findings.summary.is_empty() {
                 Vec::new()
@@ -443,22 +443,23 @@ pub fn sample_reference_runs(divisor: u32) -> (String, u32) {
             };
             // A variant either omits one more line or enables one that is `off`.
             let without: Vec<&String> = play
-                .switchable_labels()
-                .filter(|label| variant.omits_labelled_lines(label))
+                .switches()
+                .offered()
+                .filter(|label| variant.switches().omits(label))
                 .collect();
             assert!(
-                play.omits_labelled_lines(label) != without.contains(&label),
+                play.switches().omits(label) != without.iter().any(|omitted| *omitted == label),
                 "{label} has changed"
             );
             let line = json!({ "without": without, "diagram": drawn });
             add(line, &name, play, variant, runs);
         }
         for variant in scene.number_variants.iter().filter_map(Scene::play) {
-            let drawn = match variant.story.verdict {
+            let drawn = match variant.story().verdict {
                 Some(_) => diagram_elements(variant),
                 None => Vec::new(),
             };
-            let line = json!({ "without": [variant.variant_label], "diagram": drawn });
+            let line = json!({ "without": [variant.variant_label()], "diagram": drawn });
             add(line, &name, play, variant, runs);
         }
     }
@@ -532,22 +533,30 @@ fn verified_switch_scenes() -> BTreeMap<String, Scene> {
 fn record_random_run(name: &str, base_scene: &Play, scene: &Play, run_index: u32) -> String {
     let mut rng = SeededRng::new([run_index, 0, 0, 9]);
     // For a variant, the page narrates the run that a search found, if there is one.
-    let (story, story_scene) = match scene.variant_label.is_some() && scene.story.verdict.is_some()
-    {
-        true => (1, scene),
-        false => (0, base_scene),
-    };
+    let (story, story_scene) =
+        match scene.variant_label().is_some() && scene.story().verdict.is_some() {
+            true => (1, scene),
+            false => (0, base_scene),
+        };
     let seed = if run_index == 0 {
         0
     } else {
-        rng.next_below(scene.timings.len() as u32)
+        rng.next_below(scene.timings().len() as u32)
     };
     // Run 0 leaves only after the longest possible run has ended, so it plays the whole story.
     let leaves_story_at = match run_index {
-        _ if story_scene.story.beats.is_empty() => None,
+        _ if story_scene.story().beats.is_empty() => None,
         0 => Some(RUN_MS_MAX + 1),
         _ => run_index.is_multiple_of(2).then(|| {
-            rng.next_below(story_scene.story.schedule.beat_ends_ms.last().unwrap_or(&0) + 2_000)
+            rng.next_below(
+                story_scene
+                    .story()
+                    .schedule
+                    .beat_ends_ms
+                    .last()
+                    .unwrap_or(&0)
+                    + 2_000,
+            )
         }),
     };
     let mut clicks = match run_index {
@@ -575,7 +584,7 @@ fn record_random_run(name: &str, base_scene: &Play, scene: &Play, run_index: u32
         None
     };
     let end = until.map_or(Until::Rest, Until::Time);
-    let told = leaves_story_at.map(|_| &story_scene.story.schedule);
+    let told = leaves_story_at.map(|_| &story_scene.story().schedule);
     // A reader who never leaves the story has not clicked anything.
     let played_clicks = if run_index == 0 { &[][..] } else { &clicks };
     let (run, fault) = play_until_error(
@@ -589,7 +598,7 @@ fn record_random_run(name: &str, base_scene: &Play, scene: &Play, run_index: u32
     let ends = || {
         let repeats = run
             .cycle_start_ms
-            .map(|_| scene.words.text("comes_round").to_string());
+            .map(|_| scene.words().text("comes_round").to_string());
         describe::describe_reached_limit(scene, seed as usize, &run).or(repeats)
     };
     let end = if until.is_none() && fault.is_none() {
@@ -605,7 +614,7 @@ fn record_random_run(name: &str, base_scene: &Play, scene: &Play, run_index: u32
         .collect();
     let verdict = verdict::find_first_violation_or_goal(scene, &run.events);
     let story =
-        sentences::describe_events(&scene.words, scene.rules(), &run.events, verdict.as_ref())
+        sentences::describe_events(scene.words(), scene.rules(), &run.events, verdict.as_ref())
             .into_iter();
     let story: Vec<String> = story
         .map(|moment| {
@@ -634,10 +643,10 @@ fn record_random_run(name: &str, base_scene: &Play, scene: &Play, run_index: u32
 /// if the author wrote them.
 fn generated_beat_texts(scene: &Play) -> Vec<&str> {
     let beats = scene
-        .story
+        .story()
         .beats
         .iter()
-        .filter(|_| !scene.story.has_authored_sentences());
+        .filter(|_| !scene.story().has_authored_sentences());
     beats.map(|beat| beat.text.as_str()).collect()
 }
 
@@ -645,7 +654,7 @@ fn generated_beat_texts(scene: &Play) -> Vec<&str> {
 /// lines, sorted.
 fn diagram_elements(scene: &Play) -> Vec<String> {
     let roles: Vec<String> = scene
-        .program
+        .program()
         .roles
         .iter()
         .map(|role| role.name.clone())
@@ -714,7 +723,7 @@ fn player_error_text(error: &RuntimeError) -> String {
 /// Generates random clicks. Each draws one of `n_kinds` kinds: the first five are faults and
 /// explicit choices, and the rest let an actor act.
 fn random_clicks(scene: &Play, n_kinds: u32, rng: &mut SeededRng) -> Vec<Click> {
-    let size = u32::from(scene.cluster.actor_count());
+    let size = u32::from(scene.cluster().actor_count());
     let mut at = 0;
     let mut clicks = Vec::new();
     for _ in 0..rng.next_below(25) {
@@ -724,7 +733,7 @@ fn random_clicks(scene: &Play, n_kinds: u32, rng: &mut SeededRng) -> Vec<Click> 
         let (one, other) = (random_actor(), random_actor());
         let act = match rng.next_below(n_kinds) {
             2.. if rng.next_below(6)
-                > if scene.drive.has_manual_delivery() {
+                > if scene.drive().has_manual_delivery() {
                     0
                 } else {
                     4
@@ -745,7 +754,7 @@ fn random_clicks(scene: &Play, n_kinds: u32, rng: &mut SeededRng) -> Vec<Click> 
             }
             3 => ClickAction::MessageFault(Fault::Drop, one, other, rng.next_below(2)),
             4 => {
-                let rules = &scene.program.roles[scene.cluster.role_of(one)].rules;
+                let rules = &scene.program().roles[scene.cluster().role_of(one)].rules;
                 let rule = rng.next_below(rules.len() as u32) as usize;
                 let has_choice = rules[rule].parameter_domain().is_some();
                 let nth = if has_choice {
@@ -773,7 +782,7 @@ fn random_clicks(scene: &Play, n_kinds: u32, rng: &mut SeededRng) -> Vec<Click> 
 
 /// Formats each event and the state after it, in the same format as `tests/player/compare.mjs`.
 fn format_events(scene: &Play, run: &Timeline) -> Vec<String> {
-    let mut world = scene.opening.clone();
+    let mut world = scene.opening().world().clone();
     let format_event = |event: &Event| {
         world
             .apply(scene.rules(), event.step)
@@ -793,7 +802,7 @@ fn format_world(scene: &Play, world: &World) -> String {
         let values: Vec<String> = actor
             .registers
             .iter()
-            .map(|value| format::format_machine_readable(&scene.program, &scene.cluster, value))
+            .map(|value| format::format_machine_readable(scene.program(), scene.cluster(), value))
             .collect();
         let alive = if actor.alive { "" } else { "†" };
         let isolated = match actor.network {

@@ -132,15 +132,13 @@ impl Scene {
             return self;
         }
 
-        let had_story = !run.play.story.beats.is_empty();
+        let had_story = !run.play.story().beats.is_empty();
         // The protocol may have a runtime error that the story avoids. Its search reports that.
-        let Ok(play) = run.play.with_story(Vec::new()) else {
+        let Ok(play) = run.play.without_story() else {
             return self;
         };
         run.play = play;
-        run.play.controls.is_guided = false;
         run.texts.sentences.clear();
-        run.play.answers.clear();
         run.answers.clear();
 
         self.picture.forget_sentences();

@@ -90,7 +90,7 @@ impl Scene {
         };
 
         let mut list = Vec::new();
-        for beat in &play.story.beats {
+        for beat in &play.story().beats {
             if let Some(sentence) = &beat.say {
                 list.push((sentence, self.sentence_html(beat)));
             }

@@ -34,7 +34,12 @@ impl SceneTexts {
         };
 
         let mut sentences = BTreeMap::new();
-        for text in play.story.beats.iter().filter_map(|beat| beat.say.as_ref()) {
+        for text in play
+            .story()
+            .beats
+            .iter()
+            .filter_map(|beat| beat.say.as_ref())
+        {
             sentences.insert(text.value.clone(), Arc::new(render(text)));
         }
 
@@ -44,7 +49,7 @@ impl SceneTexts {
             others.insert(text.value.clone(), render(text).html);
         }
 
-        let introduction = introductions.get(play.protocol.as_str());
+        let introduction = introductions.get(play.protocol());
         SceneTexts {
             introduction: introduction.cloned().unwrap_or_default(),
             sentences,

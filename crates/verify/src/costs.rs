@@ -64,19 +64,15 @@ fn report_expensive_rules(
 /// returns whether there are any.
 pub fn report_expensive_page_claims(play: &Play, diagnostics: &mut Diagnostics) -> bool {
     let displayed = play.displayed_judge_claims().map(|(claim, ..)| claim);
-    let requested = play
-        .find
-        .iter()
-        .map(|find| &play.program.claims[find.claim])
-        .filter(|claim_to_find| {
-            claim_to_find.kind != ClaimKind::Eventually && claim_to_find.register.is_none()
-        });
+    let requested = play.requested_claim().into_iter().filter(|claim_to_find| {
+        claim_to_find.kind != ClaimKind::Eventually && claim_to_find.register.is_none()
+    });
     let claims = displayed.chain(requested);
     report_expensive_claims(
         claims,
-        &play.cluster,
+        play.cluster(),
         PAGE_COST_MAX,
-        &play.span,
+        play.span(),
         diagnostics,
     )
 }

@@ -22,7 +22,7 @@ pub fn warn_about_unchecked_claims(
             .iter()
             .filter(|scene| scene.parsed.exercise.is_none())
             .filter_map(Scene::play)
-            .filter(|play| play.protocol == *name)
+            .filter(|play| play.protocol() == *name)
             .collect();
 
         for (id, claim) in program.claims_with_ids() {
@@ -57,13 +57,13 @@ fn is_claim_checked(program: &Program, plays: &[&Play], id: ClaimId) -> bool {
         }),
         ClaimScope::States | ClaimScope::Steps if !program.searches.is_empty() => true,
         ClaimScope::States | ClaimScope::Steps => plays.iter().any(|play| {
-            let requested = play.find.as_ref().map(|find| find.claim);
+            let requested = play.search().query().map(|find| find.claim);
             if is_goal(id) {
                 return requested == Some(id);
             }
 
-            let is_applicable =
-                play.is_protocol_unmodified() && cast_has_roles_read_by_claim(claim, &play.cluster);
+            let is_applicable = play.switches().is_unmodified()
+                && cast_has_roles_read_by_claim(claim, play.cluster());
             is_applicable && (requested == Some(id) || requested.is_none_or(is_goal))
         }),
     }

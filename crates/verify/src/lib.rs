@@ -135,20 +135,21 @@ fn search_scene_and_variants(
     let own = match scene.exercise {
         Some(_) => session.verify_exercise(scene),
         // The author's solution has been replayed, usually because there is too much to search.
-        None if play.homework.as_ref().is_some_and(|it| !it.needs_search) => None,
+        None if play.homework().is_some_and(|it| !it.needs_search) => None,
         None => session.verify_scene(&scene.name, play),
     };
 
     let mut switches = Vec::new();
 
     for variant in &scene.switch_variants {
-        let suffix = variant
-            .variant_label
-            .as_ref()
-            .map_or(String::new(), |label| {
-                let is_added = variant.with.contains(label);
-                format!("{} {label}", if is_added { "with" } else { "without" })
-            });
+        let suffix = variant.variant_label().map_or(String::new(), |label| {
+            let is_added = variant
+                .switches()
+                .added()
+                .iter()
+                .any(|added| added == label);
+            format!("{} {label}", if is_added { "with" } else { "without" })
+        });
         switches.push(session.verify_scene(&format!("{} {suffix}", scene.name), variant));
     }
 
@@ -159,7 +160,7 @@ fn search_scene_and_variants(
         .collect();
 
     let quiz_claims: BTreeSet<ClaimId> = play
-        .answers
+        .answers()
         .iter()
         .filter_map(Answer::claim_to_search)
         .collect();

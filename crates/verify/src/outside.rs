@@ -23,8 +23,8 @@ pub fn warn_about_crashing_clients(
         let mut plays = scenes.iter().filter_map(Scene::play);
         let can_crash = searches.any(|search| search.crashes || search.partitions)
             || plays.any(|play| {
-                let faults = play.faults;
-                play.protocol == *name
+                let faults = play.faults();
+                play.protocol() == *name
                     && (faults.contains(Fault::Kill) || faults.contains(Fault::Isolate))
             });
 

@@ -41,16 +41,16 @@ impl Session<'_, '_> {
     pub(super) fn verify_scene(&mut self, name: &str, play: &Play) -> Option<SearchResult> {
         // `|` does not short-circuit, so both kinds of error are reported.
         if costs::report_expensive_claims_and_rules(
-            &play.program,
-            &play.cluster,
-            &play.span,
+            play.program(),
+            play.cluster(),
+            play.span(),
             self.diagnostics,
         ) | costs::report_expensive_page_claims(play, self.diagnostics)
         {
             return None;
         }
 
-        let subject = format!("{name} ({})", play.protocol);
+        let subject = format!("{name} ({})", play.protocol());
         let description = format!("what readers can do{}", describe_bounds(scene_bounds(play)));
         let key = scene_cache_key(play);
 
@@ -70,7 +70,7 @@ impl Session<'_, '_> {
 
         // If a protocol violates a claim, so do its scenes, and that has already been reported.
         if self.is_stopped
-            || (play.is_protocol_unmodified() && self.failed_protocols.contains(&play.protocol))
+            || (play.switches().is_unmodified() && self.failed_protocols.contains(play.protocol()))
         {
             self.n_postponed += 1;
             return None;
@@ -78,7 +78,7 @@ impl Session<'_, '_> {
 
         let name = format!("{subject}: {description}");
 
-        let result = if play.variant_label.is_some() && play.find.is_none() {
+        let result = if play.variant_label().is_some() && play.search().query().is_none() {
             self.search_modified_variant(&name, play)
         } else {
             self.search_scene(&name, play)?
@@ -102,18 +102,18 @@ impl Session<'_, '_> {
         play: &Play,
         claim: ClaimId,
     ) -> Option<SearchResult> {
-        let program = without_claims_that_may_mask(&play.program, claim);
+        let program = without_claims_that_may_mask(play.program(), claim);
         let spec = SearchSpec {
             within: SearchBounds::default(),
             ..scene_search_spec(play, &program)
         };
 
-        let claim_name = &play.program.claims[claim].name;
-        let subject = format!("{name} ({})", play.protocol);
+        let claim_name = &play.program().claims[claim].name;
+        let subject = format!("{name} ({})", play.protocol());
         let description = format!("whether `{claim_name}` always holds");
 
         // The tag is part of the stored key, so changing it makes decks repeat these searches.
-        let key = cache_key(&("answer", &spec, play.budget.states));
+        let key = cache_key(&("answer", &spec, play.search().budget().states));
         let cached = self
             .old_cache
             .facts
@@ -174,13 +174,13 @@ impl Session<'_, '_> {
             result.repeats_from = broken.lasso.as_ref().map(|endless| endless.loop_start);
 
             // The search stopped at the violation, so it has not seen the states beyond it.
-            let is_missing = result.run.is_empty() && play.find.is_some();
-            if is_missing || play.endings.is_some() {
+            let is_missing = result.run.is_empty() && play.search().query().is_some();
+            if is_missing || play.search().lists_endings() {
                 result = self.search_again_ignoring_violations(name, play, &program, result);
             }
         }
 
-        if play.endings.is_some() {
+        if play.search().lists_endings() {
             result.endings = endings::find_runs_for_endings(play, &result.outcomes);
         }
         Some(result)
@@ -219,21 +219,20 @@ impl Session<'_, '_> {
         let Some(broken) = &finding.counterexample else {
             return;
         };
-        self.failed_protocols.insert(play.protocol.clone());
+        self.failed_protocols.insert(play.protocol().to_string());
 
         // Only the exhaustive search is breadth-first.
         let is_shortest = finding.unit == Unit::States;
         let spec = scene_search_spec(play, program);
-        let mut error = violations::counterexample_error(&spec, broken, &play.span, is_shortest);
+        let mut error = violations::counterexample_error(&spec, broken, play.span(), is_shortest);
         // A new scene plays the whole protocol from its beginning.
-        let changes = [&play.without, &play.with];
-        if changes.iter().all(|it| it.is_empty()) && play.start.is_empty() && play.dead.is_empty() {
+        if play.switches().is_unmodified() && play.opening().is_initial() {
             error.scene =
-                counterexample_scene::counterexample_to_toml(&spec, &play.protocol, broken);
+                counterexample_scene::counterexample_to_toml(&spec, play.protocol(), broken);
         }
 
         if let Violation::Claim(claim) = broken.violation
-            && play.find.is_none()
+            && play.search().query().is_none()
             && finding.unit != Unit::Runs
         {
             let name = &program.claims[claim].name;
@@ -248,16 +247,17 @@ impl Session<'_, '_> {
     /// a state invariant, because protocols are designed around those; otherwise tries the step
     /// claims.
     fn search_modified_variant(&mut self, name: &str, play: &Play) -> SearchResult {
-        let without_step_claims =
-            retain_claims(&play.program, |_, claim| claim.forbidden_change().is_none());
+        let without_step_claims = retain_claims(play.program(), |_, claim| {
+            claim.forbidden_change().is_none()
+        });
         let mut finding = self
             .find_violation_without_extras(name, play, &without_step_claims)
             .unwrap_or_else(|| self.search_with_best_method(name, play, &without_step_claims));
-        let mut claims = play.program.claims.iter();
+        let mut claims = play.program().claims.iter();
         if finding.counterexample.is_none()
             && claims.any(|claim| claim.forbidden_change().is_some())
         {
-            finding = self.search_with_best_method(name, play, &play.program);
+            finding = self.search_with_best_method(name, play, play.program());
         }
 
         let run = finding
@@ -267,7 +267,7 @@ impl Session<'_, '_> {
         let run = encode_moves_for_cache(play, run);
         SearchResult {
             run,
-            ..SearchResult::from_finding(&finding, &play.program)
+            ..SearchResult::from_finding(&finding, play.program())
         }
     }
 
@@ -279,16 +279,7 @@ impl Session<'_, '_> {
         play: &Play,
         program: &Program,
     ) -> Option<Finding> {
-        let mut plain = play.clone();
-        for (limit, (_, default)) in plain.cluster.limits.iter_mut().zip(&program.limits) {
-            if *default == 0 {
-                *limit = 0;
-            }
-        }
-        if plain.cluster.limits == play.cluster.limits {
-            return None;
-        }
-
+        let plain = play.without_optional_rules()?;
         let finding = self.search_with_best_method(name, &plain, program);
         let broken = finding.counterexample.as_ref()?;
         let spec = scene_search_spec(play, program);
@@ -306,7 +297,7 @@ impl Session<'_, '_> {
     ) -> Option<Finding> {
         let search_bounds = loosest_protocol_search_bounds(play);
 
-        let needs_unbounded_search = play.find.as_ref().is_some_and(|find| {
+        let needs_unbounded_search = play.search().query().is_some_and(|find| {
             let kind = &spec.rules.program.claims[find.claim].kind;
             find.is_dare || matches!(kind, ClaimKind::Eventually | ClaimKind::Possible)
         });
@@ -342,7 +333,7 @@ impl Session<'_, '_> {
             return finding;
         }
 
-        let find = play.find.as_ref();
+        let find = play.search().query();
         let requested_kind = find.map(|find| &program.claims[find.claim].kind);
 
         match requested_kind {
@@ -377,7 +368,7 @@ impl Session<'_, '_> {
             bytes_max: SCENE_BYTES_MAX,
             // A scene that asks for a run uses its whole budget, even if the states never end.
             infinite_states_max: requested_kind.map_or(SCENE_UNBOUNDED_STATES_MAX, |_| usize::MAX),
-            ..default_resource_limits(play.budget.states as usize)
+            ..default_resource_limits(play.search().budget().states as usize)
         };
         let finding = self.run_checker(name, &spec, SearchMethod::Exhaustive, scene_limits);
 
@@ -386,9 +377,9 @@ impl Session<'_, '_> {
         }
 
         // The budget ran out near the start of the runs. Random walks sample what lies deeper.
-        let walks = SearchMethod::RandomWalks(play.budget.orders);
+        let walks = SearchMethod::RandomWalks(play.search().budget().orders);
         let walks = self.run_checker(name, &spec, walks, default_resource_limits(STATES_MAX));
-        if play.find.is_none()
+        if play.search().query().is_none()
             || walks.counterexample.is_some()
             || run_requested_by_scene(play, &walks).is_some()
         {
@@ -416,7 +407,7 @@ impl Session<'_, '_> {
         // is the shortest, or that there is none.
         let budget = ResourceLimits {
             infinite_states_max: SCENE_UNBOUNDED_STATES_MAX,
-            ..default_resource_limits(play.budget.states as usize)
+            ..default_resource_limits(play.search().budget().states as usize)
         };
         let unbounded = self.run_checker(name, spec, SearchMethod::Exhaustive, budget);
         if unbounded.complete || unbounded.counterexample.is_some() || self.is_stopped {
@@ -450,7 +441,8 @@ impl Session<'_, '_> {
         play: &Play,
         spec: &SearchSpec<'_>,
     ) -> Finding {
-        let limits = default_resource_limits(FIND_STATES_MAX.max(play.budget.states as usize));
+        let limits =
+            default_resource_limits(FIND_STATES_MAX.max(play.search().budget().states as usize));
         let early_limits = ResourceLimits {
             infinite_states_max: SCENE_UNBOUNDED_STATES_MAX,
             ..limits
@@ -487,8 +479,11 @@ fn violates_step_claim(finding: &Finding, program: &Program) -> bool {
 fn is_violation_expected(play: &Play, violation: &Violation) -> bool {
     match violation {
         Violation::Claim(claim) => {
-            !play.is_protocol_unmodified()
-                || play.find.as_ref().is_some_and(|find| find.claim == *claim)
+            !play.switches().is_unmodified()
+                || play
+                    .search()
+                    .query()
+                    .is_some_and(|find| find.claim == *claim)
         }
         Violation::Error(_) => false,
     }
@@ -497,13 +492,13 @@ fn is_violation_expected(play: &Play, violation: &Violation) -> bool {
 /// Returns the cache key of a scene. The nesting and order of the tuples are part of the stored
 /// format; see [`crate::cache`].
 fn scene_cache_key(play: &Play) -> String {
-    let seeds: Vec<u32> = play.timings.iter().map(|timing| timing.seed).collect();
+    let seeds: Vec<u32> = play.timings().iter().map(|timing| timing.seed).collect();
 
     // Keys predate the single list of claims, so a claim is identified by its kind and its index in
     // the JSON list for that kind.
-    let input = play.find.as_ref().map(|find| {
-        let index = play.program.claim_index_in_json(find.claim);
-        match play.program.claims[find.claim].kind {
+    let input = play.search().query().map(|find| {
+        let index = play.program().claim_index_in_json(find.claim);
+        match play.program().claims[find.claim].kind {
             ClaimKind::Never(_) => json!({ "step": index }),
             ClaimKind::Eventually => json!({ "eventually": index }),
             ClaimKind::Possible => json!({ "possible": index }),
@@ -512,26 +507,26 @@ fn scene_cache_key(play: &Play) -> String {
     });
 
     let search_input = (
-        scene_search_spec(play, &play.program),
+        scene_search_spec(play, play.program()),
         uses_timed_runs(play),
-        play.budget,
+        play.search().budget(),
     );
     // Only the runs stored for endings depend on seeds, so other scenes keep their key when those
     // change.
     let endings = play
-        .endings
-        .as_ref()
-        .map(|_| (seeds, &play.opening, play.faults));
+        .search()
+        .endings_heading()
+        .map(|_| (seeds, play.opening().world(), play.faults()));
     let input = (
         search_input,
-        (input, play.variant_label.is_some()),
-        (play.is_protocol_unmodified(), endings),
+        (input, play.variant_label().is_some()),
+        (play.switches().is_unmodified(), endings),
     );
 
     let expected_violations = claims_expected_to_fail(play);
     let names: Vec<&str> = expected_violations
         .iter()
-        .map(|id| play.program.claims[*id].name.as_str())
+        .map(|id| play.program().claims[*id].name.as_str())
         .collect();
     // An empty list is left out, not serialized as `[]`. Existing keys depend on that.
     if names.is_empty() {
@@ -544,11 +539,14 @@ fn scene_cache_key(play: &Play) -> String {
 /// Returns whether a scene is checked by timed runs: it plays automatically, and all searches of
 /// its protocol are timed, which means that the protocol relies on durations.
 pub(super) fn uses_timed_runs(play: &Play) -> bool {
-    let searches = &play.program.searches;
+    let searches = &play.program().searches;
     let is_timed = searches
         .iter()
         .all(|search| matches!(search.runs, Runs::Timed(_)));
-    play.drive == Drive::Auto && play.find.is_none() && is_timed && !searches.is_empty()
+    play.drive() == Drive::Auto
+        && play.search().query().is_none()
+        && is_timed
+        && !searches.is_empty()
 }
 
 /// Encodes a run for the cache. The result is empty if there is no run.
@@ -556,14 +554,14 @@ fn encode_moves_for_cache(play: &Play, run: Option<&[Move]>) -> Vec<u32> {
     let Some(run) = run else { return Vec::new() };
     let rules = play.rules();
     let start = play.search_start_world();
-    let run = moves::remove_unused_message_duplications(rules, &start, play.drive, run);
-    moves::encode_moves(rules, &start, play.drive, &run).unwrap_or_default()
+    let run = moves::remove_unused_message_duplications(rules, &start, play.drive(), run);
+    moves::encode_moves(rules, &start, play.drive(), &run).unwrap_or_default()
 }
 
 /// Replays the runs in a cached result, and returns whether they still show what they were cached
 /// for.
 fn is_cached_result_valid(play: &Play, result: &SearchResult) -> bool {
-    let is_run_valid = play.find.as_ref().is_none_or(|find| {
+    let is_run_valid = play.search().query().is_none_or(|find| {
         let program = program_with_claims_to_search(play);
         let spec = scene_search_spec(play, &program);
 
@@ -648,7 +646,7 @@ fn is_claim_unreachable_after_run(spec: &SearchSpec<'_>, claim: ClaimId, run: &[
 
 /// Returns the run that reaches the goal, or violates the claim, that the scene names in `find`.
 fn run_requested_by_scene<'f>(play: &Play, finding: &'f Finding) -> Option<&'f [Move]> {
-    let claim = play.find.as_ref()?.claim;
+    let claim = play.search().query()?.claim;
     match &finding.counterexample {
         Some(broken) if broken.violation == Violation::Claim(claim) => Some(&broken.moves),
         _ => finding.goals.get(&claim).map(Vec::as_slice),
@@ -666,22 +664,22 @@ fn run_requested_by_scene<'f>(play: &Play, finding: &'f Finding) -> Option<&'f [
 /// step violates one of them first, as may happen in a scene that leaves out lines, nothing is
 /// known about what follows, and the search is repeated without them.
 fn program_with_claims_to_search(play: &Play) -> Cow<'_, Program> {
-    let requested = play.find.as_ref().map(|find| find.claim);
+    let requested = play.search().query().map(|find| find.claim);
     // Homework often asks for a state in which something has gone wrong.
-    if play.homework.is_some() {
-        return Cow::Owned(retain_claims(&play.program, |id, _| Some(id) == requested));
+    if play.homework().is_some() {
+        return Cow::Owned(retain_claims(play.program(), |id, _| Some(id) == requested));
     }
     if let Some(requested) = requested
-        && play.program.claims[requested].kind != ClaimKind::Goal
+        && play.program().claims[requested].kind != ClaimKind::Goal
     {
-        return Cow::Owned(without_claims_that_may_mask(&play.program, requested));
+        return Cow::Owned(without_claims_that_may_mask(play.program(), requested));
     }
 
     let expected_violations = claims_expected_to_fail(play);
     if expected_violations.is_empty() {
-        return Cow::Borrowed(&play.program);
+        return Cow::Borrowed(play.program());
     }
-    Cow::Owned(retain_claims(&play.program, |id, _| {
+    Cow::Owned(retain_claims(play.program(), |id, _| {
         !expected_violations.contains(&id)
     }))
 }
@@ -701,18 +699,18 @@ fn without_claims_that_may_mask(program: &Program, target: ClaimId) -> Program {
 /// Returns the claims that a scene with an unmodified protocol is meant to violate: a sentence of
 /// its story waits for the violation, or a quiz answer depends on it.
 fn claims_expected_to_fail(play: &Play) -> BTreeSet<ClaimId> {
-    if !play.is_protocol_unmodified() {
+    if !play.switches().is_unmodified() {
         return BTreeSet::new();
     }
 
-    let narrated = play.story.beats.iter().filter(|beat| beat.say.is_some());
+    let narrated = play.story().beats.iter().filter(|beat| beat.say.is_some());
     let until = narrated.flat_map(|beat| &beat.until);
     let broken = until.filter_map(|until| match until {
-        Until::Holds(claim, false) => play.program.find_claim(&claim.name),
+        Until::Holds(claim, false) => play.program().find_claim(&claim.name),
         _ => None,
     });
 
-    let quiz_claims = play.answers.iter().filter_map(Answer::claim_to_search);
+    let quiz_claims = play.answers().iter().filter_map(Answer::claim_to_search);
     broken.chain(quiz_claims).collect()
 }
 
@@ -728,13 +726,13 @@ fn scene_bounds(play: &Play) -> SearchBounds {
 /// Returns whether the search has to produce a run: one named by `find`, or one that shows what
 /// goes wrong in a variant.
 fn search_must_produce_run(play: &Play) -> bool {
-    play.find.is_some() || play.variant_label.is_some()
+    play.search().query().is_some() || play.variant_label().is_some()
 }
 
 /// Returns the loosest bounds among the exhaustive searches of the scene's protocol.
 fn loosest_protocol_search_bounds(play: &Play) -> SearchBounds {
     let searches = play
-        .program
+        .program()
         .searches
         .iter()
         .filter(|search| search.runs == Runs::Every);
@@ -746,15 +744,15 @@ fn loosest_protocol_search_bounds(play: &Play) -> SearchBounds {
 
 /// Returns the spec for searching everything that the readers of a scene can do.
 fn scene_search_spec<'a>(play: &'a Play, program: &'a Program) -> SearchSpec<'a> {
-    let find = play.find.as_ref();
-    let requested_kind = find.map(|find| &play.program.claims[find.claim].kind);
+    let find = play.search().query();
+    let requested_kind = find.map(|find| &play.program().claims[find.claim].kind);
     SearchSpec {
         rules: Rules {
             program,
-            cluster: &play.cluster,
+            cluster: play.cluster(),
         },
         start: play.search_start_world(),
-        drive: play.drive,
+        drive: play.drive(),
         faults: faults_of_scene(play),
         within: scene_bounds(play),
         possibles: requested_kind == Some(&ClaimKind::Possible),
@@ -765,11 +763,11 @@ fn scene_search_spec<'a>(play: &'a Play, program: &'a Program) -> SearchSpec<'a>
 /// Returns the faults that the readers of a scene can cause.
 pub(super) fn faults_of_scene(play: &Play) -> Faults {
     Faults {
-        crashes: play.faults.contains(Fault::Kill),
-        restarts: play.faults.contains(Fault::Restart),
-        duplicates: play.faults.contains(Fault::Duplicate),
+        crashes: play.faults().contains(Fault::Kill),
+        restarts: play.faults().contains(Fault::Restart),
+        duplicates: play.faults().contains(Fault::Duplicate),
         // An isolated actor loses messages, and a reader can arrange for it to lose just one.
-        losses: play.faults.contains(Fault::Drop) || play.faults.contains(Fault::Heal),
-        isolates: play.faults.contains(Fault::Isolate) || play.faults.contains(Fault::Split),
+        losses: play.faults().contains(Fault::Drop) || play.faults().contains(Fault::Heal),
+        isolates: play.faults().contains(Fault::Isolate) || play.faults().contains(Fault::Split),
     }
 }

@@ -46,7 +46,7 @@ pub fn list_exercise_choices(scene: &Scene) -> ExerciseChoices {
         return choices;
     };
 
-    for rule in play.program.rules() {
+    for rule in play.program().rules() {
         let is_new = |name: &&str| choices.actions.iter().all(|(other, _)| other != name);
         if let Some(name) = name_of_action(rule).filter(is_new) {
             let by_hand = matches!(rule.trigger, Trigger::Action { by_hand: true, .. });
@@ -55,8 +55,8 @@ pub fn list_exercise_choices(scene: &Scene) -> ExerciseChoices {
     }
 
     let space = reserve_space(run, scene.picture.cast());
-    let first_actors = play.program.role_ids();
-    let first_actors = first_actors.filter_map(|role| play.cluster.actors_of_role(role).next());
+    let first_actors = play.program().role_ids();
+    let first_actors = first_actors.filter_map(|role| play.cluster().actors_of_role(role).next());
     let roles = first_actors.filter_map(|actor| list_role_choices(scene, play, &space, actor));
     choices.roles = roles.filter(|role| !role.values.is_empty()).collect();
     choices
@@ -92,7 +92,7 @@ fn list_role_choices(
         let seen = space.seen_values.get(&(actor.role, index));
         let mut texts = seen.map(|seen| seen.texts.clone()).unwrap_or_default();
         // The story may show only one of the outcomes.
-        for word in list_written_words(&play.program, &shown.register) {
+        for word in list_written_words(play.program(), &shown.register) {
             if let Some(text) = format_value(play, id, register, word)
                 && !texts.contains(&text)
             {
@@ -116,7 +116,7 @@ fn list_role_choices(
 /// Returns the word or the number that a register holds while the picture shows `text`: `10` for
 /// `10:00`.
 fn find_literal(play: &Play, actor: ActorId, register: RegisterId, text: &str) -> Option<String> {
-    let words = (0..).map(Value::Word).zip(play.program.words.clone());
+    let words = (0..).map(Value::Word).zip(play.program().words.clone());
     let numbers = text
         .split(|character: char| !character.is_ascii_digit() && character != '-')
         .filter_map(|digits| digits.parse().ok())
@@ -149,7 +149,7 @@ fn list_written_words(program: &Program, register: &str) -> Vec<Value> {
 
 /// Returns what the picture shows while a register has this value.
 fn format_value(play: &Play, actor: ActorId, register: RegisterId, value: Value) -> Option<String> {
-    let mut registers = play.opening.actors[actor].registers.clone();
+    let mut registers = play.opening().world().actors[actor].registers.clone();
     registers[register] = value;
-    format_register(&play.program, &play.cluster, actor, &registers, register)
+    format_register(play.program(), play.cluster(), actor, &registers, register)
 }

@@ -295,7 +295,7 @@ impl Names {
 
         self.add_exercise_choices(scene);
         if let Some(play) = scene.play() {
-            self.add_from_program(&play.full_program);
+            self.add_from_program(play.switches().full());
         }
 
         if let Some(Algorithm { program, .. }) = scene.parsed.algorithm.as_deref() {

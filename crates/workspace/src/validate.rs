@@ -129,7 +129,7 @@ fn check_slide_opening_state(
     expected: &World,
 ) -> Result<(), EditError> {
     let is_expected = deck.find_playing_scene(page).is_ok_and(|(_, play)| {
-        let [actual, expected] = [&play.opening, expected].map(|world| {
+        let [actual, expected] = [play.opening().world(), expected].map(|world| {
             world
                 .actors
                 .iter()
@@ -178,7 +178,7 @@ impl ErrorLocator<'_> {
         }
         self.find_slide_by_scene(|scene| {
             let play = scene.play();
-            play.is_some_and(|play| play.full_program.source.path == span.source.path)
+            play.is_some_and(|play| play.switches().full().source.path == span.source.path)
         })
     }
 

@@ -28,8 +28,8 @@ pub fn print_story_transcripts(options: &Options, scene_name: Option<&str>) -> R
         text.push_str(&transcript::format_transcript(run));
         text.push_str(&transcript::format_variants(scene));
         // Without a sentence, there is nothing to proofread yet.
-        let beats = &play.story.beats;
-        if scene_name.is_some() && !beats.is_empty() && !play.story.has_authored_sentences() {
+        let beats = &play.story().beats;
+        if scene_name.is_some() && !beats.is_empty() && !play.story().has_authored_sentences() {
             let draft = transcript::draft_story_toml(play);
             text.push_str(&format!("\nA story to start from:\n\n{draft}"));
         }

@@ -59,11 +59,11 @@ pub struct Variant {
 
 impl Data {
     fn new(play: &Play, value: &Value) -> Data {
-        let actor = |id| Data::Actor(play.cluster.number_in_role(id).into());
+        let actor = |id| Data::Actor(play.cluster().number_in_role(id).into());
         match value {
             Value::None => Data::None,
             Value::Number(number) => Data::Number(*number),
-            Value::Word(word) => Data::Word(play.program.words[usize::from(*word)].clone()),
+            Value::Word(word) => Data::Word(play.program().words[usize::from(*word)].clone()),
             Value::Actor(id) => actor(*id),
             Value::Set(set) => Data::List(actors_in_set(*set).map(actor).collect()),
             Value::List(all) | Value::Record(all) | Value::Table(_, all) => {
@@ -120,7 +120,7 @@ impl Variant {
             (name.clone(), registers.collect())
         });
 
-        let mut world = play.opening.clone();
+        let mut world = play.opening().world().clone();
         // The steps of a faulty protocol may be impossible in this one.
         let outcomes =
             (variant.setup.iter()).map_while(|it| world.apply(play.rules(), *it).ok()?);

@@ -48,7 +48,7 @@ pub struct SvgMetadata<'a> {
 
 /// Returns the duration of one loop of the animation, including the final pause.
 pub fn loop_duration_ms(play: &Play) -> u32 {
-    let story_end_ms = play.story.schedule.beat_ends_ms.last();
+    let story_end_ms = play.story().schedule.beat_ends_ms.last();
     story_end_ms.map_or(0, |end_ms| end_ms + PAUSE_MS)
 }
 
@@ -218,7 +218,7 @@ fn build_style(picture_css: &str, keyframes: &Keyframes) -> Style {
 
 /// Returns the last millisecond of the latest beat with the most messages.
 fn choose_poster_ms(play: &Play, key_frames: &[KeyFrame]) -> u32 {
-    let beats = play.story.schedule.beat_ends_ms.iter().zip(key_frames);
+    let beats = play.story().schedule.beat_ends_ms.iter().zip(key_frames);
     let busiest = beats.max_by_key(|(_, frame)| frame.flights.len().min(POSTER_MESSAGES_MAX));
     busiest.map_or(0, |(end_ms, _)| end_ms - 1)
 }

@@ -19,13 +19,13 @@ struct TimedPicture {
 impl StorySnapshots {
     /// Replays the story, and takes a snapshot after each event.
     pub fn record(picture: &Picture, play: &Play) -> StorySnapshots {
-        let mut world = play.opening.clone();
+        let mut world = play.opening().world().clone();
         let mut snapshots = vec![TimedPicture {
             time_ms: 0,
             picture: picture.snapshot(play, &world, 0),
         }];
 
-        for event in play.story.events() {
+        for event in play.story().events() {
             let _ = world.apply(play.rules(), event.step);
 
             // Events at the same moment become visible together.

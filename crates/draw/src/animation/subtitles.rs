@@ -39,8 +39,8 @@ const TRANSCRIPT_LINE_HEIGHT: Percent = Percent(125);
 /// Returns the sentence of each beat, followed by the verdict if the run reaches one in that beat.
 pub(super) fn list_sentences(play: &Play) -> Vec<String> {
     let mut sentences = Vec::new();
-    for (index, beat) in play.story.beats.iter().enumerate() {
-        sentences.push(match play.story.verdict_in_beat(index) {
+    for (index, beat) in play.story().beats.iter().enumerate() {
+        sentences.push(match play.story().verdict_in_beat(index) {
             Some(verdict) => format!("{} {}", beat.text, verdict.text),
             None => beat.text.clone(),
         });
@@ -120,7 +120,7 @@ impl SubtitleTrack<'_> {
     }
 
     fn draw_subtitle(&self, beat_index: usize, lines: &[String], top: i32) -> Group {
-        let beat = &self.run.play.story.beats[beat_index];
+        let beat = &self.run.play.story().beats[beat_index];
         let values = match self.run.texts.sentence_of(beat) {
             Some(sentence) => self.palette.list_bold_values(sentence),
             None => Vec::new(),

@@ -82,7 +82,7 @@ fn list_trips(picture: &Picture, play: &Play) -> Vec<MessageTrip> {
     let ends = message_arrivals_and_losses(play);
     let mut trips = Vec::new();
     for envelope in list_envelopes(play) {
-        let Some(&(sent_ms, _)) = play.story.run.flights.get(&envelope.id) else {
+        let Some(&(sent_ms, _)) = play.story().run.flights.get(&envelope.id) else {
             continue;
         };
         let end = ends.get(&envelope.id);
@@ -101,9 +101,9 @@ fn list_trips(picture: &Picture, play: &Play) -> Vec<MessageTrip> {
 
 /// Lists the messages that are in flight when the story opens, and then those that it sends.
 fn list_envelopes(play: &Play) -> Vec<Envelope> {
-    let mut world = play.opening.clone();
+    let mut world = play.opening().world().clone();
     let mut envelopes = world.flying.clone();
-    for event in play.story.events() {
+    for event in play.story().events() {
         let _ = world.apply(play.rules(), event.step);
         for envelope in &world.flying {
             if event.outcome.sent.contains(&envelope.id) {
@@ -118,7 +118,7 @@ fn list_envelopes(play: &Play) -> Vec<Envelope> {
 fn route_trip(trip: &MessageTrip, play: &Play, frames: &[KeyFrame], layout: &Layout) -> Polyline {
     let wire = cut_corners(&layout.route(trip.flight.from, trip.flight.to));
 
-    let beat_ends_ms = &play.story.schedule.beat_ends_ms;
+    let beat_ends_ms = &play.story().schedule.beat_ends_ms;
     let last_beat = beat_ends_ms.partition_point(|end_ms| *end_ms < trip.interval.end);
     if trip.is_lost
         && let Some(frame) = frames.get(last_beat)

@@ -163,12 +163,12 @@ impl<'a> SpaceTimeDiagram<'a> {
         story: &[Moment],
         width: i32,
     ) -> SpaceTimeDiagram<'a> {
-        let roles = play.program.roles.iter();
+        let roles = play.program().roles.iter();
         let mut diagram = SpaceTimeDiagram {
             play,
-            run: &play.story.run,
+            run: &play.story().run,
             looks: roles.map(|role| looks.look_of_role(&role.name)).collect(),
-            width: width.max(LANE_WIDTH_MIN * i32::from(play.cluster.actor_count())),
+            width: width.max(LANE_WIDTH_MIN * i32::from(play.cluster().actor_count())),
             labels: BTreeMap::new(),
             moment_y: BTreeMap::new(),
             height: 0,
@@ -208,7 +208,7 @@ impl<'a> SpaceTimeDiagram<'a> {
     /// Returns every moment at which a message is sent or arrives, or something else happens.
     fn event_and_message_times(&self) -> BTreeSet<u32> {
         let mut moments: BTreeSet<u32> = [0].into();
-        moments.extend(self.play.story.events().iter().map(|event| event.time_ms));
+        moments.extend(self.play.story().events().iter().map(|event| event.time_ms));
 
         // Arrows of messages still in flight when the run stops end there.
         let last_ms = moments.last().copied().unwrap_or(0);
@@ -226,7 +226,7 @@ impl<'a> SpaceTimeDiagram<'a> {
         let mut labels: BTreeMap<u32, Vec<ArrowLabel>> = BTreeMap::new();
         for StoryMessage { envelope, .. } in self.story_messages() {
             let (sent_ms, _) = self.run.flights[&envelope.id];
-            let text = message_label(&self.play.program, &self.play.cluster, envelope);
+            let text = message_label(self.play.program(), self.play.cluster(), envelope);
             let placed = labels.entry(sent_ms).or_default();
 
             let is_same = |other: &ArrowLabel| other.from == envelope.from && other.text == text;
@@ -274,12 +274,12 @@ impl<'a> SpaceTimeDiagram<'a> {
 
     /// Returns the middle of an actor's equal share of the width.
     fn lane_x(&self, ActorId(index): ActorId) -> i32 {
-        let n_lanes = i32::from(self.play.cluster.actor_count());
+        let n_lanes = i32::from(self.play.cluster().actor_count());
         self.width * (2 * i32::from(index) + 1) / (2 * n_lanes)
     }
 
     fn colour_class(&self, actor: ActorId) -> &'static str {
-        self.looks[usize::from(self.play.cluster.role_of(actor).0)].class
+        self.looks[usize::from(self.play.cluster().role_of(actor).0)].class
     }
 
     /// Draws the names of the lanes, as an SVG of their own. Those of `services` are written out.
@@ -289,7 +289,7 @@ impl<'a> SpaceTimeDiagram<'a> {
             .set("viewBox", format!("0 0 {} {HEADER_HEIGHT}", self.width))
             .set("aria-hidden", "true");
 
-        for actor in self.play.cluster.actors() {
+        for actor in self.play.cluster().actors() {
             if let Some(picture) = services
                 && let Some(service) = self.play.actor_id_to_cast_actor(picture.cast(), actor)
             {
@@ -297,7 +297,7 @@ impl<'a> SpaceTimeDiagram<'a> {
                 continue;
             }
 
-            let name = format::actor_abbreviation(&self.play.program, &self.play.cluster, actor);
+            let name = format::actor_abbreviation(self.play.program(), self.play.cluster(), actor);
             let name = Text::new(name)
                 .set("x", self.lane_x(actor))
                 .set("y", HEADER_BASELINE)
@@ -310,7 +310,7 @@ impl<'a> SpaceTimeDiagram<'a> {
 
     /// Draws a name above its lane. If it is too wide, it takes two lines or smaller letters.
     fn draw_full_name(&self, actor: ActorId, name: &str) -> Group {
-        let room = self.width / i32::from(self.play.cluster.actor_count()) - NAME_GAP;
+        let room = self.width / i32::from(self.play.cluster().actor_count()) - NAME_GAP;
         let lines = wrap_name(name, room);
         let width = measure_name(&lines);
         let n_lines = count_to_i32(lines.len());
@@ -341,13 +341,13 @@ impl<'a> SpaceTimeDiagram<'a> {
             .set("class", "lanes")
             .set("viewBox", view)
             .set("role", "img")
-            .set("aria-label", self.play.words.text("diagram_described"))
+            .set("aria-label", self.play.words().text("diagram_described"))
     }
 
     /// Draws everything except the names.
     fn draw_body(&self, story: &[Moment]) -> Group {
         let mut body = Group::new();
-        for actor in self.play.cluster.actors() {
+        for actor in self.play.cluster().actors() {
             body = body.add(self.draw_lane(actor));
         }
         for group in self.draw_message_arrows() {
@@ -376,7 +376,7 @@ impl<'a> SpaceTimeDiagram<'a> {
 
     /// Marks where the run violates a claim or reaches a goal, and where it begins to repeat.
     fn draw_verdict(&self) -> Option<Group> {
-        let verdict = self.play.story.verdict.as_ref()?;
+        let verdict = self.play.story().verdict.as_ref()?;
         let sign = if verdict.is_goal { "●" } else { "✕" };
 
         let mut group = Group::new()
@@ -391,7 +391,7 @@ impl<'a> SpaceTimeDiagram<'a> {
 
     /// Adds a line across all lanes at an event, with a sign at its left end.
     fn add_line_across(&self, group: Group, sign: &str, event_index: usize) -> Group {
-        let time_ms = self.play.story.events()[event_index].time_ms;
+        let time_ms = self.play.story().events()[event_index].time_ms;
         let y = self.moment_y[&time_ms];
         group
             .add(Path::new().set("d", format!("M0 {y}H{}", self.width)))
@@ -401,7 +401,7 @@ impl<'a> SpaceTimeDiagram<'a> {
     /// Draws a lane, dashed while its actor is down or isolated, with a cross where it crashes.
     fn draw_lane(&self, actor: ActorId) -> Group {
         let x = self.lane_x(actor);
-        let opening = &self.play.opening.actors[actor];
+        let opening = &self.play.opening().world().actors[actor];
 
         // Each style of line is one path, whose data is collected here.
         let mut up = String::new();
@@ -414,7 +414,7 @@ impl<'a> SpaceTimeDiagram<'a> {
         let mut is_up = opening.alive;
         let mut isolated_since = opening.is_disconnected().then_some(0);
 
-        for event in self.play.story.events() {
+        for event in self.play.story().events() {
             let Step::ActorFault(fault, affected) = event.step else {
                 continue;
             };
@@ -501,7 +501,7 @@ impl<'a> SpaceTimeDiagram<'a> {
 
     /// Returns every message that is sent during the story, ordered by id.
     fn story_messages(&self) -> Vec<StoryMessage<'a>> {
-        let story_events = self.play.story.events();
+        let story_events = self.play.story().events();
         let sent: BTreeSet<EnvelopeId> = story_events
             .iter()
             .flat_map(|event| &event.outcome.sent)

@@ -148,10 +148,10 @@ fn describe_layout(
     parts: &mut Vec<String>,
 ) -> PlayerLayout {
     let layout = &staged.layout;
-    let is_game = play.drive.has_manual_delivery() && !picture.is_exercise();
+    let is_game = play.drive().has_manual_delivery() && !picture.is_exercise();
     let has_list = is_game && staged.is_phone;
     let may_refuse =
-        !picture.options().refusals.is_empty() || play.program.source.text.contains('✕');
+        !picture.options().refusals.is_empty() || play.program().source.text.contains('✕');
 
     // The messages of a game wait in queues or in a list. All others have labels on their wires.
     let mut finder = SlotFinder::new(Drawing::new(picture, looks, layout), staged.bounds);
@@ -246,7 +246,7 @@ fn note_row(layout: &Layout) -> Rect {
 
 fn list_actors_by_id(picture: &Picture, play: &Play) -> Vec<Actor> {
     let to_actor = |id| play.actor_id_to_cast_actor(picture.cast(), id);
-    play.cluster.actors().filter_map(to_actor).collect()
+    play.cluster().actors().filter_map(to_actor).collect()
 }
 
 /// Returns the ids of some actors, in ascending order.

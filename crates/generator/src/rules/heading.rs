@@ -24,7 +24,7 @@ pub(super) fn render_heading(
     trace: &Trace,
     group: &RuleGroup<'_>,
 ) -> String {
-    let program = &play.program;
+    let program = play.program();
     let outcome = &event.outcome;
     let arguments: Vec<String> = group
         .parameters
@@ -55,7 +55,7 @@ pub(super) fn render_heading(
         None => String::new(),
     };
     let parts = [("who", who.as_str()), ("what", &what), ("from", &from)];
-    fill_placeholders(&escape_html(play.words.text(template_key)), &parts)
+    fill_placeholders(&escape_html(play.words().text(template_key)), &parts)
 }
 
 fn render_call(name: &str, arguments: &[String]) -> String {

@@ -32,18 +32,18 @@ pub fn render_rules(run: &Run) -> String {
         algorithm: run.algorithm.as_deref(),
         trace: None,
         sender: None,
-        switches: play.switchable_labels().map(String::as_str).collect(),
+        switches: play.switches().offered().map(String::as_str).collect(),
     };
 
-    let has_actors = |role: &RoleId| play.cluster.actors_of_role(*role).next().is_some();
+    let has_actors = |role: &RoleId| play.cluster().actors_of_role(*role).next().is_some();
     let mut html = String::new();
-    for role in play.program.role_ids().filter(has_actors) {
+    for role in play.program().role_ids().filter(has_actors) {
         for group in group_rules(printer, role) {
             html += &format!(
                 "<div hidden data-role='{}' data-names='{}'><h2><i>{}:</i> {}</h2>{}</div>",
                 role.0,
                 with_spaces(&group.parameters.join(",")),
-                escape_html(play.program.roles[role].display_name()),
+                escape_html(play.program().roles[role].display_name()),
                 group.heading.to_html(None),
                 writer.render_group(role, &group)
             );
@@ -58,13 +58,13 @@ pub fn render_rule_of_each_beat(scene: &Scene) -> Vec<String> {
         return Vec::new();
     };
     let play = &run.play;
-    if !play.controls.opens_rule {
+    if !play.controls().opens_rule {
         return Vec::new();
     }
 
-    let mut world = play.opening.clone();
+    let mut world = play.opening().world().clone();
     let mut views: Vec<String> = Vec::new();
-    for index in 0..play.story.beats.len() {
+    for index in 0..play.story().beats.len() {
         let events = play_events(play, index, &mut world, |_| true);
 
         // A sentence during which nothing happens comments on the one before.
@@ -77,7 +77,7 @@ pub fn render_rule_of_each_beat(scene: &Scene) -> Vec<String> {
 
         let html = find_subject(play, index, &events)
             .and_then(|subject| render_event(run, scene.picture.palette(), subject))
-            .unwrap_or_else(|| format!("<p>{}</p>", escape_html(play.words.text("rule_none"))));
+            .unwrap_or_else(|| format!("<p>{}</p>", escape_html(play.words().text("rule_none"))));
         views.push(format!("<div class='rule' dir='ltr'>{html}</div>"));
     }
     views
@@ -90,7 +90,7 @@ fn render_event(run: &Run, palette: &Palette, played: &PlayedEvent<'_>) -> Optio
     let trace = played.trace.as_ref()?;
 
     let absent = absent_labels(play);
-    let role = play.cluster.role_of(outcome.actor);
+    let role = play.cluster().role_of(outcome.actor);
     let groups = group_rules(Printer::for_play(play, &absent), role);
     let was_tried = |alternative: &Alternative<'_>| trace.tried.contains(&alternative.rule);
     let group = groups
@@ -149,7 +149,7 @@ impl ViewWriter<'_> {
 
     /// Renders what happens if no guard holds, which the protocol does not spell out.
     fn render_fallback(&self, role: RoleId, group: &RuleGroup<'_>) -> Option<String> {
-        let rules = &self.play.program.roles[role].rules;
+        let rules = &self.play.program().roles[role].rules;
         let first_rule = &rules[group.alternatives[0].rule];
         if first_rule.action_name().is_some() {
             return None;
@@ -175,7 +175,7 @@ impl ViewWriter<'_> {
         Some(format!(
             "<div {rule_attribute}><p class='else'><span><b>otherwise</b></span></p>\
              <p class='idle' data-depth='1'{row_attribute}><span>{}</span></p></div>",
-            escape_html(self.play.words.text(text_key))
+            escape_html(self.play.words().text(text_key))
         ))
     }
 
@@ -193,7 +193,7 @@ impl ViewWriter<'_> {
         };
 
         let gist = find_gist(&alternative.lines);
-        let offsets = offsets_in_player(&self.play.switchable_program, role, rule);
+        let offsets = offsets_in_player(self.play.switches().switchable(), role, rule);
         let mut rows = String::new();
         for (index, line) in alternative.lines.iter().enumerate() {
             let view_line = ViewLine {
@@ -309,11 +309,11 @@ impl ViewWriter<'_> {
     }
 
     fn is_struck(&self, label: &str) -> bool {
-        self.play.omits_labelled_lines(&label.to_string())
+        self.play.switches().omits(label)
     }
 
     fn line_number(&self, offset: usize) -> usize {
-        let span = self.play.full_program.source.span(offset..offset);
+        let span = self.play.switches().full().source.span(offset..offset);
         let (line, _) = span.line_and_column();
         line
     }

@@ -44,7 +44,8 @@ pub(super) fn choose_front_page_scene<'a>(
     storyboards: &'a [Storyboard<'a>],
     diagnostics: &mut Diagnostics,
 ) -> Option<&'a Storyboard<'a>> {
-    let longest = || animatable_scenes(storyboards).max_by_key(|(_, play)| play.story.beats.len());
+    let longest =
+        || animatable_scenes(storyboards).max_by_key(|(_, play)| play.story().beats.len());
     let Some(chosen) = &deck.settings.picture else {
         return longest().map(|(storyboard, _)| storyboard);
     };
@@ -54,7 +55,11 @@ pub(super) fn choose_front_page_scene<'a>(
         animatable_scenes(storyboards).find(|(storyboard, _)| is_chosen(storyboard.scene()));
     // A scene whose run is still to be found by a search has no story yet, so we do not warn about
     // it.
-    let is_searched = |scene: &Scene| scene.play().is_some_and(|play| play.find.is_some());
+    let is_searched = |scene: &Scene| {
+        scene
+            .play()
+            .is_some_and(|play| play.search().query().is_some())
+    };
     let mut scenes_of_name = storyboards
         .iter()
         .map(Storyboard::scene)
@@ -77,12 +82,12 @@ pub(super) fn choose_front_page_scene<'a>(
 /// Returns an error message and a hint if a scene cannot be animated.
 fn reason_scene_cannot_be_animated(name: &str, play: &Play) -> Option<(String, String)> {
     let seconds = animation::loop_duration_ms(play).div_ceil(1000);
-    if play.story.beats.is_empty() && play.find.is_some() {
+    if play.story().beats.is_empty() && play.search().query().is_some() {
         Some((
             format!("the run that `{name}` shows has not been found yet"),
             "run `synod verify` to find it".to_string(),
         ))
-    } else if play.story.beats.is_empty() {
+    } else if play.story().beats.is_empty() {
         Some((
             format!("nothing happens in `{name}` until a reader clicks"),
             "give it a `story` or a `demo`".to_string(),
@@ -109,6 +114,6 @@ fn animatable_scenes<'a>(
         .filter_map(|storyboard| Some((storyboard, storyboard.scene().play()?)));
     plays.filter(|(_, play)| {
         let seconds = animation::loop_duration_ms(play).div_ceil(1000);
-        !play.story.beats.is_empty() && seconds <= ANIMATION_SECONDS_MAX
+        !play.story().beats.is_empty() && seconds <= ANIMATION_SECONDS_MAX
     })
 }

@@ -56,7 +56,7 @@ impl<'c> FirstUseIndex<'c> {
             );
 
             if let Some(play) = scene.play() {
-                let path = play.full_program.source.path.as_str();
+                let path = play.switches().full().source.path.as_str();
                 let earliest = index.protocols.entry(path).or_insert(FirstUse::Nowhere);
                 *earliest = use_as(SlidePart::Protocol).min(*earliest);
             }

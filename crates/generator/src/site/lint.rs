@@ -220,19 +220,19 @@ pub fn run_optional_lints(
 fn warn_about_cut_labels(play: &Play, diagnostics: &mut Diagnostics) {
     let end = play.world_after_story();
     let handled = play
-        .story
+        .story()
         .events()
         .iter()
         .filter_map(|event| event.outcome.envelope.as_ref());
     let mut reported = BTreeSet::new();
     for envelope in handled.chain(end.flying.iter()) {
-        let label = message_label(&play.program, &play.cluster, envelope);
+        let label = message_label(play.program(), play.cluster(), envelope);
         if label.chars().count() > MESSAGE_CHARS_MAX && reported.insert(envelope.message.name) {
-            let name = &play.program.messages[envelope.message.name];
+            let name = &play.program().messages[envelope.message.name];
             let message = format!("the label of `{name}` is cut to “{label}”");
             let help =
                 format!("write up to {MESSAGE_CHARS_MAX} characters after `as` in its `send`");
-            diagnostics.push(Diagnostic::warning(play.span.clone(), message).help(help));
+            diagnostics.push(Diagnostic::warning(play.span().clone(), message).help(help));
         }
     }
 }
@@ -306,10 +306,10 @@ const BEAT_MS_MAX: u32 = 8_000;
 fn lint_story(play: &Play, diagnostics: &mut Diagnostics) {
     let mut start_ms = 0;
     let beats = play
-        .story
+        .story()
         .beats
         .iter()
-        .zip(&play.story.schedule.beat_ends_ms);
+        .zip(&play.story().schedule.beat_ends_ms);
     for (index, (beat, end_ms)) in beats.enumerate() {
         let duration_ms = end_ms - start_ms;
         start_ms = *end_ms;
@@ -339,7 +339,7 @@ fn lint_story(play: &Play, diagnostics: &mut Diagnostics) {
 
         // Warn once, at the first sentence beyond the limit.
         if index == SENTENCES_MAX {
-            let message = format!("this story has {} sentences", play.story.beats.len());
+            let message = format!("this story has {} sentences", play.story().beats.len());
             warn(
                 message,
                 "an audience can follow about 12; move the rest to another slide",
@@ -347,7 +347,7 @@ fn lint_story(play: &Play, diagnostics: &mut Diagnostics) {
         }
 
         let waits_for_rest = beat.until.iter().any(|until| matches!(until, Until::Rest));
-        if waits_for_rest && play.story.events_of_beat(index).is_empty() {
+        if waits_for_rest && play.story().events_of_beat(index).is_empty() {
             let message = "nothing happens during this sentence, although it waits for `rest`";
             let help = match find_timed_action_after_beat(play, index) {
                 Some(action) => format!(
@@ -375,15 +375,15 @@ fn lint_story(play: &Play, diagnostics: &mut Diagnostics) {
 /// Returns an action with an `after` delay that is enabled at the end of a beat, in the syntax of
 /// `until`.
 fn find_timed_action_after_beat(play: &Play, beat_index: usize) -> Option<String> {
-    let mut world = play.opening.clone();
+    let mut world = play.opening().world().clone();
     let n_events: usize = (0..=beat_index)
-        .map(|beat_index| play.story.events_of_beat(beat_index).len())
+        .map(|beat_index| play.story().events_of_beat(beat_index).len())
         .sum();
-    for event in &play.story.events()[..n_events] {
+    for event in &play.story().events()[..n_events] {
         world.apply(play.rules(), event.step).ok()?;
     }
 
-    let mut actors = play.cluster.actors();
+    let mut actors = play.cluster().actors();
     actors.find_map(|actor| find_enabled_timed_action(play, &world, actor))
 }
 
@@ -393,7 +393,7 @@ fn find_enabled_timed_action(play: &Play, world: &World, actor: ActorId) -> Opti
         return None;
     }
 
-    let role = &play.program.roles[play.cluster.role_of(actor)];
+    let role = &play.program().roles[play.cluster().role_of(actor)];
     let enabled = world
         .rule_evaluator(play.rules(), actor)
         .enabled_actions()
@@ -403,7 +403,7 @@ fn find_enabled_timed_action(play: &Play, world: &World, actor: ActorId) -> Opti
         .filter(|rule| matches!(rule.trigger, Trigger::Action { after: Some(_), .. }))
         .find_map(Rule::action_name)?;
 
-    let name = format::actor_source_name(&play.program, &play.cluster, actor);
+    let name = format::actor_source_name(play.program(), play.cluster(), actor);
     Some(format!("{name}: {action}"))
 }
 
@@ -411,21 +411,21 @@ fn find_enabled_timed_action(play: &Play, world: &World, actor: ActorId) -> Opti
 /// and the beat does not wait for them. A beat about something that never happens is exempt,
 /// because idleness may be its point.
 fn mentioned_idle_actors(play: &Play, beat_index: usize) -> Vec<String> {
-    let beat = &play.story.beats[beat_index];
-    let events = play.story.events_of_beat(beat_index);
+    let beat = &play.story().beats[beat_index];
+    let events = play.story().events_of_beat(beat_index);
     let is_never = |until: &Until| matches!(until, Until::Never(_));
     if events.is_empty() || beat.until.iter().any(is_never) {
         return Vec::new();
     }
 
-    let idle = play.cluster.actors().filter(|actor| {
+    let idle = play.cluster().actors().filter(|actor| {
         let mut events = events.iter();
         !beat.look.contains(actor) && !events.any(|event| is_involved_in_event(*actor, event))
     });
     let text = beat.text.to_lowercase();
     // "The client" is often mentioned in passing, unlike "client 1" or "Alice".
     idle.map(|actor| {
-        format::format_untranslated(&play.program, &play.cluster, &Value::Actor(actor))
+        format::format_untranslated(play.program(), play.cluster(), &Value::Actor(actor))
     })
     .filter(|name| contains_whole_word(&text, &name.to_lowercase()))
     .collect()
@@ -524,12 +524,12 @@ fn warn_about_ignored_cover_parts(
     let Some(play) = scene.and_then(Scene::play) else {
         return;
     };
-    let has_sentences = play.story.has_authored_sentences();
-    let has_dare = play.find.as_ref().is_some_and(|find| find.is_dare);
+    let has_sentences = play.story().has_authored_sentences();
+    let has_dare = play.search().is_dare();
     let parts = [
         ("the sentences of `story`", has_sentences),
-        ("`guess`", !play.answers.is_empty()),
-        ("`buttons`", !play.controls.buttons.is_empty()),
+        ("`guess`", !play.answers().is_empty()),
+        ("`buttons`", !play.controls().buttons.is_empty()),
         ("`dare`", has_dare),
     ];
 

@@ -54,7 +54,7 @@ impl SlidePage {
         let is_exercise = scene.is_some_and(|scene| scene.parsed.exercise.is_some());
         let n_steps = match scene.and_then(Scene::play) {
             _ if is_exercise => 1,
-            Some(play) => play.story.beats.len(),
+            Some(play) => play.story().beats.len(),
             None => count_text_steps(slide, scene),
         };
         SlidePage {

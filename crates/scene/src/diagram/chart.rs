@@ -78,7 +78,7 @@ impl Chart {
         let mut words = Vec::new();
         visit::walk_expressions(&expression.body, &mut |expr| {
             if let Expr::Value(word @ Value::Word(_)) = expr {
-                words.push(format::format_value(&play.program, &play.cluster, word));
+                words.push(format::format_value(play.program(), play.cluster(), word));
             }
         });
         Some(Chart {
@@ -94,8 +94,8 @@ impl Chart {
     /// Returns a chart of the sum that an invariant is about, if the story changes that sum.
     pub(super) fn of_conserved_sum(scene: &ParsedScene) -> Option<Chart> {
         let play = scene.play.as_ref()?;
-        let found = conserved_sum::find(&play.program)?;
-        let role = &play.program.roles[found.role];
+        let found = conserved_sum::find(play.program())?;
+        let role = &play.program().roles[found.role];
         let mut labels = Vec::new();
         for id in &found.registers {
             labels.push(find_label(scene, &role.name, &role.registers[*id].name)?);
@@ -103,7 +103,7 @@ impl Chart {
 
         let mut chart = Chart {
             title: format!("Σ {}", labels.join(" + ")),
-            target: Some(evaluate(&found.target, play, &play.opening)?),
+            target: Some(evaluate(&found.target, play, play.opening().world())?),
             words: String::new(),
             has_generated_title: true,
             expression: found.sum,
@@ -195,7 +195,7 @@ fn find_label<'a>(scene: &'a ParsedScene, role: &str, register: &str) -> Option<
 fn compile_number(text: &Spanned<String>, play: &Play, reader: &Reader) -> Option<Condition> {
     // Only conditions can be compiled on their own. This one also checks the type.
     let comparison = format!("({}) < 0", text.value);
-    let claims = compile_conditions(&play.program, &[(&comparison, text.span.clone())]);
+    let claims = compile_conditions(play.program(), &[(&comparison, text.span.clone())]);
     let claim = match claims {
         Ok(mut claims) => claims.pop()?,
         Err(errors) => return reader.report_all(errors).into_none(),
@@ -214,7 +214,7 @@ fn compile_number(text: &Spanned<String>, play: &Play, reader: &Reader) -> Optio
 
 fn resolve_target(text: &Spanned<String>, play: &Play, reader: &Reader) -> Option<i32> {
     let expression = compile_number(text, play, reader)?;
-    evaluate(&expression, play, &play.opening).or_else(|| {
+    evaluate(&expression, play, play.opening().world()).or_else(|| {
         let message = "the target has no value when the slide opens";
         let help = "write a number, or an expression like `count(phones)`";
         reader.error(&text.span, message, help).into_none()

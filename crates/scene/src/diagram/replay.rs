@@ -6,9 +6,9 @@ use simulation::world::World;
 
 /// Calls `visit` with the opening, which has no event, and with each event and the world after it.
 pub(super) fn replay_story(play: &Play, mut visit: impl FnMut(Option<&Event>, &World)) {
-    let mut world = play.opening.clone();
+    let mut world = play.opening().world().clone();
     visit(None, &world);
-    for event in play.story.events() {
+    for event in play.story().events() {
         // This cannot fail: the same steps have been applied when the story was built.
         let _ = world.apply(play.rules(), event.step);
         visit(Some(event), &world);

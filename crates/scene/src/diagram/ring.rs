@@ -85,9 +85,9 @@ impl Ring {
         };
 
         let mut opening_places = play
-            .cluster
+            .cluster()
             .actors_of_role(role_id)
-            .flat_map(|id| entries(&play.opening.actors[id].registers[at_id]));
+            .flat_map(|id| entries(&play.opening().world().actors[id].registers[at_id]));
         let is_zero_based = match &raw.first {
             Some(first) => first.value == 0,
             None => opening_places.any(|place| *place == Value::Number(0)),
@@ -109,7 +109,7 @@ impl Ring {
         }
 
         // Arcs have the colour of their owner, so owners need different ones. Their places differ.
-        let registers = &play.program.roles[role_id].registers;
+        let registers = &play.program().roles[role_id].registers;
         let before = registers.iter().take(usize::from(at_id.0));
         let index = before.filter(|register| register.shown.is_some()).count();
         if registers[at_id].shown.is_some() {
@@ -138,7 +138,7 @@ impl Ring {
         };
         let mut wrong = None;
         replay_story(play, |_, world| {
-            let actors = play.cluster.actors_of_role(self.role_id);
+            let actors = play.cluster().actors_of_role(self.role_id);
             let mut values = actors.flat_map(|id| entries(&world.actors[id].registers[register]));
             if wrong.is_none() {
                 wrong = values.find(|value| !is_place(value)).cloned();
@@ -146,7 +146,7 @@ impl Ring {
         });
 
         let Some(wrong) = wrong else { return Some(()) };
-        let value = format::format_untranslated(&play.program, &play.cluster, &wrong);
+        let value = format::format_untranslated(play.program(), play.cluster(), &wrong);
         let message = format!("`{}` holds `{value}`, which is not on the ring", name.value);
         let help = format!("it must hold a number up to {size}, a list of such numbers, or `none`");
         reader.error(&name.span, message, help).into_none()
@@ -161,10 +161,10 @@ impl Ring {
             }
         });
 
-        let actors = play.cluster.actors_of_role(self.role_id).enumerate();
+        let actors = play.cluster().actors_of_role(self.role_id).enumerate();
         let members = actors.map(|(index, id)| Member {
-            name: format::actor_display_name(&play.program, &play.cluster, id),
-            initials: format::actor_abbreviation(&play.program, &play.cluster, id),
+            name: format::actor_display_name(play.program(), play.cluster(), id),
+            initials: format::actor_abbreviation(play.program(), play.cluster(), id),
             home: history
                 .iter()
                 .find_map(|(_, state)| state.places[index].first().copied()),
@@ -174,7 +174,7 @@ impl Ring {
     }
 
     fn state_in_world(&self, play: &Play, world: &World) -> RingState {
-        let ids = play.cluster.actors_of_role(self.role_id);
+        let ids = play.cluster().actors_of_role(self.role_id);
         let actors: Vec<_> = ids.map(|id| &world.actors[id]).collect();
         let places: Vec<Vec<usize>> = actors
             .iter()
@@ -378,7 +378,7 @@ fn find_register(
     scene: &ParsedScene,
     reader: &Reader,
 ) -> Option<RingRegister> {
-    let program = &scene.play.as_ref()?.program;
+    let program = scene.play.as_ref()?.program();
     let mut known = Vec::new();
     for (index, role) in scene.cast.role_names().enumerate() {
         if only_role.is_some_and(|only| only != index) {

@@ -129,7 +129,7 @@ impl Problem {
     pub fn setup_rules<'a>(&'a self, play: &'a Play) -> Rules<'a> {
         Rules {
             program: &self.setup_program,
-            cluster: &play.cluster,
+            cluster: play.cluster(),
         }
     }
 
@@ -137,13 +137,15 @@ impl Problem {
     pub fn search_rules<'a>(&'a self, play: &'a Play) -> Rules<'a> {
         Rules {
             program: &self.search_program,
-            cluster: &play.cluster,
+            cluster: play.cluster(),
         }
     }
 
     /// Returns whether readers answer in the picture: in fields, or by picking actors.
     pub fn is_answered_in_picture(&self, play: &Play) -> bool {
-        let members = self.members_in(play, &play.opening).unwrap_or_default();
+        let members = self
+            .members_in(play, play.opening().world())
+            .unwrap_or_default();
         matches!(self.question, Question::Value { .. })
             || matches!(members.first(), Some(Some(Value::Actor(_))))
     }

@@ -44,7 +44,7 @@ pub fn resolve_exercise(
     reader: &Reader,
 ) -> Option<Exercise> {
     let play = scene.play.as_ref()?;
-    if play.drive.has_manual_delivery() {
+    if play.drive().has_manual_delivery() {
         let message = "readers cannot deliver messages in an exercise";
         return reader
             .error(&raw.span, message, "remove `drive`")
@@ -52,7 +52,7 @@ pub fn resolve_exercise(
     }
 
     let plain = Compiler {
-        program: &play.program,
+        program: play.program(),
         members: None,
         reader,
     };
@@ -81,7 +81,7 @@ pub fn resolve_exercise(
     let steps = resolve_steps(raw, reader);
     let messages = resolve_messages(raw, reader);
     let n_variants = resolve_variant_count(raw, reader);
-    let actions = |names: &Vec<_>| resolve_actions(names, &play.program, reader);
+    let actions = |names: &Vec<_>| resolve_actions(names, play.program(), reader);
     let before = optional(&raw.before, actions);
     let after = optional(&raw.after, actions);
     let setup_program = resolve_changed_program(&raw.change, play, reader);
@@ -101,7 +101,7 @@ pub fn resolve_exercise(
             _ => n_variants?,
         },
         setup_program: setup_program?,
-        search_program: Arc::new(program_to_search(&play.program, after?.as_deref())),
+        search_program: Arc::new(program_to_search(play.program(), after?.as_deref())),
     };
     Some(Exercise {
         span: raw.span.clone(),
@@ -200,15 +200,15 @@ fn is_shown_collection(Formula(value): &Formula, scene: &ParsedScene) -> bool {
     let (Expr::RegisterOf(_, role, register), Some(play)) = (&value.body, &scene.play) else {
         return false;
     };
-    let is_collection = play.cluster.actors_of_role(*role).any(|actor| {
-        let value = &play.opening.actors[actor].registers[*register];
+    let is_collection = play.cluster().actors_of_role(*role).any(|actor| {
+        let value = &play.opening().world().actors[actor].registers[*register];
         matches!(value, Value::List(_) | Value::Set(_))
     });
     if !is_collection || scene.sequence_diagram.is_some() {
         return false;
     }
 
-    let role = &play.program.roles[*role];
+    let role = &play.program().roles[*role];
     let shown = scene.shown_register_names();
     shown.contains(&(&role.name, &role.registers[*register].name))
 }
@@ -219,7 +219,7 @@ fn resolve_compared_registers(
     scene: &ParsedScene,
     reader: &Reader,
 ) -> Option<Vec<(RoleId, RegisterId)>> {
-    let program = &scene.play.as_ref()?.program;
+    let program = scene.play.as_ref()?.program();
     let registers = program.roles.iter().flat_map(|role| &role.registers);
     let known: Vec<&str> = registers.map(|register| register.name.as_str()).collect();
     let mut is_valid = true;
@@ -365,9 +365,9 @@ fn resolve_changed_program(
     reader: &Reader,
 ) -> Option<Arc<Program>> {
     if labels.is_empty() {
-        return Some(play.program.clone());
+        return Some(play.program().clone());
     }
-    let program = &play.full_program;
+    let program = play.switches().full();
     let mut is_valid = true;
     for label in labels {
         if program.find_label(&label.value).is_some() {
@@ -384,7 +384,7 @@ fn resolve_changed_program(
     let omitted = program
         .labels
         .iter()
-        .filter(|label| play.omits_labelled_lines(label) != is_changed(label))
+        .filter(|label| play.switches().omits(label) != is_changed(label))
         .filter_map(|label| program.find_label(label));
     let omitted: Vec<_> = omitted.collect();
     is_valid.then(|| Arc::new(ablation::without_labelled_lines(program, &omitted)))

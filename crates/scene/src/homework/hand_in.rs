@@ -91,22 +91,23 @@ pub fn version_index(student: &str, n_versions: usize) -> usize {
 ///
 /// Links that have been handed in contain it, so what is hashed is a stored format.
 pub fn fingerprint(version: &Play) -> String {
-    let program = &version.program;
+    let program = version.program();
     let roles = ablation::roles_without_texts(program);
     let is_instant: Vec<bool> = (0..program.messages.len())
         .map(|message| version.delivers_instantly(message))
         .collect();
     let faults: Vec<&str> = FAULTS
         .iter()
-        .filter(|info| version.faults.contains(info.fault))
+        .filter(|info| version.faults().contains(info.fault))
         .map(|info| info.name)
         .collect();
     let start: Vec<_> = version
-        .start
+        .opening()
+        .clicks()
         .iter()
         .map(|click| link::encode_move(click.action))
         .collect();
-    let goal = version.find.as_ref().map(|find| {
+    let goal = version.search().query().map(|find| {
         let claim = &program.claims[find.claim];
         json!([
             claim.is_invariant(),
@@ -117,10 +118,10 @@ pub fn fingerprint(version: &Play) -> String {
 
     let task = json!([
         roles,
-        version.cluster,
+        version.cluster(),
         is_instant,
         faults,
-        version.dead,
+        version.opening().dead(),
         start,
         goal
     ]);

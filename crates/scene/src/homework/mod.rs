@@ -8,7 +8,7 @@
 
 pub mod grade;
 pub mod hand_in;
-mod renumber;
+pub(crate) mod renumber;
 pub mod replay;
 pub mod task;
 mod wrappers;
@@ -69,12 +69,13 @@ pub fn check_keys(raw: &RawScene, filled_keys: &[Spanned<String>], reader: &Read
 
 impl Play {
     /// Makes the dare homework. If the author has recorded a solution, it is replayed.
-    pub fn set_homework(&mut self, task: &str, raw: &RawScene, reader: &Reader) {
-        let Some(find) = self.find.as_ref().filter(|find| find.is_dare) else {
+    pub(crate) fn set_homework(&mut self, task: &str, raw: &RawScene, reader: &Reader) {
+        let Some(find) = self.search().query().filter(|find| find.is_dare) else {
             return;
         };
-        let claim = &self.program.claims[find.claim];
-        let holds = condition_holds_in_world(self.rules(), &claim.condition, &self.opening);
+        let claim = &self.program().claims[find.claim];
+        let holds =
+            condition_holds_in_world(self.rules(), &claim.condition, self.opening().world());
         let is_goal = claim.kind == ClaimKind::Goal;
         if (is_goal || claim.is_invariant()) && holds == Ok(is_goal) {
             let message = "this homework is already done when the slide opens";
@@ -82,13 +83,13 @@ impl Play {
             return;
         }
 
-        if self.faults.contains(Fault::Kill) && reads_memory_of_crashed_actors(self, claim) {
+        if self.faults().contains(Fault::Kill) && reads_memory_of_crashed_actors(self, claim) {
             let message = "students can reach this goal with an actor that has crashed";
             let help = "an actor keeps its values until it restarts; add `and alive(ACTOR)`";
             reader.warning(&find.span, message, help);
         }
 
-        self.homework = Some(Homework {
+        self.assign_homework(Homework {
             task: task.to_string(),
             needs_search: raw.solution.is_none(),
             versions: renumber::build_versions(self),
@@ -106,7 +107,7 @@ impl Play {
     }
 
     /// Uses the run that a search has found as the solution. It is an error if that does not work.
-    pub fn prove_with_search(
+    pub(crate) fn prove_with_search(
         &mut self,
         moves: &[ClickAction],
         result: &SearchResult,
@@ -115,7 +116,9 @@ impl Play {
         if self.keep_solvable_versions(AS_WRITTEN, moves).is_ok() {
             return;
         }
-        let Some(find) = &self.find else { return };
+        let Some(find) = self.search().query() else {
+            return;
+        };
 
         let states = format_count_with_noun(result.states, "state");
         let record = format!("write `solution = \"\"` and build; then {RECORDING_HELP}");
@@ -143,8 +146,7 @@ impl Play {
         let link = hand_in::find_links(text).swap_remove(0);
         let link = link.map_err(|damage| format!("this is not a solution: {damage}"))?;
         let n_versions = self
-            .homework
-            .as_ref()
+            .homework()
             .map_or(0, |homework| homework.versions.len());
         let own = hand_in::version_index(&link.student, n_versions);
 
@@ -175,7 +177,7 @@ impl Play {
         solved_index: usize,
         moves: &[ClickAction],
     ) -> Result<(), Outcome> {
-        let Some(homework) = &self.homework else {
+        let Some(homework) = self.homework() else {
             return Ok(());
         };
         let solved = &homework.versions[solved_index];
@@ -196,7 +198,7 @@ impl Play {
             }
         }
 
-        self.homework = Some(Homework {
+        self.assign_homework(Homework {
             versions,
             ..homework.clone()
         });
@@ -227,7 +229,7 @@ fn reads_memory_of_crashed_actors(play: &Play, goal: &Claim) -> bool {
     visit::walk_expressions(&goal.condition.body, &mut |expr| {
         asks_who_is_up |= expr.queries_alive_status();
         if let Expr::RegisterOf(_, role, register) = expr {
-            let role = &play.program.roles[*role];
+            let role = &play.program().roles[*role];
             reads_memory |= !role.outside && !role.registers[*register].durable;
         }
     });

@@ -5,7 +5,7 @@
 
 use crate::homework::task::Version;
 use crate::parse::setup::initial_world;
-use crate::play::Play;
+use crate::play::{Opening, Play};
 use checker::interchangeable::{asymmetric_roles_mask, permute_value};
 use protocol::ablation::retain_claims;
 use protocol::ast::Quantifier;
@@ -31,27 +31,16 @@ pub struct RenumberedRun {
     pub world: World,
 }
 
-impl Play {
-    /// Returns the task of the students who get this version.
-    pub fn with_version(&self, version: &Version) -> Play {
-        let mut play = Play {
-            dead: version.dead.clone(),
-            start: version.start.clone(),
-            opening: version.opening.clone(),
-            ..self.clone()
-        };
-        if let Some(find) = &self.find {
-            let goal = &mut Arc::make_mut(&mut play.program).claims[find.claim.0];
-            let said = goal.say.iter_mut().filter_map(|part| match part {
-                TextPart::Value(expr) => Some(expr),
-                TextPart::Words(_) => None,
-            });
-            for expr in said.chain([&mut goal.condition.body]) {
-                renumber_actors(expr, &self.cluster, &version.permutation);
-            }
+/// Returns the claim with other numbers for the actors that its condition and its text name.
+pub(crate) fn renumber_claim(claim: &Claim, cluster: &Cluster, permutation: &[u8]) -> Claim {
+    let mut claim = claim.clone();
+    for part in &mut claim.say {
+        if let TextPart::Value(expr) = part {
+            renumber_actors(expr, cluster, permutation);
         }
-        play
     }
+    renumber_actors(&mut claim.condition.body, cluster, permutation);
+    claim
 }
 
 /// Returns the versions of a task. One whose start cannot be renumbered is the same as the first.
@@ -61,19 +50,17 @@ pub fn build_versions(play: &Play) -> Vec<Version> {
     // The number of permutations is the product of the factorials of the roles' sizes.
     let sizes = roles
         .iter()
-        .map(|role| play.cluster.actors_of_role(*role).count());
+        .map(|role| play.cluster().actors_of_role(*role).count());
     let factors = sizes.flat_map(|size| 1..=size as u64);
     let count = factors.fold(1, u64::saturating_mul).min(VERSIONS_MAX);
 
     let original = Version {
-        permutation: identity(&play.cluster),
-        dead: play.dead.clone(),
-        start: play.start.clone(),
-        opening: play.opening.clone(),
+        permutation: identity(play.cluster()),
+        opening: play.opening().clone(),
     };
     let mut versions = Vec::new();
     for index in 0..count {
-        let permutation = nth_permutation(&play.cluster, &roles, index * STRIDE);
+        let permutation = nth_permutation(play.cluster(), &roles, index * STRIDE);
         let version = renumber_start(play, permutation);
         versions.push(version.unwrap_or_else(|| original.clone()));
     }
@@ -144,7 +131,7 @@ pub fn describe_moves_without_numbers(play: &Play, moves: &[ClickAction]) -> Str
         return String::new();
     };
     let mut aliases = ActorAliases {
-        cluster: &play.cluster,
+        cluster: play.cluster(),
         interchangeable: interchangeable_roles(play),
         seen: Vec::new(),
     };
@@ -210,14 +197,14 @@ fn interchangeable_roles(play: &Play) -> Vec<RoleId> {
     if goal_computes_with_actor_numbers(play) {
         return Vec::new();
     }
-    let without_claims = retain_claims(&play.program, |_, _| false);
+    let without_claims = retain_claims(play.program(), |_, _| false);
     let Some(asymmetric_mask) = asymmetric_roles_mask(&without_claims) else {
         return Vec::new();
     };
 
-    let roles = play.program.role_ids().filter(|role| {
+    let roles = play.program().role_ids().filter(|role| {
         let is_symmetric = asymmetric_mask >> role.0 & 1 == 0;
-        let called = play.program.roles[*role].called.as_ref();
+        let called = play.program().roles[*role].called.as_ref();
         is_symmetric && called.is_none_or(|called| called.names.is_empty())
     });
     roles.collect()
@@ -226,10 +213,7 @@ fn interchangeable_roles(play: &Play) -> Vec<RoleId> {
 /// Whether the goal does more with the numbers of actors than to name one, as in `server(2)`.
 fn goal_computes_with_actor_numbers(play: &Play) -> bool {
     let mut computes_with_numbers = false;
-    let goal = play
-        .find
-        .iter()
-        .map(|find| &play.program.claims[find.claim]);
+    let goal = play.requested_claim().into_iter();
     for condition in goal.flat_map(Claim::conditions) {
         visit::walk_expressions(&condition.body, &mut |expr| {
             computes_with_numbers |= match expr {
@@ -272,12 +256,13 @@ fn image(permutation: &[u8], actor: ActorId) -> ActorId {
 /// those whose parts they take, which the texts of the slide describe.
 fn renumber_start(play: &Play, permutation: Vec<u8>) -> Option<Version> {
     let dead: Vec<ActorId> = play
-        .dead
+        .opening()
+        .dead()
         .iter()
         .map(|actor| image(&permutation, *actor))
         .collect();
     let source = RunConfig {
-        opening: &initial_world(play.rules(), &play.dead).ok()?,
+        opening: &initial_world(play.rules(), play.opening().dead()).ok()?,
         has_timers: false,
         ..play.run_config(0)
     };
@@ -285,11 +270,16 @@ fn renumber_start(play: &Play, permutation: Vec<u8>) -> Option<Version> {
         opening: &initial_world(play.rules(), &dead).ok()?,
         ..source
     };
-    let moves: Vec<ClickAction> = play.start.iter().map(|click| click.action).collect();
+    let moves: Vec<ClickAction> = play
+        .opening()
+        .clicks()
+        .iter()
+        .map(|click| click.action)
+        .collect();
     let run = translate_moves(source, target, &permutation, &moves)?;
 
-    for actor in play.cluster.actors() {
-        let registers = play.opening.actors[actor].registers.iter();
+    for actor in play.cluster().actors() {
+        let registers = play.opening().world().actors[actor].registers.iter();
         let expected = registers.map(|value| permute_value(value, &permutation));
         let counterpart = &run.world.actors[image(&permutation, actor)];
         if !expected.eq(counterpart.registers.iter().cloned()) {
@@ -298,15 +288,14 @@ fn renumber_start(play: &Play, permutation: Vec<u8>) -> Option<Version> {
     }
 
     let start = play
-        .start
+        .opening()
+        .clicks()
         .iter()
         .zip(run.moves)
         .map(|(click, action)| Click { action, ..*click });
     Some(Version {
         permutation,
-        dead,
-        start: start.collect(),
-        opening: run.world,
+        opening: Opening::new(dead, start.collect(), run.world),
     })
 }
 

@@ -1,6 +1,7 @@
 //! Homework: a dare whose solution no page contains, and which each student gets with the actors
 //! numbered differently. `scene::homework` builds it and grades the links that students hand in.
 
+use crate::play::Opening;
 use protocol::value::ActorId;
 use simulation::timeline::Click;
 use simulation::world::World;
@@ -21,10 +22,6 @@ pub struct Homework {
 pub struct Version {
     /// For each actor of the scene as it is written, the ID of the actor that takes its part.
     pub permutation: Vec<u8>,
-    /// The actors that are down before anything happens.
-    pub dead: Vec<ActorId>,
-    /// The clicks before the slide opens.
-    pub start: Vec<Click>,
-    /// The world in which the slide opens.
-    pub opening: World,
+    /// The state in which the slide opens.
+    pub opening: Opening,
 }

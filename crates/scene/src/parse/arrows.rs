@@ -32,10 +32,10 @@ pub fn resolve_arrows(
         return chosen;
     }
 
-    let mut world = play.opening.clone();
+    let mut world = play.opening().world().clone();
     let mut beats = Vec::new();
     // A story that could not be told has no beats, and has been reported.
-    for (index, sentence) in raw.story.iter().take(play.story.beats.len()).enumerate() {
+    for (index, sentence) in raw.story.iter().take(play.story().beats.len()).enumerate() {
         beats.push(play_beat(play, index, &mut world));
 
         let Some(entries) = &sentence.arrows else {
@@ -61,7 +61,7 @@ pub(super) fn has_foreign_separator(text: &str) -> bool {
 /// in the order of sending.
 fn play_beat(play: &Play, beat_index: usize, world: &mut World) -> Vec<Arrow> {
     let mut travelled = BTreeMap::new();
-    for event in play.story.events_of_beat(beat_index) {
+    for event in play.story().events_of_beat(beat_index) {
         let ends_flight = matches!(
             event.step,
             Step::Deliver(_) | Step::MessageFault(Fault::Drop, _)
@@ -153,7 +153,7 @@ impl<'a> ArrowPattern<'a> {
             None => (None, Some(entry.value.trim())),
         };
         if let Some(name) = name {
-            resolve_message(&play.program, name, &entry.span, reader)?;
+            resolve_message(play.program(), name, &entry.span, reader)?;
         }
         let ends = match route {
             Some(route) => Some(resolve_ends(route, &entry.span, cast, reader)?),
@@ -186,7 +186,7 @@ impl<'a> ArrowPattern<'a> {
     }
 
     fn matches(&self, envelope: &Envelope) -> bool {
-        let name = &self.play.program.messages[envelope.message.name];
+        let name = &self.play.program().messages[envelope.message.name];
         if self.name.is_some_and(|wanted| wanted != name) {
             return false;
         }

@@ -28,6 +28,6 @@ fn are_answers_beside_text(scene: &ParsedScene, raw: &RawScene) -> bool {
 
     let has_verdicts = play.displayed_judge_claims().next().is_some();
     let is_short = |text: &str| measure::bold_text_width(text, 100) <= SHORT_ANSWER_WIDTH;
-    let mut answers = play.answers.iter();
+    let mut answers = play.answers().iter();
     !has_verdicts && answers.all(|answer| is_short(&answer.say.value))
 }

@@ -39,10 +39,10 @@ pub fn apply_emphasis_keys(scene: &mut ParsedScene, raw: &RawScene, reader: &Rea
         options.outlines.push((role, register));
 
         // If the role of the members is unknown, any visible role may get the outline.
-        let member_role = infer_role_of_set_members(&play.program, role, register);
+        let member_role = infer_role_of_set_members(play.program(), role, register);
         for (index, role_name) in scene.cast.role_names().enumerate() {
             let may_be_member =
-                member_role.is_none_or(|id| play.program.roles[id].name == role_name);
+                member_role.is_none_or(|id| play.program().roles[id].name == role_name);
             if may_be_member && !options.hidden_roles.contains(&index) {
                 options.outlined_roles.insert(index);
             }
@@ -50,7 +50,7 @@ pub fn apply_emphasis_keys(scene: &mut ParsedScene, raw: &RawScene, reader: &Rea
     }
 
     for name in &raw.refusals {
-        let index = resolve_message(&play.program, &name.value, &name.span, reader);
+        let index = resolve_message(play.program(), &name.value, &name.span, reader);
         options
             .refusals
             .extend(index.map(|index| MessageId(index as u8)));
@@ -109,7 +109,7 @@ fn find_hidden_clicks(scene: &ParsedScene, raw: &RawScene, hidden: &BTreeSet<usi
 
     let active_roles = roles_that_can_act(scene, play);
     // A story makes the clicks for its readers.
-    let can_begin = !raw.story.is_empty() || !play.opening.flying.is_empty();
+    let can_begin = !raw.story.is_empty() || !play.opening().world().flying.is_empty();
     let are_clicks_needed = raw.dare.is_some() || !can_begin && active_roles.is_subset(hidden);
     if !are_clicks_needed {
         return Vec::new();
@@ -129,8 +129,11 @@ fn find_hidden_clicks(scene: &ParsedScene, raw: &RawScene, hidden: &BTreeSet<usi
 /// Returns the roles that have an actor with something to do when the scene opens.
 fn roles_that_can_act(scene: &ParsedScene, play: &Play) -> BTreeSet<usize> {
     let mut roles = BTreeSet::new();
-    for id in play.cluster.actors() {
-        if let Ok(Some(_)) = play.opening.next_activity(play.rules(), id, |_| true)
+    for id in play.cluster().actors() {
+        if let Ok(Some(_)) = play
+            .opening()
+            .world()
+            .next_activity(play.rules(), id, |_| true)
             && let Some(actor) = play.actor_id_to_cast_actor(&scene.cast, id)
         {
             roles.insert(actor.role);
@@ -146,13 +149,16 @@ fn resolve_set(
     reader: &Reader,
 ) -> Option<(RoleId, RegisterId)> {
     let mut other_sets = Vec::new();
-    for id in play.program.role_ids() {
-        let Some(actor) = play.cluster.actors_of_role(id).next() else {
+    for id in play.program().role_ids() {
+        let Some(actor) = play.cluster().actors_of_role(id).next() else {
             continue;
         };
-        let role = &play.program.roles[id];
+        let role = &play.program().roles[id];
         for (index, register) in (0..).map(RegisterId).zip(&role.registers) {
-            if !matches!(play.opening.actors[actor].registers[index], Value::Set(_)) {
+            if !matches!(
+                play.opening().world().actors[actor].registers[index],
+                Value::Set(_)
+            ) {
                 continue;
             }
             let full_name = format!("{}.{}", role.name, register.name);

@@ -182,9 +182,8 @@ fn build_scripted_scene(
     let diagnostics = script::in_authors_words(second_reader.into_diagnostics(), raw);
     reader.report_all(diagnostics);
 
-    // Readers cannot even undo the faults of this story.
     let mut scene = scene?;
-    scene.play.as_mut()?.faults = FaultSet::default();
+    scene.play.as_mut()?.forbid_faults();
     scene.options.is_scripted = true;
     Some(scene)
 }
@@ -306,13 +305,13 @@ fn attach_play(
     };
     let (mut play, switch_variants) = resolver.build_play()?;
 
-    if raw.homework && play.drive.has_manual_delivery() {
+    if raw.homework && play.drive().has_manual_delivery() {
         play.set_homework(&scene.name, raw, reader);
     }
     if raw.story.iter().any(|beat| !beat.changes.is_empty()) {
         play.story_states().check(&raw.story, &scene.name, reader);
     }
-    warn_about_ignored_keys(raw, &play.program, reader);
+    warn_about_ignored_keys(raw, play.program(), reader);
     warn_about_omitted_blocks(raw, &play, reader);
 
     add_opening_state(scene, &play, reader);
@@ -326,18 +325,18 @@ fn add_opening_state(scene: &mut ParsedScene, play: &Play, reader: &Reader) {
     if !scene.registers.is_empty() {
         let help = "remove `registers`; the quoted labels in the protocol determine what is shown";
         let message = "a scene cannot have both `protocol` and `registers`";
-        reader.error(&play.span, message, help);
+        reader.error(play.span(), message, help);
     }
 
-    for id in play.cluster.actors() {
+    for id in play.cluster().actors() {
         let Some(actor) = play.actor_id_to_cast_actor(&scene.cast, id) else {
             continue;
         };
-        let registers = displayed_registers_of_actor(play, &play.opening, id);
+        let registers = displayed_registers_of_actor(play, play.opening().world(), id);
         if !registers.is_empty() {
             scene.registers.insert(actor, registers);
         }
-        if !play.opening.actors[id].alive {
+        if !play.opening().world().actors[id].alive {
             scene.dead.insert(actor);
         }
     }

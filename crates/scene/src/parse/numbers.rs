@@ -54,9 +54,13 @@ fn resolve_adjustable_number(
     cast: &Cast,
     reader: &Reader,
 ) -> Option<AdjustableNumber> {
-    let limits = play.program.limits.iter().map(|(limit, _)| limit.as_str());
+    let limits = play
+        .program()
+        .limits
+        .iter()
+        .map(|(limit, _)| limit.as_str());
 
-    let (label, initial) = if let Some(role) = play.program.find_role(&name.value)
+    let (label, initial) = if let Some(role) = play.program().find_role(&name.value)
         && let Some(index) = cast.role_index(&name.value)
     {
         let n_max = u32::from(ACTORS_PER_ROLE_MAX);
@@ -69,17 +73,18 @@ fn resolve_adjustable_number(
                 .error(&invalid.span, message, "remove it")
                 .into_none();
         }
-        let role = &play.program.roles[role];
+        let role = &play.program().roles[role];
         let called = role.called.as_ref().map(|called| &called.many);
         let label = called.unwrap_or(&role.plural).clone();
         (label, cast.role_size(index).into())
     } else if let Some(index) = limits.clone().position(|limit| limit == name.value) {
-        let initial = play.cluster.limits[index].unsigned_abs();
+        let initial = play.cluster().limits[index].unsigned_abs();
         (name.value.replace('_', " "), initial)
     } else {
         let message = format!(
             "`{}` is neither a role of this cast nor a limit of `{}`",
-            name.value, play.protocol
+            name.value,
+            play.protocol()
         );
         let roles = cast.role_names();
         let remedy = suggest::unknown_name_help(&name.value, roles.chain(limits));
@@ -124,9 +129,9 @@ pub fn build_number_variants(
     };
 
     let mut variants = Vec::new();
-    for combination in all_combinations(&play.numbers) {
+    for combination in all_combinations(play.numbers()) {
         let Some(mut other) = build_scene(&combination, &Reader::new(&reader.source)) else {
-            report_impossible_combination(&combination, &play.numbers, reader);
+            report_impossible_combination(&combination, play.numbers(), reader);
             break;
         };
 
@@ -136,11 +141,10 @@ pub fn build_number_variants(
                 .map(|(_, value)| value.to_string())
                 .collect();
             // The capital letter keeps this apart from the labels of lines. Links store it.
-            variant.variant_label = Some(format!("N{}", values.join("-")));
-            variant.faults = play.faults;
+            variant.become_variant_of(play, format!("N{}", values.join("-")));
 
             let numbers: Vec<String> = play
-                .numbers
+                .numbers()
                 .iter()
                 .zip(values)
                 .map(|(number, value)| format!("{} {value}", number.label))

@@ -8,7 +8,7 @@ use diagnostic::{Diagnostic, Span, suggest};
 use protocol::ast::Runs;
 use protocol::claim::{ClaimKind, ClaimScope};
 use protocol::cluster::Cluster;
-use protocol::program::{ClaimId, Expr, Program, Role, TextPart};
+use protocol::program::{Claim, ClaimId, Expr, Program, Role, TextPart};
 use protocol::value::Value;
 use protocol::{compile_conditions, visit};
 use serde::Serialize;
@@ -315,15 +315,15 @@ pub fn is_condition(dare: &str, program: &Program) -> bool {
     dare.contains(['(', ':', '=', '<', '>']) && program.find_claim(dare).is_none()
 }
 
-/// Adds a goal that is named after its condition. Unlike a goal of the protocol, it need only make
-/// sense for the cast of one scene. Returns `None` after errors.
-pub fn add_goal_for_dare(
+/// Compiles a goal that is named after its condition. Unlike a goal of the protocol, it need only
+/// make sense for the cast of one scene. Returns `None` after errors.
+pub fn compile_dare_goal(
     condition: &Spanned<String>,
-    program: &mut Program,
+    program: &Program,
     cluster: &Cluster,
     words: &Words,
     reader: &Reader,
-) -> Option<()> {
+) -> Option<Claim> {
     let compiled = compile_conditions(program, &[(&condition.value, condition.span.clone())]);
     let mut goal = compiled
         .map_err(|errors| reader.report_all(errors))
@@ -342,8 +342,7 @@ pub fn add_goal_for_dare(
     // It has no place in the source of the protocol.
     goal.condition.range = 0..0;
     goal.say = vec![TextPart::Words(words.text("goal_reached").to_string())];
-    program.claims.push(goal);
-    Some(())
+    Some(goal)
 }
 
 /// Reports each `server(4)` in a condition that the cast is too small for.

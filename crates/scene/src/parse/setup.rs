@@ -5,12 +5,12 @@ use crate::answer;
 use crate::cast::{Actor, Cast, RoleNames};
 use crate::controls::Controls;
 use crate::parse::options::{
-    add_goal_for_dare, is_condition, resolve_allowed_faults, resolve_budget, resolve_drive,
+    compile_dare_goal, is_condition, resolve_allowed_faults, resolve_budget, resolve_drive,
     resolve_find_or_dare, resolve_limits, resolve_timings,
 };
 use crate::parse::{numbers, switches};
 use crate::picture::wiring::channels;
-use crate::play::{Play, Protocols};
+use crate::play::{Interaction, Opening, Play, PlayParts, Protocols, SearchSettings, Switches};
 use crate::schema::{RawCast, RawScene};
 use deck::value_names::ValueNames;
 use diagnostic::help::Help;
@@ -105,76 +105,53 @@ impl PlayResolver<'_> {
         };
         let (variants, restorable_labels) =
             switches::build_switch_variants(self.raw, &play, build_variant, self.reader);
-        play.variant_labels = variants
-            .iter()
-            .filter_map(|variant| variant.variant_label.clone())
-            .collect();
-        play.restorable_labels = restorable_labels;
-        play.switchable_program = program_with_switchable_lines(&play);
-        play.numbers = numbers::resolve_adjustable_numbers(self.raw, &play, self.cast, self.reader);
+        play.offer_switches(&variants, restorable_labels);
+        let numbers = numbers::resolve_adjustable_numbers(self.raw, &play, self.cast, self.reader);
+        play.offer_numbers(numbers);
         Some((play, variants))
     }
 
     fn build_play_without_variants(self) -> Option<Play> {
         let PlayResolver { raw, reader, .. } = self;
-        let compiled_program = self.deck.find_protocol(self.protocol, reader)?;
-        let (whole, program) = self.resolve_full_and_reduced_program(compiled_program.clone());
-        let cluster = self.resolve_cluster(&program)?;
-        let drive = resolve_drive(raw, &program, reader);
-        let [whole, mut program] =
-            [whole, program].map(|program| without_queues_if_network_drive(program, drive));
-
-        let faults = resolve_allowed_faults(raw, &program, reader);
-        if let Some(condition) = &raw.dare
-            && is_condition(&condition.value, &program)
-        {
-            let program = Arc::make_mut(&mut program);
-            add_goal_for_dare(condition, program, &cluster, self.deck.words, reader)?;
+        let mut switches = self.resolve_switches()?;
+        let cluster = self.resolve_cluster(switches.active())?;
+        let drive = resolve_drive(raw, switches.active(), reader);
+        // A message that a reader delivers is handled as it arrives.
+        if drive.has_manual_delivery() {
+            switches.remove_queues();
         }
-        let find = resolve_find_or_dare(raw, &self.protocol.value, &program, reader);
-        let budget = resolve_budget(raw, reader);
-        let timings = resolve_timings(raw, &program, reader);
+
+        let faults = resolve_allowed_faults(raw, switches.active(), reader);
+        let search = self.resolve_search(&mut switches, &cluster)?;
+        let program = switches.active();
+        let timings = resolve_timings(raw, program, reader);
 
         let rules = Rules {
-            program: &program,
+            program,
             cluster: &cluster,
         };
         let dead = self.dead_actor_ids(rules);
-        let Opening { start, demo, run } =
+        let StartClicks { start, demo, run } =
             self.run_start_clicks(&dead, rules, drive, &timings[0])?;
         report_unhealable_isolation(faults, &run.world, &start, &raw.start, reader);
 
-        let mut play = Play {
-            protocol: self.protocol.value.clone(),
-            span: self.protocol.span.clone(),
-            words: self.deck.words.clone(),
-            compiled_program,
-            full_program: whole,
-            without: label_names(&raw.without),
-            with: label_names(&raw.with),
-            variant_label: None,
-            variant_labels: Vec::new(),
-            restorable_labels: Vec::new(),
-            switchable_program: program.clone(),
+        let interaction = Interaction {
             drive,
             faults,
-            dead,
-            start,
-            opening: run.world.clone(),
             timings,
-            find,
-            homework: None,
-            scripted_steps: Vec::new(),
-            budget,
-            endings: raw.endings.as_ref().map(|word| word.value.clone()),
-            answers: answer::resolve_answers(&raw.guess, &program, reader)?,
+            answers: answer::resolve_answers(&raw.guess, program, reader)?,
             controls: Controls::resolve(raw, rules, &run, reader),
-            cluster,
-            program,
-            story: empty_story(run),
-            judges_steps: true,
-            numbers: Vec::new(),
         };
+        let mut play = Play::new(PlayParts {
+            protocol: self.protocol.clone(),
+            words: self.deck.words.clone(),
+            switches,
+            cluster,
+            opening: Opening::new(dead, start, run.world.clone()),
+            opening_run: run,
+            interaction,
+            search,
+        });
 
         if raw.story.is_empty() {
             play.narrate_demo(&demo, reader)?;
@@ -184,15 +161,32 @@ impl PlayResolver<'_> {
         Some(play)
     }
 
-    /// Returns the protocol with all its lines, and without those that the scene leaves out.
-    fn resolve_full_and_reduced_program(
-        self,
-        mut program: Arc<Program>,
-    ) -> (Arc<Program>, Arc<Program>) {
+    /// Resolves what the scene asks of the model checker. A `dare` may be a condition instead of
+    /// the name of a claim, and is then added to the protocol as a goal.
+    fn resolve_search(self, switches: &mut Switches, cluster: &Cluster) -> Option<SearchSettings> {
+        let PlayResolver { raw, reader, .. } = self;
+        let program = switches.active();
+        if let Some(condition) = &raw.dare
+            && is_condition(&condition.value, program)
+        {
+            let goal = compile_dare_goal(condition, program, cluster, self.deck.words, reader)?;
+            switches.add_goal(goal);
+        }
+        Some(SearchSettings::new(
+            resolve_find_or_dare(raw, &self.protocol.value, switches.active(), reader),
+            resolve_budget(raw, reader),
+            raw.endings.as_ref().map(|word| word.value.clone()),
+        ))
+    }
+
+    /// Looks up the protocol, adapts it to the deck and the cast, and applies `without` and `with`.
+    fn resolve_switches(self) -> Option<Switches> {
         let PlayResolver {
             raw, deck, reader, ..
         } = self;
         let name = self.protocol;
+        let compiled = deck.find_protocol(name, reader)?;
+        let mut program = compiled.clone();
 
         // The sentences of a protocol are in the language of its deck, and use its names.
         let and = deck.words.text("and");
@@ -225,13 +219,8 @@ impl PlayResolver<'_> {
             }
         }
 
-        let labels = switches::resolve_omitted_line_labels(&program, &name.value, raw, reader);
-        let lacking = if labels.is_empty() {
-            program.clone()
-        } else {
-            Arc::new(ablation::without_labelled_lines(&program, &labels))
-        };
-        (program, lacking)
+        let changes = switches::resolve_line_changes(&program, &name.value, raw, reader);
+        Some(Switches::new(compiled, program, changes))
     }
 
     /// Returns the cast in the order of the program. It is an error if the protocol lacks one of
@@ -314,7 +303,7 @@ impl PlayResolver<'_> {
         rules: Rules<'_>,
         drive: Drive,
         timing: &Timing,
-    ) -> Option<Opening> {
+    ) -> Option<StartClicks> {
         let PlayResolver { raw, reader, .. } = self;
         let place = &self.protocol.span;
         let opening = match initial_world(rules, dead) {
@@ -349,7 +338,7 @@ impl PlayResolver<'_> {
             randomizes_initial_values: false,
         };
         let (start, run) = play_clicks(config, &start, place, reader).ok()?;
-        Some(Opening { start, demo, run })
+        Some(StartClicks { start, demo, run })
     }
 }
 
@@ -371,59 +360,11 @@ fn written_roles(raw: &RawScene) -> &[(Spanned<String>, u32)] {
     }
 }
 
-/// Returns a story without beats, which stays at the opening.
-fn empty_story(run: Timeline) -> Story {
-    Story {
-        beats: Vec::new(),
-        schedule: StorySchedule::default(),
-        run,
-        verdict: None,
-        liveness_verdict: None,
-    }
-}
-
-fn label_names(labels: &[Spanned<String>]) -> Vec<String> {
-    labels.iter().map(|label| label.value.clone()).collect()
-}
-
-/// Removes the queues if readers deliver the messages, because these are then handled as they
-/// arrive.
-fn without_queues_if_network_drive(program: Arc<Program>, drive: Drive) -> Arc<Program> {
-    if drive.has_manual_delivery() {
-        Arc::new(ablation::without_message_queueing(&program))
-    } else {
-        program
-    }
-}
-
 /// The clicks before a slide opens, the run that they make, and the clicks of the demo.
-struct Opening {
+struct StartClicks {
     start: Vec<Click>,
     demo: Vec<(RawClick, Span)>,
     run: Timeline,
-}
-
-/// Returns the protocol of a scene with all lines that readers may put in.
-fn program_with_switchable_lines(play: &Play) -> Arc<Program> {
-    if !play
-        .switchable_labels()
-        .any(|label| play.omits_labelled_lines(label))
-    {
-        return play.program.clone();
-    }
-
-    // Omitted lines that have no switch stay omitted.
-    let mut lacking = Vec::new();
-    for label in &play.full_program.labels {
-        let has_switch = play.switchable_labels().any(|switched| switched == label);
-        if play.omits_labelled_lines(label) && !has_switch {
-            lacking.extend(play.full_program.find_label(label));
-        }
-    }
-    Arc::new(ablation::without_labelled_lines(
-        &play.full_program,
-        &lacking,
-    ))
 }
 
 /// Parses clicks, and keeps their spans. It parses all of them before it fails, so that all errors

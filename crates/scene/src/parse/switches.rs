@@ -5,7 +5,7 @@
 //! it), and as its demo a run that breaks a claim, if a search finds one. The page of the scene
 //! contains all variants, and `web/player/simulation/strike.js` reads them.
 
-use crate::play::Play;
+use crate::play::{LineChanges, Play};
 use crate::schema::RawScene;
 use diagnostic::reader::Reader;
 use diagnostic::suggest;
@@ -25,11 +25,11 @@ pub fn build_switch_variants(
     let labels = resolve_switch_labels(raw, play, reader);
     let (mut restoring, mut searched): (Vec<_>, Vec<_>) = labels
         .into_iter()
-        .partition(|label| play.without.contains(&label.value) || play.with.contains(&label.value));
+        .partition(|label| play.switches().is_changed(&label.value));
 
     // A line that readers put back only repairs the protocol. But if they are dared to do
     // something, they want to know whether that is still possible.
-    if play.find.as_ref().is_some_and(|find| find.is_dare) {
+    if play.search().is_dare() {
         searched.append(&mut restoring);
     }
 
@@ -43,15 +43,15 @@ pub fn build_switch_variants(
 /// Warns if a story leaves out an `if` and shows nothing going wrong. Its author probably wanted to
 /// leave out only the condition, as happens with a `when`.
 pub fn warn_about_omitted_blocks(raw: &RawScene, play: &Play, reader: &Reader) {
-    let story = &play.story;
+    let story = play.story();
     let has_verdict = story.verdict.is_some() || story.liveness_verdict.is_some();
     // An author who has accepted the changes of a story has seen what it does.
     let is_accepted = raw.story.iter().any(|beat| !beat.changes.is_empty());
-    if raw.story.is_empty() || has_verdict || is_accepted || play.find.is_some() {
+    if raw.story.is_empty() || has_verdict || is_accepted || play.search().query().is_some() {
         return;
     }
 
-    let program = &play.full_program;
+    let program = play.switches().full();
     let mut labels_of_ifs = Vec::new();
     for rule in program.roles.iter().flat_map(|role| &role.rules) {
         walk_statements(&rule.body, &mut |statement| {
@@ -94,7 +94,7 @@ fn build_switch_variant(
     variant.with.retain(is_other);
     let is_restored = variant.without.len() + variant.with.len() < before;
 
-    let (changed, preposition) = if play.omits_labelled_lines(&label.value) {
+    let (changed, preposition) = if play.switches().omits(&label.value) {
         (&mut variant.with, "with")
     } else {
         (&mut variant.without, "without")
@@ -111,23 +111,22 @@ fn build_switch_variant(
         return reader.error(&label.span, message, help).into_none();
     };
 
-    // A story adds the faults that undo its own. The variant has no story, but offers the same.
-    variant.faults = play.faults;
-    variant.variant_label = Some(label.value.clone());
+    variant.become_variant_of(play, label.value.clone());
     Some(variant)
 }
 
 /// Returns the valid labels in `switches`, each once.
 fn resolve_switch_labels(raw: &RawScene, play: &Play, reader: &Reader) -> Vec<Spanned<String>> {
     if let Some(place) = &raw.switches.all {
-        if play.full_program.labels.is_empty() {
-            let message = format!("`{}` has no labelled lines", play.protocol);
+        if play.switches().full().labels.is_empty() {
+            let message = format!("`{}` has no labelled lines", play.protocol());
             let help = "add a label at the end of a line, like `@adopt`, or remove `switches`";
             reader.error(place, message, help);
         }
 
         return play
-            .full_program
+            .switches()
+            .full()
             .labels
             .iter()
             .map(|label| Spanned {
@@ -142,23 +141,21 @@ fn resolve_switch_labels(raw: &RawScene, play: &Play, reader: &Reader) -> Vec<Sp
         if known.iter().any(|earlier| earlier.value == label.value) {
             let message = format!("`{}` is listed twice", label.value);
             reader.error(&label.span, message, "remove one of them");
-        } else if resolve_label(&play.full_program, &play.protocol, label, reader).is_some() {
+        } else if resolve_label(play.switches().full(), play.protocol(), label, reader).is_some() {
             known.push(label.clone());
         }
     }
     known
 }
 
-/// Returns the labels of the lines that a scene lacks. Reports unknown labels, and warns about
+/// Returns the lines that a scene leaves out or puts in. Reports unknown labels, and warns about
 /// entries of `with` and `without` that change nothing.
-pub fn resolve_omitted_line_labels(
+pub(super) fn resolve_line_changes(
     program: &Program,
     protocol: &str,
     raw: &RawScene,
     reader: &Reader,
-) -> Vec<LabelId> {
-    let mut lacking = program.off_labels.clone();
-
+) -> LineChanges {
     for label in &raw.with {
         let Some(id) = resolve_label(program, protocol, label, reader) else {
             continue;
@@ -171,8 +168,6 @@ pub fn resolve_omitted_line_labels(
                 format!("to enable it only in some scenes, write `@{name} off` in the protocol");
             reader.warning(&label.span, message, help);
         }
-
-        lacking.retain(|off| *off != id);
     }
 
     for label in &raw.without {
@@ -188,11 +183,16 @@ pub fn resolve_omitted_line_labels(
             );
             reader.warning(&label.span, message, help);
         }
-
-        lacking.push(id);
     }
 
-    lacking
+    LineChanges {
+        removed: label_names(&raw.without),
+        added: label_names(&raw.with),
+    }
+}
+
+fn label_names(labels: &[Spanned<String>]) -> Vec<String> {
+    labels.iter().map(|label| label.value.clone()).collect()
 }
 
 /// Looks up a label in the protocol, and reports an error if there is none.

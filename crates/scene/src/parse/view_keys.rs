@@ -112,22 +112,12 @@ fn add_hidden_registers_to_table(scene: &mut ParsedScene) {
         if actor.number != 1 {
             continue;
         }
-        let Some(role) = play.program.find_role(scene.cast.role_name(*actor)) else {
+        let Some(role) = play.program().find_role(scene.cast.role_name(*actor)) else {
             continue;
         };
 
-        let declared = &play.program.roles[role].registers;
         for hidden in registers.iter().filter(|register| register.is_hidden) {
-            let Some(index) = declared
-                .iter()
-                .position(|register| register.name == hidden.register)
-            else {
-                continue;
-            };
-            let entry = (usize::from(role.0), index);
-            if !play.controls.values.contains(&entry) {
-                play.controls.values.push(entry);
-            }
+            play.list_in_value_table(role, &hidden.register);
         }
     }
 }

@@ -98,16 +98,16 @@ fn sentence_about_actors(
 /// Describes the events of the story in order, with the sentences of the protocol.
 pub fn describe_story_events(play: &Play) -> Vec<Moment> {
     let mut story = sentences::describe_events(
-        &play.words,
+        play.words(),
         play.rules(),
-        play.story.events(),
-        play.story.verdict.as_ref(),
+        play.story().events(),
+        play.story().verdict.as_ref(),
     );
 
     // A run that breaks a claim stops there, whether or not there is a limit.
-    if play.story.verdict.is_none()
+    if play.story().verdict.is_none()
         && let Some(last) = story.last_mut()
-        && let Some(end) = describe_reached_limit(play, 0, &play.story.run)
+        && let Some(end) = describe_reached_limit(play, 0, &play.story().run)
     {
         last.sentence.push(' ');
         last.sentence.push_str(&end);
@@ -118,11 +118,11 @@ pub fn describe_story_events(play: &Play) -> Vec<Moment> {
 /// Returns a sentence that says so if a run has ended only because of a limit in the protocol.
 pub fn describe_reached_limit(play: &Play, timing_index: usize, run: &Timeline) -> Option<String> {
     let index = limit::find_limit_that_ends_run(play.run_config(timing_index), run)?;
-    let (name, ..) = &play.program.limits[index];
+    let (name, ..) = &play.program().limits[index];
     let name = name.replace('_', " ");
-    let number = play.cluster.limits[index].to_string();
+    let number = play.cluster().limits[index].to_string();
     Some(
-        play.words
+        play.words()
             .format_text("limit_reached", &[("limit", &name), ("n", &number)]),
     )
 }

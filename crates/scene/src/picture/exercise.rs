@@ -69,10 +69,7 @@ impl ParsedScene {
                 .collect();
             key += &format!("{steps:?}");
         } else if let Some(diagram) = &self.diagram {
-            let play = Play {
-                opening: world.clone(),
-                ..play.clone()
-            };
+            let play = play.posed_at(world);
             key += &format!("{:?}", diagram.of_story(&play, &self.cast).kind);
         }
         Some(key)
@@ -87,7 +84,7 @@ impl ParsedScene {
         shown: &ShownRegisterNames<'_>,
     ) -> String {
         let mut key = String::new();
-        for id in play.cluster.actors() {
+        for id in play.cluster().actors() {
             let role = play.rules().role(id);
             let blank = blanks.iter().find(|blank| blank.actor == id);
             let blank_register = blank.map(|blank| &role.registers[blank.register].name);
@@ -148,10 +145,7 @@ impl Scene {
             let beats = vec![(Beat::default(), variant.setup.clone())];
             original.with_story(beats).ok()?
         } else {
-            Play {
-                opening: variant.world.clone(),
-                ..original.clone()
-            }
+            original.posed_at(&variant.world)
         };
 
         let picture = self.picture.of_variant(&self.parsed, variant, &play);
@@ -169,7 +163,7 @@ impl Picture {
     fn of_variant(&self, scene: &ParsedScene, variant: &Variant, play: &Play) -> Picture {
         let cast = self.cast();
         let diagram = self.diagram().map(|diagram| Diagram {
-            now_ms: play.story.schedule.beat_ends_ms.last().copied(),
+            now_ms: play.story().schedule.beat_ends_ms.last().copied(),
             ..diagram.of_story(play, cast)
         });
         let sequence_diagram = scene
@@ -189,7 +183,7 @@ impl Picture {
                 flights,
                 ..StillPicture::default()
             },
-            drive: Some(play.drive),
+            drive: Some(play.drive()),
             ..self.snapshot(play, &variant.world, 0).state
         };
         let mut picture = Picture::new(self.shared.clone(), state);
@@ -216,7 +210,7 @@ impl Picture {
 
             if let Some(diagram) = &mut self.state.sequence_diagram
                 && let Some(step) = blank.step
-                && let Some(event) = play.story.events().get(step)
+                && let Some(event) = play.story().events().get(step)
             {
                 for mark in &mut diagram.marks {
                     if mark.actor == actor && mark.at == Some(event.time_ms) {
@@ -264,7 +258,7 @@ fn blank_out_mark(mark: &mut EventMark, answer: &str, name: &str) {
 fn messages_in_flight_key(play: &Play, world: &World) -> String {
     let mut messages = Vec::new();
     for envelope in &world.flying {
-        let label = message_label(&play.program, &play.cluster, envelope);
+        let label = message_label(play.program(), play.cluster(), envelope);
         messages.push((envelope.from, envelope.to, label));
     }
     messages.sort();

@@ -26,7 +26,7 @@ pub fn find_blocked_connections(
     world: &World,
 ) -> BTreeSet<(Actor, Actor)> {
     let ids: BTreeMap<Actor, ActorId> = play
-        .cluster
+        .cluster()
         .actors()
         .filter_map(|id| Some((play.actor_id_to_cast_actor(cast, id)?, id)))
         .collect();
@@ -108,15 +108,15 @@ pub fn displayed_registers_of_actor(
             form,
             value: text,
             raw: format::format_machine_readable(
-                &play.program,
-                &play.cluster,
+                play.program(),
+                play.cluster(),
                 &values[register_id],
             ),
             register: register.name.clone(),
             is_hidden: false,
             is_set: matches!(values[register_id], Value::Set(_)),
             is_served_flag: register.picture_label() == Some("served")
-                && play.program.roles[play.cluster.role_of(id)].outside
+                && play.program().roles[play.cluster().role_of(id)].outside
                 && is_empty_at_first(play, id, register_id),
         })
         .collect()
@@ -124,8 +124,8 @@ pub fn displayed_registers_of_actor(
 
 /// Returns whether a register is displayed as `none` until something happens.
 fn is_empty_at_first(play: &Play, id: ActorId, register: RegisterId) -> bool {
-    initial_registers(&play.program, &play.cluster, id, None).is_ok_and(|values| {
-        let text = format::format_register(&play.program, &play.cluster, id, &values, register);
+    initial_registers(play.program(), play.cluster(), id, None).is_ok_and(|values| {
+        let text = format::format_register(play.program(), play.cluster(), id, &values, register);
         text.unwrap_or_default() == "none"
     })
 }
@@ -136,9 +136,8 @@ pub fn format_register_values<'a>(
     world: &'a World,
     id: ActorId,
 ) -> impl Iterator<Item = (RegisterId, &'a Register, String, ValueForm)> {
-    let Play {
-        program, cluster, ..
-    } = play;
+    let program = play.program();
+    let cluster = play.cluster();
     let role = cluster.role_of(id);
     let values = &world.actors[id].registers;
 
@@ -159,8 +158,8 @@ pub fn format_register_values<'a>(
 /// Returns the text for an item of a list. Actors get their initials, which keep the cells narrow.
 pub fn cell_text(play: &Play, item: &Value) -> String {
     match item {
-        Value::Actor(id) => format::actor_abbreviation(&play.program, &play.cluster, *id),
-        _ => replace_none_with_dash(&format::format_value(&play.program, &play.cluster, item)),
+        Value::Actor(id) => format::actor_abbreviation(play.program(), play.cluster(), *id),
+        _ => replace_none_with_dash(&format::format_value(play.program(), play.cluster(), item)),
     }
 }
 
@@ -172,7 +171,7 @@ fn value_as_cells_or_dots(
     template: &RegisterText,
     value: &Value,
 ) -> Option<ValueForm> {
-    let members = || channels::infer_role_of_set_members(&play.program, role, register);
+    let members = || channels::infer_role_of_set_members(play.program(), role, register);
     match (value, template.value.as_slice()) {
         (Value::List(all), []) => {
             let items: Vec<String> = all.iter().map(|item| cell_text(play, item)).collect();
@@ -202,7 +201,7 @@ fn value_as_cells_or_dots(
             // The dots of one role say nothing about a set of another.
             let is_of_role = members().is_none_or(|role| role == of);
             // A single dot does not look like a count, but `0/1` does.
-            let has_several = play.cluster.actors_of_role(of).count() > 1;
+            let has_several = play.cluster().actors_of_role(of).count() > 1;
             (is_of_role && has_several).then(|| set_as_dots(play, *set, of, shows_majority))
         }
         _ => None,
@@ -211,7 +210,7 @@ fn value_as_cells_or_dots(
 
 /// Returns a dot for each actor of a role. `member_bits` has a bit for each actor id in the set.
 fn set_as_dots(play: &Play, member_bits: u64, role: RoleId, shows_majority: bool) -> ValueForm {
-    let actors = play.cluster.actors_of_role(role);
+    let actors = play.cluster().actors_of_role(role);
     ValueForm::Dots {
         members: actors
             .map(|actor| member_bits >> actor.0 & 1 == 1)

@@ -147,7 +147,7 @@ impl Picture {
             diagram: self.diagram().map(|diagram| diagram.at(time_ms)),
             ..State::default()
         };
-        for id in play.cluster.actors() {
+        for id in play.cluster().actors() {
             let Some(actor) = play.actor_id_to_cast_actor(self.cast(), id) else {
                 continue;
             };

@@ -68,7 +68,7 @@ impl Shared {
     ) -> Shared {
         let connections = Connections::find(scene, play, &space.connections);
         let traffic = play.map(|play| describe_traffic(scene, play, &space.kinds));
-        let roles = play.iter().flat_map(|play| &play.program.roles);
+        let roles = play.iter().flat_map(|play| &play.program().roles);
         let plurals = roles.map(|role| (role.name.clone(), role.plural.clone()));
         Shared {
             cast: scene.cast.clone(),
@@ -124,7 +124,7 @@ impl State {
                 cast,
                 shared.connections.drawn(),
                 play,
-                &play.opening,
+                play.opening().world(),
             ),
             diagram: scene
                 .diagram
@@ -132,16 +132,16 @@ impl State {
                 .map(|diagram| diagram.of_story(play, cast)),
             sequence_diagram: settings
                 .map(|settings| SequenceDiagram::from_story(settings, cast, play)),
-            drive: Some(play.drive),
+            drive: Some(play.drive()),
             ..state
         }
     }
 }
 
 fn find_isolated_actors(cast: &Cast, play: &Play) -> BTreeSet<Actor> {
-    play.cluster
+    play.cluster()
         .actors()
-        .filter(|id| play.opening.actors[*id].is_disconnected())
+        .filter(|id| play.opening().world().actors[*id].is_disconnected())
         .filter_map(|id| play.actor_id_to_cast_actor(cast, id))
         .collect()
 }

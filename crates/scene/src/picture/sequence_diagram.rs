@@ -73,7 +73,7 @@ impl SequenceDiagram {
         play: &Play,
     ) -> SequenceDiagram {
         let moments: BTreeSet<u32> = play
-            .story
+            .story()
             .events()
             .iter()
             .map(|event| event.time_ms)
@@ -86,7 +86,7 @@ impl SequenceDiagram {
             ..SequenceDiagram::default()
         };
 
-        let mut world = play.opening.clone();
+        let mut world = play.opening().world().clone();
         let mut last_values = diagram.add_opening_marks(cast, play);
 
         let ends = message_arrivals_and_losses(play);
@@ -96,7 +96,7 @@ impl SequenceDiagram {
                 .extend(message_arrow(cast, play, &ends, envelope, None));
         }
 
-        for event in play.story.events() {
+        for event in play.story().events() {
             let _ = world.apply(play.rules(), event.step);
 
             for envelope in &world.flying {
@@ -135,9 +135,9 @@ impl SequenceDiagram {
 
     /// Marks the state in which each actor begins, and returns the values of each.
     fn add_opening_marks(&mut self, cast: &Cast, play: &Play) -> Vec<Vec<String>> {
-        let world = &play.opening;
+        let world = play.opening().world();
         let mut values = vec![Vec::new(); world.actors.len()];
-        for id in play.cluster.actors() {
+        for id in play.cluster().actors() {
             let Some(actor) = play.actor_id_to_cast_actor(cast, id) else {
                 continue;
             };
@@ -208,7 +208,7 @@ fn message_arrow(
     Some(MessageArrow {
         from: play.actor_id_to_cast_actor(cast, envelope.from)?,
         to: play.actor_id_to_cast_actor(cast, envelope.to)?,
-        label: message_label(&play.program, &play.cluster, envelope),
+        label: message_label(play.program(), play.cluster(), envelope),
         sent_at,
         arrives_at: end.map(|end| end.time_ms),
         is_lost: end.is_some_and(|end| end.is_lost),
@@ -231,7 +231,7 @@ pub type MessageOutcomes = BTreeMap<EnvelopeId, MessageOutcome>;
 pub fn message_arrivals_and_losses(play: &Play) -> MessageOutcomes {
     let mut ends = BTreeMap::new();
 
-    for event in play.story.events() {
+    for event in play.story().events() {
         let is_end = matches!(
             event.step,
             Step::Deliver(_) | Step::MessageFault(Fault::Drop, _)

@@ -279,8 +279,8 @@ pub fn reserve_space(run: &Run, cast: &Cast) -> ReservedSpace {
 
     let play = &run.play;
     space.merge(&cached_space_for_random_runs(play, cast));
-    if play.faults.contains(Fault::Kill) || play.faults.contains(Fault::Isolate) {
-        for role in play.program.roles.iter().filter(|role| !role.outside) {
+    if play.faults().contains(Fault::Kill) || play.faults().contains(Fault::Isolate) {
+        for role in play.program().roles.iter().filter(|role| !role.outside) {
             space.failing_roles.extend(cast.role_index(&role.name));
         }
     }
@@ -311,12 +311,12 @@ const SPACE_CACHE_MAX: usize = 1_000;
 /// between them.
 fn cached_space_for_random_runs(play: &Play, cast: &Cast) -> Arc<ReservedSpace> {
     let key = SpaceCacheKey {
-        cluster: play.cluster.clone(),
-        drive: play.drive,
-        faults: FAULTS.map(|fault| play.faults.contains(fault)),
-        timings: play.timings.clone(),
+        cluster: play.cluster().clone(),
+        drive: play.drive(),
+        faults: FAULTS.map(|fault| play.faults().contains(fault)),
+        timings: play.timings().to_vec(),
         cast: cast.clone(),
-        program: play.program.clone(),
+        program: play.program().clone(),
     };
 
     let cache = SPACE_CACHE.lock().unwrap_or_else(PoisonError::into_inner);
@@ -367,7 +367,7 @@ struct ObservedActor {
 impl<'a> SpaceObserver<'a> {
     /// Returns an observer that has seen nothing yet.
     fn new(play: &'a Play, cast: &Cast) -> SpaceObserver<'a> {
-        let actors = play.cluster.actors().map(|id| ObservedActor {
+        let actors = play.cluster().actors().map(|id| ObservedActor {
             in_cast: play.actor_id_to_cast_actor(cast, id),
             seen: FxHashSet::default(),
         });
@@ -381,9 +381,9 @@ impl<'a> SpaceObserver<'a> {
     /// Returns an observer that has reserved space for the story.
     fn after_story(play: &'a Play, cast: &Cast, space: &mut ReservedSpace) -> SpaceObserver<'a> {
         let mut observer = SpaceObserver::new(play, cast);
-        let mut world = play.opening.clone();
+        let mut world = play.opening().world().clone();
         observer.reserve_space_for_world(&world, space);
-        for event in play.story.events() {
+        for event in play.story().events() {
             let _ = world.apply(play.rules(), event.step);
             observer.reserve_space_for_world(&world, space);
         }
@@ -393,7 +393,7 @@ impl<'a> SpaceObserver<'a> {
     /// Reserves space for the values and messages that are new in this world.
     fn reserve_space_for_world(&mut self, world: &World, space: &mut ReservedSpace) {
         let play = self.play;
-        for (id, observed) in play.cluster.actors().zip(&mut self.actors) {
+        for (id, observed) in play.cluster().actors().zip(&mut self.actors) {
             let Some(actor) = observed.in_cast else {
                 continue;
             };
@@ -421,7 +421,7 @@ impl<'a> SpaceObserver<'a> {
                 && let Some(from) = self.actors[envelope.from].in_cast
                 && let Some(to) = self.actors[envelope.to].in_cast
             {
-                let label = message_label(&play.program, &play.cluster, envelope);
+                let label = message_label(play.program(), play.cluster(), envelope);
                 space.reserve_for_message(from, to, &label);
                 space.note_kind(envelope.message.name, (from.role, to.role), &label);
             }

@@ -50,7 +50,7 @@ pub fn describe_traffic(scene: &ParsedScene, play: &Play, seen: &[SeenKind]) -> 
     let mut traffic = Traffic {
         kinds: seen
             .iter()
-            .map(|kind| (kind.id, play.program.messages[kind.id].clone()))
+            .map(|kind| (kind.id, play.program().messages[kind.id].clone()))
             .collect(),
         outline_names: list_outline_names(scene, play),
         tallies: find_tallies(scene, play),
@@ -59,7 +59,8 @@ pub fn describe_traffic(scene: &ParsedScene, play: &Play, seen: &[SeenKind]) -> 
     };
 
     for kind in seen {
-        let is_queued = play.drive.has_manual_delivery() && !play.drive.delivers_instantly(kind.id);
+        let is_queued =
+            play.drive().has_manual_delivery() && !play.drive().delivers_instantly(kind.id);
         if !is_queued {
             continue;
         }
@@ -75,7 +76,7 @@ pub fn describe_traffic(scene: &ParsedScene, play: &Play, seen: &[SeenKind]) -> 
 fn list_outline_names(scene: &ParsedScene, play: &Play) -> Vec<String> {
     let mut names = Vec::new();
     for (role, id) in &scene.options.outlines {
-        let register = &play.program.roles[*role].registers[*id];
+        let register = &play.program().roles[*role].registers[*id];
         let name = register.picture_label().unwrap_or(&register.name);
         names.push(name.to_string());
     }
@@ -83,8 +84,8 @@ fn list_outline_names(scene: &ParsedScene, play: &Play) -> Vec<String> {
 }
 
 fn is_endless(play: &Play) -> bool {
-    let mut rules = play.program.roles.iter().flat_map(|role| &role.rules);
-    play.drive == Drive::Auto
+    let mut rules = play.program().roles.iter().flat_map(|role| &role.rules);
+    play.drive() == Drive::Auto
         && rules.any(|rule| {
             let mut sends = false;
             visit::walk_sends(&rule.body, &mut |_, _, _| sends = true);
@@ -100,8 +101,8 @@ fn find_tallies(scene: &ParsedScene, play: &Play) -> Vec<Tally> {
     }
 
     let mut tallies = Vec::new();
-    for id in play.program.role_ids() {
-        let definition = &play.program.roles[id];
+    for id in play.program().role_ids() {
+        let definition = &play.program().roles[id];
         let Some(role) = scene.cast.role_index(&definition.name) else {
             continue;
         };
@@ -115,7 +116,7 @@ fn find_tallies(scene: &ParsedScene, play: &Play) -> Vec<Tally> {
             let written = &definition.registers[register];
             let is_shown = shown.iter().any(|shown| shown.register == written.name);
             let is_outlined = scene.options.outlines.contains(&(id, register));
-            if (play.drive != Drive::Step || is_outlined) && !is_shown {
+            if (play.drive() != Drive::Step || is_outlined) && !is_shown {
                 let label = written.picture_label().unwrap_or(&written.name);
                 tallies.push(Tally {
                     role,
@@ -132,7 +133,7 @@ fn find_tallies(scene: &ParsedScene, play: &Play) -> Vec<Tally> {
 /// Returns the registers of a role that occur in a condition `count(register) >= constant`.
 fn find_thresholds(play: &Play, role: RoleId) -> BTreeMap<RegisterId, i32> {
     let mut thresholds = BTreeMap::new();
-    let definition = &play.program.roles[role];
+    let definition = &play.program().roles[role];
     let mut note = |expr: &Expr| {
         if let Some((register, needed)) = match_threshold(play, role, expr)
             && (2..=TALLY_BOXES_MAX).contains(&needed)
@@ -167,7 +168,7 @@ fn match_threshold(play: &Play, role: RoleId, expr: &Expr) -> Option<(RegisterId
         return None;
     };
 
-    let initial_value = &play.program.roles[role].registers[register].first;
+    let initial_value = &play.program().roles[role].registers[register].first;
     let mut is_constant = true;
     visit::walk_expressions(right, &mut |part| {
         is_constant &= !matches!(part, Expr::Register(_) | Expr::Local(_) | Expr::Me);
@@ -176,7 +177,7 @@ fn match_threshold(play: &Play, role: RoleId, expr: &Expr) -> Option<(RegisterId
         return None;
     }
 
-    let Ok(Value::Number(bound)) = EvalContext::new(&play.program, &play.cluster).eval(right)
+    let Ok(Value::Number(bound)) = EvalContext::new(play.program(), play.cluster()).eval(right)
     else {
         return None;
     };

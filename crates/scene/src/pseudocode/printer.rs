@@ -22,8 +22,8 @@ impl<'p> Printer<'p> {
     /// Returns a printer for the whole protocol of a scene, except the lines with these labels.
     pub fn for_play(play: &'p Play, absent_labels: &'p [&'p str]) -> Printer<'p> {
         Printer {
-            program: &play.full_program,
-            words: &play.words,
+            program: play.switches().full(),
+            words: play.words(),
             absent_labels,
             absent_names: &[],
         }
@@ -78,10 +78,10 @@ impl<'p> Printer<'p> {
 /// Returns the labels of the lines that a scene does not print. Lines that are `off` exist only if
 /// the scene puts them in, or lets readers do so.
 pub fn absent_labels(play: &Play) -> Vec<&str> {
-    let absent = play.full_program.labels.iter().filter(|label| {
-        play.is_label_off_by_default(label)
-            && play.omits_labelled_lines(label)
-            && !play.switchable_labels().any(|switch| switch == *label)
+    let absent = play.switches().full().labels.iter().filter(|label| {
+        play.switches().is_off_by_default(label)
+            && play.switches().omits(label)
+            && !play.switches().offers(label)
     });
     absent.map(String::as_str).collect()
 }

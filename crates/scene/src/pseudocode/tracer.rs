@@ -152,7 +152,7 @@ impl Tracer<'_> {
             return format!("{} → {after}", abbreviate(self.play, old));
         }
         self.play
-            .words
+            .words()
             .format_text("rule_now", &[("value", &after)])
     }
 
@@ -265,7 +265,9 @@ impl Tracer<'_> {
             ValueRelation::Equal if is_constant(right) => String::new(),
             ValueRelation::Unequal if is_constant(right) => {
                 let value = self.eval_to_text(left);
-                self.play.words.format_text("rule_is", &[("value", &value)])
+                self.play
+                    .words()
+                    .format_text("rule_is", &[("value", &value)])
             }
             _ => {
                 let left = self.eval_to_text(left);
@@ -304,7 +306,7 @@ impl Tracer<'_> {
             registers: &self.registers,
             others: Some(self.world),
             locals: self.locals.as_slice().into(),
-            ..EvalContext::new(&self.play.program, &self.play.cluster)
+            ..EvalContext::new(self.play.program(), self.play.cluster())
         };
         context.eval(expr).unwrap_or(Value::None)
     }
@@ -316,7 +318,7 @@ fn mark_loop_condition(play: &Play, members: &[String], marks: &mut [Option<RowM
     let note = if which.is_empty() {
         with_verdict(false, "")
     } else {
-        let text = play.words.format_text("rule_for", &[("which", &which)]);
+        let text = play.words().format_text("rule_for", &[("which", &which)]);
         with_verdict(true, &text)
     };
 

@@ -32,7 +32,7 @@ fn write_value(play: &Play, value: &Value) -> String {
             format!("[{}]", join_values(play, items, ", "))
         }
         Value::Record(fields) => join_values(play, fields, ":"),
-        _ => format::format_value(&play.program, &play.cluster, value),
+        _ => format::format_value(play.program(), play.cluster(), value),
     }
 }
 
@@ -46,7 +46,7 @@ fn join_values(play: &Play, values: &[Value], separator: &str) -> String {
 
 fn name_of_actor(play: &Play, actor: ActorId) -> String {
     let role = play.rules().role(actor);
-    let cluster = &play.cluster;
+    let cluster = play.cluster();
     if let Some(called) = &role.called
         && let Some(name) = called.actor_name(cluster.number_in_role(actor))
     {
@@ -57,5 +57,5 @@ fn name_of_actor(play: &Play, actor: ActorId) -> String {
     if cluster.actors_of_role(cluster.role_of(actor)).count() == 1 {
         return role.display_name().to_string();
     }
-    format::actor_abbreviation(&play.program, cluster, actor)
+    format::actor_abbreviation(play.program(), cluster, actor)
 }

@@ -33,7 +33,7 @@ impl Play {
 
             // Only the first step of a move is clicked; the others follow from it.
             let mut after = timeline.world.clone();
-            let first = *moves::apply_move(self.rules(), &mut after, next_move, self.drive)
+            let first = *moves::apply_move(self.rules(), &mut after, next_move, self.drive())
                 .ok()?
                 .first()?;
 

@@ -40,9 +40,9 @@ pub fn find_runs_for_endings(
         // Each attempt has a generator of its own, so the result is the same in every build. The
         // rest of the key is arbitrary, but the runs in pages and in `.checks` depend on it.
         let mut rng = SeededRng::new([attempt, 0, 0, 11]);
-        let timing = attempt as usize % play.timings.len();
+        let timing = attempt as usize % play.timings().len();
 
-        let clicks = match play.drive {
+        let clicks = match play.drive() {
             Drive::Auto => Some(random_clicks_for_auto_drive(play, attempt, &mut rng)),
             Drive::Step => random_clicks_for_step_drive(play, timing, &mut rng),
             // Such a run ends wherever its reader stops.
@@ -82,7 +82,7 @@ pub fn find_runs_for_endings(
 /// Replays an encoded run and returns its outcome, or `None` if it is not a run of this scene.
 pub fn replay_to_outcome(play: &Play, run: &str) -> Option<String> {
     let (timing, clicks) = link::decode_run(run)?;
-    if timing >= play.timings.len()
+    if timing >= play.timings().len()
         || !clicks
             .iter()
             .all(|click| click_names_existing_actors(play, click.action))
@@ -99,7 +99,7 @@ pub fn replay_to_outcome(play: &Play, run: &str) -> Option<String> {
 
 /// Whether the click is about actors of this scene.
 fn click_names_existing_actors(play: &Play, action: ClickAction) -> bool {
-    let is_there = |actor: ActorId| actor.0 < play.cluster.actor_count();
+    let is_there = |actor: ActorId| actor.0 < play.cluster().actor_count();
     match action {
         ClickAction::Act(actor) | ClickAction::Do(actor, _) | ClickAction::ActorFault(_, actor) => {
             is_there(actor)
@@ -116,17 +116,17 @@ fn click_names_existing_actors(play: &Play, action: ClickAction) -> bool {
 /// are isolated, half of which are healed.
 fn random_clicks_for_auto_drive(play: &Play, attempt: u32, rng: &mut SeededRng) -> Vec<Click> {
     let mut clicks = Vec::new();
-    for actor in play.cluster.actors() {
-        if play.program.roles[play.cluster.role_of(actor)].has_click_action() {
+    for actor in play.cluster().actors() {
+        if play.program().roles[play.cluster().role_of(actor)].has_click_action() {
             let time_ms = random_time(ASKED_MS, rng);
             let action = random_manual_action(play, actor, rng);
             clicks.push(Click { time_ms, action });
         }
     }
 
-    let mut service: Vec<ActorId> = play.cluster.actors().collect();
+    let mut service: Vec<ActorId> = play.cluster().actors().collect();
     service.retain(|actor| !World::is_outside_service(play.rules(), *actor));
-    let can = |fault| play.faults.contains(fault) && !service.is_empty();
+    let can = |fault| play.faults().contains(fault) && !service.is_empty();
 
     // The number of crashes goes 0, 1, 2, 3 in blocks of 20 attempts, so the first ones have none.
     let crashes = if can(Fault::Kill) {
@@ -185,7 +185,7 @@ fn random_time(end_ms: u32, rng: &mut SeededRng) -> u32 {
 /// Draws a click on an actor. If the actor has a choice, this picks any of its actions by hand,
 /// whether or not that will be enabled.
 fn random_manual_action(play: &Play, actor: ActorId, rng: &mut SeededRng) -> ClickAction {
-    let role = &play.program.roles[play.cluster.role_of(actor)];
+    let role = &play.program().roles[play.cluster().role_of(actor)];
     let mut manual_rules: Vec<usize> = (0..role.rules.len()).collect();
     manual_rules.retain(|nth| role.rules[*nth].is_click_action());
     // The rule is drawn even if there is no choice. All later draws depend on that.
@@ -198,7 +198,7 @@ fn random_manual_action(play: &Play, actor: ActorId, rng: &mut SeededRng) -> Cli
     // The values to choose from are not known before the run, so the index is a guess.
     // `find_runs_for_endings` discards runs with a click that did nothing.
     let nth = if has_parameter {
-        rng.next_below(play.cluster.actor_count().into()) as usize
+        rng.next_below(play.cluster().actor_count().into()) as usize
     } else {
         0
     };
@@ -244,18 +244,18 @@ fn random_clicks_for_step_drive(
         clicks: Vec::new(),
     };
 
-    let roles = play.program.roles.len();
+    let roles = play.program().roles.len();
     // A weight is 1, 4, 16 or 64.
     let role_weights: Vec<u32> = (0..roles).map(|_| 1 << (2 * rng.next_below(4))).collect();
 
-    let loss_in_halves = if play.faults.contains(Fault::Drop) {
+    let loss_in_halves = if play.faults().contains(Fault::Drop) {
         rng.next_below(3)
     } else {
         0
     };
 
-    let duplicates = play.faults.contains(Fault::Duplicate) && rng.next_below(2) == 0;
-    let isolates = play.faults.contains(Fault::Isolate) && rng.next_below(2) == 0;
+    let duplicates = play.faults().contains(Fault::Duplicate) && rng.next_below(2) == 0;
+    let isolates = play.faults().contains(Fault::Isolate) && rng.next_below(2) == 0;
 
     while run.clicks.len() < CLICKS_MAX {
         let mut faults = Vec::new();
@@ -283,14 +283,14 @@ fn random_clicks_for_step_drive(
         }
         run.timeline.advance_until_cycle(config, Until::Rest).ok()?;
 
-        let mut enabled: Vec<ActorId> = play.cluster.actors().collect();
+        let mut enabled: Vec<ActorId> = play.cluster().actors().collect();
         enabled
             .retain(|actor| matches!(run.timeline.activity_on_click(config, *actor), Ok(Some(_))));
         if enabled.is_empty() {
             return Some(run.clicks);
         }
 
-        let weight = |actor: ActorId| role_weights[usize::from(play.cluster.role_of(actor).0)];
+        let weight = |actor: ActorId| role_weights[usize::from(play.cluster().role_of(actor).0)];
         let chosen = pick_weighted_actor(&enabled, weight, rng)?;
         let offers = run.timeline.click_options(config, chosen).ok()?;
         run.apply_and_record_click(rng.choose(&offers)?)?;
@@ -310,7 +310,7 @@ fn random_isolate_or_heal_click(
     world: &World,
     rng: &mut SeededRng,
 ) -> Option<ClickAction> {
-    let actor = ActorId(rng.next_below(play.cluster.actor_count().into()) as u8);
+    let actor = ActorId(rng.next_below(play.cluster().actor_count().into()) as u8);
     if World::is_outside_service(play.rules(), actor) {
         return None;
     }

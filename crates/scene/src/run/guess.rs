@@ -70,8 +70,8 @@ impl AnswerShuffler {
 impl Play {
     /// Returns the world at the end of the story.
     pub fn world_after_story(&self) -> World {
-        let mut world = self.opening.clone();
-        for event in self.story.events() {
+        let mut world = self.opening().world().clone();
+        for event in self.story().events() {
             // This cannot fail: the same steps have been applied when the story was built.
             let _ = world.apply(self.rules(), event.step);
         }
@@ -85,13 +85,13 @@ impl Play {
         results: &[(ClaimId, SearchResult)],
         diagnostics: &mut Diagnostics,
     ) -> Option<Vec<Option<bool>>> {
-        let first = self.answers.first()?;
+        let first = self.answers().first()?;
         let about_end = self
-            .answers
+            .answers()
             .iter()
             .find(|answer| matches!(answer.right_if, RightIf::Holds(_)));
 
-        if self.story.beats.is_empty()
+        if self.story().beats.is_empty()
             && let Some(answer) = about_end
         {
             let message =
@@ -103,12 +103,12 @@ impl Play {
 
         let span = first.say.span.clone();
         let world = self.world_after_story();
-        let verdicts = self.answers.iter().map(|answer| {
+        let verdicts = self.answers().iter().map(|answer| {
             self.evaluate_whether_answer_is_right(answer, &world, results, diagnostics)
         });
         let verdicts: Vec<Option<bool>> = verdicts.collect::<Option<_>>()?;
 
-        let judged = self.answers.iter().zip(&verdicts);
+        let judged = self.answers().iter().zip(&verdicts);
         let right = judged
             .filter(|(_, verdict)| **verdict == Some(true))
             .map(|(answer, _)| answer);
@@ -163,7 +163,7 @@ impl Play {
         let breaks = !result.broken.is_empty();
         // A violation settles the question even in an unfinished search. Its absence does not.
         if !breaks && !result.complete {
-            let name = &self.program.claims[claim].name;
+            let name = &self.program().claims[claim].name;
             let states = format_thousands(result.states);
             let message = format!(
                 "the search could not determine whether `{name}` always holds in this scene"
@@ -184,7 +184,7 @@ impl Play {
     fn answer_help_with_register_values(&self, world: &World) -> String {
         let mut registers = BTreeSet::new();
 
-        for answer in &self.answers {
+        for answer in self.answers() {
             let RightIf::Holds(condition) = &answer.right_if else {
                 continue;
             };
@@ -195,9 +195,8 @@ impl Play {
             });
         }
 
-        let Play {
-            program, cluster, ..
-        } = self;
+        let program = self.program();
+        let cluster = self.cluster();
         let mut values = Vec::new();
         for (role, register) in registers {
             let what = &program.roles[role].registers[register].name;

@@ -102,7 +102,7 @@ pub fn is_click_allowed_for_reader(play: &Play, click: &Click) -> bool {
     is_click_possible_in_story(play, click)
         && match click.action {
             ClickAction::ActorFault(fault, _) | ClickAction::MessageFault(fault, ..) => {
-                play.faults.contains(fault)
+                play.faults().contains(fault)
             }
             _ => true,
         }
@@ -110,7 +110,7 @@ pub fn is_click_allowed_for_reader(play: &Play, click: &Click) -> bool {
 
 /// Whether a story of the scene could make this click. Stories may use every fault.
 pub fn is_click_possible_in_story(play: &Play, click: &Click) -> bool {
-    let is_there = |actor: ActorId| actor.0 < play.cluster.actor_count();
+    let is_there = |actor: ActorId| actor.0 < play.cluster().actor_count();
     let is_of_service =
         |actor: ActorId| is_there(actor) && !World::is_outside_service(play.rules(), actor);
 
@@ -132,9 +132,9 @@ pub fn is_click_possible_in_story(play: &Play, click: &Click) -> bool {
 
 /// Whether a rule is an action that an actor performs when it is clicked.
 fn is_clickable_action(play: &Play, actor: ActorId, rule: usize) -> bool {
-    let rules = &play.program.roles[play.cluster.role_of(actor)].rules;
+    let rules = &play.program().roles[play.cluster().role_of(actor)].rules;
     match rules.get(rule).map(|rule| &rule.trigger) {
-        Some(Trigger::Action { by_hand, after, .. }) => match play.drive {
+        Some(Trigger::Action { by_hand, after, .. }) => match play.drive() {
             Drive::Step => true,
             Drive::Network(_) => *by_hand || after.is_some(),
             Drive::Auto => *by_hand,

@@ -1,7 +1,7 @@
 //! Turns a parsed scene and the results of searches into runs, with their sentences, verdicts and
 //! answers.
 //!
-//! - [`search_results`] builds each [`Run`]. For that, `narration` turns steps into a story, and
+//! - [`search_results`] builds each [`Run`]. For that, the [`Play`] turns steps into a story, and
 //!   [`verdict`] judges it, with the values that `deciding_values` finds.
 //! - [`guess`], [`dare`] and [`variants`] give the answers to guesses, dares and exercises.
 //! - [`endings`] and [`random_runs`] click at random, to find what else readers may see.
@@ -12,7 +12,6 @@ mod deciding_values;
 pub mod endings;
 pub mod guess;
 pub mod link;
-pub mod narration;
 pub mod random_runs;
 pub mod search_results;
 pub mod variants;

@@ -26,7 +26,7 @@ pub fn visit_worlds_of_random_run(play: &Play, seed: u32, mut visit: impl FnMut(
     // Nobody reads the sentences of these runs, so they are not formatted.
     first.is_silent = true;
 
-    let timing = usize::try_from(seed).unwrap_or(0) % play.timings.len();
+    let timing = usize::try_from(seed).unwrap_or(0) % play.timings().len();
     let config = RunConfig {
         opening: &first,
         ..play.run_config(timing)
@@ -85,9 +85,8 @@ impl RandomReader<'_> {
     /// arrives; now and then an actor crashes or restarts. Returns `None` if the actor can do
     /// nothing.
     fn pick_random_click(&mut self, timeline: &Timeline) -> EvalResult<Option<ClickAction>> {
-        let Play {
-            cluster, faults, ..
-        } = self.play;
+        let cluster = self.play.cluster();
+        let faults = self.play.faults();
         let index = self.rng.next_below(cluster.actor_count().into());
         let actor = ActorId(u8::try_from(index).expect("a cast has a limit"));
         let is_alive = timeline.world.actors[actor].alive;

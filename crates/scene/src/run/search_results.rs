@@ -55,25 +55,18 @@ pub fn build_variant_run(variant: &Play, results: &[Option<SearchResult>], index
     let Some(Some(result)) = results.get(index) else {
         return variant.clone().into();
     };
-    let claim = result.violated_claim(&variant.program);
-    let mut play = Play {
-        judges_steps: !claim.is_some_and(|id| variant.program.claims[id].is_invariant()),
-        ..variant.clone()
-    };
+    let mut play = variant.clone();
+    if let Some(claim) = result.violated_claim(variant.program()) {
+        play.expect_violation_of(claim);
+    }
     let run = play.decode_found_run(result);
 
     // A variant keeps `find` only for a dare, where readers look for the run themselves.
     let mut dare = None;
-    if play.find.is_some() {
+    if play.search().query().is_some() {
         dare = Some(play.solve_dare(run.as_deref(), result));
     } else {
-        // There is nothing to show if the page cannot judge it, as when a goal is merely out of
-        // reach.
-        let is_shown = run.is_some_and(|run| play.append_found_run_to_story(&run, None).is_ok());
-        if !is_shown || play.story.verdict.is_none() {
-            play.story.clone_from(&variant.story);
-            play.story.verdict = verdict::find_first_violation_or_goal(&play, play.story.events());
-        }
+        play.show_counterexample(run.as_deref());
     }
 
     Run {
@@ -97,7 +90,7 @@ fn build_run(
     diagnostics: &mut Diagnostics,
 ) -> Option<Run> {
     let own = results.own.as_ref();
-    let mut play = with_plain_sentences(scene.play.as_ref()?, &texts);
+    let mut play = scene.play.as_ref()?.with_plain_sentences(&texts);
     // The result for an exercise has only its variants.
     let findings = match own {
         Some(result) if scene.exercise.is_none() => apply_result(&mut play, result, diagnostics),
@@ -116,7 +109,7 @@ fn build_run(
         exercise_variants: variants.unwrap_or_default(),
         switch_variants: switches.collect(),
         algorithm: algorithms
-            .find(|algorithm| algorithm.protocol == play.protocol)
+            .find(|algorithm| algorithm.protocol == play.protocol())
             .cloned(),
         play,
         findings,
@@ -132,7 +125,8 @@ fn list_judged_answers(
     diagnostics: &mut Diagnostics,
 ) -> Vec<JudgedAnswer> {
     // A story that ends with a `find` is incomplete if its search was postponed.
-    let is_complete = results.own.is_some() || play.find.as_ref().is_none_or(|find| find.is_dare);
+    let is_complete =
+        results.own.is_some() || play.search().query().is_none_or(|find| find.is_dare);
     let verdicts = if is_complete {
         play.judge_answers(&results.answers, diagnostics)
             .unwrap_or_default()
@@ -141,7 +135,7 @@ fn list_judged_answers(
     };
 
     let mut answers = Vec::new();
-    for (index, answer) in play.answers.iter().enumerate() {
+    for (index, answer) in play.answers().iter().enumerate() {
         answers.push(JudgedAnswer {
             say: answer.say.clone(),
             html: texts.html_of(&answer.say).to_string(),
@@ -151,25 +145,6 @@ fn list_judged_answers(
     answers
 }
 
-/// Returns the play with the plain text of each sentence. The source serves as that unless the two
-/// really differ: a formula becomes its characters, images and speaker notes are left out, and a
-/// translation replaces it.
-fn with_plain_sentences(play: &Play, texts: &SceneTexts) -> Play {
-    let mut play = play.clone();
-    for beat in &mut play.story.beats {
-        let (Some(say), Some(sentence)) = (&beat.say, texts.sentence_of(beat)) else {
-            continue;
-        };
-        let has_other_text = sentence
-            .tree
-            .has(|kind| matches!(kind, Kind::Formula(_) | Kind::Image(_)));
-        if has_other_text || say.value.contains(":::") || texts.is_translated {
-            beat.text.clone_from(&sentence.text);
-        }
-    }
-    play
-}
-
 /// Gives the play the run that it asks for, and returns what else its search has found.
 fn apply_result(play: &mut Play, result: &SearchResult, diagnostics: &mut Diagnostics) -> Findings {
     let mut findings = Findings {
@@ -177,12 +152,12 @@ fn apply_result(play: &mut Play, result: &SearchResult, diagnostics: &mut Diagno
         endings: result.endings.clone(),
         ..Findings::default()
     };
-    let Some(find) = &play.find else {
+    let Some(find) = play.search().query() else {
         return findings;
     };
 
     let run = play.decode_found_run(result);
-    if play.homework.is_some() {
+    if play.homework().is_some() {
         let clicks = run.and_then(|moves| play.moves_to_clicks(&moves));
         let moves: Vec<_> = clicks.iter().flatten().map(|click| click.action).collect();
         play.prove_with_search(&moves, result, diagnostics);
@@ -204,7 +179,7 @@ impl Play {
         let run = moves::decode_moves(
             self.rules(),
             &self.search_start_world(),
-            self.drive,
+            self.drive(),
             &result.run,
         );
         run.filter(|run| !run.is_empty())
@@ -213,7 +188,8 @@ impl Play {
 
 /// Describes for readers which claim is broken, or how much was searched without breaking one.
 fn summarize_search_result(play: &Play, result: &SearchResult) -> String {
-    let Play { words, program, .. } = play;
+    let words = play.words();
+    let program = play.program();
     let holds = |name| words.format_plural(name, result.states, &format_thousands(result.states));
 
     if result.broken.is_empty() {
@@ -242,16 +218,16 @@ fn summarize_search_result(play: &Play, result: &SearchResult) -> String {
 /// Returns the error for a `find` whose search has produced no run.
 fn run_not_found_error(play: &Play, find: &RunQuery, result: &SearchResult) -> Diagnostic {
     let name = &find.name;
-    let claim = &play.program.claims[find.claim];
+    let claim = &play.program().claims[find.claim];
     let is_goal = claim.kind == ClaimKind::Goal;
     let is_at_start = (is_goal || claim.is_invariant())
         && condition_holds_in_world(play.rules(), &claim.condition, &play.world_after_script())
             == Ok(is_goal);
 
-    let begins = if play.scripted_steps.is_empty() {
-        "when the slide opens"
-    } else {
+    let begins = if play.search_continues_story() {
         "when the story ends"
+    } else {
+        "when the slide opens"
     };
 
     // The first arm that matches wins. A claim that is broken although there is no run was broken
@@ -294,7 +270,7 @@ fn run_not_found_error(play: &Play, find: &RunQuery, result: &SearchResult) -> D
         ),
         (_, false) => {
             let states = format_thousands(result.states);
-            let orders = format_thousands(play.budget.orders.into());
+            let orders = format_thousands(play.search().budget().orders.into());
             (
                 format!("`{name}` was not found in {states} states or in {orders} random runs"),
                 "use a smaller cast, or lower a limit",

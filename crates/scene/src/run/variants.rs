@@ -79,7 +79,7 @@ impl<'a> VariantBuilder<'a> {
     fn build(self, solved: &SolvedState) -> Result<Variant, VariantError> {
         let play = self.play;
         let problem = &self.exercise.problem;
-        let mut world = play.opening.clone();
+        let mut world = play.opening().world().clone();
         let setup = self.replay(problem.setup_rules(play), &mut world, &solved.setup)?;
         let mut variant = Variant {
             ask: self.fill(&self.exercise.ask, &world, None),
@@ -133,7 +133,7 @@ impl<'a> VariantBuilder<'a> {
                 let obstacle = solved.obstacles.get(index).copied().flatten();
                 part.reason = self.explain_impossibility(obstacle, solved.states);
             } else if run.is_some() && matches!(part.solution, Solution::Possible(_)) {
-                part.reason = escape_html(self.play.words.text("exercise_possible"));
+                part.reason = escape_html(self.play.words().text("exercise_possible"));
             }
         }
         variant.parts.push(part);
@@ -153,7 +153,7 @@ impl<'a> VariantBuilder<'a> {
         world: &mut World,
         run: &[u32],
     ) -> Result<Vec<Step>, VariantError> {
-        let drive = self.play.drive;
+        let drive = self.play.drive();
         let moves =
             moves::decode_moves(rules, world, drive, run).ok_or(VariantError::InvalidRun)?;
         moves::replay_moves(rules, world, &moves, drive).map_err(|_| VariantError::InvalidRun)
@@ -167,7 +167,7 @@ impl<'a> VariantBuilder<'a> {
     ) -> Result<ReplayedWitness, VariantError> {
         let problem = &self.exercise.problem;
         let (skipped, mut world) = match problem.question {
-            Question::Occur(_) => (&[][..], self.play.opening.clone()),
+            Question::Occur(_) => (&[][..], self.play.opening().world().clone()),
             _ => (&variant.setup[..], variant.world.clone()),
         };
         let steps = self.replay(problem.search_rules(self.play), &mut world, run)?;
@@ -241,7 +241,7 @@ impl<'a> VariantBuilder<'a> {
         run: Option<usize>,
     ) -> Result<(), VariantError> {
         let rules = self.play.rules();
-        let mut world = self.play.opening.clone();
+        let mut world = self.play.opening().world().clone();
         for (index, step) in variant.setup.iter().enumerate() {
             let before = world.clone();
             let Ok(Some(outcome)) = world.apply(rules, *step) else {
@@ -332,8 +332,9 @@ impl<'a> VariantBuilder<'a> {
 
     /// Returns the reason for a "no" if the author gives none.
     fn explain_impossibility(self, obstacle: Option<LabelId>, n_states: u64) -> String {
-        let words = &self.play.words;
-        if let Some(line) = obstacle.and_then(|label| find_labelled_line(&self.play.program, label))
+        let words = self.play.words();
+        if let Some(line) =
+            obstacle.and_then(|label| find_labelled_line(self.play.program(), label))
         {
             let text = escape_html(words.text("exercise_prevented"));
             return format!("{text} <code>{}</code>", escape_html(line));
@@ -346,9 +347,9 @@ impl<'a> VariantBuilder<'a> {
     fn build_run(self, skipped: &[Step], steps: &[Step]) -> Result<ExampleRun, VariantError> {
         let play = self.play;
         let rules = play.rules();
-        let mut world = play.opening.clone();
+        let mut world = play.opening().world().clone();
         apply_steps(rules, &mut world, skipped)?;
-        let beats = beats::split_into_beats(&play.words, rules, play.drive, &world, steps)
+        let beats = beats::split_into_beats(play.words(), rules, play.drive(), &world, steps)
             .map_err(|_| VariantError::InvalidRun)?;
         apply_steps(rules, &mut world, steps)?;
 
@@ -360,7 +361,7 @@ impl<'a> VariantBuilder<'a> {
             reading_ms: reading_time_ms(text),
             real_timing: None,
         });
-        let schedule = story_timing::schedule_story(rules, &play.opening, unscheduled)
+        let schedule = story_timing::schedule_story(rules, play.opening().world(), unscheduled)
             .map_err(|_| VariantError::InvalidRun)?;
 
         Ok(ExampleRun {

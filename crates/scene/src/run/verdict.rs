@@ -39,7 +39,8 @@ pub struct JudgedClaims {
 impl JudgedClaims {
     /// Adds a claim, unless it is about the future, which no single step or state decides.
     fn add_claim(&mut self, play: &Play, id: ClaimId) {
-        let Play { program, words, .. } = play;
+        let program = play.program();
+        let words = play.words();
         let claim = &program.claims[id];
         match claim.kind {
             ClaimKind::Never(_) => {
@@ -65,21 +66,21 @@ impl JudgedClaims {
 /// Finds the claims by which the runs of a scene are judged.
 pub fn claims_to_check_during_playback(play: &Play) -> JudgedClaims {
     let mut judged = JudgedClaims::default();
-    let asked = play.find.as_ref().map(|find| find.claim);
+    let asked = play.search().query().map(|find| find.claim);
     if let Some(asked) = asked.or_else(|| invariant_broken_by_story(play)) {
         judged.add_claim(play, asked);
         return judged;
     }
 
-    for (id, claim) in play.program.claims_with_ids() {
+    for (id, claim) in play.program().claims_with_ids() {
         let is_judged = match claim.kind {
             ClaimKind::Invariant => true,
-            ClaimKind::Never(_) => play.judges_steps,
+            ClaimKind::Never(_) => play.judges_steps(),
             _ => false,
         };
 
         let is_cheap =
-            || claim.register.is_some() || max_claim_eval_cost(claim, &play.cluster) <= JUDGED_MAX;
+            || claim.register.is_some() || max_claim_eval_cost(claim, play.cluster()) <= JUDGED_MAX;
         if is_judged && is_cheap() {
             judged.add_claim(play, id);
         }
@@ -89,9 +90,9 @@ pub fn claims_to_check_during_playback(play: &Play) -> JudgedClaims {
 
 /// Returns the invariant that the story breaks on purpose. Others may break before it.
 fn invariant_broken_by_story(play: &Play) -> Option<ClaimId> {
-    let mut until = play.story.beats.iter().flat_map(|beat| &beat.until);
+    let mut until = play.story().beats.iter().flat_map(|beat| &beat.until);
     until.find_map(|until| match until {
-        Until::Holds(broken, false) => play.program.find_claim(&broken.name),
+        Until::Holds(broken, false) => play.program().find_claim(&broken.name),
         _ => None,
     })
 }
@@ -152,14 +153,14 @@ pub fn find_first_violation_or_goal(play: &Play, events: &[Event]) -> Option<Run
     let time = |events: &[Event], index: usize| events.get(index).map(|event| event.time_ms);
     // Replaying events cannot show that a run never ends. The verdict of the search is reused if
     // this run has its decisive event at the same time as the story.
-    if let Some(endless) = &play.story.liveness_verdict
-        && time(events, endless.event_index) == time(play.story.events(), endless.event_index)
+    if let Some(endless) = &play.story().liveness_verdict
+        && time(events, endless.event_index) == time(play.story().events(), endless.event_index)
     {
         return Some(endless.clone());
     }
 
     let judged = claims_to_check_during_playback(play);
-    let mut world = play.opening.clone();
+    let mut world = play.opening().world().clone();
     for (index, event) in events.iter().enumerate() {
         let before = world.clone();
         let _ = world.apply(play.rules(), event.step);
@@ -196,21 +197,21 @@ pub type Reads = Vec<(ActorId, Vec<RegisterId>)>;
 /// single value is to blame.
 pub fn find_reads_behind_violation(play: &Play) -> Option<(World, Reads, Option<&Claim>)> {
     let verdict = play
-        .story
+        .story()
         .verdict
         .as_ref()
         .filter(|verdict| !verdict.is_goal)?;
-    let endless = play.story.liveness_verdict.as_ref();
+    let endless = play.story().liveness_verdict.as_ref();
     if endless.is_some_and(|endless| endless.text == verdict.text) {
         return None;
     }
 
     let (event, earlier) = play
-        .story
+        .story()
         .events()
         .get(..=verdict.event_index)?
         .split_last()?;
-    let mut before = play.opening.clone();
+    let mut before = play.opening().world().clone();
     for event in earlier {
         let _ = before.apply(play.rules(), event.step);
     }
@@ -218,12 +219,12 @@ pub fn find_reads_behind_violation(play: &Play) -> Option<(World, Reads, Option<
     let _ = after.apply(play.rules(), event.step);
 
     let judged = claims_to_check_during_playback(play);
-    let claim_of = |(_, id): &(String, ClaimId)| &play.program.claims[*id];
+    let claim_of = |(_, id): &(String, ClaimId)| &play.program().claims[*id];
     let actor = event.outcome.actor;
     let is_judged = event.outcome.initialized_register(play.rules()).is_none();
     if is_judged && describe_step_violation(play, &judged, actor, &before, &after).is_some() {
         let [old, new] = [&before, &after].map(|world| &world.actors[actor].registers);
-        let role = play.cluster.role_of(actor);
+        let role = play.cluster().role_of(actor);
         let claims = judged.steps.iter().map(claim_of);
         let (_, register) = claims
             .filter(|claim| claim.register.is_some())
@@ -259,9 +260,9 @@ pub fn liveness_verdict(
     claim: ClaimId,
     n_events_before_loop: usize,
 ) -> Option<RunVerdict> {
-    let events = play.story.events();
-    let words = &play.words;
-    let claim = &play.program.claims[claim];
+    let events = play.story().events();
+    let words = play.words();
+    let claim = &play.program().claims[claim];
     // If the loop has no events, the run simply stops.
     let repeats_from = (n_events_before_loop < events.len()).then_some(n_events_before_loop);
 
@@ -280,7 +281,7 @@ pub fn liveness_verdict(
         let missing = lasso::find_binding_missing_goal(
             claim,
             play.rules(),
-            &play.opening,
+            play.opening().world(),
             steps,
             n_events_before_loop,
         );
@@ -293,11 +294,11 @@ pub fn liveness_verdict(
 
     // If nothing happens during the last sentence, the verdict comes at its end.
     let is_over = play
-        .story
-        .events_of_beat(play.story.beats.len() - 1)
+        .story()
+        .events_of_beat(play.story().beats.len() - 1)
         .is_empty();
     let at = if is_over {
-        *play.story.schedule.beat_ends_ms.last()?
+        *play.story().schedule.beat_ends_ms.last()?
     } else {
         events[event].time_ms
     };
@@ -313,9 +314,9 @@ pub fn liveness_verdict(
 
 /// Returns the verdict on a story after which a `possible` claim is out of reach.
 pub fn verdict_for_unreachable_claim(play: &Play, claim: ClaimId) -> Option<RunVerdict> {
-    let events = play.story.events();
-    let words = &play.words;
-    let claim = &play.program.claims[claim];
+    let events = play.story().events();
+    let words = play.words();
+    let claim = &play.program().claims[claim];
 
     let sentence = if claim.say.is_empty() {
         let claim = quote_claim_name(words, &claim.name);
@@ -377,12 +378,12 @@ fn describe_step_violation(
     after: &World,
 ) -> Option<String> {
     judged.steps.iter().find_map(|(heading, id)| {
-        let claim = &play.program.claims[*id];
+        let claim = &play.program().claims[*id];
         if let Some((_, register)) = claim.register {
             let before = &before.actors[actor].registers;
             let after = &after.actors[actor].registers;
             let is_broken =
-                violates_register_invariant(claim, play.cluster.role_of(actor), before, after);
+                violates_register_invariant(claim, play.cluster().role_of(actor), before, after);
             return is_broken
                 .then(|| describe_register_change(play, heading, register, actor, before, after));
         }
@@ -402,7 +403,7 @@ fn describe_violation_or_goal(
     world: &World,
 ) -> Option<(String, bool)> {
     judged.claims.iter().find_map(|(heading, id)| {
-        let claim = &play.program.claims[*id];
+        let claim = &play.program().claims[*id];
         let is_goal = claim.kind == ClaimKind::Goal;
         // A claim that cannot be evaluated is not broken.
         let is_decided =
@@ -420,10 +421,11 @@ fn describe_register_change(
     before: &[Value],
     after: &[Value],
 ) -> String {
-    let name = play.program.roles[play.cluster.role_of(actor)].registers[register].display_name();
-    let who = format::actor_display_name(&play.program, &play.cluster, actor);
+    let name =
+        play.program().roles[play.cluster().role_of(actor)].registers[register].display_name();
+    let who = format::actor_display_name(play.program(), play.cluster(), actor);
     let [before, after] = [before, after]
-        .map(|held| format::format_value(&play.program, &play.cluster, &held[register]));
+        .map(|held| format::format_value(play.program(), play.cluster(), &held[register]));
     let parts = [
         ("who", &*who),
         ("register", name),
@@ -431,7 +433,7 @@ fn describe_register_change(
         ("after", &after),
     ];
 
-    let changed = play.words.format_text("register_changed", &parts);
+    let changed = play.words().format_text("register_changed", &parts);
     match heading {
         // A bare sign means that the change is the whole sentence (see `add_claim`).
         "✕" => capitalize_sentences(&format!("✕ {changed}.")),
@@ -447,7 +449,7 @@ fn describe_first_forbidden_change(
     never: Never,
     mut changes: impl Iterator<Item = (BindingValue, BindingValue)>,
 ) -> Option<String> {
-    let value = |value: &Value| format::format_value(&play.program, &play.cluster, value);
+    let value = |value: &Value| format::format_value(play.program(), play.cluster(), value);
     changes.find_map(|((members, before), (_, after))| {
         // A value that cannot be computed breaks nothing.
         let (Ok(before), Ok(after)) = (before, after) else {
@@ -458,19 +460,19 @@ fn describe_first_forbidden_change(
         }
 
         let mut what = match never {
-            Never::Ends => play.words.text("value_ended").to_string(),
+            Never::Ends => play.words().text("value_ended").to_string(),
             _ => {
                 let before = value(&before);
                 let after = value(&after);
                 let parts = [("before", before.as_str()), ("after", &after)];
-                play.words.format_text("value_changed", &parts)
+                play.words().format_text("value_changed", &parts)
             }
         };
         if !members.is_empty() {
             let members: Vec<String> = members.iter().map(value).collect();
             let which = members.join(", ");
             let parts = [("which", which.as_str()), ("change", &what)];
-            what = play.words.format_text("for_which", &parts);
+            what = play.words().format_text("for_which", &parts);
         }
 
         Some(format!("{heading}: {what}."))
@@ -502,19 +504,19 @@ fn describe_state_verdict(play: &Play, heading: &str, claim: &Claim, world: &Wor
 /// Describes the values that were read of an actor: `proposer 1 has phase elected and request 2`.
 fn describe_actor_values(play: &Play, world: &World, actor: ActorId, read: &[StateRead]) -> String {
     let state = &world.actors[actor];
-    let role = &play.program.roles[play.cluster.role_of(actor)];
+    let role = &play.program().roles[play.cluster().role_of(actor)];
     let phrases = read.iter().map(|read| match read {
         StateRead::Register(register) => {
             let value =
-                format::format_value(&play.program, &play.cluster, &state.registers[*register]);
+                format::format_value(play.program(), play.cluster(), &state.registers[*register]);
             format!("{} {value}", role.registers[*register].display_name())
         }
-        StateRead::Alive if state.alive => play.words.text("not_crashed").to_string(),
-        StateRead::Alive => play.words.text("crashed").to_string(),
+        StateRead::Alive if state.alive => play.words().text("not_crashed").to_string(),
+        StateRead::Alive => play.words().text("crashed").to_string(),
     });
 
-    let phrases = play.words.join_with_and(phrases);
-    let name = format::actor_display_name(&play.program, &play.cluster, actor);
-    play.words
+    let phrases = play.words().join_with_and(phrases);
+    let name = format::actor_display_name(play.program(), play.cluster(), actor);
+    play.words()
         .format_text("has", &[("who", &name), ("values", &phrases)])
 }

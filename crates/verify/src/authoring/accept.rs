@@ -27,7 +27,7 @@ pub fn find_outdated_sentences(scene: &Scene) -> Vec<OutdatedSentence> {
     let sentences = story_source::parse_source_sentences(scene).into_iter();
 
     let mut outdated = Vec::new();
-    for (index, source) in sentences.take(play.story.beats.len()).enumerate() {
+    for (index, source) in sentences.take(play.story().beats.len()).enumerate() {
         // An author may have added a register that has no label.
         let named = named_registers(&source.changes, play.rules());
         let is_listed = |register| play.has_label(register) || named.contains(&register);

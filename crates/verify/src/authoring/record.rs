@@ -83,7 +83,7 @@ pub fn story_from_recorded_run(
     // A `find` continues an existing story. In a scene without one, the new story replaces it.
     let has_story = !story_source::story_sentences_from_source(scene).is_empty();
     let continues_story = |find: &RunQuery| has_story || find.is_dare;
-    let run_continues = play.find.as_ref().is_some_and(continues_story);
+    let run_continues = play.search().query().is_some_and(continues_story);
     let wordings = record::derive_scripts_from_recording(config, run_continues, &parts)?;
     let states = play_scripts(play, config, run_continues, &wordings);
 
@@ -116,10 +116,10 @@ fn play_scripts<'a>(
 ) -> Option<StoryStates<'a>> {
     let story: Vec<RawBeat> = scripts
         .iter()
-        .map(|script| record::placeholder_beat(&script.does, &script.until, &play.span))
+        .map(|script| record::placeholder_beat(&script.does, &script.until, play.span()))
         .collect();
-    let reader = Reader::new(&play.span.source);
-    let (beats, _) = find_run_for_story(&story, config, run_continues, &play.words, &reader)?;
+    let reader = Reader::new(&play.span().source);
+    let (beats, _) = find_run_for_story(&story, config, run_continues, play.words(), &reader)?;
     let steps = beats.into_iter().map(|(_, steps)| steps);
     StoryStates::replay(config.rules, config.opening, steps).ok()
 }
@@ -134,7 +134,7 @@ pub fn auto_narrated_stops(play: &Play, run: &RunLink) -> Result<Vec<RecordingSt
     let (program, _) = program_with_run_switches(play, run);
     let config = run_config_with_program(play, &program);
     let events = events_until(play, config, run, &run.clicks, run.now)?;
-    let moments = sentences::describe_events(&play.words, config.rules, &events, None);
+    let moments = sentences::describe_events(play.words(), config.rules, &events, None);
 
     let mut stops: Vec<RecordingStop> = Vec::new();
     for moment in moments {
@@ -156,7 +156,7 @@ fn run_config_with_program<'p>(play: &'p Play, program: &'p Program) -> RunConfi
     RunConfig {
         rules: Rules {
             program,
-            cluster: &play.cluster,
+            cluster: play.cluster(),
         },
         ..play.run_config(0)
     }
@@ -166,19 +166,20 @@ fn run_config_with_program<'p>(play: &'p Play, program: &'p Program) -> RunConfi
 /// scene these lines if the run has switched any.
 fn program_with_run_switches(play: &Play, run: &RunLink) -> (Arc<Program>, Option<ChangedLines>) {
     let Some(struck) = &run.struck_labels else {
-        return (play.program.clone(), None);
+        return (play.program().clone(), None);
     };
     let lacks = |label: &String| run_lacks_label(play, struck, label);
 
-    let labels = &play.full_program.labels;
+    let labels = &play.switches().full().labels;
     let lacking = labels.iter().filter(|label| lacks(label));
-    let ids = lacking.filter_map(|label| play.full_program.find_label(label));
-    let program = ablation::without_labelled_lines(&play.full_program, &ids.collect::<Vec<_>>());
+    let ids = lacking.filter_map(|label| play.switches().full().find_label(label));
+    let program =
+        ablation::without_labelled_lines(play.switches().full(), &ids.collect::<Vec<_>>());
 
     let (off, on): (Vec<String>, _) = labels
         .iter()
         .cloned()
-        .partition(|label| play.is_label_off_by_default(label));
+        .partition(|label| play.switches().is_off_by_default(label));
     let changed = ChangedLines {
         without: on.into_iter().filter(|label| lacks(label)).collect(),
         with: off.into_iter().filter(|label| !lacks(label)).collect(),
@@ -188,10 +189,10 @@ fn program_with_run_switches(play: &Play, run: &RunLink) -> (Arc<Program>, Optio
 
 /// Whether a run in which the `struck_labels` are struck out lacks the line with this label.
 fn run_lacks_label(play: &Play, struck_labels: &[String], label: &String) -> bool {
-    if play.switchable_labels().any(|switched| switched == label) {
+    if play.switches().offers(label) {
         struck_labels.contains(label)
     } else {
-        play.omits_labelled_lines(label)
+        play.switches().omits(label)
     }
 }
 
@@ -215,7 +216,7 @@ pub fn run_from_url_or_opening(play: &Play, address: &str) -> RunLink {
         time_ms: RUN_MS_MAX + 1,
         action: ClickAction::LeaveStory(0),
     };
-    let ends = &play.story.schedule.beat_ends_ms;
+    let ends = &play.story().schedule.beat_ends_ms;
     // Beats count from 1 in an address. 0 is the opening, and one past the end is the last.
     let end = ends.iter().take(beat).next_back();
     RunLink {
@@ -260,7 +261,7 @@ fn replay_until(
         beat_index: 0,
         reason: why,
     };
-    if run.seed >= play.timings.len() {
+    if run.seed >= play.timings().len() {
         return Err(failed("this run belongs to a different scene".to_string()));
     }
 
@@ -280,7 +281,7 @@ fn replay_until(
         matches!(clicks.first(), Some(click) if click.action == ClickAction::LeaveStory(0));
     let config = RunConfig {
         rules: config.rules,
-        story: follows_story.then_some(&play.story.schedule),
+        story: follows_story.then_some(&play.story().schedule),
         ..play.run_config(run.seed)
     };
     let timeline = timeline::play_run(config, &clicks, Until::Time(end_ms));

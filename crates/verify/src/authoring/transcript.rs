@@ -51,7 +51,7 @@ fn format_actor_states(play: &Play, world: &World) -> String {
 
         let mut entries = Vec::new();
         for (register, value) in registers.iter().zip(&state.registers) {
-            let value = format::format_value(&play.program, &play.cluster, value);
+            let value = format::format_value(play.program(), play.cluster(), value);
             entries.push(format!("{} {value}", register.name));
         }
         if !state.alive {
@@ -80,11 +80,11 @@ pub fn format_transcript(run: &Run) -> String {
     let mut text = String::new();
     let states = play.story_states();
 
-    for (index, beat) in play.story.beats.iter().enumerate() {
+    for (index, beat) in play.story().beats.iter().enumerate() {
         text.push_str(&format!("{:>2}. {}\n", index + 1, beat.text));
 
-        for event in play.story.events_of_beat(index) {
-            if let Some(description) = describe_event(&play.words, play.rules(), event) {
+        for event in play.story().events_of_beat(index) {
+            if let Some(description) = describe_event(play.words(), play.rules(), event) {
                 let phrase = match phrase_for_event(play.rules(), event) {
                     Some(phrase) if !play.is_scripted() => format!("  `{}`", phrase.text),
                     _ => String::new(),
@@ -120,9 +120,9 @@ pub fn format_transcript(run: &Run) -> String {
 }
 
 fn describe_message_in_flight(play: &Play, world: &World, envelope: &Envelope) -> String {
-    let label = message_label(&play.program, &play.cluster, envelope);
+    let label = message_label(play.program(), play.cluster(), envelope);
     let [from, to] = [envelope.from, envelope.to]
-        .map(|actor| format::actor_display_name(&play.program, &play.cluster, actor));
+        .map(|actor| format::actor_display_name(play.program(), play.cluster(), actor));
     let is_lost = will_be_lost_on_arrival(play.rules(), world, envelope);
     let lost = if is_lost { " (will be lost)" } else { "" };
     format!("{label}, {from} to {to}{lost}")
@@ -131,10 +131,10 @@ fn describe_message_in_flight(play: &Play, world: &World, envelope: &Envelope) -
 /// Returns the TOML for a first draft of a story, made of the sentences of the protocol.
 pub fn draft_story_toml(play: &Play) -> String {
     let mut story = Vec::new();
-    for (index, beat) in play.story.beats.iter().enumerate() {
+    for (index, beat) in play.story().beats.iter().enumerate() {
         // Clicks and faults go into `do`, and everything that follows from them into `until`.
         let mut wording = BeatScript::default();
-        for event in play.story.events_of_beat(index) {
+        for event in play.story().events_of_beat(index) {
             match phrase_for_event(play.rules(), event) {
                 Some(phrase) if phrase.is_manual => wording.does.push(phrase.text),
                 Some(phrase) => wording.until.push(phrase.text),

@@ -114,10 +114,10 @@ impl Session<'_, '_> {
         );
         let rules = (problem.setup_rules(play), problem.search_rules(play));
         let search = (
-            &play.opening,
-            play.drive,
+            play.opening().world(),
+            play.drive(),
             faults_of_scene(play),
-            play.budget.states,
+            play.search().budget().states,
         );
         let shown = (scene.shown_register_names(), scene.shows_history());
         let diagram = scene.diagram.as_ref().map(|diagram| diagram.name());
@@ -141,7 +141,7 @@ impl Session<'_, '_> {
             Some(result) => result,
             None => self.search_for_variants(scene, exercise)?,
         };
-        let subject = format!("{} ({})", scene.name, play.protocol);
+        let subject = format!("{} ({})", scene.name, play.protocol());
         let description = format!("the answers to {} variants", result.variants.len());
         self.record_verdict(&subject, &description, &key, result.clone(), is_cached);
         Some(result)
@@ -320,7 +320,7 @@ impl Generator<'_> {
     fn try_random_state(&mut self, must_be_tricky: bool) -> Option<UnsolvedCandidate> {
         let problem = &self.exercise.problem;
         let [_, steps_max] = problem.steps;
-        let n_steps = u64::from(steps_max) + u64::from(self.play.cluster.actor_count());
+        let n_steps = u64::from(steps_max) + u64::from(self.play.cluster().actor_count());
         self.solver.work += STEP_COST * (n_steps + OVERHEAD_STEPS);
 
         let state = random_state::generate(self.play, problem, &mut self.rng)?;
@@ -489,7 +489,7 @@ impl Generator<'_> {
 
     fn hidden_values_error(&self, one: &RandomState, other: &RandomState) -> GenerationError {
         let mut names = BTreeSet::new();
-        for actor in self.play.cluster.actors() {
+        for actor in self.play.cluster().actors() {
             let values = &one.world.actors[actor].registers;
             let other_values = &other.world.actors[actor].registers;
             let registers = &self.play.rules().role(actor).registers;
@@ -533,7 +533,8 @@ impl Generator<'_> {
         let mut variants = Vec::with_capacity(chosen.len());
         for index in chosen {
             let SolvedCandidate { state, answer, .. } = &self.candidates[index];
-            let setup = moves::encode_moves(rules, &play.opening, play.drive, &state.moves);
+            let setup =
+                moves::encode_moves(rules, play.opening().world(), play.drive(), &state.moves);
             let obstacles = if has_reasons {
                 Vec::new()
             } else {

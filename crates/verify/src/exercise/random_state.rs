@@ -23,14 +23,14 @@ pub(super) struct RandomState {
 pub(super) fn generate(play: &Play, problem: &Problem, rng: &mut SeededRng) -> Option<RandomState> {
     let rules = problem.setup_rules(play);
     let mut state = RandomState {
-        world: play.opening.clone(),
+        world: play.opening().world().clone(),
         moves: Vec::new(),
         steps: Vec::new(),
     };
     state.world.is_silent = true;
 
     let initial = InitialStates::from_world(rules, &state.world).ok()?;
-    let (choices, _) = initial.build_state(rules, play.drive, &state.world, |n| pick(rng, n));
+    let (choices, _) = initial.build_state(rules, play.drive(), &state.world, |n| pick(rng, n));
     for choice in choices {
         state.apply(play, rules, choice)?;
     }
@@ -77,7 +77,7 @@ pub(super) fn generate(play: &Play, problem: &Problem, rng: &mut SeededRng) -> O
 
 impl RandomState {
     fn apply(&mut self, play: &Play, rules: Rules<'_>, next: Move) -> Option<()> {
-        let steps = moves::apply_move(rules, &mut self.world, &next, play.drive).ok()?;
+        let steps = moves::apply_move(rules, &mut self.world, &next, play.drive()).ok()?;
         self.steps.extend(steps);
         self.moves.push(next);
         Some(())
@@ -97,15 +97,15 @@ fn list_move_groups(play: &Play, problem: &Problem, world: &World) -> Option<Vec
     let mut groups: Vec<Vec<Move>> = arrivals.map(|arrival| vec![arrival]).collect();
     let mut faults = Vec::new();
 
-    for actor in play.cluster.actors() {
+    for actor in play.cluster().actors() {
         let state = &world.actors[actor];
         if !state.alive {
-            if play.faults.contains(Fault::Restart) {
+            if play.faults().contains(Fault::Restart) {
                 faults.push(Move::Restart(actor));
             }
             continue;
         }
-        if play.faults.contains(Fault::Kill) && !World::is_outside_service(rules, actor) {
+        if play.faults().contains(Fault::Kill) && !World::is_outside_service(rules, actor) {
             faults.push(Move::Crash(actor));
         }
 

@@ -55,8 +55,9 @@ impl Solver<'_> {
         let goals = worlds
             .iter()
             .map(|world| has_same_values(play, registers, world));
-        let finding = self.search(&play.opening, &ClaimKind::Goal, goals.collect());
-        let answer = |index| self.read_answer(finding.as_ref()?, &play.opening, index..index + 1);
+        let finding = self.search(play.opening().world(), &ClaimKind::Goal, goals.collect());
+        let answer =
+            |index| self.read_answer(finding.as_ref()?, play.opening().world(), index..index + 1);
         (0..worlds.len()).map(answer).collect()
     }
 
@@ -70,14 +71,15 @@ impl Solver<'_> {
                 world,
                 self.bind_each(body_of(can), world).unwrap_or_default(),
             ),
-            Question::Occur(registers) => {
-                (&play.opening, vec![has_same_values(play, registers, world)])
-            }
+            Question::Occur(registers) => (
+                play.opening().world(),
+                vec![has_same_values(play, registers, world)],
+            ),
             Question::Value { .. } => return Vec::new(),
         };
 
         // Leave out one label at a time, and see which goals come within reach.
-        for label in (0..).take(play.program.labels.len()) {
+        for label in (0..).take(play.program().labels.len()) {
             let has_unexplained_no = answer
                 .values
                 .iter()
@@ -141,8 +143,8 @@ impl Solver<'_> {
             let mut end = world.clone();
             if once.is_some() {
                 let run = answer.proof.witnesses[index].as_ref()?;
-                let run = moves::decode_moves(rules, world, play.drive, run)?;
-                moves::replay_moves(rules, &mut end, &run, play.drive).ok()?;
+                let run = moves::decode_moves(rules, world, play.drive(), run)?;
+                moves::replay_moves(rules, &mut end, &run, play.drive()).ok()?;
             }
 
             let found = match value.evaluate(rules, &end, member.as_ref()) {
@@ -190,7 +192,7 @@ impl Solver<'_> {
         for goal in goals {
             witnesses.push(match finding.goals.get(&ClaimId(goal)) {
                 Some(run) => {
-                    let drive = self.play.drive;
+                    let drive = self.play.drive();
                     let run = moves::remove_unused_message_duplications(rules, start, drive, run);
                     Some(moves::encode_moves(rules, start, drive, &run)?)
                 }
@@ -214,7 +216,7 @@ impl Solver<'_> {
     /// Searches with these claims. Returns `None` if one breaks, or if there is a runtime error.
     fn search(&mut self, start: &World, kind: &ClaimKind, claims: Vec<Expr>) -> Option<Finding> {
         let program = (*self.problem.search_program).clone();
-        let states_max = self.play.budget.states as usize;
+        let states_max = self.play.search().budget().states as usize;
         let finding = self.run_checker(program, start, kind, claims, states_max);
 
         let Some(counterexample) = &finding.counterexample else {
@@ -250,17 +252,17 @@ impl Solver<'_> {
             },
             register: None,
             say: Vec::new(),
-            span: play.span.clone(),
+            span: play.span().clone(),
         });
         program.claims = claims.collect();
 
         let spec = SearchSpec {
             rules: Rules {
                 program: &program,
-                cluster: &play.cluster,
+                cluster: play.cluster(),
             },
             start: start.clone(),
-            drive: play.drive,
+            drive: play.drive(),
             faults: faults_of_scene(play),
             within: SearchBounds::default(),
             possibles: false,
@@ -305,7 +307,7 @@ fn bind(play: &Play, body: Expr, member: Option<&Value>) -> Expr {
     let Some(member) = member else { return body };
     let members = match member {
         // The checker learns from this which actors the claim reads.
-        Value::Actor(actor) => Expr::Everyone(play.cluster.role_of(*actor)),
+        Value::Actor(actor) => Expr::Everyone(play.cluster().role_of(*actor)),
         other => Expr::Value(Value::List(vec![other.clone()])),
     };
     let is_member = binary(Operator::Equal, Expr::Local(0), Expr::Value(member.clone()));
@@ -323,7 +325,7 @@ fn bind(play: &Play, body: Expr, member: Option<&Value>) -> Expr {
 fn has_same_values(play: &Play, registers: &[(RoleId, RegisterId)], world: &World) -> Expr {
     let mut all = Expr::Value(Value::Truth(true));
     for (role, register) in registers {
-        for (number, actor) in (1..).zip(play.cluster.actors_of_role(*role)) {
+        for (number, actor) in (1..).zip(play.cluster().actors_of_role(*role)) {
             let owner = Expr::Actor(*role, Expr::Value(Value::Number(number)).into());
             let actual = Expr::RegisterOf(owner.into(), *role, *register);
             let wanted = Expr::Value(world.actors[actor].registers[*register].clone());

@@ -205,7 +205,7 @@ fn add_scene_for_protocol(
     name: &str,
 ) -> Result<String, EditError> {
     let mut scenes = deck.content.scenes.iter().rev();
-    let model = scenes.find(|scene| scene.play().is_some_and(|play| play.protocol == name));
+    let model = scenes.find(|scene| scene.play().is_some_and(|play| play.protocol() == name));
     let cast = match model {
         Some(scene) => scene.picture.cast().roles.clone(),
         None => {

@@ -190,7 +190,7 @@ fn suggest_conditions_for_answer(play: &Play, world: &World, answer: &str) -> Ve
 
     let mut mentioned = Vec::new();
     let mut others = Vec::new();
-    for (actor, opening) in play.cluster.actors().zip(&play.opening.actors) {
+    for (actor, opening) in play.cluster().actors().zip(&play.opening().world().actors) {
         for (id, register) in (0..).map(RegisterId).zip(&rules.role(actor).registers) {
             let value = &world.actors[actor].registers[id];
             if register.shown.is_some() && opening.registers[id] != *value {
@@ -239,18 +239,23 @@ impl Edit for AddClaimRequest {
         let needs_run = self.show_run || is_game;
 
         // A scene that leaves out a line shows what the whole protocol prevents.
-        let is_prevented = !play.is_protocol_unmodified() && !self.is_reachable;
+        let is_prevented = !play.switches().is_unmodified() && !self.is_reachable;
         let is_goal = is_game || self.purpose == ConditionPurpose::Goal;
         let purpose = if is_goal && needs_run && is_prevented {
             ConditionPurpose::Never
         } else {
             self.purpose
         };
-        let claim = append_claim(transaction, &play.full_program, &self.condition, purpose)?;
+        let claim = append_claim(
+            transaction,
+            play.switches().full(),
+            &self.condition,
+            purpose,
+        )?;
         let file = transaction
             .inputs()
             .content
-            .file_at(&play.full_program.source.path);
+            .file_at(&play.switches().full().source.path);
         let mut label = format!("{file}, {claim}");
 
         let mut target = scene.parsed.name.clone();
@@ -270,8 +275,8 @@ impl Edit for AddClaimRequest {
 
         // Where readers deliver the messages, a goal becomes their dare.
         let is_dare = purpose == ConditionPurpose::Goal
-            && play.drive.has_manual_delivery()
-            && play.find.is_none();
+            && play.drive().has_manual_delivery()
+            && play.search().query().is_none();
         if self.show_run {
             transaction.set_scene_key(&target, SceneKey::Find, &KeyValue::Text(claim))?;
         } else if is_dare || is_game {

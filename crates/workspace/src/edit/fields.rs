@@ -164,7 +164,7 @@ pub fn list_editable_fields(
         if let Some(scene) = deck.find_scene(slide) {
             fields.extend(scene_text_fields(inputs, scene));
             fields.extend(role_and_actor_name_fields(scene));
-            let programs = scene.play().into_iter().map(|play| &play.full_program);
+            let programs = scene.play().into_iter().map(|play| play.switches().full());
             fields.extend(programs.flat_map(|program| protocol_text_fields(inputs, program)));
         }
     }

@@ -37,7 +37,7 @@ impl Edit for LeaveOutRequest {
         deck: &ParsedDeck,
     ) -> Result<EditOutcome, EditError> {
         let (scene, play) = deck.find_playing_scene(&self.page)?;
-        let program = &play.full_program;
+        let program = play.switches().full();
         let tokens = tokenize_line(program, self.line);
         check_can_be_left_out(program, &tokens)?;
 
@@ -53,7 +53,7 @@ impl Edit for LeaveOutRequest {
                 label
             }
         };
-        if play.is_label_off_by_default(&label) {
+        if play.switches().is_off_by_default(&label) {
             let message = "this line is marked `off`, so only slides that put it in have it";
             return Err(EditError::from_message(message));
         }
@@ -73,17 +73,17 @@ impl Edit for LeaveOutRequest {
             )?;
             let title = format!("Without `{line}`");
             insert_scene_slide(transaction, deck, &self.page, target.clone(), title)?;
-        } else if !play.without.contains(&label) {
+        } else if !play.switches().removed().contains(&label) {
             update_generated_title(
                 transaction,
                 deck,
                 &self.page,
                 &line,
-                play.without.is_empty(),
+                play.switches().removed().is_empty(),
             )?;
         }
 
-        let mut labels = play.without.clone();
+        let mut labels = play.switches().removed().to_vec();
         labels.retain(|other| *other != label);
         labels.push(label);
         transaction.set_scene_key(&target, SceneKey::Without, &KeyValue::List(labels))?;

@@ -69,7 +69,7 @@ pub fn model_check_scene(inputs: &mut Inputs, name: &str) -> CheckedScene {
         .into_iter()
         .find(|scene| scene.parsed.name == name);
     let play = scene.as_ref().and_then(Scene::play);
-    let subject = play.map(|play| format!("{name} ({})", play.protocol));
+    let subject = play.map(|play| format!("{name} ({})", play.protocol()));
     let verdict = content
         .verdicts
         .into_iter()

@@ -71,7 +71,7 @@ fn search_for(
     purpose: ConditionPurpose,
 ) -> Result<Vec<PathStep>, EditError> {
     let (scene, play) = deck.find_playing_scene(&request.page)?;
-    let program = &play.full_program;
+    let program = play.switches().full();
     let condition = &request.condition;
 
     let mut transaction = Transaction::new(inputs);
@@ -101,13 +101,13 @@ fn search_for(
     let Some(play) = found.scene.as_ref().and_then(|scene| scene.play()) else {
         return Ok(Vec::new());
     };
-    let verdict = match &play.story.verdict {
+    let verdict = match &play.story().verdict {
         Some(verdict) if verdict.is_goal == is_goal => verdict,
         _ => return Ok(Vec::new()),
     };
 
-    let events = &play.story.events()[..=verdict.event_index];
-    let registers = list_registers_in_claim(&play.full_program, &goal);
+    let events = &play.story().events()[..=verdict.event_index];
+    let registers = list_registers_in_claim(play.switches().full(), &goal);
     Ok(describe_steps(play, events, condition, &registers))
 }
 
@@ -133,7 +133,7 @@ fn describe_steps(
     goal_registers: &[&str],
 ) -> Vec<PathStep> {
     // The world before each event, followed by the one at the end.
-    let mut worlds = vec![play.opening.clone()];
+    let mut worlds = vec![play.opening().world().clone()];
     for event in events {
         let mut world = worlds[worlds.len() - 1].clone();
         // This cannot fail: the story has applied the same step to the same world.
@@ -150,7 +150,7 @@ fn describe_steps(
         } else {
             None
         };
-        if let Some(say) = describe_event(&play.words, play.rules(), event) {
+        if let Some(say) = describe_event(play.words(), play.rules(), event) {
             let without = exclusion.map(|exclusion| goal.conjoin(&exclusion));
             steps.push(PathStep {
                 say,
@@ -165,7 +165,7 @@ fn describe_steps(
 fn is_caused_by_reader(play: &Play, event: &Event) -> bool {
     let is_manual = phrase_for_event(play.rules(), event).is_some_and(|phrase| phrase.is_manual);
     let is_delivery = matches!(event.step, Step::Deliver(_));
-    is_manual || (is_delivery && play.drive.has_manual_delivery())
+    is_manual || (is_delivery && play.drive().has_manual_delivery())
 }
 
 /// Returns a condition about the actor of an event that holds `before` it, but not in the `last`

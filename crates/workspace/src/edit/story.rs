@@ -109,11 +109,11 @@ pub fn list_beats(deck: &ParsedDeck, page: &str) -> Vec<StoryBeat> {
 
 fn describe_beat_events(play: &Play, beat: usize) -> Vec<String> {
     // A story with an error has fewer beats than the file.
-    if beat >= play.story.beats.len() {
+    if beat >= play.story().beats.len() {
         return Vec::new();
     }
-    let events = play.story.events_of_beat(beat).iter();
-    let sentences = events.filter_map(|event| describe_event(&play.words, play.rules(), event));
+    let events = play.story().events_of_beat(beat).iter();
+    let sentences = events.filter_map(|event| describe_event(play.words(), play.rules(), event));
     sentences.collect()
 }
 
@@ -260,7 +260,7 @@ fn remove_beats_ended_by(
     if sentences.is_empty() {
         return Ok(());
     }
-    let ends = play.story.schedule.beat_ends_ms.iter();
+    let ends = play.story().schedule.beat_ends_ms.iter();
     let n_ended = ends.filter(|end| **end <= time_ms).count();
     let rest = sentences.get(n_ended..).unwrap_or_default();
     replace_story_sentences(transaction, scene, rest)?;

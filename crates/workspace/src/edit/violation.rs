@@ -58,13 +58,13 @@ pub fn find_violation(
     page: &str,
 ) -> Result<ViolationSearch, EditError> {
     let (scene, play) = deck.find_playing_scene(page)?;
-    let mut kinds = play.program.claims.iter().map(|claim| &claim.kind);
+    let mut kinds = play.program().claims.iter().map(|claim| &claim.kind);
     if kinds.all(|kind| matches!(kind, ClaimKind::Goal | ClaimKind::Judge { .. })) {
         return Ok(ViolationSearch::NoClaims);
     }
 
     let mut transaction = Transaction::new(inputs);
-    cut_own_searches_short(&mut transaction, &play.full_program)?;
+    cut_own_searches_short(&mut transaction, play.switches().full())?;
     for key in SceneKey::ALL.iter().filter(|key| !key.is_setup()) {
         transaction.set_scene_key(&scene.parsed.name, *key, &KeyValue::Nothing)?;
     }
@@ -92,9 +92,9 @@ fn search(
     transaction.set_scene_key(scene, SceneKey::Find, &KeyValue::Nothing)?;
     let checked = transaction.with_patched_deck(|inputs| model_check_scene(inputs, scene));
     let result = checked.result.as_ref();
-    let broken = result.and_then(|result| result.violated_claim(&play.program));
+    let broken = result.and_then(|result| result.violated_claim(play.program()));
 
-    for (id, claim) in play.program.claims_with_ids() {
+    for (id, claim) in play.program().claims_with_ids() {
         let is_candidate = match broken {
             Some(broken) => id == broken,
             // What must happen eventually is only searched for on request.
@@ -106,7 +106,9 @@ fn search(
 
         transaction.set_scene_key(scene, SceneKey::Find, &KeyValue::Text(claim.name.clone()))?;
         let found = transaction.with_patched_deck(|inputs| model_check_scene(inputs, scene));
-        let verdict = found.scene.and_then(|scene| scene.run?.play.story.verdict);
+        let verdict = found
+            .scene
+            .and_then(|scene| scene.run?.play.story().verdict.clone());
         let text = match verdict {
             Some(verdict) if !verdict.is_goal => verdict.text,
             _ if broken.is_some() => format!("“{}” does not hold.", claim.name.replace('_', " ")),
@@ -141,11 +143,11 @@ fn search(
 
 /// Returns the faults of a scene with those in the searches of its protocol, if that adds any.
 fn with_faults_of_own_searches(play: &Play) -> Option<Vec<&'static str>> {
-    let mut faults = play.faults;
-    for search in &play.program.searches {
+    let mut faults = play.faults();
+    for search in &play.program().searches {
         if search.crashes {
             faults.insert(Fault::Kill);
-            if !play.program.is_crash_stop() {
+            if !play.program().is_crash_stop() {
                 faults.insert(Fault::Restart);
             }
         }
@@ -156,7 +158,7 @@ fn with_faults_of_own_searches(play: &Play) -> Option<Vec<&'static str>> {
             faults.insert(Fault::Drop);
         }
     }
-    if faults == play.faults {
+    if faults == play.faults() {
         return None;
     }
 
@@ -167,7 +169,7 @@ fn with_faults_of_own_searches(play: &Play) -> Option<Vec<&'static str>> {
 /// Makes the first letter small, unless it begins a name.
 fn continue_sentence(play: &Play, sentence: &str) -> String {
     let begins_with_name = play
-        .program
+        .program()
         .roles
         .iter()
         .flat_map(|role| &role.called)

@@ -89,7 +89,7 @@ impl PageRenderer<'_> {
             .map(|(slide, scene)| {
                 let play = scene.and_then(Scene::play);
                 let story_ms = play
-                    .and_then(|play| play.story.schedule.beat_ends_ms.last())
+                    .and_then(|play| play.story().schedule.beat_ends_ms.last())
                     .copied()
                     .unwrap_or(0);
 

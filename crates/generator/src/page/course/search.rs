@@ -159,7 +159,7 @@ fn list_passages(slide: &Slide, heading: &str, scene: Option<&Scene>) -> Vec<Pas
     if let Some(scene) = scene
         && let Some(run) = &scene.run
     {
-        for (step, beat) in (1..).zip(&run.play.story.beats) {
+        for (step, beat) in (1..).zip(&run.play.story().beats) {
             if let Some(sentence) = run.texts.sentence_of(beat) {
                 split_into_passages(&sentence.tree.0, &step_fragment(step), &mut passages);
             } else {

@@ -107,7 +107,7 @@ fn searchable_text(slide: &Slide, scene: Option<&Scene>) -> String {
         texts.push(&cell.text);
     }
     if let Some(play) = scene.and_then(Scene::play) {
-        texts.extend(play.story.beats.iter().map(|beat| beat.text.as_str()));
+        texts.extend(play.story().beats.iter().map(|beat| beat.text.as_str()));
     }
 
     // Answers are Markdown, whose markers are not displayed.

@@ -317,7 +317,7 @@ fn write_asking_sentence(scene: &Scene) -> Option<String> {
 /// Returns the play of a scene if it has a story.
 fn play_if_it_has_story(scene: &Scene) -> Option<&Play> {
     let play = scene.play();
-    play.filter(|play| !play.story.beats.is_empty())
+    play.filter(|play| !play.story().beats.is_empty())
 }
 
 /// Draws a story as one picture per beat.

@@ -177,7 +177,7 @@ impl PageRenderer<'_> {
         if let Some(scene) = scene
             && let Some(play) = play
         {
-            for beat_index in 0..play.story.beats.len() {
+            for beat_index in 0..play.story().beats.len() {
                 let sentence = sentence_html_with_unsaid_verdict(scene, play, beat_index);
                 sentences.push(adapt(&sentence));
             }
@@ -186,8 +186,9 @@ impl PageRenderer<'_> {
         let answers = build_answer_contexts(slide, scene);
         let right_answers = answers.into_iter().filter(|answer| answer.right);
         let first_variant = scene.and_then(|scene| scene.exercise_variants().first());
-        let is_interactive = play
-            .is_some_and(|play| play.story.beats.is_empty() || !play.controls.buttons.is_empty());
+        let is_interactive = play.is_some_and(|play| {
+            play.story().beats.is_empty() || !play.controls().buttons.is_empty()
+        });
 
         ReadingSection {
             page: &slide.page,

@@ -188,7 +188,7 @@ impl PageRenderer<'_> {
 
         let opens_rule = scene
             .and_then(Scene::play)
-            .is_some_and(|play| play.controls.opens_rule);
+            .is_some_and(|play| play.controls().opens_rule);
         match scene {
             Some(_) if opens_rule => "drawn with-rule",
             Some(_) => "drawn",
@@ -234,7 +234,7 @@ impl PageRenderer<'_> {
         } else {
             storyboard.key_frames()
         };
-        let is_narrow = is_cover || play.is_some_and(|play| play.controls.opens_rule);
+        let is_narrow = is_cover || play.is_some_and(|play| play.controls().opens_rule);
         let viewport = if is_narrow { BESIDE_PANEL } else { WIDE };
         let mut pictures = storyboard.draw_frames_for_screen(frames, viewport);
 
@@ -304,8 +304,8 @@ fn add_question(sheets: &mut [ScreenSheet], slide: &Slide, scene: &Scene) {
 
 /// Describes the picture at the end of a beat, and the events that its arrows show.
 fn describe_beat(end: &Picture, play: &Play, beat_index: usize) -> String {
-    let events = play.story.events_of_beat(beat_index);
-    let moments = sentences::describe_events(&play.words, play.rules(), events, None);
+    let events = play.story().events_of_beat(beat_index);
+    let moments = sentences::describe_events(play.words(), play.rules(), events, None);
     let mut sentences = vec![describe::picture_alt_text(end)];
     sentences.extend(moments.into_iter().map(|moment| moment.sentence));
     sentences.join(" ")

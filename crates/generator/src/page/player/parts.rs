@@ -25,8 +25,8 @@ pub fn select_bundles(
     is_cover: bool,
 ) -> Vec<&'static str> {
     let WireScene { run, picture, .. } = wire;
-    let has_answers = scene.play().is_some_and(|play| !play.answers.is_empty());
-    let has_numbers = scene.play().is_some_and(|play| !play.numbers.is_empty());
+    let has_answers = scene.play().is_some_and(|play| !play.answers().is_empty());
+    let has_numbers = scene.play().is_some_and(|play| !play.numbers().is_empty());
     let asks = has_answers || !slide.question.html.is_empty();
     let has_switches = !wire.switches.is_empty() || !run.lacks.is_empty() || !run.off.is_empty();
 
@@ -111,7 +111,7 @@ pub fn has_queues(scene: &Scene) -> bool {
     !scene.picture.is_exercise()
         && scene
             .play()
-            .is_some_and(|play| play.drive.has_manual_delivery())
+            .is_some_and(|play| play.drive().has_manual_delivery())
 }
 
 /// Whether a scene has any of the controls that `parts.css` styles.
@@ -121,11 +121,11 @@ pub fn has_extra_controls(scene: &Scene) -> bool {
     };
 
     scene.picture.sequence_diagram().is_some()
-        || play.drive.has_manual_delivery()
+        || play.drive().has_manual_delivery()
         || findings.dare.is_some()
-        || play.endings.is_some() && !findings.endings.is_empty()
-        || !play.numbers.is_empty()
-        || play.controls.has_buttons_or_values()
+        || play.search().lists_endings() && !findings.endings.is_empty()
+        || !play.numbers().is_empty()
+        || play.controls().has_buttons_or_values()
 }
 
 #[cfg(test)]

@@ -49,32 +49,32 @@ pub(super) fn build_play_context(
         lanes: space_time_diagram::draw_space_time_diagram(play, looks, &story),
         story: story.into_iter().map(|moment| moment.sentence).collect(),
         told: story_sentences_html(scene, play),
-        causes: list_earlier_violations(&play.story),
+        causes: list_earlier_violations(play.story()),
         about: run.texts.introduction.html.clone(),
         listing,
         rules,
         algorithm: run
             .algorithm
             .iter()
-            .map(|algorithm| AlgorithmFigure::new(algorithm, &play.words).render_whole(looks))
+            .map(|algorithm| AlgorithmFigure::new(algorithm, play.words()).render_whole(looks))
             .collect(),
-        opens_rule: play.controls.opens_rule,
+        opens_rule: play.controls().opens_rule,
         answers,
         controls: control_html_by_key(run),
-        values: !play.controls.values.is_empty(),
-        opens_values: play.controls.opens_values,
-        network: play.drive.has_manual_delivery(),
+        values: !play.controls().values.is_empty(),
+        opens_values: play.controls().opens_values,
+        network: play.drive().has_manual_delivery(),
         dare: dare.map(|dare| build_dare_context(run, dare)),
         goal: homework::build_goal_table(play),
         endings: build_ending_contexts(run),
-        reveal: play.controls.reveal.map(|(actor, register)| {
-            let value = &play.opening.actors[actor].registers[register];
-            format::format_value(&play.program, &play.cluster, value)
+        reveal: play.controls().reveal.map(|(actor, register)| {
+            let value = &play.opening().world().actors[actor].registers[register];
+            format::format_value(play.program(), play.cluster(), value)
         }),
         numbers: build_number_contexts(play),
         casts,
         scripted: play.is_scripted(),
-        seeds: play.timings.len(),
+        seeds: play.timings().len(),
         scene: json,
     }
 }
@@ -93,22 +93,22 @@ pub(crate) fn build_answer_contexts(slide: &Slide, scene: Option<&Scene>) -> Vec
 
 /// Renders the protocol, with marks on the lines that the scene disables or readers may toggle.
 fn render_listing(play: &Play, looks: &RoleLooks) -> String {
-    let program = &play.full_program;
+    let program = play.switches().full();
     let label_id = |label: &String| program.find_label(label);
     let disabled: Vec<LabelId> = program
         .labels
         .iter()
-        .filter(|label| play.omits_labelled_lines(label))
+        .filter(|label| play.switches().omits(label))
         .filter_map(label_id)
         .collect();
-    let switches: Vec<LabelId> = play.switchable_labels().filter_map(label_id).collect();
+    let switches: Vec<LabelId> = play.switches().offered().filter_map(label_id).collect();
     listing::render_protocol_listing(program, &disabled, &switches, looks)
 }
 
 /// Returns the HTML of the controls of a scene, by the name of their key.
 fn control_html_by_key(run: &Run) -> BTreeMap<&'static str, Vec<String>> {
     let mut controls = BTreeMap::new();
-    for (key, texts) in run.play.controls.texts_by_key() {
+    for (key, texts) in run.play.controls().texts_by_key() {
         let html = texts.iter().map(|text| run.texts.html_of(text).to_string());
         controls.insert(key.name(), html.collect());
     }
@@ -117,7 +117,7 @@ fn control_html_by_key(run: &Run) -> BTreeMap<&'static str, Vec<String>> {
 
 /// Lists the numbers that readers may change.
 fn build_number_contexts(play: &Play) -> Vec<NumberContext> {
-    play.numbers
+    play.numbers()
         .iter()
         .map(|number| NumberContext {
             name: number.label.clone(),
@@ -131,12 +131,12 @@ fn build_number_contexts(play: &Play) -> Vec<NumberContext> {
 /// `no`. An isolated actor is up but cannot answer; if counting it as down changes the verdict,
 /// there is none. `web/player/judges.js` does the same for later states.
 fn initial_verdict_text<'p>(play: &Play, claim: &Claim, yes: &'p str, no: &'p str) -> &'p str {
-    let mut reachable = play.opening.clone();
+    let mut reachable = play.opening().world().clone();
     for actor in reachable.actors.iter_mut() {
         actor.alive &= !actor.is_disconnected();
     }
 
-    let [holds, holds_without_isolated] = [&play.opening, &reachable]
+    let [holds, holds_without_isolated] = [play.opening().world(), &reachable]
         .map(|world| claims::condition_holds_in_world(play.rules(), &claim.condition, world).ok());
 
     if holds != holds_without_isolated {
@@ -153,19 +153,19 @@ fn build_dare_context(Run { play, texts, .. }: &Run, dare: &DareSolution) -> Dar
     let least = match &dare.run {
         Some(moves) => {
             let n_moves = moves.len().to_string();
-            play.words.format_text("possible_in", &[("n", &n_moves)])
+            play.words().format_text("possible_in", &[("n", &n_moves)])
         }
         None => String::new(),
     };
-    let never = match &play.controls.never {
+    let never = match &play.controls().never {
         Some(text) => texts.html_of(text).to_string(),
-        None => escape_html(play.words.text("nobody_can")),
+        None => escape_html(play.words().text("nobody_can")),
     };
     DareContext { least, never }
 }
 
 fn build_ending_contexts(Run { play, findings, .. }: &Run) -> Vec<EndingContext> {
-    let Some(word) = &play.endings else {
+    let Some(word) = play.search().endings_heading() else {
         return Vec::new();
     };
 
@@ -174,7 +174,7 @@ fn build_ending_contexts(Run { play, findings, .. }: &Run) -> Vec<EndingContext>
         .iter()
         .filter(|(_, run)| is_playable_run(play, run));
     runs.map(|(outcome, run)| EndingContext {
-        words: format_outcome(&play.words, word, outcome),
+        words: format_outcome(play.words(), word, outcome),
         run: run.clone(),
         outcome: outcome.clone(),
     })
@@ -185,7 +185,7 @@ fn build_ending_contexts(Run { play, findings, .. }: &Run) -> Vec<EndingContext>
 /// anyone could have edited.
 fn is_playable_run(play: &Play, run_fragment: &str) -> bool {
     link::decode_run(run_fragment).is_some_and(|(seed, clicks)| {
-        seed < play.timings.len()
+        seed < play.timings().len()
             && clicks
                 .iter()
                 .all(|click| link::is_click_allowed_for_reader(play, click))

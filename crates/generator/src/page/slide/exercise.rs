@@ -156,8 +156,8 @@ pub fn list_choices(exercise: &Exercise, run: &Run) -> BTreeSet<String> {
                 .run
                 .map_or(&variant.world, |index| &variant.runs[index].end);
             if let Ok(Value::Actor(id)) = value.evaluate(play.rules(), end, part.member.as_ref()) {
-                for peer in play.cluster.actors_of_role(play.cluster.role_of(id)) {
-                    let name = format::actor_display_name(&play.program, &play.cluster, peer);
+                for peer in play.cluster().actors_of_role(play.cluster().role_of(id)) {
+                    let name = format::actor_display_name(play.program(), play.cluster(), peer);
                     choices.insert(name);
                 }
             }

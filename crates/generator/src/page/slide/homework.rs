@@ -75,15 +75,15 @@ impl GoalTable {
 /// Builds the table from the parts of the goal that read `server(1).log = [1, 2]`. Returns `None`
 /// if the scene is not homework.
 pub fn build_goal_table(play: &Play) -> Option<GoalTable> {
-    play.homework.as_ref()?;
-    let goal = &play.program.claims[play.find.as_ref()?.claim];
+    play.homework()?;
+    let goal = &play.program().claims[play.search().query()?.claim];
     let mut equations = Vec::new();
     if goal.kind == ClaimKind::Goal {
         collect_equations(play, &goal.condition, &goal.condition.body, &mut equations);
     }
 
     // The text of a register may depend on other registers, so all get their values first.
-    let mut world = play.opening.clone();
+    let mut world = play.opening().world().clone();
     for equation in &equations {
         world.actors[equation.actor].registers[equation.register] = equation.value.clone();
     }
@@ -103,7 +103,7 @@ pub fn build_goal_table(play: &Play) -> Option<GoalTable> {
     for (id, mut cells) in cells_by_actor {
         rows.push(GoalRow {
             id,
-            name: format::actor_display_name(&play.program, &play.cluster, id),
+            name: format::actor_display_name(play.program(), play.cluster(), id),
             cells: columns
                 .iter()
                 .map(|column| cells.remove(column).unwrap_or_default())
@@ -115,9 +115,8 @@ pub fn build_goal_table(play: &Play) -> Option<GoalTable> {
 
 /// Formats the value of an equation as the picture would show it in `world`.
 fn build_goal_cell(play: &Play, world: &World, equation: &GoalEquation) -> GoalCell {
-    let Play {
-        program, cluster, ..
-    } = play;
+    let program = play.program();
+    let cluster = play.cluster();
     let to_text = |value: &Value| format::format_value(program, cluster, value);
 
     let mut cell = GoalCell::default();
@@ -184,6 +183,6 @@ fn evaluate_constant(play: &Play, goal: &Condition, expr: &Expr) -> Option<Value
         return None;
     }
 
-    let observation = Observation::from_world(&play.opening, goal);
+    let observation = Observation::from_world(play.opening().world(), goal);
     observation.to_eval_context(play.rules()).eval(expr).ok()
 }

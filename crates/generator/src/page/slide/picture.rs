@@ -110,7 +110,12 @@ impl PageRenderer<'_> {
         let scene = storyboard.scene();
         let beat_index = scene.picture.options().preview? - 1;
         Some(PosterContext {
-            time_ms: *scene.play()?.story.schedule.beat_ends_ms.get(beat_index)?,
+            time_ms: *scene
+                .play()?
+                .story()
+                .schedule
+                .beat_ends_ms
+                .get(beat_index)?,
             picture: storyboard.draw_print_picture(storyboard.preview()),
         })
     }

@@ -7,9 +7,9 @@ use story::Story;
 
 /// Returns the sentences of a story as HTML. If none is the author's, the player adds the verdict.
 pub(super) fn story_sentences_html(scene: &Scene, play: &Play) -> Vec<String> {
-    let beats = play.story.beats.iter().enumerate();
+    let beats = play.story().beats.iter().enumerate();
     let sentences = beats.map(|(index, beat)| {
-        if play.story.has_authored_sentences() {
+        if play.story().has_authored_sentences() {
             sentence_html_with_unsaid_verdict(scene, play, index)
         } else {
             scene.sentence_html(beat)
@@ -20,8 +20,8 @@ pub(super) fn story_sentences_html(scene: &Scene, play: &Play) -> Vec<String> {
 
 /// Returns the sentence of a beat as HTML, followed by the verdict if the run reaches one in it.
 pub(crate) fn sentence_html_with_verdict(scene: &Scene, play: &Play, beat_index: usize) -> String {
-    let sentence = scene.sentence_html(&play.story.beats[beat_index]);
-    match play.story.verdict_in_beat(beat_index) {
+    let sentence = scene.sentence_html(&play.story().beats[beat_index]);
+    match play.story().verdict_in_beat(beat_index) {
         Some(verdict) => format!("{sentence} {}", escape_html(&verdict.text)),
         None => sentence,
     }
@@ -34,7 +34,7 @@ pub(crate) fn sentence_html_with_unsaid_verdict(
     play: &Play,
     beat_index: usize,
 ) -> String {
-    match &play.story.beats[beat_index] {
+    match &play.story().beats[beat_index] {
         beat if beat.say.is_some() => scene.sentence_html(beat),
         _ => sentence_html_with_verdict(scene, play, beat_index),
     }

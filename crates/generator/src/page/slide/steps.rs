@@ -7,7 +7,7 @@ use scene::Scene;
 /// Counts the steps within a slide: the beats of its story, or those of its text.
 pub(crate) fn count_steps(slide: &Slide, scene: Option<&Scene>) -> usize {
     match scene.and_then(Scene::play) {
-        Some(play) => play.story.beats.len(),
+        Some(play) => play.story().beats.len(),
         None => count_text_steps(slide, scene),
     }
 }

@@ -191,13 +191,13 @@ fn fit_beside_answers(slide: &Slide, scene: &Scene) -> Option<fit::BesideAnswers
     let is_place_taken = n_verdicts > 1
         || findings.dare.is_some()
         || word_count_class(&slide.caption.text) > 2
-        || !play.numbers.is_empty()
-        || !play.controls.buttons.is_empty();
+        || !play.numbers().is_empty()
+        || !play.controls().buttons.is_empty();
     if is_place_taken {
         return None;
     }
 
-    let beats = &play.story.beats;
+    let beats = &play.story().beats;
     let asking = scene
         .picture
         .options()
@@ -223,7 +223,7 @@ fn plain_answers(slide: &Slide, scene: &Scene) -> Vec<String> {
 }
 
 fn is_homework(scene: &Scene) -> bool {
-    scene.play().is_some_and(|play| play.homework.is_some())
+    scene.play().is_some_and(|play| play.homework().is_some())
 }
 
 /// Whether a scene shows the figure of an algorithm, or offers one.

@@ -37,7 +37,7 @@ pub fn warn_about_homework_in_old_templates(
     diagnostics: &mut Diagnostics,
 ) {
     let mut plays = scenes.iter().flatten().flat_map(|scene| scene.play());
-    if !plays.any(|play| play.homework.is_some()) {
+    if !plays.any(|play| play.homework().is_some()) {
         return;
     }
     for (path, file) in custom_template_files(files) {

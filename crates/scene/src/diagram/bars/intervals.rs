@@ -104,7 +104,7 @@ pub fn record_intervals(play: &Play, role: RoleId, operations: &[Operation]) -> 
     let mut intervals: Vec<Interval> = Vec::new();
     let mut now = 0;
     replay_story(play, |event, world| {
-        for actor in play.cluster.actors() {
+        for actor in play.cluster().actors() {
             let mut current = current_subjects(play, world, actor, role, operations);
             for open in &mut intervals {
                 if open.actor != actor || open.to.is_some() {
@@ -168,7 +168,7 @@ fn current_subjects(
         return Vec::new();
     }
 
-    if play.cluster.role_of(actor) != role {
+    if play.cluster().role_of(actor) != role {
         let registers = displayed_registers_of_actor(play, world, actor);
         let mut subjects = Vec::new();
         for (index, register) in registers.iter().enumerate() {
@@ -211,7 +211,7 @@ impl Trigger {
                 let is_meant = step.rule.is_some()
                     && envelope.from == caller
                     && usize::from(envelope.message.name.0) == *message
-                    && play.cluster.role_of(step.actor) == *role;
+                    && play.cluster().role_of(step.actor) == *role;
                 let actor = Some(step.actor);
                 is_meant.then_some(RecordedEffect { at, actor })
             }
@@ -222,7 +222,7 @@ impl Trigger {
 impl Schedule {
     /// Returns the operations in a world. An actor has none unless both of its times are numbers.
     pub fn entries(&self, play: &Play, world: &World, role: RoleId) -> Vec<ScheduleEntry> {
-        play.cluster
+        play.cluster()
             .actors_of_role(role)
             .filter_map(|actor| self.entry_of(play, world, actor))
             .collect()

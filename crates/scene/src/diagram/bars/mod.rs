@@ -93,7 +93,7 @@ impl Bars {
 
         let role = raw.find_role(&scene.cast, play, reader)?;
         let compiler = BarCompiler {
-            program: &play.program,
+            program: play.program(),
             role,
             reader,
         };
@@ -103,13 +103,13 @@ impl Bars {
             Source::Registers(Box::new(raw.schedule(play, &compiler)?), Vec::new())
         };
 
-        let lanes = play.cluster.actors().map(|id| {
-            let name = format::actor_display_name(&play.program, &play.cluster, id);
+        let lanes = play.cluster().actors().map(|id| {
+            let name = format::actor_display_name(play.program(), play.cluster(), id);
             Some((play.actor_id_to_cast_actor(&scene.cast, id)?, name))
         });
         let faults = [Fault::Drop, Fault::Hold, Fault::Duplicate];
-        let can_click_messages = play.drive.has_manual_delivery()
-            || faults.iter().any(|fault| play.faults.contains(*fault));
+        let can_click_messages = play.drive().has_manual_delivery()
+            || faults.iter().any(|fault| play.faults().contains(*fault));
         let bars = Bars {
             role,
             source,
@@ -126,7 +126,7 @@ impl Bars {
 
     pub(super) fn record_story(&mut self, play: &Play, _: &Cast) {
         self.event_times = play
-            .story
+            .story()
             .events()
             .iter()
             .map(|event| event.time_ms)

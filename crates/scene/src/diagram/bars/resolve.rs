@@ -24,16 +24,17 @@ impl RawBars {
     /// registers the keys name most.
     pub(super) fn find_role(&self, cast: &Cast, play: &Play, reader: &Reader) -> Option<RoleId> {
         if let Some(name) = &self.role {
-            return find_role_in_cast(&name.value, &name.span, cast, &play.program, reader);
+            return find_role_in_cast(&name.value, &name.span, cast, play.program(), reader);
         }
 
         let texts = self.conditions.iter().chain(&self.from).chain(&self.to);
         let roles = cast
             .role_names()
-            .filter_map(|name| play.program.find_role(name));
+            .filter_map(|name| play.program().find_role(name));
         // `max_by_key` returns the last of equals, so the roles are reversed.
         roles.rev().max_by_key(|role| -> usize {
-            let count = |text: &Spanned<String>| count_registers(&play.program, *role, &text.value);
+            let count =
+                |text: &Spanned<String>| count_registers(play.program(), *role, &text.value);
             texts.clone().map(count).sum()
         })
     }
@@ -138,8 +139,8 @@ fn compile_number(
     compiler: &BarCompiler,
 ) -> Option<ActorExpr> {
     let expr = compiler.value(&text.value, &text.span)?;
-    let actors = play.cluster.actors_of_role(compiler.role);
-    let mut values = actors.map(|actor| expr.evaluate(play.rules(), &play.opening, actor));
+    let actors = play.cluster().actors_of_role(compiler.role);
+    let mut values = actors.map(|actor| expr.evaluate(play.rules(), play.opening().world(), actor));
     if values.any(|value| !matches!(value, Value::Number(_) | Value::None)) {
         let message = format!("`{}` is not a number", text.value);
         let help = "name a register that holds a number or `none`";

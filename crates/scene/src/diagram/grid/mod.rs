@@ -132,9 +132,8 @@ impl Grid {
     }
 
     pub(super) fn record_story(&mut self, play: &Play, _: &Cast) {
-        let Play {
-            program, cluster, ..
-        } = play;
+        let program = play.program();
+        let cluster = play.cluster();
         let short = |id| format::actor_abbreviation(program, cluster, id);
         let full = |id| format::actor_display_name(program, cluster, id);
         self.names = cluster.actors_of_role(self.role_id).map(short).collect();
@@ -172,7 +171,7 @@ impl Grid {
     }
 
     fn read_rows(&self, play: &Play, world: &World) -> Vec<Row> {
-        let actors = play.cluster.actors_of_role(self.role_id);
+        let actors = play.cluster().actors_of_role(self.role_id);
         actors.map(|id| self.read_row(play, world, id)).collect()
     }
 
@@ -184,7 +183,7 @@ impl Grid {
             .map(|(register, _)| self.read_pointer(play, world, *register, id))
             .collect();
         let solid_text = self.solid.as_ref().map(|(index, name)| {
-            let value = format::format_value(&play.program, &play.cluster, &registers[*index]);
+            let value = format::format_value(play.program(), play.cluster(), &registers[*index]);
             format!("{name} {value}")
         });
         Row {
@@ -202,9 +201,9 @@ impl Grid {
         register: usize,
         owner: ActorId,
     ) -> BTreeSet<usize> {
-        let row = usize::from(play.cluster.number_in_role(owner)) - 1;
+        let row = usize::from(play.cluster().number_in_role(owner)) - 1;
         let mut indices = BTreeSet::new();
-        for holder in play.cluster.actors_of_role(self.role_id) {
+        for holder in play.cluster().actors_of_role(self.role_id) {
             let state = &world.actors[holder];
             if !state.alive {
                 continue;
@@ -223,7 +222,7 @@ impl Grid {
 
     fn read_entries(&self, play: &Play, registers: &[Value], is_alive: bool) -> Vec<Option<Entry>> {
         // A run resets registers at the restart, but what is not durable is gone with the crash.
-        let declared = &play.program.roles[self.role_id].registers;
+        let declared = &play.program().roles[self.role_id].registers;
         let read_list = |list: &LabelledRegister| match &registers[list.index] {
             Value::List(entries) if is_alive || declared[list.index].durable => &entries[..],
             _ => &[],
@@ -253,7 +252,7 @@ impl Grid {
         };
         let colour = match colour_key {
             Value::Number(number) => EntryColour::Number(*number),
-            Value::Actor(id) => EntryColour::Number(play.cluster.number_in_role(*id).into()),
+            Value::Actor(id) => EntryColour::Number(play.cluster().number_in_role(*id).into()),
             other => EntryColour::Text(cell_text(play, other)),
         };
 

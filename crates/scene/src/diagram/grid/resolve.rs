@@ -17,7 +17,7 @@ const SIGNS_MAX: usize = 2;
 impl Grid {
     /// Looks up the registers, and hides them beside the actors. Errors go to `reader`.
     pub fn resolve(raw: &RawGrid, scene: &mut ParsedScene, reader: &Reader) -> Option<Grid> {
-        let program = scene.play.as_ref()?.program.clone();
+        let program = scene.play.as_ref()?.program().clone();
         let Some(list) = &raw.list else {
             let help = "name the register that holds the list: `grid = { list = \"log\" }`";
             let message = "a grid needs a `list`";
@@ -235,8 +235,8 @@ impl Resolver<'_> {
 
     fn opening_value(&self, index: usize) -> Option<&Value> {
         let play = self.scene.play.as_ref()?;
-        let first = play.cluster.actors_of_role(self.role_id).next()?;
-        play.opening.actors[first].registers.get(index)
+        let first = play.cluster().actors_of_role(self.role_id).next()?;
+        play.opening().world().actors[first].registers.get(index)
     }
 
     /// Only registers with a label are measured, get colours, and are read to screen readers.

@@ -235,7 +235,7 @@ fn find_task<'a>(
     diagnostics: &mut Diagnostics,
 ) -> Option<HomeworkTask<'a>> {
     let plays = scenes.iter().filter_map(Scene::play);
-    let tasks = plays.filter_map(|play| Some((play, play.homework.as_ref()?)));
+    let tasks = plays.filter_map(|play| Some((play, play.homework()?)));
     let Some((play, homework)) = tasks.clone().find(|(_, homework)| homework.task == name) else {
         let message = format!("there is no scene `{name}` with `homework = true`");
         let help =

@@ -169,8 +169,8 @@ fn colour_actor_names(
     }
 
     let mut names = Vec::new();
-    for actor in play.cluster.actors() {
-        let name = format::actor_display_name(&play.program, &play.cluster, actor);
+    for actor in play.cluster().actors() {
+        let name = format::actor_display_name(play.program(), play.cluster(), actor);
         let has_style = palette.fill_of_value(&name).is_some()
             || palette.compared.iter().any(|(plain, _)| *plain == name);
         if !has_style && texts.iter().any(|text| contains_word(text, &name)) {

@@ -52,14 +52,14 @@ pub(super) fn list_candidates<'a>(
         let mut mentions = Mentions::default();
         let mut counts_up = false;
         if let Some(play) = &scene.play
-            && let Some((role_id, register)) = register_id(scene, &play.program, role, index)
+            && let Some((role_id, register)) = register_id(scene, play.program(), role, index)
         {
             mentions = all_mentions
                 .get(&(role_id, register))
                 .copied()
                 .unwrap_or_default();
             counts_up = seen.kind == ValueKind::Number
-                && fill_source::is_counter(&play.program, role_id, register);
+                && fill_source::is_counter(play.program(), role_id, register);
         }
 
         let has_colours = seen
@@ -180,9 +180,10 @@ impl FillCandidate<'_> {
     /// Returns the values of messages that are copied into it or from it, by their position.
     pub fn carriers(&self, scene: &ParsedScene) -> BTreeSet<(MessageId, usize)> {
         if let Some(play) = &scene.play
-            && let Some((role, register)) = register_id(scene, &play.program, self.role, self.index)
+            && let Some((role, register)) =
+                register_id(scene, play.program(), self.role, self.index)
         {
-            return fill_source::find_carriers(&play.program, role, register);
+            return fill_source::find_carriers(play.program(), role, register);
         }
         BTreeSet::new()
     }

@@ -33,17 +33,17 @@ type MentionsByRegister = BTreeMap<(RoleId, RegisterId), Mentions>;
 
 /// Weighs the mentions of each register in the claims, the outcome and the answers of a scene.
 pub fn weigh_mentions(play: &Play) -> MentionsByRegister {
-    let program = &play.program;
+    let program = play.program();
     let mut mentions = BTreeMap::new();
     for condition in program.claims.iter().flat_map(Claim::conditions) {
         add_mentions(&mut mentions, &condition.body, CLAIM_WEIGHT);
     }
 
-    if let Some(find) = &play.find {
+    if let Some(find) = play.search().query() {
         let sought = &program.claims[find.claim].condition;
         add_mentions(&mut mentions, &sought.body, QUESTION_WEIGHT);
     }
-    for answer in &play.answers {
+    for answer in play.answers() {
         let condition = match &answer.right_if {
             RightIf::Holds(condition) => &**condition,
             RightIf::Always(claim) | RightIf::Breaks(claim) => &program.claims[*claim].condition,

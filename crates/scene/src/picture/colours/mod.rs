@@ -264,7 +264,7 @@ fn with_spaces(word: &str) -> String {
 fn list_vocabulary(scenes: &[ParsedScene], settings: &[ValueSetting]) -> BTreeSet<VocabularyEntry> {
     let plays = scenes.iter().filter_map(|scene| scene.play.as_ref());
     let mut vocabulary: BTreeSet<_> = plays
-        .flat_map(|play| vocabulary_of(&play.program))
+        .flat_map(|play| vocabulary_of(play.program()))
         .collect();
 
     for setting in settings {
@@ -328,7 +328,7 @@ fn join_visible_texts(scene: &ParsedScene, space: &ReservedSpace) -> String {
 
 /// Lists the words that registers hold, beginning with the registers that the scene mentions most.
 fn list_protocol_words(scene: &ParsedScene, play: &Play, space: &ReservedSpace) -> Vec<Word> {
-    let program = &play.program;
+    let program = play.program();
     let initial_states = list_initial_states(program);
     let mentions = fill_source::weigh_mentions(play);
 

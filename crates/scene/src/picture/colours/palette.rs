@@ -202,7 +202,7 @@ impl Palette {
         let carried: Vec<String> = message
             .carries
             .iter()
-            .map(|value| format::format_value(&play.program, &play.cluster, value))
+            .map(|value| format::format_value(play.program(), play.cluster(), value))
             .collect();
         let is_compared = |index: &usize| self.carriers.contains(&(message.name, *index));
         let Some(index) = (0..carried.len()).find(is_compared) else {

@@ -47,7 +47,7 @@ pub fn play_events<'p>(
     needs_trace: impl Fn(&Event) -> bool,
 ) -> Vec<PlayedEvent<'p>> {
     let mut played = Vec::new();
-    for event in play.story.events_of_beat(beat_index) {
+    for event in play.story().events_of_beat(beat_index) {
         let trace = if needs_trace(event) {
             trace_event(play, world, event)
         } else {
@@ -85,9 +85,9 @@ pub fn find_subject<'e, 'p>(
     beat_index: usize,
     events: &'e [PlayedEvent<'p>],
 ) -> Option<&'e PlayedEvent<'p>> {
-    let beat = &play.story.beats[beat_index];
-    let verdict = play.story.verdict_in_beat(beat_index);
-    let decisive = verdict.map(|verdict| &play.story.events()[verdict.event_index]);
+    let beat = &play.story().beats[beat_index];
+    let verdict = play.story().verdict_in_beat(beat_index);
+    let decisive = verdict.map(|verdict| &play.story().events()[verdict.event_index]);
 
     let with_rule = events
         .iter()
@@ -140,7 +140,7 @@ struct SubjectRank {
 fn is_click(play: &Play, event: &Event) -> bool {
     match event.step {
         Step::Act(_) | Step::Do(..) => true,
-        Step::Deliver(_) => matches!(play.drive, Drive::Network(_)),
+        Step::Deliver(_) => matches!(play.drive(), Drive::Network(_)),
         _ => false,
     }
 }

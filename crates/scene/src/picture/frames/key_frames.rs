@@ -60,13 +60,13 @@ pub fn build_key_frames(picture: &Picture, play: &Play) -> Vec<KeyFrame> {
         picture,
         play,
         overlays: OverlayFinder::new(picture, play),
-        world: play.opening.clone(),
+        world: play.opening().world().clone(),
         events: Vec::new(),
         beat_of_events: 0,
     };
 
     let mut frames = Vec::new();
-    for index in 0..play.story.beats.len() {
+    for index in 0..play.story().beats.len() {
         replay.play_beat(index);
         frames.push(replay.build_frame(index, &frames));
     }
@@ -115,7 +115,7 @@ impl KeyFrame {
 pub fn build_final_frame(scene: &Scene) -> Option<KeyFrame> {
     let picture = &scene.picture;
     let play = scene.play()?;
-    let end_ms = *play.story.schedule.beat_ends_ms.last()?;
+    let end_ms = *play.story().schedule.beat_ends_ms.last()?;
 
     let world = play.world_after_story();
     let snapshot = picture.snapshot(play, &world, end_ms);
@@ -131,7 +131,7 @@ pub fn subjects_of_beat(
     before: &Picture,
     after: &Picture,
 ) -> Vec<Actor> {
-    let ids = play.story.beats[beat_index].look.iter();
+    let ids = play.story().beats[beat_index].look.iter();
     let named: Vec<Actor> = ids
         .filter_map(|id| play.actor_id_to_cast_actor(after.cast(), *id))
         .collect();
@@ -190,7 +190,7 @@ pub fn envelope_to_flight(
         return None;
     }
 
-    let label = message_label(&play.program, &play.cluster, envelope);
+    let label = message_label(play.program(), play.cluster(), envelope);
     Some(Flight {
         weight: Weight::Main,
         origin: Some(Origin {
@@ -224,8 +224,8 @@ impl KeyFrameReplay<'_> {
     /// Advances to the end of the beat with this index.
     fn play_beat(&mut self, index: usize) {
         let KeyFrameReplay { picture, play, .. } = *self;
-        let beat = &play.story.beats[index];
-        let opens_rule = play.controls.opens_rule;
+        let beat = &play.story().beats[index];
+        let opens_rule = play.controls().opens_rule;
         let needs_trace = |event: &Event| opens_rule || may_need_reason(picture, play, beat, event);
         let events = play_events(play, index, &mut self.world, needs_trace);
 
@@ -240,8 +240,8 @@ impl KeyFrameReplay<'_> {
     /// Builds the frame of the beat that has just been played, given those of the earlier beats.
     fn build_frame(&self, index: usize, earlier: &[KeyFrame]) -> KeyFrame {
         let KeyFrameReplay { picture, play, .. } = *self;
-        let beat = &play.story.beats[index];
-        let ends_ms = &play.story.schedule.beat_ends_ms;
+        let beat = &play.story().beats[index];
+        let ends_ms = &play.story().schedule.beat_ends_ms;
 
         let previous_beat = self.beat_of_events.checked_sub(1);
         let before = previous_beat.map_or(picture, |previous| &earlier[previous].picture);
@@ -254,7 +254,7 @@ impl KeyFrameReplay<'_> {
             play,
             beat,
             events: &self.events,
-            rule_event: if play.controls.opens_rule {
+            rule_event: if play.controls().opens_rule {
                 subject
             } else {
                 None
@@ -286,7 +286,7 @@ impl KeyFrameReplay<'_> {
     fn can_show_reason(&self, overlay: &Overlay) -> bool {
         self.picture.view() == View::Shapes
             && self.picture.sequence_diagram().is_none()
-            && (overlay.callouts.is_empty() || self.play.controls.opens_rule)
+            && (overlay.callouts.is_empty() || self.play.controls().opens_rule)
     }
 }
 

@@ -88,7 +88,7 @@ impl<'a> OpeningMoment<'a> {
         }
 
         let mut overlay = Overlay {
-            partition: play.and_then(|play| find_partition(picture, play, &play.opening)),
+            partition: play.and_then(|play| find_partition(picture, play, play.opening().world())),
             outlines: find_opening_outlines(picture, play),
             ..Overlay::EMPTY
         };
@@ -127,7 +127,7 @@ fn list_opening_flights(scene: &Scene) -> Vec<Flight> {
         && !picture.is_exercise()
         && picture.sequence_diagram().is_none()
     {
-        return messages_to_flights(picture, play, list_pending(&play.opening));
+        return messages_to_flights(picture, play, list_pending(play.opening().world()));
     }
     picture.still().flights.clone()
 }

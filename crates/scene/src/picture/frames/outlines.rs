@@ -31,7 +31,7 @@ pub struct Outline {
 /// they are empty.
 pub fn find_outlines(picture: &Picture, play: &Play, world: &World) -> Vec<Outline> {
     let mut outlines = Vec::new();
-    for owner in play.cluster.actors() {
+    for owner in play.cluster().actors() {
         if world.actors[owner].alive {
             add_outlines_of_owner(picture, play, world, owner, &mut outlines);
         }
@@ -59,7 +59,7 @@ pub(super) fn keep_for_sentence(outlines: &mut Vec<Outline>, involved: &[Actor])
 /// Returns the outlines before anything has happened, which is all that a still picture has.
 pub fn find_opening_outlines(picture: &Picture, play: Option<&Play>) -> Vec<Outline> {
     if let Some(play) = play {
-        return find_outlines(picture, play, &play.opening);
+        return find_outlines(picture, play, play.opening().world());
     }
     let Some(cluster) = picture.cluster() else {
         return Vec::new();
@@ -86,8 +86,8 @@ fn add_outlines_of_owner(
     id: ActorId,
     outlines: &mut Vec<Outline>,
 ) {
-    let role = play.cluster.role_of(id);
-    let has_peers = play.cluster.actors_of_role(role).count() > 1;
+    let role = play.cluster().role_of(id);
+    let has_peers = play.cluster().actors_of_role(role).count() > 1;
     let registers: Vec<RegisterId> = picture
         .options()
         .outlines
@@ -105,14 +105,14 @@ fn add_outlines_of_owner(
         if has_peers {
             sets.clear();
         }
-        sets.push((&play.program.roles[role].registers[register], members));
+        sets.push((&play.program().roles[role].registers[register], members));
     }
 
     for (register, members) in sets {
         let owner = play.actor_id_to_cast_actor(picture.cast(), id);
         let name = name_with_count(picture, owner, register);
         let label = if has_peers {
-            let who = format::actor_abbreviation(&play.program, &play.cluster, id);
+            let who = format::actor_abbreviation(play.program(), play.cluster(), id);
             picture
                 .words()
                 .format_text("set_of", &[("who", &who), ("name", &name)])

@@ -114,7 +114,7 @@ impl<'a> OverlayFinder<'a> {
     /// A violation is shown during its sentence, and later as long as its values are the same.
     fn find_violation(&self, world: &World, time_ms: u32) -> Option<Blame> {
         let violation = self.violation.as_ref()?;
-        let story = &self.play.story;
+        let story = self.play.story();
         let since_ms = story.verdict.as_ref()?.time_ms;
         if time_ms < since_ms {
             return None;
@@ -168,7 +168,7 @@ impl<'a> OverlayFinder<'a> {
             };
             actors.push(actor);
 
-            let role = &play.program.roles[play.cluster.role_of(*id)];
+            let role = &play.program().roles[play.cluster().role_of(*id)];
             for &register in registers {
                 suspects.push(SuspectValue {
                     actor,
@@ -204,14 +204,14 @@ impl<'a> OverlayFinder<'a> {
 /// Returns the sides of the partition in a world, if a wall can stand between them.
 pub fn find_partition(picture: &Picture, play: &Play, world: &World) -> Option<Partition> {
     let is_split_off = |id: ActorId| world.actors[id].network == Connectivity::SplitOff;
-    if picture.view() == View::Cards || !play.cluster.actors().any(is_split_off) {
+    if picture.view() == View::Cards || !play.cluster().actors().any(is_split_off) {
         return None;
     }
 
     let mut split_off = Vec::new();
     let mut others = Vec::new();
-    for id in play.cluster.actors() {
-        if play.program.roles[play.cluster.role_of(id)].outside {
+    for id in play.cluster().actors() {
+        if play.program().roles[play.cluster().role_of(id)].outside {
             continue;
         }
         let side = if is_split_off(id) {

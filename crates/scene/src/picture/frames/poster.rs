@@ -41,7 +41,7 @@ pub fn find_poster(scene: &Scene) -> Option<Poster> {
     let run = play_cover_run(play)?;
     let events = &run.events[..run.events.len().min(EVENTS_MAX)];
 
-    let mut world = play.opening.clone();
+    let mut world = play.opening().world().clone();
     let mut best = None;
     let mut best_score = 0;
     for moment in events.chunk_by(|one, next| one.time_ms == next.time_ms) {
@@ -65,7 +65,7 @@ fn play_cover_run(play: &Play) -> Option<Timeline> {
     let start = Timeline::start(config).ok()?;
 
     let mut clicks = Vec::new();
-    for id in play.cluster.actors() {
+    for id in play.cluster().actors() {
         if let Ok(Some(_)) = start.activity_on_click(config, id) {
             clicks.push(Click {
                 time_ms: 0,

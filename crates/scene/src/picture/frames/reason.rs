@@ -148,7 +148,11 @@ fn explain(picture: &Picture, play: &Play, event: &Event, trace: &Trace) -> Opti
     let condition = trace.deciding_condition()?;
     let (row, comparison) = trace.deciding_comparison(condition)?;
 
-    let operands = list_operands(play, play.cluster.role_of(outcome.actor), condition.offset);
+    let operands = list_operands(
+        play,
+        play.cluster().role_of(outcome.actor),
+        condition.offset,
+    );
     let names = operands.get(row)?;
     let is_repeated = row > 0 && operands[row - 1] == *names;
     let sign = sharpen_relation(comparison, is_repeated).sign();

@@ -78,8 +78,8 @@ pub fn list_pending(world: &World) -> Vec<RestingMessage<'_>> {
 
 /// Returns whether a sentence has the name of a message as a word, or the first word of its label.
 pub(super) fn is_named_in(sentence: &str, play: &Play, envelope: &Envelope) -> bool {
-    let name = &play.program.messages[envelope.message.name];
-    let label = message_label(&play.program, &play.cluster, envelope);
+    let name = &play.program().messages[envelope.message.name];
+    let label = message_label(play.program(), play.cluster(), envelope);
     let sentence = sentence.to_lowercase();
     has_first_word_of(&sentence, name) || has_first_word_of(&sentence, &label)
 }
@@ -441,7 +441,7 @@ impl<'e> BeatEnd<'e> {
     }
 
     fn are_peers(self, one: ActorId, other: ActorId) -> bool {
-        self.play.cluster.role_of(one) == self.play.cluster.role_of(other)
+        self.play.cluster().role_of(one) == self.play.cluster().role_of(other)
     }
 
     fn is_refusal(self, envelope: &Envelope) -> bool {

@@ -40,7 +40,7 @@ impl Connections {
 
         // Runs may have missed some connections, so those that the protocol's `send` statements
         // imply are added.
-        let implied = channels::infer_channels_from_sends(&play.program);
+        let implied = channels::infer_channels_from_sends(play.program());
         let mut permanent = BTreeSet::new();
         for role in implied.rings {
             if let Some(ring) = actors_of_role(cast, play, role) {
@@ -100,7 +100,7 @@ pub(super) fn shows_system(scene: &ParsedScene, seen: &ActorPairs) -> bool {
 /// otherwise, if no run reaches one of these statements.
 pub fn describes_system(scene: &ParsedScene) -> bool {
     forms_system(scene, |play| {
-        let implied = channels::infer_channels_from_sends(&play.program);
+        let implied = channels::infer_channels_from_sends(play.program());
         connect_roles(&scene.cast, play, implied.any)
     })
 }
@@ -135,6 +135,6 @@ fn connect_roles(
 
 /// Returns the actors of a role of the protocol, if the cast has that role.
 fn actors_of_role(cast: &Cast, play: &Play, role: RoleId) -> Option<Vec<Actor>> {
-    let index = cast.role_index(&play.program.roles[role].name)?;
+    let index = cast.role_index(&play.program().roles[role].name)?;
     Some(cast.actors_of_role(index).collect())
 }

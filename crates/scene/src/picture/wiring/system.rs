@@ -50,7 +50,7 @@ impl System {
         let may_share = scene
             .play
             .as_ref()
-            .is_none_or(|play| graph.is_tree() && !play.drive.has_manual_delivery());
+            .is_none_or(|play| graph.is_tree() && !play.drive().has_manual_delivery());
         let shares_columns = may_share && graph.needs_trunk() && columns.is_some();
         (options.is_scripted || shares_columns).then_some(System { columns })
     }

@@ -66,7 +66,7 @@ json_array! {
 
 impl<'a> WireClaims<'a> {
     pub fn new(play: &'a Play) -> WireClaims<'a> {
-        let claims = &play.program.claims;
+        let claims = &play.program().claims;
         let judged = verdict::claims_to_check_during_playback(play);
 
         let states = judged
@@ -109,8 +109,11 @@ fn build_step_claim<'a>(play: &Play, claim: &'a Claim, verdict: String) -> WireS
     };
     if claim.register.is_none() {
         // The player iterates over the combinations itself.
-        let bindings =
-            claims::evaluate_per_binding_in_world(play.rules(), &claim.condition, &play.opening);
+        let bindings = claims::evaluate_per_binding_in_world(
+            play.rules(),
+            &claim.condition,
+            play.opening().world(),
+        );
         wire.value = Some(strip_quantifiers(&claim.condition));
         wire.combinations = Some(bindings.into_iter().map(|(locals, _)| locals).collect());
     }

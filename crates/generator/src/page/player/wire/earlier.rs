@@ -44,7 +44,7 @@ impl<'a> EarlierFields<'a> {
         let mut fields = EarlierFields::default();
 
         if !options.arrows.is_empty() {
-            for beat_index in 0..play.story.beats.len() {
+            for beat_index in 0..play.story().beats.len() {
                 let arrows = options.arrows.get(&beat_index);
                 fields
                     .arrows
@@ -71,7 +71,7 @@ fn convert_arrows(arrows: &[Arrow]) -> Vec<WireArrow> {
 }
 
 fn convert_callout<'a>(scene: &Scene, play: &Play, callout: &'a Callout) -> WireCallout<'a> {
-    let actors = play.cluster.actors().filter(|id| {
+    let actors = play.cluster().actors().filter(|id| {
         let actor = play.actor_id_to_cast_actor(scene.picture.cast(), *id);
         actor.is_some_and(|actor| callout.actors.contains(&actor))
     });

@@ -82,13 +82,13 @@ impl<'a> WirePicture<'a> {
         let options = picture.options();
         WirePicture {
             palette: (picture.view() == View::Shapes)
-                .then(|| convert_palette(scene, &play.program)),
+                .then(|| convert_palette(scene, play.program())),
             outlines: (!options.outlines.is_empty()).then(|| WireOutlines {
                 sets: &options.outlines,
-                roles_of_members: to_protocol_roles(&options.outlined_roles, scene, &play.program),
+                roles_of_members: to_protocol_roles(&options.outlined_roles, scene, play.program()),
             }),
             refusals: &options.refusals,
-            hidden: to_protocol_roles(&options.hidden_roles, scene, &play.program),
+            hidden: to_protocol_roles(&options.hidden_roles, scene, play.program()),
             ask: options.ask,
             preview: options.preview,
             initials: list_custom_initials(play),
@@ -159,10 +159,10 @@ fn to_protocol_roles(roles: &BTreeSet<usize>, scene: &Scene, program: &Program) 
 
 /// Returns nothing if all actors have numbers, because the player can abbreviate those.
 fn list_custom_initials(play: &Play) -> Vec<String> {
-    let mut display_names = play.program.roles.iter().flat_map(|role| &role.called);
+    let mut display_names = play.program().roles.iter().flat_map(|role| &role.called);
     if display_names.all(|called| called.names.is_empty()) {
         return Vec::new();
     }
-    let abbreviate = |actor| format::actor_abbreviation(&play.program, &play.cluster, actor);
-    play.cluster.actors().map(abbreviate).collect()
+    let abbreviate = |actor| format::actor_abbreviation(play.program(), play.cluster(), actor);
+    play.cluster().actors().map(abbreviate).collect()
 }

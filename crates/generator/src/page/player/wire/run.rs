@@ -124,7 +124,7 @@ json_array! {
 impl<'a> WireRun<'a> {
     pub fn new(run: &'a Run) -> WireRun<'a> {
         let play = &run.play;
-        let program = &play.switchable_program;
+        let program = play.switches().switchable();
         // Without `..`, a new control does not compile until it is sent or left out here.
         let Controls {
             reveal,
@@ -137,7 +137,7 @@ impl<'a> WireRun<'a> {
             is_guided,
             is_endless,
             meanwhile,
-        } = &play.controls;
+        } = play.controls();
 
         let faults = list_faults(play);
         let has_message_menu = faults
@@ -150,7 +150,7 @@ impl<'a> WireRun<'a> {
             program,
             cast: list_role_sizes(play),
             limits: limit_labels_and_values(play),
-            drive: match play.drive {
+            drive: match play.drive() {
                 Drive::Step => WireDrive::Step,
                 Drive::Auto => WireDrive::Auto,
                 Drive::Network(_) => WireDrive::Network,
@@ -158,20 +158,20 @@ impl<'a> WireRun<'a> {
             arrives: (0..program.messages.len())
                 .filter(|message| play.delivers_instantly(*message))
                 .collect(),
-            seeds: play.timings.iter().map(encode_random_numbers).collect(),
+            seeds: play.timings().iter().map(encode_random_numbers).collect(),
             constants: simulation_constants(play),
 
-            dead: &play.dead,
-            start: WireClick::list(&play.start),
-            told: (!play.story.beats.is_empty()).then(|| WireStory::new(&play.story)),
-            found: play.find.is_some().then_some(true),
+            dead: play.opening().dead(),
+            start: WireClick::list(play.opening().clicks()),
+            told: (!play.story().beats.is_empty()).then(|| WireStory::new(play.story())),
+            found: play.search().query().is_some().then_some(true),
             guided: is_guided.then_some(true),
             endless: is_endless.then_some(true),
             meanwhile,
             scripted: play.is_scripted().then_some(true),
             dare: run.findings.dare.as_ref().map(WireDare::new),
             claims: WireClaims::new(play),
-            endings: program.outcome.and(play.endings.as_deref()),
+            endings: program.outcome.and(play.search().endings_heading()),
 
             faults,
             carried: has_message_menu.then_some(&program.message_parameter_names),
@@ -180,12 +180,14 @@ impl<'a> WireRun<'a> {
             aimed: has_aimed_faults.then(|| aimed.collect()),
             values,
             lacks: play
-                .switchable_labels()
-                .filter(|label| play.omits_labelled_lines(label))
+                .switches()
+                .offered()
+                .filter(|label| play.switches().omits(label))
                 .collect(),
             off: play
-                .switchable_labels()
-                .filter(|label| play.is_label_off_by_default(label))
+                .switches()
+                .offered()
+                .filter(|label| play.switches().is_off_by_default(label))
                 .collect(),
         }
     }
@@ -201,20 +203,20 @@ impl<'a> WireRun<'a> {
 }
 
 pub(super) fn list_role_sizes(play: &Play) -> Vec<usize> {
-    let roles = play.program.role_ids();
+    let roles = play.program().role_ids();
     roles
-        .map(|role| play.cluster.actors_of_role(role).count())
+        .map(|role| play.cluster().actors_of_role(role).count())
         .collect()
 }
 
 /// Returns the display names of the protocol's limits, with their values in this scene.
 fn limit_labels_and_values(play: &Play) -> Vec<(String, i32)> {
     let names = play
-        .program
+        .program()
         .limits
         .iter()
         .map(|(name, _)| name.replace('_', " "));
-    names.zip(play.cluster.limits.iter().copied()).collect()
+    names.zip(play.cluster().limits.iter().copied()).collect()
 }
 
 fn encode_random_numbers(timing: &Timing) -> String {
@@ -230,7 +232,7 @@ fn simulation_constants(play: &Play) -> WireConstants {
         acts: ACTS_MAX,
         values: LIST_MAX,
         sends: SENDS_MAX,
-        latency_ms: play.timings[0].latency_range_ms,
+        latency_ms: play.timings()[0].latency_range_ms,
         in_order_ms: FIFO_GAP_MS,
         travel_ms: TRAVEL_MS,
         wait_ms: TIMED_ACTION_GAP_MS,
@@ -243,9 +245,9 @@ fn list_faults(play: &Play) -> Vec<WireFault<'_>> {
         name: info.name,
         letter: info.letter,
         is_of_message: info.target == FaultTarget::Message,
-        is_offered: play.faults.contains(info.fault),
-        menu_text: play.words.text(info.name),
-        sentence: play.words.text(info.sentence),
+        is_offered: play.faults().contains(info.fault),
+        menu_text: play.words().text(info.name),
+        sentence: play.words().text(info.sentence),
     });
     faults.collect()
 }

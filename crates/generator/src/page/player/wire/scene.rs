@@ -103,11 +103,11 @@ impl<'a> WireScene<'a> {
 
 impl<'a> WireHomework<'a> {
     fn new(play: &'a Play) -> Option<WireHomework<'a>> {
-        let homework = play.homework.as_ref()?;
+        let homework = play.homework()?;
         let versions = homework.versions.iter().map(|version| WireVersion {
             permutation: &version.permutation,
-            dead: &version.dead,
-            start: WireClick::list(&version.start),
+            dead: version.opening.dead(),
+            start: WireClick::list(version.opening.clicks()),
             fingerprint: fingerprint(&play.with_version(version)),
         });
         Some(WireHomework {

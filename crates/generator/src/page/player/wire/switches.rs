@@ -41,7 +41,7 @@ pub fn list_switches<'a>(
     original: &WireRun<'_>,
 ) -> Vec<WireSwitch<'a>> {
     let mut switches: Vec<_> = run.switch_variants.iter().map(WireSwitch::new).collect();
-    for label in &run.play.restorable_labels {
+    for label in run.play.switches().restorable() {
         switches.push(WireSwitch {
             label,
             summary: String::new(),
@@ -62,12 +62,12 @@ pub fn list_switches<'a>(
 impl<'a> WireSwitch<'a> {
     fn new(variant: &'a Run) -> WireSwitch<'a> {
         let Run { play, findings, .. } = variant;
-        let has_verdict = play.story.verdict.is_some();
+        let has_verdict = play.story().verdict.is_some();
         WireSwitch {
-            label: play.variant_label.as_deref().unwrap_or_default(),
+            label: play.variant_label().unwrap_or_default(),
             summary: findings.summary.clone(),
-            judges_only_states: Some(!play.judges_steps),
-            story: Some(has_verdict.then(|| WireStory::new(&play.story))),
+            judges_only_states: Some(!play.judges_steps()),
+            story: Some(has_verdict.then(|| WireStory::new(play.story()))),
             dare: findings.dare.as_ref().map(|dare| Some(WireDare::new(dare))),
             changes: None,
         }

@@ -3,6 +3,8 @@
 
 use crate::play::Play;
 use crate::run::verdict;
+use crate::texts::SceneTexts;
+use deck::caption::tree::Kind;
 use diagnostic::reader::Reader;
 use diagnostic::{Diagnostic, Span};
 use protocol::claim::ClaimKind;
@@ -28,13 +30,14 @@ impl Play {
     pub fn story_states(&self) -> StoryStates<'_> {
         let beats = (0..self.story.beats.len()).map(|index| self.story.events_of_beat(index));
         let steps = beats.map(|events| events.iter().map(|event| event.step));
-        StoryStates::replay(self.rules(), &self.opening, steps).expect("the story has been played")
+        StoryStates::replay(self.rules(), self.opening.world(), steps)
+            .expect("the story has been played")
     }
 
     /// Whether the protocol gives a register a label, even if this scene does not show it.
     pub fn has_label(&self, place: ActorRegister) -> bool {
         let (actor, register) = place;
-        let role = &self.compiled_program.roles[self.cluster.role_of(actor)];
+        let role = &self.switches.compiled().roles[self.cluster.role_of(actor)];
         role.registers[register].shown.is_some()
     }
 
@@ -44,7 +47,7 @@ impl Play {
     /// # Errors
     ///
     /// If it cannot be played.
-    pub fn append_found_run_to_story(
+    pub(crate) fn append_found_run_to_story(
         &mut self,
         moves: &[Move],
         repeats_from: Option<usize>,
@@ -84,13 +87,13 @@ impl Play {
         beats.extend(loop_beats);
         self.schedule_and_play_story(beats)?;
 
-        let Some(claim) = self.find.as_ref().map(|find| find.claim) else {
+        let Some(claim) = self.search().query().map(|find| find.claim) else {
             return Ok(());
         };
 
         if repeats_from.is_some() {
             self.set_liveness_verdict(claim, self.count_events_before_loop());
-        } else if self.program.claims[claim].kind == ClaimKind::Possible {
+        } else if self.program().claims[claim].kind == ClaimKind::Possible {
             self.story.liveness_verdict = verdict::verdict_for_unreachable_claim(self, claim);
             self.story.verdict = self.story.liveness_verdict.clone();
         }
@@ -115,7 +118,7 @@ impl Play {
     /// Applies the moves of a search to `world`, and returns their steps.
     fn replay_found_moves(&self, world: &mut World, moves: &[Move]) -> EvalResult<Vec<Step>> {
         // The index of the move that fails is of no use to authors.
-        moves::replay_moves(self.rules(), world, moves, self.drive).map_err(|_| RuntimeError {
+        moves::replay_moves(self.rules(), world, moves, self.drive()).map_err(|_| RuntimeError {
             message: "a step of this run cannot be replayed".to_string(),
             range: 0..0,
         })
@@ -123,15 +126,14 @@ impl Play {
 
     /// Splits the steps that follow `start` into beats, with the sentences of the protocol.
     fn narrate_steps(&self, start: &World, steps: &[Step]) -> EvalResult<Beats> {
-        beats::split_into_beats(&self.words, self.rules(), self.drive, start, steps)
+        beats::split_into_beats(&self.words, self.rules(), self.drive(), start, steps)
     }
 
     /// After a run that breaks a `possible` claim, delivers the messages in flight, unless the
     /// protocol can lose them: readers see a deadlock best when nothing moves any more.
     fn drain_messages_to_show_deadlock(&self, world: &mut World) -> EvalResult<Vec<Step>> {
-        let find = self.find.as_ref();
-        let kind = find.map(|find| &self.program.claims[find.claim].kind);
-        if kind != Some(&ClaimKind::Possible) || !self.program.loses_nothing {
+        let kind = self.requested_claim().map(|claim| &claim.kind);
+        if kind != Some(&ClaimKind::Possible) || !self.program().loses_nothing {
             return Ok(Vec::new());
         }
 
@@ -166,8 +168,12 @@ impl Play {
     }
 
     /// Finds a run for the author's story. Returns `None` after errors, which go to `reader`.
-    pub fn find_run_matching_story(&mut self, story: &[RawBeat], reader: &Reader) -> Option<()> {
-        let has_find = self.find.is_some();
+    pub(crate) fn find_run_matching_story(
+        &mut self,
+        story: &[RawBeat],
+        reader: &Reader,
+    ) -> Option<()> {
+        let has_find = self.search().query().is_some();
         let (beats, missing) =
             find_run_for_story(story, self.run_config(0), has_find, &self.words, reader)?;
 
@@ -202,7 +208,7 @@ impl Play {
     /// Lets readers undo every fault that happens to an actor in the story. An actor restarts only
     /// if the protocol says what happens then.
     fn allow_undoing_faults_of_story(&mut self) {
-        let stays_down = self.program.is_crash_stop();
+        let stays_down = self.program().is_crash_stop();
 
         for click in &self.story.schedule.clicks {
             let ClickAction::ActorFault(fault, _) = click.action else {
@@ -210,7 +216,7 @@ impl Play {
             };
             match fault.info().undone_by {
                 Some(Fault::Restart) if stays_down => {}
-                Some(undo) => self.faults.insert(undo),
+                Some(undo) => self.interaction.faults.insert(undo),
                 None => {}
             }
         }
@@ -218,11 +224,15 @@ impl Play {
 
     /// Runs a demo, and narrates it with the sentences of the protocol. Returns `None` after
     /// errors, which go to `reader`.
-    pub fn narrate_demo(&mut self, demo: &[(RawClick, Span)], reader: &Reader) -> Option<()> {
-        let (_, run) = play_clicks(self.run_config(0), demo, &self.span, reader).ok()?;
+    pub(crate) fn narrate_demo(
+        &mut self,
+        demo: &[(RawClick, Span)],
+        reader: &Reader,
+    ) -> Option<()> {
+        let (_, run) = play_clicks(self.run_config(0), demo, self.span(), reader).ok()?;
         let steps: Vec<Step> = run.events.iter().map(|event| event.step).collect();
 
-        let beats = self.narrate_steps(&self.opening, &steps);
+        let beats = self.narrate_steps(self.opening.world(), &steps);
         if let Err(error) = beats.and_then(|beats| self.schedule_and_play_story(beats)) {
             reader.report(self.diagnose(&error));
             return None;
@@ -231,8 +241,8 @@ impl Play {
     }
 
     /// Turns an error of the protocol during a run of this scene into a diagnostic.
-    pub(super) fn diagnose(&self, error: &RuntimeError) -> Diagnostic {
-        errors::runtime_error_diagnostic(&self.program, error, &self.span)
+    pub(crate) fn diagnose(&self, error: &RuntimeError) -> Diagnostic {
+        errors::runtime_error_diagnostic(self.program(), error, self.span())
     }
 
     /// Returns the same play with another story.
@@ -243,6 +253,55 @@ impl Play {
         Ok(play)
     }
 
+    /// Returns the play without its story, and without the guidance and the guess that need one.
+    pub(crate) fn without_story(&self) -> EvalResult<Play> {
+        let mut play = self.with_story(Vec::new())?;
+        play.interaction.controls.is_guided = false;
+        play.interaction.answers.clear();
+        Ok(play)
+    }
+
+    /// Returns the play with the plain text of each sentence. The source serves as that unless the
+    /// two really differ: a formula becomes its characters, images and speaker notes are left out,
+    /// and a translation replaces it.
+    pub(crate) fn with_plain_sentences(&self, texts: &SceneTexts) -> Play {
+        let mut play = self.clone();
+        for beat in &mut play.story.beats {
+            let (Some(say), Some(sentence)) = (&beat.say, texts.sentence_of(beat)) else {
+                continue;
+            };
+            let has_other_text = sentence
+                .tree
+                .has(|kind| matches!(kind, Kind::Formula(_) | Kind::Image(_)));
+            if has_other_text || say.value.contains(":::") || texts.is_translated {
+                beat.text.clone_from(&sentence.text);
+            }
+        }
+        play
+    }
+
+    /// Whether runs are also judged by the `never` claims, which are about steps.
+    pub fn judges_steps(&self) -> bool {
+        self.judges_steps
+    }
+
+    /// Prepares for a run that breaks this claim. If it is an invariant, steps are no longer
+    /// judged, because a `never` claim could end the run before it gets there.
+    pub(crate) fn expect_violation_of(&mut self, claim: ClaimId) {
+        self.judges_steps = !self.program().claims[claim].is_invariant();
+    }
+
+    /// Makes a counterexample the story. The present story stays if there is none, or if the page
+    /// cannot judge it, as when a goal is merely out of reach.
+    pub(crate) fn show_counterexample(&mut self, run: Option<&[Move]>) {
+        let original = self.story.clone();
+        let is_shown = run.is_some_and(|run| self.append_found_run_to_story(run, None).is_ok());
+        if !is_shown || self.story.verdict.is_none() {
+            self.story = original;
+            self.story.verdict = verdict::find_first_violation_or_goal(self, self.story.events());
+        }
+    }
+
     /// Makes these beats the story: schedules their steps, plays the run and judges it.
     fn schedule_and_play_story(&mut self, beats: Beats) -> EvalResult<()> {
         let untold = beats.iter().map(|(beat, steps)| UnscheduledBeat {
@@ -250,7 +309,8 @@ impl Play {
             reading_ms: reading_time_ms(beat.summary.as_ref().unwrap_or(&beat.text)),
             real_timing: beat.real_timing.as_ref(),
         });
-        self.story.schedule = story_timing::schedule_story(self.rules(), &self.opening, untold)?;
+        self.story.schedule =
+            story_timing::schedule_story(self.rules(), self.opening.world(), untold)?;
         self.story.beats = beats.into_iter().map(|(beat, _)| beat).collect();
         self.story.run = timeline::play_run(self.story_run_config(0), &[], Until::Rest)?;
         self.story.verdict = verdict::find_first_violation_or_goal(self, &self.story.run.events);

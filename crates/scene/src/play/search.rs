@@ -1,0 +1,68 @@
+//! What a scene asks of the model checker, beyond checking the claims of its protocol.
+
+use crate::homework::task::Homework;
+use crate::parse::options::{RunQuery, SearchBudget};
+
+/// The settings of a scene's searches.
+///
+/// With `find = "agreement"`, the search has to produce a run that breaks this claim, and the slide
+/// shows it. With `dare = "agreement"`, readers look for such a run themselves. Only a dare can be
+/// homework, and homework has at least one version.
+#[derive(Clone, Debug)]
+pub struct SearchSettings {
+    query: Option<RunQuery>,
+    budget: SearchBudget,
+    endings_heading: Option<String>,
+    homework: Option<Homework>,
+}
+
+impl SearchSettings {
+    /// Creates the settings of a scene that is not homework.
+    pub(crate) fn new(
+        query: Option<RunQuery>,
+        budget: SearchBudget,
+        endings_heading: Option<String>,
+    ) -> Self {
+        SearchSettings {
+            query,
+            budget,
+            endings_heading,
+            homework: None,
+        }
+    }
+
+    /// The run that the key `find` or `dare` asks for.
+    pub fn query(&self) -> Option<&RunQuery> {
+        self.query.as_ref()
+    }
+
+    /// Whether readers are to find the requested run themselves.
+    pub fn is_dare(&self) -> bool {
+        self.query().is_some_and(|query| query.is_dare)
+    }
+
+    /// How many states and random walks a search may take.
+    pub fn budget(&self) -> SearchBudget {
+        self.budget
+    }
+
+    /// Whether the slide lists the ways in which runs end. The search then finds a run for each.
+    pub fn lists_endings(&self) -> bool {
+        self.endings_heading.is_some()
+    }
+
+    /// The word before the list of endings.
+    pub fn endings_heading(&self) -> Option<&str> {
+        self.endings_heading.as_deref()
+    }
+
+    pub(super) fn homework(&self) -> Option<&Homework> {
+        self.homework.as_ref()
+    }
+
+    pub(super) fn assign_homework(&mut self, homework: Homework) {
+        assert!(self.is_dare(), "only a dare can be homework");
+        assert!(!homework.versions.is_empty(), "homework needs a version");
+        self.homework = Some(homework);
+    }
+}
