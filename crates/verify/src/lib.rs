@@ -1,12 +1,39 @@
 //! Turns protocols and scenes into verdicts by running the model checker on them.
 //!
-//! A violated claim is an error, reported once, with its counterexample; so is a goal that no run
-//! reaches. All other results are cached by content, so the next build gets them for free.
+//! A slide that plays lets readers try runs that its author has never seen. If one of them broke a
+//! claim of the protocol, the slide would teach something false. The [`checker`] can rule that out,
+//! but it knows nothing about slides, and a search can take minutes. This package decides what to
+//! search and for how long, explains violations to the author, and remembers the results.
 //!
-//! Work is ordered so that errors surface early: cached results; then each exhaustive search for
-//! about a second; then some random walks in each cast; then scenes; and then the remaining
-//! searches in full. A protocol that violates a claim is not searched any further, because its
-//! author has something to fix first.
+//! # Example
+//!
+//! The scene `prepare` of `content/scenes.toml` runs `paxos.protocol`, which has these lines:
+//!
+//! ```text
+//! invariant agreement
+//! search every order of 1 client, 2 proposers, 2 acceptors, 2 learners, tries 2
+//! ```
+//!
+//! [`verify`] runs one search for each such `search` line, from the initial state of that cast. It
+//! runs another for the scene, with one actor of each role, from the state in which the slide
+//! opens. None breaks a claim, so each yields a [`Verdict`] and an entry for `content/.checks`.
+//! If the author then rewords a sentence of the story, the next build searches nothing. If they
+//! add an acceptor to the scene, it searches only that scene.
+//!
+//! # What always holds
+//!
+//! - A violated claim is an error with a counterexample, unless a scene is meant to show it. A goal
+//!   that no run reaches is an error, too.
+//! - A protocol that violates a claim is searched no further, so the error is reported once.
+//! - Cheap work comes first, so that errors surface early. The order is: cached results, a short
+//!   pass of each exhaustive search, some random walks, the scenes, and the remaining searches.
+//! - A search that is skipped or cancelled counts as postponed, and is not cached.
+//!
+//! # Where to read on
+//!
+//! Start with [`verify`]. `protocols.rs` and `scenes/` run the two kinds of search, `violations.rs`
+//! turns a counterexample into an error, and `cache.rs` defines `.checks`. `exercise/` generates
+//! and solves exercises, and `authoring/` turns recorded runs into stories.
 
 pub mod authoring;
 pub mod cache;
@@ -26,9 +53,7 @@ use crate::session::{SearchCallback, Session, Verdict};
 use diagnostic::Diagnostics;
 use protocol::ablation;
 use protocol::ast::Runs;
-use protocol::program::ClaimId;
 use scene::ParsedScene;
-use scene::answer::Answer;
 use scene::play::Protocols;
 use scene::run::search_results::SceneSearchResults;
 use std::collections::BTreeSet;
@@ -100,20 +125,23 @@ pub fn verify(
     for (name, program) in &programs {
         jobs.extend(session.create_search_jobs(name, program));
     }
-    jobs.iter_mut()
-        .for_each(|job| session.load_cached_result(job));
+    for job in &mut jobs {
+        session.load_cached_result(job);
+    }
     for job in jobs.iter_mut().filter(|job| job.search.runs == Runs::Every) {
         session.run_search_if_pending(job, FIRST_PASS_STATES_MAX);
     }
-    jobs.iter_mut()
-        .for_each(|job| session.probe_with_random_walks(job));
+    for job in &mut jobs {
+        session.probe_with_random_walks(job);
+    }
 
     let findings = scenes
         .iter()
-        .map(|scene| search_scene_and_variants(&mut session, scene))
+        .map(|scene| session.verify_scene(scene))
         .collect();
-    jobs.iter_mut()
-        .for_each(|job| session.run_search_if_pending(job, usize::MAX));
+    for job in &mut jobs {
+        session.run_search_if_pending(job, usize::MAX);
+    }
     session.report_unreached_goals(&jobs);
 
     let unsearched = session.n_postponed + jobs.iter().filter(|job| job.result.is_none()).count();
@@ -121,57 +149,5 @@ pub fn verify(
         verdicts: session.verdicts,
         findings,
         n_postponed: unsearched,
-    }
-}
-
-/// Searches a scene, its variants, and the claims on which its quiz answers depend.
-fn search_scene_and_variants(
-    session: &mut Session<'_, '_>,
-    scene: &ParsedScene,
-) -> SceneSearchResults {
-    let Some(play) = scene.play.as_ref().filter(|play| !play.is_scripted()) else {
-        return SceneSearchResults::default();
-    };
-    let own = match scene.exercise {
-        Some(_) => session.verify_exercise(scene),
-        // The author's solution has been replayed, usually because there is too much to search.
-        None if play.homework().is_some_and(|it| !it.needs_search) => None,
-        None => session.verify_scene(&scene.name, play),
-    };
-
-    let mut switches = Vec::new();
-
-    for variant in &scene.switch_variants {
-        let suffix = variant.variant_label().map_or(String::new(), |label| {
-            let is_added = variant
-                .switches()
-                .added()
-                .iter()
-                .any(|added| added == label);
-            format!("{} {label}", if is_added { "with" } else { "without" })
-        });
-        switches.push(session.verify_scene(&format!("{} {suffix}", scene.name), variant));
-    }
-
-    let number_variants = scene
-        .number_variants
-        .iter()
-        .map(|scene| session.verify_scene(&scene.name, scene.play.as_ref()?))
-        .collect();
-
-    let quiz_claims: BTreeSet<ClaimId> = play
-        .answers()
-        .iter()
-        .filter_map(Answer::claim_to_search)
-        .collect();
-    let answers = quiz_claims.into_iter().filter_map(|claim| {
-        let result = session.verify_quiz_claim(&scene.name, play, claim)?;
-        Some((claim, result))
-    });
-    SceneSearchResults {
-        own,
-        switches,
-        number_variants,
-        answers: answers.collect(),
     }
 }

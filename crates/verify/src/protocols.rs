@@ -1,7 +1,9 @@
 //! Runs the searches that the `search` lines of protocols declare.
 
 use crate::cache::cache_key;
-use crate::session::{BYTES_MAX, STATES_MAX, Session, default_resource_limits, describe_bounds};
+use crate::session::{
+    BYTES_MAX, Origin, STATES_MAX, Session, default_resource_limits, describe_bounds,
+};
 use crate::{costs, counterexample_scene, violations};
 use checker::finding::{Counterexample, Finding};
 use checker::result::SearchResult;
@@ -134,7 +136,13 @@ impl Session<'_, '_> {
         if let Some(result) = &job.result {
             let result = result.clone();
             self.warn_if_inconclusive(job, &result);
-            self.record_verdict(job.protocol_name, &job.description, &job.key, result, true);
+            self.record_verdict(
+                job.protocol_name,
+                &job.description,
+                &job.key,
+                result,
+                Origin::Cache,
+            );
         }
     }
 
@@ -212,7 +220,7 @@ impl Session<'_, '_> {
                 &job.description,
                 &job.key,
                 result.clone(),
-                false,
+                Origin::Search,
             );
             job.result = Some(result);
         }

@@ -47,6 +47,13 @@ pub enum SearchEvent<'a> {
 /// A callback for search events. Returning `Break` cancels all remaining searches.
 pub type SearchCallback<'a> = dyn FnMut(SearchEvent<'_>) -> ControlFlow<()> + 'a;
 
+/// Where a result comes from.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Origin {
+    Cache,
+    Search,
+}
+
 /// The state of the searches of one build.
 pub(super) struct Session<'a, 'n> {
     /// The results of earlier builds.
@@ -93,6 +100,18 @@ impl Session<'_, '_> {
         })
     }
 
+    /// Returns the result that an earlier build, or an earlier scene of this one, has stored.
+    pub fn cached_result(&self, key: &str) -> Option<SearchResult> {
+        let earlier = self.old_cache.facts.get(key);
+        earlier.or_else(|| self.cache.facts.get(key)).cloned()
+    }
+
+    /// Leaves the search of a scene to a later build. It has no result, so this returns `None`.
+    pub fn postpone(&mut self) -> Option<SearchResult> {
+        self.n_postponed += 1;
+        None
+    }
+
     /// Caches the result of a search, adds it to the verdicts and reports it to the callback.
     pub fn record_verdict(
         &mut self,
@@ -100,14 +119,14 @@ impl Session<'_, '_> {
         description: &str,
         key: &str,
         result: SearchResult,
-        is_cached: bool,
+        origin: Origin,
     ) {
         self.cache.facts.insert(key.to_string(), result.clone());
         let verdict = Verdict {
             subject: subject.to_string(),
             searched: description.to_string(),
             facts: result,
-            kept: is_cached,
+            kept: origin == Origin::Cache,
         };
         self.is_stopped |= (self.on_event)(SearchEvent::Verdict(&verdict)).is_break();
         self.verdicts.push(verdict);

@@ -11,7 +11,7 @@ use crate::exercise::random_state::{RandomState, pick};
 use crate::exercise::select::Traits;
 use crate::exercise::solve::{ProvenAnswer, Solver};
 use crate::scenes::faults_of_scene;
-use crate::session::Session;
+use crate::session::{Origin, Session};
 use checker::result::{SearchResult, SolvedState};
 use diagnostic::{Diagnostic, Diagnostics, format_count_with_noun};
 use protocol::value::Value;
@@ -125,25 +125,16 @@ impl Session<'_, '_> {
 
         // Texts are no part of the key, but a new label can make two variants look the same.
         let cached = self
-            .old_cache
-            .facts
-            .get(&key)
-            .or_else(|| self.cache.facts.get(&key))
-            .filter(|result| are_variants_usable(scene, &result.variants, problem.n_variants_min))
-            .cloned();
-        let is_cached = cached.is_some();
-        if !is_cached && self.is_stopped {
-            self.n_postponed += 1;
-            return None;
-        }
-
-        let result = match cached {
-            Some(result) => result,
-            None => self.search_for_variants(scene, exercise)?,
+            .cached_result(&key)
+            .filter(|result| are_variants_usable(scene, &result.variants, problem.n_variants_min));
+        let (result, origin) = match cached {
+            Some(result) => (result, Origin::Cache),
+            None if self.is_stopped => return self.postpone(),
+            None => (self.search_for_variants(scene, exercise)?, Origin::Search),
         };
         let subject = format!("{} ({})", scene.name, play.protocol());
         let description = format!("the answers to {} variants", result.variants.len());
-        self.record_verdict(&subject, &description, &key, result.clone(), is_cached);
+        self.record_verdict(&subject, &description, &key, result.clone(), origin);
         Some(result)
     }
 
