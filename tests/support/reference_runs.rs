@@ -381,7 +381,8 @@ fn assemble_scenes(
     });
     let results = verified.unwrap_or_default().findings;
     let texts = vec![SceneTexts::default(); parsed.len()];
-    let scenes = assemble::assemble_scenes(parsed, texts, &results, &[], true, &mut diagnostics);
+    let assembler = assemble::Assembler::new(parsed, texts, &results, &mut diagnostics);
+    let scenes = assembler.finish(assemble::ChosenColours::default(), &mut diagnostics);
     // Warnings do not matter here, such as the advice to replace a demo with a story.
     assert!(
         !has_errors(&diagnostics),

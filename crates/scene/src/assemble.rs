@@ -1,155 +1,155 @@
 //! Turns parsed scenes and the results of their searches into scenes with runs and pictures.
+//!
+//! Scenes cannot be finished one by one. The scenes `prepare` and `promise` are on consecutive
+//! slides and show the same request, which should have the same colour on both. But to know which
+//! values a scene shows, we need its run. So an [`Assembler`] goes over the deck in three passes:
+//!
+//! 1. It builds each scene's [`Run`], and reserves space for the values that appear in it. In
+//!    `promise`, the acceptor gets room for `promised 1` before it has promised, so that nothing
+//!    has to move when it does.
+//! 2. It chooses the colours of words, from the values of all scenes together.
+//! 3. It builds each scene's opening [`Picture`] with that space and those colours.
+//!
+//! Every parsed scene becomes one [`Scene`], in the same order, even if its search was postponed or
+//! has failed. It has a run exactly if it has a play.
 
-use crate::exercise::variant::Variant;
+use crate::cast::Cast;
 use crate::picture::colours::{WordStyles, build_palette, choose_word_styles};
 use crate::picture::space::ReservedSpace;
 use crate::picture::space::reserve_space;
 use crate::picture::still::{reserve_space_per_series, series_start_index};
 use crate::run::Run;
-use crate::run::search_results::{SceneSearchResults, build_runs, build_variant_run};
+use crate::run::search_results::{RunBuilder, SceneSearchResults, build_variant_run};
 use crate::texts::SceneTexts;
 use crate::{ParsedScene, Picture, Scene};
 use deck::settings::ValueSetting;
 use diagnostic::Diagnostics;
+use std::collections::BTreeMap;
+use std::rc::Rc;
 
-/// Assembles the scenes of a deck, all at once, because they share colours and the places of right
-/// answers. `results` may be empty, if nothing was searched. A setting for a value that no scene
-/// shows is only reported if `has_all_scenes`.
-pub fn assemble_scenes(
-    scenes: Vec<ParsedScene>,
-    texts: Vec<SceneTexts>,
-    results: &[SceneSearchResults],
-    settings: &[ValueSetting],
-    has_all_scenes: bool,
-    diagnostics: &mut Diagnostics,
-) -> Vec<Scene> {
-    let runs = build_runs(&scenes, texts, results, diagnostics);
-
-    // A scene with a run has a space of its own. Still pictures share that of their series.
-    let series_spaces = reserve_space_per_series(&scenes);
-    let mut own_spaces = Vec::new();
-    for (scene, run) in scenes.iter().zip(&runs) {
-        own_spaces.push(run.as_ref().map(|run| reserve_space(run, &scene.cast)));
-    }
-    let mut spaces = Vec::new();
-    for (index, scene) in scenes.iter().enumerate() {
-        spaces.push(match &own_spaces[index] {
-            Some(space) => space,
-            None => &series_spaces[&series_start_index(index, scene)],
-        });
-    }
-
-    let styles_by_scene =
-        choose_word_styles(&scenes, &spaces, settings, has_all_scenes, diagnostics);
-
-    let mut assembled = Vec::with_capacity(scenes.len());
-    for (index, (parsed, run)) in scenes.into_iter().zip(runs).enumerate() {
-        let space = spaces[index];
-        let styles = &styles_by_scene[index];
-        assembled.push(Scene {
-            number_variants: assemble_number_variants(&parsed, results.get(index), space, styles),
-            ..assemble_scene(parsed, run, space, styles)
-        });
-    }
-    assembled
+/// The scenes of a deck after the first pass, when they have runs but no pictures.
+pub struct Assembler {
+    drafts: Vec<Draft>,
 }
 
-fn assemble_scene(
+/// The colours that the author has chosen for values in `deck.toml`.
+#[derive(Clone, Copy, Default)]
+pub struct ChosenColours<'a> {
+    /// The setting of each value.
+    pub settings: &'a [ValueSetting],
+    /// Whether to warn about values that no scene shows. That would mislead if an error has left
+    /// out some scenes.
+    pub warns_if_unused: bool,
+}
+
+impl Assembler {
+    /// Builds the run of each scene. `texts` and `results` are in the order of `scenes`, but
+    /// `results` is empty if nothing was searched.
+    pub fn new(
+        scenes: Vec<ParsedScene>,
+        texts: Vec<SceneTexts>,
+        results: &[SceneSearchResults],
+        diagnostics: &mut Diagnostics,
+    ) -> Assembler {
+        assert_eq!(scenes.len(), texts.len(), "each scene needs its texts");
+        let postponed = SceneSearchResults::default();
+        let mut runs = RunBuilder::new(&scenes);
+
+        // Still pictures that continue each other form a series, and share one space.
+        let series_spaces: BTreeMap<_, _> = reserve_space_per_series(&scenes)
+            .into_iter()
+            .map(|(first_scene, space)| (first_scene, Rc::new(space)))
+            .collect();
+
+        let mut drafts = Vec::with_capacity(scenes.len());
+        for (index, (parsed, texts)) in scenes.into_iter().zip(texts).enumerate() {
+            let results = results.get(index).unwrap_or(&postponed);
+            let run = runs.build(&parsed, texts, results, diagnostics);
+            let space = match &run {
+                Some(run) => Rc::new(reserve_space(run, &parsed.cast)),
+                None => series_spaces[&series_start_index(index, &parsed)].clone(),
+            };
+            let mut draft = Draft::new(parsed, run, space);
+            draft.add_number_variants(results);
+            drafts.push(draft);
+        }
+        Assembler { drafts }
+    }
+
+    /// Chooses the colours of the deck, and gives each scene its opening picture.
+    pub fn finish(self, colours: ChosenColours<'_>, diagnostics: &mut Diagnostics) -> Vec<Scene> {
+        let scenes: Vec<_> = self.drafts.iter().map(|draft| &draft.parsed).collect();
+        let spaces: Vec<_> = self.drafts.iter().map(|draft| &*draft.space).collect();
+        let styles = choose_word_styles(
+            &scenes,
+            &spaces,
+            colours.settings,
+            colours.warns_if_unused,
+            diagnostics,
+        );
+        assert_eq!(styles.len(), self.drafts.len());
+
+        self.drafts
+            .into_iter()
+            .zip(&styles)
+            .map(|(draft, styles)| draft.into_scene(styles))
+            .collect()
+    }
+}
+
+/// A scene, or one of its variants, that only lacks its colours and its picture.
+struct Draft {
     parsed: ParsedScene,
     run: Option<Run>,
-    space: &ReservedSpace,
-    styles: &WordStyles,
-) -> Scene {
-    let palette = build_palette(&parsed, space, styles);
-    let play = run.as_ref().map(|run| &run.play);
-    Scene {
-        picture: Picture::opening(&parsed, play, space, palette),
-        parsed: parsed.into(),
-        run,
-        number_variants: Vec::new(),
-    }
+    /// The room for its values, which it shares with the pictures that have to look like it.
+    space: Rc<ReservedSpace>,
+    number_variants: Vec<Draft>,
 }
 
-/// A variant is shown in the picture of the first one with its cast, or in that of the scene, so it
-/// gets the same space and with it the same colours.
-fn assemble_number_variants(
-    scene: &ParsedScene,
-    results: Option<&SceneSearchResults>,
-    space: &ReservedSpace,
-    styles: &WordStyles,
-) -> Vec<Scene> {
-    let results = results.map_or(&[][..], |results| &results.number_variants);
-    let variants = &scene.number_variants;
-    let mut runs = Vec::new();
-    for (index, variant) in variants.iter().enumerate() {
-        let play = variant.play.as_ref();
-        runs.push(play.map(|play| build_variant_run(play, results, index)));
-    }
-
-    let mut spaces_by_cast = Vec::new();
-    for index in scene.variant_indices_with_new_cast() {
-        if let Some(run) = &runs[index] {
-            let cast = &variants[index].cast;
-            spaces_by_cast.push((cast, reserve_space(run, cast)));
-        }
-    }
-
-    let mut assembled = Vec::with_capacity(variants.len());
-    for (variant, run) in variants.iter().zip(runs) {
-        let space = spaces_by_cast
-            .iter()
-            .find(|(cast, _)| **cast == variant.cast)
-            .map_or(space, |(_, space_of_cast)| space_of_cast);
-        assembled.push(assemble_scene(variant.clone(), run, space, styles));
-    }
-    assembled
-}
-
-impl Scene {
-    /// Returns the same exercise with other variants, in the same colours.
-    pub fn with_exercise_variants(&self, variants: Vec<Variant>) -> Option<Scene> {
-        let run = Run {
-            exercise_variants: variants,
-            ..self.run.clone()?
-        };
-        let space = reserve_space(&run, &self.parsed.cast);
-        let palette = self.picture.palette().clone();
-        Some(Scene {
-            picture: Picture::opening(&self.parsed, Some(&run.play), &space, palette),
-            parsed: self.parsed.clone(),
-            run: Some(run),
+impl Draft {
+    fn new(parsed: ParsedScene, run: Option<Run>, space: Rc<ReservedSpace>) -> Draft {
+        assert_eq!(run.is_some(), parsed.play.is_some(), "a play has a run");
+        Draft {
+            parsed,
+            run,
+            space,
             number_variants: Vec::new(),
-        })
+        }
     }
 
-    /// Returns it without its story and its guess. It then plays only when it is clicked.
-    pub fn without_story(mut self) -> Scene {
-        let Some(run) = &mut self.run else {
-            return self;
-        };
-        let can_be_clicked = self.parsed.exercise.is_none() && !run.play.is_scripted();
-        if !can_be_clicked {
-            return self;
+    /// Adds a draft for each combination of the numbers that readers may choose.
+    fn add_number_variants(&mut self, results: &SceneSearchResults) {
+        for (index, variant) in self.parsed.number_variants.iter().enumerate() {
+            let play = variant.play.as_ref().expect("only plays have variants");
+            let run = build_variant_run(play, &results.number_variants, index);
+
+            // A page has one picture for each cast, so variants with the same cast need the same
+            // space, and with it the same colours.
+            let space = match self.find_with_cast(&variant.cast) {
+                Some(earlier) => earlier.space.clone(),
+                None => Rc::new(reserve_space(&run, &variant.cast)),
+            };
+            let draft = Draft::new(variant.clone(), Some(run), space);
+            self.number_variants.push(draft);
         }
+    }
 
-        let had_story = !run.play.story().beats.is_empty();
-        // The protocol may have a runtime error that the story avoids. Its search reports that.
-        let Ok(play) = run.play.without_story() else {
-            return self;
-        };
-        run.play = play;
-        run.texts.sentences.clear();
-        run.answers.clear();
+    /// Returns the scene itself if it has this cast, or else the first of its variants that does.
+    fn find_with_cast(&self, cast: &Cast) -> Option<&Draft> {
+        std::iter::once(self)
+            .chain(&self.number_variants)
+            .find(|draft| draft.parsed.cast == *cast)
+    }
 
-        self.picture.forget_sentences();
-
-        // The story has made the clicks of the hidden roles.
-        if had_story {
-            self.picture.reveal_hidden_roles();
-            for variant in &mut self.number_variants {
-                variant.picture.reveal_hidden_roles();
-            }
+    fn into_scene(self, styles: &WordStyles) -> Scene {
+        let palette = build_palette(&self.parsed, &self.space, styles);
+        let play = self.run.as_ref().map(|run| &run.play);
+        let variants = self.number_variants.into_iter();
+        Scene {
+            picture: Picture::opening(&self.parsed, play, &self.space, palette),
+            parsed: self.parsed.into(),
+            run: self.run,
+            number_variants: variants.map(|draft| draft.into_scene(styles)).collect(),
         }
-        self
     }
 }

@@ -10,7 +10,7 @@ use deck::Deck;
 use diagnostic::{Diagnostic, Diagnostics, Source, has_errors, suggest};
 use draw::style::look::RoleLooks;
 use scene::Scene;
-use scene::assemble::assemble_scenes;
+use scene::assemble::{Assembler, ChosenColours};
 use scene::run::Run;
 use std::ops::ControlFlow;
 use std::sync::Arc;
@@ -46,14 +46,17 @@ fn run_scenes(
     options: BuildOptions,
     diagnostics: &mut Diagnostics,
 ) -> Content {
-    let scenes = assemble_scenes(
+    let assembler = Assembler::new(
         parsed.scenes,
         parsed.scene_texts,
         &checked.verification.findings,
-        &parsed.value_settings,
-        parsed.is_complete,
         diagnostics,
     );
+    let colours = ChosenColours {
+        settings: &parsed.value_settings,
+        warns_if_unused: parsed.is_complete,
+    };
+    let scenes = assembler.finish(colours, diagnostics);
     if options.advice && !has_errors(diagnostics) {
         coverage::warn_about_unchecked_claims(&parsed.protocols, &scenes, diagnostics);
         outside::warn_about_crashing_clients(&parsed.protocols, &scenes, diagnostics);

@@ -16,7 +16,6 @@ use protocol::value::{ActorId, Value};
 use protocol::visit;
 use simulation::timeline::{Click, ClickAction, RunConfig, Timeline};
 use simulation::world::{Step, World};
-use std::sync::Arc;
 
 /// The maximum number of versions of a task. Its page contains the start of each.
 const VERSIONS_MAX: u64 = 24;

@@ -2,9 +2,6 @@
 //! numbered differently. `scene::homework` builds it and grades the links that students hand in.
 
 use crate::play::Opening;
-use protocol::value::ActorId;
-use simulation::timeline::Click;
-use simulation::world::World;
 
 /// The parts of a scene that make its dare homework.
 #[derive(Clone, Debug)]

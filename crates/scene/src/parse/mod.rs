@@ -1,6 +1,18 @@
 //! Turns the tables of `scenes.toml` into [`ParsedScene`]s, and reports invalid keys.
 //!
-//! This file decides what kind of scene a table describes, and resolves its keys in order:
+//! The keys of a scene refer to each other and to a protocol, so they cannot be checked one by one.
+//! Take these lines from the scene `prepare`:
+//!
+//! ```toml
+//! protocol = "paxos"
+//! cast     = { client = 1, proposer = 1, acceptor = 1, learner = 1 }
+//! start    = ["client 1"]
+//! fill     = { client = "wants" }
+//! ```
+//!
+//! The cast has to name roles of Paxos, `start` has to click an actor of that cast, and `fill` has
+//! to name one of the client's registers. So the table is first read into a [`RawScene`], which
+//! checks only the types of the values. A `SceneParser` then resolves the keys in this order:
 //!
 //! 1. `conflicts` reports the keys that this kind of scene cannot have. If it has a story but no
 //!    protocol, `script` writes one.
@@ -9,6 +21,9 @@
 //! 4. `picture_kind`, `view_keys` and `emphasis_keys` choose what the picture shows.
 //! 5. `callout_keys`, `arrows` and `question_keys` resolve the keys of single sentences.
 //! 6. [`numbers`] builds the scene again for each combination of numbers that readers may choose.
+//!
+//! Parsing goes on after an error wherever it can, so that authors see many errors at once. A
+//! function returns `None` only if it has nothing to build on, and the reason has been reported.
 
 mod arrows;
 pub mod callout_keys;
@@ -52,7 +67,6 @@ use crate::schema::{RawScene, SceneKey};
 use crate::{ParsedScene, View, homework};
 use diagnostic::reader::Reader;
 use diagnostic::{Diagnostics, Source, has_errors};
-use simulation::fault::FaultSet;
 use std::sync::Arc;
 use table::toml_reader::{self, Spanned, TableReader};
 
@@ -75,269 +89,297 @@ fn parse_scene_tables(mut keys: TableReader<'_>, deck: SceneEnvironment<'_>) -> 
 
     let mut scenes = Vec::new();
     for (name, keys) in tables.unwrap_or_default() {
-        let scene = parse_scene(&name, keys, deck, &scenes);
+        let scene = SceneParser::parse(&name, keys, deck, &scenes);
         scenes.extend(scene);
     }
     share_wires(&mut scenes);
     scenes
 }
 
-/// Parses one scene, with a variant for each combination of its numbers. It may continue one of the
-/// `earlier_scenes`. Returns `None` after errors that leave nothing to draw.
-fn parse_scene(
-    name: &Spanned<String>,
-    keys: TableReader<'_>,
-    deck: SceneEnvironment<'_>,
-    earlier_scenes: &[ParsedScene],
-) -> Option<ParsedScene> {
-    let reader = keys.reader;
-    let filled_keys = keys.unread_keys();
-    let has_protocol_key = keys.contains_key(SceneKey::Protocol.name());
-    let raw = RawScene::parse(keys);
-
-    if !has_protocol_key && !raw.story.is_empty() {
-        return build_scripted_scene(name, &raw, &filled_keys, deck, reader);
-    }
-
-    if has_protocol_key {
-        conflicts::check_keys_that_forbid_protocol(&raw, &filled_keys, reader);
-    }
-    if raw.protocol.is_none() {
-        conflicts::check_keys_that_need_protocol(&filled_keys, deck, reader);
-    } else if raw.exercise.is_some() {
-        report_conflicting_keys(&filled_keys, reader);
-    }
-    homework::check_keys(&raw, &filled_keys, reader);
-
-    if raw.rules.all.is_some() || !raw.rules.names.is_empty() {
-        conflicts::check_keys_of_figure(&filled_keys, reader);
-        return build_algorithm_scene(name, &raw, deck, reader);
-    }
-    if let Some(first) = raw.bookkeeping.first() {
-        let message = "this scene has no `rules`, so there is no figure to leave this out of";
-        let help = "add `rules = true`, or remove `bookkeeping`";
-        reader.error(&first.span, message, help);
-    }
-
-    build_scene(name, &raw, deck, earlier_scenes, reader)
+/// Resolves the keys of one scene.
+#[derive(Clone, Copy)]
+struct SceneParser<'a> {
+    name: &'a Spanned<String>,
+    raw: &'a RawScene,
+    deck: SceneEnvironment<'a>,
+    /// The scenes above this one, of which the key `after` may name one.
+    earlier_scenes: &'a [ParsedScene],
+    /// Collects the errors and warnings.
+    reader: &'a Reader,
 }
 
-/// Builds a scene that shows rules. Its cast has one actor of each role, for the colours of roles
-/// and for thumbnails.
-fn build_algorithm_scene(
-    name: &Spanned<String>,
-    raw: &RawScene,
-    deck: SceneEnvironment<'_>,
-    reader: &Reader,
-) -> Option<ParsedScene> {
-    let protocol = raw.protocol.as_ref()?;
-    let mut program = deck.find_protocol(protocol, reader)?;
-    for role in &mut Arc::make_mut(&mut program).roles {
-        role.called = deck.role_names.get(&role.name).cloned();
-    }
-    let algorithm = Algorithm::resolve(raw, &protocol.value, program, reader)?;
-
-    let roles = algorithm.roles.iter().take(ROLES_MAX);
-    let cast = Cast {
-        roles: roles
-            .map(|(role, _)| (algorithm.program.roles[*role].name.clone(), 1))
-            .collect(),
-        display_names: deck.role_names.clone(),
-    };
-    let mut scene = build_scene_without_play(name, raw, cast, deck.words, reader);
-    scene.algorithm = Some(algorithm.into());
-    Some(scene)
-}
-
-/// Builds a scene that has a story, but no protocol.
-fn build_scripted_scene(
-    name: &Spanned<String>,
-    raw: &RawScene,
-    filled_keys: &[Spanned<String>],
-    deck: SceneEnvironment<'_>,
-    reader: &Reader,
-) -> Option<ParsedScene> {
-    // The keys are first read as those of a still picture, which gives the opening.
-    let first_reader = Reader::new(&reader.source);
-    script::check_keys(raw, filled_keys, &first_reader);
-    let script = resolve_cast(raw, name, None, deck, &first_reader).and_then(|cast| {
-        let opening = build_scene_without_play(name, raw, cast, deck.words, &first_reader);
-        Script::write(raw, &opening, deck, &first_reader)
-    });
-    let diagnostics = first_reader.into_diagnostics();
-    if has_errors(&diagnostics) {
-        return reader.report_all(diagnostics).into_none();
-    }
-    reader.report_all(diagnostics);
-
-    // They are then read again, as those of a scene with the generated protocol.
-    let script = script?;
-    let deck = SceneEnvironment {
-        protocols: &script.protocols,
-        role_names: &script.role_names,
-        ..deck
-    };
-    let second_reader = Reader::new(&reader.source);
-    let scene = build_scene(name, &script.raw, deck, &[], &second_reader);
-    let diagnostics = script::in_authors_words(second_reader.into_diagnostics(), raw);
-    reader.report_all(diagnostics);
-
-    let mut scene = scene?;
-    scene.play.as_mut()?.forbid_faults();
-    scene.options.is_scripted = true;
-    Some(scene)
-}
-
-/// Builds a scene whose keys fit together.
-fn build_scene(
-    name: &Spanned<String>,
-    raw: &RawScene,
-    deck: SceneEnvironment<'_>,
-    earlier_scenes: &[ParsedScene],
-    reader: &Reader,
-) -> Option<ParsedScene> {
-    let after = raw.after.as_ref();
-    let continued = after.and_then(|after| resolve_continued_scene(after, earlier_scenes, reader));
-    let previous = continued.map(|continued| continued.scene);
-    let cast = resolve_cast(raw, name, previous, deck, reader)?;
-
-    let mut scene = build_picture_and_play(name, raw, cast, continued, deck, reader)?;
-    scene.options.callouts = resolve_callouts(raw, &scene, reader);
-    scene.options.arrows = resolve_arrows(raw, &scene, reader).into();
-    scene.options.preview = resolve_preview(raw, reader);
-    scene.options.ask = resolve_ask(raw, reader);
-
-    let build_variant = |combination: &Combination, reader: &Reader| {
-        let (raw, cast) = numbers::variant_with_numbers(combination, raw, &scene.cast);
-        build_picture_and_play(name, &raw, cast, continued, deck, reader)
-    };
-    scene.number_variants = numbers::build_number_variants(&scene, build_variant, reader);
-    picture_kind::hide_values_beside_lines(&mut scene);
-    Some(scene)
-}
-
-/// Builds the parts that a scene and each of its number variants have. Returns `None` if it has a
-/// protocol but cannot be played.
-fn build_picture_and_play(
-    name: &Spanned<String>,
-    raw: &RawScene,
-    cast: Cast,
-    continued: Option<ContinuedScene<'_>>,
-    deck: SceneEnvironment<'_>,
-    reader: &Reader,
-) -> Option<ParsedScene> {
-    let mut scene = build_scene_without_play(name, raw, cast, deck.words, reader);
-    if let Some(continued) = continued {
-        inherit_from_earlier_scene(&mut scene, raw, continued, reader);
-    }
-
-    let picture = picture_kind::resolve_picture_key(raw, &scene, reader);
-    match picture {
-        Some(PictureChoice::Cards) => scene.view = View::Cards,
-        Some(PictureChoice::Shapes) => scene.view = View::Shapes,
-        Some(PictureChoice::Lines) | None => {}
-    }
-    outline_cluster_actors(&mut scene, raw, reader);
-    let shaped = deck.shaped_roles.iter();
-    scene.options.shaped_roles = shaped
-        .filter_map(|role| scene.cast.role_index(role))
-        .collect();
-
-    let Some(protocol) = &raw.protocol else {
-        view_keys::apply_view_keys(&mut scene, raw, reader);
-        return Some(scene);
-    };
-    attach_play(&mut scene, raw, protocol, deck, reader)?;
-
-    // These keys refer to the registers that the play has added.
-    view_keys::apply_view_keys(&mut scene, raw, reader);
-    scene.diagram = Diagram::resolve(raw, &mut scene, reader);
-    if picture == Some(PictureChoice::Lines) {
-        scene.sequence_diagram = Some(picture_kind::sequence_diagram_settings(&scene));
-    }
-    apply_emphasis_keys(&mut scene, raw, reader);
-
-    if let Some(exercise) = &raw.exercise {
-        scene.exercise = resolve_exercise(exercise, &scene, reader);
-    }
-    if let Some(exercise) = &scene.exercise
-        && let Some(play) = &scene.play
-    {
-        scene.options.has_checkboxes = exercise.problem.is_answered_in_picture(play);
-    }
-    scene.options.n_control_rows = count_control_rows(&scene, raw);
-    Some(scene)
-}
-
-/// Notes the role whose actors `cluster` outlines, and reports pictures that cannot show that.
-fn outline_cluster_actors(scene: &mut ParsedScene, raw: &RawScene, reader: &Reader) {
-    if let Some(cluster) = &scene.cluster {
-        let roles = cluster.actors.iter().map(|actor| actor.role);
-        scene.options.outlined_roles.extend(roles);
-    }
-
-    if let Some(cluster) = &raw.cluster
-        && let Some(actor) = cluster.actors.first()
-        && (raw.protocol.is_some() || scene.view == View::Cards)
-    {
-        let message = "only a static picture of shapes can have a `cluster` of actors";
-        let help = "use `roles`, or `outline` in a scene with a protocol";
-        reader.error(&actor.span, message, help);
-    }
-}
-
-/// Builds the play of a scene, checks it, and adds it. Returns `None` if it cannot be played.
-fn attach_play(
-    scene: &mut ParsedScene,
-    raw: &RawScene,
-    protocol: &Spanned<String>,
-    deck: SceneEnvironment<'_>,
-    reader: &Reader,
-) -> Option<()> {
-    let dead: Vec<Actor> = scene.dead.iter().copied().collect();
-    let resolver = PlayResolver {
-        raw,
-        protocol,
-        cast: &scene.cast,
-        dead: &dead,
-        deck,
-        reader,
-    };
-    let (mut play, switch_variants) = resolver.build_play()?;
-
-    if raw.homework && play.drive().has_manual_delivery() {
-        play.set_homework(&scene.name, raw, reader);
-    }
-    if raw.story.iter().any(|beat| !beat.changes.is_empty()) {
-        play.story_states().check(&raw.story, &scene.name, reader);
-    }
-    warn_about_ignored_keys(raw, play.program(), reader);
-    warn_about_omitted_blocks(raw, &play, reader);
-
-    add_opening_state(scene, &play, reader);
-    scene.play = Some(play);
-    scene.switch_variants = switch_variants;
-    Some(())
-}
-
-/// Adds the registers with which a play opens, and the actors that have crashed by then.
-fn add_opening_state(scene: &mut ParsedScene, play: &Play, reader: &Reader) {
-    if !scene.registers.is_empty() {
-        let help = "remove `registers`; the quoted labels in the protocol determine what is shown";
-        let message = "a scene cannot have both `protocol` and `registers`";
-        reader.error(play.span(), message, help);
-    }
-
-    for id in play.cluster().actors() {
-        let Some(actor) = play.actor_id_to_cast_actor(&scene.cast, id) else {
-            continue;
+impl SceneParser<'_> {
+    /// Decides what kind of scene a table describes, and builds it. Returns `None` after errors
+    /// that leave nothing to draw.
+    fn parse(
+        name: &Spanned<String>,
+        keys: TableReader<'_>,
+        deck: SceneEnvironment<'_>,
+        earlier_scenes: &[ParsedScene],
+    ) -> Option<ParsedScene> {
+        // Reading the table consumes it. Errors about conflicting keys need to know which keys the
+        // author has written, even if their values turn out to be invalid.
+        let reader = keys.reader;
+        let filled_keys = keys.unread_keys();
+        let has_protocol_key = keys.contains_key(SceneKey::Protocol.name());
+        let raw = RawScene::parse(keys);
+        let parser = SceneParser {
+            name,
+            raw: &raw,
+            deck,
+            earlier_scenes,
+            reader,
         };
-        let registers = displayed_registers_of_actor(play, play.opening().world(), id);
-        if !registers.is_empty() {
-            scene.registers.insert(actor, registers);
+
+        if !has_protocol_key && !raw.story.is_empty() {
+            return parser.build_scripted_scene(&filled_keys);
         }
-        if !play.opening().world().actors[id].alive {
-            scene.dead.insert(actor);
+
+        if has_protocol_key {
+            conflicts::check_keys_that_forbid_protocol(&raw, &filled_keys, reader);
+        }
+        if raw.protocol.is_none() {
+            conflicts::check_keys_that_need_protocol(&filled_keys, deck, reader);
+        } else if raw.exercise.is_some() {
+            report_conflicting_keys(&filled_keys, reader);
+        }
+        homework::check_keys(&raw, &filled_keys, reader);
+
+        let shows_rules = raw.rules.all.is_some() || !raw.rules.names.is_empty();
+        if shows_rules {
+            conflicts::check_keys_of_figure(&filled_keys, reader);
+            return parser.build_algorithm_scene();
+        }
+        if let Some(first) = raw.bookkeeping.first() {
+            let message = "this scene has no `rules`, so there is no figure to leave this out of";
+            let help = "add `rules = true`, or remove `bookkeeping`";
+            reader.error(&first.span, message, help);
+        }
+
+        parser.build_scene()
+    }
+
+    /// Builds a scene that shows rules. Its cast has one actor of each role, for the colours of
+    /// roles and for thumbnails.
+    fn build_algorithm_scene(self) -> Option<ParsedScene> {
+        let SceneParser {
+            raw, deck, reader, ..
+        } = self;
+        let protocol = raw.protocol.as_ref()?;
+        let mut program = deck.find_protocol(protocol, reader)?;
+        for role in &mut Arc::make_mut(&mut program).roles {
+            role.called = deck.role_names.get(&role.name).cloned();
+        }
+        let algorithm = Algorithm::resolve(raw, &protocol.value, program, reader)?;
+
+        let roles = algorithm.roles.iter().take(ROLES_MAX);
+        let cast = Cast {
+            roles: roles
+                .map(|(role, _)| (algorithm.program.roles[*role].name.clone(), 1))
+                .collect(),
+            display_names: deck.role_names.clone(),
+        };
+        let mut scene = build_scene_without_play(self.name, raw, cast, deck.words, reader);
+        scene.algorithm = Some(algorithm.into());
+        Some(scene)
+    }
+
+    /// Builds a scene that has a story, but no protocol. We generate a protocol that does just what
+    /// the story says, so that later stages can treat the scene like any other.
+    fn build_scripted_scene(self, filled_keys: &[Spanned<String>]) -> Option<ParsedScene> {
+        let SceneParser {
+            raw, deck, reader, ..
+        } = self;
+        // The keys are first read as those of a still picture, which gives the opening. A
+        // reader of its own tells the errors of this scene from those of earlier ones.
+        let first_reader = Reader::new(&reader.source);
+        script::check_keys(raw, filled_keys, &first_reader);
+        let script = resolve_cast(raw, self.name, None, deck, &first_reader).and_then(|cast| {
+            let opening = build_scene_without_play(self.name, raw, cast, deck.words, &first_reader);
+            Script::write(raw, &opening, deck, &first_reader)
+        });
+        let diagnostics = first_reader.into_diagnostics();
+        if has_errors(&diagnostics) {
+            return reader.report_all(diagnostics).into_none();
+        }
+        reader.report_all(diagnostics);
+
+        // They are then read again, as those of a scene with the generated protocol. The author has
+        // never seen that protocol, so these errors are reworded before they are reported.
+        let script = script?;
+        let deck = SceneEnvironment {
+            protocols: &script.protocols,
+            role_names: &script.role_names,
+            ..deck
+        };
+        let second_reader = Reader::new(&reader.source);
+        let parser = SceneParser {
+            name: self.name,
+            raw: &script.raw,
+            deck,
+            earlier_scenes: &[],
+            reader: &second_reader,
+        };
+        let scene = parser.build_scene();
+        let diagnostics = script::in_authors_words(second_reader.into_diagnostics(), raw);
+        reader.report_all(diagnostics);
+
+        let mut scene = scene?;
+        scene.play.as_mut()?.forbid_faults();
+        scene.options.is_scripted = true;
+        Some(scene)
+    }
+
+    /// Builds a still picture, or a scene with a protocol together with its variants.
+    fn build_scene(self) -> Option<ParsedScene> {
+        let SceneParser { raw, reader, .. } = self;
+        let after = raw.after.as_ref();
+        let continued =
+            after.and_then(|after| resolve_continued_scene(after, self.earlier_scenes, reader));
+        let previous = continued.map(|continued| continued.scene);
+        let cast = resolve_cast(raw, self.name, previous, self.deck, reader)?;
+
+        let mut scene = self.build_picture_and_play(cast, continued)?;
+        scene.options.callouts = resolve_callouts(raw, &scene, reader);
+        scene.options.arrows = resolve_arrows(raw, &scene, reader).into();
+        scene.options.preview = resolve_preview(raw, reader);
+        scene.options.ask = resolve_ask(raw, reader);
+
+        // Another number can mean another cast, so each variant is built from the keys again.
+        let build_variant = |combination: &Combination, reader: &Reader| {
+            let (raw, cast) = numbers::variant_with_numbers(combination, raw, &scene.cast);
+            let parser = SceneParser {
+                raw: &raw,
+                reader,
+                ..self
+            };
+            parser.build_picture_and_play(cast, continued)
+        };
+        scene.number_variants = numbers::build_number_variants(&scene, build_variant, reader);
+        picture_kind::hide_values_beside_lines(&mut scene);
+        Some(scene)
+    }
+
+    /// Builds the parts that a scene and each of its number variants have. Returns `None` if it has
+    /// a protocol but cannot be played.
+    fn build_picture_and_play(
+        self,
+        cast: Cast,
+        continued: Option<ContinuedScene<'_>>,
+    ) -> Option<ParsedScene> {
+        let SceneParser { raw, reader, .. } = self;
+        let mut scene = build_scene_without_play(self.name, raw, cast, self.deck.words, reader);
+        if let Some(continued) = continued {
+            inherit_from_earlier_scene(&mut scene, raw, continued, reader);
+        }
+
+        let picture = picture_kind::resolve_picture_key(raw, &scene, reader);
+        match picture {
+            Some(PictureChoice::Cards) => scene.view = View::Cards,
+            Some(PictureChoice::Shapes) => scene.view = View::Shapes,
+            Some(PictureChoice::Lines) | None => {}
+        }
+        self.outline_cluster_actors(&mut scene);
+        let shaped = self.deck.shaped_roles.iter();
+        scene.options.shaped_roles = shaped
+            .filter_map(|role| scene.cast.role_index(role))
+            .collect();
+
+        let Some(protocol) = &raw.protocol else {
+            view_keys::apply_view_keys(&mut scene, raw, reader);
+            return Some(scene);
+        };
+        self.attach_play(&mut scene, protocol)?;
+
+        // These keys refer to the registers that the play has added.
+        view_keys::apply_view_keys(&mut scene, raw, reader);
+        scene.diagram = Diagram::resolve(raw, &mut scene, reader);
+        if picture == Some(PictureChoice::Lines) {
+            scene.sequence_diagram = Some(picture_kind::sequence_diagram_settings(&scene));
+        }
+        apply_emphasis_keys(&mut scene, raw, reader);
+
+        if let Some(exercise) = &raw.exercise {
+            scene.exercise = resolve_exercise(exercise, &scene, reader);
+        }
+        if let Some(exercise) = &scene.exercise
+            && let Some(play) = &scene.play
+        {
+            scene.options.has_checkboxes = exercise.problem.is_answered_in_picture(play);
+        }
+        scene.options.n_control_rows = count_control_rows(&scene, raw);
+        Some(scene)
+    }
+
+    /// Notes the role whose actors `cluster` outlines, and reports pictures that cannot show that.
+    fn outline_cluster_actors(self, scene: &mut ParsedScene) {
+        let SceneParser { raw, .. } = self;
+        if let Some(cluster) = &scene.cluster {
+            let roles = cluster.actors.iter().map(|actor| actor.role);
+            scene.options.outlined_roles.extend(roles);
+        }
+
+        if let Some(cluster) = &raw.cluster
+            && let Some(actor) = cluster.actors.first()
+            && (raw.protocol.is_some() || scene.view == View::Cards)
+        {
+            let message = "only a static picture of shapes can have a `cluster` of actors";
+            let help = "use `roles`, or `outline` in a scene with a protocol";
+            self.reader.error(&actor.span, message, help);
+        }
+    }
+
+    /// Builds the play of a scene, checks it, and adds it. Returns `None` if it cannot be played.
+    fn attach_play(self, scene: &mut ParsedScene, protocol: &Spanned<String>) -> Option<()> {
+        let SceneParser { raw, reader, .. } = self;
+        let dead: Vec<Actor> = scene.dead.iter().copied().collect();
+        let resolver = PlayResolver {
+            raw,
+            protocol,
+            cast: &scene.cast,
+            dead: &dead,
+            deck: self.deck,
+            reader,
+        };
+        let (mut play, switch_variants) = resolver.build_play()?;
+
+        if raw.homework && play.drive().has_manual_delivery() {
+            play.set_homework(&scene.name, raw, reader);
+        }
+        // The key `changes` records what a sentence did when its author accepted it. Comparing that
+        // with the run catches sentences that an edit of the protocol has made false.
+        if raw.story.iter().any(|beat| !beat.changes.is_empty()) {
+            play.story_states().check(&raw.story, &scene.name, reader);
+        }
+        warn_about_ignored_keys(raw, play.program(), reader);
+        warn_about_omitted_blocks(raw, &play, reader);
+
+        self.add_opening_state(scene, &play);
+        scene.play = Some(play);
+        scene.switch_variants = switch_variants;
+        Some(())
+    }
+
+    /// Adds the registers with which a play opens, and the actors that have crashed by then.
+    fn add_opening_state(self, scene: &mut ParsedScene, play: &Play) {
+        if !scene.registers.is_empty() {
+            let help =
+                "remove `registers`; the quoted labels in the protocol determine what is shown";
+            let message = "a scene cannot have both `protocol` and `registers`";
+            self.reader.error(play.span(), message, help);
+        }
+
+        for id in play.cluster().actors() {
+            let Some(actor) = play.actor_id_to_cast_actor(&scene.cast, id) else {
+                continue;
+            };
+            let registers = displayed_registers_of_actor(play, play.opening().world(), id);
+            if !registers.is_empty() {
+                scene.registers.insert(actor, registers);
+            }
+            if !play.opening().world().actors[id].alive {
+                scene.dead.insert(actor);
+            }
         }
     }
 }

@@ -53,7 +53,6 @@ use crate::answer::Answer;
 use crate::cast::{Actor, Cast};
 use crate::controls::Controls;
 use crate::homework::task::Homework;
-use crate::parse::options::{RunQuery, SearchBudget};
 use diagnostic::Span;
 use protocol::claim::ClaimKind;
 use protocol::cluster::Cluster;

@@ -2,6 +2,7 @@
 //! for, the endings of its runs, and the claims that break in its variants.
 
 use crate::ParsedScene;
+use crate::algorithm::Algorithm;
 use crate::parse::options::RunQuery;
 use crate::play::Play;
 use crate::run::guess::AnswerShuffler;
@@ -10,12 +11,12 @@ use crate::run::{Findings, JudgedAnswer, Run, verdict};
 use crate::texts::SceneTexts;
 use checker::finding::Unit;
 use checker::result::SearchResult;
-use deck::caption::tree::Kind;
 use diagnostic::{Diagnostic, Diagnostics, format_thousands};
 use protocol::claim::ClaimKind;
 use protocol::program::ClaimId;
 use simulation::claims::condition_holds_in_world;
 use simulation::moves::{self, Move};
+use std::sync::Arc;
 
 /// The search results for a scene. A result is missing if its search has been deferred.
 #[derive(Debug, Default)]
@@ -30,23 +31,61 @@ pub struct SceneSearchResults {
     pub answers: Vec<(ClaimId, SearchResult)>,
 }
 
-/// Builds the run of each scene that plays. It is an error if one asks for a run that does not
-/// exist. `results` may be empty, if nothing was searched.
-pub fn build_runs(
-    scenes: &[ParsedScene],
-    texts: Vec<SceneTexts>,
-    results: &[SceneSearchResults],
-    diagnostics: &mut Diagnostics,
-) -> Vec<Option<Run>> {
-    let mut shuffler = AnswerShuffler::default();
-    let postponed = SceneSearchResults::default();
-    let mut runs = Vec::new();
-    for (index, (scene, texts)) in scenes.iter().zip(texts).enumerate() {
-        let results = results.get(index).unwrap_or(&postponed);
-        let run = build_run(scene, texts, results, scenes, &mut shuffler, diagnostics);
-        runs.push(run);
+/// Builds the runs of a deck's scenes, one after the other.
+pub(crate) struct RunBuilder {
+    /// The deck's figures of rules. A page offers the first one that shows its protocol.
+    algorithms: Vec<Arc<Algorithm>>,
+    /// Shared by all scenes, so that the place of the right answer varies across the deck.
+    shuffler: AnswerShuffler,
+}
+
+impl RunBuilder {
+    pub fn new(scenes: &[ParsedScene]) -> RunBuilder {
+        let algorithms = scenes.iter().filter_map(|scene| scene.algorithm.clone());
+        RunBuilder {
+            algorithms: algorithms.collect(),
+            shuffler: AnswerShuffler::default(),
+        }
     }
-    runs
+
+    /// Builds the run of the next scene, unless it is a still picture. It is an error if the scene
+    /// asks for a run that does not exist.
+    pub fn build(
+        &mut self,
+        scene: &ParsedScene,
+        texts: SceneTexts,
+        results: &SceneSearchResults,
+        diagnostics: &mut Diagnostics,
+    ) -> Option<Run> {
+        let own = results.own.as_ref();
+        let mut play = scene.play.as_ref()?.with_plain_sentences(&texts);
+        // The result for an exercise has only its variants.
+        let findings = match own {
+            Some(result) if scene.exercise.is_none() => {
+                apply_result(&mut play, result, diagnostics)
+            }
+            _ => Findings::default(),
+        };
+        let answers = list_judged_answers(&play, &texts, results, diagnostics);
+
+        let builder = VariantBuilder::new(scene, &texts);
+        let variants = own.and_then(|result| builder?.build_all(&result.variants));
+        let switches = scene.switch_variants.iter().enumerate();
+        let switches =
+            switches.map(|(index, variant)| build_variant_run(variant, &results.switches, index));
+        let mut algorithms = self.algorithms.iter();
+        Some(Run {
+            answers: self.shuffler.shuffle(&scene.name, answers),
+            exercise_variants: variants.unwrap_or_default(),
+            switch_variants: switches.collect(),
+            algorithm: algorithms
+                .find(|algorithm| algorithm.protocol == play.protocol())
+                .cloned(),
+            play,
+            findings,
+            texts,
+        })
+    }
 }
 
 /// Builds the run of the variant that has this index in `results`. It shows the claim that breaks,
@@ -78,43 +117,6 @@ pub fn build_variant_run(variant: &Play, results: &[Option<SearchResult>], index
         },
         ..play.into()
     }
-}
-
-/// Builds the run of one of the deck's `scenes`, unless it is a still picture.
-fn build_run(
-    scene: &ParsedScene,
-    texts: SceneTexts,
-    results: &SceneSearchResults,
-    scenes: &[ParsedScene],
-    shuffler: &mut AnswerShuffler,
-    diagnostics: &mut Diagnostics,
-) -> Option<Run> {
-    let own = results.own.as_ref();
-    let mut play = scene.play.as_ref()?.with_plain_sentences(&texts);
-    // The result for an exercise has only its variants.
-    let findings = match own {
-        Some(result) if scene.exercise.is_none() => apply_result(&mut play, result, diagnostics),
-        _ => Findings::default(),
-    };
-    let answers = list_judged_answers(&play, &texts, results, diagnostics);
-
-    let builder = VariantBuilder::new(scene, &texts);
-    let variants = own.and_then(|result| builder?.build_all(&result.variants));
-    let switches = scene.switch_variants.iter().enumerate();
-    let switches =
-        switches.map(|(index, variant)| build_variant_run(variant, &results.switches, index));
-    let mut algorithms = scenes.iter().filter_map(|scene| scene.algorithm.as_ref());
-    Some(Run {
-        answers: shuffler.shuffle(&scene.name, answers),
-        exercise_variants: variants.unwrap_or_default(),
-        switch_variants: switches.collect(),
-        algorithm: algorithms
-            .find(|algorithm| algorithm.protocol == play.protocol())
-            .cloned(),
-        play,
-        findings,
-        texts,
-    })
 }
 
 /// Returns the answers of a guess in the author's order, judged as far as the searches allow.

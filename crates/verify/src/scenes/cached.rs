@@ -28,8 +28,8 @@ impl SceneProblem<'_> {
         let play = self.play;
         let seeds: Vec<u32> = play.timings().iter().map(|timing| timing.seed).collect();
 
-        // Keys predate the single list of claims, so a claim is identified by its kind and its index in
-        // the JSON list for that kind.
+        // Keys predate the single list of claims, so a claim is identified by its kind and its
+        // index in the JSON list for that kind.
         let input = play.search().query().map(|find| {
             let index = play.program().claim_index_in_json(find.claim);
             match play.program().claims[find.claim].kind {
@@ -45,8 +45,8 @@ impl SceneProblem<'_> {
             self.uses_timed_runs(),
             play.search().budget(),
         );
-        // Only the runs stored for endings depend on seeds, so other scenes keep their key when those
-        // change.
+        // Only the runs stored for endings depend on seeds, so other scenes keep their key when
+        // those change.
         let endings = play
             .search()
             .endings_heading()

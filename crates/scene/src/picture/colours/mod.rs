@@ -68,7 +68,7 @@ pub struct WordStyles {
 /// Chooses the styles of each scene, given the space that has been reserved for it. Errors in
 /// `settings` go to `diagnostics`; unknown words are only reported if `are_all_words_known`.
 pub fn choose_word_styles(
-    scenes: &[ParsedScene],
+    scenes: &[&ParsedScene],
     spaces: &[&ReservedSpace],
     settings: &[ValueSetting],
     are_all_words_known: bool,
@@ -261,7 +261,10 @@ fn with_spaces(word: &str) -> String {
 
 /// Lists the name and the text of each word in the protocols of a deck. Its settings may add other
 /// values, such as a number or the name of an actor.
-fn list_vocabulary(scenes: &[ParsedScene], settings: &[ValueSetting]) -> BTreeSet<VocabularyEntry> {
+fn list_vocabulary(
+    scenes: &[&ParsedScene],
+    settings: &[ValueSetting],
+) -> BTreeSet<VocabularyEntry> {
     let plays = scenes.iter().filter_map(|scene| scene.play.as_ref());
     let mut vocabulary: BTreeSet<_> = plays
         .flat_map(|play| vocabulary_of(play.program()))

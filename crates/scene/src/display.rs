@@ -1,0 +1,68 @@
+//! How actors and their registers are displayed. Parsed scenes and pictures share these types.
+
+use crate::cast::Actor;
+use std::collections::BTreeSet;
+
+/// A way to draw actors.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum View {
+    /// As large shapes in the colour of their main value.
+    Shapes,
+    /// As cards with a label for each value.
+    Cards,
+}
+
+/// A register as a picture displays it.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub struct DisplayRegister {
+    /// Its label in the picture.
+    pub name: String,
+    /// Its value as text; `none` if it is empty.
+    pub value: String,
+    /// Its value for tests and scripts, in which a set is written as the numbers of its actors.
+    pub raw: String,
+    /// Its name in the protocol, or its name in the picture if there is no protocol.
+    pub register: String,
+    /// How the picture shows the value.
+    pub form: ValueForm,
+    /// Whether the key `show` leaves it out. It can still fill its actor.
+    pub is_hidden: bool,
+    /// Whether it holds a set of actors.
+    pub is_set: bool,
+    /// Whether it tells that a client is served, which a shape shows as a check mark.
+    pub is_served_flag: bool,
+}
+
+/// The way in which a picture displays the value of a register, with the space reserved for it.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum ValueForm {
+    /// Text. The string is the widest value that has to fit.
+    Text(String),
+    /// A list as a row of cells.
+    Cells {
+        /// The contents of the cells.
+        items: Vec<String>,
+        /// The maximum length of the list while the scene plays.
+        len_max: usize,
+        /// The widest content of a cell.
+        widest: String,
+    },
+    /// A set of actors as a row of dots, one for each actor of their role.
+    Dots {
+        /// Whether each of them is in the set.
+        members: Vec<bool>,
+        /// Whether the protocol compares their count with a majority.
+        shows_majority: bool,
+    },
+}
+
+/// A box around some roles, or an outline around some actors.
+#[derive(Clone, Debug)]
+pub struct ClusterBox {
+    /// The title of the box.
+    pub title: String,
+    /// The indices of the roles in the cast.
+    pub roles: BTreeSet<usize>,
+    /// The actors, if it is an outline. They have the same role, and `roles` is empty.
+    pub actors: Vec<Actor>,
+}
