@@ -124,7 +124,8 @@ json_array! {
 impl<'a> WireRun<'a> {
     pub fn new(run: &'a Run) -> WireRun<'a> {
         let play = &run.play;
-        let program = play.switches().switchable();
+        let switches = play.switches();
+        let program = switches.switchable();
         // Without `..`, a new control does not compile until it is sent or left out here.
         let Controls {
             reveal,
@@ -179,15 +180,13 @@ impl<'a> WireRun<'a> {
             buttons: buttons.iter().map(list_button_clicks).collect(),
             aimed: has_aimed_faults.then(|| aimed.collect()),
             values,
-            lacks: play
-                .switches()
+            lacks: switches
                 .offered()
-                .filter(|label| play.switches().omits(label))
+                .filter(|label| switches.omits(label))
                 .collect(),
-            off: play
-                .switches()
+            off: switches
                 .offered()
-                .filter(|label| play.switches().is_off_by_default(label))
+                .filter(|label| switches.is_off_by_default(label))
                 .collect(),
         }
     }
