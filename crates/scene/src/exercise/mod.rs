@@ -2,7 +2,7 @@
 //!
 //! [`keys`] parses the table and [`resolve`] checks it against the protocol. `verify::exercise`
 //! generates states and solves them. `scene::run::variants` turns these into answers, reasons and
-//! runs, and `moment::exercise` into scenes that can be drawn.
+//! runs, and `picture::exercise` into scenes that can be drawn.
 
 pub mod formula;
 pub mod keys;

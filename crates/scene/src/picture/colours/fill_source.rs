@@ -1,5 +1,23 @@
-//! Finds what a protocol and a scene say about each register: how much they compare it, whether it
-//! counts up, and which messages carry it. That decides which register fills the shapes of a role.
+//! Gathers the evidence for choosing the register whose value colours an actor's shape.
+//!
+//! An actor has several registers, but its shape has only one colour. That colour should show what
+//! the slide is about, and most authors do not say what that is. So [`weigh_mentions`] scores each
+//! register by where it appears: 1 for each mention in a claim, 8 for being the protocol's outcome,
+//! and 16 for each mention in the slide's question, which is an answer or the claim to search for.
+//!
+//! # Example
+//!
+//! The claims of a protocol compare `a.owner = b.owner` in two places, and one answer on the slide
+//! is right if `a.vote = b.vote`. Each comparison mentions its register twice, so `owner` scores
+//! 4 × 1 and `vote` scores 2 × 16. Other things being equal, this slide colours the actors by
+//! `vote`, and a slide without the question colours them by `owner`.
+//!
+//! Two more facts affect the colours. [`is_counter`] recognises a register such as a term, which
+//! has too many values to give each a colour. [`find_carriers`] finds the messages that transport
+//! a register's value, so that the value keeps its colour on the way.
+//!
+//! Everything here is read from the protocol and the scene, and so is the same for every run.
+//! [`super::fill_candidate`] combines it with the values that runs show, and makes the choice.
 
 use crate::answer::RightIf;
 use crate::play::Play;
@@ -12,10 +30,11 @@ use protocol::value::Value;
 use protocol::visit;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// How much it says about a register that a scene mentions it. The question on the slide matters
-/// more than the claims of the protocol, which are the same on every slide.
+/// The score of a mention in a claim. It is low, because the claims are the same on every slide.
 const CLAIM_WEIGHT: u32 = 1;
+/// The score of the register that the protocol declares as the outcome of a run.
 const OUTCOME_WEIGHT: u32 = 8;
+/// The score of a mention in the slide's own question, which says best what the slide is about.
 const QUESTION_WEIGHT: u32 = 16;
 
 /// How much a scene is about a register.
@@ -25,7 +44,7 @@ pub struct Mentions {
     pub any: u32,
     /// The weight of those that test it for equality.
     pub equality: u32,
-    /// Whether one adds it up over several actors.
+    /// Whether a condition adds it up over several actors, as it would the balances of accounts.
     pub is_summed: bool,
 }
 
@@ -76,7 +95,8 @@ pub fn is_counter(program: &Program, role: RoleId, register: RegisterId) -> bool
     never_decreases || is_incremented
 }
 
-/// Finds the values of messages that are copied into a register, or from it, by their position.
+/// Finds the arguments of messages that are copied into a register, or from it. Each is returned as
+/// the kind of message and the index of the argument.
 pub fn find_carriers(
     program: &Program,
     role: RoleId,
@@ -135,7 +155,7 @@ fn increments(instruction: &Instruction, register: RegisterId) -> bool {
     let Instruction::Set(target, Expr::Binary(Operator::Plus, base, step)) = instruction else {
         return false;
     };
-    // The next place on a ring is computed like that, too.
+    // The next place on a ring also ends in `+ 1`, but the remainder keeps it from growing.
     let wraps_around = matches!(**base, Expr::Binary(Operator::Remainder, ..));
     *target == register && **step == Expr::Value(Value::Number(1)) && !wraps_around
 }

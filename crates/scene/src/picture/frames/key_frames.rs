@@ -1,5 +1,35 @@
-//! Turns the beats of a scene into key frames: the picture at the end of each sentence, and
-//! the messages that it is about.
+//! Turns a story into key frames: one picture at rest for each of its sentences.
+//!
+//! A story is a list of *beats*, each a sentence with the events that happen while it is shown. A
+//! handout cannot animate those events, and a slide stands still once they are over. The state of
+//! the actors alone would not explain the sentence, because a message that has arrived is no longer
+//! part of that state. So a [`KeyFrame`] adds to a snapshot what has led to it: the messages that
+//! matter, the values that were replaced, and the actors to look at.
+//!
+//! # Example
+//!
+//! A client pays into a bank. None of the three sentences points at an actor:
+//!
+//! ```text
+//! sentence                events        flights              subjects    replaced
+//! "A deposit is sent."    it is sent    deposit, in flight   none        none
+//! "It arrives."           5 becomes 8   deposit, arrived     the bank    "5"
+//! "The money is safe."    none          deposit, arrived     the bank    "5"
+//! ```
+//!
+//! The bank is the subject of the second frame because its balance has changed. Nothing happens in
+//! the third beat, so its sentence is taken as a comment on the second, whose events stay in view.
+//!
+//! # Invariants
+//!
+//! - There is exactly one frame for each beat, in the order of the story.
+//! - Each picture is a snapshot of the opening picture, so one layout fits them all.
+//! - The subjects of a frame are among its involved actors, which are sorted and distinct.
+//!
+//! # Where to read on
+//!
+//! Start at [`build_key_frames`]. [`super::resting`] chooses the messages, and [`super::overlay`]
+//! finds what is drawn across several actors. The package `draw` then positions each frame.
 
 use crate::cast::Actor;
 use crate::diagram::DiagramKind;
@@ -18,7 +48,7 @@ use protocol::format::replace_none_with_dash;
 use simulation::timeline::Event;
 use simulation::world::{Envelope, World};
 
-/// The most actors that a sentence is taken to be about because it has changed them.
+/// If a beat changes more actors than this, none of them stands out as its subject.
 const CHANGED_SUBJECTS_MAX: usize = 3;
 
 /// The most messages in a picture at rest. More could not be told apart.
@@ -33,9 +63,9 @@ pub struct KeyFrame {
     pub flights: Vec<Flight>,
     /// The actors that its sentence is about.
     pub subjects: Vec<Actor>,
-    /// These, and all others that take part. The rest recede.
+    /// The subjects, and all other actors that take part in the beat. The rest are dimmed.
     pub involved: Vec<Actor>,
-    /// The time at which the events began that it shows, unless that is the opening.
+    /// The time at which its events began, or `None` if they began at the opening.
     pub since_ms: Option<u32>,
     /// The values that the beat has replaced.
     pub replaced: Vec<ReplacedValue>,
@@ -46,11 +76,11 @@ pub struct KeyFrame {
 /// The earlier value of a register.
 #[derive(Clone, Debug)]
 pub struct ReplacedValue {
-    /// Whose it is.
+    /// The actor that has the register.
     pub actor: Actor,
     /// The index of the register in [`Picture::registers`].
     pub index: usize,
-    /// Its text.
+    /// The earlier text. It is empty if the change is only underlined.
     pub text: String,
 }
 
@@ -87,7 +117,8 @@ impl KeyFrame {
         }
     }
 
-    /// Adds all who take part in the sentence, and leaves only their outlines.
+    /// Completes `involved`, which starts with the actors whose values have changed, and removes
+    /// the outlines that would distract from these actors.
     fn add_involved(&mut self) {
         for flight in &self.flights {
             if flight.weight == Weight::Main && flight.status != FlightStatus::Lost {
@@ -101,10 +132,9 @@ impl KeyFrame {
         self.involved.sort_unstable();
         self.involved.dedup();
 
-        let hidden = &self.picture.options().hidden_roles;
-        let mut actors = self.picture.cast().actors();
-        let has_bystander =
-            actors.any(|actor| !self.involved.contains(&actor) && !hidden.contains(&actor.role));
+        let is_bystander =
+            |actor: Actor| !self.involved.contains(&actor) && !self.picture.hides_role(actor.role);
+        let has_bystander = self.picture.cast().actors().any(is_bystander);
         if has_bystander && !self.subjects.is_empty() {
             keep_for_sentence(&mut self.overlay.outlines, &self.involved);
         }
@@ -226,6 +256,7 @@ impl KeyFrameReplay<'_> {
         let KeyFrameReplay { picture, play, .. } = *self;
         let beat = &play.story().beats[index];
         let opens_rule = play.controls().opens_rule;
+        // A trace records how a rule ran. Only the rule view and the reason for a refusal read it.
         let needs_trace = |event: &Event| opens_rule || may_need_reason(picture, play, beat, event);
         let events = play_events(play, index, &mut self.world, needs_trace);
 
@@ -243,6 +274,7 @@ impl KeyFrameReplay<'_> {
         let beat = &play.story().beats[index];
         let ends_ms = &play.story().schedule.beat_ends_ms;
 
+        // Compare with the picture before the events in view, which may be several beats ago.
         let previous_beat = self.beat_of_events.checked_sub(1);
         let before = previous_beat.map_or(picture, |previous| &earlier[previous].picture);
         let after = picture.snapshot_with_history(play, &self.world, ends_ms[index]);
@@ -264,6 +296,7 @@ impl KeyFrameReplay<'_> {
         };
 
         let mut overlay = self.overlays.find(&after, &self.world, ends_ms[index]);
+        // Callouts count the sentences from 1, because 0 stands for the opening.
         overlay.callouts = picture.options().callouts.after(index + 1).to_vec();
         if self.beat_of_events == index && self.can_show_reason(&overlay) {
             overlay.reason = find_reason(picture, play, beat, &self.events, subject);
@@ -282,7 +315,8 @@ impl KeyFrameReplay<'_> {
         frame
     }
 
-    /// An author's own words take the place of a comparison, unless the rule is shown, too.
+    /// Whether the frame may show the comparison for which an actor has refused a message. The
+    /// author's callouts replace that explanation, unless the slide also shows the rule.
     fn can_show_reason(&self, overlay: &Overlay) -> bool {
         self.picture.view() == View::Shapes
             && self.picture.sequence_diagram().is_none()
@@ -297,7 +331,8 @@ fn keeps_earlier_messages(picture: &Picture) -> bool {
     picture.options().outlines.is_empty() && !matches!(kind, Some(DiagramKind::Ring(_)))
 }
 
-/// Returns the messages at the end of the beat with this index.
+/// Returns the messages at the end of the beat with this index: those that the author has listed,
+/// or else the most relevant ones. A sequence diagram draws its own arrows, so it gets none.
 fn choose_flights(beat_end: BeatEnd<'_>, index: usize) -> Vec<Flight> {
     let BeatEnd { picture, play, .. } = beat_end;
     if picture.sequence_diagram().is_some() {
@@ -343,11 +378,11 @@ fn find_replaced_values(before: &Picture, after: &Picture) -> Vec<ReplacedValue>
             let text = replace_none_with_dash(&old.value);
             let is_empty =
                 text.split(", ").all(|entry| EMPTY_VALUES.contains(&entry)) || old.raw == "none";
-            // That the count of a set has grown by one goes without saying.
+            // A set usually grows by one member, so its earlier value would tell readers nothing.
             if matches!(old.form, ValueForm::Text(_)) && !is_empty && !old.is_set {
                 replaced.push(ReplacedValue { actor, index, text });
             } else if after.shows_system() {
-                // A service has its change underlined even so.
+                // A service underlines every change, even without an earlier value to show.
                 replaced.push(ReplacedValue {
                     actor,
                     index,
