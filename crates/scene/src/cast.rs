@@ -36,6 +36,11 @@ impl Cast {
         (0..self.roles.len()).flat_map(|role| self.actors_of_role(role))
     }
 
+    /// Whether an actor belongs to this cast.
+    pub fn contains(&self, actor: Actor) -> bool {
+        actor.role < self.roles.len() && (1..=self.role_size(actor.role)).contains(&actor.number)
+    }
+
     /// Returns the actors of the role with this index.
     pub fn actors_of_role(&self, role: usize) -> impl Iterator<Item = Actor> + use<> {
         (1..=self.role_size(role)).map(move |number| Actor { role, number })

@@ -58,6 +58,7 @@ mod parsed;
 pub mod picture;
 pub mod play;
 pub mod pseudocode;
+pub mod roster;
 pub mod run;
 mod scene;
 pub mod schema;

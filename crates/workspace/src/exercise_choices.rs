@@ -68,7 +68,7 @@ fn list_role_choices(
     space: &ReservedSpace,
     id: ActorId,
 ) -> Option<RoleChoices> {
-    let actor = play.actor_id_to_cast_actor(scene.picture.cast(), id)?;
+    let actor = play.roster().actor(id);
     let role = play.rules().role(id);
     let mut choices = RoleChoices {
         name: role.name.clone(),

@@ -17,10 +17,11 @@ use crate::style::look::{RoleLook, RoleLooks};
 use crate::to_inline_svg;
 use deck::measure;
 use protocol::format;
-use protocol::value::ActorId;
 use scene::Picture;
+use scene::cast::Actor;
 use scene::picture::labels::message_label;
 use scene::play::Play;
+use scene::roster::Roster;
 use simulation::fault::Fault;
 use simulation::timeline::Timeline;
 use simulation::world::{Envelope, EnvelopeId, Step};
@@ -130,8 +131,9 @@ pub fn draw_diagram_in_page_slices(
 /// A run with the positions of its moments and labels.
 struct SpaceTimeDiagram<'a> {
     play: &'a Play,
+    roster: &'a Roster,
     run: &'a Timeline,
-    looks: Vec<RoleLook>,
+    looks: BTreeMap<Actor, RoleLook>,
     width: i32,
     /// The texts of messages, by the moment at which they are sent.
     labels: BTreeMap<u32, Vec<ArrowLabel>>,
@@ -142,7 +144,7 @@ struct SpaceTimeDiagram<'a> {
 
 /// The text of a message, or of several with the same text that are sent together.
 struct ArrowLabel {
-    from: ActorId,
+    from: Actor,
     text: String,
     left: i32,
     /// The text line above the moment, counted from the bottom.
@@ -163,11 +165,16 @@ impl<'a> SpaceTimeDiagram<'a> {
         story: &[Moment],
         width: i32,
     ) -> SpaceTimeDiagram<'a> {
-        let roles = play.program().roles.iter();
+        let roster = play.roster();
+        let look_of = |actor| looks.look_of_role(&play.rules().role(roster.id(actor)).name);
         let mut diagram = SpaceTimeDiagram {
             play,
             run: &play.story().run,
-            looks: roles.map(|role| looks.look_of_role(&role.name)).collect(),
+            roster,
+            looks: roster
+                .actors()
+                .map(|actor| (actor, look_of(actor)))
+                .collect(),
             width: width.max(LANE_WIDTH_MIN * i32::from(play.cluster().actor_count())),
             labels: BTreeMap::new(),
             moment_y: BTreeMap::new(),
@@ -229,7 +236,9 @@ impl<'a> SpaceTimeDiagram<'a> {
             let text = message_label(self.play.program(), self.play.cluster(), envelope);
             let placed = labels.entry(sent_ms).or_default();
 
-            let is_same = |other: &ArrowLabel| other.from == envelope.from && other.text == text;
+            let is_same = |other: &ArrowLabel| {
+                other.from == self.roster.sender(envelope) && other.text == text
+            };
             if placed.iter().any(is_same) {
                 continue;
             }
@@ -238,7 +247,7 @@ impl<'a> SpaceTimeDiagram<'a> {
             let left = self.label_left(envelope, width);
             let line = lowest_free_line(placed, left, width);
             placed.push(ArrowLabel {
-                from: envelope.from,
+                from: self.roster.sender(envelope),
                 text,
                 left,
                 line,
@@ -251,8 +260,8 @@ impl<'a> SpaceTimeDiagram<'a> {
     /// Returns the left edge of a label. It stands beside the sender's lane, on the side to which
     /// the arrow goes, but stays inside the diagram.
     fn label_left(&self, envelope: &Envelope, label_width: i32) -> i32 {
-        let sender_x = self.lane_x(envelope.from);
-        let left = if self.lane_x(envelope.to) < sender_x {
+        let sender_x = self.lane_x(self.roster.sender(envelope));
+        let left = if self.lane_x(self.roster.receiver(envelope)) < sender_x {
             sender_x - LABEL_INDENT - label_width
         } else {
             sender_x + LABEL_INDENT
@@ -273,13 +282,14 @@ impl<'a> SpaceTimeDiagram<'a> {
     }
 
     /// Returns the middle of an actor's equal share of the width.
-    fn lane_x(&self, ActorId(index): ActorId) -> i32 {
+    fn lane_x(&self, actor: Actor) -> i32 {
+        let index = self.roster.position(actor);
         let n_lanes = i32::from(self.play.cluster().actor_count());
         self.width * (2 * i32::from(index) + 1) / (2 * n_lanes)
     }
 
-    fn colour_class(&self, actor: ActorId) -> &'static str {
-        self.looks[usize::from(self.play.cluster().role_of(actor).0)].class
+    fn colour_class(&self, actor: Actor) -> &'static str {
+        self.looks[&actor].class
     }
 
     /// Draws the names of the lanes, as an SVG of their own. Those of `services` are written out.
@@ -289,15 +299,14 @@ impl<'a> SpaceTimeDiagram<'a> {
             .set("viewBox", format!("0 0 {} {HEADER_HEIGHT}", self.width))
             .set("aria-hidden", "true");
 
-        for actor in self.play.cluster().actors() {
-            if let Some(picture) = services
-                && let Some(service) = self.play.actor_id_to_cast_actor(picture.cast(), actor)
-            {
-                svg = svg.add(self.draw_full_name(actor, &card_name::full_name(picture, service)));
+        for actor in self.roster.actors() {
+            if let Some(picture) = services {
+                svg = svg.add(self.draw_full_name(actor, &card_name::full_name(picture, actor)));
                 continue;
             }
 
-            let name = format::actor_abbreviation(self.play.program(), self.play.cluster(), actor);
+            let id = self.roster.id(actor);
+            let name = format::actor_abbreviation(self.play.program(), self.play.cluster(), id);
             let name = Text::new(name)
                 .set("x", self.lane_x(actor))
                 .set("y", HEADER_BASELINE)
@@ -309,7 +318,7 @@ impl<'a> SpaceTimeDiagram<'a> {
     }
 
     /// Draws a name above its lane. If it is too wide, it takes two lines or smaller letters.
-    fn draw_full_name(&self, actor: ActorId, name: &str) -> Group {
+    fn draw_full_name(&self, actor: Actor, name: &str) -> Group {
         let room = self.width / i32::from(self.play.cluster().actor_count()) - NAME_GAP;
         let lines = wrap_name(name, room);
         let width = measure_name(&lines);
@@ -347,7 +356,7 @@ impl<'a> SpaceTimeDiagram<'a> {
     /// Draws everything except the names.
     fn draw_body(&self, story: &[Moment]) -> Group {
         let mut body = Group::new();
-        for actor in self.play.cluster().actors() {
+        for actor in self.roster.actors() {
             body = body.add(self.draw_lane(actor));
         }
         for group in self.draw_message_arrows() {
@@ -363,7 +372,7 @@ impl<'a> SpaceTimeDiagram<'a> {
 
         for (index, moment) in story.iter().enumerate() {
             let number = (index + 1).to_string();
-            let x = self.lane_x(moment.actor);
+            let x = self.lane_x(self.roster.actor(moment.actor));
             let y = self.moment_y[&moment.time_ms] + NUMBER_BASELINE;
             body = body.add(text_on_baseline(&number, point(x, y)).set("class", "mark"));
         }
@@ -399,9 +408,9 @@ impl<'a> SpaceTimeDiagram<'a> {
     }
 
     /// Draws a lane, dashed while its actor is down or isolated, with a cross where it crashes.
-    fn draw_lane(&self, actor: ActorId) -> Group {
+    fn draw_lane(&self, actor: Actor) -> Group {
         let x = self.lane_x(actor);
-        let opening = &self.play.opening().world().actors[actor];
+        let opening = self.roster.state(self.play.opening().world(), actor);
 
         // Each style of line is one path, whose data is collected here.
         let mut up = String::new();
@@ -418,7 +427,7 @@ impl<'a> SpaceTimeDiagram<'a> {
             let Step::ActorFault(fault, affected) = event.step else {
                 continue;
             };
-            if affected != actor {
+            if self.roster.actor(affected) != actor {
                 continue;
             }
 
@@ -472,17 +481,20 @@ impl<'a> SpaceTimeDiagram<'a> {
         let mut groups: BTreeMap<(&str, bool), Group> = BTreeMap::new();
         for StoryMessage { envelope, lost_ms } in self.story_messages() {
             let (sent_ms, arrives_ms) = self.run.flights[&envelope.id];
-            let start = point(self.lane_x(envelope.from), self.moment_y[&sent_ms]);
+            let start = point(
+                self.lane_x(self.roster.sender(envelope)),
+                self.moment_y[&sent_ms],
+            );
 
             // A message that arrives after the story ends has no row, so its arrow stops at the
             // last one.
             let end_ms = lost_ms.unwrap_or(arrives_ms);
             let last_y = self.height - ROW_NUMBERED_MIN;
             let end_y = self.moment_y.get(&end_ms).copied().unwrap_or(last_y);
-            let end = point(self.lane_x(envelope.to), end_y);
+            let end = point(self.lane_x(self.roster.receiver(envelope)), end_y);
 
             let is_lost = lost_ms.is_some();
-            let class = self.colour_class(envelope.from);
+            let class = self.colour_class(self.roster.sender(envelope));
             let group = groups.entry((class, is_lost)).or_insert_with(|| {
                 let lost = if is_lost { " lost" } else { "" };
                 Group::new()

@@ -117,7 +117,7 @@ impl PictureData {
         viewports: &[Staged],
     ) -> PictureData {
         let tallies = picture.traffic().tallies.iter();
-        let actors = list_actors_by_id(picture, play);
+        let actors: Vec<Actor> = play.roster().actors().collect();
         let involved = story.iter().map(|frame| list_ids(&frame.involved, &actors));
 
         let mut layouts = BTreeMap::new();
@@ -165,7 +165,7 @@ fn describe_layout(
         queues = finder.find_queues();
     }
 
-    let actors = list_actors_by_id(picture, play).into_iter();
+    let actors = play.roster().actors();
     let actors = actors.map(|actor| describe_actor(picture, layout, actor, queues.remove(&actor)));
     let frames = staged.frames.iter();
     let frames = frames.map(|frame| describe_frame(frame, is_game, parts));
@@ -242,11 +242,6 @@ fn note_row(layout: &Layout) -> Rect {
     let height = NOTE_HEIGHT_PERCENT.of(layout.font().tag_font_size());
     let centre = point(0, used_bounds(layout).bottom() + height / 2);
     Rect::from_centre(centre, Size::new(layout.size().width, height))
-}
-
-fn list_actors_by_id(picture: &Picture, play: &Play) -> Vec<Actor> {
-    let to_actor = |id| play.actor_id_to_cast_actor(picture.cast(), id);
-    play.cluster().actors().filter_map(to_actor).collect()
 }
 
 /// Returns the ids of some actors, in ascending order.

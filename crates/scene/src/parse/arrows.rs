@@ -12,7 +12,6 @@ use crate::schema::RawScene;
 use crate::{ParsedScene, View};
 use diagnostic::Span;
 use diagnostic::reader::Reader;
-use protocol::value::ActorId;
 use simulation::fault::Fault;
 use simulation::world::{Envelope, Step, World};
 use std::collections::BTreeMap;
@@ -116,7 +115,6 @@ fn choose_arrows(
 
 /// An entry of `arrows`: `vote`, `server 1 > server`, or `server 1 > server: vote`.
 struct ArrowPattern<'a> {
-    cast: &'a Cast,
     play: &'a Play,
     /// Between whom the message travels; `None` for anyone.
     ends: Option<PatternEnds>,
@@ -133,7 +131,7 @@ struct PatternEnds {
 impl<'a> ArrowPattern<'a> {
     fn resolve(
         entry: &'a Spanned<String>,
-        cast: &'a Cast,
+        cast: &Cast,
         play: &'a Play,
         reader: &Reader,
     ) -> Option<ArrowPattern<'a>> {
@@ -159,12 +157,7 @@ impl<'a> ArrowPattern<'a> {
             Some(route) => Some(resolve_ends(route, &entry.span, cast, reader)?),
             None => None,
         };
-        Some(ArrowPattern {
-            cast,
-            play,
-            ends,
-            name,
-        })
+        Some(ArrowPattern { play, ends, name })
     }
 
     /// Returns the messages that match in the last of these beats that has any. Between two actors,
@@ -191,12 +184,9 @@ impl<'a> ArrowPattern<'a> {
             return false;
         }
         let Some(ends) = &self.ends else { return true };
-        self.is_among(envelope.from, &ends.senders) && self.is_among(envelope.to, &ends.receivers)
-    }
-
-    fn is_among(&self, id: ActorId, actors: &[Actor]) -> bool {
-        let actor = self.play.actor_id_to_cast_actor(self.cast, id);
-        actor.is_some_and(|actor| actors.contains(&actor))
+        let roster = self.play.roster();
+        ends.senders.contains(&roster.sender(envelope))
+            && ends.receivers.contains(&roster.receiver(envelope))
     }
 }
 

@@ -107,7 +107,7 @@ fn find_hidden_clicks(scene: &ParsedScene, raw: &RawScene, hidden: &BTreeSet<usi
         return Vec::new();
     }
 
-    let active_roles = roles_that_can_act(scene, play);
+    let active_roles = roles_that_can_act(play);
     // A story makes the clicks for its readers.
     let can_begin = !raw.story.is_empty() || !play.opening().world().flying.is_empty();
     let are_clicks_needed = raw.dare.is_some() || !can_begin && active_roles.is_subset(hidden);
@@ -127,16 +127,15 @@ fn find_hidden_clicks(scene: &ParsedScene, raw: &RawScene, hidden: &BTreeSet<usi
 }
 
 /// Returns the roles that have an actor with something to do when the scene opens.
-fn roles_that_can_act(scene: &ParsedScene, play: &Play) -> BTreeSet<usize> {
+fn roles_that_can_act(play: &Play) -> BTreeSet<usize> {
     let mut roles = BTreeSet::new();
     for id in play.cluster().actors() {
         if let Ok(Some(_)) = play
             .opening()
             .world()
             .next_activity(play.rules(), id, |_| true)
-            && let Some(actor) = play.actor_id_to_cast_actor(&scene.cast, id)
         {
-            roles.insert(actor.role);
+            roles.insert(play.roster().actor(id).role);
         }
     }
     roles

@@ -369,15 +369,13 @@ impl SceneParser<'_> {
             self.reader.error(play.span(), message, help);
         }
 
-        for id in play.cluster().actors() {
-            let Some(actor) = play.actor_id_to_cast_actor(&scene.cast, id) else {
-                continue;
-            };
-            let registers = displayed_registers_of_actor(play, play.opening().world(), id);
+        let world = play.opening().world();
+        for (actor, state) in play.roster().states(world) {
+            let registers = displayed_registers_of_actor(play, world, actor);
             if !registers.is_empty() {
                 scene.registers.insert(actor, registers);
             }
-            if !play.opening().world().actors[id].alive {
+            if !state.alive {
                 scene.dead.insert(actor);
             }
         }

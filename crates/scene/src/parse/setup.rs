@@ -11,6 +11,7 @@ use crate::parse::options::{
 use crate::parse::{numbers, switches};
 use crate::picture::wiring::channels;
 use crate::play::{Interaction, Opening, Play, PlayParts, Protocols, SearchSettings, Switches};
+use crate::roster::Roster;
 use crate::schema::{RawCast, RawScene};
 use deck::value_names::ValueNames;
 use diagnostic::help::Help;
@@ -129,7 +130,8 @@ impl PlayResolver<'_> {
             program,
             cluster: &cluster,
         };
-        let dead = self.dead_actor_ids(rules);
+        let roster = Roster::new(self.cast, rules);
+        let dead = self.dead_actor_ids(&roster);
         let StartClicks { start, demo, run } =
             self.run_start_clicks(&dead, rules, drive, &timings[0])?;
         report_unhealable_isolation(faults, &run.world, &start, &raw.start, reader);
@@ -142,6 +144,7 @@ impl PlayResolver<'_> {
             controls: Controls::resolve(raw, rules, &run, reader),
         };
         let mut play = Play::new(PlayParts {
+            roster,
             protocol: self.protocol.clone(),
             words: self.deck.words.clone(),
             switches,
@@ -289,9 +292,10 @@ impl PlayResolver<'_> {
         is_valid
     }
 
-    fn dead_actor_ids(self, rules: Rules<'_>) -> Vec<ActorId> {
+    fn dead_actor_ids(self, roster: &Roster) -> Vec<ActorId> {
         let dead = self.dead.iter();
-        dead.filter_map(|actor| cast_actor_to_id(rules, self.cast, *actor))
+        dead.filter(|actor| roster.contains(**actor))
+            .map(|actor| roster.id(*actor))
             .collect()
     }
 
@@ -406,10 +410,4 @@ fn report_unhealable_isolation(
             reader.error(&raw.span, message, help);
         }
     }
-}
-
-/// Converts an actor of the cast to its id in a run.
-fn cast_actor_to_id(rules: Rules<'_>, cast: &Cast, actor: Actor) -> Option<ActorId> {
-    let role = rules.program.find_role(cast.role_name(actor))?;
-    rules.cluster.find_actor(role, i32::from(actor.number))
 }

@@ -84,14 +84,14 @@ impl ParsedScene {
         shown: &ShownRegisterNames<'_>,
     ) -> String {
         let mut key = String::new();
-        for id in play.cluster().actors() {
+        for (actor, state) in play.roster().states(world) {
+            let id = play.roster().id(actor);
             let role = play.rules().role(id);
             let blank = blanks.iter().find(|blank| blank.actor == id);
             let blank_register = blank.map(|blank| &role.registers[blank.register].name);
-            let actor = play.actor_id_to_cast_actor(&self.cast, id);
-            let fill_index = actor.and_then(|actor| *self.chosen_fills.get(&actor.role)?);
+            let fill_index = self.chosen_fills.get(&actor.role).copied().flatten();
 
-            let registers = displayed_registers_of_actor(play, world, id);
+            let registers = displayed_registers_of_actor(play, world, actor);
             for (index, display) in registers.iter().enumerate() {
                 let name = &display.register;
                 let is_shown = shown.contains(&(&role.name, name)) || fill_index == Some(index);
@@ -100,11 +100,7 @@ impl ParsedScene {
                     key.push(';');
                 }
             }
-            key += if world.actors[id].alive {
-                "true|"
-            } else {
-                "false|"
-            };
+            key += if state.alive { "true|" } else { "false|" };
         }
         key
     }
@@ -169,7 +165,7 @@ impl Picture {
         let sequence_diagram = scene
             .sequence_diagram
             .as_ref()
-            .map(|settings| SequenceDiagram::from_story(settings, cast, play));
+            .map(|settings| SequenceDiagram::from_story(settings, play));
         // A sequence diagram has its own arrows for the messages.
         let flights = match sequence_diagram {
             Some(_) => Vec::new(),
@@ -200,9 +196,7 @@ impl Picture {
             else {
                 continue;
             };
-            let Some(actor) = play.actor_id_to_cast_actor(self.cast(), blank.actor) else {
-                continue;
-            };
+            let actor = play.roster().actor(blank.actor);
 
             let name = blank_name(index);
             let register = &play.rules().role(blank.actor).registers[blank.register].name;

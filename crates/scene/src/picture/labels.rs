@@ -1,6 +1,6 @@
 //! Turns the registers and messages of a run into the labels that a picture displays.
 
-use crate::cast::{Actor, Cast};
+use crate::cast::Actor;
 use crate::picture::wiring::channels;
 use crate::play::Play;
 use crate::{DisplayRegister, ValueForm};
@@ -11,38 +11,11 @@ use protocol::format::{self, replace_none_with_dash};
 use protocol::program::{
     Expr, Function, Program, Register, RegisterId, RegisterText, RoleId, TextPart,
 };
-use protocol::value::{ActorId, Value};
+use protocol::value::Value;
 use simulation::world::{Envelope, World};
-use std::collections::{BTreeMap, BTreeSet};
 
 /// The maximum number of characters that a message shows in flight.
 pub const MESSAGE_CHARS_MAX: usize = 32;
-
-/// Returns the connections on which no message gets through in a world.
-pub fn find_blocked_connections(
-    cast: &Cast,
-    connections: &BTreeSet<(Actor, Actor)>,
-    play: &Play,
-    world: &World,
-) -> BTreeSet<(Actor, Actor)> {
-    let ids: BTreeMap<Actor, ActorId> = play
-        .cluster()
-        .actors()
-        .filter_map(|id| Some((play.actor_id_to_cast_actor(cast, id)?, id)))
-        .collect();
-
-    let mut cut = BTreeSet::new();
-    for (from, to) in connections {
-        if let (Some(one), Some(other)) = (ids.get(from), ids.get(to))
-            && world
-                .find_disconnected_endpoint(play.rules(), *one, *other)
-                .is_some()
-        {
-            cut.insert((*from, *to));
-        }
-    }
-    cut
-}
 
 impl ValueForm {
     /// Takes over the contents of `later`, and keeps the reserved space.
@@ -99,10 +72,11 @@ fn default_message_label(program: &Program, cluster: &Cluster, message: &Message
 pub fn displayed_registers_of_actor(
     play: &Play,
     world: &World,
-    id: ActorId,
+    actor: Actor,
 ) -> Vec<DisplayRegister> {
+    let id = play.roster().id(actor);
     let values = &world.actors[id].registers;
-    format_register_values(play, world, id)
+    format_register_values(play, world, actor)
         .map(|(register_id, register, text, form)| DisplayRegister {
             name: register.picture_label().unwrap_or_default().to_string(),
             form,
@@ -117,13 +91,14 @@ pub fn displayed_registers_of_actor(
             is_set: matches!(values[register_id], Value::Set(_)),
             is_served_flag: register.picture_label() == Some("served")
                 && play.program().roles[play.cluster().role_of(id)].outside
-                && is_empty_at_first(play, id, register_id),
+                && is_empty_at_first(play, actor, register_id),
         })
         .collect()
 }
 
 /// Returns whether a register is displayed as `none` until something happens.
-fn is_empty_at_first(play: &Play, id: ActorId, register: RegisterId) -> bool {
+fn is_empty_at_first(play: &Play, actor: Actor, register: RegisterId) -> bool {
+    let id = play.roster().id(actor);
     initial_registers(play.program(), play.cluster(), id, None).is_ok_and(|values| {
         let text = format::format_register(play.program(), play.cluster(), id, &values, register);
         text.unwrap_or_default() == "none"
@@ -134,10 +109,11 @@ fn is_empty_at_first(play: &Play, id: ActorId, register: RegisterId) -> bool {
 pub fn format_register_values<'a>(
     play: &'a Play,
     world: &'a World,
-    id: ActorId,
+    actor: Actor,
 ) -> impl Iterator<Item = (RegisterId, &'a Register, String, ValueForm)> {
     let program = play.program();
     let cluster = play.cluster();
+    let id = play.roster().id(actor);
     let role = cluster.role_of(id);
     let values = &world.actors[id].registers;
 

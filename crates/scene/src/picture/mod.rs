@@ -138,27 +138,20 @@ impl Picture {
     pub fn snapshot(&self, play: &Play, world: &World, time_ms: u32) -> Picture {
         let mut state = State {
             registers: self.state.registers.clone(),
-            blocked: labels::find_blocked_connections(
-                self.cast(),
-                self.connections().drawn(),
-                play,
-                world,
-            ),
+            blocked: self.connections().blocked_in(play, world),
             diagram: self.diagram().map(|diagram| diagram.at(time_ms)),
             ..State::default()
         };
-        for id in play.cluster().actors() {
-            let Some(actor) = play.actor_id_to_cast_actor(self.cast(), id) else {
-                continue;
-            };
-            let current = &world.actors[id];
+        for (actor, current) in play.roster().states(world) {
+            assert!(self.cast().contains(actor), "the run has another cast");
             if !current.alive {
                 state.dead.insert(actor);
             }
             if current.is_disconnected() {
                 state.isolated.insert(actor);
             }
-            state.update_registers(actor, labels::displayed_registers_of_actor(play, world, id));
+            let registers = labels::displayed_registers_of_actor(play, world, actor);
+            state.update_registers(actor, registers);
         }
 
         let snapshot = Picture::new(self.shared.clone(), state);

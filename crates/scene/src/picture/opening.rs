@@ -1,9 +1,8 @@
 //! Turns a parsed scene, with its space and its colours, into the picture on which it opens.
 
-use crate::cast::{Actor, Cast};
+use crate::cast::Actor;
 use crate::picture::colours::palette::{Palette, contains_word};
 use crate::picture::frames::key_frames::build_key_frames;
-use crate::picture::labels::find_blocked_connections;
 use crate::picture::sequence_diagram::SequenceDiagram;
 use crate::picture::space::{ReservedSpace, keep_wider_text};
 use crate::picture::traffic::describe_traffic;
@@ -119,30 +118,24 @@ impl State {
         let cast = &scene.cast;
         let settings = scene.sequence_diagram.as_ref();
         State {
-            isolated: find_isolated_actors(cast, play),
-            blocked: find_blocked_connections(
-                cast,
-                shared.connections.drawn(),
-                play,
-                play.opening().world(),
-            ),
+            isolated: find_isolated_actors(play),
+            blocked: shared.connections.blocked_in(play, play.opening().world()),
             diagram: scene
                 .diagram
                 .as_ref()
                 .map(|diagram| diagram.of_story(play, cast)),
-            sequence_diagram: settings
-                .map(|settings| SequenceDiagram::from_story(settings, cast, play)),
+            sequence_diagram: settings.map(|settings| SequenceDiagram::from_story(settings, play)),
             drive: Some(play.drive()),
             ..state
         }
     }
 }
 
-fn find_isolated_actors(cast: &Cast, play: &Play) -> BTreeSet<Actor> {
-    play.cluster()
-        .actors()
-        .filter(|id| play.opening().world().actors[*id].is_disconnected())
-        .filter_map(|id| play.actor_id_to_cast_actor(cast, id))
+fn find_isolated_actors(play: &Play) -> BTreeSet<Actor> {
+    play.roster()
+        .states(play.opening().world())
+        .filter(|(_, state)| state.is_disconnected())
+        .map(|(actor, _)| actor)
         .collect()
 }
 

@@ -1,11 +1,10 @@
 //! Turns a run into a sequence diagram (`picture = "lines"`): the values of each actor after each
 //! of its events, and the messages between these events.
 
-use crate::cast::{Actor, Cast};
+use crate::cast::Actor;
 use crate::picture::labels::{displayed_registers_of_actor, message_label};
 use crate::play::Play;
 use protocol::format::replace_none_with_dash;
-use protocol::value::ActorId;
 use simulation::fault::Fault;
 use simulation::world::{Envelope, EnvelopeId, Step, World};
 use std::collections::{BTreeMap, BTreeSet};
@@ -67,11 +66,7 @@ pub(super) const VALUE_SEPARATOR: &str = " · ";
 
 impl SequenceDiagram {
     /// Builds the diagram of the whole story.
-    pub fn from_story(
-        settings: &SequenceDiagramSettings,
-        cast: &Cast,
-        play: &Play,
-    ) -> SequenceDiagram {
+    pub fn from_story(settings: &SequenceDiagramSettings, play: &Play) -> SequenceDiagram {
         let moments: BTreeSet<u32> = play
             .story()
             .events()
@@ -87,13 +82,13 @@ impl SequenceDiagram {
         };
 
         let mut world = play.opening().world().clone();
-        let mut last_values = diagram.add_opening_marks(cast, play);
+        let mut last_values = diagram.add_opening_marks(play);
 
         let ends = message_arrivals_and_losses(play);
         for envelope in &world.flying {
             diagram
                 .arrows
-                .extend(message_arrow(cast, play, &ends, envelope, None));
+                .push(message_arrow(play, &ends, envelope, None));
         }
 
         for event in play.story().events() {
@@ -101,15 +96,12 @@ impl SequenceDiagram {
 
             for envelope in &world.flying {
                 if event.outcome.sent.contains(&envelope.id) {
-                    let arrow = message_arrow(cast, play, &ends, envelope, Some(event.time_ms));
-                    diagram.arrows.extend(arrow);
+                    let arrow = message_arrow(play, &ends, envelope, Some(event.time_ms));
+                    diagram.arrows.push(arrow);
                 }
             }
 
-            let id = event.outcome.actor;
-            let Some(actor) = play.actor_id_to_cast_actor(cast, id) else {
-                continue;
-            };
+            let actor = play.roster().actor(event.outcome.actor);
 
             match event.step {
                 Step::ActorFault(fault @ (Fault::Kill | Fault::Restart), _) => {
@@ -119,8 +111,8 @@ impl SequenceDiagram {
                         .push((actor, event.time_ms, is_up));
                 }
                 Step::Deliver(_) | Step::Act(_) | Step::Do(..) if !event.outcome.lost => {
-                    let changed_values =
-                        diagram.format_changes(&mut last_values[id], play, &world, id);
+                    let last = last_values.entry(actor).or_default();
+                    let changed_values = diagram.format_changes(last, play, &world, actor);
                     diagram.add_or_merge_mark(EventMark {
                         actor,
                         at: Some(event.time_ms),
@@ -134,15 +126,12 @@ impl SequenceDiagram {
     }
 
     /// Marks the state in which each actor begins, and returns the values of each.
-    fn add_opening_marks(&mut self, cast: &Cast, play: &Play) -> Vec<Vec<String>> {
+    fn add_opening_marks(&mut self, play: &Play) -> BTreeMap<Actor, Vec<String>> {
         let world = play.opening().world();
-        let mut values = vec![Vec::new(); world.actors.len()];
-        for id in play.cluster().actors() {
-            let Some(actor) = play.actor_id_to_cast_actor(cast, id) else {
-                continue;
-            };
-
-            let changed_values = self.format_changes(&mut values[id], play, world, id);
+        let mut values = BTreeMap::new();
+        for (actor, state) in play.roster().states(world) {
+            let last = values.entry(actor).or_default();
+            let changed_values = self.format_changes(last, play, world, actor);
             self.marks.push(EventMark {
                 actor,
                 at: None,
@@ -150,7 +139,7 @@ impl SequenceDiagram {
             });
 
             // Time 0 marks an actor that is down from the start, whose lifeline gets no cross.
-            if !world.actors[id].alive {
+            if !state.alive {
                 self.crashes_and_restarts.push((actor, 0, false));
             }
         }
@@ -164,10 +153,10 @@ impl SequenceDiagram {
         last_values: &mut Vec<String>,
         play: &Play,
         world: &World,
-        id: ActorId,
+        actor: Actor,
     ) -> String {
-        let role = &play.rules().role(id).name;
-        let mut registers = displayed_registers_of_actor(play, world, id);
+        let role = &play.rules().role(play.roster().id(actor)).name;
+        let mut registers = displayed_registers_of_actor(play, world, actor);
         registers.retain(|shown| !self.hidden.contains(&format!("{role}.{}", shown.register)));
 
         let mut values = Vec::new();
@@ -196,23 +185,22 @@ impl SequenceDiagram {
     }
 }
 
-/// Returns the arrow of a message, if both its sender and its receiver are in the picture.
+/// Returns the arrow of a message.
 fn message_arrow(
-    cast: &Cast,
     play: &Play,
     outcomes: &MessageOutcomes,
     envelope: &Envelope,
     sent_at: Option<u32>,
-) -> Option<MessageArrow> {
+) -> MessageArrow {
     let end = outcomes.get(&envelope.id);
-    Some(MessageArrow {
-        from: play.actor_id_to_cast_actor(cast, envelope.from)?,
-        to: play.actor_id_to_cast_actor(cast, envelope.to)?,
+    MessageArrow {
+        from: play.roster().sender(envelope),
+        to: play.roster().receiver(envelope),
         label: message_label(play.program(), play.cluster(), envelope),
         sent_at,
         arrives_at: end.map(|end| end.time_ms),
         is_lost: end.is_some_and(|end| end.is_lost),
-    })
+    }
 }
 
 /// How the way of a message ends.

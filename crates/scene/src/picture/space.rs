@@ -263,7 +263,7 @@ impl WidestValue {
 /// switched, and after clicks of their own.
 pub fn reserve_space(run: &Run, cast: &Cast) -> ReservedSpace {
     let mut space = ReservedSpace::default();
-    let mut observer = SpaceObserver::after_story(&run.play, cast, &mut space);
+    let mut observer = SpaceObserver::after_story(&run.play, &mut space);
     for variant in &run.exercise_variants {
         let ends = variant.runs.iter().map(|run| &run.end);
         for world in [&variant.world].into_iter().chain(ends) {
@@ -274,7 +274,7 @@ pub fn reserve_space(run: &Run, cast: &Cast) -> ReservedSpace {
     space.end_story();
 
     for variant in &run.switch_variants {
-        SpaceObserver::after_story(&variant.play, cast, &mut space);
+        SpaceObserver::after_story(&variant.play, &mut space);
     }
 
     let play = &run.play;
@@ -326,7 +326,7 @@ fn cached_space_for_random_runs(play: &Play, cast: &Cast) -> Arc<ReservedSpace> 
     // The lock is not held during the runs, which are slow.
     drop(cache);
 
-    let space = Arc::new(space_needed_by_random_runs(play, cast));
+    let space = Arc::new(space_needed_by_random_runs(play));
     let mut cache = SPACE_CACHE.lock().unwrap_or_else(PoisonError::into_inner);
     if cache.len() == SPACE_CACHE_MAX {
         cache.pop_front();
@@ -336,9 +336,9 @@ fn cached_space_for_random_runs(play: &Play, cast: &Cast) -> Arc<ReservedSpace> 
 }
 
 /// Returns the space for everything that is seen in random runs.
-fn space_needed_by_random_runs(play: &Play, cast: &Cast) -> ReservedSpace {
+fn space_needed_by_random_runs(play: &Play) -> ReservedSpace {
     let mut space = ReservedSpace::default();
-    let mut observer = SpaceObserver::new(play, cast);
+    let mut observer = SpaceObserver::new(play);
     for run in 0..RUNS {
         // Each run numbers its messages from 0. The register values seen so far stay known.
         observer.next_envelope = EnvelopeId(0);
@@ -352,35 +352,27 @@ fn space_needed_by_random_runs(play: &Play, cast: &Cast) -> ReservedSpace {
 /// Watches the worlds of runs, and reserves space for each new value and message.
 struct SpaceObserver<'a> {
     play: &'a Play,
-    actors: Vec<ObservedActor>,
+    /// The register values that each actor has had, in the order of the roster. Most of them recur,
+    /// and are formatted only once.
+    seen: Vec<FxHashSet<Registers>>,
     /// The first message of this run that has not been observed.
     next_envelope: EnvelopeId,
 }
 
-struct ObservedActor {
-    /// The actor in the cast of the picture, if it is there.
-    in_cast: Option<Actor>,
-    /// The register values that it has had. Most of them recur, and are formatted only once.
-    seen: FxHashSet<Registers>,
-}
-
 impl<'a> SpaceObserver<'a> {
     /// Returns an observer that has seen nothing yet.
-    fn new(play: &'a Play, cast: &Cast) -> SpaceObserver<'a> {
-        let actors = play.cluster().actors().map(|id| ObservedActor {
-            in_cast: play.actor_id_to_cast_actor(cast, id),
-            seen: FxHashSet::default(),
-        });
+    fn new(play: &'a Play) -> SpaceObserver<'a> {
+        let seen = play.roster().actors().map(|_| FxHashSet::default());
         SpaceObserver {
             play,
-            actors: actors.collect(),
+            seen: seen.collect(),
             next_envelope: EnvelopeId(0),
         }
     }
 
     /// Returns an observer that has reserved space for the story.
-    fn after_story(play: &'a Play, cast: &Cast, space: &mut ReservedSpace) -> SpaceObserver<'a> {
-        let mut observer = SpaceObserver::new(play, cast);
+    fn after_story(play: &'a Play, space: &mut ReservedSpace) -> SpaceObserver<'a> {
+        let mut observer = SpaceObserver::new(play);
         let mut world = play.opening().world().clone();
         observer.reserve_space_for_world(&world, space);
         for event in play.story().events() {
@@ -393,23 +385,19 @@ impl<'a> SpaceObserver<'a> {
     /// Reserves space for the values and messages that are new in this world.
     fn reserve_space_for_world(&mut self, world: &World, space: &mut ReservedSpace) {
         let play = self.play;
-        for (id, observed) in play.cluster().actors().zip(&mut self.actors) {
-            let Some(actor) = observed.in_cast else {
-                continue;
-            };
-            let state = &world.actors[id];
+        for ((actor, state), seen) in play.roster().states(world).zip(&mut self.seen) {
             if !state.alive || state.network == Connectivity::Isolated {
                 space.failing_roles.insert(actor.role);
             }
 
             let current = &state.registers;
-            if observed.seen.contains(current) {
+            if seen.contains(current) {
                 continue;
             }
-            observed.seen.insert(current.clone());
+            seen.insert(current.clone());
 
             let mut forms = Vec::new();
-            for (register, _, text, form) in format_register_values(play, world, id) {
+            for (register, _, text, form) in format_register_values(play, world, actor) {
                 space.note_value(actor, forms.len(), &text, ValueKind::of(&current[register]));
                 forms.push(form);
             }
@@ -417,10 +405,9 @@ impl<'a> SpaceObserver<'a> {
         }
 
         for envelope in &world.flying {
-            if envelope.id >= self.next_envelope
-                && let Some(from) = self.actors[envelope.from].in_cast
-                && let Some(to) = self.actors[envelope.to].in_cast
-            {
+            if envelope.id >= self.next_envelope {
+                let from = play.roster().sender(envelope);
+                let to = play.roster().receiver(envelope);
                 let label = message_label(play.program(), play.cluster(), envelope);
                 space.reserve_for_message(from, to, &label);
                 space.note_kind(envelope.message.name, (from.role, to.role), &label);

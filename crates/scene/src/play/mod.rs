@@ -50,14 +50,13 @@ pub(crate) use switches::LineChanges;
 pub use switches::Switches;
 
 use crate::answer::Answer;
-use crate::cast::{Actor, Cast};
 use crate::controls::Controls;
 use crate::homework::task::Homework;
+use crate::roster::Roster;
 use diagnostic::Span;
 use protocol::claim::ClaimKind;
 use protocol::cluster::Cluster;
 use protocol::program::{Claim, MessageId, Program, RoleId};
-use protocol::value::ActorId;
 use protocol::visit;
 use simulation::fault::{Fault, FaultSet};
 use simulation::settle::Drive;
@@ -84,6 +83,7 @@ pub struct Play {
     words: Arc<Words>,
     switches: Switches,
     cluster: Cluster,
+    roster: Roster,
     opening: Opening,
     interaction: Interaction,
     search: SearchSettings,
@@ -106,6 +106,7 @@ pub(crate) struct PlayParts {
     pub words: Arc<Words>,
     pub switches: Switches,
     pub cluster: Cluster,
+    pub roster: Roster,
     pub opening: Opening,
     /// The run that has led to the opening.
     pub opening_run: Timeline,
@@ -144,6 +145,7 @@ impl Play {
             words: parts.words,
             switches: parts.switches,
             cluster: parts.cluster,
+            roster: parts.roster,
             opening: parts.opening,
             interaction: parts.interaction,
             search: parts.search,
@@ -211,13 +213,9 @@ impl Play {
         &self.cluster
     }
 
-    /// Converts the id of an actor in a run to the same actor in the cast of the picture.
-    pub fn actor_id_to_cast_actor(&self, cast: &Cast, id: ActorId) -> Option<Actor> {
-        let role = cast.role_index(&self.program().roles[self.cluster.role_of(id)].name)?;
-        Some(Actor {
-            role,
-            number: self.cluster.number_in_role(id),
-        })
+    /// The same actors as pictures know them.
+    pub fn roster(&self) -> &Roster {
+        &self.roster
     }
 
     /// The state in which the slide opens.

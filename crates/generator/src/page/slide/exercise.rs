@@ -108,9 +108,7 @@ pub fn build_variant_context(
 
 fn build_part_context(scene: &Scene, variant: &Variant, index: usize, part: &Part) -> PartContext {
     let actor = match (&part.member, scene.play()) {
-        (Some(Value::Actor(id)), Some(play)) => {
-            play.actor_id_to_cast_actor(scene.picture.cast(), *id)
-        }
+        (Some(Value::Actor(id)), Some(play)) => Some(play.roster().actor(*id)),
         _ => None,
     };
     let (solution, blank) = match &part.solution {

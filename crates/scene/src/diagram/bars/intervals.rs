@@ -169,7 +169,7 @@ fn current_subjects(
     }
 
     if play.cluster().role_of(actor) != role {
-        let registers = displayed_registers_of_actor(play, world, actor);
+        let registers = displayed_registers_of_actor(play, world, play.roster().actor(actor));
         let mut subjects = Vec::new();
         for (index, register) in registers.iter().enumerate() {
             let text = replace_none_with_dash(&register.value);

@@ -105,7 +105,7 @@ impl Bars {
 
         let lanes = play.cluster().actors().map(|id| {
             let name = format::actor_display_name(play.program(), play.cluster(), id);
-            Some((play.actor_id_to_cast_actor(&scene.cast, id)?, name))
+            (play.roster().actor(id), name)
         });
         let faults = [Fault::Drop, Fault::Hold, Fault::Duplicate];
         let can_click_messages = play.drive().has_manual_delivery()
@@ -113,7 +113,7 @@ impl Bars {
         let bars = Bars {
             role,
             source,
-            lanes: lanes.collect::<Option<_>>()?,
+            lanes: lanes.collect(),
             shows_messages: raw.messages || can_click_messages,
             event_times: Vec::new(),
         };

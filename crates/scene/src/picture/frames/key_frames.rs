@@ -161,10 +161,7 @@ pub fn subjects_of_beat(
     before: &Picture,
     after: &Picture,
 ) -> Vec<Actor> {
-    let ids = play.story().beats[beat_index].look.iter();
-    let named: Vec<Actor> = ids
-        .filter_map(|id| play.actor_id_to_cast_actor(after.cast(), *id))
-        .collect();
+    let named = play.roster().subjects(&play.story().beats[beat_index]);
     if !named.is_empty() {
         return named;
     }
@@ -199,8 +196,8 @@ pub(crate) fn list_flying(picture: &Picture, play: &Play, world: &World) -> Vec<
         .collect()
 }
 
-/// Returns a message as a picture shows it, if both its ends are in the picture, and one is
-/// visible.
+/// Returns a message as a picture shows it, unless the picture hides all messages, or both
+/// the sender and the receiver.
 pub fn envelope_to_flight(
     picture: &Picture,
     play: &Play,
@@ -213,10 +210,9 @@ pub fn envelope_to_flight(
         return None;
     }
 
-    let from = play.actor_id_to_cast_actor(picture.cast(), envelope.from)?;
-    let to = play.actor_id_to_cast_actor(picture.cast(), envelope.to)?;
-    let hidden = &picture.options().hidden_roles;
-    if hidden.contains(&from.role) && hidden.contains(&to.role) {
+    let from = play.roster().sender(envelope);
+    let to = play.roster().receiver(envelope);
+    if picture.hides_role(from.role) && picture.hides_role(to.role) {
         return None;
     }
 

@@ -8,7 +8,7 @@ use crate::picture::colours::palette::Fill;
 use crate::play::Play;
 use protocol::format;
 use protocol::program::{Register, RegisterId};
-use protocol::value::{ActorId, Value, actors_in_set};
+use protocol::value::{Value, actors_in_set};
 use simulation::world::World;
 
 /// A set of actors that is drawn around them.
@@ -31,8 +31,8 @@ pub struct Outline {
 /// they are empty.
 pub fn find_outlines(picture: &Picture, play: &Play, world: &World) -> Vec<Outline> {
     let mut outlines = Vec::new();
-    for owner in play.cluster().actors() {
-        if world.actors[owner].alive {
+    for (owner, state) in play.roster().states(world) {
+        if state.alive {
             add_outlines_of_owner(picture, play, world, owner, &mut outlines);
         }
     }
@@ -83,9 +83,10 @@ fn add_outlines_of_owner(
     picture: &Picture,
     play: &Play,
     world: &World,
-    id: ActorId,
+    owner: Actor,
     outlines: &mut Vec<Outline>,
 ) {
+    let id = play.roster().id(owner);
     let role = play.cluster().role_of(id);
     let has_peers = play.cluster().actors_of_role(role).count() > 1;
     let registers: Vec<RegisterId> = picture
@@ -109,7 +110,6 @@ fn add_outlines_of_owner(
     }
 
     for (register, members) in sets {
-        let owner = play.actor_id_to_cast_actor(picture.cast(), id);
         let name = name_with_count(picture, owner, register);
         let label = if has_peers {
             let who = format::actor_abbreviation(play.program(), play.cluster(), id);
@@ -120,7 +120,7 @@ fn add_outlines_of_owner(
             name.clone()
         };
 
-        let owner_fill = owner.and_then(|owner| picture.palette().fill_of_actor(picture, owner));
+        let owner_fill = picture.palette().fill_of_actor(picture, owner);
         let preferred = if has_peers {
             owner_fill
         } else if registers.len() > 1 {
@@ -134,7 +134,7 @@ fn add_outlines_of_owner(
 
         outlines.push(Outline {
             members,
-            owner,
+            owner: Some(owner),
             name,
             label,
             fill,
@@ -155,14 +155,14 @@ fn list_members(picture: &Picture, play: &Play, value: &Value) -> Vec<Actor> {
         return Vec::new();
     };
     actors_in_set(*set)
-        .filter_map(|id| play.actor_id_to_cast_actor(picture.cast(), id))
+        .map(|id| play.roster().actor(id))
         .filter(|actor| picture.options().outlined_roles.contains(&actor.role))
         .collect()
 }
 
 /// Returns the label of a register. One such as `"votes {count(votes)}/2"` keeps its count,
 /// unless the card of its owner shows that.
-fn name_with_count(picture: &Picture, owner: Option<Actor>, register: &Register) -> String {
+fn name_with_count(picture: &Picture, owner: Actor, register: &Register) -> String {
     let name = register.picture_label().unwrap_or(&register.name);
     let has_count = register
         .shown
@@ -172,8 +172,7 @@ fn name_with_count(picture: &Picture, owner: Option<Actor>, register: &Register)
         return name.to_string();
     }
 
-    let displayed = owner.map(|owner| picture.registers(owner));
-    for display in displayed.into_iter().flatten() {
+    for display in picture.registers(owner) {
         if display.register == register.name && display.is_hidden && !display.value.is_empty() {
             return format!("{name}: {}", display.value);
         }

@@ -14,7 +14,7 @@ use protocol::ast::Quantifier;
 use protocol::program::{Claim, Condition, Expr, RegisterId};
 use protocol::value::{ActorId, Value};
 use simulation::claims::{condition_holds_in_world, evaluate_per_binding_in_world};
-use simulation::world::{Connectivity, Rules, World};
+use simulation::world::{ActorState, Connectivity, Rules, World};
 
 /// What a picture of shapes shows on top of its actors.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -157,15 +157,13 @@ impl<'a> OverlayFinder<'a> {
         None
     }
 
-    /// Blames the actors and values that a claim has read, if any of the actors is in the picture.
+    /// Blames the actors and values that a claim has read, if it has read any.
     fn blame_reads(&self, world: &World, reads: &Reads) -> Option<Blame> {
         let OverlayFinder { picture, play, .. } = self;
         let mut actors = Vec::new();
         let mut suspects = Vec::new();
         for (id, registers) in reads {
-            let Some(actor) = play.actor_id_to_cast_actor(picture.cast(), *id) else {
-                continue;
-            };
+            let actor = play.roster().actor(*id);
             actors.push(actor);
 
             let role = &play.program().roles[play.cluster().role_of(*id)];
@@ -203,23 +201,23 @@ impl<'a> OverlayFinder<'a> {
 
 /// Returns the sides of the partition in a world, if a wall can stand between them.
 pub fn find_partition(picture: &Picture, play: &Play, world: &World) -> Option<Partition> {
-    let is_split_off = |id: ActorId| world.actors[id].network == Connectivity::SplitOff;
-    if picture.view() == View::Cards || !play.cluster().actors().any(is_split_off) {
+    let is_split_off = |state: &ActorState| state.network == Connectivity::SplitOff;
+    if picture.view() == View::Cards || !world.actors.iter().any(is_split_off) {
         return None;
     }
 
     let mut split_off = Vec::new();
     let mut others = Vec::new();
-    for id in play.cluster().actors() {
-        if play.program().roles[play.cluster().role_of(id)].outside {
+    for (actor, state) in play.roster().states(world) {
+        if play.rules().role(play.roster().id(actor)).outside {
             continue;
         }
-        let side = if is_split_off(id) {
+        let side = if is_split_off(state) {
             &mut split_off
         } else {
             &mut others
         };
-        side.extend(play.actor_id_to_cast_actor(picture.cast(), id));
+        side.push(actor);
     }
 
     if split_off.is_empty() || others.is_empty() {

@@ -83,7 +83,7 @@ pub(super) fn find_reason(
                 && has_no_effect(played)
                 && is_pointed_out(play, beat, played.event)
         };
-        if needs_reason && let Some(reason) = explain(picture, play, played.event, trace) {
+        if needs_reason && let Some(reason) = explain(play, played.event, trace) {
             return Some(reason);
         }
     }
@@ -143,7 +143,7 @@ fn is_pointed_out(play: &Play, beat: &Beat, event: &Event) -> bool {
 }
 
 /// Puts the comparison that has decided an event into words, if there is one.
-fn explain(picture: &Picture, play: &Play, event: &Event, trace: &Trace) -> Option<RefusalReason> {
+fn explain(play: &Play, event: &Event, trace: &Trace) -> Option<RefusalReason> {
     let outcome = &event.outcome;
     let condition = trace.deciding_condition()?;
     let (row, comparison) = trace.deciding_comparison(condition)?;
@@ -168,7 +168,7 @@ fn explain(picture: &Picture, play: &Play, event: &Event, trace: &Trace) -> Opti
 
     let registers = &play.rules().role(outcome.actor).registers;
     Some(RefusalReason {
-        actor: play.actor_id_to_cast_actor(picture.cast(), outcome.actor)?,
+        actor: play.roster().actor(outcome.actor),
         registers: comparison
             .registers
             .iter()

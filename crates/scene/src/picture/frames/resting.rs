@@ -7,11 +7,11 @@
 //! Finally, each message gets a weight, or is left out if it would distract from the arrivals.
 
 use crate::Picture;
+use crate::cast::Actor;
 use crate::picture::flight::{FlightStatus, Weight};
 use crate::picture::frames::beats::PlayedEvent;
 use crate::picture::labels::message_label;
 use crate::play::Play;
-use protocol::value::ActorId;
 use simulation::fault::Fault;
 use simulation::timeline::TRAVEL_MS;
 use simulation::world::{Envelope, Step, World};
@@ -137,7 +137,8 @@ impl<'e> BeatEnd<'e> {
         let mut messages = list_pending(self.world);
         if !self.events.is_empty() {
             // A message on its way to the edge of the picture says little.
-            messages.retain(|message| !self.is_hidden(message.envelope.to));
+            messages
+                .retain(|message| !self.is_hidden(self.play.roster().receiver(message.envelope)));
         }
         self.add_arrived_and_lost(&arrivals, &mut messages);
         messages.sort_by_key(|message| message.envelope.id);
@@ -211,11 +212,14 @@ impl<'e> BeatEnd<'e> {
     /// have to be refusals, unless the sentence names the hidden role.
     fn arrivals_with_hidden_end(self) -> Vec<&'e Envelope> {
         let sentence = self.beat.text.to_lowercase();
-        let role_name = |id| self.play.rules().role(id).display_name().to_lowercase();
-        let is_hidden_but_named = |id| self.is_hidden(id) && sentence.contains(&role_name(id));
+        let roster = self.play.roster();
+        let is_hidden_but_named = |actor| {
+            let role = self.play.rules().role(roster.id(actor));
+            self.is_hidden(actor) && sentence.contains(&role.display_name().to_lowercase())
+        };
         let candidates = self.arrivals().filter(|PlayedArrival { envelope, .. }| {
-            is_hidden_but_named(envelope.from)
-                || is_hidden_but_named(envelope.to)
+            is_hidden_but_named(roster.sender(envelope))
+                || is_hidden_but_named(roster.receiver(envelope))
                 || (self.is_refusal(envelope) && !self.shows_both_ends(envelope))
         });
 
@@ -258,7 +262,7 @@ impl<'e> BeatEnd<'e> {
         if let [request, reply] = all[..]
             && request.from == reply.to
             && request.to == reply.from
-            && !self.are_peers(request.from, request.to)
+            && self.sending_role(request) != self.receiving_role(request)
         {
             return all;
         }
@@ -290,14 +294,11 @@ impl<'e> BeatEnd<'e> {
     /// Returns whether an arrival has changed a register that is written out or fills a shape.
     fn has_visible_effect(self, arrival: PlayedArrival<'_>) -> bool {
         let BeatEnd { picture, play, .. } = self;
-        let receiver = arrival.envelope.to;
-        let Some(actor) = play.actor_id_to_cast_actor(picture.cast(), receiver) else {
-            return false;
-        };
+        let actor = play.roster().receiver(arrival.envelope);
         let displayed = picture.registers(actor);
 
         let fill_source = picture.palette().sources.get(&actor.role);
-        let registers = &play.rules().role(receiver).registers;
+        let registers = &play.rules().role(arrival.envelope.to).registers;
         displayed.iter().enumerate().any(|(index, display)| {
             let fills_shape = fill_source.is_some_and(|source| source.index == index);
             let is_visible = !display.is_hidden || fills_shape;
@@ -412,17 +413,15 @@ impl<'e> BeatEnd<'e> {
     ) -> bool {
         let is_reply = arrival.to == flying.from && self.index_of_arrival(arrival) <= sent_at;
 
-        let other_ends = [flying.to, arrival.from, arrival.to];
-        if other_ends
-            .iter()
-            .all(|end| self.are_peers(*end, flying.from))
-        {
+        let follows_peer = self.sending_role(arrival) == self.sending_role(flying);
+        let goes_back = self.sending_role(arrival) == self.receiving_role(flying);
+        let came_from_peer = self.sending_role(arrival) == self.receiving_role(arrival);
+        let are_all_peers = follows_peer && goes_back && came_from_peer;
+        if are_all_peers {
             let is_other_kind = flying.message.name != arrival.message.name;
             return is_reply || is_other_kind || n_messages > TANGLED_ARROWS_MAX + 1;
         }
 
-        let follows_peer = self.are_peers(arrival.from, flying.from);
-        let goes_back = self.are_peers(arrival.from, flying.to);
         let has_other_messages = n_messages > 2;
         is_reply && (follows_peer || (goes_back && has_other_messages))
     }
@@ -440,8 +439,12 @@ impl<'e> BeatEnd<'e> {
             .position(|played| played.arrival() == Some(envelope))
     }
 
-    fn are_peers(self, one: ActorId, other: ActorId) -> bool {
-        self.play.cluster().role_of(one) == self.play.cluster().role_of(other)
+    fn sending_role(self, envelope: &Envelope) -> usize {
+        self.play.roster().sender(envelope).role
+    }
+
+    fn receiving_role(self, envelope: &Envelope) -> usize {
+        self.play.roster().receiver(envelope).role
     }
 
     fn is_refusal(self, envelope: &Envelope) -> bool {
@@ -452,12 +455,12 @@ impl<'e> BeatEnd<'e> {
     }
 
     fn shows_both_ends(self, envelope: &Envelope) -> bool {
-        !self.is_hidden(envelope.from) && !self.is_hidden(envelope.to)
+        let roster = self.play.roster();
+        !self.is_hidden(roster.sender(envelope)) && !self.is_hidden(roster.receiver(envelope))
     }
 
-    fn is_hidden(self, id: ActorId) -> bool {
-        let actor = self.play.actor_id_to_cast_actor(self.picture.cast(), id);
-        actor.is_none_or(|actor| self.picture.hides_role(actor.role))
+    fn is_hidden(self, actor: Actor) -> bool {
+        self.picture.hides_role(actor.role)
     }
 }
 

@@ -11,6 +11,7 @@ use crate::cast::{Actor, Cast};
 use crate::picture::wiring::system::System;
 use crate::play::Play;
 use protocol::program::RoleId;
+use simulation::world::World;
 use std::collections::BTreeSet;
 
 /// Pairs of actors, each in the order of the cast.
@@ -78,6 +79,20 @@ impl Connections {
     /// Whether two actors, in the order of the cast, exchange messages without a line.
     pub fn is_omitted(&self, one: Actor, other: Actor) -> bool {
         self.omitted.contains(&(one, other))
+    }
+
+    /// Returns the drawn pairs between which no message gets through in a world.
+    pub(super) fn blocked_in(&self, play: &Play, world: &World) -> ActorPairs {
+        let roster = play.roster();
+        let is_blocked = |&(one, other): &(Actor, Actor)| {
+            if !roster.contains(one) || !roster.contains(other) {
+                return false;
+            }
+            let cut_off =
+                world.find_disconnected_endpoint(play.rules(), roster.id(one), roster.id(other));
+            cut_off.is_some()
+        };
+        self.drawn.iter().copied().filter(is_blocked).collect()
     }
 
     /// Returns all pairs that need a route for messages, with or without a line.

@@ -54,7 +54,7 @@ impl<'a> EarlierFields<'a> {
         for callouts in options.callouts.by_moment().into_iter().flatten() {
             let converted = callouts
                 .iter()
-                .map(|callout| convert_callout(scene, play, callout));
+                .map(|callout| convert_callout(play, callout));
             fields.callouts.push(converted.collect());
         }
         Some(fields)
@@ -70,13 +70,13 @@ fn convert_arrows(arrows: &[Arrow]) -> Vec<WireArrow> {
     converted.collect()
 }
 
-fn convert_callout<'a>(scene: &Scene, play: &Play, callout: &'a Callout) -> WireCallout<'a> {
-    let actors = play.cluster().actors().filter(|id| {
-        let actor = play.actor_id_to_cast_actor(scene.picture.cast(), *id);
-        actor.is_some_and(|actor| callout.actors.contains(&actor))
-    });
+fn convert_callout<'a>(play: &Play, callout: &'a Callout) -> WireCallout<'a> {
+    let roster = play.roster();
+    let actors = roster
+        .actors()
+        .filter(|actor| callout.actors.contains(actor));
     WireCallout {
-        actors: actors.collect(),
+        actors: actors.map(|actor| roster.id(actor)).collect(),
         text: &callout.text,
         register: callout.register.as_deref(),
         entry: callout.entry,
