@@ -23,7 +23,7 @@
 //! - in `checker/breadth_first.rs`: do not judge intermediate states; and, detected by the test
 //!   with many threads, report the last of several violating steps instead of the first;
 //! - in `checker/model.rs`: let a run end where an actor can still act;
-//! - in `checker/transitions.rs`: let new messages overtake those that wait at the start; check
+//! - in `checker/transitions/`: let new messages overtake those that wait at the start; check
 //!   only the last of several steps at one moment against step invariants;
 //! - in `checker/eventually.rs`: let messages or actions be put off for ever; treat actions by hand
 //!   as certain; let messages without effect stay in flight.

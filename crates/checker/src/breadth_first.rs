@@ -537,7 +537,7 @@ impl Worker {
             let step = SuccessorInfo {
                 hash: hash_row(row),
                 order,
-                affected_groups: affected | model.table.message_groups,
+                affected_groups: affected | model.table.claim_inputs().message_groups(),
             };
             self.batches[shard_for_hash(step.hash)].push(step, row);
         }
@@ -586,18 +586,17 @@ fn find_violation_in_transition(
 
     // Replay the transition rule by rule, with only the messages sent up to each point.
     let mut sent = 0;
-    let last = (transition.local, transition.sends.len());
-    for (index, (local, sends)) in transition.intermediates.iter().chain([&last]).enumerate() {
-        layout.set_local_state_id(&mut row, actor, *local);
+    for (index, point) in transition.checkpoints().enumerate() {
+        layout.set_local_state_id(&mut row, actor, point.local);
         model
-            .send_messages(&mut row, &transition.sends[sent..*sends])
+            .send_messages(&mut row, &transition.sends[sent..point.n_sent])
             .expect("the whole step is known");
-        sent = *sends;
+        sent = point.n_sent;
 
         if transition.affects_step_invariants {
             violation =
                 violation.or_else(|| step_checker.check_step(table, *layout, &before, &row));
-            layout.set_local_state_id(&mut before, actor, *local);
+            layout.set_local_state_id(&mut before, actor, point.local);
         }
 
         // The state after the step is checked when it is stored.
@@ -645,10 +644,9 @@ fn find_violation_with_deliveries(
 
     // Check the actor's own rules first, then each delivery that they cause.
     let transition = table.transition(id);
-    let last = (transition.local, transition.sends.len());
-    for (local, sends) in transition.intermediates.iter().chain([&last]) {
-        layout.set_local_state_id(&mut row, actor, *local);
-        let sent = model.row_with_observable_sends(&row, &transition.sends[..*sends]);
+    for point in transition.checkpoints() {
+        layout.set_local_state_id(&mut row, actor, point.local);
+        let sent = model.row_with_observable_sends(&row, &transition.sends[..point.n_sent]);
         check(id, &sent.expect("the whole step is known"));
     }
     model

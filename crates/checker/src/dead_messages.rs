@@ -8,7 +8,7 @@
 
 use crate::local_state::InFlight;
 use crate::row::RowLayout;
-use crate::transitions::{CacheMiss, TransitionTable};
+use crate::transitions::{CacheMiss, FlightId, LocalId, TransitionTable};
 use protocol::ast::Operator;
 use protocol::claim::Never;
 use protocol::evaluate::Message;
@@ -54,9 +54,9 @@ impl DeadMessageCache {
     ) -> Result<(), CacheMiss> {
         for word in 0..layout.width - layout.local_words {
             let mut rest =
-                row[layout.local_words + word] & table.actor_message_mask_word(actor, word);
+                row[layout.local_words + word] & table.messages().involving(actor).word(word);
             while rest != 0 {
-                let message = word as u32 * 64 + rest.trailing_zeros();
+                let message = FlightId::from_lowest_bit(word, rest);
                 // Clears the lowest set bit, which was this message.
                 rest &= rest - 1;
                 if self.is_message_dead(table, layout, row, message)? {
@@ -73,19 +73,26 @@ impl DeadMessageCache {
         table: &TransitionTable<'_>,
         layout: RowLayout,
         row: &[u64],
-        message: u32,
+        message: FlightId,
     ) -> Result<bool, CacheMiss> {
-        let local = layout.local_state_id(row, table.receiver(message));
-        match lookup_by_message_and_state(&self.relevance, message, local)
-            .ok_or(CacheMiss::MessageRelevance(message, local))?
-        {
+        let local = layout.local_state_id(row, table.messages().receiver(message));
+        match lookup_by_message_and_state(&self.relevance, message, local).ok_or(
+            CacheMiss::MessageRelevance {
+                message,
+                state: local,
+            },
+        )? {
             Relevance::Live => Ok(false),
             Relevance::Dead => Ok(true),
             Relevance::RepliesOnly => {
-                let sender = usize::from(table.message(message).from.0);
+                let sender = usize::from(table.messages()[message].from.0);
                 let local = layout.local_state_id(row, sender);
-                lookup_by_message_and_state(&self.dead_replies, message, local)
-                    .ok_or(CacheMiss::DeadReplies(message, local))
+                lookup_by_message_and_state(&self.dead_replies, message, local).ok_or(
+                    CacheMiss::DeadReplies {
+                        message,
+                        state: local,
+                    },
+                )
             }
         }
     }
@@ -97,15 +104,18 @@ impl DeadMessageCache {
             Receiver {
                 program: table.program(),
                 role,
-                registers: table.registers(role, local),
+                registers: &table.local_states(role)[local].registers,
             }
         };
 
         match miss {
-            CacheMiss::MessageRelevance(number, local) => {
-                let InFlight { to, message, .. } = table.message(number);
+            CacheMiss::MessageRelevance {
+                message: number,
+                state: local,
+            } => {
+                let InFlight { to, message, .. } = &table.messages()[number];
                 // Even a message without effect matters if a claim asks whether it is in flight.
-                let relevance = if table.is_message_read_by_claims(message.name) {
+                let relevance = if table.claim_inputs().observes(message.name) {
                     Relevance::Live
                 } else {
                     actor(*to, local).message_relevance(message, table)
@@ -114,8 +124,11 @@ impl DeadMessageCache {
                     store_and_count_added_bytes(&mut self.relevance, number, local, relevance);
             }
 
-            CacheMiss::DeadReplies(number, local) => {
-                let sent = table.message(number);
+            CacheMiss::DeadReplies {
+                message: number,
+                state: local,
+            } => {
+                let sent = &table.messages()[number];
                 let role = table.role(usize::from(sent.to.0));
                 let are_dead = actor(sent.from, local).ignores_all_replies_to(role, &sent.message);
                 self.bytes +=
@@ -129,25 +142,25 @@ impl DeadMessageCache {
 #[inline]
 fn lookup_by_message_and_state<T: Copy>(
     cells: &[Vec<Option<T>>],
-    message: u32,
-    local_state: u16,
+    message: FlightId,
+    local_state: LocalId,
 ) -> Option<T> {
-    *cells.get(message as usize)?.get(usize::from(local_state))?
+    *cells.get(message.index())?.get(local_state.index())?
 }
 
 /// Stores a value, and returns how many more bytes that takes.
 fn store_and_count_added_bytes<T: Copy>(
     cells: &mut Vec<Vec<Option<T>>>,
-    message: u32,
-    local: u16,
+    message: FlightId,
+    local: LocalId,
     value: T,
 ) -> usize {
     let n_rows = cells.len();
-    let row = message as usize;
+    let row = message.index();
     cells.resize(n_rows.max(row + 1), Vec::new());
 
     let n_locals = cells[row].len();
-    let local = usize::from(local);
+    let local = local.index();
     cells[row].resize(n_locals.max(local + 1), None);
     cells[row][local] = Some(value);
 
@@ -158,7 +171,7 @@ fn store_and_count_added_bytes<T: Copy>(
 /// An actor that a message reaches, with its current registers.
 struct Receiver<'a> {
     program: &'a Program,
-    role: usize,
+    role: RoleId,
     registers: &'a [Value],
 }
 
@@ -187,7 +200,7 @@ impl Receiver<'_> {
             // A reply that a claim observes is never dead.
             let mut is_observed = false;
             visit::walk_sends(&rule.body, &mut |name, _, _| {
-                is_observed |= table.is_message_read_by_claims(name);
+                is_observed |= table.claim_inputs().observes(name);
             });
             if is_observed || !only_replies_to_sender(&rule.body, message.carries.len()) {
                 return Relevance::Live;
@@ -198,7 +211,7 @@ impl Receiver<'_> {
     }
 
     /// Whether every reply to `message` by an actor of `role` is dead when it reaches this actor.
-    fn ignores_all_replies_to(&self, replier_role: usize, message: &Message) -> bool {
+    fn ignores_all_replies_to(&self, replier_role: RoleId, message: &Message) -> bool {
         let mut dead = true;
         for rule in self.program.roles[replier_role].rules_for_message(message.name) {
             visit::walk_sends(&rule.body, &mut |name, carried, _| {
@@ -279,9 +292,7 @@ impl Receiver<'_> {
 
     /// Whether the protocol declares this step invariant for a register of the actor.
     fn has_step_invariant(&self, never: Never, register: RegisterId) -> bool {
-        let target = u8::try_from(self.role)
-            .ok()
-            .map(|role| (RoleId(role), register));
+        let target = Some((self.role, register));
         self.program
             .claims
             .iter()

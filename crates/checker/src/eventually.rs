@@ -44,6 +44,7 @@ use crate::local_state::InFlight;
 use crate::model::{Edge, Model, Successors};
 use crate::properties::observation_from_row;
 use crate::spec::{Faults, OnProgress, ResourceLimits, SearchSpec};
+use crate::transitions::FlightId;
 use crate::visited::StateSet;
 use protocol::claim::ClaimKind;
 use protocol::evaluate::EvalResult;
@@ -70,7 +71,7 @@ const NONE: u32 = u32::MAX;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 enum FairnessObligation {
     /// This message, or an identical one, arrives or gets lost.
-    Arrival(u32),
+    Arrival(FlightId),
     /// Some message with this name arrives from one actor at another. Losses do not count.
     Delivery(ActorId, ActorId, MessageId),
     /// An actor performs this action, which does not wait for a click.
@@ -418,17 +419,15 @@ impl<'a> StateGraph<'a> {
             Edge::Receive(message, _) if self.fair_losses => {
                 let InFlight {
                     from, to, message, ..
-                } = table.message(message);
+                } = &table.messages()[message];
                 Some(FairnessObligation::Delivery(*from, *to, message.name))
             }
 
-            Edge::Receive(mut message, _) | Edge::Lose(mut message) => {
+            Edge::Receive(message, _) | Edge::Lose(message) => {
                 // A message's number changes as it moves up, so the first copy identifies the
                 // obligation.
-                while table.previous_message_copy(message) != message {
-                    message = table.previous_message_copy(message);
-                }
-                Some(FairnessObligation::Arrival(message))
+                let first = table.messages().first_copy(message);
+                Some(FairnessObligation::Arrival(first))
             }
 
             // Manual actions are not obligations, because readers may never click.
@@ -565,7 +564,7 @@ impl<'a> StateGraph<'a> {
         let seen = observation_from_row(observed_messages, table, self.model.layout, row);
 
         let mut truths = Vec::new();
-        for (binding, value) in evaluate_per_binding(table.rules, condition, &seen) {
+        for (binding, value) in evaluate_per_binding(table.rules(), condition, &seen) {
             let value = value
                 .map_err(|error| Counterexample::from_error(error, self.moves_to_state(state)))?;
             truths.push((binding, value == Value::Truth(true)));

@@ -1,7 +1,7 @@
 //! Explains why a state space is large: counts the distinct values of each register and message.
 
 use crate::transitions::TransitionTable;
-use protocol::program::MessageId;
+use protocol::program::{MessageId, RoleId};
 use protocol::value::Value;
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
@@ -41,7 +41,7 @@ pub fn count_distinct_values(table: &TransitionTable<'_>) -> DistinctValueCounts
     for (role, definition) in table.program().roles.iter().enumerate() {
         for register in 0..definition.registers.len() {
             let values: BTreeSet<&Value> = table
-                .local_states(role)
+                .local_states(RoleId(role as u8))
                 .iter()
                 .map(|local| &local.registers[register])
                 .collect();
@@ -50,8 +50,8 @@ pub fn count_distinct_values(table: &TransitionTable<'_>) -> DistinctValueCounts
     }
 
     let mut messages: BTreeMap<MessageId, BTreeSet<&Vec<Value>>> = BTreeMap::new();
-    for number in 0..table.n_messages() {
-        let message = &table.message(number as u32).message;
+    for sent in table.messages().iter() {
+        let message = &sent.message;
         let contents = messages.entry(message.name).or_default();
         contents.insert(&message.carries);
     }

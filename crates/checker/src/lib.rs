@@ -3,6 +3,20 @@
 //! ([`random_walk`]). Protocols that depend on durations are checked by simulating runs on a clock
 //! ([`timed`]).
 //!
+//! A slide shows one run, but readers can cause many others, and what the slide claims must hold in
+//! those too. For example, Paxos claims that `acceptor.promised` never decreases. With two
+//! proposers, [`search`] tries both orders in which `prepare(1)` and `prepare(2)` can reach an
+//! acceptor. If the guard `when serial > promised` is removed, the order 2, 1 breaks the claim, and
+//! the [`Finding`] holds the moves of that run, which a slide can play.
+//!
+//! Every counterexample is a run that the package `simulation` can replay. Only an exhaustive
+//! search that completes shows that there is none, and only for its cast and bounds.
+//!
+//! To read the code, start with [`spec`] for the question and [`breadth_first`] for the main loop.
+//! `model.rs` computes the successors of a state from the table in [`transitions`], `row.rs` packs
+//! states into bits, and `visited.rs` stores them. The rest of this page defines what is searched,
+//! and shows why the reductions are sound.
+//!
 //! # What is searched
 //!
 //! A **state** consists of the registers of every actor, which actors are up, and which messages

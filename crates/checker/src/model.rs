@@ -11,7 +11,8 @@ use crate::row::RowLayout;
 use crate::spec::{Faults, SearchSpec};
 use crate::symmetry::{SortBuffers, Symmetry};
 use crate::transitions::{
-    CacheMiss, DEFERRED, NO_EFFECT, Transition, TransitionId, TransitionTable, to_actor_id,
+    CacheMiss, DEFERRED, FlightId, LocalId, NO_EFFECT, Transition, TransitionId, TransitionTable,
+    to_actor_id,
 };
 use protocol::evaluate::EvalResult;
 use rustc_hash::FxHashMap;
@@ -24,15 +25,15 @@ use std::collections::{BTreeSet, VecDeque};
 /// How many spare message bits a row gets, so that rows seldom have to be widened.
 const SPARE_MESSAGE_BITS: usize = 64;
 
-/// An edge of the state graph. Its first field is the number of a message or the index of an actor.
+/// An edge of the state graph. Its first field is a message or the index of an actor.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Edge {
     /// A message arrives and is handled.
-    Receive(u32, TransitionId),
+    Receive(FlightId, TransitionId),
     /// The same, but the message stays in flight and may arrive again.
-    ReceiveCopy(u32, TransitionId),
+    ReceiveCopy(FlightId, TransitionId),
     /// A message gets lost. Only messages whose every arrival is a transition have this edge.
-    Lose(u32),
+    Lose(FlightId),
     /// An actor performs an action, or handles the message that has waited longest.
     Act(usize, TransitionId),
     /// An actor crashes; if a crash and a restart are one transition, it is back at once.
@@ -60,21 +61,23 @@ pub struct Model<'a> {
     must_arrive: Vec<bool>,
     /// Whether the arrivals of some messages are steps even if they have no effect.
     pub has_tracked_messages: bool,
+    /// A bit mask of the names of those messages.
+    tracked_messages: u64,
     symmetry: Symmetry,
     dead_messages: DeadMessageCache,
 }
 
 /// An interned state: the number of each actor's local state, and those of the messages in flight.
 struct InternedState {
-    locals: Vec<u16>,
-    messages: Vec<u32>,
+    locals: Vec<LocalId>,
+    messages: Vec<FlightId>,
 }
 
 impl InternedState {
     fn from_world(table: &mut TransitionTable<'_>, world: &World) -> EvalResult<InternedState> {
-        let mut messages: Vec<u32> = Vec::new();
+        let mut messages: Vec<FlightId> = Vec::new();
         // Identical messages need different bits. This maps each message to its latest copy.
-        let mut last: FxHashMap<u32, u32> = FxHashMap::default();
+        let mut last: FxHashMap<FlightId, FlightId> = FxHashMap::default();
         for Envelope {
             from, to, message, ..
         } in &world.flying
@@ -83,8 +86,8 @@ impl InternedState {
             let to = *to;
             let message = message.clone();
 
-            let channel = table.channel_index(from, to, &message);
-            let is_on_channel = |other: &&u32| table.message_channel(**other) == channel;
+            let channel = table.messages().channel_between(from, to, &message);
+            let is_on_channel = |other: &&FlightId| table.messages().channel(**other) == channel;
             let before = if table.program().has_fifo_channels() {
                 messages.iter().filter(is_on_channel).count()
             } else {
@@ -100,12 +103,7 @@ impl InternedState {
             });
 
             let number = match last.get(&first) {
-                Some(before) => {
-                    table.resolve_miss(CacheMiss::NextCopy(*before))?;
-                    table
-                        .lookup_next_message_copy(*before)
-                        .expect("it was just filled in")
-                }
+                Some(before) => table.intern_next_copy(*before),
                 None => first,
             };
 
@@ -169,7 +167,7 @@ impl<'a> Model<'a> {
         let actors = &spec.start.actors;
         let layout = RowLayout::new(
             local_slot_count(spec),
-            table.n_messages() + SPARE_MESSAGE_BITS,
+            table.messages().count() + SPARE_MESSAGE_BITS,
         );
         let start = first.to_row(layout);
 
@@ -186,17 +184,19 @@ impl<'a> Model<'a> {
             table.program().outcome.is_some() && is_sure && !may_crash
         };
         let must_arrive = (0..actors.len()).map(must_arrive).collect();
+        let tracked_messages = spec.tracked_message_mask();
 
         Ok(Model {
             spec,
-            symmetry: Symmetry::new(&table),
+            symmetry: Symmetry::new(spec, &table),
             table,
             layout,
             start,
             merges_identical_sends: sends_once,
             explores_crashes: spec.explores_crashes(),
             must_arrive,
-            has_tracked_messages: spec.tracked_message_mask() != 0,
+            has_tracked_messages: tracked_messages != 0,
+            tracked_messages,
             dead_messages: DeadMessageCache::default(),
         })
     }
@@ -208,17 +208,18 @@ impl<'a> Model<'a> {
     /// Fails if a rule causes a runtime error, or a role has too many local states.
     pub fn resolve_miss(&mut self, miss: CacheMiss) -> EvalResult<bool> {
         match miss {
-            CacheMiss::LocalImage(..) | CacheMiss::MessageImage(..) => {
+            CacheMiss::LocalImage { .. } | CacheMiss::MessageImage { .. } => {
                 self.symmetry.resolve_miss(miss, &mut self.table);
             }
-            CacheMiss::MessageRelevance(..) | CacheMiss::DeadReplies(..) => {
+            CacheMiss::MessageRelevance { .. } | CacheMiss::DeadReplies { .. } => {
                 self.dead_messages.resolve_miss(miss, &self.table);
             }
             CacheMiss::RowTooNarrow => {
                 // Grow in any case, or the step that missed could miss again forever.
                 let capacity = self
                     .table
-                    .n_messages()
+                    .messages()
+                    .count()
                     .max(self.layout.message_capacity() + 1)
                     + SPARE_MESSAGE_BITS;
                 self.layout = RowLayout::new(local_slot_count(self.spec), capacity);
@@ -238,7 +239,7 @@ impl<'a> Model<'a> {
     /// Fails if a role has too many local states.
     pub fn encode_world(&mut self, world: &World) -> EvalResult<(Vec<u64>, bool)> {
         let interned = InternedState::from_world(&mut self.table, world)?;
-        let has_room = |message: &u32| (*message as usize) < self.layout.message_capacity();
+        let has_room = |message: &FlightId| message.index() < self.layout.message_capacity();
         let is_wider = !interned.messages.iter().all(has_room)
             && self.resolve_miss(CacheMiss::RowTooNarrow)?;
         Ok((interned.to_row(self.layout), is_wider))
@@ -382,14 +383,14 @@ impl<'a> Model<'a> {
 
             let channels: BTreeSet<usize> = layout
                 .messages_in_flight(&row)
-                .map(|message| self.table.message_channel(message))
+                .map(|message| self.table.messages().channel(message))
                 .collect();
 
             let count_on_channel = |row: &[u64], channel: usize| {
                 let mut count = 0;
                 layout.for_each_message_in_mask(
                     row,
-                    |word| self.table.channel_message_mask_word(channel, word),
+                    |word| self.table.messages().on_channel(channel).word(word),
                     |_| count += 1,
                 );
                 count
@@ -418,19 +419,19 @@ impl<'a> Model<'a> {
         for (word_index, word) in state[layout.local_words..].iter().enumerate() {
             let mut rest = *word;
             while rest != 0 {
-                let message = word_index as u32 * 64 + rest.trailing_zeros();
+                let message = FlightId::from_lowest_bit(word_index, rest);
                 // Clears the lowest set bit, which was this message.
                 rest &= rest - 1;
                 // Identical messages are interchangeable, so only the last copy arrives. That also
                 // keeps the numbers of the remaining copies contiguous.
-                if let Some(copy) = self.table.next_copy_if_interned(message)
-                    && (copy as usize) < layout.message_capacity()
+                if let Some(copy) = self.table.messages().next_copy(message)
+                    && copy.index() < layout.message_capacity()
                     && layout.has_message(state, copy)
                 {
                     continue;
                 }
 
-                let receiver = self.table.receiver(message);
+                let receiver = self.table.messages().receiver(message);
                 let id = self
                     .table
                     .lookup_receive_transition(layout.local_state_id(state, receiver), message)?;
@@ -446,8 +447,7 @@ impl<'a> Model<'a> {
                 if id != DEFERRED && (must_arrive || (id != NO_EFFECT && !duplicates)) {
                     edges.push(Edge::Receive(message, id));
                 }
-                // Ids above `DEFERRED` are real transitions.
-                if id > DEFERRED && duplicates {
+                if id.has_effect() && duplicates {
                     edges.push(Edge::ReceiveCopy(message, id));
                 }
                 // Without an effect, the arrival above already leads to the same state as a loss.
@@ -474,11 +474,11 @@ impl<'a> Model<'a> {
         for message in layout.messages_in_flight(state) {
             edges.extend((losses && self.has_tracked_messages).then_some(Edge::Lose(message)));
             // Where channels keep order, `copy` is the position on the channel, and 0 is its head.
-            if !may_skip && self.table.message(message).copy > 0 {
+            if !may_skip && self.table.messages()[message].copy > 0 {
                 continue;
             }
 
-            let local = layout.local_state_id(state, self.table.receiver(message));
+            let local = layout.local_state_id(state, self.table.messages().receiver(message));
             let id = self.table.lookup_receive_transition(local, message)?;
             if !may_skip || id != NO_EFFECT {
                 edges.push(Edge::Receive(message, id));
@@ -491,8 +491,7 @@ impl<'a> Model<'a> {
     /// Whether the bound on clicks allows another manual action.
     #[inline]
     pub fn is_below_click_bound(&self, row: &[u64]) -> bool {
-        // The count of clicks is stored in the slot after the last actor.
-        let is_over = |most| self.layout.local_state_id(row, self.table.n_actors()) >= most;
+        let is_over = |most| self.layout.clicks(row, self.table.n_actors()) >= most;
         !self.spec.within.clicks.is_some_and(is_over)
     }
 
@@ -503,11 +502,12 @@ impl<'a> Model<'a> {
 
     /// Whether the arrival of a message is a step even if it has no effect.
     #[inline]
-    pub fn is_arrival_always_a_step(&self, message: u32) -> bool {
-        self.has_tracked_messages
-            && self
-                .table
-                .is_arrival_always_a_step(self.table.message(message).message.name)
+    pub fn is_arrival_always_a_step(&self, message: FlightId) -> bool {
+        if !self.has_tracked_messages {
+            return false;
+        }
+        let name = self.table.messages()[message].message.name;
+        self.tracked_messages >> name.0 & 1 == 1
     }
 
     /// Adds the edges for actions, crashes and restarts.
@@ -565,12 +565,7 @@ impl<'a> Model<'a> {
             let transition = self.table.transition(id);
             self.layout.set_local_state_id(row, actor, transition.local);
             if transition.is_click && self.spec.within.clicks.is_some() {
-                let clicks_slot = self.table.n_actors();
-                self.layout.set_local_state_id(
-                    row,
-                    clicks_slot,
-                    self.layout.local_state_id(row, clicks_slot) + 1,
-                );
+                self.layout.add_clicks(row, self.table.n_actors(), 1);
             }
 
             if self.spec.drive.has_manual_delivery() {
@@ -589,16 +584,16 @@ impl<'a> Model<'a> {
     pub fn send_and_deliver_instantly(
         &self,
         row: &mut [u64],
-        sends: &[u32],
+        sends: &[FlightId],
         visit: &mut dyn FnMut(TransitionId, &[u64]),
     ) -> Result<(), CacheMiss> {
-        let mut sent: VecDeque<u32> = sends.iter().copied().collect();
+        let mut sent: VecDeque<FlightId> = sends.iter().copied().collect();
         let mut arrived = 0;
         // Called only for its cache misses, so that replaying this step later cannot have any.
         self.row_with_observable_sends(row, sends)?;
 
         while let Some(message) = sent.pop_front() {
-            let name = self.table.message(message).message.name;
+            let name = self.table.messages()[message].message.name;
             if !self.spec.drive.delivers_instantly(name) {
                 self.send_messages(row, &[message])?;
                 continue;
@@ -609,19 +604,19 @@ impl<'a> Model<'a> {
             }
             arrived += 1;
 
-            let to = self.table.receiver(message);
+            let to = self.table.messages().receiver(message);
             let id = self
                 .table
                 .lookup_receive_transition(self.layout.local_state_id(row, to), message)?;
             if id != NO_EFFECT {
                 let transition = self.table.transition(id);
-                for (local, sends) in &transition.intermediates {
-                    self.layout.set_local_state_id(row, to, *local);
+                for point in &transition.intermediates {
+                    self.layout.set_local_state_id(row, to, point.local);
                     // At this point, the earlier messages and only the first sends of this
                     // transition are in flight.
-                    let so_far: Vec<u32> = sent
+                    let so_far: Vec<FlightId> = sent
                         .iter()
-                        .chain(&transition.sends[..*sends])
+                        .chain(&transition.sends[..point.n_sent])
                         .copied()
                         .collect();
                     visit(id, &self.row_with_observable_sends(row, &so_far)?);
@@ -645,7 +640,7 @@ impl<'a> Model<'a> {
     pub fn row_with_observable_sends<'r>(
         &self,
         row: &'r [u64],
-        sends: &[u32],
+        sends: &[FlightId],
     ) -> Result<Cow<'r, [u64]>, CacheMiss> {
         let mut row = Cow::Borrowed(row);
         if self.has_tracked_messages {
@@ -671,10 +666,11 @@ impl<'a> Model<'a> {
     /// Adds messages to a row. Each is given by the number of its first copy, and gets that of the
     /// next free one.
     #[inline]
-    pub fn send_messages(&self, row: &mut [u64], sends: &[u32]) -> Result<(), CacheMiss> {
+    pub fn send_messages(&self, row: &mut [u64], sends: &[FlightId]) -> Result<(), CacheMiss> {
         let layout = self.layout;
         let is_sent_once = |message| {
-            self.merges_identical_sends && !self.must_arrive[self.table.receiver(message)]
+            self.merges_identical_sends
+                && !self.must_arrive[self.table.messages().receiver(message)]
         };
 
         for sent in sends {
@@ -687,7 +683,7 @@ impl<'a> Model<'a> {
 
             // An identical message that is already in flight has this number.
             loop {
-                if number as usize >= layout.message_capacity() {
+                if number.index() >= layout.message_capacity() {
                     return Err(CacheMiss::RowTooNarrow);
                 }
                 if is_sent_once(number) || !layout.has_message(row, number) {
@@ -704,13 +700,13 @@ impl<'a> Model<'a> {
     /// Counts the messages ahead of a new message on its channel. Returns 0 unless channels keep
     /// order.
     #[inline]
-    fn count_messages_ahead(&self, row: &[u64], message: u32) -> usize {
+    fn count_messages_ahead(&self, row: &[u64], message: FlightId) -> usize {
         let mut count = 0;
         if self.spec.has_fifo_channels() {
-            let channel = self.table.message_channel(message);
+            let channel = self.table.messages().channel(message);
             self.layout.for_each_message_in_mask(
                 row,
-                |word| self.table.channel_message_mask_word(channel, word),
+                |word| self.table.messages().on_channel(channel).word(word),
                 |_| count += 1,
             );
         }
@@ -719,33 +715,33 @@ impl<'a> Model<'a> {
 
     /// Removes a message from its channel, together with those ahead of it unless `is_loss`. The
     /// messages behind it move up.
-    fn remove_from_channel(&self, row: &mut [u64], message: u32, is_loss: bool) {
+    fn remove_from_channel(&self, row: &mut [u64], message: FlightId, is_loss: bool) {
         let layout = self.layout;
         let table = &self.table;
-        let channel = table.message_channel(message);
-        let last = table.message(message).copy;
+        let channel = table.messages().channel(message);
+        let last = table.messages()[message].copy;
         let first = if is_loss { last } else { 0 };
 
         let mut affected = Vec::new();
         layout.for_each_message_in_mask(
             row,
-            |word| table.channel_message_mask_word(channel, word),
+            |word| table.messages().on_channel(channel).word(word),
             |other| affected.push(other),
         );
 
         // A message's number includes its position on the channel, so moving up means renumbering.
-        affected.retain(|other| table.message(*other).copy >= first);
+        affected.retain(|other| table.messages()[*other].copy >= first);
         // Clear all bits first, because a new number may be the old one of another message.
         affected
             .iter()
             .for_each(|other| layout.remove_message(row, *other));
         for other in affected
             .into_iter()
-            .filter(|other| table.message(*other).copy > last)
+            .filter(|other| table.messages()[*other].copy > last)
         {
             layout.add_message(
                 row,
-                (first..=last).fold(other, |other, _| table.previous_message_copy(other)),
+                (first..=last).fold(other, |other, _| table.messages().previous_copy(other)),
             );
         }
     }
@@ -755,9 +751,9 @@ impl<'a> Model<'a> {
     pub fn actor_and_transition(&self, edge: Edge) -> (usize, TransitionId) {
         match edge {
             Edge::Receive(message, id) | Edge::ReceiveCopy(message, id) => {
-                (self.table.receiver(message), id)
+                (self.table.messages().receiver(message), id)
             }
-            Edge::Lose(message) => (self.table.receiver(message), NO_EFFECT),
+            Edge::Lose(message) => (self.table.messages().receiver(message), NO_EFFECT),
             Edge::Act(actor, id) | Edge::Crash(actor, id) | Edge::Restart(actor, id) => (actor, id),
         }
     }
@@ -768,10 +764,10 @@ impl<'a> Model<'a> {
     pub fn can_run_end_in_state(&self, state: &[u64], edges: &[Edge]) -> bool {
         // With bounded channels, any message in flight may be what blocks its sender.
         if self.spec.within.per_channel.is_some() {
-            let can_arrive = |message: u32| {
+            let can_arrive = |message: FlightId| {
                 let local = self
                     .layout
-                    .local_state_id(state, self.table.receiver(message));
+                    .local_state_id(state, self.table.messages().receiver(message));
                 // Of identical messages, only the last one has been looked up.
                 self.table
                     .lookup_receive_transition(local, message)
@@ -794,7 +790,11 @@ impl<'a> Model<'a> {
             Edge::Crash(..) | Edge::Restart(..) | Edge::Lose(_) => true,
             Edge::Receive(_, id) if is_idle(id) => true,
             Edge::Receive(message, _) | Edge::ReceiveCopy(message, _) => {
-                losses || (crashes && self.table.may_crash(self.table.receiver(message)))
+                losses
+                    || (crashes
+                        && self
+                            .table
+                            .may_crash(self.table.messages().receiver(message)))
             }
             Edge::Act(actor, _) => crashes && self.table.may_crash(actor),
         })
@@ -809,7 +809,7 @@ impl<'a> Model<'a> {
                     to,
                     message,
                     copy,
-                } = self.table.message(message).clone();
+                } = self.table.messages()[message].clone();
                 let n_ahead = if self.spec.has_fifo_channels() {
                     copy as usize
                 } else {

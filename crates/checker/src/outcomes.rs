@@ -4,7 +4,7 @@ use crate::interchangeable::permute_value;
 use crate::model::Model;
 use crate::properties::may_contain_actors;
 use crate::row::RowLayout;
-use crate::transitions::TransitionTable;
+use crate::transitions::{LocalId, TransitionTable};
 use protocol::value::Value;
 use rustc_hash::FxHashMap;
 use simulation::claims;
@@ -14,14 +14,14 @@ use std::collections::{BTreeMap, BTreeSet};
 /// these into text is slow, so it happens only once, at the end.
 pub struct OutcomeCounter {
     actors: Vec<usize>,
-    key: Vec<u16>,
-    counts: FxHashMap<Vec<u16>, u64>,
+    key: Vec<LocalId>,
+    counts: FxHashMap<Vec<LocalId>, u64>,
 }
 
 impl OutcomeCounter {
     /// Creates an empty counter.
     pub fn new(table: &TransitionTable<'_>) -> OutcomeCounter {
-        let outcome_role = table.program().outcome.map(|(role, _)| usize::from(role.0));
+        let outcome_role = table.program().outcome.map(|(role, _)| role);
         let actors = 0..table.n_actors();
         OutcomeCounter {
             actors: actors
@@ -55,9 +55,9 @@ impl OutcomeCounter {
             return;
         };
 
-        let role = usize::from(role.0);
         for (key, count) in &self.counts {
-            let value = |local: &u16| &model.table.registers(role, *local)[register];
+            let value =
+                |local: &LocalId| &model.table.local_states(role)[*local].registers[register];
             let values: Vec<&Value> = key.iter().map(value).collect();
             let has_names = values.iter().any(|value| may_contain_actors(value));
             // The first permutation is the identity.
@@ -70,7 +70,7 @@ impl OutcomeCounter {
                     .iter()
                     .map(|value| permute_value(value, permutation))
                     .collect();
-                texts.insert(claims::format_outcome(model.table.rules, images.iter()));
+                texts.insert(claims::format_outcome(model.table.rules(), images.iter()));
             }
             for text in texts {
                 *outcomes.entry(text).or_default() += count;

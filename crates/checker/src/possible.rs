@@ -35,7 +35,7 @@ use crate::spec::{Faults, OnProgress, ResourceLimits, SearchSpec};
 use crate::state_space::{StateId, StateSpace};
 use crate::symmetry::SortBuffers;
 use crate::threads;
-use crate::transitions::{CacheMiss, TransitionTable};
+use crate::transitions::{CacheMiss, FlightId, TransitionTable};
 use crate::visited::StateSet;
 use crate::{counterexample, eventually};
 use protocol::claim::ClaimKind;
@@ -302,9 +302,9 @@ impl<'a> GoalFinder<'a> {
             let mut start = vec![0; self.model.layout.width];
             for actor in 0..table.n_actors() {
                 let role = table.role(actor);
-                let mut local = table.local_states(role)
-                    [usize::from(layout.local_state_id(row, actor))]
-                .clone();
+                let mut local = table
+                    .state_of(actor, layout.local_state_id(row, actor))
+                    .clone();
 
                 // Where channels keep order, queued messages count as in flight, and are lost too.
                 // Elsewhere, an inbox holds only messages that were queued at the start.
@@ -318,9 +318,9 @@ impl<'a> GoalFinder<'a> {
                     .set_local_state_id(&mut start, actor, local);
             }
 
-            let notifications: Vec<u32> = layout
+            let notifications: Vec<FlightId> = layout
                 .messages_in_flight(row)
-                .map(|message| table.message(message))
+                .map(|message| &table.messages()[message])
                 .filter(|sent| table.program().crash == Some(sent.message.name))
                 .map(|sent| self.model.table.intern_message(sent.clone()))
                 .collect();
@@ -328,7 +328,7 @@ impl<'a> GoalFinder<'a> {
             let capacity = self.model.layout.message_capacity();
             if notifications
                 .iter()
-                .any(|message| *message as usize >= capacity)
+                .any(|message| message.index() >= capacity)
             {
                 self.resolve_miss(CacheMiss::RowTooNarrow)?;
                 continue;

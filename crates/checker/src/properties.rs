@@ -10,12 +10,12 @@ use crate::compiled::{CompiledExpr, Word, WordState};
 use crate::finding::Violation;
 use crate::read_sets::{GROUP_BITS, ReadGroup, ReadSet};
 use crate::row::RowLayout;
-use crate::transitions::{TransitionTable, to_actor_id};
+use crate::transitions::{LocalId, TransitionTable, to_actor_id};
 use hashbrown::HashTable;
 use protocol::claim::ClaimKind;
 use protocol::eval_expr::InFlightMessage;
 use protocol::evaluate::{EvalResult, Message};
-use protocol::program::{Claim, ClaimId, Condition};
+use protocol::program::{Claim, ClaimId, Condition, RoleId};
 use protocol::value::{ACTORS_MAX, ActorId, Value};
 use protocol::visit;
 use rustc_hash::FxHasher;
@@ -49,7 +49,7 @@ struct GroupChecker {
     group: ReadGroup,
     claims: Vec<CompiledCondition>,
     /// The actors that the group reads, and their roles.
-    actors: Vec<(usize, usize)>,
+    actors: Vec<(usize, RoleId)>,
     /// The ranges of `actors` that are interchangeable, each as its start and end.
     symmetric_ranges: Vec<(usize, usize)>,
     /// For each role, the projection of each local state.
@@ -67,14 +67,15 @@ pub struct Projections {
     /// For each local state, the id of its projection. Ids start at 1; 0 means not computed yet.
     id_by_local: Vec<u32>,
     /// For each projection, one local state that has it, and its id.
-    representatives: HashTable<(u16, u32)>,
+    representatives: HashTable<(LocalId, u32)>,
 }
 
 impl StateChecker {
     /// Creates a checker with empty caches.
     pub fn new(table: &TransitionTable<'_>) -> StateChecker {
         let groups = table
-            .groups
+            .claim_inputs()
+            .groups()
             .iter()
             .map(|group| GroupChecker::new(group, table));
         StateChecker {
@@ -156,8 +157,8 @@ impl GroupChecker {
         let mut ids = [0u16; KEY_ACTORS_MAX];
         for (index, (actor, role)) in self.actors.iter().enumerate() {
             let local = layout.local_state_id(row, *actor);
-            let projections = &mut self.projections[*role];
-            let id = match projections.id_by_local.get(usize::from(local)) {
+            let projections = &mut self.projections[usize::from(role.0)];
+            let id = match projections.id_by_local.get(local.index()) {
                 Some(id) if *id != 0 => *id,
                 _ => {
                     let (id, mentions_actors) =
@@ -247,7 +248,7 @@ impl CompiledCondition {
     /// Compiles a condition. If that is impossible, it will be interpreted instead.
     pub fn new(condition: &Condition, table: &TransitionTable<'_>) -> CompiledCondition {
         CompiledCondition {
-            compiled: CompiledExpr::compile(&condition.body, table.rules.cluster),
+            compiled: CompiledExpr::compile(&condition.body, table.rules().cluster),
             observed_messages: visit::queried_in_flight_message_mask(&condition.body),
         }
     }
@@ -285,7 +286,7 @@ impl CompiledCondition {
         }
 
         let seen = observation_from_row(self.observed_messages, table, layout, row);
-        claims::condition_holds(table.rules, condition, &seen)
+        claims::condition_holds(table.rules(), condition, &seen)
     }
 }
 
@@ -300,10 +301,9 @@ pub fn observation_from_row<'t>(
     let mut registers = Vec::new();
     let mut alive = 0;
     for actor in 0..table.n_actors() {
-        let role = table.role(actor);
-        let local = layout.local_state_id(row, actor);
-        registers.push(table.registers(role, local));
-        alive |= u64::from(table.is_alive(role, local)) << actor;
+        let state = table.state_of(actor, layout.local_state_id(row, actor));
+        registers.push(&state.registers[..]);
+        alive |= u64::from(state.alive) << actor;
     }
 
     Observation {
@@ -332,14 +332,14 @@ fn observed_messages_in_flight(
 
     for sent in layout
         .messages_in_flight(row)
-        .map(|number| table.message(number))
+        .map(|number| &table.messages()[number])
     {
         add(sent.from, sent.to, &sent.message);
     }
 
     for actor in 0..table.n_actors() {
-        let local = usize::from(layout.local_state_id(row, actor));
-        for (from, message) in &table.local_states(table.role(actor))[local].inbox {
+        let local = layout.local_state_id(row, actor);
+        for (from, message) in &table.state_of(actor, local).inbox {
             add(*from, to_actor_id(actor), message);
         }
     }
@@ -355,14 +355,14 @@ fn build_word_state<'w, 't: 'w>(
 ) -> WordState<'w> {
     let mut alive = 0;
     for (actor, words) in words.iter_mut().enumerate().take(table.n_actors()) {
-        let role = table.role(actor);
+        let states = table.local_states(table.role(actor));
         let local = layout.local_state_id(row, actor);
-        *words = table.register_words(role, local);
-        alive |= u64::from(table.is_alive(role, local)) << actor;
+        *words = states.register_words(local);
+        alive |= u64::from(states[local].alive) << actor;
     }
 
     WordState {
-        cluster: table.rules.cluster,
+        cluster: table.rules().cluster,
         registers: &words[..table.n_actors()],
         alive,
     }
@@ -381,11 +381,11 @@ impl Projections {
     pub fn projection_id(
         &mut self,
         reads: &ReadSet,
-        role: usize,
-        local: u16,
+        role: RoleId,
+        local: LocalId,
         table: &TransitionTable<'_>,
     ) -> u32 {
-        match self.id_by_local.get(usize::from(local)) {
+        match self.id_by_local.get(local.index()) {
             Some(id) if *id != 0 => *id,
             _ => self.intern_projection(reads, role, local, table).0,
         }
@@ -396,28 +396,24 @@ impl Projections {
     fn intern_projection(
         &mut self,
         reads: &ReadSet,
-        role: usize,
-        local: u16,
+        role: RoleId,
+        local: LocalId,
         table: &TransitionTable<'_>,
     ) -> (u32, bool) {
         let locals = table.local_states(role);
-        let project = |local: u16| {
-            let registers = &locals[usize::from(local)].registers;
+        let project = |local: LocalId| {
+            let registers = &locals[local].registers;
             reads.registers[&role]
                 .iter()
                 .map(|register| &registers[*register])
         };
-        let hash = |(local, _): &(u16, u32)| {
+        let hash = |(local, _): &(LocalId, u32)| {
             let mut hasher = FxHasher::default();
             project(*local).for_each(|value| value.hash(&mut hasher));
             hasher.finish()
         };
-        let is_same = |(other, _): &(u16, u32)| {
-            !reads.sees_difference_between(
-                role,
-                &locals[usize::from(*other)],
-                &locals[usize::from(local)],
-            )
+        let is_same = |(other, _): &(LocalId, u32)| {
+            !reads.sees_difference_between(role, &locals[*other], &locals[local])
         };
         let names_actors = project(local).any(may_contain_actors);
 
@@ -432,8 +428,8 @@ impl Projections {
             .1;
 
         self.id_by_local
-            .resize(self.id_by_local.len().max(usize::from(local) + 1), 0);
-        self.id_by_local[usize::from(local)] = number;
+            .resize(self.id_by_local.len().max(local.index() + 1), 0);
+        self.id_by_local[local.index()] = number;
         (number, names_actors)
     }
 }
@@ -441,9 +437,9 @@ impl Projections {
 /// Returns the ranges of a group's actors that are interchangeable, as positions in the group.
 fn interchangeable_actor_ranges(
     table: &TransitionTable<'_>,
-    actors_with_roles: &[(usize, usize)],
+    actors_with_roles: &[(usize, RoleId)],
 ) -> Vec<(usize, usize)> {
-    let class = |(actor, _): &(usize, usize)| table.symmetry_classes.class_of(*actor);
+    let class = |(actor, _): &(usize, RoleId)| table.symmetry_classes().class_of(*actor);
     let chunks = actors_with_roles.chunk_by(|a, b| class(a) == class(b));
     let ends = chunks.scan(0, |end, chunk| {
         let first = *end;

@@ -13,7 +13,9 @@ use crate::properties::{ClaimResults, StateChecker};
 use crate::spec::{Faults, OnProgress, ResourceLimits, SearchSpec};
 use crate::step_invariants::StepInvariantChecker;
 use crate::threads;
-use crate::transitions::{CacheMiss, DEFERRED, NO_EFFECT, TransitionId, TransitionTable};
+use crate::transitions::{
+    CacheMiss, Checkpoint, DEFERRED, FlightId, NO_EFFECT, TransitionId, TransitionTable,
+};
 use protocol::evaluate::{EvalResult, RuntimeError};
 use protocol::program::ClaimId;
 use simulation::initial_states::InitialStates;
@@ -142,7 +144,7 @@ struct Walker<'a> {
 /// in flight: then it is removed at once).
 #[derive(Clone, Copy)]
 struct WeightedMessage {
-    message: u32,
+    message: FlightId,
     weight: u32,
 }
 
@@ -266,7 +268,7 @@ impl<'a> Walker<'a> {
         // A row lists messages by number, but a walk needs them in the order of their channel.
         // There, `copy` is a message's position.
         if self.model.spec.has_fifo_channels() {
-            flying.sort_by_key(|flying| table.message(flying.message).copy);
+            flying.sort_by_key(|flying| table.messages()[flying.message].copy);
         }
 
         Ok(RandomWalk {
@@ -325,7 +327,7 @@ impl<'a> Walker<'a> {
                 // No register has changed, but a message is gone, and claims may ask about that.
                 self.check_claims_and_record_goals(
                     walk_index,
-                    self.model.table.message_groups,
+                    self.model.table.claim_inputs().message_groups(),
                     walk,
                 )?;
             } else {
@@ -375,8 +377,7 @@ impl<'a> Walker<'a> {
             let layout = self.model.layout;
             let mut before = walk.row.clone();
             let mut after = walk.row.clone();
-            let intermediate = transition.intermediates.iter().map(|(local, _)| *local);
-            for local in intermediate.chain([transition.local]) {
+            for Checkpoint { local, .. } in transition.checkpoints() {
                 layout.set_local_state_id(&mut after, actor, local);
                 if let Some(violated) = self.step_checker.check_step(table, layout, &before, &after)
                 {
@@ -388,16 +389,17 @@ impl<'a> Walker<'a> {
 
         let local = transition.local;
         let is_click = transition.is_click;
-        let affected_groups = transition.affected_groups | self.model.table.message_groups;
+        let affected_groups =
+            transition.affected_groups | self.model.table.claim_inputs().message_groups();
 
         // Intermediate states can violate invariants, but the goals found there are ignored.
         if !transition.intermediates.is_empty() {
             let sends = transition.sends.len();
-            for (intermediate, sent) in transition.intermediates.clone() {
+            for point in transition.intermediates.clone() {
                 self.model
                     .layout
-                    .set_local_state_id(&mut walk.row, actor, intermediate);
-                self.check_claims_and_find_new_goals(!0, walk, sends - sent)?;
+                    .set_local_state_id(&mut walk.row, actor, point.local);
+                self.check_claims_and_find_new_goals(!0, walk, sends - point.n_sent)?;
             }
         }
 
@@ -409,13 +411,9 @@ impl<'a> Walker<'a> {
 
         // The bound on clicks may now block the manual actions of all actors.
         if is_click && self.model.spec.within.clicks.is_some() {
-            // The count of clicks is stored in the slot after the last actor.
-            let clicks_slot = walk.action_weights.len();
-            let clicks = self.model.layout.local_state_id(&walk.row, clicks_slot) + 1;
-            self.model
-                .layout
-                .set_local_state_id(&mut walk.row, clicks_slot, clicks);
-            for actor in 0..clicks_slot {
+            let n_actors = walk.action_weights.len();
+            self.model.layout.add_clicks(&mut walk.row, n_actors, 1);
+            for actor in 0..n_actors {
                 self.update_action_weight(actor, walk)?;
             }
         }
@@ -449,7 +447,7 @@ impl<'a> Walker<'a> {
         n_unsent: usize,
     ) -> Result<Vec<ClaimId>, Violation> {
         // Building the message bits is only worth it if a claim to be checked reads them.
-        let row = match affected_groups & self.model.table.message_groups {
+        let row = match affected_groups & self.model.table.claim_inputs().message_groups() {
             0 => Cow::Borrowed(&walk.row),
             _ => Cow::Owned(self.row_with_messages_in_flight(walk, n_unsent)?),
         };
@@ -476,13 +474,9 @@ impl<'a> Walker<'a> {
     ) -> Result<Vec<u64>, Violation> {
         let flying = &walk.flying[..walk.flying.len() - n_unsent];
         // `send_messages` expects first copies, and assigns the positions itself.
-        let first_copy = |flying: &WeightedMessage| {
-            let before = self.model.table.message(flying.message).copy;
-            (0..before).fold(flying.message, |message, _| {
-                self.model.table.previous_message_copy(message)
-            })
-        };
-        let flying: Vec<u32> = flying.iter().map(first_copy).collect();
+        let messages = self.model.table.messages();
+        let first_copy = |flying: &WeightedMessage| messages.first_copy(flying.message);
+        let flying: Vec<FlightId> = flying.iter().map(first_copy).collect();
 
         loop {
             let mut row = walk.row.clone();
@@ -501,12 +495,12 @@ impl<'a> Walker<'a> {
         walk: &mut RandomWalk,
     ) -> Result<(), Violation> {
         let local = self.model.layout.local_state_id(&walk.row, actor);
-        let [clicks, immediate, timed] =
+        let counts =
             self.lookup_or_compute(|table| table.lookup_action_counts_by_kind(actor, local))?;
         let may_click = self.model.is_below_click_bound(&walk.row);
-        let clicks = if may_click { clicks } else { 0 };
+        let clicks = if may_click { counts.manual } else { 0 };
         walk.action_weights[actor] =
-            (clicks + immediate) * DEFAULT_WEIGHT + timed * walk.timed_action_weight;
+            (clicks + counts.immediate) * DEFAULT_WEIGHT + counts.timed * walk.timed_action_weight;
 
         if self.model.table.reads_other_actors(actor) {
             let layout = self.model.layout;
@@ -607,7 +601,7 @@ impl<'a> Walker<'a> {
 
             let WeightedMessage { message, weight } = walk.flying[index];
             let keeps_copy = duplicates && fault_roll == 2;
-            let receiver = self.model.table.receiver(message);
+            let receiver = self.model.table.messages().receiver(message);
             let local = self.model.layout.local_state_id(&walk.row, receiver);
 
             let mut id =
@@ -642,10 +636,10 @@ impl<'a> Walker<'a> {
         walk.message_weight -= weight;
 
         let n_ahead = if self.model.spec.has_fifo_channels() {
-            let channel = table.message_channel(message);
+            let channel = table.messages().channel(message);
             walk.flying[..index]
                 .iter()
-                .filter(|other| table.message_channel(other.message) == channel)
+                .filter(|other| table.messages().channel(other.message) == channel)
                 .count()
         } else {
             0
@@ -666,9 +660,9 @@ impl<'a> Walker<'a> {
         walk: &mut RandomWalk,
     ) -> Result<(Edge, ArrivalDetails), Violation> {
         let table = &self.model.table;
-        let channel = table.message_channel(walk.flying[drawn_index].message);
+        let channel = table.messages().channel(walk.flying[drawn_index].message);
         let is_on_channel =
-            |flying: &WeightedMessage| table.message_channel(flying.message) == channel;
+            |flying: &WeightedMessage| table.messages().channel(flying.message) == channel;
         let on_channel = walk.flying.iter().copied().filter(is_on_channel);
         // Weight 0 marks a lost message. The drawn one has a weight, so the count stops at or
         // before it.
@@ -684,12 +678,12 @@ impl<'a> Walker<'a> {
         let local = self
             .model
             .layout
-            .local_state_id(&walk.row, table.receiver(message));
+            .local_state_id(&walk.row, table.messages().receiver(message));
         let id = self.lookup_or_compute(|table| table.lookup_receive_transition(local, message))?;
 
         let table = &self.model.table;
         let is_on_channel =
-            |flying: &WeightedMessage| table.message_channel(flying.message) == channel;
+            |flying: &WeightedMessage| table.messages().channel(flying.message) == channel;
         if !self.respects_channel_capacity(id, walk.flying.iter().position(is_on_channel), walk) {
             return Ok((Edge::Receive(message, DEFERRED), ArrivalDetails::default()));
         }
@@ -726,14 +720,14 @@ impl<'a> Walker<'a> {
         let mut occupied = Vec::new();
         for (index, flying) in walk.flying.iter().enumerate() {
             if Some(index) != consumed_index {
-                occupied.push(table.message_channel(flying.message));
+                occupied.push(table.messages().channel(flying.message));
             }
         }
 
         let sends = &table.transition(id).sends;
         let channels: Vec<usize> = sends
             .iter()
-            .map(|sent| table.message_channel(*sent))
+            .map(|sent| table.messages().channel(*sent))
             .collect();
         occupied.extend(&channels);
         // Only the channels that this step sends on count; others may be overfull from the start.
@@ -783,7 +777,7 @@ impl<'a> Walker<'a> {
     ) -> Result<Option<Edge>, Violation> {
         let local = self.model.layout.local_state_id(&walk.row, actor);
         let table = &self.model.table;
-        if table.is_alive(table.role(actor), local) {
+        if table.state_of(actor, local).alive {
             let id = self.lookup_or_compute(|table| table.lookup_crash_transition(actor, local))?;
             return Ok((id != NO_EFFECT).then_some(Edge::Crash(actor, id)));
         }
@@ -809,7 +803,7 @@ impl<'a> Walker<'a> {
         let down: Vec<usize> = (0..walk.action_weights.len())
             .filter(|actor| {
                 let local = self.model.layout.local_state_id(&walk.row, *actor);
-                !table.is_alive(table.role(*actor), local)
+                !table.state_of(*actor, local).alive
             })
             .collect();
         if down.is_empty() || walk.rng.next_below(2) == 0 {

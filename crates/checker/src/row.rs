@@ -2,6 +2,7 @@
 //! the number of its local state, four actors to a word, and then one bit for each interned
 //! message, which is set while that message is in flight.
 
+use crate::transitions::{FlightId, LocalId};
 use std::iter::successors;
 
 /// The layout of a row.
@@ -30,37 +31,51 @@ impl RowLayout {
 
     /// Returns the number of an actor's local state.
     #[inline]
-    pub fn local_state_id(self, row: &[u64], actor: usize) -> u16 {
-        (row[actor / 4] >> (actor % 4 * 16) & 0xFFFF) as u16
+    pub fn local_state_id(self, row: &[u64], actor: usize) -> LocalId {
+        LocalId((row[actor / 4] >> (actor % 4 * 16) & 0xFFFF) as u16)
     }
 
     /// Sets the number of an actor's local state.
     #[inline]
-    pub fn set_local_state_id(self, row: &mut [u64], actor: usize, local: u16) {
+    pub fn set_local_state_id(self, row: &mut [u64], actor: usize, local: LocalId) {
         let shift = actor % 4 * 16;
-        row[actor / 4] = row[actor / 4] & !(0xFFFF << shift) | u64::from(local) << shift;
+        row[actor / 4] = row[actor / 4] & !(0xFFFF << shift) | u64::from(local.0) << shift;
+    }
+
+    /// Returns the number of clicks so far. A search that bounds it keeps it in the slot after the
+    /// last actor.
+    #[inline]
+    pub fn clicks(self, row: &[u64], n_actors: usize) -> u16 {
+        self.local_state_id(row, n_actors).0
+    }
+
+    /// Adds to the number of clicks so far.
+    #[inline]
+    pub fn add_clicks(self, row: &mut [u64], n_actors: usize, added: u16) {
+        let clicks = self.clicks(row, n_actors) + added;
+        self.set_local_state_id(row, n_actors, LocalId(clicks));
     }
 
     /// Whether a message is in flight.
     #[inline]
-    pub fn has_message(self, row: &[u64], message: u32) -> bool {
-        row[self.local_words + message as usize / 64] >> (message % 64) & 1 == 1
+    pub fn has_message(self, row: &[u64], message: FlightId) -> bool {
+        row[self.local_words + message.index() / 64] >> (message.0 % 64) & 1 == 1
     }
 
     /// Adds a message to those in flight.
     #[inline]
-    pub fn add_message(self, row: &mut [u64], message: u32) {
-        row[self.local_words + message as usize / 64] |= 1 << (message % 64);
+    pub fn add_message(self, row: &mut [u64], message: FlightId) {
+        row[self.local_words + message.index() / 64] |= 1 << (message.0 % 64);
     }
 
     /// Removes a message from those in flight.
     #[inline]
-    pub fn remove_message(self, row: &mut [u64], message: u32) {
-        row[self.local_words + message as usize / 64] &= !(1 << (message % 64));
+    pub fn remove_message(self, row: &mut [u64], message: FlightId) {
+        row[self.local_words + message.index() / 64] &= !(1 << (message.0 % 64));
     }
 
     /// Iterates over the messages in flight, in the order of their numbers.
-    pub fn messages_in_flight(self, row: &[u64]) -> impl Iterator<Item = u32> {
+    pub fn messages_in_flight(self, row: &[u64]) -> impl Iterator<Item = FlightId> {
         (0..)
             .zip(&row[self.local_words..])
             .flat_map(|(word_index, word)| {
@@ -68,7 +83,7 @@ impl RowLayout {
                 // `successors` also computes the item after 0.
                 let rests = successors(Some(*word), |rest| Some(rest & rest.wrapping_sub(1)))
                     .take_while(|rest| *rest != 0);
-                rests.map(move |rest| word_index * 64 + rest.trailing_zeros())
+                rests.map(move |rest| FlightId::from_lowest_bit(word_index, rest))
             })
     }
 
@@ -79,12 +94,12 @@ impl RowLayout {
         self,
         row: &[u64],
         mask_word: impl Fn(usize) -> u64,
-        mut visit: impl FnMut(u32),
+        mut visit: impl FnMut(FlightId),
     ) {
         for (word_index, word) in row[self.local_words..].iter().enumerate() {
             let mut rest = *word & mask_word(word_index);
             while rest != 0 {
-                visit(word_index as u32 * 64 + rest.trailing_zeros());
+                visit(FlightId::from_lowest_bit(word_index, rest));
                 // Clears the lowest set bit, which was this message.
                 rest &= rest - 1;
             }

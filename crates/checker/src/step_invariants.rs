@@ -2,7 +2,7 @@
 //! by the combination of registers that a value reads.
 //!
 //! A step invariant about a single register can be checked on the step of one actor, whatever the
-//! others do (`transitions.rs`). A computed value is evaluated before and after a step, for each
+//! others do (`transitions/`). A computed value is evaluated before and after a step, for each
 //! binding of the invariant's quantified variables, with the names that actors have before the
 //! step: what is checked is the step itself, not the canonical form of the state that it leads to.
 //! As in `properties.rs`, the cache key is made of *projections*, the values that are read. But
@@ -17,7 +17,7 @@ use crate::read_sets::{ReadSet, computed_value_step_invariants};
 use crate::row::RowLayout;
 use crate::transitions::TransitionTable;
 use protocol::evaluate::EvalResult;
-use protocol::program::ClaimId;
+use protocol::program::{ClaimId, RoleId};
 use protocol::value::Value;
 use rustc_hash::FxHashMap;
 use simulation::claims::{evaluate_per_binding, is_change_allowed};
@@ -37,7 +37,7 @@ struct CachedStepInvariant {
     claim: ClaimId,
     reads: ReadSet,
     /// The actors that the value depends on, and their roles.
-    actors: Vec<(usize, usize)>,
+    actors: Vec<(usize, RoleId)>,
     /// For each role, the projections of its local states.
     projections: Vec<Projections>,
     /// A direct-mapped cache from combinations of projections to indices into `values`.
@@ -138,8 +138,12 @@ impl CachedStepInvariant {
         let mut key = 0;
         for (actor, role) in &self.actors {
             let local = layout.local_state_id(row, *actor);
-            let projection =
-                self.projections[*role].projection_id(&self.reads, *role, local, table);
+            let projection = self.projections[usize::from(role.0)].projection_id(
+                &self.reads,
+                *role,
+                local,
+                table,
+            );
             // Each actor gets 16 bits. Ids start at 1; counting from 0 keeps them below 65,535, so
             // that no key equals `EMPTY`.
             key = key << 16 | u128::from((projection - 1) as u16);
@@ -161,7 +165,7 @@ impl CachedStepInvariant {
     ) -> u32 {
         let seen = observation_from_row(0, table, layout, row);
         let claim = &table.program().claims[self.claim];
-        let bindings = evaluate_per_binding(table.rules, &claim.condition, &seen);
+        let bindings = evaluate_per_binding(table.rules(), &claim.condition, &seen);
         let computed: BindingValues = bindings.into_iter().map(|(_, value)| value).collect();
 
         let next = u32::try_from(self.values.len()).expect("they are forgotten before");

@@ -9,7 +9,8 @@
 
 use crate::interchangeable::{CLASS_SIZE_MAX, SymmetryClasses, permute_message, permute_value};
 use crate::row::RowLayout;
-use crate::transitions::{CacheMiss, TransitionTable};
+use crate::spec::SearchSpec;
+use crate::transitions::{CacheMiss, FlightId, LocalId, TransitionTable};
 use protocol::value::ActorId;
 
 /// The maximum number of orders that are tried for actors with the same key.
@@ -32,6 +33,8 @@ pub struct Symmetry {
 /// messages.
 struct Permutation {
     mapping: Vec<u8>,
+    /// Whether rows also hold the number of clicks so far.
+    counts_clicks: bool,
     local_images: Vec<Vec<u32>>,
     message_images: Vec<u32>,
 }
@@ -47,14 +50,14 @@ pub struct SortBuffers {
 
 impl Symmetry {
     /// Enumerates all permutations. The first is the identity.
-    pub fn new(table: &TransitionTable<'_>) -> Symmetry {
+    pub fn new(spec: &SearchSpec<'_>, table: &TransitionTable<'_>) -> Symmetry {
         let n_roles = table.program().roles.len();
         let n_actors = u8::try_from(table.n_actors()).expect("a cast has fewer actors");
 
         // The index of a permutation is a mixed-radix number with one digit per class: the
         // lexicographic rank of that class's order. `find_sorting_permutations` relies on this.
         let mut mappings: Vec<Vec<u8>> = vec![(0..n_actors).collect()];
-        for actors in &table.symmetry_classes.classes {
+        for actors in &table.symmetry_classes().classes {
             let block: Vec<u8> = actors.iter().map(|actor| *actor as u8).collect();
 
             let mut next = Vec::new();
@@ -72,15 +75,16 @@ impl Symmetry {
 
         let permutation = |mapping| Permutation {
             mapping,
+            counts_clicks: spec.within.clicks.is_some(),
             local_images: vec![Vec::new(); n_roles],
             message_images: Vec::new(),
         };
-        let classes = table.symmetry_classes.classes.iter();
+        let classes = table.symmetry_classes().classes.iter();
         Symmetry {
             tie_orders: classes
                 .map(|class| tie_permutations_by_mask(class.len()))
                 .collect(),
-            classes: table.symmetry_classes.clone(),
+            classes: table.symmetry_classes().clone(),
             permutations: mappings.into_iter().map(permutation).collect(),
             bytes: 0,
         }
@@ -165,7 +169,8 @@ impl Symmetry {
             keys.clear();
             for actor in class {
                 let local = layout.local_state_id(row, *actor);
-                keys.push((table.symmetric_local_hash(table.role(*actor), local), 0));
+                let states = table.local_states(table.role(*actor));
+                keys.push((states.symmetric_hash(local), 0));
             }
 
             // Messages take longer to compare, so they only decide between equal local states.
@@ -206,10 +211,14 @@ impl Symmetry {
     /// Computes the missing image of a local state or a message.
     pub fn resolve_miss(&mut self, miss: CacheMiss, table: &mut TransitionTable<'_>) {
         match miss {
-            CacheMiss::LocalImage(index, role, local) => {
-                let permutation = &mut self.permutations[index];
+            CacheMiss::LocalImage {
+                permutation,
+                role,
+                state: local,
+            } => {
+                let permutation = &mut self.permutations[permutation];
                 let mapping = &permutation.mapping;
-                let mut state = table.local_states(role)[usize::from(local)].clone();
+                let mut state = table.local_states(role)[local].clone();
 
                 for value in &mut state.registers {
                     *value = permute_value(value, mapping);
@@ -220,15 +229,18 @@ impl Symmetry {
                 }
 
                 let image = table.intern_local_state(role, &state);
-                let images = &mut permutation.local_images[role];
-                self.bytes += grow_and_count_added_bytes(images, usize::from(local));
-                images[usize::from(local)] = image.map_or(NO_ROOM, u32::from);
+                let images = &mut permutation.local_images[usize::from(role.0)];
+                self.bytes += grow_and_count_added_bytes(images, local.index());
+                images[local.index()] = image.map_or(NO_ROOM, |id| u32::from(id.0));
             }
 
-            CacheMiss::MessageImage(index, message) => {
-                let permutation = &mut self.permutations[index];
+            CacheMiss::MessageImage {
+                permutation,
+                message,
+            } => {
+                let permutation = &mut self.permutations[permutation];
                 let mapping = &permutation.mapping;
-                let mut image = table.message(message).clone();
+                let mut image = table.messages()[message].clone();
                 for actor in [&mut image.from, &mut image.to] {
                     *actor = ActorId(mapping[usize::from(actor.0)]);
                 }
@@ -236,8 +248,8 @@ impl Symmetry {
 
                 let image = table.intern_message(image);
                 let images = &mut permutation.message_images;
-                self.bytes += grow_and_count_added_bytes(images, message as usize);
-                images[message as usize] = image;
+                self.bytes += grow_and_count_added_bytes(images, message.index());
+                images[message.index()] = image.0;
             }
 
             _ => unreachable!("others fill other misses"),
@@ -257,7 +269,7 @@ impl Permutation {
     #[inline]
     fn permute_row(
         &self,
-        permutation_index: usize,
+        permutation: usize,
         table: &TransitionTable<'_>,
         layout: RowLayout,
         row: &[u64],
@@ -269,43 +281,53 @@ impl Permutation {
         for actor in 0..self.mapping.len() {
             let role = table.role(actor);
             let local = layout.local_state_id(row, actor);
-            let cached = self.local_images[role].get(usize::from(local));
+            let cached = self.local_images[usize::from(role.0)].get(local.index());
             match cached.copied().unwrap_or(UNKNOWN) {
-                UNKNOWN => return Err(CacheMiss::LocalImage(permutation_index, role, local)),
+                UNKNOWN => {
+                    return Err(CacheMiss::LocalImage {
+                        permutation,
+                        role,
+                        state: local,
+                    });
+                }
                 NO_ROOM => return Ok(false),
                 image => {
-                    layout.set_local_state_id(out, usize::from(self.mapping[actor]), image as u16);
+                    layout.set_local_state_id(
+                        out,
+                        usize::from(self.mapping[actor]),
+                        LocalId(image as u16),
+                    );
                 }
             }
         }
         // The count of clicks, in the slot after the last actor, belongs to nobody and stays put.
-        if table.counts_clicks {
-            layout.set_local_state_id(
-                out,
-                self.mapping.len(),
-                layout.local_state_id(row, self.mapping.len()),
-            );
+        if self.counts_clicks {
+            let n_actors = self.mapping.len();
+            layout.add_clicks(out, n_actors, layout.clicks(row, n_actors));
         }
 
         for (word_index, word) in row[layout.local_words..].iter().enumerate() {
             let mut rest = *word;
             while rest != 0 {
-                let message = word_index as u32 * 64 + rest.trailing_zeros();
+                let message = FlightId::from_lowest_bit(word_index, rest);
                 // Clears the lowest set bit, which was this message.
                 rest &= rest - 1;
 
                 let image = self
                     .message_images
-                    .get(message as usize)
+                    .get(message.index())
                     .copied()
                     .unwrap_or(UNKNOWN);
                 if image == UNKNOWN {
-                    return Err(CacheMiss::MessageImage(permutation_index, message));
+                    return Err(CacheMiss::MessageImage {
+                        permutation,
+                        message,
+                    });
                 }
                 if image as usize >= layout.message_capacity() {
                     return Err(CacheMiss::RowTooNarrow);
                 }
-                layout.add_message(out, image);
+                layout.add_message(out, FlightId(image));
             }
         }
         Ok(true)
@@ -322,11 +344,11 @@ fn hash_actor_messages(
     let mut sum = 0u64;
     layout.for_each_message_in_mask(
         row,
-        |word| table.actor_message_mask_word(actor, word),
+        |word| table.messages().involving(actor).word(word),
         |message| {
             // The low bit tells receiving a message from sending it.
-            let is_to = u64::from(table.receiver(message) == actor);
-            let hash = table.symmetric_message_hash(message) ^ is_to;
+            let is_to = u64::from(table.messages().receiver(message) == actor);
+            let hash = table.messages().symmetric_hash(message) ^ is_to;
             // Mix before adding, or flipping the low bits of two hashes could cancel out. The
             // multiplier is 2⁶⁴ divided by the golden ratio.
             sum = sum.wrapping_add((hash ^ hash >> 29).wrapping_mul(0x9E37_79B9_7F4A_7C15));
