@@ -1,13 +1,31 @@
-//! Parses clicks such as `kill proposer 3 @ 2s`, and resolves them against the state of a run.
+//! Parses the clicks that authors write in a scene, and turns them into actions in a run.
+//!
+//! This takes two stages, because what a click means can depend on the state in which it happens.
+//! For example, [`parse_click`] turns `drop proposer 1 > acceptor 2 @ 2s` into a [`RawClick`] with
+//! a fault, two actors and a time. Only when the run has reached 2 seconds can [`resolve_click`]
+//! tell which message is the oldest between these two, or that there is none.
+//!
+//! ```text
+//! proposer 1                     the actor does whatever it would do next
+//! proposer 1: prepare            it performs this action
+//! kill acceptor 1, acceptor 2    a fault hits these actors
+//! heal                           a fault hits every actor that it would change
+//! drop proposer 1 > acceptor 2   a fault hits a message
+//! 500ms                          time passes
+//! ```
+//!
+//! A parsed click names only actors and actions that exist in the scene, and a click that fails to
+//! parse has reported why. Resolving never reports anything: `playback.rs` and `solve.rs` play the
+//! actions, and tell the author if they have no effect.
 
 use diagnostic::help::Help;
-use diagnostic::reader::Reader;
+use diagnostic::reader::{ReadResult, Reader};
 use diagnostic::{Diagnostic, Span, suggest, with_article};
 use protocol::evaluate::ActionChoice;
 use protocol::format;
 use protocol::program::{Program, Rule};
 use protocol::value::{ActorId, Value};
-use simulation::fault::{FAULTS, Fault, FaultInfo, FaultTarget};
+use simulation::fault::{FAULTS, Fault, FaultTarget};
 use simulation::timeline::{ClickAction, RUN_MS_MAX, Timeline};
 use simulation::world::{Activity, Rules, Step, World};
 use table::toml_reader::Spanned;
@@ -17,13 +35,27 @@ use table::toml_reader::Spanned;
 pub enum RawClickAction {
     /// An action that does not depend on the state.
     Act(ClickAction),
-    /// The actor performs the rule at this index of its role, with this parameter as written.
-    Do(ActorId, usize, String),
+    /// An actor performs an action.
+    Do {
+        /// The actor.
+        actor: ActorId,
+        /// The index of the action among the rules of the actor's role.
+        rule: usize,
+        /// The parameter as written, which may be empty.
+        parameter: String,
+    },
     /// A fault hits each of these actors or, if the list is empty, every actor that it would
     /// change.
     FaultOnActors(Fault, Vec<ActorId>),
-    /// A fault hits the oldest message in flight from the first actor to the second.
-    FaultOnOldestMessage(Fault, ActorId, ActorId),
+    /// A fault hits the oldest message in flight between two actors.
+    FaultOnOldestMessage {
+        /// The fault.
+        fault: Fault,
+        /// The sender.
+        from: ActorId,
+        /// The receiver.
+        to: ActorId,
+    },
     /// Lets the run continue for this many milliseconds.
     Wait(u32),
 }
@@ -42,118 +74,202 @@ const CLICKS_MAX: usize = 64;
 
 /// Parses a click, and reports errors to `reader`.
 pub fn parse_click(click: &Spanned<String>, rules: Rules<'_>, reader: &Reader) -> Option<RawClick> {
-    let (command, at) = match click.value.split_once('@') {
-        Some((command, at)) => (
-            command.trim(),
-            Some(parse_click_time(at.trim(), click, reader)?),
-        ),
-        None => (click.value.trim(), None),
-    };
-
-    let (verb, rest) = command.split_once(' ').unwrap_or((command, ""));
-
-    let act = match verb {
-        // The name of an actor may begin like a fault: `drop box 1: open`.
-        _ if let Some((who, action)) = command.split_once(':')
-            && let Some(who) = find_actor(who.trim(), rules) =>
-        {
-            let (rule, parameter) = parse_action(who, action, click, rules, reader)?;
-            RawClickAction::Do(who, rule, parameter)
-        }
-        _ if let Some(ms) = parse_duration_ms(command) => RawClickAction::Wait(ms),
-        _ if let Some(row) = Fault::find_by_name(verb) => {
-            parse_fault(row, command, rest, click, rules, reader)?
-        }
-        // A synonym for a fault gets a correction, unless it is the name of an actor.
-        _ if let Some(intended) = Fault::find_by_synonym(verb)
-            && find_actor(command, rules).is_none() =>
-        {
-            let message = format!("unknown fault `{verb}`");
-            let help = format!("write \"{}\"", click.value.replacen(verb, intended.name, 1));
-            let help = Help::from(help).with_replacement(verb, intended.name);
-            return reader.error(&click.span, message, help).into_none();
-        }
-        _ => {
-            let (who, _) = command.split_once(':').unwrap_or((command, ""));
-            let who = resolve_actor(who.trim(), click, rules, reader)?;
-            RawClickAction::Act(ClickAction::Act(who))
-        }
-    };
-
-    Some(RawClick {
-        action: act,
-        time_ms: at,
-    })
+    ClickParser::new(click, rules, reader).click().ok()
 }
 
-/// Parses a fault such as `kill acceptor 1`, `split server 1, server 2`, `heal` or
-/// `drop acceptor 1 > learner 1`. `targets` is the part of `command` after the verb.
-fn parse_fault(
-    fault_info: &FaultInfo,
-    command: &str,
-    targets: &str,
-    click: &Spanned<String>,
-    rules: Rules<'_>,
-    reader: &Reader,
-) -> Option<RawClickAction> {
-    if let Some(error) = impossible_fault_error(fault_info.fault, rules.program, &click.span) {
-        return reader.report(error).into_none();
+/// Parses one string of a scene against its protocol and cast. Every error points at that string.
+pub(super) struct ClickParser<'a> {
+    text: &'a Spanned<String>,
+    rules: Rules<'a>,
+    reader: &'a Reader,
+}
+
+/// An action as an author names it, such as `help node 2`.
+pub(super) struct NamedAction {
+    /// The index of the action among the rules of its role.
+    pub rule: usize,
+    /// The parameter as written. It is empty if there is none.
+    pub parameter: String,
+}
+
+impl<'a> ClickParser<'a> {
+    pub fn new(text: &'a Spanned<String>, rules: Rules<'a>, reader: &'a Reader) -> Self {
+        ClickParser {
+            text,
+            rules,
+            reader,
+        }
     }
 
-    if fault_info.target == FaultTarget::Actor {
+    /// Parses the whole string: a command, and perhaps `@` and a time.
+    fn click(&self) -> ReadResult<RawClick> {
+        let (command, time_ms) = match self.text.value.split_once('@') {
+            Some((command, time)) => (command, Some(self.time(time.trim())?)),
+            None => (self.text.value.as_str(), None),
+        };
+        let action = self.command(command.trim())?;
+        Ok(RawClick { action, time_ms })
+    }
+
+    /// Parses a click without its time.
+    fn command(&self, command: &str) -> ReadResult<RawClickAction> {
+        // Actions come first, because the name of an actor may begin like a fault, as in
+        // `drop box 1: open`.
+        if let Some((name, action)) = command.split_once(':')
+            && let Some(actor) = find_actor(name.trim(), self.rules)
+        {
+            let NamedAction { rule, parameter } = self.action(actor, action)?;
+            return Ok(RawClickAction::Do {
+                actor,
+                rule,
+                parameter,
+            });
+        }
+        if let Some(ms) = parse_duration_ms(command) {
+            return Ok(RawClickAction::Wait(ms));
+        }
+
+        let (verb, targets) = command.split_once(' ').unwrap_or((command, ""));
+        if let Some(info) = Fault::find_by_name(verb) {
+            let (program, span) = (self.rules.program, &self.text.span);
+            if let Some(error) = impossible_fault_error(info.fault, program, span) {
+                return Err(self.reader.report(error));
+            }
+            return match info.target {
+                FaultTarget::Actor => self.actor_fault(info.fault, targets),
+                FaultTarget::Message => self.message_fault(info.fault, command, targets),
+            };
+        }
+
+        // A synonym for a fault gets a correction, unless it is the name of an actor.
+        if let Some(intended) = Fault::find_by_synonym(verb)
+            && find_actor(command, self.rules).is_none()
+        {
+            let corrected = self.text.value.replacen(verb, intended.name, 1);
+            let help = Help::from(format!("write \"{corrected}\""));
+            let help = help.with_replacement(verb, intended.name);
+            return self.fail(format!("unknown fault `{verb}`"), help);
+        }
+
+        // Only an actor's name is left. If an action follows, that name is unknown, and the error
+        // should quote it alone.
+        let (name, _) = command.split_once(':').unwrap_or((command, ""));
+        let actor = self.actor(name.trim())?;
+        Ok(RawClickAction::Act(ClickAction::Act(actor)))
+    }
+
+    /// Parses the actors that a fault hits, such as `server 1, server 2`. There may be none.
+    fn actor_fault(&self, fault: Fault, targets: &str) -> ReadResult<RawClickAction> {
+        // The simulation would silently ignore a fault with the wrong kind of target.
+        assert!(fault.info().target == FaultTarget::Actor);
         let names = targets
             .split(',')
             .map(str::trim)
             .filter(|name| !name.is_empty());
 
         // Resolve all names before failing, so that all errors are reported.
-        let who: Vec<_> = names
-            .map(|name| resolve_actor(name, click, rules, reader))
-            .collect();
-        let who: Vec<ActorId> = who.into_iter().collect::<Option<_>>()?;
-        return Some(match who.as_slice() {
-            [only] => RawClickAction::Act(ClickAction::ActorFault(fault_info.fault, *only)),
-            _ => RawClickAction::FaultOnActors(fault_info.fault, who),
-        });
+        let resolved: Vec<_> = names.map(|name| self.actor(name)).collect();
+        let actors: Vec<ActorId> = resolved.into_iter().collect::<ReadResult<_>>()?;
+        Ok(match actors[..] {
+            [only] => RawClickAction::Act(ClickAction::ActorFault(fault, only)),
+            _ => RawClickAction::FaultOnActors(fault, actors),
+        })
     }
 
-    let Some((from, to)) = targets.split_once('>') else {
-        let message = format!("`{command}` needs a sender and a receiver");
-        return reader
-            .error(&click.span, message, click_syntax_help(rules))
-            .into_none();
-    };
-    let from = resolve_actor(from.trim(), click, rules, reader);
-    let to = resolve_actor(to.trim(), click, rules, reader);
-    Some(RawClickAction::FaultOnOldestMessage(
-        fault_info.fault,
-        from?,
-        to?,
-    ))
-}
+    /// Parses the ends of the message that a fault hits, such as `acceptor 1 > learner 1`.
+    /// `targets` is the part of `command` after the verb.
+    fn message_fault(
+        &self,
+        fault: Fault,
+        command: &str,
+        targets: &str,
+    ) -> ReadResult<RawClickAction> {
+        assert!(fault.info().target == FaultTarget::Message);
+        let Some((from, to)) = targets.split_once('>') else {
+            let message = format!("`{command}` needs a sender and a receiver");
+            return self.fail(message, self.syntax_help());
+        };
 
-/// Returns a help text with an example of each form of click, using the scene's own actors.
-fn click_syntax_help(rules: Rules<'_>) -> String {
-    let actors: Vec<(ActorId, String)> = rules.actor_names().collect();
-    let (Some((_, first)), Some((_, last))) = (actors.first(), actors.last()) else {
-        return String::new();
-    };
-
-    let action = actors
-        .iter()
-        .find_map(|(actor, name)| {
-            let rules = &rules.program.roles[rules.cluster.role_of(*actor)].rules;
-            let action = rules.iter().find_map(Rule::action_name)?;
-            Some(format!("\"{name}: {action}\", "))
+        // Here too, both names are resolved before either fails.
+        let (from, to) = (self.actor(from.trim()), self.actor(to.trim()));
+        Ok(RawClickAction::FaultOnOldestMessage {
+            fault,
+            from: from?,
+            to: to?,
         })
-        .unwrap_or_default();
+    }
 
-    let faults = FAULTS.map(|row| match row.target {
-        FaultTarget::Actor => format!("\"{} {last}\"", row.name),
-        FaultTarget::Message => format!("\"{} {first} > {last}\"", row.name),
-    });
+    /// Parses an action of an actor, such as `agree` or `help node 2`. The parameter stays text,
+    /// because its possible values depend on the state.
+    pub fn action(&self, actor: ActorId, text: &str) -> ReadResult<NamedAction> {
+        let role = self.rules.role(actor);
+        let text = text.trim();
+        let (name, parameter) = text.split_once(' ').unwrap_or((text, ""));
 
-    format!("write \"{first}\", {action}{}", faults.join(", "))
+        let is_named = |rule: &Rule| rule.action_name() == Some(name);
+        let Some(rule) = role.rules.iter().position(is_named) else {
+            let message = format!("{} has no action `{name}`", with_article(&role.name));
+            let known = role.rules.iter().filter_map(Rule::action_name);
+            return self.fail(message, suggest::unknown_name_help(name, known));
+        };
+        if !parameter.is_empty() && role.rules[rule].parameter_domain().is_none() {
+            let message = format!("the action `{name}` takes no parameter");
+            return self.fail(message, format!("write just `{name}`"));
+        }
+
+        let parameter = parameter.trim().to_string();
+        Ok(NamedAction { rule, parameter })
+    }
+
+    fn actor(&self, name: &str) -> ReadResult<ActorId> {
+        find_actor(name, self.rules).ok_or_else(|| {
+            let error = unknown_actor_error(name, self.text, self.rules);
+            self.reader.report(error)
+        })
+    }
+
+    /// Parses the time after `@` into milliseconds. It must lie within the longest possible run.
+    fn time(&self, text: &str) -> ReadResult<u32> {
+        if let Some(time) = parse_duration_ms(text).filter(|time| *time <= RUN_MS_MAX) {
+            return Ok(time);
+        }
+
+        let seconds_max = RUN_MS_MAX / 1000;
+        let help = format!("write \"@ 400ms\" or \"@ 2s\", up to {seconds_max} s");
+        self.fail(format!("`{text}` is not a valid time"), help)
+    }
+
+    /// Returns a help text with an example of each form of click, using the scene's own actors.
+    fn syntax_help(&self) -> String {
+        let rules = self.rules;
+        let actors: Vec<(ActorId, String)> = rules.actor_names().collect();
+        let (Some((_, first)), Some((_, last))) = (actors.first(), actors.last()) else {
+            return String::new();
+        };
+
+        let action = actors
+            .iter()
+            .find_map(|(actor, name)| {
+                let action = rules
+                    .role(*actor)
+                    .rules
+                    .iter()
+                    .find_map(Rule::action_name)?;
+                Some(format!("\"{name}: {action}\", "))
+            })
+            .unwrap_or_default();
+
+        let faults = FAULTS.map(|info| match info.target {
+            FaultTarget::Actor => format!("\"{} {last}\"", info.name),
+            FaultTarget::Message => format!("\"{} {first} > {last}\"", info.name),
+        });
+
+        format!("write \"{first}\", {action}{}", faults.join(", "))
+    }
+
+    fn fail<T>(&self, message: String, help: impl Into<Help>) -> ReadResult<T> {
+        Err(self.reader.error(&self.text.span, message, help))
+    }
 }
 
 /// Returns the first `CLICKS_MAX` clicks, and reports an error if there are more.
@@ -177,7 +293,11 @@ pub fn resolve_click(
     match act {
         RawClickAction::Act(act) => vec![*act],
         RawClickAction::Wait(_) => Vec::new(),
-        RawClickAction::Do(actor, rule, parameter) => {
+        RawClickAction::Do {
+            actor,
+            rule,
+            parameter,
+        } => {
             let choice =
                 find_action_choice_by_parameter(rules, &timeline.world, *actor, *rule, parameter);
             let act = choice.map(|choice| ClickAction::Do(*actor, choice));
@@ -189,7 +309,7 @@ pub fn resolve_click(
                 .map(|actor| ClickAction::ActorFault(*fault, actor))
                 .collect()
         }
-        RawClickAction::FaultOnOldestMessage(fault, from, to) => {
+        RawClickAction::FaultOnOldestMessage { fault, from, to } => {
             let oldest = timeline
                 .world
                 .flying
@@ -230,12 +350,7 @@ pub fn resolve_actor(
     rules: Rules<'_>,
     reader: &Reader,
 ) -> Option<ActorId> {
-    if let Some(actor) = find_actor(name, rules) {
-        return Some(actor);
-    }
-    reader
-        .report(unknown_actor_error(name, context, rules))
-        .into_none()
+    ClickParser::new(context, rules, reader).actor(name).ok()
 }
 
 /// Looks up an actor by its name, or by that of its role if that has no other.
@@ -267,35 +382,6 @@ pub(super) fn unknown_actor_error(
     Diagnostic::error(context.span.clone(), message).help(suggest::unknown_actor_help(name, &names))
 }
 
-/// Parses an action such as `agree` or `help node 2`. Returns the index of its rule, and its
-/// parameter as written, which may be empty.
-pub fn parse_action(
-    actor: ActorId,
-    text: &str,
-    context: &Spanned<String>,
-    rules: Rules<'_>,
-    reader: &Reader,
-) -> Option<(usize, String)> {
-    let role = &rules.program.roles[rules.cluster.role_of(actor)];
-    let (name, parameter) = text.trim().split_once(' ').unwrap_or((text.trim(), ""));
-
-    let mut actions = role.rules.iter().map(Rule::action_name);
-    let Some(index) = actions.position(|action| action == Some(name)) else {
-        let message = format!("{} has no action `{name}`", with_article(&role.name));
-        let remedy =
-            suggest::unknown_name_help(name, role.rules.iter().filter_map(Rule::action_name));
-        return reader.error(&context.span, message, remedy).into_none();
-    };
-
-    if !parameter.is_empty() && role.rules[index].parameter_domain().is_none() {
-        let message = format!("the action `{name}` takes no parameter");
-        let help = format!("write just `{name}`");
-        return reader.error(&context.span, message, help).into_none();
-    }
-
-    Some((index, parameter.trim().to_string()))
-}
-
 /// Finds the choice of `rule` that has this parameter. Returns `None` if it is not available now.
 pub fn find_action_choice_by_parameter(
     rules: Rules<'_>,
@@ -322,7 +408,12 @@ pub fn find_action_choice_by_parameter(
 /// Explains why an action does nothing by quoting its first false guard, as the start of a help
 /// text. Returns an empty string if there is another reason.
 pub fn explain_failed_guard(rules: Rules<'_>, world: &World, act: &RawClickAction) -> String {
-    let RawClickAction::Do(actor, rule, parameter) = act else {
+    let RawClickAction::Do {
+        actor,
+        rule,
+        parameter,
+    } = act
+    else {
         return String::new();
     };
 
@@ -408,18 +499,6 @@ pub fn impossible_fault_error(fault: Fault, program: &Program, span: &Span) -> O
     let name = fault.info().name;
     let help = format!("remove `{name}`, or remove {cause} from the protocol");
     Some(Diagnostic::error(span.clone(), message).help(help))
-}
-
-/// Parses the time after `@` into milliseconds. Reports an error if it is invalid or too late.
-fn parse_click_time(text: &str, click: &Spanned<String>, reader: &Reader) -> Option<u32> {
-    if let Some(time) = parse_duration_ms(text).filter(|time| *time <= RUN_MS_MAX) {
-        return Some(time);
-    }
-
-    let last = RUN_MS_MAX / 1000;
-    let help = format!("write \"@ 400ms\" or \"@ 2s\", up to {last} s");
-    let message = format!("`{text}` is not a valid time");
-    reader.error(&click.span, message, help).into_none()
 }
 
 /// Parses `400ms`, `2 s` or `1.5s` into milliseconds.

@@ -171,7 +171,7 @@ pub(super) fn ineffective_intervention_error(
     raw: &Spanned<String>,
 ) -> Diagnostic {
     if let Intervention::Click(click) = intervention
-        && let RawClickAction::Do(_, _, parameter) = &click.action
+        && let RawClickAction::Do { parameter, .. } = &click.action
         && is_unknown_actor(rules, parameter)
     {
         return clicks::unknown_actor_error(parameter, raw, rules);

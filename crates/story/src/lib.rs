@@ -1,13 +1,28 @@
 //! Turns an author's story into a run in which each sentence comes true, and runs into sentences.
 //!
-//! A beat is one sentence and what happens during it: interventions from outside (`do`), and the
-//! conditions that the run then reaches by itself (`until`). `parse` resolves these against the
-//! protocol, and [`solve`] searches for a run. If there is none, [`errors`] explains why, at the
-//! sentence. [`changes`] then compares the run with the values that the author has accepted. So if
-//! a change to the protocol makes a sentence false, the build fails.
+//! A slide that explains a protocol can easily say something that the protocol does not do. So
+//! authors write no animations. They write a *story*, a list of sentences with what must happen
+//! during each, and the build finds a real run that matches. One such sentence is a *beat*:
 //!
-//! A run without a story, such as a counterexample, gets its beats from [`beats`]. [`record`] goes
-//! the other way, and writes `do` and `until` for a run that somebody has played.
+//! ```toml
+//! { say = "The acceptor promises.", do = "acceptor 1", until = "rest" }
+//! ```
+//!
+//! Here, `do` clicks the acceptor, which handles the `prepare` that is waiting for it and replies.
+//! `until = "rest"` lets the run go on until no message is in flight, so the beat has a second
+//! step, in which the promise reaches the proposer.
+//!
+//! Every story that builds is a run of its protocol. If a change to the protocol leaves the
+//! acceptor with nothing to do, the build fails at this beat. A beat can also list the register
+//! values that it expects, and [`changes`] compares them with the run.
+//!
+//! # Where to read on
+//!
+//! - From a story to a run: `parse.rs` and [`clicks`] resolve names, [`solve`] finds the steps, and
+//!   [`errors`] explains why there are none.
+//! - From a run to words: [`sentences`] narrates events, and [`beats`] divides a run without a
+//!   story, such as a counterexample, into beats.
+//! - From a run to a story: [`record`] writes `do` and `until` for a run that somebody has played.
 
 pub mod beats;
 pub mod changes;
@@ -16,6 +31,7 @@ pub mod errors;
 mod parse;
 pub mod playback;
 pub mod record;
+mod search;
 pub mod sentences;
 pub mod solve;
 

@@ -1,6 +1,6 @@
 //! Parses the `do`, `until` and `look` of each beat, and resolves their names against the protocol.
 
-use crate::clicks::{self, RawClickAction};
+use crate::clicks::{self, ClickParser, RawClickAction};
 use crate::{Intervention, MessagePattern, RawBeat, Until};
 use diagnostic::reader::Reader;
 use diagnostic::{Span, suggest};
@@ -292,8 +292,9 @@ fn parse_until_condition(
         // The action is stored by name. Parsing it for each actor checks that it exists.
         let who = resolve_actor_or_role(who.trim(), until, rules, reader)?;
         let mut parameter = String::new();
+        let parser = ClickParser::new(until, rules, reader);
         for actor in &who {
-            (_, parameter) = clicks::parse_action(*actor, action, until, rules, reader)?;
+            parameter = parser.action(*actor, action).ok()?.parameter;
         }
 
         let name = action.trim().split(' ').next().unwrap_or_default();
@@ -400,9 +401,8 @@ fn default_highlighted_actors(
         actors.extend(does.iter().filter_map(|intervention| match intervention {
             Intervention::Deliver(who, ..) => (who.len() == 1 && !runs_on).then(|| who[0]),
             Intervention::Click(click) => match &click.action {
-                RawClickAction::Do(who, ..) | RawClickAction::Act(ClickAction::Act(who)) => {
-                    (!runs_on).then_some(*who)
-                }
+                RawClickAction::Do { actor: who, .. }
+                | RawClickAction::Act(ClickAction::Act(who)) => (!runs_on).then_some(*who),
                 RawClickAction::Act(ClickAction::ActorFault(Fault::Kill | Fault::Restart, who)) => {
                     Some(*who)
                 }

@@ -10,7 +10,7 @@
 
 use crate::clicks::parse_duration_ms;
 use crate::parse::{self, ParsedBeat};
-use crate::solve::Solver;
+use crate::solve::{BeatToPlay, Solver};
 use crate::{RawBeat, format_message_arguments};
 use diagnostic::reader::Reader;
 use diagnostic::{Source, Span};
@@ -94,15 +94,14 @@ pub fn derive_scripts_from_recording(
     let worlds = states_between_beats(config, beats);
     let mut writers: Vec<ScriptWriter<'_, '_>> = Vec::new();
     let mut scripts: Vec<BeatScript> = Vec::new();
-    let mut solver = Solver::new(config);
-    solver.is_draft = true;
+    let mut solver = Solver::for_drafts(config);
 
     for (index, beat) in beats.iter().enumerate() {
         // Share the remaining budget evenly among the remaining beats.
-        let steps_left = STEPS_MAX.saturating_sub(solver.n_steps_played);
+        let steps_left = STEPS_MAX.saturating_sub(solver.n_steps_played());
         let mut writer = ScriptWriter {
             config,
-            steps_played_max: solver.n_steps_played + steps_left / (beats.len() - index),
+            steps_played_max: solver.n_steps_played() + steps_left / (beats.len() - index),
             before: solver,
             expected: group_events_by_actor(config.rules, &beat.events),
             parse_cache: BTreeMap::new(),
@@ -110,7 +109,7 @@ pub fn derive_scripts_from_recording(
             is_last: index + 1 == beats.len() && !run_continues,
         };
         let draft = writer.find_script_reproducing(beat);
-        let played = writer.before.n_steps_played;
+        let played = writer.before.n_steps_played();
         // Earlier writers are kept, because recorded times may have to start at an earlier beat.
         writers.push(writer);
 
@@ -139,7 +138,7 @@ pub fn derive_scripts_from_recording(
         };
         // The chosen solver has not counted the drafts tried after it, but they use up the budget
         // too.
-        solver.n_steps_played = played;
+        solver.resume_counting_at(played);
     }
     Ok(scripts)
 }
@@ -725,7 +724,7 @@ impl<'a> ScriptWriter<'a, '_> {
         until: &[String],
     ) -> Option<ScriptDraft<'a>> {
         // Conditions need a search. Over budget, only scripts without any are still tried.
-        if self.before.n_steps_played > self.steps_played_max && !until.is_empty() {
+        if self.before.n_steps_played() > self.steps_played_max && !until.is_empty() {
             return None;
         }
         let after = self.play_script(does, until)?;
@@ -762,9 +761,17 @@ impl<'a> ScriptWriter<'a, '_> {
 
         let (sentence, reader) = placeholder_beat_and_reader(does, &until);
         let mut solver = self.before.clone();
-        let played = solver.play_beat(1, &sentence, &parsed, self.is_last, &reader);
+        let played = solver.play_beat(
+            &BeatToPlay {
+                number: 1,
+                raw: &sentence,
+                parsed: &parsed,
+                ends_run: self.is_last,
+            },
+            &reader,
+        );
         // A failed draft uses up the budget too.
-        self.before.n_steps_played = solver.n_steps_played;
+        self.before.resume_counting_at(solver.n_steps_played());
         played.is_ok().then_some(solver)
     }
 
@@ -793,8 +800,8 @@ impl<'a> ScriptWriter<'a, '_> {
     /// Replays the steps that `after` has taken in this beat, and groups their events by actor.
     fn replay_actor_histories(&self, after: &Solver<'_>) -> ActorHistories {
         let rules = self.config.rules;
-        let mut world = self.before.world.clone();
-        let steps = &after.steps[self.before.steps.len()..];
+        let mut world = self.before.world().clone();
+        let steps = after.steps_since(&self.before);
         let events = steps.iter().filter_map(|step| {
             let happened = world.apply(rules, *step).ok()??;
             Some(Event {

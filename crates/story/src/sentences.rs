@@ -1,4 +1,25 @@
-//! Turns a run into sentences: what happens to each actor at each moment.
+//! The narrator: turns the events of a run into sentences.
+//!
+//! No author can write a story for every run, because counterexamples come from a search. So each
+//! event gets a sentence from the first of these sources that has one:
+//!
+//! 1. The rule that ran, if it has a `say`.
+//! 2. A description of what that rule did, which the simulation generates.
+//! 3. For faults and lost messages, a built-in text in the deck's language.
+//!
+//! For example, the Paxos rule for `prepare` says `"{self} promises serial {serial}, …"`, which
+//! becomes "Acceptor 2 promises serial 1, …". If that acceptor is down, no rule runs, and the text
+//! `lost_at_crashed` gives "Acceptor 2 has crashed: the message … is lost." A message that only
+//! joins a queue gets no sentence until it is handled.
+//!
+//! # What always holds
+//!
+//! - The page narrates a reader's own runs with `web/player/simulation/story.js`, which must give
+//!   the same sentences as [`describe_events`].
+//! - A run is paced by the time that it takes to read, and saved links hold times. So the pace
+//!   comes from [`summarize_event`], whose texts stay the same when we reword generated sentences.
+//!
+//! [`crate::beats`] groups these sentences into the steps that a reader goes through.
 
 use crate::RunVerdict;
 use protocol::format;

@@ -1,38 +1,56 @@
 //! Finds a run in which each sentence of a story comes true.
 //!
-//! Of all runs that continue from the end of the previous beat, this module finds the *calmest*
-//! one, which has the fewest exceptions to three rules: messages arrive in the order in which they
-//! were sent; no actor acts while a message is in flight; no wait times out. (Counting exceptions
-//! to a default order is known as delay-bounded scheduling: Emmi, Qadeer and Rakamarić, 2011.) Ties
-//! are broken by position, so the same story always gives the same run.
+//! An author should not have to list every delivery of every message. So a *beat*, which is one
+//! sentence of a story, only says what is done to the system from outside (`do`) and what has
+//! happened by its end (`until`). The solver fills in the steps between the two.
+//!
+//! # Example
+//!
+//! Take Paxos with three acceptors, and a proposer that already has a request:
+//!
+//! ```toml
+//! { say = "Acceptor 2 promises.", do = "proposer 1", until = "acceptor 2 gets prepare" }
+//! ```
+//!
+//! The solver first applies the click, so the proposer sends `prepare` to all three acceptors. Then
+//! it searches for a step in which acceptor 2 handles that message. Delivering it at once would be
+//! shortest, but it would overtake the message to acceptor 1, and the audience would wonder why.
+//! The solver prefers the *calmest* run, the one with the fewest such surprises. So acceptor 1 gets
+//! its message, then acceptor 2 does, and the third is still in flight for the next beat.
+//!
+//! # What always holds
+//!
+//! - Every step is taken by the simulation, so a story cannot show what the protocol does not do.
+//! - The same story always gives the same run.
+//! - A beat is never revised to suit a later one. If an earlier beat has made a condition
+//!   unreachable, that is an error, which names the earlier beat if it can.
+//! - Every search is bounded, so an impossible story ends in a diagnostic.
+//!
+//! Start with `Solver::play_beat`. `search.rs` defines how calm a run is and finds the calmest, and
+//! [`errors`] explains failures to the author.
 
 use crate::clicks::{self, RawClickAction};
 use crate::errors::{self, AwaitedCondition, SearchFailure};
 use crate::parse::{self, ParsedBeat};
+use crate::search::{ActorStep, Path, Scheduler, Search};
 use crate::{Beat, Beats, Intervention, MessagePattern, RawBeat, Until};
 use diagnostic::reader::{ReadResult, Reader};
-use protocol::evaluate::{EvalResult, Message, RuntimeError};
-use protocol::program::{ClaimId, Trigger};
-use protocol::value::{ActorId, Value};
+use protocol::evaluate::{EvalResult, RuntimeError};
+use protocol::program::ClaimId;
+use protocol::value::ActorId;
 use simulation::claims::condition_holds_in_world;
 use simulation::lasso;
 use simulation::settle::{ACTS_MAX, Drive};
-use simulation::story_timing::{RealTiming, will_arrive, will_be_lost_on_arrival};
-use simulation::timeline::{self, ClickAction, Event, RunConfig, Timeline, hash_world};
-use simulation::world::{
-    Activity, Envelope, Rules, Step, StepOutcome, World, is_queued_on_arrival,
-};
-use std::collections::{BTreeMap, BTreeSet, HashSet};
+use simulation::story_timing::{RealTiming, will_be_lost_on_arrival};
+use simulation::timeline::{self, ClickAction, Event, RunConfig, Timeline};
+use simulation::world::{Activity, Step, World};
 use words::Words;
 
 /// The maximum number of states that the search for one condition may visit.
 const STATES_MAX: usize = 30_000;
-/// The same limit for a draft of the recorder. A beat that somebody played by hand needs few.
+/// The same limit while [`crate::record`] tries out drafts of a beat. It tries many, and a beat
+/// that somebody has played by hand needs few states.
 const DRAFT_STATES_MAX: usize = 100;
-/// The maximum number of exceptions to the rules of a calm run.
-const COST_MAX: usize = 40;
-/// The cost of delivering a message that is held back. It is high, so that this is a last resort.
-const HELD_COST: usize = 10;
 /// How many earlier conditions are tried as the cause when one cannot be reached.
 const AWAITED_CONDITIONS_MAX: usize = 4;
 
@@ -55,15 +73,19 @@ pub fn find_run_for_story(
     let mut solver = Solver::new(config);
 
     let mut beats = Beats::new();
-    for (beat_number, (raw, parsed)) in (1..).zip(story.iter().zip(parsed_beats)) {
+    for (number, (raw, parsed)) in (1..).zip(story.iter().zip(parsed_beats)) {
         let parsed = parsed?;
         let before = solver.steps.len();
-        let is_last = beat_number == story.len() && !run_continues;
+        let to_play = BeatToPlay {
+            number,
+            raw,
+            parsed: &parsed,
+            ends_run: number == story.len() && !run_continues,
+        };
+
+        // Errors are collected separately, so that each can be shown with the run that led to it.
         let beat_reader = Reader::new(&reader.source);
-        if solver
-            .play_beat(beat_number, raw, &parsed, is_last, &beat_reader)
-            .is_err()
-        {
+        if solver.play_beat(&to_play, &beat_reader).is_err() {
             let earlier = beats.iter().map(|(_, steps)| &steps[..]);
             let run = errors::describe_run(words, config, earlier.chain([&solver.steps[before..]]));
             let failures = beat_reader.into_diagnostics().into_iter();
@@ -94,177 +116,189 @@ pub fn find_run_for_story(
     Some((beats, solver.liveness_violation))
 }
 
-/// Something that an actor did in the current beat.
-#[derive(Clone, Debug, PartialEq, Eq)]
-struct ActorStep {
-    actor: ActorId,
-    /// The message that it handled, and its sender.
-    received: Option<(Message, ActorId)>,
-    /// The rule that ran.
-    rule: Option<usize>,
-    /// Its parameter, if it has one.
-    parameter: Option<Value>,
-}
-
-/// Returns whether all messages that can arrive have arrived.
-fn have_all_messages_arrived(rules: Rules<'_>, world: &World) -> bool {
-    let mut flying = world.flying.iter();
-    !flying.any(|flying| will_arrive(rules, world, flying))
+/// A beat, with its place in the story.
+pub(super) struct BeatToPlay<'b> {
+    /// Its number in diagnostics, counted from 1.
+    pub number: usize,
+    /// The beat as written, which diagnostics point at.
+    pub raw: &'b RawBeat,
+    /// The same items in the same order, with their names resolved.
+    pub parsed: &'b ParsedBeat,
+    /// Whether nothing follows it, so that the remaining messages must arrive.
+    pub ends_run: bool,
 }
 
 /// Plays the beats of a story in order.
+///
+/// **Invariant:** `world` is the state that `steps` lead to, and steps are only ever appended.
 #[derive(Clone)]
 pub(super) struct Solver<'a> {
     config: RunConfig<'a>,
-    rules: Rules<'a>,
-    drive: Drive,
-    opening: &'a World,
-    pub(super) world: World,
-    /// All steps so far.
-    pub(super) steps: Vec<Step>,
-    /// The messages handled and rules run in the current beat.
-    actor_steps: Vec<ActorStep>,
-    pub(super) liveness_violation: Option<LivenessViolation>,
-    /// The conditions that have been waited for so far.
-    awaited_conditions: Vec<AwaitedCondition>,
-    /// The timing of this beat's last steps, if it runs for a fixed duration.
-    real_timing: Option<RealTiming>,
-    /// The timeline at the end of the last beat with a duration, so that the next one can resume
-    /// it.
-    timed_run: Option<Timeline>,
-    /// Whether this only tries a draft of the recorder. Searches then give up early, and failures
-    /// are not traced to earlier beats.
-    pub(super) is_draft: bool,
-    /// The number of steps played so far, including those in searches. The recorder budgets by it.
-    pub(super) n_steps_played: usize,
-}
+    /// Whether this only tries out drafts. Searches then give up early, and failures are not traced
+    /// to earlier beats.
+    is_draft: bool,
 
-/// A state that a search has reached. Node 0 is the root, which has no step.
-struct SearchNode {
+    // The run so far.
     world: World,
-    step: Option<Step>,
-    actor_step: Option<ActorStep>,
-    parent: usize,
+    steps: Vec<Step>,
+    liveness_violation: Option<LivenessViolation>,
+    /// The conditions that have been waited for, each with the state before it.
+    awaited_conditions: Vec<AwaitedCondition>,
+    /// The timeline at the end of the last beat with a duration, which the next one may resume.
+    timed_run: Option<Timeline>,
+    n_steps_played: usize,
+
+    // The current beat.
+    /// The messages that were handled and the rules that ran.
+    actor_steps: Vec<ActorStep>,
+    /// The timing of the last steps, if the beat runs for a fixed duration.
+    real_timing: Option<RealTiming>,
 }
 
 impl<'a> Solver<'a> {
     /// Creates a solver in the opening state of a run.
-    pub(super) fn new(config: RunConfig<'a>) -> Solver<'a> {
+    fn new(config: RunConfig<'a>) -> Solver<'a> {
         Solver {
             config,
-            rules: config.rules,
-            drive: config.drive,
-            opening: config.opening,
+            is_draft: false,
             world: config.opening.clone(),
             steps: Vec::new(),
-            actor_steps: Vec::new(),
             liveness_violation: None,
             awaited_conditions: Vec::new(),
-            real_timing: None,
             timed_run: None,
-            is_draft: false,
             n_steps_played: 0,
+            actor_steps: Vec::new(),
+            real_timing: None,
         }
     }
 
-    /// Plays one beat. `beat_number` is 1-based, and only used in messages.
-    pub(super) fn play_beat(
-        &mut self,
-        beat_number: usize,
-        raw: &RawBeat,
-        ParsedBeat { does, until, .. }: &ParsedBeat,
-        is_last: bool,
-        reader: &Reader,
-    ) -> ReadResult<()> {
-        let rules = self.rules;
-        let span = &raw.say.span;
+    /// Creates a solver that fails quickly, for trying out many ways to write a beat.
+    pub fn for_drafts(config: RunConfig<'a>) -> Solver<'a> {
+        Solver {
+            is_draft: true,
+            ..Solver::new(config)
+        }
+    }
+
+    /// The state that the run has reached.
+    pub fn world(&self) -> &World {
+        &self.world
+    }
+
+    /// Returns the steps that this solver has taken since it was cloned from `earlier`.
+    pub fn steps_since(&self, earlier: &Solver<'_>) -> &[Step] {
+        let added = self.steps.strip_prefix(earlier.steps.as_slice());
+        added.expect("steps are only ever appended")
+    }
+
+    /// A measure of the work done so far: all steps, including those that searches have discarded.
+    pub fn n_steps_played(&self) -> usize {
+        self.n_steps_played
+    }
+
+    /// Takes over the count of another solver, so that discarded clones use up a budget too.
+    pub fn resume_counting_at(&mut self, n_steps_played: usize) {
+        self.n_steps_played = n_steps_played;
+    }
+
+    /// Plays one beat: first what is done from outside, and then up to each condition in turn.
+    pub fn play_beat(&mut self, beat: &BeatToPlay<'_>, reader: &Reader) -> ReadResult<()> {
+        let rules = self.config.rules;
+        let BeatToPlay {
+            number,
+            raw,
+            parsed,
+            ..
+        } = *beat;
         let report = |error: RuntimeError| {
-            reader.report(errors::runtime_error_diagnostic(
-                rules.program,
-                &error,
-                span,
-            ))
+            let error = errors::runtime_error_diagnostic(rules.program, &error, &raw.say.span);
+            reader.report(error)
         };
 
+        if let Some(ineffective) = self.begin_beat(parsed).map_err(report)? {
+            return Err(reader.report(errors::ineffective_intervention_error(
+                rules,
+                &self.world,
+                &parsed.does[ineffective],
+                number,
+                &raw.does[ineffective],
+            )));
+        }
+        if self.real_timing.is_some() {
+            // The clicks were spread over the beat's duration, which was its only condition.
+            assert!(matches!(parsed.until[..], [Until::Time(_)]));
+            return Ok(());
+        }
+
+        self.reach_conditions(beat, reader)?;
+
+        // A beat with a duration ends on time, and leaves its messages in flight.
+        if self.real_timing.is_none() {
+            // A run that refutes an `eventually` claim has to end where its loop closes.
+            let must_settle = beat.ends_run && self.liveness_violation.is_none();
+            if must_settle && let Err(failure) = self.deliver_remaining_messages() {
+                let error = failure.into_diagnostic(rules, &self.world, number, &raw.say);
+                return Err(reader.report(error));
+            }
+            self.drop_undeliverable_messages().map_err(report)?;
+        }
+
+        self.recheck_conditions(beat, reader)
+    }
+
+    /// Starts a beat and plays its `do`. Returns the index of the first item that has no effect.
+    fn begin_beat(&mut self, beat: &ParsedBeat) -> EvalResult<Option<usize>> {
         self.actor_steps.clear();
-        // What is still pending from before happens first, so that interventions find actors idle.
         self.real_timing = None;
-        self.take_immediate_steps().map_err(report)?;
+        // What is still pending from before happens first, so that interventions find actors idle.
+        self.take_immediate_steps()?;
 
         // If actors act by themselves, clicks can be placed at times within the beat's duration.
         let is_click = |intervention: &Intervention| matches!(intervention, Intervention::Click(_));
-        let clicks_are_timed = self.drive == Drive::Auto && does.iter().all(is_click);
-        let ineffective = match until[..] {
-            [Until::Time(ms)] if clicks_are_timed => self.play_for_duration(does, ms),
-            _ => self.apply_interventions(does),
-        };
-        if let Some(ineffective) = ineffective.map_err(report)? {
-            let (intervention, raw) = (&does[ineffective], &raw.does[ineffective]);
-            let diagnostic = errors::ineffective_intervention_error(
-                rules,
-                &self.world,
-                intervention,
-                beat_number,
-                raw,
-            );
-            return Err(reader.report(diagnostic));
+        let clicks_are_timed = self.config.drive == Drive::Auto && beat.does.iter().all(is_click);
+        match beat.until[..] {
+            [Until::Time(ms)] if clicks_are_timed => self.play_for_duration(&beat.does, ms),
+            _ => self.apply_interventions(&beat.does),
         }
-        // Real timing means that the duration, which is the only condition, has just been played.
-        let until = if self.real_timing.is_some() {
-            &[]
-        } else {
-            &until[..]
-        };
+    }
 
-        for (until, raw) in until.iter().zip(&raw.until) {
+    /// Plays up to each item of a beat's `until`, in the order in which they are written.
+    fn reach_conditions(&mut self, beat: &BeatToPlay<'_>, reader: &Reader) -> ReadResult<()> {
+        let rules = self.config.rules;
+        for (until, raw) in beat.parsed.until.iter().zip(&beat.raw.until) {
             let before = self.world.clone();
             if let Err(failure) = self.play_until(until) {
-                let diagnostic = match self.find_wait_that_went_too_far(&failure, until) {
-                    Some(earlier) => errors::earlier_beat_too_far_error(beat_number, raw, earlier),
-                    None => failure.into_diagnostic(rules, &self.world, beat_number, raw),
+                let error = match self.find_wait_that_went_too_far(&failure, until) {
+                    Some(earlier) => errors::earlier_beat_too_far_error(beat.number, raw, earlier),
+                    None => failure.into_diagnostic(rules, &self.world, beat.number, raw),
                 };
-                return Err(reader.report(diagnostic));
+                return Err(reader.report(error));
             }
 
             // Remember the state before this wait, in case a later condition turns out to be
             // unreachable because of it.
             if !self.is_draft {
                 self.awaited_conditions.push(AwaitedCondition {
-                    beat_number,
+                    beat_number: beat.number,
                     raw: raw.clone(),
                     until: until.clone(),
                     before,
                 });
             }
         }
+        Ok(())
+    }
 
-        // A beat with a duration ends on time, and leaves its messages in flight.
-        if self.real_timing.is_none() {
-            // A run that refutes an `eventually` claim has to end where its loop closes.
-            if is_last && self.liveness_violation.is_none() {
-                let arrived = self.deliver_remaining_messages();
-                arrived.map_err(|failure| {
-                    reader.report(failure.into_diagnostic(
-                        rules,
-                        &self.world,
-                        beat_number,
-                        &raw.say,
-                    ))
-                })?;
-            }
-            self.drop_undeliverable_messages().map_err(report)?;
-        }
-
-        // Later steps of this beat may have undone an earlier condition.
-        for (until, raw) in until.iter().zip(&raw.until) {
+    /// Checks that later steps of a beat have not undone an earlier condition. Otherwise, its
+    /// sentence would stand beside a picture that contradicts it.
+    fn recheck_conditions(&self, beat: &BeatToPlay<'_>, reader: &Reader) -> ReadResult<()> {
+        let rules = self.config.rules;
+        for (until, raw) in beat.parsed.until.iter().zip(&beat.raw.until) {
             if let Until::Holds(claim, expected) = until
                 && condition_holds_in_world(rules, &claim.condition, &self.world) != Ok(*expected)
             {
-                return Err(reader.report(errors::condition_no_longer_holds_error(
-                    beat_number,
-                    raw,
-                    *expected,
-                )));
+                let error = errors::condition_no_longer_holds_error(beat.number, raw, *expected);
+                return Err(reader.report(error));
             }
         }
         Ok(())
@@ -283,60 +317,69 @@ impl<'a> Solver<'a> {
 
     /// Applies an intervention, and returns whether it had an effect.
     fn apply_intervention(&mut self, intervention: &Intervention) -> EvalResult<bool> {
-        let step = match intervention {
+        match intervention {
             Intervention::Deliver(who, message, from) => {
-                // Every named receiver must get its message, whereas a fault below need only affect
-                // one actor.
+                // Every named receiver must get its message, whereas a fault need only affect one
+                // actor.
                 let mut changed = true;
                 for to in who {
                     changed &= self.deliver_matching_message(*to, message, *from)?;
                 }
+                Ok(changed)
+            }
+            Intervention::Click(click) => self.apply_click(&click.action),
+        }
+    }
+
+    /// Applies a click, and returns whether it had an effect.
+    fn apply_click(&mut self, action: &RawClickAction) -> EvalResult<bool> {
+        let rules = self.config.rules;
+        let step = match *action {
+            RawClickAction::Do {
+                actor,
+                rule,
+                ref parameter,
+            } => {
+                let choice = clicks::find_action_choice_by_parameter(
+                    rules,
+                    &self.world,
+                    actor,
+                    rule,
+                    parameter,
+                );
+                choice.map(|choice| Step::Do(actor, choice))
+            }
+            RawClickAction::Act(ClickAction::Act(actor)) => {
+                let next = self.world.next_activity(rules, actor, |_| true)?;
+                next.map(|next| next.to_step(actor))
+            }
+            RawClickAction::Act(ClickAction::ActorFault(fault, actor)) => {
+                Some(Step::ActorFault(fault, actor))
+            }
+            // The parser never produces these, because they refer to the state of a run.
+            RawClickAction::Act(
+                ClickAction::Do(..)
+                | ClickAction::MessageFault(..)
+                | ClickAction::Deliver(..)
+                | ClickAction::LeaveStory(_),
+            ) => None,
+            // In a story, time only passes through `until`.
+            RawClickAction::Wait(_) => None,
+            RawClickAction::FaultOnOldestMessage { fault, from, to } => {
+                let oldest = self
+                    .world
+                    .flying
+                    .iter()
+                    .find(|envelope| envelope.from == from && envelope.to == to);
+                oldest.map(|envelope| Step::MessageFault(fault, envelope.id))
+            }
+            RawClickAction::FaultOnActors(fault, ref who) => {
+                let mut changed = false;
+                for actor in clicks::named_or_all_affected_actors(fault, who, rules, &self.world) {
+                    changed |= self.take_step(Step::ActorFault(fault, actor))?;
+                }
                 return Ok(changed);
             }
-            Intervention::Click(click) => match click.action {
-                RawClickAction::Do(actor, rule, ref parameter) => {
-                    let choice = clicks::find_action_choice_by_parameter(
-                        self.rules,
-                        &self.world,
-                        actor,
-                        rule,
-                        parameter,
-                    );
-                    choice.map(|choice| Step::Do(actor, choice))
-                }
-                RawClickAction::Act(ClickAction::Act(actor)) => {
-                    let next = self.world.next_activity(self.rules, actor, |_| true)?;
-                    next.map(|next| next.to_step(actor))
-                }
-                RawClickAction::Act(ClickAction::ActorFault(fault, actor)) => {
-                    Some(Step::ActorFault(fault, actor))
-                }
-                RawClickAction::Act(
-                    ClickAction::Do(..)
-                    | ClickAction::MessageFault(..)
-                    | ClickAction::Deliver(..)
-                    | ClickAction::LeaveStory(_),
-                ) => None,
-                // In a story, time only passes through `until`.
-                RawClickAction::Wait(_) => None,
-                RawClickAction::FaultOnOldestMessage(fault, from, to) => {
-                    let oldest = self
-                        .world
-                        .flying
-                        .iter()
-                        .find(|envelope| envelope.from == from && envelope.to == to);
-                    oldest.map(|envelope| Step::MessageFault(fault, envelope.id))
-                }
-                RawClickAction::FaultOnActors(fault, ref who) => {
-                    let mut changed = false;
-                    for actor in
-                        clicks::named_or_all_affected_actors(fault, who, self.rules, &self.world)
-                    {
-                        changed |= self.take_step(Step::ActorFault(fault, actor))?;
-                    }
-                    return Ok(changed);
-                }
-            },
         };
 
         let Some(step) = step else { return Ok(false) };
@@ -355,7 +398,7 @@ impl<'a> Solver<'a> {
     ) -> EvalResult<bool> {
         let oldest = self.world.flying.iter().find(|envelope| {
             let is_from = from.is_none_or(|from| envelope.from == from);
-            envelope.to == to && is_from && pattern.matches(self.rules, &envelope.message)
+            envelope.to == to && is_from && pattern.matches(self.config.rules, &envelope.message)
         });
         let Some(id) = oldest.map(|envelope| envelope.id) else {
             return Ok(false);
@@ -364,7 +407,9 @@ impl<'a> Solver<'a> {
         let delivered = self.take_step(Step::Deliver(id))?;
         // The delivery may only have queued the message. The filter rules out all actions, so that
         // nothing but handling happens here.
-        if let Some(Activity::Handle) = self.world.next_activity(self.rules, to, |_| false)? {
+        if let Some(Activity::Handle) =
+            self.world.next_activity(self.config.rules, to, |_| false)?
+        {
             self.take_step(Step::Act(to))?;
         }
 
@@ -374,11 +419,11 @@ impl<'a> Solver<'a> {
 
     /// Takes all immediate steps, unless actors wait for clicks.
     fn take_immediate_steps(&mut self) -> EvalResult<()> {
-        if self.drive == Drive::Step {
+        if self.config.drive == Drive::Step {
             return Ok(());
         }
         for _ in 0..ACTS_MAX {
-            let Some(step) = next_immediate_step(self.rules, self.drive, &self.world)? else {
+            let Some(step) = self.scheduler().immediate_step(&self.world)? else {
                 break;
             };
             self.take_step(step)?;
@@ -388,12 +433,12 @@ impl<'a> Solver<'a> {
 
     /// Takes a step. Returns `false` if it is impossible.
     fn take_step(&mut self, step: Step) -> EvalResult<bool> {
-        let Some((world, actor_step)) = successor_state(self.rules, &self.world, step)? else {
+        let Some(next) = self.scheduler().successor(&self.world, step)? else {
             return Ok(false);
         };
-        self.world = world;
+        self.world = next.world;
         self.steps.push(step);
-        self.actor_steps.extend(actor_step);
+        self.actor_steps.extend(next.actor_step);
         self.n_steps_played += 1;
         Ok(true)
     }
@@ -407,14 +452,12 @@ impl<'a> Solver<'a> {
     ) -> Option<&AwaitedCondition> {
         // Only an exhausted search suggests that it is too late. `never` is judged on the whole
         // run, which a solver that starts midway does not have.
-        let may_be_late =
-            matches!(failure, SearchFailure::Exhausted(_)) && !matches!(until, Until::Never(_));
-        let earlier = self
-            .awaited_conditions
-            .iter()
-            .rev()
-            .take(AWAITED_CONDITIONS_MAX);
-        earlier.filter(|_| may_be_late).find(|wait| {
+        if !matches!(failure, SearchFailure::Exhausted(_)) || matches!(until, Until::Never(_)) {
+            return None;
+        }
+
+        let latest_first = self.awaited_conditions.iter().rev();
+        latest_first.take(AWAITED_CONDITIONS_MAX).find(|wait| {
             let mut solver = Solver::new(self.config);
             solver.world = wait.before.clone();
             solver.play_until(until).is_ok()
@@ -423,57 +466,56 @@ impl<'a> Solver<'a> {
 
     /// Finds the calmest run to a condition, and plays it.
     fn play_until(&mut self, until: &Until) -> Result<(), SearchFailure> {
-        let (rules, drive) = (self.rules, self.drive);
+        let (rules, scheduler) = (self.config.rules, self.scheduler());
         match until {
-            Until::Gets(who, ..) | Until::Does(who, ..) => {
-                // Whatever has already happened in this beat counts.
-                let mut remaining: Vec<ActorId> = who.clone();
-                remaining.retain(|who| {
-                    !self
-                        .actor_steps
-                        .iter()
-                        .any(|actor_step| step_satisfies_condition(rules, until, *who, actor_step))
-                });
-
-                // Search for one actor at a time, in whichever order is calmest.
-                while !remaining.is_empty() {
-                    let satisfies = |actor_step: &ActorStep, who: &ActorId| {
-                        step_satisfies_condition(rules, until, *who, actor_step)
-                    };
-
-                    self.play_cheapest_path_to_goal(|nodes, index| {
-                        let actor_step = nodes[index].actor_step.as_ref();
-                        Ok(actor_step.is_some_and(|actor_step| {
-                            remaining.iter().any(|who| satisfies(actor_step, who))
-                        }))
-                    })?;
-
-                    remaining.retain(|who| {
-                        !self
-                            .actor_steps
-                            .last()
-                            .is_some_and(|actor_step| satisfies(actor_step, who))
-                    });
-                }
-                Ok(())
+            Until::Gets(actors, ..) | Until::Does(actors, ..) => {
+                self.play_until_each_has_acted(actors, until)
             }
-            Until::Holds(claim, expected) => {
-                let condition = &claim.condition;
-                self.play_cheapest_path_to_goal(|tree, index| {
-                    Ok(
-                        condition_holds_in_world(rules, condition, &tree[index].world)
-                            == Ok(*expected),
-                    )
-                })
-            }
-            Until::Rest => self.play_cheapest_path_to_goal(|nodes, index| {
-                let world = &nodes[index].world;
-                Ok(have_all_messages_arrived(rules, world)
-                    && next_immediate_step(rules, drive, world)?.is_none())
+            Until::Holds(claim, expected) => self.play_calmest_path(|path| {
+                let holds = condition_holds_in_world(rules, &claim.condition, path.world());
+                Ok(holds == Ok(*expected))
+            }),
+            Until::Rest => self.play_calmest_path(|path| {
+                let world = path.world();
+                Ok(scheduler.is_network_idle(world) && scheduler.immediate_step(world)?.is_none())
             }),
             Until::Never(claim) => self.play_until_liveness_violation(*claim),
-            Until::Time(ms) => Ok(self.play_for_duration(&[], *ms).map(drop)?),
+            Until::Time(ms) => {
+                self.play_for_duration(&[], *ms)?;
+                Ok(())
+            }
         }
+    }
+
+    /// Plays until each of these actors has handled the message or done the action of `until`.
+    fn play_until_each_has_acted(
+        &mut self,
+        actors: &[ActorId],
+        until: &Until,
+    ) -> Result<(), SearchFailure> {
+        let rules = self.config.rules;
+
+        // Whatever has already happened in this beat counts.
+        let mut remaining = actors.to_vec();
+        for step in &self.actor_steps {
+            remaining.retain(|actor| !step.satisfies(rules, until, *actor));
+        }
+
+        // One small search for whichever actor is next costs far less than one search for all.
+        while !remaining.is_empty() {
+            let is_awaited = |step: &ActorStep| {
+                remaining
+                    .iter()
+                    .any(|actor| step.satisfies(rules, until, *actor))
+            };
+            self.play_calmest_path(|path| Ok(path.last_actor_step().is_some_and(is_awaited)))?;
+
+            let n_before = remaining.len();
+            let last = self.actor_steps.last().expect("the path ends with one");
+            remaining.retain(|actor| !last.satisfies(rules, until, *actor));
+            assert!(remaining.len() < n_before, "each search makes progress");
+        }
+        Ok(())
     }
 
     /// Runs the simulation for `duration_ms`, as if a reader were watching: actors act by
@@ -518,7 +560,7 @@ impl<'a> Solver<'a> {
             )?;
 
             let mut does_something = false;
-            for act in clicks::resolve_click(&click.action, self.rules, &run) {
+            for act in clicks::resolve_click(&click.action, self.config.rules, &run) {
                 does_something |= run.apply_click(config, act)?;
             }
             if !does_something {
@@ -545,24 +587,24 @@ impl<'a> Solver<'a> {
         self.n_steps_played += events.len();
         self.steps.extend(events.iter().map(|event| event.step));
 
-        let rules = self.rules;
+        let rules = self.config.rules;
         let done = events
             .iter()
-            .filter_map(|event| actor_step_from_outcome(rules, event.step, &event.outcome));
+            .filter_map(|event| ActorStep::from_outcome(rules, event.step, &event.outcome));
         self.actor_steps.extend(done);
     }
 
     /// Finds the calmest run that can go on forever without fulfilling an `eventually` claim.
     fn play_until_liveness_violation(&mut self, claim: ClaimId) -> Result<(), SearchFailure> {
-        let (rules, opening) = (self.rules, self.opening);
+        let (rules, opening) = (self.config.rules, self.config.opening);
         let earlier = self.steps.clone();
         let definition = &rules.program.claims[claim];
         let loop_start =
             |steps: &[Step]| lasso::find_violating_loop_start(definition, rules, opening, steps);
 
-        self.play_cheapest_path_to_goal(|nodes, index| {
+        self.play_calmest_path(|path| {
             // The loop may begin in an earlier beat, so the run is examined from its opening.
-            let steps = [&earlier[..], &path_to_node(nodes, index)].concat();
+            let steps = [&earlier[..], &path.steps()].concat();
             Ok(loop_start(&steps)?.is_some())
         })?;
         let loop_start = loop_start(&self.steps)?.expect("the search has found it");
@@ -574,101 +616,38 @@ impl<'a> Solver<'a> {
     /// Ends a story: plays until no message is in flight and no actor acts by itself. If actors
     /// need clicks, delivered messages may stay queued.
     fn deliver_remaining_messages(&mut self) -> Result<(), SearchFailure> {
-        let (rules, drive) = (self.rules, self.drive);
-        self.play_cheapest_path_to_goal(|nodes, index| {
-            let world = &nodes[index].world;
-            let acts = drive.is_automatic() && next_immediate_step(rules, drive, world)?.is_some();
-            Ok(have_all_messages_arrived(rules, world) && !acts)
+        let (drive, scheduler) = (self.config.drive, self.scheduler());
+        self.play_calmest_path(|path| {
+            let world = path.world();
+            let acts = drive.is_automatic() && scheduler.immediate_step(world)?.is_some();
+            Ok(scheduler.is_network_idle(world) && !acts)
         })
     }
 
-    /// Finds the calmest run to a node for which `is_goal` holds, and advances to that node.
-    ///
-    /// This is Dijkstra's algorithm with a bucket queue. The cost of a path is its number of
-    /// exceptions, and each bucket is first in, first out, which makes ties deterministic.
-    fn play_cheapest_path_to_goal(
+    /// Finds the calmest path from the current state for which `is_goal` holds, and takes it.
+    fn play_calmest_path(
         &mut self,
-        is_goal: impl Fn(&[SearchNode], usize) -> EvalResult<bool>,
+        is_goal: impl Fn(Path<'_>) -> EvalResult<bool>,
     ) -> Result<(), SearchFailure> {
-        let keeps_order = self.rules.program.has_fifo_channels();
-        let first = SearchNode {
-            world: self.world.clone(),
-            step: None,
-            actor_step: None,
-            parent: 0,
-        };
-
         let states_max = if self.is_draft {
             DRAFT_STATES_MAX
         } else {
             STATES_MAX
         };
+        let mut search = Search::new(self.scheduler(), self.world.clone(), states_max);
+        let found = search.find(is_goal);
+        // A search that fails has done work too.
+        self.n_steps_played += search.n_steps_tried();
 
-        // The unvisited nodes, by the cost of the path to them.
-        let mut nodes = vec![first];
-        let mut buckets: BTreeMap<usize, Vec<usize>> = [(0, vec![0])].into();
-        let mut seen = HashSet::new();
-
-        // A bucket grows while it is processed, hence an index instead of an iterator.
-        while let Some((cost, mut bucket)) = buckets.pop_first() {
-            let mut next = 0;
-
-            while let Some(&index) = bucket.get(next) {
-                next += 1;
-                // Test before deduplicating: a goal may depend on the step that led to a state, and
-                // not only on the state.
-                if is_goal(&nodes, index)? {
-                    self.advance_to_node(nodes, index);
-                    return Ok(());
-                }
-
-                if !seen.insert(hash_world(&nodes[index].world, keeps_order)) {
-                    continue;
-                }
-                if seen.len() > states_max {
-                    return Err(SearchFailure::TooManyStates(states_max));
-                }
-
-                for (step, step_cost) in
-                    enabled_steps_with_costs(self.rules, self.drive, &nodes[index].world)?
-                {
-                    self.n_steps_played += 1;
-                    let Some((world, actor_step)) =
-                        successor_state(self.rules, &nodes[index].world, step)?
-                    else {
-                        continue;
-                    };
-                    nodes.push(SearchNode {
-                        world,
-                        step: Some(step),
-                        actor_step,
-                        parent: index,
-                    });
-
-                    // A free step extends the current bucket; any other goes into a later one.
-                    let node = nodes.len() - 1;
-                    if step_cost == 0 {
-                        bucket.push(node);
-                    } else if cost + step_cost <= COST_MAX {
-                        buckets.entry(cost + step_cost).or_default().push(node);
-                    }
-                }
-            }
-        }
-        Err(SearchFailure::Exhausted(seen.len()))
+        let path = search.path_to(found?);
+        self.world = path.world().clone();
+        self.steps.extend(path.steps());
+        self.actor_steps.extend(path.actor_steps());
+        Ok(())
     }
 
-    /// Appends the path to `nodes[index]` to the run, and continues from that state.
-    fn advance_to_node(&mut self, mut nodes: Vec<SearchNode>, mut index: usize) {
-        self.steps.extend(path_to_node(&nodes, index));
-        self.world = nodes[index].world.clone();
-
-        let mut done = Vec::new();
-        while index > 0 {
-            done.extend(nodes[index].actor_step.take());
-            index = nodes[index].parent;
-        }
-        self.actor_steps.extend(done.into_iter().rev());
+    fn scheduler(&self) -> Scheduler<'a> {
+        Scheduler::new(self.config.rules, self.config.drive)
     }
 
     /// Lets the messages that cannot arrive get lost before the beat ends. Delivering such a
@@ -676,196 +655,16 @@ impl<'a> Solver<'a> {
     fn drop_undeliverable_messages(&mut self) -> EvalResult<()> {
         let flying = self.world.flying.iter();
         let doomed: Vec<Step> = flying
-            .filter(|flying| will_be_lost_on_arrival(self.rules, &self.world, flying))
+            .filter(|flying| will_be_lost_on_arrival(self.config.rules, &self.world, flying))
             .map(|flying| Step::Deliver(flying.id))
             .collect();
 
         for step in doomed {
-            self.world.apply(self.rules, step)?;
+            self.world.apply(self.config.rules, step)?;
             self.steps.push(step);
         }
         Ok(())
     }
-}
-
-/// Returns the steps from the root to `nodes[index]`.
-fn path_to_node(nodes: &[SearchNode], mut index: usize) -> Vec<Step> {
-    let mut path = Vec::new();
-    while let Some(step) = nodes[index].step {
-        path.push(step);
-        index = nodes[index].parent;
-    }
-    path.reverse();
-    path
-}
-
-/// Applies a step to a copy of `world`. Returns the new state and what an actor did, or `None` if
-/// the step is impossible.
-fn successor_state(
-    rules: Rules<'_>,
-    world: &World,
-    step: Step,
-) -> EvalResult<Option<(World, Option<ActorStep>)>> {
-    let mut world = world.clone();
-    let happened = world.apply(rules, step)?;
-    Ok(happened.map(|happened| {
-        let did = actor_step_from_outcome(rules, step, &happened);
-        (world, did)
-    }))
-}
-
-/// Returns what an actor did in a step, or `None` if it neither handled a message nor ran a rule.
-fn actor_step_from_outcome(
-    rules: Rules<'_>,
-    step: Step,
-    outcome: &StepOutcome,
-) -> Option<ActorStep> {
-    let StepOutcome {
-        actor,
-        rule,
-        argument: chosen,
-        envelope,
-        lost,
-        ..
-    } = outcome;
-    if let Step::MessageFault(..) = step {
-        return None;
-    }
-
-    let message = envelope.as_ref().map(|envelope| &envelope.message);
-    let is_only_queued = matches!(step, Step::Deliver(_))
-        && message.is_some_and(|message| is_queued_on_arrival(rules, *actor, message));
-
-    let received = envelope
-        .as_ref()
-        .map(|envelope| (envelope.message.clone(), envelope.from));
-
-    // A message that is lost or only queued does not satisfy `gets`; it has to be handled.
-    if *lost || is_only_queued || received.is_none() && rule.is_none() {
-        return None;
-    }
-    Some(ActorStep {
-        actor: *actor,
-        received,
-        rule: *rule,
-        parameter: chosen.clone(),
-    })
-}
-
-/// Returns whether `actor_step` is what `until` expects of `actor`.
-fn step_satisfies_condition(
-    rules: Rules<'_>,
-    until: &Until,
-    actor: ActorId,
-    actor_step: &ActorStep,
-) -> bool {
-    if actor_step.actor != actor {
-        return false;
-    }
-    match (until, &actor_step.received, actor_step.rule) {
-        (Until::Gets(_, message, from), Some((received, sender)), _) => {
-            message.matches(rules, received) && from.is_none_or(|from| from == *sender)
-        }
-        (Until::Does(_, action, parameter), None, Some(rule)) => {
-            let rule = &rules.program.roles[rules.cluster.role_of(actor_step.actor)].rules[rule];
-            let parameter_matches = actor_step
-                .parameter
-                .as_ref()
-                .is_some_and(|value| clicks::parameter_matches_text(rules, value, parameter));
-            rule.action_name() == Some(action) && (parameter.is_empty() || parameter_matches)
-        }
-        _ => false,
-    }
-}
-
-/// Returns the step that takes priority over all others, if any: a delivered message is handled at
-/// once, and automatic actions run as soon as their guards hold.
-fn next_immediate_step(rules: Rules<'_>, drive: Drive, world: &World) -> EvalResult<Option<Step>> {
-    for actor in rules.cluster.actors() {
-        let next = world.next_activity(rules, actor, |trigger| {
-            drive.is_automatic() && !needs_message_timeout_or_click(trigger)
-        })?;
-        if let Some(next) = next {
-            return Ok(Some(next.to_step(actor)));
-        }
-    }
-
-    // If readers deliver certain messages by hand, all others arrive at once.
-    let next = world
-        .flying
-        .iter()
-        .find(|flying| drive.delivers_instantly(flying.message.name));
-    Ok(next.map(|flying| Step::Deliver(flying.id)))
-}
-
-/// Returns whether a trigger needs a message, a timeout or a click.
-fn needs_message_timeout_or_click(trigger: &Trigger) -> bool {
-    !matches!(
-        trigger,
-        Trigger::Action {
-            by_hand: false,
-            after: None,
-            ..
-        }
-    )
-}
-
-/// Returns the steps that can happen by themselves, each with its cost: the number of exceptions to
-/// the rules of a calm run.
-fn enabled_steps_with_costs(
-    rules: Rules<'_>,
-    drive: Drive,
-    world: &World,
-) -> EvalResult<Vec<(Step, usize)>> {
-    // An immediate step has no alternative, which also keeps the search small.
-    if let Some(step) = next_immediate_step(rules, drive, world)? {
-        return Ok(vec![(step, 0)]);
-    }
-
-    let flying = world.flying.iter();
-    let arriving: Vec<&Envelope> = flying
-        .filter(|flying| will_arrive(rules, world, flying))
-        .collect();
-
-    // The oldest message is free, and any other costs one exception. If channels keep order, only
-    // the first message of each can arrive.
-    let mut moves = Vec::new();
-    let mut channels = BTreeSet::new();
-    for flying in &arriving {
-        let is_first = channels.insert(flying.channel(rules));
-        if is_first || !rules.program.has_fifo_channels() {
-            moves.push((Step::Deliver(flying.id), usize::from(!moves.is_empty())));
-        }
-    }
-
-    let held = world.flying.iter().filter(|flying| flying.is_held);
-    moves.extend(held.map(|held| (Step::Deliver(held.id), HELD_COST)));
-
-    let is_network_idle = arriving.is_empty();
-    for actor in rules.cluster.actors() {
-        if !world.actors[actor].alive {
-            continue;
-        }
-
-        // An actor does not time out while a message from it or to it is in flight.
-        let is_busy = arriving
-            .iter()
-            .any(|flying| flying.from == actor || flying.to == actor);
-
-        for choice in world.rule_evaluator(rules, actor).enabled_actions()? {
-            let role = &rules.program.roles[rules.cluster.role_of(actor)];
-            let trigger = &role.rules[choice.rule].trigger;
-            // A timeout is one exception, and acting while messages are in flight is another.
-            let cost = match trigger {
-                Trigger::Action { by_hand: true, .. } => continue,
-                Trigger::Action { after: Some(_), .. } if is_busy => continue,
-                Trigger::Action { after: Some(_), .. } => 1 + usize::from(!is_network_idle),
-                _ => usize::from(!is_network_idle),
-            };
-            moves.push((Step::Do(actor, choice), cost));
-        }
-    }
-    Ok(moves)
 }
 
 /// Removes HTML tags, emphasis and code marks, for counting and comparing words.
