@@ -1,9 +1,45 @@
-//! Compiles the source of a protocol into a program, and evaluates the program's rules.
+//! Compiles a protocol from pseudocode into a [`Program`], and evaluates the program's rules.
 //!
-//! The language is described in `docs/language.md`. [`outline`] tokenizes the lines and
-//! groups them by indentation, [`compile`] builds the AST, [`analysis`] resolves names, checks
-//! types and lowers the AST to a [`Program`], and [`evaluate`] runs its rules. This package knows
-//! nothing about worlds, time or pictures.
+//! The same text has to be read by students, played on a slide and searched by the model checker.
+//! So protocols are written in a small language of their own, which `docs/language.md` describes. A
+//! protocol declares *roles*. Each *actor* of a role has its own *registers*, or state variables,
+//! and changes them by *rules*. *Claims* say what must be true of every run, or of some run.
+//!
+//! # Example
+//!
+//! This is part of a simplified Paxos:
+//!
+//! ```text
+//! role acceptor
+//!     promised = 0
+//!
+//!     on prepare(serial) from proposer
+//!         when serial > promised
+//!         promised = serial
+//!         send promise(serial) to proposer
+//!
+//! never decreases acceptor.promised
+//! ```
+//!
+//! [`compile`] takes it through three stages:
+//!
+//! 1. [`outline`] splits the lines into tokens, and nests them by their indentation.
+//! 2. [`parse`] builds a syntax tree, in which `promised` is still a name.
+//! 3. [`analysis`] resolves names and checks types. In the resulting program, `promised` is
+//!    register 0 of its role, and `serial` is local variable 0 of the rule.
+//!
+//! Given the registers `[0]` and the message `prepare(3)`, an [`evaluate::RuleEvaluator`] then
+//! returns an [`evaluate::Effect`]: the registers `[3]`, and `promise(3)` for the sender. Given the
+//! registers `[5]`, the guard after `when` is false, and there is no effect.
+//!
+//! # What always holds
+//!
+//! - Any text gives either a program or diagnostics that point into the text, and never a panic.
+//! - Evaluating a rule changes nothing, and depends on neither time nor chance. That is why the
+//!   model checker can cache effects, and why a run can be replayed.
+//!
+//! [`program`] defines the compiled form. This package knows nothing of networks, time or pictures:
+//! the package `simulation` applies effects and delivers messages.
 
 pub mod ablation;
 pub mod analysis;
@@ -11,6 +47,7 @@ pub mod ast;
 pub mod builtin;
 pub mod claim;
 pub mod cluster;
+mod conditions;
 pub mod eval_expr;
 pub mod evaluate;
 pub mod foreign_syntax;
@@ -28,6 +65,7 @@ pub mod value;
 pub mod visit;
 
 use crate::analysis::uses::NameUse;
+use crate::conditions::ExtendedProtocol;
 use crate::lexer::{SpannedToken, Token};
 use crate::program::{Claim, Program};
 use diagnostic::{Diagnostic, Diagnostics, Source, Span};
@@ -52,7 +90,11 @@ pub fn compile(source: &Arc<Source>) -> Result<Program, Diagnostics> {
     }
 
     // After a syntax error, nothing else is checked: the broken line may declare a name.
-    let program = analysis::check_protocol(source, &Arc::new(parse::parse_protocol(source)?))?;
+    let tree = Arc::new(parse::parse_protocol(source)?);
+    let program = analysis::check_protocol(source, &tree)?;
+
+    // A protocol may use the name of a role for its only actor. Whether there is only one depends
+    // on the cast, so this is checked for each cast that the protocol asks to have searched.
     for search in &program.searches {
         let ambiguous = sole_actors::find_ambiguous_uses(&program, &search.cast);
         if !ambiguous.is_empty() {
@@ -62,12 +104,14 @@ pub fn compile(source: &Arc<Source>) -> Result<Program, Diagnostics> {
     Ok(program)
 }
 
-/// Resolves the names in a protocol, in source order. Lines with syntax errors are skipped.
+/// Resolves the names in a protocol, in source order. Editors call this while an author is typing,
+/// so lines with syntax errors are skipped.
 pub fn resolve_names(source: &Arc<Source>) -> Vec<NameUse> {
     if source.text.len() > BYTES_MAX {
         return Vec::new();
     }
-    analysis::collect_name_uses(source, &Arc::new(parse::parse_with_recovery(source).0))
+    let (tree, _errors) = parse::parse_with_recovery(source);
+    analysis::collect_name_uses(source, &Arc::new(tree))
 }
 
 /// Returns the string literals of a protocol, each with its range between the quotes.
@@ -78,7 +122,8 @@ pub fn string_literals(source: &Source) -> Vec<(Range<usize>, String)> {
     for line in source.text.split('\n') {
         for SpannedToken { token, range } in lexer::tokenize(source, start..start + line.len()) {
             if let Token::Text(text) = token {
-                texts.push((range.start + 1..range.end - 1, text));
+                let between_quotes = range.start + 1..range.end - 1;
+                texts.push((between_quotes, text));
             }
         }
 
@@ -108,7 +153,8 @@ pub fn map_string_literals(source: &Source, replace: impl Fn(&str) -> String) ->
     Source::new(source.path.as_str(), text)
 }
 
-/// Compiles conditions from another file against this protocol. Each becomes a claim.
+/// Compiles conditions from another file, such as the `until` of a story, against this protocol.
+/// Returns one claim for each, in the same order.
 ///
 /// # Errors
 ///
@@ -121,97 +167,5 @@ pub fn compile_conditions(
         return Ok(Vec::new());
     }
 
-    // Their names can be resolved only together with the protocol, so each is appended to its
-    // source as a goal.
-    let mut text = format!("{}\n", program.source.text);
-    let mut starts = Vec::new();
-    for (index, (condition, _)) in conditions.iter().enumerate() {
-        text.push_str(&format!(
-            "goal {}{index}\n    ",
-            unused_claim_prefix(program)
-        ));
-        starts.push(text.len());
-        text.push_str(&condition.replace('\n', " "));
-        text.push('\n');
-    }
-
-    let source = Source::new(program.source.path.as_str(), text);
-    let tree = parse::parse_appended(
-        &source,
-        program.source.text.len() + 1,
-        (*program.ast).clone(),
-    );
-    let extended = tree.and_then(|tree| analysis::check_protocol(&source, &Arc::new(tree)));
-    let errors = match extended {
-        Ok(mut extended) => {
-            let ambiguous = sole_actors::find_ambiguous_uses(&extended, &program.scene_cast);
-            if ambiguous.is_empty() {
-                return Ok(extended
-                    .claims
-                    .split_off(extended.claims.len() - conditions.len()));
-            }
-            ambiguous
-        }
-        Err(errors) => errors,
-    };
-
-    let mut condition_errors = Vec::new();
-    for mut error in errors {
-        let range = error.place.range.clone();
-        if range.start < program.source.text.len() {
-            continue;
-        }
-
-        // Move the span from the extended source back to the condition that it came from.
-        let index = starts
-            .iter()
-            .rposition(|start| *start <= range.start)
-            .unwrap_or(0);
-        let (text, span) = &conditions[index];
-
-        // A single name may also be that of a claim.
-        if let Some(suggestion) = error.help.as_mut().and_then(|it| it.instead.as_mut())
-            && suggestion.of == text.trim()
-        {
-            let claims = program.claims.iter().map(|claim| claim.name.clone());
-            suggestion.known.extend(claims);
-        }
-
-        // An error in the `goal` line of the first condition lies before its start.
-        let [start, end] = [range.start, range.end].map(|it| it.saturating_sub(starts[index]));
-        condition_errors.push(Diagnostic {
-            place: span_within_condition(text, span, start..end),
-            also: Vec::new(),
-            ..error
-        });
-    }
-
-    Err(condition_errors)
-}
-
-/// Returns a prefix that the name of no claim begins with.
-fn unused_claim_prefix(program: &Program) -> String {
-    let mut name = "told".to_string();
-    let is_used = |name: &str| program.claims.iter().any(|it| it.name.starts_with(name));
-    while is_used(&name) {
-        name.push('_');
-    }
-    name.push('_');
-    name
-}
-
-/// Returns the span of a part of a condition if its file contains the condition literally, and
-/// otherwise the span of the whole condition.
-fn span_within_condition(condition: &str, span: &Span, part: Range<usize>) -> Span {
-    let source_text = &span.source.text[span.range.clone()];
-    match source_text
-        .find(condition)
-        .filter(|_| part.end <= condition.len())
-    {
-        Some(offset) => {
-            let start = span.range.start + offset;
-            span.source.span(start + part.start..start + part.end)
-        }
-        None => span.clone(),
-    }
+    ExtendedProtocol::new(program, conditions).compile()
 }
