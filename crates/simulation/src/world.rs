@@ -1,4 +1,32 @@
-//! A world of actors and messages in flight, and the one function that changes it.
+//! The state of a run, and the steps that change it.
+//!
+//! Stories, timed runs and counterexamples all need to agree on what a delivery or a crash does. So
+//! they only choose the next [`Step`], and leave its effect to [`World::apply`]. A world has no
+//! clock and makes no random choices.
+//!
+//! # Example
+//!
+//! In Paxos, suppose that a proposer has a request, and that there is one acceptor:
+//!
+//! 1. `Step::Act(proposer)` runs the action `prepare`, which puts an [`Envelope`] in flight.
+//! 2. `Step::Deliver(id)` lets it arrive. The acceptor's rule for it is declared `queued`, so the
+//!    message waits in the inbox. Otherwise, the rule would run at once.
+//! 3. `Step::Act(acceptor)` handles it. The register `promised` changes, and a promise is in
+//!    flight.
+//!
+//! Had the acceptor crashed before step 2, that step would lose the message, and step 3 would be
+//! impossible. Each step returns a [`StepOutcome`], from which sentences and pictures are made.
+//!
+//! # What always holds
+//!
+//! - The same steps from the same world lead to the same world. An impossible step changes nothing.
+//! - A step that takes a message out of flight counts it as either arrived or lost.
+//! - Messages in flight are in the order of sending. They need not arrive in that order: where
+//!   channels keep order, it is up to the caller to deliver the oldest first.
+//! - An actor that is down has an empty inbox.
+//!
+//! [`crate::timeline`] decides when steps happen. `web/player/simulation/world.js` is the same
+//! state machine for the page, so a change here needs the same change there.
 
 use crate::fault::Fault;
 use protocol::ablation;
@@ -90,6 +118,7 @@ pub struct ActorState {
     /// Messages that wait until it acts, oldest first.
     pub inbox: Vec<Envelope>,
     /// The registers whose initial value can still be chosen, because the actor has not acted yet.
+    /// A protocol may allow several initial values, and picking one is a step of its own.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub open: Vec<RegisterId>,
 }
@@ -135,7 +164,8 @@ pub enum Connectivity {
     SplitOff,
 }
 
-/// The state of a run at one moment.
+/// The state of a run at one moment. Its serialized form is part of the key under which search
+/// results are cached, so changing that form invalidates the caches of all decks.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct World {
     /// The actors, by their number.
@@ -144,8 +174,8 @@ pub struct World {
     pub flying: Vec<Envelope>,
     /// Message statistics. Every message sent has arrived, is lost, or is in flight.
     pub counts: MessageCounts,
-    /// How many messages each actor has sent to each other, at index `from * actors + to`.
-    carried: Vec<u32>,
+    /// How many messages each actor has sent to each other.
+    carried: SequenceNumbers,
     /// Whether steps skip building their sentences, because nobody would read them.
     #[serde(skip)]
     pub is_silent: bool,
@@ -158,6 +188,33 @@ pub struct MessageCounts {
     pub sent: u32,
     pub arrived: u32,
     pub lost: u32,
+}
+
+/// Numbers the messages from each actor to each other one. Latencies and clicks refer to a message
+/// by this number, because unlike its id, it does not depend on what other actors have sent.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[serde(transparent)]
+struct SequenceNumbers {
+    /// A square matrix with a row for each sender.
+    next: Vec<u32>,
+    #[serde(skip)]
+    n_actors: usize,
+}
+
+impl SequenceNumbers {
+    fn new(n_actors: usize) -> SequenceNumbers {
+        SequenceNumbers {
+            next: vec![0; n_actors * n_actors],
+            n_actors,
+        }
+    }
+
+    fn take_next(&mut self, from: ActorId, to: ActorId) -> u32 {
+        let index = usize::from(from.0) * self.n_actors + usize::from(to.0);
+        let number = self.next[index];
+        self.next[index] += 1;
+        number
+    }
 }
 
 /// A single change to a world.
@@ -201,6 +258,22 @@ pub struct StepOutcome {
 }
 
 impl StepOutcome {
+    /// Returns the outcome of a step in which no rule has run and nothing was sent.
+    fn empty(actor: ActorId, envelope: Option<Envelope>) -> StepOutcome {
+        StepOutcome {
+            actor,
+            envelope,
+            rule: None,
+            argument: None,
+            sentence: String::new(),
+            summary: None,
+            sent: Vec::new(),
+            resets: Vec::new(),
+            lost: false,
+            cut_off_actor: None,
+        }
+    }
+
     /// Returns the register whose initial value this step chose, if that is all it did. Step
     /// invariants ignore such steps, because the run could have started with that value.
     pub fn initialized_register(&self, rules: Rules<'_>) -> Option<RegisterId> {
@@ -232,7 +305,7 @@ impl World {
         }
 
         Ok(World {
-            carried: vec![0; actors.len() * actors.len()],
+            carried: SequenceNumbers::new(actors.len()),
             actors,
             flying: Vec::new(),
             counts: MessageCounts::default(),
@@ -242,6 +315,10 @@ impl World {
 
     /// Applies a step. Returns `None` if it is impossible: the message is not in flight, or the
     /// actor has crashed or has nothing to do.
+    ///
+    /// # Errors
+    ///
+    /// Fails if a rule causes a runtime error. The step may then be half done.
     pub fn apply(&mut self, rules: Rules<'_>, step: Step) -> EvalResult<Option<StepOutcome>> {
         match step {
             Step::Deliver(envelope) => self.deliver_message(rules, envelope),
@@ -336,6 +413,7 @@ impl World {
         Ok(options)
     }
 
+    /// Returns `next` and the enabled actions that a click could choose instead.
     fn next_and_manual_actions(
         &self,
         rules: Rules<'_>,
@@ -378,7 +456,8 @@ impl World {
         Ok(None)
     }
 
-    /// Whether an actor is outside the service, so that it neither crashes nor is isolated.
+    /// Whether the role of an actor is declared `outside`, as clients usually are. Such an actor
+    /// uses the service that the others provide, and neither crashes nor is isolated.
     pub fn is_outside_service(rules: Rules<'_>, actor: ActorId) -> bool {
         rules.role(actor).outside
     }
@@ -396,6 +475,7 @@ impl World {
         }
     }
 
+    /// Lets a message arrive, whereupon it is lost, queued or handled.
     fn deliver_message(
         &mut self,
         rules: Rules<'_>,
@@ -412,10 +492,10 @@ impl World {
         if !is_up || cut.is_some() {
             self.counts.lost += 1;
             return Ok(Some(StepOutcome {
-                // A crash is the better explanation if the receiver is both down and cut off.
                 lost: true,
+                // A crash is the better explanation if the receiver is both down and cut off.
                 cut_off_actor: cut.filter(|_| is_up),
-                ..empty_outcome(to, Some(envelope))
+                ..StepOutcome::empty(to, Some(envelope))
             }));
         }
 
@@ -423,19 +503,20 @@ impl World {
 
         if is_queued_on_arrival(rules, to, &envelope.message) {
             self.actors[to].inbox.push(envelope.clone());
-            return Ok(Some(empty_outcome(to, Some(envelope))));
+            return Ok(Some(StepOutcome::empty(to, Some(envelope))));
         }
 
         self.handle_message(rules, envelope).map(Some)
     }
 
+    /// Runs the receiver's rule for a message. If no guards hold, the message is just consumed.
     fn handle_message(&mut self, rules: Rules<'_>, envelope: Envelope) -> EvalResult<StepOutcome> {
         let to = envelope.to;
         let effect = self
             .rule_evaluator(rules, to)
             .receive_message(&envelope.message, envelope.from)?;
 
-        let base = empty_outcome(to, Some(envelope));
+        let base = StepOutcome::empty(to, Some(envelope));
         Ok(match effect {
             Some(effect) => self.apply_and_describe_effect(rules, to, effect, base),
             None => base,
@@ -452,7 +533,7 @@ impl World {
             Some(Activity::Handle) => {
                 let index = self
                     .oldest_ready_inbox_index(rules, actor)?
-                    .expect("it comes next");
+                    .expect("`next_activity` has found a ready message");
                 let envelope = self.actors[actor].inbox.remove(index);
                 self.handle_message(rules, envelope).map(Some)
             }
@@ -460,6 +541,8 @@ impl World {
         }
     }
 
+    /// Runs an action if it is enabled. The choice may have been made in another state, so it is
+    /// checked again.
     fn perform_action(
         &mut self,
         rules: Rules<'_>,
@@ -486,7 +569,7 @@ impl World {
             rules,
             actor,
             effect,
-            empty_outcome(actor, None),
+            StepOutcome::empty(actor, None),
         )))
     }
 
@@ -533,13 +616,13 @@ impl World {
             .collect();
         Some(StepOutcome {
             sent,
-            ..empty_outcome(actor, None)
+            ..StepOutcome::empty(actor, None)
         })
     }
 
     fn set_connectivity(&mut self, actor: ActorId, network: Connectivity) -> Option<StepOutcome> {
         let previous = std::mem::replace(&mut self.actors[actor].network, network);
-        (previous != network).then(|| empty_outcome(actor, None))
+        (previous != network).then(|| StepOutcome::empty(actor, None))
     }
 
     /// Returns the isolated or partitioned actor that keeps `from` from reaching `to`, if any.
@@ -584,19 +667,23 @@ impl World {
             return Ok(None);
         }
 
+        assert!(state.inbox.is_empty(), "nothing reaches a crashed actor");
+
         // Durable registers survive; all others return to their initial values.
         state.registers =
             initial_registers(rules.program, rules.cluster, actor, Some(&state.registers))?;
         state.alive = true;
 
         let effect = self.rule_evaluator(rules, actor).run_restart_rule()?;
-        let base = empty_outcome(actor, None);
+        let base = StepOutcome::empty(actor, None);
         Ok(Some(match effect {
             Some(effect) => self.apply_effect(rules, actor, effect, base),
             None => base,
         }))
     }
 
+    /// Stores the registers that a rule has computed, sends its messages, and adds both the rule
+    /// and the messages to the outcome `base`.
     fn apply_effect(
         &mut self,
         rules: Rules<'_>,
@@ -636,11 +723,10 @@ impl World {
         }: OutgoingMessage,
     ) -> EnvelopeId {
         let id = EnvelopeId(self.counts.sent);
+        let is_newest = self.flying.last().is_none_or(|last| last.id < id);
+        assert!(is_newest, "messages stay in the order of sending");
         self.counts.sent += 1;
-
-        let channel = usize::from(from.0) * self.actors.len() + usize::from(to.0);
-        let nth = self.carried[channel];
-        self.carried[channel] += 1;
+        let nth = self.carried.take_next(from, to);
 
         self.flying.push(Envelope {
             id,
@@ -664,10 +750,11 @@ impl World {
         self.counts.lost += 1;
         Some(StepOutcome {
             lost: true,
-            ..empty_outcome(envelope.to, Some(envelope))
+            ..StepOutcome::empty(envelope.to, Some(envelope))
         })
     }
 
+    /// Sends a message again. The copy has its own id, so it can be delayed or lost separately.
     fn duplicate_message(&mut self, id: EnvelopeId) -> Option<StepOutcome> {
         let original = self.find_in_flight(id)?.clone();
         let copy = OutgoingMessage {
@@ -678,17 +765,18 @@ impl World {
 
         Some(StepOutcome {
             sent: vec![self.send_message(original.from, copy)],
-            ..empty_outcome(original.to, Some(original))
+            ..StepOutcome::empty(original.to, Some(original))
         })
     }
 
+    /// Marks a message as held back. It can still be delivered: the delay is up to the caller.
     fn hold_message(&mut self, id: EnvelopeId) -> Option<StepOutcome> {
         let held = self
             .flying
             .iter_mut()
             .find(|envelope| envelope.id == id && !envelope.is_held)?;
         held.is_held = true;
-        Some(empty_outcome(held.to, Some(held.clone())))
+        Some(StepOutcome::empty(held.to, Some(held.clone())))
     }
 
     fn remove_in_flight(&mut self, id: EnvelopeId) -> Option<Envelope> {
@@ -752,20 +840,4 @@ pub fn crash_notifications(rules: Rules<'_>, crashed: ActorId) -> Vec<OutgoingMe
 pub fn is_queued_on_arrival(rules: Rules<'_>, to: ActorId, message: &Message) -> bool {
     let mut rules = rules.role(to).rules_for_message(message.name);
     rules.any(Rule::is_queued)
-}
-
-/// Returns the outcome of a step in which no rule has run and nothing was sent.
-fn empty_outcome(actor: ActorId, envelope: Option<Envelope>) -> StepOutcome {
-    StepOutcome {
-        actor,
-        envelope,
-        rule: None,
-        argument: None,
-        sentence: String::new(),
-        summary: None,
-        sent: Vec::new(),
-        resets: Vec::new(),
-        lost: false,
-        cut_off_actor: None,
-    }
 }
