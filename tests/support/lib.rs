@@ -1,4 +1,10 @@
-//! The helpers that the tests of several subjects and the benchmarks share.
+//! The helpers that the tests of several subjects and the benchmarks share. They are a package so
+//! that they are compiled once for all of these.
+//!
+//! Use the cheapest helper that can see the failure. For example, a test of an error message passes
+//! a slide table to [`deck::make_inputs`] and reads the diagnostics from [`deck::try_build`], all
+//! in memory. [`command`] runs the real program in a temporary folder, and [`browser`] opens its
+//! pages. Tests run in parallel, so none may change files that another one reads.
 
 #![allow(missing_docs, reason = "only tests use this package")]
 #![allow(

@@ -1,8 +1,22 @@
-//! Errors and warnings about input files, with the source spans that they point at.
+//! Errors and warnings about input files, with the places that they point at.
 //!
-//! Every parser adds its diagnostics to one list and continues, so that an author sees all errors
-//! at once. Nothing is printed here: [`report::render`] returns text, and the `cli` module prints
-//! it.
+//! Most authors are not programmers, and a deck consists of several files in several formats. So
+//! every mistake should be reported in the same way: where it is, what is wrong, and how to fix it.
+//!
+//! For example, an author writes `protocl = "paxos"` in `scenes.toml`. That file is a [`Source`],
+//! and the bytes of `protocl` are a [`Span`] in it. The parser reports a [`Diagnostic`] at this
+//! span, and [`suggest`] finds `protocol` among the known keys for its help text.
+//! [`report::render`] then quotes the line and underlines the word, as the Rust compiler would.
+//!
+//! # What always holds
+//!
+//! - A span shares ownership of its source, so a diagnostic can be shown without reading the file
+//!   again, even if that has changed since.
+//! - Diagnostics are values, and nothing is printed here. The terminal, the editor and the language
+//!   server each present them in their own way.
+//!
+//! Parsers report to a [`reader::Reader`] and carry on, so that an author sees many errors at once.
+//! Start there to write a parser, and see [`help`] for the fixes that an error can offer.
 
 mod encoding;
 pub mod escape;

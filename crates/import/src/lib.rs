@@ -1,11 +1,32 @@
 //! Turns the Markdown of other slide programs into that of Synod.
 //!
-//! `dialect` splits a file into slides, and rewrites the syntax of its program as HTML tags.
-//! `markup` and `dom` parse each slide into a tree, `convert` finds the `blocks` that Synod has in
-//! it, `slide` chooses the title and the place of images, and `writer` writes Markdown.
+//! Marp, Slidev, Quarto, remark and reveal.js each extend Markdown with their own syntax for notes,
+//! columns and steps, and authors mix in HTML. To avoid five converters, we first rewrite each
+//! dialect's syntax as HTML tags, and convert the resulting tree in one way.
 //!
-//! **Invariant:** content that is not carried over is recorded as a loss.
-//! **Invariant:** notes are separated from a slide before its text is converted.
+//! Take this slide from a Marp file:
+//!
+//! ```text
+//! # Quorums
+//!
+//! Any two overlap.
+//!
+//! <!-- Ask why. -->
+//! ```
+//!
+//! [`convert_deck`] returns a slide with the title "Quorums", the text "Any two overlap." and the
+//! speaker note "Ask why.", because Marp treats comments as notes.
+//!
+//! # What always holds
+//!
+//! - Content that is not carried over is recorded as a loss, so that the author can be told.
+//! - Notes are separated from a slide before its text is converted, so the audience never sees
+//!   them.
+//! - Other files, such as images, are reached only through the caller's [`host::Host`].
+//!
+//! In the order of the data: `dialect` splits a file into slides and rewrites its syntax, `markup`
+//! and `dom` parse each slide into a tree, `convert` turns that into the `blocks` that Synod has,
+//! `slide` chooses the title and the place of images, and `writer` writes Markdown.
 
 mod bibliography;
 mod blocks;

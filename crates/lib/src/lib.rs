@@ -1,5 +1,8 @@
 //! Synod as a library: [`site::build`] turns the files of a deck into pages.
 //!
+//! Synod's other packages change whenever its design does. This one exports the few items that
+//! another program needs, and keeps them stable. For example, this builds a deck with one slide:
+//!
 //! ```
 //! use std::ops::ControlFlow;
 //! use synod::diagnostic::Diagnostics;
@@ -14,6 +17,10 @@
 //! let site = site::build(&inputs, &mut |_| ControlFlow::Continue(()), &mut diagnostics);
 //! assert!(site.expect("the deck is valid").files.contains_key("index.html"));
 //! ```
+//!
+//! A build reads and writes no files, and the same inputs give the same bytes. Invalid input gives
+//! diagnostics instead of a site. Read [`site`] for the inputs and the result, and [`diagnostic`]
+//! for the errors.
 //!
 //! What is documented here keeps working in later versions, and so do the earlier names of these
 //! items. Everything else is internal, and can change at any time.

@@ -1,4 +1,11 @@
-//! Exposes the PDF reader to the web worker in `web/studio/pdf_worker.js`.
+//! Exposes the PDF reader to the studio, which is Synod's editor as a web page.
+//!
+//! The reader is large and most authors never need it, so it is a WebAssembly module of its own
+//! that is loaded on demand. When an author imports `lecture.pdf`, `web/studio/pdf_worker.js`
+//! passes its bytes to `convertPdf`, and gets back JSON with an SVG for each page.
+//!
+//! This package keeps no state between calls, and is empty on other targets. All the work is done
+//! in `crates/pdf`.
 
 #![cfg(target_family = "wasm")]
 

@@ -1,11 +1,25 @@
 //! Turns a PDF into one SVG per page, which looks like the page and knows its text and links.
 //!
+//! This lets a teacher add interactive slides to an existing lecture. The difficulty is that a PDF
+//! only says what to paint where. It does not mark titles or speaker notes, and it may hold text
+//! that nobody was meant to see.
+//!
+//! For example, a page has "Quiz" in large letters, a question, and an answer under a white box. In
+//! [`convert`], `scan` lists everything that the page paints, and `hidden` finds that the answer is
+//! covered. `text` joins the other glyphs into lines, `title` picks "Quiz", and `erase` removes the
+//! answer from the drawing, so that students cannot uncover it.
+//!
+//! # The result
+//!
 //! Glyphs are drawn as outlines, so a page needs no fonts. For search and screen readers, the SVG
 //! ends with an invisible group `id="page-text"` with the page's number in `data-page`. It has a
 //! `<title>`, a `<text>` for each line, and an `<a>` around a `<rect>` for each link. A link to
 //! another page is `#page=N`. Pages are counted from 1, without those that only have notes.
 //!
 //! **Invariant:** an SVG has no text that the audience of the PDF cannot see.
+//!
+//! Start with [`convert`]. `notes` separates speaker notes from slides, and `streams` refuses files
+//! that would unpack to too much data.
 
 mod comments;
 mod erase;

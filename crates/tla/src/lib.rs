@@ -1,6 +1,23 @@
 //! Turns a checked program into a TLA+ module for TLC, and each of its searches into a
 //! configuration.
 //!
+//! This lets an independent model checker confirm our verdicts, and gives students a way from
+//! pseudocode to TLA+. The module is meant to be read, so it keeps the protocol's names, and each
+//! rule becomes one action. For example, the Paxos rule `on prepare(serial)`, with the guard `when
+//! serial > promised` and the statement `promised = serial`, begins like this:
+//!
+//! ```text
+//! AcceptorOnPrepare1(self, m) ==
+//!     LET me == acceptor[self] IN
+//!     /\ m.serial > me.promised
+//!     /\ acceptor' = [acceptor EXCEPT ![self].promised = m.serial]
+//! ```
+//!
+//! `tests/golden/tla/paxos.tla` has the whole result. Start with [`export_module`], and go on to
+//! `module.rs` for the outline, `action.rs` for rules and `term.rs` for expressions.
+//!
+//! # What always holds
+//!
 //! The module describes what `synod verify` searches, before any reduction: a state consists of the
 //! registers of every actor and the messages in flight, so that TLC counts exactly as many distinct
 //! states. These are the points in which the two could differ:

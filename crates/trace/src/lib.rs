@@ -1,8 +1,25 @@
-//! Turns a trace from another tool into a deck that narrates it.
+//! Turns a trace from another model checker into a deck that narrates it.
 //!
-//! TLC, Apalache and Quint write a counterexample as a list of states. [`read`] locates the states,
-//! [`guess`] and [`settings`] decide what matters in them, [`snapshot`] extracts that, [`narrate`]
-//! puts the differences into words, and [`generate_deck`] writes slides and scenes.
+//! TLC, Apalache and Quint print a counterexample as a list of states, which is hard to follow. It
+//! does not say who the actors are or which variable is the network, so we have to guess. Take two
+//! consecutive states of a model in which servers sell a seat:
+//!
+//! ```text
+//! /\ owner = (s1 :> NoBody @@ s2 :> NoBody)
+//! /\ messages = {}
+//!
+//! /\ owner = (s1 :> "Ada" @@ s2 :> NoBody)
+//! /\ messages = {[type |-> "sold", from |-> s1, to |-> s2]}
+//! ```
+//!
+//! [`read`] locates the states in the tool's output. [`guess`] takes `s1` and `s2` for the actors,
+//! because `owner` is a function over them, and `messages` for the network. [`snapshot`] extracts
+//! both from each state, and [`narrate`] puts the difference into words: the owner at `s1` has
+//! changed, and a message to `s2` is in flight. [`deck`] writes a slide and a scene for each state.
+//!
+//! The result is always the files of an ordinary deck, so the later stages know nothing of traces.
+//! What the author writes in `trace.toml` ([`settings`]) takes precedence over our guesses. Start
+//! with [`generate_deck`], and see `docs/traces.md` for the whole example.
 
 mod apalache;
 mod cleanup;

@@ -1,4 +1,13 @@
-//! Exposes `synod::studio` to the web worker in `web/studio/worker.js`.
+//! Exposes Synod to the studio, which is its editor as a web page without a server.
+//!
+//! The program runs in a web worker, `web/studio/worker.js`, so that a build does not block typing.
+//! For example, the worker passes `{"type": "newDeck"}` and an empty map to `handleRequest`. It
+//! gets a response in JSON, and the map now holds the files of the starter deck. Files travel
+//! beside the JSON so that their bytes need no encoding.
+//!
+//! This package only converts values between JavaScript and Rust, and is empty on other targets.
+//! All decisions are made in `crates/workspace/src/studio/`, where they can be tested without a
+//! browser. Its `api.rs` lists the requests.
 
 #![cfg(target_family = "wasm")]
 

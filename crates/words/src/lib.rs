@@ -1,10 +1,20 @@
-//! Parses `templates/words/LANGUAGE.toml` into the localized interface texts of pages: labels of
-//! controls, sentences about a run, and texts for screen readers.
+//! Provides the built-in texts of pages in the deck's language: labels of controls, sentences about
+//! a run, and texts for screen readers.
+//!
+//! Word order and plurals differ between languages, so code refers to each text by name, and
+//! `templates/words/LANGUAGE.toml` has its wording. For example, `gets` is `"{who} gets
+//! {message}."` in English and `"{who} bekommt {message}."` in German. With the German file, and
+//! the arguments `Ada` and `ping`, [`Words::format_text`] returns "Ada bekommt ping."
+//!
+//! # What always holds
 //!
 //! The English file defines which texts exist and which placeholders each one has. An author's own
 //! translation must keep working with the next version of Synod, so a text that no page uses is
 //! only a warning. If a text is missing, or has placeholders that pages do not fill in, the English
 //! one is used. Templates and scripts read the texts as `words`, and Rust looks them up by name.
+//!
+//! Start with [`Words::parse`], which checks a translation. [`Words::format_plural`] handles texts
+//! that depend on a number.
 
 use diagnostic::reader::{self, Reader};
 use diagnostic::{Diagnostics, Source, Span, suggest};

@@ -1,7 +1,32 @@
 //! The deck that is being edited: its files, and the requests that read or change them.
 //!
-//! `synod watch`, the language server and the studio are hosts around a [`Workspace`]. It does no
-//! input or output itself.
+//! A deck can be edited through `synod watch`, the language server or the studio, which runs in a
+//! browser without a file system. So that all three behave alike, a [`Workspace`] owns the files,
+//! the parsed deck, the search results and the undo history, and leaves all input and output to the
+//! program around it, its *host*.
+//!
+//! # Example
+//!
+//! An author changes a guard of a protocol in the editor:
+//!
+//! 1. The host passes the editor's [`api::Request`] to [`Workspace::handle_request`].
+//! 2. A [`transaction`] patches the files in memory, and the result is validated once. If it is
+//!    accepted, the host writes the files. Otherwise, all patches are rolled back.
+//! 3. The host calls [`Workspace::rebuild`], which makes pages from cached search results. Those
+//!    for the changed protocol are missing, so there is now a [`rebuild::SearchJob`].
+//! 4. The host runs that job on a thread or in a second web worker, passes its outcome to
+//!    [`Workspace::finish_search`], and rebuilds again.
+//!
+//! If another program changes a file, the host calls [`Workspace::set_inputs`] and goes to step 3.
+//!
+//! # What always holds
+//!
+//! - The patches of one edit are committed together or not at all, and keep all other bytes.
+//! - Only new errors count against an edit, so a broken deck can be repaired one edit at a time.
+//! - A rebuild never waits for the model checker.
+//!
+//! [`api`] lists the requests, `requests.rs` dispatches them, and [`edit`] carries out the edits.
+//! [`history`] has undo and redo, and [`studio`] is the host for browsers.
 
 /// The text of a file in the repository's `docs/` or `web/bundles/`.
 macro_rules! embed {
