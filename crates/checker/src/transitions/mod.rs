@@ -105,6 +105,8 @@ pub struct TransitionTable<'a> {
 
     // These grow as misses are resolved.
     states_by_role: Vec<LocalStates>,
+    /// Their total size. Random walks ask for it at every step, so it is not summed up each time.
+    state_bytes: usize,
     messages: Messages<'a>,
     cache: TransitionCache,
 }
@@ -139,6 +141,7 @@ impl<'a> TransitionTable<'a> {
             drive: spec.drive,
             merges_crash_and_restart: spec.merges_crash_and_restart(),
             states_by_role: vec![LocalStates::default(); program.roles.len()],
+            state_bytes: 0,
             messages: Messages::new(program, actors.len()),
             cache: TransitionCache::new(actors.len()),
             actors,
@@ -229,9 +232,9 @@ impl<'a> TransitionTable<'a> {
     }
 
     /// The approximate size in bytes, which a search compares with its memory limit.
+    #[inline]
     pub fn memory_bytes(&self) -> usize {
-        let states = self.states_by_role.iter().map(LocalStates::memory_bytes);
-        states.sum::<usize>() + self.messages.memory_bytes() + self.cache.memory_bytes()
+        self.state_bytes + self.messages.memory_bytes() + self.cache.memory_bytes()
     }
 
     /// Returns the id of a role's local state, and adds the state if it is new.
@@ -240,7 +243,11 @@ impl<'a> TransitionTable<'a> {
     ///
     /// Fails if the role has more than [`LOCALS_MAX`] local states.
     pub fn intern_local_state(&mut self, role: RoleId, state: &LocalState) -> EvalResult<LocalId> {
-        self.states_by_role[usize::from(role.0)].intern(state, &self.symmetry_classes)
+        let states = &mut self.states_by_role[usize::from(role.0)];
+        let bytes_before = states.memory_bytes();
+        let id = states.intern(state, &self.symmetry_classes)?;
+        self.state_bytes += states.memory_bytes() - bytes_before;
+        Ok(id)
     }
 
     /// Returns the id of a message, and adds the message if it is new.
