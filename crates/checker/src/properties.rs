@@ -97,6 +97,10 @@ impl StateChecker {
         let mut rest = affected_groups;
         while rest != 0 {
             let bit = rest.trailing_zeros() as usize;
+            // A caller that wants all groups sets all bits, however few groups there are.
+            if bit >= self.groups.len() {
+                break;
+            }
             // Clears the lowest set bit, which was this group.
             rest &= rest - 1;
 
@@ -107,7 +111,7 @@ impl StateChecker {
                 bit + 1
             };
             let last = end.min(self.groups.len());
-            for group in &mut self.groups[bit.min(last)..last] {
+            for group in &mut self.groups[bit..last] {
                 let results = group.cached_claim_results(table, layout, row);
                 if *results != ClaimResults::default() {
                     on_results(results);
