@@ -5,6 +5,7 @@ use support::deck::{build_or_panic, page_html};
 use synod::draw::geometry::polyline;
 use synod::draw::layout::viewport::WIDE;
 use synod::draw::storyboard::Storyboard;
+use synod::scene::cast::RoleIndex;
 use synod::site::content::load_for_export;
 
 /// Returns the columns of each scene, such as `a | b c`, or `lanes`.
@@ -13,8 +14,8 @@ fn columns(protocol: &str, scenes: &str) -> Vec<String> {
     let (content, _) = load_for_export(&inputs, None, &mut Vec::new()).expect("it parses");
     let mut described = Vec::new();
     for picture in content.scenes.iter().map(|scene| &scene.picture) {
-        let name = |role: &usize| picture.cast().name_of_role(*role);
-        let names = |roles: &Vec<usize>| Vec::from_iter(roles.iter().map(name)).join(" ");
+        let name = |role: &RoleIndex| picture.cast().name_of_role(*role);
+        let names = |roles: &Vec<RoleIndex>| Vec::from_iter(roles.iter().map(name)).join(" ");
         described.push(match picture.columns() {
             Some(columns) => Vec::from_iter(columns.iter().map(names)).join(" | "),
             None => "lanes".to_string(),

@@ -3,6 +3,8 @@
 use protocol::format::{abbreviate_custom_name, uppercase_initial};
 use protocol::program::RoleName;
 use std::collections::BTreeMap;
+use std::fmt;
+use std::ops::{Index, IndexMut};
 
 /// The maximum number of actors of one role.
 pub const ACTORS_PER_ROLE_MAX: u8 = 9;
@@ -16,44 +18,140 @@ pub type RoleNames = BTreeMap<String, RoleName>;
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Cast {
     /// The name of each role and its number of actors.
-    pub roles: Vec<(String, u8)>,
+    roles: Vec<(String, u8)>,
     /// The display names of the roles that have one.
-    pub display_names: RoleNames,
+    display_names: RoleNames,
+}
+
+/// The position of a role in a [`Cast`]. It indexes lists that have one entry for each role.
+///
+/// A scene can list its roles in any order, and leave some out. This position therefore differs
+/// from the protocol's `RoleId`, which follows the order of the declarations.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub struct RoleIndex(usize);
+
+impl RoleIndex {
+    /// The role that a cast lists first.
+    pub const FIRST: RoleIndex = RoleIndex(0);
+
+    /// Lists the roles that come after this one and before `later`.
+    pub fn roles_until(self, later: RoleIndex) -> impl ExactSizeIterator<Item = RoleIndex> {
+        (self.0 + 1..later.0).map(RoleIndex)
+    }
+}
+
+impl fmt::Display for RoleIndex {
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        self.0.fmt(formatter)
+    }
+}
+
+/// Prints the bare number, so that keys made from `Debug` text do not depend on this type.
+impl fmt::Debug for RoleIndex {
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        self.0.fmt(formatter)
+    }
+}
+
+impl<T> Index<RoleIndex> for [T] {
+    type Output = T;
+
+    fn index(&self, role: RoleIndex) -> &T {
+        &self[role.0]
+    }
+}
+
+impl<T> Index<RoleIndex> for Vec<T> {
+    type Output = T;
+
+    fn index(&self, role: RoleIndex) -> &T {
+        &self[role.0]
+    }
+}
+
+impl<T> IndexMut<RoleIndex> for Vec<T> {
+    fn index_mut(&mut self, role: RoleIndex) -> &mut T {
+        &mut self[role.0]
+    }
 }
 
 /// One actor of a cast.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Actor {
     /// The index of its role in the cast.
-    pub role: usize,
+    pub role: RoleIndex,
     /// Its number within its role, from 1.
     pub number: u8,
 }
 
 impl Cast {
+    /// Creates a cast from the name of each role and its number of actors.
+    pub fn new(roles: Vec<(String, u8)>, display_names: RoleNames) -> Cast {
+        Cast {
+            roles,
+            display_names,
+        }
+    }
+
+    /// Returns the number of roles.
+    pub fn n_roles(&self) -> usize {
+        self.roles.len()
+    }
+
+    /// Returns all roles, in order.
+    pub fn roles(&self) -> impl DoubleEndedIterator<Item = RoleIndex> + Clone + use<> {
+        (0..self.roles.len()).map(RoleIndex)
+    }
+
+    /// Returns all roles with their names, in order.
+    pub fn named_roles(&self) -> impl Iterator<Item = (RoleIndex, &str)> {
+        self.roles().zip(self.role_names())
+    }
+
+    /// Returns the name of each role and its number of actors, in order.
+    pub fn role_sizes(&self) -> &[(String, u8)] {
+        &self.roles
+    }
+
+    /// Returns the display names of the roles that have one.
+    pub fn display_names(&self) -> &RoleNames {
+        &self.display_names
+    }
+
+    /// Changes the number of actors of a role.
+    pub fn resize_role(&mut self, role: RoleIndex, n_actors: u8) {
+        let (_, size) = &mut self.roles[role];
+        *size = n_actors;
+    }
+
+    /// Whether a role belongs to this cast.
+    pub fn has_role(&self, role: RoleIndex) -> bool {
+        role.0 < self.roles.len()
+    }
+
     /// Returns all actors, role by role.
     pub fn actors(&self) -> impl Iterator<Item = Actor> + '_ {
-        (0..self.roles.len()).flat_map(|role| self.actors_of_role(role))
+        self.roles().flat_map(|role| self.actors_of_role(role))
     }
 
     /// Whether an actor belongs to this cast.
     pub fn contains(&self, actor: Actor) -> bool {
-        actor.role < self.roles.len() && (1..=self.role_size(actor.role)).contains(&actor.number)
+        self.has_role(actor.role) && (1..=self.role_size(actor.role)).contains(&actor.number)
     }
 
     /// Returns the actors of the role with this index.
-    pub fn actors_of_role(&self, role: usize) -> impl Iterator<Item = Actor> + use<> {
+    pub fn actors_of_role(&self, role: RoleIndex) -> impl Iterator<Item = Actor> + use<> {
         (1..=self.role_size(role)).map(move |number| Actor { role, number })
     }
 
     /// Returns the number of actors of the role with this index.
-    pub fn role_size(&self, role: usize) -> u8 {
+    pub fn role_size(&self, role: RoleIndex) -> u8 {
         let (_, size) = self.roles[role];
         size
     }
 
     /// Returns the name of the role with this index.
-    pub fn name_of_role(&self, role: usize) -> &str {
+    pub fn name_of_role(&self, role: RoleIndex) -> &str {
         let (name, _) = &self.roles[role];
         name
     }
@@ -70,8 +168,8 @@ impl Cast {
     }
 
     /// Looks up the index of a role by its name.
-    pub fn role_index(&self, name: &str) -> Option<usize> {
-        self.roles.iter().position(|(role, _)| role == name)
+    pub fn role_index(&self, name: &str) -> Option<RoleIndex> {
+        self.roles().find(|role| self.name_of_role(*role) == name)
     }
 
     /// Returns the name of an actor's role.
@@ -123,7 +221,7 @@ pub fn is_plain_name(role: &str) -> bool {
 
 #[cfg(test)]
 mod tests {
-    use super::{Actor, Cast};
+    use super::{Actor, Cast, RoleIndex};
 
     #[test]
     fn words_name_one_actor_or_all_of_a_role() {
@@ -132,7 +230,10 @@ mod tests {
             roles,
             ..Cast::default()
         };
-        let acceptor = |number| Actor { role: 1, number };
+        let acceptor = |number| Actor {
+            role: RoleIndex(1),
+            number,
+        };
         for (words, expected) in [
             ("acceptor", vec![acceptor(1), acceptor(2), acceptor(3)]),
             ("acceptor 2", vec![acceptor(2)]),

@@ -1,6 +1,6 @@
 //! How actors and their registers are displayed. Parsed scenes and pictures share these types.
 
-use crate::cast::Actor;
+use crate::cast::{Actor, RoleIndex};
 use std::collections::BTreeSet;
 
 /// A way to draw actors.
@@ -62,7 +62,7 @@ pub struct ClusterBox {
     /// The title of the box.
     pub title: String,
     /// The indices of the roles in the cast.
-    pub roles: BTreeSet<usize>,
+    pub roles: BTreeSet<RoleIndex>,
     /// The actors, if it is an outline. They have the same role, and `roles` is empty.
     pub actors: Vec<Actor>,
 }

@@ -1,7 +1,7 @@
 //! A scene as its keys describe it, before any search has run.
 
 use crate::algorithm::Algorithm;
-use crate::cast::{Actor, Cast};
+use crate::cast::{Actor, Cast, RoleIndex};
 use crate::diagram::{Diagram, DiagramKind};
 use crate::exercise::Exercise;
 use crate::picture::options::PictureOptions;
@@ -46,7 +46,7 @@ pub struct ParsedScene {
     /// What its picture outlines, hides and makes room for.
     pub options: PictureOptions,
     /// The value of the key `fill`: for a role, the index of a register, or `None` for no colour.
-    pub chosen_fills: BTreeMap<usize, Option<usize>>,
+    pub chosen_fills: BTreeMap<RoleIndex, Option<usize>>,
     /// The settings of its diagram. Each picture draws its own story with them.
     pub diagram: Option<Diagram>,
     /// The settings of its sequence diagram, if it has `picture = "lines"`.

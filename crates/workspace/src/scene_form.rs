@@ -289,7 +289,11 @@ impl Names {
 
     fn add_from_scene(&mut self, scene: &Scene) {
         let cast = &scene.parsed.cast;
-        self.cast = cast.roles.iter().map(|(role, _)| role.clone()).collect();
+        self.cast = cast
+            .role_sizes()
+            .iter()
+            .map(|(role, _)| role.clone())
+            .collect();
         self.roles.clone_from(&self.cast);
         self.actors = cast.actors().map(|actor| cast.actor_name(actor)).collect();
 

@@ -6,7 +6,7 @@ use crate::geometry::{Rect, Side};
 use crate::layout::note::{Plate, bracket_depth};
 use crate::number::count_to_i32;
 use crate::parts::bracket;
-use scene::cast::Actor;
+use scene::cast::{Actor, RoleIndex};
 use svg::node::element::Path;
 
 /// The gap between the cards and a text on the side that has no brackets.
@@ -37,7 +37,7 @@ impl Placer<'_> {
         Some(lines)
     }
 
-    pub(super) fn count_brackets(&self, role: usize) -> i32 {
+    pub(super) fn count_brackets(&self, role: RoleIndex) -> i32 {
         let brackets = self.brackets.iter();
         count_to_i32(brackets.filter(|members| members[0].role == role).count())
     }

@@ -8,7 +8,7 @@ use crate::geometry::polyline::point_at;
 use crate::geometry::{Point, Rect, Side, Size};
 use crate::layout::queue;
 use crate::number::Percent;
-use scene::cast::Actor;
+use scene::cast::{Actor, RoleIndex};
 use std::collections::BTreeMap;
 
 /// The most messages in a queue.
@@ -59,7 +59,7 @@ impl Placer<'_> {
         slots
     }
 
-    fn find_queues_of_role(&self, role: usize) -> Vec<QueuePlace> {
+    fn find_queues_of_role(&self, role: RoleIndex) -> Vec<QueuePlace> {
         let forms = list_queue_forms(queue::slot_size(self.picture, role, self.layout.font()));
         for sides in [QueueSides::Arrivals, QueueSides::Any] {
             for &form in &forms {
@@ -74,7 +74,7 @@ impl Placer<'_> {
     /// Finds a place for a queue beside each actor of a role, if all of them have room.
     fn fit_queues(
         &self,
-        role: usize,
+        role: RoleIndex,
         form: QueueForm,
         sides: QueueSides,
     ) -> Option<Vec<QueuePlace>> {

@@ -38,7 +38,7 @@ pub(super) fn assemble(needs: &Needs<'_>, plan: &Plan) -> Layout {
     let mut cards = Vec::new();
     let mut name_positions = Vec::new();
     let mut lane_areas = BTreeMap::new();
-    for role in 0..needs.lanes.len() {
+    for role in picture.cast().roles() {
         let index = needs.lane_of(role);
         let block = &plan.blocks[index];
         let figure = &figures[index];

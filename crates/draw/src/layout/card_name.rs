@@ -3,7 +3,7 @@
 use crate::geometry::RelativeSize;
 use crate::number::{Percent, count_to_i32};
 use scene::Picture;
-use scene::cast::Actor;
+use scene::cast::{Actor, RoleIndex};
 
 /// The widest name that stays on one line, in percent of its font size: about 14 letters.
 const LINE_WIDTH_MAX: Percent = Percent(760);
@@ -19,7 +19,7 @@ pub fn full_name(picture: &Picture, actor: Actor) -> String {
     }
     let cast = picture.cast();
     let role = cast.role_name(actor);
-    let called = cast.display_names.get(role);
+    let called = cast.display_names().get(role);
     if cast.role_size(actor.role) == 1 && called.is_none_or(|called| called.names.is_empty()) {
         return cast.role_display_name(role).to_string();
     }
@@ -27,7 +27,7 @@ pub fn full_name(picture: &Picture, actor: Actor) -> String {
 }
 
 /// Returns the room that the names of a role need, in percent of their font size.
-pub fn measure(picture: &Picture, role: usize) -> RelativeSize {
+pub fn measure(picture: &Picture, role: RoleIndex) -> RelativeSize {
     let mut size = RelativeSize::default();
     for actor in picture.cast().actors_of_role(role) {
         let name = full_name(picture, actor);

@@ -7,6 +7,7 @@ use crate::layout::card::{
     max_value_width_percent, speech_bubble_width_percent,
 };
 use crate::number::{Percent, count_to_i32};
+use scene::cast::RoleIndex;
 use scene::{Picture, ValueForm};
 
 // These lengths are in percent of the font size of values.
@@ -63,7 +64,7 @@ struct RegisterWidths {
 
 impl CardContents {
     /// Measures the cards of the role at index `role` of the cast.
-    pub fn measure(picture: &Picture, role: usize) -> CardContents {
+    pub fn measure(picture: &Picture, role: RoleIndex) -> CardContents {
         let mut registers: Vec<RegisterWidths> = Vec::new();
         let mut widest_bubble = Percent::ZERO;
         let mut has_cells = false;

@@ -5,7 +5,7 @@ use crate::layout::classic_card::CardContents;
 use crate::layout::value_size::{is_short_number, value_width_percent};
 use crate::layout::{card, card_name, state_tag};
 use crate::number::Percent;
-use scene::cast::is_plain_name;
+use scene::cast::{RoleIndex, is_plain_name};
 use scene::picture::describe;
 use scene::{DisplayRegister, Picture, ValueForm, View};
 
@@ -48,7 +48,7 @@ pub struct ValueWidths {
 
 impl RoleContents {
     /// Measures the role at this index of the cast.
-    pub fn measure(picture: &Picture, role: usize) -> RoleContents {
+    pub fn measure(picture: &Picture, role: RoleIndex) -> RoleContents {
         let may_change = !picture.traffic().kinds.is_empty() && !picture.is_exercise();
         let mut values: Vec<ValueWidths> = Vec::new();
         let mut names_by_actor: Vec<Vec<&str>> = Vec::new();
@@ -107,20 +107,21 @@ fn can_share_headings(mut names_by_actor: Vec<Vec<&str>>) -> bool {
 
 /// Returns the name above a role. That of a hidden one is empty, and so is that of the only one
 /// left. Services have their names on their cards.
-pub fn role_name(picture: &Picture, index: usize) -> String {
+pub fn role_name(picture: &Picture, index: RoleIndex) -> String {
     let hidden = &picture.options().hidden_roles;
     if picture.shows_system()
         || hidden.contains(&index)
-        || hidden.len() + 1 >= picture.cast().roles.len()
+        || hidden.len() + 1 >= picture.cast().n_roles()
     {
         return String::new();
     }
-    let (role, n_actors) = &picture.cast().roles[index];
+    let role = picture.cast().name_of_role(index);
+    let n_actors = picture.cast().role_size(index);
     // A name such as `s3` gets neither a capital nor a plural.
-    if !is_plain_name(role) && !picture.cast().display_names.contains_key(role) {
-        return role.clone();
+    if !is_plain_name(role) && !picture.cast().display_names().contains_key(role) {
+        return role.to_string();
     }
-    let name = describe::role_display_name(picture, role, *n_actors);
+    let name = describe::role_display_name(picture, role, n_actors);
 
     // A name with capitals of its own, such as "iPhone", stays as it is.
     if picture.view() == View::Cards || name.chars().any(char::is_uppercase) {

@@ -10,12 +10,13 @@ use crate::layout::note::bracket_depth;
 use crate::layout::scale::Scale;
 use crate::number::Percent;
 use scene::Picture;
+use scene::cast::RoleIndex;
 use std::collections::BTreeSet;
 
 /// The actors of one role.
 pub(super) struct Lane<'a> {
     /// Its index in the cast.
-    pub role: usize,
+    pub role: RoleIndex,
     pub n_actors: i32,
     /// What they show in each picture.
     pub contents: Vec<RoleContents>,
@@ -33,8 +34,8 @@ pub(super) struct Lane<'a> {
 
 impl<'a> Lane<'a> {
     /// Measures a role in all pictures. The first is the one that is being arranged.
-    pub fn measure(pictures: &[&'a Picture], role: usize, is_continued: bool) -> Lane<'a> {
-        let (_, n_actors) = pictures[0].cast().roles[role];
+    pub fn measure(pictures: &[&'a Picture], role: RoleIndex, is_continued: bool) -> Lane<'a> {
+        let n_actors = pictures[0].cast().role_size(role);
         let mut lane = Lane {
             role,
             n_actors: i32::from(n_actors),

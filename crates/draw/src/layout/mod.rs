@@ -106,7 +106,7 @@ pub struct Layout {
 impl Layout {
     /// Asserts the invariants that the module's documentation lists.
     fn assert_complete(&self, cast: &Cast) {
-        let n_roles = cast.roles.len();
+        let n_roles = cast.n_roles();
         assert!(self.actors().eq(cast.actors()), "each actor has a place");
         assert_eq!(self.cards.len(), n_roles, "each role has a card");
         assert!(

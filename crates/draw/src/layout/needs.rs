@@ -9,7 +9,7 @@ use crate::layout::message::measure_message_pill;
 use crate::layout::scale::Scale;
 use crate::number::{Percent, count_to_i32};
 use scene::Picture;
-use scene::cast::Actor;
+use scene::cast::{Actor, RoleIndex};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The fewest peers that stand in a circle.
@@ -39,7 +39,7 @@ pub struct DiagramRequest<'a> {
     /// Returns its sizes in a picture, which may be that of a neighbouring slide.
     pub measure: &'a dyn Fn(&Picture, FontMetrics) -> Option<DiagramSize>,
     /// The role whose rows it continues. That is the last lane.
-    pub role: Option<usize>,
+    pub role: Option<RoleIndex>,
 }
 
 /// The sizes at which a diagram can be drawn.
@@ -90,13 +90,18 @@ impl<'a> Needs<'a> {
         is_tall: bool,
     ) -> Needs<'a> {
         let continued_role = diagram.and_then(|diagram| diagram.role);
-        let mut lanes: PerLane<Lane<'a>> = (0..pictures[0].cast().roles.len())
+        let mut lanes: PerLane<Lane<'a>> = pictures[0]
+            .cast()
+            .roles()
             .map(|role| Lane::measure(&pictures, role, continued_role == Some(role)))
             .collect();
 
         // Hidden roles move to the front. Those after the last visible role stay at the end, unless
         // a diagram is there. A lane that continues in the diagram is the last visible one.
-        let last_visible = lanes.iter().rposition(|lane| !lane.is_hidden);
+        let last_visible = lanes
+            .iter()
+            .rfind(|lane| !lane.is_hidden)
+            .map(|lane| lane.role);
         lanes.sort_by_key(|lane| {
             let is_at_end = Some(lane.role) > last_visible && diagram.is_none();
             (is_at_end, !lane.is_hidden, lane.is_continued)
@@ -121,7 +126,7 @@ impl<'a> Needs<'a> {
     }
 
     /// Returns the position of a role's lane.
-    pub fn lane_of(&self, role: usize) -> LaneIndex {
+    pub fn lane_of(&self, role: RoleIndex) -> LaneIndex {
         let lane = self
             .lanes
             .indices()

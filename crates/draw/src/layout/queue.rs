@@ -4,6 +4,7 @@ use crate::geometry::{Rect, RelativeSize, Size};
 use crate::layout::card::FontMetrics;
 use crate::number::Percent;
 use scene::Picture;
+use scene::cast::RoleIndex;
 
 /// The gap between two slots, and between them and their actor.
 pub const GAP: i32 = 4;
@@ -24,7 +25,7 @@ pub fn font_size(font: FontMetrics) -> i32 {
 }
 
 /// Returns the size that the slots of a role should have. It has no width if nothing waits there.
-pub fn slot_size(picture: &Picture, role: usize, font: FontMetrics) -> Size {
+pub fn slot_size(picture: &Picture, role: RoleIndex, font: FontMetrics) -> Size {
     let width = match picture.traffic().queued_labels.get(&role) {
         Some(label) => SENDER_WIDTH + Percent::bold_width(label).min(LABEL_WIDTH_MAX),
         None => Percent::ZERO,

@@ -1,14 +1,14 @@
 //! The places of the parts that surround shapes, such as panels and the headers of a table.
 
 use crate::geometry::{Rect, Side};
-use scene::cast::{Actor, Cast};
+use scene::cast::{Actor, Cast, RoleIndex};
 use std::collections::BTreeMap;
 
 /// Identifies the header above one value of all actors of a role.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct HeaderId {
     /// The index of the role in the cast.
-    pub role: usize,
+    pub role: RoleIndex,
     /// The position among the role's visible registers. Hidden registers do not count.
     pub slot: usize,
 }
@@ -18,7 +18,7 @@ pub struct HeaderId {
 #[derive(Clone, Debug, Default)]
 pub struct ShapeLayout {
     /// By the index of the role.
-    note_sides: BTreeMap<usize, Side>,
+    note_sides: BTreeMap<RoleIndex, Side>,
     panels: Vec<Rect>,
     rows: BTreeMap<Actor, Rect>,
     headers: BTreeMap<HeaderId, Rect>,
@@ -29,7 +29,7 @@ pub struct ShapeLayout {
 
 impl ShapeLayout {
     /// Returns the side of a role that has room for its notes and brackets. A circle has none.
-    pub fn note_side(&self, role: usize) -> Option<Side> {
+    pub fn note_side(&self, role: RoleIndex) -> Option<Side> {
         self.note_sides.get(&role).copied()
     }
 
@@ -68,7 +68,7 @@ impl ShapeLayout {
         &self.used_areas
     }
 
-    pub(crate) fn place_notes(&mut self, role: usize, side: Side) {
+    pub(crate) fn place_notes(&mut self, role: RoleIndex, side: Side) {
         let earlier = self.note_sides.insert(role, side);
         assert!(earlier.is_none(), "a role has one side for notes");
     }
@@ -108,7 +108,7 @@ impl ShapeLayout {
     pub(super) fn assert_belongs_to(&self, cast: &Cast) {
         let header_roles = self.headers.keys().map(|header| &header.role);
         for &role in self.note_sides.keys().chain(header_roles) {
-            assert!(role < cast.roles.len(), "the role is in the cast");
+            assert!(cast.has_role(role), "the role is in the cast");
         }
         for actor in self.rows.keys().chain(self.lifeline_names.keys()) {
             assert!(

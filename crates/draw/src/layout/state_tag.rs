@@ -6,7 +6,7 @@ use crate::layout::card::{ActorCard, FontMetrics};
 use crate::layout::scale::SMALL;
 use crate::number::Percent;
 use scene::Picture;
-use scene::cast::Actor;
+use scene::cast::{Actor, RoleIndex};
 use scene::diagram::DiagramKind;
 use scene::picture::colours::palette::Mark;
 use scene::picture::traffic::Tally;
@@ -48,7 +48,7 @@ pub fn current_text(picture: &Picture, actor: Actor) -> Option<&str> {
 
 /// Returns the width of the widest tag that an actor of a role may get, in percent of its font
 /// size.
-pub fn reserved_width_percent(picture: &Picture, role: usize) -> Percent {
+pub fn reserved_width_percent(picture: &Picture, role: RoleIndex) -> Percent {
     let mut widest = Percent::ZERO;
     for tag in list_tags(picture, role) {
         widest = widest.max(Percent::bold_width(tag.text));
@@ -91,7 +91,7 @@ fn tally_width_percent(tally: &Tally) -> Percent {
 }
 
 /// Lists the tags that the actors of a role may get.
-pub fn list_tags(picture: &Picture, role: usize) -> Vec<StateTag<'_>> {
+pub fn list_tags(picture: &Picture, role: RoleIndex) -> Vec<StateTag<'_>> {
     let mut tags = Vec::new();
     if picture.may_fail(role) {
         tags.push(StateTag {

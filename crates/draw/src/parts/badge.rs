@@ -7,7 +7,7 @@ use crate::style::look::RoleLook;
 use deck::measure;
 use protocol::format;
 use scene::Picture;
-use scene::cast::Actor;
+use scene::cast::{Actor, RoleIndex};
 use scene::diagram::DiagramKind;
 use scene::picture::describe;
 use svg::node::element::{Circle, Group, Text};
@@ -106,7 +106,7 @@ pub fn initial_of(picture: &Picture, actor: Actor, card: &ActorCard) -> BadgeIni
         };
     }
 
-    let (_, n_actors) = picture.cast().roles[actor.role];
+    let n_actors = picture.cast().role_size(actor.role);
     let mut text = abbreviate_role(picture, actor.role);
     if n_actors > 1 {
         text.push_str(&actor.number.to_string());
@@ -125,12 +125,13 @@ fn custom_name(picture: &Picture, actor: Actor, card: &ActorCard) -> Option<Stri
     if let Some(name) = picture.still().names.get(&actor) {
         return Some(name.clone());
     }
-    let (role, n_actors) = &picture.cast().roles[actor.role];
-    let names = picture.cast().display_names.get(role)?;
+    let role = picture.cast().role_name(actor);
+    let n_actors = picture.cast().role_size(actor.role);
+    let names = picture.cast().display_names().get(role)?;
 
     // Short names need no abbreviation, which readers would have to look up.
     let has_room = card.is_shape && card.radius >= NAME_RADIUS_MIN;
-    let mut in_cast = names.names.iter().take(usize::from(*n_actors));
+    let mut in_cast = names.names.iter().take(usize::from(n_actors));
     if has_room
         && in_cast.all(|name| name.chars().count() <= NAME_CHARS_MAX)
         && let Some(name) = names.actor_name(actor.number)
@@ -142,8 +143,9 @@ fn custom_name(picture: &Picture, actor: Actor, card: &ActorCard) -> Option<Stri
 
 /// Returns the initial of a role. If an actor of another role would get the same text, a letter
 /// follows in which their names differ.
-fn abbreviate_role(picture: &Picture, index: usize) -> String {
-    let (role, n_actors) = &picture.cast().roles[index];
+fn abbreviate_role(picture: &Picture, index: RoleIndex) -> String {
+    let role = picture.cast().name_of_role(index);
+    let n_actors = picture.cast().role_size(index);
     let name = describe::role_display_name(picture, role, 1);
     let mut initial = format::uppercase_initial(&name);
 
@@ -155,8 +157,9 @@ fn abbreviate_role(picture: &Picture, index: usize) -> String {
     }
 
     let mut similar_names = Vec::new();
-    for (other_index, (other_role, n_others)) in picture.cast().roles.iter().enumerate() {
-        let is_only_one_numbered = (*n_actors > 1) != (*n_others > 1);
+    for (other_index, other_role) in picture.cast().named_roles() {
+        let n_others = picture.cast().role_size(other_index);
+        let is_only_one_numbered = (n_actors > 1) != (n_others > 1);
         if other_index == index || is_only_one_numbered {
             continue;
         }

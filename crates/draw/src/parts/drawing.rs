@@ -108,7 +108,7 @@ impl<'a> Drawing<'a> {
             return group;
         }
 
-        let names = role_names(picture).zip(&picture.cast().roles);
+        let names = role_names(picture).zip(picture.cast().role_sizes());
         for ((name, (role, _)), position) in names.zip(layout.name_positions()) {
             let text = Text::new(name)
                 .set("class", looks.look_of_role(role).class)
@@ -128,7 +128,7 @@ impl<'a> Drawing<'a> {
             layout,
         } = self;
         // If all rows of a lane were lifted, none would stand out.
-        let (_, n_actors) = picture.cast().roles[actor.role];
+        let n_actors = picture.cast().role_size(actor.role);
         let mut lane = picture.cast().actors_of_role(actor.role);
         let is_whole_lane = n_actors > 1 && lane.all(|other| picture.is_highlighted(other));
         if is_whole_lane || picture.hides_role(actor.role) {

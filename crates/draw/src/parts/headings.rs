@@ -51,5 +51,8 @@ pub fn list_headings(picture: &Picture, layout: &Layout) -> Vec<PlacedHeading> {
 }
 
 pub(super) fn role_names(picture: &Picture) -> impl Iterator<Item = String> {
-    (0..picture.cast().roles.len()).map(|index| role_name(picture, index))
+    picture
+        .cast()
+        .roles()
+        .map(|index| role_name(picture, index))
 }

@@ -101,9 +101,10 @@ pub fn list_headers<'a>(picture: &'a Picture, layout: &Layout) -> Vec<RegisterHe
     let continued_role = diagram.and_then(|diagram| diagram.continued_role());
 
     let mut headers = Vec::new();
-    for (role, (_, n_actors)) in picture.cast().roles.iter().enumerate() {
+    for role in picture.cast().roles() {
+        let n_actors = picture.cast().role_size(role);
         // A single actor has its labels in front of its values.
-        if *n_actors <= 1 && continued_role != Some(role) {
+        if n_actors <= 1 && continued_role != Some(role) {
             continue;
         }
         let n_registers = |actor: &Actor| picture.visible_registers(*actor).count();

@@ -126,7 +126,11 @@ fn is_idle(picture: &Picture, layout: &Layout, wire: &Connection) -> bool {
     let passes_cards = layout.is_tall()
         && !picture.shows_system()
         && (wire.corners.len() == 2 || wire.is_detour)
-        && (wire.from.role + 1..wire.to.role).any(|role| !hidden.contains(&role));
+        && wire
+            .from
+            .role
+            .roles_until(wire.to.role)
+            .any(|role| !hidden.contains(&role));
 
     // An exercise is about what actors hold, and about the messages that it shows.
     !has_hidden_end && !is_arc && !passes_cards && !has_own_lines && !picture.is_exercise()

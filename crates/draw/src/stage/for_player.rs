@@ -205,10 +205,10 @@ fn describe_actor(
 }
 
 fn describe_tally(picture: &Picture, tally: &Tally) -> TallyData {
-    let (role, _) = &picture.cast().roles[tally.role];
+    let role = picture.cast().name_of_role(tally.role);
     let RegisterId(register) = tally.register;
     TallyData {
-        role: role.clone(),
+        role: role.to_string(),
         register,
         label: tally.label.clone(),
         needed: tally.needed,

@@ -70,7 +70,7 @@ pub fn value_alignment_css(picture: &Picture, layout: &Layout) -> String {
     if actors.any(|actor| picture.check_mark_register(actor).is_some()) {
         style += check_mark::CSS;
     }
-    for (card, (role, _)) in layout.cards().iter().zip(&picture.cast().roles) {
+    for (card, (role, _)) in layout.cards().iter().zip(picture.cast().role_sizes()) {
         for (index, slot) in card.slots.iter().enumerate() {
             if let Some(end) = slot.text_end {
                 style += &format!("{} .v{index}{{--end:{end}px}}", role_selector(role));
@@ -101,8 +101,8 @@ pub fn css_to_apply_layout(picture: &Picture, layout: &Layout, footer: i32) -> S
         style += &format!(".headers :nth-child({index}){{{declarations}}}");
     }
 
-    for (role, card) in layout.cards().iter().enumerate() {
-        let selector = role_selector(picture.cast().name_of_role(role));
+    for (role, card) in picture.cast().role_names().zip(layout.cards()) {
+        let selector = role_selector(role);
         for rule in card_css_rules(card, font) {
             style += &format!("{selector} {rule}");
         }

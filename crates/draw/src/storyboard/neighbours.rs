@@ -76,7 +76,7 @@ fn may_share(scene: &Scene) -> bool {
 /// Returns whether two pictures have the same actors, and show them in the same way.
 fn have_same_kind(one: &Picture, other: &Picture) -> bool {
     let is_game = |picture: &Picture| !picture.traffic().queued_labels.is_empty();
-    one.cast().roles == other.cast().roles
+    one.cast().role_sizes() == other.cast().role_sizes()
         && one.options().hidden_roles == other.options().hidden_roles
         && one.view() == other.view()
         && one.system() == other.system()

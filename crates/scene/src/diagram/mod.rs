@@ -13,7 +13,7 @@ mod replay;
 pub mod ring;
 
 use crate::ParsedScene;
-use crate::cast::Cast;
+use crate::cast::{Cast, RoleIndex};
 use crate::play::Play;
 use crate::schema::{RawScene, SceneKey};
 use diagnostic::Span;
@@ -143,7 +143,7 @@ impl Diagram {
     }
 
     /// Returns the role whose rows it continues, by its index in the cast.
-    pub fn continued_role(&self) -> Option<usize> {
+    pub fn continued_role(&self) -> Option<RoleIndex> {
         match &*self.kind {
             DiagramKind::Grid(grid) => Some(grid.role),
             _ => None,

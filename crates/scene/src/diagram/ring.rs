@@ -5,7 +5,7 @@
 //! `web/player/diagram/ring.js` has the same rules of ownership.
 
 use crate::ParsedScene;
-use crate::cast::Cast;
+use crate::cast::{Cast, RoleIndex};
 use crate::diagram::keys::RawRing;
 use crate::diagram::replay::replay_story;
 use crate::play::Play;
@@ -30,7 +30,7 @@ pub struct Ring {
     /// The number of places.
     pub size: usize,
     /// The index of the role in the cast.
-    pub role: usize,
+    pub role: RoleIndex,
     /// The actors of that role.
     pub members: Vec<Member>,
     /// Whether the place at the top is called 0, instead of having the highest number.
@@ -366,7 +366,7 @@ fn validate_shape(
 /// A register that a key of `ring` names.
 struct RingRegister {
     /// The index of its role in the cast.
-    role: usize,
+    role: RoleIndex,
     role_id: RoleId,
     id: RegisterId,
 }
@@ -374,13 +374,13 @@ struct RingRegister {
 /// Finds `register` or `role.register` in the first role of the cast that has it, or in this one.
 fn find_register(
     name: &Spanned<String>,
-    only_role: Option<usize>,
+    only_role: Option<RoleIndex>,
     scene: &ParsedScene,
     reader: &Reader,
 ) -> Option<RingRegister> {
     let program = scene.play.as_ref()?.program();
     let mut known = Vec::new();
-    for (index, role) in scene.cast.role_names().enumerate() {
+    for (index, role) in scene.cast.named_roles() {
         if only_role.is_some_and(|only| only != index) {
             continue;
         }

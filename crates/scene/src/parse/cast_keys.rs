@@ -105,11 +105,7 @@ fn build_cast(
     role_names: &RoleNames,
     reader: &Reader,
 ) -> Cast {
-    let mut cast = Cast {
-        display_names: role_names.clone(),
-        ..Cast::default()
-    };
-
+    let mut sizes = Vec::new();
     let mut spans = Vec::new();
 
     for (role, number) in roles.iter().cloned() {
@@ -124,11 +120,12 @@ fn build_cast(
 
         // Continue with a valid size, so that other errors are found, too.
         let number = number.clamp(1, ACTORS_PER_ROLE_MAX.into()) as u8;
-        cast.roles.push((role.value, number));
+        sizes.push((role.value, number));
         spans.push(role.span);
     }
 
-    if !(1..=ROLES_MAX).contains(&cast.roles.len()) {
+    let cast = Cast::new(sizes, role_names.clone());
+    if !(1..=ROLES_MAX).contains(&cast.n_roles()) {
         let message = format!("a cast must have 1 to {ROLES_MAX} roles");
         reader.error(span, message, "write `cast = { client = 1, server = 1 }`");
     }
@@ -139,18 +136,14 @@ fn build_cast(
 
 /// Reports roles that readers could not tell apart.
 fn check_distinct_display_names(reader: &Reader, cast: &Cast, spans: &[Span]) {
-    let mut display_names: Vec<&str> = Vec::new();
-
-    for (index, role) in cast.role_names().enumerate() {
+    for (n_earlier, (role, span)) in cast.role_names().zip(spans).enumerate() {
         let name = cast.role_display_name(role);
-        if let Some(other) = display_names.iter().position(|other| *other == name) {
-            let other = cast.name_of_role(other);
+        let mut earlier = cast.role_names().take(n_earlier);
+        if let Some(other) = earlier.find(|other| cast.role_display_name(other) == name) {
             let message = format!("the name `{name}` is shown for both `{role}` and `{other}`");
             let help = "give one of them a different `name` in deck.toml";
-            reader.error(&spans[index], message, help);
+            reader.error(span, message, help);
         }
-
-        display_names.push(name);
     }
 }
 

@@ -1,5 +1,6 @@
 //! Resolves the keys that choose what stands out in a picture: `outline`, `hide` and `refusals`.
 
+use crate::cast::RoleIndex;
 use crate::diagram::Diagram;
 use crate::parse::options::resolve_message;
 use crate::parse::picture_keys::ActorResolver;
@@ -40,7 +41,7 @@ pub fn apply_emphasis_keys(scene: &mut ParsedScene, raw: &RawScene, reader: &Rea
 
         // If the role of the members is unknown, any visible role may get the outline.
         let member_role = infer_role_of_set_members(play.program(), role, register);
-        for (index, role_name) in scene.cast.role_names().enumerate() {
+        for (index, role_name) in scene.cast.named_roles() {
             let may_be_member =
                 member_role.is_none_or(|id| play.program().roles[id].name == role_name);
             if may_be_member && !options.hidden_roles.contains(&index) {
@@ -79,14 +80,15 @@ fn hide_texts_of_hidden_roles(scene: &mut ParsedScene) {
 fn resolve_hidden_role(
     scene: &ParsedScene,
     name: &Spanned<String>,
-    hidden: &BTreeSet<usize>,
+    hidden: &BTreeSet<RoleIndex>,
     reader: &Reader,
-) -> Option<usize> {
+) -> Option<RoleIndex> {
     let cast = &scene.cast;
     let role = ActorResolver { reader, cast }.resolve_role(&name.value, &name.span)?;
 
-    let is_last_visible =
-        (0..cast.roles.len()).all(|other| other == role || hidden.contains(&other));
+    let is_last_visible = cast
+        .roles()
+        .all(|other| other == role || hidden.contains(&other));
     let message = if is_last_visible {
         "this would hide every role"
     } else if scene.diagram.as_ref().and_then(Diagram::continued_role) == Some(role) {
@@ -99,7 +101,11 @@ fn resolve_hidden_role(
 }
 
 /// Returns the entries of `hide` for roles that can act when nobody else can, or in a dare.
-fn find_hidden_clicks(scene: &ParsedScene, raw: &RawScene, hidden: &BTreeSet<usize>) -> Vec<Span> {
+fn find_hidden_clicks(
+    scene: &ParsedScene,
+    raw: &RawScene,
+    hidden: &BTreeSet<RoleIndex>,
+) -> Vec<Span> {
     let Some(play) = &scene.play else {
         return Vec::new();
     };
@@ -127,7 +133,7 @@ fn find_hidden_clicks(scene: &ParsedScene, raw: &RawScene, hidden: &BTreeSet<usi
 }
 
 /// Returns the roles that have an actor with something to do when the scene opens.
-fn roles_that_can_act(play: &Play) -> BTreeSet<usize> {
+fn roles_that_can_act(play: &Play) -> BTreeSet<RoleIndex> {
     let mut roles = BTreeSet::new();
     for id in play.cluster().actors() {
         if let Ok(Some(_)) = play

@@ -173,12 +173,8 @@ impl SceneParser<'_> {
         let algorithm = Algorithm::resolve(raw, &protocol.value, program, reader)?;
 
         let roles = algorithm.roles.iter().take(ROLES_MAX);
-        let cast = Cast {
-            roles: roles
-                .map(|(role, _)| (algorithm.program.roles[*role].name.clone(), 1))
-                .collect(),
-            display_names: deck.role_names.clone(),
-        };
+        let sizes = roles.map(|(role, _)| (algorithm.program.roles[*role].name.clone(), 1));
+        let cast = Cast::new(sizes.collect(), deck.role_names.clone());
         let mut scene = build_scene_without_play(self.name, raw, cast, deck.words, reader);
         scene.algorithm = Some(algorithm.into());
         Some(scene)

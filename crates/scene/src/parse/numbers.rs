@@ -202,8 +202,8 @@ pub fn variant_with_numbers(
     for (name, value) in combination {
         match cast.role_index(&name.value) {
             Some(role) => {
-                let (_, size) = &mut cast.roles[role];
-                *size = u8::try_from(*value).expect("a role has few actors");
+                let size = u8::try_from(*value).expect("a role has few actors");
+                cast.resize_role(role, size);
             }
             // Of two values for a limit, the later one counts.
             None => raw.limits.push((name.clone(), *value)),

@@ -1,7 +1,7 @@
 //! Turns the keys of a scene that need no protocol into its picture: registers, bubbles, channels,
 //! messages in flight, and the box.
 
-use crate::cast::{Actor, Cast};
+use crate::cast::{Actor, Cast, RoleIndex};
 use crate::picture::flight::{Flight, FlightStatus, Weight};
 use crate::picture::options::PictureOptions;
 use crate::picture::still::{self, StillPicture};
@@ -143,7 +143,7 @@ impl ActorResolver<'_> {
         let mut shown = actors.iter().map(|(_, shown)| shown.to_lowercase());
         let is_shown = shown.any(|shown| shown == unknown.to_lowercase());
 
-        let mut role_names = cast.display_names.values();
+        let mut role_names = cast.display_names().values();
         let is_role = role_names.any(|name| name.one.to_lowercase() == unknown.to_lowercase());
 
         if unknown.contains(' ') && !is_role || is_shown {
@@ -192,7 +192,7 @@ impl ActorResolver<'_> {
     }
 
     /// Returns the index of the role with this name.
-    pub fn resolve_role(self, name: &str, span: &Span) -> Option<usize> {
+    pub fn resolve_role(self, name: &str, span: &Span) -> Option<RoleIndex> {
         let role = self.cast.role_index(name);
 
         if role.is_none() {
@@ -221,7 +221,7 @@ impl ActorResolver<'_> {
 
         // A box without roles is around everyone.
         let roles = if raw.roles.is_empty() && actors.is_empty() {
-            (0..self.cast.roles.len()).collect()
+            self.cast.roles().collect()
         } else {
             raw.roles
                 .iter()
@@ -290,7 +290,7 @@ impl ActorResolver<'_> {
 
     /// Returns the help for an invalid channel, with examples from this cast.
     fn channel_syntax_help(self) -> String {
-        let roles = &self.cast.roles;
+        let roles = self.cast.role_sizes();
         let (Some((first, _)), Some((last, count))) = (roles.first(), roles.last()) else {
             return "write both ends".to_string();
         };

@@ -277,7 +277,8 @@ impl PlayResolver<'_> {
             if let Some(index) = self.cast.role_index(from)
                 && self.cast.role_index(to).is_none()
             {
-                let written = written_roles(self.raw).get(index);
+                let mut entries = self.cast.roles().zip(written_roles(self.raw));
+                let written = entries.find_map(|(role, entry)| (role == index).then_some(entry));
                 let span = written.map_or(&self.protocol.span, |(role, _)| &role.span);
                 let message = format!(
                     "{} sends messages to {}, but the cast has none",

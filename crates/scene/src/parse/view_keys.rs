@@ -2,6 +2,7 @@
 //! `fill`.
 
 use crate::ParsedScene;
+use crate::cast::RoleIndex;
 use crate::parse::picture_keys::ActorResolver;
 use crate::schema::RawScene;
 use diagnostic::reader::Reader;
@@ -77,7 +78,7 @@ fn list_spellings(role: &str, register: &str) -> [String; 2] {
 }
 
 /// Returns the names of the registers of a role that have a label.
-fn register_names(scene: &ParsedScene, role: usize) -> Vec<&str> {
+fn register_names(scene: &ParsedScene, role: RoleIndex) -> Vec<&str> {
     let actors = scene.cast.actors_of_role(role);
     let lists = actors.filter_map(|actor| scene.registers.get(&actor));
     let Some(longest) = lists.max_by_key(|registers| registers.len()) else {

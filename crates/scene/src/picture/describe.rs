@@ -22,11 +22,10 @@ pub fn picture_alt_text(picture: &Picture) -> String {
     let mut sentences = vec![describe_cast_and_messages(picture)];
 
     if let Some(cluster) = picture.cluster() {
-        let roles = cluster
-            .roles
-            .iter()
-            .map(|role| &picture.cast().roles[*role])
-            .map(|(role, number)| count_with_role_name(picture, role, *number));
+        let cast = picture.cast();
+        let roles = cluster.roles.iter().map(|&role| {
+            count_with_role_name(picture, cast.name_of_role(role), cast.role_size(role))
+        });
         let roles = match &cluster.actors[..] {
             [] => join_with_and(words, &roles.collect::<Vec<_>>()),
             actors => list_actor_names(picture, actors),
@@ -134,14 +133,15 @@ fn actor_display_name(picture: &Picture, actor: Actor) -> String {
         return name.clone();
     }
 
-    let (role, count) = &picture.cast().roles[actor.role];
-    let called = picture.cast().display_names.get(role);
+    let role = picture.cast().role_name(actor);
+    let count = picture.cast().role_size(actor.role);
+    let called = picture.cast().display_names().get(role);
     if let Some(own) = called.and_then(|called| called.actor_name(actor.number)) {
         return own.to_string();
     }
 
     let name = role_display_name(picture, role, 1);
-    if *count == 1 {
+    if count == 1 {
         name
     } else {
         format!("{name} {}", actor.number)
@@ -150,7 +150,7 @@ fn actor_display_name(picture: &Picture, actor: Actor) -> String {
 
 /// Whether a role has a display name and only one actor, so that it reads "Alice", not "1 Alice".
 fn is_sole_actor_with_custom_name(picture: &Picture, role: &str, n_actors: u8) -> bool {
-    n_actors == 1 && picture.cast().display_names.contains_key(role)
+    n_actors == 1 && picture.cast().display_names().contains_key(role)
 }
 
 /// Describes an actor by its name and its state: `server 1, crashed`.
@@ -180,7 +180,7 @@ pub fn actor_alt_text(picture: &Picture, actor: Actor) -> String {
 /// Returns the sentence that lists the cast and the messages in flight.
 fn describe_cast_and_messages(picture: &Picture) -> String {
     let mut all = Vec::new();
-    for (role, number) in &picture.cast().roles {
+    for (role, number) in picture.cast().role_sizes() {
         all.push(count_with_role_name(picture, role, *number));
     }
 
@@ -209,7 +209,7 @@ fn count_with_role_name(picture: &Picture, role: &str, n_actors: u8) -> String {
 
 /// Returns the name of a role for readers, in the singular or the plural.
 pub fn role_display_name(picture: &Picture, role: &str, n_actors: u8) -> String {
-    if let Some(RoleName { one, many, .. }) = picture.cast().display_names.get(role) {
+    if let Some(RoleName { one, many, .. }) = picture.cast().display_names().get(role) {
         return if n_actors == 1 { one } else { many }.clone();
     }
     if n_actors == 1 {
@@ -232,13 +232,14 @@ fn describe_registers(registers: &[DisplayRegister]) -> String {
 fn list_actor_names(picture: &Picture, actors: &[Actor]) -> String {
     let mut phrases = Vec::new();
 
-    for (role_index, (role, number)) in picture.cast().roles.iter().enumerate() {
+    for (role_index, role) in picture.cast().named_roles() {
+        let number = picture.cast().role_size(role_index);
         let members: Vec<Actor> = actors
             .iter()
             .filter(|actor| actor.role == role_index)
             .copied()
             .collect();
-        if members.len() > 1 && members.len() == usize::from(*number) {
+        if members.len() > 1 && members.len() == usize::from(number) {
             let role = role_display_name(picture, role, 1);
             phrases.push(picture.words().format_text("every", &[("role", &role)]));
         } else {

@@ -47,7 +47,7 @@ pub mod still;
 pub mod traffic;
 pub mod wiring;
 
-use crate::cast::{Actor, Cast};
+use crate::cast::{Actor, Cast, RoleIndex};
 use crate::diagram::Diagram;
 use crate::picture::callout::Callouts;
 use crate::picture::colours::palette::Palette;
@@ -92,15 +92,15 @@ struct Shared {
     system: Option<System>,
     traffic: Traffic,
     /// The widest message label between each pair of roles, with the lower role first.
-    widest_messages: BTreeMap<(usize, usize), String>,
+    widest_messages: BTreeMap<(RoleIndex, RoleIndex), String>,
     /// The roles whose actors may crash or be isolated.
-    failing_roles: BTreeSet<usize>,
+    failing_roles: BTreeSet<RoleIndex>,
 
     palette: Palette,
     /// The value of the key `fill`: for a role, the index of a register, or `None` for no colour.
-    chosen_fills: BTreeMap<usize, Option<usize>>,
+    chosen_fills: BTreeMap<RoleIndex, Option<usize>>,
     /// The words that the actors of a role hold only in registers that are not shown.
-    hidden_words: BTreeSet<(usize, String)>,
+    hidden_words: BTreeSet<(RoleIndex, String)>,
 }
 
 /// What differs between the pictures of one scene.
@@ -373,7 +373,7 @@ impl Picture {
     }
 
     /// Returns the roles in each column, unless each has a lane of its own.
-    pub fn columns(&self) -> Option<&[Vec<usize>]> {
+    pub fn columns(&self) -> Option<&[Vec<RoleIndex>]> {
         self.system()?.columns.as_deref()
     }
 
@@ -393,32 +393,32 @@ impl Picture {
     }
 
     /// Whether the actors of a role have a shape. A service has one only if its author chose it.
-    pub fn has_shape(&self, role: usize) -> bool {
+    pub fn has_shape(&self, role: RoleIndex) -> bool {
         !self.shows_system() || self.options().shaped_roles.contains(&role)
     }
 
     /// Whether a role is not drawn. Its messages then enter from the edge.
-    pub fn hides_role(&self, role: usize) -> bool {
+    pub fn hides_role(&self, role: RoleIndex) -> bool {
         self.options().hidden_roles.contains(&role)
     }
 
     /// Whether the actors of a role hold a word only in registers that are not shown.
-    pub fn hides_word(&self, role: usize, word: &str) -> bool {
+    pub fn hides_word(&self, role: RoleIndex, word: &str) -> bool {
         self.shared.hidden_words.contains(&(role, word.to_string()))
     }
 
     /// Whether the actors of a role may crash or be isolated, and need room for a tag that says so.
-    pub fn may_fail(&self, role: usize) -> bool {
+    pub fn may_fail(&self, role: RoleIndex) -> bool {
         self.shared.failing_roles.contains(&role)
     }
 
     /// Whether the author has decided what colours the shapes of a role.
-    pub fn has_chosen_fill(&self, role: usize) -> bool {
+    pub fn has_chosen_fill(&self, role: RoleIndex) -> bool {
         self.shared.chosen_fills.contains_key(&role)
     }
 
     /// Whether the author has decided that no value colours the shapes of a role.
-    pub fn is_left_unfilled(&self, role: usize) -> bool {
+    pub fn is_left_unfilled(&self, role: RoleIndex) -> bool {
         self.shared.chosen_fills.get(&role) == Some(&None)
     }
 
@@ -428,7 +428,7 @@ impl Picture {
     }
 
     /// Returns the widest label of the messages between two roles, in either direction.
-    pub fn widest_message(&self, lower_role: usize, higher_role: usize) -> Option<&str> {
+    pub fn widest_message(&self, lower_role: RoleIndex, higher_role: RoleIndex) -> Option<&str> {
         let roles = (lower_role, higher_role);
         self.shared.widest_messages.get(&roles).map(String::as_str)
     }

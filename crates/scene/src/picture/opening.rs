@@ -1,6 +1,6 @@
 //! Turns a parsed scene, with its space and its colours, into the picture on which it opens.
 
-use crate::cast::Actor;
+use crate::cast::{Actor, RoleIndex};
 use crate::picture::colours::palette::{Palette, contains_word};
 use crate::picture::frames::key_frames::build_key_frames;
 use crate::picture::sequence_diagram::SequenceDiagram;
@@ -144,7 +144,7 @@ fn find_hidden_words(
     scene: &ParsedScene,
     space: &ReservedSpace,
     palette: &Palette,
-) -> BTreeSet<(usize, String)> {
+) -> BTreeSet<(RoleIndex, String)> {
     let mut words = BTreeMap::new();
     for (&(role, index), seen) in &space.seen_values {
         let registers = scene.registers.get(&Actor { role, number: 1 });

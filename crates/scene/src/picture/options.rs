@@ -1,5 +1,6 @@
 //! The choices about a picture that hold at every moment of its scene.
 
+use crate::cast::RoleIndex;
 use crate::picture::callout::Callouts;
 use crate::picture::flight::Arrow;
 use diagnostic::Span;
@@ -13,9 +14,9 @@ pub struct PictureOptions {
     /// The registers whose sets of actors are drawn as outlines, in the order of the key.
     pub outlines: Vec<(RoleId, RegisterId)>,
     /// The roles whose actors these sets hold.
-    pub outlined_roles: BTreeSet<usize>,
+    pub outlined_roles: BTreeSet<RoleIndex>,
     /// The roles that are not drawn. Their messages enter from the edge.
-    pub hidden_roles: BTreeSet<usize>,
+    pub hidden_roles: BTreeSet<RoleIndex>,
     /// The entries of `hide` whose roles readers must click. Only a cover clicks them itself.
     pub hidden_clicks: Vec<Span>,
     /// The messages that are drawn in red.
@@ -29,7 +30,7 @@ pub struct PictureOptions {
     /// The number of the sentence at whose end the slide asks its question, from 1.
     pub ask: Option<usize>,
     /// The roles for which the deck has chosen a shape.
-    pub shaped_roles: BTreeSet<usize>,
+    pub shaped_roles: BTreeSet<RoleIndex>,
     /// Whether it belongs to a story without a protocol.
     pub is_scripted: bool,
     /// Whether it is the picture of an exercise, in which every message counts.

@@ -4,7 +4,7 @@
 //! [`reserve_space`] watches the story and some random runs, and collects the widest values and
 //! messages in a [`ReservedSpace`]. On the way, it also collects the values that need colours.
 
-use crate::cast::{Actor, Cast};
+use crate::cast::{Actor, Cast, RoleIndex};
 use crate::picture::labels::{format_register_values, message_label};
 use crate::play::Play;
 use crate::run::Run;
@@ -85,28 +85,28 @@ impl SeenValues {
 pub struct SeenKind {
     pub id: MessageId,
     /// The widest label from each role to each other.
-    pub widest: BTreeMap<(usize, usize), String>,
+    pub widest: BTreeMap<(RoleIndex, RoleIndex), String>,
 }
 
 /// The largest values and messages seen so far.
 #[derive(Default)]
 pub struct ReservedSpace {
     /// By the index of the actor's role and the index of the register on its card.
-    registers: BTreeMap<(usize, usize), WidestValue>,
+    registers: BTreeMap<(RoleIndex, usize), WidestValue>,
     /// The values that readers may see, by the same indices.
-    pub seen_values: BTreeMap<(usize, usize), SeenValues>,
+    pub seen_values: BTreeMap<(RoleIndex, usize), SeenValues>,
     /// The first value of each actor's registers, and the keys of `seen_values` for those that
     /// change.
     first_values: BTreeMap<(Actor, usize), String>,
-    changed: BTreeSet<(usize, usize)>,
+    changed: BTreeSet<(RoleIndex, usize)>,
     /// Some of the labels of messages that readers may see.
     pub message_labels: BTreeSet<String>,
     /// The widest of all labels between each pair of roles, with the lower index first.
-    pub widest_messages: BTreeMap<(usize, usize), String>,
+    pub widest_messages: BTreeMap<(RoleIndex, RoleIndex), String>,
     /// The kinds of messages, in the order in which they first appear.
     pub kinds: Vec<SeenKind>,
     /// The roles of which an actor has crashed or been cut off.
-    pub failing_roles: BTreeSet<usize>,
+    pub failing_roles: BTreeSet<RoleIndex>,
     /// The actors between which messages travelled, each pair in the order of the cast.
     pub connections: BTreeSet<(Actor, Actor)>,
 }
@@ -174,7 +174,7 @@ impl ReservedSpace {
     }
 
     /// Notes the label of a message of some kind, between two roles.
-    pub fn note_kind(&mut self, id: MessageId, roles: (usize, usize), label: &str) {
+    pub fn note_kind(&mut self, id: MessageId, roles: (RoleIndex, RoleIndex), label: &str) {
         let index = self.kinds.iter().position(|kind| kind.id == id);
         let index = index.unwrap_or_else(|| {
             self.kinds.push(SeenKind {

@@ -2,6 +2,7 @@
 //! game, and the sets that get a tally or a bracket.
 
 use crate::ParsedScene;
+use crate::cast::RoleIndex;
 use crate::picture::space::{SeenKind, keep_wider_text};
 use crate::play::Play;
 use protocol::ast::Operator;
@@ -25,9 +26,9 @@ pub struct Traffic {
     /// The sets whose progress is shown at their owners.
     pub tallies: Vec<Tally>,
     /// For each role of the cast, the widest label that waits for readers to deliver it.
-    pub queued_labels: BTreeMap<usize, String>,
+    pub queued_labels: BTreeMap<RoleIndex, String>,
     /// For each such role, the roles from which these messages come.
-    pub queued_senders: BTreeMap<usize, BTreeSet<usize>>,
+    pub queued_senders: BTreeMap<RoleIndex, BTreeSet<RoleIndex>>,
     /// Whether actors send by their own timers, and so never come to rest.
     pub is_endless: bool,
 }
@@ -36,7 +37,7 @@ pub struct Traffic {
 #[derive(Clone, Debug)]
 pub struct Tally {
     /// The role of its owners in the cast.
-    pub role: usize,
+    pub role: RoleIndex,
     /// Its register.
     pub register: RegisterId,
     /// Its name for readers.

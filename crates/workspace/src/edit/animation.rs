@@ -207,7 +207,7 @@ fn add_scene_for_protocol(
     let mut scenes = deck.content.scenes.iter().rev();
     let model = scenes.find(|scene| scene.play().is_some_and(|play| play.protocol() == name));
     let cast = match model {
-        Some(scene) => scene.picture.cast().roles.clone(),
+        Some(scene) => scene.picture.cast().role_sizes().to_vec(),
         None => {
             let program = compile_protocol(transaction, name)?;
             let count = default_count(program.roles.len());

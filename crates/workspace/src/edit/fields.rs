@@ -333,10 +333,10 @@ fn scene_string_to_html_pieces(key: SceneKey, path: &[&str], text: &str) -> Vec<
 /// Lists the display names of the roles and actors in a scene.
 fn role_and_actor_name_fields(scene: &Scene) -> Vec<TextField> {
     let cast = scene.picture.cast();
-    let roles = cast.roles.iter().map(|(role, count)| {
+    let roles = cast.role_sizes().iter().map(|(role, count)| {
         let location = TextLocation::Role { role: role.clone() };
         let name = cast
-            .display_names
+            .display_names()
             .get(role)
             .map_or(role, |names| &names.one);
         let label = format!("name of a {role}");

@@ -286,7 +286,7 @@ fn list_roles_in_casts(deck: &ParsedDeck) -> BTreeSet<String> {
     deck.content
         .scenes
         .iter()
-        .flat_map(|scene| &scene.picture.cast().roles)
+        .flat_map(|scene| scene.picture.cast().role_sizes())
         .map(|(role, _)| role.clone())
         .collect()
 }

@@ -104,7 +104,7 @@ pub fn arrange(
         message_lines_max: limits.message_lines_max,
     };
     let connections = route_through_gutter(picture, &actor_rects, left, gutter);
-    let builder = LayoutBuilder::new(format, vec![card; picture.cast().roles.len()], actor_rects)
+    let builder = LayoutBuilder::new(format, vec![card; picture.cast().n_roles()], actor_rects)
         .connections(connections)
         .diagram_area(Some(area))
         .shapes(shapes);

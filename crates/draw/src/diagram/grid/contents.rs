@@ -283,7 +283,7 @@ impl GridColumnWidths {
 
 /// Returns whether peers need a circle for their messages. Their lists are then a table beside it.
 pub fn needs_circle(picture: &Picture, grid: &Grid) -> bool {
-    let has_many_peers = picture.cast().roles.len() == 1 && grid.names.len() >= CIRCLE_PEERS_MIN;
+    let has_many_peers = picture.cast().n_roles() == 1 && grid.names.len() >= CIRCLE_PEERS_MIN;
     has_many_peers && picture.traffic().is_endless && !picture.is_exercise()
 }
 
@@ -321,5 +321,5 @@ fn widest_detail(grid: &Grid) -> Option<Percent> {
 
 fn is_one_role_without_values(picture: &Picture) -> bool {
     let shows_values = |actor| picture.visible_registers(actor).next().is_some();
-    picture.cast().roles.len() == 1 && !picture.cast().actors().any(shows_values)
+    picture.cast().n_roles() == 1 && !picture.cast().actors().any(shows_values)
 }

@@ -37,7 +37,7 @@ pub(super) fn arrange(
     viewport: Viewport,
 ) -> Layout {
     // Even a phone may have room for rows, and then no actor is drawn twice.
-    if viewport.is_tall && picture.cast().roles.len() == 1 && !needs_circle(picture, grid) {
+    if viewport.is_tall && picture.cast().n_roles() == 1 && !needs_circle(picture, grid) {
         let as_wide = Viewport {
             is_tall: false,
             ..viewport

@@ -31,7 +31,9 @@ pub(super) fn arrange(
     ring: &Ring,
     mut viewport: Viewport,
 ) -> Layout {
-    let contents: Vec<RoleContents> = (0..picture.cast().roles.len())
+    let contents: Vec<RoleContents> = picture
+        .cast()
+        .roles()
         .map(|role| RoleContents::measure(picture, role))
         .collect();
 

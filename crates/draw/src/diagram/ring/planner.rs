@@ -16,7 +16,7 @@ use crate::layout::shapes::ShapeLayout;
 use crate::layout::{Connection, Format, Layout};
 use crate::number::{Percent, count_to_i32};
 use deck::measure;
-use scene::cast::Actor;
+use scene::cast::{Actor, RoleIndex};
 use scene::diagram::ring::Ring;
 use scene::picture::describe;
 use scene::{Picture, View};
@@ -124,7 +124,7 @@ impl RingPlanner<'_> {
 
     /// Places the members of the ring at least the angle `separation` apart, then the other roles.
     fn place_actors(&self, oval: Oval, separation: i32) -> RingCandidate {
-        let n_roles = self.picture.cast().roles.len();
+        let n_roles = self.picture.cast().n_roles();
         let mut candidate = RingCandidate {
             oval,
             actors: BTreeMap::new(),
@@ -141,7 +141,7 @@ impl RingPlanner<'_> {
         }
 
         // Each role is put before everything so far, so the last one goes first.
-        for role in (0..n_roles).rev() {
+        for role in self.picture.cast().roles().rev() {
             if role != self.ring.role {
                 self.place_other_role(role, &mut candidate);
             }
@@ -171,16 +171,17 @@ impl RingPlanner<'_> {
     }
 
     /// Puts a role in a column to the left of everything so far, or in a row above it.
-    fn place_other_role(&self, role: usize, candidate: &mut RingCandidate) {
+    fn place_other_role(&self, role: RoleIndex, candidate: &mut RingCandidate) {
         let cast = self.picture.cast();
-        let (name, count) = &cast.roles[role];
+        let name = cast.name_of_role(role);
+        let count = cast.role_size(role);
         let bounds = candidate.bounds;
         let card = self.card(role, Form::Stacked);
         let Size { width, height } = card.size();
 
         for (index, actor) in (0..).zip(cast.actors_of_role(role)) {
             // The row or column is centred on the ring.
-            let half_steps = 2 * index + 1 - i32::from(*count);
+            let half_steps = 2 * index + 1 - i32::from(count);
             let centre = if self.is_tall {
                 let y = bounds.top() - self.em(ROW_GAP) - height / 2;
                 point(half_steps * (width + GAP) / 2, y)
@@ -202,7 +203,7 @@ impl RingPlanner<'_> {
             .map(|actor| candidate.actors[&actor].rect())
             .reduce(Rect::union)
             .unwrap_or(bounds);
-        let name = describe::role_display_name(self.picture, name, *count);
+        let name = describe::role_display_name(self.picture, name, count);
         let name_rect = Rect {
             x: role_bounds.x,
             y: role_bounds.top() - self.em(NAME_HEIGHT / 2),
@@ -240,7 +241,10 @@ impl RingPlanner<'_> {
         } = candidate;
         let shift = -bounds.centre();
 
-        let cards = (0..self.picture.cast().roles.len())
+        let cards = self
+            .picture
+            .cast()
+            .roles()
             .map(|role| actors[&Actor { role, number: 1 }].card.clone())
             .collect();
         let actor_rects = actors
@@ -322,7 +326,7 @@ impl RingPlanner<'_> {
         [&[start], &corners[..], &[end]].concat()
     }
 
-    fn card(&self, role: usize, form: Form) -> ActorCard {
+    fn card(&self, role: RoleIndex, form: Form) -> ActorCard {
         let scale = Scale {
             font: self.font,
             radius: self.shape_radius(),

@@ -90,7 +90,9 @@ impl LifelineSpacing {
         if !picture.is_scripted() || picture.view() != View::Shapes {
             return None;
         }
-        let name = (0..picture.cast().roles.len())
+        let name = picture
+            .cast()
+            .roles()
             .map(|role| card_name::measure(picture, role))
             .fold(RelativeSize::default(), RelativeSize::max)
             .at(self.font.label_font_size());
@@ -136,7 +138,7 @@ impl LifelineSpacing {
             is_tall: self.viewport.is_tall,
             message_lines_max: 1,
         };
-        LayoutBuilder::new(format, vec![card; picture.cast().roles.len()], actor_rects)
+        LayoutBuilder::new(format, vec![card; picture.cast().n_roles()], actor_rects)
             .shapes(shapes)
             // No box is drawn for this. It makes `content_bounds` include the whole diagram, and
             // not only the badges.

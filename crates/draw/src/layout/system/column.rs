@@ -3,7 +3,7 @@
 use crate::layout::system::planner::{ARROW_LENGTH_MIN, Planner, Spacing};
 use crate::layout::system::route::ARC_DEPTH;
 use crate::number::{Percent, count_to_i32};
-use scene::cast::Actor;
+use scene::cast::{Actor, RoleIndex};
 use std::ops::Range;
 
 // These lengths are in percent of the font size.
@@ -35,7 +35,7 @@ pub(super) struct Place {
 
 impl Planner<'_> {
     /// Returns `None` if a column does not fit.
-    pub(super) fn build_columns(&self, roles: &[Vec<usize>]) -> Option<Vec<Column>> {
+    pub(super) fn build_columns(&self, roles: &[Vec<RoleIndex>]) -> Option<Vec<Column>> {
         let half = self.across(self.frame.size()) / 2;
         let first_boxed = roles.iter().position(|roles| self.has_box(roles));
         let last_boxed = roles.iter().rposition(|roles| self.has_box(roles));
@@ -126,7 +126,7 @@ impl Planner<'_> {
     }
 
     /// Returns the actors outside the box, and those in it.
-    fn split_at_box(&self, roles: &[usize]) -> [Vec<Actor>; 2] {
+    fn split_at_box(&self, roles: &[RoleIndex]) -> [Vec<Actor>; 2] {
         let cast = self.needs.picture().cast();
         let actors = roles.iter().flat_map(|role| cast.actors_of_role(*role));
         let (inside, outside) = actors.partition(|actor| self.has_box(&[actor.role]));
@@ -135,7 +135,7 @@ impl Planner<'_> {
 
     /// Returns the strip that separates the box from the other actors of its columns. Each side
     /// gets a share of the picture that matches what it needs.
-    fn find_box_border(&self, columns: &[Vec<usize>], half: i32) -> Range<i32> {
+    fn find_box_border(&self, columns: &[Vec<RoleIndex>], half: i32) -> Range<i32> {
         let spacing = self.needs.box_spacing(self.scale);
         let mut for_outside = 0;
         let mut for_inside = self.across(spacing.title);

@@ -17,6 +17,7 @@ use crate::layout::scale::{MEDIUM, Scale};
 use crate::layout::system::column::Column;
 use crate::layout::system::planner::{ARROW_LENGTH_MIN, Planner, Spacing};
 use crate::number::{Percent, count_to_i32};
+use scene::cast::RoleIndex;
 
 /// The margin for the ring or the dark border of a card, in units.
 const RING_ROOM: i32 = 3;
@@ -33,7 +34,7 @@ const GAP_GROWTH_MAX: Percent = Percent(700);
 /// plan may be higher than that.
 pub(super) fn place(
     needs: &Needs<'_>,
-    columns: &[Vec<usize>],
+    columns: &[Vec<RoleIndex>],
     scale: Scale,
     frame: Rect,
     least: Spacing,
@@ -70,7 +71,7 @@ pub(super) fn place(
 }
 
 impl Planner<'_> {
-    fn plan(&self, roles: &[Vec<usize>]) -> Option<Plan> {
+    fn plan(&self, roles: &[Vec<RoleIndex>]) -> Option<Plan> {
         let mut columns = self.build_columns(roles)?;
         let depth: i32 = columns.iter().map(|column| column.depth).sum();
         let room = self.along(self.frame.size());
@@ -96,7 +97,7 @@ impl Planner<'_> {
     }
 
     /// Shares `room` among the gaps between the columns.
-    fn choose_gaps(&self, roles: &[Vec<usize>], room: i32) -> Option<Vec<i32>> {
+    fn choose_gaps(&self, roles: &[Vec<RoleIndex>], room: i32) -> Option<Vec<i32>> {
         let pairs = roles.array_windows();
         let wanted: Vec<i32> = pairs
             .map(|[left, right]| self.wanted_gap(left, right))
@@ -117,7 +118,7 @@ impl Planner<'_> {
         Some(wanted.iter().map(shrink).collect())
     }
 
-    fn wanted_gap(&self, left: &[usize], right: &[usize]) -> i32 {
+    fn wanted_gap(&self, left: &[RoleIndex], right: &[RoleIndex]) -> i32 {
         let mut label = Size::ZERO;
         let mut n_wires = 0;
         for (one, other) in &self.wires {

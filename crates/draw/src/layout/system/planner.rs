@@ -6,7 +6,7 @@ use crate::layout::index::LanePair;
 use crate::layout::needs::Needs;
 use crate::layout::scale::Scale;
 use crate::number::Percent;
-use scene::cast::Actor;
+use scene::cast::{Actor, RoleIndex};
 use std::collections::BTreeSet;
 
 /// The shortest arrow that still has a shaft, in percent of the font size.
@@ -34,11 +34,11 @@ pub(super) struct Planner<'a> {
 }
 
 impl Planner<'_> {
-    pub fn cell(&self, role: usize) -> Rect {
+    pub fn cell(&self, role: RoleIndex) -> Rect {
         self.needs.lanes[self.needs.lane_of(role)].cell(self.form, self.scale)
     }
 
-    pub fn label_size(&self, one: usize, other: usize) -> Size {
+    pub fn label_size(&self, one: RoleIndex, other: RoleIndex) -> Size {
         let link = LanePair::new(self.needs.lane_of(one), self.needs.lane_of(other));
         self.needs.label_size(link, self.scale.font, self.n_lines)
     }
@@ -48,7 +48,7 @@ impl Planner<'_> {
     }
 
     /// Whether one of these roles is in the box.
-    pub fn has_box(&self, roles: &[usize]) -> bool {
+    pub fn has_box(&self, roles: &[RoleIndex]) -> bool {
         let cluster = self.needs.picture().cluster();
         cluster.is_some_and(|cluster| roles.iter().any(|role| cluster.roles.contains(role)))
     }

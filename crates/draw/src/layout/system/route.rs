@@ -6,7 +6,7 @@ use crate::geometry::polyline::{self, Polyline};
 use crate::geometry::{Point, Rect, Side};
 use crate::layout::route::{END_GAP, Router};
 use crate::number::{Percent, count_to_i32};
-use scene::cast::Actor;
+use scene::cast::{Actor, RoleIndex};
 
 /// The depth of an arc for each card that it passes, in percent of the font size.
 pub(super) const ARC_DEPTH: Percent = Percent(170);
@@ -17,7 +17,7 @@ const PORT_RANGE: Percent = Percent(64);
 
 impl Router<'_> {
     /// Returns the corners of the route between two actors that stand in `columns`.
-    pub fn route_in_system(&self, columns: &[Vec<usize>], from: Actor, to: Actor) -> Polyline {
+    pub fn route_in_system(&self, columns: &[Vec<RoleIndex>], from: Actor, to: Actor) -> Polyline {
         let column_of = |actor: Actor| {
             let index = columns.iter().position(|roles| roles.contains(&actor.role));
             index.expect("every role has a column")

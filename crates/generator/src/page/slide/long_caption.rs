@@ -147,7 +147,9 @@ fn choose_columns(caption: &Caption, font_size: i32) -> Option<(i32, i32)> {
 
 fn have_same_cast(one: Option<&Scene>, other: Option<&Scene>) -> bool {
     match (one, other) {
-        (Some(one), Some(other)) => one.picture.cast().roles == other.picture.cast().roles,
+        (Some(one), Some(other)) => {
+            one.picture.cast().role_sizes() == other.picture.cast().role_sizes()
+        }
         _ => false,
     }
 }

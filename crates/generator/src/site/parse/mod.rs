@@ -281,7 +281,7 @@ impl<'a> DeckParser<'a> {
 fn collect_role_names(scenes: &[ParsedScene], protocols: &Protocols) -> Vec<String> {
     let cast = scenes
         .iter()
-        .flat_map(|scene| scene.cast.roles.iter().map(|(role, _)| role));
+        .flat_map(|scene| scene.cast.role_sizes().iter().map(|(role, _)| role));
     let programs = protocols.values().flatten();
     let others = programs.flat_map(|program| program.roles.iter().map(|role| &role.name));
 

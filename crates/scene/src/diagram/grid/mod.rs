@@ -5,7 +5,7 @@
 
 mod resolve;
 
-use crate::cast::Cast;
+use crate::cast::{Cast, RoleIndex};
 use crate::diagram::replay::replay_story;
 use crate::picture::colours::palette::Fill;
 use crate::picture::labels::cell_text;
@@ -24,7 +24,7 @@ pub const CELLS_MIN: usize = 2;
 #[derive(Clone, Debug)]
 pub struct Grid {
     /// The index in the cast of the role that has the lists.
-    pub role: usize,
+    pub role: RoleIndex,
     /// The list, and the list whose entries are solid, if there is one.
     pub lists: Vec<LabelledRegister>,
     /// The registers in front of each list.

@@ -1,6 +1,6 @@
 //! Turns the key `grid` into the settings of a [`Grid`], and reports names that do not fit.
 
-use crate::cast::Cast;
+use crate::cast::{Cast, RoleIndex};
 use crate::diagram::grid::{CELLS_MIN, Grid, LabelledRegister};
 use crate::diagram::keys::RawGrid;
 use crate::{ParsedScene, ValueForm};
@@ -146,7 +146,7 @@ fn check_counts(raw: &RawGrid, reader: &Reader) -> Option<()> {
 /// A role that has the list of a grid.
 struct ListOwner {
     /// Its index in the cast.
-    role: usize,
+    role: RoleIndex,
     role_id: RoleId,
     /// The name of the register, without that of the role.
     list: Spanned<String>,
@@ -161,7 +161,7 @@ fn find_list_owner(
 ) -> Option<ListOwner> {
     let mut known = BTreeSet::new();
     let mut found = Vec::new();
-    for (index, role) in cast.role_names().enumerate() {
+    for (index, role) in cast.named_roles() {
         let Some(id) = program.find_role(role) else {
             continue;
         };
@@ -208,7 +208,7 @@ enum IndexUse {
 struct Resolver<'a> {
     scene: &'a ParsedScene,
     program: &'a Program,
-    role: usize,
+    role: RoleIndex,
     role_id: RoleId,
     reader: &'a Reader,
 }

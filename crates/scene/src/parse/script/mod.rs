@@ -133,8 +133,8 @@ fn translate_text(text: &str, span: &Span, deck: SceneEnvironment<'_>) -> String
 /// Names each role as the scene or the deck does. With a name, its only actor needs no number.
 fn name_roles(scene: &ParsedScene, translate: &dyn Fn(&str) -> String) -> RoleNames {
     let cast = &scene.cast;
-    let mut role_names = cast.display_names.clone();
-    for (role, n_actors) in &cast.roles {
+    let mut role_names = cast.display_names().clone();
+    for (role, n_actors) in cast.role_sizes() {
         let actors = cast.find_actors(role);
         let own_name = |actor| scene.still.names.get(actor).map(|name| translate(name));
         let called = role_names.entry(role.clone()).or_insert_with(|| RoleName {

@@ -5,7 +5,7 @@
 //! register is `v0`, and a value that is not a number is the word `w0`.
 
 use crate::ParsedScene;
-use crate::cast::Actor;
+use crate::cast::{Actor, RoleIndex};
 use crate::parse::picture_keys::{REGISTERS_MAX, report_too_many_registers};
 use crate::parse::script::steps::{Action, Assignment, Route, Step};
 use diagnostic::Source;
@@ -49,7 +49,9 @@ pub fn write_program(
         return None;
     }
 
-    let source: String = (0..opening.cast.roles.len())
+    let source: String = opening
+        .cast
+        .roles()
         .map(|role| writer.write_role(role))
         .collect();
     let Ok(mut program) = protocol::compile(&Source::new("", source)) else {
@@ -91,7 +93,7 @@ impl<'a> ProgramWriter<'a> {
         let mut writer = ProgramWriter {
             steps,
             opening,
-            registers: opening.cast.roles.iter().map(|_| Vec::new()).collect(),
+            registers: opening.cast.roles().map(|_| Vec::new()).collect(),
             words: Vec::new(),
         };
 
@@ -135,7 +137,7 @@ impl<'a> ProgramWriter<'a> {
         }
     }
 
-    fn find_register(&self, role: usize, name: &str) -> Option<usize> {
+    fn find_register(&self, role: RoleIndex, name: &str) -> Option<usize> {
         self.registers[role]
             .iter()
             .position(|register| register.name == name)
@@ -151,14 +153,14 @@ impl<'a> ProgramWriter<'a> {
         }
     }
 
-    fn write_role(&self, role: usize) -> String {
+    fn write_role(&self, role: RoleIndex) -> String {
         let mut lines = Vec::new();
         for (index, register) in self.registers[role].iter().enumerate() {
             let initial = self.write_initial_value(role, register);
             lines.push(format!("v{index} = {initial} durable \"v\""));
         }
         lines.push("done = 0 durable".to_string());
-        if role == 0 {
+        if role == RoleIndex::FIRST {
             lines.extend(self.write_word_declarations());
         }
 
@@ -188,7 +190,7 @@ impl<'a> ProgramWriter<'a> {
     }
 
     /// Returns an expression that gives each actor of a role its value in the opening picture.
-    fn write_initial_value(&self, role: usize, register: &StoryRegister<'_>) -> String {
+    fn write_initial_value(&self, role: RoleIndex, register: &StoryRegister<'_>) -> String {
         let mut choices = String::new();
         for (actor, registers) in &self.opening.registers {
             if actor.role == role
@@ -202,7 +204,7 @@ impl<'a> ProgramWriter<'a> {
     }
 
     /// Returns the lines of the action for a step, if an actor of this role takes it.
-    fn write_action(&self, role: usize, index: usize) -> Vec<String> {
+    fn write_action(&self, role: RoleIndex, index: usize) -> Vec<String> {
         let (actors, statements) = match &self.steps[index].action {
             Action::Send(route, label) => {
                 let message = message_name(self.steps, label);
@@ -235,7 +237,7 @@ impl<'a> ProgramWriter<'a> {
         lines
     }
 
-    fn write_assignments(&self, role: usize, assignments: &[Assignment]) -> Vec<String> {
+    fn write_assignments(&self, role: RoleIndex, assignments: &[Assignment]) -> Vec<String> {
         let mut statements = Vec::new();
         for Assignment { name, value } in assignments {
             if let Some(register) = self.find_register(role, name) {
@@ -256,7 +258,7 @@ impl<'a> ProgramWriter<'a> {
             *word = index.map_or(String::new(), |index| translate(self.words[index]));
         }
 
-        for (index, role) in program.roles.iter_mut().enumerate() {
+        for (index, role) in self.opening.cast.roles().zip(&mut program.roles) {
             let name = self.opening.cast.name_of_role(index);
             let registers = &self.registers[index];
             role.name = name.to_string();

@@ -275,8 +275,8 @@ impl StepParser<'_> {
         let names: Vec<String> = self
             .cast
             .actors()
-            .map(|actor| match &self.cast.roles[actor.role] {
-                (role, 1) => role.clone(),
+            .map(|actor| match self.cast.role_size(actor.role) {
+                1 => self.cast.role_name(actor).to_string(),
                 _ => self.cast.actor_name(actor),
             })
             .collect();

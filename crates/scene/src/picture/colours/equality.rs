@@ -3,6 +3,7 @@
 //! the scene.
 
 use crate::ParsedScene;
+use crate::cast::RoleIndex;
 use crate::picture::colours::fill_candidate::{
     FillCandidate, choose_main_register, list_candidates,
 };
@@ -43,7 +44,7 @@ pub fn add_fills(scene: &ParsedScene, space: &ReservedSpace, palette: &mut Palet
 /// Like [`add_fills`], but only the registers that the key `fill` names get new colours. Other
 /// roles are filled by the words that have one already.
 pub fn add_chosen_fills(scene: &ParsedScene, space: &ReservedSpace, palette: &mut Palette) {
-    let is_chosen = |role: usize| scene.chosen_fills.contains_key(&role);
+    let is_chosen = |role: RoleIndex| scene.chosen_fills.contains_key(&role);
     let mut candidates = list_candidates(scene, space, palette);
     candidates
         .retain(|candidate| is_chosen(candidate.role) || !candidate.to_source().is_by_equality);
@@ -84,12 +85,13 @@ impl<'a> ColouredRegisters<'a> {
     /// Starts with the register that fills each role: the author's choice, or else its main one.
     fn choose_sources(scene: &ParsedScene, candidates: &'a [FillCandidate<'a>]) -> Self {
         let mut registers = ColouredRegisters::default();
-        for (role, (_, n_actors)) in scene.cast.roles.iter().enumerate() {
+        for role in scene.cast.roles() {
+            let n_actors = scene.cast.role_size(role);
             let mut of_role = candidates.iter().filter(|candidate| candidate.role == role);
             let source = match scene.chosen_fills.get(&role) {
                 Some(chosen) => of_role.find(|candidate| Some(candidate.index) == *chosen),
                 None if scene.options.hidden_roles.contains(&role) => None,
-                None => choose_main_register(of_role, *n_actors > 1),
+                None => choose_main_register(of_role, n_actors > 1),
             };
             let Some(source) = source else { continue };
 

@@ -1,6 +1,7 @@
 //! Turns the labelled registers of a scene into candidates for filling the shapes of their role,
 //! and picks the best of them.
 
+use crate::cast::RoleIndex;
 use crate::picture::colours::fill_source::{self, Mentions};
 use crate::picture::colours::palette::{Fill, FillSource, Palette, contains_word, parse_amount};
 use crate::picture::space::{ReservedSpace, SeenValues, ValueKind};
@@ -12,7 +13,7 @@ use std::collections::BTreeSet;
 /// A register with a label, and what the scene says about it.
 pub(super) struct FillCandidate<'a> {
     /// The index of its role in the cast.
-    pub role: usize,
+    pub role: RoleIndex,
     /// Its index in [`ParsedScene::registers`].
     pub index: usize,
     pub seen: &'a SeenValues,
@@ -112,10 +113,10 @@ pub(super) fn choose_main_register<'c, 'a>(
 pub fn register_id(
     scene: &ParsedScene,
     program: &Program,
-    role: usize,
+    role: RoleIndex,
     index: usize,
 ) -> Option<(RoleId, RegisterId)> {
-    let (role_name, _) = &scene.cast.roles[role];
+    let role_name = scene.cast.name_of_role(role);
     let role = program.find_role(role_name)?;
 
     let registers = (0..).map(RegisterId).zip(&program.roles[role].registers);
@@ -248,14 +249,14 @@ struct FillRank {
 
 fn register_of_each_actor(
     scene: &ParsedScene,
-    role: usize,
+    role: RoleIndex,
     index: usize,
 ) -> impl Iterator<Item = Option<&DisplayRegister>> {
     let actors = scene.cast.actors_of_role(role);
     actors.map(move |actor| scene.registers.get(&actor)?.get(index))
 }
 
-fn find_common_initial(scene: &ParsedScene, role: usize, index: usize) -> Option<&str> {
+fn find_common_initial(scene: &ParsedScene, role: RoleIndex, index: usize) -> Option<&str> {
     let mut registers = register_of_each_actor(scene, role, index);
     let first = registers.next().flatten()?;
     for other in registers {
@@ -266,11 +267,11 @@ fn find_common_initial(scene: &ParsedScene, role: usize, index: usize) -> Option
     Some(&first.value)
 }
 
-fn is_visible(scene: &ParsedScene, role: usize, display: &DisplayRegister) -> bool {
+fn is_visible(scene: &ParsedScene, role: RoleIndex, display: &DisplayRegister) -> bool {
     let Some(diagram) = &scene.sequence_diagram else {
         return !display.is_hidden;
     };
-    let (role_name, _) = &scene.cast.roles[role];
+    let role_name = scene.cast.name_of_role(role);
     let name = format!("{role_name}.{}", display.register);
     !diagram.hidden.contains(&name)
 }

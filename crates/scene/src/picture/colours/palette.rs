@@ -4,7 +4,7 @@
 //! speech bubbles and sentences, in any language. [`crate::picture::colours`] fills it.
 //! `web/player/draw/palette.js` has the same lookups.
 
-use crate::cast::Actor;
+use crate::cast::{Actor, RoleIndex};
 use crate::play::Play;
 use crate::{DisplayRegister, Picture};
 use deck::caption::Caption;
@@ -124,10 +124,10 @@ pub struct Palette {
     /// The words that have a mark.
     pub marks: Vec<(String, Mark)>,
     /// The register that fills each role, by the index of the role in the cast.
-    pub sources: BTreeMap<usize, FillSource>,
+    pub sources: BTreeMap<RoleIndex, FillSource>,
     /// The other registers whose values are coloured by equality, by the indices of the role and
     /// of the register.
-    pub labelled: BTreeSet<(usize, usize)>,
+    pub labelled: BTreeSet<(RoleIndex, usize)>,
     /// The known values of the registers that fill by equality. `None` leaves a shape empty.
     pub compared: Vec<(String, Option<Fill>)>,
     /// The values of messages that are copied from or into such a register, by their position.

@@ -7,7 +7,7 @@
 //! Finally, each message gets a weight, or is left out if it would distract from the arrivals.
 
 use crate::Picture;
-use crate::cast::Actor;
+use crate::cast::{Actor, RoleIndex};
 use crate::picture::flight::{FlightStatus, Weight};
 use crate::picture::frames::beats::PlayedEvent;
 use crate::picture::labels::message_label;
@@ -439,11 +439,11 @@ impl<'e> BeatEnd<'e> {
             .position(|played| played.arrival() == Some(envelope))
     }
 
-    fn sending_role(self, envelope: &Envelope) -> usize {
+    fn sending_role(self, envelope: &Envelope) -> RoleIndex {
         self.play.roster().sender(envelope).role
     }
 
-    fn receiving_role(self, envelope: &Envelope) -> usize {
+    fn receiving_role(self, envelope: &Envelope) -> RoleIndex {
         self.play.roster().receiver(envelope).role
     }
 

@@ -91,7 +91,7 @@ pub fn ring_connections(ring: &[Actor]) -> impl Iterator<Item = (Actor, Actor)> 
 /// and each is connected to its neighbours and to no other peer.
 pub fn chain_connections(cast: &Cast, all: &BTreeSet<(Actor, Actor)>) -> Vec<(Actor, Actor)> {
     let mut chains = Vec::new();
-    for role in (0..cast.roles.len()).filter(|role| cast.role_size(*role) > 2) {
+    for role in cast.roles().filter(|role| cast.role_size(*role) > 2) {
         let actors = || cast.actors_of_role(role);
         let chain = || actors().zip(actors().skip(1));
         let peers = all.iter().filter(|(a, b)| a.role == role && b.role == role);

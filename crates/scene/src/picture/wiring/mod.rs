@@ -123,7 +123,7 @@ pub fn describes_system(scene: &ParsedScene) -> bool {
 /// Returns whether a scene is a [`System`] with the author's wires, or else with inferred ones.
 fn forms_system(scene: &ParsedScene, infer_wires: impl FnOnce(&Play) -> ActorPairs) -> bool {
     // Two roles never share a column, which spares most scenes the search for their wires.
-    if !scene.options.is_scripted && scene.cast.roles.len() <= 2 {
+    if !scene.options.is_scripted && scene.cast.n_roles() <= 2 {
         return false;
     }
     let chosen = scene.channels.clone();

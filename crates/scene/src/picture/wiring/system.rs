@@ -12,7 +12,7 @@
 //!
 //! Wires then only join roles in the same column or in neighbouring ones.
 
-use crate::cast::{Actor, Cast};
+use crate::cast::{Actor, Cast, RoleIndex};
 use crate::{ParsedScene, View};
 use std::collections::{BTreeSet, VecDeque};
 
@@ -28,7 +28,7 @@ const SKIP_COST: usize = 100;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct System {
     /// The roles in each column, from the top. `None` if they stand in lanes, as in other pictures.
-    pub columns: Option<Vec<Vec<usize>>>,
+    pub columns: Option<Vec<Vec<RoleIndex>>>,
 }
 
 impl System {
@@ -41,7 +41,7 @@ impl System {
 
         let graph = RoleGraph::new(scene, wires);
         let options = &scene.options;
-        let needs_lanes = scene.cast.roles.len() == 1
+        let needs_lanes = scene.cast.n_roles() == 1
             || !options.hidden_roles.is_empty()
             || !options.outlined_roles.is_empty();
         let columns = graph.find_columns().filter(|_| !needs_lanes);
@@ -61,22 +61,22 @@ struct RoleGraph<'a> {
     cast: &'a Cast,
     wires: BTreeSet<(Actor, Actor)>,
     /// The pairs of roles that these join, the lower one first.
-    links: BTreeSet<(usize, usize)>,
+    links: BTreeSet<(RoleIndex, RoleIndex)>,
     /// The roles in the box, if there is one.
-    boxed: BTreeSet<usize>,
+    boxed: BTreeSet<RoleIndex>,
 }
 
 /// A role in a column. That of the first role has the number 0.
 #[derive(Clone, Copy)]
 struct Place {
-    role: usize,
+    role: RoleIndex,
     column: i32,
 }
 
 /// An order of the roles in the first few columns.
 #[derive(Clone, Default)]
 struct Arrangement {
-    columns: Vec<Vec<usize>>,
+    columns: Vec<Vec<RoleIndex>>,
     cost: usize,
 }
 
@@ -98,22 +98,28 @@ impl<'a> RoleGraph<'a> {
 
     /// Whether a wire would pass a role if they all stood in a row.
     fn needs_trunk(&self) -> bool {
-        self.links.iter().any(|(one, other)| other - one > 1)
+        self.links
+            .iter()
+            .any(|(one, other)| one.roles_until(*other).len() > 0)
     }
 
     fn is_tree(&self) -> bool {
-        let is_connected = self.distances_from(0).iter().all(Option::is_some);
-        is_connected && self.links.len() + 1 == self.cast.roles.len()
+        let is_connected = self
+            .distances_from(RoleIndex::FIRST)
+            .iter()
+            .all(Option::is_some);
+        is_connected && self.links.len() + 1 == self.cast.n_roles()
     }
 
-    fn neighbours(&self, role: usize) -> impl Iterator<Item = usize> {
-        (0..self.cast.roles.len())
+    fn neighbours(&self, role: RoleIndex) -> impl Iterator<Item = RoleIndex> {
+        self.cast
+            .roles()
             .filter(move |&other| self.links.contains(&(role.min(other), role.max(other))))
     }
 
     /// Searches breadth-first. A role that cannot be reached has no distance.
-    fn distances_from(&self, root: usize) -> Vec<Option<i32>> {
-        let mut distances = vec![None; self.cast.roles.len()];
+    fn distances_from(&self, root: RoleIndex) -> Vec<Option<i32>> {
+        let mut distances = vec![None; self.cast.n_roles()];
         let mut queue = VecDeque::from([(root, 0)]);
         while let Some((role, distance)) = queue.pop_front() {
             if distances[role].is_none() {
@@ -125,13 +131,12 @@ impl<'a> RoleGraph<'a> {
     }
 
     /// Returns `None` if some column would have too many actors, however the roles are placed.
-    fn find_columns(&self) -> Option<Vec<Vec<usize>>> {
-        let n_roles = self.cast.roles.len();
-        if !(0..n_roles).all(|role| self.has_room(&[role])) {
+    fn find_columns(&self) -> Option<Vec<Vec<RoleIndex>>> {
+        if !self.cast.roles().all(|role| self.has_room(&[role])) {
             return None;
         }
         if !self.needs_trunk() {
-            return Some((0..n_roles).map(|role| vec![role]).collect());
+            return Some(self.cast.roles().map(|role| vec![role]).collect());
         }
 
         let wanted = self.place_by_distance();
@@ -147,11 +152,11 @@ impl<'a> RoleGraph<'a> {
     /// Lists the roles from near to far. Those that the first cannot reach start again at its side.
     fn place_by_distance(&self) -> Vec<Place> {
         let mut places: Vec<Place> = Vec::new();
-        for root in 0..self.cast.roles.len() {
+        for root in self.cast.roles() {
             if places.iter().any(|place| place.role == root) {
                 continue;
             }
-            for (role, distance) in self.distances_from(root).into_iter().enumerate() {
+            for (role, distance) in self.cast.roles().zip(self.distances_from(root)) {
                 places.extend(distance.map(|column| Place { role, column }));
             }
         }
@@ -197,11 +202,11 @@ impl<'a> RoleGraph<'a> {
         }
     }
 
-    fn has_room(&self, column: &[usize]) -> bool {
+    fn has_room(&self, column: &[RoleIndex]) -> bool {
         self.actors_in(column).count() <= COLUMN_ACTORS_MAX
     }
 
-    fn actors_in(&self, column: &[usize]) -> impl Iterator<Item = Actor> {
+    fn actors_in(&self, column: &[RoleIndex]) -> impl Iterator<Item = Actor> {
         column
             .iter()
             .flat_map(|role| self.cast.actors_of_role(*role))
@@ -209,20 +214,21 @@ impl<'a> RoleGraph<'a> {
 
     /// Finds the order with the fewest crossings. These depend only on two neighbouring columns, so
     /// it is enough to keep the best arrangement that ends in each of a column's 24 orders.
-    fn order(&self, columns: &[Vec<usize>]) -> Vec<Vec<usize>> {
+    fn order(&self, columns: &[Vec<RoleIndex>]) -> Vec<Vec<RoleIndex>> {
         let mut best = vec![Arrangement::default()];
         for column in columns {
             // The roles in the box come last, so that it can be one rectangle.
             let mut orders = permutations(column);
             orders.retain(|order| order.is_sorted_by_key(|role| self.boxed.contains(role)));
-            let ending_in =
-                |order: &Vec<usize>| cheapest(best.iter().map(|before| self.extend(before, order)));
+            let ending_in = |order: &Vec<RoleIndex>| {
+                cheapest(best.iter().map(|before| self.extend(before, order)))
+            };
             best = orders.iter().map(ending_in).collect();
         }
         cheapest(best.into_iter()).columns
     }
 
-    fn extend(&self, before: &Arrangement, column: &[usize]) -> Arrangement {
+    fn extend(&self, before: &Arrangement, column: &[RoleIndex]) -> Arrangement {
         let mut extended = before.clone();
         let within = self.rows_of_wires(column, column);
         extended.cost += SKIP_COST * within.iter().filter(|(from, to)| from + 1 < *to).count();
@@ -241,7 +247,7 @@ impl<'a> RoleGraph<'a> {
     }
 
     /// Lists the rows in which the wires between two columns begin and end.
-    fn rows_of_wires(&self, left: &[usize], right: &[usize]) -> Vec<(usize, usize)> {
+    fn rows_of_wires(&self, left: &[RoleIndex], right: &[RoleIndex]) -> Vec<(usize, usize)> {
         let mut rows = Vec::new();
         for (from, one) in self.actors_in(left).enumerate() {
             for (to, other) in self.actors_in(right).enumerate() {
@@ -261,7 +267,7 @@ fn cheapest(arrangements: impl Iterator<Item = Arrangement>) -> Arrangement {
         .expect("every column has an order")
 }
 
-fn permutations(roles: &[usize]) -> Vec<Vec<usize>> {
+fn permutations(roles: &[RoleIndex]) -> Vec<Vec<RoleIndex>> {
     let Some((&last, others)) = roles.split_last() else {
         return vec![Vec::new()];
     };

@@ -3,6 +3,7 @@
 use crate::page::player::wire::json::json_array;
 use protocol::format;
 use protocol::program::{MessageId, Program, RegisterId, Role, RoleId};
+use scene::cast::RoleIndex;
 use scene::picture::colours::fill_candidate::register_id;
 use scene::picture::colours::palette::Fill;
 use scene::play::Play;
@@ -149,7 +150,7 @@ fn find_fill_source(scene: &Scene, role: &Role) -> Option<WireFillSource> {
 }
 
 /// Converts indices of the picture's roles to those of the protocol's.
-fn to_protocol_roles(roles: &BTreeSet<usize>, scene: &Scene, program: &Program) -> Vec<usize> {
+fn to_protocol_roles(roles: &BTreeSet<RoleIndex>, scene: &Scene, program: &Program) -> Vec<usize> {
     let is_among = |index: &usize| {
         let in_cast = scene.picture.cast().role_index(&program.roles[*index].name);
         in_cast.is_some_and(|role| roles.contains(&role))
