@@ -9,14 +9,16 @@ const STEPS = ["without-untried", "medium", "folded", "small", "tight", "only-re
 const LAST_RESORTS = ["without-results", "only-last", "smaller", "smallest"];
 
 /**
- * Returns whether the rule fits without a last resort.
+ * Returns whether that has taken small type, and whether it has taken a last resort.
  * @param {HTMLElement} card
  */
 export function foldRule(card) {
   card.classList.remove(...STEPS, ...LAST_RESORTS);
+  const taken = [];
   for (const step of [...STEPS, ...LAST_RESORTS]) {
     if (card.scrollHeight <= card.clientHeight + 1) break;
     card.classList.add(step);
+    taken.push(step);
   }
-  return !card.classList.contains(LAST_RESORTS[0]);
+  return { isSmall: taken.includes("small"), needsLastResort: taken.length > STEPS.length };
 }

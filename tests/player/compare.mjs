@@ -1,5 +1,6 @@
 /** Compares runs predicted by Rust with those of the player's modules. */
 import "../../web/player/simulation/lists.js";
+import { decodeClick } from "../../web/player/simulation/decode.js";
 import { raw } from "../../web/player/simulation/evaluate.js";
 import { drawSpaceTimeDiagram } from "../../web/player/draw/space_time_diagram.js";
 import { fragment, fromFragment } from "../../web/player/simulation/link.js";
@@ -62,7 +63,7 @@ function partsOf({ attributes, children, textContent }) {
 function compareDiagram(scene, expected) {
   const { events, verdict } = playRun(scene, 0, telling(scene, scene.stories.length - 1));
   // A claim may break before the end of a story that was found for another one.
-  const end = scene.stories.at(-1)?.[2].at(-1)?.[0] || 0;
+  const end = scene.stories.at(-1)?.beats.at(-1)?.end || 0;
   const last = verdict ? events.indexOf(verdict.event) : Infinity;
   const past = events.filter(({ at }, nth) => nth <= last || at <= end);
   const svg = element("svg");
@@ -84,7 +85,9 @@ function compareBeats(scene, expected) {
 
 /** Compares a run, and adds the number of compared items to `counts`. */
 function compareRun(scene, given, counts) {
-  const { seed, until, fault, link, allowed, clicks, events: expected, verdict: broken } = given;
+  const { seed, until, fault, link, events: expected, verdict: broken } = given;
+  const clicks = given.clicks.map(decodeClick);
+  const allowed = given.allowed.map(decodeClick);
   const judged = ({ verdict }) =>
     verdict?.at <= until ? `${verdict.at} ${told(verdict.event)} ${verdict.words}` : "";
   const eventsOf = (run) => run.events.filter((event) => !(event.at > until)).map(told);
@@ -108,7 +111,7 @@ function compareRun(scene, given, counts) {
   same("the link", `#run=${link}/0${struck}`, hash.split("_")[0]);
   const linked = fromFragment(scene, hash);
   same(`what is struck out in ${hash}`, without, linked.without);
-  same(`what is allowed of ${link}`, allowed, linked.clicks);
+  same(`what is allowed of ${link}`, JSON.stringify(allowed), JSON.stringify(linked.clicks));
   same(`whether ${link} asks too much`, allowed.length < clicks.length, linked.asksTooMuch);
   // Playing it in steps gives the same run.
   const slow = playRun(scene, seed, clicks, 0);
@@ -118,7 +121,7 @@ function compareRun(scene, given, counts) {
   same("the verdict bit by bit", broken, judged(slow));
   same("events bit by bit", ours, eventsOf(slow));
   // Playing it click by click, each time from the previous run, gives the same run.
-  const times = clicks.map(([time]) => time);
+  const times = clicks.map(({ at }) => at);
   if (clicks.length && !times.some((time, nth) => time > until || time < times[nth - 1])) {
     let grown;
     times.forEach((_, nth) => {

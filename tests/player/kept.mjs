@@ -64,5 +64,5 @@ for (const [page, hash] of links) {
   console.log([`== ${page}${hash}${isAlone}`, ...runOf(prepare(scenes[page]), hash)].join("\n"));
 }
 console.log("== keys");
-startCommands({}, {});
+startCommands({}, {}, {});
 for (const key of keys) console.log(`${key}\t${actionOf(key)}`);

@@ -10,7 +10,7 @@ import { readdirSync, readFileSync } from "node:fs";
 
 const { wordsOf } = await import("../../web/player/caption.js");
 const { Run } = await import("../../web/player/playback/run.js");
-const { drawJudges } = await import("../../web/player/judges.js");
+const { drawJudges } = await import("../../web/player/panels/judges.js");
 await import("../../web/player/simulation/lists.js");
 const { pictured, withDashes } = await import("../../web/player/simulation/evaluate.js");
 const { offered } = await import("../../web/player/simulation/faults.js");
@@ -45,16 +45,16 @@ function clickAt(scene, moment) {
   const flying = [...moment.flying];
   if (faults.length && flying.length && !below(4)) {
     const { from, to, nth } = oneOf(flying);
-    return [oneOf(faults), from.id, to.id, nth];
+    return { what: oneOf(faults), message: { from: from.id, to: to.id, nth } };
   }
   const able = scene.actors.filter((me) => doable(scene, moment, me).length);
   if (!able.length) return undefined;
   const me = oneOf(able);
   const all = doable(scene, moment, me);
-  const items = itemsOf(scene, moment, all, me).flatMap(({ what, among }) => among || [{ what }]);
-  const acts = items.length ? items.map(({ what }) => what) : [[all[0]]];
-  const [what, ...more] = oneOf(all[0] === "act" && below(3) ? [["act"], ...acts] : acts);
-  return [what, me.id, ...more];
+  const items = itemsOf(scene, moment, all, me).flatMap(({ move, among }) => among || [{ move }]);
+  const acts = items.length ? items.map(({ move }) => move) : [{ what: all[0] }];
+  const move = oneOf(all[0] === "act" && below(3) ? [{ what: "act" }, ...acts] : acts);
+  return { ...move, actor: me.id };
 }
 
 /** Strikes out a line, or puts it back if the scene leaves it out. */
@@ -75,7 +75,6 @@ function look(scene, run, see) {
 /** Opens a run at its end, as a link does. */
 function open(scene, seed, clicks) {
   const run = new Run(scene, () => {});
-  run.without = scene.without;
   run.open({ seed, clicks, now: Infinity, without: scene.without });
   while (run.isBusy()) run.tick(0);
   return run;
@@ -83,24 +82,24 @@ function open(scene, seed, clicks) {
 
 /** Plays a run of random clicks. */
 function playOne(scene, see) {
-  const labels = scene.switches.map(([label]) => label);
+  const labels = scene.switches.map(({ label }) => label);
   turn(scene, labels.length && !below(2) ? [oneOf(labels)] : []);
   const story = scene.stories[0];
-  const end = story ? story[2].at(-1)[0] : 0;
-  let clicks = story && below(2) ? [[1 + below(end), "leave", 0]] : [];
-  let now = clicks[0]?.[0] || 1;
+  const end = story ? story.beats.at(-1).end : 0;
+  let clicks = story && below(2) ? [{ at: 1 + below(end), what: "leave", story: 0 }] : [];
+  let now = clicks[0]?.at || 1;
   const seed = below(scene.seeds.length);
   for (let count = below(25); count >= 0; count -= 1) {
     const moment = playRun(scene, seed, clicks, now).at(now);
     const click = count && clickAt(scene, moment);
     if (!click) break;
-    clicks = [...clicks, [now, ...click]];
+    clicks = [...clicks, { ...click, at: now }];
     now += below(3) * below(2500);
   }
   const run = open(scene, seed, clicks);
   for (const time of new Set([...run.played.events.map(({ at }) => at), run.latest()])) {
     run.to(time);
-    if (time >= (clicks[0]?.[0] || 0)) look(scene, run, see);
+    if (time >= (clicks[0]?.at || 0)) look(scene, run, see);
   }
 }
 
@@ -110,7 +109,7 @@ function tellAll(scene, html, see) {
   const words = list.split("<li>").slice(1).map((item) => item.replace(/<[^>]*>/g, "").trim());
   TOLD.children = words.map((textContent) =>
     ({ textContent, cloneNode: () => ({ childNodes: [textContent] }) }));
-  for (const [label] of scene.switches) {
+  for (const { label } of scene.switches) {
     turn(scene, [label]);
     if (!scene.stories[0]) continue;
     const run = open(scene, 0, telling(scene));

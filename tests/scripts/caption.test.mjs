@@ -4,11 +4,11 @@ import { BADGES, element } from "./page.mjs";
 import assert from "node:assert/strict";
 import test from "node:test";
 import { actor, call } from "./program.mjs";
-import { scene } from "./scenes.mjs";
+import { click, scene } from "./scenes.mjs";
 
 // These modules need a page when they are loaded.
 const { wordsOf } = await import("../../web/player/caption.js");
-const { drawJudges } = await import("../../web/player/judges.js");
+const { drawJudges } = await import("../../web/player/panels/judges.js");
 const { Run } = await import("../../web/player/playback/run.js");
 const { playRun } = await import("../../web/player/simulation/timeline.js");
 
@@ -21,7 +21,7 @@ function textAt(clicks, now) {
 }
 
 test("a run has an ending only when nobody can be clicked any more", () => {
-  const asked = [[1, "act", 0], [2, "act", 0]];
+  const asked = [click(1, "act", 0), click(2, "act", 0)];
   assert.equal(textAt(asked, 2), "Client asks.");
   assert.equal(textAt(asked, 9000), "Server 2 hears 2 from client. Nothing more happens.");
   assert.match(textAt(asked.slice(0, 1), 9000), /hears 1 from client\.$/);
@@ -35,6 +35,6 @@ test("a badge makes no claim that depends on whether those who are cut off count
     drawJudges(one, playRun(one, 0, clicks).at(9));
     return BADGES[0].textContent;
   };
-  assert.deepEqual([badge([]), badge([[1, "kill", 2]]), badge([[1, "isolate", 2]])],
+  assert.deepEqual([badge([]), badge([click(1, "kill", 2)]), badge([click(1, "isolate", 2)])],
     ["up", "down", ""]);
 });

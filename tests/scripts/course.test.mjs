@@ -5,7 +5,7 @@ import { readFileSync } from "node:fs";
 import test from "node:test";
 import { searchOf } from "../../web/course/find.js";
 import { followMovedSlides } from "../../web/course/moved_slides.js";
-import { normalizeId, readHandIn, writeHandIn } from "../../web/player/hand_in.js";
+import { normalizeId, readHandIn, writeHandIn } from "../../web/player/games/hand_in.js";
 
 const slide = (number, heading, ...passages) => [`${number}.html`, number,
   [["", heading, []], ...passages.map(([at, text, ...terms]) => [at, text, terms])]];

@@ -3,6 +3,7 @@ import "./words.mjs";
 import assert from "node:assert/strict";
 import test from "node:test";
 import "../../web/player/simulation/lists.js";
+import { decodeRule } from "../../web/player/simulation/decode.js";
 import { attempt, effect, Fault, raw, show, text, value } from "../../web/player/simulation/evaluate.js";
 import {
   action, actor, binary, call, each, either, empty, everyone, forEach, local, nobody, none,
@@ -70,7 +71,7 @@ test("evaluating a claim records the values that decide it", () => {
   const decide = (expr) => {
     const read = [];
     const holds = worth(expr, { world: one.opening, read });
-    return [holds, ...read.map(([actor, register]) => `${actor.name}: ${register}`)];
+    return [holds, ...read.map(({ actor, register }) => `${actor.name}: ${register}`)];
   };
   const isNone = (number) => binary("Equal", registerOf(actor(1, number), 0), 0);
   const or = (a, b) => binary("Or", a, b);
@@ -103,9 +104,10 @@ test("a rule sets registers, sends messages and says sentences", () => {
       [say("never")]),
     forEach(0, everyone(1), [say(local(0), "!")]),
   ]);
-  const does = effect(rule, frame());
+  const does = effect(decodeRule(rule), frame());
   assert.deepEqual(does.registers, [8]);
-  assert.deepEqual(does.sends, [[first, 0, [8], ""], [second, 0, [8], ""]]);
+  assert.deepEqual(does.sends,
+    [first, second].map((to) => ({ to, name: 0, carries: [8], shown: "" })));
   assert.equal(does.said, "server 1! server 2!");
 });
 
@@ -115,7 +117,8 @@ test("a message shows the first text whose condition holds", () => {
     [truth(true), textOf("held ", register(0))],
   ];
   const rule = action("ask", true)([], [send(0, [], everyone(1), texts)]);
-  const shown = (holds) => effect(rule, frame({ registers: [holds] })).sends.map((sent) => sent[3]);
+  const shown = (holds) =>
+    effect(decodeRule(rule), frame({ registers: [holds] })).sends.map((sent) => sent.shown);
   assert.deepEqual(shown(1), ["one", "one"]);
   assert.deepEqual(shown(7), ["held 7", "held 7"]);
 });

@@ -4,12 +4,12 @@ import assert from "node:assert/strict";
 import test from "node:test";
 import { membersOf, seenBy } from "../../web/player/simulation/knowledge.js";
 import { playRun } from "../../web/player/simulation/timeline.js";
-import { scene } from "./scenes.mjs";
+import { click, scene } from "./scenes.mjs";
 
 test("an actor only knows about the messages that it has sent or will receive", () => {
   const one = scene();
   const [client, first, second] = one.actors;
-  const moment = playRun(one, 0, [[10, "act", 0]]).at(20);
+  const moment = playRun(one, 0, [click(10, "act", 0)]).at(20);
   assert.equal(moment.flying.size, 2);
   const known = (actor) => [...seenBy(moment, actor).flying].map(({ to }) => to.name);
   assert.deepEqual(known(client), ["server 1", "server 2"]);

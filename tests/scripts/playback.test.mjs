@@ -9,7 +9,7 @@ import { fragment, fromFragment } from "../../web/player/simulation/link.js";
 import {
   action, actor, binary, everyone, onMessage, register, registerOf, role, say, send, set, text,
 } from "./program.mjs";
-import { ASKS, scene, wire } from "./scenes.mjs";
+import { ASKS, click, move, scene, wire } from "./scenes.mjs";
 
 const FRAME_MS = 20;
 const [CLIENT, SERVER] = wire().program.roles;
@@ -43,7 +43,7 @@ function play(run, leaps = false) {
     const { words = "", at = 0 } = run.sentence() ?? {};
     if (shown.at(-1)?.at !== at) shown.push({ at, words, ms: 0 });
     shown.at(-1).ms += FRAME_MS;
-    run.tick(FRAME_MS, leaps);
+    run.tick(FRAME_MS, { leaps });
   }
   return shown;
 }
@@ -60,12 +60,12 @@ function counting(bounds, most = 10) {
 
 test("a click that does what the story does next plays that step", () => {
   const run = start({ told: STORY });
-  assert.ok(run.click(["act", 0]));
+  assert.ok(run.click(move("act", 0)));
   play(run);
   assert.deepEqual([run.isOwn(), run.beat(), run.now], [false, 1, 3000]);
 
   // The next step is only a remark, so the same click now branches off.
-  run.click(["act", 0]);
+  run.click(move("act", 0));
   assert.deepEqual([run.isOwn(), run.position()], [true, 2]);
 });
 
@@ -73,7 +73,7 @@ test("going back past the branch rejoins the story, and keeps the reader's run",
   const run = start({ told: STORY, faults: ["kill"] });
   run.next();
   play(run);
-  run.click(["kill", 1]);
+  run.click(move("kill", 1));
   play(run);
   assert.equal(run.sentence().words, "Server 1 crashes.");
 
@@ -85,7 +85,7 @@ test("going back past the branch rejoins the story, and keeps the reader's run",
 
 test("a click on a preview branches from there, and going back returns to the opening", () => {
   const run = start({ told: STORY, faults: ["kill"], preview: 1 });
-  run.click(["kill", 1]);
+  run.click(move("kill", 1));
   assert.equal(run.shownMoment().world.actors[2].registers[0], 1);
   run.back();
   assert.ok(run.preview());
@@ -93,8 +93,8 @@ test("a click on a preview branches from there, and going back returns to the op
 
 test("Next jumps to the outcome, then turns the slide, and never discards the run", () => {
   const run = start();
-  run.click(["act", 0]);
-  run.click(["act", 0]);
+  run.click(move("act", 0));
+  run.click(move("act", 0));
   const { clicks } = run;
   assert.ok(run.next());
   assert.ok(run.hasEnded() && !run.moves);
@@ -112,7 +112,7 @@ test("the forward button makes no click in a game, or if clicks could go on for 
   for (const [keys, expected] of [[{}, "click"], [{ drive: "network" }], [{ program }]]) {
     const one = scene(keys);
     const run = new Run(one, () => {});
-    run.click(["act", 0]);
+    run.click(move("act", 0));
     play(run);
     assert.equal(findForward(one, run, false)?.to, expected);
   }
@@ -120,18 +120,18 @@ test("the forward button makes no click in a game, or if clicks could go on for 
 
 test("a stray click while a run is being explained can be taken back", () => {
   const run = start({ faults: ["kill"] });
-  run.click(["act", 0]);
+  run.click(move("act", 0));
   run.next();
   const words = wordsOf(run);
   run.explain();
-  run.click(["kill", 1]);
+  run.click(move("kill", 1));
   run.turn(0);
   assert.deepEqual(wordsOf(run), words);
 });
 
 test("where a click is one action, it is one step, and Back takes back one", () => {
   const run = start({ drive: "step", program: QUEUED });
-  for (const id of [0, 1, 2]) run.click(["act", id]) && play(run);
+  for (const id of [0, 1, 2]) run.click(move("act", id)) && play(run);
   assert.equal(run.steps.length, 3);
   run.back();
   assert.deepEqual(run.shownMoment().world.actors.map((it) => it.registers[0]), [1, 1, 0]);
@@ -139,14 +139,14 @@ test("where a click is one action, it is one step, and Back takes back one", () 
 
 test("a click waits for the message that is on its way, but not in a game", () => {
   const run = start({ drive: "step", program: QUEUED });
-  run.click(["act", 0]);
+  run.click(move("act", 0));
   assert.deepEqual(run.offers().acts[1], ["act"]);
-  assert.ok(run.click(["act", 1]));
+  assert.ok(run.click(move("act", 1)));
   assert.equal(run.sentence().words, "Server 1 hears 1 from client.");
 
   const game = start({ drive: "network", program: QUEUED });
-  game.click(["act", 0]);
-  assert.equal(game.click(["act", 1]), false);
+  game.click(move("act", 0));
+  assert.equal(game.click(move("act", 1)), false);
   assert.equal(game.clicks.length, 1);
 });
 
@@ -155,18 +155,18 @@ test("a click that comes while the story's step still plays is meant for its end
   const run = start({ drive: "step", program: QUEUED, told });
   run.next();
   assert.deepEqual(run.offers().acts[1], ["act"]);
-  assert.ok(run.click(["act", 1]));
+  assert.ok(run.click(move("act", 1)));
   assert.equal(run.sentence().words, "Server 1 hears 1 from client.");
 });
 
 test("the actor with the latest news leads on, and a guided scene offers only its story", () => {
   const run = start({ drive: "step", program: QUEUED });
-  run.click(["act", 0]);
+  run.click(move("act", 0));
   assert.equal(run.offers().lead.written, "server 1");
 
   const guided = start({ told: [[STORY[0][0]], STORY[1], beats(3000), true], guided: true });
   assert.deepEqual(guided.offers().acts, [["act"], [], []]);
-  guided.click(["act", 0]);
+  guided.click(move("act", 0));
   assert.deepEqual(guided.offers().acts, [[], [], []]);
 });
 
@@ -174,7 +174,7 @@ test("a judge's sentence ends a run although clicks are left, and a goal's does 
   const heard = binary("Equal", registerOf(actor(1, 1), 0), 1);
   for (const isFinal of [true, false]) {
     const run = start({ conclusions: [[heard, text("it is heard."), isFinal]] });
-    run.click(["act", 0]);
+    run.click(move("act", 0));
     play(run);
     assert.equal(run.sentence().words === "It is heard.", isFinal);
   }
@@ -183,7 +183,7 @@ test("a judge's sentence ends a run although clicks are left, and a goal's does 
 test("every sentence stays long enough, also with reduced motion", () => {
   for (const leaps of [false, true]) {
     const run = start();
-    run.make(["act", 0], ["act", 0]);
+    run.make(move("act", 0), move("act", 0));
     const shown = play(run, leaps).filter(({ words }) => words);
     assert.ok(shown.length > 1);
     for (const { words, ms } of shown) assert.ok(ms >= readingMs(words), `${words}: ${ms} ms`);
@@ -193,7 +193,7 @@ test("every sentence stays long enough, also with reduced motion", () => {
 test("a message takes over a second", () => {
   const mute = { ...SERVER, rules: [onMessage(0, 1)([], [])] };
   const run = start({ drive: "step", program: { roles: [CLIENT, mute] } });
-  run.click(["act", 0]);
+  run.click(move("act", 0));
   assert.deepEqual([totalMs(play(run)) > 1000, run.now], [true, 401]);
 });
 
@@ -235,12 +235,12 @@ test("a run that fails because an actor is down waits before its last try", () =
   const roles = [{ ...CLIENT, outside: false, rules: [retries] }, { ...SERVER, rules: [succeeds] }];
   const limits = [["tries", 3]];
   const run = start({ program: { roles }, cast: [1, 1], limits, faults: ["kill", "restart"] });
-  run.click(["kill", 1]);
+  run.click(move("kill", 1));
   play(run);
   assert.match(run.sentence().note, /waits for a repair: click server/);
   assert.equal(run.shownMoment().world.actors[0].registers[0], 2);
 
-  run.click(["restart", 1]);
+  run.click(move("restart", 1));
   play(run);
   assert.ok(wordsOf(run).includes("✓ Server has it."));
 });
@@ -248,8 +248,8 @@ test("a run that fails because an actor is down waits before its last try", () =
 test("a run stops at a violation, and Play goes on from there", () => {
   const claims = [["✕", false, binary("Equal", registerOf(actor(1, 1), 0), 0), text("too much.")]];
   const run = start({ claims, seeds: ["0123456789".repeat(13)] });
-  run.click(["act", 0]);
-  run.click(["act", 0]);
+  run.click(move("act", 0));
+  run.click(move("act", 0));
   play(run);
   assert.deepEqual([run.verdict()?.words, run.canGoOn()], ["✕ Too much.", true]);
   run.toggle();
@@ -273,9 +273,9 @@ test("a click takes an ordinary action before a timeout, unlike a bare click", (
   const keys = { drive: "step", program: { roles: [{ ...SERVER, rules }] }, cast: [1] };
   const [clicked, linked] = [start(keys), start(keys)];
   assert.deepEqual(clicked.offers().acts, [["act", "do"]]);
-  clicked.click(["act", 0]);
-  linked.make(["act", 0]);
-  assert.deepEqual([clicked.clicks, wordsOf(linked)], [[[1, "do", 0, 1]], ["It gives up."]]);
+  clicked.click(move("act", 0));
+  linked.make(move("act", 0));
+  assert.deepEqual([clicked.clicks, wordsOf(linked)], [[click(1, "do", 0, 1)], ["It gives up."]]);
 
   play(clicked);
   const { acts, signed } = clicked.offers();
@@ -285,13 +285,13 @@ test("a click takes an ordinary action before a timeout, unlike a bare click", (
 
 test("a crash and a restart leave a paused run paused", () => {
   const run = start({ faults: ["kill", "restart"] });
-  run.click(["act", 0]);
+  run.click(move("act", 0));
   run.toggle();
-  for (const move of [["kill", 1], ["kill", 2], ["restart", 1]]) {
-    assert.ok(run.click(move) && run.isPaused());
+  for (const fault of [move("kill", 1), move("kill", 2), move("restart", 1)]) {
+    assert.ok(run.click(fault) && run.isPaused());
   }
   run.toggle();
-  assert.ok(run.click(["kill", 1]) && run.moves);
+  assert.ok(run.click(move("kill", 1)) && run.moves);
 });
 
 test("during a story, only its next click has a ▶", () => {
@@ -314,10 +314,12 @@ function doAnything(run, below) {
   const { acts } = run.offers();
   const id = below(acts.length);
   const all = [
-    () => acts[id][0] && assert.ok(run.click([acts[id][below(acts[id].length)], id]), "it counts"),
+    () => acts[id][0] &&
+      assert.ok(run.click(move(acts[id][below(acts[id].length)], id)), "it counts"),
     () => run.next(), () => run.back(), () => run.undo(), () => run.toggle(), () => run.explain(),
-    () => run.toStep(below(run.steps.length + 1)), () => run.toEvent(!below(2)),
-    () => run.tick(below(250), !below(4)), () => play(run),
+    () => run.toStep(below(run.steps.length + 1)),
+    () => (below(2) ? run.toPreviousEvent() : run.toNextEvent()),
+    () => run.tick(below(250), { leaps: !below(4) }), () => play(run),
     () => run.branches.length && run.turn(below(run.branches.length)),
     () => !below(5) && run.reset(),
   ];

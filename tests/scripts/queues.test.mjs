@@ -13,7 +13,8 @@ function listQueue(begun, ...past) {
   const all = [...begun, ...past.flatMap(({ sent }) => sent)];
   const flying = new Set(all.filter((it) => !past.some(({ envelope }) => envelope === it)));
   const queue = ["", ""];
-  for (const [it, slot] of assignSlots({ begun }, { past, flying }, () => [0, 2])) {
+  const queueOf = () => ({ queue: 0, size: 2 });
+  for (const [it, slot] of assignSlots({ begun }, { past, flying }, queueOf)) {
     queue[slot] = it.name;
   }
   return queue;

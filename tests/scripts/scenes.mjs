@@ -1,9 +1,14 @@
 /** A scene for tests: clients ask servers, which count the requests. */
 import "../../web/player/simulation/lists.js";
+import { decodeClick, decodeMove } from "../../web/player/simulation/decode.js";
 import { prepare } from "../../web/player/simulation/scene.js";
 import {
   action, binary, everyone, local, onMessage, register, role, say, send, set, truth,
 } from "./program.mjs";
+
+/** A click and a move, written as briefly as in a page: `click(400, "kill", 1)`. */
+export const click = (...parts) => decodeClick(parts);
+export const move = (...parts) => decodeMove(parts);
 
 /** What a client does when it asks. */
 export const ASKS = [

@@ -1,7 +1,7 @@
 // The geometry of walls, and the names of actors.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { joinName } from "../../web/player/draw/actor_name.js";
+import { joinName, unseen, visible } from "../../web/player/draw/actor_name.js";
 import { wallBetween } from "../../web/player/draw/wall.js";
 
 const square = (x, y) => ({ x, y, width: 80, height: 80 });
@@ -10,9 +10,9 @@ const layoutOf = (areas) => ({ actors: areas.map((area) => ({ area })), bounds, 
 
 test("words that cannot be seen are in parentheses, unless they come last", () => {
   const name = joinName([
-    [["A2", true], ["acceptor", false], ["", false]],
-    [["promised", false], ["1", true]],
-    [["votes 2/3", false]],
+    [visible("A2"), unseen("acceptor"), unseen("")],
+    [unseen("promised"), visible("1")],
+    [unseen("votes 2/3")],
   ]);
   assert.equal(name, "A2 (acceptor, promised) 1, votes 2/3");
 });

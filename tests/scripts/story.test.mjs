@@ -12,7 +12,7 @@ import { isTold } from "../../web/player/simulation/story_timing.js";
 import {
   action, binary, call, everyone, register, role, set, truth,
 } from "./program.mjs";
-import { scene } from "./scenes.mjs";
+import { click, scene } from "./scenes.mjs";
 
 const told = (run) => storyOf(run.scene, run.events).map(({ at, words }) => `${at}: ${words}`);
 const played = (clicks, more) => {
@@ -27,8 +27,9 @@ const linkTo = (one, run) =>
   fragment(one, { ...run, played: { at: () => ({ world: worldOf(0) }) } });
 
 test("events are described in sentences", () => {
-  const clicks = [[0, "kill", 2], [10, "act", 0], [20, "isolate", 1], [20, "heal", 1],
-    [30, "duplicate", 0, 1, 0], [40, "drop", 0, 1, 0], [2000, "restart", 2]];
+  const clicks = [click(0, "kill", 2), click(10, "act", 0), click(20, "isolate", 1),
+    click(20, "heal", 1), click(30, "duplicate", 0, 1, 0), click(40, "drop", 0, 1, 0),
+    click(2000, "restart", 2)];
   assert.deepEqual(told(played(clicks)), [
     "0: Server 2 crashes.",
     "10: Client asks.",
@@ -45,7 +46,7 @@ test("a rule without a sentence is told by what it changes, and nothing else by 
   const mute = [action("count", true)([truth(true)], [set(0, binary("Plus", register(0), 1))]),
     action("rest", true)([truth(true)], [])];
   const lamp = role("lamp", [["light", 0, false]], mute);
-  const clicks = [[0, "do", 0, 0], [10, "do", 0, 0], [20, "do", 0, 1]];
+  const clicks = [click(0, "do", 0, 0), click(10, "do", 0, 0), click(20, "do", 0, 1)];
   assert.deepEqual(told(played(clicks, { program: { roles: [lamp] }, cast: [1] })),
     ["0: Lamp runs “count” and changes light from 0 to 1.", 
     "10: Lamp runs “count” and changes light from 1 to 2.", 
@@ -91,7 +92,7 @@ test("texts at the same moment are stacked if they would overlap", () => {
 });
 
 test("a link restores its run, but only with clicks that a reader could make", () => {
-  const clicks = [[0, "act", 0], [400, "kill", 1], [500, "drop", 0, 2, 0]];
+  const clicks = [click(0, "act", 0), click(400, "kill", 1), click(500, "drop", 0, 2, 0)];
   const link = linkTo(scene(), { seed: 1, clicks, now: 1200.7, without: [] });
   assert.match(link, /^#run=1\/0a0\.400k1\.500x0-2-0\/1200_2\.\w+$/);
   const all = scene({ faults: ["kill", "drop"] });
@@ -105,7 +106,7 @@ test("a link restores its run, but only with clicks that a reader could make", (
 
 test("a link says whether its run still looks the same", () => {
   const one = scene();
-  const link = linkTo(one, { seed: 0, clicks: [[0, "act", 0]], now: 5000, without: [] });
+  const link = linkTo(one, { seed: 0, clicks: [click(0, "act", 0)], now: 5000, without: [] });
   const linked = fromFragment(one, link);
   const holding = (held) => ({ played: { at: () => ({ world: worldOf(held) }) } });
   assert.deepEqual([0, 1].map((held) => isAsLinked(holding(held), linked)), [true, false]);
@@ -159,7 +160,7 @@ test("readers can do exactly what the scene offers", () => {
   const moment = (clicks, time) => playRun(one, 0, clicks).at(time);
   assert.deepEqual(doable(one, moment([], 0), client), ["act"]);
   assert.deepEqual(doable(one, moment([], 0), server), ["kill", "isolate"]);
-  const dead = moment([[0, "kill", 1], [0, "isolate", 1]], 5);
+  const dead = moment([click(0, "kill", 1), click(0, "isolate", 1)], 5);
   assert.deepEqual(doable(one, dead, server), ["restart"]);
   assert.deepEqual(offered(one, true), ["drop"]);
   assert.equal(clickOf(one, ["act", "kill"]), "act");
@@ -183,15 +184,16 @@ test("a reader chooses among all actions by hand, and then among actors", () => 
     const all = doable(one, moment, one.actors[0]);
     return [clickOf(one, all), itemsOf(one, moment, all, one.actors[0])];
   };
+  const does = (rule, choice) => ({ what: "do", rule, choice });
   const helps = { words: "help …", among: [
-    { words: "node 2", what: ["do", 1] }, { words: "node 3", what: ["do", 1, 1] }] };
+    { words: "node 2", move: does(1) }, { words: "node 3", move: does(1, 1) }] };
   assert.deepEqual(itemsFor(named("rest")), ["act", [
-    { words: "rest", what: ["do", 0], group: undefined }]]);
+    { words: "rest", move: does(0), group: undefined }]]);
   assert.deepEqual(itemsFor(named("give_up"), named("help", others)), ["menu", [
-    { words: "give up", what: ["do", 0], group: undefined }, helps]]);
+    { words: "give up", move: does(0), group: undefined }, helps]]);
   assert.deepEqual(itemsFor(named("pay", numbers)), ["menu", [
-    { words: "pay 2", what: ["do", 0], group: undefined },
-    { words: "pay 3", what: ["do", 0, 1], group: undefined }]]);
+    { words: "pay 2", move: does(0), group: undefined },
+    { words: "pay 3", move: does(0, 1), group: undefined }]]);
   const [, many] = itemsFor(named("pay", call("Range", 1, 8)));
   assert.deepEqual(many.map(({ group }) => group), Array(8).fill("pay"));
 });

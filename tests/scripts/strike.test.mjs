@@ -2,12 +2,13 @@
 import "./words.mjs";
 import assert from "node:assert/strict";
 import test from "node:test";
+import { decodeStory } from "../../web/player/simulation/decode.js";
 import { fragment, fromFragment } from "../../web/player/simulation/link.js";
 import { strike } from "../../web/player/simulation/scene.js";
 import { playRun } from "../../web/player/simulation/timeline.js";
 import { comesTrue, telling } from "../../web/player/simulation/story_timing.js";
 import { either, labelled, truth } from "./program.mjs";
-import { ASKS, MAY_ASK, scene, wire } from "./scenes.mjs";
+import { ASKS, click, MAY_ASK, scene, wire } from "./scenes.mjs";
 
 /**
  * A client that asks only if a guard allows it, with its statements in a block. Everything has a
@@ -41,7 +42,7 @@ const runs = (one, clicks, seed = 0) => {
   const held = world.actors.map(({ registers: [first] }) => first);
   return { held, events };
 };
-const thrice = [[0, "act", 0], [10, "act", 0], [20, "act", 0]];
+const thrice = [click(0, "act", 0), click(10, "act", 0), click(20, "act", 0)];
 
 const linkTo = (one, run) => fragment(one, { ...run, played: playRun(one, run.seed, run.clicks) });
 
@@ -59,11 +60,11 @@ test("lines that are struck out have no effect until they are restored", () => {
   // A line inside a struck-out block may be struck out too.
   assert.deepEqual(held(["count", "block"]), [0, 0, 0]);
   assert.deepEqual(held(["rule"]), [2, 0, 0]);
-  const crash = [...thrice, [5000, "kill", 1], [5001, "restart", 1]];
+  const crash = [...thrice, click(5000, "kill", 1), click(5001, "restart", 1)];
   assert.deepEqual(held([], crash), [2, 3, 3]);
   assert.deepEqual(held(["durable"], crash), [2, 0, 3]);
   assert.deepEqual(held([]), [2, 3, 3]);
-  assert.equal(one.roles, one.wire.program.roles);
+  assert.equal(one.roles, one.data.program.roles);
 });
 
 test("with one line struck out, the run that a search found becomes a second story", () => {
@@ -72,27 +73,28 @@ test("with one line struck out, the run that a search found becomes a second sto
     const { events } = runs(one, telling(one, nth));
     return events.filter(({ what }) => what === "deliver").map(({ at, me }) => [at, me.id]);
   };
-  assert.deepEqual([one.stories, heard(0)], [[told], [[605, 2]]]);
+  assert.deepEqual([one.stories, heard(0)], [[decodeStory(told)], [[605, 2]]]);
   strike(one, ["guard"]);
-  assert.deepEqual([one.stories, heard(1)], [[told, found], [[605, 2], [705, 1]]]);
+  assert.deepEqual([one.stories, heard(1)], [[told, found].map(decodeStory), [[605, 2], [705, 1]]]);
   strike(one, ["guard", "rule"]);
-  assert.deepEqual(one.stories, [told]);
+  assert.deepEqual(one.stories, [decodeStory(told)]);
 });
 
 test("a sentence may no longer be true when a line is struck out", () => {
   const one = withLabels();
-  const isTrue = () => comesTrue(one, told, playRun(one, 0, telling(one)), 1);
+  const isTrue = () => comesTrue(one, decodeStory(told), playRun(one, 0, telling(one)), 1);
   assert.equal(isTrue(), true);
   strike(one, ["block"]);
   assert.equal(isTrue(), false);
   // Servers cannot act, so this click has no effect.
   const idle = [[[5, "act", 1]], [], [[900, [], []]], 1];
-  assert.equal(comesTrue(one, idle, playRun(scene({ told: idle }), 0, telling(one)), 1), false);
+  const played = playRun(scene({ told: idle }), 0, telling(one));
+  assert.equal(comesTrue(one, decodeStory(idle), played, 1), false);
 });
 
 test("a link includes the lines that are struck out", () => {
   const one = withLabels();
-  const clicks = [[5, "leave", 1], [9, "act", 0]];
+  const clicks = [click(5, "leave", 1), click(9, "act", 0)];
   const link = linkTo(one, { seed: 1, clicks, now: 7, without: ["guard"] });
   assert.match(link, /^#run=1\/5l1\.9a0\/7\/guard_/);
   const { seed, without, asksTooMuch } = fromFragment(one, link);
@@ -108,17 +110,17 @@ test("a link to what goes wrong without a line still shows it", () => {
   // The first versions gave such a run a seed of its own, after those of the scene.
   const { clicks, now, without, isOther } =
     fromFragment(withLabels(), "#run=2/700a0/2100/guard");
-  assert.deepEqual([clicks[0][2], now, without, isOther], [1, 900, ["guard"], true]);
+  assert.deepEqual([clicks[0].story, now, without, isOther], [1, 900, ["guard"], true]);
   assert.equal(fromFragment(withLabels(), "#run=3/700a0/2100/guard"), undefined);
 });
 
 test("a line that a scene leaves out can be restored", () => {
   const one = scene({ program: { roles, labels }, switches, lacks: ["guard"], told });
   const held = () => runs(one, thrice).held;
-  assert.deepEqual([held(), one.stories], [[3, 6, 6], [told]]);
+  assert.deepEqual([held(), one.stories], [[3, 6, 6], [decodeStory(told)]]);
   strike(one, []);
-  assert.deepEqual([held(), one.stories], [[2, 3, 3], [told]]);
-  const clicks = [[5, "act", 0]];
+  assert.deepEqual([held(), one.stories], [[2, 3, 3], [decodeStory(told)]]);
+  const clicks = [click(5, "act", 0)];
   const link = linkTo(one, { seed: 0, clicks, now: 7, without: [] });
   assert.match(link, /^#run=0\/5a0\/7\/\._/);
   assert.deepEqual(fromFragment(one, link).without, []);

@@ -5,7 +5,8 @@
  * @import { Answers } from "./controls.js"
  */
 import { find, findAll, make } from "../make.js";
-import { prepare } from "../player/simulation/scene.js";
+import { decodeScene, decodeVariant } from "../player/simulation/decode.js";
+import { sceneFrom } from "../player/simulation/scene.js";
 import { DO } from "../reader/actions.js";
 import { markWaiting, markWay, WITHIN } from "../reader/go.js";
 import { recordAnswer } from "../reader/progress.js";
@@ -27,6 +28,8 @@ export class Exercise {
   #variants;
   /** @type {import("../player/types.js").WireScene & import("../api.js").WireExercise} */
   #wire = JSON.parse(find("#scene").textContent);
+  #sceneData = decodeScene(this.#wire);
+  #explanations = this.#wire.variants.map(decodeVariant);
   #overlay = new Overlay();
   #caption = [...find("[role=status]").childNodes];
   /** @type {Playback | undefined} */
@@ -99,10 +102,10 @@ export class Exercise {
     find("main > .stage").replaceWith(picture);
     this.#overlay.clear(picture);
 
-    const [diagram, runs] = this.#wire.variants[this.#nth];
+    const { diagram, runs } = this.#explanations[this.#nth];
     const run = isWatched && runs[variant.parts[this.focus].run ?? -1];
     if (run) {
-      const scene = prepare({ ...this.#wire, diagram });
+      const scene = sceneFrom({ ...this.#sceneData, diagram });
       // A number refers to an earlier variant with the same layout.
       const own = this.#wire.variantPictures[this.#nth];
       const data = /** @type {import("../api.js").PictureData} */ (

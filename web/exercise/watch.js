@@ -29,11 +29,11 @@ export class Playback {
   /**
    * @param {Scene} scene
    * @param {SVGSVGElement} picture
-   * @param {[Story, string[]]} run its story, and the sentence of each beat but the first
+   * @param {{ story: Story, sentences: string[] }} run with the sentence of each beat but the first
    * @param {PictureData} data the places in that picture
    * @param {(sentence: string, position: string) => void} tell
    */
-  constructor(scene, picture, [story, sentences], data, tell) {
+  constructor(scene, picture, { story, sentences }, data, tell) {
     for (const given of findAll("[data-given]", picture)) given.remove();
     picture.classList.add("telling", "watched");
     scene.stories = [story];
@@ -48,7 +48,7 @@ export class Playback {
       // With reduced motion, each beat is shown at its end.
       const now = still.matches ? endOf(story, beat) : this.#now;
       const since = endOf(story, beat - 1);
-      stage.draw(played, now, undefined, undefined, since, !this.#isOver(), story[2][beat - 1]);
+      stage.draw({ played, now, since, moves: !this.#isOver(), beat: story.beats[beat - 1] });
       tell(sentences[beat - 2], `${beat - 1}/${sentences.length}`);
     };
     this.#play(performance.now());
@@ -80,7 +80,7 @@ export class Playback {
   step(by) {
     const isAtEnd = this.#now === endOf(this.#story, this.#beat());
     const beat = this.#beat() + (by > 0 && !isAtEnd ? 0 : by);
-    if (beat < 2 || beat > this.#story[2].length) return false;
+    if (beat < 2 || beat > this.#story.beats.length) return false;
     this.stop();
     this.#now = endOf(this.#story, beat);
     this.#draw();

@@ -10,8 +10,11 @@ import { inTalk, isAbove, tellTalk } from "../reader/talk.js";
 import { fragment } from "./simulation/link.js";
 import { endOf } from "./simulation/story_timing.js";
 
-/** The address for the current state of a run. @type {(scene: Scene, run: Run) => string} */
-function addressOf(scene, run) {
+/**
+ * The address for the current state of a run.
+ * @type {(scene: Scene, run: Run, handIn: () => string) => string}
+ */
+function addressOf(scene, run, handIn) {
   const embed = document.documentElement.dataset.embed === "" ? "#embed" : "";
   const story = run.told();
   const isOpening = run.isWhole() && (!run.clicks.length || (story && !run.beat()));
@@ -20,19 +23,20 @@ function addressOf(scene, run) {
   // beat, or while the beat is playing.
   const isBeat = run.isWhole() && story && story === scene.stories[0] &&
     (run.moves || run.now === endOf(story, run.beat()));
-  return embed + (isBeat ? `#beat=${run.beat()}` : run.address() || fragment(scene, run));
+  return embed + (isBeat ? `#beat=${run.beat()}` : handIn() || fragment(scene, run));
 }
 
 /**
- * Returns a function to call whenever the run has changed.
- * @type {(scene: Scene, run: Run) => () => void}
+ * Returns a function to call whenever the run has changed. `handIn` returns the fragment of
+ * homework, which takes the place of an ordinary link.
+ * @type {(scene: Scene, run: Run, handIn: () => string) => () => void}
  */
-export function addressKeeper(scene, run) {
+export function addressKeeper(scene, run, handIn) {
   let waiting = 0;
   const write = () => {
     waiting = 0;
     markBusy("address", false);
-    const address = addressOf(scene, run);
+    const address = addressOf(scene, run, handIn);
     if (isAbove) tellTalk({ do: "moved", hash: /#.*|$/.exec(address)?.[0] });
     else if (!inTalk && !isStaying()) history.replaceState(history.state, "", address);
   };

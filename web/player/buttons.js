@@ -2,7 +2,7 @@
  * The buttons below the picture. Each does several things at the same moment, as far as they are
  * possible.
  *
- * @import { Act, Run, Scene } from "./types.js"
+ * @import { Move, Run, Scene } from "./types.js"
  */
 import { findAll } from "../make.js";
 import { CHANGES } from "./simulation/world.js";
@@ -12,7 +12,7 @@ import { CHANGES } from "./simulation/world.js";
  * @type {(scene: Scene, run: Run) => () => void}
  */
 export function startButtons(scene, run) {
-  /** @type {(nth: number) => [Act, ...number[]][]} */
+  /** @type {(nth: number) => Move[]} */
   const movesOf = (nth) => {
     const { actors } = run.shownMoment().world;
     const aimed = (scene.aimed?.[nth] ?? []).flatMap(({ fault, word }) => {
@@ -21,9 +21,9 @@ export function startButtons(scene, run) {
       // A leader that is cut off may not know that it has been replaced.
       const connected = holders.filter(({ id }) => !actors[id].apart);
       return (connected.length ? connected : holders)
-        .map(({ id }) => /** @type {[Act, number]} */ ([fault, id]));
+        .map(({ id }) => ({ what: fault, actor: id }));
     });
-    return [...scene.buttons[nth].map(([, ...move]) => move), ...aimed];
+    return [...scene.buttons[nth], ...aimed];
   };
   const buttons = findAll(".buttons button");
   buttons.forEach((button, nth) => {

@@ -42,8 +42,8 @@ function decorate({ palette, actors }, words) {
   // A shorter value, such as `a` or `no`, may just as well be an ordinary word.
   const isValue = (/** @type {string} */ text) =>
     /^\p{L}.{2}/u.test(text) && actors.every(({ name }) => name !== text);
-  const fills = new Map(palette?.words.filter(([it]) => isValue(it))
-    .map(([it, fill]) => [it.toLowerCase(), fill]));
+  const fills = new Map(palette?.words.filter(({ text }) => isValue(text))
+    .map(({ text, fill }) => [text.toLowerCase(), fill]));
   const values = [...fills.keys()].map((it) => it.replace(/[^\p{L}\d ]/gu, "."));
   const pattern = new RegExp(`(^[✓✕]|\\b(?:${values.join("|") || "[]"})\\b)`, "iu");
   const parts = words.split(pattern).map((part, nth) => {

@@ -23,7 +23,7 @@ export function clockOf(run, draw) {
     // A hidden tab gets no animation frames. When it is visible again, the run continues where it
     // was.
     const passed = Math.max(0, Math.min(FRAME_MS_MAX, time - last));
-    run.tick(passed, still.matches);
+    run.tick(passed, { leaps: still.matches });
     if (run.moves && run.now !== now && !still.matches) draw();
     wake(time);
   };

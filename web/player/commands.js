@@ -37,17 +37,20 @@ function offerLink(page, hash, start) {
   panel(word("link"), ...fields);
 }
 
-/** Registers the commands with the page. @type {(scene: Scene, run: Run) => void} */
-export function startCommands(scene, run) {
+/**
+ * Registers the commands with the page.
+ * @type {(scene: Scene, run: Run, page: { canReset: boolean, isRuleOpen: () => boolean }) => void}
+ */
+export function startCommands(scene, run, { canReset, isRuleOpen }) {
   Object.assign(DO, {
     reset() {
-      if (find("[data-do=reset]:disabled")) return say(word("nothing_to_reset"));
+      if (!canReset) return say(word("nothing_to_reset"));
       run.reset();
       say(word("reset_done"));
     },
     play: () => run.toggle(),
-    back: () => run.toEvent(false),
-    forward: () => run.toEvent(true),
+    back: () => run.toPreviousEvent(),
+    forward: () => run.toNextEvent(),
     undo: () => run.undo(),
     seed: () => run.again(),
     story: () => run.tell(),
@@ -72,7 +75,7 @@ export function startCommands(scene, run) {
       // The menu covers the place where the answer appears.
       find("#menu").hidePopover();
       DO.rule();
-      find(".ruled > #rule")?.scrollIntoView({ block: "center" });
+      if (isRuleOpen()) find("main > #rule")?.scrollIntoView({ block: "center" });
     },
   });
   KEYS.splice(

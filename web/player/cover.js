@@ -2,7 +2,7 @@
  * The picture of a cover: it shows a telling moment of a run, and plays that run when it is
  * clicked. crates/generator/src/moment/poster.rs picks the moment.
  *
- * @import { Click, Poster, Run, Scene } from "./types.js"
+ * @import { PosterSource, Run, Scene } from "./types.js"
  */
 import { find, make } from "../make.js";
 import { word } from "../words.js";
@@ -13,15 +13,15 @@ import { playRun } from "./simulation/timeline.js";
 const RUN_MS = 15_000;
 
 /**
- * Returns a function that gives the run and the time that the cover shows, until something happens.
+ * Finds the run and the time that the cover shows, until something happens.
  * The run is the one in which everybody who can act at the start does so.
- * @type {(scene: Scene, run: Run) => (() => Poster | undefined) | undefined}
+ * @type {(scene: Scene, run: Run) => PosterSource | undefined}
  */
 export function posterOf(scene, run) {
   const opening = run.played.at(0);
   const able = scene.actors.filter((me) => doable(scene, opening, me)[0] === "act");
   if (!find("body.cover") || !able.length) return undefined;
-  const clicks = able.map(({ id }) => /** @type {Click} */ ([0, "act", id]));
+  const clicks = able.map(({ id }) => ({ at: 0, what: "act", actor: id }));
   const played = playRun(scene, 0, clicks, RUN_MS);
   const time = Number(find("[data-poster]")?.dataset.poster ?? 0);
 
@@ -32,12 +32,12 @@ export function posterOf(scene, run) {
     if (!isShown() || !isPress) return;
     event.stopPropagation();
     event.preventDefault();
-    run.make(...clicks.map(([, ...move]) => move));
+    run.make(...clicks);
   };
   // The actors that would be clicked may be hidden.
   const button = make("button", { class: "start" }, word("play"));
   button.addEventListener("click", start);
   find(".controls").prepend(button);
   for (const type of ["click", "keydown"]) find("svg.stage").addEventListener(type, start, true);
-  return () => (isShown() ? [played, time] : undefined);
+  return { current: () => (isShown() ? { played, now: time } : undefined) };
 }

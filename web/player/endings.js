@@ -18,7 +18,7 @@ export function markEnding({ actors, program, endings: called }, world, sign) {
   const list = find("#endings ul");
   if (!program.outcome || !called || !list) return;
 
-  const [role, register] = program.outcome;
+  const { role, register } = program.outcome;
   const held = actors
     .filter((me) => me.role === role)
     .map((me) => world.actors[me.id].registers[register])

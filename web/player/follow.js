@@ -23,14 +23,14 @@ export function followerOf() {
   /** @param {Happening} event */
   const actorsOf = ({ me, envelope }) => (envelope ? [me, envelope.from] : [me]);
 
-  /** @type {(events: Happening[], look: Actor[]) => void} */
-  return (events, look) => {
+  /** @type {(step: { events: Happening[], look: Actor[], isRuleOpen: boolean }) => void} */
+  return ({ events, look, isRuleOpen }) => {
     const page = /** @type {Element} */ (document.scrollingElement);
     const latest = events.at(-1);
     if (!latest || page.scrollHeight <= innerHeight) return;
 
     // Below the picture, the rule is what the reader has asked for.
-    const rule = find(".ruled > #rule")?.getBoundingClientRect();
+    const rule = isRuleOpen && find("main > #rule")?.getBoundingClientRect();
     if (rule) return scrollBy(0, rule.bottom + AIR - under.getBoundingClientRect().top);
 
     const svg = find("svg.stage");

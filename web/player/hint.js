@@ -14,6 +14,7 @@ export function hintOf() {
   let isUnderstood = !!stored(UNDERSTOOD, undefined, "localStorage");
   /** @type {boolean | undefined} */
   let had;
+  let isHidden = false;
 
   /** @param {boolean} hasBegun */
   return (hasBegun) => {
@@ -26,8 +27,9 @@ export function hintOf() {
 
     // Once it has taken room, it keeps that, so that the picture stays where it is. Only a low
     // window cannot spare it.
-    if (had === undefined) hint.hidden = isUnderstood || /#(run|play|beat)/.test(location.hash);
-    else hint.hidden ||= isUnderstood && matchMedia("(max-height: 30rem)").matches;
+    if (had === undefined) isHidden = isUnderstood || /#(run|play|beat)/.test(location.hash);
+    else isHidden ||= isUnderstood && matchMedia("(max-height: 30rem)").matches;
+    hint.hidden = isHidden;
     had = hasBegun;
     hint.classList.toggle("understood", hasBegun || isUnderstood);
   };

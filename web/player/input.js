@@ -1,107 +1,196 @@
 /**
  * Turns clicks on the picture, and the keys that do the same, into moves of a run.
  *
- * @import { Act, Actor, Run, Scene } from "./types.js"
+ * Whenever an actor or a message is drawn, draw/clickable.js records what its element stands for
+ * and what a click on it does. This module finds the element that the reader means, and joins the
+ * two records. For example, the figure of the first actor has the target `{ actor: 0 }`. If that
+ * actor can act, a click on it calls
+ *
+ *     run.click({ what: "act", actor: 0 })
+ *
+ * If there are several things to choose from, a menu opens first. If the actor can do nothing, a
+ * notice says why. Nothing is drawn here: the run reports its change, and player.js then draws the
+ * page. Read on at `Run.click` in playback/run.js.
+ *
+ * @import { About } from "./draw/clickable.js"
+ * @import { Actor, Move, Run, Scene } from "./types.js"
  */
 import { find, findAll } from "../make.js";
 import { say } from "../reader/say.js";
 import { fill, word } from "../words.js";
-import { ABOUT } from "./draw/clickable.js";
+import { ABOUT, ON_CLICK } from "./draw/clickable.js";
 import { offer } from "./menu.js";
 import { narrate } from "./playback/narrator.js";
 import { isTimer, itemsOf, momentOfClick } from "./simulation/offers.js";
 import { capitalized } from "./simulation/story.js";
 import { enabled } from "./simulation/world.js";
 
-/**
- * Says why a click on an actor does nothing, and what would do something.
- * @type {(scene: Scene, run: Run, me: Actor) => string}
- */
-function whyIdle(scene, run, me) {
-  if (run.isWon()) return word("game_over");
-  const moment = run.shownMoment();
-  const instead = narrate(scene, run).asks.invitation;
-  if (scene.guided && !instead) return word("no_more_clicks");
-
-  const hasTimer = scene.drive === "step" && !scene.guided &&
-    enabled(scene, moment.world, me).some((action) => isTimer(me, action));
-  const idle = hasTimer ? word("timer_waits") : word("no_action");
-  const why = moment.world.actors[me.id].alive ? idle : `${word("has_crashed")}.`;
-  return `${capitalized(fill(why, { who: me.name }))} ${instead}`.trim();
-}
-
-/** How far from a token a click still hits it, in pixels. */
+/** How far from the middle of a message a click still hits it, in pixels. */
 const REACH_PX = 30;
 
-/**
- * The message that a pointer is on or near to, unless it is on a control or on an actor's shape.
- * @type {(event: PointerEvent) => Element | undefined}
- */
-function findAimedAt({ target, x, y }) {
-  const element = /** @type {Element} */ (target);
-  const own = element.closest("[data-message][data-click]");
-  if (own || !element.closest("svg.stage") || element.closest(".badge, .else, .count")) {
-    return own ?? undefined;
+export class PictureInput {
+  #scene;
+  #run;
+  #explainIdle;
+  /**
+   * The message that was under the pointer when it went down. Messages move, so it may be somewhere
+   * else by the time of the click.
+   * @type {Element | undefined}
+   */
+  #aimedAt;
+
+  /**
+   * @param {Scene} scene
+   * @param {Run} run
+   * @param {(actor: Actor) => string} explainIdle a game's reason why an actor cannot act, or ""
+   */
+  constructor(scene, run, explainIdle) {
+    this.#scene = scene;
+    this.#run = run;
+    this.#explainIdle = explainIdle;
   }
-  const tokens = findAll("[data-message][data-click]:not(.queued)").map((it) => {
-    const { left, right, top, bottom } = (find(".body", it) ?? it).getBoundingClientRect();
-    return { it, distance: Math.hypot((left + right) / 2 - x, (top + bottom) / 2 - y) };
-  });
-  const [nearest] = tokens.sort((a, b) => a.distance - b.distance);
-  return nearest?.distance < REACH_PX ? nearest.it : undefined;
+
+  /**
+   * Listens on an element around the picture, which is itself replaced when the cast changes.
+   * @param {HTMLElement} container
+   */
+  listenOn(container) {
+    container.addEventListener("pointerdown", (event) => {
+      this.#aimedAt = findMessageNear(event);
+    });
+    container.addEventListener("click", (event) => this.#onClick(event));
+    container.addEventListener("keydown", (event) => this.#onKey(event));
+  }
+
+  /** @param {MouseEvent} event */
+  #onClick(event) {
+    const target = targetOf(event);
+    // `detail` counts clicks in quick succession. It is 0 if no pointer was involved.
+    const isByPointer = event.detail > 0;
+    const isRepeated = event.detail > 1;
+
+    // If the pointer left the focus on an actor, the next key would draw a frame around it.
+    if (isByPointer) find("svg.stage:focus, svg.stage :focus")?.blur();
+    if (isRepeated && !takesRepeatedClicks(target)) return;
+    this.#press(isByPointer && this.#aimedAt?.isConnected ? this.#aimedAt : target);
+  }
+
+  /** @param {KeyboardEvent} event */
+  #onKey(event) {
+    const target = targetOf(event);
+    const isPress = event.key === "Enter" || event.key === " ";
+    if (!isPress || !target.closest("svg.stage")) return;
+    event.preventDefault();
+    this.#press(target);
+  }
+
+  /** Makes the move of an element, or opens its menu. @param {Element} target */
+  #press(target) {
+    const clickable = findClickable(target);
+    if (!clickable) return this.#refuse(this.#actorAt(target));
+
+    // This clears the notice about an earlier click.
+    say("");
+    const { element, about, what } = clickable;
+    if (what === "menu") return this.#openMenu(element, about);
+
+    const hasEffect = this.#run.click({ ...about.target, what });
+    if (!hasEffect) this.#refuse(this.#actorOf(about));
+  }
+
+  /** @type {(element: Element, about: About) => void} */
+  #openMenu(element, about) {
+    const scene = this.#scene;
+    const run = this.#run;
+    const actor = this.#actorOf(about);
+
+    // An actor's menu includes what it can do once the messages on their way to it have arrived.
+    const moment = actor ? momentOfClick(scene, run.shownMoment(), actor) : run.shownMoment();
+    const items = about.items ?? itemsOf(scene, moment, about.can(moment), actor);
+
+    /** @param {Move} move */
+    const choose = (move) => {
+      const hasEffect = run.make({ ...about.target, ...move });
+      if (!hasEffect) this.#refuse(actor);
+    };
+    offer(scene, run, element, about.called, items, choose, about.carries?.());
+  }
+
+  /** Undefined for a message. @param {About} about */
+  #actorOf({ target }) {
+    return this.#scene.actors.find(({ id }) => id === target.actor);
+  }
+
+  /** The actor whose figure, or whose bar in a diagram, has this part. @param {Element} part */
+  #actorAt(part) {
+    const owner = /** @type {SVGElement?} */ (part.closest("[data-actor], .bar"));
+    const { actor, lane } = owner?.dataset ?? {};
+    return this.#scene.actors.find(({ id, written }) => written === actor || `${id}` === lane);
+  }
+
+  /** Tells the reader why their click has done nothing, if it was on an actor. */
+  #refuse(/** @type {Actor | undefined} */ actor) {
+    if (!actor) return;
+    if (this.#run.isWon()) say(word("game_over"));
+    else say(this.#explainIdle(actor) || this.#whyIdle(actor));
+  }
+
+  /** Says why an actor cannot act, and whom to click instead. @param {Actor} actor */
+  #whyIdle(actor) {
+    const scene = this.#scene;
+    const { world } = this.#run.shownMoment();
+    const { invitation } = narrate(scene, this.#run).asks;
+    if (scene.guided && !invitation) return word("no_more_clicks");
+
+    const hasTimer = scene.drive === "step" && !scene.guided &&
+      enabled(scene, world, actor).some((action) => isTimer(actor, action));
+    const idle = hasTimer ? word("timer_waits") : word("no_action");
+    const why = world.actors[actor.id].alive ? idle : `${word("has_crashed")}.`;
+    return `${capitalized(fill(why, { who: actor.name }))} ${invitation}`.trim();
+  }
+}
+
+/** @param {Event} event */
+const targetOf = (event) => /** @type {Element} */ (event.target);
+
+/** Finds the innermost element around this one that a click does something to. */
+function findClickable(/** @type {Element | null} */ element) {
+  for (; element; element = element.parentElement) {
+    const about = ABOUT.get(element);
+    const what = ON_CLICK.get(element);
+    if (about && what) return { element, about, what };
+  }
+  return undefined;
 }
 
 /**
- * Starts listening. `explain` may know better why an actor cannot act.
- * @type {(scene: Scene, run: Run, explain?: (me: Actor) => string) => void}
+ * Whether the second half of a double click counts. Readers may click an actor quickly to let it
+ * take several steps. But they do not mean to restart an actor that they have just crashed, to send
+ * a request twice, or to deliver the message that has moved up in a queue.
+ * @param {Element} target
  */
-export function listenToPicture(scene, run, explain) {
-  /** @param {Actor | undefined} me */
-  const refuse = (me) => me && say((!run.isWon() && explain?.(me)) || whyIdle(scene, run, me));
+function takesRepeatedClicks(target) {
+  if (target.closest(".queued")) return false;
+  const figure = target.closest("[data-actor]");
+  return !figure || (ON_CLICK.get(figure) === "act" && !ABOUT.get(figure)?.isOptional);
+}
 
-  /** @param {any} target */
-  const press = (target) => {
-    const element = target.closest?.("[data-click]");
-    const about = element && ABOUT.get(element);
-    if (!about) {
-      const { actor, lane } = target.closest?.("[data-actor], .bar")?.dataset ?? {};
-      return refuse(scene.actors.find(({ id, written }) => written === actor || `${id}` === lane));
-    }
+/**
+ * Finds the message that a pointer is on or near to. Messages are small and move, so a near miss
+ * counts, unless it hits an actor's shape or one of the buttons on it.
+ * @type {(event: PointerEvent) => Element | undefined}
+ */
+function findMessageNear(event) {
+  const target = targetOf(event);
+  const hit = findClickable(target);
+  if (hit?.about.target.message) return hit.element;
+  if (!target.closest("svg.stage") || target.closest(".badge, .else, .count")) return undefined;
 
-    say("");
-    const me = about.ids.length === 1 ? scene.actors[about.ids[0]] : undefined;
-    /** @type {(what: Act, ...more: number[]) => unknown} */
-    const does = (what, ...more) => run.make([what, ...about.ids, ...more]) || refuse(me);
-    const { click } = element.dataset;
-    if (click !== "menu") return run.click([click, ...about.ids]) || refuse(me);
-
-    const shown = run.shownMoment();
-    const moment = me ? momentOfClick(scene, shown, me) : shown;
-    const items = about.items ?? itemsOf(scene, moment, about.can(moment), me);
-    offer(scene, run, element, about.called, items, does, about.carries?.());
-  };
-
-  const main = find("main");
-  // A token has moved on by the time the finger is lifted.
-  /** @type {Element | undefined} */
-  let aimedAt;
-  main.addEventListener("pointerdown", (/** @type {PointerEvent} */ event) => {
-    aimedAt = findAimedAt(event);
+  const messages = findAll("[data-message]:not(.queued)").filter((it) => ON_CLICK.get(it));
+  const measured = messages.map((element) => {
+    const { x, y, width, height } = (find(".body", element) ?? element).getBoundingClientRect();
+    return { element, distance: Math.hypot(x + width / 2 - event.x, y + height / 2 - event.y) };
   });
-  main.addEventListener("click", (/** @type {any} */ { target, detail }) => {
-    // If the pointer left the focus on an actor, the next key would draw a frame around it.
-    if (detail) find("svg.stage:focus, svg.stage :focus")?.blur();
-    // The second half of a double click must not undo a crash, ask again or get a notice.
-    const actor = target.closest("[data-actor]");
-    if (detail > 1 && actor && !actor.matches("[data-click=act]:not(.optional)")) return;
-    // Nor may it deliver the message that has taken the place of the first.
-    if (detail > 1 && target.closest(".queued")) return;
-    press((detail && aimedAt?.isConnected && aimedAt) || target);
-  });
-  main.addEventListener("keydown", (/** @type {KeyboardEvent} */ event) => {
-    const isOnPicture = /** @type {Element} */ (event.target).closest("svg.stage");
-    if (!isOnPicture || (event.key !== "Enter" && event.key !== " ")) return;
-    event.preventDefault();
-    press(event.target);
-  });
+  const [nearest] = measured.sort((a, b) => a.distance - b.distance);
+  return nearest?.distance < REACH_PX ? nearest.element : undefined;
 }

@@ -12,7 +12,6 @@ import { HEAR, hereName, tellTalk } from "../reader/talk.js";
 import { stored } from "../stored.js";
 import { word } from "../words.js";
 import { closeMenu } from "./menu.js";
-import { SPEEDS } from "./playback/run.js";
 import { fragment, fromFragment, isAsLinked } from "./simulation/link.js";
 
 /** Shows a run in the other window of a talk, too. @type {(scene: Scene, run: Run) => void} */
@@ -65,15 +64,13 @@ function keepAcrossSlides(scene, run) {
   for (const type of ["pageshow", "popstate"]) addEventListener(type, forget);
   LEAVING.push(() => {
     const last = run.branches.at(-1);
-    const earlier = last && fragment(scene, { ...run, ...last, now: 0 });
+    const earlier = last && fragment(scene, { ...run.snapshot(), ...last, now: 0 });
     const own = run.isOwn() ? fragment(scene, run) : "";
     stored(key, [own, earlier, own && run.isStorySeen ? "seen" : ""].join(" "));
   });
 
   const [kept, earlier, seen] = (stored(key) ?? "").split(" ");
-  run.isStorySeen = !!seen;
-  const branch = earlier && fromFragment(scene, earlier);
-  if (branch && branch.clicks.length) run.branches = [branch];
+  run.recall({ isStorySeen: !!seen, branch: earlier ? fromFragment(scene, earlier) : undefined });
   if (kept || earlier) stored(key, "");
   return kept;
 }
@@ -86,7 +83,7 @@ export function followLinks(scene, run) {
   const open = (/** @type {string} */ address) => {
     const hash = address.match(/#(run|play|beat).*/)?.[0];
     // Going back from the next slide asks for the last beat.
-    const isTurn = !hash || hash === `#beat=${scene.stories[0]?.[2].length}`;
+    const isTurn = !hash || hash === `#beat=${scene.stories[0]?.beats.length}`;
     if (kept && isTurn) {
       openFragment(scene, run, kept);
       // The window of a talk ignores what a slide says while it is being told a run.
@@ -104,6 +101,6 @@ export function followLinks(scene, run) {
     open(address);
     kept = "";
   };
-  HEAR.speed = (speed) => SPEEDS.includes(speed) && (run.speed = speed);
+  HEAR.speed = (speed) => run.matchSpeed(speed);
   open(location.href);
 }

@@ -23,8 +23,23 @@ export function listedRule({ roles }, { role }, rule) {
 }
 
 /**
+ * Whether one of these labels strikes out a line that has a switch.
+ * @type {(line: HTMLElement, without: string[]) => boolean}
+ */
+export const isStruck = ({ dataset }, without) =>
+  `${dataset.line}`.split(" ").some((label) => without.includes(label));
+
+/**
+ * The lines in an element that are struck out: for good by the build, or by one of these labels.
+ * @type {(inside: Element, without: string[]) => HTMLElement[]}
+ */
+export const struckLines = (inside, without) =>
+  findAll("s, .struck:not([data-line]), [data-line]", inside)
+    .filter((line) => !line.dataset.line || isStruck(line, without));
+
+/**
  * Returns a function that updates the listing for an event.
- * @type {(scene: Scene) => (event: Happening | undefined) => void}
+ * @type {(scene: Scene) => (event: Happening | undefined, without: string[]) => void}
  */
 export function listingOf(scene) {
   /** @type {Element | undefined} */
@@ -39,7 +54,7 @@ export function listingOf(scene) {
     return rule && isWritten(rule) ? listedRule(scene, event.me, Number(event.rule)) : undefined;
   };
 
-  return (event) => {
+  return (event, without) => {
     lit?.classList.remove("lit");
     lit = ruleOf(event);
     lit?.classList.add("lit");
@@ -47,7 +62,7 @@ export function listingOf(scene) {
     if (lit && chosen() === "code") bring(code, lit);
 
     // A protocol that lacks a line opens at that line.
-    const missing = isNew && !lit && chosen() === "code" && code.querySelector("s, .struck");
+    const missing = isNew && !lit && chosen() === "code" && struckLines(code, without)[0];
     if (missing) bring(code, missing);
     isNew &&= chosen() !== "code";
   };

@@ -1,7 +1,7 @@
 /**
  * A menu of what can be done to an actor or a message.
  *
- * @import { Act, Item, Run, Scene } from "./types.js"
+ * @import { Item, Move, Run, Scene } from "./types.js"
  */
 import { find, make } from "../make.js";
 import { panel } from "../reader/panels.js";
@@ -9,11 +9,14 @@ import { panel } from "../reader/panels.js";
 /** The distance between a shape and a menu beside it, in pixels. */
 const GAP = 8;
 
+/** The menu that was opened last. The browser may have closed it. @type {HTMLDialogElement?} */
+let latest = null;
+
 /** Closes the menu, if one is open. Returns whether it was. */
 export function closeMenu() {
-  const menu = find("dialog[open]:is(.menu, .pick)");
-  menu?.close();
-  return !!menu;
+  const wasOpen = !!latest?.open;
+  latest?.close();
+  return wasOpen;
 }
 
 /**
@@ -24,8 +27,8 @@ export function closeMenu() {
  * @param {Element} element
  * @param {string} name
  * @param {Item[]} items
- * @param {(what: Act, ...more: number[]) => void} choose
- * @param {[name: string, value: string][]} [carries] what a message carries
+ * @param {(move: Move) => void} choose
+ * @param {{ name: string, value: string }[]} [carries] what a message carries
  */
 export function offer(scene, run, element, name, items, choose, carries = []) {
   const goOn = run.wait();
@@ -33,11 +36,11 @@ export function offer(scene, run, element, name, items, choose, carries = []) {
   /** @type {(title: string, kind: "menu" | "pick", all: Item[]) => HTMLDialogElement} */
   const open = (title, kind, all) => {
     closed = goOn;
-    const buttons = all.flatMap(({ words, what, among, group }, nth) => {
+    const buttons = all.flatMap(({ words, move, among, group }, nth) => {
       const button = make("button", { "data-do": "close" }, words);
       button.onclick = () => {
         closed = () => among && pick(words, among);
-        if (what) choose(...what);
+        if (move) choose(move);
       };
       if (!group) return button;
       // Many choices stand side by side, under the name of their action.
@@ -49,6 +52,7 @@ export function offer(scene, run, element, name, items, choose, carries = []) {
     });
 
     const dialog = panel(title, ...buttons);
+    latest = dialog;
     dialog.className = kind;
     dialog.onclose = () => closed();
     return dialog;
@@ -75,7 +79,8 @@ export function offer(scene, run, element, name, items, choose, carries = []) {
   // A long menu opens under the finger, and the second half of a double tap must not choose.
   menu.addEventListener("click", (event) => event.detail > 1 && event.stopPropagation(), true);
   if (carries.length) {
-    const each = carries.flatMap(([name, value]) => [make("dt", {}, name), make("dd", {}, value)]);
+    const each = carries.flatMap(({ name, value }) =>
+      [make("dt", {}, name), make("dd", {}, value)]);
     menu.querySelector("h2")?.after(make("dl", {}, ...each));
   }
   // Below the actor, a long menu would cover it or its neighbours.

@@ -4,8 +4,13 @@
  *
  * The band keeps the height that it has when the slide opens, so nothing in it can move the
  * picture. A text that needs more room gets smaller, and then scrolls.
+ *
+ * @typedef {object} Surroundings what the band has to know about the rest of the page
+ * @property {() => string} arrangementKey changes when a panel takes more or less room
+ * @property {() => import("./games/games.js").Question} question
  */
 import { find, findAll, make } from "../make.js";
+import { saysFailure } from "./simulation/sign.js";
 
 /** The smallest size of a sentence and of an instruction, as parts of their normal sizes. */
 const [SENTENCE_SCALE_MIN, INSTRUCTION_SCALE_MIN] = [0.64, 0.9];
@@ -33,33 +38,11 @@ function shrinkToFit(element, scaleMin) {
   else element.removeAttribute("tabindex");
 }
 
-/** Names the answers that are behind or below the controls, by their letters. */
-function markAnswersBelow() {
-  const bar = find(".controls");
-  const answers = findAll(".guess:not(.waiting) > button").filter((answer) => answer.offsetHeight);
-  const letters = answers.flatMap((answer, nth) => {
-    const { top, height } = answer.getBoundingClientRect();
-    const isBelow = top + height / 2 > bar.getBoundingClientRect().top;
-    return isBelow && !answer.dataset.mark ? ["ABCDEFGHIJ"[nth]] : [];
-  });
-  if (letters.length) bar.dataset.below = letters.join(" ");
-  else delete bar.dataset.below;
-}
-
-/** Keeps those letters current, and lets a tap on them scroll to the answers. */
-function watchAnswersBelow() {
-  const bar = find(".controls");
-  addEventListener("scroll", markAnswersBelow);
-  bar.addEventListener("click", (/** @type {Event} */ event) => {
-    if (event.target !== bar || !bar.dataset.below) return;
-    find(".guess").scrollIntoView({ block: "center" });
-  });
-}
-
 export class Narration {
   /** The row below the sentence, for the instruction and for buttons. */
   aside = make("div", { class: "aside" });
   #band = find(".under");
+  #bar = find(".controls");
   #status = find("[role=status]");
   #caption = [...this.#status.childNodes];
   #length = this.#status.dataset.length;
@@ -70,6 +53,8 @@ export class Narration {
   #isKept = this.#isLong || this.isWithoutStories;
   /** Whether the caption has a line of its own that says what to do. */
   #hasInstruction = !this.#isKept && !!find("small", this.#status);
+  /** Whether the caption may ask the reader for a click. */
+  givesInstructions = this.#isLong || !!find("small", this.#status);
   #instruction = make("div", { class: "instruction" });
   /** A copy of the band as it is when the slide opens. @type {HTMLElement} */
   #opening;
@@ -77,8 +62,18 @@ export class Narration {
   #measured = "";
   /** The words of the ending that the band last showed, if any. */
   #ending = "";
+  /** The words of the sentence. Undefined while the caption is shown. @type {string | undefined} */
+  #sentence;
+  #hasEnded = false;
+  /** Whether the band has been given a fixed height. */
+  #isSteady = false;
+  /** The letters of the answers that are behind or below the controls. */
+  #answersBelow = "";
+  #surroundings;
 
-  constructor() {
+  /** @param {Surroundings} surroundings */
+  constructor(surroundings) {
+    this.#surroundings = surroundings;
     const status = this.#status;
     const copy = status.cloneNode(true);
     this.#instruction.append(...(this.#hasInstruction ? findAll("small", copy) : copy.childNodes));
@@ -95,13 +90,27 @@ export class Narration {
     };
     addEventListener("resize", fitAgain);
     document.fonts.addEventListener("loadingdone", fitAgain);
-    watchAnswersBelow();
+    addEventListener("scroll", () => this.#markAnswersBelow());
+    this.#bar.addEventListener("click", (/** @type {Event} */ { target }) => {
+      if (target !== this.#bar || !this.#answersBelow) return;
+      find(".guess").scrollIntoView({ block: "center" });
+    });
+  }
+
+  /**
+   * Tells the style sheet what the text is about.
+   * @param {{ told: boolean, ended: boolean, known: boolean, won: boolean }} classes
+   */
+  classify(classes) {
+    this.#hasEnded = classes.ended;
+    for (const [name, isOn] of Object.entries(classes)) this.#band.classList.toggle(name, isOn);
   }
 
   /** Shows the caption in the place of a sentence. */
   showCaption() {
     const status = this.#status;
-    if (this.#caption[0]?.parentNode !== status) status.replaceChildren(...this.#caption);
+    if (this.#sentence !== undefined) status.replaceChildren(...this.#caption);
+    this.#sentence = undefined;
     status.dataset.length = this.#length;
     status.removeAttribute("data-signed");
     this.#band.classList.remove("running");
@@ -110,9 +119,9 @@ export class Narration {
   /**
    * Shows a sentence. Screen readers read the same one only once. While the caption `isPending`, it
    * stays below it; in a story, only its instruction does.
-   * @type {(sentence: (string | Node)[], isPending: boolean, isStory: boolean) => void}
+   * @type {(sentence: (string | Node)[], how?: { isPending?: boolean, isStory?: boolean }) => void}
    */
-  tell(sentence, isPending, isStory) {
+  tell(sentence, { isPending, isStory } = {}) {
     const status = this.#status;
     const stays = this.#isKept || (isPending && (this.#hasInstruction || !isStory));
     this.#instruction.hidden = !stays;
@@ -120,9 +129,10 @@ export class Narration {
 
     const made = status.cloneNode();
     made.append(...sentence);
+    this.#sentence = `${made.textContent}`;
     if (made.isEqualNode(status)) return;
     status.replaceChildren(...made.childNodes);
-    status.toggleAttribute("data-signed", `${status.textContent}`.startsWith("✕"));
+    status.toggleAttribute("data-signed", saysFailure(this.#sentence));
     status.dataset.length = "1";
   }
 
@@ -137,17 +147,17 @@ export class Narration {
     const keepsPlace = !this.#isLong && !note;
     if (keepsPlace) parts.push(...this.#caption.map((node) => node.cloneNode(true)));
     if (note) parts.push(make("small", {}, note));
-    this.tell(parts, true, false);
+    this.tell(parts, { isPending: true });
     this.#instruction.hidden = keepsPlace;
   }
 
   /** Fits the texts into the band. This comes after everything else that writes into it. */
   fit() {
     const band = this.#band;
-    const main = find("main");
-    const isRunning = band.matches(".running");
-    const key = isRunning ? `${document.documentElement.dataset.tab} ${main.className}` : "";
+    const isRunning = this.#sentence !== undefined;
+    const key = isRunning ? this.#surroundings.arrangementKey() : "";
     if (key !== this.#measured || !isRunning) {
+      this.#isSteady = false;
       band.classList.remove("steady");
       band.style.height = "";
       this.#status.style.fontSize = "";
@@ -156,20 +166,34 @@ export class Narration {
     }
     this.#measured = key;
 
-    if (band.matches(".steady")) {
+    if (this.#isSteady) {
       // A long caption is the lesson, so it scrolls rather than become small print.
       shrinkToFit(this.#instruction, this.#isLong ? 1 : INSTRUCTION_SCALE_MIN);
       shrinkToFit(this.#status, SENTENCE_SCALE_MIN);
     } else this.#status.removeAttribute("tabindex");
     this.#measureOverhang();
     this.#uncoverPicture();
-    markAnswersBelow();
+    this.#markAnswersBelow();
+  }
+
+  /** Names the answers that are behind or below the controls. A tap there scrolls to them. */
+  #markAnswersBelow() {
+    const bar = this.#bar;
+    const { offered } = this.#surroundings.question();
+    const visible = offered.filter(({ button }) => button.offsetHeight);
+    this.#answersBelow = visible.flatMap(({ button, mark }, nth) => {
+      const { top, height } = button.getBoundingClientRect();
+      const isBelow = top + height / 2 > bar.getBoundingClientRect().top;
+      return isBelow && !mark ? ["ABCDEFGHIJ"[nth]] : [];
+    }).join(" ");
+    if (this.#answersBelow) bar.dataset.below = this.#answersBelow;
+    else delete bar.dataset.below;
   }
 
   /** Scrolls the headline away if a new ending covers actors, which the reader may have to tap. */
   #uncoverPicture() {
     const before = this.#ending;
-    this.#ending = this.#band.matches(".steady.ended") ? this.#status.textContent : "";
+    this.#ending = this.#isSteady && this.#hasEnded ? this.#sentence ?? "" : "";
     if (!this.#ending || this.#ending === before) return;
 
     const picture = find("svg.stage").getBoundingClientRect();
@@ -180,12 +204,12 @@ export class Narration {
   /** Tells the style sheet how much of the band a phone may leave below its controls. */
   #measureOverhang() {
     const band = this.#band;
-    const [text, picture, bar] = [band, find("svg.stage"), find(".controls")]
+    const [text, picture, bar] = [band, find("svg.stage"), this.#bar]
       .map((part) => part.getBoundingClientRect());
     const bottomOf = (/** @type {Element} */ part) => part.getBoundingClientRect().bottom;
     const needed = [this.#status, ...findAll(".buttons", band)].map(bottomOf);
     // The buttons after an ending stay in view only if the whole picture can, too.
-    const offers = findAll(".offers:not([hidden])", band).map(bottomOf)
+    const offers = findAll(".offers", band).filter((it) => it.offsetHeight).map(bottomOf)
       .filter((bottom) => picture.height + bottom - text.top <= bar.top);
     const overhang = text.bottom - Math.max(...needed, ...offers);
     band.style.setProperty("--overhang", `${Math.max(0, overhang)}px`);
@@ -203,6 +227,7 @@ export class Narration {
     // Beside the picture, it can be as high as it likes.
     if (!text.height || text.left >= picture.right || text.right <= picture.left) return;
     band.style.height = `${text.height}px`;
+    this.#isSteady = true;
     band.classList.add("steady");
   }
 }

@@ -5,6 +5,7 @@
  * @import { Run, Scene } from "./types.js"
  */
 import { find, findAll } from "../make.js";
+import { leadingSign } from "./simulation/sign.js";
 import { isOfNumbers, oneMore } from "./simulation/strike.js";
 
 /**
@@ -35,6 +36,7 @@ export function numbersOf(scene, run) {
 
   // On a slide with a question, they would give the answer away before its story has ended.
   let isOpen = !find("h1.asks") || !scene.stories[0];
+  let hasResult = !result.hidden;
 
   return () => {
     const now = run.without.find(isOfNumbers) || written;
@@ -42,18 +44,19 @@ export function numbersOf(scene, run) {
       find(`[value="${value}"]`, fields[nth]).checked = true;
     });
 
-    const known = run.isWhole() ? written : oneMore(scene, run.without)?.[0];
-    const [, found, , told] = scene.switches.find(([label]) => label === known) || [];
-    isOpen ||= now !== written || run.beat() === run.story()?.[2].length;
+    const known = run.isWhole() ? written : oneMore(scene, run.without)?.label;
+    const { summary, story } = scene.switches.find(({ label }) => label === known) ?? {};
+    isOpen ||= now !== written || run.beat() === run.story()?.beats.length;
     place.classList.toggle("open", isOpen);
     place.classList.toggle("changed", now !== written);
 
     // The story says what is true of the numbers with which the slide opens.
-    result.hidden = known !== now || !found || (result.hidden && now === written);
-    if (result.hidden) return;
-    verdict.textContent = `${found}`;
-    verdict.dataset.end = `${found}`[0];
-    show.hidden = now === written || !told;
+    hasResult = known === now && !!summary && (hasResult || now !== written);
+    result.hidden = !hasResult;
+    if (!hasResult) return;
+    verdict.textContent = `${summary}`;
+    verdict.dataset.end = leadingSign(`${summary}`);
+    show.hidden = now === written || !story;
   };
 }
 

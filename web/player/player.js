@@ -1,309 +1,155 @@
 /**
- * Connects the picture, the run, the controls and the panels.
+ * Starts the player of a slide, and keeps the page in step with its run.
  *
- * @import { dareOf } from "./dare.js"
- * @import { Line } from "./playback/narrator.js"
- * @import { Actor, Happening, Moment, Parts, Poster, Scene, Story, World } from "./types.js"
+ * A slide arrives as a finished page, with a still picture and with its scene as JSON: a protocol,
+ * the actors that run it, and usually a story. The reader can then change the run in many ways,
+ * with clicks, keys, links or the other window of a talk, and many things on the page show it. To
+ * keep these from disagreeing, data flows in one direction:
+ *
+ *     input → Run → PageState → picture, games, controls, story text, panels
+ *
+ * For example, when the reader clicks a client in the picture:
+ *
+ * 1. input.js calls `run.click({ what: "act", actor: 0 })`.
+ * 2. playback/run.js adds that click to the run, has simulation/timeline.js compute the events that
+ *    follow from it, and reports the change.
+ * 3. `Page.draw` derives a state, which includes the sentence "Client asks.", and each part of the
+ *    page draws itself from that.
+ * 4. clock.js lets time pass, and draws the page again for each frame until the run comes to rest.
+ *
+ * Drawing never changes the clicks or the time. What the parts know, they keep in values: classes
+ * and attributes are written for the style sheets and for screen readers.
+ *
+ * Read on in playback/run.js for what a run is, and in state.js for what the page is drawn from.
+ * Features that few slides need are bundled separately, and arrive here as `parts`; see parts.js.
+ *
+ * @import { PageState } from "./state.js"
+ * @import { Parts, Scene } from "./types.js"
+ *
+ * @typedef {object} Context what each part of the page is started with
+ * @property {Scene} scene
+ * @property {Run} run
+ * @property {Parts} parts
+ * @property {() => void} redraw to be called after a change that the run knows nothing of
  */
-import { word } from "../words.js";
-import { markWaiting, markWay, SUMMARY } from "../reader/go.js";
+import { find } from "../make.js";
 import { pressKept } from "../reader/keys.js";
-import { find, make } from "../make.js";
 import { start } from "../reader/start.js";
-import { chosen, showsRule, startTabs } from "../reader/tabs.js";
-import { tellTalk } from "../reader/talk.js";
+import { startTabs } from "../reader/tabs.js";
 import { addressKeeper } from "./address.js";
-import { plainText, renderLine, writtenSentence } from "./caption.js";
 import { clockOf } from "./clock.js";
-import { controlsOf } from "./controls.js";
-import { drawJudges } from "./judges.js";
-import { show } from "./simulation/evaluate.js";
-import { isGame } from "./simulation/offers.js";
-import { followerOf } from "./follow.js";
-import { connectButtons, labelForward } from "./forward_button.js";
-import { startCommands } from "./commands.js";
-import { hintOf } from "./hint.js";
-import { listenToPicture } from "./input.js";
+import { Controls } from "./controls/controls.js";
+import { Games } from "./games/games.js";
 import { followLinks, share } from "./links.js";
-import { listingOf } from "./listing.js";
-import { Narration } from "./narration.js";
-import { pauseOffScreen } from "./off_screen.js";
-import { latestEvent, narrate, narrateBeat, whyStopped } from "./playback/narrator.js";
+import { Panels } from "./panels/panels.js";
+import { Picture } from "./picture.js";
 import { Run } from "./playback/run.js";
-import { RuleView } from "./rule_view.js";
 import { prepare } from "./simulation/scene.js";
-import { scrubberOf } from "./scrubber.js";
-import { Stage } from "./draw/stage.js";
-import { Panels } from "./steps.js";
-import { endOf as endOfBeat, eventsOf } from "./simulation/story_timing.js";
-import { knowerOf } from "./view.js";
+import { deriveState } from "./state.js";
+import { StoryText } from "./story_text.js";
 
-/** What the style sheets call each outcome. */
-const OUTCOME_SIGNS = { broken: "✕", reached: "●", won: "✓" };
-
-/**
- * The time at which a beat began. What has happened since then stays visible. A beat in which
- * nothing happens comments on the one before, whose traces therefore stay.
- * @type {(scene: Scene, story: Story, played: Poster[0], beat: number) => number}
- */
-function beganAt(scene, story, played, beat) {
-  // Outlines and rings already show what has come of earlier messages.
-  const keepsTraces = !scene.outlines && !find("[data-diagram=ring]");
-  let first = beat;
-  played.advance(endOfBeat(story, beat));
-  while (keepsTraces && first > 1 && !eventsOf(story, played, first).length) first -= 1;
-  return endOfBeat(story, first - 1);
-}
-
-/**
- * Draws the picture, and returns the moment of the run.
- * @param {Scene} scene
- * @param {Stage} stage
- * @param {Run} run
- * @param {Line} line
- * @param {Actor | undefined} knower
- * @param {Poster | undefined} poster the moment to show instead
- */
-function drawStage(scene, stage, run, line, knower, poster) {
-  const [played, now, beat] = poster ?? [run.played, run.now, run.beat()];
-  const story = poster ? scene.stories[0] : run.told();
-  const isCover = beat === undefined;
-  find("svg.stage").classList.toggle("poster", isCover);
-  if (isCover) {
-    stage.draw(played, now, undefined, undefined, now);
-    return run.played.at(run.now);
-  }
-  stage.isPreview = !!poster;
-  stage.offers = () => run.offers();
-  stage.milestone = run.isOwn() && !knower ? line.event : undefined;
-  stage.isSummedUp = line.kind === "summary";
-  stage.progress = !run.isOwn() ? undefined : run.hasEnded() ? "ended" : "running";
-  const since = story && beat ? beganAt(scene, story, played, beat) : undefined;
-  return stage.draw(played, now, knower, run.verdict(), since, run.moves, story?.[2][beat - 1]);
-}
-
-/**
- * Tells the presenter's window the position in the story, and the sentence that Next leads to.
- * @type {(scene: Scene, run: Run, label?: string) => void}
- */
-function tellPresenter(scene, run, label) {
-  const step = run.upcoming();
-  const story = run.story();
-  let next = step?.beat ? writtenSentence(step.beat)?.textContent : step?.sentences[0].words;
-  if (step?.beat && story && !run.isWhole()) {
-    // The speaker must not read out a sentence that the audience will not get.
-    const sentence = run.told() && plainText(narrateBeat(scene, run, story, step.beat));
-    next = sentence || word("example_changed");
-  }
-  if (!step) next = label ?? SUMMARY.label();
-  const beat = run.steps.slice(0, run.position()).filter((it) => it.beat).length;
-  tellTalk({ do: "told", beat, next });
-}
-
-/**
- * Marks what the page shows: a story, the end of a run, or the view of one actor.
- * @type {(run: Run, knower: Actor | undefined, isPreview: boolean) => void}
- */
-function markPage(run, knower, isPreview) {
-  const [svg, under, beat] = [find("svg.stage"), find(".under"), run.beat()];
-  find("main").dataset.beat = `${beat}`;
-  svg.classList.toggle("telling", isPreview || beat > 0);
-  under.classList.toggle("told", !!run.told());
-  under.classList.toggle("ended", run.isFinished());
-  for (const it of [svg, under]) {
-    it.classList.toggle("known", !!knower);
-    it.classList.toggle("won", run.isWon() && run.isOwn());
-  }
-}
-
-/**
- * Whether the slide has asked for a click or an answer, and has yet to get it.
- * @type {(scene: Scene, run: Run, line: Line) => boolean}
- */
-function waitsForReader(scene, run, { asks }) {
-  if (run.moves || run.isFinished()) return false;
-  if (find(".guess:not(.waiting)")) return !find(".guess [aria-pressed=true]");
-  if (scene.homework) return true;
-  return asks.awaitsClick && (run.isOwn() || !!find(".instruction small, .long"));
-}
-
-/** Shows the value that readers were asked to guess. @param {Scene} scene @param {World} world */
-function drawReveal({ reveal }, { actors }) {
-  if (reveal) find("[data-do=phase]").textContent = show(actors[reveal[0]].registers[reveal[1]]);
-}
-
-/** What the page was drawn from, as text. @type {(run: Run, ...more: any[]) => string} */
-const keyOf = ({ seed, clicks, without, moves, plays, speed }, ...more) =>
-  [seed, clicks, without, moves, plays, speed, ...more].join(" ");
-
-/**
- * Returns a function that says what there is to say about a moment: that a dare cannot be won, or
- * what the run does. Until something has begun, the caption of the slide is there.
- * @type {(scene: Scene, run: Run, narration: Narration)
- *   => (line: Line, aboutDare: Node[]) => void}
- */
-function sayerOf(scene, run, narration) {
-  // The headline and the protocol's own sentences stay, and no comparison of runs can check them.
-  const warning = make("p", { class: "altered" }, word("example_changed"));
-  // Without stories, the author's caption explains the run. It cannot know how the run ends.
-  const isSilent = (/** @type {Line} */ { kind }) =>
-    narration.isWithoutStories && !isGame(scene) && run.isOwn()
-    && !["ending", "verdict", "view"].includes(kind);
-
-  return (line, aboutDare) => {
-    if (run.isWhole()) warning.remove();
-    // The line above the headline has room to spare, and the picture has none.
-    else (find("header > p") || find("[role=status]")).after(warning);
-
-    find("[role=status]").dataset.end = line.outcome ? OUTCOME_SIGNS[line.outcome] : "";
-    if (aboutDare.length) narration.tell(aboutDare, false, false);
-    else if (line.kind === "opening") narration.showCaption();
-    else if (isSilent(line)) narration.announce(plainText(line), line.note);
-    else narration.tell(renderLine(scene, line), line.asks.followsCaption, !!run.told());
-  };
-}
-
-/**
- * Keeps the sentence that broke a claim above the later ones, while the picture has its marks.
- * @type {(run: Run, hasMarks: boolean) => void}
- */
-function drawCause(run, hasMarks) {
-  const isTold = hasMarks && run.told()?.[3] && run.isWhole();
-  const cause = isTold && writtenSentence(run.beat())?.getAttribute("data-cause");
-  if (cause) find("[role=status]").dataset.cause = cause;
-  else delete find("[role=status]").dataset.cause;
-}
-
-/** @type {(scene: Scene, run: Run, moment: Moment, markEnding: Parts["markEnding"]) => void} */
-function drawOutcome(scene, run, moment, markEnding) {
-  const { verdict } = run.played;
-  drawJudges(scene, moment, verdict?.isBroken && verdict.at <= run.now);
-  if (run.isOver() && !run.canGoOn()) markEnding?.(scene, moment.world, verdict?.words[0] || "");
-  drawReveal(scene, moment.world);
-}
-
-/** @type {(scene: Scene, run: Run, parts: Parts, solveDare?: () => unknown) => void} */
-function startInput(scene, run, parts, solveDare) {
-  listenToPicture(scene, run, parts.explainerOf?.(scene, run));
-  startCommands(scene, run);
-  pauseOffScreen(run);
-  connectButtons(scene, run, solveDare);
-}
-
-/**
- * Starts the dare or the homework, if the scene is one.
- * @type {(scene: Scene, run: Run, parts: Parts, draw: () => void) => ReturnType<typeof dareOf>}
- */
-const startGame = (scene, run, parts, draw) =>
-  (scene.homework ? parts.homeworkOf : parts.dareOf)?.(scene, run, draw) || [];
-
-/**
- * Returns a function that draws the page at the reader's place in the run.
- * @type {(scene: Scene, run: Run, parts: Parts) => () => void}
- */
-function pageOf(scene, run, parts) {
-  const changesPicture = parts.picturesOf?.(scene);
-  let stage = new Stage(scene, find("svg.stage"), parts);
-  let shown = "";
-
-  function draw() {
-    const knower = knows();
-    if (changesPicture?.()) stage = new Stage(scene, find("svg.stage"), parts);
-    rules?.place();
-    [stage.reason, stage.subject] = [rules?.reason(knower), rules?.event(knower)];
-    const line = narrate(scene, run, knower);
-    const moment = drawStage(scene, stage, run, line, knower, poster?.());
-
-    const [{ past }, beat, end] = [moment, run.beat(), whyStopped(run)];
-    drawValues?.(moment, knower);
-    panels.draw(end);
-    const [aboutDare = [], isInVain, isUnsolved] = drawDare?.() || [];
-
-    // Everything else stays the same until the next event or the next step.
-    const tab = showsRule() ? "rule" : chosen();
-    const place = [past.length, run.position(), run.steps.length, line.words, line.note, end];
-    const key = keyOf(run, ...place, tab, knower?.id, isInVain, isUnsolved, run.branches.length);
-    if (shown === key) return rules?.draw(knower);
-    shown = key;
-
-    const begun = run.isOwn() || beat > 0;
-    drawScrubber();
-    drawControls(aboutDare.length > 0);
-    drawHint(begun);
-    drawGuess?.(isInVain);
-    const label = labelForward(scene, run);
-    tellPresenter(scene, run, isUnsolved ? word("show_me") : label);
-    markWay("next", isUnsolved || !!label, label);
-    markWaiting(isUnsolved || waitsForReader(scene, run, line));
-    markWay("prev", begun || !!run.runBeforeStory());
-    markPage(run, knower, stage.isPreview);
-    sayAbout(line, aboutDare);
-    drawCause(run, stage.hasBlame());
-
-    drawListing(run.verdict()?.event ?? line.event ?? latestEvent(scene, run, knower));
-    for (const drawPart of [drawSwitches, drawNumbers, drawButtons]) drawPart?.();
-    drawOutcome(scene, run, moment, begun ? parts.markEnding : undefined);
-    // These are measured, so they come after all else that takes room.
-    narration.fit();
-    if (rules?.draw(knower)) narration.fit();
-    if (!stage.isPreview) follow(...subjectsOf(scene, run));
-  }
-
-  const knows = knowerOf(scene, draw);
-  const poster = parts.posterOf?.(scene, run);
-  const drawListing = listingOf(scene);
-  // A deck's own templates may be older than the view.
-  const rules = find("#rules") ? new RuleView(scene, run, draw) : undefined;
-  const drawGuess = parts.guessOf?.(scene, run);
-  const drawHint = hintOf();
-  const [drawDare, solveDare] = startGame(scene, run, parts, draw);
-  const drawScrubber = scrubberOf(run);
-  const drawValues = parts.valuesOf?.(scene);
-  const panels = new Panels(scene, run, draw);
-  const drawSwitches = parts.switchesOf?.(scene, run);
-  const drawNumbers = parts.numbersOf?.(scene, run);
-  startInput(scene, run, parts, solveDare);
-  const drawButtons = parts.startButtons?.(scene, run);
-  const narration = new Narration();
-  const drawControls = controlsOf(scene, run, narration.aside);
-  const sayAbout = sayerOf(scene, run, narration);
-  const follow = followerOf();
-  return draw;
-}
-
-/**
- * The events of the current step, and the actors that its author points out.
- * @type {(scene: Scene, run: Run) => [Happening[], Actor[]]}
- */
-function subjectsOf(scene, run) {
-  const [story, beat, event] = [run.told(), run.beat(), run.sentence()?.event];
-  if (!story || !beat) return [event ? [event] : [], []];
-  return [eventsOf(story, run.played, beat), story[2][beat - 1][1].map((id) => scene.actors[id])];
-}
-
-/** Starts the player with the scene in the page. @param {Parts} parts */
-function startPlayer(parts) {
-  const scene = prepare(JSON.parse(find("#scene").textContent));
-  const run = new Run(scene, (isNews) => {
-    draw();
-    keepAddress();
-    wakeClock();
-    if (isNews) share(scene, run);
-  });
-  const draw = pageOf(scene, run, parts);
-  const keepAddress = addressKeeper(scene, run);
-  const wakeClock = clockOf(run, draw);
-
-  startTabs(draw);
-  followLinks(scene, run);
-  draw();
-}
-
-/** Starts the page, with these parts of the player. @param {Parts} parts */
+/** Starts the page, once it has loaded and every part has registered. @param {Parts} parts */
 export function startPage(parts) {
   addEventListener("DOMContentLoaded", () => {
     start();
     startPlayer(parts);
+    // Keys that were pressed while the page was loading can take effect now.
     pressKept();
   });
+}
+
+/** @param {Parts} parts */
+function startPlayer(parts) {
+  const scene = prepare(JSON.parse(find("#scene").textContent));
+  const redraw = () => page.draw();
+  const run = new Run(scene, ({ isNews }) => {
+    redraw();
+    updateAddress();
+    wakeClock();
+    if (isNews) share(scene, run);
+  });
+  const page = new Page({ scene, run, parts, redraw });
+  const updateAddress = addressKeeper(scene, run, () => page.handIn());
+  const wakeClock = clockOf(run, redraw);
+
+  // These may draw or change the run at once, so everything above has to exist.
+  startTabs(redraw);
+  followLinks(scene, run);
+  redraw();
+}
+
+/** The parts of the page, and the order in which they are drawn. */
+class Page {
+  #context;
+  #picture;
+  #panels;
+  #games;
+  #controls;
+  #text;
+  /** The `stepKey` of the last state that was drawn in full. */
+  #drawnStep = "";
+
+  /** @param {Context} context */
+  constructor(context) {
+    this.#context = context;
+    this.#picture = new Picture(context);
+    this.#panels = new Panels(context);
+    this.#games = new Games(context);
+    this.#controls = new Controls(context, this.#games, this.#panels);
+    // The text keeps a copy of the caption, so it comes after homework, which rewrites that.
+    this.#text = new StoryText(context, this.#controls.besideSentence(), {
+      arrangementKey: () => this.#panels.arrangementKey(),
+      question: () => this.#games.question(),
+    });
+  }
+
+  /** Draws the page at the reader's place in the run. */
+  draw() {
+    const state = this.#currentState();
+
+    // The picture measures itself, so the panels have to take their room first.
+    this.#panels.place();
+    this.#picture.drawFrame(state);
+    this.#panels.drawFrame(state);
+    this.#games.drawFrame();
+
+    // Most frames only move messages, and drawing the rest would force a new layout of the page.
+    if (state.stepKey === this.#drawnStep) this.#panels.drawRule(state);
+    else this.#drawStep(state);
+  }
+
+  /** The fragment of the link that a student hands in. It is "" except in homework. */
+  handIn() {
+    return this.#games.handIn();
+  }
+
+  #currentState() {
+    const { scene, run } = this.#context;
+    const view = this.#picture.view();
+    return deriveState(scene, run, {
+      ...view,
+      ...this.#panels.focus(view.knower),
+      game: this.#games.judge(),
+      hasInstructions: this.#text.givesInstructions(),
+    });
+  }
+
+  /** Draws all that stays the same until the next event or sentence. @param {PageState} state */
+  #drawStep(state) {
+    this.#drawnStep = state.stepKey;
+
+    // The forward button depends on whether the slide's question is answered, so games come first.
+    this.#games.drawStep(state);
+    this.#controls.drawStep(state);
+    this.#picture.drawStep(state);
+    this.#text.drawStep(state, { hasBlame: this.#picture.hasBlame() });
+    this.#panels.drawStep(state);
+
+    // The rest measures the page, so it comes after everything that takes room. A long rule can
+    // take room from the text, which then has to be fitted again.
+    this.#text.fit();
+    const isRuleNew = this.#panels.drawRule(state);
+    if (isRuleNew) this.#text.fit();
+    this.#picture.scrollToStep(state);
+  }
 }

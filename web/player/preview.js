@@ -2,7 +2,7 @@
  * Opens a slide on a later moment of its story: the one that its question is about.
  * crates/generator/src/moment/preview.rs finds the same for still pictures.
  *
- * @import { Poster, Run, Scene } from "./types.js"
+ * @import { Poster, PosterSource, Run, Scene } from "./types.js"
  */
 import { find } from "../make.js";
 import { word } from "../words.js";
@@ -12,17 +12,23 @@ import { still } from "./draw/visible_messages.js";
 const FADE_MS = 500;
 
 /**
- * Returns a function that gives the moment that the slide shows, until something happens.
- * @type {(scene: Scene, run: Run) => () => Poster | undefined}
+ * Finds the moment that the slide shows until something happens, and draws the way out of it.
+ * @type {(scene: Scene, run: Run) => PosterSource}
  */
 export function previewOf(scene, run) {
+  const status = find("[role=status]");
   let isShown = false;
 
-  return () => {
-    const [wasShown, preview] = [isShown, run.preview()];
-    isShown = !!preview;
+  const current = () => {
+    const preview = run.preview();
+    return preview && { played: preview.played, now: preview.now + 1, beat: scene.preview };
+  };
+
+  /** @param {Poster} [poster] */
+  const draw = (poster) => {
+    const wasShown = isShown;
+    isShown = !!poster;
     // Unless the first sentence says so, going back in time would look like the answer.
-    const status = find("[role=status]");
     if (wasShown && run.moves && run.beat() <= 1 && run.told()) {
       status.dataset.earlier = word("from_the_start");
       if (!still.matches) find("svg.stage").animate({ opacity: [0, 1] }, FADE_MS);
@@ -31,6 +37,6 @@ export function previewOf(scene, run) {
     if (wasShown !== isShown) {
       find("svg.stage").setAttribute("aria-describedby", isShown ? "picture" : "");
     }
-    return preview && [preview.played, preview.now + 1, scene.preview];
   };
+  return { current, draw };
 }

@@ -10,13 +10,14 @@ import { WORK_MAX } from "./playback/clicks.js";
 import { drawSpaceTimeDiagram } from "./draw/space_time_diagram.js";
 import { shape } from "./draw/shape.js";
 import { isDoubtful } from "./simulation/divergence.js";
+import { clicksKey } from "./simulation/moves.js";
 import { lastOf, LISTED_MAX, storyOf } from "./simulation/story.js";
 import { bring, chosen } from "../reader/tabs.js";
 import { playRun } from "./simulation/timeline.js";
 import { isTold, telling } from "./simulation/story_timing.js";
 
 /** The panels of a run. */
-export class Panels {
+export class EventPanels {
   #scene;
   #run;
   #again;
@@ -37,7 +38,7 @@ export class Panels {
   #marked = 0;
   /** @type {Told[]} */
   #story = [];
-  /** The height of each moment in the diagram. @type {[moment: number, height: number][]} */
+  /** The height of each moment in the diagram. @type {{ at: number, y: number }[]} */
   #rows = [];
 
   /**
@@ -54,7 +55,7 @@ export class Panels {
       if (!this.#rows.length) return;
       const home = this.#lanes.getScreenCTM().inverse();
       const { y } = new DOMPoint(clientX, clientY).matrixTransform(home);
-      this.#go([...this.#rows].sort(([, a], [, b]) => Math.abs(a - y) - Math.abs(b - y))[0][0]);
+      this.#go([...this.#rows].sort((a, b) => Math.abs(a.y - y) - Math.abs(b.y - y))[0].at);
     };
   }
 
@@ -73,7 +74,7 @@ export class Panels {
 
     const { events: all, verdict } = this.#known();
     const events = panel === "steps" ? lastOf(all, LISTED_MAX) : lastOf(all);
-    const key = `${run.seed} ${run.clicks} ${run.without} ${all.length} ${end} ${panel}`;
+    const key = `${run.seed} ${clicksKey(run.clicks)} ${run.without} ${all.length} ${end} ${panel}`;
     const isNew = this.#drawn !== key;
     // The steps that the build wrote into the page only apply to the unchanged protocol.
     const isStale = events.length || run.clicks.length || !run.isWhole();
@@ -131,8 +132,9 @@ export class Panels {
     const before = whole.length - this.#story.length;
 
     if (chosen() === "lanes") {
-      this.#rows =
-        [...drawSpaceTimeDiagram(this.#scene, this.#lanes, events, this.#story, before, verdict)];
+      const heights =
+        drawSpaceTimeDiagram(this.#scene, this.#lanes, events, this.#story, before, verdict);
+      this.#rows = [...heights].map(([at, y]) => ({ at, y }));
       this.#lanes.append(this.#future);
     }
 
@@ -142,7 +144,7 @@ export class Panels {
       const isEnd = verdict?.event.at === at && verdict.event.me === me;
       const button = make("button", {}, isDoubted ? `${words} ${word("may_be_wrong")}` : words);
       button.onclick = () => this.#go(at);
-      return make("li", isEnd ? { "data-end": verdict.words[0] } : {}, button);
+      return make("li", isEnd ? { "data-end": verdict.sign } : {}, button);
     });
 
     const cut = () => counted(word("left_out"), before);
@@ -160,8 +162,9 @@ export class Panels {
   #markLanes(now) {
     const [rows, lanes] = [this.#rows, this.#lanes];
 
-    const nth = rows.findLastIndex(([moment]) => moment <= now);
-    const [[at, y], [next, to]] = [rows[nth] || [0, 0], rows[nth + 1] || rows[nth] || [0, 0]];
+    const nth = rows.findLastIndex(({ at }) => at <= now);
+    const { at, y } = rows[nth] ?? { at: 0, y: 0 };
+    const { at: next, y: to } = rows[nth + 1] ?? { at, y };
     const here = next > at ? y + ((to - y) * (now - at)) / (next - at) : y;
     this.#future.setAttribute("y", `${now < 0 ? 9e5 : Math.round(here)}`);
 

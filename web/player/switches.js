@@ -7,6 +7,7 @@
  */
 import { fill, word } from "../words.js";
 import { find, findAll, make } from "../make.js";
+import { isStruck } from "./listing.js";
 import { changedLines, oneMore } from "./simulation/strike.js";
 
 /**
@@ -15,7 +16,7 @@ import { changedLines, oneMore } from "./simulation/strike.js";
  */
 export function switchesOf(scene, run) {
   const lacking = make("p", { class: "lacking" });
-  /** @type {[label: string, button: HTMLElement][]} */
+  /** @type {{ label: string, button: HTMLElement }[]} */
   const buttons = [];
 
   /** @type {(label: string, ...text: string[]) => HTMLElement} */
@@ -27,13 +28,13 @@ export function switchesOf(scene, run) {
       const others = run.without.filter((one) => one !== label);
       run.strike(others.length < run.without.length ? others : [...others, label]);
     };
-    buttons.push([label, button]);
+    buttons.push({ label, button });
     return button;
   };
 
   for (const place of findAll(".listing u")) {
     const label = place.textContent;
-    const isSwitch = scene.switches.some(([name]) => name === label);
+    const isSwitch = scene.switches.some((one) => one.label === label);
     if (isSwitch) place.replaceChildren(makeSwitch(label, label));
   }
   for (const row of findAll("#rule [data-switch]")) row.append(makeSwitch(row.dataset.switch));
@@ -45,16 +46,15 @@ export function switchesOf(scene, run) {
     if (drawn === without) return;
     drawn = without;
 
-    for (const [label, button] of buttons) button.ariaChecked = `${!without.includes(label)}`;
+    for (const { label, button } of buttons) button.ariaChecked = `${!without.includes(label)}`;
     for (const line of findAll(":is(.listing, #rule) [data-line]")) {
-      const labels = `${line.getAttribute("data-line")}`.split(" ");
-      line.classList.toggle("struck", labels.some((label) => without.includes(label)));
+      line.classList.toggle("struck", isStruck(line, without));
     }
 
     for (const note of findAll(".found")) note.remove();
     lacking.remove();
 
-    const [left, added] = changedLines(scene, without);
+    const { removed: left, added } = changedLines(scene, without);
     const words = [
       ...(left.length ? [`${word("without")} `, make("b", {}, left.join(", "))] : []),
       ...(left.length && added.length ? [" "] : []),
@@ -63,7 +63,7 @@ export function switchesOf(scene, run) {
     lacking.replaceChildren(...words);
     if (words.length) find(".branches")?.after(lacking);
 
-    const [label, found, , demo] = oneMore(scene, without) || [];
+    const { label, summary: found, story: demo } = oneMore(scene, without) ?? {};
     if (!label) return;
 
     const [line, notSearched] = scene.off.includes(label)

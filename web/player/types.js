@@ -2,14 +2,14 @@
  * The types that the player's modules share.
  *
  * `WireScene` is what a page contains; the types from api.js are generated from the Rust that
- * writes it. The types up to `Program` are those of crates/protocol/src/program.rs, with the same
- * names, as far as the player uses them. All values of other types are created by the player and
- * are never stored.
+ * writes it, and simulation/decode.js turns it into `SceneData`. The types up to `Program` are
+ * those of crates/protocol/src/program.rs, with the same names, as far as the player uses them. All
+ * values of other types are created by the player and are never stored.
  *
  * @typedef {any} Expr `"Me"`, or an object with the kind of the expression as its only key
  * @typedef {any} Constant `"None"`, or an object with the type of the value as its only key
  * @typedef {{ Words?: string, Value?: Expr }} Part a text, or a value between texts
- * @typedef {{ does: Record<string, any>, label?: number }} Statement
+ * @typedef {import("./simulation/decode.js").Statement} Statement
  * @typedef {object} Register
  * @property {string} name
  * @property {Expr} first its initial value
@@ -20,7 +20,7 @@
  *   says how long it is
  * @typedef {object} Trigger neither is there for a restart
  * @property {{ message: number, carries: number, queued: boolean }} [Message]
- * @property {{ name: string, by_hand: boolean, after: [least: Duration, most: Duration] | null,
+ * @property {{ name: string, by_hand: boolean, after: { least: Duration, most: Duration } | null,
  *   choices?: Expr, begins?: number }} [Action] `choices`: the values from which its parameter is
  *   chosen; `begins`: the register, if it only chooses the first value of one
  * @typedef {object} Rule
@@ -44,7 +44,7 @@
  * @property {string[]} messages
  * @property {boolean} [generated] whether Synod has written it for a story
  * @property {number} [crash] the message that tells an actor of a crash, if there is a rule for it
- * @property {[role: number, register: number] | null} outcome the register that distinguishes the
+ * @property {{ role: number, register: number } | null} outcome the register that distinguishes the
  *   outcomes of runs
  * @property {boolean} order whether channels keep order
  * @property {number} [order_label] the label of the line that says so
@@ -54,17 +54,18 @@
  *
  * @typedef {string} Act `act`, `do` (a certain rule), `deliver` (a message), `leave` (the story),
  *   or the name of a fault
- * @typedef {import("../api.js").WireClick} Click
- * @typedef {import("../api.js").WireLatency[]} Times
- * @typedef {import("../api.js").WireUntil} Until
- * @typedef {import("../api.js").WireBeat} Beat
- * @typedef {import("../api.js").WireStory} Story
- * @typedef {import("../api.js").WireDare} Dare
- * @typedef {import("../api.js").WireHomework} Homework
- * @typedef {import("../api.js").WireSwitch} Switch
- * @typedef {import("../api.js").WirePalette} WirePalette
- * @typedef {[run: Timeline, time: number, beat?: number]} Poster the later moment on which a slide
- *   opens
+ * @typedef {import("./simulation/moves.js").Move} Move
+ * @typedef {import("./simulation/moves.js").Click} Click
+ * @typedef {import("./simulation/decode.js").Until} Until
+ * @typedef {import("./simulation/decode.js").Beat} Beat
+ * @typedef {import("./simulation/decode.js").Story} Story
+ * @typedef {import("./simulation/decode.js").Dare} Dare
+ * @typedef {import("./simulation/decode.js").Homework} Homework
+ * @typedef {import("./simulation/decode.js").Switch} Switch
+ * @typedef {import("./simulation/decode.js").SceneData} SceneData
+ * @typedef {{ played: Timeline, now: number, beat?: number }} Poster the later moment on which a
+ *   slide opens. That of a cover has no beat.
+ * @typedef {{ current: () => Poster | undefined, draw?: (poster?: Poster) => void }} PosterSource
  *
  * @typedef {import("../api.js").WireScene} WholeScene
  * @typedef {"program" | "cast" | "drive" | "faults" | "seeds" | "pictures" | "constants"} NotEmpty
@@ -73,7 +74,7 @@
  *
  * @typedef {object} Prepared the additional properties of a prepared scene: its actors, its opening
  *   world, and what depends on the lines that are struck out
- * @property {WireScene} wire
+ * @property {SceneData} data the scene before any line was struck out
  * @property {Role[]} roles without the lines that are struck out
  * @property {boolean} order whether channels keep order, unless that line is struck out
  * @property {Actor[]} actors
@@ -83,9 +84,7 @@
  * @property {boolean} [isStill] whether there are no timers, as before a scene opens
  * @property {Envelope[]} begun the messages that are in flight when the run begins
  *
- * @typedef {"endings" | "reveal" | "found" | "dare" | "homework" | "palette"} MayBeMissing
- * @typedef {Required<Omit<WireScene, MayBeMissing | "told">> & Pick<WireScene, MayBeMissing>
- *   & Prepared} Scene
+ * @typedef {Omit<SceneData, "told"> & Prepared} Scene
  *
  * @typedef {object} Actor
  * @property {number} id its index among all actors
@@ -131,8 +130,7 @@
  *
  * @typedef {object} Item an item of the menu for an actor or a message
  * @property {string} words
- * @property {[what: Act, ...more: number[]]} [what] the click that it stands for, without the
- *   numbers of the actor or the message
+ * @property {Move} [move] what it stands for, without the actor or the message of its menu
  * @property {string} [group] the start of its words, if many items share that
  * @property {Item[]} [among] if the reader has to click another actor first: one item for each
  *
@@ -163,15 +161,21 @@
  *
  * @typedef {object} Due a scheduled event
  * @property {number} at
- * @property {[what: What, me: Actor, about: any]} what
+ * @property {What} what
+ * @property {Actor} me
+ * @property {any} about the rule whose timer ends, or the message that arrives
  * @property {number} sequence
  * @property {number} begun
+ *
+ * @typedef {{ actor: Actor, register: number }} Read a value that a claim has read. The register -1
+ *   stands for whether the actor is up.
  *
  * @typedef {object} Verdict a claim that a run violates, or a goal that it reaches
  * @property {boolean} isBroken whether it is the former
  * @property {Expr} [claim] the condition, if it is about a state
  * @property {Actor[]} who the actors whose values decide it
- * @property {[actor: Actor, register: number][]} [read] these values; -1 is whether it is up
+ * @property {Read[]} [read] these values
+ * @property {string} sign the one with which its words begin
  * @property {Happening} event
  * @property {number} at
  * @property {string} words
@@ -215,8 +219,7 @@
  * @property {Value[]} locals
  * @property {World} world
  * @property {Set<Envelope>} flying the messages in flight, for a claim
- * @property {[actor: Actor, register: number][]} [read] collects the values that decide a claim: an
- *   actor, and a register or -1 for whether the actor is up
+ * @property {Read[]} [read] collects the values that decide a claim
  *
  * @typedef {Value[] & { isRecord?: boolean, role?: number }} List a list, a set, a record or a
  *   table

@@ -4,12 +4,13 @@
  *
  * @import { Actor, Moment, Scene, World } from "./types.js"
  *
- * @typedef {[name: string, cells: string[]]} Row
+ * @typedef {{ name: string, cells: string[] }} Row
  */
 import { find, make } from "../make.js";
 import { chosen } from "../reader/tabs.js";
 import { inCell } from "./draw/cells.js";
 import { same } from "./simulation/evaluate.js";
+import { roleOfTable } from "./simulation/syntax.js";
 
 /** A value in a cell; nothing for `none`. @type {(value: any) => string} */
 const short = (value) =>
@@ -28,16 +29,16 @@ function rowsOf(world, all, at) {
   const name = written.replaceAll("_", " ");
   const held = all.map((me) => /** @type {any} */ (world.actors[me.id].registers[at]));
 
-  if (first.Table?.[0] === all[0].role) {
+  if (roleOfTable(first) === all[0].role) {
     const rows = all.map((me, nth) =>
-      /** @type {Row} */ ([`${name}, ${inCell(me)}`, held[nth].map(short)]));
-    return rows.filter(([, cells]) => cells.some(Boolean));
+      ({ name: `${name}, ${inCell(me)}`, cells: held[nth].map(short) }));
+    return rows.filter(({ cells }) => cells.some(Boolean));
   }
-  if (!first.Value?.List) return [[name, held.map(short)]];
+  if (!first.Value?.List) return [{ name, cells: held.map(short) }];
 
   const most = Math.max(1, ...held.map(({ length }) => length));
   return Array.from({ length: most }, (_, nth) =>
-    [`${name} ${nth + 1}`, held.map((list) => short(list[nth]))]);
+    ({ name: `${name} ${nth + 1}`, cells: held.map((list) => short(list[nth])) }));
 }
 
 /**
@@ -52,19 +53,19 @@ export function valuesOf(scene) {
   /** @type {(role: number, world: World) => Row[]} */
   const rowsOfRole = (role, world) => {
     const all = scene.actors.filter((me) => me.role === role);
-    const registers = scene.values.filter(([of]) => of === role);
-    return registers.flatMap(([, at]) => rowsOf(world, all, at));
+    const registers = scene.values.filter((one) => one.role === role);
+    return registers.flatMap(({ register }) => rowsOf(world, all, register));
   };
 
   /** @type {(role: number, world: World, before: World, knower?: Actor) => HTMLElement} */
   const tableOf = (role, world, before, knower) => {
     const all = scene.actors.filter((me) => me.role === role);
-    const old = new Map(rowsOfRole(role, before));
+    const old = new Map(rowsOfRole(role, before).map(({ name, cells }) => [name, cells]));
     const heads = all.map((me) => {
       const isDown = !world.actors[me.id].alive;
       return make("th", { scope: "col", class: isDown ? "down" : "" }, inCell(me));
     });
-    const rows = rowsOfRole(role, world).map(([name, cells]) => {
+    const rows = rowsOfRole(role, world).map(({ name, cells }) => {
       const each = cells.map((text, nth) => {
         const isKnown = !knower || all[nth] === knower;
         const isFresh = isKnown && (old.get(name)?.[nth] || "") !== text;
@@ -82,7 +83,7 @@ export function valuesOf(scene) {
     if (same([world, knower], drawn)) return;
     drawn = [world, knower];
 
-    const roles = [...new Set(scene.values.map(([role]) => role))];
+    const roles = [...new Set(scene.values.map(({ role }) => role))];
     const before = past.at(-1)?.before || world;
     panel.replaceChildren(...roles.map((role) => tableOf(role, world, before, knower)));
   };

@@ -18,31 +18,33 @@ export function knowerOf(scene, draw) {
   /** @type {Actor[]} */
   let offered = [];
 
-  const show = () => {
-    draw();
-    tellTalk({ view: choice.selectedIndex });
-  };
-  choice.onchange = show;
+  /** The position of the chosen option. The first one shows everything. */
+  let chosen = 0;
 
-  DO.knows = () => {
-    choice.selectedIndex = (choice.selectedIndex + 1) % choice.length;
-    show();
+  /** @param {number} view */
+  const show = (view) => {
+    choice.selectedIndex = chosen = view;
+    draw();
+    tellTalk({ view: chosen });
   };
+  choice.onchange = () => show(choice.selectedIndex);
+  DO.knows = () => show((chosen + 1) % (offered.length + 1));
 
   HEAR.view = (view) => {
-    if (!choice[view] || choice.selectedIndex === view) return;
-    choice.selectedIndex = view;
+    if (!choice[view] || chosen === view) return;
+    choice.selectedIndex = chosen = view;
     draw();
   };
 
   return () => {
     if (offered !== scene.actors) {
       offered = scene.actors;
+      chosen = 0;
       choice.length = 1;
       for (const { name } of offered) {
         choice.add(new Option(fill(word("what_it_knows"), { who: name })));
       }
     }
-    return offered[choice.selectedIndex - 1];
+    return offered[chosen - 1];
   };
 }

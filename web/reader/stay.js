@@ -177,7 +177,7 @@ const DOES = {
     writeAddress("replaceState");
   },
   homework() {
-    // The mark that player/homework.js looks for belongs to the entry that has the address.
+    // The mark that player/games/homework.js looks for belongs to the entry that has the address.
     const { state } = history;
     if (!state?.isOwnHomework) history.replaceState({ ...state, isOwnHomework: true }, "");
   },

@@ -29,8 +29,8 @@ function playAtRandom(scene, pick) {
     const { acts, signed } = run.offers();
     const me = pick(signed);
     if (!me) break;
-    run.click(acts[me.id][0] === "act" ? ["act", me.id]
-      : pick(listMenu(scene, run, me).filter(([act]) => act === "do")));
+    run.click(acts[me.id][0] === "act" ? { what: "act", actor: me.id }
+      : pick(listMenu(scene, run, me).filter(({ what }) => what === "do")));
   }
   return run;
 }

@@ -138,7 +138,7 @@ function experiment(...stages) {
     const [leader] = scene.actors.map((me) => readServer(run.shownMoment().world, me))
       .filter(({ state }) => state === "leader").sort((one, other) => other.term - one.term);
     run.make(...moves.split(", ").map((move) => move.split(" "))
-      .map(([act, who]) => [act, who === "leader" ? leader.me.id : who - 1]));
+      .map(([what, who]) => ({ what, actor: who === "leader" ? leader.me.id : who - 1 })));
     run.to(from + LONG_WAIT_MS);
 
     const said = listSentences(run).filter(({ at }) => at >= from && at <= run.now);

@@ -3,6 +3,7 @@ import { readScene, startRun } from "../paxos/deck.mjs";
 import { createHash } from "node:crypto";
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { raw } from "../../../web/player/simulation/evaluate.js";
+import { idOf, numbersOf } from "../../../web/player/simulation/moves.js";
 import { doable, doableTo, itemsOf, momentOfClick } from "../../../web/player/simulation/offers.js";
 import { heldIn } from "../../../web/player/simulation/timeline.js";
 
@@ -41,7 +42,7 @@ export function listMenu(scene, run, me) {
   const moment = momentOfClick(scene, run.shownMoment(), me);
   const items = itemsOf(scene, moment, doable(scene, moment, me), me);
   return items.flatMap((item) => item.among ?? item)
-    .map(({ what: [act, ...more] }) => [act, me.id, ...more]);
+    .map(({ move }) => ({ ...move, actor: me.id }));
 }
 
 /** A click, an item of a menu, or something that is done to a message. */
@@ -53,9 +54,9 @@ export function pickMove(scene, run, pick) {
   const message = pick([...flying]);
   const fault = message && pick(doableTo(scene, heldIn(past).has(message)));
   if (fault && (!me || pick([true, false, false]))) {
-    return [fault, message.from.id, message.to.id, message.nth];
+    return { what: fault, message: idOf(message) };
   }
-  const plain = me && acts[me.id][0] === "act" ? [["act", me.id]] : [];
+  const plain = me && acts[me.id][0] === "act" ? [{ what: "act", actor: me.id }] : [];
   return me && pick([...plain, ...listMenu(scene, run, me)]);
 }
 
@@ -70,7 +71,11 @@ export function hashEvents(events) {
 
 /** A hash of the clicks and delays of a slide's story, and of those for its switches. */
 export function hashStories({ stories: [story], switches }) {
-  return hashOf([story, ...switches.map(([, , , found]) => found)].map((one) => one?.slice(0, 2)));
+  const stories = [story, ...switches.map((one) => one.story)];
+  return hashOf(stories.map((one) => one && [
+    one.clicks.map((click) => [click.at, click.what, ...numbersOf(click)]),
+    one.latencies.map(({ from, to, nth, ms }) => [from, to, nth, ms]),
+  ]));
 }
 
 const hashOf = (value) =>

@@ -7,6 +7,7 @@
  * With a pattern for the slides' paths, it also prints each run, as a reader would see it.
  */
 import "../../scripts/page.mjs";
+import { numbersOf } from "../../../web/player/simulation/moves.js";
 import { listMenu, listSlides, openAnywhere, pickerFor, pickMove } from "./reader.mjs";
 import assert from "node:assert/strict";
 import { wordsOf } from "../../../web/player/caption.js";
@@ -43,7 +44,8 @@ function watch(scene, run, ms) {
 }
 
 function click(scene, run, move) {
-  if (pattern) console.log(`  ${move[0]} ${scene.actors[move[1]].name} ${move.slice(2)}`);
+  const [id, ...more] = numbersOf(move);
+  if (pattern) console.log(`  ${move.what} ${scene.actors[id].name} ${more}`);
   return run.click(move);
 }
 
@@ -68,8 +70,8 @@ function followSigns(scene, run, pick) {
     // What a reader chooses from a menu may lead anywhere.
     const isPlain = acts[me.id][0] === "act";
     if (!isPlain) visits = [];
-    const move = isPlain ? ["act", me.id]
-      : pick(listMenu(scene, run, me).filter(([act]) => act === "do"));
+    const move = isPlain ? { what: "act", actor: me.id }
+      : pick(listMenu(scene, run, me).filter(({ what }) => what === "do"));
     assert.ok(click(scene, run, move), "the ▶ does nothing");
   }
   assert.fail("the ▶ leads on for ever");

@@ -76,8 +76,8 @@ function checkHint(hint, { countUp }) {
 
 /** After a client has asked again, every running learner has the result. */
 function checkAskingAgain(scene, run, number, isTwice) {
-  const click = [run.now + 1, "act", ofRole(scene, "client")[number - 1].id];
-  const again = isTwice ? [[click[0] + LONG_WAIT_MS, ...click.slice(1)]] : [];
+  const click = { at: run.now + 1, what: "act", actor: ofRole(scene, "client")[number - 1].id };
+  const again = isTwice ? [{ ...click, at: click.at + LONG_WAIT_MS }] : [];
   const { world } = playRun(scene, run.seed, [...run.clicks, click, ...again]);
   const running = ofRole(scene, "learner").filter(({ id }) => world.actors[id].alive);
   assert.ok(running.length && running.every((me) => read(world, me, "request")), "nobody learns");
@@ -121,15 +121,15 @@ function pickClicks(scene, moment, time) {
   const chosen = !moment.past.length && below(4) ? oneOf(ofRole(scene, "client")) : oneOf(able);
   const isWholeRole = scene.drive === "auto" && !below(3);
   const clicked = able.filter((me) => (isWholeRole ? me.role === chosen.role : me === chosen));
-  return clicked.map(({ id }) => [time, acts[id], id]);
+  return clicked.map(({ id }) => ({ at: time, what: acts[id], actor: id }));
 }
 
 /** Every other run branches off the story, from each of its steps in turn. */
 function playAtRandom(scene, run, nth) {
   const seed = below(scene.seeds.length);
   const [story] = scene.stories;
-  let time = nth % 2 ? endOf(story, 1 + (((nth - 1) / 2) % story[2].length)) : 0;
-  const clicks = time ? [[time, "leave", 0]] : [];
+  let time = nth % 2 ? endOf(story, 1 + (((nth - 1) / 2) % story.beats.length)) : 0;
+  const clicks = time ? [{ at: time, what: "leave", story: 0 }] : [];
 
   let played = playRun(scene, seed, clicks, time);
   for (let nLeft = below(scene.drive === "auto" ? 7 : 30); nLeft >= 0; nLeft -= 1) {

@@ -9,7 +9,7 @@ function open(page, hasTeaser) {
   const click = (...names) => {
     for (const name of names) {
       const { id } = scene.actors.find((me) => me.written === name);
-      assert.ok(run.click([run.offers().acts[id][0], id]), name);
+      assert.ok(run.click({ what: run.offers().acts[id][0], actor: id }), name);
     }
     finish(run);
   };

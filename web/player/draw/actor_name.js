@@ -5,8 +5,13 @@
  * break. Words that come in between are in parentheses. Voice control skips these, and screen
  * readers speak them like any others: `A2 (acceptor, promised) 1, (voted for) add 10`.
  *
- * @typedef {[words: string, isVisible: boolean]} Phrase
+ * @typedef {{ words: string, isVisible: boolean }} Phrase
  */
+
+/** @type {(words: string) => Phrase} */
+export const visible = (words) => ({ words, isVisible: true });
+/** @type {(words: string) => Phrase} */
+export const unseen = (words) => ({ words, isVisible: false });
 
 /**
  * Joins clauses, each of which consists of phrases.
@@ -14,8 +19,8 @@
  */
 export function joinName(clauses) {
   const phrases = clauses.flatMap((clause) => clause
-    .filter(([words]) => words)
-    .map(([words, isVisible], nth) => ({ words, isVisible, gap: nth ? " " : ", " })));
+    .filter(({ words }) => words)
+    .map((phrase, nth) => ({ ...phrase, gap: nth ? " " : ", " })));
   const last = phrases.findLastIndex(({ isVisible }) => isVisible);
   /** @param {number} nth */
   const isAside = (nth) => nth >= 0 && nth < last && !phrases[nth].isVisible;

@@ -1,28 +1,30 @@
 /**
  * Finds the values that break a claim, and marks their actors.
  *
- * @import { Actor, Moment, Scene, Verdict, World } from "../types.js"
+ * @import { Actor, Moment, Read, Scene, Verdict, World } from "../types.js"
  * @import { Figure } from "./figure.js"
  * @import { Shown } from "./layout.js"
  *
  * @typedef {object} Blame
  * @property {Actor[]} who
- * @property {[actor: Actor, register: number][]} read their values; -1 is whether one is up
+ * @property {Read[]} read their values
  * @property {boolean} differ whether they disagree, or else do the same, like two leaders
  */
 import { same, valueOrMissing } from "../simulation/evaluate.js";
+import { asClaimAboutEach } from "../simulation/syntax.js";
 import { move, shape } from "./shape.js";
 
 /** The diameter of the sign, in font sizes. */
 const SIGN = 1.3;
 
-/** @type {(world: World, value: [Actor, number]) => any} */
-const heldIn = ({ actors }, [{ id }, at]) => (at < 0 ? actors[id].alive : actors[id].registers[at]);
+/** @type {(world: World, value: Read) => any} */
+const heldIn = ({ actors }, { actor: { id }, register }) =>
+  (register < 0 ? actors[id].alive : actors[id].registers[register]);
 
 /** @type {(world: World, who: Actor[], read: Blame["read"]) => Blame} */
 function blameFor(world, who, read) {
-  /** @type {(value: [Actor, number]) => string | undefined} */
-  const nameOf = ([actor, at]) => actor.registers[at]?.name;
+  /** @type {(value: Read) => string | undefined} */
+  const nameOf = ({ actor, register }) => actor.registers[register]?.name;
   const differing = read.filter((one) => nameOf(one) && read.some((other) =>
     nameOf(one) === nameOf(other) && !same(heldIn(world, one), heldIn(world, other))));
   // If more actors are involved, their values may differ without being compared.
@@ -36,13 +38,12 @@ function blameFor(world, who, read) {
  * @type {(state: Pick<Moment, "world" | "flying"> & { scene: Scene }, verdict: Verdict) => Actor[]}
  */
 function findEqualOffenders(state, { who: [first, second], read = [], claim }) {
-  const [how, , names, domain, body] = /** @type {any} */ (claim)?.Each ?? [];
-  if (!first || second || how !== "All" || names.length > 1) return [];
+  const { role, body } = asClaimAboutEach(claim);
+  if (!first || second || role !== first.role) return [];
   /** @param {Actor} actor */
-  const values = (actor) => read.map(([, at]) => heldIn(state.world, [actor, at]));
+  const values = (actor) => read.map(({ register }) => heldIn(state.world, { actor, register }));
   return state.scene.actors.filter((actor) =>
-    actor !== first && actor.role === first.role && domain.Everyone === first.role &&
-    same(values(actor), values(first)) &&
+    actor !== first && actor.role === role && same(values(actor), values(first)) &&
     valueOrMissing(body, { ...state, locals: [actor] }) === false);
 }
 
@@ -62,19 +63,18 @@ export function findBlame(scene, { world, flying }, verdict, isNow) {
       read.every((value) => same(heldIn(world, value), heldIn(event.world, value)));
     if (isNow || isStill) {
       const others = findEqualOffenders({ scene, world, flying }, verdict);
-      const more = others.flatMap((actor) =>
-        read.map(([, at]) => /** @type {[Actor, number]} */ ([actor, at])));
+      const more = others.flatMap((actor) => read.map(({ register }) => ({ actor, register })));
       return blameFor(world, [...who, ...others], [...read, ...more]);
     }
   }
 
   // A claim beside the picture is often false for want of something, which nobody is to blame for.
   // So only a disagreement counts, and only once no message can settle it any more.
-  for (const [claim] of flying.size ? [] : scene.judges) {
+  for (const { condition: claim } of flying.size ? [] : scene.judges) {
     /** @type {Blame["read"]} */
     const read = [];
     if (valueOrMissing(claim, { scene, world, flying, locals: [], read }) !== false) continue;
-    const blame = blameFor(world, [...new Set(read.map(([actor]) => actor))], read);
+    const blame = blameFor(world, [...new Set(read.map(({ actor }) => actor))], read);
     if (blame.differ && blame.who.length === 2) return blame;
   }
   return undefined;
@@ -92,7 +92,7 @@ export function signsOf(layer, figures) {
   return (blame, layout) => {
     if (drawn.blame === blame && drawn.layout === layout) return;
     drawn = { blame, layout };
-    const who = blame?.who.filter(({ id }) => !figures[id].element.matches(".offstage")) ?? [];
+    const who = blame?.who.filter(({ id }) => !figures[id].isOffstage) ?? [];
     layer.replaceChildren(...who.map(({ id }) => {
       const sign = shape("g", { class: "sign" });
       sign.append(shape("circle", { r: (layout.letter * SIGN) / 2 }),

@@ -1,21 +1,28 @@
 /**
  * Elements of the picture that can be clicked.
  *
- * @import { Act, Envelope, Item, Moment, Scene } from "../types.js"
+ * @import { Act, Envelope, Item, Moment, Move, Scene } from "../types.js"
  */
 import { fill, word } from "../../words.js";
 import { doesOf } from "../simulation/faults.js";
+import { idOf } from "../simulation/moves.js";
 import { clickOf, doableTo } from "../simulation/offers.js";
 import { carriedBy, textOf } from "../simulation/story.js";
 
 /**
- * What an element stands for: its name, the numbers that identify it in a click, and the actions
+ * What an element stands for: its name, the actor or the message of its moves, and the actions
  * that are possible at a given moment. A message also has the names and the values that it carries,
  * and the count of a queue has the items of its menu.
- * @type {WeakMap<Element, { called: string, ids: number[], can: (moment: Moment) => Act[],
- *   carries?: () => [name: string, value: string][], items?: Item[] }>}
+ * @typedef {{ called: string, target: Partial<Move>, can: (moment: Moment) => Act[],
+ *   carries?: () => { name: string, value: string }[], items?: Item[], isOptional?: boolean }}
+ *   About
  */
+
+/** @type {WeakMap<Element, About>} */
 export const ABOUT = new WeakMap();
+
+/** What a click on an element does now. @type {WeakMap<Element, Act | "menu" | undefined>} */
+export const ON_CLICK = new WeakMap();
 
 /**
  * Turns an element into a button that does `what`, or into a plain image if there is nothing to do.
@@ -26,6 +33,7 @@ export function makeClickable(scene, element, what, name) {
   const label = what ? fill(word("clickable"), { name, does: doesOf(scene, what) }) : name;
   element.setAttribute("aria-label", label);
   element.setAttribute("role", what ? "button" : "img");
+  ON_CLICK.set(element, what);
   if (what) {
     element.dataset.click = what;
     element.setAttribute("tabindex", "0");
@@ -53,7 +61,7 @@ export function offerMessage(scene, element, envelope, state, shown) {
   const called = `${textOf(scene, envelope)} ${route}`;
   const can = () => doableTo(scene, state === "held");
   const carries = () => carriedBy(scene, envelope);
-  ABOUT.set(element, { called, ids: [from.id, to.id, nth], can, carries });
+  ABOUT.set(element, { called, target: { message: idOf(envelope) }, can, carries });
   const what = /moves|held/.test(state) ? clickOf(scene, can()) : undefined;
   const label = shown ? `${shown} (${route})` : called;
   makeClickable(scene, element, what, state === "lost" ? `${label}, lost` : label);

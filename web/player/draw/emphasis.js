@@ -4,7 +4,7 @@
  * @import { Actor, Beat } from "../types.js"
  * @import { Figure } from "./figure.js"
  */
-import { find, findAll } from "../../make.js";
+import { findAll } from "../../make.js";
 
 /** The most rows that are lifted although the sentence does not name them. */
 const CHANGED_ROWS_MAX = 3;
@@ -21,10 +21,10 @@ const roleOf = ({ element }) => element.dataset.role;
  *   ruled: Actor | undefined, others: number[]) => void}
  */
 export function emphasize(svg, figures, beat, ruled, others) {
-  const ids = [...figures.keys()].filter((id) => !figures[id].element.matches(".offstage"));
+  const ids = [...figures.keys()].filter((id) => !figures[id].isOffstage);
   // In the reader's own run, others change all the time, and would flicker.
-  const changed = beat?.[0] ? ids.filter((id) => find(".fresh", figures[id].element)) : [];
-  const named = ids.filter((id) => beat?.[1].includes(id));
+  const changed = beat?.end ? ids.filter((id) => figures[id].hasFreshValue) : [];
+  const named = ids.filter((id) => beat?.look.includes(id));
   const meant = named.length || changed.length > CHANGED_ROWS_MAX ? named : changed;
   const subjects = beat && ruled && ids.includes(ruled.id) ? [ruled.id] : meant;
   const involved = [...subjects, ...meant, ...changed, ...others];

@@ -16,7 +16,7 @@
  */
 import { find, findAll } from "../../make.js";
 import { word } from "../../words.js";
-import { joinName } from "./actor_name.js";
+import { joinName, unseen, visible } from "./actor_name.js";
 import { ABOUT, makeClickable } from "./clickable.js";
 import { pictured, raw, same, withDashes } from "../simulation/evaluate.js";
 import { membersOf } from "../simulation/knowledge.js";
@@ -45,13 +45,31 @@ export class Figure {
   members = new Map();
   /** Its lists with hidden entries, each as text with all of them. @type {Map<Element, string>} */
   whole = new Map();
+  /** Whether the picture leaves it out. */
+  isOffstage;
+  /** The class that has the colour of its role. */
+  roleClass;
+  /** The colour of its main value. @type {string | undefined} */
+  fill;
+  /** The mark of its state, such as a crown. @type {string | undefined} */
+  mark;
+  /** Whether it is drawn as neither crashed, isolated nor unknown. */
+  isSeenWorking = true;
+  /** Whether a recent event has changed a register that it shows. */
+  hasFreshValue = false;
+  /** The state that its tag names. @type {string | undefined} */
+  #tagged;
+  /** The colour behind each value. @type {Map<Element, string | undefined>} */
+  #chipFills = new Map();
+  /** @type {import("./clickable.js").About} */
+  #about;
   #scene;
   #me;
   #palette;
   #writeCells;
   /** What it was last drawn from. @type {any[]} */
   #drawn = [];
-  /** What its name is made from. @type {[Held, Look] | undefined} */
+  /** What its name is made from. @type {{ held: Held, look: Look } | undefined} */
   #named;
   /** The names of registers that this arrangement leaves to the headers. @type {Element[]} */
   #hiddenNames = [];
@@ -71,6 +89,8 @@ export class Figure {
     this.#me = me;
     this.#writeCells = writeCells;
     this.element = find(`[data-actor="${me.written}"]`, svg);
+    this.isOffstage = this.element.matches(".offstage");
+    this.roleClass = this.element.classList[0];
     this.#hasValuesElsewhere = !!scene.diagram || !!find(".history", svg);
     for (const label of findAll(".value", this.element)) {
       this.labels.set(me.registers.findIndex(({ name }) => name === label.dataset.register), label);
@@ -90,8 +110,20 @@ export class Figure {
     this.button.append(touch, shape("circle", { r: BUTTON_RADIUS, class: "panel" }), dots);
 
     const can = (/** @type {Moment} */ moment) => doable(scene, moment, me);
-    const about = { called: me.name, ids: [me.id], can };
-    ABOUT.set(this.element, about).set(this.button, about);
+    this.#about = { called: me.name, target: { actor: me.id }, can };
+    ABOUT.set(this.element, this.#about).set(this.button, this.#about);
+  }
+
+  /** @param {{ isLead: boolean, isOptional: boolean }} signs see ../playback/signs.js */
+  drawSigns({ isLead, isOptional }) {
+    this.#about.isOptional = isOptional;
+    this.element.classList.toggle("suggested", isLead);
+    this.element.classList.toggle("optional", isOptional);
+  }
+
+  /** Whether a value has a colour behind it. @param {Element} label */
+  isColoured(label) {
+    return !!this.#chipFills.get(label);
   }
 
   /**
@@ -147,9 +179,12 @@ export class Figure {
     this.element.dataset.alive = `${alive}`;
 
     const texts = this.#write(held, recent, look);
-    setData(this.element, "mark", isHidden ? undefined : this.#palette.markOf(texts));
+    this.mark = isHidden ? undefined : this.#palette.markOf(texts);
+    this.#tagged = marks.dead ? "dead" : marks.isolated ? "isolated" : this.mark;
+    this.isSeenWorking = !marks.dead && !marks.isolated && !isHidden;
+    setData(this.element, "mark", this.mark);
     this.#fill(isHidden ? undefined : fill, !isFirst && recent.length > 0);
-    this.#named = [held, look];
+    this.#named = { held, look };
     this.#name();
 
     if (acts[0] === "act" && acts[1]) {
@@ -172,8 +207,10 @@ export class Figure {
    * @type {(fill: string | undefined, isByEvent: boolean) => void}
    */
   #fill(fill, isByEvent) {
-    const old = this.element.dataset.fill;
-    if (!setData(this.element, "fill", fill) && isByEvent) return;
+    const old = this.fill;
+    this.fill = fill;
+    setData(this.element, "fill", fill);
+    if (fill === old && isByEvent) return;
     find(".drains", this.element)?.remove();
     const isFilling = !!fill && isByEvent;
     this.element.classList.toggle("filling", isFilling);
@@ -195,6 +232,7 @@ export class Figure {
     const me = this.#me;
     const palette = this.#palette;
     this.whole.clear();
+    this.hasFreshValue = false;
 
     return me.registers.flatMap(({ shown }, register) => {
       if (!shown) return [];
@@ -211,13 +249,15 @@ export class Figure {
       }
       if (label.querySelector(".chip")) {
         const isSource = register === palette.sourceOf(me);
-        setData(label, "fill", isSource ? fill : palette.fillOfRegister(me, register, words));
+        this.#chipFills.set(label, isSource ? fill : palette.fillOfRegister(me, register, words));
+        setData(label, "fill", this.#chipFills.get(label));
       }
       this.members.set(label, membersOf(holds));
       label.dataset.value = raw(holds);
 
       const isFresh = recent.some(
         (event) => !same(event.before.actors[me.id].registers[register], holds));
+      this.hasFreshValue ||= isFresh;
       label.classList.toggle("fresh", isFresh);
       label.classList.toggle("blamed", !!blamed?.includes(register));
       return words;
@@ -226,16 +266,14 @@ export class Figure {
 
   /** The text of the tag that names its state, if it has one. */
   #tagText() {
-    const { classList, dataset } = this.element;
-    const state = ["dead", "isolated"].find((it) => classList.contains(it)) ?? dataset.mark;
     const tags = findAll(".tag", this.element);
-    return plain(tags.find((it) => it.dataset.for === state) ?? null);
+    return plain(tags.find((it) => it.dataset.for === this.#tagged) ?? null);
   }
 
   /** Tells screen readers what the figure shows, and what a click does. */
   #name() {
     if (!this.#named) return;
-    const [held, { hasBegun, acts, isHidden, blamed }] = this.#named;
+    const { held, look: { hasBegun, acts, isHidden, blamed } } = this.#named;
     const { name, called } = this.#scene.roles[this.#me.role];
     const initial = plain(find(".initial", this.element));
     const crashed = held.alive || isHidden ? "" : word("crashed");
@@ -245,13 +283,14 @@ export class Figure {
     const values = isHidden ? [] : this.#describeValues(held, blamed ?? []);
     const isValueBlamed = blamed?.some((register) => this.#me.registers[register]?.shown);
 
+    const inTag = (/** @type {string} */ words) => ({ words, isVisible: words === tag });
     const label = joinName([
-      [[initial, true], [called?.one || name, false], [crashed, crashed === tag]],
-      [[cutOff, cutOff === tag]],
-      [[tag === crashed || tag === cutOff ? "" : tag, true]],
-      [[blamed && !isValueBlamed ? word("breaks_claim") : "", false]],
+      [visible(initial), unseen(called?.one || name), inTag(crashed)],
+      [inTag(cutOff)],
+      [visible(tag === crashed || tag === cutOff ? "" : tag)],
+      [unseen(blamed && !isValueBlamed ? word("breaks_claim") : "")],
       ...values,
-      [[hasBegun ? "" : plain(find(".bubble", this.element)), true]],
+      [visible(hasBegun ? "" : plain(find(".bubble", this.element)))],
     ]);
     makeClickable(this.#scene, this.element, clickOf(this.#scene, acts), label);
     // Whoever uses a keyboard can see hidden entries, too.
@@ -268,18 +307,17 @@ export class Figure {
       if (!shown) return [];
       const words = pictured(this.#scene, me, registers, register);
       const isBlamed = blamed.includes(register);
-      /** @type {Phrase} */
-      const blame = [isBlamed ? word("breaks_claim") : "", false];
+      const blame = unseen(isBlamed ? word("breaks_claim") : "");
 
       const label = this.labels.get(register);
       if (!label) {
         const isSeen = isBlamed || this.#hasValuesElsewhere ||
           register === this.#palette.sourceOf(me) || this.#palette.markOf([words]);
-        return isSeen ? [[`${shown.name || name} ${words}`, false], blame] : [];
+        return isSeen ? [unseen(`${shown.name || name} ${words}`), blame] : [];
       }
 
       if (label.matches(".check-mark")) {
-        return words === "none" ? [blame] : [[`${shown.name || name} ${words}`, false], blame];
+        return words === "none" ? [blame] : [unseen(`${shown.name || name} ${words}`), blame];
       }
 
       // Dots, dashes and shortened lists say less than the words.
@@ -287,9 +325,9 @@ export class Figure {
       const isWritten = written.join(", ") === words;
       const called = /** @type {Element} */ (label.previousElementSibling);
       return [
-        [plain(called), !this.#hiddenNames.includes(called)],
-        [words, isWritten],
-        [isWritten ? "" : written.join(" "), true],
+        { words: plain(called), isVisible: !this.#hiddenNames.includes(called) },
+        { words, isVisible: isWritten },
+        visible(isWritten ? "" : written.join(" ")),
         blame,
       ];
     });
@@ -311,7 +349,7 @@ function write(label, list, words) {
   } else {
     const text = find("text", label);
     text.textContent = withDashes(words);
-    label.classList.toggle("nothing", text.textContent === "–");
+    label.classList.toggle("nothing", withDashes(words) === "–");
   }
 }
 

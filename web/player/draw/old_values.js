@@ -65,7 +65,7 @@ export function oldValuesOf(layer, scene, figures) {
   /** @type {(event: Happening, world: World, layout: Shown, labels: Rect[]) => void} */
   function drawOldValues({ me, before, world: after }, world, { actors, bounds }, labels) {
     const [figure, card] = [figures[me.id], actors[me.id].area];
-    if (figure.element.matches(".offstage")) return;
+    if (figure.isOffstage) return;
 
     for (const [register, label] of figure.labels) {
       const [old, next, now] = [before, after, world].map((when) =>
@@ -76,7 +76,7 @@ export function oldValuesOf(layer, scene, figures) {
 
       const parts = findAll("text, .shape, [data-fill] > .chip", figure.element);
       const inCard = parts.map((part) => measure(part, layer));
-      const value = measure(find(label.dataset.fill ? ".chip" : "text", label), layer);
+      const value = measure(find(figure.isColoured(label) ? ".chip" : "text", label), layer);
       const outside = labels.concat(actors.map(({ area }) => area));
       /** @type {(room: Rect, taken: Rect[]) => (place: Rect) => boolean} */
       const isFreeIn = (room, taken) => (place) =>

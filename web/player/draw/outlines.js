@@ -12,6 +12,7 @@
 import { find } from "../../make.js";
 import { changedRegisters } from "../playback/milestones.js";
 import { membersOf } from "../simulation/knowledge.js";
+import { saysSuccess } from "../simulation/sign.js";
 import { toCorner } from "./layout.js";
 import { setData } from "./palette.js";
 import { shape } from "./shape.js";
@@ -25,11 +26,11 @@ const [TICK_GAP, HALO] = [5, 6];
  * @type {(scene: Scene, world: World, owners: Actor[], figures: Figure[]) => Outline[]}
  */
 function findOutlines(scene, world, owners, figures) {
-  const [sets, roles] = scene.outlines ?? [[], []];
+  const { sets = [], memberRoles: roles = [] } = scene.outlines ?? {};
   /** @type {Outline[]} */
   const outlines = [];
   for (const me of owners.filter(({ id }) => world.actors[id].alive)) {
-    const own = sets.filter(([role]) => role === me.role).map(([, register]) => {
+    const own = sets.filter(({ role }) => role === me.role).map(({ register }) => {
       const all = membersOf(world.actors[me.id].registers[register]);
       const { name, shown } = me.registers[register];
       return { members: all.filter(({ role }) => roles.includes(role)), name: shown?.name || name };
@@ -42,7 +43,7 @@ function findOutlines(scene, world, owners, figures) {
       // Several sets of one owner cannot all have its colour.
       const sources = isAlone && own.length > 1 ? [fresh, me] : [me, isAlone && fresh];
       const [fill] = sources.flatMap((it) =>
-        (it && figures[it.id].element.dataset.fill) || []);
+        (it && figures[it.id].fill) || []);
       const isTaken = outlines.some((it) => it.fill === fill);
       outlines.push({ members, name, fill: isTaken ? undefined : fill });
     }
@@ -84,11 +85,11 @@ function drawHalo(figure, slots, reach) {
  *   => Happening | undefined}
  */
 function chooseEvent(scene, past, told, hasEnded) {
-  const [sets] = scene.outlines ?? [[]];
+  const sets = scene.outlines?.sets ?? [];
   const succeeds = (/** @type {Happening} */ { me, said }) =>
-    said[0] === "✓" && sets.some(([role]) => role === me.role);
+    saysSuccess(said) && sets.some(({ role }) => role === me.role);
   const isAbout = told && (succeeds(told) || changedRegisters(told).some((changed) =>
-    sets.some(([role, register]) => role === told.me.role && register === changed)));
+    sets.some(({ role, register }) => role === told.me.role && register === changed)));
   return (hasEnded && past.find(succeeds)) || (isAbout ? told : undefined);
 }
 
@@ -97,7 +98,7 @@ function drawSets(outlines, figures, { actors, letter, tagLetter }) {
   return outlines.map(({ members, name, fill }, nth) => {
     const [first] = members;
     // Without a colour of its own, it has that of its members' role.
-    const group = shape("g", { class: `${figures[first.id].element.classList[0]} set` });
+    const group = shape("g", { class: `${figures[first.id].roleClass} set` });
     setData(group, "fill", fill);
 
     const { side } = actors[first.id];
@@ -132,18 +133,18 @@ function drawSets(outlines, figures, { actors, letter, tagLetter }) {
  * Returns a function that draws the outlines of a moment into `layer`, or none. `own` has the event
  * that the sentence is about, and whether the run has ended, if that is the reader's own.
  * @type {(layer: Element, scene: Scene, figures: Figure[]) => (moment: Moment | undefined,
- *   layout: Shown, knower?: Actor, own?: [told: Happening | undefined, hasEnded: boolean]) => void}
+ *   layout: Shown, knower?: Actor, own?: { told?: Happening, hasEnded: boolean }) => void}
  */
 export function outlinesOf(layer, scene, figures) {
   /** @type {any[]} */
   let drawn = [];
 
   return (moment, layout, knower, own) => {
-    const from = [moment?.world, layout, knower, own?.[0], own?.[1]];
+    const from = [moment?.world, layout, knower, own?.told, own?.hasEnded];
     if (from.every((it, nth) => it === drawn[nth])) return;
     drawn = from;
     if (!moment) return layer.replaceChildren();
-    const event = own && chooseEvent(scene, moment.past, ...own);
+    const event = own && chooseEvent(scene, moment.past, own.told, own.hasEnded);
     const owners = knower ? [knower] : own ? (event ? [event.me] : []) : scene.actors;
     // A bracket at one member says no more than the tally.
     const outlines = findOutlines(scene, moment.world, owners, figures)

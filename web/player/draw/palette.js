@@ -1,7 +1,8 @@
 /**
  * Looks up the colours of values, like crates/generator/src/scene/picture/palette.rs.
  *
- * @import { Actor, Envelope, Scene, WirePalette, World } from "../types.js"
+ * @import { Actor, Envelope, Scene, World } from "../types.js"
+ * @import { Colours } from "../simulation/decode.js"
  */
 import { pictured, show } from "../simulation/evaluate.js";
 
@@ -39,14 +40,14 @@ function findWord(text, word) {
 }
 
 /**
- * Sets or removes an attribute such as `data-fill`. Returns whether it has changed.
- * @type {(element: Element, name: string, value: string | undefined) => boolean}
+ * Sets or removes an attribute such as `data-fill`.
+ * @type {(element: Element, name: string, value: string | undefined) => void}
  */
 export function setData(element, name, value) {
-  if ((element.getAttribute(`data-${name}`) ?? undefined) === value) return false;
+  // A browser restyles the element even if the value is the same.
+  if ((element.getAttribute(`data-${name}`) ?? undefined) === value) return;
   if (value) element.setAttribute(`data-${name}`, value);
   else element.removeAttribute(`data-${name}`);
-  return true;
 }
 
 /** The colours of a scene. Cards have none. */
@@ -60,7 +61,7 @@ export class Palette {
 
   /**
    * Other numbers give a scene another palette, so it is looked up each time.
-   * @returns {WirePalette}
+   * @returns {Colours}
    */
   get #table() {
     return this.#scene.palette ?? EMPTY;
@@ -73,7 +74,7 @@ export class Palette {
   fillOfText(text) {
     let rest = text;
     const found = new Set();
-    for (const [word, fill] of this.#table.words) {
+    for (const { text: word, fill } of this.#table.words) {
       for (let start; (start = findWord(rest, word)) >= 0;) {
         found.add(fill);
         rest = `${rest.slice(0, start)} ${rest.slice(start + word.length)}`;
@@ -89,8 +90,8 @@ export class Palette {
   fillOfValue(text) {
     const { words, compared } = this.#table;
     const all = [...words, ...compared];
-    const known = all.find(([value]) => value.toLowerCase() === text.toLowerCase());
-    return known ? known[1] ?? undefined : this.#shadeOf(text);
+    const known = all.find((value) => value.text.toLowerCase() === text.toLowerCase());
+    return known ? known.fill : this.#shadeOf(text);
   }
 
   /**
@@ -101,7 +102,7 @@ export class Palette {
     const { shades } = this.#table;
     if (!shades || !AMOUNT.test(text)) return undefined;
     const amount = text.split(", ").reduce((sum, part) => sum + Number(part), 0);
-    return shadeInRange(amount, shades[0], shades[1]);
+    return shadeInRange(amount, shades.low, shades.high);
   }
 
   /**
@@ -109,7 +110,7 @@ export class Palette {
    * @type {(text: string) => string[]}
    */
   shadesOfEntries(text) {
-    const entryMax = this.#table.shades?.[2];
+    const entryMax = this.#table.shades?.entryMax;
     if (!entryMax || !text.includes(",") || !AMOUNT.test(text)) return [];
     return text.split(", ").map((entry) => shadeInRange(Number(entry), 0, entryMax));
   }
@@ -121,11 +122,11 @@ export class Palette {
   fillOfMessage({ name, carries }, label) {
     // A shortened label may name only the first of several values.
     const named = label.includes("…") ? undefined : this.fillOfText(label);
-    const carrier = this.#table.carriers.find(([message]) => message === name);
+    const carrier = this.#table.carriers.find(({ message }) => message === name);
     if (named || !carrier) return named ?? this.fillOfText(carries.map(show).join(", "));
 
     // A picture may write the value in its own way, `10:00` for 10, and so may the label.
-    const texts = [show(carries[carrier[1]]), ...label.split(" ")];
+    const texts = [show(carries[carrier.index]), ...label.split(" ")];
     return texts.map((text) => this.fillOfValue(text)).find(Boolean);
   }
 
@@ -134,7 +135,7 @@ export class Palette {
    * @type {(me: Actor) => number | undefined}
    */
   sourceOf(me) {
-    return this.#table.sources[me.role]?.[0];
+    return this.#table.sources[me.role]?.register;
   }
 
   /**
@@ -143,11 +144,11 @@ export class Palette {
    */
   fillOfRegister(me, register, text) {
     const { labelled, compared } = this.#table;
-    if (!labelled.some(([role, at]) => role === me.role && at === register)) {
+    if (!labelled.some((it) => it.role === me.role && it.register === register)) {
       return this.fillOfText(text);
     }
-    const known = compared.find(([value]) => value === text);
-    return known ? known[1] ?? undefined : this.#shadeOf(text);
+    const known = compared.find((value) => value.text === text);
+    return known ? known.fill : this.#shadeOf(text);
   }
 
   /**
@@ -160,16 +161,17 @@ export class Palette {
       const source = sources[me.role];
       const { registers } = world.actors[me.id];
       if (!source) return undefined;
-      return { text: pictured(this.#scene, me, registers, source[0]), isByEquality: source[1] };
+      const { register, isByEquality } = source;
+      return { text: pictured(this.#scene, me, registers, register), isByEquality };
     });
 
     // Values that the build has not seen borrow the colours that nobody has at the moment.
-    const known = new Map(compared);
+    const known = new Map(compared.map(({ text, fill }) => [text, fill]));
     const texts = held.flatMap((it) => (it?.isByEquality ? it.text : []));
-    const labels = labelled.flatMap(([role, at]) => this.#scene.actors
+    const labels = labelled.flatMap(({ role, register: at }) => this.#scene.actors
       .filter((me) => me.role === role)
       .map((me) => pictured(this.#scene, me, world.actors[me.id].registers, at)));
-    const taken = [...words.map(([, fill]) => fill),
+    const taken = [...words.map(({ fill }) => fill),
       ...[...texts, ...labels].map((text) => known.get(text))];
     const free = fills.filter((fill) => !taken.includes(fill));
     const isKnown = (/** @type {string} */ text) => known.has(text) || this.#shadeOf(text);
@@ -178,7 +180,7 @@ export class Palette {
     return held.map((it) => {
       if (!it) return undefined;
       if (!it.isByEquality) return this.fillOfText(it.text);
-      if (known.has(it.text)) return known.get(it.text) ?? undefined;
+      if (known.has(it.text)) return known.get(it.text);
       return this.#shadeOf(it.text) ?? free[unknown.indexOf(it.text)];
     });
   }
@@ -188,6 +190,6 @@ export class Palette {
    * @type {(texts: string[]) => string | undefined}
    */
   markOf(texts) {
-    return this.#table.marks.find(([word]) => texts.some((it) => findWord(it, word) >= 0))?.[1];
+    return this.#table.marks.find(({ text }) => texts.some((it) => findWord(it, text) >= 0))?.mark;
   }
 }

@@ -11,6 +11,7 @@
 import { find, findAll, make } from "../../make.js";
 import { counted, word } from "../../words.js";
 import { doesOf } from "../simulation/faults.js";
+import { idOf } from "../simulation/moves.js";
 import { doableTo } from "../simulation/offers.js";
 import { textOf } from "../simulation/story.js";
 import { ABOUT, makeClickable, offerMessage } from "./clickable.js";
@@ -30,7 +31,7 @@ const nameOf = ({ name, short }) => (name.length > 3 ? short : name);
  * only on the run, so it is the same after Undo.
  * @param {Scene} scene
  * @param {Moment} moment
- * @param {(envelope: Envelope) => [queue: number, size: number]} queueOf
+ * @param {(envelope: Envelope) => { queue: number, size: number }} queueOf
  * @returns {Map<Envelope, number>}
  */
 export function assignSlots({ begun }, { past, flying }, queueOf) {
@@ -38,15 +39,16 @@ export function assignSlots({ begun }, { past, flying }, queueOf) {
   const slots = new Map();
   const waiting = new Set(begun);
   /** @param {Envelope} envelope */
-  const listTaken = (envelope) =>
-    [...slots].filter(([it]) => queueOf(it)[0] === queueOf(envelope)[0]).map(([, slot]) => slot);
+  const listTaken = (envelope) => [...slots]
+    .filter(([it]) => queueOf(it).queue === queueOf(envelope).queue)
+    .map(([, slot]) => slot);
   /** @param {Envelope[]} envelopes */
   const fill = (envelopes) => {
     for (const envelope of envelopes.filter((it) => !slots.has(it))) {
       const taken = listTaken(envelope);
       let slot = 0;
       while (taken.includes(slot)) slot += 1;
-      if (slot < queueOf(envelope)[1]) slots.set(envelope, slot);
+      if (slot < queueOf(envelope).size) slots.set(envelope, slot);
     }
   };
 
@@ -67,7 +69,8 @@ export function assignSlots({ begun }, { past, flying }, queueOf) {
 
 /**
  * A slot points at its receiver. A text that is too long for it is compressed.
- * @type {(scene: Scene, envelope: Envelope, slot: Rect, layout: Shown) => [Element[], () => void]}
+ * @type {(scene: Scene, envelope: Envelope, slot: Rect, layout: Shown)
+ *   => { parts: Element[], fit: () => void }}
  */
 function drawSlot(scene, envelope, { x, width, height }, { actors, smallLetter: letter }) {
   const offset = actors[envelope.to.id].shape.x - x;
@@ -86,7 +89,7 @@ function drawSlot(scene, envelope, { x, width, height }, { actors, smallLetter: 
     text.setAttribute("textLength", `${room}`);
     text.setAttribute("lengthAdjust", "spacingAndGlyphs");
   };
-  return [[shape("path", { class: "body", d }), text], fit];
+  return { parts: [shape("path", { class: "body", d }), text], fit };
 }
 
 /**
@@ -105,9 +108,9 @@ function drawCount(scene, me, others, { actors, smallLetter: letter }) {
   /** @type {Item[]} */
   const items = doableTo(scene).flatMap((what) => others.map((it) => ({
     words: `${doesOf(scene, what)}: ${textOf(scene, it)} (${nameOf(it.from)} → ${nameOf(me)})`,
-    what: /** @type {Item["what"]} */ ([what, it.from.id, me.id, it.nth]),
+    move: { what, message: idOf(it) },
   })));
-  ABOUT.set(badge, { called, ids: [], can: () => [], items });
+  ABOUT.set(badge, { called, target: {}, can: () => [], items });
   makeClickable(scene, badge, "menu", called);
   return badge;
 }
@@ -118,7 +121,7 @@ export class Queues {
   #list = find(".queue-list") ?? make("div", { class: "queue-list", role: "group" });
   #scene;
   #styleOf;
-  /** @type {Map<Envelope, [element: SVGElement | HTMLElement, slot: number]>} */
+  /** @type {Map<Envelope, { element: SVGElement | HTMLElement, slot: number, area?: Rect }>} */
   #drawn = new Map();
   /** What they were last drawn from. @type {any[]} */
   #from = [];
@@ -141,15 +144,16 @@ export class Queues {
     const { hasList, actors } = layout;
     this.#list.hidden = !hasList;
 
-    const slots = assignSlots(this.#scene, moment, ({ to }) =>
-      (hasList ? [0, MESSAGES_MAX] : [to.id, actors[to.id].queue?.length ?? 0]));
+    const slots = assignSlots(this.#scene, moment, ({ to }) => (hasList
+      ? { queue: 0, size: MESSAGES_MAX }
+      : { queue: to.id, size: actors[to.id].queue?.length ?? 0 }));
     const hadFocus = !!find(":is(.queues, .queue-list) :focus-visible");
-    for (const [envelope, [element, slot]] of this.#drawn) {
+    for (const [envelope, { element, slot, area }] of this.#drawn) {
       if (slots.get(envelope) === slot && !isRearranged) continue;
       this.#drawn.delete(envelope);
       const last = moment.past.findLast((it) => it.envelope === envelope);
       const isDelivered = last?.what === "deliver" && !isRearranged && !hasList && !still.matches;
-      if (isDelivered) deliver(element, actors[envelope.to.id].shape);
+      if (isDelivered && area) deliver(element, area, actors[envelope.to.id].shape, layout);
       else element.remove();
     }
     const fits = [...slots].filter(([it]) => !this.#drawn.has(it))
@@ -182,15 +186,15 @@ export class Queues {
     element.classList.add("queued");
     const shown = area ? `${nameOf(from)}: ${textOf(this.#scene, envelope)}` : element.textContent;
     offerMessage(this.#scene, element, envelope, "moves", shown);
-    this.#drawn.set(envelope, [element, slot]);
+    this.#drawn.set(envelope, { element, slot, area });
     if (!area) {
       // The order of the buttons is that of their slots, and the others stay where they are.
       element.style.gridArea = `${Math.floor(slot / 3) + 1} / ${(slot % 3) + 1}`;
-      const inOrder = [...this.#drawn.values()].sort((a, b) => a[1] - b[1]);
-      this.#list.insertBefore(element, inOrder.find((it) => it[1] > slot)?.[0] ?? null);
+      const inOrder = [...this.#drawn.values()].sort((a, b) => a.slot - b.slot);
+      this.#list.insertBefore(element, inOrder.find((it) => it.slot > slot)?.element ?? null);
       return undefined;
     }
-    const [parts, fit] = drawSlot(this.#scene, envelope, area, layout);
+    const { parts, fit } = drawSlot(this.#scene, envelope, area, layout);
     element.append(...parts);
     move(element, area.x, area.y);
     this.#counts.before(element);
@@ -198,10 +202,13 @@ export class Queues {
   }
 }
 
-/** Lets a message shrink into its receiver. @type {(element: Element, receiver: Rect) => void} */
-function deliver(element, { x, y }) {
-  const start = `${element.getAttribute("transform")}`.replace(/\((\S+) (\S+)\)/, "($1px, $2px)");
-  const ghost = shape("g", { class: "delivered", "font-size": element.getAttribute("font-size") });
+/**
+ * Lets a message shrink into its receiver.
+ * @type {(element: Element, slot: Rect, receiver: Rect, layout: Shown) => void}
+ */
+function deliver(element, slot, { x, y }, { smallLetter }) {
+  const start = `translate(${slot.x}px, ${slot.y}px)`;
+  const ghost = shape("g", { class: "delivered", "font-size": smallLetter });
   ghost.append(...findAll(".body", element));
   ghost.setAttribute("fill", getComputedStyle(element).getPropertyValue("--tone"));
   element.replaceWith(ghost);

@@ -9,7 +9,8 @@
  * @typedef {object} Reason
  * @property {Happening} event
  * @property {number[]} registers those of its actor that have decided
- * @property {string[]} parts the comparison in two halves: `serial 1` and `< promised 2`
+ * @property {string} left the first half of the comparison: `serial 1`
+ * @property {string} right the rest of it: `< promised 2`
  */
 import { findAll } from "../../make.js";
 import { shape } from "./shape.js";
@@ -21,7 +22,7 @@ import { shape } from "./shape.js";
  */
 export function reasonIn(reason, envelope, label) {
   if (!reason || envelope !== (reason.event.sent[0] ?? reason.event.envelope)) return "";
-  const [left, right] = reason.parts;
+  const { left, right } = reason;
   const value = left.slice(left.lastIndexOf(" ") + 1);
   return `${label.split(/[ :,]/).includes(value) ? value : left} ${right}`;
 }
@@ -41,12 +42,12 @@ export function reasonOf(layer, figures) {
     layer.replaceChildren();
     for (const value of findAll(".value.decisive")) value.classList.remove("decisive");
     const figure = reason && figures[reason.event.me.id];
-    if (!figure || figure.element.matches(".offstage")) return;
+    if (!figure || figure.isOffstage) return;
     for (const register of reason.registers) figure.labels.get(register)?.classList.add("decisive");
     if (isInLabel) return;
 
     const { x, y } = layout.note;
-    const words = `${reason.event.me.short}: ${reason.parts.join(" ")}`;
+    const words = `${reason.event.me.short}: ${reason.left} ${reason.right}`;
     layer.setAttribute("font-size", `${layout.tagLetter}`);
     layer.append(shape("text", { x, y, dy: ".35em" }, words));
   };

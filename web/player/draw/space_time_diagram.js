@@ -152,7 +152,7 @@ function drawArrow(svg, grid, envelope, events) {
  * where a loop begins.
  * @type {(svg: Element, grid: Grid, width: number, verdict: Verdict, events: Happening[]) => void}
  */
-function drawVerdict(svg, grid, width, { again, event, words: [sign] }, events) {
+function drawVerdict(svg, grid, width, { again, event, sign }, events) {
   const end = svg.appendChild(shape("g", { "data-end": sign }));
   for (const [one, mark] of /** @type {const} */ ([[event, sign], [again, "↻"]])) {
     if (!one || !events.includes(one)) continue;

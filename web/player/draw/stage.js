@@ -11,6 +11,25 @@
  * @import { Shown } from "./layout.js"
  * @import { Side } from "./wall.js"
  * @import { PictureData, Point } from "../../api.js"
+ *
+ * @typedef {object} Shot all that the picture is drawn from
+ * @property {Timeline} played
+ * @property {number} now
+ * @property {number} [since] the time from which events are highlighted
+ * @property {boolean} [moves] whether the run goes on
+ * @property {Beat} [beat] the current beat of a story
+ * @property {Actor} [knower] the actor whose view is shown, if the others are hidden
+ * @property {Verdict} [verdict] the verdict on the run, if it applies now
+ * @property {Reason} [reason] why an actor has refused a message at the moment
+ * @property {Happening} [subject] the event whose rule is beside the picture
+ * @property {boolean} [isPreview] whether it shows the end of a beat before the story has begun
+ * @property {boolean} [isSummedUp] whether the run is past its outcome, and plays quickly
+ * @property {"running" | "ended"} [progress] how far the run is, if it is the reader's own
+ * @property {Happening} [milestone] the event that the sentence of such a run is about
+ * @property {() => Offers} [offers] what a click can do to each actor, and the actor to click next
+ *
+ * @typedef {Shot & { moment: Moment, recent: Happening[], moves: boolean }} View a shot, with the
+ *   state of the run at its time, and the events that are highlighted
  */
 import { find, findAll } from "../../make.js";
 import { findBlame, signsOf } from "./blame.js";
@@ -43,25 +62,11 @@ const CONTENT_CLASSES = {
   "many-ready": ".ready ~ .ready ~ .ready",
 };
 
+/** @type {Offers} */
+const NO_OFFERS = { acts: [], signed: [], optional: [] };
+
 /** The picture of a scene. */
 export class Stage {
-  /** Why an actor has refused a message at the moment. @type {Reason | undefined} */
-  reason;
-  /** The event whose rule is beside the picture. @type {Happening | undefined} */
-  subject;
-  /** Whether it shows the end of a beat before the story has begun. */
-  isPreview = false;
-  /** Whether the run is past its outcome, and plays quickly. */
-  isSummedUp = false;
-  /** How far the run is, if it is the reader's own. @type {"running" | "ended" | undefined} */
-  progress;
-  /** The event that the sentence of such a run is about. @type {Happening | undefined} */
-  milestone;
-  /**
-   * What a click can do to each actor, and the actor to click next.
-   * @type {() => Offers}
-   */
-  offers = () => ({ acts: [], signed: [], optional: [] });
   #drawReason;
   #drawOldValues;
   #scene;
@@ -97,8 +102,10 @@ export class Stage {
   #layout = null;
   /** What the actors were last drawn from. @type {any[]} */
   #drawn = [];
-  /** What was last drawn. @type {Parameters<Stage["draw"]> | undefined} */
+  /** What was last drawn. @type {Shot | undefined} */
   #latest;
+  /** Whether the actors were last drawn in the view of one of them. */
+  #hadKnower = false;
 
   /**
    * @param {Scene} scene
@@ -161,7 +168,7 @@ export class Stage {
     const measureAgain = () => {
       this.#layout?.wires.show([]);
       this.#layout = null;
-      if (this.#latest) this.draw(...this.#latest);
+      if (this.#latest) this.draw(this.#latest);
     };
     const observer = new ResizeObserver(() => {
       const height = svg.clientHeight;
@@ -191,47 +198,40 @@ export class Stage {
     }
   }
 
-  /**
-   * Draws a moment of a run, in the view of `knower` if given, and returns the moment.
-   * @param {Timeline} run
-   * @param {number} now
-   * @param {Actor} [knower]
-   * @param {Verdict} [turn] the verdict on the run, if it applies now
-   * @param {number} [since] the time from which events are highlighted
-   * @param {boolean} [moves] whether the run goes on
-   * @param {Beat} [beat] the current beat of a story
-   */
-  draw(run, now, knower, turn, since = now - FRESH_MS, moves = false, beat = undefined) {
-    this.#latest = [run, now, knower, turn, since, moves, beat];
+  /** Draws a moment of a run. @param {Shot} shot */
+  draw(shot) {
+    this.#latest = shot;
 
+    const { played: run, now, knower, since = now - FRESH_MS, moves = false, beat } = shot;
     const moment = run.at(now);
     const { past } = moment;
     const recent = past.slice(past.findLastIndex((event) => event.at <= since) + 1);
+    const view = { ...shot, moment, recent, moves };
 
     this.#svg.classList.toggle("resting", !moves);
-    const written = this.#drawActors(run, moment, recent, now, knower, turn, beat);
+    const written = this.#drawActors(view);
     this.#svg.dataset.time = `${Math.floor(now)}`;
 
     // All changes are made above this line, because measuring after each change would force a new
     // layout every time.
     const isNew = !this.#layout;
     const layout = this.#layout ||= this.#arrange();
-    if (!layout) return moment;
+    if (!layout) return;
 
     fit(isNew ? this.#figures.flatMap(({ labels }) => [...labels.values()]) : written ?? []);
     if (written?.length) this.#drawWhole?.();
     this.#drawTimers?.(run, moment, now, layout, knower);
-    const [group, before] = [layout.diagram, beat && !knower ? recent[0]?.before : undefined];
+    const group = layout.diagram;
+    const before = beat && !knower ? recent[0]?.before : undefined;
     const differing = this.#blame?.differ ? this.#blame.who : [];
     if (group) this.#drawDiagram?.({ group, run, moment, now, knower, before, differing });
 
     // The frames of the story have all that is drawn across the actors. Other runs fill slots.
-    const [frame, rests] = knower ? [] : this.#frameAt(run, moment, now, moves, layout, beat);
+    const { frame, isWhole } = this.#frameAt(view, layout);
     this.#frames.paint(frame ?? {}, moment);
     this.#hideWiresUnder(frame?.messages);
-    /** @type {[Happening | undefined, boolean] | undefined} */
-    const own = this.progress && [this.milestone, this.progress === "ended"];
-    const isCounted = this.progress || this.#queues;
+    const own = shot.progress && { told: shot.milestone, hasEnded: shot.progress === "ended" };
+    const isCounted = shot.progress || this.#queues;
     this.#drawOutlines?.(frame ? undefined : moment, layout, knower, own);
     this.#drawTallies?.(isCounted ? moment.world : undefined, layout);
     this.#drawSigns?.(frame ? undefined : this.#blame, layout);
@@ -241,32 +241,38 @@ export class Stage {
     if (this.#history) {
       const newSince = beat && recent.length ? since : undefined;
       this.#history.draw(run, moment, now, this.#colourOf, moves, knower, newSince);
-      this.#classify();
-      return moment;
-    }
+    } else this.#drawMessages(view, layout, { frame, isWhole, side });
+    this.#classify();
+  }
+
+  /**
+   * Draws the messages, given the frame and the wall that are already in the picture.
+   * @type {(view: View, layout: Shown, drawn: { frame?: Frame, isWhole?: boolean, side?: Side })
+   *   => void}
+   */
+  #drawMessages(view, layout, { frame, isWhole, side }) {
+    const { moment, now, knower, moves, isSummedUp = false } = view;
     // No actor knows that a message was lost.
     const known = knower ? seenBy(moment, knower) : moment;
-    const ended = knower ? [] : this.#listEnded(recent, moment, now, moves, beat);
-    const all = rests && !this.#queues ? [] : seenIn(this.#scene, known, ended, now);
+    const ended = knower ? [] : this.#listEnded(view);
+    const all = isWhole && !this.#queues ? [] : seenIn(this.#scene, known, ended, now);
     const seen = all.filter(({ envelope: { from, to }, state }) =>
       !(this.#queues && /moves|held/.test(state)) && ![from, to].every(this.#isHidden));
-    const reason = frame ? undefined : this.reason;
+    const reason = frame ? undefined : view.reason;
     const wires = this.#messages.draw(seen, {
       layout,
       moves,
-      isFast: moves && this.isSummedUp,
-      meant: messagesOf(this.#told() ?? reason?.event),
+      isFast: moves && isSummedUp,
+      meant: messagesOf(toldEvent(view) ?? reason?.event),
       reason,
       reachOf: (it, points) => reachBefore(side, moment, it, points),
     });
     this.#drawReason?.(reason, layout, this.#messages.hasReason());
-    this.#drawOldValues?.(this.#told(), moment.world, layout, this.#messages.labelAreas());
+    this.#drawOldValues?.(toldEvent(view), moment.world, layout, this.#messages.labelAreas());
     this.#queues?.draw(known, layout);
     const queued = [...this.#queues ? known.flying : []];
     layout.wires.show(wires.concat(queued.map(({ from, to }) => layout.wires.between(from, to))));
     this.#svg.classList.toggle("busy", seen.length + queued.length > 0);
-    this.#classify();
-    return moment;
   }
 
   /**
@@ -299,16 +305,11 @@ export class Stage {
     }
   }
 
-  /** The event that the sentence of the reader's own run is about, until that has ended. */
-  #told() {
-    return this.progress === "ended" ? undefined : this.milestone;
-  }
-
   /** The class that has the colour of an actor's role. @param {Actor} me */
-  #colourOf = (me) => this.#figures[me.id].element.classList[0];
+  #colourOf = (me) => this.#figures[me.id].roleClass;
 
   /** @param {Actor} me */
-  #isHidden = (me) => this.#figures[me.id].element.classList.contains("offstage");
+  #isHidden = (me) => this.#figures[me.id].isOffstage;
 
   /**
    * The attributes that colour a message.
@@ -328,72 +329,65 @@ export class Stage {
    */
   #numberOf(beat) {
     const { stories, without, lacks } = this.#scene;
-    const number = 1 + (stories[0]?.[2].findIndex((it) => it === beat) ?? -1);
+    const number = 1 + (stories[0]?.beats.findIndex((it) => it === beat) ?? -1);
     return `${without}` === `${lacks}` && number <= this.#data.involved.length ? number : 0;
   }
 
   /**
    * The layers to paint, if the build has placed this run, and whether they are a whole frame.
-   * @type {(run: Timeline, moment: Moment, now: number, moves: boolean, layout: Shown, beat?: Beat)
-   *   => [Frame?, boolean?]}
+   * @type {(view: View, layout: Shown) => { frame?: Frame, isWhole?: boolean }}
    */
-  #frameAt({ events }, { past, flying }, now, moves, { frames }, beat) {
+  #frameAt({ played: { events }, moment, now, moves, beat, knower, isPreview }, { frames }) {
+    if (knower) return {};
+    const { past, flying } = moment;
     const { preview, homework, without, lacks, constants } = this.#scene;
     const isAsBuilt = !homework && `${without}` === `${lacks}`;
     const isOpening = isAsBuilt && !past.length && !moves && !preview;
-    if (beat ? this.isPreview : isOpening) return [frames[0], true];
+    if (beat ? isPreview : isOpening) return { frame: frames[0], isWhole: true };
     const number = this.#numberOf(beat);
-    if (!beat || !number) return [];
+    if (!beat || !number) return {};
 
-    const isOver = (events[past.length]?.at ?? Infinity) > beat[0];
+    const isOver = (events[past.length]?.at ?? Infinity) > beat.end;
     const isCalm = () => now - (past.at(-1)?.at ?? -Infinity) >= CALM_MS &&
       [...flying].every((it) => gone(it, now, constants.travelMs) === 0.5);
-    if (isOver && (!moves || now >= beat[0] || isCalm())) return [frames[number], true];
-    return [commonLayers(number > 1 || !preview ? frames[number - 1] : {}, frames[number])];
+    const frame = frames[number];
+    if (isOver && (!moves || now >= beat.end || isCalm())) return { frame, isWhole: true };
+    return { frame: commonLayers(number > 1 || !preview ? frames[number - 1] : {}, frame) };
   }
 
   /**
    * The recent events whose messages are still drawn: losses for a moment, and the last kind that
    * has arrived once a story rests. In the reader's own run, that is the message of the sentence.
-   * @type {(recent: Happening[], moment: Moment, now: number, moves: boolean, beat?: Beat)
-   *   => Happening[]}
+   * @type {(view: View) => Happening[]}
    */
-  #listEnded(recent, { past }, now, moves, beat) {
+  #listEnded(view) {
+    const { recent, moment: { past }, now, moves, beat, progress, milestone } = view;
     // A message that happened to get lost last would seem to contradict the ending.
-    if (this.progress === "ended" && !this.milestone?.lost) return [];
+    if (progress === "ended" && !milestone?.lost) return [];
     const lost = recent.filter((it) => it.lost && (now - it.at < FRESH_MS || !moves));
     const arrivals = recent.filter((it) => it.envelope && !it.lost);
     const { envelope } = arrivals.at(-1) ?? {};
     if (beat ? !moves : still.matches && !this.#queues) {
       return [...lost, ...arrivals.filter((it) => it.envelope?.name === envelope?.name)];
     }
-    const meant = this.#queues ? [] : messagesOf(this.#told());
+    const meant = this.#queues ? [] : messagesOf(toldEvent(view));
     return [...lost, ...past.filter((event) => event.envelope && meant.includes(event.envelope))];
   }
 
   /**
    * Draws the actors and the lines between them, unless they are still the same. Returns the
    * registers that have been written, or nothing if all is the same.
-   * @param {Timeline} run
-   * @param {Moment} moment
-   * @param {Happening[]} recent
-   * @param {number} now
-   * @param {Actor | undefined} knower
-   * @param {Verdict | undefined} turn
-   * @param {Beat | undefined} beat
-   * @returns {Element[] | undefined}
+   * @type {(view: View) => Element[] | undefined}
    */
-  #drawActors(run, moment, recent, now, knower, turn, beat) {
+  #drawActors(view) {
+    const { played: run, moment, recent, now, knower, verdict, beat, subject } = view;
     const { past, world, flying } = moment;
-    const moves = !this.#svg.matches(".resting");
     const isLate = now >= ((run.stopped || run.cut)?.at ?? Infinity);
     const all = [
-      run, past.length, recent.length, isLate, !!turn, beat?.[0], this.subject, this.milestone,
-      this.progress, moves, knower,
+      run, past.length, recent.length, isLate, !!verdict, beat?.end, subject, view.milestone,
+      view.progress, view.moves, knower,
     ];
     if (same(all, this.#drawn)) return undefined;
-
-    const before = this.#drawn.at(-1);
     this.#drawn = all;
 
     const hasBegun = past.length > 0;
@@ -401,20 +395,20 @@ export class Stage {
 
     const reached = run.verdict && run.verdict.at <= now ? run.verdict : undefined;
     const blame = this.#blame =
-      knower ? undefined : findBlame(this.#scene, moment, turn ?? reached, !!turn);
+      knower ? undefined : findBlame(this.#scene, moment, verdict ?? reached, !!verdict);
 
-    const { acts: offered, lead, optional } = this.offers();
+    const { acts: offered, lead, optional } = view.offers?.() ?? NO_OFFERS;
     const fills = this.#palette.fillsOfActors(world);
     const written = this.#scene.actors.flatMap((me) => {
       const figure = this.#figures[me.id];
-      figure.element.dataset.end = turn?.who.includes(me) ? turn.words[0] : "";
+      figure.element.dataset.end = verdict?.who.includes(me) ? verdict.sign : "";
       const own = recent.filter((event) => event.me === me);
       const acts = offered[me.id] ?? [];
-      figure.element.classList.toggle("suggested", me === lead);
-      figure.element.classList.toggle("optional", optional.includes(me));
+      figure.drawSigns({ isLead: me === lead, isOptional: optional.includes(me) });
       const isHidden = !!knower && me !== knower;
       const blamed = blame?.who.includes(me)
-        ? blame.read.filter(([actor]) => actor === me).map(([, register]) => register) : undefined;
+        ? blame.read.filter(({ actor }) => actor === me).map(({ register }) => register)
+        : undefined;
       const look = { hasBegun, acts, isHidden, fill: fills[me.id], blamed };
       const isNew = figure.draw(world.actors[me.id], own, look);
       return isNew ? [...figure.labels.values()] : [];
@@ -423,14 +417,14 @@ export class Stage {
     const messages = recent.flatMap(({ envelope, sent }) => sent.concat(envelope ?? []));
     const others = this.#data.involved[this.#numberOf(beat) - 1] ??
       messages.flatMap(({ from, to }) => [from.id, to.id]);
-    const told = !beat && this.#told();
+    const told = !beat && toldEvent(view);
     if (told) {
       // Whoever is to be clicked next must not fade, nor a client, whom the whole run is for.
       const clients = this.#scene.actors.filter(({ outside }) => outside).map(({ id }) => id);
       const ends = messagesOf(told).flatMap(({ from, to }) => [from.id, to.id]);
-      emphasize(this.#svg, this.#figures, [0, [told.me.id], []], told.me,
+      emphasize(this.#svg, this.#figures, { end: 0, look: [told.me.id], until: [] }, told.me,
         ends.concat(clients, lead?.id ?? []));
-    } else emphasize(this.#svg, this.#figures, beat, this.subject?.me, others);
+    } else emphasize(this.#svg, this.#figures, beat, subject?.me, others);
 
     for (const line of this.#lines) {
       const [from, to] = `${line.dataset.between}`.split(", ").map((written) =>
@@ -439,7 +433,8 @@ export class Stage {
     }
 
     if (knower) this.#light([...this.#figures[knower.id].members.values()].flat());
-    else if (before) this.#light();
+    else if (this.#hadKnower) this.#light();
+    this.#hadKnower = !!knower;
     this.#svg.dataset.moving = `${flying.size}`;
     return written;
   }
@@ -456,6 +451,12 @@ export class Stage {
     return layout;
   }
 }
+
+/**
+ * The event that the sentence of the reader's own run is about, until that has ended.
+ * @param {Shot} shot
+ */
+const toldEvent = ({ progress, milestone }) => (progress === "ended" ? undefined : milestone);
 
 /**
  * The part of its wire that a message covers before it meets a wall.

@@ -34,10 +34,10 @@ export function talliesOf(layer, scene, figures, tallies) {
   const drawn = [];
   const groups = scene.actors.map(() => shape("g", { class: "tally", role: "img" }));
   layer.append(...groups);
-  const hasCandidates = !!scene.palette?.marks.some(([, mark]) => mark === "dashed");
+  const hasCandidates = !!scene.palette?.marks.some(({ mark }) => mark === "dashed");
 
   return (world, layout) => scene.actors.forEach(({ id, role }) => {
-    const { classList, dataset } = figures[id].element;
+    const figure = figures[id];
     const own = tallies.filter((it) => it.role === scene.roles[role].name);
     const countOf = (/** @type {TallyData} */ { register }) =>
       /** @type {unknown[] | undefined} */ (world?.actors[id].registers[register])?.length ?? 0;
@@ -45,15 +45,14 @@ export function talliesOf(layer, scene, figures, tallies) {
     const isPeer = hasCandidates || tallies.length === own.length && scene.cast.length === 1;
     const tally = own.findLast(countOf) ?? (isPeer ? undefined : own[0]);
     // Any other state says more, and a set may be left over from an earlier one.
-    const isBusy = ["dead", "isolated", "hidden"].some((it) => classList.contains(it)) ||
-      dataset.mark !== (hasCandidates ? "dashed" : undefined);
+    const isBusy = !figure.isSeenWorking || figure.mark !== (hasCandidates ? "dashed" : undefined);
     const place = layout.actors[id].tally;
     const key = world && tally && place && !isBusy ? `${tally.label} ${countOf(tally)}` : "";
 
-    setData(groups[id], "fill", dataset.fill);
+    setData(groups[id], "fill", figure.fill);
     if (drawn[id]?.key === key && drawn[id].layout === layout) return;
     drawn[id] = { key, layout };
-    classList.toggle("has-tally", !!key);
+    figure.element.classList.toggle("has-tally", !!key);
     groups[id].replaceChildren();
     groups[id].setAttribute("display", key ? "inline" : "none");
     if (!key || !tally || !place) return;

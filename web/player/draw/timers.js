@@ -24,7 +24,7 @@ const BAR_INSET = { x: 12, y: 3.5 };
  */
 export function waitsOf({ constants }, run, { past }, now) {
   const { waits, isTold } = past.at(-1)?.pending || run.pending;
-  /** @type {Pick<Due, "at" | "begun" | "what">[]} */
+  /** @type {Pick<Due, "at" | "begun" | "me">[]} */
   let due = [...waits].sort((a, b) => a.at - b.at);
   // There are no timers while a story is told, so we derive them from the steps of the story that a
   // timer would trigger.
@@ -32,12 +32,11 @@ export function waitsOf({ constants }, run, { past }, now) {
     due = run.events
       .slice(past.length)
       .filter(({ what, me, rule = -1 }) => what === "do" && isTimed(me.rules[rule].trigger))
-      .map(({ at, me, rule }) => ({ at, begun: at - constants.waitMs, what: ["do", me, rule] }));
+      .map(({ at, me }) => ({ at, begun: at - constants.waitMs, me }));
   }
 
   const left = new Map();
-  for (const { at, begun, what } of due) {
-    const me = what[1];
+  for (const { at, begun, me } of due) {
     if (begun <= now && at > now && !left.has(me)) left.set(me, (at - now) / (at - begun));
   }
 

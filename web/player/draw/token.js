@@ -73,6 +73,7 @@ export class Token {
    */
   #labelCache = {};
   #state = "";
+  #hasArrow = false;
 
   /**
    * @param {Scene} scene
@@ -104,6 +105,7 @@ export class Token {
     update(this.#body, "transform", `rotate(${state === "lost" ? 0 : angle})`);
     update(this.#body, "d", state === "lost" ? CROSS : outline);
     this.group.classList.toggle("without-arrow", !hasArrow);
+    this.#hasArrow = hasArrow;
     if (!hasArrow) return this.#arrow.remove();
 
     if (this.#arrowWire !== wire) {
@@ -139,7 +141,7 @@ export class Token {
     const { size } = this.#labelCache;
 
     // It follows a dart. On an arrow it rests in the middle, where it is easiest to read.
-    const idealPercent = this.#arrow.isConnected ? (startPercent + endPercent) / 2 : 100 * progress;
+    const idealPercent = this.#hasArrow ? (startPercent + endPercent) / 2 : 100 * progress;
     const percent = Math.max(startPercent, Math.min(idealPercent, endPercent));
     const { x, y } = wire.at(percent / 100);
     return size && { ...size, x: x + slot.x, y: y + slot.y };

@@ -1,5 +1,5 @@
 /** Adds a question and its answers to the player. */
-import { guessOf } from "../guess.js";
+import { Guess } from "../games/guess.js";
 import { PARTS } from "../parts.js";
 
-PARTS.guessOf = guessOf;
+PARTS.Guess = Guess;

@@ -1,6 +1,6 @@
 /** Adds homework to the player. */
-import { explainerOf } from "../dead_end.js";
-import { homeworkOf } from "../homework.js";
+import { explainerOf } from "../games/dead_end.js";
+import { homeworkOf } from "../games/homework.js";
 import { PARTS } from "../parts.js";
 
 PARTS.homeworkOf = homeworkOf;

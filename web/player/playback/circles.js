@@ -25,8 +25,7 @@ const ANSWERS = new WeakMap();
  */
 export function extendRun(scene, run, move) {
   const at = run.played.now + 1;
-  /** @type {PlayedRun["clicks"]} */
-  const clicks = [...run.clicks, [at, ...move]];
+  const clicks = [...run.clicks, { ...move, at }];
   const played = playRun(scene, run.seed, clicks, at, run.played);
   played.advance(Infinity, WORK_MAX);
   return { seed: run.seed, clicks, played };
@@ -84,7 +83,7 @@ const hashActors = (world) => hashWorld({ world, flying: new Set() }, false);
  * @type {(run: PlayedRun) => Happening[]}
  */
 function listClickedEvents({ clicks, played }) {
-  const actions = clicks.slice(clicks.findLastIndex(([, act]) => !isAction(act)) + 1);
-  return actions.flatMap(([time, , id]) => played.events.find(({ at, what, me }) =>
-    at === time && me.id === id && (what === "do" || what === "handle")) ?? []);
+  const actions = clicks.slice(clicks.findLastIndex(({ what }) => !isAction(what)) + 1);
+  return actions.flatMap((click) => played.events.find(({ at, what, me }) =>
+    at === click.at && me.id === click.actor && (what === "do" || what === "handle")) ?? []);
 }

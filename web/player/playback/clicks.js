@@ -5,10 +5,11 @@
  * @import { Act, Actor, Click, Happening, Moment, Scene, Story, Timeline } from "../types.js"
  * @import { Activity } from "../simulation/offers.js"
  *
- * @typedef {[what: Act, ...about: number[]]} Move a click without its time
+ * @typedef {import("../simulation/moves.js").Move} Move
  * @typedef {{ seed: number, clicks: Click[], played: Timeline }} PlayedRun
  */
 import { attempt, raw, same } from "../simulation/evaluate.js";
+import { actorOf } from "../simulation/moves.js";
 import { activitiesOf, canAct, isSameActivity } from "../simulation/offers.js";
 import { endOf, eventsOf } from "../simulation/story_timing.js";
 import { activityOnClick, playRun } from "../simulation/timeline.js";
@@ -35,12 +36,13 @@ export const isAction = (what) => what === "act" || what === "do";
  */
 export function moveFor(scene, moment, me, activity) {
   /** @type {Move} */
-  const bare = ["act", me.id];
+  const bare = { what: "act", actor: me.id };
   /** @type {() => Move} */
   const choose = () => {
     const meant = activity ?? activitiesOf(scene, moment, me).obvious ?? "handle";
     const isBare = meant === "handle" || isSameActivity(meant, activityOnClick(scene, moment, me));
-    return isBare ? bare : ["do", me.id, meant.rule, ...(meant.nth ? [meant.nth] : [])];
+    if (isBare) return bare;
+    return { what: "do", actor: me.id, rule: meant.rule, choice: meant.nth || undefined };
   };
   return attempt(choose, () => bare);
 }
@@ -51,23 +53,24 @@ export function moveFor(scene, moment, me, activity) {
  * @type {(scene: Scene, run: PlayedRun, now: number, moves: Move[]) => Click[]}
  */
 export function addMoves(scene, { seed, clicks, played }, now, moves) {
-  const isInStory = now > 0 && clicks[0]?.[1] === "leave" && now < clicks[0][0];
+  const isInStory = now > 0 && clicks[0]?.what === "leave" && now < clicks[0].at;
   /** @type {Click[]} */
-  const before = isInStory ? [[now, "leave", clicks[0][2]]] : clicks.filter(([at]) => at <= now);
+  const before = isInStory ? [{ ...clicks[0], at: now }] : clicks.filter(({ at }) => at <= now);
   /** @type {(time: number) => Click[]} */
-  const at = (time) => [...before, ...moves.map((move) => /** @type {Click} */ ([time, ...move]))];
+  const at = (time) => [...before, ...moves.map((move) => ({ ...move, at: time }))];
   if (scene.drive === "network") return at((Math.floor(now / MOVE_MS) + 1) * MOVE_MS);
 
   // A click comes after the moment that is shown, so that it is possible to go back to that.
-  const [[what, id, rule, nth = 0], other] = moves;
-  const me = scene.actors[id];
+  const [move, other] = moves;
+  const { what, rule, choice: nth = 0 } = move;
+  const me = actorOf(scene, move);
   /** @param {Moment} moment */
   const isPossible = (moment) => (what === "act" ? canAct(scene, moment, me)
     : attempt(() => !!apply(scene, moment.world, what, me, { rule, nth }), () => true));
   if (other || !isAction(what) || isPossible(played.at(now))) return at(now + 1);
 
   const { latencyMs, travelMs } = scene.constants;
-  const unclicked = playRun(scene, seed, before, now + 2 * (latencyMs[1] + travelMs));
+  const unclicked = playRun(scene, seed, before, now + 2 * (latencyMs.most + travelMs));
   const arrival = unclicked.events.find((it) => it.at > now && it.me === me &&
     Number(it.envelope?.left) <= now && isPossible(unclicked.at(it.at)));
   return at((arrival?.at ?? now) + 1);
@@ -92,7 +95,7 @@ function effectsOf(events) {
  * @type {(scene: Scene, story: Story, run: PlayedRun, beat: number, moves: Move[]) => number}
  */
 export function countMatchingBeats(scene, story, run, beat, moves) {
-  const nBeats = story[2].length;
+  const nBeats = story.beats.length;
   if (beat >= nBeats || scene.drive === "network") return 0;
   const now = endOf(story, beat);
   run.played.advance(endOf(story, nBeats));
@@ -116,5 +119,5 @@ export function countMatchingBeats(scene, story, run, beat, moves) {
  * The actor that the story lets act next after a time.
  * @type {(scene: Scene, story: Story, time: number) => Actor | undefined}
  */
-export const nextInStory = ({ actors }, [clicks], time) =>
-  actors[clicks.find(([at, what]) => at > time && isAction(what))?.[2] ?? -1];
+export const nextInStory = ({ actors }, { clicks }, time) =>
+  actors[clicks.find(({ at, what }) => at > time && isAction(what))?.actor ?? -1];

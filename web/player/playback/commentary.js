@@ -17,8 +17,9 @@
  * @import { Sentence } from "./steps.js"
  */
 import { word } from "../../words.js";
+import { saysFailure } from "../simulation/sign.js";
 import { conclusionAt } from "./conclusion.js";
-import { changedRegisters, chooseMilestones, signOf, WEIGHT, wordingOf } from "./milestones.js";
+import { changedRegisters, chooseMilestones, WEIGHT, wordingOf } from "./milestones.js";
 import { readingMs } from "./pace.js";
 
 /** How often an actor's sentence occurs before it counts as routine, apart from its numbers. */
@@ -159,7 +160,7 @@ class Commentary {
     if (last.words === status) return;
 
     const readAt = Math.max(from, last.at + readingMs(last.words));
-    const isLastChance = () => signOf(status) === "✕" && this.#statusAt(to) !== status &&
+    const isLastChance = () => saysFailure(status) && this.#statusAt(to) !== status &&
       this.sentences.every(({ words }) => words !== status);
     if (readAt < to) this.#say({ at: readAt, kind: "status", words: status });
     else if (isLastChance()) this.#say({ at: from, kind: "status", words: status });
@@ -183,7 +184,7 @@ class Commentary {
     return spans.flatMap(({ words, from, length }, index) => {
       const isLasting = (spans[index + 1]?.from ?? Infinity) - from >= STATUS_MS_MIN;
       const isFirst = spans.findIndex((span) => span.words === words) === index;
-      return Array(length).fill(isLasting || (isFirst && signOf(words) === "✕") ? words : "");
+      return Array(length).fill(isLasting || (isFirst && saysFailure(words)) ? words : "");
     });
   }
 

@@ -14,7 +14,7 @@ import { capitalized } from "../simulation/story.js";
  */
 export function conclusionAt(scene, { world, flying }, among = [...scene.conclusions.keys()]) {
   for (const index of among) {
-    const [condition, say, isFinal] = scene.conclusions[index];
+    const { condition, say, isFinal } = scene.conclusions[index];
     // With `read`, the actors that fulfil the condition stay in the locals, for the sentence.
     const frame = { scene, world, flying, locals: [], read: [] };
     if (valueOrMissing(condition, frame) !== true) continue;

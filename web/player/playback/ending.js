@@ -9,13 +9,14 @@
 import { fill, word } from "../../words.js";
 import { joined, spoken } from "../simulation/evaluate.js";
 import { isGame } from "../simulation/offers.js";
+import { saysSuccess } from "../simulation/sign.js";
 import { capitalized, unticked } from "../simulation/story.js";
 import { heldIn } from "../simulation/timeline.js";
 import { verdictOf } from "../simulation/verdict.js";
 import { leadsOn } from "./circles.js";
 import { outdates } from "./commentary.js";
 import { conclusionAt } from "./conclusion.js";
-import { signOf, weighEvents } from "./milestones.js";
+import { weighEvents } from "./milestones.js";
 import { findAwaitedClick, listAwaited } from "./signs.js";
 
 /**
@@ -40,7 +41,7 @@ export function endingOf(scene, run, clickedAt, time, hint) {
   }
 
   // A broken claim stays the most important thing, whatever has gone well since.
-  if (verdict?.isBroken && verdict.at <= time) {
+  if (verdict && played.isBrokenAt(time)) {
     const { words, claim } = verdict;
     const latest = { ...verdict.event, before: moment.world, world: moment.world };
     const current = claim ? verdictOf(scene, latest, moment.flying) : verdict;
@@ -51,7 +52,7 @@ export function endingOf(scene, run, clickedAt, time, hint) {
   if (conclusion) {
     const { words } = conclusion;
     // That the losers have run out of tries would only cast doubt on a success.
-    return limit && signOf(words) === "✓" ? { words } : { words, note };
+    return limit && saysSuccess(words) ? { words } : { words, note };
   }
   const last = lastTrueSentence(scene, played, clickedAt, time);
   const down = hint ? "" : sayWhoIsDown(scene, moment, last.event);
@@ -91,7 +92,7 @@ export function lastTrueSentence(scene, played, from, to) {
   const findLast = (isWanted) => all.findLast((milestone, index) =>
     isWanted(milestone) && !all.slice(index + 1).some((later) => outdates(later, milestone.event)));
 
-  const outcome = findLast(({ words, isReply }) => isReply || signOf(words) === "✓");
+  const outcome = findLast(({ words, isReply }) => isReply || saysSuccess(words));
   if (outcome) return { words: unticked(outcome.words, to, played.verdict), event: outcome.event };
 
   const last = findLast(({ weight }) => weight) ?? findLast(({ event }) => !event.lost) ?? all[0];

@@ -32,13 +32,13 @@ export function findForward(scene, run, hasMoreToSay) {
   if (actor) {
     const go = () => {
       run.to(Infinity);
-      run.click(["act", actor.id]);
+      run.click({ what: "act", actor: actor.id });
     };
     return { to: "click", go };
   }
 
   // A link or a reload may open a run that begins with the whole story.
-  const nBeats = scene.stories[0]?.[2].length ?? 0;
+  const nBeats = scene.stories[0]?.beats.length ?? 0;
   const isSeen = run.isStorySeen || run.beatsBeforeBranch() === nBeats;
   if (isSeen || !hasMoreToSay || !run.isWhole()) return undefined;
   return { to: "story", go: () => run.goOnToStory() };

@@ -15,6 +15,7 @@
  * @property {boolean} [isReply] whether a client gets the reply that it has waited for
  */
 import { same } from "../simulation/evaluate.js";
+import { saysSuccess } from "../simulation/sign.js";
 import { sentenceOf } from "../simulation/story.js";
 import { judgementsAt } from "../simulation/verdict.js";
 
@@ -29,7 +30,7 @@ const REPEATS_MAX = 2;
 export const WEIGHT = { none: 0, visible: 1, broadcast: 2, signed: 3, reply: 4, verdict: 5 };
 
 /** The sign with which a sentence begins, if any. @param {string} words */
-export const signOf = (words) => /^[✓✕⇐]/.exec(words)?.[0];
+const signOf = (words) => /^[✓✕⇐]/.exec(words)?.[0];
 
 /** The indexes of the registers that an event changes. @param {Happening} event */
 export const changedRegisters = ({ me, before, world }) => [...me.registers.keys()]
@@ -138,7 +139,7 @@ function mergeRepeats({ constants }, all, leads) {
   for (const it of all) {
     const key = wordingOf(it);
     let wave = latest.get(key);
-    const isNew = !wave || it.event.at - wave.at > 2 * constants.latencyMs[1];
+    const isNew = !wave || it.event.at - wave.at > 2 * constants.latencyMs.most;
     // What comes round again without a trace is routine, like gossip that everybody has heard.
     if (isNew && wave && !leads(it) && !isVisible(it.event) && !it.isReply) continue;
     if (!wave || isNew || it.weight >= WEIGHT.reply) {
@@ -162,7 +163,7 @@ export function chooseMilestones(scene, all) {
   if (!worthy.length) return all.filter(({ event }) => event.lost).slice(0, 1);
 
   const outcome = worthy.findLast(({ weight }) => weight >= WEIGHT.reply)
-    ?? worthy.find(({ words }) => signOf(words) === "✓") ?? worthy.at(-1);
+    ?? worthy.find(({ words }) => saysSuccess(words)) ?? worthy.at(-1);
   const causes = causesOf(all.flatMap(({ events }) => events), outcome?.event);
   const leads = (/** @type {Milestone} */ { events }) => events.some((it) => causes.has(it));
   // Once the verdict is in, what the losers do would only hold up the reply.

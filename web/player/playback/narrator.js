@@ -1,14 +1,26 @@
 /**
- * Decides what a slide says at the reader's place in a run. It knows nothing of the page, on which
- * ../caption.js writes the result.
+ * Decides what a slide says at the reader's place in a run.
  *
- * A story has the author's sentences, and the reader's own run those that steps.js has planned.
- * This chooses between them and a verdict, adds a note about the player, and says what the reader
- * is asked to do. After a crash in a paused run, for example, it returns
+ * There is room for one sentence below the picture, and several sources compete for it. An author
+ * has written sentences for the story, but readers can leave the story, or strike out a line of the
+ * protocol and so make those sentences false. `narrate` takes the first of these that applies:
+ *
+ * 1. The reason why the simulation of a story has stopped.
+ * 2. The author's sentence for the current beat, if the run is the one that it was written for.
+ * 3. The verdict, if this step violates a claim or reaches a goal.
+ * 4. What the protocol says about the beat, or the author's sentence with a warning.
+ * 5. In the view of one actor, which skips 2 and 4, the last thing that has happened to it.
+ * 6. The sentence that steps.js has planned for this point of the reader's own run.
+ * 7. The latest event of the story or, before any, the slide's caption.
+ *
+ * It may add a note about the player. For example, if the reader pauses a run in which messages are
+ * under way, and crashes a server, it returns
  *
  *     { kind: "click", words: "Server 1 crashes.", event, note: "Paused. Press Play …", … }
  *
- * Once the reader's own run has begun, the words are never empty.
+ * Once the reader's own run has begun, the words are never empty. The narrator keeps no state and
+ * knows nothing of the page, so it refers to an author's sentence by the number of its beat. Read
+ * on in ../caption.js, which turns the result into elements.
  *
  * @import { Actor, Happening, Run, Scene, Story, Verdict } from "../types.js"
  * @import { Sentence } from "./steps.js"
@@ -66,17 +78,17 @@ export function narrate(scene, run, knower) {
  */
 export function narrateBeat(scene, run, story, beat) {
   const { played } = run;
-  const [, , , isWritten] = story;
+  const { isAuthored } = story;
   /** @type {(words: string) => Said} */
   const quoting = (words) => ({ kind: "story", words, quotes: beat });
-  if (isWritten && run.isWhole()) return quoting(AS_WRITTEN);
+  if (isAuthored && run.isWhole()) return quoting(AS_WRITTEN);
 
   played.advance(endOf(story, beat));
   const events = eventsOf(story, played, beat);
   const note = doubtAbout(scene, events);
-  const changed = isWritten ? firstChangedBeat(scene, story) : 0;
+  const changed = isAuthored ? firstChangedBeat(scene, story) : 0;
   // If the author's sentence no longer applies, the last one from the run takes its place.
-  const words = saidIn(scene, story, played, beat, isWritten);
+  const words = saidIn(scene, story, played, beat, isAuthored);
 
   if (beat === changed) {
     // The author's sentence is only called false if its own conditions prove that.
@@ -189,10 +201,10 @@ function describeLatest(scene, run, knower) {
 function describeOpening(scene, run) {
   if (!run.beat() && (run.isWhole() || scene.dare)) return { kind: "opening", words: "" };
 
-  const [left, added] = changedLines(scene, run.without).map((labels) => labels.join(", "));
+  const { removed, added } = changedLines(scene, run.without);
   const words = [
-    left && fill(word("without_labels"), { labels: left }),
-    added && fill(word("with_labels"), { labels: added }),
+    removed.length && fill(word("without_labels"), { labels: removed.join(", ") }),
+    added.length && fill(word("with_labels"), { labels: added.join(", ") }),
     requestOf(scene, run).invitation,
   ].filter(Boolean).join(" ");
   return { kind: words || run.beat() ? "status" : "opening", words };

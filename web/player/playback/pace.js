@@ -32,8 +32,8 @@ export const readingMs = (words) =>
   Math.max(SENTENCE_MS_MIN, WORD_MS * countWords(words.replace(/[\u3040-\u9fff]/g, "x ")));
 
 /** Whether a timer was set to a long, random time. @param {Due} timer */
-function isLongTimeout({ what: [, me, rule] }) {
-  const [least, most] = me.rules[rule].trigger.Action?.after ?? [];
+function isLongTimeout({ me, about: rule }) {
+  const { least, most } = me.rules[rule].trigger.Action?.after ?? {};
   return typeof least === "number" && least >= LONG_TIMEOUT_MS && most !== least;
 }
 
@@ -47,7 +47,7 @@ function isLongTimeout({ what: [, me, rule] }) {
 function paceAt({ constants }, played, now, mayHurry) {
   const { past, world, flying } = played.at(now);
   const { waits } = past.at(-1)?.pending ?? played.pending;
-  const timers = waits.filter(({ what: [, me] }) => !world.actors[me.id].apart);
+  const timers = waits.filter(({ me }) => !world.actors[me.id].apart);
   const arriving = [...flying].filter(({ from, to }) =>
     world.actors[to.id].alive && !cutOffEndpoint(world, from, to));
 
@@ -56,7 +56,7 @@ function paceAt({ constants }, played, now, mayHurry) {
   // Heartbeats that get lost anyway must not hold up the wait.
   const messages = isWaiting ? arriving : [...flying];
   // The floor keeps a message that a story has cut short from bringing the run to a halt.
-  const least = Math.min(constants.latencyMs[0], constants.travelMs);
+  const least = Math.min(constants.latencyMs.least, constants.travelMs);
   return messages.reduce((pace, { left, arrives }) =>
     Math.min(pace, Math.max(least, arrives - left) / constants.travelMs), most);
 }
@@ -79,7 +79,7 @@ export function moveAhead(scene, run, { place, readMs }, ms) {
   const unreadMs = sentence ? readingMs(sentence.words) - readMs : 0;
   const slowed = unreadMs > 0 ? (following - now) / unreadMs : Infinity;
 
-  const [clickedAt = 0] = clicks.findLast(([at]) => at <= now) ?? [];
+  const clickedAt = clicks.findLast(({ at }) => at <= now)?.at ?? 0;
   const pace = sentence?.kind === "summary" ? FAST
     : paceAt(scene, played, now, now >= clickedAt + AFTER_CLICK_MS);
   // However long a frame takes, it skips no sentence.

@@ -7,12 +7,13 @@
 import { fill, word } from "../../words.js";
 import { attempt, spoken } from "../simulation/evaluate.js";
 import { offered } from "../simulation/faults.js";
+import { actorOf } from "../simulation/moves.js";
 import { onlyAsksAgain } from "../simulation/offers.js";
+import { saysSuccess } from "../simulation/sign.js";
 import { playRun } from "../simulation/timeline.js";
 import { enabled } from "../simulation/world.js";
 import { WORK_MAX } from "./clicks.js";
 import { conclusionAt } from "./conclusion.js";
-import { signOf } from "./milestones.js";
 
 /** How long before its last try a run stalls. Each click that repairs nothing uses up 2 ms. */
 const STALL_MARGIN_MS = 200;
@@ -33,8 +34,8 @@ function listRepairs(scene, played, time) {
   /** @type {Move[]} */
   const repairs = [];
   for (const [id, { alive, apart }] of played.at(time).world.actors.entries()) {
-    if (!alive && faults.includes("restart")) repairs.push(["restart", id]);
-    else if (apart && faults.includes("heal")) repairs.push(["heal", id]);
+    if (!alive && faults.includes("restart")) repairs.push({ what: "restart", actor: id });
+    else if (apart && faults.includes("heal")) repairs.push({ what: "heal", actor: id });
   }
   return repairs;
 }
@@ -45,7 +46,7 @@ const listWaitingClients = (scene, played, time) =>
 
 /** @type {(played: Timeline, time: number) => boolean} */
 const hasTickAfter = ({ events }, time) =>
-  events.some(({ at, said }) => at > time && signOf(said) === "✓");
+  events.some(({ at, said }) => at > time && saysSuccess(said));
 
 /**
  * Whether a run would succeed after these repairs, and after a client has asked again if one can.
@@ -54,8 +55,8 @@ const hasTickAfter = ({ events }, time) =>
 function wouldSucceed(scene, { seed, clicks, played }, time, repairs) {
   const [client] = listWaitingClients(scene, played, time);
   /** @type {Click[]} */
-  const added = repairs.map((move) => [time + 1, ...move]);
-  if (client) added.push([time + 1, "act", client.id]);
+  const added = repairs.map((move) => ({ ...move, at: time + 1 }));
+  if (client) added.push({ at: time + 1, what: "act", actor: client.id });
 
   // Checking the claims would take most of the time.
   const unchecked = { ...scene, claims: [], steps: [] };
@@ -63,7 +64,7 @@ function wouldSucceed(scene, { seed, clicks, played }, time, repairs) {
     : playRun(unchecked, seed, [...clicks, ...added], time, played, clicks.length);
   trial.advance(Infinity, WORK_MAX);
   const conclusion = conclusionAt(scene, trial.at(Infinity));
-  if (conclusion?.isFinal) return signOf(conclusion.words) === "✓";
+  if (conclusion?.isFinal) return saysSuccess(conclusion.words);
   return hasTickAfter(trial, time) || !trial.limit;
 }
 
@@ -73,7 +74,7 @@ function wouldSucceed(scene, { seed, clicks, played }, time, repairs) {
  */
 function askForRepairs(scene, run, time) {
   const repairs = listRepairs(scene, run.played, time);
-  const actorsOf = (/** @type {Move[]} */ moves) => moves.map(([, id]) => scene.actors[id]);
+  const actorsOf = (/** @type {Move[]} */ moves) => moves.map((move) => actorOf(scene, move));
   const sufficient = repairs.filter((move) => wouldSucceed(scene, run, time, [move]));
   if (sufficient.length) {
     return fill(word("waits_for_repair"), { who: nameOneOf(actorsOf(sufficient)) });
@@ -95,7 +96,7 @@ function askForRepairs(scene, run, time) {
 export function hintAtRest(scene, run, time) {
   const clients = listWaitingClients(scene, run.played, time);
   const conclusion = conclusionAt(scene, run.played.at(time));
-  if (!clients.length || !conclusion?.isFinal || signOf(conclusion.words) === "✓") return undefined;
+  if (!clients.length || !conclusion?.isFinal || saysSuccess(conclusion.words)) return undefined;
 
   const isWhole = wouldSucceed(scene, run, time, []);
   if (isWhole) return fill(word("ask_again"), { who: nameOneOf(clients) });
@@ -108,8 +109,7 @@ export function hintAtRest(scene, run, time) {
  * @type {(scene: Scene, events: Happening[], margin: number) => Happening | undefined}
  */
 function findBeyondLimits(scene, events, margin) {
-  /** @type {Scene["limits"]} */
-  const limits = scene.limits.map(([name, n]) => [name, Math.max(1, n - margin)]);
+  const limits = scene.limits.map((it) => ({ ...it, value: Math.max(1, it.value - margin) }));
   return events.find(({ what, me, before, rule }) => what === "do" && attempt(
     () => enabled({ ...scene, limits }, before, me).every((choice) => choice.rule !== rule),
     () => false));

@@ -1,24 +1,44 @@
 /**
- * The run of a slide, its steps, and the reader's place among them. A story is a run whose steps
- * the author has written; a click branches off from it.
+ * Keeps the run of a slide and the reader's place in it. Every click, key and link ends up as a
+ * call of a method of `Run`, and the page is drawn from what `Run` then answers.
  *
- * A run is a seed and a list of clicks, from which the simulation computes a timeline. The clicks
- * also say what kind of run it is:
+ * Readers can watch the author's story, interfere with it at any moment, go back, and share what
+ * they see. To make all of that one mechanism, a run is only a seed and a list of timed clicks,
+ * from which the simulation computes a timeline. Going back just changes the time, and Undo drops a
+ * click and simulates again. The clicks also say what kind of run it is:
  *
  * - Without any, the slide is at its opening, or its actors have begun by themselves.
- * - While a story is *told*, the only click leaves it after the end of any run; see
- *   ../simulation/story_timing.js. The steps of a story are called beats, and count from 1.
+ * - While a story is *told*, the only click is one that leaves it, at a time that no run reaches.
+ *   The steps of a story are called *beats*, and count from 1.
  * - Any other clicks are the reader's *own* run. If it began in a story, the first one leaves that.
  *
- * Whether time passes is a separate matter, for which mode.js has a state machine.
+ * For example, in a story whose first beat ends after 3000 ms:
  *
- * This knows nothing of the page, and reads no clock: time passes only in `tick`.
+ *     call                               clicks                          now
+ *     new Run(…)                         none                            0
+ *     next(), and some calls of tick()   leave at 600001                 3000
+ *     click({ what: "kill", actor: 1 })  leave at 3000, kill at 3001     3001
+ *     back()                             leave at 600001                 3000
+ *
+ * The last call rejoins the story, and keeps the run with the crash as a *branch*, to which `turn`
+ * can return.
+ *
+ * The following always holds:
+ *
+ * - The timeline is that of the seed and the clicks, because only `#load` replaces any of the
+ *   three. A long one is simulated in slices, so its end may not be known yet.
+ * - The steps are derived from the timeline, and the current step from the time.
+ * - Nothing here touches the page or reads a clock. Time passes only in `tick`.
+ *
+ * To follow a click, read `click`, `make` and `#branchOff`, and then ../simulation/timeline.js.
+ * steps.js divides a timeline into steps, and mode.js says whether time passes.
  *
  * @import { Branch, Click, Linked, Scene, Story, Timeline } from "../types.js"
  * @import { Move, PlayedRun } from "./clicks.js"
  * @import { Playing, Start, Stepping, Trigger } from "./mode.js"
  * @import { Step } from "./steps.js"
  */
+import { actorOf, beginsWith } from "../simulation/moves.js";
 import { isGame, momentOfClick } from "../simulation/offers.js";
 import { strike } from "../simulation/scene.js";
 import { beatAt, endOf, isTold, storyOf, telling } from "../simulation/story_timing.js";
@@ -33,29 +53,24 @@ import { offersOf } from "./signs.js";
 import { planSteps, stepsOfStory } from "./steps.js";
 
 /** The speeds through which `faster` cycles. */
-export const SPEEDS = [1, 2, 4, 0.5];
+const SPEEDS = [1, 2, 4, 0.5];
 /** How many earlier runs are remembered. */
 const BRANCHES_MAX = 8;
 /** How much of the future one tick simulates, in events and messages. */
 const WORK_PER_TICK = WORK_MAX / 4;
 
 export class Run {
-  seed = 0;
+  /** Chooses the delays of messages and timers. */
+  #seed = 0;
   /** @type {Click[]} */
-  clicks = [];
-  /** The reader's place, in milliseconds of the run. */
-  now = 0;
-  /** The timeline, as far as it has been simulated. */
-  played;
-  /** The labels of the lines that are struck out, and of any other numbers that were chosen. */
-  without;
-  /** The earlier runs that this one branched off from. @type {Branch[]} */
-  branches = [];
-  speed = 1;
-  /** Whether the reader has been to the last sentence of the slide's story. */
-  isStorySeen = false;
-  /** Returns the fragment of its address, unless that is an ordinary link. @type {() => string} */
-  address = () => "";
+  #clicks = [];
+  #now = 0;
+  #played;
+  #without;
+  /** @type {Branch[]} */
+  #branches = [];
+  #speed = 1;
+  #isStorySeen = false;
   #scene;
   #onChange;
   #mode = PAUSED;
@@ -71,24 +86,65 @@ export class Run {
 
   /**
    * @param {Scene} scene
-   * @param {(isNews: boolean) => void} onChange called after every change but the passing of time.
-   *   It is news unless the other window of a talk knows it already.
+   * @param {(change: { isNews: boolean }) => void} onChange called whenever the page has to be
+   *   drawn, except for the frames of an animation. A talk has two windows that mirror each other,
+   *   and a change is news unless the other one knows it already.
    */
   constructor(scene, onChange) {
     this.#scene = scene;
-    this.#onChange = (/** @type {boolean} */ isNews) => {
-      const isSlidesStory = this.beat() > 0 && this.told() === scene.stories[0];
-      this.isStorySeen ||= isSlidesStory && this.beat() === this.steps.length;
-      onChange(isNews);
-    };
-    this.without = scene.lacks;
-    this.played = playRun(scene, 0, [], 0);
+    this.#onChange = onChange;
+    this.#without = scene.lacks;
+    this.#played = playRun(scene, 0, [], 0);
   }
 
-  /** @param {Trigger} trigger */
-  #switchMode(trigger) {
-    this.#mode = nextMode(this.#mode, trigger);
-    if (this.moves) this.#isHeld = false;
+  // What the run is, and where the reader is in it
+
+  get seed() {
+    return this.#seed;
+  }
+
+  get clicks() {
+    return this.#clicks;
+  }
+
+  /** The reader's place, in milliseconds of the run. */
+  get now() {
+    return this.#now;
+  }
+
+  /** The timeline, as far as it has been simulated. */
+  get played() {
+    return this.#played;
+  }
+
+  /** The labels of the lines that are struck out, and of any other numbers that were chosen. */
+  get without() {
+    return this.#without;
+  }
+
+  /** The earlier runs that this one branched off from. */
+  get branches() {
+    return this.#branches;
+  }
+
+  get speed() {
+    return this.#speed;
+  }
+
+  /** Whether the reader has been to the last sentence of the slide's story. */
+  get isStorySeen() {
+    return this.#isStorySeen;
+  }
+
+  /** The clicks up to the reader's place. */
+  clicksSoFar() {
+    return this.#clicks.filter(({ at }) => at <= this.#now);
+  }
+
+  /** All that a link to the reader's place is made from. */
+  snapshot() {
+    const { seed, clicks, now, played, without } = this;
+    return { seed, clicks, now, played, without };
   }
 
   /** Whether time passes. */
@@ -115,6 +171,7 @@ export class Run {
   get steps() {
     const { played, clicks } = this;
     const { passed } = this.#plan;
+    // Planning is expensive, so it is only repeated when the timeline is new or has grown.
     const inputs = [played, played.work, played.rests];
     const isStale = inputs.some((input, index) => input !== this.#plan.inputs[index]);
     if (isStale) {
@@ -133,7 +190,7 @@ export class Run {
 
   /** The time that decides which sentence is shown. A step that is played shows it at once. */
   #sentenceTime() {
-    return Math.max(this.now, this.#singleStep()?.start ?? 0);
+    return Math.max(this.#now, this.#singleStep()?.start ?? 0);
   }
 
   /** The number of the current step. Before the first, it is 0. */
@@ -151,17 +208,17 @@ export class Run {
 
   /** The story with which it begins; before the first click, that of the slide. */
   story() {
-    return this.clicks.length ? storyOf(this.#scene, this.clicks) : this.#scene.stories[0];
+    return this.#clicks.length ? storyOf(this.#scene, this.#clicks) : this.#scene.stories[0];
   }
 
   /** The story that is being told, if any. */
   told() {
-    return isTold(this.#scene, this.clicks) ? this.story() : undefined;
+    return isTold(this.#scene, this.#clicks) ? this.story() : undefined;
   }
 
   /** Whether the slide has a story, and neither that nor any other run has been loaded. */
   #isBeforeStory() {
-    return !this.clicks.length && !!this.story();
+    return !this.#clicks.length && !!this.story();
   }
 
   /** The current beat of the story that is being told, or else 0. */
@@ -171,13 +228,13 @@ export class Run {
 
   /** Whether the reader has a run of their own. Actors may also have begun by themselves. */
   isOwn() {
-    if (this.clicks.length) return !this.told();
-    return !this.story() && (this.now > 0 || this.moves);
+    if (this.#clicks.length) return !this.told();
+    return !this.story() && (this.#now > 0 || this.moves);
   }
 
   /** Whether the protocol has exactly the lines that it has when the slide opens. */
   isWhole() {
-    return `${this.without}` === `${this.#scene.lacks}`;
+    return `${this.#without}` === `${this.#scene.lacks}`;
   }
 
   /** Whether the reader sees what has come of their run. */
@@ -193,12 +250,12 @@ export class Run {
   /** Whether the reader has done what a game or a homework asks for. */
   isWon() {
     const { dare, homework } = this.#scene;
-    return !!(dare || homework) && this.now >= (this.played.verdict?.at ?? Infinity);
+    return !!(dare || homework) && this.#now >= (this.#played.verdict?.at ?? Infinity);
   }
 
   /** Whether `tick` has anything to do. */
   isBusy() {
-    return this.#mode !== PAUSED || (this.isOwn() && !this.played.rests);
+    return this.#mode !== PAUSED || (this.isOwn() && !this.#played.rests);
   }
 
   /** The time at which it ends, as far as that is known. */
@@ -207,21 +264,21 @@ export class Run {
     const endOfSteps = lastStep?.end ?? 0;
     if (lastStep?.sentences.at(-1)?.kind === "ending" || this.told()) return endOfSteps;
 
-    const { events, now: simulatedUntil, rests } = this.played;
+    const { events, now: simulatedUntil, rests } = this.#played;
     const lastEventAt = events.at(-1)?.at ?? 0;
     return Math.max(endOfSteps, rests ? lastEventAt : simulatedUntil);
   }
 
   /** Whether the reader is at its end, and nothing is left to simulate. */
   isOver() {
-    return this.played.rests && this.now >= this.latest();
+    return this.#played.rests && this.#now >= this.latest();
   }
 
   /** The verdict on it, if that is what the current step is about. */
   verdict() {
-    const { verdict } = this.played;
+    const { verdict } = this.#played;
     const story = this.told();
-    if (!verdict || this.now < verdict.at) return undefined;
+    if (!verdict || this.#now < verdict.at) return undefined;
 
     const isCurrent = story
       ? this.beat() === beatOfVerdict(story, verdict)
@@ -231,10 +288,10 @@ export class Run {
 
   /** The next moment at which something happens. Undefined if nothing more happens. */
   following() {
-    this.played.advance(Infinity, 1);
-    const next = this.played.events.find((event) => event.at > this.now)?.at;
+    this.#played.advance(Infinity, 1);
+    const next = this.#played.events.find((event) => event.at > this.#now)?.at;
     // All events at that moment are shown together.
-    if (next !== undefined) this.played.advance(next, WORK_MAX);
+    if (next !== undefined) this.#played.advance(next, WORK_MAX);
     return next;
   }
 
@@ -251,6 +308,8 @@ export class Run {
     return this.moves && this.told() ? this.steps[this.position() - 1]?.end : undefined;
   }
 
+  // Going from step to step
+
   /** The step that Next leads to. Undefined if it turns the slide. */
   upcoming() {
     if (!this.isOwn()) return this.story() && this.steps[this.position()];
@@ -258,7 +317,7 @@ export class Run {
     const laterSteps = this.steps.slice(this.position());
     if (!this.plays) return laterSteps[0];
 
-    const hasNoOutcome = (this.played.cut || this.#scene.endless) && !this.played.verdict;
+    const hasNoOutcome = (this.#played.cut || this.#scene.endless) && !this.#played.verdict;
     return hasNoOutcome ? undefined : laterSteps.at(-1);
   }
 
@@ -283,7 +342,7 @@ export class Run {
 
     // If the reader's run has led to this beat, the way back leads to that run.
     if (position <= (this.runBeforeStory()?.leadsToBeat ?? -1)) {
-      this.turn(this.branches.length - 1);
+      this.turn(this.#branches.length - 1);
       return true;
     }
 
@@ -323,7 +382,7 @@ export class Run {
 
   /** The number of the story's sentences that the reader has seen before their first click. */
   beatsBeforeBranch() {
-    const isFromPreview = timeOf(this.clicks[0]) === this.#previewTime();
+    const isFromPreview = this.#clicks[0]?.at === this.#previewTime();
     if (isFromPreview || this.story() !== this.#scene.stories[0]) return 0;
     return this.steps.filter(({ beat }) => beat).length;
   }
@@ -338,14 +397,14 @@ export class Run {
 
   /** The reader's run, while they see the story that has followed it. */
   runBeforeStory() {
-    const last = this.branches.at(-1);
+    const last = this.#branches.at(-1);
     return this.told() && last?.leadsToBeat ? last : undefined;
   }
 
   /** @param {Step} step */
   #playStep(step) {
     if (this.#isBeforeStory()) this.#loadStory();
-    this.played.advance(step.end, WORK_MAX);
+    this.#played.advance(step.end, WORK_MAX);
 
     // A milestone is a single moment, so the arrival that leads to it is played, too.
     const { drive, constants } = this.#scene;
@@ -353,21 +412,21 @@ export class Run {
     const leadInMs = isArrival && drive === "auto" ? constants.travelMs : 0;
 
     const previousEnd = this.steps[this.steps.indexOf(step) - 1]?.end ?? 0;
-    this.now = step.beat ? previousEnd : Math.max(previousEnd, step.start - leadInMs);
+    this.#now = step.beat ? previousEnd : Math.max(previousEnd, step.start - leadInMs);
     this.#start({ name: "step", step });
   }
 
   /** Goes back to the end of a beat of the story that the reader has left, or to the opening. */
   #rejoin(beat = 0) {
-    const [leftAt, , storyIndex] = this.clicks[0] ?? [];
-    const story = this.clicks.length ? this.story() : undefined;
+    const { at: leftAt, story: storyIndex } = this.#clicks[0] ?? {};
+    const story = this.#clicks.length ? this.story() : undefined;
     const { preview } = this.#scene;
     const wasPreview = story && preview === beat && leftAt === this.#previewTime();
 
     this.#saveBranch();
     if (story && beat && !wasPreview) this.#loadStory(storyIndex, endOf(story, beat));
-    else this.#load(this.seed, [], 0);
-    this.to(this.now);
+    else this.#load(this.#seed, [], 0);
+    this.to(this.#now);
   }
 
   /**
@@ -383,8 +442,8 @@ export class Run {
   preview() {
     const scene = this.#scene;
     const previewTime = this.#previewTime();
-    const isUntouched = !this.clicks.length || this.told() === scene.stories[0];
-    const hasBegun = this.now || this.moves;
+    const isUntouched = !this.#clicks.length || this.told() === scene.stories[0];
+    const hasBegun = this.#now || this.moves;
     if (!previewTime || !isUntouched || !this.isWhole() || hasBegun) return undefined;
 
     const clicks = telling(scene);
@@ -396,6 +455,21 @@ export class Run {
   shownMoment() {
     const { played, now } = this.preview() ?? this;
     return played.at(now);
+  }
+
+  // Changing the state
+
+  /** Reports a change, once the state is consistent again. */
+  #notify({ isNews = true } = {}) {
+    const isSlidesStory = this.beat() > 0 && this.told() === this.#scene.stories[0];
+    this.#isStorySeen ||= isSlidesStory && this.beat() === this.steps.length;
+    this.#onChange({ isNews });
+  }
+
+  /** @param {Trigger} trigger */
+  #switchMode(trigger) {
+    this.#mode = nextMode(this.#mode, trigger);
+    if (this.moves) this.#isHeld = false;
   }
 
   /** Replaces the run with one of the scene's stories, paused at a time. */
@@ -412,8 +486,10 @@ export class Run {
    * @param {number} [nSharedClicks] the number of clicks in that beginning
    */
   #load(seed, clicks, now, reusable, nSharedClicks) {
-    this.played = playRun(this.#scene, seed, clicks, reusable ? now : 0, reusable, nSharedClicks);
-    Object.assign(this, { seed, clicks, now });
+    this.#played = playRun(this.#scene, seed, clicks, reusable ? now : 0, reusable, nSharedClicks);
+    this.#seed = seed;
+    this.#clicks = clicks;
+    this.#now = now;
     this.#planPast(0);
     this.#isHeld = false;
     this.#switchMode({ name: "pause" });
@@ -426,16 +502,18 @@ export class Run {
   #saveBranch(successor) {
     const { branches, seed, clicks, without } = this;
     if (!clicks.length || this.told()) return;
-    this.branches = [...branches, { seed, clicks, without, ...successor }].slice(-BRANCHES_MAX);
+    this.#branches = [...branches, { seed, clicks, without, ...successor }].slice(-BRANCHES_MAX);
   }
 
   /** @param {string[]} without */
   #applyStrikes(without) {
-    if (`${without}` === `${this.without}`) return;
+    if (`${without}` === `${this.#without}`) return;
     strike(this.#scene, without);
-    this.without = this.#scene.without;
+    this.#without = this.#scene.without;
     this.#previewTimeline = undefined;
   }
+
+  // Making moves
 
   /**
    * Makes the move that a reader means by a click in the picture: an actor does what the story has
@@ -444,15 +522,14 @@ export class Run {
    */
   click(move) {
     const scene = this.#scene;
-    const [act, id] = move;
-    if (act !== "act") return this.make(move);
+    if (move.what !== "act") return this.make(move);
 
-    const me = scene.actors[id];
+    const me = actorOf(scene, move);
     const { lead, storyMove } = this.offers();
     if (storyMove && me === lead) return this.make(storyMove);
 
     const beatEnd = this.#endOfPlayingBeat();
-    const moment = beatEnd ? this.played.at(beatEnd) : this.shownMoment();
+    const moment = beatEnd ? this.#played.at(beatEnd) : this.shownMoment();
     return this.make(moveFor(scene, momentOfClick(scene, moment, me), me));
   }
 
@@ -470,7 +547,7 @@ export class Run {
     const nBeats = this.#staysPaused(moves) ? 0 : this.#countMatchingBeats(this.beat(), moves);
     if (nBeats === 1) return this.next();
     // A reader who knows the story clicks to see other delays.
-    if (!nBeats || this.isStorySeen) return this.#branchOff(this, moves);
+    if (!nBeats || this.#isStorySeen) return this.#branchOff(this, moves);
 
     this.#playBeats(nBeats);
     return true;
@@ -478,7 +555,7 @@ export class Run {
 
   /** A reader pauses in order to crash several actors at one moment. @param {Move[]} moves */
   #staysPaused(moves) {
-    return this.isPaused() && !isGame(this.#scene) && !moves.some(([act]) => isAction(act));
+    return this.isPaused() && !isGame(this.#scene) && !moves.some(({ what }) => isAction(what));
   }
 
   /**
@@ -487,17 +564,17 @@ export class Run {
    * @param {Move[]} moves
    */
   #branchOff(shown, moves) {
-    const [firstAct] = moves[0];
-    const beatEnd = isAction(firstAct) ? this.#endOfPlayingBeat() : undefined;
+    const beatEnd = isAction(moves[0].what) ? this.#endOfPlayingBeat() : undefined;
     const branchTime = beatEnd || Math.floor(shown.now);
     const candidates = addMoves(this.#scene, shown, branchTime, moves);
-    const [clickTime] = candidates[candidates.length - 1];
+    const clickTime = candidates[candidates.length - 1].at;
     const nOldClicks = candidates.length - moves.length;
 
-    // Leaving a story changes its messages in flight, so that is tried on a run of its own.
-    const isLeaving = !branchTime || candidates[0] !== this.clicks[0];
-    const dropsClicks = this.clicks.some(([at]) => at > branchTime);
-    let reusable = isLeaving || dropsClicks ? undefined : this.played;
+    // The past need not be simulated again if the moves only extend this run. Leaving a story does
+    // more: it reschedules the messages in flight, which a mere trial must not do to this timeline.
+    const isLeaving = !branchTime || candidates[0] !== this.#clicks[0];
+    const dropsClicks = this.#clicks.some(({ at }) => at > branchTime);
+    let reusable = isLeaving || dropsClicks ? undefined : this.#played;
 
     // A trial run shows which of the moves have no effect.
     const { idle } = playRun(this.#scene, shown.seed, candidates, clickTime, reusable, nOldClicks);
@@ -511,10 +588,10 @@ export class Run {
 
     // The picture keeps its messages in place if they are the same objects as before.
     const isImmediate = branchTime && clickTime === branchTime + 1;
-    if (isImmediate && shown === this && this.told()) reusable = this.played;
+    if (isImmediate && shown === this && this.told()) reusable = this.#played;
 
     this.#load(shown.seed, clicks, clickTime, reusable, isLeaving ? 0 : nOldClicks);
-    this.played.advance(clickTime);
+    this.#played.advance(clickTime);
     this.#isHeld = staysPaused;
     if (staysPaused) this.to(clickTime);
     else this.#start();
@@ -530,8 +607,8 @@ export class Run {
     const story = this.story();
     if (!story || this.isOwn() || !this.isWhole()) return 0;
 
-    const clicks = this.clicks.length ? this.clicks : telling(scene);
-    const played = this.clicks.length ? this.played : playRun(scene, 0, clicks, 0);
+    const clicks = this.#clicks.length ? this.#clicks : telling(scene);
+    const played = this.#clicks.length ? this.#played : playRun(scene, 0, clicks, 0);
     return countMatchingBeats(scene, story, { seed: 0, clicks, played }, beat, moves);
   }
 
@@ -541,29 +618,31 @@ export class Run {
     if (!story || beat < 0) return false;
 
     const actor = nextInStory(this.#scene, story, endOf(story, beat));
-    return !!actor && this.#countMatchingBeats(beat, [["act", actor.id]]) > 0;
+    return !!actor && this.#countMatchingBeats(beat, [{ what: "act", actor: actor.id }]) > 0;
   }
 
   /** @param {number} count */
   #playBeats(count) {
     const beat = this.beat();
-    if (!this.clicks.length) this.#loadStory();
-    this.now = this.steps[beat].start;
+    if (!this.#clicks.length) this.#loadStory();
+    this.#now = this.steps[beat].start;
     this.#start({ name: "play", until: this.steps[beat + count - 1].end });
   }
 
+  // Playing and pausing
+
   /** Lets time pass, to the end of one step or of the run. @param {Start} trigger */
-  #start(trigger = { name: "play" }, isNews = true) {
-    this.played.advance(Infinity, WORK_MAX);
-    const isDone = (trigger.name === "step" && this.now >= trigger.step.end) || this.isOver();
+  #start(trigger = { name: "play" }, { isNews = true } = {}) {
+    this.#played.advance(Infinity, WORK_MAX);
+    const isDone = (trigger.name === "step" && this.#now >= trigger.step.end) || this.isOver();
     this.#switchMode(isDone ? { name: "pause" } : trigger);
-    this.#onChange(isNews);
+    this.#notify({ isNews });
   }
 
   /** Stops at a time, or at the end. @param {number} time */
   to(time) {
     this.#seek(time);
-    this.#onChange(true);
+    this.#notify();
   }
 
   /** @param {number} time */
@@ -574,27 +653,27 @@ export class Run {
 
   /** A long run is simulated in several ticks, and until then ends early. @param {number} time */
   #approach(time) {
-    this.played.advance(Infinity, WORK_MAX);
-    this.now = Math.max(0, Math.min(time, this.latest()));
-    if (this.played.rests || this.now >= time) this.#switchMode({ name: "arrive" });
+    this.#played.advance(Infinity, WORK_MAX);
+    this.#now = Math.max(0, Math.min(time, this.latest()));
+    if (this.#played.rests || this.#now >= time) this.#switchMode({ name: "arrive" });
   }
 
   /**
    * Lets some real time pass. With reduced motion, the run `leaps` from one sentence to the next.
-   * @type {(realMs: number, leaps?: boolean) => void}
+   * @type {(realMs: number, motion?: { leaps?: boolean }) => void}
    */
-  tick(realMs, leaps = false) {
+  tick(realMs, { leaps = false } = {}) {
     const mode = this.#mode;
     if (mode.name === "seeking") {
       this.#approach(mode.time);
-      return this.#onChange(false);
+      return this.#notify({ isNews: false });
     }
 
     // The future is simulated bit by bit, so that clicks never have to wait for it.
-    if (!this.played.rests) this.played.advance(Infinity, WORK_PER_TICK);
-    if (mode.name === "paused") return this.#onChange(false);
+    if (!this.#played.rests) this.#played.advance(Infinity, WORK_PER_TICK);
+    if (mode.name === "paused") return this.#notify({ isNews: false });
 
-    this.#passTime(mode, realMs * this.speed, leaps);
+    this.#passTime(mode, realMs * this.#speed, leaps);
   }
 
   /** @type {(mode: Playing | Stepping, elapsedMs: number, leaps: boolean) => void} */
@@ -611,15 +690,15 @@ export class Run {
     if (!leaps) target = moveAhead(this.#scene, this, reading, elapsedMs);
     else if (isStepping) target = end;
     else target = leapAhead(this.#scene, this, reading, elapsedMs);
-    this.now = Math.max(this.now, Math.min(target, end));
+    this.#now = Math.max(this.#now, Math.min(target, end));
 
     const isNewSentence = this.position() !== oldPosition || this.sentence()?.at !== oldSentenceAt;
     this.#switchMode(isNewSentence ? { name: "newSentence" } : { name: "read", elapsedMs });
-    if (this.now >= end && (this.played.rests || isStepping)) this.#switchMode({ name: "pause" });
+    if (this.#now >= end && (this.#played.rests || isStepping)) this.#switchMode({ name: "pause" });
 
     // The other window of a talk plays a story one beat at a time, so it must hear about each.
-    if (isNewSentence) this.#onChange(!!this.told());
-    else if (!this.moves) this.#onChange(false);
+    if (isNewSentence) this.#notify({ isNews: !!this.told() });
+    else if (!this.moves) this.#notify({ isNews: false });
   }
 
   /** The next time at which the story that is being told pauses by itself, if any. */
@@ -631,40 +710,39 @@ export class Run {
     const { ask: questionBeat, stories } = this.#scene;
     if (story === stories[0] && questionBeat) {
       const questionTime = endOf(story, questionBeat);
-      if (this.now < questionTime) return questionTime;
+      if (this.#now < questionTime) return questionTime;
     }
 
     // A violation should stay visible, unless the author's own sentences continue the story.
-    const { verdict } = this.played;
-    const [, , , hasAuthorsSentences] = story;
-    if (!verdict || (hasAuthorsSentences && this.isWhole())) return undefined;
+    const { verdict } = this.#played;
+    if (!verdict || (story.isAuthored && this.isWhole())) return undefined;
 
     const end = endOf(story, beatOfVerdict(story, verdict));
-    return this.now < end ? end : undefined;
+    return this.#now < end ? end : undefined;
   }
 
   /** Plays or pauses. At a verdict, it plays on; at any other end, it starts over. */
   toggle() {
     this.#isHeld = this.plays;
-    if (this.plays) return this.to(this.now);
+    if (this.plays) return this.to(this.#now);
 
     if (this.#scene.endless && this.story() && !this.isOwn()) this.#leaveStory();
     else if (this.#isBeforeStory()) this.#loadStory();
-    else if (this.canGoOn()) this.#planPast(this.now + 1);
-    else if (this.isOver()) this.now = this.#firstOwnStep()?.start ?? 0;
+    else if (this.canGoOn()) this.#planPast(this.#now + 1);
+    else if (this.isOver()) this.#now = this.#firstOwnStep()?.start ?? 0;
     this.#start();
   }
 
   /** Lets the actors go on by themselves from the moment that is shown. */
   #leaveStory() {
-    const now = Math.max(1, Math.floor(this.now));
-    const [, , storyIndex = 0] = this.clicks[0] ?? [];
-    this.#load(this.seed, [[now, "leave", storyIndex]], now);
+    const now = Math.max(1, Math.floor(this.#now));
+    const story = this.#clicks[0]?.story ?? 0;
+    this.#load(this.#seed, [{ at: now, what: "leave", story }], now);
   }
 
   /** Whether it has stopped at a verdict, although more would happen. */
   canGoOn() {
-    const { verdict, events } = this.played;
+    const { verdict, events } = this.#played;
     const isAtVerdict = this.hasEnded() && !this.isWon() && this.sentence()?.at === verdict?.at;
     return isAtVerdict && Number(events.at(-1)?.at) > Number(verdict?.at);
   }
@@ -677,24 +755,24 @@ export class Run {
     const { moves: wasMoving, now: pausedAt } = this;
     const step = this.#singleStep();
     if (wasMoving) this.to(pausedAt);
-    return () => wasMoving && this.now === pausedAt && this.#start(step && { name: "step", step });
+    return () => wasMoving && this.#now === pausedAt && this.#start(step && { name: "step", step });
   }
 
-  /**
-   * Goes to the next or the previous moment at which something happens.
-   * @param {boolean} isForward
-   */
-  toEvent(isForward) {
+  /** Goes to the next moment at which something happens. */
+  toNextEvent() {
     if (this.#isBeforeStory()) this.#loadStory();
-
-    if (isForward) {
-      if (this.canGoOn()) this.#planPast(this.now + 1);
-      this.to(this.following() ?? Infinity);
-    } else {
-      const previous = this.played.events.findLast(({ at }) => at < Math.floor(this.now));
-      this.to(previous?.at ?? 0);
-    }
+    if (this.canGoOn()) this.#planPast(this.#now + 1);
+    this.to(this.following() ?? Infinity);
   }
+
+  /** Goes to the previous moment at which something has happened. */
+  toPreviousEvent() {
+    if (this.#isBeforeStory()) this.#loadStory();
+    const previous = this.#played.events.findLast(({ at }) => at < Math.floor(this.#now));
+    this.to(previous?.at ?? 0);
+  }
+
+  // Replacing the run with another
 
   /** Takes back the last click. */
   undo() {
@@ -703,43 +781,42 @@ export class Run {
       return;
     }
 
-    const ownClicks = this.clicks.filter(([, act]) => act !== "leave");
+    const ownClicks = this.#clicks.filter(({ what }) => what !== "leave");
     if (ownClicks.length < 2) {
       const lastStoryStep = this.steps.findLast(({ beat }) => beat);
       return this.#rejoin(lastStoryStep?.beat);
     }
 
-    const [previousAt, lastAt] = ownClicks.slice(-2).map(([at]) => at);
+    const [previousAt, lastAt] = ownClicks.slice(-2).map(({ at }) => at);
     const justBeforeLast = Math.max(previousAt, lastAt - 1);
-    this.#load(this.seed, this.clicks.slice(0, -1), Math.min(this.now, justBeforeLast));
-    this.to(this.now);
+    this.#load(this.#seed, this.#clicks.slice(0, -1), Math.min(this.#now, justBeforeLast));
+    this.to(this.#now);
   }
 
   /** Plays these clicks from the last one on. @type {(clicks: Click[]) => void} */
   replay(clicks) {
-    const continuesRun = this.clicks.every((click, index) => isSameMove(click, clicks[index]));
-    if (!continuesRun) this.#saveBranch({ isReplaced: true });
+    if (!beginsWith(clicks, this.#clicks)) this.#saveBranch({ isReplaced: true });
 
-    this.#load(0, clicks, timeOf(clicks.at(-1)) || 0);
+    this.#load(0, clicks, clicks.at(-1)?.at ?? 0);
     this.#start();
   }
 
   /** Repeats the same clicks with the next seed. */
   again() {
     this.#saveBranch();
-    const leftStoryAt = this.story() && this.isOwn() ? timeOf(this.clicks[0]) : undefined;
-    this.#load(this.#nextSeed(), this.clicks, leftStoryAt ?? 0);
+    const leftStoryAt = this.story() && this.isOwn() ? this.#clicks[0]?.at : undefined;
+    this.#load(this.#nextSeed(), this.#clicks, leftStoryAt ?? 0);
     this.#start();
   }
 
   #nextSeed() {
-    return (this.seed + 1) % this.#scene.seeds.length;
+    return (this.#seed + 1) % this.#scene.seeds.length;
   }
 
   /** Goes back to the opening. After a run of the reader's own, the next one has other delays. */
   reset() {
-    const seed = this.isOwn() ? this.#nextSeed() : this.seed;
-    this.branches = [];
+    const seed = this.isOwn() ? this.#nextSeed() : this.#seed;
+    this.#branches = [];
     this.#applyStrikes(this.#scene.lacks);
     this.#load(seed, [], 0);
     this.to(0);
@@ -747,7 +824,7 @@ export class Run {
 
   /** Switches to an earlier run, which the current one replaces in the list. @param {number} nth */
   turn(nth) {
-    const [{ seed, clicks, without }] = this.branches.splice(nth, 1);
+    const [{ seed, clicks, without }] = this.#branches.splice(nth, 1);
     this.#saveBranch();
     this.#applyStrikes(without);
     this.#load(seed, clicks, 0);
@@ -766,15 +843,30 @@ export class Run {
     this.#planPast(now);
     this.#seek(now);
 
-    const step = this.told() && this.steps.find(({ end }) => end > this.now);
-    if (isMoving && !this.isOver()) this.#start(step && { name: "step", step }, false);
-    else this.#onChange(false);
+    const step = this.told() && this.steps.find(({ end }) => end > this.#now);
+    if (isMoving && !this.isOver()) this.#start(step && { name: "step", step }, { isNews: false });
+    else this.#notify({ isNews: false });
   }
 
   /** The run as the other window of a talk should show it, which cannot play a single step. */
   shared() {
     const stepEnd = this.isOwn() ? this.#singleStep()?.end : undefined;
-    return { ...this, now: stepEnd ?? this.now, moves: this.moves && stepEnd === undefined };
+    const moves = this.moves && stepEnd === undefined;
+    return { ...this.snapshot(), now: stepEnd ?? this.#now, moves };
+  }
+
+  /**
+   * Takes up what the reader had when they last left the slide. The caller draws the page.
+   * @param {{ isStorySeen: boolean, branch?: Branch }} visit
+   */
+  recall({ isStorySeen, branch }) {
+    this.#isStorySeen = isStorySeen;
+    if (branch?.clicks.length) this.#branches = [branch];
+  }
+
+  /** Starts from an opening that homework has changed, before the page is first drawn. */
+  reloadOpening() {
+    this.#load(0, [], 0);
   }
 
   /**
@@ -782,14 +874,13 @@ export class Run {
    * @type {(without: string[]) => void}
    */
   strike(without) {
-    const hasSameNumbers = this.without.find(isOfNumbers) === without.find(isOfNumbers);
+    const hasSameNumbers = this.#without.find(isOfNumbers) === without.find(isOfNumbers);
     const { seed, clicks, now } = hasSameNumbers ? this : { seed: 0, clicks: [], now: 0 };
     const hadEnded = hasSameNumbers && this.hasEnded();
     this.#applyStrikes(without);
 
     // A run that a search found without some line does not apply to this protocol.
-    const [, firstAct] = clicks[0] ?? [];
-    const isStoryGone = firstAct === "leave" && !storyOf(this.#scene, clicks);
+    const isStoryGone = clicks[0]?.what === "leave" && !storyOf(this.#scene, clicks);
     if (isStoryGone) {
       this.#load(seed, [], 0);
       return this.to(0);
@@ -810,19 +901,15 @@ export class Run {
 
   /** Switches to the next speed. */
   faster() {
-    this.speed = SPEEDS[(SPEEDS.indexOf(this.speed) + 1) % SPEEDS.length];
-    this.#onChange(true);
+    this.#speed = SPEEDS[(SPEEDS.indexOf(this.#speed) + 1) % SPEEDS.length];
+    this.#notify();
+  }
+
+  /** Takes over the speed of the other window of a talk, if it is valid. @param {number} speed */
+  matchSpeed(speed) {
+    if (SPEEDS.includes(speed)) this.#speed = speed;
   }
 }
-
-/** @param {Click | undefined} click */
-const timeOf = (click) => click?.[0];
-
-/**
- * Whether two clicks are the same apart from their times.
- * @type {(click: Click, other: Click | undefined) => boolean}
- */
-const isSameMove = (click, other) => `${click.slice(1)}` === `${other?.slice(1)}`;
 
 /**
  * The beat that shows a verdict. If a claim is already broken when the slide opens, no step is

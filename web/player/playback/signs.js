@@ -1,6 +1,19 @@
 /**
- * Decides who has a ring and who has a ▶. A ring means "this can be clicked", and a ▶ "this leads
- * on": to the story's next step, or to a state that the reader's run has not been in.
+ * Decides what a click does to each actor, and which actors the picture invites the reader to
+ * click.
+ *
+ * In most protocols, many actors could act at any moment, and many of those actions get nowhere.
+ * The picture therefore has two signs. A ring means that a click lets the actor act; we call such
+ * an actor *ready*. A ▶ means that the click also makes progress: it plays the next step of the
+ * story, or leads to a state that the reader's own run has not been in.
+ *
+ * For example, take a scene in which each click is one action, and a client has sent its request to
+ * three servers. All three get a ring. Three ▶ would not tell the reader where to begin, so only
+ * the first of the servers with the latest message gets one. That server is the *lead*.
+ *
+ * An actor with a ▶ is always ready. Deciding all this may simulate trial runs, but never changes
+ * the reader's clicks or place. ../simulation/offers.js lists what is possible at a moment, and
+ * circles.js finds out whether it leads anywhere new.
  *
  * @import { Act, Actor, Moment, Run, Scene, Story, Timeline } from "../types.js"
  * @import { Move, PlayedRun } from "./clicks.js"
@@ -10,13 +23,14 @@
  * @property {Actor} [lead] the one of them to click next, if the choice matters
  *
  * @typedef {object} Rings
- * @property {Act[][]} acts what a click can do to each actor
+ * @property {Act[][]} acts what can be done to each actor, beginning with what a click does
  * @property {Actor[]} optional the actors that can act, although the run does not wait for that
  * @property {Move} [storyMove] what a click on the lead does, if the story decides that
  *
  * @typedef {Signs & Rings} Offers
  */
 import { attempt, same } from "../simulation/evaluate.js";
+import { actorOf } from "../simulation/moves.js";
 import {
   activitiesOf, canAct, doable, isGame, isTimer, momentOfClick, onlyAsksAgain,
 } from "../simulation/offers.js";
@@ -38,17 +52,18 @@ const SIGNS_MAX = 2;
  * @type {(scene: Scene, run: Run, soon?: number) => Offers}
  */
 export function offersOf(scene, run, soon) {
-  const [moment, preview] = [run.shownMoment(), run.preview()];
+  const moment = run.shownMoment();
+  const preview = run.preview();
   const later = soon ? run.played.at(soon) : moment;
   const story = run.isOwn() || scene.scripted ? undefined : run.story();
   const time = preview?.now ?? run.steps[run.position() - 1]?.end ?? 0;
   const next = story && nextInStory(scene, story, time);
 
-  // An error or a limit of the simulation ends a run for good.
-  const end = run.played.stopped || run.played.cut;
-  const isClosed = run.isWon() || (end && !end.isRound && run.now >= end.at);
-  const acts = scene.actors.map((me) =>
-    (isClosed || (scene.guided && me !== next) ? [] : listActs(scene, moment, later, me)));
+  const acts = scene.actors.map((me) => {
+    // In a guided scene, readers can only make the clicks of the story.
+    const isBarred = isClosed(run) || (scene.guided && me !== next);
+    return isBarred ? [] : listActs(scene, moment, later, me);
+  });
   const ready = scene.actors.filter(({ id }) => isAction(acts[id][0]));
 
   // A reader who has had their own run is only asked to watch the story.
@@ -57,26 +72,42 @@ export function offersOf(scene, run, soon) {
   const optional = ready.filter((me) => me !== next && onlyAsksAgain(scene, moment, me));
   const storyMove = story && !preview ? findStoryMove(scene, run, story, later) : undefined;
   if (next && storyMove && ready.includes(next)) {
-    // At the opening, the caption may ask the reader to choose from the menu.
-    if (run.beat() && !isGame(scene) && acts[next.id][0] === "do") acts[next.id].unshift("act");
+    // Within the story, a click on the lead goes on without opening a menu. At the opening it does
+    // open one, because the caption may ask the reader to choose from it.
+    const [firstAct] = acts[next.id];
+    if (run.beat() && !isGame(scene) && firstAct === "do") acts[next.id].unshift("act");
     const isAlone = run.beat() > 0 || ready.length > SIGNS_MAX;
     return { acts, optional, storyMove, lead: next, signed: isAlone ? [next] : ready };
   }
   if (run.beat() || preview) return { acts, optional, signed: [] };
+  return { acts, ...signsWithoutStory(scene, run, ready, optional) };
+}
 
-  // The note of an ending says what to do instead, and a broken claim stays the outcome.
-  const { verdict } = run.played;
-  const isBroken = verdict?.isBroken && verdict.at <= run.now && run.isOwn();
+/** Whether a win, an error or a limit of the simulation has ended it for good. @param {Run} run */
+function isClosed(run) {
+  const end = run.played.stopped || run.played.cut;
+  return run.isWon() || (!!end && !end.isRound && run.now >= end.at);
+}
+
+/**
+ * Places the signs where no story says what comes next.
+ * @type {(scene: Scene, run: Run, ready: Actor[], optional: Actor[]) => Omit<Offers, "acts">}
+ */
+function signsWithoutStory(scene, run, ready, optional) {
+  // No click can mend a broken claim, and an ending with a note says itself what to do next.
+  const isBroken = run.isOwn() && run.played.isBrokenAt(run.now);
   const isSettled = isBroken || (run.hasEnded() && run.sentence()?.note);
-  if (isSettled) return { acts, optional: ready, signed: [] };
+  if (isSettled) return { optional: ready, signed: [] };
 
-  const isAfterClicks = run.isOwn() && run.clicks.every(([at]) => at <= run.now);
+  // Clicks are tried at the end of the run, which says nothing to a reader who has gone back.
+  const isAfterClicks = run.isOwn() && run.clicks.every(({ at }) => at <= run.now);
   /** @param {Actor} me */
   const isNew = (me) => !isAfterClicks || isGame(scene) || leadsOn(scene, run, me);
-  const { signed, lead } = placeSigns(scene, moment, ready, isNew, run.hasEnded());
+  const { signed, lead } =
+    placeSigns(scene, run.shownMoment(), ready, { isNew, hasEnded: run.hasEnded() });
   const unsigned = ready.filter((me) => !signed.includes(me));
   const visible = signed.filter(({ role }) => !scene.hidden.includes(role));
-  return { acts, signed: visible, lead, optional: ready.length > SIGNS_MAX ? optional : unsigned };
+  return { signed: visible, lead, optional: ready.length > SIGNS_MAX ? optional : unsigned };
 }
 
 /**
@@ -106,7 +137,7 @@ export function findAwaitedClick(scene, start) {
 
     const ready = scene.actors.filter((me) => isAction(doable(scene, moment, me)[0]));
     const isNew = leadsOn.bind(undefined, scene, run);
-    const { signed, lead: next = signed[0] } = placeSigns(scene, moment, ready, isNew);
+    const { signed, lead: next = signed[0] } = placeSigns(scene, moment, ready, { isNew });
     if (!next) return listAwaited(scene, moment).every(isNew) ? first : undefined;
     if (doable(scene, moment, next)[0] !== "act") return first;
 
@@ -116,7 +147,11 @@ export function findAwaitedClick(scene, start) {
   return undefined;
 }
 
-/** @type {(scene: Scene, moment: Moment, later: Moment, me: Actor) => Act[]} */
+/**
+ * Lists what can be done to an actor. A fault happens at the `moment` that is shown, but a plain
+ * click takes effect `later`, at the end of the beat that is playing.
+ * @type {(scene: Scene, moment: Moment, later: Moment, me: Actor) => Act[]}
+ */
 function listActs(scene, moment, later, me) {
   const all = doable(scene, momentOfClick(scene, moment, me), me);
   if (later === moment) return all;
@@ -124,7 +159,11 @@ function listActs(scene, moment, later, me) {
   return [...(first === "act" ? [first] : []), ...all.filter((act) => act !== "act")];
 }
 
-/** @type {WeakMap<Scene["stories"], Timeline>} */
+/**
+ * The timeline of the slide's story, for looking ahead before the story has begun. Striking out a
+ * line gives the scene a new list of stories, and so invalidates the entry.
+ * @type {WeakMap<Scene["stories"], Timeline>}
+ */
 const OPENING_STORIES = new WeakMap();
 
 /**
@@ -133,14 +172,19 @@ const OPENING_STORIES = new WeakMap();
  * @type {(scene: Scene, run: Run, story: Story, shown: Moment) => Move | undefined}
  */
 function findStoryMove(scene, run, story, shown) {
-  const [[clicks], beat] = [story, run.beat()];
+  const beat = run.beat();
+  // At the opening and in a guided scene, any later action will do. Otherwise it has to be the very
+  // next click, and part of the next beat.
   const isStrict = beat > 0 && !scene.guided;
-  const click = clicks.find(([at, act]) => at > endOf(story, beat) && (isStrict || isAction(act)));
+  const click = story.clicks.find(({ at, what }) =>
+    at > endOf(story, beat) && (isStrict || isAction(what)));
   if (!click) return undefined;
-  const [time, act, id] = click;
-  if (!isAction(act) || (isStrict && time > endOf(story, beat + 1))) return undefined;
-  if (scene.guided || isGame(scene)) return ["act", id];
+  const { at: time, what, actor } = click;
+  if (!isAction(what) || (isStrict && time > endOf(story, beat + 1))) return undefined;
+  if (scene.guided || isGame(scene)) return { what: "act", actor };
 
+  // The click may not name its action, so we look up the event that it causes in the story, and
+  // then find that among the reader's choices.
   let told = run.played;
   if (!run.told()) {
     told = OPENING_STORIES.get(scene.stories) ?? playRun(scene, 0, telling(scene), time);
@@ -148,7 +192,7 @@ function findStoryMove(scene, run, story, shown) {
   }
   told.advance(time);
 
-  const me = scene.actors[id];
+  const me = actorOf(scene, click);
   const event = told.events.findLast((other) => other.at === time && other.me === me);
   const moment = momentOfClick(scene, shown, me);
   const activity = attempt(() => activitiesOf(scene, moment, me).all, () => []).find((one) =>
@@ -160,10 +204,10 @@ function findStoryMove(scene, run, story, shown) {
 /**
  * Chooses among the actors that are `ready`. Timeouts come last: nobody is asked to give up while
  * somebody else has work to do.
- * @type {(scene: Scene, moment: Moment, ready: Actor[], isNew: (me: Actor) => boolean,
- *   hasEnded?: boolean) => Signs}
+ * @type {(scene: Scene, moment: Moment, ready: Actor[],
+ *   progress: { isNew: (me: Actor) => boolean, hasEnded?: boolean }) => Signs}
  */
-function placeSigns(scene, moment, ready, isNew, hasEnded = false) {
+function placeSigns(scene, moment, ready, { isNew, hasEnded }) {
   const isFew = ready.length <= SIGNS_MAX;
   const hasLead = scene.drive === "step" && !hasEnded;
   if (scene.endless || !(isFew || hasLead)) return { signed: [] };

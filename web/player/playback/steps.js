@@ -24,6 +24,7 @@
  * @property {Sentence[]} sentences its own, and then those up to the next step
  */
 import { fill, word } from "../../words.js";
+import { hasId } from "../simulation/moves.js";
 import { capitalized, sentenceOf, textOf, unticked } from "../simulation/story.js";
 import { endOf, isTold, storyOf } from "../simulation/story_timing.js";
 import { comment, outdates } from "./commentary.js";
@@ -43,17 +44,19 @@ const STEP_KINDS = ["click", "milestone", "reply", "summary"];
  */
 export function stepsOfStory(story, time = Infinity) {
   if (!story) return [];
-  return story[2].flatMap(([end], nth) => {
+  return story.beats.flatMap(({ end }, nth) => {
     const start = endOf(story, nth) + 1;
     return start > time ? [] : { start, end: Math.min(end, time), beat: nth + 1, sentences: [] };
   });
 }
 
 /** Whether a click has directly caused an event. @type {(click: Click, event: Happening) => any} */
-const hasCaused = ([at, act, by, to, nth], { at: time, what, me, envelope }) => at === time &&
-  (/act|do/.test(act) ? /do|handle/.test(what) && me.id === by
-    : what === act && (to === undefined
-      ? me.id === by : envelope?.from.id === by && envelope.to.id === to && envelope.nth === nth));
+function hasCaused(click, { at, what, me, envelope }) {
+  if (at !== click.at) return false;
+  if (click.message) return what === click.what && envelope && hasId(envelope, click.message);
+  const isSameKind = /act|do/.test(click.what) ? /do|handle/.test(what) : what === click.what;
+  return isSameKind && me.id === click.actor;
+}
 
 /** No click goes without a word. @type {(scene: Scene, event: Happening) => string} */
 function describeClick(scene, event) {
@@ -140,9 +143,9 @@ export function planSteps(scene, run, passed = 0) {
   const story = storyOf(scene, clicks);
   if (isTold(scene, clicks)) return stepsOfStory(story);
 
-  const left = story ? clicks[0][0] : 0;
+  const left = story ? clicks[0].at : 0;
   const own = clicks.slice(story ? 1 : 0);
-  const times = [...new Set(own.map(([at]) => at))];
+  const times = [...new Set(own.map(({ at }) => at))];
   const clickedAt = Math.max(left, ...times);
   const { verdict, events, stopped } = played;
   const decided = verdict && verdict.at >= Math.max(passed, clickedAt) ? verdict.at : undefined;
@@ -152,7 +155,7 @@ export function planSteps(scene, run, passed = 0) {
   const steps = stepsOfStory(story, left);
   const starts = scene.drive === "auto" || !own.length ? [left + 1, ...times] : times;
   starts.forEach((from, nth) => {
-    const atOnce = own.filter(([at]) => at === from);
+    const atOnce = own.filter(({ at }) => at === from);
     const to = Math.min(starts[nth + 1] ?? Infinity, end + 1);
     if (from < to) steps.push(...stepsBetween(scene, played, atOnce, from, to));
   });

@@ -8,7 +8,7 @@
  * @import { Envelope, Happening, Held, Rule, Scene, Story } from "../types.js"
  */
 import { attempt, effect, raw, value } from "./evaluate.js";
-import { prepare } from "./scene.js";
+import { sceneFrom } from "./scene.js";
 import { changedLines } from "./strike.js";
 import { playRun } from "./timeline.js";
 import { endOf, eventsOf, telling } from "./story_timing.js";
@@ -22,7 +22,7 @@ const cache = new WeakMap();
 
 /** @param {Scene} scene */
 function cached(scene) {
-  const entry = cache.get(scene.stories) || { original: prepare(scene.wire) };
+  const entry = cache.get(scene.stories) || { original: sceneFrom(scene.data) };
   cache.set(scene.stories, entry);
   return entry;
 }
@@ -42,7 +42,7 @@ const stateKey = ({ alive, registers, inbox }) =>
 function beatKeys(scene, story) {
   const run = playRun(scene, 0, telling(scene), endOf(story, Infinity));
 
-  return story[2].map(([end], nth) => {
+  return story.beats.map(({ end }, nth) => {
     const events = eventsOf(story, run, nth + 1).map(({ at, what, me, rule, sent, world }) =>
       [at, what, me.id, rule, sent.map(messageKey), stateKey(world.actors[me.id])]);
     // The run may already differ when the slide opens, at an actor to which nothing happens later.
@@ -73,7 +73,8 @@ export function firstChangedBeat(scene, story) {
 export function isDoubtful(scene, { me, rule = -1, locals = [], before: world, said }) {
   if (!said || rule < 0 || `${scene.without}` === `${scene.lacks}`) return false;
   // The sentences of rules are written for the complete protocol.
-  if (!changedLines(scene, scene.without).flat().length) return false;
+  const { removed, added } = changedLines(scene, scene.without);
+  if (!removed.length && !added.length) return false;
 
   const frame = { scene, world, me, registers: world.actors[me.id].registers, locals };
 
@@ -81,13 +82,13 @@ export function isDoubtful(scene, { me, rule = -1, locals = [], before: world, s
   const outcome = (one) => {
     const { registers, sends, said: words } = effect(one, frame);
     const runs = one.guards.every(({ condition }) => value(condition, frame));
-    const sent = sends.map(([to, name, carries]) => [to.id, name, carries.map(raw)]);
-    return [words, JSON.stringify([runs, registers.map(raw), sent])];
+    const sent = sends.map(({ to, name, carries }) => [to.id, name, carries.map(raw)]);
+    return { words, does: JSON.stringify([runs, registers.map(raw), sent]) };
   };
 
   return attempt(() => {
-    const rules = [me.rules, cached(scene).original.roles[me.role].rules];
-    const [[words, does], [wouldSay, wouldDo]] = rules.map((all) => outcome(all[rule]));
-    return !!words && words === wouldSay && does !== wouldDo;
+    const changed = outcome(me.rules[rule]);
+    const original = outcome(cached(scene).original.roles[me.role].rules[rule]);
+    return !!changed.words && changed.words === original.words && changed.does !== original.does;
   }, () => true);
 }

@@ -144,7 +144,7 @@ export function constantOf(scene, constant) {
 export const EXPRESSIONS = {
   Value: (constant) => ({ scene }) => constantOf(scene, constant),
   Register: (at) => ({ me, registers, read }) => {
-    read?.push([me, at]);
+    read?.push({ actor: me, register: at });
     return registers[at];
   },
   Local: (at) => ({ locals }) => locals[at],
@@ -152,12 +152,12 @@ export const EXPRESSIONS = {
     const all = everyone(scene, role);
     return all.length ? all : NOBODY;
   },
-  Limit: (at) => ({ scene }) => scene.limits[at][1],
+  Limit: (at) => ({ scene }) => scene.limits[at].value,
   Function: ([name, inner]) =>
     computed(inner, (value, { scene, world, read }) => {
       if (name !== "Alive") return FUNCTIONS[name](value, undefined, scene);
       const { id } = asked(value);
-      read?.push([scene.actors[id], -1]);
+      read?.push({ actor: scene.actors[id], register: -1 });
       return world.actors[id].alive;
     }),
   BinaryFunction: ([name, a, b]) => withBoth(FUNCTIONS[name], a, b),
@@ -179,7 +179,7 @@ export const EXPRESSIONS = {
     computed(inner, (value, { world, read }) => {
       const actor = actual(value);
       if (actor.role !== role) fault(word("not_asked"));
-      read?.push([actor, register]);
+      read?.push({ actor, register });
       return world.actors[actor.id].registers[register];
     }),
   Each: ([how, from, names, domain, body]) => {
@@ -298,14 +298,16 @@ function overEach(how, from, to, all, body, frame) {
  * @returns {Value}
  */
 function oneOf(isLast, from, all, number, frame) {
-  /** @type {[best: number, member: Value] | undefined} */
+  /** @type {{ best: number, member: Value } | undefined} */
   let chosen;
   for (const member of all) {
     const locals = [...frame.locals.slice(0, from), member];
     const here = numeric(number({ ...frame, locals }));
-    if (!chosen || (isLast ? here >= chosen[0] : here < chosen[0])) chosen = [here, member];
+    if (!chosen || (isLast ? here >= chosen.best : here < chosen.best)) {
+      chosen = { best: here, member };
+    }
   }
-  return chosen ? chosen[1] : null;
+  return chosen ? chosen.member : null;
 }
 
 /**
@@ -439,7 +441,7 @@ export function effect({ body }, frame) {
   const registers = [...frame.registers];
   const sendsMax = frame.scene.constants.sends;
 
-  /** @type {[to: Actor, message: number, carries: Value[], shown: string][]} */
+  /** @type {{ to: Actor, name: number, carries: Value[], shown: string }[]} */
   const sends = [];
   /** @type {number[]} */
   const resets = [];
@@ -453,35 +455,32 @@ export function effect({ body }, frame) {
 
     /**
      * What each statement does, by the names of `Instruction` in crates/protocol/src/program.rs.
-     * @type {Record<string, (parts: any) => void>}
+     * @type {{ [Kind in Statement["kind"]]: (statement: Statement & { kind: Kind }) => void }}
      */
     const INSTRUCTIONS = {
-      Set([register, expr]) {
+      Set({ register, value: expr }) {
         registers[register] = of(expr);
       },
-      Send([message, values, receivers, texts = []]) {
+      Send({ message, values, receivers, texts }) {
         const carries = values.map(of);
-        /** @type {[condition: Expr, parts: Part[]][]} */
-        const all = texts;
-        const shown = all.find(([condition]) => attempt(() => of(condition), () => false));
-        const says = shown ? text(shown[1], inside, MISSING) : "";
+        const shown = texts.find(({ condition }) => attempt(() => of(condition), () => false));
+        const says = shown ? text(shown.parts, inside, MISSING) : "";
 
         for (const to of [of(receivers) ?? fault(word("nobody_to_send_to"))].flat()) {
-          sends.push([to, message, carries, says]);
+          sends.push({ to, name: message, carries, shown: says });
         }
         if (sends.length > sendsMax) fault(fill(word("many_messages"), { n: sendsMax }));
       },
-      If: ([condition, then, otherwise]) => block(of(condition) ? then : otherwise, locals),
-      For([at, all, inner]) {
-        for (const member of members(of(all))) block(inner, [...locals.slice(0, at), member]);
+      If: ({ condition, body, otherwise }) => block(of(condition) ? body : otherwise, locals),
+      For({ local, domain, body }) {
+        for (const member of members(of(domain))) block(body, [...locals.slice(0, local), member]);
       },
-      Reset: (rule) => resets.push(rule),
-      Say: (parts) => said.push(text(parts, inside)),
+      Reset: ({ rule }) => resets.push(rule),
+      Say: ({ parts }) => said.push(text(parts, inside)),
     };
 
-    for (const { does } of statements) {
-      const [[kind, parts]] = Object.entries(does);
-      INSTRUCTIONS[kind](parts);
+    for (const statement of statements) {
+      INSTRUCTIONS[statement.kind](/** @type {any} */ (statement));
     }
   };
 

@@ -7,16 +7,16 @@
 import { word } from "../../words.js";
 
 /** @type {(scene: Pick<Scene, "faults">, name: string) => Scene["faults"][number] | undefined} */
-export const faultOf = ({ faults }, name) => faults.find(([one]) => one === name);
+export const faultOf = ({ faults }, name) => faults.find((one) => one.name === name);
 
 /**
  * The faults that readers may cause, either to messages or to actors.
  * @type {(scene: Scene, ofMessages: boolean) => string[]}
  */
 export const offered = ({ faults }, ofMessages) =>
-  faults.filter(([, , isOfMessage, isOffered]) => isOffered && !!isOfMessage === ofMessages)
-    .map(([name]) => name);
+  faults.filter(({ isOfMessage, isOffered }) => isOffered && !!isOfMessage === ofMessages)
+    .map(({ name }) => name);
 
 /** A description of what a click does. @type {(scene: Scene, what: Act | "menu") => string} */
 export const doesOf = (scene, what) =>
-  faultOf(scene, what)?.[4] || word(what === "menu" || what === "deliver" ? what : "act");
+  faultOf(scene, what)?.menuText || word(what === "menu" || what === "deliver" ? what : "act");

@@ -30,6 +30,7 @@ export function limitReached(scene, { events, world }, from = Infinity) {
   if (isDown || goesOn(limits)) return "";
 
   const reached = limits.find((_, nth) =>
-    goesOn(limits.map(([name, n], at) => [name, at > nth || !n ? n : 2 * n + 1])));
-  return reached ? fill(word("limit_reached"), { limit: reached[0], n: reached[1] }) : "";
+    goesOn(limits.map(({ name, value: n }, at) =>
+      ({ name, value: at > nth || !n ? n : 2 * n + 1 }))));
+  return reached ? fill(word("limit_reached"), { limit: reached.name, n: reached.value }) : "";
 }

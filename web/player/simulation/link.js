@@ -10,8 +10,10 @@
  *
  * @import { Act, Click, Linked, Run, Scene, Story } from "../types.js"
  */
+import { decodeClick } from "./decode.js";
 import { raw } from "./evaluate.js";
 import { faultOf } from "./faults.js";
+import { actorOf, isSameMove, numbersOf } from "./moves.js";
 import { withoutLines } from "./strike.js";
 import { endOf, telling } from "./story_timing.js";
 import { isAction, isByHand, isTimed } from "./world.js";
@@ -25,15 +27,19 @@ const NOTHING = ".";
 
 /**
  * The letter and the number of arguments of each click that is not a fault.
- * @type {[name: Act, letter: string, numbers: number][]}
+ * @type {{ name: Act, letter: string, count: number }[]}
  */
-const CLICKS = [["act", "a", 1], ["do", "d", 2], ["deliver", "m", 3], ["leave", "l", 1]];
+const CLICKS = [
+  { name: "act", letter: "a", count: 1 },
+  { name: "do", letter: "d", count: 2 },
+  { name: "deliver", letter: "m", count: 3 },
+  { name: "leave", letter: "l", count: 1 },
+];
 
 /** The letter and the number of arguments of every click. @param {Pick<Scene, "faults">} scene */
 const clicksOf = ({ faults }) => [
   ...CLICKS,
-  ...faults.map(([name, letter, isOfMessage]) =>
-    /** @type {[Act, string, number]} */ ([name, letter, isOfMessage ? 3 : 1])),
+  ...faults.map(({ name, letter, isOfMessage }) => ({ name, letter, count: isOfMessage ? 3 : 1 })),
 ];
 
 /** The check of a run at a time. @type {(run: Pick<Run, "played">, now: number) => string} */
@@ -65,8 +71,8 @@ export function fragment(scene, run, how = "run") {
   const { lacks } = scene;
   const { seed, clicks, without } = run;
 
-  const letters = Object.fromEntries(clicksOf(scene));
-  const words = clicks.map(([at, what, ...rest]) => at + letters[what] + rest.join("-"));
+  const letters = Object.fromEntries(clicksOf(scene).map(({ name, letter }) => [name, letter]));
+  const words = clicks.map((click) => click.at + letters[click.what] + numbersOf(click).join("-"));
   const now = Math.floor(run.now);
   const struck = `${without}` === `${lacks}` ? "" : `/${without.join(".") || NOTHING}`;
   return `#${how}=${seed}/${words.join(".")}/${now}${struck}_${FORMAT}.${checkOf(run, now)}`;
@@ -77,21 +83,20 @@ export function fragment(scene, run, how = "run") {
  * @type {(scene: Scene, click: Click) => boolean}
  */
 function isAllowed(scene, click) {
-  const [at, what, who, more] = click;
-  const { rules, outside } = scene.actors[who];
-  const trigger = rules[more]?.trigger;
+  const { at, what, story = -1, rule = -1 } = click;
 
-  if (what === "leave") return !!scene.stories[who];
+  if (what === "leave") return !!scene.stories[story];
   if (at > scene.constants.runMs) return false;
   if (what === "act" || what === "deliver") return true;
   if (what === "do") {
+    const trigger = actorOf(scene, click).rules[rule]?.trigger;
     if (!trigger || !isAction(trigger)) return false;
     const { drive } = scene;
     return drive === "step" || isByHand(trigger) || (drive === "network" && isTimed(trigger));
   }
 
-  const [, , isOfMessage, isOffered] = faultOf(scene, what) || [];
-  return !!isOffered && (!!isOfMessage || !outside);
+  const { isOfMessage, isOffered } = faultOf(scene, what) ?? {};
+  return !!isOffered && (!!isOfMessage || !actorOf(scene, click).outside);
 }
 
 /**
@@ -100,14 +105,14 @@ function isAllowed(scene, click) {
  */
 function clickOf(scene, word) {
   const [, at, letter, rest = ""] = word.match(/^(\d{1,6})([a-z])(\d+(?:-\d+)*)$/) || [];
-  const [what, , count] = clicksOf(scene).find(([, one]) => one === letter) || [];
+  const { name: what, count } = clicksOf(scene).find((one) => one.letter === letter) ?? {};
   const numbers = rest.split("-").map(Number);
 
   const who = numbers.slice(0, what === "do" ? 1 : 2);
   // An action may have a parameter.
   const isWhole = what && [count, what === "do" && 3].includes(numbers.length);
   return isWhole && (what === "leave" || who.every((id) => scene.actors[id]))
-    ? [Number(at), what, ...numbers]
+    ? decodeClick([Number(at), what, ...numbers])
     : undefined;
 }
 
@@ -122,13 +127,13 @@ function clickOf(scene, word) {
 function foundRun(scene, stories, seed, clicks, now) {
   const nth = seed && seed === scene.seeds.length ? 1 : 0;
   const story = stories[nth];
-  const [first, ...what] = clicks[0] || [0];
+  const first = clicks[0]?.at ?? 0;
   const isInStep = first > 1 && [0, 400].includes(first % 700);
   const isFound = nth || (scene.found && !seed && isInStep);
-  if (!story || !isFound || `${what}` !== `${story[0][0]?.slice(1)}`) return undefined;
+  if (!story || !isFound || !isSameMove(clicks[0], story.clicks[0])) return undefined;
 
-  const [told, travels, beats] = story;
-  const steps = told.length + travels.length;
+  const { latencies, beats } = story;
+  const steps = story.clicks.length + latencies.length;
   const end = endOf(story, Math.ceil((now / 700 / steps) * beats.length));
   return { seed: 0, clicks: telling(scene, nth), now: end, isOther: true };
 }
@@ -144,7 +149,7 @@ export function fromFragment(scene, hash) {
   const [story] = scene.stories;
   if (beat) {
     const nth = Number(beat);
-    const isOther = nth > (story?.[2].length ?? 0) && nth < LAST_BEAT;
+    const isOther = nth > (story?.beats.length ?? 0) && nth < LAST_BEAT;
     if (!story) return { ...opening, isOther };
     return { ...opening, clicks: telling(scene), now: endOf(story, nth), isOther };
   }

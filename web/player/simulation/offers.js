@@ -160,15 +160,15 @@ export function itemsOf(scene, moment, all, me) {
     /** @type {Item[]} */
     const each = same.map(({ nth, locals }) => ({
       words: locals.map((one) => chosen(scene, one, "name")).join(""),
-      what: ["do", rule, ...(nth ? [nth] : [])],
+      move: { what: "do", rule, choice: nth || undefined },
     }));
     const group = each.length > UNGROUPED_MAX ? name : undefined;
     return each[1] && isOfActors
       ? [{ words: `${name} …`, among: each }]
-      : each.map(({ words, what }) => ({ words: `${name} ${words}`.trim(), what, group }));
+      : each.map(({ words, move }) => ({ words: `${name} ${words}`.trim(), move, group }));
   };
   /** @type {(what: Act) => Item} */
-  const ofFault = (what) => ({ words: doesOf(scene, what), what: [what] });
+  const ofFault = (what) => ({ words: doesOf(scene, what), move: { what } });
   const faults = all.filter((what) => what !== "act" && what !== "do").map(ofFault);
   const waiting = me && choices.includes("handle") ? [waitingItem(scene, moment, me)] : [];
   return [...waiting, ...[...new Set(actions.map(({ rule }) => rule))].flatMap(ofRule), ...faults];
@@ -178,5 +178,5 @@ export function itemsOf(scene, moment, all, me) {
 function waitingItem(scene, { world }, me) {
   const envelope = attempt(() => apply(scene, world, "handle", me, 0)?.envelope, () => undefined);
   const message = textOf(scene, envelope ?? world.actors[me.id].inbox[0]);
-  return { words: fill(word("handle_message"), { message }), what: ["act"] };
+  return { words: fill(word("handle_message"), { message }), move: { what: "act" } };
 }

@@ -1,18 +1,22 @@
 /**
  * Turns the data in a page into a scene that can be played.
  *
- * @import { Happening, Scene, WireScene, World } from "../types.js"
+ * @import { Happening, Scene, SceneData, WireScene, World } from "../types.js"
  */
+import { decodeScene } from "./decode.js";
 import { value } from "./evaluate.js";
-import { OPTIONAL, withoutLines } from "./strike.js";
+import { withoutLines } from "./strike.js";
 import { playRun } from "./timeline.js";
 import { apply } from "./world.js";
 
-/** Adds the actors and the opening world to a scene. @type {(wire: WireScene) => Scene} */
-export function prepare(wire) {
+/** @type {(wire: WireScene) => Scene} */
+export const prepare = (wire) => sceneFrom(decodeScene(wire));
+
+/** Adds the actors and the opening world to a scene. @type {(data: SceneData) => Scene} */
+export function sceneFrom(data) {
   // `strike` fills in the missing properties.
   const scene = /** @type {Scene} */ (
-    /** @type {unknown} */ ({ ...OPTIONAL, ...wire, wire, cast: [], opening: { actors: [] } }));
+    /** @type {unknown} */ ({ ...data, data, cast: [], opening: { actors: [] } }));
   strike(scene, scene.lacks);
   return scene;
 }

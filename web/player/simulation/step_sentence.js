@@ -6,11 +6,10 @@
  */
 import { fill, word } from "../../words.js";
 import { chosen, joined, pictured, spoken, withDashes } from "./evaluate.js";
+import { statementsIn } from "./syntax.js";
 
 /** Whether there is a sentence in a block. @type {(block: Statement[]) => boolean} */
-const speaks = (block) =>
-  block.some(({ does: { Say: say, If: either, For: each } }) =>
-    say || (either && [either[1], either[2]].some(speaks)) || (each && speaks(each[2])));
+const speaks = (block) => statementsIn(block).some(({ kind }) => kind === "Say");
 
 /** @param {string} name */
 const withSpaces = (name) => name.replaceAll("_", " ");

@@ -47,12 +47,12 @@ export function textOf(scene, { name, carries, shown }) {
 
 /**
  * What a message carries, with the names that the protocol gives its values.
- * @type {(scene: Scene, envelope: Envelope) => [name: string, value: string][]}
+ * @type {(scene: Scene, envelope: Envelope) => { name: string, value: string }[]}
  */
 export const carriedBy = ({ carried }, { name, carries }) =>
   carries.flatMap((value, nth) => {
     const called = carried[name]?.[nth];
-    return called ? [[called.replaceAll("_", " "), withDashes(show(value))]] : [];
+    return called ? { name: called.replaceAll("_", " "), value: withDashes(show(value)) } : [];
   });
 
 /**
@@ -66,7 +66,7 @@ export function sentenceOf(scene, event) {
   let words = said;
   if (!said) {
     const isAtCrashed = lost && !cut && what !== "drop";
-    words = faultOf(scene, what)?.[5] || "";
+    words = faultOf(scene, what)?.sentence || "";
     if (isAtCrashed) words = word("lost_at_crashed");
     if (cut) words = word("lost_at_cut_off");
 

@@ -13,30 +13,31 @@ import { sentenceOf, unticked } from "./story.js";
  * The clicks of a run that tells a story: the slide's own, or that of a struck-out line.
  * @type {(scene: Pick<Scene, "constants">, nth?: number) => Click[]}
  */
-export const telling = ({ constants }, nth = 0) => [[constants.runMs + 1, "leave", nth]];
+export const telling = ({ constants }, nth = 0) =>
+  [{ at: constants.runMs + 1, what: "leave", story: nth }];
 
 /**
  * Whether a run is being told as a story that the reader has not left.
  * @type {(scene: Pick<Scene, "constants">, clicks: Click[]) => boolean}
  */
-export const isTold = ({ constants }, clicks) => clicks[0]?.[0] > constants.runMs;
+export const isTold = ({ constants }, clicks) => clicks[0]?.at > constants.runMs;
 
 /**
  * The story that a run begins with, if any.
  * @type {(scene: Pick<Scene, "stories">, clicks: Click[]) => Story | undefined}
  */
 export const storyOf = ({ stories }, clicks) =>
-  clicks[0]?.[1] === "leave" ? stories[clicks[0][2]] : undefined;
+  clicks[0]?.what === "leave" ? stories[clicks[0].story ?? 0] : undefined;
 
 /**
  * The time at which a beat ends, in milliseconds. Beat 0 is the caption.
  * @type {(story: Story, beat: number) => number}
  */
-export const endOf = ([, , beats], beat) => (beat ? beats[Math.min(beat, beats.length) - 1][0] : 0);
+export const endOf = ({ beats }, beat) => (beat ? beats[Math.min(beat, beats.length) - 1].end : 0);
 
 /** The beat at a time in milliseconds. @type {(story: Story, time: number) => number} */
-export const beatAt = ([, , beats], time) =>
-  time > 0 ? Math.min(beats.length, 1 + beats.filter(([end]) => end < time).length) : 0;
+export const beatAt = ({ beats }, time) =>
+  time > 0 ? Math.min(beats.length, 1 + beats.filter(({ end }) => end < time).length) : 0;
 
 /** The events during a beat. @type {(story: Story, run: Timeline, beat: number) => Happening[]} */
 export function eventsOf(story, run, beat) {
@@ -52,7 +53,7 @@ export function eventsOf(story, run, beat) {
 export function saidIn(scene, story, run, beat, isLast = false) {
   const all = eventsOf(story, run, beat).map((event) => sentenceOf(scene, event)).filter(Boolean);
   const words = unticked(all.slice(isLast ? -1 : 0).join(" "), endOf(story, beat), run.verdict);
-  return story[4]?.[4] === beat ? `${word("repeats")} ${words}`.trim() : words;
+  return story.liveness?.loopBeat === beat ? `${word("repeats")} ${words}`.trim() : words;
 }
 
 /**
@@ -66,24 +67,25 @@ export function comesTrue(scene, story, run, beat) {
   const { world, flying } = run.at(endOf(story, beat));
 
   /** @param {Until} until */
-  const isSo = ([what, who, about, more]) => {
-    if (what === "holds") {
-      return valueOrMissing(who, { scene, world, flying, locals: [] }) === about;
+  const isSo = (until) => {
+    if (until.kind === "holds") {
+      const frame = { scene, world, flying, locals: [] };
+      return valueOrMissing(until.condition, frame) === until.expected;
     }
 
     /** @param {Happening} event */
     const isIt = ({ what: kind, me, rule = -1, locals = [], envelope, lost }) =>
-      what === "does"
-        ? !envelope && me.rules[rule]?.trigger.Action?.name === about &&
-          (more === undefined || chosen(scene, locals[0], "written") === more)
-        : /deliver|handle/.test(kind) && !lost && envelope?.name === about &&
-          [null, envelope?.from.id].includes(more);
-    return who.every((/** @type {number} */ id) =>
+      until.kind === "does"
+        ? !envelope && me.rules[rule]?.trigger.Action?.name === until.action &&
+          (until.parameter === undefined || chosen(scene, locals[0], "written") === until.parameter)
+        : /deliver|handle/.test(kind) && !lost && envelope?.name === until.message &&
+          [null, envelope?.from.id].includes(until.sender);
+    return until.actors.every((id) =>
       events.some((event) => event.me.id === id && isIt(event)));
   };
 
   const [from, to] = [endOf(story, beat - 1), endOf(story, beat)];
-  const clicks = story[0].filter(([at]) => at > from && at <= to);
-  return story[2][beat - 1][2].every(isSo) &&
-    clicks.every(([at]) => events.some((event) => event.at === at));
+  const clicks = story.clicks.filter(({ at }) => at > from && at <= to);
+  return story.beats[beat - 1].until.every(isSo) &&
+    clicks.every(({ at }) => events.some((event) => event.at === at));
 }

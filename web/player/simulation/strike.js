@@ -1,15 +1,8 @@
 /**
  * Strikes out lines of a scene's protocol, and gives it other numbers.
  *
- * @import { Actor, Role, Rule, Scene, Statement, Switch, WireScene } from "../types.js"
+ * @import { Actor, Role, Rule, Scene, SceneData, Statement, Switch } from "../types.js"
  */
-
-/** The lists of a scene that a page leaves out if they are empty. */
-export const OPTIONAL = {
-  arrives: [], buttons: [], carried: [], claims: [], conclusions: [], dead: [], hidden: [],
-  judges: [], lacks: [], limits: [], meanwhile: [], off: [], start: [], steps: [], switches: [],
-  values: [],
-};
 
 /** The guard of a rule that never runs. */
 const NEVER = { condition: { Value: { Truth: false } } };
@@ -26,11 +19,11 @@ function lacking(role, labels) {
 
   /** @type {(block: Statement[]) => Statement[]} */
   const block = (statements) =>
-    statements.filter(stays).map(({ does, label }) => {
-      const { If: either, For: each } = does;
-      if (either) does = { If: [either[0], block(either[1]), block(either[2])] };
-      if (each) does = { For: [each[0], each[1], block(each[2])] };
-      return { does, label };
+    statements.filter(stays).map((statement) => {
+      const kept = { ...statement };
+      if ("body" in kept) kept.body = block(kept.body);
+      if (kept.kind === "If") kept.otherwise = block(kept.otherwise);
+      return kept;
     });
 
   /** @param {Rule} rule */
@@ -57,7 +50,7 @@ function lacking(role, labels) {
  */
 export const isOfNumbers = (label) => label[0] === "N";
 
-/** All actors of a cast. @type {(wire: WireScene) => Actor[]} */
+/** All actors of a cast. @type {(data: SceneData) => Actor[]} */
 function actorsOf({ program, cast, initials }) {
   /** @type {Actor[]} */
   const actors = [];
@@ -83,14 +76,15 @@ function actorsOf({ program, cast, initials }) {
 /**
  * The lines that the protocol lacks although it should have them, and those that it has although
  * they are `off`.
- * @type {(scene: Pick<Scene, "switches" | "off">, without: string[]) => string[][]}
+ * @type {(scene: Pick<Scene, "switches" | "off">, without: string[])
+ *   => { removed: string[], added: string[] }}
  */
 export function changedLines({ switches, off }, without) {
-  const labels = switches.map(([label]) => label);
-  return [
-    without.filter((label) => !off.includes(label) && !isOfNumbers(label)),
-    labels.filter((label) => off.includes(label) && !without.includes(label)),
-  ];
+  const labels = switches.map(({ label }) => label);
+  return {
+    removed: without.filter((label) => !off.includes(label) && !isOfNumbers(label)),
+    added: labels.filter((label) => off.includes(label) && !without.includes(label)),
+  };
 }
 
 /**
@@ -103,8 +97,8 @@ export function changedLines({ switches, off }, without) {
  */
 export function oneMore(scene, without) {
   const changed = oneChanged(scene, without);
-  const isOut = !!changed && without.includes(changed[0]);
-  return changed && isOut !== scene.off.includes(changed[0]) ? changed : undefined;
+  const isOut = !!changed && without.includes(changed.label);
+  return changed && isOut !== scene.off.includes(changed.label) ? changed : undefined;
 }
 
 /**
@@ -115,37 +109,37 @@ export function oneChanged({ switches, lacks }, without) {
   const out = without.filter((label) => !lacks.includes(label));
   const put = lacks.filter((label) => !without.includes(label));
   const [changed, ...others] = [...out, ...put];
-  return others.length ? undefined : switches.find(([label]) => label === changed);
+  return others.length ? undefined : switches.find(({ label }) => label === changed);
 }
 
 /**
  * The parts of a scene that change when lines with these labels are struck out, or when one of the
  * labels stands for other numbers. If exactly one of these has changed since the slide opened, and
  * a search has found a run that then violates a claim, that run becomes a second story.
- * @param {Pick<Scene, "wire" | "switches" | "lacks" | "off" | "cast" | "actors">} scene
+ * @param {Pick<Scene, "data" | "switches" | "lacks" | "off" | "cast" | "actors">} scene
  * @param {string[]} labels
  */
 export function withoutLines(scene, labels) {
-  const changed = scene.switches.filter(([label]) => labels.includes(label));
-  const without = changed.map(([label]) => label);
-  const [, , , , , numbers] = changed.find(([label]) => isOfNumbers(label)) || [];
+  const changed = scene.switches.filter(({ label }) => labels.includes(label));
+  const without = changed.map(({ label }) => label);
+  const numbers = changed.find(({ label }) => isOfNumbers(label))?.changes;
 
-  const wire = { ...OPTIONAL, ...scene.wire, ...numbers };
-  const { program, told, steps } = wire;
+  const data = { ...scene.data, ...numbers };
+  const { program, told, steps } = data;
   const struck = without.map((label) => (program.labels || []).indexOf(label));
   const lines = struck.filter((label) => label >= 0);
 
-  const [, , isOfStates, found] = oneMore(scene, without) || [];
+  const { judgesOnlyStates, story: found } = oneMore(scene, without) ?? {};
   // That a story can go on for ever was only proved for the lines with which the slide opens.
   const isChanged = `${without}` !== `${scene.lacks}`;
-  const story = isChanged ? /** @type {typeof told} */ (told?.slice(0, 4)) : told;
+  const story = isChanged && told ? { ...told, liveness: undefined } : told;
   return {
-    ...wire,
-    actors: scene.cast === wire.cast ? scene.actors : actorsOf(wire),
+    ...data,
+    actors: scene.cast === data.cast ? scene.actors : actorsOf(data),
     roles: lines.length ? program.roles.map((role) => lacking(role, lines)) : program.roles,
     order: program.order && !lines.includes(program.order_label ?? -1),
     without,
     stories: found ? [story, found] : [story],
-    steps: found && isOfStates ? [] : steps,
+    steps: found && judgesOnlyStates ? [] : steps,
   };
 }

@@ -6,6 +6,7 @@
  * @import { Line, Trace } from "./trace.js"
  */
 import { same } from "./evaluate.js";
+import { saysFailure } from "./sign.js";
 import { traceOf } from "./trace.js";
 
 /** @type {(event: Happening, register: number) => boolean} */
@@ -17,11 +18,11 @@ export const hasVisibleEffect = (event) =>
   event.sent.length > 0 || event.me.registers.some(({ shown }, at) => shown && changes(event, at));
 
 /** Whether its `until` names an event. @type {(beat: Beat, event: Happening) => boolean} */
-const isNamed = ([, , until], { me, envelope, rule = -1 }) =>
-  until.some(([what, who, about, from]) => what !== "holds" && who.includes(me.id) &&
-    (what === "does"
-      ? me.rules[rule]?.trigger.Action?.name === about
-      : envelope?.name === about && [null, envelope?.from.id].includes(from)));
+const isNamed = (beat, { me, envelope, rule = -1 }) => beat.until.some((until) => {
+  if (until.kind === "holds" || !until.actors.includes(me.id)) return false;
+  if (until.kind === "does") return me.rules[rule]?.trigger.Action?.name === until.action;
+  return envelope?.name === until.message && [null, envelope.from.id].includes(until.sender);
+});
 
 /**
  * The event that a beat is about: the one that leads to the verdict, or whose actor stands out.
@@ -33,9 +34,9 @@ const isNamed = ([, , until], { me, envelope, rule = -1 }) =>
 export function subjectOf(scene, beat, events, decisive) {
   const traced = events.filter((event) => traceOf(scene, event));
   const clicks = ["do", "handle", scene.drive === "network" && "deliver"];
-  const first = !beat[2].length && traced.find(({ what }) => clicks.includes(what));
+  const first = !beat.until.length && traced.find(({ what }) => clicks.includes(what));
   const weights = traced.map((event) => [
-    event === decisive, beat[1].includes(event.me.id), event === first || isNamed(beat, event),
+    event === decisive, beat.look.includes(event.me.id), event === first || isNamed(beat, event),
     hasVisibleEffect(event),
   ].reduce((weight, holds) => 2 * weight + Number(holds), 0));
   return traced[weights.lastIndexOf(Math.max(...weights))];
@@ -50,14 +51,14 @@ export function isRefusal(scene, event) {
   if (!envelope || event.what === "duplicate") return false;
   if (sent.some(({ name }) => scene.refusals?.includes(name))) return true;
   // One that merely learns of a refusal says ✕, too.
-  return said[0] === "✕" && (sent.length > 0 || Number(traceOf(scene, event)?.tried.length) > 1);
+  return saysFailure(said) && (sent.length > 0 || Number(traceOf(scene, event)?.tried.length) > 1);
 }
 
 /** Whether a beat points out a message that has no effect. @type {typeof isNamed} */
 export const isPointedlyIgnored = (beat, event) =>
   !!event.envelope && !event.sent.length && !event.resets.length
     && !event.me.registers.some((_, at) => changes(event, at))
-    && (isNamed(beat, event) || beat[1].includes(event.me.id));
+    && (isNamed(beat, event) || beat.look.includes(event.me.id));
 
 /**
  * The condition that has decided which way a rule went. A rule that failed at a later guard was the

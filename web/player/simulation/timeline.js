@@ -3,12 +3,13 @@
  * queue, ordered by time in whole milliseconds and then by sequence number. This module uses no
  * clock and no random numbers.
  *
- * @import { Actor, Choice, Click, Due, Ending, Envelope, Happening, Moment, Pending, Scene,
- *   Trigger, Verdict, What } from "../types.js"
+ * @import { Actor, Choice, Click, Due, Duration, Ending, Envelope, Happening, Moment, Pending,
+ *   Scene, Trigger, Verdict, What } from "../types.js"
  */
 import { fill, word } from "../../words.js";
 import { attempt, fault, same, show } from "./evaluate.js";
 import { limitReached } from "./limit.js";
+import { actorOf, hasId } from "./moves.js";
 import { EventQueue } from "./queue.js";
 import { pickArgument, messageLatencyMs, timerDurationMs } from "./timing.js";
 import { beatAt, endOf, storyOf } from "./story_timing.js";
@@ -23,12 +24,13 @@ export const isImmediate = (trigger) => !isByHand(trigger) && !isTimed(trigger);
 
 /**
  * The shortest and the longest wait of an action. A limit can say how long it is.
- * @type {(limits: Scene["limits"], trigger: Trigger) => [number, number]}
+ * @type {(limits: Scene["limits"], trigger: Trigger) => { least: number, most: number }}
  */
 function boundsOf(limits, { Action: action }) {
-  const [least, most] = (action?.after || []).map((time) =>
-    typeof time === "number" ? time : Math.max(1, limits[time.limit][1]));
-  return [least, Math.max(least, most)];
+  const { least = 0, most = 0 } = action?.after ?? {};
+  /** @param {Duration} time */
+  const inMs = (time) => (typeof time === "number" ? time : Math.max(1, limits[time.limit].value));
+  return { least: inMs(least), most: Math.max(inMs(least), inMs(most)) };
 }
 
 /**
@@ -132,7 +134,7 @@ export class Timeline {
     this.#story = storyOf(scene, clicks);
     this.#isTold = !!this.#story;
 
-    const told = this.#story ? this.#story[0].filter(([at]) => at <= clicks[0][0]) : [];
+    const told = this.#story ? this.#story.clicks.filter(({ at }) => at <= clicks[0].at) : [];
     this.#nTold = told.length;
     this.#clicks = [...told, ...clicks];
 
@@ -161,7 +163,7 @@ export class Timeline {
    * @param {number} known the number of clicks before that
    */
   #resume(earlier, known) {
-    const [until] = this.#clicks[this.#nTold + known];
+    const until = this.#clicks[this.#nTold + known].at;
     // Nothing is known about the time after a fault, so a run that ended in one cannot go on.
     if (earlier.stopped && earlier.stopped.at <= until) return false;
 
@@ -235,13 +237,13 @@ export class Timeline {
   #goOn(time) {
     const due = this.#queue.first();
     const next = this.#clicks[this.#nth];
-    const click = next?.[0] <= this.#scene.constants.runMs ? next : undefined;
+    const click = next?.at <= this.#scene.constants.runMs ? next : undefined;
     this.rests = !due && !click;
 
     // What is due at the time of a click happens before it.
-    if (click && !(due && due.at <= click[0])) {
-      if (click[0] > time) return false;
-      this.now = Math.max(this.now, click[0]);
+    if (click && !(due && due.at <= click.at)) {
+      if (click.at > time) return false;
+      this.now = Math.max(this.now, click.at);
       const nth = this.#nth - this.#nTold;
       this.#nth += 1;
       if (!this.#click(click) && nth >= 0) this.idle.push(nth);
@@ -260,7 +262,7 @@ export class Timeline {
     if (this.cut || due.at > time) return false;
 
     this.now = due.at;
-    const [what, me, about] = due.what;
+    const { what, me, about } = due;
     if (what === "do") {
       this.#endWait(me, about);
       this.#happen(what, me, this.#byChance(me, about));
@@ -336,23 +338,30 @@ export class Timeline {
     return this.#moment;
   }
 
-  /** Performs a click. Returns whether it has an effect. @type {(click: Click) => boolean} */
-  #click([, act, by, more, nth]) {
-    if (act === "leave") return this.#leave();
-    const me = this.#scene.actors[by];
+  /** Whether it has violated a claim by this time. @param {number} time */
+  isBrokenAt(time) {
+    return !!this.verdict?.isBroken && this.verdict.at <= time;
+  }
 
+  /** Performs a click. Returns whether it has an effect. @type {(click: Click) => boolean} */
+  #click(click) {
+    const { what, rule, choice = 0, message } = click;
+    if (what === "leave") return this.#leave();
+    if (message) {
+      const envelope = [...this.flying].find((one) => hasId(one, message));
+      if (!envelope || (what === "hold" && heldIn(this.events).has(envelope))) return false;
+      if (what === "deliver") this.#stop(envelope);
+      return this.#happen(what, envelope.to, envelope);
+    }
+
+    const me = actorOf(this.#scene, click);
     this.#who = me;
-    if (act === "do") return this.#happen(act, me, { rule: more, nth: nth || 0 });
-    if (act === "act") {
+    if (what === "do") return this.#happen(what, me, { rule, nth: choice });
+    if (what === "act") {
       const next = activityOnClick(this.#scene, this, me);
       return next !== undefined && this.#happen(toStep(next), me, next);
     }
-
-    if (more === undefined) return this.#happen(act, me);
-    const envelope = this.#underWay(me, more, nth);
-    if (!envelope || (act === "hold" && heldIn(this.events).has(envelope))) return false;
-    if (act === "deliver") this.#stop(envelope);
-    return this.#happen(/** @type {What} */ (act), envelope.to, envelope);
+    return this.#happen(what, me);
   }
 
   /** Leaves the story. Messages in flight arrive soon, and continue from where they are drawn. */
@@ -375,14 +384,6 @@ export class Timeline {
     for (const me of actors) this.#settle(me);
     this.#arrive();
     return true;
-  }
-
-  /**
-   * The `nth` message from one actor to another, if it is in flight.
-   * @type {(from: Actor, to: number, nth: number) => Envelope | undefined}
-   */
-  #underWay(from, to, nth) {
-    return [...this.flying].find((one) => one.from === from && one.to.id === to && one.nth === nth);
   }
 
   /**
@@ -450,12 +451,13 @@ export class Timeline {
    */
   #endless(event) {
     const story = this.#story;
-    const [words, last, at, first] = story?.[4] || [];
-    if (!story || !words || this.events.length !== last || event.at !== at) return undefined;
+    if (!story?.liveness) return undefined;
+    const { words, sign, lastEvent, at, loopEvent } = story.liveness;
+    if (this.events.length !== lastEvent || event.at !== at) return undefined;
 
-    const shown = beatAt(story, at) < story[2].length ? endOf(story, Infinity) : at;
-    const again = [...this.events, event][first ?? -1];
-    return { event, at: shown, words, again, who: [], isBroken: true };
+    const shown = beatAt(story, at) < story.beats.length ? endOf(story, Infinity) : at;
+    const again = [...this.events, event][loopEvent ?? -1];
+    return { event, at: shown, words, sign, again, who: [], isBroken: true };
   }
 
   /**
@@ -511,7 +513,7 @@ export class Timeline {
 
   /** @type {(me: Actor, rule: number) => Due | undefined} */
   #waiting(me, rule) {
-    return this.#waits.find(({ what }) => what[1] === me && what[2] === rule);
+    return this.#waits.find((due) => due.me === me && due.about === rule);
   }
 
   /** @type {(me: Actor, rule: number) => void} */
@@ -530,17 +532,15 @@ export class Timeline {
 
   /** Sends a message on its way. @type {(envelope: Envelope) => void} */
   #depart(envelope) {
-    const { from, to, nth } = envelope;
+    const { to } = envelope;
     const { order, constants } = this.#scene;
-    /** @type {(way: number[]) => boolean} */
-    const isIt = (way) => way[0] === from.id && way[1] === to.id && way[2] === nth;
 
     envelope.left = this.now;
     envelope.arrives = Infinity;
     if (this.#scene.drive === "network" && !this.#isTold) return;
 
     const ms = this.#isTold
-      ? this.#story?.[1].find(isIt)?.[3]
+      ? this.#story?.latencies.find((latency) => hasId(envelope, latency))?.ms
       : messageLatencyMs(this.#numbers, constants.latencyMs, envelope);
     envelope.arrives = this.now + (ms ?? Infinity);
     if (ms === undefined) return;
@@ -566,8 +566,8 @@ export class Timeline {
   }
 
   /** @type {(at: number, what: What, me: Actor, about: any) => Due} */
-  #schedule(at, ...what) {
-    const entry = { at, what, sequence: this.#sequence++, begun: this.now };
+  #schedule(at, what, me, about) {
+    const entry = { at, what, me, about, sequence: this.#sequence++, begun: this.now };
     this.#queue.add(entry);
     return entry;
   }

@@ -4,25 +4,26 @@
  * something has happened before.
  *
  * @import { Actor, Envelope } from "../types.js"
+ * @typedef {{ least: number, most: number }} Bounds
  */
 
 /** @type {(numbers: string, one: number, other: number, nth: number) => number} */
 const numberAt = (numbers, one, other, nth) =>
   numbers.charCodeAt((one * 37 + other * 11 + (nth % 127) * 53) % 127) - 48;
 
-/** @type {(bounds: [least: number, most: number], number: number) => number} */
-const sampleRange = ([least, most], number) => least + Math.floor(((most - least) * number) / 40);
+/** @type {(bounds: Bounds, number: number) => number} */
+const sampleRange = ({ least, most }, number) => least + Math.floor(((most - least) * number) / 40);
 
 /**
  * How long a message travels, in milliseconds.
- * @type {(numbers: string, bounds: [number, number], envelope: Envelope) => number}
+ * @type {(numbers: string, bounds: Bounds, envelope: Envelope) => number}
  */
 export const messageLatencyMs = (numbers, bounds, { from, to, nth }) =>
   sampleRange(bounds, numberAt(numbers, from.id, to.id, nth));
 
 /**
  * How long an actor's `nth` wait for an action takes, in milliseconds.
- * @type {(numbers: string, bounds: [number, number], me: Actor, rule: number, nth: number)
+ * @type {(numbers: string, bounds: Bounds, me: Actor, rule: number, nth: number)
  *   => number}
  */
 export const timerDurationMs = (numbers, bounds, me, rule, nth) =>

@@ -2,12 +2,17 @@
  * Turns an event into marks on the lines of its rules: which ran, and what each condition saw.
  * crates/generator/src/pseudocode/tracer.rs does the same for paper.
  *
- * @import { Expr, Frame, Happening, Rule, Scene, Statement, Value } from "../types.js"
+ * The simulation keeps only the result of a rule, so the rule is run again here, on the state
+ * before the event. If an acceptor that has promised 2 gets the serial 1, its guard
+ * `serial > promised` is marked `✕ 1 > 2`, and the statements below it get no mark. Tracing works
+ * on a copy of the registers and sends nothing, so it never affects the run.
+ *
+ * @import { Expr, Frame, Happening, List, Rule, Scene, Statement, Value } from "../types.js"
  *
  * @typedef {object} Mark what happened in a row
  * @property {boolean} [holds] the value of its condition
  * @property {string} note the values that it saw or made
- * @property {[left: Value, sign: string, right: Value]} [compared] what is true of a comparison
+ * @property {{ left: Value, sign: string, right: Value }} [compared] what is true of a comparison
  * @property {number[]} [registers] those that it read
  *
  * @typedef {object} Line a guard or a statement that was reached
@@ -25,30 +30,36 @@
  */
 import { fill, word } from "../../words.js";
 import { attempt, same, show, value } from "./evaluate.js";
+import { asBinary, isConstant, registersIn, statementsIn } from "./syntax.js";
 import { isBeginning } from "./world.js";
 
-/** The maximum number of characters of a value, and of a list of named values. */
-const [VALUE_LENGTH_MAX, NAMED_VALUES_LENGTH_MAX] = [18, 30];
+/** The maximum number of characters of a value. */
+const VALUE_LENGTH_MAX = 18;
+/** The maximum number of characters of a list of named values. */
+const NAMED_VALUES_LENGTH_MAX = 30;
 
 /**
- * The sign between two values if a comparison of them is false, and if it is true.
- * @type {Record<string, string[]>}
+ * The sign of each comparison, and the one that is true of its operands if it fails.
+ * @type {Record<string, { written: string, negated: string } | undefined>}
  */
 const SIGNS = {
-  Equal: ["≠", "="],
-  Unequal: ["=", "≠"],
-  Less: ["≥", "<"],
-  LessOrEqual: [">", "≤"],
-  Greater: ["≤", ">"],
-  GreaterOrEqual: ["<", "≥"],
-  In: ["not in", "in"],
+  Equal: { written: "=", negated: "≠" },
+  Unequal: { written: "≠", negated: "=" },
+  Less: { written: "<", negated: "≥" },
+  LessOrEqual: { written: "≤", negated: ">" },
+  Greater: { written: ">", negated: "≤" },
+  GreaterOrEqual: { written: "≥", negated: "<" },
+  In: { written: "in", negated: "not in" },
 };
 
 /** @type {(held: any) => string} */
 function write(held) {
-  if (!Array.isArray(held)) return held?.inRules ?? (held === !!held ? yesOrNo(held) : show(held));
-  const { isRecord, role } = /** @type {any} */ (held);
+  if (typeof held === "boolean") return yesOrNo(held);
+  if (!Array.isArray(held)) return held?.inRules ?? show(held);
+
+  const { isRecord, role } = /** @type {List} */ (held);
   if (isRecord) return held.map(write).join(":");
+  // Only actors have short names. The empty set is shown as "none", unlike the empty list.
   const isSet = held.length ? held.every((it) => it?.short) : show(held) === "none";
   const members = held.map(write).join(", ");
   return isSet && role === undefined ? `{${members}}` : `[${members}]`;
@@ -76,19 +87,6 @@ function describeChange(old, now) {
   return [old, now].every(Number.isInteger) ? `${abbreviate(old)} → ${abbreviate(now)}`
     : fill(word("rule_now"), { value: abbreviate(now) });
 }
-
-/** @param {Expr} expr */
-const isConstant = (expr) => (expr.Negative ?? expr).Value !== undefined;
-
-/** The registers that an expression reads, in order. @type {(expr: any) => number[]} */
-const registersIn = (expr) => (expr && typeof expr === "object"
-  ? [expr.Register ?? [], ...Object.values(expr).map(registersIn)].flat() : []);
-
-/** The statements of a block, each before those below it. @type {(block: Statement[]) => any[]} */
-const statementsIn = (block) => block.flatMap((statement) => {
-  const { If: either = [0, [], []], For: each = [0, 0, []] } = statement.does;
-  return [statement, ...statementsIn([...either[1], ...either[2], ...each[2]])];
-});
 
 /** Runs rules again, and writes down what it sees. */
 class Tracer {
@@ -132,30 +130,39 @@ class Tracer {
   /** @param {Statement[]} block */
   #run(block) {
     for (const statement of block.filter((it) => this.#isPresent(it))) {
-      const { If: either, For: each, Set: set } = statement.does;
-      if (either) {
-        this.#run(either[this.#test(statement, either[0]) ? 1 : 2]);
+      if (statement.kind === "If") {
+        const holds = this.#test(statement, statement.condition);
+        this.#run(holds ? statement.body : statement.otherwise);
         continue;
       }
-      let note = each ? this.#runLoop(each) : "";
-      if (set) {
-        const [{ registers }, now] = [this.#frame, this.#value(set[1])];
-        if (!isConstant(set[1]) && !this.#member) note = describeChange(registers[set[0]], now);
-        registers[set[0]] = now;
-      }
+      let note = "";
+      if (statement.kind === "For") note = this.#runLoop(statement);
+      if (statement.kind === "Set") note = this.#assign(statement);
       this.#mark(statement, [{ note }]);
     }
   }
 
-  /** Returns its members as text. @param {[number, Expr, Statement[]]} loop */
-  #runLoop([local, domain, body]) {
-    const [all, outer, { locals }] = [this.#value(domain), this.#member, this.#frame];
+  /** Sets a register, and describes the change. @param {Statement & { kind: "Set" }} statement */
+  #assign({ register, value: expr }) {
+    const { registers } = this.#frame;
+    const old = registers[register];
+    registers[register] = this.#value(expr);
+    // A constant can be read in the line itself, and a loop has no single value to show.
+    return isConstant(expr) || this.#member ? "" : describeChange(old, registers[register]);
+  }
+
+  /** Runs a loop, and returns its members as text. @param {Statement & { kind: "For" }} loop */
+  #runLoop({ local, domain, body }) {
+    const all = this.#value(domain);
+    const outer = this.#member;
+    const { locals } = this.#frame;
     for (const member of all ?? []) {
       if (all.length > 1 && !outer) this.#member = abbreviate(member);
       this.#frame.locals = [...locals.slice(0, local), member];
       this.#run(body);
     }
-    [this.#member, this.#frame.locals] = [outer, locals];
+    this.#member = outer;
+    this.#frame.locals = locals;
     return abbreviate(all);
   }
 
@@ -178,9 +185,13 @@ class Tracer {
     return holds;
   }
 
-  /** @type {(expr: Expr, isReached: boolean, marks: Line["marks"]) => boolean} */
+  /**
+   * Adds a mark for each operand of `and` and `or`, since each has a row on the card. An operand
+   * that is not reached, because an earlier one has decided the result, leaves a gap.
+   * @type {(expr: Expr, isReached: boolean, marks: Line["marks"]) => boolean}
+   */
   #testClauses(expr, isReached, marks) {
-    const [operator, left, right] = expr.Binary ?? [];
+    const { operator, left, right } = asBinary(expr);
     if (operator === "And" || operator === "Or") {
       const first = this.#testClauses(left, isReached, marks);
       const isDecided = first === (operator === "Or");
@@ -195,19 +206,20 @@ class Tracer {
   /** @type {(expr: Expr) => Mark} */
   #testClause(expr) {
     const holds = this.#value(expr) === true;
-    const [operator, left, right] = expr.Binary ?? [];
-    const sign = SIGNS[operator]?.[Number(holds)];
+    const { operator = "", left, right } = asBinary(expr);
+    const signs = SIGNS[operator];
     const registers = [...new Set(registersIn(expr))];
-    if (!sign) return { holds, note: withVerdict(holds, this.#nameValues(registers)) };
+    if (!signs) return { holds, note: withVerdict(holds, this.#nameValues(registers)) };
 
-    const [one, other] = [this.#value(left), this.#value(right)];
-    let values = `${abbreviate(one)} ${SIGNS[operator][1]} ${abbreviate(other)}`;
+    const sign = holds ? signs.written : signs.negated;
+    const compared = { left: this.#value(left), sign, right: this.#value(right) };
+    let values = `${abbreviate(compared.left)} ${signs.written} ${abbreviate(compared.right)}`;
     // `idle = idle` would say nothing.
     if (isConstant(right) && sign === "=") values = "";
     if (isConstant(right) && sign === "≠") {
-      values = fill(word("rule_is"), { value: abbreviate(one) });
+      values = fill(word("rule_is"), { value: abbreviate(compared.left) });
     }
-    return { holds, note: withVerdict(holds, values), compared: [one, sign, other], registers };
+    return { holds, note: withVerdict(holds, values), compared, registers };
   }
 
   /** @param {number[]} registers */
@@ -225,10 +237,14 @@ class Tracer {
   /** @type {(node: object, marks: Line["marks"], holds?: boolean) => void} */
   #mark(node, marks, holds) {
     const { lines, tried } = this.trace;
-    const [rule, index] = [tried[tried.length - 1], this.#nodes.indexOf(node)];
-    const earlier = lines.findIndex((it) => it.rule === rule && it.node === index);
-    lines[earlier < 0 ? lines.length : earlier] =
-      { rule, node: index, marks, holds, isGuard: "condition" in node };
+    const rule = tried[tried.length - 1];
+    const isStatement = "kind" in node;
+    const line = { rule, node: this.#nodes.indexOf(node), marks, holds, isGuard: !isStatement };
+
+    // A loop reaches a line several times, and the last marks replace the earlier ones.
+    const earlier = lines.findIndex((it) => it.rule === rule && it.node === line.node);
+    if (earlier < 0) lines.push(line);
+    else lines[earlier] = line;
   }
 
   /** @param {Expr} expr */
@@ -250,8 +266,10 @@ export function traceOf(scene, event) {
 }
 
 /** @type {(scene: Scene, event: Happening) => Trace | undefined} */
-function runAgain(scene, { what, me, before, envelope: any, lost, rule: ran, locals = [] }) {
-  const envelope = /deliver|handle/.test(what) && !lost ? any : undefined;
+function runAgain(scene, event) {
+  const { what, me, before, lost, rule: ran, locals = [] } = event;
+  const isReceipt = (what === "deliver" || what === "handle") && !lost;
+  const envelope = isReceipt ? event.envelope : undefined;
   /** @type {(rule: Rule, index: number) => boolean} */
   const isCandidate = ({ trigger }, index) => {
     if (envelope) return trigger.Message?.message === envelope.name;

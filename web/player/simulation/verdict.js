@@ -3,7 +3,8 @@
  * crates/generator/src/scene/run/verdict.rs.
  *
  * @import { Actor, Constant, Envelope, Expr, Happening, Moment, Never, Register, Scene, Value,
- *   Verdict, World } from "../types.js"
+ *   Read, Verdict, World } from "../types.js"
+ * @import { RoleRegister } from "./decode.js"
  */
 import { fill, word } from "../../words.js";
 import { constantOf, MISSING, same, show, text, valueOrMissing } from "./evaluate.js";
@@ -33,10 +34,9 @@ export const called = ({ name, shown }) => (shown && !shown.value.length && show
 
 /**
  * Describes how an event violates an invariant about a register of a role, if it does.
- * @type {(event: Happening, never: Never, of: [role: number, register: number])
- *   => string | undefined}
+ * @type {(event: Happening, never: Never, of: RoleRegister) => string | undefined}
  */
-function ofRegister({ me, before, world }, never, [role, register]) {
+function ofRegister({ me, before, world }, never, { role, register }) {
   const [old, now] = [before, world].map(({ actors }) => actors[me.id].registers[register]);
   if (role !== me.role || isChangeAllowed(never, old, now)) return undefined;
 
@@ -68,11 +68,11 @@ function ofValue(scene, { before, world }, never, of, combinations) {
 
 /**
  * What an actor holds of the values that decide a claim.
- * @type {(world: World, actor: Actor, read: [who: Actor, register: number][]) => string}
+ * @type {(world: World, actor: Actor, read: Read[]) => string}
  */
 export function heldBy(world, actor, read) {
   const { alive, registers } = world.actors[actor.id];
-  const own = read.filter(([who]) => who === actor).map(([, at]) => {
+  const own = read.filter((one) => one.actor === actor).map(({ register: at }) => {
     if (at < 0) return alive ? word("not_crashed") : word("crashed");
     return `${called(actor.registers[at])} ${show(registers[at])}`;
   });
@@ -90,7 +90,7 @@ export function heldBy(world, actor, read) {
  */
 export function verdictOf(scene, event, flying) {
   const { me, world, at } = event;
-  /** @type {(words: string, all: string[], who: Actor[]) => Verdict} */
+  /** @type {(words: string, all: string[], who: Actor[]) => Omit<Verdict, "sign">} */
   const verdict = (words, all, who) => {
     // Lists and sets already contain commas.
     const between = all.some((one) => one.includes(",")) ? "; " : ", ";
@@ -101,29 +101,30 @@ export function verdictOf(scene, event, flying) {
   // No step invariant is about the choice of a first value: the run might have begun with it.
   const rule = me.rules[event.rule ?? -1];
   const steps = rule && isBeginning(rule.trigger) ? [] : scene.steps;
-  for (const [words, never, register, of, combinations = []] of steps) {
-    const told = register
-      ? ofRegister(event, never, register)
-      : ofValue(scene, event, never, of, combinations);
+  for (const { words, sign, never, target, value, combinations } of steps) {
+    const told = target
+      ? ofRegister(event, never, target)
+      : ofValue(scene, event, never, value, combinations);
     if (!told) continue;
 
     // How a register has changed is a sentence of its own.
-    /** @type {[Actor, number][]} */
-    const read = register ? [[me, register[1]]] : [];
-    if (words !== "✕") return { ...verdict(words, [told], register ? [me] : []), read };
-    return { event, at, who: [me], read, isBroken: true, words: capitalized(`${words} ${told}.`) };
+    /** @type {Read[]} */
+    const read = target ? [{ actor: me, register: target.register }] : [];
+    const about = { read, sign, isBroken: true };
+    if (words !== sign) return { ...verdict(words, [told], target ? [me] : []), ...about };
+    return { event, at, who: [me], ...about, words: capitalized(`${words} ${told}.`) };
   }
 
-  for (const [words, isGoal, body, say] of scene.claims) {
-    /** @type {[Actor, number][]} */
+  for (const { words, sign, isGoal, condition: body, say } of scene.claims) {
+    /** @type {Read[]} */
     const read = [];
     /** @type {Value[]} */
     const locals = [];
     if (valueOrMissing(body, { scene, world, flying, locals, read }) !== isGoal) continue;
 
-    const who = [...new Set(read.map(([actor]) => actor))];
+    const who = [...new Set(read.map(({ actor }) => actor))];
     const values = () => who.map((one) => heldBy(world, one, read));
-    const about = { read, claim: body, isBroken: !isGoal };
+    const about = { read, sign, claim: body, isBroken: !isGoal };
     if (!say.length) return { ...verdict(words, values(), who), ...about };
 
     const said = text(say, { scene, world, flying, locals }, MISSING);
@@ -139,7 +140,7 @@ export function verdictOf(scene, event, flying) {
  */
 export function judgementsAt(scene, { world, flying }) {
   const actors = world.actors.map((held) => ({ ...held, alive: held.alive && !held.apart }));
-  return scene.judges.map(([claim, yes, no]) => {
+  return scene.judges.map(({ condition: claim, yes, no }) => {
     const [holds, holdsAnyway] = [world, { actors }].map((world) =>
       valueOrMissing(claim, { scene, world, flying, locals: [] }));
     const words = holds === MISSING ? MISSING : holds ? yes : no;

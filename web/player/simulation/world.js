@@ -257,7 +257,8 @@ function applyEffect(scene, event, rule, locals, now = {}) {
   const { sends, resets, said, registers: left } = effect(me.rules[rule], frame);
 
   const carried = [...held.carried];
-  const sent = sends.map(([to, ...message]) => sendMessage(carried, me, to, ...message));
+  const sent = sends.map(({ to, name, carries, shown }) =>
+    sendMessage(carried, me, to, name, carries, shown));
   Object.assign(event, { rule, locals, said, sent, resets });
   if (event.what !== "restart") event.said ||= describeStep(scene, event, registers, left);
 

@@ -1,7 +1,7 @@
 //! Turns the rules of a scene into the HTML of the rule view: all of them for the player, which
 //! marks the one that ran, or the marked rule of each beat for paper and exports.
 //!
-//! `web/player/simulation/subject.js` and `web/player/rule_card.js` choose and mark likewise.
+//! `web/player/simulation/subject.js` and `web/player/panels/rule_card.js` do the same.
 
 use crate::rules::heading::render_heading;
 use deck::code::highlight::escape_html;

@@ -1,4 +1,4 @@
-//! Finds and decodes the links that students hand in. `web/player/hand_in.js` writes them.
+//! Finds and decodes the links that students hand in. `web/player/games/hand_in.js` writes them.
 //!
 //! `#homework=1/TASK/STUDENT/MOVES/FINGERPRINT/CHECKSUM` begins with the number of its format. The
 //! names are percent-encoded with `_` in place of `%`, so that no mail program or course page

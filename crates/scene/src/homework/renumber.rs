@@ -310,7 +310,7 @@ fn list_arguments(config: RunConfig<'_>, world: &World, actor: ActorId, rule: us
     values.map(|value| value.unwrap_or(Value::None)).collect()
 }
 
-/// Renumbers each `server(2)` in an expression. `web/player/homework.js` does the same.
+/// Renumbers each `server(2)` in an expression. `web/player/games/homework.js` does the same.
 fn renumber_actors(expr: &mut Expr, cluster: &Cluster, permutation: &[u8]) {
     if let Expr::Actor(role, number) = expr
         && let Expr::Value(Value::Number(number)) = &mut **number

@@ -129,7 +129,7 @@ fn build_number_contexts(play: &Play) -> Vec<NumberContext> {
 
 /// Returns the verdict on a claim in the initial state, as displayed beside the picture: `yes` or
 /// `no`. An isolated actor is up but cannot answer; if counting it as down changes the verdict,
-/// there is none. `web/player/judges.js` does the same for later states.
+/// there is none. `web/player/panels/judges.js` does the same for later states.
 fn initial_verdict_text<'p>(play: &Play, claim: &Claim, yes: &'p str, no: &'p str) -> &'p str {
     let mut reachable = play.opening().world().clone();
     for actor in reachable.actors.iter_mut() {

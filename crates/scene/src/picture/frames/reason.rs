@@ -1,5 +1,5 @@
 //! Finds the comparison for which an actor refuses a message during a sentence.
-//! `web/player/rule_view.js` finds it in other runs.
+//! `web/player/panels/rule_view.js` finds it in other runs.
 
 use crate::Picture;
 use crate::cast::Actor;

@@ -1,10 +1,10 @@
 /**
  * Renumbers the actors that the texts of a slide name: "server 2", or "servers 1 and 3".
  *
- * @import { Scene } from "./types.js"
+ * @import { Scene } from "../types.js"
  */
-import { findAll, make } from "../make.js";
-import { fill, word } from "../words.js";
+import { findAll, make } from "../../make.js";
+import { fill, word } from "../../words.js";
 
 /** The parts of a slide in which an author may name actors. */
 const TEXTS = "main > h1, #picture, [role=status], #more, .goal";

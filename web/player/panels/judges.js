@@ -1,10 +1,10 @@
 /**
  * The verdicts on claims beside the picture.
  *
- * @import { Moment, Scene } from "./types.js"
+ * @import { Moment, Scene } from "../types.js"
  */
-import { findAll } from "../make.js";
-import { judgementsAt } from "./simulation/verdict.js";
+import { findAll } from "../../make.js";
+import { judgementsAt } from "../simulation/verdict.js";
 
 /**
  * Updates the verdicts beside the picture: whether each claim holds at this moment. Once a claim

@@ -2,13 +2,13 @@
  * Shows one group of rules on the card beside the picture, with the marks of an event.
  * crates/generator/src/rules/view.rs writes the groups, and marks them likewise for paper.
  *
- * @import { Happening, Scene } from "./types.js"
- * @import { Line, Trace } from "./simulation/trace.js"
+ * @import { Happening, Scene } from "../types.js"
+ * @import { Line, Trace } from "../simulation/trace.js"
  */
-import { find, findAll, make } from "../make.js";
-import { word } from "../words.js";
-import { Palette } from "./draw/palette.js";
-import { abbreviate } from "./simulation/trace.js";
+import { find, findAll, make } from "../../make.js";
+import { word } from "../../words.js";
+import { Palette } from "../draw/palette.js";
+import { abbreviate } from "../simulation/trace.js";
 
 /** Shorter names get an equals sign, because `n 1` would not read as a name and a value. */
 const WORD_LENGTH_MIN = 3;

@@ -5,13 +5,13 @@
  * The page contains all versions of the task. They differ in how the actors are numbered, in who
  * has crashed, and in what has happened before the first move.
  *
- * @import { dareOf } from "./dare.js"
- * @import { Homework, Run, Scene, WireScene } from "./types.js"
+ * @import { Game } from "./games.js"
+ * @import { Homework, Run, Scene, SceneData } from "../types.js"
  */
-import { counted, word } from "../words.js";
-import { find } from "../make.js";
-import { DO } from "../reader/actions.js";
-import { say } from "../reader/say.js";
+import { counted, word } from "../../words.js";
+import { find } from "../../make.js";
+import { DO } from "../../reader/actions.js";
+import { say } from "../../reader/say.js";
 import { normalizeId, versionIndex, writeHandIn } from "./hand_in.js";
 import { showHandInPanel } from "./hand_in_panel.js";
 import {
@@ -19,30 +19,29 @@ import {
 } from "./homework_address.js";
 import { keptMovesOf } from "./kept_moves.js";
 import { renumbererOf } from "./renumber.js";
-import { fragment, fromFragment } from "./simulation/link.js";
-import { strike } from "./simulation/scene.js";
-import { playRun } from "./simulation/timeline.js";
+import { fragment, fromFragment } from "../simulation/link.js";
+import { clicksKey } from "../simulation/moves.js";
+import { strike } from "../simulation/scene.js";
 import { loadOwnId, requireId, saveOwnId } from "./student_id.js";
 
 /**
- * Starts the homework. Like a dare, it returns a function that updates the number of moves, and
- * one for Next.
- * @type {(scene: Scene, run: Run) => ReturnType<typeof dareOf>}
+ * Starts the homework, if the page has its form.
+ * @type {(scene: Scene, run: Run) => Game | undefined}
  */
 export function homeworkOf(scene, run) {
   const form = find(".homework");
-  if (!form) return [];
+  if (!form) return undefined;
 
   forgetClearedHomework();
   reloadOnHomeworkLink();
   const assignment = new Assignment(scene, run, form);
   assignment.start();
-  return [() => assignment.update(), assignment.keptMoves.redo];
+  return assignment;
 }
 
 /** One student's version of the task, and the moves that they have made in it. */
 class Assignment {
-  keptMoves;
+  #keptMoves;
   #scene;
   #run;
   #form;
@@ -66,11 +65,11 @@ class Assignment {
    * @param {HTMLElement} form contains the field for the ID and the number of moves
    */
   constructor(scene, run, form) {
-    const [taskName, versions] = /** @type {Homework} */ (scene.homework);
+    const { task, versions } = /** @type {Homework} */ (scene.homework);
     this.#scene = scene;
     this.#run = run;
     this.#form = form;
-    this.#taskName = taskName;
+    this.#taskName = task;
     this.#versions = versions;
     this.#goalJson = JSON.stringify({ claims: scene.claims, steps: scene.steps });
     this.#renumberTexts = renumbererOf(scene);
@@ -82,33 +81,32 @@ class Assignment {
 
     const storageKey = () => `${this.#versionOf(this.#id).fingerprint} ${this.#id}`;
     const linkedMoves = () => (this.#id === link?.id ? link.run : undefined);
-    this.keptMoves = keptMovesOf(scene, run, storageKey, linkedMoves);
+    this.#keptMoves = keptMovesOf(scene, run, storageKey, linkedMoves);
   }
 
   start() {
     const run = this.#run;
     this.#applyVersion();
-    run.played = playRun(this.#scene, 0, [], 0);
+    run.reloadOpening();
     this.#resumeMoves();
     this.#connectIdField();
-
-    // Students copy the address as often as they use the button.
-    run.address = () => this.#handInFragment();
-    DO.handIn = () => showHandInPanel(slideAddress() + run.address(), this.#id, run.isWon());
+    DO.handIn = () => showHandInPanel(slideAddress() + this.handIn(), this.#id, run.isWon());
   }
 
-  /**
-   * Saves the moves and shows their number. Unlike a dare, it has nothing to say about them.
-   * @returns {[remarks: Node[], isInVain: boolean, isUnsolved: boolean]}
-   */
-  update() {
+  /** Makes a move again that the student has gone back from. Returns whether there is one. */
+  next() {
+    return this.#keptMoves.redo();
+  }
+
+  /** Saves the moves and shows their number. Unlike a dare, it has nothing to say about them. */
+  draw() {
     const moves = this.#movesMade();
     const isWon = this.#run.isWon();
 
-    const progress = `${moves}${isWon || ""}`;
+    const progress = `${clicksKey(moves)}${isWon || ""}`;
     if (this.#id) {
       // The player first draws the opening, which must not replace the moves that were kept.
-      if (progress !== this.#lastProgress) this.keptMoves.write(this.#movesFragment(), isWon);
+      if (progress !== this.#lastProgress) this.#keptMoves.write(this.#movesFragment(), isWon);
       markOwnHomework(this.#id);
     }
     this.#lastProgress = progress;
@@ -116,22 +114,20 @@ class Assignment {
     const count = counted(word("moves"), moves.length);
     find("output", this.#form).textContent = isWon ? `✓ ${count}` : count;
     this.#form.classList.toggle("done", isWon);
-    return [[], false, false];
   }
 
   /** @param {string} id */
   #versionOf(id) {
     const index = id ? versionIndex(id, this.#versions.length) : 0;
-    const [permutation, dead, start, fingerprint] = this.#versions[index];
-    return { permutation, dead, start, fingerprint };
+    return this.#versions[index];
   }
 
   /** Changes the scene and the page to the version of the current student. */
   #applyVersion() {
     const scene = this.#scene;
     const { permutation, dead, start } = this.#versionOf(this.#id);
-    Object.assign(scene.wire, { dead, start }, renumberGoal(scene, this.#goalJson, permutation));
-    // This prepares the scene again from its wire form.
+    Object.assign(scene.data, { dead, start }, renumberGoal(scene, this.#goalJson, permutation));
+    // This prepares the scene again from its data.
     strike(scene, scene.lacks);
 
     this.#renumberTexts(permutation);
@@ -141,7 +137,7 @@ class Assignment {
 
   /** Opens the moves of the link, or else those that the browser has kept. */
   #resumeMoves() {
-    const moves = this.#link?.run ?? (this.#id && this.keptMoves.read());
+    const moves = this.#link?.run ?? (this.#id && this.#keptMoves.read());
     const resumed = fromFragment(this.#scene, moves ?? "");
 
     // The player has yet to start, and opens an ordinary link itself.
@@ -176,7 +172,7 @@ class Assignment {
     this.#id = typedId;
     this.#applyVersion();
 
-    const resumed = fromFragment(this.#scene, this.keptMoves.read() ?? "");
+    const resumed = fromFragment(this.#scene, this.#keptMoves.read() ?? "");
     // This also drops the earlier runs, to which → or Undo would lead.
     run.reset();
     if (resumed) run.open(resumed);
@@ -185,16 +181,19 @@ class Assignment {
   /** The clicks so far, except those without effect, which an ordinary link may have brought. */
   #movesMade() {
     const { clicks, now, played } = this.#run;
-    return clicks.filter(([at], index) => at <= now && !played.idle.includes(index));
+    return clicks.filter(({ at }, index) => at <= now && !played.idle.includes(index));
   }
 
   /** The moves as the fragment of an ordinary link. */
   #movesFragment() {
-    return fragment(this.#scene, { ...this.#run, clicks: this.#movesMade() });
+    return fragment(this.#scene, { ...this.#run.snapshot(), clicks: this.#movesMade() });
   }
 
-  /** The fragment of the link to hand in, or "" without an ID. */
-  #handInFragment() {
+  /**
+   * The fragment of the link to hand in, or "" without an ID. It is also the page's address, which
+   * students copy as often as they use the button.
+   */
+  handIn() {
     if (!this.#id) return "";
     const { fingerprint } = this.#versionOf(this.#id);
     return writeHandIn(this.#taskName, this.#id, this.#movesFragment(), fingerprint);
@@ -204,7 +203,7 @@ class Assignment {
 /**
  * Renumbers each `server(2)` in the goal, like `renumber_actors` in
  * crates/generator/src/scene/homework/renumber.rs.
- * @type {(scene: Scene, goalJson: string, permutation: number[]) => Partial<WireScene>}
+ * @type {(scene: Scene, goalJson: string, permutation: number[]) => Partial<SceneData>}
  */
 function renumberGoal({ actors }, goalJson, permutation) {
   return JSON.parse(goalJson, (key, value) => {

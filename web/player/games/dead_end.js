@@ -1,16 +1,17 @@
 /**
  * Tells the reader of a dare why an actor cannot act, and when the dare can no longer be won.
  *
- * @import { Actor, Click, Run, Scene } from "./types.js"
+ * @import { Actor, Click, Run, Scene } from "../types.js"
  */
-import { DO } from "../reader/actions.js";
-import { fill, word } from "../words.js";
-import { findAll, make } from "../make.js";
-import { listedRule } from "./listing.js";
-import { falseGuard, isDeadEnd } from "./simulation/dead_end.js";
-import { attempt, spoken } from "./simulation/evaluate.js";
-import { doable } from "./simulation/offers.js";
-import { capitalized } from "./simulation/story.js";
+import { DO } from "../../reader/actions.js";
+import { fill, word } from "../../words.js";
+import { findAll, make } from "../../make.js";
+import { listedRule, struckLines } from "../listing.js";
+import { falseGuard, isDeadEnd } from "../simulation/dead_end.js";
+import { attempt, spoken } from "../simulation/evaluate.js";
+import { clicksKey } from "../simulation/moves.js";
+import { doable } from "../simulation/offers.js";
+import { capitalized } from "../simulation/story.js";
 
 /** How many moves the search for a dead end may try after each click. */
 const SEARCHED_MOVES_MAX = 1000;
@@ -25,9 +26,9 @@ function whyBlocked(scene, run, me) {
   const found = !doable(scene, moment, me).length && falseGuard(scene, moment.world, me);
   if (!found) return "";
 
-  const [rule, guard, values] = found;
+  const { rule, guard, values } = found;
   const copy = /** @type {Element} */ (listedRule(scene, me, rule).cloneNode(true));
-  for (const absent of findAll("u, s, .struck", copy)) absent.remove();
+  for (const absent of [...findAll("u", copy), ...struckLines(copy, run.without)]) absent.remove();
   const guards = findAll("p", copy).flatMap(({ textContent }) => {
     const [, code, comment] = textContent.match(/^[^#]*?\bwhen ([^#]*)#?(.*)/) ?? [];
     return code ? comment.trim() || fill(word("guard_is_false"), { guard: code.trim() }) : [];
@@ -46,7 +47,7 @@ function whatIsGone(scene, run, moves, way) {
   const { world } = run.played.at(run.now);
   const down = scene.actors.filter(({ id }) =>
     !world.actors[id].alive && scene.opening.actors[id].alive);
-  const crashes = way?.filter(([, what]) => what === "kill").length ?? 0;
+  const crashes = way?.filter(({ what }) => what === "kill").length ?? 0;
   if (down.length > crashes) {
     const crashed = down.length > 1 ? word("have_crashed") : word("has_crashed");
     return capitalized(`${fill(crashed, { who: spoken(down) })}.`);
@@ -64,7 +65,8 @@ function deadEndOf(scene, run, moves, way) {
   if (!attempt(() => isDeadEnd(scene, run.seed, moves, budget), () => false)) return [];
 
   /** @type {(clicks: Click[], me: Actor) => boolean} */
-  const actsIn = (clicks, me) => clicks.some(([, what, id]) => id === me.id && /act|do/.test(what));
+  const actsIn = (clicks, me) =>
+    clicks.some(({ what, actor }) => actor === me.id && /act|do/.test(what));
   const blocked = scene.actors
     .filter((me) => !actsIn(moves, me) && (!way || actsIn(way, me)))
     .map((me) => whyBlocked(scene, run, me))
@@ -89,7 +91,7 @@ export function deadEndsOf(scene, run) {
   /** @type {Node[]} */
   let words = [];
   return (moves, way) => {
-    const position = `${run.seed} ${run.without} ${moves}`;
+    const position = `${run.seed} ${run.without} ${clicksKey(moves)}`;
     const isOpen = moves.length && !run.isWon() && !run.told() && !run.played.stopped;
     if (position !== searched) words = isOpen ? deadEndOf(scene, run, moves, way) : [];
     searched = position;

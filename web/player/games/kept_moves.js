@@ -2,14 +2,12 @@
  * Keeps a student's moves in the browser, so that neither leaving the slide nor going back through
  * a solution loses any.
  *
- * @import { Click, Run, Scene } from "./types.js"
+ * @import { Run, Scene } from "../types.js"
  */
-import { FOLDER } from "../links.js";
-import { stored } from "../stored.js";
-import { fromFragment } from "./simulation/link.js";
-
-/** The same moves have other times in a link to hand in. @param {Click[]} clicks */
-const withoutTimes = (clicks) => `${clicks.map((it) => it.slice(1))}`;
+import { FOLDER } from "../../links.js";
+import { stored } from "../../stored.js";
+import { fromFragment } from "../simulation/link.js";
+import { beginsWith } from "../simulation/moves.js";
 
 /**
  * Moves are written as the fragment of an ordinary link.
@@ -27,10 +25,11 @@ export function keptMovesOf(scene, run, nameOfTask, linked) {
 
   /** The moves up to the next, if the run has not left them. @param {string | null} [moves] */
   const upToNext = (moves) => {
-    const made = run.clicks.filter(([at]) => at <= run.now);
+    const made = run.clicksSoFar();
     const { length } = made;
     const clicks = fromFragment(scene, moves ?? "")?.clicks ?? [];
-    const isOnItsWay = withoutTimes(made) === withoutTimes(clicks.slice(0, length));
+    // The same moves have other times in a link to hand in, so times are not compared.
+    const isOnItsWay = beginsWith(clicks, made);
     return isOnItsWay && length < clicks.length ? clicks.slice(0, length + 1) : undefined;
   };
 

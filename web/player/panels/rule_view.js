@@ -2,26 +2,27 @@
  * Keeps the rule beside the picture in step with the run, and tells the picture why an actor has
  * refused a message.
  *
- * @import { Actor, Beat, Happening, Run, Scene } from "./types.js"
- * @import { Reason } from "./draw/reason.js"
+ * @import { Actor, Beat, Happening, Run, Scene } from "../types.js"
+ * @import { Reason } from "../draw/reason.js"
  */
-import { foldRule } from "../fold_rule.js";
-import { find, findAll, make } from "../make.js";
-import { DO } from "../reader/actions.js";
-import { showsRule } from "../reader/tabs.js";
-import { word } from "../words.js";
-import { narrate } from "./playback/narrator.js";
+import { foldRule } from "../../fold_rule.js";
+import { find, findAll, make } from "../../make.js";
+import { DO } from "../../reader/actions.js";
+import { showsRule } from "../../reader/tabs.js";
+import { word } from "../../words.js";
+import { struckLines } from "../listing.js";
+import { narrate } from "../playback/narrator.js";
 import { cropTo, hasManyLanes } from "./crop.js";
-import { isNamedIn } from "./draw/visible_messages.js";
+import { isNamedIn } from "../draw/visible_messages.js";
 import { RuleCard } from "./rule_card.js";
-import { endOf, eventsOf, telling } from "./simulation/story_timing.js";
-import { changedLines, oneChanged } from "./simulation/strike.js";
+import { endOf, eventsOf, telling } from "../simulation/story_timing.js";
+import { changedLines, oneChanged } from "../simulation/strike.js";
 import {
   decidingLine, hasVisibleEffect, isPointedlyIgnored, isRefusal, subjectOf,
-} from "./simulation/subject.js";
-import { playRun } from "./simulation/timeline.js";
-import { abbreviate, traceOf } from "./simulation/trace.js";
-import { enabled } from "./simulation/world.js";
+} from "../simulation/subject.js";
+import { playRun } from "../simulation/timeline.js";
+import { abbreviate, traceOf } from "../simulation/trace.js";
+import { enabled } from "../simulation/world.js";
 
 /** How far back a refusal is looked for whose answer is still in flight, in events. */
 const RECENT_EVENTS_MAX = 30;
@@ -40,6 +41,10 @@ export class RuleView {
   #run;
   #card;
   #hasManyLanes;
+  #main = find("main");
+  #isCover = document.body.matches(".cover");
+  /** The classes by which the style sheet makes room for the view, and whether each applies. */
+  #arrangement = { ruled: false, cropped: false, "wide-rule": false, "long-rule": false };
   #opener = button("rule", word("rule"));
   /** The line of the source that the editor wants to see, and the time at which it asked. */
   #asked = { line: 0, now: 0 };
@@ -67,6 +72,7 @@ export class RuleView {
     section.append(this.#card.element, footer);
     find(".under").before(section);
     this.#opener.setAttribute("aria-keyshortcuts", "C");
+    this.#opener.ariaExpanded = "false";
     find("[data-do=explore]")?.before(this.#opener);
 
     const drawAgain = () => {
@@ -82,18 +88,31 @@ export class RuleView {
     });
   }
 
+  isOpen() {
+    return (showsRule() || this.#isEdited) && !this.#isCover;
+  }
+
+  /** A text that changes whenever the view takes more or less of the page. */
+  arrangementKey() {
+    return Object.values(this.#arrangement).join();
+  }
+
   /** Opens or closes the view. This changes the size of the picture. */
   place() {
-    const isOpen = (showsRule() || this.#isEdited) && !document.body.matches(".cover");
-    const { classList } = find("main");
-    classList.toggle("ruled", isOpen);
-    classList.toggle("cropped", isOpen && this.#hasManyLanes && !!this.#story());
-    if (this.#opener.ariaExpanded !== `${isOpen}`) this.#opener.ariaExpanded = `${isOpen}`;
+    const ruled = this.isOpen();
+    if (ruled !== this.#arrangement.ruled) this.#opener.ariaExpanded = `${ruled}`;
+    this.#arrange({ ruled, cropped: ruled && this.#hasManyLanes && !!this.#story() });
+  }
+
+  /** @param {Record<string, boolean>} classes */
+  #arrange(classes) {
+    Object.assign(this.#arrangement, classes);
+    for (const [name, isOn] of Object.entries(classes)) this.#main.classList.toggle(name, isOn);
   }
 
   /** The event whose rule is shown. @param {Actor} [knower] */
   event(knower) {
-    return find("main").matches(".ruled") ? this.#subject(knower) : undefined;
+    return this.isOpen() ? this.#subject(knower) : undefined;
   }
 
   /**
@@ -101,7 +120,7 @@ export class RuleView {
    * @param {Actor} [knower] the only actor whose events count
    */
   draw(knower) {
-    if (!find("main").matches(".ruled")) {
+    if (!this.isOpen()) {
       this.#drawn = [];
       return false;
     }
@@ -122,7 +141,7 @@ export class RuleView {
       this.#card.mark(event, trace, isDone, isRefused ? this.#explain(event)?.row : undefined);
     } else this.#card.show(hasBegun ? undefined : this.#openingRule());
     this.#fold();
-    if (find("main").matches(".cropped")) this.#crop(event);
+    if (this.#arrangement.cropped) this.#crop(event);
     return true;
   }
 
@@ -131,7 +150,7 @@ export class RuleView {
    * @param {Happening} [event]
    */
   #crop(event = this.#eventsOfBeat().at(-1)) {
-    const [, lookedAt = []] = this.#currentBeat() ?? [];
+    const lookedAt = this.#currentBeat()?.look ?? [];
     const named = lookedAt.map((id) => this.#scene.actors[id]);
     const receivers = (event?.sent ?? []).map(({ to }) => to);
     const involved = [event?.me, event?.envelope?.from, ...receivers];
@@ -140,19 +159,16 @@ export class RuleView {
 
   /** The beat that is being told. @returns {Beat | undefined} */
   #currentBeat() {
-    const [, , beats] = this.#run.told() ?? [];
-    return beats?.[this.#run.beat() - 1];
+    return this.#run.told()?.beats[this.#run.beat() - 1];
   }
 
   /** A long rule takes room from the picture, and then also from the text. */
   #fold() {
     const card = this.#card.element;
-    const { classList } = find("main");
-    foldRule(card);
-    if (!card.matches(".small")) return;
-    classList.add("wide-rule");
-    if (foldRule(card)) return;
-    classList.add("long-rule");
+    if (!foldRule(card).isSmall) return;
+    this.#arrange({ "wide-rule": true });
+    if (!foldRule(card).needsLastResort) return;
+    this.#arrange({ "long-rule": true });
     foldRule(card);
   }
 
@@ -170,14 +186,13 @@ export class RuleView {
     if (!story) return [];
     const played = run.told() ? run.played : playRun(scene, run.seed, telling(scene), 0);
     played.advance(endOf(story, Infinity));
-    const [, , beats] = story;
-    return beats.map((beat, nth) =>
+    return story.beats.map((beat, nth) =>
       subjectOf(scene, beat, eventsOf(story, played, nth + 1), played.verdict?.event));
   }
 
   /** Tries the rule of each sentence, so that nothing moves while the story is told. */
   #chooseSize() {
-    find("main").classList.remove("wide-rule", "long-rule");
+    this.#arrange({ "wide-rule": false, "long-rule": false });
     for (const event of this.#subjects()) {
       const trace = event && traceOf(this.#scene, event);
       if (!trace) continue;
@@ -231,7 +246,6 @@ export class RuleView {
    */
   #testForBeat(beat, events) {
     const scene = this.#scene;
-    const [, lookedAt] = beat;
     const subject = subjectOf(scene, beat, events, this.#run.played.verdict?.event);
     const sentence = find("#told")?.children[this.#run.beat() - 1]?.textContent ?? "";
 
@@ -242,7 +256,7 @@ export class RuleView {
       const isAnswerMeant = event.sent.some((message) =>
         message === subject?.envelope || isNamedIn(sentence, scene, message));
       const isLastOfActor = event === events.findLast(({ me }) => me === event.me);
-      const isActorMeant = lookedAt.includes(event.me.id) && isLastOfActor;
+      const isActorMeant = beat.look.includes(event.me.id) && isLastOfActor;
       return event === subject || isAnswerMeant || isActorMeant;
     };
   }
@@ -265,9 +279,8 @@ export class RuleView {
     const run = this.#run;
     const isKnown = (/** @type {Happening} */ { me }) => !knower || me === knower;
     const beat = this.#currentBeat();
-    const [beatEnd] = beat ?? [0];
     // A reader who stops within a sentence goes from event to event.
-    if (beat && (run.moves || run.now >= beatEnd || run.verdict())) {
+    if (beat && (run.moves || run.now >= beat.end || run.verdict())) {
       const events = this.#eventsOfBeat().filter(isKnown);
       return subjectOf(scene, beat, events, run.played.verdict?.event);
     }
@@ -304,9 +317,9 @@ export class RuleView {
       const [first, last] = dataset.source.split(" ").map(Number);
       return first <= this.#asked.line && this.#asked.line <= last;
     });
-    const label = oneChanged(scene, without)?.[0] ?? changedLines(scene, without)[1][0];
+    const label = oneChanged(scene, without)?.label ?? changedLines(scene, without).added[0];
     const changed = rules.find((rule) => find(`[data-line~="${label}"]`, rule))
-      ?? rules.find((rule) => find(".struck", rule));
+      ?? rules.find((rule) => struckLines(rule, without).length);
 
     const next = this.#subjects().find(Boolean);
     const first = next && card.rule(next.me.role, traceOf(scene, next)?.tried[0] ?? 0);
@@ -330,7 +343,7 @@ export class RuleView {
     const rows = line ? this.#card.rows(event.me.role, line) : [];
     if (!compared || !rows[nth]) return undefined;
 
-    const [left, written, right] = compared;
+    const { left, sign: written, right } = compared;
     const { of = "|" } = rows[nth].dataset;
     // After `a > b or a = b`, it says more that a is less than that they differ.
     const isOrder = /[≤≥]/.test(written) || (written === "≠" && rows[nth - 1]?.dataset.of === of);
@@ -338,7 +351,7 @@ export class RuleView {
     const sign = isNumeric ? "<=>"[Math.sign(left - right) + 1] : written;
     const [one, other] = of.split("|").map((name, side) =>
       `${name} ${abbreviate([left, right][side])}`.trim());
-    return { event, registers, parts: [one, `${sign} ${other}`], row: rows[nth] };
+    return { event, registers, left: one, right: `${sign} ${other}`, row: rows[nth] };
   }
 }
 

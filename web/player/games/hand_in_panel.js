@@ -1,7 +1,7 @@
 /** Shows the link that a student hands in, with a button that copies it. */
-import { fill, word } from "../words.js";
-import { make } from "../make.js";
-import { panel } from "../reader/panels.js";
+import { fill, word } from "../../words.js";
+import { make } from "../../make.js";
+import { panel } from "../../reader/panels.js";
 
 /** @type {(link: string, id: string, isGoalReached: boolean) => void} */
 export function showHandInPanel(link, id, isGoalReached) {

@@ -3,10 +3,10 @@
  * keeps its wide layout, and shows only the lanes of the actors that a sentence is about, and at
  * least two.
  *
- * @import { Actor, Scene } from "./types.js"
+ * @import { Actor, Scene } from "../types.js"
  * @typedef {{ role: number, left: number, right: number }} Lane in parts of the picture's width
  */
-import { find, findAll } from "../make.js";
+import { find, findAll } from "../../make.js";
 
 /** The space beside a lane, as a part of the picture's width. */
 const MARGIN = 0.008;

@@ -6,11 +6,11 @@
  * @property {string} id the student whose work it holds
  * @property {string} [run] the moves, as the fragment of an ordinary link
  */
-import { fill, word } from "../words.js";
-import { say } from "../reader/say.js";
-import { hereName, isAbove, tellTalk } from "../reader/talk.js";
+import { fill, word } from "../../words.js";
+import { say } from "../../reader/say.js";
+import { hereName, isAbove, tellTalk } from "../../reader/talk.js";
 import { readHandIn } from "./hand_in.js";
-import { MOVE_MS } from "./playback/clicks.js";
+import { MOVE_MS } from "../playback/clicks.js";
 import { loadOwnId } from "./student_id.js";
 
 /** A deck in one file shows its slides in a frame, which has no address. */

@@ -1,9 +1,9 @@
 /**
  * Pauses an embedded slide while it is out of sight.
  *
- * @import { Run } from "./types.js"
+ * @import { Run } from "../types.js"
  */
-import { find } from "../make.js";
+import { find } from "../../make.js";
 
 /** @param {Run} run */
 export function pauseOffScreen(run) {

@@ -1,23 +1,25 @@
 /**
  * The scrubber: a dot for each step of the run, below the picture.
  *
- * @import { Run } from "./types.js"
+ * @import { Run } from "../types.js"
  */
-import { find } from "../make.js";
-import { fill, word } from "../words.js";
+import { find } from "../../make.js";
+import { fill, word } from "../../words.js";
 
 /** Returns a function that draws the scrubber of a run. @param {Run} run */
 export function scrubberOf(run) {
   const scrubber = find("[data-do=scrubber]");
   const bar = scrubber.parentNode;
   bar.classList.add("beats");
+  let nSteps = 0;
 
   // The right end means the end of the run, even if the run has not been simulated to its end yet.
   scrubber.addEventListener("input", () =>
-    run.toStep(scrubber.value === scrubber.max ? Infinity : Number(scrubber.value)));
+    run.toStep(Number(scrubber.value) === nSteps ? Infinity : Number(scrubber.value)));
 
   return () => {
     const [n, of] = [run.position(), run.steps.length];
+    nSteps = of;
     scrubber.max = `${of}`;
     scrubber.value = `${n}`;
     scrubber.ariaValueText = fill(word("beat_of"), { n, of });

@@ -1,0 +1,89 @@
+/**
+ * The buttons of a run: those in the bar and the menu, and those that appear beside the sentence
+ * once the reader has a run of their own.
+ *
+ * @import { PageState } from "../state.js"
+ * @import { Run, Scene } from "../types.js"
+ */
+import { find, findAll, make } from "../../make.js";
+import { DO } from "../../reader/actions.js";
+import { fill, word } from "../../words.js";
+
+/** @param {string} name */
+const control = (name) => find(`[data-do=${name}]`);
+
+/** @type {(name: string, text: string, does: () => void) => HTMLButtonElement} */
+function makeButton(name, text, does) {
+  const button = make("button", { "data-offer": name }, text);
+  button.onclick = () => {
+    // The button goes, and the keyboard has to go on from somewhere.
+    find("main").focus({ preventScroll: true });
+    does();
+  };
+  return button;
+}
+
+export class RunButtons {
+  /** Whether the slide lets readers start over. */
+  canReset = !control("reset")?.disabled;
+  /** Contains the buttons that belong beside the sentence. */
+  offers = make("div", { class: "offers", lang: find(".controls").lang });
+  #scene;
+  #run;
+  #retry = makeButton("retry", word("retry"), () => DO.reset());
+  #explain;
+  #resume;
+
+  /** @param {Scene} scene @param {Run} run */
+  constructor(scene, run) {
+    this.#scene = scene;
+    this.#run = run;
+    this.#explain = makeButton("explain", word("explain_run"), () => run.explain());
+    this.#resume = makeButton("resume", word("your_run"), () => run.turn(run.branches.length - 1));
+    this.offers.append(this.#retry, this.#explain, this.#resume);
+  }
+
+  /** @param {PageState} state */
+  draw(state) {
+    this.#drawOffers(state);
+
+    const run = this.#run;
+    const play = control("play");
+    play.textContent = run.plays ? word("pause") : word("play");
+    // There may be nothing to play before the first click.
+    play.disabled = !run.isOwn() && !run.story() && run.following() === undefined;
+    play.dataset.plays = `${run.plays}`;
+
+    control("speed").textContent = fill(word("speed"), { speed: run.speed });
+    const hasClicked = run.isOwn() && run.clicks.length > 0;
+    for (const it of findAll("[data-do=undo], [data-do=seed]")) it.disabled = !hasClicked;
+
+    find(".branches").replaceChildren(...run.branches.map((_, nth) => {
+      const button = make("button", {}, fill(word("run"), { n: nth + 1 }));
+      button.onclick = () => run.turn(nth);
+      return button;
+    }));
+  }
+
+  /** @param {PageState} state */
+  #drawOffers({ game }) {
+    const { drive, homework } = this.#scene;
+    const run = this.#run;
+    const isOwn = run.isOwn();
+    const isLost = game.remarks.length > 0;
+    // What has played by itself is worth explaining, even if another click could follow.
+    const hasPlayed =
+      drive === "auto" && run.isOver() && !run.steps.at(-2)?.beat && run.steps.length > 1;
+    const isFinished = isOwn && (run.hasEnded() || isLost || hasPlayed);
+    const earlier = run.branches.at(-1);
+    // An ending offers at most two things. Earlier runs are also in the list of steps.
+    const canResume = isOwn ? earlier?.isReplaced && !isFinished : earlier && !earlier.leadsToBeat;
+
+    // A game that is won offers its link instead.
+    this.#retry.hidden = !isFinished || !this.canReset || !!homework || run.isWon();
+    this.#explain.hidden = !isFinished;
+    this.#resume.hidden = !canResume;
+    this.#resume.textContent = isOwn ? word("previous_run") : word("your_run");
+    this.offers.hidden = !isFinished && !canResume;
+  }
+}

@@ -1,0 +1,82 @@
+/**
+ * Starts and draws what a slide challenges the reader with: a question to guess at, and either a
+ * dare or homework. Most pages have none of their code, so this also answers for their absence.
+ *
+ * @import { Context } from "../player.js"
+ * @import { PageState } from "../state.js"
+ * @import { Actor } from "../types.js"
+ *
+ * @typedef {object} Game a dare or homework
+ * @property {() => GameStatus} [judge]
+ * @property {() => void} draw
+ * @property {() => boolean} next handles the forward button, and returns whether it has
+ * @property {() => string} [handIn]
+ *
+ * @typedef {object} GameStatus
+ * @property {Node[]} remarks say that the game is lost, in the place of the narrator's sentence
+ * @property {boolean} isInVain whether the reader has been told that it cannot be won at all
+ * @property {boolean} isUnsolved whether the reader has yet to see the answer
+ *
+ * @typedef {object} Question
+ * @property {boolean} isInHeadline whether the headline begins as a question
+ * @property {boolean} isAnswered whether the run has shown the answer
+ * @property {boolean} hasGuess whether the reader has chosen an answer
+ * @property {{ button: HTMLElement, mark?: string }[]} offered the answers that are shown now
+ */
+import { find } from "../../make.js";
+
+/** @type {GameStatus} */
+const NO_STATUS = { remarks: [], isInVain: false, isUnsolved: false };
+/** @type {Question} */
+const NO_QUESTION = { isInHeadline: false, isAnswered: false, hasGuess: false, offered: [] };
+
+export class Games {
+  #guess;
+  /** @type {Game | undefined} */
+  #game;
+  #explainIdle;
+
+  /** @param {Context} context */
+  constructor({ scene, run, parts, redraw }) {
+    const { Guess, DareGame, homeworkOf, explainerOf } = parts;
+    // Both a question and a dare listen for the guesses of a talk. The dare is later, and wins.
+    this.#guess = Guess && new Guess(scene, run);
+    if (scene.homework) this.#game = homeworkOf?.(scene, run);
+    else if (DareGame && find(".dare")) this.#game = new DareGame(scene, run, redraw);
+    this.#explainIdle = explainerOf?.(scene, run);
+  }
+
+  /** Finds out where the reader's moves have led. */
+  judge() {
+    return this.#game?.judge?.() ?? NO_STATUS;
+  }
+
+  /** The state of the slide's question. A guess changes it without a change of the run. */
+  question() {
+    return this.#guess?.question() ?? NO_QUESTION;
+  }
+
+  /** Shows more of a solution. Returns false if there is nothing to show. */
+  next() {
+    return !!this.#game?.next();
+  }
+
+  /** Names the guard that keeps an actor from acting, or returns "". @param {Actor} actor */
+  explainIdle(actor) {
+    return this.#explainIdle?.(actor) ?? "";
+  }
+
+  /** The fragment of the link that a student hands in, or "". */
+  handIn() {
+    return this.#game?.handIn?.() ?? "";
+  }
+
+  drawFrame() {
+    this.#game?.draw();
+  }
+
+  /** @param {PageState} state */
+  drawStep({ game }) {
+    this.#guess?.draw(game);
+  }
+}
