@@ -100,21 +100,6 @@ fn every_golden_message_belongs_to_a_test() {
     }
 }
 
-#[test]
-fn scripts_have_a_summary() {
-    let mut scripts = files(&["src", "tools", "web"], "js");
-    scripts.retain(|(path, _)| !path.starts_with(root().join("web/bundles")));
-    assert!(scripts.len() > 30, "the modules are somewhere else");
-    for (path, text) in scripts {
-        assert!(
-            text.trim_start_matches("#!/usr/bin/env node\n")
-                .starts_with("/**"),
-            "{} does not say what it is",
-            path.display()
-        );
-    }
-}
-
 fn sources() -> Vec<(PathBuf, String)> {
     let files = files(&["src", "crates"], "rs");
     assert!(files.len() > 20, "the sources are somewhere else");

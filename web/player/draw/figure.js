@@ -1,6 +1,6 @@
 /**
  * Updates the figure of an actor: what its registers hold, whether it is up, and what a click does.
- * crates/generator/src/draw/parts/figure.rs draws the figure.
+ * crates/draw/src/parts/figure.rs draws the figure.
  *
  * @import { ActorSlots } from "../../api.js"
  * @import { Act, Actor, Happening, Held, Moment, Parts, Scene } from "../types.js"
@@ -335,7 +335,7 @@ export class Figure {
 }
 
 /**
- * Shows the value of a register, as crates/generator/src/draw/parts/figure.rs does: as text, or as
+ * Shows the value of a register, as crates/draw/src/parts/figure.rs does: as text, or as
  * a row of dots for the members of a set.
  * @type {(label: Element, list: any[], words: string) => void}
  */

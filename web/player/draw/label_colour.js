@@ -1,6 +1,6 @@
 /**
  * Finds the colour of a label in a diagram, like `fill_of_label` in
- * crates/generator/src/draw/diagram/sequence_diagram/.
+ * crates/draw/src/diagram/sequence_diagram/.
  *
  * @import { Palette } from "./palette.js"
  */

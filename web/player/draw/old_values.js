@@ -1,7 +1,7 @@
 /**
  * Shows the values that an event of the reader's own run has replaced: before their successors, or
  * else beside their card. The frames of the story have their own, from
- * crates/generator/src/draw/frame/replaced.rs.
+ * crates/draw/src/frame/replaced.rs.
  *
  * @import { Rect } from "../../api.js"
  * @import { Happening, Scene, World } from "../types.js"

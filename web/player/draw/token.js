@@ -1,6 +1,6 @@
 /**
  * Draws a message as a dart, and perhaps as a label on an arrow. It looks like those of
- * crates/generator/src/draw/parts/messages.rs.
+ * crates/draw/src/parts/messages.rs.
  *
  * @import { Rect } from "../../api.js"
  * @import { Envelope, Scene } from "../types.js"

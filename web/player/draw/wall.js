@@ -3,7 +3,7 @@
  *
  * The wall is as far from the nearest actor on one side as from that on the other. So it winds
  * between the two groups wherever they stand, and crosses no actor. The frames of the story have
- * their own, from crates/generator/src/draw/frame/wall.rs.
+ * their own, from crates/draw/src/frame/wall.rs.
  *
  * @import { Actor, World } from "../types.js"
  * @import { Point, Rect } from "../../api.js"

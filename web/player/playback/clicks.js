@@ -17,7 +17,7 @@ import { apply } from "../simulation/world.js";
 
 /**
  * The time between two moves where readers deliver messages; the same as in
- * crates/generator/src/scene/run/dare.rs.
+ * crates/scene/src/run/dare.rs.
  */
 export const MOVE_MS = 1000;
 /**

@@ -1,6 +1,6 @@
 /**
  * Finds the claims that a run violates and the goals that it reaches, like
- * crates/generator/src/scene/run/verdict.rs.
+ * crates/scene/src/run/verdict.rs.
  *
  * @import { Actor, Constant, Envelope, Expr, Happening, Moment, Never, Register, Scene, Value,
  *   Read, Verdict, World } from "../types.js"
