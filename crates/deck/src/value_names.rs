@@ -47,7 +47,7 @@ impl ValueNames {
     }
 
     /// Returns the name for a text that is just a value, in any case.
-    pub fn find(&self, text: &str) -> Option<&str> {
+    pub(crate) fn find(&self, text: &str) -> Option<&str> {
         if self.is_empty() {
             return None;
         }

@@ -49,7 +49,7 @@ mod markup;
 pub mod number;
 pub mod parts;
 pub mod stage;
-pub mod still;
+mod still;
 pub mod storyboard;
 pub mod style;
 

@@ -12,23 +12,23 @@ pub struct Percent(pub i32);
 
 impl Percent {
     /// No length at all.
-    pub const ZERO: Percent = Percent(0);
+    pub(crate) const ZERO: Percent = Percent(0);
     /// The whole length.
-    pub const FULL: Percent = Percent(100);
+    pub(crate) const FULL: Percent = Percent(100);
 
     /// Returns this part of a length, rounded towards zero: 138% of 27 is 37.
     #[inline]
-    pub const fn of(self, whole: i32) -> i32 {
+    pub(crate) const fn of(self, whole: i32) -> i32 {
         whole * self.0 / 100
     }
 
     /// Returns how much `part` is of `whole`, rounded towards zero.
-    pub const fn ratio(part: i32, whole: i32) -> Percent {
+    pub(crate) const fn ratio(part: i32, whole: i32) -> Percent {
         Percent(100 * part / whole)
     }
 
     /// Returns the width of a bold text, relative to its font size.
-    pub fn bold_width(text: &str) -> Percent {
+    pub(crate) fn bold_width(text: &str) -> Percent {
         Percent(measure::bold_text_width(text, 100))
     }
 
@@ -38,7 +38,7 @@ impl Percent {
     }
 
     /// Returns it as the factor of a `scale` transform: 1.5 for 150%.
-    pub fn to_factor(self) -> f64 {
+    pub(crate) fn to_factor(self) -> f64 {
         f64::from(self.0) / 100.0
     }
 }
@@ -96,7 +96,7 @@ pub fn format_two_decimals_max(value: f64) -> String {
 }
 
 /// Formats a length in percent of the font size as `em`.
-pub fn format_percent_as_em(Percent(percent): Percent) -> String {
+pub(crate) fn format_percent_as_em(Percent(percent): Percent) -> String {
     // Every picture has hundreds of these, and integers print several times as fast as floats.
     let sign = if percent < 0 { "-" } else { "" };
     let whole = percent.unsigned_abs() / 100;
@@ -108,7 +108,7 @@ pub fn format_percent_as_em(Percent(percent): Percent) -> String {
 }
 
 /// Converts a number of values or actors.
-pub fn count_to_i32(count: usize) -> i32 {
+pub(crate) fn count_to_i32(count: usize) -> i32 {
     i32::try_from(count).expect("a scene limits what it shows")
 }
 

@@ -8,7 +8,7 @@ use zip::write::SimpleFileOptions;
 use zip::{CompressionMethod, DateTime, ZipArchive, ZipWriter};
 
 /// The name of the guide that explains how to open the deck.
-pub const GUIDE_FILE: &str = "HOW-TO-OPEN.txt";
+pub(crate) const GUIDE_FILE: &str = "HOW-TO-OPEN.txt";
 
 /// Files by their path.
 pub type Files = BTreeMap<String, Vec<u8>>;

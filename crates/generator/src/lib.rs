@@ -34,5 +34,5 @@
 
 pub mod archive;
 pub mod page;
-pub mod rules;
+mod rules;
 pub mod site;

@@ -31,7 +31,7 @@ impl Algorithm {
     ];
 
     /// Resolves the names in `raw`. Returns `None` if no rule is left. Errors go to `reader`.
-    pub fn resolve(
+    pub(crate) fn resolve(
         raw: &RawScene,
         protocol: &str,
         program: Arc<Program>,

@@ -18,7 +18,7 @@ const ANSWER_CHARS_MAX: usize = 60;
 
 /// An answer as written.
 #[derive(Clone, Debug)]
-pub struct RawAnswer {
+pub(crate) struct RawAnswer {
     say: Spanned<String>,
     /// The key that makes it right, and its value, which is empty for `right`.
     right: Option<(RightnessKey, Spanned<String>)>,
@@ -77,7 +77,7 @@ impl Answer {
 }
 
 /// Parses the table of one answer.
-pub fn parse_answer(mut keys: TableReader<'_>) -> Option<RawAnswer> {
+pub(crate) fn parse_answer(mut keys: TableReader<'_>) -> Option<RawAnswer> {
     let reader = keys.reader;
     let span = keys.span().clone();
     let say = keys.take_string("say");
@@ -123,7 +123,7 @@ pub fn parse_answer(mut keys: TableReader<'_>) -> Option<RawAnswer> {
 
 /// Resolves the claims and conditions of answers against the protocol. Returns `None` after errors,
 /// which go to `reader`.
-pub fn resolve_answers(
+pub(crate) fn resolve_answers(
     raw: &[RawAnswer],
     program: &Program,
     reader: &Reader,

@@ -32,7 +32,7 @@ pub struct RoleIndex(usize);
 
 impl RoleIndex {
     /// The role that a cast lists first.
-    pub const FIRST: RoleIndex = RoleIndex(0);
+    pub(crate) const FIRST: RoleIndex = RoleIndex(0);
 
     /// Lists the roles that come after this one and before `later`.
     pub fn roles_until(self, later: RoleIndex) -> impl ExactSizeIterator<Item = RoleIndex> {
@@ -86,7 +86,7 @@ pub struct Actor {
 
 impl Cast {
     /// Creates a cast from the name of each role and its number of actors.
-    pub fn new(roles: Vec<(String, u8)>, display_names: RoleNames) -> Cast {
+    pub(crate) fn new(roles: Vec<(String, u8)>, display_names: RoleNames) -> Cast {
         Cast {
             roles,
             display_names,
@@ -119,7 +119,7 @@ impl Cast {
     }
 
     /// Changes the number of actors of a role.
-    pub fn resize_role(&mut self, role: RoleIndex, n_actors: u8) {
+    pub(crate) fn resize_role(&mut self, role: RoleIndex, n_actors: u8) {
         let (_, size) = &mut self.roles[role];
         *size = n_actors;
     }
@@ -135,7 +135,7 @@ impl Cast {
     }
 
     /// Whether an actor belongs to this cast.
-    pub fn contains(&self, actor: Actor) -> bool {
+    pub(crate) fn contains(&self, actor: Actor) -> bool {
         self.has_role(actor.role) && (1..=self.role_size(actor.role)).contains(&actor.number)
     }
 
@@ -191,7 +191,7 @@ impl Cast {
     }
 
     /// Returns whether a picture may shorten the name of an actor to this: `R3`, or `A` for Ada.
-    pub fn is_abbreviation(&self, actor: Actor, short: &str) -> bool {
+    pub(crate) fn is_abbreviation(&self, actor: Actor, short: &str) -> bool {
         let called = self.display_names.get(self.role_name(actor));
         let short = short.to_lowercase();
         if let Some(own) = called.and_then(|called| abbreviate_custom_name(called, actor.number)) {
@@ -204,7 +204,7 @@ impl Cast {
 
     /// Looks up one actor (`acceptor 2`) or all actors of a role (`acceptor`). The result is empty
     /// for an unknown name.
-    pub fn find_actors(&self, actor_or_role: &str) -> Vec<Actor> {
+    pub(crate) fn find_actors(&self, actor_or_role: &str) -> Vec<Actor> {
         if let Some(role) = self.role_index(actor_or_role) {
             return self.actors_of_role(role).collect();
         }

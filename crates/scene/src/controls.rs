@@ -63,7 +63,7 @@ pub struct AimedFault {
 
 impl Controls {
     /// Resolves the names in `raw` for a scene that opens after `opening`. Errors go to `reader`.
-    pub fn resolve(
+    pub(crate) fn resolve(
         raw: &RawScene,
         rules: Rules<'_>,
         opening: &Timeline,

@@ -125,7 +125,7 @@ impl ParsedScene {
 
     /// Returns it as the scripts and style sheets of earlier versions expect: as cards with all
     /// registers, and without a diagram.
-    pub fn into_cards(mut self) -> ParsedScene {
+    pub(crate) fn into_cards(mut self) -> ParsedScene {
         self.view = View::Cards;
         self.diagram = None;
         self.options.outlines.clear();
@@ -140,7 +140,7 @@ impl ParsedScene {
 
     /// Returns it with the texts of its picture translated. The registers of a scene that plays are
     /// left alone, because they are translated with its protocol.
-    pub fn translated(mut self, translate_text: &dyn Fn(&str) -> String) -> ParsedScene {
+    pub(crate) fn translated(mut self, translate_text: &dyn Fn(&str) -> String) -> ParsedScene {
         let titles = self.cluster.iter_mut().map(|cluster| &mut cluster.title);
         let texts = titles
             .chain(&mut self.description)

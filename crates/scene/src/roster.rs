@@ -46,7 +46,7 @@ impl Roster {
     }
 
     /// Whether an actor takes part in runs. In a scene without errors, the whole cast does.
-    pub fn contains(&self, actor: Actor) -> bool {
+    pub(crate) fn contains(&self, actor: Actor) -> bool {
         self.actors.contains(&actor)
     }
 
@@ -73,7 +73,10 @@ impl Roster {
     }
 
     /// Returns each actor with its state in a world, in the order of their ids.
-    pub fn states<'w>(&self, world: &'w World) -> impl Iterator<Item = (Actor, &'w ActorState)> {
+    pub(crate) fn states<'w>(
+        &self,
+        world: &'w World,
+    ) -> impl Iterator<Item = (Actor, &'w ActorState)> {
         assert_eq!(
             world.actors.len(),
             self.actors.len(),
@@ -93,7 +96,7 @@ impl Roster {
     }
 
     /// Returns the actors that the sentence of a beat tells readers to look at.
-    pub fn subjects(&self, beat: &Beat) -> Vec<Actor> {
+    pub(crate) fn subjects(&self, beat: &Beat) -> Vec<Actor> {
         beat.look.iter().map(|id| self.actor(*id)).collect()
     }
 }

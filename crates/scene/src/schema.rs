@@ -49,7 +49,7 @@ macro_rules! scene_keys {
         /// A scene as it is written. A missing key is `None` or empty.
         #[derive(Clone, Debug)]
         #[deny(dead_code, reason = "a key that nothing reads would be ignored silently")]
-        pub struct RawScene {
+        pub(crate) struct RawScene {
             $($(#[$doc])+ pub $name: $type,)+
         }
 
@@ -309,7 +309,7 @@ impl SceneKey {
 
     /// Whether the key still applies after a reader has switched a line or changed a number. The
     /// sentences of a story could then be false, but a dare is searched again.
-    pub fn applies_to_variants(self) -> bool {
+    pub(crate) fn applies_to_variants(self) -> bool {
         matches!(self.spec().purpose, Purpose::Setup | Purpose::Challenge)
     }
 
@@ -352,7 +352,7 @@ type Table<T> = Vec<(Spanned<String>, T)>;
 
 /// The value of `cast`.
 #[derive(Clone, Debug, Default)]
-pub enum RawCast {
+pub(crate) enum RawCast {
     /// The scene has no such key.
     #[default]
     Missing,
@@ -363,12 +363,12 @@ pub enum RawCast {
 }
 
 /// The help for a scene without a usable cast.
-pub const CAST_HELP: &str =
+pub(crate) const CAST_HELP: &str =
     "list the roles and their numbers of actors: `cast = { client = 1, server = 1 }`";
 
 /// The value of `cluster`.
 #[derive(Clone, Debug)]
-pub struct RawCluster {
+pub(crate) struct RawCluster {
     /// The title of the box.
     pub title: Text,
     /// The roles in the box; empty for all.
@@ -379,7 +379,7 @@ pub struct RawCluster {
 
 /// An item of `buttons`.
 #[derive(Clone, Debug)]
-pub struct RawButton {
+pub(crate) struct RawButton {
     /// The text on the button, in Markdown.
     pub say: Spanned<String>,
     /// The clicks that it stands for.
@@ -388,7 +388,7 @@ pub struct RawButton {
 
 /// The value of `switches` or `rules`.
 #[derive(Clone, Debug, Default)]
-pub struct NamesOrAll {
+pub(crate) struct NamesOrAll {
     /// The span of `true`, if the scene asks for all that there are.
     pub all: Option<Span>,
     /// Otherwise, the names that it lists.
@@ -405,7 +405,7 @@ trait KeyType: Default {
 
 /// The key `fill` as it is written: roles with the names of registers.
 #[derive(Clone, Debug, Default)]
-pub struct RawFills {
+pub(crate) struct RawFills {
     pub by_role: Table<Spanned<String>>,
 }
 

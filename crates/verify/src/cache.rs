@@ -51,7 +51,7 @@ pub struct ResultCache {
 }
 
 /// Returns the cache key for a search. `input` must contain everything that its result depends on.
-pub fn cache_key(input: &impl Serialize) -> String {
+pub(crate) fn cache_key(input: &impl Serialize) -> String {
     sha256_prefix(&to_json(&(VERSION, input)))
 }
 

@@ -17,7 +17,7 @@ const PAGE_COST_MAX: u64 = 500_000;
 
 /// Reports the claims and rules that are too expensive with this cast, and returns whether there
 /// are any. `cast_span` points to the search or scene that sets the cast.
-pub fn report_expensive_claims_and_rules(
+pub(crate) fn report_expensive_claims_and_rules(
     program: &Program,
     cluster: &Cluster,
     cast_span: &Span,
@@ -62,7 +62,7 @@ fn report_expensive_rules(
 
 /// Reports the claims that are too expensive for a page to evaluate while the scene plays, and
 /// returns whether there are any.
-pub fn report_expensive_page_claims(play: &Play, diagnostics: &mut Diagnostics) -> bool {
+pub(crate) fn report_expensive_page_claims(play: &Play, diagnostics: &mut Diagnostics) -> bool {
     let displayed = play.displayed_judge_claims().map(|(claim, ..)| claim);
     let requested = play.requested_claim().into_iter().filter(|claim_to_find| {
         claim_to_find.kind != ClaimKind::Eventually && claim_to_find.register.is_none()

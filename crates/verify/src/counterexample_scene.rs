@@ -13,7 +13,7 @@ use words::capitalize_sentences;
 
 /// Returns the TOML of a scene that shows `counterexample`, with one sentence per move. Returns
 /// `None` if the run is empty, violates no invariant, or cannot be expressed as a story.
-pub fn counterexample_to_toml(
+pub(crate) fn counterexample_to_toml(
     spec: &SearchSpec<'_>,
     protocol: &str,
     counterexample: &Counterexample,

@@ -62,7 +62,10 @@ fn hint_to_declare_role_outside(role: &Role) -> String {
 
 /// Returns a help line that explains why clients crash, if there is an undeclared client role for
 /// which `crashes` holds; otherwise an empty string.
-pub fn client_crash_hint(program: &Program, mut crashes: impl FnMut(&Role) -> bool) -> String {
+pub(crate) fn client_crash_hint(
+    program: &Program,
+    mut crashes: impl FnMut(&Role) -> bool,
+) -> String {
     let Some(role) = find_undeclared_client_role(program).filter(|role| crashes(role)) else {
         return String::new();
     };

@@ -40,7 +40,7 @@ struct RunDescription {
 
 /// Returns the error for a counterexample. `search_span` points to the search or scene that found
 /// it, and `is_shortest` says whether no shorter one exists.
-pub fn counterexample_error(
+pub(crate) fn counterexample_error(
     spec: &SearchSpec<'_>,
     counterexample: &Counterexample,
     search_span: &Span,
@@ -462,7 +462,7 @@ fn format_claim_registers(rules: Rules<'_>, claim: &Claim, end: &World) -> Strin
 
 /// Returns a warning if a search stopped before it had visited every state, unless it reached the
 /// `states` limit of its own line.
-pub fn incomplete_search_warning(
+pub(crate) fn incomplete_search_warning(
     program: &Program,
     result: &SearchResult,
     search: &Search,
@@ -489,7 +489,7 @@ pub fn incomplete_search_warning(
 }
 
 /// Returns a warning if the state space is infinite, pointing to the rule that causes the growth.
-pub fn unbounded_search_warning(
+pub(crate) fn unbounded_search_warning(
     program: &Program,
     result: &SearchResult,
     search_span: &Span,
@@ -545,7 +545,7 @@ pub fn unbounded_search_warning(
 }
 
 /// Returns a warning for each `possible` or `eventually` claim that a search could not decide.
-pub fn undecided_claim_warnings(
+pub(crate) fn undecided_claim_warnings(
     program: &Program,
     result: &SearchResult,
     search_span: &Span,
@@ -566,7 +566,7 @@ pub fn undecided_claim_warnings(
 }
 
 /// Describes a claim as a clause that can follow "whether".
-pub fn describe_claim_as_clause(program: &Program, id: ClaimId) -> String {
+pub(crate) fn describe_claim_as_clause(program: &Program, id: ClaimId) -> String {
     let claim = &program.claims[id];
     match claim.forbidden_change() {
         Some(_) => describe_violated_claim(program, id),

@@ -6,7 +6,7 @@ use crate::caption::tree::{Kind, Marker, Node};
 const COLUMN_PERCENT_MIN: u32 = 10;
 
 /// Returns a quotation, or a box if it begins with that marker. The rest of that line is the title.
-pub fn build_quote(mut blocks: Vec<Node>) -> Node {
+pub(crate) fn build_quote(mut blocks: Vec<Node>) -> Node {
     let Some(kind) = blocks.first().and_then(box_kind_at_start) else {
         return Node::new(Kind::Quote(None), blocks);
     };
@@ -24,7 +24,7 @@ pub fn build_quote(mut blocks: Vec<Node>) -> Node {
 }
 
 /// Turns the definition of a footnote into small text that begins with its number.
-pub fn build_footnote(number: usize, mut blocks: Vec<Node>) -> Vec<Node> {
+pub(crate) fn build_footnote(number: usize, mut blocks: Vec<Node>) -> Vec<Node> {
     if blocks
         .first()
         .is_none_or(|block| block.kind != Kind::Paragraph)
@@ -47,7 +47,7 @@ pub fn build_footnote(number: usize, mut blocks: Vec<Node>) -> Vec<Node> {
 }
 
 /// Puts the blocks between the markers of columns into columns.
-pub fn build_columns(blocks: Vec<Node>) -> Vec<Node> {
+pub(crate) fn build_columns(blocks: Vec<Node>) -> Vec<Node> {
     let mut output = Vec::with_capacity(blocks.len());
     let mut columns: Vec<Node> = Vec::new();
     // The index in `output` at which the last columns ended.
@@ -112,7 +112,7 @@ fn wrap_if_visible(block: Kind, mut nodes: Vec<Node>) -> Vec<Node> {
 }
 
 /// Gives the columns without a width what the others leave, if any has one.
-pub fn share_remaining_width(columns: &mut [Node]) {
+pub(crate) fn share_remaining_width(columns: &mut [Node]) {
     let mut given = 0_u32;
     let mut n_others = 0;
     for column in columns.iter() {

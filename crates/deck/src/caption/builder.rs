@@ -10,7 +10,7 @@ use crate::markdown::markers::{self, Piece};
 
 /// A tree that is being read.
 #[derive(Default)]
-pub struct TreeBuilder {
+pub(crate) struct TreeBuilder {
     /// The nodes that are complete and whose parent is not.
     nodes: Vec<Node>,
     /// The open elements, each with the index of its first child in `nodes`.

@@ -19,7 +19,7 @@ const NESTING_DEPTH_MAX: usize = 16;
 
 /// Checks the Markdown events of one text, in their order.
 #[derive(Default)]
-pub struct Checker {
+pub(crate) struct Checker {
     /// The number of Markdown elements that are currently open.
     pub depth: usize,
     /// The inline HTML tags that are currently open, with their ranges.
@@ -367,7 +367,7 @@ impl Checker {
 }
 
 /// Warns about the markup of other programs in running text that readers see.
-pub fn warn_about_other_tools_markup(input: &mut Input<'_>, range: Range<usize>) {
+pub(crate) fn warn_about_other_tools_markup(input: &mut Input<'_>, range: Range<usize>) {
     if input.kind == TextKind::Notes {
         return;
     }

@@ -16,7 +16,7 @@ const DIAGRAM_LANGUAGES: [&str; 5] = ["d2", "dot", "graphviz", "plantuml", "puml
 const PSEUDOCODE_LANGUAGES: [&str; 2] = ["algorithm", "pseudocode"];
 
 /// Renders a code block. Protocols have the same colours as in the listing beside a picture.
-pub fn render_code_block(
+pub(crate) fn render_code_block(
     input: &mut Input<'_>,
     kind: &CodeBlockKind<'_>,
     source: String,

@@ -25,7 +25,7 @@ const FILE_BYTES_MAX: usize = 64_000;
 const UNMARKED: &str = "this diagram is not marked as Mermaid, so readers see its source";
 
 /// Whether a block of code is marked as Mermaid, perhaps with options.
-pub fn is_mermaid(kind: &CodeBlockKind<'_>) -> bool {
+pub(crate) fn is_mermaid(kind: &CodeBlockKind<'_>) -> bool {
     matches!(kind, CodeBlockKind::Fenced(info) if names_mermaid(info))
 }
 

@@ -9,7 +9,7 @@ use math_core::MathDisplay;
 use std::ops::Range;
 
 /// Converts the formula at `range`, which includes its dollar signs.
-pub fn convert_formula(
+pub(crate) fn convert_formula(
     input: &mut Input<'_>,
     latex: &str,
     is_block: bool,
@@ -36,7 +36,11 @@ pub fn convert_formula(
 }
 
 /// Returns the sanitized MathML of a formula in the pseudocode at `block`.
-pub fn render_in_pseudocode(input: &mut Input<'_>, latex: &str, block: &Range<usize>) -> String {
+pub(crate) fn render_in_pseudocode(
+    input: &mut Input<'_>,
+    latex: &str,
+    block: &Range<usize>,
+) -> String {
     match formula::latex_to_mathml(latex, MathDisplay::Inline, input.context.macros) {
         Ok(mut mathml) => {
             sanitizer::sanitize_from(&mut mathml, 0);

@@ -15,7 +15,7 @@ use crate::measure::bold_text_width;
 pub type FindFill<'a> = &'a dyn Fn(&str) -> Option<&'static str>;
 
 /// Returns the HTML of a text, which is expected to have about `capacity` bytes.
-pub fn write_html(tree: &Tree, capacity: usize, find_fill: FindFill<'_>) -> String {
+pub(crate) fn write_html(tree: &Tree, capacity: usize, find_fill: FindFill<'_>) -> String {
     let mut writer = HtmlWriter {
         html: String::with_capacity(capacity),
         find_fill,

@@ -9,7 +9,7 @@ use table::tsv::Cell;
 
 /// The purpose of a text, which decides what it may contain.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub enum TextKind {
+pub(crate) enum TextKind {
     /// The main text of a slide.
     SlideText,
     Caption,
@@ -20,7 +20,7 @@ pub enum TextKind {
 }
 
 /// A text with its surroundings. All ranges refer to `text`.
-pub struct Input<'a> {
+pub(crate) struct Input<'a> {
     /// The text of `markdown`.
     pub text: &'a str,
     pub markdown: &'a PreparedMarkdown,

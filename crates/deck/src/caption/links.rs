@@ -8,7 +8,7 @@ pub const MORE: &str = "#more";
 /// The prefixes of external URLs.
 const URL_PREFIXES: [&str; 3] = ["https://", "http://", "mailto:"];
 /// The schemes of these URLs.
-pub const SCHEMES: [&str; 3] = ["https", "http", "mailto"];
+pub(crate) const SCHEMES: [&str; 3] = ["https", "http", "mailto"];
 /// The ASCII characters that a URL cannot contain as they are.
 const NOT_IN_URLS: &AsciiSet = &CONTROLS
     .add(b' ')
@@ -24,7 +24,7 @@ const NOT_IN_URLS: &AsciiSet = &CONTROLS
     .add(b'}');
 
 /// Returns whether a link target is a web or mail URL.
-pub fn is_external_url(target: &str) -> bool {
+pub(crate) fn is_external_url(target: &str) -> bool {
     URL_PREFIXES.iter().any(|start| {
         let first = target.get(..start.len());
         target.len() > start.len() && first.is_some_and(|first| first.eq_ignore_ascii_case(start))
@@ -32,7 +32,7 @@ pub fn is_external_url(target: &str) -> bool {
 }
 
 /// Returns whether a link target is a page of another deck of the same site: `../raft/3.html`.
-pub fn is_page_of_other_deck(target: &str) -> bool {
+pub(crate) fn is_page_of_other_deck(target: &str) -> bool {
     let Some(path) = target.strip_prefix("../") else {
         return false;
     };
@@ -43,7 +43,7 @@ pub fn is_page_of_other_deck(target: &str) -> bool {
 
 /// Returns whether a link target is such a page as a translation links to it, from one folder
 /// deeper: `../../raft/3.html`, or `../../raft/de/3.html`.
-pub fn is_link_from_translation(target: &str) -> bool {
+pub(crate) fn is_link_from_translation(target: &str) -> bool {
     let parts: Vec<&str> = target.split('/').collect();
     match parts[..] {
         ["..", "..", folder, page] => is_page_of_other_deck(&format!("../{folder}/{page}")),
@@ -55,7 +55,7 @@ pub fn is_link_from_translation(target: &str) -> bool {
 }
 
 /// Returns whether a link target is the name of a page, perhaps with a fragment.
-pub fn is_page_name(target: &str) -> bool {
+pub(crate) fn is_page_name(target: &str) -> bool {
     let name = target.split('#').next().unwrap_or_default();
     let is_plain = |byte: u8| byte.is_ascii_alphanumeric() || b".-".contains(&byte);
     name.bytes().all(is_plain) && name.ends_with(".html")
@@ -63,14 +63,14 @@ pub fn is_page_name(target: &str) -> bool {
 
 /// Returns whether the host name has non-ASCII letters, which links cannot contain. Browsers
 /// display such a name, but copy it as Punycode: `xn--…`.
-pub fn has_non_ascii_host(target: &str) -> bool {
+pub(crate) fn has_non_ascii_host(target: &str) -> bool {
     let (_, rest) = target.split_once("://").unwrap_or_default();
     let host = rest.split(['/', '?', '#']).next();
     !host.unwrap_or_default().is_ascii()
 }
 
 /// Returns the first URL within `range` of `text` that is not already a link or code.
-pub fn find_bare_url(text: &str, range: Range<usize>) -> Option<Range<usize>> {
+pub(crate) fn find_bare_url(text: &str, range: Range<usize>) -> Option<Range<usize>> {
     let mut from = range.start;
     while let Some(found) = text[from..range.end].find("http") {
         let start = from + found;
@@ -110,7 +110,7 @@ fn can_precede_bare_url(before: &str) -> bool {
 
 /// Returns the attributes that a link needs besides its target. A web page opens in a new tab, so
 /// that neither the slide nor a talk is lost, and it gets no referrer.
-pub fn new_tab_attributes(target: &str) -> &'static str {
+pub(crate) fn new_tab_attributes(target: &str) -> &'static str {
     let scheme = target.get(.."http".len()).unwrap_or_default();
     if is_external_url(target) && scheme.eq_ignore_ascii_case("http") {
         " target=\"_blank\" rel=\"noreferrer\""
@@ -120,7 +120,7 @@ pub fn new_tab_attributes(target: &str) -> &'static str {
 }
 
 /// Escapes a link target for the value of an attribute.
-pub fn escape_url(target: &str) -> String {
+pub(crate) fn escape_url(target: &str) -> String {
     let encoded = utf8_percent_encode(target, NOT_IN_URLS).to_string();
     encoded.replace('&', "&amp;")
 }

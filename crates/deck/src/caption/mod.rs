@@ -18,8 +18,8 @@ pub mod images;
 mod input;
 pub mod links;
 mod parse;
-pub mod quotes;
-pub mod sanitizer;
+mod quotes;
+pub(crate) mod sanitizer;
 mod steps;
 pub(super) mod tags;
 pub mod tree;
@@ -37,7 +37,7 @@ use std::borrow::Cow;
 use table::tsv::Cell;
 
 /// The remedy for anything that does not fit into the question of a flash card.
-pub const QUESTION_DETAILS_HELP: &str = "move it to a new column with the header `question \
+pub(crate) const QUESTION_DETAILS_HELP: &str = "move it to a new column with the header `question \
     details`, which is shown below the question; a table without a header needs one for that";
 
 /// A caption, ready for a page.
@@ -69,7 +69,7 @@ impl Caption {
     }
 
     /// Gives each link the target that `change` returns for it, or else makes it plain text.
-    pub fn change_links(&mut self, change: &impl Fn(&str) -> Option<String>) {
+    pub(crate) fn change_links(&mut self, change: &impl Fn(&str) -> Option<String>) {
         if self.tree.change_links(change) {
             self.html = html::write_html(&self.tree, self.html.len(), &|_| None);
         }
@@ -88,7 +88,7 @@ impl Caption {
 
 /// Renders the main text of a slide. Its images become the picture of the slide, unless they have a
 /// place of their own, and it can appear in steps.
-pub fn render_slide_text(
+pub(crate) fn render_slide_text(
     cell: &Cell<'_>,
     context: &CaptionContext<'_>,
     diagnostics: &mut Diagnostics,
@@ -124,7 +124,7 @@ pub fn render_sentence(
 }
 
 /// Renders a single line, such as a title. Invalid markup is shown as it is written.
-pub fn render_inline_markdown(
+pub(crate) fn render_inline_markdown(
     cell: &Cell<'_>,
     context: &CaptionContext<'_>,
     diagnostics: &mut Diagnostics,
@@ -148,7 +148,7 @@ pub fn render_inline_markdown(
 }
 
 /// Renders the blocks of a text as the lines of a heading. Reports nothing.
-pub fn render_blocks_as_lines(cell: &Cell<'_>, context: &CaptionContext<'_>) -> Caption {
+pub(crate) fn render_blocks_as_lines(cell: &Cell<'_>, context: &CaptionContext<'_>) -> Caption {
     fn flatten(nodes: Vec<Node>, line: &mut Vec<Node>) {
         for node in nodes {
             if !node.kind.is_block() {
@@ -170,7 +170,7 @@ pub fn render_blocks_as_lines(cell: &Cell<'_>, context: &CaptionContext<'_>) -> 
 
 /// Renders speaker notes. Invalid markup is shown as it is written, and the plain text is the
 /// Markdown source.
-pub fn render_speaker_notes(
+pub(crate) fn render_speaker_notes(
     cell: &Cell<'_>,
     context: &CaptionContext<'_>,
     diagnostics: &mut Diagnostics,

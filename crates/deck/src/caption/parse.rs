@@ -19,7 +19,7 @@ use pulldown_cmark::{
 use std::ops::Range;
 
 /// Parses a text. Returns `None` if it is nested too deeply.
-pub fn parse_text(mut input: Input<'_>) -> Option<(Tree, SlideImages)> {
+pub(crate) fn parse_text(mut input: Input<'_>) -> Option<(Tree, SlideImages)> {
     let mut options = Options::ENABLE_TABLES
         | Options::ENABLE_MATH
         | Options::ENABLE_STRIKETHROUGH

@@ -4,7 +4,7 @@
 //! pair there, the inner marks are the usual ones.
 
 /// Converts the quotation marks of one text, in the order in which they occur.
-pub struct QuoteLocalizer {
+pub(crate) struct QuoteLocalizer {
     marks: Option<[&'static str; 4]>,
     /// Whether a single mark has been opened.
     is_inner_open: bool,

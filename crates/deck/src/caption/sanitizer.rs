@@ -54,7 +54,7 @@ static ALLOW_LIST: LazyLock<ammonia::Builder<'static>> = LazyLock::new(|| {
 });
 
 /// Removes everything that is not allowed from the part of `html` that begins at `start`.
-pub fn sanitize_from(html: &mut String, start: usize) {
+pub(crate) fn sanitize_from(html: &mut String, start: usize) {
     if !can_skip_sanitizing(&html[start..]) {
         let clean = ALLOW_LIST.clean(&html[start..]).to_string();
         html.replace_range(start.., &clean);

@@ -14,7 +14,7 @@ pub struct Reveal {
 }
 
 /// Gives each block that is hidden at first its step, and returns the number of steps.
-pub fn number_steps(tree: &mut Tree, reveal: Reveal) -> usize {
+pub(crate) fn number_steps(tree: &mut Tree, reveal: Reveal) -> usize {
     let mut steps = Steps {
         is_one_by_one: reveal.is_one_by_one,
         is_paused: reveal.begins_with_pause,

@@ -7,7 +7,7 @@ const INLINE_TAGS: [&str; 12] = [
 
 /// A tag that authors may write.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub enum HtmlTag<'a> {
+pub(crate) enum HtmlTag<'a> {
     LineBreak,
     Start(&'static str),
     /// `<span class='…'>`, with its class.

@@ -134,12 +134,12 @@ impl Tree {
     }
 
     /// Returns the text without markup.
-    pub fn to_plain_text(&self, capacity: usize) -> String {
+    pub(crate) fn to_plain_text(&self, capacity: usize) -> String {
         nodes_to_plain_text(&self.0, capacity)
     }
 
     /// Changes the target of each link, or disables it. Returns whether anything has changed.
-    pub fn change_links(&mut self, change: &impl Fn(&str) -> Option<String>) -> bool {
+    pub(crate) fn change_links(&mut self, change: &impl Fn(&str) -> Option<String>) -> bool {
         fn walk(nodes: &mut [Node], change: &impl Fn(&str) -> Option<String>) -> bool {
             let mut has_changed = false;
             for node in nodes {
@@ -178,7 +178,7 @@ pub fn nodes_to_plain_text(nodes: &[Node], capacity: usize) -> String {
 
 impl Node {
     /// Creates a node that is there from the start.
-    pub fn new(kind: Kind, children: Vec<Node>) -> Node {
+    pub(crate) fn new(kind: Kind, children: Vec<Node>) -> Node {
         Node {
             kind,
             step: 0,
@@ -200,7 +200,7 @@ impl Node {
     }
 
     /// Whether it is a paragraph of nothing but images, of which the first has a width.
-    pub fn is_row_of_figures(&self) -> bool {
+    pub(crate) fn is_row_of_figures(&self) -> bool {
         if self.kind != Kind::Paragraph {
             return false;
         }
@@ -241,7 +241,7 @@ impl Node {
 
 impl Kind {
     /// Returns the name of its HTML element, which is empty if it has none.
-    pub fn tag(&self) -> &'static str {
+    pub(crate) fn tag(&self) -> &'static str {
         match self {
             Kind::Text(_) | Kind::SoftBreak | Kind::Marker(_) => "",
             Kind::Break => "br",
@@ -282,7 +282,7 @@ impl Kind {
     }
 
     /// Returns its words if it is a text.
-    pub fn as_text(&self) -> Option<&str> {
+    pub(crate) fn as_text(&self) -> Option<&str> {
         match self {
             Kind::Text(words) => Some(words),
             _ => None,

@@ -1,7 +1,7 @@
 //! Renders code blocks with the colours of their language, and with highlighted lines.
 
 pub mod highlight;
-pub mod pseudocode;
+pub(crate) mod pseudocode;
 
 use crate::code::highlight::escape_html;
 use std::collections::BTreeMap;
@@ -74,11 +74,11 @@ pub struct CodeBlock {
 type ColouredLines = (Vec<String>, bool);
 
 /// The lines that are highlighted at each stage. A stage without any highlights nothing.
-pub type Stages = Vec<Vec<RangeInclusive<usize>>>;
+pub(crate) type Stages = Vec<Vec<RangeInclusive<usize>>>;
 
 /// Splits the text after the backticks, such as `go {1|2-3}`, into the language and the stages.
 /// These are `None` if they are invalid.
-pub fn parse_info(info: &str) -> (String, Option<Stages>) {
+pub(crate) fn parse_info(info: &str) -> (String, Option<Stages>) {
     let (before, stages) = info.split_once('{').unwrap_or((info, ""));
     let language = before.split([' ', ',']).next().unwrap_or_default();
     let stages = stages.split('}').next().unwrap_or_default().trim();
@@ -94,7 +94,7 @@ pub fn parse_info(info: &str) -> (String, Option<Stages>) {
 }
 
 /// Returns each line of `code` as HTML, with colours if the language is known.
-pub fn colour_lines(code: &str, language: &str) -> ColouredLines {
+pub(crate) fn colour_lines(code: &str, language: &str) -> ColouredLines {
     // Each key that is typed in the editor renders all slides again, and grammars are slow.
     static CACHE: Mutex<BTreeMap<[String; 2], ColouredLines>> = Mutex::new(BTreeMap::new());
 
@@ -109,7 +109,7 @@ pub fn colour_lines(code: &str, language: &str) -> ColouredLines {
 }
 
 /// Wraps the lines of HTML that are highlighted at any stage. Returns whether there are any.
-pub fn mark_lines(lines: &mut [String], stages: &Stages) -> bool {
+pub(crate) fn mark_lines(lines: &mut [String], stages: &Stages) -> bool {
     let mut has_marks = false;
     for (number, line) in (1..).zip(lines) {
         let mut marked_stages = Vec::new();

@@ -14,7 +14,7 @@ const TRAILING_KEYWORDS: [&str; 2] = ["do", "then"];
 const COMMENT_SIGNS: [&str; 2] = ["//", "▷"];
 
 /// Renders a line as HTML. Keywords are bold by themselves if `has_automatic_keywords`.
-pub fn render_line(
+pub(crate) fn render_line(
     line: &str,
     has_automatic_keywords: bool,
     render_formula: &mut dyn FnMut(&str) -> String,

@@ -17,7 +17,7 @@ use table::toml_reader::to_toml_string_literal;
 const HEADER_CHARS_MAX: usize = 60;
 
 /// The uses that we propose for the ignored columns of a table.
-pub struct Advice<'a> {
+pub(crate) struct Advice<'a> {
     schema: &'a SlideSchema,
     found: &'a [FoundColumn],
     /// The current use of each column. Empty if they could not be assigned.
@@ -240,7 +240,7 @@ impl<'a> Advice<'a> {
 }
 
 /// Returns the use that a column would have in a table without our own header.
-pub fn use_if_left_out(column: &FoundColumn) -> Option<ColumnUse> {
+pub(crate) fn use_if_left_out(column: &FoundColumn) -> Option<ColumnUse> {
     match meaning_of(&column.header)? {
         Meaning::Text | Meaning::List if bare_name(&column.header) != TEXT.key() => Some(TEXT),
         Meaning::Point => Some(ColumnUse::Point),
@@ -249,7 +249,7 @@ pub fn use_if_left_out(column: &FoundColumn) -> Option<ColumnUse> {
     }
 }
 
-pub fn quote_header(column: &FoundColumn) -> String {
+pub(crate) fn quote_header(column: &FoundColumn) -> String {
     format!(
         "`{}`",
         truncate_for_message(&column.header).replace('\n', " ")
@@ -257,7 +257,7 @@ pub fn quote_header(column: &FoundColumn) -> String {
 }
 
 /// Whether advice may name a column for the slides: it has words, and does not sound private.
-pub fn could_be_shown(column: &FoundColumn) -> bool {
+pub(crate) fn could_be_shown(column: &FoundColumn) -> bool {
     const PRIVATE_WORDS: [&str; 8] = [
         "note",
         "notiz",
@@ -305,7 +305,7 @@ fn count_words(column: &FoundColumn) -> usize {
 
 /// Whether a column sounds like the back of a flash card, which must not be shown at once.
 /// Whether a word of the header names the answer or the back of a card.
-pub fn is_like_answer(column: &FoundColumn) -> bool {
+pub(crate) fn is_like_answer(column: &FoundColumn) -> bool {
     const WORDS: &str = "answer answers correct correctanswer solution back antwort lösung richtig \
                          rückseite übersetzung bedeutung réponse verso traduction définition \
                          respuesta solución reverso traducción definición risposta resposta \

@@ -25,7 +25,10 @@ impl SlideSchema {
     /// # Errors
     ///
     /// If two columns could be meant, or none.
-    pub fn assign_uses(&self, found: &[FoundColumn]) -> Result<Vec<ColumnUse>, Box<Diagnostic>> {
+    pub(crate) fn assign_uses(
+        &self,
+        found: &[FoundColumn],
+    ) -> Result<Vec<ColumnUse>, Box<Diagnostic>> {
         let mut header = ColumnAssignment {
             schema: self,
             found,
@@ -140,7 +143,7 @@ impl Schema for SlideSchema {
 }
 
 /// Says how the columns are read, unless they have our own names.
-pub fn describe_uses(found: &[FoundColumn], uses: &[ColumnUse]) -> Option<String> {
+pub(crate) fn describe_uses(found: &[FoundColumn], uses: &[ColumnUse]) -> Option<String> {
     let mut read = Vec::new();
     let mut ignored = Vec::new();
     let mut has_other_names = !has_own_header(found);

@@ -3,9 +3,9 @@
 //! The header parser, messages, completion, translation, the editor and the test of
 //! `docs/decks.md` all read this table. Messages list the columns in its order.
 
-pub mod advice;
-pub mod assign;
-pub mod names;
+pub(crate) mod advice;
+pub(crate) mod assign;
+pub(crate) mod names;
 pub mod uses;
 
 use serde::{Deserialize, Serialize};
@@ -160,7 +160,7 @@ pub enum Presence {
 
 impl SlideColumn {
     /// Looks up a column by its name in the header.
-    pub fn from_name(name: &str) -> Option<SlideColumn> {
+    pub(crate) fn from_name(name: &str) -> Option<SlideColumn> {
         let mut columns = SlideColumn::ALL.iter().copied();
         columns.find(|column| column.name() == name)
     }

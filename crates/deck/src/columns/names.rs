@@ -2,7 +2,7 @@
 
 /// What people mean by the name of a column.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Meaning {
+pub(crate) enum Meaning {
     /// Some spelling of “title”, which comes before its synonyms.
     Title,
     Heading,
@@ -58,7 +58,7 @@ const SUFFIXES: [&str; 8] = [
 ];
 
 /// Returns what a header means, if it is a common name.
-pub fn meaning_of(header: &str) -> Option<Meaning> {
+pub(crate) fn meaning_of(header: &str) -> Option<Meaning> {
     let name = simplify(header);
     if name == "slide" || name.is_empty() && header.contains(['#', '№']) {
         return Some(Meaning::Number);
@@ -78,7 +78,7 @@ pub fn meaning_of(header: &str) -> Option<Meaning> {
 }
 
 /// Returns the letter or digit of a column that may be one of several choices: `B`, or `Option 2`.
-pub fn choice_label(header: &str) -> Option<char> {
+pub(crate) fn choice_label(header: &str) -> Option<char> {
     const WORDS: &str = "option opt choice answer alternative antwort choix réponse opción";
     let mut name = simplify(header);
     let label = name.pop()?;

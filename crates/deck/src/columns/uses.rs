@@ -9,7 +9,7 @@ use table::toml_reader::{self, TableReader};
 
 /// The use of a column. The parts of a caption are in the order in which they are shown.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum ColumnUse {
+pub(crate) enum ColumnUse {
     /// One of our own columns. Several can be the caption, and each is then a paragraph.
     Own(SlideColumn),
     /// A caption that appears after a pause.
@@ -79,7 +79,7 @@ impl SlideSchema {
     }
 
     /// Takes `[columns]` from the keys of `deck.toml`.
-    pub fn take(settings: &mut TableReader<'_>) -> SlideSchema {
+    pub(crate) fn take(settings: &mut TableReader<'_>) -> SlideSchema {
         let mut schema = SlideSchema::default();
         let Some(mut keys) = settings.take_table("columns") else {
             return schema;

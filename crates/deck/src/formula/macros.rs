@@ -96,7 +96,7 @@ impl Macros {
     }
 
     /// Expands these macros, the built-in ones, and those that the formula itself defines.
-    pub fn expand<'f>(&self, latex: &'f str) -> Result<Cow<'f, str>, String> {
+    pub(crate) fn expand<'f>(&self, latex: &'f str) -> Result<Cow<'f, str>, String> {
         let mut local = Macros::default();
         let mut text = Cow::Borrowed(latex);
         let mut scan_start = 0;

@@ -22,7 +22,7 @@ const BOX_AS_STRIKE: &str = "<menclose notation=\"updiagonalstrike\"><mrow><mtex
 const BOX_START: &str = "<menclose notation=\"box\"><mrow>";
 
 /// An error in a formula.
-pub struct FormulaError {
+pub(crate) struct FormulaError {
     /// The range of the error in the formula.
     pub range: Range<usize>,
     /// The error message.
@@ -32,7 +32,7 @@ pub struct FormulaError {
 }
 
 /// Converts a formula to inline or block MathML.
-pub fn latex_to_mathml(
+pub(crate) fn latex_to_mathml(
     latex: &str,
     display: MathDisplay,
     macros: &Macros,
@@ -71,7 +71,7 @@ pub fn latex_to_mathml(
 }
 
 /// Decodes the entities in a formula that has been stored as HTML, such as `a &lt; b`.
-pub fn decode_entities(latex: &str) -> String {
+pub(crate) fn decode_entities(latex: &str) -> String {
     let mut parts = latex.split('&');
     let mut output = parts.next().unwrap_or_default().to_string();
     for part in parts {

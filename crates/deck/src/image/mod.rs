@@ -3,10 +3,10 @@
 //!
 //! An SVG in an `<img>` cannot run scripts or load anything.
 
-pub mod options;
+pub(crate) mod options;
 pub mod pdf_page;
 pub mod raster_image;
-pub mod svg_image;
+mod svg_image;
 pub mod uses;
 
 use crate::code::highlight::escape_html;
@@ -90,7 +90,7 @@ impl Image {
     }
 
     /// Returns an `<img>` element with the alt text `description`.
-    pub fn to_img_tag(&self, description: &str) -> String {
+    pub(crate) fn to_img_tag(&self, description: &str) -> String {
         let Image {
             data_url,
             width,
@@ -105,7 +105,7 @@ impl Image {
 
     /// Returns the CSS declarations that make the image an element's background, with its aspect
     /// ratio.
-    pub fn to_css_background(&self) -> String {
+    pub(crate) fn to_css_background(&self) -> String {
         let Image {
             data_url,
             width,

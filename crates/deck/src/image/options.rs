@@ -10,7 +10,7 @@ const REM_PIXELS: f64 = 16.0;
 
 /// The place and the size that an author wants for an image.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
-pub struct ImageOptions {
+pub(crate) struct ImageOptions {
     /// The side of the text: `left` or `right`.
     pub side: Option<&'static str>,
     /// Whether it fills the slide.
@@ -21,7 +21,7 @@ pub struct ImageOptions {
 
 /// The width of an image.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub enum Width {
+pub(crate) enum Width {
     /// A part of the width of the text or the column.
     Percent(f64),
     /// A length on a slide of 1280 by 720 pixels.

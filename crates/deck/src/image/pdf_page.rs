@@ -126,7 +126,7 @@ impl PageText {
 
     /// Returns the SVG that lies on top of a page of this size. `resolve_link` returns the address
     /// for a target, or `None` to leave the link out.
-    pub fn to_overlay(
+    pub(crate) fn to_overlay(
         &self,
         width: usize,
         height: usize,

@@ -6,7 +6,7 @@ use imagesize::{Compression, ImageType};
 use unicode_normalization::UnicodeNormalization;
 
 /// The format and the size of a raster image.
-pub struct RasterHeader {
+pub(crate) struct RasterHeader {
     /// The subtype of its media type, such as `png`.
     pub media_subtype: &'static str,
     /// Its width in pixels.
@@ -21,14 +21,14 @@ pub fn normalize_to_nfc(name: &str) -> String {
 }
 
 /// Encodes a raster image as a `data:` URL. Returns `None` if the format is not supported.
-pub fn to_data_url(image_bytes: &[u8]) -> Option<String> {
+pub(crate) fn to_data_url(image_bytes: &[u8]) -> Option<String> {
     let subtype = detect_format_and_size(image_bytes)?.media_subtype;
     let data = BASE64_STANDARD.encode(image_bytes);
     Some(format!("data:image/{subtype};base64,{data}"))
 }
 
 /// Reads the header of a raster image. Returns `None` if the format is not supported.
-pub fn detect_format_and_size(bytes: &[u8]) -> Option<RasterHeader> {
+pub(crate) fn detect_format_and_size(bytes: &[u8]) -> Option<RasterHeader> {
     let media_subtype = match imagesize::image_type(bytes).ok()? {
         ImageType::Gif => "gif",
         ImageType::Heif(Compression::Av1) => "avif",

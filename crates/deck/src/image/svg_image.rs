@@ -22,7 +22,7 @@ const LINKED_BYTES_MAX: usize = 64 << 20;
 
 /// Why a file cannot be shown as an SVG.
 #[derive(Debug)]
-pub enum SvgError {
+pub(crate) enum SvgError {
     /// It is something else.
     Invalid,
     /// It links to more than this.
@@ -30,7 +30,7 @@ pub enum SvgError {
 }
 
 /// A self-contained SVG.
-pub struct SvgImage {
+pub(crate) struct SvgImage {
     /// Its text.
     pub text: String,
     /// Its width and height in pixels.
@@ -40,7 +40,7 @@ pub struct SvgImage {
 }
 
 /// Parses the SVG at `path`, and embeds its linked images.
-pub fn load_svg_embedding_images(
+pub(crate) fn load_svg_embedding_images(
     text: &str,
     path: &str,
     files: &BTreeMap<String, Vec<u8>>,

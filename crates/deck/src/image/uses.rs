@@ -29,7 +29,7 @@ pub fn list_image_names(text: &str) -> Vec<String> {
 }
 
 /// Returns an error at the text with which the images exceed the limit. Loads none of them.
-pub fn find_size_error<'t>(
+pub(crate) fn find_size_error<'t>(
     texts: impl Iterator<Item = Cell<'t>>,
     files: &BTreeMap<String, Vec<u8>>,
 ) -> Option<Diagnostic> {

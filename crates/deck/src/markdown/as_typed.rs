@@ -17,7 +17,7 @@ const MONTHS: &str = "jan januar january feb februar february mär märz march a
                       nov november dez dezember december";
 
 /// Returns the offset of a sign that looks like the start of a block, but belongs to the text.
-pub fn find_literal_sign(line: &str, is_only_line: bool) -> Option<usize> {
+pub(crate) fn find_literal_sign(line: &str, is_only_line: bool) -> Option<usize> {
     let text = line.trim_start();
     let is_lone_sign = is_only_line && ["-", "+", "*", ">", "#"].contains(&text.trim_end());
     let is_increase = is_only_line && text.strip_prefix("+ ").is_some_and(starts_with_amount);
@@ -40,7 +40,7 @@ pub fn find_literal_sign(line: &str, is_only_line: bool) -> Option<usize> {
 }
 
 /// Whether a text begins with a number, perhaps after a currency.
-pub fn starts_with_amount(text: &str) -> bool {
+pub(crate) fn starts_with_amount(text: &str) -> bool {
     let number = text
         .strip_prefix(['$', '€', '£', '¥', '.', '-', '−'])
         .unwrap_or(text);
@@ -48,7 +48,7 @@ pub fn starts_with_amount(text: &str) -> bool {
 }
 
 /// Counts the items of a numbered list, to notice one that has been given another number.
-pub struct ListNumbers {
+pub(crate) struct ListNumbers {
     first: u64,
     next: u64,
     /// Whether all items so far are numbered 1, or all 0, which asks Markdown to count them.
@@ -84,7 +84,7 @@ impl ListNumbers {
 
 /// Returns the ranges of the file names with spaces in a line, as in `![A](my photo (1).png)`.
 /// Markdown would need `<` and `>` around them.
-pub fn find_image_names_with_spaces(line: &str) -> Vec<Range<usize>> {
+pub(crate) fn find_image_names_with_spaces(line: &str) -> Vec<Range<usize>> {
     let mut names = Vec::new();
     let mut done = 0;
     while let Some((before, image)) = line[done..].split_once("![")
@@ -107,7 +107,7 @@ pub fn find_image_names_with_spaces(line: &str) -> Vec<Range<usize>> {
 }
 
 /// Returns `text` up to the parenthesis that closes one that was opened before it.
-pub fn up_to_closing_parenthesis(text: &str) -> Option<&str> {
+pub(crate) fn up_to_closing_parenthesis(text: &str) -> Option<&str> {
     let mut depth = 0;
     for (offset, letter) in text.char_indices().take(FILE_NAME_MAX) {
         match letter {

@@ -5,7 +5,7 @@ const FENCE_LENGTH_MIN: usize = 3;
 
 /// Tracks, line by line, whether a text is inside a fenced code block.
 #[derive(Default)]
-pub struct CodeFenceTracker {
+pub(crate) struct CodeFenceTracker {
     open: Option<OpenCodeFence>,
 }
 
@@ -44,7 +44,7 @@ impl CodeFenceTracker {
 
 /// Tracks, line by line, whether a text is inside code that is indented by four spaces.
 #[derive(Default)]
-pub struct IndentedCodeTracker {
+pub(crate) struct IndentedCodeTracker {
     /// Whether an indented line would continue a paragraph.
     is_in_paragraph: bool,
     /// Whether it would belong to an item of a list.

@@ -5,13 +5,13 @@ use crate::markdown::filler::{Insertions, LETTER, LETTER_THEN_SPACE, SPACE_THEN_
 use std::ops::Range;
 
 /// From here on, Unicode has the scripts of East Asia.
-pub const EAST_ASIAN_START: char = '\u{2E80}';
+pub(crate) const EAST_ASIAN_START: char = '\u{2E80}';
 /// What may stand between two shell variables, but would not end a formula.
 const SHELL_SEPARATORS: &str = "/:;,.=+-&|@~<>(\"";
 
 /// Goes through the delimiters of one text. It scans each word only once, at its first dollar sign.
 #[derive(Default)]
-pub struct DelimiterScanner {
+pub(crate) struct DelimiterScanner {
     /// The end of the last word that has been scanned.
     word_end: usize,
     /// Whether the dollar signs of that word begin shell variables.
@@ -89,7 +89,7 @@ impl DelimiterScanner {
 
 /// Finds the next run of asterisks, underscores or dollar signs at or after `offset`. A run such as
 /// `**` or `$$` is one delimiter, so no filler may go inside it.
-pub fn find_delimiter_run(text: &str, offset: usize) -> Option<Range<usize>> {
+pub(crate) fn find_delimiter_run(text: &str, offset: usize) -> Option<Range<usize>> {
     let start = offset + text[offset..].find(['*', '$', '_'])?;
     let sign = &text[start..=start];
     let rest = text[start..].trim_start_matches(sign);

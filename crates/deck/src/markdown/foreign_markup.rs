@@ -12,7 +12,7 @@ use std::collections::BTreeMap;
 use std::ops::Range;
 
 /// Markup that does not do what its author expects.
-pub struct MarkupWarning {
+pub(crate) struct MarkupWarning {
     /// Its range in the text.
     pub range: Range<usize>,
     /// The warning, which says what readers get instead.
@@ -22,10 +22,10 @@ pub struct MarkupWarning {
 }
 
 /// The classes of the blocks that Pandoc and Quarto keep from the audience.
-pub const HIDDEN_CLASSES: [&str; 4] = ["notes", "speaker-notes", "hidden", "content-hidden"];
+pub(crate) const HIDDEN_CLASSES: [&str; 4] = ["notes", "speaker-notes", "hidden", "content-hidden"];
 
 /// The hint for a text that seems to be meant for the speaker.
-pub const MOVE_NOTES_HINT: &str = "if it is for the speaker, move it to the `notes` column";
+pub(crate) const MOVE_NOTES_HINT: &str = "if it is for the speaker, move it to the `notes` column";
 const NOTE_PREFIX_HINT: &str = "if it is for the speaker, move it to the `notes` column; if it is \
                                 for readers, write it in bold: `**Note:**`";
 const COMMENT_HINT: &str = "if it is for the speaker, move it to the `notes` column; if it is for \
@@ -36,7 +36,7 @@ const PAUSE_HINT: &str = "for a pause, write `. . .` on a line of its own";
 
 /// Replaces the hidden blocks of a text, such as `::: notes`, with spaces, so that everything else
 /// keeps its offset. Warns about them, and about other blocks whose fences are ignored.
-pub fn blank_hidden_blocks(text: &str) -> (Cow<'_, str>, Vec<MarkupWarning>) {
+pub(crate) fn blank_hidden_blocks(text: &str) -> (Cow<'_, str>, Vec<MarkupWarning>) {
     if !text.contains(":::") {
         return (text.into(), Vec::new());
     }
@@ -104,7 +104,7 @@ fn fenced_block_warning(range: Range<usize>, is_hidden: bool) -> MarkupWarning {
 }
 
 /// Checks for foreign markup that applies to a whole line, if `start` is at the beginning of one.
-pub fn detect_unsupported_line_markup(text: &str, start: usize) -> Option<MarkupWarning> {
+pub(crate) fn detect_unsupported_line_markup(text: &str, start: usize) -> Option<MarkupWarning> {
     let before = text[..start].trim_end_matches([' ', '>', LETTER, SPACE]);
     if !before.is_empty() && !before.ends_with('\n') {
         return None;
@@ -200,7 +200,7 @@ const INLINE_MARKUP: [ForeignInlineMarkup; 5] = [
 ];
 
 /// Checks a range of running text for foreign inline markup.
-pub fn detect_unsupported_inline_markup(
+pub(crate) fn detect_unsupported_inline_markup(
     text: &str,
     range: Range<usize>,
 ) -> impl Iterator<Item = MarkupWarning> {
@@ -230,7 +230,10 @@ fn detect_inline_markup_at(text: &str, offset: usize) -> Option<MarkupWarning> {
 
 /// Returns the lines such as `[1]: Lamport1978` that no link refers to. Markdown takes them for
 /// link definitions, and does not show them.
-pub fn find_unused_link_definitions(text: &str, definitions: &RefDefs<'_>) -> Vec<Range<usize>> {
+pub(crate) fn find_unused_link_definitions(
+    text: &str,
+    definitions: &RefDefs<'_>,
+) -> Vec<Range<usize>> {
     if definitions.iter().next().is_none() {
         return Vec::new();
     }

@@ -15,7 +15,7 @@ const SYMBOL_FONT: [(&str, &str); 3] = [
 ];
 
 /// Whether an element's text cannot be seen. `inner` are the tags in it.
-pub fn is_invisible(tag: &FoundTag, inner: &[FoundTag]) -> bool {
+pub(crate) fn is_invisible(tag: &FoundTag, inner: &[FoundTag]) -> bool {
     let is_zero = |value: String| {
         let number = value.trim_end_matches(|sign: char| sign.is_alphabetic() || sign == '%');
         number.parse() == Ok(0.0_f32)
@@ -50,7 +50,7 @@ pub fn is_invisible(tag: &FoundTag, inner: &[FoundTag]) -> bool {
 }
 
 /// Returns the names of the inline elements that say what a tag's style says.
-pub fn elements_for_style(tag: &FoundTag) -> impl Iterator<Item = &'static str> {
+pub(crate) fn elements_for_style(tag: &FoundTag) -> impl Iterator<Item = &'static str> {
     let value = |property| tag.style(property).unwrap_or_default();
     let weight = value("font-weight");
     let is_bold = weight.starts_with("bold") || weight.parse().is_ok_and(|n: u16| n >= 600);
@@ -70,14 +70,14 @@ pub fn elements_for_style(tag: &FoundTag) -> impl Iterator<Item = &'static str> 
 }
 
 /// Whether a tag chooses the font Symbol, or `None` if it chooses no font.
-pub fn chooses_symbol_font(tag: &FoundTag) -> Option<bool> {
+pub(crate) fn chooses_symbol_font(tag: &FoundTag) -> Option<bool> {
     let face = tag.attribute("face").map(str::to_lowercase);
     let fonts = tag.style("font-family").or(face)?;
     Some(fonts.split(',').next()?.trim_matches([' ', '"']) == "symbol")
 }
 
 /// Returns what the font Symbol shows for a text. Both have entities.
-pub fn convert_symbol_font(text: &str) -> String {
+pub(crate) fn convert_symbol_font(text: &str) -> String {
     let convert = |sign: char| {
         // Word may move the characters to a private area of Unicode.
         let sign = u8::try_from(u32::from(sign).wrapping_sub(0xf000)).map_or(sign, char::from);
@@ -93,19 +93,19 @@ pub fn convert_symbol_font(text: &str) -> String {
 }
 
 /// Returns the level of a paragraph that is a list item in Word.
-pub fn word_list_level(tag: &FoundTag) -> Option<u8> {
+pub(crate) fn word_list_level(tag: &FoundTag) -> Option<u8> {
     let list = tag.style("mso-list").filter(|_| tag.name == "p")?;
     list.split(' ')
         .find_map(|word| word.strip_prefix("level")?.parse().ok())
 }
 
 /// Whether an element holds the bullet or the number of such a paragraph.
-pub fn is_word_list_marker(tag: &FoundTag) -> bool {
+pub(crate) fn is_word_list_marker(tag: &FoundTag) -> bool {
     tag.has_style("mso-list", "ignore")
 }
 
 /// Whether a list counts with letters, with Roman numerals, or downwards.
-pub fn has_other_numbering(tag: &FoundTag) -> bool {
+pub(crate) fn has_other_numbering(tag: &FoundTag) -> bool {
     let has_letters = |property| {
         let style = tag.style(property).unwrap_or_default();
         style.contains("lower-") || style.contains("upper-")
@@ -118,7 +118,7 @@ pub fn has_other_numbering(tag: &FoundTag) -> bool {
 }
 
 /// Whether a highlighter has added this element to number a line of code.
-pub fn is_line_number(tag: &FoundTag) -> bool {
+pub(crate) fn is_line_number(tag: &FoundTag) -> bool {
     let names = [
         "line-number",
         "linenumber",
@@ -131,12 +131,12 @@ pub fn is_line_number(tag: &FoundTag) -> bool {
 }
 
 /// Whether a block keeps its spaces by its style, as code that is copied from an editor does.
-pub fn is_styled_as_code(tag: &FoundTag) -> bool {
+pub(crate) fn is_styled_as_code(tag: &FoundTag) -> bool {
     tag.name == "div" && tag.has_style("white-space", "pre")
 }
 
 /// Whether a tag chooses a font such as Wingdings, in which `à` is an arrow.
-pub fn chooses_picture_font(tag: &FoundTag) -> bool {
+pub(crate) fn chooses_picture_font(tag: &FoundTag) -> bool {
     tag.style("font-family")
         .is_some_and(|fonts| fonts.contains("dings"))
 }

@@ -14,13 +14,13 @@ use std::collections::BTreeMap;
 use std::ops::Range;
 
 /// The name that stands for a comment or a document type.
-pub const COMMENT: &str = "!";
+pub(crate) const COMMENT: &str = "!";
 /// The search for the end of a tag gives up after so many `<` and `>`, to take linear time.
 const BRACKETS_MAX: usize = 32;
 
 /// A start tag, an end tag or a comment.
 #[derive(Default)]
-pub struct FoundTag {
+pub(crate) struct FoundTag {
     pub range: Range<usize>,
     /// Its name in lower case.
     pub name: String,
@@ -123,7 +123,7 @@ impl FoundTag {
 }
 
 /// Returns the tags of a cell in order, except those in code and formulas.
-pub fn find_tags(cell: &str) -> Vec<FoundTag> {
+pub(crate) fn find_tags(cell: &str) -> Vec<FoundTag> {
     let lines = expand_line_ending_br_tags(cell);
     let mut found = PairedTags::default();
     let mut is_code = false;
@@ -159,7 +159,7 @@ pub fn find_tags(cell: &str) -> Vec<FoundTag> {
 }
 
 /// Replaces the entities of a text, such as `&lt;`, with their characters.
-pub fn decode_entities(text: &str) -> String {
+pub(crate) fn decode_entities(text: &str) -> String {
     let tokenizer = Tokenizer::new(Tokens::default(), TokenizerOpts::default());
     let input = BufferQueue::default();
     input.push_back(text.replace('<', "&lt;").into());

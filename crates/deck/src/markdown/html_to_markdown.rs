@@ -56,7 +56,7 @@ const OPEN_ELEMENTS_MAX: usize = 64;
 
 /// Where a text is shown.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub enum Destination {
+pub(crate) enum Destination {
     /// On a slide, with paragraphs and lists.
     Blocks,
     /// In a title or another single line.
@@ -66,7 +66,7 @@ pub enum Destination {
 }
 
 /// Converts a cell, and reports what is left out or changed.
-pub fn convert_html<'a>(
+pub(crate) fn convert_html<'a>(
     cell: &Cell<'a>,
     destination: Destination,
     diagnostics: &mut Diagnostics,
@@ -109,12 +109,12 @@ pub fn convert_html<'a>(
 }
 
 /// Converts a text that can have paragraphs and lists, without any report.
-pub fn convert_html_in_blocks(cell: &str) -> Cow<'_, str> {
+pub(crate) fn convert_html_in_blocks(cell: &str) -> Cow<'_, str> {
     convert(cell, Destination::Blocks).0
 }
 
 /// Converts a title, without any report.
-pub fn convert_html_in_line(cell: &str) -> Cow<'_, str> {
+pub(crate) fn convert_html_in_line(cell: &str) -> Cow<'_, str> {
     convert(cell, Destination::Line).0
 }
 

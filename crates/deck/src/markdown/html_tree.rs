@@ -8,11 +8,11 @@ use std::borrow::Cow;
 use std::cell::{Ref, RefCell};
 
 /// The index of the document itself.
-pub const ROOT: usize = 0;
+pub(crate) const ROOT: usize = 0;
 
 /// An element or a text. Nodes refer to each other by their indices.
 #[derive(Default)]
-pub struct HtmlNode {
+pub(crate) struct HtmlNode {
     /// The start tag of an element, without a range.
     pub tag: FoundTag,
     /// Empty in an element.
@@ -23,14 +23,14 @@ pub struct HtmlNode {
 }
 
 /// Parses the content of a page's body.
-pub fn parse_html(html: &str) -> Vec<HtmlNode> {
+pub(crate) fn parse_html(html: &str) -> Vec<HtmlNode> {
     let nodes = Nodes(RefCell::new(vec![HtmlNode::default()]));
     html5ever::parse_document(nodes, ParseOpts::default())
         .one(format!("<!doctype html><body>{html}"))
 }
 
 /// Returns the text in a node, with its line breaks.
-pub fn collect_text(nodes: &[HtmlNode], node: &HtmlNode) -> String {
+pub(crate) fn collect_text(nodes: &[HtmlNode], node: &HtmlNode) -> String {
     let mut text = String::new();
     let mut pending = vec![node];
     while let Some(node) = pending.pop() {

@@ -11,12 +11,12 @@ use crate::markdown::{html_styles, latex, names_mermaid, strip_list_marker};
 use pulldown_cmark::{Event, Parser, Tag};
 
 /// The blocks that authors also put around lines of Markdown.
-pub const CONTAINERS: &str = "article blockquote body center div dl figure footer header hgroup hr \
-                              html main nav section";
+pub(crate) const CONTAINERS: &str = "article blockquote body center div dl figure footer header \
+    hgroup hr html main nav section";
 /// The blocks that hold running text.
-pub const PARAGRAPHS: &str = "address caption dd dt figcaption p summary";
+pub(crate) const PARAGRAPHS: &str = "address caption dd dt figcaption p summary";
 /// Stands for the `<` of a placeholder, which has to be escaped everywhere but in code.
-pub const LITERAL_BRACKET: &str = "<\u{2}";
+pub(crate) const LITERAL_BRACKET: &str = "<\u{2}";
 
 /// Of elements that are nested more deeply, only the text is kept. This bounds the recursion.
 const DEPTH_MAX: usize = 100;
@@ -27,7 +27,7 @@ const MERGED_COLUMNS_MAX: usize = 32;
 
 /// What becomes of blocks and lines.
 #[derive(Clone, Copy, Default)]
-pub struct Options {
+pub(crate) struct Options {
     /// Whether the result may have several lines.
     pub has_blocks: bool,
     /// Whether a newline was a `<br>`, and not just the layout of the source.
@@ -35,7 +35,7 @@ pub struct Options {
 }
 
 /// Writes a whole tree.
-pub fn write_markdown(nodes: &[HtmlNode], options: Options) -> String {
+pub(crate) fn write_markdown(nodes: &[HtmlNode], options: Options) -> String {
     let mut writer = Writer {
         nodes,
         options,
@@ -46,7 +46,7 @@ pub fn write_markdown(nodes: &[HtmlNode], options: Options) -> String {
 }
 
 /// Whether a text has an empty line between two line breaks.
-pub fn has_blank_line(text: &str) -> bool {
+pub(crate) fn has_blank_line(text: &str) -> bool {
     let mut lines = text.split_inclusive('\n').skip(1);
     lines.any(|line| line.ends_with('\n') && line.trim_ascii().is_empty())
 }

@@ -19,7 +19,7 @@ const FUNCTIONS: [&str; 6] = ["cos", "exp", "log", "mod", "sin", "tan"];
 
 /// Tracks, line by line, whether a text is inside a formula of several lines.
 #[derive(Default)]
-pub struct FormulaTracker {
+pub(crate) struct FormulaTracker {
     /// Whether the lines so far have opened one with `$$`.
     has_open_dollars: bool,
     /// What ends the environment that is open.
@@ -75,7 +75,7 @@ impl FormulaTracker {
 }
 
 /// Returns the offset at which a line goes on with words after the end of a formula's environment.
-pub fn find_words_after_environment(line: &str) -> Option<usize> {
+pub(crate) fn find_words_after_environment(line: &str) -> Option<usize> {
     let (name, words) = line
         .split("\\end{")
         .skip(1)
@@ -89,7 +89,7 @@ pub fn find_words_after_environment(line: &str) -> Option<usize> {
 
 /// Replaces `\(…\)` and `\[…\]` around formulas with Markdown's dollar signs. Around anything else,
 /// they are just escaped brackets.
-pub fn convert_latex_delimiters(text: &str) -> Cow<'_, str> {
+pub(crate) fn convert_latex_delimiters(text: &str) -> Cow<'_, str> {
     if !text.contains('\\') {
         return text.into();
     }

@@ -7,7 +7,7 @@ use crate::markdown::filler::{LETTER, SPACE};
 use std::borrow::Cow;
 
 /// Begins a column. The digits after it are the column's width in percent.
-pub const COLUMN: char = '\u{4}';
+pub(crate) const COLUMN: char = '\u{4}';
 /// Ends the columns.
 const COLUMNS_END: char = '\u{5}';
 /// What follows appears at the next step.
@@ -39,7 +39,7 @@ const CONTROL_CHARS: [char; 8] = [
 ];
 
 /// A part of a text from the parser.
-pub enum Piece<'t> {
+pub(crate) enum Piece<'t> {
     /// Words without markers. In place of a filler, they are empty.
     Words(&'t str),
     /// Begins a column, perhaps with a width in percent.
@@ -54,7 +54,7 @@ pub enum Piece<'t> {
 
 /// Converts the lines of a text that are only a marker.
 #[derive(Default)]
-pub struct MarkerLines {
+pub(crate) struct MarkerLines {
     /// Pandoc's blocks that are open, from the outermost.
     open_blocks: Vec<PandocBlockKind>,
 }
@@ -101,7 +101,7 @@ impl MarkerLines {
 }
 
 /// Returns the words of a line such as `::: {.note title="A B"}`, without the quoted values.
-pub fn block_attributes(fence: &str) -> impl Iterator<Item = &str> {
+pub(crate) fn block_attributes(fence: &str) -> impl Iterator<Item = &str> {
     let first_quote = fence.chars().find(|sign| matches!(sign, '"' | '\''));
     // Every other part is between two quotation marks.
     let unquoted_parts = fence.split(first_quote.unwrap_or('"')).step_by(2);
@@ -111,7 +111,7 @@ pub fn block_attributes(fence: &str) -> impl Iterator<Item = &str> {
 }
 
 /// Whether a line with `:::` has one of these classes. Its first word is a class without a dot too.
-pub fn has_block_class(fence: &str, classes: &[&str]) -> bool {
+pub(crate) fn has_block_class(fence: &str, classes: &[&str]) -> bool {
     for (index, word) in block_attributes(fence).enumerate() {
         let name = match word.strip_prefix('.') {
             Some(name) => name,
@@ -126,7 +126,7 @@ pub fn has_block_class(fence: &str, classes: &[&str]) -> bool {
 }
 
 /// Converts a line that is a pause, also inside a box or a list.
-pub fn convert_pause(line: &str) -> Option<String> {
+pub(crate) fn convert_pause(line: &str) -> Option<String> {
     let content = line.trim_start_matches([' ', '>']);
     if !PAUSES.contains(&content.trim_end()) {
         return None;
@@ -137,7 +137,7 @@ pub fn convert_pause(line: &str) -> Option<String> {
 }
 
 /// Converts the first line of a box: `> [!NOTE]`, perhaps followed by a title.
-pub fn convert_box_start(line: &str) -> Option<String> {
+pub(crate) fn convert_box_start(line: &str) -> Option<String> {
     let (prefix, rest) = line.split_once("[!")?;
     let starts_quotation = prefix.contains('>') && prefix.trim_matches([' ', '>']).is_empty();
     if !starts_quotation {
@@ -156,7 +156,7 @@ pub fn convert_box_start(line: &str) -> Option<String> {
 }
 
 /// Converts each `==highlight==` in a line. Comparisons, code and formulas stay as they are.
-pub fn convert_highlights(line: &str) -> Cow<'_, str> {
+pub(crate) fn convert_highlights(line: &str) -> Cow<'_, str> {
     if !line.contains(HIGHLIGHT_DELIMITER) {
         return line.into();
     }
@@ -193,13 +193,13 @@ pub fn convert_highlights(line: &str) -> Cow<'_, str> {
 
 /// Splits what follows a dollar sign into a formula and the rest. As in Markdown, a formula has no
 /// space at either end, which tells it from two prices.
-pub fn split_formula(text: &str) -> Option<(&str, &str)> {
+pub(crate) fn split_formula(text: &str) -> Option<(&str, &str)> {
     text.split_once('$')
         .filter(|(latex, _)| !latex.is_empty() && latex.trim() == *latex)
 }
 
 /// Splits a text from the parser into words and markers.
-pub fn split_at_markers(mut text: &str) -> impl Iterator<Item = Piece<'_>> {
+pub(crate) fn split_at_markers(mut text: &str) -> impl Iterator<Item = Piece<'_>> {
     std::iter::from_fn(move || {
         let (piece, length) = read_piece(text)?;
         text = &text[length..];
@@ -209,7 +209,7 @@ pub fn split_at_markers(mut text: &str) -> impl Iterator<Item = Piece<'_>> {
 
 /// Removes the markers and fillers from what turns out to be code, a formula or an address, and
 /// puts the signs of highlights back.
-pub fn restore_source(text: &str) -> Cow<'_, str> {
+pub(crate) fn restore_source(text: &str) -> Cow<'_, str> {
     if !text.bytes().any(is_marker_or_filler) {
         return text.into();
     }

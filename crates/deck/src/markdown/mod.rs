@@ -13,20 +13,20 @@
 //! Where neighbouring characters decide this, we insert filler characters that the parser takes for
 //! a letter or a space, and remove them from the result.
 
-pub mod as_typed;
+pub(crate) mod as_typed;
 mod code_blocks;
 mod delimiters;
-pub mod filler;
-pub mod foreign_markup;
+pub(crate) mod filler;
+pub(crate) mod foreign_markup;
 mod html_styles;
-pub mod html_tags;
-pub mod html_to_markdown;
+pub(crate) mod html_tags;
+pub(crate) mod html_to_markdown;
 mod html_tree;
 mod html_writer;
 mod latex;
-pub mod markers;
-pub mod pasted;
-pub mod punctuation;
+pub(crate) mod markers;
+mod pasted;
+pub(crate) mod punctuation;
 
 use crate::caption::links;
 use crate::markdown::code_blocks::CodeFenceTracker;
@@ -40,7 +40,7 @@ use table::cells::NO_BREAK_SPACE;
 const BR_TAGS: [&str; 3] = ["<br>", "<br/>", "<br />"];
 
 /// The text of a cell, prepared for the parser.
-pub struct PreparedMarkdown {
+pub(crate) struct PreparedMarkdown {
     /// The text.
     pub text: String,
     /// The offsets in `text` of all inserted bytes, in ascending order.
@@ -173,7 +173,7 @@ impl PreparedMarkdown {
 ///
 /// If the cell has real newlines, a `<br>` may be part of a table cell or of code. Then it ends a
 /// line only where list items or block fences are written on one line.
-pub fn expand_line_ending_br_tags(cell: &str) -> Cow<'_, str> {
+pub(crate) fn expand_line_ending_br_tags(cell: &str) -> Cow<'_, str> {
     if !cell.contains('\n') || !cell.contains("<br") {
         return br_tags_to_hard_breaks(cell);
     }
@@ -212,7 +212,7 @@ pub fn br_tags_to_newlines(cell: &str) -> String {
 
 /// Replaces each `<br>` with a Markdown line break of the same length in bytes, so that all other
 /// characters keep their positions.
-pub fn br_tags_to_hard_breaks(text: &str) -> Cow<'_, str> {
+pub(crate) fn br_tags_to_hard_breaks(text: &str) -> Cow<'_, str> {
     if !text.contains("<br") {
         return Cow::Borrowed(text);
     }
@@ -239,7 +239,7 @@ fn replace_br_tags(text: &str, line_ends: [&str; 3]) -> String {
 }
 
 /// Whether the text after an opening fence says Mermaid, perhaps with options.
-pub fn names_mermaid(info: &str) -> bool {
+pub(crate) fn names_mermaid(info: &str) -> bool {
     let language = info
         .split(|letter: char| !letter.is_alphanumeric())
         .find(|word| !word.is_empty());
@@ -283,7 +283,7 @@ fn strip_list_marker(line: &str) -> Option<&str> {
 
 /// Returns whether the dollar sign at `range` of a prepared text has fillers on both sides, so that
 /// it can neither begin nor end a formula.
-pub fn is_dollar_escaped_by_fillers(text: &str, range: Range<usize>) -> bool {
+pub(crate) fn is_dollar_escaped_by_fillers(text: &str, range: Range<usize>) -> bool {
     text[..range.start].ends_with(SPACE) && text[range.end..].starts_with(SPACE)
 }
 

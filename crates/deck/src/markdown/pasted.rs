@@ -24,7 +24,7 @@ const WORD_LETTER_BULLET: &str = "o\t";
 const CORRECTED_RULE_PARTS: [&str; 7] = ["–-", "-–", "—-", "-—", "|—|", "|–|", "——"];
 
 /// A line that has been converted to Markdown.
-pub struct ConvertedLine<'a> {
+pub(crate) struct ConvertedLine<'a> {
     /// Its nesting depth in a list.
     pub depth: usize,
     /// The text, with the same length in bytes as the original.
@@ -64,7 +64,7 @@ impl<'a> ConvertedLine<'a> {
 }
 
 /// Converts a text line by line.
-pub fn convert_lines(text: &str) -> Vec<ConvertedLine<'_>> {
+pub(crate) fn convert_lines(text: &str) -> Vec<ConvertedLine<'_>> {
     let mut converter = PastedLineConverter {
         bullets: choose_bullets(text),
         ..PastedLineConverter::default()

@@ -7,7 +7,7 @@ use std::ops::Range;
 
 /// Tracks the quoted attribute values in one text.
 #[derive(Default)]
-pub struct PunctuationTracker {
+pub(crate) struct PunctuationTracker {
     /// The straight quotation mark that is open.
     open_quote: Option<char>,
 }

@@ -9,7 +9,7 @@ use pulldown_cmark::{CodeBlockKind, Event, Options, Parser, Tag};
 use table::tsv::Cell;
 
 /// Renders a title or a headline. The question of a flash card keeps its lines.
-pub fn render_heading(
+pub(crate) fn render_heading(
     cell: &Cell<'_>,
     context: &CaptionContext<'_>,
     diagnostics: &mut Diagnostics,
@@ -68,7 +68,11 @@ pub fn render_heading(
 }
 
 /// Warns about Anki's markup in what has been rendered from a cell.
-pub fn warn_about_gaps_and_sounds(cell: &Cell<'_>, shown: &Caption, diagnostics: &mut Diagnostics) {
+pub(crate) fn warn_about_gaps_and_sounds(
+    cell: &Cell<'_>,
+    shown: &Caption,
+    diagnostics: &mut Diagnostics,
+) {
     if !cell.text.contains(['{', '[']) {
         return;
     }

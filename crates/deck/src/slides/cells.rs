@@ -5,15 +5,15 @@ use diagnostic::{Diagnostic, Diagnostics, Span, truncate_for_message};
 use table::tsv::{Cell, Row, Table};
 
 /// The maximum state number of a slide.
-pub const STATE_MAX: u32 = 9_999_999;
+pub(crate) const STATE_MAX: u32 = 9_999_999;
 
 /// The two columns that can hold the number of a slide. Only `state` also sorts the slides.
-pub const NUMBER_COLUMNS: [SlideColumn; 2] = [SlideColumn::State, SlideColumn::Page];
+pub(crate) const NUMBER_COLUMNS: [SlideColumn; 2] = [SlideColumn::State, SlideColumn::Page];
 
 /// The cells of one row. A [`Row`] only has offsets, so this keeps it with the table that has the
 /// text.
 #[derive(Clone, Copy)]
-pub struct RowCells<'t> {
+pub(crate) struct RowCells<'t> {
     table: &'t Table,
     row: &'t Row,
 }
@@ -89,7 +89,7 @@ impl<'t> RowCells<'t> {
 
 /// Parses a whole number as people, spreadsheets and scripts write it: `16`, `16.0`, `16,00`,
 /// `1.6E+01`.
-pub fn parse_whole_number(text: &str) -> Option<u32> {
+pub(crate) fn parse_whole_number(text: &str) -> Option<u32> {
     let text = text.trim().replace(',', ".");
     if text.bytes().all(|byte| byte.is_ascii_digit()) {
         return text.parse().ok();
@@ -111,7 +111,7 @@ pub fn parse_whole_number(text: &str) -> Option<u32> {
 }
 
 /// Quotes the text of a cell for a message.
-pub fn quote_cell_text(text: &str) -> String {
+pub(crate) fn quote_cell_text(text: &str) -> String {
     if text.is_empty() {
         "an empty cell".to_string()
     } else {

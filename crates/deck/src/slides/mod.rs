@@ -28,10 +28,10 @@
 //! scenes, and [`crate::caption`] renders a cell.
 
 mod cards;
-pub mod cells;
-pub mod page_names;
+pub(crate) mod cells;
+mod page_names;
 mod raw;
-pub mod row_order;
+mod row_order;
 pub mod slide_scenes;
 pub mod slide_table;
 

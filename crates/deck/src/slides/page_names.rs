@@ -18,7 +18,7 @@ const RESERVED_NAMES: [&str; 9] = [
 
 /// The names that have been given to the pages of a deck.
 #[derive(Debug)]
-pub struct PageNames {
+pub(crate) struct PageNames {
     /// How many pages have each name. All but the first get a numeric suffix.
     counts: BTreeMap<String, usize>,
 }

@@ -10,7 +10,7 @@ use table::toml_reader::Spanned;
 use table::tsv::{Cell, Table};
 
 /// A row of the table with its slide number.
-pub struct NumberedRow<'t> {
+pub(crate) struct NumberedRow<'t> {
     /// Its cells.
     pub cells: RowCells<'t>,
     /// Its index in the table.
@@ -35,7 +35,7 @@ impl NumberedRow<'_> {
 /// Numbers the rows, and returns them in the order of the slides: by `state` if every row has one
 /// of its own, otherwise as written. Any other row gets a number that no row has. In a numbered
 /// table, that is above `last_state`, because links may still refer to deleted rows.
-pub fn number_and_sort_rows<'t>(
+pub(crate) fn number_and_sort_rows<'t>(
     table: &'t Table,
     last_state: Option<u32>,
     diagnostics: &mut Diagnostics,

@@ -19,7 +19,7 @@ pub struct SceneNames<'a> {
 }
 
 /// Returns the name of the scene for each state that has one. A row's own `scene` cell comes first.
-pub fn assign_scenes_to_slides<'a>(
+pub(crate) fn assign_scenes_to_slides<'a>(
     scenes: &SceneNames<'a>,
     table: &'a Table,
     rows: &[NumberedRow<'a>],

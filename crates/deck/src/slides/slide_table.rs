@@ -93,7 +93,7 @@ impl JoinedTable {
     }
 
     /// Adds the errors and warnings from parsing the table to `diagnostics`.
-    pub fn report(&self, diagnostics: &mut Diagnostics) {
+    pub(crate) fn report(&self, diagnostics: &mut Diagnostics) {
         for diagnostic in &self.diagnostics {
             // A hidden column gets no warning if there is a message about its header already.
             if diagnostic.message != HIDDEN_COLUMN || !is_range_reported(diagnostic, diagnostics) {
@@ -103,12 +103,12 @@ impl JoinedTable {
     }
 
     /// Whether the rows are flash cards, whose captions appear after a pause.
-    pub fn has_answers(&self) -> bool {
+    pub(crate) fn has_answers(&self) -> bool {
         self.uses.contains(&ColumnUse::Answer)
     }
 
     /// Whether the caption of a flash card has a front, and so its own pause before any answer.
-    pub fn has_front(&self, row: usize) -> bool {
+    pub(crate) fn has_front(&self, row: usize) -> bool {
         self.rows_with_front.contains(&row)
     }
 

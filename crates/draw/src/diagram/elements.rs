@@ -5,14 +5,14 @@ use svg::Node;
 use svg::node::element::{Rectangle, Text};
 
 /// The `font-weight` of regular text.
-pub const REGULAR: i32 = 400;
+pub(crate) const REGULAR: i32 = 400;
 /// The `font-weight` of bold text.
-pub const BOLD: i32 = 700;
+pub(crate) const BOLD: i32 = 700;
 /// The `dy` that puts the middle of a text where its baseline would be.
-pub const DY_CENTRED: &str = ".35em";
+pub(crate) const DY_CENTRED: &str = ".35em";
 
 /// Draws a text that is vertically centred on `anchor`.
-pub fn text_at(text: &str, anchor: Point) -> Text {
+pub(crate) fn text_at(text: &str, anchor: Point) -> Text {
     Text::new(text)
         .set("x", anchor.x)
         .set("y", anchor.y)
@@ -20,7 +20,7 @@ pub fn text_at(text: &str, anchor: Point) -> Text {
 }
 
 /// Draws a rectangle without any style.
-pub fn rectangle(area: Rect) -> Rectangle {
+pub(crate) fn rectangle(area: Rect) -> Rectangle {
     Rectangle::new()
         .set("x", area.left())
         .set("y", area.top())
@@ -29,12 +29,12 @@ pub fn rectangle(area: Rect) -> Rectangle {
 }
 
 /// Makes a rectangle invisible, and marks it as an obstacle in the SVG.
-pub fn invisible_obstacle(rectangle: Rectangle) -> Rectangle {
+pub(crate) fn invisible_obstacle(rectangle: Rectangle) -> Rectangle {
     rectangle.set("fill", "none").set("data-obstacle", "")
 }
 
 /// Hides an element unless `is_shown`. It stays in the SVG, so that the player can show it later.
-pub fn shown_if<T: Node>(is_shown: bool, mut element: T) -> T {
+pub(crate) fn shown_if<T: Node>(is_shown: bool, mut element: T) -> T {
     if !is_shown {
         element.assign("display", "none");
     }
@@ -42,17 +42,17 @@ pub fn shown_if<T: Node>(is_shown: bool, mut element: T) -> T {
 }
 
 /// Formats a point for the data of a path.
-pub fn coordinates(Point { x, y }: Point) -> String {
+pub(crate) fn coordinates(Point { x, y }: Point) -> String {
     format!("{x} {y}")
 }
 
 /// Returns the path data of a straight line.
-pub fn segment_path_data(from: Point, to: Point) -> String {
+pub(crate) fn segment_path_data(from: Point, to: Point) -> String {
     format!("M{} {}L{} {}", from.x, from.y, to.x, to.y)
 }
 
 /// Returns the path data of a diagonal cross that reaches `arm` units to each side.
-pub fn cross_path_data(centre: Point, arm: i32) -> String {
+pub(crate) fn cross_path_data(centre: Point, arm: i32) -> String {
     let left = centre.x - arm;
     let top = centre.y - arm;
     let side = 2 * arm;
@@ -60,7 +60,7 @@ pub fn cross_path_data(centre: Point, arm: i32) -> String {
 }
 
 /// Joins numbers with spaces, for an attribute that the player reads.
-pub fn join_numbers(numbers: &[impl ToString]) -> String {
+pub(crate) fn join_numbers(numbers: &[impl ToString]) -> String {
     let texts: Vec<String> = numbers.iter().map(ToString::to_string).collect();
     texts.join(" ")
 }

@@ -7,7 +7,7 @@ use svg::Node;
 use svg::node::element::Group;
 
 /// Returns the colour of the value that a label is, names, or ends with.
-pub fn fill_of_label(palette: &Palette, label: &str) -> Option<Fill> {
+pub(crate) fn fill_of_label(palette: &Palette, label: &str) -> Option<Fill> {
     palette
         .fill_of_value(label)
         .or_else(|| palette.fill_of_text(label))
@@ -15,7 +15,7 @@ pub fn fill_of_label(palette: &Palette, label: &str) -> Option<Fill> {
 }
 
 /// Returns the name that the theme has for the colour of a value, or else `fallback`.
-pub fn colour_name(fill: Option<Fill>, fallback: &str) -> String {
+pub(crate) fn colour_name(fill: Option<Fill>, fallback: &str) -> String {
     match fill {
         Some(fill) => format!("value-{}", fill.name()),
         None => fallback.to_string(),
@@ -24,7 +24,7 @@ pub fn colour_name(fill: Option<Fill>, fallback: &str) -> String {
 
 /// Adds a background to a group, in the colour of a value. The attribute `fill` is for programs
 /// that ignore the style sheet.
-pub fn with_value_colour(
+pub(crate) fn with_value_colour(
     group: Group,
     mut background: impl Node,
     fill: Option<Fill>,

@@ -6,9 +6,9 @@ mod chart;
 mod elements;
 mod grid;
 mod label_colour;
-pub mod obstacle;
+pub(crate) mod obstacle;
 mod ring;
-pub mod sequence_diagram;
+pub(crate) mod sequence_diagram;
 mod sizing;
 pub mod space_time_diagram;
 

@@ -5,7 +5,7 @@ use crate::geometry::polyline::Polyline;
 
 /// A part of a diagram that messages and notes keep away from.
 #[derive(Clone, Debug)]
-pub enum Obstacle {
+pub(crate) enum Obstacle {
     /// A point or a pin, which would hide a text.
     Dot(Rect),
     /// A cell, a bar or an event, on which the diagram may write.

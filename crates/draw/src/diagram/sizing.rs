@@ -8,7 +8,7 @@ use crate::number::Percent;
 const GROWTH: Percent = Percent(25);
 
 /// A font and a height to try.
-pub struct SizingCandidate {
+pub(crate) struct SizingCandidate {
     /// The font to try.
     pub font: FontMetrics,
     /// The viewport, with the height to try.
@@ -17,7 +17,7 @@ pub struct SizingCandidate {
 }
 
 /// Combines each font that costs at most `font_cost_max` with each height, cheapest first.
-pub fn candidates_by_cost(viewport: Viewport, font_cost_max: i32) -> Vec<SizingCandidate> {
+pub(crate) fn candidates_by_cost(viewport: Viewport, font_cost_max: i32) -> Vec<SizingCandidate> {
     let mut candidates = Vec::new();
     for font_choice in viewport.fonts {
         if font_choice.cost > font_cost_max {
@@ -41,7 +41,7 @@ pub fn candidates_by_cost(viewport: Viewport, font_cost_max: i32) -> Vec<SizingC
 }
 
 /// Gives a viewport more units. The picture is then scaled down to the same space.
-pub fn enlarge(viewport: Viewport) -> Viewport {
+pub(crate) fn enlarge(viewport: Viewport) -> Viewport {
     Viewport {
         width: viewport.width + GROWTH.of(viewport.width),
         height: viewport.height + GROWTH.of(viewport.height),

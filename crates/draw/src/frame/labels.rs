@@ -32,43 +32,43 @@ const PAST_BYSTANDERS_PERCENT: i32 = 80;
 /// What each flaw of a label costs. Only the ratios matter.
 mod cost {
     /// For each percent of the wire between the label and its preferred place.
-    pub const DISPLACED: i32 = 2;
+    pub(crate) const DISPLACED: i32 = 2;
     /// The same for a lost message, if it would seem to be meant for an actor that it passes.
-    pub const DISPLACED_TO_BYSTANDER: i32 = 30;
-    pub const SHRUNK: i32 = 500;
-    pub const WRAPPED: i32 = 200;
+    pub(crate) const DISPLACED_TO_BYSTANDER: i32 = 30;
+    pub(crate) const SHRUNK: i32 = 500;
+    pub(crate) const WRAPPED: i32 = 200;
     /// A bonus, because a label belongs to the copy that has come furthest.
-    pub const ARRIVED: i32 = -200;
+    pub(crate) const ARRIVED: i32 = -200;
 
-    pub const ABOVE_WIRE: i32 = 420;
-    pub const BELOW_WIRE: i32 = 430;
-    pub const FAR_FROM_WIRE: i32 = 900;
+    pub(crate) const ABOVE_WIRE: i32 = 420;
+    pub(crate) const BELOW_WIRE: i32 = 430;
+    pub(crate) const FAR_FROM_WIRE: i32 = 900;
     /// For standing off the wire, next to an actor that takes no part.
-    pub const NEAR_BYSTANDER: i32 = 500;
+    pub(crate) const NEAR_BYSTANDER: i32 = 500;
     /// For standing off the wire, about as near to the arrow of another message.
-    pub const NEAR_OTHER_ARROW: i32 = 700;
+    pub(crate) const NEAR_OTHER_ARROW: i32 = 700;
     /// For standing off the wire, with the arrow of another message in between.
-    pub const BEHIND_OTHER_ARROW: i32 = 3000;
+    pub(crate) const BEHIND_OTHER_ARROW: i32 = 3000;
     /// For standing off the wire, on an idle one.
-    pub const ON_IDLE_WIRE: i32 = 400;
+    pub(crate) const ON_IDLE_WIRE: i32 = 400;
     /// For hanging on the wire by one end, like a flag.
-    pub const OFF_CENTRE: i32 = 300;
-    pub const BEYOND_OTHER_LABEL: i32 = 2500;
+    pub(crate) const OFF_CENTRE: i32 = 300;
+    pub(crate) const BEYOND_OTHER_LABEL: i32 = 2500;
 
     /// For the length of a whole wire; a part costs its share.
-    pub const HIDES_OWN_WIRE: i32 = 1800;
+    pub(crate) const HIDES_OWN_WIRE: i32 = 1800;
     /// Without its bend, the two ends of a short arc do not look like one arrow.
-    pub const HIDES_SHORT_ARC: i32 = 480;
+    pub(crate) const HIDES_SHORT_ARC: i32 = 480;
     /// For covering or crowding the point at which an arc leaves its sender.
-    pub const HIDES_START_OF_ARC: i32 = 300;
-    pub const HIDES_ARROWHEAD: i32 = 500;
+    pub(crate) const HIDES_START_OF_ARC: i32 = 300;
+    pub(crate) const HIDES_ARROWHEAD: i32 = 500;
     /// For the wire of each other message that the label speaks for.
-    pub const HIDES_RELATED_WIRE: i32 = 60;
-    pub const HIDES_OTHER_LINE: i32 = 600;
+    pub(crate) const HIDES_RELATED_WIRE: i32 = 60;
+    pub(crate) const HIDES_OTHER_LINE: i32 = 600;
     /// Where the wires between peers cross, a label would look like one more of them.
-    pub const HIDES_CROSSING: i32 = 150;
-    pub const HIDES_PANEL_EDGE: i32 = 260;
-    pub const HIDES_BACKGROUND: i32 = 260;
+    pub(crate) const HIDES_CROSSING: i32 = 150;
+    pub(crate) const HIDES_PANEL_EDGE: i32 = 260;
+    pub(crate) const HIDES_BACKGROUND: i32 = 260;
 }
 
 /// The place of a label.

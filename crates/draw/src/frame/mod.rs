@@ -40,7 +40,7 @@ mod plate;
 mod queues;
 mod reason;
 mod replaced;
-pub mod slots;
+pub(crate) mod slots;
 mod targets;
 pub(super) mod wall;
 pub mod wires;

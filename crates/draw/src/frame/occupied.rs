@@ -157,7 +157,7 @@ impl Occupied {
     }
 
     /// Returns the bounding box of all items and lines, and of `least`.
-    pub fn extent(&self, least: Rect) -> Rect {
+    pub(crate) fn extent(&self, least: Rect) -> Rect {
         let items = self.items.iter().map(|item| item.area);
         let lines = self.lines.iter().map(|line| line.bounds);
         let with_margins = items.chain(lines).map(|area| area.grown(EXTENT_MARGIN));

@@ -32,7 +32,7 @@ pub enum Layer {
 
 impl Layer {
     /// Returns whether it is painted before the actors.
-    pub fn is_below_actors(self) -> bool {
+    pub(crate) fn is_below_actors(self) -> bool {
         self <= Layer::Messages
     }
 

@@ -26,20 +26,20 @@ const COUNTED_FAINT_LINES_MAX: i32 = 2;
 
 /// What each flaw of a plate costs. 100 is as bad as being one font size further from the target.
 mod cost {
-    pub const WRAPPED: i32 = 150;
+    pub(crate) const WRAPPED: i32 = 150;
     /// For each percent by which the font is smaller.
-    pub const SHRUNK: i32 = 8;
-    pub const POINTER_CROSSES_LINE: i32 = 500;
+    pub(crate) const SHRUNK: i32 = 8;
+    pub(crate) const POINTER_CROSSES_LINE: i32 = 500;
     /// There, it would seem to be the label of that arrow.
-    pub const BESIDE_LINE: i32 = 400;
-    pub const HIDES_FAINT_LINE: i32 = 260;
-    pub const HIDES_BACKGROUND: i32 = 110;
-    pub const HIDES_PANEL_EDGE: i32 = 240;
+    pub(crate) const BESIDE_LINE: i32 = 400;
+    pub(crate) const HIDES_FAINT_LINE: i32 = 260;
+    pub(crate) const HIDES_BACKGROUND: i32 = 110;
+    pub(crate) const HIDES_PANEL_EDGE: i32 = 240;
     /// For each item within half the font size.
-    pub const CROWDED: i32 = 80;
-    pub const NEARER_TO_ANOTHER_CARD: i32 = 600;
+    pub(crate) const CROWDED: i32 = 80;
+    pub(crate) const NEARER_TO_ANOTHER_CARD: i32 = 600;
     /// There, it would seem to be about the actor of that row.
-    pub const IN_ANOTHER_ROW: i32 = 700;
+    pub(crate) const IN_ANOTHER_ROW: i32 = 700;
 }
 
 /// A free place for a plate.

@@ -45,7 +45,7 @@ pub struct LabelSlot {
 }
 
 /// Finds the slots of one layout.
-pub struct SlotFinder<'a> {
+pub(crate) struct SlotFinder<'a> {
     placer: Placer<'a>,
 }
 

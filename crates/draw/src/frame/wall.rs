@@ -46,7 +46,7 @@ struct WallSample {
 }
 
 /// Returns the part of a message's line before it meets the wall, if that stands between its ends.
-pub fn cut_at_wall(
+pub(crate) fn cut_at_wall(
     line: Polyline,
     flight: &Flight,
     partition: &Partition,

@@ -12,7 +12,7 @@ const SMOOTH_CORNERS_MIN: usize = 15;
 ///
 /// This is one round of Chaikin's algorithm: each segment is replaced by its middle half. The first
 /// and the last one keep their outer halves instead, so that the ends stay in place.
-pub fn cut_corners(corners: &[Point]) -> Vec<Point> {
+pub(crate) fn cut_corners(corners: &[Point]) -> Vec<Point> {
     let last = corners.len() - 1;
     let mut cut = vec![corners[0]];
     for (index, &[start, end]) in corners.array_windows().enumerate() {
@@ -29,7 +29,7 @@ pub fn cut_corners(corners: &[Point]) -> Vec<Point> {
 }
 
 /// Adds a point before and after each corner, so that the curve of a route is straight elsewhere.
-pub fn round_corners(corners: &[Point], reach: i32) -> Vec<Point> {
+pub(crate) fn round_corners(corners: &[Point], reach: i32) -> Vec<Point> {
     let mut rounded = vec![corners[0]];
     for bend in corners.windows(3) {
         let corner = bend[1];
@@ -49,7 +49,7 @@ pub fn smooth(mut corners: Vec<Point>) -> Vec<Point> {
 }
 
 /// Moves a route to the left of its direction.
-pub fn shift_left(corners: &[Point], distance: i32) -> Vec<Point> {
+pub(crate) fn shift_left(corners: &[Point], distance: i32) -> Vec<Point> {
     let mut shifted = Vec::with_capacity(corners.len());
     for (index, &corner) in corners.iter().enumerate() {
         let previous = corners[index.saturating_sub(1)];
@@ -65,7 +65,7 @@ pub fn shift_left(corners: &[Point], distance: i32) -> Vec<Point> {
 /// Copies of earlier players read the corners from it: the first point, the control points, and the
 /// end of the last line. They also turn it around by reversing its points, so it begins with a line
 /// as well.
-pub fn curve_path_data(corners: &[Point]) -> String {
+pub(crate) fn curve_path_data(corners: &[Point]) -> String {
     let first = corners[0];
     let last = corners[corners.len() - 1];
 

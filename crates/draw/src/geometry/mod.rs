@@ -22,15 +22,14 @@ pub const fn point(x: i32, y: i32) -> Point {
 }
 
 /// The centre of a picture.
-pub const ORIGIN: Point = point(0, 0);
+pub(crate) const ORIGIN: Point = point(0, 0);
 
 /// The height of the letters of a text, in percent of its line.
 const LETTER_HEIGHT_PERCENT: Percent = Percent(90);
 
 /// A side of a rectangle, or the direction in which it faces.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[allow(missing_docs, reason = "the names say it")]
-pub enum Side {
+pub(crate) enum Side {
     Left,
     Right,
     Above,
@@ -59,7 +58,7 @@ impl Side {
 
 impl Point {
     /// Returns the point at this distance on one side of it.
-    pub fn moved(self, side: Side, distance: i32) -> Point {
+    pub(crate) fn moved(self, side: Side, distance: i32) -> Point {
         match side {
             Side::Left => point(self.x - distance, self.y),
             Side::Right => point(self.x + distance, self.y),
@@ -69,12 +68,12 @@ impl Point {
     }
 
     /// Returns the SVG `transform` that moves the origin to this point.
-    pub fn to_svg_translate(self) -> String {
+    pub(crate) fn to_svg_translate(self) -> String {
         format!("translate({} {})", self.x, self.y)
     }
 
     /// Returns this vector, turned to the left by a right angle.
-    pub fn turned_left(self) -> Point {
+    pub(crate) fn turned_left(self) -> Point {
         point(self.y, -self.x)
     }
 
@@ -84,12 +83,12 @@ impl Point {
     }
 
     /// Returns the point after a percentage of the way to `target`.
-    pub fn percent_towards(self, target: Point, Percent(part): Percent) -> Point {
+    pub(crate) fn percent_towards(self, target: Point, Percent(part): Percent) -> Point {
         self.part_way(target, part, 100)
     }
 
     /// Returns the distance to another point, rounded down.
-    pub fn distance_to(self, other: Point) -> i32 {
+    pub(crate) fn distance_to(self, other: Point) -> i32 {
         // Unlike `hypot`, these operations give the same result on every system.
         let x = f64::from(other.x - self.x);
         let y = f64::from(other.y - self.y);
@@ -97,7 +96,7 @@ impl Point {
     }
 
     /// Returns the point at this distance in the direction of `target`.
-    pub fn towards(self, target: Point, distance: i32) -> Point {
+    pub(crate) fn towards(self, target: Point, distance: i32) -> Point {
         let length = self.distance_to(target).max(1);
         self.part_way(target, distance, length)
     }
@@ -161,18 +160,18 @@ pub struct Size {
 
 impl Size {
     /// The size of a point.
-    pub const ZERO: Size = Size {
+    pub(crate) const ZERO: Size = Size {
         width: 0,
         height: 0,
     };
 
     /// Shorthand for `Size { width, height }`.
-    pub const fn new(width: i32, height: i32) -> Size {
+    pub(crate) const fn new(width: i32, height: i32) -> Size {
         Size { width, height }
     }
 
     /// Returns a percentage of it.
-    pub fn scaled(self, percent: Percent) -> Size {
+    pub(crate) fn scaled(self, percent: Percent) -> Size {
         Size {
             width: percent.of(self.width),
             height: percent.of(self.height),
@@ -180,7 +179,7 @@ impl Size {
     }
 
     /// Returns the smallest size that holds either.
-    pub fn max(self, other: Size) -> Size {
+    pub(crate) fn max(self, other: Size) -> Size {
         Size {
             width: self.width.max(other.width),
             height: self.height.max(other.height),
@@ -188,7 +187,7 @@ impl Size {
     }
 
     /// Returns its length in a direction.
-    pub fn towards(self, side: Side) -> i32 {
+    pub(crate) fn towards(self, side: Side) -> i32 {
         match side {
             Side::Left | Side::Right => self.width,
             Side::Above | Side::Below => self.height,
@@ -196,7 +195,7 @@ impl Size {
     }
 
     /// Returns the size of a square.
-    pub fn square(side: i32) -> Size {
+    pub(crate) fn square(side: i32) -> Size {
         Size {
             width: side,
             height: side,
@@ -206,7 +205,7 @@ impl Size {
 
 /// A width and a height, both relative to a font size.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct RelativeSize {
+pub(crate) struct RelativeSize {
     /// The distance from the left edge to the right.
     pub width: Percent,
     /// The distance from the top edge to the bottom.
@@ -256,7 +255,7 @@ impl Rect {
     }
 
     /// Creates a rectangle from two corners.
-    pub fn from_corners(top_left: Point, bottom_right: Point) -> Rect {
+    pub(crate) fn from_corners(top_left: Point, bottom_right: Point) -> Rect {
         Rect {
             x: (top_left.x + bottom_right.x) / 2,
             y: (top_left.y + bottom_right.y) / 2,
@@ -271,7 +270,7 @@ impl Rect {
     }
 
     /// Returns the bounding box of some rectangles, if there are any.
-    pub fn enclosing(rects: &[Rect]) -> Option<Rect> {
+    pub(crate) fn enclosing(rects: &[Rect]) -> Option<Rect> {
         rects.iter().copied().reduce(Rect::union)
     }
 
@@ -281,7 +280,7 @@ impl Rect {
     }
 
     /// Returns the same rectangle, moved by a vector.
-    pub fn shifted(self, by: Point) -> Rect {
+    pub(crate) fn shifted(self, by: Point) -> Rect {
         Rect::from_centre(self.centre() + by, self.size())
     }
 
@@ -303,7 +302,7 @@ impl Rect {
     }
 
     /// Moves a point straight onto the line through one of its sides.
-    pub fn project(self, side: Side, Point { x, y }: Point) -> Point {
+    pub(crate) fn project(self, side: Side, Point { x, y }: Point) -> Point {
         match side {
             Side::Left => point(self.left(), y),
             Side::Right => point(self.right(), y),
@@ -313,7 +312,7 @@ impl Rect {
     }
 
     /// Returns the point at which the line from `inside` to `outside` leaves it.
-    pub fn exit(self, inside: Point, outside: Point) -> Point {
+    pub(crate) fn exit(self, inside: Point, outside: Point) -> Point {
         let line = outside - inside;
         let room = self.nearest_to(outside) - inside;
 
@@ -340,7 +339,7 @@ impl Rect {
     }
 
     /// Its size.
-    pub fn size(self) -> Size {
+    pub(crate) fn size(self) -> Size {
         Size {
             width: self.width,
             height: self.height,
@@ -348,7 +347,7 @@ impl Rect {
     }
 
     /// Returns the `viewBox` that shows exactly this rectangle.
-    pub fn to_view_box(self) -> String {
+    pub(crate) fn to_view_box(self) -> String {
         format!(
             "{} {} {} {}",
             self.left(),
@@ -359,12 +358,12 @@ impl Rect {
     }
 
     /// The left edge.
-    pub fn left(self) -> i32 {
+    pub(crate) fn left(self) -> i32 {
         self.x - self.width / 2
     }
 
     /// The right edge.
-    pub fn right(self) -> i32 {
+    pub(crate) fn right(self) -> i32 {
         self.x + self.width / 2
     }
 
@@ -374,7 +373,7 @@ impl Rect {
     }
 
     /// The bottom edge.
-    pub fn bottom(self) -> i32 {
+    pub(crate) fn bottom(self) -> i32 {
         self.y + self.height / 2
     }
 
@@ -415,7 +414,7 @@ impl Rect {
 /// Places `count` points on an ellipse stretched to fill the square from −1000 to 1000, clockwise
 /// from the top. An even number has none in the middle, where values would be in the way of
 /// messages.
-pub fn points_on_ellipse(count: i32) -> Vec<(i32, i32)> {
+pub(crate) fn points_on_ellipse(count: i32) -> Vec<(i32, i32)> {
     let turn = std::f64::consts::TAU / f64::from(count);
     // Angles count from the right, and clockwise because y grows downwards.
     let start = -0.25 * std::f64::consts::TAU - turn / 2.0 * f64::from(1 - count % 2);

@@ -10,7 +10,7 @@ const CUT_STEP: i32 = 3;
 pub type Polyline = Vec<Point>;
 
 /// Returns the point after this percentage of the length of a line.
-pub fn point_at(line: &[Point], percent: i32) -> Point {
+pub(crate) fn point_at(line: &[Point], percent: i32) -> Point {
     let mut remaining = Percent(percent).of(length(line));
     for ends in line.windows(2) {
         let piece = ends[0].distance_to(ends[1]);
@@ -23,7 +23,7 @@ pub fn point_at(line: &[Point], percent: i32) -> Point {
 }
 
 /// Formats a line as SVG path data.
-pub fn path_data(line: &[Point]) -> String {
+pub(crate) fn path_data(line: &[Point]) -> String {
     let corners: Vec<String> = line
         .iter()
         .map(|Point { x, y }| format!("{x} {y}"))
@@ -39,7 +39,7 @@ pub fn length(line: &[Point]) -> i32 {
 }
 
 /// Returns the start of a line, up to a percentage of its length.
-pub fn truncate(line: &[Point], percent: i32) -> Polyline {
+pub(crate) fn truncate(line: &[Point], percent: i32) -> Polyline {
     let wanted_length = Percent(percent).of(length(line));
     let mut start = Vec::new();
     for (index, corner) in line.iter().enumerate() {
@@ -53,7 +53,7 @@ pub fn truncate(line: &[Point], percent: i32) -> Polyline {
 }
 
 /// Returns the pieces of a line that are outside of some areas.
-pub fn interrupt(line: Polyline, areas: &[Rect]) -> Vec<Polyline> {
+pub(crate) fn interrupt(line: Polyline, areas: &[Rect]) -> Vec<Polyline> {
     let obstacles: Vec<&Rect> = areas.iter().filter(|area| crosses(&line, **area)).collect();
     if obstacles.is_empty() {
         return vec![line];
@@ -83,7 +83,7 @@ pub fn interrupt(line: Polyline, areas: &[Rect]) -> Vec<Polyline> {
 }
 
 /// Returns the bounding box of some points.
-pub fn bounds(points: &[Point]) -> Rect {
+pub(crate) fn bounds(points: &[Point]) -> Rect {
     let mut top_left = points.first().copied().unwrap_or(ORIGIN);
     let mut bottom_right = top_left;
     for &Point { x, y } in points {

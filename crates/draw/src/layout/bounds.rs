@@ -16,7 +16,7 @@ const CONTENT_MARGIN: Percent = Percent(40);
 const NAME_HALF_HEIGHT: Percent = Percent(60);
 
 /// Returns the area in which the texts of frames may stand.
-pub fn room_for_frames(layout: &Layout) -> Rect {
+pub(crate) fn room_for_frames(layout: &Layout) -> Rect {
     let picture = Rect::from_centre(point(0, 0), layout.size());
     if picture.width < WIDE.width {
         return picture;
@@ -30,12 +30,12 @@ pub fn room_for_frames(layout: &Layout) -> Rect {
 }
 
 /// Returns the bounding box of a picture, with a small margin.
-pub fn content_bounds(layout: &Layout) -> Rect {
+pub(crate) fn content_bounds(layout: &Layout) -> Rect {
     used_bounds(layout).grown(layout.font().percent_of_value_size(CONTENT_MARGIN))
 }
 
 /// Returns the bounding box of everything in a picture.
-pub fn used_bounds(layout: &Layout) -> Rect {
+pub(crate) fn used_bounds(layout: &Layout) -> Rect {
     let areas = list_used_areas(layout).into_iter();
     let bounds = areas.reduce(Rect::union).expect("a cast has an actor");
     let mut top = bounds.top();

@@ -10,7 +10,7 @@ use std::collections::BTreeMap;
 
 /// A layout that has not been checked yet, and so cannot be read.
 #[must_use]
-pub struct LayoutBuilder {
+pub(crate) struct LayoutBuilder {
     layout: Layout,
 }
 

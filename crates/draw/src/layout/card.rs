@@ -7,13 +7,13 @@ use scene::{DisplayRegister, ValueForm};
 
 /// The maximum number of cells of a list on a card. Of a longer list, the card shows the last
 /// entries and how many are hidden.
-pub const CELLS_MAX: usize = 4;
+pub(crate) const CELLS_MAX: usize = 4;
 /// The width of the overflow marker (`+2…`), in percent of the font size. It replaces the first
 /// cell, or stands beside it if there is only one.
-pub const OVERFLOW_MARKER_WIDTH: Percent = Percent(190);
+pub(crate) const OVERFLOW_MARKER_WIDTH: Percent = Percent(190);
 
 /// The distance between an actor and the ring around it.
-pub const RING_GAP: i32 = 5;
+pub(crate) const RING_GAP: i32 = 5;
 /// The diameter of the ring around a shape, in percent of the shape's radius.
 const RING_DIAMETER_PERCENT: Percent = Percent(222);
 /// The distance from the card of a service to its ring.
@@ -27,7 +27,7 @@ const CELL_WIDTH_MIN: Percent = Percent(140);
 /// The padding at each side of a cell.
 const CELL_PADDING: Percent = Percent(26);
 /// The distance at which the dots of a set are drawn.
-pub const DOT_PITCH: Percent = Percent(95);
+pub(crate) const DOT_PITCH: Percent = Percent(95);
 /// The padding at each side of a speech bubble.
 const BUBBLE_PADDING: Percent = Percent(50);
 /// The height for a speech bubble. With its tail it takes 175, which leaves 15 above the actor.
@@ -59,7 +59,7 @@ pub struct FontMetrics {
 
 impl FontMetrics {
     /// Returns the metrics for a font size of values.
-    pub fn for_size(value_size: i32) -> FontMetrics {
+    pub(crate) fn for_size(value_size: i32) -> FontMetrics {
         FontMetrics {
             value_size,
             row_height: ROW_HEIGHT.of(value_size),
@@ -69,7 +69,7 @@ impl FontMetrics {
     /// Returns the font size of names: 26, 22, 19 and 15 at the four sizes of a slide. It shrinks
     /// more slowly than that of values. `stage.css` has the same formula.
     #[inline]
-    pub fn label_font_size(self) -> i32 {
+    pub(crate) fn label_font_size(self) -> i32 {
         let linear = LABEL_FONT_BASE + LABEL_FONT_SLOPE * self.value_size;
         let hundredths = linear.min(LABEL_FONT_MAX * self.value_size);
         // Adding a half rounds to the nearest unit.
@@ -77,18 +77,18 @@ impl FontMetrics {
     }
 
     /// Returns the font size of messages.
-    pub fn message_font_size(self) -> i32 {
+    pub(crate) fn message_font_size(self) -> i32 {
         self.label_font_size() + FONT_STEP
     }
 
     /// Returns the font size of tags and of replaced values, which is the smallest.
-    pub fn tag_font_size(self) -> i32 {
+    pub(crate) fn tag_font_size(self) -> i32 {
         let label = self.label_font_size();
         (label - FONT_STEP).max(label.min(TAG_FONT_MIN))
     }
 
     /// Returns the height of the row with names and headers, and of the gap below it.
-    pub fn heading_height(self) -> i32 {
+    pub(crate) fn heading_height(self) -> i32 {
         self.percent_of_label_size(HEADING_HEIGHT)
     }
 
@@ -99,7 +99,7 @@ impl FontMetrics {
 
     /// Converts a length in percent of the value font size to units.
     #[inline]
-    pub fn percent_of_value_size(self, percent: Percent) -> i32 {
+    pub(crate) fn percent_of_value_size(self, percent: Percent) -> i32 {
         percent.of(self.value_size)
     }
 }
@@ -145,7 +145,7 @@ pub struct RegisterSlot {
 impl ActorCard {
     /// The full size.
     #[inline]
-    pub fn size(&self) -> Size {
+    pub(crate) fn size(&self) -> Size {
         Size {
             width: self.width,
             height: self.height,
@@ -154,7 +154,7 @@ impl ActorCard {
 }
 
 /// Returns the maximum width of a register's value, in percent of the font size.
-pub fn max_value_width_percent(register: &DisplayRegister) -> Percent {
+pub(crate) fn max_value_width_percent(register: &DisplayRegister) -> Percent {
     match &register.form {
         // Even an empty value gets the width of one digit.
         ValueForm::Text(widest) => Percent::bold_width(widest).max(Percent::bold_width("8")),
@@ -175,12 +175,12 @@ pub fn max_value_width_percent(register: &DisplayRegister) -> Percent {
 }
 
 /// Returns the width of a list cell with this text, padding included, in percent of the font size.
-pub fn list_cell_width_percent(widest_text: &str) -> Percent {
+pub(crate) fn list_cell_width_percent(widest_text: &str) -> Percent {
     (Percent::bold_width(widest_text) + 2 * CELL_PADDING).max(CELL_WIDTH_MIN)
 }
 
 /// Returns how many cells of a list a card shows; 0 for other values.
-pub fn visible_list_cell_count(form: &ValueForm) -> usize {
+pub(crate) fn visible_list_cell_count(form: &ValueForm) -> usize {
     let ValueForm::Cells {
         len_max, widest, ..
     } = form
@@ -193,12 +193,16 @@ pub fn visible_list_cell_count(form: &ValueForm) -> usize {
 }
 
 /// Returns the width of a speech bubble, in percent of the value font size.
-pub fn speech_bubble_width_percent(text: &str) -> Percent {
+pub(crate) fn speech_bubble_width_percent(text: &str) -> Percent {
     Percent::regular_width(text) + 2 * BUBBLE_PADDING
 }
 
 /// Makes room above a card for a speech bubble whose width is in percent of the font size.
-pub fn add_bubble_above(card: ActorCard, bubble_width: Percent, font: FontMetrics) -> ActorCard {
+pub(crate) fn add_bubble_above(
+    card: ActorCard,
+    bubble_width: Percent,
+    font: FontMetrics,
+) -> ActorCard {
     if bubble_width == Percent::ZERO {
         return card;
     }
@@ -222,7 +226,7 @@ pub fn add_bubble_above(card: ActorCard, bubble_width: Percent, font: FontMetric
 }
 
 /// Returns the card of an actor without registers, which is just a badge.
-pub fn badge_only_card(radius: i32) -> ActorCard {
+pub(crate) fn badge_only_card(radius: i32) -> ActorCard {
     let size = 2 * radius;
     ActorCard {
         width: size,
@@ -240,7 +244,7 @@ pub fn badge_only_card(radius: i32) -> ActorCard {
 }
 
 /// Returns the rectangle of an actor without its speech bubble, grown by `outset` on each side.
-pub fn outline_rect(card: &ActorCard, outset: i32) -> Rect {
+pub(crate) fn outline_rect(card: &ActorCard, outset: i32) -> Rect {
     Rect {
         x: 0,
         y: card.bubble_height / 2,
@@ -250,7 +254,7 @@ pub fn outline_rect(card: &ActorCard, outset: i32) -> Rect {
 }
 
 /// Returns the bounds of an actor's ring: a circle around its shape, or a frame around a service.
-pub fn ring_rect(card: &ActorCard) -> Rect {
+pub(crate) fn ring_rect(card: &ActorCard) -> Rect {
     if card.name.is_some() {
         return outline_rect(card, NAMED_RING_GAP);
     }

@@ -10,10 +10,10 @@ const LINE_WIDTH_MAX: Percent = Percent(760);
 /// The same for three or more actors of a role, which stand side by side on a phone.
 const GROUP_LINE_WIDTH_MAX: Percent = Percent(560);
 /// The height of a line, in the same unit.
-pub const LINE_HEIGHT: Percent = Percent(120);
+pub(crate) const LINE_HEIGHT: Percent = Percent(120);
 
 /// Returns the name of an actor as its author wrote it, with a number if its role has several.
-pub fn full_name(picture: &Picture, actor: Actor) -> String {
+pub(crate) fn full_name(picture: &Picture, actor: Actor) -> String {
     if let Some(name) = picture.still().names.get(&actor) {
         return name.clone();
     }
@@ -27,7 +27,7 @@ pub fn full_name(picture: &Picture, actor: Actor) -> String {
 }
 
 /// Returns the room that the names of a role need, in percent of their font size.
-pub fn measure(picture: &Picture, role: RoleIndex) -> RelativeSize {
+pub(crate) fn measure(picture: &Picture, role: RoleIndex) -> RelativeSize {
     let mut size = RelativeSize::default();
     for actor in picture.cast().actors_of_role(role) {
         let name = full_name(picture, actor);
@@ -41,7 +41,7 @@ pub fn measure(picture: &Picture, role: RoleIndex) -> RelativeSize {
 }
 
 /// Breaks a long name between two of its words, as in `notification-service` or `OrderService`.
-pub fn wrap(name: &str, n_actors: u8) -> Vec<&str> {
+pub(crate) fn wrap(name: &str, n_actors: u8) -> Vec<&str> {
     let width_max = if n_actors > 2 {
         GROUP_LINE_WIDTH_MAX
     } else {

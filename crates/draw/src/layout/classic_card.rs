@@ -36,7 +36,7 @@ const ROWS_PADDING: Percent = Percent(44);
 
 /// How the parts of a card are arranged.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum CardForm {
+pub(crate) enum CardForm {
     /// The badge, and beside it names on the left and values on the right.
     Rows,
     /// The badge on top, names and values below.
@@ -47,7 +47,7 @@ pub enum CardForm {
 
 /// The measurements of what the cards of a role contain, independent of the font size.
 #[derive(Clone, Debug)]
-pub struct CardContents {
+pub(crate) struct CardContents {
     registers: Vec<RegisterWidths>,
     /// The width of their widest speech bubble, in percent of the value font size.
     bubble_width: Percent,
@@ -101,7 +101,11 @@ impl CardContents {
 }
 
 /// Lays out the card of a role in this form.
-pub fn lay_out_card(contents: &CardContents, form: CardForm, font: FontMetrics) -> ActorCard {
+pub(crate) fn lay_out_card(
+    contents: &CardContents,
+    form: CardForm,
+    font: FontMetrics,
+) -> ActorCard {
     let card = if contents.has_no_registers() {
         badge_only_card(font.percent_of_value_size(LONE_BADGE_RADIUS))
     } else {

@@ -14,7 +14,7 @@ const ARROW_WIDTH: Percent = Percent(120);
 
 /// What the actors of a role show. Each width is in percent of its own font size.
 #[derive(Clone, Debug)]
-pub struct RoleContents {
+pub(crate) struct RoleContents {
     /// The size of their names, if they are services.
     pub name: Option<RelativeSize>,
     /// Whether they have a shape.
@@ -35,7 +35,7 @@ pub struct RoleContents {
 
 /// The widths of the texts of one register.
 #[derive(Clone, Copy, Debug, Default)]
-pub struct ValueWidths {
+pub(crate) struct ValueWidths {
     /// Its name.
     pub name: Percent,
     /// Its widest value.
@@ -107,7 +107,7 @@ fn can_share_headings(mut names_by_actor: Vec<Vec<&str>>) -> bool {
 
 /// Returns the name above a role. That of a hidden one is empty, and so is that of the only one
 /// left. Services have their names on their cards.
-pub fn role_name(picture: &Picture, index: RoleIndex) -> String {
+pub(crate) fn role_name(picture: &Picture, index: RoleIndex) -> String {
     let hidden = &picture.options().hidden_roles;
     if picture.shows_system()
         || hidden.contains(&index)

@@ -40,7 +40,7 @@ const VIEWPORT_GROWTH: Percent = Percent(4);
 ///
 /// `neighbours` are the pictures of adjacent slides with the same cast. The plan has room for their
 /// contents too, so the actors keep their places when the slide turns.
-pub fn arrange(
+pub(crate) fn arrange(
     picture: &Picture,
     neighbours: &[Picture],
     viewport: Viewport,

@@ -6,20 +6,20 @@ use crate::number::Percent;
 use deck::measure;
 
 /// The distance that messages keep from actors, so that they do not touch the rings around them.
-pub const CLEARANCE: i32 = RING_GAP + 2;
+pub(crate) const CLEARANCE: i32 = RING_GAP + 2;
 /// The minimum number of characters in a text that is broken into two lines.
 const WRAP_CHARS_MIN: usize = 12;
 /// The minimum number of characters in a second line. A number alone would lose its meaning.
 const SECOND_LINE_CHARS_MIN: usize = 3;
 const RIGHT_TO_LEFT_MARK: &str = "\u{200F}";
 /// The height of a line of a message, in percent of its font size.
-pub const PILL_LINE_PERCENT: Percent = Percent(120);
+pub(crate) const PILL_LINE_PERCENT: Percent = Percent(120);
 /// The padding above and below the lines of a message, in percent of its font size.
-pub const PILL_PADDING_PERCENT: Percent = Percent(20);
+pub(crate) const PILL_PADDING_PERCENT: Percent = Percent(20);
 
 /// Breaks the text of a message into at most two lines, after a colon or else near its middle: at a
 /// space, or before a Chinese or Japanese letter. Each line of `text` is a message of its own.
-pub fn wrap_message_text(text: &str, lines_max: usize) -> Vec<String> {
+pub(crate) fn wrap_message_text(text: &str, lines_max: usize) -> Vec<String> {
     if text.contains('\n') {
         let wrap = |message| wrap_message_text(message, lines_max);
         return text.lines().flat_map(wrap).collect();
@@ -40,7 +40,7 @@ pub fn wrap_message_text(text: &str, lines_max: usize) -> Vec<String> {
 }
 
 /// Returns the size of a message with this text on up to `lines_max` lines.
-pub fn measure_message_pill(text: &str, font: FontMetrics, lines_max: usize) -> Size {
+pub(crate) fn measure_message_pill(text: &str, font: FontMetrics, lines_max: usize) -> Size {
     let font_size = font.message_font_size();
     let lines = wrap_message_text(text, lines_max);
     let widths = lines

@@ -49,28 +49,28 @@
 
 mod assemble;
 mod bands;
-pub mod bounds;
+pub(crate) mod bounds;
 pub(crate) mod builder;
-pub mod card;
+pub(crate) mod card;
 pub(crate) mod card_name;
 mod circle;
-pub mod classic_card;
+mod classic_card;
 mod columns;
-pub mod contents;
+pub(crate) mod contents;
 mod detour;
-pub mod figure;
+pub(crate) mod figure;
 mod gaps;
 mod index;
 mod lane_needs;
-pub mod lanes;
+pub(crate) mod lanes;
 pub(crate) mod message;
-pub mod needs;
+pub(crate) mod needs;
 pub(crate) mod note;
 mod plan;
-pub mod queue;
+pub(crate) mod queue;
 mod route;
-pub mod scale;
-pub mod shapes;
+pub(crate) mod scale;
+pub(crate) mod shapes;
 pub(crate) mod state_tag;
 mod system;
 pub mod value_size;
@@ -141,12 +141,12 @@ impl Layout {
     }
 
     /// Returns whether the roles follow each other downwards, rather than from left to right.
-    pub fn is_tall(&self) -> bool {
+    pub(crate) fn is_tall(&self) -> bool {
         self.format.is_tall
     }
 
     /// Returns the number of lines into which the label of a message may be broken.
-    pub fn message_lines_max(&self) -> usize {
+    pub(crate) fn message_lines_max(&self) -> usize {
         self.format.message_lines_max
     }
 
@@ -161,7 +161,7 @@ impl Layout {
     }
 
     /// Returns the centre of each role's name. It is empty in diagrams that name no roles.
-    pub fn name_positions(&self) -> &[Point] {
+    pub(crate) fn name_positions(&self) -> &[Point] {
         &self.name_positions
     }
 
@@ -171,7 +171,7 @@ impl Layout {
     }
 
     /// Returns the area of the scene's diagram, if that stands apart from the actors.
-    pub fn diagram_area(&self) -> Option<Rect> {
+    pub(crate) fn diagram_area(&self) -> Option<Rect> {
         self.diagram_area
     }
 
@@ -186,7 +186,7 @@ impl Layout {
     }
 
     /// Returns whether an actor has a place.
-    pub fn has_actor(&self, actor: Actor) -> bool {
+    pub(crate) fn has_actor(&self, actor: Actor) -> bool {
         self.actor_rects.contains_key(&actor)
     }
 
@@ -201,7 +201,7 @@ impl Layout {
     }
 
     /// Returns the point to which the positions on an actor's card are relative.
-    pub fn actor_centre(&self, actor: Actor) -> Point {
+    pub(crate) fn actor_centre(&self, actor: Actor) -> Point {
         self.actor_rect(actor).centre()
     }
 
@@ -253,7 +253,7 @@ impl Layout {
 
     /// Returns the part of an actor that identifies it. That is the row with the name for a
     /// service, the square around a shape, and the whole of a plain card.
-    pub fn shape_rect(&self, actor: Actor) -> Rect {
+    pub(crate) fn shape_rect(&self, actor: Actor) -> Rect {
         let card = self.card(actor);
         if let Some(name) = card.name {
             let header = Rect {

@@ -35,7 +35,7 @@ const BOX_TITLE_HEIGHT: Percent = Percent(150);
 
 /// A diagram that shares the picture with the actors.
 #[derive(Clone, Copy)]
-pub struct DiagramRequest<'a> {
+pub(crate) struct DiagramRequest<'a> {
     /// Returns its sizes in a picture, which may be that of a neighbouring slide.
     pub measure: &'a dyn Fn(&Picture, FontMetrics) -> Option<DiagramSize>,
     /// The role whose rows it continues. That is the last lane.
@@ -44,7 +44,7 @@ pub struct DiagramRequest<'a> {
 
 /// The sizes at which a diagram can be drawn.
 #[derive(Clone, Copy, Debug)]
-pub struct DiagramSize {
+pub(crate) struct DiagramSize {
     /// The smallest one.
     pub min: Size,
     /// The size beyond which it gains nothing.

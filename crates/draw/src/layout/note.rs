@@ -7,18 +7,18 @@ use crate::number::{Percent, count_to_i32};
 use deck::measure::bold_text_width;
 
 /// The gap that a note keeps to other things.
-pub const GAP: i32 = 3;
+pub(crate) const GAP: i32 = 3;
 /// The gap between a card and the tick of its bracket.
-pub const TICK_GAP: i32 = 5;
+pub(crate) const TICK_GAP: i32 = 5;
 /// The distance from one line to the next, in percent of the font size.
-pub const LINE_HEIGHT: Percent = Percent(115);
+pub(crate) const LINE_HEIGHT: Percent = Percent(115);
 /// The padding above and below the lines together, in percent of the font size.
 const PADDING: Percent = Percent(15);
 /// The most characters in a text that is never broken.
 const ONE_LINE_MAX: usize = 8;
 
 /// A few words on a background, which interrupts the wires behind them.
-pub struct Plate<'a> {
+pub(crate) struct Plate<'a> {
     pub area: Rect,
     pub font_size: i32,
     pub lines: Vec<&'a str>,
@@ -41,7 +41,7 @@ impl<'a> Plate<'a> {
 }
 
 /// Returns a text in one line, and in two of similar length if it has a space for that.
-pub fn list_forms(text: &str) -> Vec<Vec<&str>> {
+pub(crate) fn list_forms(text: &str) -> Vec<Vec<&str>> {
     let mut forms = vec![vec![text]];
     let spaces = text.match_indices(' ').map(|(offset, _)| offset);
     // A sign at the start stays with its word.
@@ -55,13 +55,13 @@ pub fn list_forms(text: &str) -> Vec<Vec<&str>> {
 }
 
 /// Returns the size of a text on up to `n_lines`.
-pub fn measure(text: &str, font_size: i32, n_lines: usize) -> Size {
+pub(crate) fn measure(text: &str, font_size: i32, n_lines: usize) -> Size {
     let form = list_forms(text).into_iter().take(n_lines).next_back();
     Plate::new(form.unwrap_or_default(), font_size).area.size()
 }
 
 /// Returns how far this many brackets reach out from their cards.
-pub fn bracket_depth(n_brackets: i32, font: FontMetrics) -> i32 {
+pub(crate) fn bracket_depth(n_brackets: i32, font: FontMetrics) -> i32 {
     if n_brackets == 0 {
         return 0;
     }

@@ -7,7 +7,7 @@ use scene::Picture;
 use scene::cast::RoleIndex;
 
 /// The gap between two slots, and between them and their actor.
-pub const GAP: i32 = 4;
+pub(crate) const GAP: i32 = 4;
 /// The largest font size in a slot.
 const FONT_MAX: i32 = 22;
 
@@ -20,12 +20,12 @@ const LABEL_WIDTH_MAX: Percent = Percent(950);
 const HEIGHT: Percent = Percent(160);
 
 /// Returns the font size in a slot.
-pub fn font_size(font: FontMetrics) -> i32 {
+pub(crate) fn font_size(font: FontMetrics) -> i32 {
     font.label_font_size().min(FONT_MAX)
 }
 
 /// Returns the size that the slots of a role should have. It has no width if nothing waits there.
-pub fn slot_size(picture: &Picture, role: RoleIndex, font: FontMetrics) -> Size {
+pub(crate) fn slot_size(picture: &Picture, role: RoleIndex, font: FontMetrics) -> Size {
     let width = match picture.traffic().queued_labels.get(&role) {
         Some(label) => SENDER_WIDTH + Percent::bold_width(label).min(LABEL_WIDTH_MAX),
         None => Percent::ZERO,
@@ -38,7 +38,7 @@ pub fn slot_size(picture: &Picture, role: RoleIndex, font: FontMetrics) -> Size 
 }
 
 /// Divides an area into slots, from the middle outwards, so that the first is beside its actor.
-pub fn divide(area: Rect, count: i32) -> Vec<Rect> {
+pub(crate) fn divide(area: Rect, count: i32) -> Vec<Rect> {
     // The key is twice the distance from the middle, which keeps it an integer.
     let mut indices: Vec<i32> = (0..count).collect();
     indices.sort_by_key(|index| (2 * index + 1 - count).abs());

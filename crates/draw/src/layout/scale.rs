@@ -20,7 +20,7 @@ pub struct Scale {
 }
 
 /// For a few actors.
-pub const HUGE: Scale = Scale {
+pub(crate) const HUGE: Scale = Scale {
     font: FontMetrics {
         value_size: 33,
         row_height: 48,
@@ -32,7 +32,7 @@ pub const HUGE: Scale = Scale {
 };
 
 /// For up to three actors in a lane.
-pub const LARGE: Scale = Scale {
+pub(crate) const LARGE: Scale = Scale {
     font: FontMetrics {
         value_size: 27,
         row_height: 40,
@@ -44,7 +44,7 @@ pub const LARGE: Scale = Scale {
 };
 
 /// For a dozen actors.
-pub const MEDIUM: Scale = Scale {
+pub(crate) const MEDIUM: Scale = Scale {
     font: FontMetrics {
         value_size: 22,
         row_height: 27,
@@ -56,7 +56,7 @@ pub const MEDIUM: Scale = Scale {
 };
 
 /// For very large casts, and beside long captions and panels.
-pub const SMALL: Scale = Scale {
+pub(crate) const SMALL: Scale = Scale {
     font: FontMetrics {
         value_size: 17,
         row_height: 21,
@@ -68,7 +68,7 @@ pub const SMALL: Scale = Scale {
 };
 
 /// For a phone that is short of width only.
-pub const NARROW: Scale = Scale {
+pub(crate) const NARROW: Scale = Scale {
     font: FontMetrics {
         value_size: 14,
         row_height: 24,
@@ -80,7 +80,7 @@ pub const NARROW: Scale = Scale {
 };
 
 /// Only for phones and paper, which are read from close up.
-pub const TINY: Scale = Scale {
+pub(crate) const TINY: Scale = Scale {
     font: FontMetrics {
         value_size: 14,
         row_height: 18,
@@ -93,12 +93,12 @@ pub const TINY: Scale = Scale {
 
 impl Scale {
     /// Returns whether no scale has a smaller font.
-    pub fn is_tiny(self) -> bool {
+    pub(crate) fn is_tiny(self) -> bool {
         self.font.value_size <= TINY.font.value_size
     }
 
     /// Converts a length in percent of the font size of values to units.
-    pub fn em(self, percent: Percent) -> i32 {
+    pub(crate) fn em(self, percent: Percent) -> i32 {
         self.font.percent_of_value_size(percent)
     }
 }

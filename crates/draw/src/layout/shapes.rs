@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 
 /// Identifies the header above one value of all actors of a role.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub struct HeaderId {
+pub(crate) struct HeaderId {
     /// The index of the role in the cast.
     pub role: RoleIndex,
     /// The position among the role's visible registers. Hidden registers do not count.
@@ -29,7 +29,7 @@ pub struct ShapeLayout {
 
 impl ShapeLayout {
     /// Returns the side of a role that has room for its notes and brackets. A circle has none.
-    pub fn note_side(&self, role: RoleIndex) -> Option<Side> {
+    pub(crate) fn note_side(&self, role: RoleIndex) -> Option<Side> {
         self.note_sides.get(&role).copied()
     }
 
@@ -39,12 +39,12 @@ impl ShapeLayout {
     }
 
     /// Returns the area that is lifted to highlight an actor. Without one, it gets a halo.
-    pub fn row(&self, actor: Actor) -> Option<Rect> {
+    pub(crate) fn row(&self, actor: Actor) -> Option<Rect> {
         self.rows.get(&actor).copied()
     }
 
     /// Returns the bounding box of a header, or `None` if this layout does not show it.
-    pub fn header(&self, id: HeaderId) -> Option<Rect> {
+    pub(crate) fn header(&self, id: HeaderId) -> Option<Rect> {
         self.headers.get(&id).copied()
     }
 
@@ -54,17 +54,17 @@ impl ShapeLayout {
     }
 
     /// Lists the area of the full name at the start of each lifeline, if there is room for these.
-    pub fn lifeline_names(&self) -> impl Iterator<Item = (&Actor, &Rect)> {
+    pub(crate) fn lifeline_names(&self) -> impl Iterator<Item = (&Actor, &Rect)> {
         self.lifeline_names.iter()
     }
 
     /// Returns the parts of a diagram that messages must not cover, if it has no area of its own.
-    pub fn obstacles(&self) -> &[Rect] {
+    pub(crate) fn obstacles(&self) -> &[Rect] {
         &self.obstacles
     }
 
     /// Returns the areas that cropping must keep, in the order in which they were marked.
-    pub fn used_areas(&self) -> &[Rect] {
+    pub(crate) fn used_areas(&self) -> &[Rect] {
         &self.used_areas
     }
 

@@ -23,20 +23,20 @@ const TALLY_GAP_PERCENT: Percent = Percent(15);
 
 /// A state of an actor that a tag can name.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub enum TaggedState {
+pub(crate) enum TaggedState {
     Dead,
     Isolated,
     Marked(Mark),
 }
 
 /// A state with its name for readers.
-pub struct StateTag<'a> {
+pub(crate) struct StateTag<'a> {
     pub state: TaggedState,
     pub text: &'a str,
 }
 
 /// Returns the text of the tag that an actor has in this picture, if any.
-pub fn current_text(picture: &Picture, actor: Actor) -> Option<&str> {
+pub(crate) fn current_text(picture: &Picture, actor: Actor) -> Option<&str> {
     if has_timelines(picture) {
         return None;
     }
@@ -48,7 +48,7 @@ pub fn current_text(picture: &Picture, actor: Actor) -> Option<&str> {
 
 /// Returns the width of the widest tag that an actor of a role may get, in percent of its font
 /// size.
-pub fn reserved_width_percent(picture: &Picture, role: RoleIndex) -> Percent {
+pub(crate) fn reserved_width_percent(picture: &Picture, role: RoleIndex) -> Percent {
     let mut widest = Percent::ZERO;
     for tag in list_tags(picture, role) {
         widest = widest.max(Percent::bold_width(tag.text));
@@ -64,12 +64,12 @@ pub fn reserved_width_percent(picture: &Picture, role: RoleIndex) -> Percent {
 }
 
 /// Returns the size of a tag whose width is given in percent of its font size.
-pub fn tag_size(width_percent: Percent, font: FontMetrics) -> Size {
+pub(crate) fn tag_size(width_percent: Percent, font: FontMetrics) -> Size {
     RelativeSize::new(width_percent, HEIGHT_PERCENT).at(font.tag_font_size())
 }
 
 /// Returns the area of a tag, relative to the centre of its shape.
-pub fn tag_rect(width_percent: Percent, radius: i32, font: FontMetrics) -> Rect {
+pub(crate) fn tag_rect(width_percent: Percent, radius: i32, font: FontMetrics) -> Rect {
     let size = tag_size(width_percent, font);
     let offset = if font.value_size > SMALL.font.value_size {
         OFFSET_PERCENT
@@ -81,7 +81,7 @@ pub fn tag_rect(width_percent: Percent, radius: i32, font: FontMetrics) -> Rect 
 }
 
 /// Returns the centre of the tags of a card.
-pub fn tag_position(card: &ActorCard) -> Point {
+pub(crate) fn tag_position(card: &ActorCard) -> Point {
     card.badge + card.tag_offset
 }
 
@@ -91,7 +91,7 @@ fn tally_width_percent(tally: &Tally) -> Percent {
 }
 
 /// Lists the tags that the actors of a role may get.
-pub fn list_tags(picture: &Picture, role: RoleIndex) -> Vec<StateTag<'_>> {
+pub(crate) fn list_tags(picture: &Picture, role: RoleIndex) -> Vec<StateTag<'_>> {
     let mut tags = Vec::new();
     if picture.may_fail(role) {
         tags.push(StateTag {
@@ -119,13 +119,13 @@ pub fn list_tags(picture: &Picture, role: RoleIndex) -> Vec<StateTag<'_>> {
 }
 
 /// Sequence diagrams and bars need no tags: they show a crash where it happens.
-pub fn has_timelines(picture: &Picture) -> bool {
+pub(crate) fn has_timelines(picture: &Picture) -> bool {
     let kind = picture.diagram().map(|diagram| &*diagram.kind);
     picture.sequence_diagram().is_some() || matches!(kind, Some(DiagramKind::Bars(_)))
 }
 
 /// Returns the state that gets a tag. A fault matters more than a mark.
-pub fn current_state(picture: &Picture, actor: Actor) -> Option<TaggedState> {
+pub(crate) fn current_state(picture: &Picture, actor: Actor) -> Option<TaggedState> {
     if picture.is_dead(actor) {
         Some(TaggedState::Dead)
     } else if picture.is_isolated(actor) {
@@ -136,6 +136,6 @@ pub fn current_state(picture: &Picture, actor: Actor) -> Option<TaggedState> {
 }
 
 /// Returns the mark that an actor has in this picture.
-pub fn mark_of_actor(picture: &Picture, actor: Actor) -> Option<Mark> {
+pub(crate) fn mark_of_actor(picture: &Picture, actor: Actor) -> Option<Mark> {
     picture.palette().mark_of(picture.registers(actor))
 }

@@ -6,11 +6,11 @@ use deck::measure;
 use scene::{DisplayRegister, ValueForm};
 
 /// The padding around the text of a value, both sides together, in percent of the font size.
-pub const CHIP_PADDING: Percent = Percent(50);
+pub(crate) const CHIP_PADDING: Percent = Percent(50);
 /// The least width of a value, in the same unit, so that one letter shows enough colour.
 const CHIP_WIDTH_MIN: Percent = Percent(150);
 /// The height of the colour behind a value, in the same unit. It leaves a gap between two rows.
-pub const CHIP_HEIGHT: Percent = Percent(114);
+pub(crate) const CHIP_HEIGHT: Percent = Percent(114);
 /// The most characters in a short number, its sign included.
 const SHORT_NUMBER_LENGTH_MAX: usize = 3;
 
@@ -24,14 +24,14 @@ pub fn value_width_percent(register: &DisplayRegister) -> Percent {
 }
 
 /// Returns how far to the right of the middle of its slot a value without a colour is centred.
-pub fn bare_text_offset(text: &str, slot: RegisterSlot, font: FontMetrics) -> i32 {
+pub(crate) fn bare_text_offset(text: &str, slot: RegisterSlot, font: FontMetrics) -> i32 {
     slot.text_end.map_or(0, |end| {
         end - measure::bold_text_width(text, font.value_size) / 2
     })
 }
 
 /// Returns whether a register holds numbers of a few digits.
-pub fn is_short_number(register: &DisplayRegister) -> bool {
+pub(crate) fn is_short_number(register: &DisplayRegister) -> bool {
     let ValueForm::Text(widest) = &register.form else {
         return false;
     };

@@ -6,7 +6,7 @@ use crate::number::Percent;
 
 /// The smallest font size on a screen, in pixels. If a picture would have to get smaller, the page
 /// scrolls instead.
-pub const LEGIBLE_FONT_PX: i32 = 12;
+pub(crate) const LEGIBLE_FONT_PX: i32 = 12;
 
 /// The space for a picture, and the sizes at which it may be drawn there.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

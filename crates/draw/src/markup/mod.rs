@@ -16,7 +16,7 @@ const FALLBACKS_CAPACITY: usize = 4;
 
 /// Serializes a picture, without line breaks around text, which some browser engines render as
 /// spaces.
-pub fn serialize_svg_with_fallbacks(picture: &dyn Node, looks: &RoleLooks) -> String {
+pub(crate) fn serialize_svg_with_fallbacks(picture: &dyn Node, looks: &RoleLooks) -> String {
     let mut writer = SvgWriter {
         looks,
         output: String::new(),
@@ -26,7 +26,7 @@ pub fn serialize_svg_with_fallbacks(picture: &dyn Node, looks: &RoleLooks) -> St
 }
 
 /// Serializes a part of a picture that a script inserts. Wherever that runs, the CSS applies, too.
-pub fn serialize_for_script(part: &dyn Node) -> String {
+pub(crate) fn serialize_for_script(part: &dyn Node) -> String {
     let Some(attributes) = part.get_attributes() else {
         return part.to_string();
     };

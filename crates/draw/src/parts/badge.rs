@@ -27,14 +27,14 @@ const FONT_SIZE_MIN: i32 = 21;
 const FONT_SIZE_MAX: i32 = 26;
 
 /// The text in an actor's shape.
-pub struct BadgeInitial {
+pub(crate) struct BadgeInitial {
     pub text: String,
     /// Whether it comes from a name that the author gave the actor.
     is_named: bool,
 }
 
 /// Draws the shape of the role with its initial and the actor's number.
-pub fn draw_badge(
+pub(crate) fn draw_badge(
     picture: &Picture,
     actor: Actor,
     look: RoleLook,
@@ -86,19 +86,19 @@ fn draw_initial(initial: BadgeInitial, look: RoleLook, font_size: i32) -> Text {
 }
 
 /// Returns the scale of the badge of a card, in percent.
-pub fn badge_scale_percent(card: &ActorCard) -> Percent {
+pub(crate) fn badge_scale_percent(card: &ActorCard) -> Percent {
     Percent::ratio(card.radius, BADGE_RADIUS)
 }
 
 /// Returns the font size of the initial, before the badge is scaled. In a small shape it takes more
 /// of the room, so that it is as legible as a tag.
-pub fn initial_font_size(card: &ActorCard, font: FontMetrics) -> i32 {
+pub(crate) fn initial_font_size(card: &ActorCard, font: FontMetrics) -> i32 {
     let legible = (font.tag_font_size() * BADGE_RADIUS + card.radius - 1) / card.radius;
     legible.clamp(FONT_SIZE_MIN, FONT_SIZE_MAX)
 }
 
 /// Returns the text in an actor's shape.
-pub fn initial_of(picture: &Picture, actor: Actor, card: &ActorCard) -> BadgeInitial {
+pub(crate) fn initial_of(picture: &Picture, actor: Actor, card: &ActorCard) -> BadgeInitial {
     if let Some(text) = custom_name(picture, actor, card) {
         return BadgeInitial {
             text,

@@ -20,7 +20,12 @@ struct BracketTick {
 
 /// Returns the lines of a bracket beside runs of adjacent cards. Between two runs it is dotted, so
 /// that it does not seem to include what it skips. `level` counts the brackets there from 1.
-pub fn trace(runs: &[Vec<Rect>], side: Side, level: i32, font: FontMetrics) -> Vec<Polyline> {
+pub(crate) fn trace(
+    runs: &[Vec<Rect>],
+    side: Side,
+    level: i32,
+    font: FontMetrics,
+) -> Vec<Polyline> {
     let tick = |card: Rect, quarters| place_tick(card, quarters, side, level, font);
 
     let mut lines = Vec::new();
@@ -47,7 +52,7 @@ pub fn trace(runs: &[Vec<Rect>], side: Side, level: i32, font: FontMetrics) -> V
 }
 
 /// Formats these lines as SVG path data.
-pub fn path_data(lines: &[Polyline]) -> String {
+pub(crate) fn path_data(lines: &[Polyline]) -> String {
     lines.iter().map(|line| polyline::path_data(line)).collect()
 }
 

@@ -15,7 +15,7 @@ const TAIL_SIDE: Percent = Percent(60);
 const TAIL_TOP: Percent = Percent(110);
 
 /// Draws the speech bubble of an actor.
-pub fn draw_speech_bubble(message: &str, card: &ActorCard, font: FontMetrics) -> Group {
+pub(crate) fn draw_speech_bubble(message: &str, card: &ActorCard, font: FontMetrics) -> Group {
     let width = card::speech_bubble_width_percent(message);
     let position = bubble_position(message, card, font);
 
@@ -46,7 +46,7 @@ pub fn draw_speech_bubble(message: &str, card: &ActorCard, font: FontMetrics) ->
 
 /// Returns the middle of the top edge of a speech bubble, in the space that the card reserves for
 /// it.
-pub fn bubble_position(text: &str, card: &ActorCard, font: FontMetrics) -> Point {
+pub(crate) fn bubble_position(text: &str, card: &ActorCard, font: FontMetrics) -> Point {
     let top = -card.height / 2;
     if !card.is_shape {
         return point(0, top);
@@ -59,7 +59,7 @@ pub fn bubble_position(text: &str, card: &ActorCard, font: FontMetrics) -> Point
 }
 
 /// Returns the area of a speech bubble without its tail, relative to the centre of its card.
-pub fn bubble_rect(text: &str, card: &ActorCard, font: FontMetrics) -> Rect {
+pub(crate) fn bubble_rect(text: &str, card: &ActorCard, font: FontMetrics) -> Rect {
     let size =
         RelativeSize::new(card::speech_bubble_width_percent(text), HEIGHT).at(font.value_size);
     let top = bubble_position(text, card, font);

@@ -11,7 +11,7 @@ use svg::node::element::{Group, Text};
 const BASELINE: Percent = Percent(35);
 
 /// Draws the name of an actor in the middle of `area`. To players, it is the card's initial.
-pub fn draw(picture: &Picture, actor: Actor, area: Rect) -> Group {
+pub(crate) fn draw(picture: &Picture, actor: Actor, area: Rect) -> Group {
     let name = full_name(picture, actor);
     let lines = wrap(&name, picture.cast().role_size(actor.role));
     let mut offset = BASELINE - (count_to_i32(lines.len()) - 1) * LINE_HEIGHT / 2;

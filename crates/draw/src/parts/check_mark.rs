@@ -9,7 +9,7 @@ use svg::node::element::{Circle, Group, Path, Text};
 
 /// Shows the mark unless the player says that the value is empty. This is a part of the page,
 /// because a deck may have its own copies of the style sheets.
-pub const CSS: &str = ".check-mark>g{opacity:1;fill:var(--learner);stroke:var(--surface)}\
+pub(crate) const CSS: &str = ".check-mark>g{opacity:1;fill:var(--learner);stroke:var(--surface)}\
                        .check-mark.nothing>g{opacity:0}";
 
 /// The other corners of a badge belong to its menu, to the cross of a crash, and to ▶.
@@ -18,7 +18,7 @@ const RADIUS: i32 = 11;
 const PATH: &str = "M-5 0l3.5 4 6.5-8";
 
 /// Adds the mark to a badge, whose radius is 30.
-pub fn add_to_badge(badge: Group, register: &DisplayRegister) -> Group {
+pub(crate) fn add_to_badge(badge: Group, register: &DisplayRegister) -> Group {
     let is_empty = register.value == "none";
     let sign = Group::new()
         .set("opacity", i32::from(!is_empty))

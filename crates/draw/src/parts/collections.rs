@@ -19,13 +19,13 @@ const DOT_RADIUS: Percent = Percent(34);
 const UNDERLINE_OFFSET: Percent = Percent(55);
 
 /// An entry of a list, as its cell shows it.
-pub struct ListCellEntry<'a> {
+pub(crate) struct ListCellEntry<'a> {
     text: &'a str,
     fill: Option<Fill>,
 }
 
 /// Looks up the colour of each item of a list. `value` is the text of the whole list.
-pub fn colour_entries<'a>(
+pub(crate) fn colour_entries<'a>(
     items: &'a [String],
     value: &str,
     palette: &Palette,
@@ -44,7 +44,7 @@ pub fn colour_entries<'a>(
 
 /// Draws the last entries of a list, one per cell, and empty cells for entries to come. If some are
 /// hidden, an overflow marker in front says how many.
-pub fn draw_list_cells(
+pub(crate) fn draw_list_cells(
     entries: &[ListCellEntry<'_>],
     cell_width: Percent,
     n_cells: usize,
@@ -88,7 +88,11 @@ pub fn draw_list_cells(
 
 /// Draws one dot for each actor that can be in a set, and fills those that are. If the protocol
 /// asks for a majority, a line under the dots shows that there is one.
-pub fn draw_membership_dots(members: &[bool], shows_majority: bool, right: Percent) -> Group {
+pub(crate) fn draw_membership_dots(
+    members: &[bool],
+    shows_majority: bool,
+    right: Percent,
+) -> Group {
     let mut group = Group::new();
     let n_members = members.len();
     let last_x = right - DOT_PITCH / 2;

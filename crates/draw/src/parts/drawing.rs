@@ -33,7 +33,7 @@ impl<'a> Drawing<'a> {
     }
 
     /// Returns the drawing of another moment of the same scene, in the same places.
-    pub fn showing(self, picture: &'a Picture) -> Drawing<'a> {
+    pub(crate) fn showing(self, picture: &'a Picture) -> Drawing<'a> {
         Drawing::new(picture, self.looks, self.layout)
     }
 

@@ -11,7 +11,7 @@ use svg::node::element::{Group, Rectangle};
 const DISC_PERCENT: Percent = Percent(130);
 
 /// Draws the quiet panels behind actors, if there are any.
-pub fn draw_panels(layout: &Layout) -> Option<Group> {
+pub(crate) fn draw_panels(layout: &Layout) -> Option<Group> {
     let panels = layout.shapes().panels();
     if panels.is_empty() {
         return None;
@@ -34,7 +34,7 @@ pub fn draw_panels(layout: &Layout) -> Option<Group> {
 }
 
 /// Draws the panel that lifts the row of an actor off the page, if it has one.
-pub fn draw_lift(layout: &Layout, actor: Actor) -> Option<Rectangle> {
+pub(crate) fn draw_lift(layout: &Layout, actor: Actor) -> Option<Rectangle> {
     let shapes = layout.shapes();
     let row = shapes.row(actor)?;
     let card = layout.card(actor);

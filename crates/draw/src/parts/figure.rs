@@ -25,13 +25,13 @@ const CARD_CORNER_PERCENT: Percent = Percent(62);
 const CARD_CORNER_MAX: i32 = 14;
 
 /// A rectangle with rounded corners around a card.
-pub struct CardBorder {
+pub(crate) struct CardBorder {
     pub area: Rect,
     pub corner_radius: i32,
 }
 
 /// Draws the figure of an actor, centred on (0, 0).
-pub fn draw_actor(
+pub(crate) fn draw_actor(
     picture: &Picture,
     actor: Actor,
     look: RoleLook,
@@ -57,7 +57,7 @@ pub fn draw_actor(
 
 /// Returns whether a shape has the colour of its role. Without any values to show, or with a colour
 /// of its own, an empty shape would say less. Before a name, it would look like a checkbox.
-pub fn is_solid(picture: &Picture, look: RoleLook, actor: Actor) -> bool {
+pub(crate) fn is_solid(picture: &Picture, look: RoleLook, actor: Actor) -> bool {
     let is_left_empty = picture.is_left_unfilled(actor.role);
     look.is_individual
         || picture.shows_system()
@@ -65,7 +65,7 @@ pub fn is_solid(picture: &Picture, look: RoleLook, actor: Actor) -> bool {
 }
 
 /// Draws the figure without registers and speech bubble.
-pub fn draw_actor_without_registers(
+pub(crate) fn draw_actor_without_registers(
     picture: &Picture,
     actor: Actor,
     look: RoleLook,
@@ -119,7 +119,11 @@ pub fn draw_actor_without_registers(
 }
 
 /// Draws the name of the register in this slot of the card.
-pub fn draw_register_name(register: &DisplayRegister, slot: usize, card: &ActorCard) -> Text {
+pub(crate) fn draw_register_name(
+    register: &DisplayRegister,
+    slot: usize,
+    card: &ActorCard,
+) -> Text {
     let label = Text::new(register.name.as_str()).set("class", format!("label n{slot}"));
     // `dy=".35em"` centres text vertically on its position, here and elsewhere.
     shape_parts::place_or_hide(label.set("dy", ".35em"), card.slots[slot].name)
@@ -127,7 +131,7 @@ pub fn draw_register_name(register: &DisplayRegister, slot: usize, card: &ActorC
 
 /// Draws the value of an actor's register. `slot` is its position on the card, and `index` that
 /// among all registers.
-pub fn draw_register_value(
+pub(crate) fn draw_register_value(
     picture: &Picture,
     actor: Actor,
     slot: usize,
@@ -190,7 +194,11 @@ pub fn draw_register_value(
 }
 
 /// Adds the attributes by which tests, scripts and screen readers identify the actor.
-pub fn add_data_and_aria_attributes(figure: Group, picture: &Picture, actor: Actor) -> Group {
+pub(crate) fn add_data_and_aria_attributes(
+    figure: Group,
+    picture: &Picture,
+    actor: Actor,
+) -> Group {
     let is_alive = !picture.is_dead(actor);
     figure
         .set("data-actor", picture.cast().actor_name(actor))
@@ -201,14 +209,14 @@ pub fn add_data_and_aria_attributes(figure: Group, picture: &Picture, actor: Act
 }
 
 /// Returns the radius of the corners of cards and panels.
-pub fn corner_radius(font: FontMetrics) -> i32 {
+pub(crate) fn corner_radius(font: FontMetrics) -> i32 {
     font.percent_of_value_size(CARD_CORNER_PERCENT)
         .min(CARD_CORNER_MAX)
 }
 
 /// Returns the rectangle and the corner radius of a ring at the distance `outset` from a card.
 /// Around a bare badge, and around a shape, it is a circle.
-pub fn ring_geometry(card: &ActorCard, outset: i32, font: FontMetrics) -> CardBorder {
+pub(crate) fn ring_geometry(card: &ActorCard, outset: i32, font: FontMetrics) -> CardBorder {
     let area = if card.is_shape {
         card::ring_rect(card)
     } else {
@@ -228,13 +236,18 @@ pub fn ring_geometry(card: &ActorCard, outset: i32, font: FontMetrics) -> CardBo
 }
 
 /// Draws a ring at the distance `outset` from a card.
-pub fn draw_ring(class: &str, card: &ActorCard, outset: i32, font: FontMetrics) -> Rectangle {
+pub(crate) fn draw_ring(
+    class: &str,
+    card: &ActorCard,
+    outset: i32,
+    font: FontMetrics,
+) -> Rectangle {
     let ring = ring_geometry(card, outset, font);
     draw_rounded_rect(class, ring.area, ring.corner_radius)
 }
 
 /// Draws a rectangle with rounded corners.
-pub fn draw_rounded_rect(class: &str, area: Rect, corner_radius: i32) -> Rectangle {
+pub(crate) fn draw_rounded_rect(class: &str, area: Rect, corner_radius: i32) -> Rectangle {
     Rectangle::new()
         .set("class", class)
         .set("x", area.left())

@@ -9,14 +9,14 @@ use deck::measure;
 use scene::Picture;
 
 /// The name of a role or the header of a value, in its place.
-pub struct PlacedHeading {
+pub(crate) struct PlacedHeading {
     pub area: Rect,
     pub text: String,
 }
 
 /// Returns the gap for a title in the upper edge of a box. In the middle, it would seem to belong
 /// to the role there.
-pub fn title_rect(title: &str, area: Rect, font: FontMetrics) -> Rect {
+pub(crate) fn title_rect(title: &str, area: Rect, font: FontMetrics) -> Rect {
     let font_size = font.value_size;
     let padding = font_size * 2 / 3;
     let width = measure::bold_text_width(title, font_size) + padding;
@@ -25,7 +25,7 @@ pub fn title_rect(title: &str, area: Rect, font: FontMetrics) -> Rect {
 }
 
 /// Lists the names of the roles and the headers of their values, each with its area.
-pub fn list_headings(picture: &Picture, layout: &Layout) -> Vec<PlacedHeading> {
+pub(crate) fn list_headings(picture: &Picture, layout: &Layout) -> Vec<PlacedHeading> {
     let font_size = layout.font().label_font_size();
     let mut headings = Vec::new();
 

@@ -33,7 +33,7 @@ const CROSS: &str = "M-6-6 6 6M6-6-6 6";
 const BEAD: &str = "M-5 0a5 5 0 1 0 0-.1z";
 
 /// Gives a pill or a trail the colours of its message.
-pub fn with_style(
+pub(crate) fn with_style(
     mut group: Group,
     picture: &Picture,
     looks: &RoleLooks,
@@ -55,7 +55,7 @@ pub fn with_style(
 
 /// Draws the wire of a message: solid up to a percentage of its length, and dashed from there. It
 /// has gaps for the `texts` that it has to pass.
-pub fn draw_trail(
+pub(crate) fn draw_trail(
     wire: &[Point],
     percent: i32,
     flight: &Flight,
@@ -82,13 +82,13 @@ pub fn draw_trail(
 }
 
 /// Returns the size of a token.
-pub fn token_size(font_size: i32) -> Size {
+pub(crate) fn token_size(font_size: i32) -> Size {
     Size::square(TOKEN_PERCENT.of(font_size))
 }
 
 /// Draws a message without a label, as a cross if it is lost, as a dart if it has to show a
 /// direction, and else as a bead.
-pub fn draw_token(flight: &Flight, direction: Option<Point>, font_size: i32) -> Group {
+pub(crate) fn draw_token(flight: &Flight, direction: Option<Point>, font_size: i32) -> Group {
     let (outline, direction) = match direction {
         _ if flight.status == FlightStatus::Lost => (CROSS, point(1, 0)),
         Some(direction) => (DART, direction),
@@ -107,7 +107,7 @@ pub fn draw_token(flight: &Flight, direction: Option<Point>, font_size: i32) -> 
 
 /// The words of a message, on a pill.
 #[derive(Clone, Copy)]
-pub struct Pill<'a> {
+pub(crate) struct Pill<'a> {
     pub text: &'a str,
     /// The most lines that these may take.
     pub n_lines: usize,

@@ -1,17 +1,17 @@
 //! Draws the single parts of a picture, at the positions that a layout or a frame gives them.
 
-pub mod badge;
-pub mod bracket;
-pub mod bubble;
-pub mod card_name;
-pub mod check_mark;
+pub(crate) mod badge;
+pub(crate) mod bracket;
+pub(crate) mod bubble;
+pub(crate) mod card_name;
+pub(crate) mod check_mark;
 mod collections;
 pub mod drawing;
-pub mod emphasis;
-pub mod figure;
-pub mod headings;
-pub mod messages;
+pub(crate) mod emphasis;
+pub(crate) mod figure;
+pub(crate) mod headings;
+pub(crate) mod messages;
 mod note;
-pub mod shape_parts;
-pub mod state_tag;
-pub mod wiring;
+pub(crate) mod shape_parts;
+pub(crate) mod state_tag;
+pub(crate) mod wiring;

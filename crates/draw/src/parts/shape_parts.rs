@@ -21,14 +21,14 @@ const CROSS_CENTRE: Point = point(23, -21);
 const CROSS_RADIUS: i32 = 10;
 
 /// The name of a register, above its values in all actors of a role.
-pub struct RegisterHeader<'a> {
+pub(crate) struct RegisterHeader<'a> {
     pub text: &'a str,
     /// Its bounding box, or `None` if the layout hides it.
     pub area: Option<Rect>,
 }
 
 /// Sets the attribute by which the style sheet colours an element.
-pub fn with_fill(group: Group, fill: Option<Fill>) -> Group {
+pub(crate) fn with_fill(group: Group, fill: Option<Fill>) -> Group {
     match fill {
         Some(fill) => group.set("data-fill", fill.name()),
         None => group,
@@ -36,13 +36,13 @@ pub fn with_fill(group: Group, fill: Option<Fill>) -> Group {
 }
 
 /// Returns whether an actor has a crown in this picture.
-pub fn has_crown(picture: &Picture, actor: Actor) -> bool {
+pub(crate) fn has_crown(picture: &Picture, actor: Actor) -> bool {
     may_have_crown(picture, actor) && mark_of_actor(picture, actor) == Some(Mark::Crown)
 }
 
 /// Adds a crown and the cross of a crash to a badge, whose radius is 30. A picture that plays needs
 /// both even while they are hidden.
-pub fn add_marks(mut badge: Group, picture: &Picture, actor: Actor) -> Group {
+pub(crate) fn add_marks(mut badge: Group, picture: &Picture, actor: Actor) -> Group {
     let plays = picture.plays();
 
     let is_crowned = mark_of_actor(picture, actor) == Some(Mark::Crown);
@@ -63,7 +63,7 @@ pub fn add_marks(mut badge: Group, picture: &Picture, actor: Actor) -> Group {
 }
 
 /// Draws the label behind the text of a value. It is invisible unless the value has a colour.
-pub fn draw_chip(register: &DisplayRegister) -> Rectangle {
+pub(crate) fn draw_chip(register: &DisplayRegister) -> Rectangle {
     let width = value_width_percent(register);
     Rectangle::new()
         .set("class", "chip")
@@ -76,7 +76,7 @@ pub fn draw_chip(register: &DisplayRegister) -> Rectangle {
 
 /// Draws the headers of all roles. Those that this layout does not use are hidden, because
 /// another one may need them.
-pub fn draw_headers(picture: &Picture, layout: &Layout) -> Option<Group> {
+pub(crate) fn draw_headers(picture: &Picture, layout: &Layout) -> Option<Group> {
     let headers = list_headers(picture, layout);
     if headers.is_empty() {
         return None;
@@ -93,7 +93,7 @@ pub fn draw_headers(picture: &Picture, layout: &Layout) -> Option<Group> {
 }
 
 /// Lists the headers in the order in which [`draw_headers`] draws them. Cards have none.
-pub fn list_headers<'a>(picture: &'a Picture, layout: &Layout) -> Vec<RegisterHeader<'a>> {
+pub(crate) fn list_headers<'a>(picture: &'a Picture, layout: &Layout) -> Vec<RegisterHeader<'a>> {
     if !layout.has_shapes() {
         return Vec::new();
     }
@@ -126,7 +126,7 @@ pub fn list_headers<'a>(picture: &'a Picture, layout: &Layout) -> Vec<RegisterHe
 
 /// Moves a text to its position. One without a position is hidden but kept, because the style of
 /// another layout may show it.
-pub fn place_or_hide(text: Text, position: Option<Point>) -> Text {
+pub(crate) fn place_or_hide(text: Text, position: Option<Point>) -> Text {
     match position {
         Some(position) => text.set("transform", position.to_svg_translate()),
         None => text.set("display", "none"),

@@ -21,7 +21,7 @@ impl TaggedState {
 }
 
 /// Draws the tags of an actor. A picture that plays needs them all, even while they are hidden.
-pub fn draw_tags(
+pub(crate) fn draw_tags(
     picture: &Picture,
     actor: Actor,
     card: &ActorCard,

@@ -16,7 +16,7 @@ const STAYING_WIRES_MAX: usize = 9;
 
 /// What the wires are drawn for.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub enum WirePurpose {
+pub(crate) enum WirePurpose {
     /// A still picture without messages.
     Opening,
     /// A still picture of a step.
@@ -26,7 +26,7 @@ pub enum WirePurpose {
 }
 
 /// Lists the wires that are drawn in every step.
-pub fn list_staying<'a>(picture: &Picture, layout: &'a Layout) -> Vec<&'a Connection> {
+pub(crate) fn list_staying<'a>(picture: &Picture, layout: &'a Layout) -> Vec<&'a Connection> {
     let mut wires: Vec<&Connection> = layout.connections().iter().collect();
     wires.retain(|wire| wire.is_drawn || is_idle(picture, layout, wire));
     // The wires of a system are its architecture.
@@ -38,7 +38,12 @@ pub fn list_staying<'a>(picture: &Picture, layout: &'a Layout) -> Vec<&'a Connec
 
 /// Draws the box around a cluster, the wires, and the title of the box. Wires make way for the
 /// arrows of `flights`.
-pub fn draw(picture: &Picture, layout: &Layout, purpose: WirePurpose, flights: &[Flight]) -> Group {
+pub(crate) fn draw(
+    picture: &Picture,
+    layout: &Layout,
+    purpose: WirePurpose,
+    flights: &[Flight],
+) -> Group {
     let mut group = Group::new().set("class", "wide");
     if let Some(area) = layout.cluster()
         && picture.cluster().is_some()

@@ -20,7 +20,7 @@
 //! and [`for_player`] describes the result for the script.
 
 pub mod for_player;
-pub mod stage_css;
+mod stage_css;
 mod staged;
 
 use crate::geometry::{ORIGIN, Rect, Size};
@@ -37,7 +37,7 @@ use scene::Picture;
 use svg::node::element::{Group, SVG};
 
 /// The viewports of a page, each with the class of the parts that belong to it.
-pub const PAGE_VIEWPORTS: [(&str, Viewport); 3] =
+pub(crate) const PAGE_VIEWPORTS: [(&str, Viewport); 3] =
     [("wide", WIDE), ("beside", BESIDE_PANEL), ("tall", TALL)];
 
 /// The height of a slide's picture if the page's CSS is blocked. At this height, the picture is

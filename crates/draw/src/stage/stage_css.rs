@@ -13,16 +13,16 @@ use scene::cast::is_plain_name;
 
 /// The side of a picture's square view box, in units. A browser fits the square to the shorter side
 /// of the available space, and what lies outside the square is still visible.
-pub const VIEW_BOX_SIDE: i32 = WIDE.height;
+pub(crate) const VIEW_BOX_SIDE: i32 = WIDE.height;
 
 /// Returns the scale at which a layout fills a slide's picture.
-pub fn zoom(layout: &Layout, footer: i32) -> String {
+pub(crate) fn zoom(layout: &Layout, footer: i32) -> String {
     let side = layout.size().width.min(layout.size().height + footer);
     format_two_decimals_max(f64::from(VIEW_BOX_SIDE) / f64::from(side))
 }
 
 /// Returns the smallest size in pixels at which all text of a picture is legible.
-pub fn min_legible_size(layout: &Layout, footer: i32) -> Size {
+pub(crate) fn min_legible_size(layout: &Layout, footer: i32) -> Size {
     // An initial is scaled with its badge. The shapes of a hidden role are points.
     let mut smallest = layout.font().tag_font_size();
     for card in layout
@@ -44,7 +44,7 @@ pub fn min_legible_size(layout: &Layout, footer: i32) -> Size {
 }
 
 /// Returns the CSS rule with the aspect ratio and the minimum height of a picture.
-pub fn picture_size_css(layout: &Layout, footer: i32) -> String {
+pub(crate) fn picture_size_css(layout: &Layout, footer: i32) -> String {
     let width = layout.size().width;
     let height = layout.size().height + footer;
     let least = min_legible_size(layout, footer).height;
@@ -60,7 +60,7 @@ pub fn picture_size_css(layout: &Layout, footer: i32) -> String {
 /// Returns the CSS rules that align values without a colour to the right, whatever the player
 /// writes there. Where `--end` has no value, the transform is invalid and they stay centred.
 /// Values that are check marks get their rules, too.
-pub fn value_alignment_css(picture: &Picture, layout: &Layout) -> String {
+pub(crate) fn value_alignment_css(picture: &Picture, layout: &Layout) -> String {
     let mut style = String::from(
         "[data-role] .chip+text{transform-box:fill-box;\
          transform:translate(calc(var(--end) - 50%))}\
@@ -81,7 +81,7 @@ pub fn value_alignment_css(picture: &Picture, layout: &Layout) -> String {
 }
 
 /// Returns the CSS rules that move everything to its position in this layout.
-pub fn css_to_apply_layout(picture: &Picture, layout: &Layout, footer: i32) -> String {
+pub(crate) fn css_to_apply_layout(picture: &Picture, layout: &Layout, footer: i32) -> String {
     let font = layout.font();
     let zoom = zoom(layout, footer);
     let rise = css_translate(point(0, -footer / 2));

@@ -8,7 +8,7 @@ use scene::Picture;
 
 /// Consecutive slides with the same cast, on which actors keep their size and their places.
 #[derive(Debug)]
-pub struct Neighbours {
+pub(crate) struct Neighbours {
     /// All their pictures.
     pub pictures: Vec<Picture>,
     /// The font size of their values on a slide.
@@ -17,7 +17,7 @@ pub struct Neighbours {
 
 /// Arranges a picture for a viewport. With `neighbours`, it also has room for what those show, so
 /// that all of them get the same places.
-pub fn arrange_picture(
+pub(crate) fn arrange_picture(
     picture: &Picture,
     neighbours: Option<&Neighbours>,
     mut viewport: Viewport,
@@ -46,7 +46,7 @@ pub fn arrange_picture(
 
 /// Counts the rows of answers and other controls that a picture leaves room for: the most that it
 /// or any of its neighbours has.
-pub fn count_control_rows(picture: &Picture, neighbours: Option<&Neighbours>) -> i32 {
+pub(crate) fn count_control_rows(picture: &Picture, neighbours: Option<&Neighbours>) -> i32 {
     let others = neighbours
         .into_iter()
         .flat_map(|neighbours| &neighbours.pictures);

@@ -26,7 +26,10 @@ struct SceneGroup {
 
 /// Returns the neighbours of each scene. `order` has the index of each slide's scene. A scene on
 /// several slides has the neighbours of the first.
-pub fn find_neighbours(scenes: &[Scene], order: &[Option<usize>]) -> Vec<Option<Arc<Neighbours>>> {
+pub(crate) fn find_neighbours(
+    scenes: &[Scene],
+    order: &[Option<usize>],
+) -> Vec<Option<Arc<Neighbours>>> {
     let mut groups = Vec::new();
     for run in list_similar_runs(scenes, order) {
         groups.extend(split_into_groups(scenes, &run));

@@ -49,7 +49,7 @@ const DEFAULT_LOOKS: [RoleLook; 7] = [
 ];
 
 /// The accent colours of a theme, by their names in `deck.toml`.
-pub const COLOURS: [&str; 6] = [
+pub(crate) const COLOURS: [&str; 6] = [
     "client", "server", "replica", "proposer", "acceptor", "learner",
 ];
 
@@ -193,12 +193,12 @@ impl RoleLooks {
     }
 
     /// Looks up a colour of the theme in light mode.
-    pub fn light_mode_colour(&self, name: &str) -> Option<&str> {
+    pub(crate) fn light_mode_colour(&self, name: &str) -> Option<&str> {
         self.light_colours.get(name).map(String::as_str)
     }
 
     /// Returns the accent colour of a role's CSS class in light mode, or `None` for other classes.
-    pub fn accent_colour_of_class(&self, class: &str) -> Option<&str> {
+    pub(crate) fn accent_colour_of_class(&self, class: &str) -> Option<&str> {
         let colour = colour_of_class(class);
         if ORDINARY_COLOURS.iter().all(|(_, known)| *known != colour) {
             return None;
@@ -212,7 +212,7 @@ impl RoleLooks {
     }
 
     /// Returns the look of an actor: that of its role, in its individual colour if it has one.
-    pub fn look_of_actor(&self, cast: &Cast, actor: Actor) -> RoleLook {
+    pub(crate) fn look_of_actor(&self, cast: &Cast, actor: Actor) -> RoleLook {
         let role = cast.role_name(actor);
         let own = self
             .actor_colours

@@ -2,5 +2,5 @@
 
 pub mod css;
 pub mod look;
-pub mod shape;
+mod shape;
 pub mod theme;

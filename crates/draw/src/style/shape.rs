@@ -53,7 +53,7 @@ pub enum Shape {
 
 impl Shape {
     /// Draws it, centred on (0, 0).
-    pub fn draw(self, radius: i32) -> Element {
+    pub(crate) fn draw(self, radius: i32) -> Element {
         match self {
             Shape::Disc => Circle::new().set("r", radius).into(),
             Shape::Square => SQUARE.draw(radius).into(),
@@ -70,7 +70,7 @@ impl Shape {
     }
 
     /// Returns how far below its centre an initial looks centred.
-    pub fn initial_offset_y(self, radius: i32) -> i32 {
+    pub(crate) fn initial_offset_y(self, radius: i32) -> i32 {
         match self {
             Shape::Drum => DRUM_INITIAL_OFFSET.of(radius),
             _ => 0,

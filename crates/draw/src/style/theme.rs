@@ -44,19 +44,19 @@ pub fn parse_theme_colours(css: &str) -> BTreeMap<&str, ThemeColour> {
 }
 
 /// Returns the darker tone of a colour that is used for lines, as `values.css` mixes it.
-pub fn darken(colour: &str) -> String {
+pub(crate) fn darken(colour: &str) -> String {
     map_channels(colour, |channel| channel * LINE_STRENGTH / 100)
 }
 
 /// Returns the tint of a colour.
-pub fn lighten(colour: &str) -> String {
+pub(crate) fn lighten(colour: &str) -> String {
     map_channels(colour, |channel| {
         CHANNEL_MAX - (CHANNEL_MAX - channel) * TINT_STRENGTH / 100
     })
 }
 
 /// Mixes two colours in equal parts. Returns the first unless both are `#rrggbb`.
-pub fn mix(one: &str, other: &str) -> String {
+pub(crate) fn mix(one: &str, other: &str) -> String {
     let (Some(first), Some(second)) = (parse_hex_colour(one), parse_hex_colour(other)) else {
         return one.to_string();
     };

@@ -42,7 +42,7 @@ impl Chunk {
 }
 
 /// Returns the string in a value, or `""` if it holds another type.
-pub fn as_str_or_empty(value: &Value) -> &str {
+pub(crate) fn as_str_or_empty(value: &Value) -> &str {
     value.as_str().unwrap_or_default()
 }
 

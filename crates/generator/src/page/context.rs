@@ -15,7 +15,7 @@ use tera::Value;
 
 /// The data that every page needs.
 #[derive(Debug, Serialize)]
-pub struct PageHead<'a> {
+pub(crate) struct PageHead<'a> {
     /// The serialized [`DeckContext`], which is the same for every page.
     pub deck: &'a Value,
     /// For `<title>`.
@@ -34,7 +34,7 @@ pub struct PageHead<'a> {
 
 /// The metadata that chats and social networks show beside a link to a page.
 #[derive(Debug, Serialize)]
-pub struct LinkPreview {
+pub(crate) struct LinkPreview {
     /// The absolute URL of the page.
     pub address: String,
     /// The question of the slide, or else its headline.
@@ -51,7 +51,7 @@ pub struct LinkPreview {
 
 /// The data for `page.html`.
 #[derive(Debug, Serialize)]
-pub struct SlidePageContext<'a> {
+pub(crate) struct SlidePageContext<'a> {
     /// The data that every page needs.
     #[serde(flatten)]
     pub head: PageHead<'a>,
@@ -65,7 +65,7 @@ pub struct SlidePageContext<'a> {
 
 /// The data for `moved.html`, which redirects to the page of a slide.
 #[derive(Debug, Serialize)]
-pub struct RedirectPage<'a> {
+pub(crate) struct RedirectPage<'a> {
     /// The data that every page needs.
     #[serde(flatten)]
     pub head: PageHead<'a>,
@@ -94,7 +94,7 @@ impl<'a> RedirectPage<'a> {
 
 /// The data for `overview.html`.
 #[derive(Debug, Serialize)]
-pub struct OverviewPage<'a> {
+pub(crate) struct OverviewPage<'a> {
     /// The data that every page needs.
     #[serde(flatten)]
     pub head: PageHead<'a>,
@@ -106,7 +106,7 @@ pub struct OverviewPage<'a> {
 
 /// The data for `front.html`.
 #[derive(Debug, Serialize)]
-pub struct FrontPage<'a> {
+pub(crate) struct FrontPage<'a> {
     /// The data that every page needs. Its `deck` holds the title of this page.
     #[serde(flatten)]
     pub head: PageHead<'a>,
@@ -124,7 +124,7 @@ pub struct FrontPage<'a> {
 
 /// A deck as listed on the front page.
 #[derive(Debug, Serialize)]
-pub struct FrontPageEntry<'a> {
+pub(crate) struct FrontPageEntry<'a> {
     /// Its number, from 1.
     pub number: usize,
     /// The URL of its first page.
@@ -144,7 +144,7 @@ pub struct FrontPageEntry<'a> {
 
 /// A deck on the front page that another one builds on.
 #[derive(Debug, Serialize)]
-pub struct Prerequisite<'a> {
+pub(crate) struct Prerequisite<'a> {
     /// Its title.
     pub title: &'a str,
     /// Its language tag.
@@ -210,7 +210,7 @@ pub struct Card {
 
 /// The data for `print.html`.
 #[derive(Debug, Serialize)]
-pub struct PrintPage<'a> {
+pub(crate) struct PrintPage<'a> {
     /// The data that every page needs.
     #[serde(flatten)]
     pub head: PageHead<'a>,
@@ -226,7 +226,7 @@ pub struct PrintPage<'a> {
 
 /// The data for `present.html` and `deck.html`.
 #[derive(Debug, Serialize)]
-pub struct TalkPage<'a> {
+pub(crate) struct TalkPage<'a> {
     /// The data that every page needs.
     #[serde(flatten)]
     pub head: PageHead<'a>,
@@ -244,7 +244,7 @@ pub struct TalkPage<'a> {
 
 /// The print version of one slide.
 #[derive(Debug, Serialize)]
-pub struct Sheet<'a> {
+pub(crate) struct Sheet<'a> {
     /// The first variant of its exercise, without the picture.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub exercise: Option<Box<VariantContext>>,
@@ -290,7 +290,7 @@ pub struct Sheet<'a> {
 
 /// The later moment on which a slide opens.
 #[derive(Debug, Serialize)]
-pub struct PosterContext {
+pub(crate) struct PosterContext {
     /// Its time in the run, in milliseconds.
     pub time_ms: u32,
     /// Its picture as SVG, for readers without scripts.
@@ -299,7 +299,7 @@ pub struct PosterContext {
 
 /// The print version of a scene, cached for all pages that contain it.
 #[derive(Clone, Default)]
-pub struct PrintedScene {
+pub(crate) struct PrintedScene {
     /// The first variant, if it is an exercise.
     pub exercise: Option<Box<VariantContext>>,
     /// Its initial state, as SVG.
@@ -312,7 +312,7 @@ pub struct PrintedScene {
 
 /// The print version of a scene's story and demo.
 #[derive(Clone, Debug, Serialize)]
-pub struct PrintedStory {
+pub(crate) struct PrintedStory {
     /// The beat that is printed on the same sheet as its slide, if there is only one.
     pub only: Option<PrintedFrame>,
     /// The beats of each sheet, if there are several.
@@ -324,7 +324,7 @@ pub struct PrintedStory {
 
 /// The part of a space-time diagram that fits on one sheet.
 #[derive(Clone, Debug, Serialize)]
-pub struct DiagramPart {
+pub(crate) struct DiagramPart {
     /// The diagram as SVG.
     pub lanes: String,
     /// The number of the first of its sentences.
@@ -335,7 +335,7 @@ pub struct DiagramPart {
 
 /// The print version of a beat.
 #[derive(Clone, Debug, Serialize)]
-pub struct PrintedFrame {
+pub(crate) struct PrintedFrame {
     /// Its number, from 1.
     pub number: usize,
     /// Its sentence as sanitized HTML.
@@ -348,7 +348,7 @@ pub struct PrintedFrame {
 
 /// The writing direction of a language.
 #[derive(Debug, Serialize)]
-pub struct TextDirection {
+pub(crate) struct TextDirection {
     /// The value of `dir`: `ltr` or `rtl`.
     pub dir: &'static str,
     /// The arrow that points to the previous slide.
@@ -384,7 +384,7 @@ impl Default for TextDirection {
 
 /// The information about the deck that every page needs.
 #[derive(Debug, Default, Serialize)]
-pub struct DeckContext {
+pub(crate) struct DeckContext {
     /// Its title.
     pub title: String,
     /// One or two sentences, or empty.
@@ -428,7 +428,7 @@ pub struct DeckContext {
 
 /// A translation of the deck. Its pages have the same file names.
 #[derive(Clone, Debug, Serialize)]
-pub struct OtherLanguage {
+pub(crate) struct OtherLanguage {
     /// Its tag: `pt-BR`.
     pub tag: String,
     /// The native name of the language.
@@ -448,7 +448,7 @@ pub struct ExitLink {
 
 /// The data of one slide, for its page.
 #[derive(Debug, Serialize)]
-pub struct SlideContext<'a> {
+pub(crate) struct SlideContext<'a> {
     /// Its exercise, if its scene is one.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub exercise: Option<Box<ExerciseContext>>,
@@ -516,7 +516,7 @@ pub struct SlideContext<'a> {
 
 /// The headings above the picture of a slide, as plain text and as sanitized HTML.
 #[derive(Debug, Serialize)]
-pub struct HeadingContext<'a> {
+pub(crate) struct HeadingContext<'a> {
     /// The section that the slide belongs to, or empty.
     pub section: &'a str,
     /// `section` as HTML.
@@ -536,7 +536,7 @@ pub struct HeadingContext<'a> {
 
 /// The texts of a challenge to the reader.
 #[derive(Debug, Serialize)]
-pub struct DareContext {
+pub(crate) struct DareContext {
     /// The fewest moves, if it is possible: `possible in 4`.
     pub least: String,
     /// The message for readers who find out that it is impossible, as sanitized HTML.
@@ -545,7 +545,7 @@ pub struct DareContext {
 
 /// The story and demo of a scene, for its page.
 #[derive(Debug, Serialize)]
-pub struct PlayContext {
+pub(crate) struct PlayContext {
     /// The answers from which readers choose before the story.
     pub answers: Vec<AnswerContext>,
     /// The texts of the controls under the name of their key, such as `buttons`, as sanitized HTML.
@@ -600,7 +600,7 @@ pub struct PlayContext {
 
 /// A number that readers may change.
 #[derive(Debug, Serialize)]
-pub struct NumberContext {
+pub(crate) struct NumberContext {
     /// The name of the things that it counts, such as `replicas`.
     pub name: String,
     /// The values from which readers choose.
@@ -611,7 +611,7 @@ pub struct NumberContext {
 
 /// The picture of a scene with another cast.
 #[derive(Debug, Serialize)]
-pub struct CastVariant {
+pub(crate) struct CastVariant {
     /// The number of actors of each role, as the player writes it: `1,5`.
     pub cast: String,
     /// The picture as SVG, with its style.
@@ -622,7 +622,7 @@ pub struct CastVariant {
 
 /// One possible outcome of a run.
 #[derive(Debug, Serialize)]
-pub struct EndingContext {
+pub(crate) struct EndingContext {
     /// The outcome: `1`.
     pub outcome: String,
     /// Its label: `elected 1`.
@@ -633,7 +633,7 @@ pub struct EndingContext {
 
 /// One slide in the overview.
 #[derive(Debug, Serialize)]
-pub struct OverviewEntry {
+pub(crate) struct OverviewEntry {
     /// Its position in the deck, as readers see it.
     #[serde(rename = "state")]
     pub displayed_number: u32,
@@ -654,7 +654,7 @@ pub struct OverviewEntry {
 
 /// An answer from which readers choose.
 #[derive(Debug, Serialize)]
-pub struct AnswerContext {
+pub(crate) struct AnswerContext {
     /// The answer as sanitized HTML.
     pub say: String,
     /// Whether it is correct. False for all answers until the search that decides it has run.

@@ -23,10 +23,10 @@ use tera::Value;
 /// The placeholder that templates write into the policy's `<meta>`, and that [`insert_csp`]
 /// replaces. It begins with a control character, which is not allowed in the files of a deck, so no
 /// text by an author can be mistaken for it.
-pub const POLICY_PLACEHOLDER: &str = "\u{1}policy";
+pub(crate) const POLICY_PLACEHOLDER: &str = "\u{1}policy";
 
 /// Whether the first placeholder in a page, or in a chunk of it, is inside the policy's `<meta>`.
-pub fn has_csp_meta_placeholder(html: &str) -> bool {
+pub(crate) fn has_csp_meta_placeholder(html: &str) -> bool {
     let before = html.split_once(POLICY_PLACEHOLDER);
     let before = before.map_or("", |(before, _)| before);
     let tag = before.rsplit('<').next().unwrap_or_default().to_lowercase();
@@ -34,7 +34,7 @@ pub fn has_csp_meta_placeholder(html: &str) -> bool {
 }
 
 /// A rendered page that still has the placeholder for its policy.
-pub struct PageWithoutPolicy {
+pub(crate) struct PageWithoutPolicy {
     /// The page.
     pub html: Contents,
     /// The scripts and styles that its policy has to allow.
@@ -42,7 +42,7 @@ pub struct PageWithoutPolicy {
 }
 
 /// A finished page.
-pub struct FinishedPage {
+pub(crate) struct FinishedPage {
     /// The page.
     pub html: Contents,
     /// The scripts and styles that its policy allows. A page that embeds it has to allow them, too.
@@ -50,7 +50,7 @@ pub struct FinishedPage {
 }
 
 /// Replaces the placeholder in a page with its policy.
-pub fn insert_csp(page: PageWithoutPolicy) -> FinishedPage {
+pub(crate) fn insert_csp(page: PageWithoutPolicy) -> FinishedPage {
     let policy = build_csp([&page.resources].into_iter());
     replace_csp_placeholder(page, &policy)
 }
@@ -58,7 +58,7 @@ pub fn insert_csp(page: PageWithoutPolicy) -> FinishedPage {
 /// Like [`insert_csp`], for a page that shows other pages in frames: either pages from its own
 /// folder, or `embedded`. It contains those as text, and their frames inherit its policy, so it
 /// must allow their styles and scripts too.
-pub fn insert_csp_allowing_frames(
+pub(crate) fn insert_csp_allowing_frames(
     page: PageWithoutPolicy,
     embedded: &[&FinishedPage],
 ) -> FinishedPage {
@@ -102,7 +102,7 @@ const HASH_CACHE_CAPACITY: usize = 64;
 
 /// An LRU cache of the hashes of scripts and styles, most of which are on many pages.
 #[derive(Default)]
-pub struct HashCache {
+pub(crate) struct HashCache {
     entries: Mutex<Vec<CachedHash>>,
 }
 
@@ -177,7 +177,7 @@ pub struct PageResources {
 impl PageResources {
     /// Adds the `style` attributes in `html`. Of all texts in a deck, only formulas and the widths
     /// of images and columns have any, so the rest need not be parsed.
-    pub fn add_style_attributes(&mut self, html: &str) {
+    pub(crate) fn add_style_attributes(&mut self, html: &str) {
         // Most chunks are so short that preparing a search takes longer than doing it.
         static STYLE: LazyLock<Finder<'_>> = LazyLock::new(|| Finder::new(" style=\"--"));
         static MATH_END: LazyLock<Finder<'_>> = LazyLock::new(|| Finder::new("</math>"));

@@ -19,7 +19,7 @@ use std::sync::{Mutex, OnceLock, PoisonError};
 use tera::Value;
 
 /// Renders the pages of one deck.
-pub struct PageRenderer<'a> {
+pub(crate) struct PageRenderer<'a> {
     pub(crate) deck: &'a Deck,
     pub(crate) looks: &'a RoleLooks,
     pub(crate) storyboards: &'a Storyboards<'a>,

@@ -19,7 +19,7 @@ const COLUMN_LINES_WITH_CAPTION: usize = 16;
 const SHORT_COLUMN_LINES: usize = 8;
 
 /// The figure, divided into steps.
-pub struct AlgorithmFigure {
+pub(crate) struct AlgorithmFigure {
     steps: Vec<FigureStep>,
     /// How to read it, as HTML.
     key: String,

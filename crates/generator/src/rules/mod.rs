@@ -1,8 +1,8 @@
 //! Writes the rules of a protocol as HTML: one rule beside the picture ([`view`]), or the
 //! [`algorithm`] as a figure.
 
-pub mod algorithm;
+pub(crate) mod algorithm;
 mod columns;
 mod heading;
 mod paragraphs;
-pub mod view;
+pub(crate) mod view;

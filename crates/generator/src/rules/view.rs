@@ -23,7 +23,7 @@ use scene::pseudocode::values::abbreviate;
 use scene::run::Run;
 
 /// Renders all groups of rules that the actors of a scene have.
-pub fn render_rules(run: &Run) -> String {
+pub(crate) fn render_rules(run: &Run) -> String {
     let play = &run.play;
     let absent = absent_labels(play);
     let printer = Printer::for_play(play, &absent);
@@ -53,7 +53,7 @@ pub fn render_rules(run: &Run) -> String {
 }
 
 /// Renders the rule of each beat of the story, if the slide opens with the rule view.
-pub fn render_rule_of_each_beat(scene: &Scene) -> Vec<String> {
+pub(crate) fn render_rule_of_each_beat(scene: &Scene) -> Vec<String> {
     let Some(run) = &scene.run else {
         return Vec::new();
     };

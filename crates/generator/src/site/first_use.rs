@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 
 /// Where readers first see a text. It sorts in the order in which translators get the texts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum FirstUse {
+pub(crate) enum FirstUse {
     /// On every slide, or on the cover.
     Everywhere,
     /// On the slide with this number.
@@ -17,7 +17,7 @@ pub enum FirstUse {
 
 /// A part of a slide.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum SlidePart {
+pub(crate) enum SlidePart {
     /// Its row in the table.
     Texts,
     /// The texts of its scene.
@@ -28,7 +28,7 @@ pub enum SlidePart {
 
 /// The first use of each slide, scene and protocol of a deck.
 #[derive(Default)]
-pub struct FirstUseIndex<'c> {
+pub(crate) struct FirstUseIndex<'c> {
     /// The slides and scenes, by the [`file_and_row_key`] at which each begins.
     rows: BTreeMap<(&'c str, usize), FirstUse>,
     /// The protocols, by file path.

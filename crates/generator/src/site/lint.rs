@@ -56,7 +56,7 @@ const COLOUR_PAIRS: [(&str, &[&str]); 3] = [
 ];
 
 /// Warns about slides, texts and scenes that readers cannot see, or not without scrolling.
-pub fn warn_about_unseen_content(
+pub(crate) fn warn_about_unseen_content(
     deck: &Deck,
     storyboards: &Storyboards<'_>,
     scenes: &[Scene],
@@ -182,7 +182,7 @@ fn used_scene_names(deck: &Deck) -> BTreeSet<&str> {
 }
 
 /// Runs the optional checks on the slides, scenes and theme of a deck.
-pub fn run_optional_lints(
+pub(crate) fn run_optional_lints(
     deck: &Deck,
     storyboards: &Storyboards<'_>,
     scenes: &[Scene],

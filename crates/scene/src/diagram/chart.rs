@@ -51,7 +51,7 @@ pub struct Sample {
 
 impl Chart {
     /// Compiles the number and its target. Errors go to `reader`.
-    pub fn resolve(raw: &RawChart, scene: &ParsedScene, reader: &Reader) -> Option<Chart> {
+    pub(crate) fn resolve(raw: &RawChart, scene: &ParsedScene, reader: &Reader) -> Option<Chart> {
         let play = scene.play.as_ref()?;
         let [(title, expression)] = &raw.series[..] else {
             let span = raw

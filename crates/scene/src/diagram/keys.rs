@@ -6,7 +6,7 @@ use table::toml_reader::{Spanned, TableReader};
 
 /// The key `grid` as it is written.
 #[derive(Clone, Debug)]
-pub struct RawGrid {
+pub(crate) struct RawGrid {
     /// The span of the table.
     pub span: Span,
     pub list: Option<Spanned<String>>,
@@ -40,7 +40,7 @@ impl RawGrid {
 
 /// The key `ring` as written.
 #[derive(Clone, Debug)]
-pub struct RawRing {
+pub(crate) struct RawRing {
     pub span: Span,
     pub size: Option<Spanned<u32>>,
     pub first: Option<Spanned<u32>>,
@@ -69,7 +69,7 @@ impl RawRing {
 
 /// The table as written.
 #[derive(Clone, Debug)]
-pub struct RawBars {
+pub(crate) struct RawBars {
     pub span: Span,
     pub role: Option<Spanned<String>>,
     /// The key `while`: a condition for each kind of operation.
@@ -108,7 +108,7 @@ impl RawBars {
 
 /// The key `chart` as written.
 #[derive(Clone, Debug)]
-pub struct RawChart {
+pub(crate) struct RawChart {
     pub span: Span,
     pub target: Option<Spanned<String>>,
     /// Titles with their expressions. There must be exactly one.

@@ -8,7 +8,7 @@ pub mod bars;
 pub mod chart;
 mod conserved_sum;
 pub mod grid;
-pub mod keys;
+pub(crate) mod keys;
 mod replay;
 pub mod ring;
 
@@ -84,7 +84,7 @@ macro_rules! define_kinds {
             }
 
             /// Returns a diagram with the same settings that shows the story of `play`.
-            pub fn of_story(&self, play: &Play, cast: &Cast) -> Diagram {
+            pub(crate) fn of_story(&self, play: &Play, cast: &Cast) -> Diagram {
                 let mut kind = DiagramKind::clone(&self.kind);
                 match &mut kind {
                     $(DiagramKind::$kind(diagram) => diagram.record_story(play, cast)),+
@@ -93,7 +93,7 @@ macro_rules! define_kinds {
             }
 
             /// Translates the texts that its author has written.
-            pub fn translate(&mut self, translate_text: &dyn Fn(&str) -> String) {
+            pub(crate) fn translate(&mut self, translate_text: &dyn Fn(&str) -> String) {
                 match Arc::make_mut(&mut self.kind) {
                     $(DiagramKind::$kind(diagram) => diagram.translate(translate_text)),+
                 }
@@ -112,7 +112,11 @@ with_kinds!(define_kinds);
 
 impl Diagram {
     /// Resolves the diagram that a scene asks for, or gets by default. Errors go to `reader`.
-    pub fn resolve(raw: &RawScene, scene: &mut ParsedScene, reader: &Reader) -> Option<Diagram> {
+    pub(crate) fn resolve(
+        raw: &RawScene,
+        scene: &mut ParsedScene,
+        reader: &Reader,
+    ) -> Option<Diagram> {
         let mut spans = spans_of_keys(raw);
         let has_key = !spans.is_empty();
         spans.extend(raw.picture.as_ref().map(|picture| &picture.span));
@@ -138,7 +142,7 @@ impl Diagram {
     }
 
     /// Returns whether messages are drawn with it.
-    pub fn shows_messages(&self) -> bool {
+    pub(crate) fn shows_messages(&self) -> bool {
         !matches!(&*self.kind, DiagramKind::Bars(bars) if !bars.shows_messages)
     }
 
@@ -151,7 +155,7 @@ impl Diagram {
     }
 
     /// Returns the same diagram at another time of its story.
-    pub fn at(&self, time_ms: u32) -> Diagram {
+    pub(crate) fn at(&self, time_ms: u32) -> Diagram {
         Diagram {
             kind: self.kind.clone(),
             now_ms: Some(time_ms),

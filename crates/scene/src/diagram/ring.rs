@@ -64,7 +64,7 @@ pub struct RingState {
 
 impl Ring {
     /// Looks up the registers, and checks their values in the story. Errors go to `reader`.
-    pub fn resolve(raw: &RawRing, scene: &mut ParsedScene, reader: &Reader) -> Option<Ring> {
+    pub(crate) fn resolve(raw: &RawRing, scene: &mut ParsedScene, reader: &Reader) -> Option<Ring> {
         if let Some(key) = raw.missing {
             let message = format!("this ring has no `{key}`");
             return reader.error(&raw.span, message, EXAMPLE).into_none();

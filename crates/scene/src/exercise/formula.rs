@@ -27,7 +27,7 @@ pub struct Template {
 
 /// Compiles formulas against a protocol.
 #[derive(Clone, Copy)]
-pub struct Compiler<'a> {
+pub(crate) struct Compiler<'a> {
     pub program: &'a Program,
     /// The value of the key `for`, if formulas may use its name.
     pub members: Option<&'a str>,
@@ -71,7 +71,7 @@ impl Formula {
 
 impl Template {
     /// Puts the values into the rendered text. One that cannot be computed is a dash.
-    pub fn fill(
+    pub(crate) fn fill(
         &self,
         rendered: &str,
         rules: Rules<'_>,

@@ -6,7 +6,7 @@ use table::toml_reader::{Spanned, TableReader};
 
 /// The key `exercise` as it is written.
 #[derive(Clone, Debug)]
-pub struct RawExercise {
+pub(crate) struct RawExercise {
     /// The span of the table.
     pub span: Span,
     pub ask: Option<Spanned<String>>,
@@ -31,14 +31,14 @@ pub struct RawExercise {
 
 /// The key `tricky`: a condition, or a table with a condition and an answer.
 #[derive(Clone, Debug, Default)]
-pub struct RawTrickyCase {
+pub(crate) struct RawTrickyCase {
     pub when: Option<Spanned<String>>,
     pub answer: Option<Spanned<String>>,
 }
 
 /// An item of `why` or `because`.
 #[derive(Clone, Debug)]
-pub struct RawReason {
+pub(crate) struct RawReason {
     pub when: Option<Spanned<String>>,
     pub say: Spanned<String>,
 }

@@ -5,7 +5,7 @@
 //! runs, and `picture::exercise` into scenes that can be drawn.
 
 pub mod formula;
-pub mod keys;
+pub(crate) mod keys;
 pub mod resolve;
 pub mod variant;
 
@@ -115,7 +115,7 @@ pub struct Reason {
 
 impl Exercise {
     /// Returns its texts in Markdown.
-    pub fn texts(&self) -> impl Iterator<Item = &Spanned<String>> {
+    pub(crate) fn texts(&self) -> impl Iterator<Item = &Spanned<String>> {
         let reasons = self.why.iter().chain(&self.because);
         std::iter::once(&self.ask)
             .chain(&self.label)
@@ -142,7 +142,7 @@ impl Problem {
     }
 
     /// Returns whether readers answer in the picture: in fields, or by picking actors.
-    pub fn is_answered_in_picture(&self, play: &Play) -> bool {
+    pub(crate) fn is_answered_in_picture(&self, play: &Play) -> bool {
         let members = self
             .members_in(play, play.opening().world())
             .unwrap_or_default();

@@ -23,7 +23,7 @@ const VARIANT_COUNTS: RangeInclusive<u32> = 2..=24;
 const STEPS_MAX: u32 = 100;
 
 /// Reports the keys that do not go with an exercise.
-pub fn report_conflicting_keys(filled_keys: &[Spanned<String>], reader: &Reader) {
+pub(crate) fn report_conflicting_keys(filled_keys: &[Spanned<String>], reader: &Reader) {
     for filled in filled_keys {
         let Some(key) = SceneKey::from_name(&filled.value) else {
             continue;
@@ -38,7 +38,7 @@ pub fn report_conflicting_keys(filled_keys: &[Spanned<String>], reader: &Reader)
 }
 
 /// Resolves an exercise. Returns `None` after errors, which go to `reader`.
-pub fn resolve_exercise(
+pub(crate) fn resolve_exercise(
     raw: &RawExercise,
     scene: &ParsedScene,
     reader: &Reader,

@@ -9,11 +9,11 @@
 pub mod grade;
 pub mod hand_in;
 pub(crate) mod renumber;
-pub mod replay;
-pub mod task;
+pub(crate) mod replay;
+pub(crate) mod task;
 mod wrappers;
 
-pub use crate::homework::renumber::describe_moves_without_numbers;
+pub(crate) use crate::homework::renumber::describe_moves_without_numbers;
 
 use crate::homework::replay::Outcome;
 use crate::homework::task::{Homework, Version};
@@ -46,7 +46,7 @@ const RECORDING_HELP: &str =
     "solve the task on its slide, choose “Hand in”, and paste the link: `solution = \"LINK\"`";
 
 /// Reports the keys that homework needs and lacks, and those that it cannot have.
-pub fn check_keys(raw: &RawScene, filled_keys: &[Spanned<String>], reader: &Reader) {
+pub(crate) fn check_keys(raw: &RawScene, filled_keys: &[Spanned<String>], reader: &Reader) {
     for filled in filled_keys {
         let (message, help) = match SceneKey::from_name(&filled.value) {
             Some(SceneKey::Homework) if raw.homework && raw.dare.is_none() => (

@@ -23,7 +23,7 @@ const VERSIONS_MAX: u64 = 24;
 const STRIDE: u64 = 2_654_435_761;
 
 /// The counterpart of a run in another version.
-pub struct RenumberedRun {
+pub(crate) struct RenumberedRun {
     /// Its moves.
     pub moves: Vec<ClickAction>,
     /// The world after them.
@@ -43,7 +43,7 @@ pub(crate) fn renumber_claim(claim: &Claim, cluster: &Cluster, permutation: &[u8
 }
 
 /// Returns the versions of a task. One whose start cannot be renumbered is the same as the first.
-pub fn build_versions(play: &Play) -> Vec<Version> {
+pub(crate) fn build_versions(play: &Play) -> Vec<Version> {
     let roles = interchangeable_roles(play);
 
     // The number of permutations is the product of the factorials of the roles' sizes.
@@ -67,7 +67,7 @@ pub fn build_versions(play: &Play) -> Vec<Version> {
 }
 
 /// Returns the permutation that leads from one version to another.
-pub fn between(from: &[u8], to: &[u8]) -> Vec<u8> {
+pub(crate) fn between(from: &[u8], to: &[u8]) -> Vec<u8> {
     let mut permutation = from.to_vec();
     for (from, to) in from.iter().zip(to) {
         permutation[usize::from(*from)] = *to;
@@ -77,7 +77,7 @@ pub fn between(from: &[u8], to: &[u8]) -> Vec<u8> {
 
 /// Makes moves in a run of `source`, and their counterparts in one of `target`. Returns `None` if
 /// one is not possible.
-pub fn translate_moves(
+pub(crate) fn translate_moves(
     source: RunConfig<'_>,
     target: RunConfig<'_>,
     permutation: &[u8],
@@ -124,7 +124,7 @@ pub fn translate_moves(
 
 /// Describes the moves of a run so that two runs have the same description if they are equal after
 /// a renumbering. The actors get their numbers in the order in which the moves first name them.
-pub fn describe_moves_without_numbers(play: &Play, moves: &[ClickAction]) -> String {
+pub(crate) fn describe_moves_without_numbers(play: &Play, moves: &[ClickAction]) -> String {
     let config = play.run_config(0);
     let Ok(mut run) = Timeline::start(config) else {
         return String::new();

@@ -30,7 +30,7 @@ const ENTITIES: [(&str, char); 9] = [
 ];
 
 /// Returns the text without line breaks, and then with one more layer removed each time.
-pub fn unwrap_layers(text: &str) -> impl Iterator<Item = String> {
+pub(crate) fn unwrap_layers(text: &str) -> impl Iterator<Item = String> {
     iter::successors(Some(join_lines(text)), |text| unwrap_layer(text)).take(1 + LAYERS_MAX)
 }
 

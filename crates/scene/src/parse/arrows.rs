@@ -18,7 +18,7 @@ use std::collections::BTreeMap;
 use table::toml_reader::Spanned;
 
 /// Resolves `arrows`, by the index of each sentence that has the key. Errors go to `reader`.
-pub fn resolve_arrows(
+pub(crate) fn resolve_arrows(
     raw: &RawScene,
     scene: &ParsedScene,
     reader: &Reader,

@@ -14,7 +14,7 @@ use table::toml_reader::Spanned;
 const CALLOUTS_MAX: usize = 3;
 
 /// Resolves the callouts of a scene whose picture is otherwise complete. Errors go to `reader`.
-pub fn resolve_callouts(raw: &RawScene, scene: &ParsedScene, reader: &Reader) -> Callouts {
+pub(crate) fn resolve_callouts(raw: &RawScene, scene: &ParsedScene, reader: &Reader) -> Callouts {
     let mut tables = vec![resolve_table(&raw.callouts, scene, reader)];
     for sentence in &raw.story {
         tables.push(resolve_table(&sentence.callouts, scene, reader));

@@ -16,7 +16,7 @@ use std::collections::BTreeSet;
 use table::toml_reader::Spanned;
 
 /// Applies the keys to a scene that has its play and its diagram. Errors go to `reader`.
-pub fn apply_emphasis_keys(scene: &mut ParsedScene, raw: &RawScene, reader: &Reader) {
+pub(crate) fn apply_emphasis_keys(scene: &mut ParsedScene, raw: &RawScene, reader: &Reader) {
     let Some(play) = &scene.play else { return };
     let mut options = scene.options.clone();
 

@@ -26,20 +26,20 @@
 //! function returns `None` only if it has nothing to build on, and the reason has been reported.
 
 mod arrows;
-pub mod callout_keys;
+mod callout_keys;
 mod cast_keys;
 mod conflicts;
 mod control_rows;
-pub mod emphasis_keys;
-pub mod numbers;
+mod emphasis_keys;
+mod numbers;
 pub mod options;
 pub mod picture_keys;
 mod picture_kind;
 mod question_keys;
-pub mod script;
+mod script;
 pub mod setup;
-pub mod switches;
-pub mod view_keys;
+pub(crate) mod switches;
+mod view_keys;
 
 use crate::algorithm::Algorithm;
 use crate::cast::{Actor, Cast, ROLES_MAX};

@@ -17,10 +17,10 @@ use table::toml_reader::Spanned;
 const COMBINATIONS_MAX: usize = 30;
 
 /// A value for each number that readers may change.
-pub type Combination = Vec<(Spanned<String>, u32)>;
+pub(crate) type Combination = Vec<(Spanned<String>, u32)>;
 
 /// Resolves the numbers that readers may change. Errors go to `reader`.
-pub fn resolve_adjustable_numbers(
+pub(crate) fn resolve_adjustable_numbers(
     raw: &RawScene,
     play: &Play,
     cast: &Cast,
@@ -119,7 +119,7 @@ fn resolve_adjustable_number(
 
 /// Builds a variant of the scene for each combination of its numbers. The first one that cannot be
 /// built is reported to `reader`.
-pub fn build_number_variants(
+pub(crate) fn build_number_variants(
     scene: &ParsedScene,
     build_scene: impl Fn(&Combination, &Reader) -> Option<ParsedScene>,
     reader: &Reader,
@@ -192,7 +192,7 @@ fn all_combinations(numbers: &[AdjustableNumber]) -> Vec<Combination> {
 }
 
 /// Returns the variant of a scene that has the numbers of a combination, and its cast.
-pub fn variant_with_numbers(
+pub(crate) fn variant_with_numbers(
     combination: &Combination,
     raw: &RawScene,
     cast: &Cast,

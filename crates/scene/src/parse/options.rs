@@ -21,7 +21,7 @@ use table::toml_reader::Spanned;
 use words::Words;
 
 /// The maximum number of seeds in a scene.
-pub const SEEDS_MAX: usize = 9;
+pub(crate) const SEEDS_MAX: usize = 9;
 
 /// The delays that a scene can give its messages, in milliseconds. Faster ones could not be seen.
 const DELAYS_MS: RangeInclusive<u32> = 100..=10_000;
@@ -67,7 +67,7 @@ pub struct RunQuery {
 }
 
 /// Warns about keys that have no effect with the other keys of a scene, or with its protocol.
-pub fn warn_about_ignored_keys(raw: &RawScene, program: &Program, reader: &Reader) {
+pub(crate) fn warn_about_ignored_keys(raw: &RawScene, program: &Program, reader: &Reader) {
     if !raw.story.is_empty()
         && let Some(click) = raw.demo.first()
     {
@@ -85,7 +85,7 @@ pub fn warn_about_ignored_keys(raw: &RawScene, program: &Program, reader: &Reade
 }
 
 /// Returns the search budget, with defaults for what the scene does not set.
-pub fn resolve_budget(raw: &RawScene, reader: &Reader) -> SearchBudget {
+pub(crate) fn resolve_budget(raw: &RawScene, reader: &Reader) -> SearchBudget {
     let mut budget = SearchBudget::default();
 
     for (name, number) in &raw.budget {
@@ -108,7 +108,7 @@ pub fn resolve_budget(raw: &RawScene, reader: &Reader) -> SearchBudget {
 }
 
 /// Returns the value of each limit of the protocol, with the scene's overrides.
-pub fn resolve_limits(raw: &RawScene, program: &Program, reader: &Reader) -> Vec<i32> {
+pub(crate) fn resolve_limits(raw: &RawScene, program: &Program, reader: &Reader) -> Vec<i32> {
     let mut limits: Vec<i32> = program.limits.iter().map(|(_, number)| *number).collect();
 
     for (name, number) in &raw.limits {
@@ -153,7 +153,7 @@ pub(super) fn resolve_message(
 }
 
 /// Returns the drive, and checks that the keys that need `network` have it.
-pub fn resolve_drive(raw: &RawScene, program: &Program, reader: &Reader) -> Drive {
+pub(crate) fn resolve_drive(raw: &RawScene, program: &Program, reader: &Reader) -> Drive {
     let drive = raw.drive.as_ref();
     let is_network = drive.is_some_and(|drive| drive.value == "network");
 
@@ -234,7 +234,11 @@ fn may_leave_message_in_queue(role: &Role) -> bool {
 }
 
 /// Returns the faults that readers may cause.
-pub fn resolve_allowed_faults(raw: &RawScene, program: &Program, reader: &Reader) -> FaultSet {
+pub(crate) fn resolve_allowed_faults(
+    raw: &RawScene,
+    program: &Program,
+    reader: &Reader,
+) -> FaultSet {
     let mut faults = FaultSet::default();
 
     for fault in &raw.faults {
@@ -267,7 +271,7 @@ pub fn resolve_allowed_faults(raw: &RawScene, program: &Program, reader: &Reader
 }
 
 /// Returns the timing for each seed. A scene without seeds has the seed 1.
-pub fn resolve_timings(raw: &RawScene, program: &Program, reader: &Reader) -> Vec<Timing> {
+pub(crate) fn resolve_timings(raw: &RawScene, program: &Program, reader: &Reader) -> Vec<Timing> {
     if let Some(extra) = raw.seeds.get(SEEDS_MAX) {
         let message = format!("more than {SEEDS_MAX} seeds");
         reader.error(&extra.span, message, "keep only the interesting ones");
@@ -311,13 +315,13 @@ fn resolve_delays(raw: &RawScene, program: &Program, reader: &Reader) -> Option<
 }
 
 /// Whether the value of `dare` is a condition, and not the name of a claim or a misspelling of one.
-pub fn is_condition(dare: &str, program: &Program) -> bool {
+pub(crate) fn is_condition(dare: &str, program: &Program) -> bool {
     dare.contains(['(', ':', '=', '<', '>']) && program.find_claim(dare).is_none()
 }
 
 /// Compiles a goal that is named after its condition. Unlike a goal of the protocol, it need only
 /// make sense for the cast of one scene. Returns `None` after errors.
-pub fn compile_dare_goal(
+pub(crate) fn compile_dare_goal(
     condition: &Spanned<String>,
     program: &Program,
     cluster: &Cluster,
@@ -365,7 +369,7 @@ fn report_missing_actors(
 }
 
 /// Returns the run that `find` or `dare` asks for, and checks the keys that conflict with them.
-pub fn resolve_find_or_dare(
+pub(crate) fn resolve_find_or_dare(
     raw: &RawScene,
     protocol: &str,
     program: &Program,

@@ -21,18 +21,18 @@ use words::Words;
 /// so that it fits the picture.
 const LABEL_CHARS_MAX: usize = 32;
 /// The maximum number of registers that an actor shows.
-pub const REGISTERS_MAX: usize = 6;
+pub(crate) const REGISTERS_MAX: usize = 6;
 
 /// The scene that the key `after` names.
 #[derive(Clone, Copy)]
-pub struct ContinuedScene<'a> {
+pub(crate) struct ContinuedScene<'a> {
     pub scene: &'a ParsedScene,
     /// Its index among the scenes of the deck.
     pub index: usize,
 }
 
 /// Builds a scene from the keys that need no protocol.
-pub fn build_scene_without_play(
+pub(crate) fn build_scene_without_play(
     name: &Spanned<String>,
     raw: &RawScene,
     cast: Cast,
@@ -76,7 +76,7 @@ pub fn build_scene_without_play(
 }
 
 /// Lets a scene inherit from the one that it continues, and checks that the registers still fit.
-pub fn inherit_from_earlier_scene(
+pub(crate) fn inherit_from_earlier_scene(
     scene: &mut ParsedScene,
     raw: &RawScene,
     earlier: ContinuedScene<'_>,
@@ -93,7 +93,7 @@ pub fn inherit_from_earlier_scene(
 
 /// Resolves the names of actors and roles in a cast, and reports unknown ones.
 #[derive(Clone, Copy)]
-pub struct ActorResolver<'a> {
+pub(crate) struct ActorResolver<'a> {
     pub reader: &'a Reader,
     pub cast: &'a Cast,
 }
@@ -386,7 +386,7 @@ fn parse_registers(reader: &Reader, entries: &NamedStrings) -> Vec<DisplayRegist
     registers
 }
 
-pub fn report_too_many_registers(reader: &Reader, span: &Span) {
+pub(crate) fn report_too_many_registers(reader: &Reader, span: &Span) {
     let message = format!("more than {REGISTERS_MAX} registers");
     reader.error(
         span,
@@ -396,7 +396,7 @@ pub fn report_too_many_registers(reader: &Reader, span: &Span) {
 }
 
 /// Returns a text for the picture, and reports an error if it is too long or has several lines.
-pub fn validate_label(reader: &Reader, label: &Spanned<String>) -> String {
+pub(crate) fn validate_label(reader: &Reader, label: &Spanned<String>) -> String {
     let length = label.value.chars().count();
     if length > LABEL_CHARS_MAX || label.value.chars().any(char::is_control) {
         let message = format!(

@@ -6,7 +6,7 @@ use diagnostic::reader::Reader;
 use story::RawBeat;
 
 /// Returns the number of the sentence that is the preview, from 1. Errors go to `reader`.
-pub fn resolve_preview(raw: &RawScene, reader: &Reader) -> Option<usize> {
+pub(crate) fn resolve_preview(raw: &RawScene, reader: &Reader) -> Option<usize> {
     let mut previews = sentences_with_key(raw, |sentence| sentence.preview.as_ref());
     let (number, _) = previews.next()?;
     for (_, span) in previews {
@@ -18,7 +18,7 @@ pub fn resolve_preview(raw: &RawScene, reader: &Reader) -> Option<usize> {
 }
 
 /// Returns the number of the sentence after which the question comes. Errors go to `reader`.
-pub fn resolve_ask(raw: &RawScene, reader: &Reader) -> Option<usize> {
+pub(crate) fn resolve_ask(raw: &RawScene, reader: &Reader) -> Option<usize> {
     let mut asking = sentences_with_key(raw, |sentence| sentence.ask.as_ref());
     let (number, span) = asking.next()?;
     for (_, span) in asking {

@@ -57,7 +57,11 @@ pub struct SceneEnvironment<'a> {
 
 impl SceneEnvironment<'_> {
     /// Returns the compiled protocol with this name, and reports an error if the deck has none.
-    pub fn find_protocol(self, name: &Spanned<String>, reader: &Reader) -> Option<Arc<Program>> {
+    pub(crate) fn find_protocol(
+        self,
+        name: &Spanned<String>,
+        reader: &Reader,
+    ) -> Option<Arc<Program>> {
         let Some(program) = self.protocols.get(&name.value) else {
             let message = format!("unknown protocol `{}`", name.value);
             let remedy =
@@ -75,7 +79,7 @@ impl SceneEnvironment<'_> {
 
 /// Resolves the keys of one scene against its protocol.
 #[derive(Clone, Copy)]
-pub struct PlayResolver<'a> {
+pub(crate) struct PlayResolver<'a> {
     /// The keys of the scene.
     pub raw: &'a RawScene,
     /// The value of its key `protocol`.
@@ -347,7 +351,7 @@ impl PlayResolver<'_> {
 }
 
 /// Returns the world before any click, in which the actors in `dead` have crashed.
-pub fn initial_world(rules: Rules<'_>, dead: &[ActorId]) -> EvalResult<World> {
+pub(crate) fn initial_world(rules: Rules<'_>, dead: &[ActorId]) -> EvalResult<World> {
     let mut world = World::initial(rules)?;
     for actor in dead {
         world.apply(rules, Step::ActorFault(Fault::Kill, *actor))?;

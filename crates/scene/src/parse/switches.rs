@@ -16,7 +16,7 @@ use table::toml_reader::Spanned;
 /// Returns a variant for each line that readers may switch, and the labels of those that need none
 /// because switching them restores the protocol. Unknown labels, and variants that cannot be built,
 /// are reported to `reader`.
-pub fn build_switch_variants(
+pub(crate) fn build_switch_variants(
     raw: &RawScene,
     play: &Play,
     build_play: impl Fn(&RawScene, &Reader) -> Option<Play>,
@@ -42,7 +42,7 @@ pub fn build_switch_variants(
 
 /// Warns if a story leaves out an `if` and shows nothing going wrong. Its author probably wanted to
 /// leave out only the condition, as happens with a `when`.
-pub fn warn_about_omitted_blocks(raw: &RawScene, play: &Play, reader: &Reader) {
+pub(crate) fn warn_about_omitted_blocks(raw: &RawScene, play: &Play, reader: &Reader) {
     let story = play.story();
     let has_verdict = story.verdict.is_some() || story.liveness_verdict.is_some();
     // An author who has accepted the changes of a story has seen what it does.
@@ -196,7 +196,7 @@ fn label_names(labels: &[Spanned<String>]) -> Vec<String> {
 }
 
 /// Looks up a label in the protocol, and reports an error if there is none.
-pub fn resolve_label(
+pub(crate) fn resolve_label(
     program: &Program,
     protocol: &str,
     label: &Spanned<String>,

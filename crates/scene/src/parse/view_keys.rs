@@ -14,7 +14,7 @@ use table::toml_reader::Spanned;
 const NO_FILL: &str = "none";
 
 /// Applies these keys to a scene that has its registers. Errors go to `reader`.
-pub fn apply_view_keys(scene: &mut ParsedScene, raw: &RawScene, reader: &Reader) {
+pub(crate) fn apply_view_keys(scene: &mut ParsedScene, raw: &RawScene, reader: &Reader) {
     if let Some(names) = &raw.show {
         hide_unlisted_registers(scene, names, reader);
         if !names.is_empty() {

@@ -24,7 +24,7 @@ pub struct Callouts {
 
 impl Callouts {
     /// Takes those of each moment.
-    pub fn new(by_moment: Vec<Vec<Callout>>) -> Callouts {
+    pub(crate) fn new(by_moment: Vec<Vec<Callout>>) -> Callouts {
         Callouts {
             by_moment: Arc::new(by_moment),
         }
@@ -44,7 +44,7 @@ impl Callouts {
     }
 
     /// Translates their texts.
-    pub fn translate(&mut self, translate_text: &dyn Fn(&str) -> String) {
+    pub(crate) fn translate(&mut self, translate_text: &dyn Fn(&str) -> String) {
         for callout in Arc::make_mut(&mut self.by_moment).iter_mut().flatten() {
             callout.text = translate_text(&callout.text);
         }

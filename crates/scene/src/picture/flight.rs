@@ -96,7 +96,7 @@ impl FlightStatus {
     }
 
     /// Returns the status of a message that has not arrived.
-    pub fn on_its_way(envelope: &Envelope) -> FlightStatus {
+    pub(crate) fn on_its_way(envelope: &Envelope) -> FlightStatus {
         if envelope.is_held {
             FlightStatus::Held
         } else {

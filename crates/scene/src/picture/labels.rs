@@ -19,7 +19,7 @@ pub const MESSAGE_CHARS_MAX: usize = 32;
 
 impl ValueForm {
     /// Takes over the contents of `later`, and keeps the reserved space.
-    pub fn set_contents_keeping_size(&mut self, later: ValueForm) {
+    pub(crate) fn set_contents_keeping_size(&mut self, later: ValueForm) {
         match (self, later) {
             (ValueForm::Cells { items, .. }, ValueForm::Cells { items: later, .. }) => {
                 *items = later;
@@ -69,7 +69,7 @@ fn default_message_label(program: &Program, cluster: &Cluster, message: &Message
 }
 
 /// Returns the registers of an actor that the picture displays.
-pub fn displayed_registers_of_actor(
+pub(crate) fn displayed_registers_of_actor(
     play: &Play,
     world: &World,
     actor: Actor,
@@ -106,7 +106,7 @@ fn is_empty_at_first(play: &Play, actor: Actor, register: RegisterId) -> bool {
 }
 
 /// Returns the displayed registers of an actor, each with the text and the form of its value.
-pub fn format_register_values<'a>(
+pub(crate) fn format_register_values<'a>(
     play: &'a Play,
     world: &'a World,
     actor: Actor,
@@ -132,7 +132,7 @@ pub fn format_register_values<'a>(
 }
 
 /// Returns the text for an item of a list. Actors get their initials, which keep the cells narrow.
-pub fn cell_text(play: &Play, item: &Value) -> String {
+pub(crate) fn cell_text(play: &Play, item: &Value) -> String {
     match item {
         Value::Actor(id) => format::actor_abbreviation(play.program(), play.cluster(), *id),
         _ => replace_none_with_dash(&format::format_value(play.program(), play.cluster(), item)),

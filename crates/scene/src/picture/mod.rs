@@ -40,10 +40,10 @@ pub mod flight;
 pub mod frames;
 pub mod labels;
 mod opening;
-pub mod options;
+pub(crate) mod options;
 pub mod sequence_diagram;
 pub mod space;
-pub mod still;
+pub(crate) mod still;
 pub mod traffic;
 pub mod wiring;
 
@@ -231,12 +231,12 @@ impl Picture {
     }
 
     /// Returns the actors that have crashed, in the order of the cast.
-    pub fn dead_actors(&self) -> impl Iterator<Item = Actor> {
+    pub(crate) fn dead_actors(&self) -> impl Iterator<Item = Actor> {
         self.state.dead.iter().copied()
     }
 
     /// Returns the actors that are marked as cut off, in the order of the cast.
-    pub fn isolated_actors(&self) -> impl Iterator<Item = Actor> {
+    pub(crate) fn isolated_actors(&self) -> impl Iterator<Item = Actor> {
         self.state.isolated.iter().copied()
     }
 
@@ -283,11 +283,6 @@ impl Picture {
     /// Returns the names and messages that only a still picture has.
     pub fn still(&self) -> &StillPicture {
         &self.state.still
-    }
-
-    /// Returns what advances the picture in the page, if it plays.
-    pub fn drive(&self) -> Option<Drive> {
-        self.state.drive
     }
 
     /// Whether the player changes the picture, which must then contain what is not visible yet.
@@ -423,7 +418,7 @@ impl Picture {
     }
 
     /// Returns the plural that the protocol has for the role with this name.
-    pub fn declared_plural(&self, role: &str) -> Option<&str> {
+    pub(crate) fn declared_plural(&self, role: &str) -> Option<&str> {
         self.shared.plurals.get(role).map(String::as_str)
     }
 

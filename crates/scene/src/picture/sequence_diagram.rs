@@ -66,7 +66,7 @@ pub(super) const VALUE_SEPARATOR: &str = " · ";
 
 impl SequenceDiagram {
     /// Builds the diagram of the whole story.
-    pub fn from_story(settings: &SequenceDiagramSettings, play: &Play) -> SequenceDiagram {
+    pub(crate) fn from_story(settings: &SequenceDiagramSettings, play: &Play) -> SequenceDiagram {
         let moments: BTreeSet<u32> = play
             .story()
             .events()

@@ -46,14 +46,16 @@ pub enum ValueKind {
     /// No value that could fill a shape.
     #[default]
     Nothing,
+    /// A word, such as `leader`.
     Word,
+    /// A number.
     Number,
     /// An actor, a list or a record.
     Other,
 }
 
 impl ValueKind {
-    pub fn of(value: &Value) -> ValueKind {
+    pub(crate) fn of(value: &Value) -> ValueKind {
         match value {
             Value::None | Value::Set(_) | Value::Table(..) | Value::Truth(_) => ValueKind::Nothing,
             Value::Word(_) => ValueKind::Word,
@@ -66,7 +68,7 @@ impl ValueKind {
 impl SeenValues {
     /// Returns the texts that can contain words. An empty list is written as `empty`, which is not
     /// the word of that name.
-    pub fn texts_with_words(&self) -> impl Iterator<Item = &String> {
+    pub(crate) fn texts_with_words(&self) -> impl Iterator<Item = &String> {
         self.texts
             .iter()
             .filter(|text| self.kind == ValueKind::Word || *text != "empty")
@@ -83,6 +85,7 @@ impl SeenValues {
 /// What runs have shown about a kind of message.
 #[derive(Clone, Debug)]
 pub struct SeenKind {
+    /// The kind of message in the protocol.
     pub id: MessageId,
     /// The widest label from each role to each other.
     pub widest: BTreeMap<(RoleIndex, RoleIndex), String>,
@@ -121,7 +124,7 @@ struct WidestValue {
 
 impl ReservedSpace {
     /// Reserves space for the registers of an actor.
-    pub fn reserve_for_registers<'f>(
+    pub(crate) fn reserve_for_registers<'f>(
         &mut self,
         actor: Actor,
         forms: impl IntoIterator<Item = &'f ValueForm>,
@@ -141,7 +144,7 @@ impl ReservedSpace {
     }
 
     /// Notes a value of an actor's register with this index.
-    pub fn note_value(&mut self, actor: Actor, index: usize, text: &str, kind: ValueKind) {
+    pub(crate) fn note_value(&mut self, actor: Actor, index: usize, text: &str, kind: ValueKind) {
         let first = self.first_values.entry((actor, index));
         if first.or_insert_with(|| text.to_string()) != text {
             self.changed.insert((actor.role, index));
@@ -153,7 +156,7 @@ impl ReservedSpace {
     }
 
     /// Notes that the values so far are those of the story.
-    pub fn end_story(&mut self) {
+    pub(crate) fn end_story(&mut self) {
         for (key, seen) in &mut self.seen_values {
             seen.changes_in_story = self.changed.contains(key);
             seen.n_in_story = seen.texts.len();
@@ -161,7 +164,7 @@ impl ReservedSpace {
     }
 
     /// Reserves space for a message. One that an actor sends to itself appears next to it.
-    pub fn reserve_for_message(&mut self, from: Actor, to: Actor, label: &str) {
+    pub(crate) fn reserve_for_message(&mut self, from: Actor, to: Actor, label: &str) {
         if self.message_labels.len() < SEEN_VALUES_MAX && !self.message_labels.contains(label) {
             self.message_labels.insert(label.to_string());
         }
@@ -174,7 +177,7 @@ impl ReservedSpace {
     }
 
     /// Notes the label of a message of some kind, between two roles.
-    pub fn note_kind(&mut self, id: MessageId, roles: (RoleIndex, RoleIndex), label: &str) {
+    pub(crate) fn note_kind(&mut self, id: MessageId, roles: (RoleIndex, RoleIndex), label: &str) {
         let index = self.kinds.iter().position(|kind| kind.id == id);
         let index = index.unwrap_or_else(|| {
             self.kinds.push(SeenKind {
@@ -187,7 +190,7 @@ impl ReservedSpace {
     }
 
     /// Reserves everything that `other` has reserved.
-    pub fn merge(&mut self, other: &ReservedSpace) {
+    pub(crate) fn merge(&mut self, other: &ReservedSpace) {
         for (key, more) in &other.registers {
             let widest = self.registers.entry(*key).or_default();
             keep_wider_text(&mut widest.text, &more.text);
@@ -216,7 +219,7 @@ impl ReservedSpace {
     }
 
     /// Returns the registers of each actor, widened to this space.
-    pub fn widen_registers(
+    pub(crate) fn widen_registers(
         &self,
         registers: &BTreeMap<Actor, Vec<DisplayRegister>>,
     ) -> BTreeMap<Actor, Vec<DisplayRegister>> {
@@ -245,7 +248,7 @@ impl ReservedSpace {
 }
 
 /// Replaces `widest` if `text` is wider, which does not follow from the number of its letters.
-pub fn keep_wider_text(widest: &mut String, text: &str) {
+pub(crate) fn keep_wider_text(widest: &mut String, text: &str) {
     if text != widest && bold_text_width(text, 100) > bold_text_width(widest, 100) {
         *widest = text.to_string();
     }

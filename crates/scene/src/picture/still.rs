@@ -24,7 +24,7 @@ pub struct StillPicture {
 
 /// Lets a scene inherit from the picture that it continues. Messages, speech bubbles and highlights
 /// belong to one picture and are not inherited. Crashed actors are, unless it `has_own_dead_list`.
-pub fn inherit_picture(
+pub(crate) fn inherit_picture(
     scene: &mut ParsedScene,
     earlier: &ParsedScene,
     earlier_index: usize,
@@ -79,7 +79,7 @@ fn upsert_register(
 
 /// Reserves the same space for all pictures of a series, so that no actor moves between them.
 /// Returns it by [`series_start_index`].
-pub fn reserve_space_per_series(scenes: &[ParsedScene]) -> BTreeMap<usize, ReservedSpace> {
+pub(crate) fn reserve_space_per_series(scenes: &[ParsedScene]) -> BTreeMap<usize, ReservedSpace> {
     let mut spaces: BTreeMap<usize, ReservedSpace> = BTreeMap::new();
     for (index, scene) in scenes.iter().enumerate() {
         if scene.play.is_some() {
@@ -110,7 +110,7 @@ pub fn reserve_space_per_series(scenes: &[ParsedScene]) -> BTreeMap<usize, Reser
 }
 
 /// Tells each still picture about the wires of its series, so that all get the same columns.
-pub fn share_wires(scenes: &mut [ParsedScene]) {
+pub(crate) fn share_wires(scenes: &mut [ParsedScene]) {
     let mut by_series = vec![BTreeSet::new(); scenes.len()];
     for (index, scene) in scenes.iter().enumerate() {
         let wires = &mut by_series[series_start_index(index, scene)];
@@ -125,6 +125,6 @@ pub fn share_wires(scenes: &mut [ParsedScene]) {
 }
 
 /// Returns the index of the first picture of the series to which a scene belongs.
-pub fn series_start_index(scene_index: usize, scene: &ParsedScene) -> usize {
+pub(crate) fn series_start_index(scene_index: usize, scene: &ParsedScene) -> usize {
     scene.still.series_start.unwrap_or(scene_index)
 }

@@ -47,7 +47,7 @@ pub struct Tally {
 }
 
 /// Describes the traffic of a scene in whose runs these kinds have been seen.
-pub fn describe_traffic(scene: &ParsedScene, play: &Play, seen: &[SeenKind]) -> Traffic {
+pub(crate) fn describe_traffic(scene: &ParsedScene, play: &Play, seen: &[SeenKind]) -> Traffic {
     let mut traffic = Traffic {
         kinds: seen
             .iter()

@@ -73,7 +73,7 @@ use words::Words;
 pub type Protocols = BTreeMap<String, Option<Arc<Program>>>;
 
 /// The name of the protocol that is written for a story without one. No file has this name.
-pub const SCRIPTED_PROTOCOL: &str = "";
+pub(crate) const SCRIPTED_PROTOCOL: &str = "";
 
 /// The part of a scene that can be played: a protocol with a cast, an opening state and a story.
 #[derive(Clone, Debug)]
@@ -254,7 +254,7 @@ impl Play {
     }
 
     /// Returns the configuration of a run that follows the story until the reader leaves it.
-    pub fn story_run_config(&self, timing_index: usize) -> RunConfig<'_> {
+    pub(crate) fn story_run_config(&self, timing_index: usize) -> RunConfig<'_> {
         RunConfig {
             story: Some(&self.story.schedule),
             ..self.run_config(timing_index)
@@ -273,12 +273,12 @@ impl Play {
     }
 
     /// Whether a search continues the author's story, instead of starting at the opening.
-    pub fn search_continues_story(&self) -> bool {
+    pub(crate) fn search_continues_story(&self) -> bool {
         !self.scripted_steps.is_empty()
     }
 
     /// Returns the world after the author's story if a search continues it, or else the opening.
-    pub fn world_after_script(&self) -> World {
+    pub(crate) fn world_after_script(&self) -> World {
         let mut world = self.opening.world().clone();
         for step in self.scripted_steps.iter().flatten() {
             let played = world.apply(self.rules(), *step);
@@ -332,7 +332,7 @@ impl Play {
     }
 
     /// Returns the Markdown of its answers and its controls.
-    pub fn answer_and_control_texts(&self) -> impl Iterator<Item = &Spanned<String>> {
+    pub(crate) fn answer_and_control_texts(&self) -> impl Iterator<Item = &Spanned<String>> {
         let controls = self.controls().texts_by_key().into_iter();
         let answers = self.answers().iter().map(|answer| &answer.say);
         answers.chain(controls.flat_map(|(_, texts)| texts))

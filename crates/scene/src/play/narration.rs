@@ -246,7 +246,7 @@ impl Play {
     }
 
     /// Returns the same play with another story.
-    pub fn with_story(&self, beats: Beats) -> EvalResult<Play> {
+    pub(crate) fn with_story(&self, beats: Beats) -> EvalResult<Play> {
         let mut play = self.clone();
         play.story.liveness_verdict = None;
         play.schedule_and_play_story(beats)?;

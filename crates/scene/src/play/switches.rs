@@ -64,7 +64,7 @@ impl Switches {
     }
 
     /// The program that the scene runs.
-    pub fn active(&self) -> &Arc<Program> {
+    pub(crate) fn active(&self) -> &Arc<Program> {
         &self.active
     }
 

@@ -34,7 +34,9 @@ enum CodePiece {
 /// The names that a rule is printed with.
 #[derive(Clone, Copy)]
 pub struct Spelling<'a> {
+    /// The protocol's source, from which the names are read.
     pub source: &'a Source,
+    /// The names that are printed differently from the source.
     pub renamings: &'a [Renaming<'a>],
     /// The printed name of the sender.
     pub sender: Option<&'a str>,
@@ -42,7 +44,9 @@ pub struct Spelling<'a> {
 
 /// A name in the source, and the one to print in its place.
 pub struct Renaming<'a> {
+    /// The name in the source.
     pub old: &'a str,
+    /// The name to print.
     pub new: &'a str,
 }
 
@@ -171,7 +175,7 @@ impl<'a> Spelling<'a> {
 }
 
 /// Returns the name to print for one in the source.
-pub fn rename<'a>(renamings: &[Renaming<'a>], name: &'a str) -> &'a str {
+pub(crate) fn rename<'a>(renamings: &[Renaming<'a>], name: &'a str) -> &'a str {
     let renaming = renamings.iter().find(|renaming| renaming.old == name);
     renaming.map_or(name, |renaming| renaming.new)
 }

@@ -18,6 +18,7 @@ pub struct RuleGroup<'p> {
     pub heading: Code,
     /// The names of the values that it gets.
     pub parameters: Vec<&'p str>,
+    /// Its rules, in the order of the source.
     pub alternatives: Vec<Alternative<'p>>,
 }
 
@@ -25,7 +26,9 @@ pub struct RuleGroup<'p> {
 pub struct Alternative<'p> {
     /// Its index among the rules of its role.
     pub rule: usize,
+    /// Its syntax tree.
     pub node: &'p RuleNode,
+    /// Its printed guards and statements.
     pub lines: Vec<RuleLine<'p>>,
 }
 
@@ -55,7 +58,7 @@ pub fn group_rules(printer: Printer<'_>, role: RoleId) -> Vec<RuleGroup<'_>> {
 
 /// Returns the names of both sides of each comparison in the condition at this offset of the
 /// source.
-pub fn list_operands(play: &Play, role: RoleId, offset: usize) -> Vec<Option<[String; 2]>> {
+pub(crate) fn list_operands(play: &Play, role: RoleId, offset: usize) -> Vec<Option<[String; 2]>> {
     let absent = absent_labels(play);
     let line = group_rules(Printer::for_play(play, &absent), role)
         .into_iter()

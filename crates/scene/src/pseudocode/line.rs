@@ -8,6 +8,7 @@ pub const DEPTH_MAX: usize = 4;
 
 /// A guard or a statement, or a line that only stands between them.
 pub struct RuleLine<'p> {
+    /// What the line does.
     pub kind: LineKind,
     /// The offset in the source of its guard or statement.
     pub offset: Option<usize>,
@@ -24,18 +25,23 @@ pub struct RuleLine<'p> {
 /// What a line does, as far as its style depends on that.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum LineKind {
+    /// A condition for the lines below it.
     Guard,
     /// An `else`, or an `otherwise` without a guard.
     Else,
     /// The only line of a rule that does nothing.
     Idle,
+    /// A statement that changes a register.
     Assignment,
+    /// A statement that sends a message.
     Send,
+    /// Any other statement.
     Other,
 }
 
 /// A statement, or one clause of a condition.
 pub struct RuleRow {
+    /// Its printed text.
     pub code: Code,
     /// Its level of indentation.
     pub depth: usize,

@@ -10,7 +10,9 @@ use words::Words;
 /// The protocol to print, and what to leave out.
 #[derive(Clone, Copy)]
 pub struct Printer<'p> {
+    /// The compiled protocol.
     pub program: &'p Program,
+    /// The built-in texts, in the deck's language.
     pub words: &'p Words,
     /// The labels of lines that are left out.
     pub absent_labels: &'p [&'p str],
@@ -35,7 +37,7 @@ impl<'p> Printer<'p> {
     }
 
     /// Whether a line with this label is left out.
-    pub fn omits_label(self, label: Option<&Label>) -> bool {
+    pub(crate) fn omits_label(self, label: Option<&Label>) -> bool {
         label.is_some_and(|label| self.absent_labels.contains(&label.name.text.as_str()))
     }
 
@@ -57,7 +59,7 @@ impl<'p> Printer<'p> {
     }
 
     /// Removes the operands of `and` that are about absent names. Returns `None` if all are.
-    pub fn without_absent_names(self, condition: &ExprNode) -> Option<ExprNode> {
+    pub(crate) fn without_absent_names(self, condition: &ExprNode) -> Option<ExprNode> {
         let ExprKind::Binary(Operator::And, left, right) = &condition.kind else {
             let is_absent = self.mentions(condition.range.clone(), self.absent_names);
             return (!is_absent).then(|| condition.clone());

@@ -18,7 +18,7 @@ pub enum ValueRelation {
 
 impl ValueRelation {
     /// Returns the relation that an operator tests, if it is a comparison.
-    pub fn tested_by(operator: Operator) -> Option<ValueRelation> {
+    pub(crate) fn tested_by(operator: Operator) -> Option<ValueRelation> {
         match operator {
             Operator::Equal => Some(Self::Equal),
             Operator::Unequal => Some(Self::Unequal),
@@ -32,7 +32,7 @@ impl ValueRelation {
     }
 
     /// Returns the relation that is true, given whether this one holds.
-    pub fn negated_unless(self, holds: bool) -> ValueRelation {
+    pub(crate) fn negated_unless(self, holds: bool) -> ValueRelation {
         if holds {
             return self;
         }
@@ -49,7 +49,7 @@ impl ValueRelation {
     }
 
     /// Returns what is printed between the two values.
-    pub fn sign(self) -> &'static str {
+    pub(crate) fn sign(self) -> &'static str {
         match self {
             Self::Equal => "=",
             Self::Unequal => "≠",

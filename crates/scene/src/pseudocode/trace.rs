@@ -35,7 +35,9 @@ pub struct Condition {
 /// Two values that a condition has compared.
 #[derive(Clone)]
 pub struct Comparison {
+    /// The value on the left of the operator.
     pub left: Value,
+    /// The value on the right of the operator.
     pub right: Value,
     /// The relation that is true between them.
     pub relation: ValueRelation,
@@ -63,7 +65,7 @@ impl Trace {
     }
 
     /// Returns the condition with a comparison that has decided which way the rules went.
-    pub fn deciding_condition(&self) -> Option<&Condition> {
+    pub(crate) fn deciding_condition(&self) -> Option<&Condition> {
         // A rule that failed after its first guard was the one for this case, so that counts most.
         self.find_last_comparing(|condition| !condition.holds && condition.guard > Some(0))
             .or_else(|| self.find_last_comparing(|condition| Some(condition.rule) == self.ran))
@@ -71,7 +73,10 @@ impl Trace {
     }
 
     /// Returns the last comparison that came out like its whole condition, with its row's index.
-    pub fn deciding_comparison(&self, condition: &Condition) -> Option<(usize, &Comparison)> {
+    pub(crate) fn deciding_comparison(
+        &self,
+        condition: &Condition,
+    ) -> Option<(usize, &Comparison)> {
         let marks = self.marks.get(&condition.offset)?;
         for (row, mark) in marks.iter().enumerate().rev() {
             if let Some(mark) = mark

@@ -20,7 +20,7 @@ use std::collections::BTreeMap;
 const NAMED_VALUES_LENGTH_MAX: usize = 30;
 
 /// Traces an event that happens in the world `before`. Returns `None` if no rule is for it.
-pub fn trace_event(play: &Play, before: &World, event: &Event) -> Option<Trace> {
+pub(crate) fn trace_event(play: &Play, before: &World, event: &Event) -> Option<Trace> {
     let rules = play.rules();
     let outcome = &event.outcome;
     let me = outcome.actor;
@@ -68,7 +68,7 @@ pub fn trace_event(play: &Play, before: &World, event: &Event) -> Option<Trace> 
 }
 
 /// Returns the message that has reached its receiver in an event, or that the event has handled.
-pub fn arrival_in(event: &Event) -> Option<&Envelope> {
+pub(crate) fn arrival_in(event: &Event) -> Option<&Envelope> {
     match event.step {
         Step::Deliver(_) | Step::Act(_) if !event.outcome.lost => event.outcome.envelope.as_ref(),
         _ => None,

@@ -9,7 +9,7 @@ use simulation::timeline::{Click, ClickAction, Timeline, Until};
 use simulation::world::{Envelope, Step};
 
 /// The time between two moves of a reader, in milliseconds of the run.
-pub const MOVE_MS: u32 = 1_000;
+pub(crate) const MOVE_MS: u32 = 1_000;
 
 impl Play {
     /// Returns the result of the search for a shortest solution.

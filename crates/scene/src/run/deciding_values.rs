@@ -13,7 +13,7 @@ use simulation::world::{Rules, World};
 use std::ops::Range;
 
 /// Why a claim holds in a world, or does not.
-pub struct ClaimExplanation {
+pub(crate) struct ClaimExplanation {
     /// The claim's own sentence, with its values filled in. Empty if it has none.
     pub sentence: String,
     /// What has been read of each actor, in the order of reading.
@@ -22,14 +22,14 @@ pub struct ClaimExplanation {
 
 /// A part of an actor's state that a claim has read.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum StateRead {
+pub(crate) enum StateRead {
     Register(RegisterId),
     /// Whether it is up.
     Alive,
 }
 
 /// Returns the sentence of a claim, and the values of each actor that decide it.
-pub fn explain_claim(rules: Rules<'_>, claim: &Claim, world: &World) -> ClaimExplanation {
+pub(crate) fn explain_claim(rules: Rules<'_>, claim: &Claim, world: &World) -> ClaimExplanation {
     let Rules { program, cluster } = rules;
     let seen = Observation::from_world(world, &claim.condition);
     let mut collector = WitnessCollector {

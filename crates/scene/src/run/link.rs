@@ -74,7 +74,7 @@ pub fn encode_run(seed_index: usize, clicks: &[Click]) -> String {
 }
 
 /// Encodes a click without its time.
-pub fn encode_move(action: ClickAction) -> String {
+pub(crate) fn encode_move(action: ClickAction) -> String {
     let (letter, numbers) = encode_click_action(action);
     let numbers: Vec<String> = numbers.iter().map(u32::to_string).collect();
     format!("{letter}{}", numbers.join("-"))
@@ -89,7 +89,7 @@ pub fn decode_run(text: &str) -> Option<(usize, Vec<Click>)> {
 }
 
 /// Decodes the result of [`encode_move`]. Returns `None` if the text is damaged.
-pub fn decode_move(word: &str) -> Option<ClickAction> {
+pub(crate) fn decode_move(word: &str) -> Option<ClickAction> {
     let letter = word.chars().next()?;
     let numbers = word[letter.len_utf8()..]
         .split('-')

@@ -7,10 +7,10 @@
 //! - [`endings`] and [`random_runs`] click at random, to find what else readers may see.
 //! - [`link`] writes a run as text, and reads it back.
 
-pub mod dare;
+pub(crate) mod dare;
 mod deciding_values;
 pub mod endings;
-pub mod guess;
+mod guess;
 pub mod link;
 pub mod random_runs;
 pub mod search_results;

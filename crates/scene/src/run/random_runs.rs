@@ -12,7 +12,7 @@ use std::collections::btree_map::{BTreeMap, Entry};
 /// The number of runs.
 pub const RUNS: u32 = 16;
 /// The faults that happen in them, if the scene allows it.
-pub const FAULTS: [Fault; 2] = [Fault::Kill, Fault::Restart];
+pub(crate) const FAULTS: [Fault; 2] = [Fault::Kill, Fault::Restart];
 /// The number of clicks in each run.
 const CLICKS: usize = 60;
 /// The time between two clicks, in milliseconds.

@@ -90,7 +90,11 @@ impl RunBuilder {
 
 /// Builds the run of the variant that has this index in `results`. It shows the claim that breaks,
 /// or says how much was searched if none does.
-pub fn build_variant_run(variant: &Play, results: &[Option<SearchResult>], index: usize) -> Run {
+pub(crate) fn build_variant_run(
+    variant: &Play,
+    results: &[Option<SearchResult>],
+    index: usize,
+) -> Run {
     let Some(Some(result)) = results.get(index) else {
         return variant.clone().into();
     };

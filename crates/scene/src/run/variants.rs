@@ -374,7 +374,7 @@ impl<'a> VariantBuilder<'a> {
 
 impl ParsedScene {
     /// Returns the register that a value names, if the picture shows it as text.
-    pub fn find_blank(
+    pub(crate) fn find_blank(
         &self,
         Formula(value): &Formula,
         world: &World,

@@ -98,13 +98,17 @@ fn invariant_broken_by_story(play: &Play) -> Option<ClaimId> {
 }
 
 /// Puts the name of a claim in quotation marks, because it may read like a sentence itself.
-pub fn quote_claim_name(words: &Words, name: &str) -> String {
+pub(crate) fn quote_claim_name(words: &Words, name: &str) -> String {
     words.format_text("quoted", &[("name", &name.replace('_', " "))])
 }
 
 /// Says that a claim about steps is broken, with its own sentence if it has one: `“highest of
 /// acceptors never decreases” does not hold`. There is no full stop, because the values follow.
-pub fn describe_broken_step_claim(words: &Words, program: &Program, claim: &Claim) -> String {
+pub(crate) fn describe_broken_step_claim(
+    words: &Words,
+    program: &Program,
+    claim: &Claim,
+) -> String {
     if let [TextPart::Words(sentence)] = &claim.say[..] {
         return sentence.trim_end_matches('.').to_string();
     }
@@ -190,12 +194,12 @@ pub fn find_first_violation_or_goal(play: &Play, events: &[Event]) -> Option<Run
 }
 
 /// Actors, each with those of its registers that a claim has read.
-pub type Reads = Vec<(ActorId, Vec<RegisterId>)>;
+pub(crate) type Reads = Vec<(ActorId, Vec<RegisterId>)>;
 
 /// Returns the world in which the story breaks a claim, what decides the claim there, and the claim
 /// if it is about states. Returns `None` if it breaks none, or one about the future, for which no
 /// single value is to blame.
-pub fn find_reads_behind_violation(play: &Play) -> Option<(World, Reads, Option<&Claim>)> {
+pub(crate) fn find_reads_behind_violation(play: &Play) -> Option<(World, Reads, Option<&Claim>)> {
     let verdict = play
         .story()
         .verdict
@@ -241,7 +245,7 @@ pub fn find_reads_behind_violation(play: &Play) -> Option<(World, Reads, Option<
 }
 
 /// Returns the actors and the registers that decide whether a claim holds in a world.
-pub fn deciding_reads(rules: Rules<'_>, claim: &Claim, world: &World) -> Reads {
+pub(crate) fn deciding_reads(rules: Rules<'_>, claim: &Claim, world: &World) -> Reads {
     let explanation = explain_claim(rules, claim, world);
     let reads = explanation.reads.into_iter().map(|(actor, reads)| {
         let registers = reads.into_iter().filter_map(|read| match read {
@@ -255,7 +259,7 @@ pub fn deciding_reads(rules: Rules<'_>, claim: &Claim, world: &World) -> Reads {
 
 /// Returns the verdict on a story that breaks an `eventually` claim: it ends without what must
 /// happen, or it repeats everything after its first `n_events_before_loop` events for ever.
-pub fn liveness_verdict(
+pub(crate) fn liveness_verdict(
     play: &Play,
     claim: ClaimId,
     n_events_before_loop: usize,
@@ -313,7 +317,7 @@ pub fn liveness_verdict(
 }
 
 /// Returns the verdict on a story after which a `possible` claim is out of reach.
-pub fn verdict_for_unreachable_claim(play: &Play, claim: ClaimId) -> Option<RunVerdict> {
+pub(crate) fn verdict_for_unreachable_claim(play: &Play, claim: ClaimId) -> Option<RunVerdict> {
     let events = play.story().events();
     let words = play.words();
     let claim = &play.program().claims[claim];

@@ -192,7 +192,7 @@ pub fn edit_to_set_story(scene: &Scene, story: &[Sentence]) -> Result<TextEdit, 
 }
 
 /// Formats the key `story` with these sentences.
-pub fn format_story_as_toml(story: &[Sentence]) -> String {
+pub(crate) fn format_story_as_toml(story: &[Sentence]) -> String {
     let list = rewrite_sentence_list("", 0..0, &[], story);
     format!("{} = {list}", SceneKey::Story.name())
 }

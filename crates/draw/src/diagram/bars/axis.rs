@@ -13,9 +13,9 @@ const STRETCH_MAX: i64 = 3;
 
 // These lengths are in percent of the font size.
 /// The height of the row below the lanes.
-pub const AXIS_HEIGHT: Percent = Percent(130);
+pub(crate) const AXIS_HEIGHT: Percent = Percent(130);
 /// The padding around the text in a bar, both sides together.
-pub const TEXT_PADDING: i64 = 75;
+pub(crate) const TEXT_PADDING: i64 = 75;
 /// The estimated width of a character.
 const CHAR_WIDTH: i64 = 65;
 const BAND_HEIGHT: i64 = 140;
@@ -24,7 +24,7 @@ const BAR_HEIGHT_WITH_TWO_LINES: i64 = 280;
 
 /// The measurements that the bars of a layout share, in units.
 #[derive(Clone, Copy)]
-pub struct BarMetrics {
+pub(crate) struct BarMetrics {
     /// The left end of the axis.
     pub start: i64,
     /// The right end of the axis.
@@ -96,7 +96,7 @@ impl BarMetrics {
 }
 
 /// The mapping from times to x coordinates.
-pub struct BarsAxis {
+pub(crate) struct BarsAxis {
     /// The measurements that it was made for.
     pub metrics: BarMetrics,
     /// The offset of the earliest time.

@@ -43,7 +43,7 @@ const TALL_LIMITS: BarLaneLimits = BarLaneLimits {
 };
 
 /// Places the actors and the area of the bars. Returns `None` if the lanes do not fit.
-pub fn arrange(
+pub(crate) fn arrange(
     picture: &Picture,
     settings: &Bars,
     font: FontMetrics,
@@ -125,7 +125,7 @@ fn place_panels(actor_rects: &BTreeMap<Actor, Rect>, xs: Range<i32>, pitch: i32)
 }
 
 /// Returns the y coordinate of each lane. The band of a shared value comes last.
-pub fn lane_ys(settings: &Bars, layout: &Layout) -> Vec<i64> {
+pub(crate) fn lane_ys(settings: &Bars, layout: &Layout) -> Vec<i64> {
     let mut ys = Vec::new();
     for (actor, _) in &settings.lanes {
         ys.push(i64::from(layout.actor_centre(*actor).y));

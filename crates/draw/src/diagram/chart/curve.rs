@@ -6,7 +6,7 @@ use protocol::format::with_minus_sign;
 use scene::diagram::chart::{Chart, Sample};
 
 /// The maximum number of earlier values that are written above the curve.
-pub const STEP_LABELS_MAX: usize = 6;
+pub(crate) const STEP_LABELS_MAX: usize = 6;
 /// The part of the plot's width by which the current value reaches beyond the present, in percent.
 const LEAD: Percent = Percent(14);
 
@@ -68,7 +68,7 @@ impl Curve {
 }
 
 /// Formats a value. One that cannot be computed is a dash.
-pub fn format_number(value: Option<i32>) -> String {
+pub(crate) fn format_number(value: Option<i32>) -> String {
     match value {
         Some(value) => with_minus_sign(&value.to_string()),
         None => "–".to_string(),
@@ -76,7 +76,7 @@ pub fn format_number(value: Option<i32>) -> String {
 }
 
 /// Returns the length of a text in characters.
-pub fn count_characters(text: &str) -> i32 {
+pub(crate) fn count_characters(text: &str) -> i32 {
     i32::try_from(text.chars().count()).unwrap_or(i32::MAX)
 }
 

@@ -19,21 +19,21 @@ const NUMBER_CHAR_WIDTH: Percent = Percent(78);
 const LINE_HEIGHT: Percent = Percent(120);
 
 /// Returns the width at which the longest word of the title fits beside the number.
-pub fn width_min(chart: &Chart, font: FontMetrics) -> i32 {
+pub(crate) fn width_min(chart: &Chart, font: FontMetrics) -> i32 {
     let words = chart.title.split_whitespace();
     let widths = words.map(|word| measure::bold_text_width(word, font.label_font_size()));
     widths.max().unwrap_or(0) + number_width(font)
 }
 
 /// Returns the height of a header of this width.
-pub fn height(chart: &Chart, font: FontMetrics, width: i32) -> i32 {
+pub(crate) fn height(chart: &Chart, font: FontMetrics, width: i32) -> i32 {
     let n_lines = i32::try_from(title_lines(chart, font, width).len()).unwrap_or(1);
     let title_height = LINE_HEIGHT.of(n_lines * font.label_font_size());
     title_height.max(font.percent_of_value_size(NUMBER_SIZE))
 }
 
 /// Draws the header at the top of the chart's area.
-pub fn draw(chart: &Chart, current: Option<i32>, font: FontMetrics, area: Rect) -> Group {
+pub(crate) fn draw(chart: &Chart, current: Option<i32>, font: FontMetrics, area: Rect) -> Group {
     let middle = area.top() + height(chart, font, area.width) / 2;
     let lines = title_lines(chart, font, area.width);
     Group::new()

@@ -15,7 +15,7 @@ use scene::diagram::grid::{CELLS_MIN, Grid, LabelledRegister};
 use scene::{DisplayRegister, Picture, ValueForm};
 
 /// The units that are added to a length, because centring an area rounds its edges.
-pub const ROUNDING_SLACK: i32 = 2;
+pub(crate) const ROUNDING_SLACK: i32 = 2;
 /// The most rows, and the most cells in each, that leave room for entries of two lines.
 const TWO_LINES_MAX: usize = 4;
 /// The most cells that a row has, unless the author asks for more.
@@ -25,11 +25,11 @@ const CIRCLE_PEERS_MIN: usize = 4;
 
 // These lengths are in percent of the font size.
 /// The gap between two cells.
-pub const GAP: Percent = Percent(20);
+pub(crate) const GAP: Percent = Percent(20);
 /// The smallest gap between two headers.
-pub const HEADER_GAP: Percent = Percent(3 * GAP.0);
+pub(crate) const HEADER_GAP: Percent = Percent(3 * GAP.0);
 /// The distance from the end of the title to the middle of the first index.
-pub const INDEX_ROOM: Percent = Percent(90);
+pub(crate) const INDEX_ROOM: Percent = Percent(90);
 /// The pitch of the rows of a table.
 const ROW_PITCH: PitchLimits<Percent> = PitchLimits {
     min: Percent(150),
@@ -282,13 +282,13 @@ impl GridColumnWidths {
 }
 
 /// Returns whether peers need a circle for their messages. Their lists are then a table beside it.
-pub fn needs_circle(picture: &Picture, grid: &Grid) -> bool {
+pub(crate) fn needs_circle(picture: &Picture, grid: &Grid) -> bool {
     let has_many_peers = picture.cast().n_roles() == 1 && grid.names.len() >= CIRCLE_PEERS_MIN;
     has_many_peers && picture.traffic().is_endless && !picture.is_exercise()
 }
 
 /// Looks up registers in the first actor of a grid, for their names and forms.
-pub fn registers_of_first_actor<'a>(
+pub(crate) fn registers_of_first_actor<'a>(
     picture: &'a Picture,
     grid: &Grid,
     wanted: &[LabelledRegister],

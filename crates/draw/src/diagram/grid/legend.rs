@@ -8,9 +8,9 @@ use scene::diagram::grid::Grid;
 
 // Lengths are in percent of the font size.
 /// The height of a row.
-pub const LINE_HEIGHT: Percent = Percent(120);
+pub(crate) const LINE_HEIGHT: Percent = Percent(120);
 /// The width of a symbol with the gap before its text.
-pub const SYMBOL_ROOM: Percent = Percent(100);
+pub(crate) const SYMBOL_ROOM: Percent = Percent(100);
 /// The gap between two items.
 const ITEM_GAP: Percent = Percent(70);
 

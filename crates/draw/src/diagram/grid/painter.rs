@@ -12,7 +12,7 @@ use scene::picture::colours::palette::Fill;
 use svg::node::element::{Group, Path};
 
 /// The opacity of provisional entries, and of the row of a crashed actor.
-pub const FADED_OPACITY: f64 = 0.4;
+pub(crate) const FADED_OPACITY: f64 = 0.4;
 /// The radius of the corners of a cell, in percent of its height.
 const CORNER_RADIUS: Percent = Percent(20);
 /// The radius of a pointer, in percent of the font size.

@@ -6,9 +6,9 @@ use crate::number::{Percent, count_to_i32};
 use scene::diagram::ring::Ring;
 
 /// A full turn, in the unit of angles. They begin at the top, and grow clockwise.
-pub const TURN: i32 = 7_200;
+pub(crate) const TURN: i32 = 7_200;
 /// The radius of the hole, in percent of that of the ring.
-pub const HOLE_RADIUS: Percent = Percent(58);
+pub(crate) const HOLE_RADIUS: Percent = Percent(58);
 /// The radius of the circle of numbers, in percent of that of the ring.
 const NUMBERS_RADIUS: Percent = Percent(79);
 /// The radius of a pin, in percent of the font size of labels.
@@ -20,7 +20,7 @@ const SINE_PRECISION: f64 = 1e4;
 
 /// The size of a ring, which is an ellipse.
 #[derive(Clone, Copy)]
-pub struct Oval {
+pub(crate) struct Oval {
     /// Half its height.
     pub radius: i32,
     /// By how much half its width exceeds that.
@@ -76,19 +76,19 @@ impl Oval {
 }
 
 /// Returns the point at this angle and distance from the centre.
-pub fn polar(angle: i32, distance: i32) -> Point {
+pub(crate) fn polar(angle: i32, distance: i32) -> Point {
     let radians = std::f64::consts::TAU * f64::from(angle) / f64::from(TURN);
     let (sin, cos) = radians.sin_cos();
     point(scale_sine(sin, distance), scale_sine(-cos, distance))
 }
 
 /// Returns the angle of the middle of a place.
-pub fn angle_of_place(ring: &Ring, place: usize) -> i32 {
+pub(crate) fn angle_of_place(ring: &Ring, place: usize) -> i32 {
     TURN * count_to_i32(place) / count_to_i32(ring.size)
 }
 
 /// Returns the angle at which a place ends, and the next one begins.
-pub fn end_of_place(ring: &Ring, place: usize) -> i32 {
+pub(crate) fn end_of_place(ring: &Ring, place: usize) -> i32 {
     TURN * count_to_i32(2 * place + 1) / count_to_i32(2 * ring.size)
 }
 

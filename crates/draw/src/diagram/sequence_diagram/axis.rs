@@ -12,7 +12,7 @@ use scene::picture::sequence_diagram::SequenceDiagram;
 use std::collections::BTreeMap;
 
 /// The margin at the edges of the picture, in units.
-pub const MARGIN: i32 = 9;
+pub(crate) const MARGIN: i32 = 9;
 /// The minimum distance between two moments in each direction, in percent of the font size.
 const STEP_RIGHT: Percent = Percent(300);
 const STEP_DOWN: Percent = Percent(250);

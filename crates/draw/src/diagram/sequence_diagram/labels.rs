@@ -98,13 +98,13 @@ impl SequenceLabelStyle<'_> {
 }
 
 /// Estimates the width of a text, at 0.6em per character.
-pub fn estimate_text_width(text: &str, font_size: i32) -> i32 {
+pub(crate) fn estimate_text_width(text: &str, font_size: i32) -> i32 {
     // The fallback is small enough that the multiplications do not overflow.
     let n_chars = i32::try_from(text.chars().count()).unwrap_or(i32::MAX / 1000);
     n_chars * font_size * 3 / 5
 }
 
 /// Returns the distance between two stacked values.
-pub fn line_height(font_size: i32) -> i32 {
+pub(crate) fn line_height(font_size: i32) -> i32 {
     LINE_HEIGHT.of(font_size)
 }

@@ -25,7 +25,7 @@ const CLEARANCE_DOWN: Percent = Percent(200);
 
 /// The distances across the lifelines, in units.
 #[derive(Clone, Copy)]
-pub struct LifelineSpacing {
+pub(crate) struct LifelineSpacing {
     font: FontMetrics,
     viewport: Viewport,
     direction: TimeDirection,

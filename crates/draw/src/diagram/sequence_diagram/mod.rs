@@ -31,7 +31,7 @@ const FONT_COST_MAX: i32 = 100;
 
 /// Places the actors of a picture at the starts of their lifelines, with the cheapest font and
 /// height at which everything fits, or else the most expensive.
-pub fn arrange_lifelines(
+pub(crate) fn arrange_lifelines(
     picture: &Picture,
     diagram: &SequenceDiagram,
     viewport: Viewport,
@@ -59,7 +59,7 @@ pub fn arrange_lifelines(
 }
 
 /// Draws the diagram as it is at `diagram.now`, and lists its obstacles.
-pub fn draw_sequence_diagram(
+pub(crate) fn draw_sequence_diagram(
     drawing: Drawing<'_>,
     diagram: &SequenceDiagram,
 ) -> (Group, Vec<Obstacle>) {
@@ -80,7 +80,7 @@ pub fn draw_sequence_diagram(
 }
 
 /// Draws all parts of the diagram in painting order, each with the time when it is visible.
-pub fn draw_diagram_as_timed_shapes(
+pub(crate) fn draw_diagram_as_timed_shapes(
     drawing: Drawing<'_>,
     diagram: &SequenceDiagram,
 ) -> Vec<TimedShape> {

@@ -42,7 +42,7 @@ const ARROWHEAD_HALF_WIDTH: f64 = 9.0;
 const CROSS_ARM: i32 = 9;
 
 /// A part of the diagram that is visible for some time.
-pub struct TimedShape {
+pub(crate) struct TimedShape {
     /// The interval in which it is visible, in milliseconds.
     pub time: Range<u32>,
     /// Its SVG.
@@ -51,7 +51,7 @@ pub struct TimedShape {
 }
 
 /// Draws the parts of a diagram, and tracks the space that its labels take.
-pub struct SequencePainter<'a> {
+pub(crate) struct SequencePainter<'a> {
     picture: &'a Picture,
     diagram: &'a SequenceDiagram,
     looks: &'a RoleLooks,

@@ -36,7 +36,7 @@ const TAG_PADDING: Percent = Percent(80);
 
 /// How the parts of an actor are arranged.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Form {
+pub(crate) enum Form {
     /// The shape, and beside it a list of names and values.
     Wide,
     /// The same with the shape on the right.
@@ -55,7 +55,7 @@ pub enum Form {
 
 /// The layout of one actor.
 #[derive(Clone, Debug)]
-pub struct Figure {
+pub(crate) struct Figure {
     /// The positions of its parts.
     pub card: ActorCard,
     /// The heading of each value, if it is the first actor of a table.
@@ -81,7 +81,12 @@ impl Figure {
 
 /// Lays out an actor. In a table, headings keep away from the role's name, which is `name_width`
 /// wide.
-pub fn lay_out(contents: &RoleContents, form: Form, mut scale: Scale, name_width: i32) -> Figure {
+pub(crate) fn lay_out(
+    contents: &RoleContents,
+    form: Form,
+    mut scale: Scale,
+    name_width: i32,
+) -> Figure {
     if let Some(classic) = &contents.classic {
         let form = match form {
             Form::Wide | Form::Mirrored | Form::Compact | Form::TableRow => CardForm::Rows,
@@ -125,7 +130,7 @@ pub fn lay_out(contents: &RoleContents, form: Form, mut scale: Scale, name_width
 }
 
 /// Returns the distance from the centre of a shape to the edge of its space.
-pub fn shape_extent(radius: i32) -> i32 {
+pub(crate) fn shape_extent(radius: i32) -> i32 {
     SHAPE_EXTENT.of(radius)
 }
 

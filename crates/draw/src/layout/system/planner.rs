@@ -14,7 +14,7 @@ pub(super) const ARROW_LENGTH_MIN: Percent = Percent(200);
 
 /// How much room the messages get.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub enum Spacing {
+pub(crate) enum Spacing {
     /// Labels fit on their arrows.
     Comfortable,
     /// If need be, labels stand beside their arrows. This is for the smallest scale.

@@ -155,7 +155,7 @@ fn build_site_context(templates: &Templates, title: &str, language: &str) -> Val
 
 /// Renders a page that leads to `url`, which is a slide of the deck with this card. `is_index` says
 /// whether the page itself is the first of its folder.
-pub fn render_redirect(
+pub(crate) fn render_redirect(
     templates: &Templates,
     card: &Card,
     url: &str,
@@ -176,7 +176,7 @@ pub fn render_redirect(
 }
 
 /// Renders the page that searches all decks.
-pub fn render_site_search(
+pub(crate) fn render_site_search(
     templates: &Templates,
     title: &str,
     cards: &[(String, Card)],
@@ -201,7 +201,7 @@ pub fn render_site_search(
 
 /// Renders the front page from the folder and the card of each deck. If rendering fails, adds the
 /// error to `diagnostics` and returns `None`.
-pub fn render_front_page(
+pub(crate) fn render_front_page(
     templates: &Templates,
     title: &str,
     links: &[ExitLink],

@@ -18,7 +18,7 @@ use tera::Value;
 
 /// The data for `search.html`.
 #[derive(Debug, Serialize)]
-pub struct SearchPage<'a> {
+pub(crate) struct SearchPage<'a> {
     /// The data that every page needs. Its `deck` is the whole site, if there are several.
     #[serde(flatten)]
     pub head: PageHead<'a>,
@@ -30,7 +30,7 @@ pub struct SearchPage<'a> {
 
 /// A deck on that page.
 #[derive(Debug, Serialize)]
-pub struct SearchedDeck<'a> {
+pub(crate) struct SearchedDeck<'a> {
     /// The URL of its folder with a final `/`, or empty.
     pub folder: String,
     /// Its title.
@@ -112,7 +112,7 @@ impl PageRenderer<'_> {
 }
 
 /// Renders the page that searches `decks`. `deck` is the serialized context with this title.
-pub fn render_search_page(
+pub(crate) fn render_search_page(
     templates: &Templates,
     title: &str,
     deck: &Value,

@@ -26,7 +26,7 @@ pub struct SiteDeck {
 
 /// Returns the URL by which a translation links to a page of another deck: in the same `language`,
 /// if that deck has it.
-pub fn url_from_translation(
+pub(crate) fn url_from_translation(
     decks: &[SiteDeck],
     language: &str,
     folder: &str,

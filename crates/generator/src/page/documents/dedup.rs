@@ -8,7 +8,7 @@ use serde_json::Value;
 use std::cmp::Reverse;
 
 /// A table of the strings that pages may share.
-pub struct SharedStrings<'t> {
+pub(crate) struct SharedStrings<'t> {
     /// Scripts and styles.
     code: Vec<Finder<'t>>,
     /// The shared strings found so far, in order of first use.

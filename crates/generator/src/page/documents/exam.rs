@@ -15,7 +15,7 @@ use tera::Value;
 const CODE_BYTES: usize = 3;
 
 /// An exercise of an exam.
-pub struct ExamTask {
+pub(crate) struct ExamTask {
     /// The index of its slide.
     pub slide: usize,
     /// Its scene, with the variants of this exam.

@@ -7,7 +7,7 @@ pub(crate) const LINK_PREFIX: &str = "<a href=\"";
 
 /// Turns links to slides into links to their anchors, if `html` has them: `lock.html#beat=2`
 /// becomes `#lock.html`.
-pub fn slide_links_to_local_anchors(html: &str) -> String {
+pub(crate) fn slide_links_to_local_anchors(html: &str) -> String {
     let ids = html.split(" id=\"").skip(1);
     let ids: BTreeSet<&str> = ids.filter_map(|rest| rest.split('"').next()).collect();
 

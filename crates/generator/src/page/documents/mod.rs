@@ -2,12 +2,12 @@
 //! of a talk, exams and single pictures.
 
 pub(crate) mod dedup;
-pub mod exam;
+pub(crate) mod exam;
 pub mod links;
-pub mod overview;
-pub mod picture;
-pub mod print;
-pub mod reading;
+pub(crate) mod overview;
+pub(crate) mod picture;
+mod print;
+mod reading;
 pub(crate) mod repeated_elements;
 pub(crate) mod screen;
 pub(crate) mod shared_images;

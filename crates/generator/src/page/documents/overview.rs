@@ -13,7 +13,7 @@ use scene::Scene;
 use tera::Value;
 
 /// Renders the overview.
-pub fn render_overview(
+pub(crate) fn render_overview(
     pages: &PageRenderer<'_>,
     diagnostics: &mut Diagnostics,
 ) -> Option<FinishedPage> {

@@ -11,7 +11,7 @@ use scene::run::Run;
 
 /// Renders a scene's story as an animated SVG in the colours of the deck. Its title is that of the
 /// first slide with the scene.
-pub fn render_animated_svg(
+pub(crate) fn render_animated_svg(
     deck: &Deck,
     scene: &Scene,
     run: &Run,

@@ -24,7 +24,7 @@ use tera::Value;
 
 /// The data for `read.html`.
 #[derive(Debug, Serialize)]
-pub struct ReadingPage<'a> {
+pub(crate) struct ReadingPage<'a> {
     /// The data that every page needs.
     #[serde(flatten)]
     pub head: PageHead<'a>,
@@ -44,7 +44,7 @@ pub struct ReadingPage<'a> {
 
 /// One slide on that page.
 #[derive(Debug, Serialize)]
-pub struct ReadingSection<'a> {
+pub(crate) struct ReadingSection<'a> {
     /// The file name of its own page.
     pub page: &'a str,
     /// Its position in the deck, as readers see it.

@@ -20,7 +20,7 @@ enum Fragment<'a> {
 }
 
 /// Rewrites pictures from `markup`, which begins a line with each tag outside of texts.
-pub fn replace_with_references(pictures: &[&str]) -> Vec<String> {
+pub(crate) fn replace_with_references(pictures: &[&str]) -> Vec<String> {
     // Every element seen so far. It gets an id when it first recurs, which may be in a later
     // picture, so no picture is written before all have been split.
     let mut ids: FxHashMap<&str, Option<usize>> = FxHashMap::default();

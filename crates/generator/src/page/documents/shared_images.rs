@@ -23,7 +23,7 @@ const COMMON_CSS: &str = "img[data-image]{background-position:center!important;\
 
 /// The images in the style sheet of a document.
 #[derive(Default)]
-pub struct SharedImages {
+pub(crate) struct SharedImages {
     /// The number of each data URL, counted from 0.
     numbers: FxHashMap<String, usize>,
     /// For each number, the attributes that give an SVG its size. `None` for other images.
@@ -135,7 +135,7 @@ fn copy_svg_size(url: &str) -> Option<String> {
 }
 
 /// Returns the selector of the rule that has an image.
-pub fn image_selector(number: usize) -> String {
+pub(crate) fn image_selector(number: usize) -> String {
     format!("img[data-image=\"{number}\"]")
 }
 
@@ -145,7 +145,7 @@ fn find_image_urls(html: &str) -> impl Iterator<Item = Range<usize>> {
 }
 
 /// Finds the data URLs of the images of a deck, in attributes and in CSS.
-pub fn find_data_urls(text: &str) -> impl Iterator<Item = Range<usize>> {
+pub(crate) fn find_data_urls(text: &str) -> impl Iterator<Item = Range<usize>> {
     let bytes = text.as_bytes();
     memchr::memchr_iter(b':', bytes)
         .filter_map(|colon| colon.checked_sub("data".len()))

@@ -17,7 +17,7 @@ const LIST_NODE_NAMES: [&str; 19] = [
 ];
 
 /// Returns the names of the bundles that play a slide. `wire` is the data that the player gets.
-pub fn select_bundles(
+pub(crate) fn select_bundles(
     slide: &Slide,
     scene: &Scene,
     wire: &WireScene<'_>,
@@ -59,7 +59,11 @@ pub fn select_bundles(
 
 /// Returns the name under which a deck's own script replaces the player only on slides like this
 /// one. Earlier versions had a built-in player of each name.
-pub fn custom_player_name(scene: &Scene, wire: &WireScene<'_>, has_lists: bool) -> &'static str {
+pub(crate) fn custom_player_name(
+    scene: &Scene,
+    wire: &WireScene<'_>,
+    has_lists: bool,
+) -> &'static str {
     if wire.run.dare.is_some() || wire.homework.is_some() {
         "game"
     } else if has_extra_controls(scene) {
@@ -73,7 +77,7 @@ pub fn custom_player_name(scene: &Scene, wire: &WireScene<'_>, has_lists: bool) 
 
 /// Whether any expression in a serialized scene needs `lists.js`. Expressions are in rules, texts,
 /// claims, stories, variants and diagrams. A search for their names cannot overlook one of these.
-pub fn has_list_nodes(fields: &Fields) -> bool {
+pub(crate) fn has_list_nodes(fields: &Fields) -> bool {
     fields.iter().any(|(name, value)| match name.as_str() {
         // The places in pictures are many, and have no expressions.
         "pictures" => false,
@@ -107,7 +111,7 @@ fn can_be_partitioned(wire: &WireScene<'_>) -> bool {
 }
 
 /// Whether messages wait for readers to deliver them.
-pub fn has_queues(scene: &Scene) -> bool {
+pub(crate) fn has_queues(scene: &Scene) -> bool {
     !scene.picture.is_exercise()
         && scene
             .play()
@@ -115,7 +119,7 @@ pub fn has_queues(scene: &Scene) -> bool {
 }
 
 /// Whether a scene has any of the controls that `parts.css` styles.
-pub fn has_extra_controls(scene: &Scene) -> bool {
+pub(crate) fn has_extra_controls(scene: &Scene) -> bool {
     let Some(Run { play, findings, .. }) = &scene.run else {
         return false;
     };

@@ -15,7 +15,7 @@ use words::Words;
 
 /// An exercise on the page of its slide.
 #[derive(Debug, Serialize)]
-pub struct ExerciseContext {
+pub(crate) struct ExerciseContext {
     /// Its variants. The picture of the first is that of the slide, and is empty here.
     pub variants: Vec<VariantContext>,
     /// The answers from which readers choose a value; empty if they type it.
@@ -26,7 +26,7 @@ pub struct ExerciseContext {
 
 /// A variant, on a page or on paper.
 #[derive(Clone, Debug, Serialize)]
-pub struct VariantContext {
+pub(crate) struct VariantContext {
     /// The picture as SVG.
     pub picture: String,
     /// The picture in words.
@@ -44,7 +44,7 @@ pub struct VariantContext {
 /// How readers answer a variant.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "kebab-case")]
-pub enum AnswerFormat {
+pub(crate) enum AnswerFormat {
     /// They select all options that are possible.
     Options,
     /// They say whether one thing is possible.
@@ -55,7 +55,7 @@ pub enum AnswerFormat {
 
 /// An option or a blank.
 #[derive(Clone, Debug, Serialize)]
-pub struct PartContext {
+pub(crate) struct PartContext {
     /// Its name as HTML.
     pub label: String,
     /// The actor that stands for it in the picture, or nothing.
@@ -73,7 +73,7 @@ pub struct PartContext {
 }
 
 /// Builds the context of a variant, whose picture is `shown` and has been drawn as `picture`.
-pub fn build_variant_context(
+pub(crate) fn build_variant_context(
     scene: &Scene,
     variant: &Variant,
     shown: &Scene,
@@ -138,7 +138,7 @@ fn build_part_context(scene: &Scene, variant: &Variant, index: usize, part: &Par
 
 /// Returns the values from which readers choose: the answers of all variants, unless one has a
 /// number and no word. With typed words, a synonym or a typo would be wrong.
-pub fn list_choices(exercise: &Exercise, run: &Run) -> BTreeSet<String> {
+pub(crate) fn list_choices(exercise: &Exercise, run: &Run) -> BTreeSet<String> {
     let play = &run.play;
     let Question::Value { value, .. } = &exercise.problem.question else {
         return BTreeSet::new();

@@ -10,13 +10,13 @@ use deck::code::highlight::html_to_plain_text;
 use deck::measure::{TextWidth, WordWidths};
 
 /// The length of the CSS variable `--unit` on that screen, in pixels.
-pub const UNIT_PX: i32 = 16;
+pub(crate) const UNIT_PX: i32 = 16;
 
 /// The line height, in percent of the font size.
 const LINE_HEIGHT_PERCENT: i32 = 132;
 
 /// The width of the screen without two margins of 4 units, in pixels.
-pub const SLIDE_WIDTH: i32 = 1152;
+pub(crate) const SLIDE_WIDTH: i32 = 1152;
 /// The width of a text beside images, in pixels.
 const WIDTH_BESIDE_IMAGES: i32 = 520;
 /// The height of the box below the headline, in pixels.
@@ -26,7 +26,7 @@ const BODY_HEIGHT: i32 = 540;
 const FONT_SIZE_MIN: i32 = 18;
 
 /// The smallest font size of headlines, in pixels.
-pub const HEADLINE_FONT_SIZE_MIN: i32 = 34;
+pub(crate) const HEADLINE_FONT_SIZE_MIN: i32 = 34;
 const HEADLINE_FONT_SIZE_MAX: i32 = 54;
 /// Headlines have a negative `letter-spacing`, which makes them about 4 % narrower.
 const HEADLINE_WIDTH_PERCENT: i32 = 96;
@@ -77,7 +77,7 @@ const SATURATED_COUNT: i32 = i32::MAX / 10_000;
 const ALWAYS_FITS_BYTES: usize = 500;
 
 /// Whether a text fits below the headline without scrolling, alone or beside images.
-pub fn fits_below_headline(text: &Caption, has_images: bool) -> bool {
+pub(crate) fn fits_below_headline(text: &Caption, has_images: bool) -> bool {
     // Even a short code block can be too wide.
     if text.html.len() < ALWAYS_FITS_BYTES && !text.tree.has(|kind| matches!(kind, Kind::Code(_))) {
         return true;
@@ -109,7 +109,7 @@ pub fn fits_below_headline(text: &Caption, has_images: bool) -> bool {
 
 /// Returns the largest font size at which a headline fits on one line, or else the smallest, so
 /// that larger text takes no space from the picture.
-pub fn largest_fitting_headline_size(text: &str) -> i32 {
+pub(crate) fn largest_fitting_headline_size(text: &str) -> i32 {
     let width = TextWidth::measure(text);
     let width_max = SLIDE_WIDTH * 100 / HEADLINE_WIDTH_PERCENT;
     largest_size_where(HEADLINE_FONT_SIZE_MIN, HEADLINE_FONT_SIZE_MAX, |size| {
@@ -129,7 +129,7 @@ pub fn largest_fitting_sentence_size<'a>(sentences: impl Iterator<Item = &'a [No
 }
 
 /// Returns the largest font size at which answers fit in one row, or else the smallest.
-pub fn largest_fitting_answer_size(answers: &[String]) -> i32 {
+pub(crate) fn largest_fitting_answer_size(answers: &[String]) -> i32 {
     largest_size_where(ANSWER_FONT_SIZE_MIN, ANSWER_FONT_SIZE_MAX, |size| {
         row_width(answers, size) <= SLIDE_WIDTH
     })
@@ -137,13 +137,13 @@ pub fn largest_fitting_answer_size(answers: &[String]) -> i32 {
 
 /// How texts fit beside a row of answers.
 #[derive(Clone, Copy)]
-pub struct BesideAnswers {
+pub(crate) struct BesideAnswers {
     /// Whether two lines are high enough for all of it.
     pub is_low: bool,
 }
 
 /// Returns how texts fit beside a row of answers, if they do.
-pub fn fit_beside_answers(texts: &[&[Node]], answers: &[String]) -> Option<BesideAnswers> {
+pub(crate) fn fit_beside_answers(texts: &[&[Node]], answers: &[String]) -> Option<BesideAnswers> {
     if !(1..=BESIDE_ANSWERS_MAX).contains(&answers.len()) {
         return None;
     }
@@ -164,7 +164,7 @@ pub fn fit_beside_answers(texts: &[&[Node]], answers: &[String]) -> Option<Besid
 }
 
 /// Returns the height of a text in a column, or `None` if a table or a line of code is too wide.
-pub fn text_height(text: &[Node], width: i32, font_size: i32) -> Option<i32> {
+pub(crate) fn text_height(text: &[Node], width: i32, font_size: i32) -> Option<i32> {
     let blocks = measure_blocks(text);
     let blocks = blocks.strip_suffix(&[TextBlock::Gap]).unwrap_or(&blocks);
     total_height_if_width_fits(blocks, width, font_size)

@@ -14,7 +14,7 @@ use std::collections::BTreeMap;
 
 /// The values that a goal asks for. Without rows if it asks for none in particular.
 #[derive(Debug, Default, Serialize)]
-pub struct GoalTable {
+pub(crate) struct GoalTable {
     /// The names of the registers.
     pub columns: Vec<String>,
     /// A row for each actor that the goal names.
@@ -23,7 +23,7 @@ pub struct GoalTable {
 
 /// The values that a goal asks of one actor.
 #[derive(Debug, Serialize)]
-pub struct GoalRow {
+pub(crate) struct GoalRow {
     /// The actor's ID.
     pub id: ActorId,
     /// Its name.
@@ -34,7 +34,7 @@ pub struct GoalRow {
 
 /// A value that a goal asks for. Both fields are empty if any value will do.
 #[derive(Clone, Debug, Default, Serialize)]
-pub struct GoalCell {
+pub(crate) struct GoalCell {
     /// The value, unless it has entries.
     pub text: String,
     /// The entries of a list.
@@ -74,7 +74,7 @@ impl GoalTable {
 
 /// Builds the table from the parts of the goal that read `server(1).log = [1, 2]`. Returns `None`
 /// if the scene is not homework.
-pub fn build_goal_table(play: &Play) -> Option<GoalTable> {
+pub(crate) fn build_goal_table(play: &Play) -> Option<GoalTable> {
     play.homework()?;
     let goal = &play.program().claims[play.search().query()?.claim];
     let mut equations = Vec::new();

@@ -14,7 +14,7 @@ use std::ops::RangeInclusive;
 
 /// Renders the roles of `program` as HTML. Lines with a label in `disabled` are struck out, and
 /// readers can toggle those with a label in `switches`.
-pub fn render_protocol_listing(
+pub(crate) fn render_protocol_listing(
     program: &Program,
     disabled: &[LabelId],
     switches: &[LabelId],

@@ -12,9 +12,9 @@ use draw::storyboard::{Storyboard, Storyboards};
 use scene::Scene;
 
 /// A caption with more words stays in view during a run, below its sentences.
-pub const BRIEF_WORDS_MAX: usize = 25;
+pub(crate) const BRIEF_WORDS_MAX: usize = 25;
 /// A caption with more words is long.
-pub const SHORT_WORDS_MAX: usize = 40;
+pub(crate) const SHORT_WORDS_MAX: usize = 40;
 
 const FONT_SIZE: i32 = 18;
 const FONT_SIZE_MIN: i32 = 16;
@@ -30,7 +30,7 @@ const MEDIUM_SENTENCE_HEIGHT: i32 = 42;
 /// The height of the usual band without its padding.
 const USUAL_TEXT_HEIGHT: i32 = 80;
 /// The height of the band below a picture with a short caption.
-pub const USUAL_BAND_HEIGHT: i32 = 104;
+pub(crate) const USUAL_BAND_HEIGHT: i32 = 104;
 /// The room above the caption for the sentences of a run.
 const SENTENCE_HEIGHT: i32 = 52;
 /// The padding of the band, and the half line by which the first column may be longer.
@@ -40,7 +40,7 @@ const EXTRA_HEIGHT_MAX: i32 = 170;
 
 /// How a long caption is set.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct LongCaption {
+pub(crate) struct LongCaption {
     /// Its font size.
     pub font_size: i32,
     /// The number of its columns.
@@ -121,7 +121,7 @@ impl LongCaption {
 
 /// Returns the height that each slide's picture gives up. Neighbours with the same cast give up the
 /// same, so that the length of a caption moves no actor.
-pub fn share_extra_heights(slides: &[Slide], storyboards: &Storyboards<'_>) -> Vec<i32> {
+pub(crate) fn share_extra_heights(slides: &[Slide], storyboards: &Storyboards<'_>) -> Vec<i32> {
     let scenes = storyboards.scenes_by_slide();
     let mut heights = Vec::new();
     for neighbours in scenes.chunk_by(|one, next| have_same_cast(*one, *next)) {

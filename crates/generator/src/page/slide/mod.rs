@@ -16,13 +16,13 @@
 //! by their hashes. So nothing that slips through in an author's text can run.
 
 pub(crate) mod controls;
-pub mod exercise;
+pub(crate) mod exercise;
 pub mod fit;
 mod heading;
-pub mod homework;
+pub(crate) mod homework;
 pub mod link_preview;
-pub mod listing;
-pub mod long_caption;
+mod listing;
+pub(crate) mod long_caption;
 pub(crate) mod order;
 mod picture;
 mod script;

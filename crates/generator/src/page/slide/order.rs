@@ -11,7 +11,7 @@ const RUN_LENGTH_MIN: usize = 4;
 
 /// The encoding of the lists.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub enum ListEncoding {
+pub(crate) enum ListEncoding {
     /// Ranges may have a step, and runs of pages named after their states are just counted.
     Short,
     /// Uses neither, because a deck's custom templates and scripts may not understand them.
@@ -19,7 +19,7 @@ pub enum ListEncoding {
 }
 
 /// Encodes the states of the slides in order, as ranges with an optional step: `0-3,7,4,10-90/10`.
-pub fn encode_slide_states_as_ranges(slides: &[Slide], encoding: ListEncoding) -> String {
+pub(crate) fn encode_slide_states_as_ranges(slides: &[Slide], encoding: ListEncoding) -> String {
     let states: Vec<u32> = slides.iter().map(|slide| slide.state).collect();
     let mut ranges = Vec::new();
 
@@ -49,7 +49,7 @@ pub fn encode_slide_states_as_ranges(slides: &[Slide], encoding: ListEncoding) -
 
 /// Encodes the file names of all pages without the extension. `+20` stands for twenty pages named
 /// after their states. Empty if all but the first are named that way.
-pub fn encode_page_names(slides: &[Slide], encoding: ListEncoding) -> String {
+pub(crate) fn encode_page_names(slides: &[Slide], encoding: ListEncoding) -> String {
     let has_no_name = |slide: &Slide| slide.former_page.is_none();
     if slides.iter().all(has_no_name) {
         return String::new();

@@ -8,7 +8,7 @@ use rustc_hash::FxHashMap;
 use sha2::{Digest, Sha256};
 
 /// Returns the key of each slide: a hash of its heading, and of more if others have the same.
-pub fn list_slide_keys(slides: &[Slide]) -> Vec<String> {
+pub(crate) fn list_slide_keys(slides: &[Slide]) -> Vec<String> {
     let mut counts: FxHashMap<&str, usize> = FxHashMap::default();
     for slide in slides {
         *counts.entry(slide.heading_text()).or_default() += 1;

@@ -14,7 +14,7 @@ pub(crate) fn count_steps(slide: &Slide, scene: Option<&Scene>) -> usize {
 
 /// Counts the steps in which the text of a slide appears. Beside a picture that plays, all of it is
 /// visible at once.
-pub fn count_text_steps(slide: &Slide, scene: Option<&Scene>) -> usize {
+pub(crate) fn count_text_steps(slide: &Slide, scene: Option<&Scene>) -> usize {
     if scene.is_some_and(|scene| scene.run.is_some()) {
         return 0;
     }

@@ -170,7 +170,7 @@ pub(super) fn fitting_font_size_css(
 }
 
 /// Returns the length class of a text, from 1 to 4, which determines its font size.
-pub fn word_count_class(text: &str) -> usize {
+pub(crate) fn word_count_class(text: &str) -> usize {
     let words = text.split_whitespace().count();
     1 + LENGTH_CLASS_WORDS_MAX
         .iter()

@@ -13,7 +13,7 @@ const OPENING_WORDS_MAX: usize = 20;
 
 /// The optional style sheets that a text needs.
 #[derive(Clone, Copy, Default)]
-pub struct TextStyles {
+pub(crate) struct TextStyles {
     text: bool,
     blocks: bool,
     mermaid: bool,
@@ -90,7 +90,7 @@ fn needs_blocks_style(kind: &Kind) -> bool {
 }
 
 /// Returns the blocks of a slide's caption. An invisible one has none.
-pub fn visible_blocks(slide: &Slide) -> &[Node] {
+pub(crate) fn visible_blocks(slide: &Slide) -> &[Node] {
     if slide.opacity > 0.0 {
         &slide.caption.tree.0
     } else {
@@ -100,7 +100,7 @@ pub fn visible_blocks(slide: &Slide) -> &[Node] {
 
 /// Whether a slide only introduces what follows: it has nothing but a headline, perhaps with a
 /// subheading or small print, or it is the first one and has little more.
-pub fn is_section_opener(index: usize, slide: &Slide) -> bool {
+pub(crate) fn is_section_opener(index: usize, slide: &Slide) -> bool {
     let blocks = visible_blocks(slide);
     let headings = blocks.iter().filter(|block| block.kind == Kind::Heading);
     let has_only_subtitles = blocks.iter().all(is_subtitle) && headings.count() <= 1;
@@ -133,7 +133,7 @@ fn is_more_than_prose(kind: &Kind) -> bool {
 }
 
 /// Returns the image that fills a slide. A scene takes its place.
-pub fn find_backdrop<'s>(slide: &'s Slide, scene: Option<&Scene>) -> Option<&'s Backdrop> {
+pub(crate) fn find_backdrop<'s>(slide: &'s Slide, scene: Option<&Scene>) -> Option<&'s Backdrop> {
     if scene.is_none() && slide.opacity > 0.0 {
         slide.caption.images.backdrop.as_deref()
     } else {
@@ -143,7 +143,7 @@ pub fn find_backdrop<'s>(slide: &'s Slide, scene: Option<&Scene>) -> Option<&'s 
 
 /// Returns the HTML of a slide's caption, and that of its images if they take the place of the
 /// picture. On a slide with a scene, the images stay in the caption.
-pub fn caption_and_standalone_images<'s>(
+pub(crate) fn caption_and_standalone_images<'s>(
     slide: &'s Slide,
     scene: Option<&Scene>,
 ) -> (Cow<'s, str>, Option<String>) {
@@ -208,7 +208,7 @@ fn images_html(images: &SlideImages) -> Option<String> {
 }
 
 /// Returns the `<img>` elements of a slide's main text, wherever they are on the slide.
-pub fn list_images(slide: &Slide) -> impl Iterator<Item = &str> {
+pub(crate) fn list_images(slide: &Slide) -> impl Iterator<Item = &str> {
     let Caption { tree, images, .. } = &slide.caption;
     let mut all: Vec<&str> = Vec::new();
     if let Some(backdrop) = &images.backdrop {
@@ -224,7 +224,7 @@ pub fn list_images(slide: &Slide) -> impl Iterator<Item = &str> {
 }
 
 /// Whether a slide has no images to arrange, no steps, and no panel with more.
-pub fn has_only_text(slide: &Slide) -> bool {
+pub(crate) fn has_only_text(slide: &Slide) -> bool {
     slide.caption.images.figures.is_empty()
         && slide.caption.n_steps == 0
         && slide.more.html.is_empty()

@@ -12,7 +12,7 @@ use words::{self, Words};
 pub type TemplateFiles = BTreeMap<String, Arc<Source>>;
 
 /// The prefix of the paths of built-in templates in messages.
-pub const PATH_PREFIX: &str = "(built-in) ";
+pub(crate) const PATH_PREFIX: &str = "(built-in) ";
 
 static TEMPLATES: Dir<'static> = include_dir!("$CARGO_MANIFEST_DIR/$SYNOD_FILES/templates");
 /// The style sheets of `templates/` as `npm run bundle` has minified and lowered them.
@@ -135,19 +135,19 @@ fn built_in_source_with_lf(path: &str, text: &str) -> Arc<Source> {
 }
 
 /// Returns a built-in style sheet in the form that the oldest supported browsers understand.
-pub fn lowered_style(file: &Source) -> Option<&'static str> {
+pub(crate) fn lowered_style(file: &Source) -> Option<&'static str> {
     let path = file.path.strip_prefix(PATH_PREFIX)?;
     LOWERED_STYLES.get_file(path)?.contents_utf8()
 }
 
 /// Returns whether a template belongs to the program and not to the deck.
-pub fn is_built_in_template(file: &Source) -> bool {
+pub(crate) fn is_built_in_template(file: &Source) -> bool {
     file.path.starts_with(PATH_PREFIX)
 }
 
 /// Returns the name of a language in that language, such as `Deutsch`, or its tag if we have no
 /// words in it.
-pub fn native_language_name(language: &str, files: &TemplateFiles) -> String {
+pub(crate) fn native_language_name(language: &str, files: &TemplateFiles) -> String {
     let name = |language| {
         let words = load_words_for_language(language, files, &mut Diagnostics::new());
         words.text("this_language").to_string()

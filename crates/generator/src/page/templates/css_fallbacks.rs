@@ -72,7 +72,7 @@ const NEW_SELECTORS: [&str; 6] = [
 const GROUPING_RULES: [&str; 5] = ["@media", "@supports", "@container", "@layer", "@scope"];
 
 /// Returns the style sheet with fallback rules for browsers that lack a feature it uses.
-pub fn add_css_fallbacks(style: &str) -> String {
+pub(crate) fn add_css_fallbacks(style: &str) -> String {
     // A guess at the size with fallbacks, which only saves reallocations.
     let mut output = String::with_capacity(style.len() * 5 / 4);
 

@@ -7,7 +7,7 @@ use std::ops::Range;
 const URL_FUNCTIONS: [&str; 3] = ["url", "image-set", "-webkit-image-set"];
 
 /// Returns the position of each URL that loads a file.
-pub fn find_external_urls(css: &str) -> Vec<Range<usize>> {
+pub(crate) fn find_external_urls(css: &str) -> Vec<Range<usize>> {
     let mut urls = Vec::new();
     collect_urls(&mut Parser::new(css), false, &mut urls);
     urls

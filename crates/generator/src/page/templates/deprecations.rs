@@ -17,10 +17,11 @@ fn custom_template_files(files: &TemplateFiles) -> impl Iterator<Item = (&String
 }
 
 /// Scripts that replace the player only on some slides. Earlier versions had built-in ones.
-pub const PARTIAL_PLAYERS: [&str; 3] = ["bundles/basic.js", "bundles/lists.js", "bundles/game.js"];
+pub(crate) const PARTIAL_PLAYERS: [&str; 3] =
+    ["bundles/basic.js", "bundles/lists.js", "bundles/game.js"];
 
 /// Whether the deck replaces the player with one that knows nothing of shapes.
-pub fn needs_cards(files: &TemplateFiles) -> bool {
+pub(crate) fn needs_cards(files: &TemplateFiles) -> bool {
     let players = ["bundles/player.js"].into_iter().chain(PARTIAL_PLAYERS);
     players
         .filter_map(|path| custom_code(files, path))
@@ -31,7 +32,7 @@ pub fn needs_cards(files: &TemplateFiles) -> bool {
 }
 
 /// Warns about each custom page or player that is older than homework, if the deck has some.
-pub fn warn_about_homework_in_old_templates(
+pub(crate) fn warn_about_homework_in_old_templates(
     files: &TemplateFiles,
     scenes: &[Option<&Scene>],
     diagnostics: &mut Diagnostics,
@@ -52,7 +53,7 @@ pub fn warn_about_homework_in_old_templates(
 
 /// Whether a deck's file is an unchanged copy of ours. In a style sheet, the comments between the
 /// rules do not count, because the copy may be from a version with other ones.
-pub fn is_unchanged_copy(path: &str, ours: &str, copy: &str) -> bool {
+pub(crate) fn is_unchanged_copy(path: &str, ours: &str, copy: &str) -> bool {
     let rules = |css| {
         parse_css_rules(css)
             .into_iter()
@@ -63,7 +64,7 @@ pub fn is_unchanged_copy(path: &str, ours: &str, copy: &str) -> bool {
 
 /// Whether custom templates or scripts assume that pages are named by number, as they all were in
 /// earlier versions.
-pub fn assumes_numbered_pages(files: &TemplateFiles) -> bool {
+pub(crate) fn assumes_numbered_pages(files: &TemplateFiles) -> bool {
     custom_template_files(files).any(|(path, file)| match path.as_str() {
         "page.html" | "overview.html" => !without_comments(file).contains("deck.pages"),
         "bundles/reader.js" | "bundles/player.js" => {
@@ -74,13 +75,13 @@ pub fn assumes_numbered_pages(files: &TemplateFiles) -> bool {
 }
 
 /// The style sheets that were split off `style/slide.css`, or build on those.
-pub const SPLIT_OFF_STYLES: [&str; 7] = [
+pub(crate) const SPLIT_OFF_STYLES: [&str; 7] = [
     "answers", "cover", "explore", "footer", "parts", "pictured", "playing",
 ];
 
 /// Whether a custom `style/slide.css` predates that split, and so has the rules of those style
 /// sheets itself.
-pub fn has_legacy_monolithic_slide_css(files: &TemplateFiles) -> bool {
+pub(crate) fn has_legacy_monolithic_slide_css(files: &TemplateFiles) -> bool {
     const LAST_UNSPLIT_VERSION: u32 = 2;
 
     let mut custom = custom_template_files(files);
@@ -139,7 +140,7 @@ fn remove_between(text: &str, open: &str, close: &str) -> String {
 }
 
 /// Warns about each `words.NAME` in a custom template that is not defined.
-pub fn warn_about_unknown_word_keys(
+pub(crate) fn warn_about_unknown_word_keys(
     files: &TemplateFiles,
     words: &Words,
     diagnostics: &mut Diagnostics,

@@ -1,10 +1,10 @@
 //! Turns the files of `templates/` into parsed templates, styles and scripts.
 
 pub mod built_in;
-pub mod css_fallbacks;
+mod css_fallbacks;
 mod css_urls;
-pub mod deprecations;
-pub mod scripts;
+pub(crate) mod deprecations;
+mod scripts;
 mod sheet_version;
 pub mod styles;
 
@@ -31,7 +31,7 @@ const SLIDE_LIST_FIELDS: &[&str] = &["states", "pages"];
 const CHECKED_URLS_MAX: usize = 200;
 
 /// The templates, styles, scripts and translations that pages are rendered from.
-pub struct Templates {
+pub(crate) struct Templates {
     tera: Tera,
     files: TemplateFiles,
     /// Whether the deck overrides any HTML template.
@@ -48,7 +48,7 @@ pub struct Templates {
 }
 
 /// Lists the themes among `files`: `theme/calm.css` is `calm`.
-pub fn list_theme_names(files: &TemplateFiles) -> Vec<&str> {
+pub(crate) fn list_theme_names(files: &TemplateFiles) -> Vec<&str> {
     files
         .keys()
         .filter_map(|file| file.strip_prefix("theme/")?.strip_suffix(".css"))

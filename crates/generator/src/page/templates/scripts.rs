@@ -34,7 +34,7 @@ const LOCALIZED_SCRIPTS: [&str; 10] = [
 /// The scripts by name: `reader` is `bundles/reader.js`. Each is prepared when the first page uses
 /// it.
 #[derive(Debug)]
-pub struct Scripts {
+pub(crate) struct Scripts {
     words: Arc<Words>,
     files: BTreeMap<String, LazyScript>,
     /// The scripts of pages, by the names of their bundles.

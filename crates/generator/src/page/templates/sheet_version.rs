@@ -15,7 +15,7 @@ const EARLIER_SELECTORS: &str = include_str!("earlier_selectors.tsv");
 const SHARED_RULES_MIN: usize = 10;
 
 /// Returns the version of a copy of our sheet, or `None` if it is no copy.
-pub fn slide_sheet_version(css: &str) -> Option<u32> {
+pub(crate) fn slide_sheet_version(css: &str) -> Option<u32> {
     read_stamp(css).or_else(|| most_similar_version(css))
 }
 

@@ -57,7 +57,7 @@ impl Styles {
     }
 
     /// Returns the style sheet with this name, ready to be inlined; empty if there is none.
-    pub fn get(&self, name: &str) -> &str {
+    pub(crate) fn get(&self, name: &str) -> &str {
         let Some(LazyStyleSheet { file, prepared }) = self.sheets.get(name) else {
             return "";
         };
@@ -70,7 +70,7 @@ impl Styles {
     }
 
     /// Returns all style sheets that pages have used so far.
-    pub fn used_stylesheets(&self) -> impl Iterator<Item = &str> {
+    pub(crate) fn used_stylesheets(&self) -> impl Iterator<Item = &str> {
         self.sheets
             .values()
             .filter_map(|sheet| Some(sheet.prepared.get()?.as_str()))

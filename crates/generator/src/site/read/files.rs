@@ -82,7 +82,7 @@ pub(crate) fn load_optional_file(
 }
 
 /// Returns the text of a required file. Reports an error if it is missing.
-pub fn load_required_file(
+pub(crate) fn load_required_file(
     content: &Folder,
     name: &str,
     diagnostics: &mut Diagnostics,
@@ -121,7 +121,7 @@ pub fn translation_languages(content: &Folder) -> BTreeSet<&str> {
 }
 
 /// Warns about translations in an unsupported format, such as Excel's `de.txt`.
-pub fn warn_about_ignored_translations(content: &Folder, diagnostics: &mut Diagnostics) {
+pub(crate) fn warn_about_ignored_translations(content: &Folder, diagnostics: &mut Diagnostics) {
     for path in content
         .files
         .keys()

@@ -89,7 +89,7 @@ impl<'a> DeckReader<'a> {
     }
 
     /// Returns a reader for the same files and tables, with newer results of the model checker.
-    pub fn with_checks(&self, checks: String) -> Self {
+    pub(crate) fn with_checks(&self, checks: String) -> Self {
         let mut reader = self.clone();
         reader.inputs.to_mut().checks = checks;
         reader

@@ -19,7 +19,7 @@ const SELF: &str = "actor_of_the_bar";
 
 /// An expression whose first local is an actor.
 #[derive(Clone, Debug)]
-pub struct ActorExpr {
+pub(crate) struct ActorExpr {
     compiled: Condition,
 }
 
@@ -40,7 +40,7 @@ impl ActorExpr {
 /// A text with expressions in braces. It is filled in as late as possible, because scenes are
 /// translated after their stories have been recorded.
 #[derive(Clone, Debug, Default)]
-pub struct BarText {
+pub(crate) struct BarText {
     text: String,
     /// Each expression, as written with its braces, and compiled.
     holes: Vec<(String, ActorExpr)>,
@@ -82,7 +82,7 @@ impl BarText {
 }
 
 /// Compiles expressions about the actors of one role. Errors go to `reader`.
-pub struct BarCompiler<'a> {
+pub(crate) struct BarCompiler<'a> {
     pub program: &'a Program,
     pub role: RoleId,
     pub reader: &'a Reader,
@@ -226,7 +226,7 @@ impl BarCompiler<'_> {
 }
 
 /// Counts the names in a text that are registers of a role.
-pub fn count_registers(program: &Program, role: RoleId, text: &str) -> usize {
+pub(crate) fn count_registers(program: &Program, role: RoleId, text: &str) -> usize {
     free_names(text)
         .filter(|(_, name)| has_register(program, role, name))
         .count()

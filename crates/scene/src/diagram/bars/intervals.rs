@@ -15,7 +15,7 @@ const TIME_MAX: i64 = 1_000_000;
 
 /// A kind of operation in a run.
 #[derive(Clone, Debug)]
-pub struct Operation {
+pub(crate) struct Operation {
     /// Holds from its call to its return.
     pub condition: ActorExpr,
     pub label: BarText,
@@ -25,7 +25,7 @@ pub struct Operation {
 
 /// The event at which an operation takes effect.
 #[derive(Clone, Debug)]
-pub enum Trigger {
+pub(crate) enum Trigger {
     /// An actor of this role handles the message with this index from the caller.
     Message(RoleId, usize),
     /// A condition holds for the first time.
@@ -34,7 +34,7 @@ pub enum Trigger {
 
 /// Operations whose times are in registers, one for each actor.
 #[derive(Clone, Debug)]
-pub struct Schedule {
+pub(crate) struct Schedule {
     pub from: ActorExpr,
     pub to: ActorExpr,
     pub label: BarText,
@@ -45,7 +45,7 @@ pub struct Schedule {
 
 /// The texts for the value that the operations of a schedule share.
 #[derive(Clone, Debug)]
-pub struct BandTexts {
+pub(crate) struct BandTexts {
     /// The value before the first operation.
     pub before: BarText,
     /// The value after each.
@@ -54,7 +54,7 @@ pub struct BandTexts {
 
 /// What an interval shows.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Subject {
+pub(crate) enum Subject {
     /// The kind of operation with this index.
     Operation(usize),
     /// The register with this index among those that have a label.
@@ -63,7 +63,7 @@ pub enum Subject {
 
 /// An operation or a value in a run. Times count events, and the opening is 0.
 #[derive(Clone, Debug)]
-pub struct Interval {
+pub(crate) struct Interval {
     pub actor: ActorId,
     pub subject: Subject,
     pub from: i64,
@@ -77,7 +77,7 @@ pub struct Interval {
 
 /// When and where an operation of a run takes effect.
 #[derive(Clone, Copy, Debug)]
-pub struct RecordedEffect {
+pub(crate) struct RecordedEffect {
     pub at: i64,
     /// The actor that handles the message. A condition has none.
     pub actor: Option<ActorId>,
@@ -85,7 +85,7 @@ pub struct RecordedEffect {
 
 /// An operation of a schedule in one state.
 #[derive(Clone, Debug)]
-pub struct ScheduleEntry {
+pub(crate) struct ScheduleEntry {
     pub actor: ActorId,
     pub from: i64,
     pub to: i64,
@@ -100,7 +100,11 @@ pub struct ScheduleEntry {
 
 /// Records the operations of one role, and all registers of the others: which of these fills an
 /// actor is decided later.
-pub fn record_intervals(play: &Play, role: RoleId, operations: &[Operation]) -> Vec<Interval> {
+pub(crate) fn record_intervals(
+    play: &Play,
+    role: RoleId,
+    operations: &[Operation],
+) -> Vec<Interval> {
     let mut intervals: Vec<Interval> = Vec::new();
     let mut now = 0;
     replay_story(play, |event, world| {

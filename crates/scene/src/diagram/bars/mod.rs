@@ -83,7 +83,7 @@ pub struct Effect {
 
 impl Bars {
     /// Resolves the keys. The bars show the values, so the actors lose theirs.
-    pub fn resolve(raw: &RawBars, scene: &mut ParsedScene, reader: &Reader) -> Option<Bars> {
+    pub(crate) fn resolve(raw: &RawBars, scene: &mut ParsedScene, reader: &Reader) -> Option<Bars> {
         let play = scene.play.as_ref()?;
         if scene.cluster.is_some() || !scene.bubbles.is_empty() {
             let message = "a picture with bars has no room for `says` and `cluster`";

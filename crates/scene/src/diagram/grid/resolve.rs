@@ -16,7 +16,7 @@ const SIGNS_MAX: usize = 2;
 
 impl Grid {
     /// Looks up the registers, and hides them beside the actors. Errors go to `reader`.
-    pub fn resolve(raw: &RawGrid, scene: &mut ParsedScene, reader: &Reader) -> Option<Grid> {
+    pub(crate) fn resolve(raw: &RawGrid, scene: &mut ParsedScene, reader: &Reader) -> Option<Grid> {
         let program = scene.play.as_ref()?.program().clone();
         let Some(list) = &raw.list else {
             let help = "name the register that holds the list: `grid = { list = \"log\" }`";

@@ -9,13 +9,13 @@ use std::collections::BTreeMap;
 const SAMPLE_ROWS: usize = 50;
 
 /// A warning about many rows that fail alike.
-pub struct LikelyCause {
+pub(crate) struct LikelyCause {
     pub message: String,
     pub help: String,
 }
 
 /// Looks for a failure that most links share. `header` names the `others` of each row.
-pub fn find_likely_cause(header: &[String], rows: &[Submission]) -> Option<LikelyCause> {
+pub(crate) fn find_likely_cause(header: &[String], rows: &[Submission]) -> Option<LikelyCause> {
     let mut groups: BTreeMap<LinkVerdict, Vec<&Submission>> = BTreeMap::new();
     for row in rows {
         groups.entry(row.grade.verdict).or_default().push(row);

@@ -27,7 +27,7 @@ const MONTHS: [&str; 12] = [
 
 /// How well two IDs agree.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Agreement {
+pub(crate) enum Agreement {
     Same,
     /// The list has lost a part of the ID, and the rest agrees.
     Probable,
@@ -35,7 +35,7 @@ pub enum Agreement {
 }
 
 /// Compares the ID in a link with that in the list. One may be the other as an email address.
-pub fn compare_ids(mut typed: &str, mut listed: &str) -> Agreement {
+pub(crate) fn compare_ids(mut typed: &str, mut listed: &str) -> Agreement {
     let are_addresses = typed.contains('@') && listed.contains('@');
     if !are_addresses {
         typed = without_domain(typed);
@@ -55,7 +55,7 @@ pub fn compare_ids(mut typed: &str, mut listed: &str) -> Agreement {
 }
 
 /// Removes the differences that typing, platforms and spreadsheets make.
-pub fn normalize_id(id: &str) -> String {
+pub(crate) fn normalize_id(id: &str) -> String {
     let id = normalize_id_keeping_zeros(id);
     if is_number(&id) {
         format!("{:0>1}", id.trim_start_matches('0'))
@@ -65,7 +65,7 @@ pub fn normalize_id(id: &str) -> String {
 }
 
 /// Like [`normalize_id`], for the IDs within one list, where `042` and `42` are two students.
-pub fn normalize_id_keeping_zeros(id: &str) -> String {
+pub(crate) fn normalize_id_keeping_zeros(id: &str) -> String {
     // Brightspace writes `#4100001`. Others keep a number text with `="0042"` or `'0042`.
     let id = id.trim_matches(|sign: char| "#='\"".contains(sign) || sign.is_whitespace());
 

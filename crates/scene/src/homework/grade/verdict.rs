@@ -35,7 +35,7 @@ impl LinkVerdict {
 }
 
 /// The result for one row.
-pub struct Grade {
+pub(crate) struct Grade {
     pub verdict: LinkVerdict,
     pub note: String,
     /// The moves, if they have been replayed.
@@ -43,7 +43,7 @@ pub struct Grade {
 }
 
 /// The moves of a link, up to the one that reaches the goal.
-pub struct GradedRun {
+pub(crate) struct GradedRun {
     pub n_moves: usize,
     /// A text that is the same for runs that differ only in the numbers of their actors.
     pub description: String,
@@ -60,7 +60,7 @@ impl Grade {
 }
 
 /// A row of the table with its result.
-pub struct Submission {
+pub(crate) struct Submission {
     /// The ID, normalized.
     pub id: String,
     /// The cell with the link.

@@ -10,7 +10,7 @@ use story::RawBeat;
 use table::toml_reader::Spanned;
 
 /// Rewrites the `arrows` of each sentence, and reports texts that no step sends.
-pub fn name_messages(story: &mut [RawBeat], steps: &[Step], reader: &Reader) {
+pub(crate) fn name_messages(story: &mut [RawBeat], steps: &[Step], reader: &Reader) {
     for entry in story.iter_mut().flat_map(|beat| &mut beat.arrows).flatten() {
         if let Some(named) = name_message(entry, steps, reader) {
             entry.value = named;

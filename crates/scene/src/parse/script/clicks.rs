@@ -14,7 +14,7 @@ use std::collections::BTreeSet;
 use table::toml_reader::Spanned;
 
 /// Returns the items of `do` for each sentence. Returns `None` after reporting all errors.
-pub fn list_clicks(
+pub(crate) fn list_clicks(
     steps: &[Step],
     n_beats: usize,
     opening: &ParsedScene,

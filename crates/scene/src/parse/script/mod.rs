@@ -26,7 +26,7 @@ use table::toml_reader::Spanned;
 const PLAYING_KEYS: [SceneKey; 3] = [SceneKey::Story, SceneKey::Hide, SceneKey::Numbered];
 
 /// A scene as if it had been written with a protocol.
-pub struct Script {
+pub(crate) struct Script {
     pub raw: RawScene,
     /// Its one protocol.
     pub protocols: Protocols,
@@ -35,7 +35,7 @@ pub struct Script {
 }
 
 /// Reports the keys that a story without a protocol cannot have.
-pub fn check_keys(raw: &RawScene, filled_keys: &[Spanned<String>], reader: &Reader) {
+pub(crate) fn check_keys(raw: &RawScene, filled_keys: &[Spanned<String>], reader: &Reader) {
     for filled in filled_keys {
         let Some(key) = SceneKey::from_name(&filled.value) else {
             continue;
@@ -100,7 +100,7 @@ impl Script {
 }
 
 /// Rewords the solver's errors about the steps of a story, because they name generated actions.
-pub fn in_authors_words(diagnostics: Diagnostics, written: &RawScene) -> Diagnostics {
+pub(crate) fn in_authors_words(diagnostics: Diagnostics, written: &RawScene) -> Diagnostics {
     diagnostics
         .into_iter()
         .map(|diagnostic| reword_if_about_step(diagnostic, written))

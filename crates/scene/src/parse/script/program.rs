@@ -20,12 +20,12 @@ const NO_VALUE: &str = "none";
 const WORDS_PER_LINE: usize = 30;
 
 /// Returns the name of the action that takes the step with this index.
-pub fn action_name(step: usize) -> String {
+pub(crate) fn action_name(step: usize) -> String {
     format!("step_{}", step + 1)
 }
 
 /// Returns the name of the message with this text.
-pub fn message_name(steps: &[Step], label: &str) -> String {
+pub(crate) fn message_name(steps: &[Step], label: &str) -> String {
     let first = steps
         .iter()
         .position(|step| matches!(&step.action, Action::Send(_, sent) if sent == label));
@@ -33,7 +33,7 @@ pub fn message_name(steps: &[Step], label: &str) -> String {
 }
 
 /// Compiles the protocol of a story. Returns `None` after reporting that it is too large.
-pub fn write_program(
+pub(crate) fn write_program(
     steps: &[Step],
     opening: &ParsedScene,
     translate: &dyn Fn(&str) -> String,

@@ -14,14 +14,14 @@ const STEPS_MAX: usize = 60;
 const OPERATORS: [char; 8] = ['+', '-', '*', '/', ':', '!', '<', '>'];
 
 /// One thing that happens.
-pub struct Step {
+pub(crate) struct Step {
     /// The index of its sentence.
     pub beat: usize,
     pub span: Span,
     pub action: Action,
 }
 
-pub enum Action {
+pub(crate) enum Action {
     /// `shop > api: pay $5`
     Send(Route, String),
     /// `api: status = paid, tries = 2`
@@ -36,12 +36,12 @@ pub enum Action {
 
 /// The senders and the receivers of a message: one actor or one role each.
 #[derive(Clone)]
-pub struct Route {
+pub(crate) struct Route {
     pub from: Vec<Actor>,
     pub to: Vec<Actor>,
 }
 
-pub struct Assignment {
+pub(crate) struct Assignment {
     pub name: String,
     pub value: String,
 }
@@ -59,7 +59,7 @@ impl Route {
 }
 
 /// Parses all steps of a story. Returns `None` after reporting all errors.
-pub fn parse_steps(story: &[RawBeat], cast: &Cast, reader: &Reader) -> Option<Vec<Step>> {
+pub(crate) fn parse_steps(story: &[RawBeat], cast: &Cast, reader: &Reader) -> Option<Vec<Step>> {
     let mut steps = Vec::new();
     let mut is_valid = true;
     for (beat, raw) in story.iter().enumerate() {

@@ -12,10 +12,10 @@ use crate::picture::space::{ReservedSpace, ValueKind};
 use protocol::format;
 
 /// The texts of values that stand for nothing, and leave a shape empty.
-pub const EMPTY_VALUES: [&str; 7] = ["none", "nothing", "nobody", "empty", "–", "-", ""];
+pub(crate) const EMPTY_VALUES: [&str; 7] = ["none", "nothing", "nobody", "empty", "–", "-", ""];
 
 /// Completes a palette that has the colours of the scene's words.
-pub fn add_fills(scene: &ParsedScene, space: &ReservedSpace, palette: &mut Palette) {
+pub(crate) fn add_fills(scene: &ParsedScene, space: &ReservedSpace, palette: &mut Palette) {
     let candidates = list_candidates(scene, space, palette);
 
     let n_words = palette.words.len();
@@ -43,7 +43,7 @@ pub fn add_fills(scene: &ParsedScene, space: &ReservedSpace, palette: &mut Palet
 
 /// Like [`add_fills`], but only the registers that the key `fill` names get new colours. Other
 /// roles are filled by the words that have one already.
-pub fn add_chosen_fills(scene: &ParsedScene, space: &ReservedSpace, palette: &mut Palette) {
+pub(crate) fn add_chosen_fills(scene: &ParsedScene, space: &ReservedSpace, palette: &mut Palette) {
     let is_chosen = |role: RoleIndex| scene.chosen_fills.contains_key(&role);
     let mut candidates = list_candidates(scene, space, palette);
     candidates

@@ -39,7 +39,7 @@ const QUESTION_WEIGHT: u32 = 16;
 
 /// How much a scene is about a register.
 #[derive(Clone, Copy, Debug, Default)]
-pub struct Mentions {
+pub(crate) struct Mentions {
     /// The weight of all mentions.
     pub any: u32,
     /// The weight of those that test it for equality.
@@ -51,7 +51,7 @@ pub struct Mentions {
 type MentionsByRegister = BTreeMap<(RoleId, RegisterId), Mentions>;
 
 /// Weighs the mentions of each register in the claims, the outcome and the answers of a scene.
-pub fn weigh_mentions(play: &Play) -> MentionsByRegister {
+pub(crate) fn weigh_mentions(play: &Play) -> MentionsByRegister {
     let program = play.program();
     let mut mentions = BTreeMap::new();
     for condition in program.claims.iter().flat_map(Claim::conditions) {
@@ -81,7 +81,7 @@ pub fn weigh_mentions(play: &Play) -> MentionsByRegister {
 
 /// Returns whether a register counts up, like a term or a clock. Its values are too many for
 /// colours, and equal ones mean little.
-pub fn is_counter(program: &Program, role: RoleId, register: RegisterId) -> bool {
+pub(crate) fn is_counter(program: &Program, role: RoleId, register: RegisterId) -> bool {
     let never_decreases = program.claims.iter().any(|claim| {
         claim.kind == ClaimKind::Never(Never::Decreases) && claim.register == Some((role, register))
     });
@@ -97,7 +97,7 @@ pub fn is_counter(program: &Program, role: RoleId, register: RegisterId) -> bool
 
 /// Finds the arguments of messages that are copied into a register, or from it. Each is returned as
 /// the kind of message and the index of the argument.
-pub fn find_carriers(
+pub(crate) fn find_carriers(
     program: &Program,
     role: RoleId,
     register: RegisterId,

@@ -6,7 +6,7 @@
 //!
 //! In a picture of a system, readers take green for healthy, so only the author gives colours.
 
-pub mod equality;
+pub(crate) mod equality;
 pub mod fill_candidate;
 mod fill_source;
 pub mod palette;
@@ -59,7 +59,7 @@ struct VocabularyEntry {
 }
 
 /// The colours and marks of the words that one scene shows.
-pub struct WordStyles {
+pub(crate) struct WordStyles {
     by_text: Vec<(String, Style)>,
     /// Whether the scene has only the colours that its author has asked for.
     is_neutral: bool,
@@ -67,7 +67,7 @@ pub struct WordStyles {
 
 /// Chooses the styles of each scene, given the space that has been reserved for it. Errors in
 /// `settings` go to `diagnostics`; unknown words are only reported if `are_all_words_known`.
-pub fn choose_word_styles(
+pub(crate) fn choose_word_styles(
     scenes: &[&ParsedScene],
     spaces: &[&ReservedSpace],
     settings: &[ValueSetting],
@@ -105,7 +105,11 @@ pub fn choose_word_styles(
 }
 
 /// Builds the palette of a scene, or of one of its variants.
-pub fn build_palette(scene: &ParsedScene, space: &ReservedSpace, styles: &WordStyles) -> Palette {
+pub(crate) fn build_palette(
+    scene: &ParsedScene,
+    space: &ReservedSpace,
+    styles: &WordStyles,
+) -> Palette {
     let mut palette = Palette::default();
     if scene.view == View::Cards {
         return palette;

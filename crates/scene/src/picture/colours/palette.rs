@@ -145,7 +145,7 @@ impl Palette {
     }
 
     /// Restores the order of `words` after some have been added.
-    pub fn sort_words(&mut self) {
+    pub(crate) fn sort_words(&mut self) {
         self.words
             .sort_by_key(|(text, _)| (std::cmp::Reverse(text.len()), text.clone()));
         self.words.dedup();
@@ -186,7 +186,12 @@ impl Palette {
     }
 
     /// Returns the colour of a message: that of the value that it names or carries.
-    pub fn fill_of_message(&self, play: &Play, envelope: &Envelope, label: &str) -> Option<Fill> {
+    pub(crate) fn fill_of_message(
+        &self,
+        play: &Play,
+        envelope: &Envelope,
+        label: &str,
+    ) -> Option<Fill> {
         if self.words.is_empty() && self.carriers.is_empty() {
             return None;
         }
@@ -347,7 +352,7 @@ impl Palette {
 }
 
 /// Parses a natural number, or adds up a list of them, such as a vector clock.
-pub fn parse_amount(text: &str) -> Option<u32> {
+pub(crate) fn parse_amount(text: &str) -> Option<u32> {
     let mut sum: u32 = 0;
     for part in text.split(", ") {
         if !part.bytes().all(|byte| byte.is_ascii_digit()) {
@@ -359,7 +364,7 @@ pub fn parse_amount(text: &str) -> Option<u32> {
 }
 
 /// Returns whether `word` occurs in `text`, and not as a part of a longer word.
-pub fn contains_word(text: &str, word: &str) -> bool {
+pub(crate) fn contains_word(text: &str, word: &str) -> bool {
     find_word(text, word).is_some()
 }
 

@@ -23,7 +23,7 @@ pub struct PlayedEvent<'p> {
 
 impl<'p> PlayedEvent<'p> {
     /// Returns the message that has reached its receiver in this event, or that this has handled.
-    pub fn arrival(&self) -> Option<&'p Envelope> {
+    pub(crate) fn arrival(&self) -> Option<&'p Envelope> {
         arrival_in(self.event)
     }
 

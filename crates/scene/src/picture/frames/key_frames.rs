@@ -105,7 +105,11 @@ pub fn build_key_frames(picture: &Picture, play: &Play) -> Vec<KeyFrame> {
 
 impl KeyFrame {
     /// Returns a moment that no sentence is about.
-    pub fn without_sentence(picture: Picture, flights: Vec<Flight>, overlay: Overlay) -> KeyFrame {
+    pub(crate) fn without_sentence(
+        picture: Picture,
+        flights: Vec<Flight>,
+        overlay: Overlay,
+    ) -> KeyFrame {
         KeyFrame {
             picture,
             flights,
@@ -155,7 +159,7 @@ pub fn build_final_frame(scene: &Scene) -> Option<KeyFrame> {
 
 /// Returns the actors that the sentence of a beat is about: those that it names, or else the few
 /// whose values differ between the pictures before and after it.
-pub fn subjects_of_beat(
+pub(crate) fn subjects_of_beat(
     play: &Play,
     beat_index: usize,
     before: &Picture,

@@ -11,5 +11,5 @@ mod numbering;
 pub mod outlines;
 pub mod overlay;
 pub mod poster;
-pub mod reason;
-pub mod resting;
+mod reason;
+mod resting;

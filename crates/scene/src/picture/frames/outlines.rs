@@ -29,7 +29,7 @@ pub struct Outline {
 
 /// Returns the outlines in a world, which `picture` shows: the sets of actors that are up, unless
 /// they are empty.
-pub fn find_outlines(picture: &Picture, play: &Play, world: &World) -> Vec<Outline> {
+pub(crate) fn find_outlines(picture: &Picture, play: &Play, world: &World) -> Vec<Outline> {
     let mut outlines = Vec::new();
     for (owner, state) in play.roster().states(world) {
         if state.alive {
@@ -57,7 +57,7 @@ pub(super) fn keep_for_sentence(outlines: &mut Vec<Outline>, involved: &[Actor])
 }
 
 /// Returns the outlines before anything has happened, which is all that a still picture has.
-pub fn find_opening_outlines(picture: &Picture, play: Option<&Play>) -> Vec<Outline> {
+pub(crate) fn find_opening_outlines(picture: &Picture, play: Option<&Play>) -> Vec<Outline> {
     if let Some(play) = play {
         return find_outlines(picture, play, play.opening().world());
     }

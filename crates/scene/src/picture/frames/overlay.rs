@@ -57,7 +57,7 @@ pub struct Blame {
 }
 
 /// Finds the overlays of one story.
-pub struct OverlayFinder<'a> {
+pub(crate) struct OverlayFinder<'a> {
     picture: &'a Picture,
     play: &'a Play,
     violation: Option<StoryViolation<'a>>,
@@ -200,7 +200,7 @@ impl<'a> OverlayFinder<'a> {
 }
 
 /// Returns the sides of the partition in a world, if a wall can stand between them.
-pub fn find_partition(picture: &Picture, play: &Play, world: &World) -> Option<Partition> {
+pub(crate) fn find_partition(picture: &Picture, play: &Play, world: &World) -> Option<Partition> {
     let is_split_off = |state: &ActorState| state.network == Connectivity::SplitOff;
     if picture.view() == View::Cards || !world.actors.iter().any(is_split_off) {
         return None;

@@ -28,7 +28,7 @@ const NAME_LETTERS_MIN: usize = 4;
 const ENDING_LETTERS_MAX: usize = 1;
 
 /// A message at the end of a sentence.
-pub struct RestingMessage<'e> {
+pub(crate) struct RestingMessage<'e> {
     /// The message with its sender and receiver.
     pub envelope: &'e Envelope,
     /// What has become of it.
@@ -64,7 +64,7 @@ pub(super) struct BeatEnd<'e> {
 }
 
 /// Lists the messages of a world that have not been handled.
-pub fn list_pending(world: &World) -> Vec<RestingMessage<'_>> {
+pub(crate) fn list_pending(world: &World) -> Vec<RestingMessage<'_>> {
     let mut messages = Vec::new();
     for envelope in world.actors.iter().flat_map(|actor| &actor.inbox) {
         messages.push(RestingMessage::new(envelope, FlightStatus::Waiting));

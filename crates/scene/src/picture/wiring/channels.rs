@@ -15,7 +15,7 @@ use std::collections::BTreeSet;
 
 /// The pairs of roles between which messages travel, sender first.
 #[derive(Debug, Default)]
-pub struct Channels {
+pub(crate) struct Channels {
     /// The pairs in which the sender sends to a set of actors.
     pub to_all: BTreeSet<(RoleId, RoleId)>,
     /// The roles whose actors send to their neighbours.
@@ -25,7 +25,7 @@ pub struct Channels {
 }
 
 /// Finds the channels of a protocol by inspecting its `send` statements.
-pub fn infer_channels_from_sends(program: &Program) -> Channels {
+pub(crate) fn infer_channels_from_sends(program: &Program) -> Channels {
     let mut channels = Channels::default();
     for from in program.role_ids() {
         for rule in &program.roles[from].rules {
@@ -80,7 +80,7 @@ impl Channels {
 }
 
 /// Returns the connections between neighbours in a ring, each with the lower actor first.
-pub fn ring_connections(ring: &[Actor]) -> impl Iterator<Item = (Actor, Actor)> + '_ {
+pub(crate) fn ring_connections(ring: &[Actor]) -> impl Iterator<Item = (Actor, Actor)> + '_ {
     let next = ring.iter().cycle().skip(1);
     // In a ring of one, the actor is its own neighbour, which needs no line.
     let pairs = ring.iter().zip(next).filter(|(one, other)| one != other);
@@ -89,7 +89,10 @@ pub fn ring_connections(ring: &[Actor]) -> impl Iterator<Item = (Actor, Actor)> 
 
 /// Returns the connections within each role whose actors form a chain: there are at least three,
 /// and each is connected to its neighbours and to no other peer.
-pub fn chain_connections(cast: &Cast, all: &BTreeSet<(Actor, Actor)>) -> Vec<(Actor, Actor)> {
+pub(crate) fn chain_connections(
+    cast: &Cast,
+    all: &BTreeSet<(Actor, Actor)>,
+) -> Vec<(Actor, Actor)> {
     let mut chains = Vec::new();
     for role in cast.roles().filter(|role| cast.role_size(*role) > 2) {
         let actors = || cast.actors_of_role(role);
@@ -103,7 +106,7 @@ pub fn chain_connections(cast: &Cast, all: &BTreeSet<(Actor, Actor)>) -> Vec<(Ac
 }
 
 /// Returns every connection between two groups of actors, each with the lower actor first.
-pub fn connections_between<'a>(
+pub(crate) fn connections_between<'a>(
     senders: &'a [Actor],
     receivers: &'a [Actor],
 ) -> impl Iterator<Item = (Actor, Actor)> + 'a {
@@ -116,7 +119,7 @@ pub fn connections_between<'a>(
 
 /// Infers the role of the actors in a register that holds a set. Returns `None` unless the protocol
 /// puts actors of exactly one role into it.
-pub fn infer_role_of_set_members(
+pub(crate) fn infer_role_of_set_members(
     program: &Program,
     role: RoleId,
     register: RegisterId,

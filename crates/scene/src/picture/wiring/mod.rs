@@ -3,8 +3,8 @@
 //! [`channels`] reads from a protocol who may send to whom. [`Connections`] combines that with what
 //! runs have shown and what the author has chosen. [`system`] arranges the result in columns.
 
-pub mod channels;
-pub mod system;
+pub(crate) mod channels;
+pub(crate) mod system;
 
 use crate::ParsedScene;
 use crate::cast::{Actor, Cast};

@@ -33,7 +33,7 @@ pub struct System {
 
 impl System {
     /// Returns the system that a scene shows, if it shows one. `wires` has the lower actor first.
-    pub fn find(scene: &ParsedScene, wires: &BTreeSet<(Actor, Actor)>) -> Option<System> {
+    pub(crate) fn find(scene: &ParsedScene, wires: &BTreeSet<(Actor, Actor)>) -> Option<System> {
         let has_diagram = scene.diagram.is_some() || scene.sequence_diagram.is_some();
         if scene.view == View::Cards || has_diagram || scene.exercise.is_some() {
             return None;

@@ -12,7 +12,7 @@ use ts_rs::TS;
 
 /// The claims that a page judges.
 #[derive(Serialize, TS)]
-pub struct WireClaims<'a> {
+pub(crate) struct WireClaims<'a> {
     /// The invariants and goals.
     #[serde(rename = "claims")]
     pub states: Vec<WireStateClaim<'a>>,

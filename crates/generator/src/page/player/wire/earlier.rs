@@ -10,7 +10,7 @@ use serde::Serialize;
 
 /// The arrows and callouts that earlier players place themselves.
 #[derive(Default, Serialize)]
-pub struct EarlierFields<'a> {
+pub(crate) struct EarlierFields<'a> {
     /// By beat; `None` for one without the key `arrows`.
     arrows: Vec<Option<Vec<WireArrow>>>,
     /// Those of the opening, and then those of each beat.

@@ -7,7 +7,7 @@ use serde_json::{Map, Value};
 pub type Fields = Map<String, Value>;
 
 /// Serializes a struct with all its fields.
-pub fn to_fields(object: &impl Serialize) -> Fields {
+pub(crate) fn to_fields(object: &impl Serialize) -> Fields {
     match serde_json::to_value(object) {
         Ok(Value::Object(fields)) => fields,
         _ => unreachable!("a struct is an object"),

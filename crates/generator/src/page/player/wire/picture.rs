@@ -15,7 +15,7 @@ use ts_rs::TS;
 /// The colours and the diagram of a scene, and what else its picture stresses.
 #[derive(Serialize, TS)]
 #[ts(optional_fields)]
-pub struct WirePicture<'a> {
+pub(crate) struct WirePicture<'a> {
     /// The colours of values, unless actors are drawn as cards.
     palette: Option<WirePalette<'a>>,
     pub outlines: Option<WireOutlines<'a>>,

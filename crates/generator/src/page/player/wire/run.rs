@@ -20,7 +20,7 @@ use ts_rs::TS;
 /// The part of a scene that does not depend on how it is drawn.
 #[derive(Serialize, TS)]
 #[ts(optional_fields)]
-pub struct WireRun<'a> {
+pub(crate) struct WireRun<'a> {
     #[serde(serialize_with = "serialize_without_claims")]
     #[ts(type = "Program")]
     pub program: &'a Program,

@@ -118,7 +118,7 @@ impl<'a> WireHomework<'a> {
 }
 
 /// Returns the name under which a page has the picture of a cast: the size of each role.
-pub fn name_cast(play: &Play) -> String {
+pub(crate) fn name_cast(play: &Play) -> String {
     let sizes: Vec<String> = list_role_sizes(play).iter().map(usize::to_string).collect();
     sizes.join(",")
 }

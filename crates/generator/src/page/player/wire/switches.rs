@@ -27,7 +27,7 @@ json_array! {
 /// A scene with other numbers. A page only gets the fields that differ from the original.
 #[derive(Serialize)]
 #[serde(transparent)]
-pub struct SceneChanges<'a> {
+pub(crate) struct SceneChanges<'a> {
     different_fields: Fields,
     #[serde(skip)]
     run: WireRun<'a>,
@@ -35,7 +35,7 @@ pub struct SceneChanges<'a> {
 
 /// Lists the lines that readers may strike out or insert, then those that they may restore, and
 /// then the numbers that they may choose.
-pub fn list_switches<'a>(
+pub(crate) fn list_switches<'a>(
     scene: &'a Scene,
     run: &'a Run,
     original: &WireRun<'_>,
