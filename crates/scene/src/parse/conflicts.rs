@@ -2,13 +2,94 @@
 //! protocol, or a figure of rules.
 
 use crate::algorithm::Algorithm;
+use crate::exercise::resolve::report_conflicting_keys;
+use crate::parse::WrittenKeys;
 use crate::parse::setup::SceneEnvironment;
+use crate::play::Play;
 use crate::schema::{ProtocolUse, RawScene, SceneKey};
+use crate::{ParsedScene, View, homework};
 use diagnostic::reader::Reader;
 use table::toml_reader::Spanned;
 
+/// Reports the keys that a picture of actors cannot have.
+pub(super) fn check_keys_of_picture(
+    raw: &RawScene,
+    written: &WrittenKeys,
+    deck: SceneEnvironment<'_>,
+    reader: &Reader,
+) {
+    check_common_keys(raw, written, deck, reader);
+    if let Some(first) = raw.bookkeeping.first() {
+        let message = "this scene has no `rules`, so there is no figure to leave this out of";
+        let help = "add `rules = true`, or remove `bookkeeping`";
+        reader.error(&first.span, message, help);
+    }
+}
+
+/// Reports the keys that a scene with `rules` cannot have.
+pub(super) fn check_keys_of_figure(
+    raw: &RawScene,
+    written: &WrittenKeys,
+    deck: SceneEnvironment<'_>,
+    reader: &Reader,
+) {
+    check_common_keys(raw, written, deck, reader);
+    for key in &written.filled {
+        // Unknown keys have been reported already.
+        if SceneKey::from_name(&key.value).is_none_or(|known| Algorithm::KEYS.contains(&known)) {
+            continue;
+        }
+        let message = format!(
+            "a scene with `rules` is a figure, so it cannot have `{}`",
+            key.value
+        );
+        let help = "put `protocol` and `rules` in a scene of their own; to show the rule that has \
+                    just run beside a picture, write `code = true`";
+        reader.error(&key.span, message, help);
+    }
+}
+
+/// Reports a `cluster` of single actors in a picture that cannot outline them.
+pub(super) fn check_cluster_of_actors(raw: &RawScene, view: View, reader: &Reader) {
+    if let Some(cluster) = &raw.cluster
+        && let Some(actor) = cluster.actors.first()
+        && (raw.protocol.is_some() || view == View::Cards)
+    {
+        let message = "only a static picture of shapes can have a `cluster` of actors";
+        let help = "use `roles`, or `outline` in a scene with a protocol";
+        reader.error(&actor.span, message, help);
+    }
+}
+
+/// Reports a scene that already has registers before it gets those of its play.
+pub(super) fn check_registers_beside_protocol(still: &ParsedScene, play: &Play, reader: &Reader) {
+    if !still.registers.is_empty() {
+        let message = "a scene cannot have both `protocol` and `registers`";
+        let help = "remove `registers`; the quoted labels in the protocol determine what is shown";
+        reader.error(play.span(), message, help);
+    }
+}
+
+/// Reports the keys that conflict with a protocol or its absence, an exercise, or homework.
+fn check_common_keys(
+    raw: &RawScene,
+    written: &WrittenKeys,
+    deck: SceneEnvironment<'_>,
+    reader: &Reader,
+) {
+    if written.has_protocol {
+        check_keys_that_forbid_protocol(raw, &written.filled, reader);
+    }
+    if raw.protocol.is_none() {
+        check_keys_that_need_protocol(&written.filled, deck, reader);
+    } else if raw.exercise.is_some() {
+        report_conflicting_keys(&written.filled, reader);
+    }
+    homework::check_keys(raw, &written.filled, reader);
+}
+
 /// Reports the first key that is only for still pictures, in a scene that has a protocol.
-pub(super) fn check_keys_that_forbid_protocol(
+fn check_keys_that_forbid_protocol(
     raw: &RawScene,
     filled_keys: &[Spanned<String>],
     reader: &Reader,
@@ -34,7 +115,7 @@ pub(super) fn check_keys_that_forbid_protocol(
 }
 
 /// Reports the keys that need a protocol, in a scene that has none.
-pub(super) fn check_keys_that_need_protocol(
+fn check_keys_that_need_protocol(
     filled_keys: &[Spanned<String>],
     deck: SceneEnvironment<'_>,
     reader: &Reader,
@@ -55,23 +136,6 @@ pub(super) fn check_keys_that_need_protocol(
     for key in keys_with(ProtocolUse::Expected, filled_keys) {
         let message = format!("this scene has no protocol, so `{}` is ignored", key.value);
         reader.warning(&key.span, message, help.as_str());
-    }
-}
-
-/// Reports the keys that a scene with `rules` cannot have.
-pub(super) fn check_keys_of_figure(filled_keys: &[Spanned<String>], reader: &Reader) {
-    for key in filled_keys {
-        // Unknown keys have been reported already.
-        if SceneKey::from_name(&key.value).is_none_or(|known| Algorithm::KEYS.contains(&known)) {
-            continue;
-        }
-        let message = format!(
-            "a scene with `rules` is a figure, so it cannot have `{}`",
-            key.value
-        );
-        let help = "put `protocol` and `rules` in a scene of their own; to show the rule that has \
-                    just run beside a picture, write `code = true`";
-        reader.error(&key.span, message, help);
     }
 }
 

@@ -14,10 +14,11 @@
 //! to name one of the client's registers. So the table is first read into a [`RawScene`], which
 //! checks only the types of the values. A `SceneParser` then resolves the keys in this order:
 //!
-//! 1. `conflicts` reports the keys that this kind of scene cannot have. If it has a story but no
-//!    protocol, `script` writes one.
+//! 1. `conflicts` reports the keys that this `SceneKind` cannot have. If the scene has a story but
+//!    no protocol, `script` writes one.
 //! 2. `cast_keys` and [`picture_keys`] give the actors and their still picture.
-//! 3. `setup` builds the play, with its [`options`] and its [`switches`].
+//! 3. `setup` builds the play, with its [`options`] and its [`switches`]. This already runs the
+//!    protocol: `play/narration.rs` calls the solver, [`story::solve`], to find the story's run.
 //! 4. `picture_kind`, `view_keys` and `emphasis_keys` choose what the picture shows.
 //! 5. `callout_keys`, `arrows` and `question_keys` resolve the keys of single sentences.
 //! 6. [`numbers`] builds the scene again for each combination of numbers that readers may choose.
@@ -44,7 +45,7 @@ mod view_keys;
 use crate::algorithm::Algorithm;
 use crate::cast::{Actor, Cast, ROLES_MAX};
 use crate::diagram::Diagram;
-use crate::exercise::resolve::{report_conflicting_keys, resolve_exercise};
+use crate::exercise::resolve::resolve_exercise;
 use crate::parse::arrows::resolve_arrows;
 use crate::parse::callout_keys::resolve_callouts;
 use crate::parse::cast_keys::{resolve_cast, resolve_continued_scene};
@@ -64,7 +65,7 @@ use crate::picture::labels::displayed_registers_of_actor;
 use crate::picture::still::share_wires;
 use crate::play::Play;
 use crate::schema::{RawScene, SceneKey};
-use crate::{ParsedScene, View, homework};
+use crate::{ParsedScene, View};
 use diagnostic::reader::Reader;
 use diagnostic::{Diagnostics, Source, has_errors};
 use std::sync::Arc;
@@ -96,6 +97,71 @@ fn parse_scene_tables(mut keys: TableReader<'_>, deck: SceneEnvironment<'_>) -> 
     scenes
 }
 
+/// The keys that an author has written, even if their values turn out to be invalid.
+struct WrittenKeys {
+    filled: Vec<Spanned<String>>,
+    has_protocol: bool,
+}
+
+/// What a table describes. This decides which keys it may have, and how its scene is built.
+#[derive(Clone, Copy)]
+enum SceneKind {
+    /// A story without a protocol, in which the author spells out every message.
+    Scripted,
+    /// A figure that lists the rules of a protocol.
+    Algorithm,
+    /// A picture of actors, which plays if it has a protocol.
+    Picture,
+}
+
+impl SceneKind {
+    fn classify(raw: &RawScene, written: &WrittenKeys) -> SceneKind {
+        if !written.has_protocol && !raw.story.is_empty() {
+            SceneKind::Scripted
+        } else if raw.rules.all.is_some() || !raw.rules.names.is_empty() {
+            SceneKind::Algorithm
+        } else {
+            SceneKind::Picture
+        }
+    }
+}
+
+/// A scene whose actors are known. It has no play yet, and so none of a protocol's registers.
+struct StillScene {
+    scene: ParsedScene,
+    /// The value of the key `picture`, if that is valid.
+    picture: Option<PictureChoice>,
+}
+
+/// A play that has been checked against the keys of its scene.
+struct ResolvedPlay {
+    play: Play,
+    switch_variants: Vec<Play>,
+}
+
+impl StillScene {
+    /// Adds a play, the registers with which it opens, and the actors that have crashed by then.
+    fn with_play(self, resolved: ResolvedPlay) -> ParsedScene {
+        let mut scene = self.scene;
+        let play = resolved.play;
+        let world = play.opening().world();
+        for (actor, state) in play.roster().states(world) {
+            let registers = displayed_registers_of_actor(&play, world, actor);
+            if !registers.is_empty() {
+                scene.registers.insert(actor, registers);
+            }
+            if !state.alive {
+                scene.dead.insert(actor);
+            }
+        }
+        ParsedScene {
+            play: Some(play),
+            switch_variants: resolved.switch_variants,
+            ..scene
+        }
+    }
+}
+
 /// Resolves the keys of one scene.
 #[derive(Clone, Copy)]
 struct SceneParser<'a> {
@@ -117,11 +183,12 @@ impl SceneParser<'_> {
         deck: SceneEnvironment<'_>,
         earlier_scenes: &[ParsedScene],
     ) -> Option<ParsedScene> {
-        // Reading the table consumes it. Errors about conflicting keys need to know which keys the
-        // author has written, even if their values turn out to be invalid.
+        // Reading the table consumes it, so we first note which keys it has.
         let reader = keys.reader;
-        let filled_keys = keys.unread_keys();
-        let has_protocol_key = keys.contains_key(SceneKey::Protocol.name());
+        let written = WrittenKeys {
+            filled: keys.unread_keys(),
+            has_protocol: keys.contains_key(SceneKey::Protocol.name()),
+        };
         let raw = RawScene::parse(keys);
         let parser = SceneParser {
             name,
@@ -131,32 +198,17 @@ impl SceneParser<'_> {
             reader,
         };
 
-        if !has_protocol_key && !raw.story.is_empty() {
-            return parser.build_scripted_scene(&filled_keys);
+        match SceneKind::classify(&raw, &written) {
+            SceneKind::Scripted => parser.build_scripted_scene(&written.filled),
+            SceneKind::Algorithm => {
+                conflicts::check_keys_of_figure(&raw, &written, deck, reader);
+                parser.build_algorithm_scene()
+            }
+            SceneKind::Picture => {
+                conflicts::check_keys_of_picture(&raw, &written, deck, reader);
+                parser.build_scene()
+            }
         }
-
-        if has_protocol_key {
-            conflicts::check_keys_that_forbid_protocol(&raw, &filled_keys, reader);
-        }
-        if raw.protocol.is_none() {
-            conflicts::check_keys_that_need_protocol(&filled_keys, deck, reader);
-        } else if raw.exercise.is_some() {
-            report_conflicting_keys(&filled_keys, reader);
-        }
-        homework::check_keys(&raw, &filled_keys, reader);
-
-        let shows_rules = raw.rules.all.is_some() || !raw.rules.names.is_empty();
-        if shows_rules {
-            conflicts::check_keys_of_figure(&filled_keys, reader);
-            return parser.build_algorithm_scene();
-        }
-        if let Some(first) = raw.bookkeeping.first() {
-            let message = "this scene has no `rules`, so there is no figure to leave this out of";
-            let help = "add `rules = true`, or remove `bookkeeping`";
-            reader.error(&first.span, message, help);
-        }
-
-        parser.build_scene()
     }
 
     /// Builds a scene that shows rules. Its cast has one actor of each role, for the colours of
@@ -263,6 +315,18 @@ impl SceneParser<'_> {
         cast: Cast,
         continued: Option<ContinuedScene<'_>>,
     ) -> Option<ParsedScene> {
+        let still = self.resolve_still_scene(cast, continued);
+        match &self.raw.protocol {
+            Some(protocol) => {
+                let play = self.resolve_play(&still, protocol)?;
+                Some(self.finish_with_play(still, play))
+            }
+            None => Some(self.finish_without_play(still)),
+        }
+    }
+
+    /// Resolves the keys that refer only to the cast.
+    fn resolve_still_scene(self, cast: Cast, continued: Option<ContinuedScene<'_>>) -> StillScene {
         let SceneParser { raw, reader, .. } = self;
         let mut scene = build_scene_without_play(self.name, raw, cast, self.deck.words, reader);
         if let Some(continued) = continued {
@@ -270,64 +334,26 @@ impl SceneParser<'_> {
         }
 
         let picture = picture_kind::resolve_picture_key(raw, &scene, reader);
-        match picture {
-            Some(PictureChoice::Cards) => scene.view = View::Cards,
-            Some(PictureChoice::Shapes) => scene.view = View::Shapes,
-            Some(PictureChoice::Lines) | None => {}
-        }
-        self.outline_cluster_actors(&mut scene);
+        scene.view = match picture {
+            Some(PictureChoice::Cards) => View::Cards,
+            Some(PictureChoice::Shapes) => View::Shapes,
+            Some(PictureChoice::Lines) | None => scene.view,
+        };
+        conflicts::check_cluster_of_actors(raw, scene.view, reader);
+
+        let outlined = scene.cluster.iter().flat_map(|cluster| &cluster.actors);
+        scene.options.outlined_roles = outlined.map(|actor| actor.role).collect();
         let shaped = self.deck.shaped_roles.iter();
         scene.options.shaped_roles = shaped
             .filter_map(|role| scene.cast.role_index(role))
             .collect();
-
-        let Some(protocol) = &raw.protocol else {
-            view_keys::apply_view_keys(&mut scene, raw, reader);
-            return Some(scene);
-        };
-        self.attach_play(&mut scene, protocol)?;
-
-        // These keys refer to the registers that the play has added.
-        view_keys::apply_view_keys(&mut scene, raw, reader);
-        scene.diagram = Diagram::resolve(raw, &mut scene, reader);
-        if picture == Some(PictureChoice::Lines) {
-            scene.sequence_diagram = Some(picture_kind::sequence_diagram_settings(&scene));
-        }
-        apply_emphasis_keys(&mut scene, raw, reader);
-
-        if let Some(exercise) = &raw.exercise {
-            scene.exercise = resolve_exercise(exercise, &scene, reader);
-        }
-        if let Some(exercise) = &scene.exercise
-            && let Some(play) = &scene.play
-        {
-            scene.options.has_checkboxes = exercise.problem.is_answered_in_picture(play);
-        }
-        scene.options.n_control_rows = count_control_rows(&scene, raw);
-        Some(scene)
+        StillScene { scene, picture }
     }
 
-    /// Notes the role whose actors `cluster` outlines, and reports pictures that cannot show that.
-    fn outline_cluster_actors(self, scene: &mut ParsedScene) {
-        let SceneParser { raw, .. } = self;
-        if let Some(cluster) = &scene.cluster {
-            let roles = cluster.actors.iter().map(|actor| actor.role);
-            scene.options.outlined_roles.extend(roles);
-        }
-
-        if let Some(cluster) = &raw.cluster
-            && let Some(actor) = cluster.actors.first()
-            && (raw.protocol.is_some() || scene.view == View::Cards)
-        {
-            let message = "only a static picture of shapes can have a `cluster` of actors";
-            let help = "use `roles`, or `outline` in a scene with a protocol";
-            self.reader.error(&actor.span, message, help);
-        }
-    }
-
-    /// Builds the play of a scene, checks it, and adds it. Returns `None` if it cannot be played.
-    fn attach_play(self, scene: &mut ParsedScene, protocol: &Spanned<String>) -> Option<()> {
+    /// Builds the play of a scene and checks it. Returns `None` if it cannot be played.
+    fn resolve_play(self, still: &StillScene, protocol: &Spanned<String>) -> Option<ResolvedPlay> {
         let SceneParser { raw, reader, .. } = self;
+        let scene = &still.scene;
         let dead: Vec<Actor> = scene.dead.iter().copied().collect();
         let resolver = PlayResolver {
             raw,
@@ -349,32 +375,46 @@ impl SceneParser<'_> {
         }
         warn_about_ignored_keys(raw, play.program(), reader);
         warn_about_omitted_blocks(raw, &play, reader);
-
-        self.add_opening_state(scene, &play);
-        scene.play = Some(play);
-        scene.switch_variants = switch_variants;
-        Some(())
+        conflicts::check_registers_beside_protocol(scene, &play, reader);
+        Some(ResolvedPlay {
+            play,
+            switch_variants,
+        })
     }
 
-    /// Adds the registers with which a play opens, and the actors that have crashed by then.
-    fn add_opening_state(self, scene: &mut ParsedScene, play: &Play) {
-        if !scene.registers.is_empty() {
-            let help =
-                "remove `registers`; the quoted labels in the protocol determine what is shown";
-            let message = "a scene cannot have both `protocol` and `registers`";
-            self.reader.error(play.span(), message, help);
-        }
+    /// Resolves the keys that refer to registers, in a scene whose author has listed those.
+    fn finish_without_play(self, still: StillScene) -> ParsedScene {
+        let mut scene = still.scene;
+        view_keys::apply_view_keys(&mut scene, self.raw, self.reader);
+        scene
+    }
 
-        let world = play.opening().world();
-        for (actor, state) in play.roster().states(world) {
-            let registers = displayed_registers_of_actor(play, world, actor);
-            if !registers.is_empty() {
-                scene.registers.insert(actor, registers);
-            }
-            if !state.alive {
-                scene.dead.insert(actor);
-            }
+    /// Resolves the keys that refer to the registers, messages and claims of a play.
+    fn finish_with_play(self, still: StillScene, play: ResolvedPlay) -> ParsedScene {
+        let SceneParser { raw, reader, .. } = self;
+        let has_timelines = still.picture == Some(PictureChoice::Lines);
+        let mut scene = still.with_play(play);
+
+        // The key `show` chooses the registers that timelines have. The diagrams in turn limit
+        // which roles can be outlined or hidden.
+        view_keys::apply_view_keys(&mut scene, raw, reader);
+        scene.diagram = Diagram::resolve(raw, &mut scene, reader);
+        if has_timelines {
+            scene.sequence_diagram = Some(picture_kind::sequence_diagram_settings(&scene));
         }
+        apply_emphasis_keys(&mut scene, raw, reader);
+
+        // An exercise that is answered in the picture needs no row of controls below it.
+        if let Some(exercise) = &raw.exercise {
+            scene.exercise = resolve_exercise(exercise, &scene, reader);
+        }
+        if let Some(exercise) = &scene.exercise
+            && let Some(play) = &scene.play
+        {
+            scene.options.has_checkboxes = exercise.problem.is_answered_in_picture(play);
+        }
+        scene.options.n_control_rows = count_control_rows(&scene, raw);
+        scene
     }
 }
 
