@@ -453,14 +453,16 @@ pub(crate) struct SlideContext<'a> {
     #[serde(skip_serializing_if = "Option::is_none")]
     pub exercise: Option<Box<ExerciseContext>>,
     /// Its position in the deck, as readers see it.
-    pub state: u32,
+    #[serde(rename = "state")]
+    pub number: u32,
     /// The file name of its page.
     pub page: &'a str,
     /// The headings above the picture.
     #[serde(flatten)]
     pub headings: HeadingContext<'a>,
     /// Whether it is the last slide of a deck in which readers can guess.
-    pub score: bool,
+    #[serde(rename = "score")]
+    pub shows_score: bool,
     /// Whether it is the last slide, and its `more` therefore the summary of the deck.
     pub summary: bool,
     /// On the cover and the last slide, which show the reader's progress: the file names of all
@@ -479,7 +481,8 @@ pub(crate) struct SlideContext<'a> {
     /// The number of steps in which the caption appears; 0 if all of it is visible at once.
     pub points: usize,
     /// The length class of the caption, from 1 (short) to 4 (long).
-    pub length: usize,
+    #[serde(rename = "length")]
+    pub caption_length_class: usize,
     /// Whether there is no drawn picture, so that text and images share the space.
     pub plain: bool,
     /// Whether it opens the deck or a part of it: a headline with at most a few words.
@@ -487,7 +490,8 @@ pub(crate) struct SlideContext<'a> {
     /// Whether it opens the deck with nothing but words, with or without a title of its own.
     pub text_cover: bool,
     /// Whether `stage` is an image that fills the slide.
-    pub filled: bool,
+    #[serde(rename = "filled")]
+    pub has_backdrop: bool,
     /// Always false. Templates from earlier versions read it to put the text beside the headline.
     pub beside: bool,
     /// The text columns that templates get under their own name, such as `more`: sanitized HTML,
@@ -505,7 +509,8 @@ pub(crate) struct SlideContext<'a> {
     /// Whether the picture may be reset.
     pub reset: bool,
     /// Whether it shows the legend for animated pictures, as the first slide with one does.
-    pub hint: bool,
+    #[serde(rename = "hint")]
+    pub shows_legend: bool,
     /// The picture as SVG, or the images of the caption, if there are any.
     pub stage: Option<String>,
     /// A description of the picture in words.

@@ -32,10 +32,13 @@ pub(crate) mod steps;
 pub(crate) mod style;
 pub(crate) mod text;
 
-use crate::page::context::{PageHead, RedirectPage, SlideContext, SlidePageContext};
+use crate::page::context::{
+    CastVariant, PageHead, PlayContext, RedirectPage, SlideContext, SlidePageContext,
+};
 use crate::page::csp::{FinishedPage, insert_csp, insert_csp_allowing_frames};
 use crate::page::renderer::PageRenderer;
 use crate::page::slide::controls::{build_answer_contexts, build_play_context};
+use crate::page::slide::exercise::ExerciseContext;
 use crate::page::slide::picture::DrawnScene;
 use crate::page::slide::script::Player;
 use crate::page::slide::steps::{count_text_steps, last_step_url};
@@ -44,9 +47,9 @@ use crate::page::slide::text::caption_and_standalone_images;
 use deck::columns::SlideColumn;
 use deck::slides::Slide;
 use diagnostic::Diagnostics;
+use draw::storyboard::Storyboard;
 use scene::Scene;
 use std::collections::BTreeMap;
-use std::mem::take;
 
 impl PageRenderer<'_> {
     /// Renders the page of the slide at `index`.
@@ -57,7 +60,7 @@ impl PageRenderer<'_> {
     ) -> Option<FinishedPage> {
         let mut style_hashes = Vec::new();
         let drawn = self.draw_scene(index, &mut style_hashes);
-        let context = self.build_slide_page_context(index, drawn);
+        let context = SlidePage::new(self, index).build_context(drawn);
         let mut page = self.templates.render("page.html", &context, diagnostics)?;
         // Pictures that the player can swap have `<style>` elements of their own.
         page.resources.styles.append(&mut style_hashes);
@@ -78,132 +81,178 @@ impl PageRenderer<'_> {
         let page = self.templates.render("moved.html", &context, diagnostics)?;
         Some(insert_csp(page))
     }
+}
 
-    /// Builds the template variables for the slide at `index`.
-    fn build_slide_page_context(
-        &self,
-        index: usize,
-        mut drawn: DrawnScene,
-    ) -> SlidePageContext<'_> {
-        let slide = &self.deck.slides[index];
-        let scene = self.scenes[index];
+/// One slide, with all that the deck has for it.
+#[derive(Clone, Copy)]
+struct SlidePage<'r, 'deck> {
+    renderer: &'r PageRenderer<'deck>,
+    /// Its position among the slides, counted from 0.
+    index: usize,
+    slide: &'r Slide,
+    scene: Option<&'r Scene>,
+    storyboard: Option<&'r Storyboard<'deck>>,
+    /// The key under which a reader's progress records it.
+    progress_key: &'r str,
+}
 
-        let storyboard = self.storyboards.of_slide(index);
-        let caption_height = self.caption_height(index);
-        let sizes =
-            fitting_font_size_css(self.heading_text(slide), slide, storyboard, caption_height);
-        let style = self.slide_css(index, sizes, take(&mut drawn.css));
+/// What a scene adds to the visible part of its page.
+struct SceneContent {
+    html: Option<String>,
+    description: String,
+    exercise: Option<ExerciseContext>,
+    play: Option<PlayContext>,
+}
 
-        // An exercise has a script and data of its own.
-        let is_exercise = drawn.exercise.is_some();
-        let player = match scene {
-            Some(scene) if !is_exercise => self.prepare_player(index, scene, take(&mut drawn.data)),
-            _ => None,
-        };
-
-        let early_script = self.templates.scripts.get("first");
-        SlidePageContext {
-            head: PageHead {
-                is_index: index == 0,
-                preview: self.build_link_preview(slide),
-                ..self.build_page_head(self.window_title(slide), style, early_script)
-            },
-            script: self.select_script(index, scene, player.as_ref(), is_exercise),
-            slide: self.build_slide_context(index, drawn, player),
-            sheet: scene.map(|scene| self.build_minified_print_sheet(index, scene)),
+impl<'r, 'deck> SlidePage<'r, 'deck> {
+    fn new(renderer: &'r PageRenderer<'deck>, index: usize) -> Self {
+        SlidePage {
+            renderer,
+            index,
+            slide: &renderer.deck.slides[index],
+            scene: renderer.scenes[index],
+            storyboard: renderer.storyboards.of_slide(index),
+            progress_key: &renderer.slide_keys[index],
         }
     }
 
+    /// Builds all variables of the template.
+    fn build_context(self, drawn: DrawnScene) -> SlidePageContext<'r> {
+        let SlidePage {
+            renderer,
+            index,
+            scene,
+            ..
+        } = self;
+        let DrawnScene {
+            html,
+            description,
+            css,
+            casts,
+            data,
+            exercise,
+        } = drawn;
+        let head = self.build_head(css);
+
+        // An exercise has a script and data of its own.
+        let is_exercise = exercise.is_some();
+        let player = match scene {
+            Some(scene) if !is_exercise => renderer.prepare_player(index, scene, data),
+            _ => None,
+        };
+        let script = renderer.select_script(index, scene, player.as_ref(), is_exercise);
+
+        let content = SceneContent {
+            html,
+            description,
+            exercise,
+            play: player.and_then(|player| self.build_controls(player, casts)),
+        };
+        SlidePageContext {
+            head,
+            script,
+            slide: self.build_slide_context(content),
+            sheet: scene.map(|scene| renderer.build_minified_print_sheet(index, scene)),
+        }
+    }
+
+    /// Builds the variables of the `<head>`, whose style sheet includes `picture_css`.
+    fn build_head(self, picture_css: String) -> PageHead<'r> {
+        let (renderer, slide) = (self.renderer, self.slide);
+        let heading = renderer.heading_text(slide);
+        let caption_height = renderer.caption_height(self.index);
+        let text_css = fitting_font_size_css(heading, slide, self.storyboard, caption_height);
+        let style = renderer.slide_css(self.index, text_css, picture_css);
+
+        let early_script = renderer.templates.scripts.get("first");
+        PageHead {
+            is_index: self.index == 0,
+            preview: renderer.build_link_preview(slide),
+            ..renderer.build_page_head(renderer.window_title(slide), style, early_script)
+        }
+    }
+
+    /// Builds the story, the buttons and the data of a scene that plays.
+    fn build_controls(self, player: Player, casts: Vec<CastVariant>) -> Option<PlayContext> {
+        let scene = self.scene?;
+        let run = scene.run.as_ref()?;
+        let answers = build_answer_contexts(self.slide, Some(scene));
+        let looks = self.renderer.looks;
+        let controls = build_play_context(scene, run, answers, casts, looks, player.json);
+        Some(controls)
+    }
+
     /// Builds the variable `slide`, which has all that is visible on the page.
-    fn build_slide_context(
-        &self,
-        index: usize,
-        drawn: DrawnScene,
-        player: Option<Player>,
-    ) -> SlideContext<'_> {
-        let slides = &self.deck.slides;
-        let slide = &slides[index];
-        let scene = self.scenes[index];
-        let is_cover = self.is_cover(index);
+    fn build_slide_context(self, content: SceneContent) -> SlideContext<'r> {
+        let SlidePage {
+            renderer,
+            index,
+            slide,
+            scene,
+            ..
+        } = self;
+        let slides = &renderer.deck.slides;
+        let is_cover = renderer.is_cover(index);
         let is_last = index + 1 == slides.len();
-        let shows_progress = self.shows_progress(index);
+        let shows_progress = renderer.shows_progress(index);
         let (caption, images) = caption_and_standalone_images(slide, scene);
 
         // The last slide of a lesson leads to the next lesson, or else back to the course.
         let onward = if is_last {
-            self.next_deck_link().or_else(|| self.front_page_link())
+            renderer
+                .next_deck_link()
+                .or_else(|| renderer.front_page_link())
         } else {
             None
         };
 
-        let mut play = None;
-        if let Some(scene) = scene
-            && let Some(run) = &scene.run
-            && let Some(player) = player
-        {
-            let answers = build_answer_contexts(slide, Some(scene));
-            play = Some(build_play_context(
-                scene,
-                run,
-                answers,
-                drawn.casts,
-                self.looks,
-                player.json,
-            ));
-        }
-
         SlideContext {
-            state: slide.number,
+            number: slide.number,
             page: &slide.page,
-            headings: self.build_heading_context(index, scene),
-            score: is_last && has_guesses(slides, &self.scenes),
+            headings: renderer.build_heading_context(index, scene),
+            shows_score: is_last && has_guesses(slides, &renderer.scenes),
             summary: is_last && !is_cover && !slide.more.html.is_empty(),
-            pages: shows_progress.then(|| self.list_pages()),
-            keys: shows_progress.then(|| self.slide_keys.join(" ")),
-            key: &self.slide_keys[index],
+            pages: shows_progress.then(|| renderer.list_pages()),
+            keys: shows_progress.then(|| renderer.slide_keys.join(" ")),
+            key: self.progress_key,
             cover: is_cover,
-            poster: self.build_poster_context(index),
+            poster: renderer.build_poster_context(index),
             caption,
             points: count_text_steps(slide, scene),
-            length: word_count_class(&slide.caption.text),
+            caption_length_class: word_count_class(&slide.caption.text),
             plain: scene.is_none() && !is_cover,
-            opens: self.is_opening(index, scene),
-            text_cover: self.is_text_cover(index, scene),
-            filled: text::find_backdrop(slide, scene).is_some(),
+            opens: renderer.is_opening(index, scene),
+            text_cover: renderer.is_text_cover(index, scene),
+            has_backdrop: text::find_backdrop(slide, scene).is_some(),
             // Only copies of earlier templates read this.
             beside: false,
             columns: column_html_for_templates(slide),
-            prev: self.previous_url(index),
-            next: self.next_url(index),
+            prev: self.previous_url(),
+            next: self.next_url(),
             first: index == 0,
             onward,
             reset: slide.navigation.reset,
-            hint: self.shows_legend(index),
-            stage: drawn.html.or(images),
-            described: drawn.description,
-            exercise: drawn.exercise.map(Box::new),
-            play,
+            shows_legend: renderer.shows_legend(index),
+            stage: content.html.or(images),
+            described: content.description,
+            exercise: content.exercise.map(Box::new),
+            play: content.play,
         }
     }
 
     /// Returns where Back leads, if the slide has that button: to the slide before, with all its
     /// points already shown.
-    fn previous_url(&self, index: usize) -> Option<String> {
-        let slides = &self.deck.slides;
-        let previous = index.checked_sub(1)?;
-        let has_button = slides[index].navigation.back;
-        has_button.then(|| last_step_url(&slides[previous], self.scenes[previous]))
+    fn previous_url(self) -> Option<String> {
+        let previous = SlidePage::new(self.renderer, self.index.checked_sub(1)?);
+        let has_button = self.slide.navigation.back;
+        has_button.then(|| last_step_url(previous.slide, previous.scene))
     }
 
     /// Returns where Next leads, if the slide has that button.
-    fn next_url(&self, index: usize) -> Option<String> {
-        let slides = &self.deck.slides;
-        match slides.get(index + 1) {
-            Some(following) => slides[index]
-                .navigation
-                .next
-                .then(|| following.page.clone()),
-            None => self.next_deck_link().map(|link| link.page),
+    fn next_url(self) -> Option<String> {
+        match self.renderer.deck.slides.get(self.index + 1) {
+            Some(following) => self.slide.navigation.next.then(|| following.page.clone()),
+            None => self.renderer.next_deck_link().map(|link| link.page),
         }
     }
 }
