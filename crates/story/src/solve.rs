@@ -130,7 +130,9 @@ pub(super) struct BeatToPlay<'b> {
 
 /// Plays the beats of a story in order.
 ///
-/// **Invariant:** `world` is the state that `steps` lead to, and steps are only ever appended.
+/// **Invariant:** steps are only ever appended, and they lead to `world` from the state in which
+/// the solver began. That is the opening of the scene, except for the throwaway solvers with which
+/// `find_wait_that_went_too_far` tries a condition from the middle of a run.
 #[derive(Clone)]
 pub(super) struct Solver<'a> {
     config: RunConfig<'a>,
@@ -667,7 +669,10 @@ impl<'a> Solver<'a> {
     }
 }
 
-/// Removes HTML tags, emphasis and code marks, for counting and comparing words.
+/// Approximates the plain text of a sentence, by removing HTML tags, asterisks and backticks.
+///
+/// This does not parse Markdown. Every `<` counts as the start of a tag, so `a < b wins` loses all
+/// that follows the `a`.
 fn strip_markup(text: &str) -> String {
     let mut plain = String::new();
     let mut is_tag = false;

@@ -13,7 +13,8 @@
 //!     <g class="beside">  <path d="M-33 -37L98 -37"/>     the same wire beside a panel
 //!     <g class="tall">    <path d="M0 14L0 77"/>          and on a phone, leading down
 //!     <g data-actor="proposer 1">                         each actor, only once
-//!   <template>                                            the frames of the story
+//!   <foreignObject>                                       lets SVG contain an HTML element
+//!     <template>                                          the frames of the story
 //! ```
 //!
 //! `staged` places the frames in one viewport, [`stage_css`] writes the rules that switch layouts,

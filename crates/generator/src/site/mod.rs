@@ -11,6 +11,9 @@
 //! | draw   | `slideshow` | a storyboard for each scene                                |
 //! | render | `render`    | a [`Site`], with the bytes of every page                   |
 //!
+//! Storyboards are lazy: they compute a layout or a frame when a page first asks for it. So most of
+//! the work of drawing, and all painting of SVG, happens during the render stage.
+//!
 //! An error does not end a stage. If `scenes.toml` misspells a role and row 7 names a missing
 //! image, the author learns of both at once. Only the searches are skipped then, because they can
 //! take minutes, and nothing is drawn or rendered.
