@@ -26,6 +26,39 @@ fn a_role_with_hundreds_of_rules_is_a_mistake() {
     );
 }
 
+/// Returns the errors of a deck whose protocol `p` has the role `a` and the limit `n`.
+fn errors_of_scenes(scenes: &str) -> String {
+    let mut inputs = make_inputs(b"title\tscene\nA\ts\n", scenes);
+    let protocol = b"limit n = 1\nrole a\n    x = 0\n".to_vec();
+    let files = &mut inputs.content.files;
+    files.insert("protocols/p.protocol".into(), protocol);
+    let (site, messages) = try_build(&inputs);
+    assert!(site.is_none());
+    messages
+}
+
+#[test]
+fn a_protocol_with_an_empty_cast_is_an_error() {
+    let errors = errors_of_scenes("[scene.s]\nprotocol = 'p'\ncast = {}");
+    assert!(errors.contains("a cast must have 1 to"), "{errors}");
+}
+
+#[test]
+fn an_inherited_cast_without_a_role_of_the_protocol_is_an_error() {
+    let scenes = "[scene.o]\ncast = { b = 1 }\n[scene.s]\nprotocol = 'p'\nafter = 'o'";
+    let errors = errors_of_scenes(scenes);
+    assert!(errors.contains("only for static pictures"), "{errors}");
+}
+
+#[test]
+fn a_limit_does_not_resize_an_inherited_role_of_the_same_name() {
+    let errors = errors_of_scenes(
+        "[scene.o]\ncast = { a = 1, n = 1 }\n\
+         [scene.s]\nprotocol = 'p'\nafter = 'o'\nnumbers = { n = [256] }",
+    );
+    assert!(errors.contains("only for static pictures"), "{errors}");
+}
+
 #[test]
 fn a_cell_of_a_megabyte_is_one_short_message() {
     let table = format!("{HEADER}0\tA\t{}\t1\t0\t1\t0\n", "word ".repeat(210_000));

@@ -376,6 +376,12 @@ impl SceneParser<'_> {
         warn_about_ignored_keys(raw, play.program(), reader);
         warn_about_omitted_blocks(raw, &play, reader);
         conflicts::check_registers_beside_protocol(scene, &play, reader);
+
+        // Runs need an actor. There is none only after an error: the cast is empty, or it comes
+        // from `after` and has no role of the protocol.
+        if play.cluster().actor_count() == 0 {
+            return None;
+        }
         Some(ResolvedPlay {
             play,
             switch_variants,

@@ -78,6 +78,11 @@ fn resolve_adjustable_number(
         let label = called.unwrap_or(&role.plural).clone();
         (label, cast.role_size(index).into())
     } else if let Some(index) = limits.clone().position(|limit| limit == name.value) {
+        // Variants would mistake this limit for the size of a role. Only a cast from `after` can
+        // have a role that the protocol lacks, and that key has been reported.
+        if cast.role_index(&name.value).is_some() {
+            return None;
+        }
         let initial = play.cluster().limits[index].unsigned_abs();
         (name.value.replace('_', " "), initial)
     } else {
