@@ -114,7 +114,7 @@ function tellAll(scene, html, see) {
     if (!scene.stories[0]) continue;
     const run = open(scene, 0, telling(scene));
     for (const { beat } of run.steps) {
-      run.toBeat(beat);
+      run.navigation.toBeat(beat);
       look(scene, run, see);
     }
   }

@@ -71,15 +71,15 @@ test("a click that does what the story does next plays that step", () => {
 
 test("going back past the branch rejoins the story, and keeps the reader's run", () => {
   const run = start({ told: STORY, faults: ["kill"] });
-  run.next();
+  run.navigation.next();
   play(run);
   run.click(move("kill", 1));
   play(run);
   assert.equal(run.sentence().words, "Server 1 crashes.");
 
-  assert.ok(run.back());
+  assert.ok(run.navigation.back());
   assert.deepEqual([run.isOwn(), run.beat(), run.now], [false, 1, 3000]);
-  run.turn(0);
+  run.navigation.turn(0);
   assert.equal(run.sentence().words, "Server 1 crashes.");
 });
 
@@ -87,7 +87,7 @@ test("a click on a preview branches from there, and going back returns to the op
   const run = start({ told: STORY, faults: ["kill"], preview: 1 });
   run.click(move("kill", 1));
   assert.equal(run.shownMoment().world.actors[2].registers[0], 1);
-  run.back();
+  run.navigation.back();
   assert.ok(run.preview());
 });
 
@@ -96,13 +96,13 @@ test("Next jumps to the outcome, then turns the slide, and never discards the ru
   run.click(move("act", 0));
   run.click(move("act", 0));
   const { clicks } = run;
-  assert.ok(run.next());
-  assert.ok(run.hasEnded() && !run.moves);
-  assert.equal(run.next(), false);
+  assert.ok(run.navigation.next());
+  assert.ok(run.hasEnded() && !run.isMoving);
+  assert.equal(run.navigation.next(), false);
 
-  run.explain();
+  run.navigation.explain();
   const walked = [run.sentence().words];
-  while (run.next()) walked.push(run.sentence().words);
+  while (run.navigation.next()) walked.push(run.sentence().words);
   assert.deepEqual([walked, run.clicks], [wordsOf(run), clicks]);
 });
 
@@ -121,11 +121,11 @@ test("the forward button makes no click in a game, or if clicks could go on for 
 test("a stray click while a run is being explained can be taken back", () => {
   const run = start({ faults: ["kill"] });
   run.click(move("act", 0));
-  run.next();
+  run.navigation.next();
   const words = wordsOf(run);
-  run.explain();
+  run.navigation.explain();
   run.click(move("kill", 1));
-  run.turn(0);
+  run.navigation.turn(0);
   assert.deepEqual(wordsOf(run), words);
 });
 
@@ -133,7 +133,7 @@ test("where a click is one action, it is one step, and Back takes back one", () 
   const run = start({ drive: "step", program: QUEUED });
   for (const id of [0, 1, 2]) run.click(move("act", id)) && play(run);
   assert.equal(run.steps.length, 3);
-  run.back();
+  run.navigation.back();
   assert.deepEqual(run.shownMoment().world.actors.map((it) => it.registers[0]), [1, 1, 0]);
 });
 
@@ -153,7 +153,7 @@ test("a click waits for the message that is on its way, but not in a game", () =
 test("a click that comes while the story's step still plays is meant for its end", () => {
   const told = [[STORY[0][0]], STORY[1], beats(3000), true];
   const run = start({ drive: "step", program: QUEUED, told });
-  run.next();
+  run.navigation.next();
   assert.deepEqual(run.offers().acts[1], ["act"]);
   assert.ok(run.click(move("act", 1)));
   assert.equal(run.sentence().words, "Server 1 hears 1 from client.");
@@ -218,7 +218,7 @@ test("heartbeats get no steps, and Next turns the slide while they go on", () =>
   assert.ok(run.played.events.length > 1000 && run.steps.length <= 12, `${run.steps.length}`);
   assert.ok(run.steps.slice(1).every(({ sentences }) => !sentences[0].words.includes("beat")));
   assert.ok(wordsOf(run).includes("More steps of the same kind follow."));
-  assert.equal(run.next(), false);
+  assert.equal(run.navigation.next(), false);
 });
 
 test("a retry is told twice at most", () => {
@@ -291,13 +291,13 @@ test("a crash and a restart leave a paused run paused", () => {
     assert.ok(run.click(fault) && run.isPaused());
   }
   run.toggle();
-  assert.ok(run.click(move("kill", 1)) && run.moves);
+  assert.ok(run.click(move("kill", 1)) && run.isMoving);
 });
 
 test("during a story, only its next click has a ▶", () => {
   const run = start({ told: STORY });
   const signs = [1, 2, 3].map((beat) => {
-    run.toBeat(beat);
+    run.navigation.toBeat(beat);
     return run.offers().signed.length;
   });
   assert.deepEqual(signs, [0, 1, 0]);
@@ -316,11 +316,11 @@ function doAnything(run, below) {
   const all = [
     () => acts[id][0] &&
       assert.ok(run.click(move(acts[id][below(acts[id].length)], id)), "it counts"),
-    () => run.next(), () => run.back(), () => run.undo(), () => run.toggle(), () => run.explain(),
-    () => run.toStep(below(run.steps.length + 1)),
-    () => (below(2) ? run.toPreviousEvent() : run.toNextEvent()),
+    () => run.navigation.next(), () => run.navigation.back(), () => run.undo(), () => run.toggle(), () => run.navigation.explain(),
+    () => run.navigation.toStep(below(run.steps.length + 1)),
+    () => (below(2) ? run.navigation.toPreviousEvent() : run.navigation.toNextEvent()),
     () => run.tick(below(250), { leaps: !below(4) }), () => play(run),
-    () => run.branches.length && run.turn(below(run.branches.length)),
+    () => run.branches.length && run.navigation.turn(below(run.branches.length)),
     () => !below(5) && run.reset(),
   ];
   all[below(2) ? 0 : below(all.length)]();
@@ -344,14 +344,14 @@ test("whatever a reader does, steps stay in order, and a link leads to the same 
       const times = run.steps.flatMap(({ start, end }) => [start, end + 0.5]);
       assert.deepEqual(times, times.toSorted((a, b) => a - b), about);
       assert.ok(run.steps.every(({ beat, sentences }) => beat || sentences[0].words), about);
-      if (run.moves || run.now % 1) continue;
+      if (run.isMoving || run.now % 1) continue;
 
       other.open(fromFragment(one, link));
       const place = (it) => [it.position(), it.steps.length, it.sentence()?.words];
       assert.deepEqual(place(other), place(run), about);
 
       const { clicks, now } = run;
-      if (!run.isOwn() || !run.next()) continue;
+      if (!run.isOwn() || !run.navigation.next()) continue;
       assert.equal(run.clicks, clicks, about);
       run.to(now);
     }

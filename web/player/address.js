@@ -22,7 +22,7 @@ function addressOf(scene, run, handIn) {
   // The number of a beat in the address stands for its end, so it is only used at the end of a
   // beat, or while the beat is playing.
   const isBeat = run.isWhole() && story && story === scene.stories[0] &&
-    (run.moves || run.now === endOf(story, run.beat()));
+    (run.isMoving || run.now === endOf(story, run.beat()));
   return embed + (isBeat ? `#beat=${run.beat()}` : handIn() || fragment(scene, run));
 }
 

@@ -24,7 +24,7 @@ export function clockOf(run, draw) {
     // was.
     const passed = Math.max(0, Math.min(FRAME_MS_MAX, time - last));
     run.tick(passed, { leaps: still.matches });
-    if (run.moves && run.now !== now && !still.matches) draw();
+    if (run.isMoving && run.now !== now && !still.matches) draw();
     wake(time);
   };
 
@@ -32,8 +32,8 @@ export function clockOf(run, draw) {
     cancelAnimationFrame(frame);
     clearTimeout(timer);
     last = time;
-    markBusy("run", run.moves || run.isBusy());
-    if (run.moves) frame = requestAnimationFrame(tick);
+    markBusy("run", run.isMoving || run.isBusy());
+    if (run.isMoving) frame = requestAnimationFrame(tick);
     // A link to a long run opens in a hidden frame, too.
     else if (run.isBusy()) timer = setTimeout(tick, 0, time);
   };

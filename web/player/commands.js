@@ -49,8 +49,8 @@ export function startCommands(scene, run, { canReset, isRuleOpen }) {
       say(word("reset_done"));
     },
     play: () => run.toggle(),
-    back: () => run.toPreviousEvent(),
-    forward: () => run.toNextEvent(),
+    back: () => run.navigation.toPreviousEvent(),
+    forward: () => run.navigation.toNextEvent(),
     undo: () => run.undo(),
     seed: () => run.again(),
     story: () => run.tell(),

@@ -16,8 +16,9 @@ import { fragment, fromFragment, isAsLinked } from "./simulation/link.js";
 
 /** Shows a run in the other window of a talk, too. @type {(scene: Scene, run: Run) => void} */
 export function share(scene, run) {
-  const shared = run.shared();
-  tellTalk({ run: fragment(scene, shared, shared.moves ? "play" : "run"), speed: run.speed });
+  const shared = run.mirror.shared();
+  const link = fragment(scene, shared, shared.isMoving ? "play" : "run");
+  tellTalk({ run: link, speed: run.speed });
 }
 
 /**
@@ -45,7 +46,7 @@ function openFragment(scene, run, hash) {
   if (linked.asksTooMuch) say(linked.check ? word("other_version") : word("asks_too_much"));
   else compare(run, linked);
   // On the page to read, a link to a sentence plays it.
-  if (document.documentElement.dataset.bare && run.back()) run.next();
+  if (document.documentElement.dataset.bare && run.navigation.back()) run.navigation.next();
 }
 
 /**
@@ -64,7 +65,7 @@ function keepAcrossSlides(scene, run) {
   for (const type of ["pageshow", "popstate"]) addEventListener(type, forget);
   LEAVING.push(() => {
     const last = run.branches.at(-1);
-    const earlier = last && fragment(scene, { ...run.snapshot(), ...last, now: 0 });
+    const earlier = last && fragment(scene, { ...run.mirror.snapshot(), ...last, now: 0 });
     const own = run.isOwn() ? fragment(scene, run) : "";
     stored(key, [own, earlier, own && run.isStorySeen ? "seen" : ""].join(" "));
   });
@@ -101,6 +102,6 @@ export function followLinks(scene, run) {
     open(address);
     kept = "";
   };
-  HEAR.speed = (speed) => run.matchSpeed(speed);
+  HEAR.speed = (speed) => run.mirror.matchSpeed(speed);
   open(location.href);
 }

@@ -109,7 +109,7 @@ export class Picture {
     const number = poster?.beat ?? run.beat();
     const since = story && number ? this.#beganAt(story, played, number) : undefined;
     const beat = story?.beats[number - 1];
-    return { played, now, since, beat, knower, verdict: run.verdict(), moves: run.moves };
+    return { played, now, since, beat, knower, verdict: run.verdict(), moves: run.isMoving };
   }
 
   /**

@@ -29,7 +29,7 @@ export function previewOf(scene, run) {
     const wasShown = isShown;
     isShown = !!poster;
     // Unless the first sentence says so, going back in time would look like the answer.
-    if (wasShown && run.moves && run.beat() <= 1 && run.told()) {
+    if (wasShown && run.isMoving && run.beat() <= 1 && run.told()) {
       status.dataset.earlier = word("from_the_start");
       if (!still.matches) find("svg.stage").animate({ opacity: [0, 1] }, FADE_MS);
     } else if (!run.told() || run.beat() > 1 || isShown) delete status.dataset.earlier;

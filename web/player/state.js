@@ -43,7 +43,7 @@ export function deriveState(scene, run, inputs) {
 
   const stepKey = [
     run.seed, clicksKey(run.clicks), run.without, run.branches.length,
-    run.moves, run.plays, run.speed,
+    run.isMoving, run.plays, run.speed,
     moment.past.length, run.position(), run.steps.length,
     line.words, line.note, stopReason,
     tab, knower?.id, game.isInVain, game.isUnsolved,

@@ -32,7 +32,7 @@ export function* listSlides(pattern = /./) {
 export function openAnywhere(scene, pick) {
   const run = startRun(scene);
   const beat = run.story() && pick([0, 0, ...run.steps.map((step) => step.beat)]);
-  if (beat) run.toBeat(beat);
+  if (beat) run.navigation.toBeat(beat);
   return run;
 }
 

@@ -39,16 +39,16 @@ for (const state of [1, 2, 3, 4, 14, 15, 16, 17, 18, 19, 20, 21]) {
   assert.deepEqual(listBalances(run), [60, 60, 60]);
 
   assert.deepEqual([goForward(), run.beat(), run.offers().lead], ["story", 1, undefined]);
-  assert.ok(run.back() && run.hasEnded(), "Back returns to the reader's run");
+  assert.ok(run.navigation.back() && run.hasEnded(), "Back returns to the reader's run");
   while (goForward());
   assert.equal(run.beat(), 8);
-  run.turn(0);
+  run.navigation.turn(0);
   assert.equal(goForward(), undefined, "a story is offered only until it has been seen");
 }
 
 {
   const { run, click, goForward } = open("23.html", true);
-  run.toBeat(8);
+  run.navigation.toBeat(8);
   click("acceptor 3");
   assert.match(run.sentence().words, /^No learner knows a result/);
   assert.match(run.sentence().note, /click acceptor 1 or acceptor 3/);

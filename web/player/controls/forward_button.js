@@ -28,7 +28,7 @@ export class ForwardButton {
     this.#run = run;
     this.#games = games;
     // A stray click may have opened a menu, and a clicker has no other keys.
-    WITHIN.prev = () => closeMenu() || run.back();
+    WITHIN.prev = () => closeMenu() || run.navigation.back();
     WITHIN.next = () => this.#press();
   }
 
@@ -39,14 +39,14 @@ export class ForwardButton {
     this.#tellPresenter(isUnsolved ? word("show_me") : label);
     markWay("next", isUnsolved || !!label, label);
     markWaiting(isUnsolved || this.#waitsForReader(state));
-    markWay("prev", state.hasBegun || !!this.#run.runBeforeStory());
+    markWay("prev", state.hasBegun || !!this.#run.navigation.runBeforeStory());
   }
 
   /** Returns false if the slide has nothing more to show, and should be turned. */
   #press() {
     closeMenu();
     if (this.#isAboutToAskOrAnswer()) {
-      this.#run.toBeat(this.#run.beat());
+      this.#run.navigation.toBeat(this.#run.beat());
       return true;
     }
     const forward = this.#forward();
@@ -68,7 +68,7 @@ export class ForwardButton {
     const forward = this.#forward();
     if (forward?.to === "end") return word("skip_to_end");
     if (forward?.to !== "story") return forward && word("continue_run");
-    if (this.#run.beatsBeforeBranch() > 1) return word("resume_story");
+    if (this.#run.navigation.beatsBeforeBranch() > 1) return word("resume_story");
     return this.#teaser || word("play_story");
   }
 
@@ -78,7 +78,7 @@ export class ForwardButton {
    */
   #isAboutToAskOrAnswer() {
     const run = this.#run;
-    return run.moves && !!run.told() && this.#games.question().isInHeadline
+    return run.isMoving && !!run.told() && this.#games.question().isInHeadline
       && [this.#scene.ask, run.steps.length].includes(run.beat());
   }
 
@@ -88,7 +88,7 @@ export class ForwardButton {
    */
   #waitsForReader({ line, hasInstructions }) {
     const run = this.#run;
-    if (run.moves || run.isFinished()) return false;
+    if (run.isMoving || run.isFinished()) return false;
     const { offered, hasGuess } = this.#games.question();
     if (offered.length) return !hasGuess;
     if (this.#scene.homework) return true;
@@ -101,7 +101,7 @@ export class ForwardButton {
    */
   #tellPresenter(label) {
     const run = this.#run;
-    const step = run.upcoming();
+    const step = run.navigation.upcoming();
     const story = run.story();
     let next = step?.beat ? writtenSentence(step.beat)?.textContent : step?.sentences[0].words;
     if (step?.beat && story && !run.isWhole()) {

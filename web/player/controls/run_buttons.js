@@ -38,8 +38,9 @@ export class RunButtons {
   constructor(scene, run) {
     this.#scene = scene;
     this.#run = run;
-    this.#explain = makeButton("explain", word("explain_run"), () => run.explain());
-    this.#resume = makeButton("resume", word("your_run"), () => run.turn(run.branches.length - 1));
+    this.#explain = makeButton("explain", word("explain_run"), () => run.navigation.explain());
+    this.#resume = makeButton("resume", word("your_run"),
+      () => run.navigation.turn(run.branches.length - 1));
     this.offers.append(this.#retry, this.#explain, this.#resume);
   }
 
@@ -60,7 +61,7 @@ export class RunButtons {
 
     find(".branches").replaceChildren(...run.branches.map((_, nth) => {
       const button = make("button", {}, fill(word("run"), { n: nth + 1 }));
-      button.onclick = () => run.turn(nth);
+      button.onclick = () => run.navigation.turn(nth);
       return button;
     }));
   }

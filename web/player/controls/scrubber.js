@@ -15,7 +15,7 @@ export function scrubberOf(run) {
 
   // The right end means the end of the run, even if the run has not been simulated to its end yet.
   scrubber.addEventListener("input", () =>
-    run.toStep(Number(scrubber.value) === nSteps ? Infinity : Number(scrubber.value)));
+    run.navigation.toStep(Number(scrubber.value) === nSteps ? Infinity : Number(scrubber.value)));
 
   return () => {
     const [n, of] = [run.position(), run.steps.length];

@@ -36,7 +36,8 @@ import { findBlame, signsOf } from "./blame.js";
 import { emphasize } from "./emphasis.js";
 import { Figure, fit } from "./figure.js";
 import { MISSING, same, show, text, valueOrMissing } from "../simulation/evaluate.js";
-import { Frames, commonLayers } from "./frames.js";
+import { chooseFrame } from "./frame_choice.js";
+import { Frames } from "./frames.js";
 import { seenBy } from "../simulation/knowledge.js";
 import { findLayout } from "./layout.js";
 import { Messages } from "./messages.js";
@@ -45,11 +46,9 @@ import { Palette } from "./palette.js";
 import { reasonOf } from "./reason.js";
 import { shape } from "./shape.js";
 import { textOf } from "../simulation/story.js";
-import { gone, seenIn, still } from "./visible_messages.js";
+import { seenIn, still } from "./visible_messages.js";
 import { cutOffEndpoint } from "../simulation/world.js";
 
-/** How long after its last event a sentence gets its frame, in milliseconds of the run. */
-const CALM_MS = 250;
 /** How long a recent event stays highlighted, in milliseconds of the run. */
 const FRESH_MS = 700;
 /** The classes of a picture that contains something; `templates/style/shapes.css` says why. */
@@ -212,8 +211,8 @@ export class Stage {
     const written = this.#drawActors(view);
     this.#svg.dataset.time = `${Math.floor(now)}`;
 
-    // All changes are made above this line, because measuring after each change would force a new
-    // layout every time.
+    // All actors are written before any is measured, because measuring after each one would force
+    // a new layout every time.
     const isNew = !this.#layout;
     const layout = this.#layout ||= this.#arrange();
     if (!layout) return;
@@ -227,7 +226,7 @@ export class Stage {
     if (group) this.#drawDiagram?.({ group, run, moment, now, knower, before, differing });
 
     // The frames of the story have all that is drawn across the actors. Other runs fill slots.
-    const { frame, isWhole } = this.#frameAt(view, layout);
+    const { frame, isWhole } = chooseFrame(this.#scene, view, layout.frames, this.#numberOf(beat));
     this.#frames.paint(frame ?? {}, moment);
     this.#hideWiresUnder(frame?.messages);
     const own = shot.progress && { told: shot.milestone, hasEnded: shot.progress === "ended" };
@@ -334,28 +333,6 @@ export class Stage {
   }
 
   /**
-   * The layers to paint, if the build has placed this run, and whether they are a whole frame.
-   * @type {(view: View, layout: Shown) => { frame?: Frame, isWhole?: boolean }}
-   */
-  #frameAt({ played: { events }, moment, now, moves, beat, knower, isPreview }, { frames }) {
-    if (knower) return {};
-    const { past, flying } = moment;
-    const { preview, homework, without, lacks, constants } = this.#scene;
-    const isAsBuilt = !homework && `${without}` === `${lacks}`;
-    const isOpening = isAsBuilt && !past.length && !moves && !preview;
-    if (beat ? isPreview : isOpening) return { frame: frames[0], isWhole: true };
-    const number = this.#numberOf(beat);
-    if (!beat || !number) return {};
-
-    const isOver = (events[past.length]?.at ?? Infinity) > beat.end;
-    const isCalm = () => now - (past.at(-1)?.at ?? -Infinity) >= CALM_MS &&
-      [...flying].every((it) => gone(it, now, constants.travelMs) === 0.5);
-    const frame = frames[number];
-    if (isOver && (!moves || now >= beat.end || isCalm())) return { frame, isWhole: true };
-    return { frame: commonLayers(number > 1 || !preview ? frames[number - 1] : {}, frame) };
-  }
-
-  /**
    * The recent events whose messages are still drawn: losses for a moment, and the last kind that
    * has arrived once a story rests. In the reader's own run, that is the message of the sentence.
    * @type {(view: View) => Happening[]}
@@ -375,8 +352,8 @@ export class Stage {
   }
 
   /**
-   * Draws the actors and the lines between them, unless they are still the same. Returns the
-   * registers that have been written, or nothing if all is the same.
+   * Draws the actors and the lines between them, unless they are still the same. Returns all label
+   * elements of the actors that were redrawn, or nothing if all is the same.
    * @type {(view: View) => Element[] | undefined}
    */
   #drawActors(view) {

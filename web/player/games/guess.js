@@ -102,9 +102,9 @@ export class Guess {
     const hasEnded = this.#isDare ? isInVain || !!run.verdict() : this.#knowsEndOfStory();
 
     // While a run plays, the answers would only distract from it.
-    const beat = run.beat() - Number(run.moves && run.beat() === askedAt);
+    const beat = run.beat() - Number(run.isMoving && run.beat() === askedAt);
     // A run that branches off before the question may never get to the situation that it describes.
-    const isEarly = (run.isOwn() ? run.beatsBeforeBranch() : beat) < askedAt;
+    const isEarly = (run.isOwn() ? run.navigation.beatsBeforeBranch() : beat) < askedAt;
     const isRunning = run.isOwn() ? isEarly || !run.hasEnded() : beat !== askedAt;
     // The headline answers a reader who has not guessed. A class has voted by hand.
     const isSkipped = !this.#chosen && !!this.#heading && !isForClass();
@@ -142,7 +142,7 @@ export class Guess {
     const run = this.#run;
     const [story] = this.#scene.stories;
     if (!story) return false;
-    if (!run.isOwn()) return run.beat() === run.steps.length && !run.moves;
+    if (!run.isOwn()) return run.beat() === run.steps.length && !run.isMoving;
     const hasHeardAll = run.steps.some(({ beat }) => beat === story.beats.length);
     // With a teaser, it takes the story to justify the headline.
     const isEnough = run.isStorySeen || !this.#hasTeaser;

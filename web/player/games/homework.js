@@ -186,7 +186,7 @@ class Assignment {
 
   /** The moves as the fragment of an ordinary link. */
   #movesFragment() {
-    return fragment(this.#scene, { ...this.#run.snapshot(), clicks: this.#movesMade() });
+    return fragment(this.#scene, { ...this.#run.mirror.snapshot(), clicks: this.#movesMade() });
   }
 
   /**

@@ -129,7 +129,7 @@ export class RuleView {
     const event = this.#asked.line ? undefined : this.#subject(knower);
     const isDone = !!event && event.at <= run.now;
 
-    const key = [event, isDone, run.without, this.#asked.line, run.position(), run.moves];
+    const key = [event, isDone, run.without, this.#asked.line, run.position(), run.isMoving];
     if (key.every((one, nth) => one === this.#drawn[nth])) return false;
     if (!this.#drawn.length) this.#chooseSize();
     this.#drawn = key;
@@ -280,7 +280,7 @@ export class RuleView {
     const isKnown = (/** @type {Happening} */ { me }) => !knower || me === knower;
     const beat = this.#currentBeat();
     // A reader who stops within a sentence goes from event to event.
-    if (beat && (run.moves || run.now >= beat.end || run.verdict())) {
+    if (beat && (run.isMoving || run.now >= beat.end || run.verdict())) {
       const events = this.#eventsOfBeat().filter(isKnown);
       return subjectOf(scene, beat, events, run.played.verdict?.event);
     }
@@ -296,7 +296,7 @@ export class RuleView {
 
     // What a run does by itself is too fast to follow in full.
     const isWorthShowing = (/** @type {Happening} */ event) =>
-      !(run.moves || run.hasEnded()) || hasVisibleEffect(event);
+      !(run.isMoving || run.hasEnded()) || hasVisibleEffect(event);
     const latest = past.findLast((event) => isWorthShowing(event) && traced(event));
     const sameMoment = past.filter(({ at, me }) => at === latest?.at && me === latest.me);
     // What an actor then does at once is a consequence of this.

@@ -14,6 +14,7 @@ import { activitiesOf, canAct, isSameActivity } from "../simulation/offers.js";
 import { endOf, eventsOf } from "../simulation/story_timing.js";
 import { activityOnClick, playRun } from "../simulation/timeline.js";
 import { apply } from "../simulation/world.js";
+import { justAfter } from "./instants.js";
 
 /**
  * The time between two moves where readers deliver messages; the same as in
@@ -67,13 +68,13 @@ export function addMoves(scene, { seed, clicks, played }, now, moves) {
   /** @param {Moment} moment */
   const isPossible = (moment) => (what === "act" ? canAct(scene, moment, me)
     : attempt(() => !!apply(scene, moment.world, what, me, { rule, nth }), () => true));
-  if (other || !isAction(what) || isPossible(played.at(now))) return at(now + 1);
+  if (other || !isAction(what) || isPossible(played.at(now))) return at(justAfter(now));
 
   const { latencyMs, travelMs } = scene.constants;
   const unclicked = playRun(scene, seed, before, now + 2 * (latencyMs.most + travelMs));
   const arrival = unclicked.events.find((it) => it.at > now && it.me === me &&
     Number(it.envelope?.left) <= now && isPossible(unclicked.at(it.at)));
-  return at((arrival?.at ?? now) + 1);
+  return at(justAfter(arrival?.at ?? now));
 }
 
 /**
@@ -107,10 +108,10 @@ export function countMatchingBeats(scene, story, run, beat, moves) {
   if (!alone.rests || alone.cut || alone.idle.length) return 0;
 
   const effects = effectsOf(alone.events.slice(run.played.at(now).past.length));
-  const told = [];
+  const storyEvents = [];
   for (let last = beat + 1; last <= nBeats; last += 1) {
-    told.push(...eventsOf(story, run.played, last));
-    if (same(effects, effectsOf(told))) return last - beat;
+    storyEvents.push(...eventsOf(story, run.played, last));
+    if (same(effects, effectsOf(storyEvents))) return last - beat;
   }
   return 0;
 }

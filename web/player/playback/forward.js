@@ -25,7 +25,10 @@ function awaitedActor(scene, run) {
  * @type {(scene: Scene, run: Run, hasMoreToSay: boolean) => Forward | undefined}
  */
 export function findForward(scene, run, hasMoreToSay) {
-  if (run.upcoming()) return { to: run.skips() ? "end" : "step", go: () => run.next() };
+  const { navigation } = run;
+  if (navigation.upcoming()) {
+    return { to: navigation.skips() ? "end" : "step", go: () => navigation.next() };
+  }
   if (!run.isOwn()) return undefined;
 
   const actor = awaitedActor(scene, run);
@@ -39,7 +42,7 @@ export function findForward(scene, run, hasMoreToSay) {
 
   // A link or a reload may open a run that begins with the whole story.
   const nBeats = scene.stories[0]?.beats.length ?? 0;
-  const isSeen = run.isStorySeen || run.beatsBeforeBranch() === nBeats;
+  const isSeen = run.isStorySeen || run.navigation.beatsBeforeBranch() === nBeats;
   if (isSeen || !hasMoreToSay || !run.isWhole()) return undefined;
-  return { to: "story", go: () => run.goOnToStory() };
+  return { to: "story", go: () => run.navigation.goOnToStory() };
 }

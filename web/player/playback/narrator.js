@@ -144,7 +144,7 @@ function describeVerdict(run, { words, event }) {
   if (run.isWon() && !run.told()) {
     return { kind: "verdict", words: `✓ ${word("won")} ${words.replace(/^[✕●✓] /, "")}`, event };
   }
-  const isPaused = run.told() ? !run.moves && !run.isOver() : run.canGoOn();
+  const isPaused = run.told() ? !run.isMoving && !run.isOver() : run.canGoOn();
   const note = isPaused ? word("stops_here") : undefined;
   // A goal may be something bad that can happen, so it gets no ✓.
   return { kind: "verdict", words: words.replace("● ", ""), event, note };
@@ -158,7 +158,7 @@ function describeOwnRun(scene, run) {
   // A reader who goes from event to event wants to hear about each.
   const last = past.at(-1);
   const isAtStep = run.now === sentence?.at || run.now === run.steps[run.position() - 1]?.end;
-  const isAtEvent = !run.moves && !isAtStep && !run.isOver() && last?.at === run.now;
+  const isAtEvent = !run.isMoving && !isAtStep && !run.isOver() && last?.at === run.now;
   if (isAtEvent && latestEvent(scene, run)?.at === run.now) return describeLatest(scene, run);
 
   /** @type {Said} */
@@ -174,7 +174,7 @@ function describeOwnRun(scene, run) {
  * @type {(scene: Scene, run: Run) => string | undefined}
  */
 function whyStill(scene, run) {
-  if (run.moves || run.hasEnded() || isGame(scene)) return undefined;
+  if (run.isMoving || run.hasEnded() || isGame(scene)) return undefined;
   if (run.isPaused()) return word("stops_here");
   if (!run.isOver() || run.offers().signed.length) return undefined;
   if (run.shownMoment().flying.size) return word("click_held_message");
@@ -230,7 +230,7 @@ function requestOf(scene, run) {
     : !run.hasEnded() && (isWanted || isStillOpen(scene, run, acts.flat().length > 0));
   return {
     followsCaption,
-    awaitsClick: isWanted && !run.moves && !run.isFinished() && (!run.beat() || followsCaption),
+    awaitsClick: isWanted && !run.isMoving && !run.isFinished() && (!run.beat() || followsCaption),
     invitation: who && fill(word("click_one_of"), { who }),
   };
 }
@@ -241,7 +241,8 @@ function requestOf(scene, run) {
  */
 function isStoryClicked(scene, run, story) {
   const beat = run.beat();
-  if (run.runBeforeStory() || !nextInStory(scene, story, endOf(story, beat))) return false;
+  if (run.navigation.runBeforeStory()) return false;
+  if (!nextInStory(scene, story, endOf(story, beat))) return false;
   return run.isClickedAfter(beat - 1) || run.isClickedAfter(beat);
 }
 

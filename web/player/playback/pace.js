@@ -1,7 +1,8 @@
 /**
  * How fast a run plays. This changes only when readers see a moment, never the run.
  *
- * @import { Due, Run, Scene, Timeline } from "../types.js"
+ * @import { Due, Scene, Timeline } from "../types.js"
+ * @import { Playhead } from "./playhead.js"
  *
  * @typedef {object} Reading
  * @property {number} place the time of the run that decides which sentence is shown
@@ -61,21 +62,21 @@ function paceAt({ constants }, played, now, mayHurry) {
     Math.min(pace, Math.max(least, arrives - left) / constants.travelMs), most);
 }
 
-/** When the next sentence of a run begins. @type {(run: Run, place: number) => number} */
-const nextSentenceAt = ({ steps }, place) =>
+/** When the next sentence begins. @type {(playhead: Playhead, place: number) => number} */
+const nextSentenceAt = ({ recording: { steps } }, place) =>
   steps.flatMap(({ sentences }) => sentences).find(({ at }) => at > place)?.at ?? Infinity;
 
 /**
  * The time of a run after `ms` more of real time. A story has the time for reading in its schedule.
  * The reader's run slows down instead, so that each sentence is read before it goes.
- * @type {(scene: Scene, run: Run, reading: Reading, ms: number) => number}
+ * @type {(scene: Scene, playhead: Playhead, reading: Reading, ms: number) => number}
  */
-export function moveAhead(scene, run, { place, readMs }, ms) {
-  const { now, clicks, played } = run;
-  if (run.told()) return now + ms;
+export function moveAhead(scene, playhead, { place, readMs }, ms) {
+  const { now, recording: { clicks, played } } = playhead;
+  if (playhead.phase === "story") return now + ms;
 
-  const sentence = run.sentence();
-  const following = nextSentenceAt(run, place);
+  const sentence = playhead.sentence();
+  const following = nextSentenceAt(playhead, place);
   const unreadMs = sentence ? readingMs(sentence.words) - readMs : 0;
   const slowed = unreadMs > 0 ? (following - now) / unreadMs : Infinity;
 
@@ -89,18 +90,18 @@ export function moveAhead(scene, run, { place, readMs }, ms) {
 /**
  * The same with reduced motion: the run stays where it is until its sentence has been read, and
  * then leaps to the next one.
- * @type {(scene: Scene, run: Run, reading: Reading, ms: number) => number}
+ * @type {(scene: Scene, playhead: Playhead, reading: Reading, ms: number) => number}
  */
-export function leapAhead(scene, run, { place, readMs }, ms) {
-  const { now, steps } = run;
-  if (run.told()) {
-    const step = steps[run.position() - 1];
+export function leapAhead(scene, playhead, { place, readMs }, ms) {
+  const { now, recording: { steps } } = playhead;
+  if (playhead.phase === "story") {
+    const step = steps[playhead.position() - 1];
     if (step && now < step.end) return step.end;
     const isRead = !step || readMs + ms >= step.end - step.start;
-    return isRead ? steps[run.position()]?.end ?? Infinity : now;
+    return isRead ? steps[playhead.position()]?.end ?? Infinity : now;
   }
 
-  const [sentence, following] = [run.sentence(), nextSentenceAt(run, place)];
+  const [sentence, following] = [playhead.sentence(), nextSentenceAt(playhead, place)];
   const waitMs = sentence && following < Infinity ? readingMs(sentence.words) : LEAP_MS;
   if (readMs + ms < waitMs) return now;
   // A run without an end must not use up its time in one leap.

@@ -67,7 +67,7 @@ export function offersOf(scene, run, soon) {
   const ready = scene.actors.filter(({ id }) => isAction(acts[id][0]));
 
   // A reader who has had their own run is only asked to watch the story.
-  if (run.runBeforeStory()) return { acts, signed: [], optional: scene.actors };
+  if (run.navigation.runBeforeStory()) return { acts, signed: [], optional: scene.actors };
 
   const optional = ready.filter((me) => me !== next && onlyAsksAgain(scene, moment, me));
   const storyMove = story && !preview ? findStoryMove(scene, run, story, later) : undefined;

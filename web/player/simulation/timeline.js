@@ -54,7 +54,7 @@ export function playRun(scene, seed, clicks, until = Infinity, earlier, known = 
 const toStep = (next) => (next === "handle" ? next : "do");
 
 /**
- * A run, as far as it has been simulated. The methods are in the order of their twins in
+ * A run, as far as it has been simulated. The methods are roughly in the order of their twins in
  * crates/simulation/src/timeline.rs.
  */
 export class Timeline {
@@ -461,9 +461,9 @@ export class Timeline {
   }
 
   /**
-   * Lets an actor do everything it can do now. A rule reads only its own actor's state, so no other
-   * actor can do anything new. Before a scene opens, an actor whose first values are still open
-   * does nothing.
+   * Lets an actor do everything it can do now. Where timers run, this also updates its waits, and
+   * those of all actors whose rules look at the registers of others. Before a scene opens, an actor
+   * whose first values are still open does nothing.
    * @param {Actor} me
    */
   #settle(me) {

@@ -1,0 +1,27 @@
+/**
+ * Computes the preview: a later moment of its story that a slide shows until anything happens.
+ *
+ * @import { Scene, Timeline } from "../types.js"
+ */
+import { endOf, telling } from "../simulation/story_timing.js";
+import { playRun } from "../simulation/timeline.js";
+import { justAfter, justBefore } from "./instants.js";
+
+/**
+ * The time at which a click leaves the preview, or 0 if there is none. A story rests at the end of
+ * a beat, not just before it, so even a link shows that the reader has yet to see its beginning.
+ * @param {Scene} scene
+ */
+export const previewTime = ({ stories: [story], preview }) =>
+  (story && preview ? justBefore(endOf(story, preview)) : 0);
+
+/**
+ * The story at the time of its preview.
+ * @param {Scene} scene
+ * @param {Timeline} [played] the timeline of an earlier call with the same protocol
+ */
+export function playPreview(scene, played) {
+  const clicks = telling(scene);
+  const now = previewTime(scene);
+  return { seed: 0, clicks, played: played ?? playRun(scene, 0, clicks, justAfter(now)), now };
+}
