@@ -7,7 +7,6 @@ import { build } from "esbuild";
 import { minify } from "terser";
 import { READERS, targetOf } from "./browsers.js";
 import { DIAGRAM_KINDS } from "./diagram_kinds.js";
-import { SHORT_NAMES } from "./short_names.js";
 import { splitPlayer } from "./split_player.js";
 
 const [, , folder] = process.argv;
@@ -38,7 +37,7 @@ const { outputFiles } = await build({
   write: false,
 });
 
-const player = await splitPlayer({ ...options, ...SHORT_NAMES });
+const player = await splitPlayer(options);
 const playerFiles = player.map(([name, text]) => ({ path: `${folder}/player/${name}`, text }));
 
 await mkdir(`${folder}/player`, { recursive: true });
