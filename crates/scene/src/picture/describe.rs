@@ -18,7 +18,7 @@ pub fn picture_alt_text(picture: &Picture) -> String {
         return description.to_string();
     }
 
-    let words = &*picture.words();
+    let words = picture.words();
     let mut sentences = vec![describe_cast_and_messages(picture)];
 
     if let Some(cluster) = picture.cluster() {

@@ -149,7 +149,7 @@ impl<'a> SceneProblem<'a> {
 
     /// Returns the run that reaches the goal, or violates the claim, that the scene names in
     /// `find`.
-    pub fn requested_run<'f>(self, finding: &'f Finding) -> Option<&'f [Move]> {
+    pub fn requested_run(self, finding: &Finding) -> Option<&[Move]> {
         let claim = self.play.search().query()?.claim;
         match &finding.counterexample {
             Some(broken) if broken.violation == Violation::Claim(claim) => Some(&broken.moves),
