@@ -226,9 +226,8 @@ impl<'a> Solver<'a> {
                 &raw.does[ineffective],
             )));
         }
-        if self.real_timing.is_some() {
+        if self.duration_of_timed_clicks(parsed).is_some() {
             // The clicks were spread over the beat's duration, which was its only condition.
-            assert!(matches!(parsed.until[..], [Until::Time(_)]));
             return Ok(());
         }
 
@@ -255,13 +254,20 @@ impl<'a> Solver<'a> {
         // What is still pending from before happens first, so that interventions find actors idle.
         self.take_immediate_steps()?;
 
-        // If actors act by themselves, clicks can be placed at times within the beat's duration.
-        let is_click = |intervention: &Intervention| matches!(intervention, Intervention::Click(_));
-        let clicks_are_timed = self.config.drive == Drive::Auto && beat.does.iter().all(is_click);
-        match beat.until[..] {
-            [Until::Time(ms)] if clicks_are_timed => self.play_for_duration(&beat.does, ms),
-            _ => self.apply_interventions(&beat.does),
+        match self.duration_of_timed_clicks(beat) {
+            Some(ms) => self.play_for_duration(&beat.does, ms),
+            None => self.apply_interventions(&beat.does),
         }
+    }
+
+    /// Returns the duration of a beat whose clicks are placed at times within it. That is possible
+    /// if actors act by themselves, and the beat has nothing but clicks and a duration.
+    fn duration_of_timed_clicks(&self, beat: &ParsedBeat) -> Option<u32> {
+        let [Until::Time(ms)] = beat.until[..] else {
+            return None;
+        };
+        let is_click = |intervention: &Intervention| matches!(intervention, Intervention::Click(_));
+        (self.config.drive == Drive::Auto && beat.does.iter().all(is_click)).then_some(ms)
     }
 
     /// Plays up to each item of a beat's `until`, in the order in which they are written.
