@@ -71,7 +71,7 @@ pub struct Deck {
     pub settings: Settings,
     /// The slides in order; there is at least one.
     pub slides: Vec<Slide>,
-    /// The scenes that only hidden slides show.
+    /// The scenes that hidden slides show. A visible slide may show one of them, too.
     pub hidden_scenes: BTreeSet<String>,
     /// The line at the bottom of every slide; may be empty.
     pub footer: Caption,

@@ -363,8 +363,8 @@ export class Run {
     return played.at(now);
   }
 
-  // The page reaches the private parts only through these members, so that it cannot leave a change
-  // half done. Each is explained where it is implemented.
+  // These members pass on what the page needs of the private parts. Each is explained where it is
+  // implemented.
 
   get seed() { return this.#recording.seed; }
   get clicks() { return this.#recording.clicks; }

@@ -1,7 +1,7 @@
 /**
  * Turns a seed and timed clicks into a run, like crates/simulation/src/timeline.rs. There is one
  * queue, ordered by time in whole milliseconds and then by sequence number. This module uses no
- * clock and no random numbers.
+ * clock, and only the random numbers that the page carries.
  *
  * @import { Actor, Choice, Click, Due, Duration, Ending, Envelope, Happening, Moment, Pending,
  *   Scene, Trigger, Verdict, What } from "../types.js"
@@ -164,7 +164,7 @@ export class Timeline {
    */
   #resume(earlier, known) {
     const until = this.#clicks[this.#nTold + known].at;
-    // Nothing is known about the time after a fault, so a run that ended in one cannot go on.
+    // Nothing is known about the time after an error, so a run that ended in one cannot go on.
     if (earlier.stopped && earlier.stopped.at <= until) return false;
 
     const events = earlier.events.filter(({ at }) => at <= until);

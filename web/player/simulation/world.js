@@ -7,7 +7,7 @@
  *   World } from "../types.js"
  *
  * @typedef {(scene: Scene, event: Happening, about: any) => Happening | undefined} Step adds to an
- *   event what it does to its actor, or returns undefined if it is impossible
+ *   event what it changes, or returns undefined if it is impossible
  */
 import { effect, members, value } from "./evaluate.js";
 import { describeStep } from "./step_sentence.js";
@@ -297,7 +297,7 @@ function duplicateMessage(_, event, envelope) {
   return event;
 }
 
-/** What each step does to an actor. @type {Record<What, Step>} */
+/** What each step does. @type {Record<What, Step>} */
 const STEPS = {
   deliver: deliverMessage,
   handle: performNextActivity,

@@ -62,7 +62,7 @@ const OPAQUE: f64 = 1.0;
 pub struct Slides {
     /// The slides that are not hidden, in order.
     pub visible: Vec<Slide>,
-    /// The scenes that only hidden slides show.
+    /// The scenes that hidden slides show. A visible slide may show one of them, too.
     pub hidden_scenes: BTreeSet<String>,
 }
 

@@ -36,6 +36,9 @@
 //!
 //! # Where to read on
 //!
+//! A storyboard asks for a layout with `arrange_picture`, in `storyboard/arrange.rs`. For most
+//! pictures, that leads here:
+//!
 //! 1. [`needs`] measures what a picture and its neighbouring slides have to show.
 //! 2. [`lanes`] tries each [`scale`] until the lanes fit into a *plan*, which gives each actor a
 //!    *cell* that is large enough on all those slides. Start reading there.
@@ -220,7 +223,8 @@ impl Layout {
         self.actor_centre(actor) + self.card(actor).badge
     }
 
-    /// Returns the area of an actor with its values, and with its panel if it has one.
+    /// Returns the area of an actor with its values, and with its panel if it has one. Its speech
+    /// bubble is left out.
     pub fn whole_rect(&self, actor: Actor) -> Rect {
         let own = self.actor_rect_without_bubble(actor);
         match self.shapes.row(actor) {

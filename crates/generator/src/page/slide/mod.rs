@@ -248,7 +248,8 @@ impl<'r, 'deck> SlidePage<'r, 'deck> {
         has_button.then(|| last_step_url(previous.slide, previous.scene))
     }
 
-    /// Returns where Next leads, if the slide has that button.
+    /// Returns where Next leads: to the following slide if this one has that button, and from the
+    /// last slide always to the next deck.
     fn next_url(self) -> Option<String> {
         match self.renderer.deck.slides.get(self.index + 1) {
             Some(following) => self.slide.navigation.next.then(|| following.page.clone()),
