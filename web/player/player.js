@@ -11,8 +11,8 @@
  * For example, when the reader clicks a client in the picture:
  *
  * 1. input.js calls `run.click({ what: "act", actor: 0 })`.
- * 2. playback/run.js adds that click to the run, has simulation/timeline.js compute the events that
- *    follow from it, and reports the change.
+ * 2. If the story's next step is that click, playback/run.js plays it. Otherwise it adds the click
+ *    to the run, and simulation/timeline.js computes what follows. It then reports the change.
  * 3. `Page.draw` derives a state, which includes the sentence "Client asks.", and each part of the
  *    page draws itself from that.
  * 4. clock.js lets time pass, and draws the page again for each frame until the run comes to rest.

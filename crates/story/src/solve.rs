@@ -61,7 +61,8 @@ pub type LivenessViolation = (ClaimId, Vec<Step>);
 /// Finds the run of a story. Returns its beats and the `eventually` claim that it refutes, if any,
 /// or `None` after reporting errors to `reader`.
 ///
-/// Unless `run_continues` after the story, the last beat also delivers the remaining messages.
+/// Unless `run_continues` after the story, the last beat also delivers the remaining messages. It
+/// does not if it has a duration, or if the story refutes an `eventually` claim.
 pub fn find_run_for_story(
     story: &[RawBeat],
     config: RunConfig<'_>,
@@ -193,7 +194,7 @@ impl<'a> Solver<'a> {
         added.expect("steps are only ever appended")
     }
 
-    /// A measure of the work done so far: all steps, including those that searches have discarded.
+    /// A rough measure of the work so far: the steps played, also those that searches discarded.
     pub fn n_steps_played(&self) -> usize {
         self.n_steps_played
     }

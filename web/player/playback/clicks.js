@@ -2,6 +2,12 @@
  * Turns a reader's click into a move, and finds out where that leads: to the next step of the
  * story, or to a run of the reader's own.
  *
+ * A reader who clicks what the story would do next should get the author's sentence for it. But
+ * comparing clicks is not enough: after the same click, the story may go on to lose a message,
+ * which the reader has not asked for. So `countMatchingBeats` simulates the click by itself until
+ * nothing moves, and compares the effects. For example, if a click on an acceptor makes it vote and
+ * a learner count that vote, and the story has one sentence for each, the click plays both.
+ *
  * @import { Act, Actor, Click, Happening, Moment, Scene, Story, Timeline } from "../types.js"
  * @import { Activity } from "../simulation/offers.js"
  *
@@ -54,6 +60,8 @@ export function moveFor(scene, moment, me, activity) {
  * @type {(scene: Scene, run: PlayedRun, now: number, moves: Move[]) => Click[]}
  */
 export function addMoves(scene, { seed, clicks, played }, now, moves) {
+  // A run that follows the story begins with the click that leaves it; see recording.js. If that
+  // click is still to come, the reader leaves the story now instead.
   const isInStory = now > 0 && clicks[0]?.what === "leave" && now < clicks[0].at;
   /** @type {Click[]} */
   const before = isInStory ? [{ ...clicks[0], at: now }] : clicks.filter(({ at }) => at <= now);
@@ -70,6 +78,7 @@ export function addMoves(scene, { seed, clicks, played }, now, moves) {
     : attempt(() => !!apply(scene, moment.world, what, me, { rule, nth }), () => true));
   if (other || !isAction(what) || isPossible(played.at(now))) return at(justAfter(now));
 
+  // The click has come too early. Look ahead for the arrival that makes it possible.
   const { latencyMs, travelMs } = scene.constants;
   const unclicked = playRun(scene, seed, before, now + 2 * (latencyMs.most + travelMs));
   const arrival = unclicked.events.find((it) => it.at > now && it.me === me &&
@@ -103,6 +112,7 @@ export function countMatchingBeats(scene, story, run, beat, moves) {
   // A click must not have to wait for a remark.
   if (!eventsOf(story, run.played, beat + 1).length) return 0;
 
+  // Only a trial that comes to rest, and in which every move has an effect, can be compared.
   const alone = playRun(scene, 0, addMoves(scene, run, now, moves), now);
   alone.advance(Infinity, WORK_MAX);
   if (!alone.rests || alone.cut || alone.idle.length) return 0;

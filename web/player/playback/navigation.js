@@ -55,7 +55,10 @@ export class Navigation {
     return this.#playhead.phase === "own" && this.#playhead.plays;
   }
 
-  /** Plays the next step, or jumps to the outcome of a run that plays. Returns whether it did. */
+  /**
+   * Plays the next step, or jumps to the outcome if the reader's own run is playing. Returns
+   * whether it did.
+   */
   next() {
     const step = this.upcoming();
     if (!step) return false;

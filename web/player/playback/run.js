@@ -116,8 +116,9 @@ export class Run {
   }
 
   /**
-   * Makes some moves at the same moment. If the story's next steps do just that, they are played.
-   * Otherwise the run branches from the moment that is shown. Returns whether they have an effect.
+   * Makes some moves at the same moment. If the story's next steps do just that, they are played,
+   * with the exceptions below. Otherwise the run branches from the moment that is shown. Returns
+   * whether the moves have an effect.
    * @param {...Move} moves
    */
   make(...moves) {

@@ -574,7 +574,8 @@ export class Timeline {
 }
 
 /**
- * Whether all messages from and to an actor have been handled. Only then may a click end its wait.
+ * Whether all messages from and to an actor have been handled. In the `step` drive, only then may
+ * a click end its wait.
  * @type {(moment: Pick<Moment, "world" | "flying">, me: Actor) => boolean}
  */
 export const isQuiet = ({ world, flying }, me) =>
