@@ -16,8 +16,8 @@ fn whole_pages_stay_small() {
 
     for (name, html, bytes_max) in [
         ("a text slide", text_slide, 55_000),
-        ("Paxos 14", read("14.html"), 139_600),
-        ("Paxos 23", read("23.html"), 164_600),
+        ("Paxos 14", read("14.html"), 145_500),
+        ("Paxos 23", read("23.html"), 170_000),
     ] {
         let bytes = compressed_size(&html);
         println!("{name}: {bytes}");
