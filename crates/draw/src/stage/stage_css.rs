@@ -58,13 +58,15 @@ pub(crate) fn picture_size_css(layout: &Layout, footer: i32) -> String {
 }
 
 /// Returns the CSS rules that align values without a colour to the right, whatever the player
-/// writes there. Where `--end` has no value, the transform is invalid and they stay centred.
+/// writes there. Where `--end` has no value, they stay centred. That takes a translation by 0,
+/// because WebKit keeps the previous transform of a text when it becomes `none`.
+///
 /// Values that are check marks get their rules, too.
 pub(crate) fn value_alignment_css(picture: &Picture, layout: &Layout) -> String {
     let mut style = String::from(
         "[data-role] .chip+text{transform-box:fill-box;\
-         transform:translate(calc(var(--end) - 50%))}\
-         [data-role] [data-fill]>.chip+text{transform:none}",
+         transform:translate(calc(var(--end,50%) - 50%))}\
+         [data-role] [data-fill]>.chip+text{transform:translate(0)}",
     );
     let mut actors = picture.cast().actors();
     if actors.any(|actor| picture.check_mark_register(actor).is_some()) {
