@@ -39,10 +39,10 @@
 //! A storyboard asks for a layout with `arrange_picture`, in `storyboard/arrange.rs`. For most
 //! pictures, that leads here:
 //!
-//! 1. [`needs`] measures what a picture and its neighbouring slides have to show.
-//! 2. [`lanes`] tries each [`scale`] until the lanes fit into a *plan*, which gives each actor a
+//! 1. `needs` measures what a picture and its neighbouring slides have to show.
+//! 2. `lanes` tries each `scale` until the lanes fit into a *plan*, which gives each actor a
 //!    *cell* that is large enough on all those slides. Start reading there.
-//! 3. `assemble` puts the picture's own cards, which [`figure`] lays out, into these cells.
+//! 3. `assemble` puts the picture's own cards, which `figure` lays out, into these cells.
 //! 4. `route` adds the wires. Actors of one lane that send to each other are *peers*, and are
 //!    joined by arcs or stand in a circle.
 //!

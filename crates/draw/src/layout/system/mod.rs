@@ -1,4 +1,4 @@
-//! Places the services of a [`System`](scene::picture::wiring::system::System) in their columns.
+//! Places the services of a `System` in their columns.
 //!
 //! On a phone the columns become rows. So lengths are measured *along* the way from one column to
 //! the next, and *across* it. `column` spreads the actors of one column across the picture, this
