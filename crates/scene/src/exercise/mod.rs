@@ -1,6 +1,6 @@
 //! Exercises: a question that an author describes once, and its variants with their answers.
 //!
-//! [`keys`] parses the table and [`resolve`] checks it against the protocol. `verify::exercise`
+//! `keys` parses the table and [`resolve`] checks it against the protocol. `verify::exercise`
 //! generates states and solves them. `scene::run::variants` turns these into answers, reasons and
 //! runs, and `picture::exercise` into scenes that can be drawn.
 

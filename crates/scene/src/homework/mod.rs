@@ -1,10 +1,10 @@
 //! Turns a dare with the key `homework` into a version for each student, and grades the links
 //! that students hand in.
 //!
-//! - Setting it: [`task`] defines the versions, and `renumber` makes them. This file checks the
+//! - Setting it: `task` defines the versions, and `renumber` makes them. This file checks the
 //!   keys, and proves for each version that it can be done.
 //! - Grading it: [`hand_in`] decodes a link, once `wrappers` has undone what mail did to it.
-//!   [`replay`] makes its moves, and [`grade`] does both for a whole class.
+//!   `replay` makes its moves, and [`grade`] does both for a whole class.
 
 pub mod grade;
 pub mod hand_in;

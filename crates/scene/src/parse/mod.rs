@@ -11,17 +11,17 @@
 //! ```
 //!
 //! The cast has to name roles of Paxos, `start` has to click an actor of that cast, and `fill` has
-//! to name one of the client's registers. So the table is first read into a [`RawScene`], which
+//! to name one of the client's registers. So the table is first read into a `RawScene`, which
 //! checks only the types of the values. A `SceneParser` then resolves the keys in this order:
 //!
 //! 1. `conflicts` reports the keys that this `SceneKind` cannot have. If the scene has a story but
 //!    no protocol, `script` writes one.
 //! 2. `cast_keys` and [`picture_keys`] give the actors and their still picture.
-//! 3. `setup` builds the play, with its [`options`] and its [`switches`]. This already runs the
+//! 3. `setup` builds the play, with its [`options`] and its `switches`. This already runs the
 //!    protocol: `play/narration.rs` calls the solver, [`story::solve`], to find the story's run.
 //! 4. `picture_kind`, `view_keys` and `emphasis_keys` choose what the picture shows.
 //! 5. `callout_keys`, `arrows` and `question_keys` resolve the keys of single sentences.
-//! 6. [`numbers`] builds the scene again for each combination of numbers that readers may choose.
+//! 6. `numbers` builds the scene again for each combination of numbers that readers may choose.
 //!
 //! Parsing goes on after an error wherever it can, so that authors see many errors at once. A
 //! function returns `None` only if it has nothing to build on, and the reason has been reported.

@@ -1,7 +1,7 @@
 //! Reads the rules of a protocol as an audience does.
 //!
-//! [`code`] cleans up one line, [`writer`] one rule, and [`group`] the rules for one message or
-//! action. [`tracer`] finds out which of their lines an event has run.
+//! [`code`] cleans up one line, `writer` one rule, and [`group`] the rules for one message or
+//! action. `tracer` finds out which of their lines an event has run.
 
 pub mod code;
 pub mod group;

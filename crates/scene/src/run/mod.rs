@@ -3,7 +3,7 @@
 //!
 //! - [`search_results`] builds each [`Run`]. For that, the [`Play`] turns steps into a story, and
 //!   [`verdict`] judges it, with the values that `deciding_values` finds.
-//! - [`guess`], [`dare`] and [`variants`] give the answers to guesses, dares and exercises.
+//! - `guess`, `dare` and [`variants`] give the answers to guesses, dares and exercises.
 //! - [`endings`] and [`random_runs`] click at random, to find what else readers may see.
 //! - [`link`] writes a run as text, and reads it back.
 
