@@ -77,8 +77,8 @@ impl Storyboard<'_> {
         (draw(&usual), is_tall_better.then(|| draw(&tall)))
     }
 
-    /// Draws the moment that a cover shows where scripts do not run, if there is one.
-    pub fn draw_poster(&self) -> Option<String> {
+    /// Arranges and paints the poster. [`Storyboard::draw_poster`] keeps the result.
+    pub(crate) fn paint_poster(&self) -> Option<String> {
         let frame = &self.poster()?.frame;
         // `cover.css` hides the panels on the page, too.
         let layout = self.arrange(&frame.picture, BESIDE_PANEL).without_panels();

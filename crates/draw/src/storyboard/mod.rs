@@ -92,6 +92,7 @@ pub struct Storyboard<'a> {
     key_frames: OnceLock<Vec<KeyFrame>>,
     preview: OnceLock<Option<KeyFrame>>,
     poster: OnceLock<Option<Poster>>,
+    poster_svg: OnceLock<Option<String>>,
     /// At most one for each viewport. There are only a handful, so a list is enough.
     layouts: Mutex<Vec<(Viewport, Arc<Layout>)>>,
 }
@@ -119,6 +120,7 @@ impl<'a> Storyboard<'a> {
             key_frames: OnceLock::new(),
             preview: OnceLock::new(),
             poster: OnceLock::new(),
+            poster_svg: OnceLock::new(),
             layouts: Mutex::default(),
         }
     }
@@ -184,6 +186,12 @@ impl<'a> Storyboard<'a> {
         self.poster
             .get_or_init(|| find_poster(&self.scene))
             .as_ref()
+    }
+
+    /// Draws the moment that a cover shows where scripts do not run, if there is one. The slide,
+    /// the handout and the exports all show the same SVG, so it is painted only once.
+    pub fn draw_poster(&self) -> Option<String> {
+        self.poster_svg.get_or_init(|| self.paint_poster()).clone()
     }
 
     /// Returns the text alternative of a frame, or with `None` that of the opening. If the author
