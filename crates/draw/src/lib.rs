@@ -18,7 +18,7 @@
 //! 1. The scene's [`storyboard`] replays the story, and keeps the moment after each sentence.
 //! 2. [`layout`] places the actors and the wire between them, once for the whole run.
 //! 3. [`frame`] places what this moment adds, the arrow and its label, in the room that is left.
-//! 4. [`stage`] paints the actors and all frames into the SVG of a slide. [`still`] paints frames
+//! 4. [`stage`] paints the actors and all frames into the SVG of a slide. `still` paints frames
 //!    for paper and exports, and [`animation`] as a picture that moves by itself.
 //!
 //! Read the modules in that order. The painters share the single [`parts`] of a picture, and

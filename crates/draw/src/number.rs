@@ -6,7 +6,7 @@ use std::ops::{Add, Div, Mul, Neg, Sub};
 /// A length relative to another one, most often to the font size.
 ///
 /// A picture is measured once and then tried at several sizes, so most lengths start out relative.
-/// They cannot be mixed with units until [`Percent::of`] has said what they are relative to.
+/// They cannot be mixed with units until `Percent::of` has said what they are relative to.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Percent(pub i32);
 

@@ -17,7 +17,7 @@
 //!     <template>                                          the frames of the story
 //! ```
 //!
-//! `staged` places the frames in one viewport, [`stage_css`] writes the rules that switch layouts,
+//! `staged` places the frames in one viewport, `stage_css` writes the rules that switch layouts,
 //! and [`for_player`] describes the result for the script.
 
 pub mod for_player;

@@ -14,7 +14,7 @@
 //! frames are not kept: they are trees of SVG elements, and a long deck would hold all its
 //! pictures twice.
 //!
-//! [`crate::stage`] paints a storyboard for a slide, [`crate::still`] for paper, and
+//! [`crate::stage`] paints a storyboard for a slide, `still.rs` for paper, and
 //! [`crate::animation`] as a picture that moves by itself.
 
 mod arrange;
