@@ -24,7 +24,7 @@
 //! - The first visible slide is `index.html`. Apart from that, hiding a slide renames no page.
 //! - An invalid number or flag is reported, and the rest of its row is still checked.
 //!
-//! [`slide_table`] parses the table, [`row_order`] numbers its rows, [`slide_scenes`] finds their
+//! [`slide_table`] parses the table, `row_order` numbers its rows, [`slide_scenes`] finds their
 //! scenes, and [`crate::caption`] renders a cell.
 
 mod cards;

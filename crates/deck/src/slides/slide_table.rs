@@ -65,7 +65,7 @@ impl CaptionPart {
 
 impl JoinedTable {
     /// Parses the table of the deck that has these files. The table keeps its errors and warnings
-    /// for [`Self::report`], because it has several users, and only one of them should report them.
+    /// for `report`, because it has several users, and only one of them should report them.
     pub fn parse(source: &Arc<Source>, files: &BTreeMap<String, Vec<u8>>) -> JoinedTable {
         let mut diagnostics = Diagnostics::new();
         let schema = SlideSchema::for_deck(files);

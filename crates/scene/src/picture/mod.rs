@@ -352,7 +352,7 @@ impl Picture {
         self.options().is_scripted
     }
 
-    /// Whether the actors are drawn as a [`System`] of services.
+    /// Whether the actors are drawn as a system of services.
     pub fn shows_system(&self) -> bool {
         self.shared.system.is_some()
     }

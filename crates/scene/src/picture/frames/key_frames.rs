@@ -28,7 +28,7 @@
 //!
 //! # Where to read on
 //!
-//! Start at [`build_key_frames`]. [`super::resting`] chooses the messages, and [`super::overlay`]
+//! Start at [`build_key_frames`]. `resting.rs` chooses the messages, and [`super::overlay`]
 //! finds what is drawn across several actors. The package `draw` then positions each frame.
 
 use crate::cast::Actor;

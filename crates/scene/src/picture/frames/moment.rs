@@ -1,5 +1,5 @@
-//! Turns a scene into what is visible at one moment of its run: colours, values, messages,
-//! outlines and walls, and their description in words. `draw` places all that.
+//! The view of a picture that is drawn: its actors at one moment, with the messages, outlines and
+//! walls of that moment. The package `draw` places all that.
 
 use crate::cast::Actor;
 use crate::picture::flight::Flight;

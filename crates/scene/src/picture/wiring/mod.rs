@@ -1,7 +1,7 @@
 //! Decides which actors a picture connects, and whether they form a system of services.
 //!
-//! [`channels`] reads from a protocol who may send to whom. [`Connections`] combines that with what
-//! runs have shown and what the author has chosen. [`system`] arranges the result in columns.
+//! `channels` reads from a protocol who may send to whom. [`Connections`] combines that with what
+//! runs have shown and what the author has chosen. `system` arranges the result in columns.
 
 pub(crate) mod channels;
 pub(crate) mod system;
@@ -110,7 +110,7 @@ pub(super) fn shows_system(scene: &ParsedScene, seen: &ActorPairs) -> bool {
     })
 }
 
-/// Returns whether a scene is a [`System`] if every `send` statement of its protocol is used. The
+/// Returns whether a scene is a `System` if every `send` statement of its protocol is used. The
 /// looks of roles depend on this, and are chosen before there are runs. The picture may decide
 /// otherwise, if no run reaches one of these statements.
 pub fn describes_system(scene: &ParsedScene) -> bool {
