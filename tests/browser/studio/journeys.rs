@@ -319,7 +319,7 @@ pub async fn shows_a_counterexample_offline(browser: &mut Browser) {
     editor.wait_until_saved().await;
     editor.wait_for_text(".checks", "problem").await;
     editor.click_on(".checks").await;
-    let step = "3. server 1 lends the lock to client 1.";
+    let step = "3. server lends the lock to client 1.";
     editor.wait_for_text("dialog .problem", step).await;
     discard_network_errors(browser).await;
 }
