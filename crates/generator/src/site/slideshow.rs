@@ -65,8 +65,7 @@ fn remove_questions(deck: &mut Deck, scenes: &[Scene]) {
     let mut story_scenes = BTreeSet::new();
     for scene in scenes {
         let Some(play) = scene.play() else { continue };
-        let is_game = play.search().query().is_some_and(|query| query.is_dare);
-        if !is_game && scene.parsed.exercise.is_none() {
+        if !play.search().is_dare() && scene.parsed.exercise.is_none() {
             story_scenes.insert(&scene.parsed.name);
         }
     }

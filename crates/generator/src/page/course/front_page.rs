@@ -22,8 +22,7 @@ use tera::Value;
 const MS_PER_MINUTE: u64 = 60_000;
 
 impl PageRenderer<'_> {
-    /// Builds the deck's card for the front page. `featured`
-    /// is the scene to animate.
+    /// Builds the deck's card for the front page. `featured` is the scene to animate.
     pub fn build_front_page_card(&self, featured: Option<&Storyboard<'_>>) -> Card {
         let settings = &self.deck.settings;
         let words = &self.templates.words;
