@@ -504,6 +504,9 @@ pub struct Options {
     /// The folder of translations inside `content`, if the usual one is that of another table.
     #[arg(skip)]
     pub own_translations: Option<String>,
+    /// The name of the running command, if that can take a table. Hints repeat it.
+    #[arg(skip)]
+    pub table_command: Option<&'static str>,
     /// A folder of custom templates, which override the built-in ones by name [default:
     /// templates, if it exists]
     #[arg(long, global = true, value_name = "DIR")]

@@ -2,6 +2,7 @@
 
 use crate::cli::arguments::Options;
 use crate::cli::failure::Failure;
+use crate::cli::fs::missing_scenes::warn_about_missing_scenes;
 use crate::cli::fs::output::{OutputChanges, OutputKind, StagedOutput};
 use crate::cli::terminal::print::{
     eprint_escaped, print_diagnostics, print_note, print_unless_quiet, print_warning,
@@ -103,6 +104,8 @@ pub fn build_and_report(
     reader: &DeckReader<'_>,
     decks: Option<&[SiteDeck]>,
 ) -> Result<Site, Failure> {
+    warn_about_missing_scenes(options, reader);
+
     let mut diagnostics = Diagnostics::new();
     let mut progress = ProgressLine::new(options, VerdictFilter::Uncached);
     let site = site::build(
@@ -127,7 +130,7 @@ pub fn print_if_build_failed(failure: &Failure) {
 
 /// Says how the columns of the table are read, unless they have our own names.
 pub fn print_column_uses(options: &Options, reader: &DeckReader<'_>) {
-    let table = reader.table(words::DEFAULT_LANGUAGE);
+    let table = reader.original_table();
     if let Some(line) = table.and_then(|table| table.describe_columns()) {
         print_note(options, &line);
     }

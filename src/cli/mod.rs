@@ -30,7 +30,7 @@ use crate::cli::render::pdf::print_deck_to_pdf;
 use crate::cli::render::picture::export_scene_picture;
 use crate::cli::render::screen::{ScreenFormat, export_for_screen};
 use crate::cli::terminal::print::{
-    eprint_styled, print_bytes, print_diagnostics, print_unless_quiet, print_warning,
+    eprint_styled, print_bytes, print_diagnostics, print_unless_quiet,
 };
 use crate::cli::terminal::progress::{ProgressLine, VerdictFilter};
 use clap::FromArgMatches;
@@ -52,6 +52,9 @@ use workspace::starter::{Lesson, embedded_lessons};
 /// The compact reference of all formats.
 const FORMATS_REFERENCE: &str = include_str!("../../docs/llms.txt");
 
+/// The commands that take a table.
+const TABLE_COMMANDS: [&str; 6] = ["build", "watch", "check", "zip", "pdf", "pptx"];
+
 /// Runs the command that the process was started with. Exit codes: 0 success, 1 errors in the
 /// content, 2 wrong usage, 3 a system error. `content` is the deck about Paxos, and `lessons`
 /// contains the other decks that `synod new` can copy.
@@ -71,7 +74,11 @@ pub fn run(content: &'static Dir<'static>, lessons: &'static Dir<'static>) -> Ex
 
     let is_given = |option| matches.value_source(option) == Some(ValueSource::CommandLine);
     let table = subcommand.take_table();
-    let options = &fs::locate::locate_deck(&cli.options, table, is_given("content"));
+    let name = matches.subcommand_name().unwrap_or("build");
+    let options = &Options {
+        table_command: TABLE_COMMANDS.into_iter().find(|command| *command == name),
+        ..fs::locate::locate_deck(&cli.options, table, is_given("content"))
+    };
     if let Some((files, extension)) = subcommand.export_files()
         && let Err(failure) = export_file::settle_name(options, files, extension, is_given("out"))
     {
@@ -79,10 +86,6 @@ pub fn run(content: &'static Dir<'static>, lessons: &'static Dir<'static>) -> Ex
     }
     if was_started_by_double_click(options) {
         return report_and_get_exit_code(commands::welcome::serve_welcome_page(options, &lessons));
-    }
-    let name = matches.subcommand_name().unwrap_or("build");
-    if let Some(hint) = fs::missing_scenes::missing_scenes_hint(options, name) {
-        print_warning(options, &hint);
     }
     report_and_get_exit_code(run_subcommand(subcommand, options, &lessons, command))
 }

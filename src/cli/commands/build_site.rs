@@ -306,6 +306,8 @@ fn read_series_inputs(
 fn options_for_series_deck(options: &Options, deck: &DeckFolder) -> Options {
     let mut options = locate::options_for_deck(options, &deck.content);
     options.out.push(&deck.name);
+    // A course lists its lessons itself, so hints about naming a table do not apply.
+    options.table_command = None;
     options
 }
 

@@ -3,6 +3,7 @@
 use crate::cli::arguments::Options;
 use crate::cli::build::{build_and_report, read_build_inputs};
 use crate::cli::failure::Failure;
+use crate::cli::fs::missing_scenes::warn_about_missing_scenes;
 use crate::cli::terminal::print::{print_bytes, print_unless_quiet};
 use diagnostic::{Diagnostic, Diagnostics, Severity, Span, report};
 use generator::site::{self, BuildOptions, DeckReader, Inputs};
@@ -82,9 +83,12 @@ pub fn check_deck_as_json(options: &Options) -> Result<(), Failure> {
         Err(failure)
     })?;
 
+    let reader = DeckReader::new(&inputs);
+    warn_about_missing_scenes(options, &reader);
+
     let mut diagnostics = Diagnostics::new();
     let site = site::build(
-        &DeckReader::new(&inputs),
+        &reader,
         None,
         &mut |_| ControlFlow::Continue(()),
         &mut diagnostics,

@@ -225,6 +225,7 @@ async fn list_lessons(State(state): State<ServerState>) -> Response {
                 content: entry.path().join("content"),
                 table: None,
                 own_translations: None,
+                table_command: None,
                 templates: None,
                 out: PathBuf::new(),
                 quiet: true,

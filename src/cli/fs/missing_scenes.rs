@@ -1,39 +1,38 @@
 //! Tells the author of a table that was written for the Paxos deck how to get its pictures.
 
 use crate::cli::arguments::Options;
-use crate::cli::fs::files::read_deck_without_images;
 use crate::cli::fs::locate::DEFAULT_FOLDER;
-use crate::cli::terminal::print::shell_quote;
+use crate::cli::terminal::print::{print_warning, shell_quote};
 use deck::columns::SlideColumn;
-use deck::slides::RawSlide;
-use generator::site::is_slide_table;
+use deck::slides::{RawSlide, list_raw_slides};
+use generator::site::DeckReader;
+use generator::site::read::files::find_table_file;
 use std::path::Path;
-use workspace::parsed::SlideTable;
 use workspace::slice::SCENES_FILE;
 use workspace::starter::PAXOS_LESSON;
 
 /// The classes by which captions name the roles of Paxos. A client or a server is in any talk.
 const PAXOS_ROLES: [&str; 3] = ["proposer", "acceptor", "learner"];
-/// The commands that take a table.
-const TABLE_COMMANDS: [&str; 6] = ["build", "watch", "check", "zip", "pdf", "pptx"];
-/// A larger table is not one lesson, and parsing it once more would slow down its build.
+/// A larger table is not one lesson, and looking through its rows would slow down its build.
 const TABLE_BYTES_MAX: usize = 100_000;
 
-/// Returns a hint if a table has no scenes, but seems to be written for those of the deck in the
-/// current folder, or for those of the built-in lesson.
-pub fn missing_scenes_hint(options: &Options, command: &str) -> Option<String> {
-    if !TABLE_COMMANDS.contains(&command) || has_scenes(&options.content) {
+/// Warns if a table has no scenes, but seems to be written for those of the deck in the current
+/// folder, or for those of the built-in lesson.
+pub fn warn_about_missing_scenes(options: &Options, reader: &DeckReader<'_>) {
+    if let Some(hint) = missing_scenes_hint(options, reader) {
+        print_warning(options, &hint);
+    }
+}
+
+fn missing_scenes_hint(options: &Options, reader: &DeckReader<'_>) -> Option<String> {
+    let command = options.table_command?;
+    let content = &reader.inputs().content;
+    let file = find_table_file(content, "slides")?;
+    if has_scenes(&options.content) || content.files[&file].len() > TABLE_BYTES_MAX {
         return None;
     }
-    let content = read_deck_without_images(options).ok()?.content;
-    let mut tables = content
-        .files
-        .iter()
-        .filter(|(name, _)| is_slide_table(name));
-    if tables.any(|(_, bytes)| bytes.len() > TABLE_BYTES_MAX) {
-        return None;
-    }
-    let SlideTable { file, rows } = SlideTable::parse(&content)?;
+    let table = reader.original_table()?;
+    let rows = list_raw_slides(&table);
     let has_column = |column| rows.iter().any(|row| row.non_empty_cell(column).is_some());
 
     let table = options

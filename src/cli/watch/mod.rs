@@ -16,6 +16,7 @@ use crate::cli::failure::Failure;
 use crate::cli::fs::disk;
 use crate::cli::fs::files;
 use crate::cli::fs::locate;
+use crate::cli::fs::missing_scenes::warn_about_missing_scenes;
 use crate::cli::fs::output;
 use crate::cli::render::previews;
 use crate::cli::search_thread::SearchThread;
@@ -97,7 +98,7 @@ pub fn watch_and_serve_with_callback(
     // Build before announcing the address, so that the first visitor finds a deck there.
     watcher.set_paths(&watch.list_watched_paths());
     watch.rebuild_if_changed();
-    print_column_uses(options, &DeckReader::new(watch.workspace.inputs()));
+    watch.print_hints_about_table();
     let _ = print_unless_quiet(
         options,
         &format!("watching {}; {address}\n", options.deck_path().display()),
@@ -149,6 +150,13 @@ struct Watch<'a> {
 type WarningKey = (String, String);
 
 impl Watch<'_> {
+    /// Says what a build says about the table. That is done once, and not after every change.
+    fn print_hints_about_table(&self) {
+        let reader = DeckReader::new(self.workspace.inputs());
+        warn_about_missing_scenes(self.options, &reader);
+        print_column_uses(self.options, &reader);
+    }
+
     fn list_watched_paths(&self) -> Vec<PathBuf> {
         let mut paths = locate::input_paths(self.options);
         // Another command may add the speaker's notes to the output folder.

@@ -135,13 +135,19 @@ impl<'a> DeckReader<'a> {
         self.load_table_once(language).table
     }
 
+    /// Returns the table that a build of the original deck reads, whichever language that is in.
+    pub fn original_table(&self) -> Option<Rc<JoinedTable>> {
+        match self.unchecked_settings() {
+            Some(settings) => self.table(&settings.language),
+            None => self.table(words::DEFAULT_LANGUAGE),
+        }
+    }
+
     /// Returns the title of the deck. Returns `None` if there is no deck, or if `deck.toml` is
     /// invalid, which a build reports.
     pub fn title(&self) -> Option<String> {
-        let ignored = &mut Diagnostics::new();
-        let source = load_optional_file(&self.inputs.content, "deck.toml", ignored);
-        let mut settings = settings::parse_deck_settings(&source, &[], &[], ignored)?;
-        self.fill_in_title(&mut settings, ignored);
+        let mut settings = self.unchecked_settings()?;
+        self.fill_in_title(&mut settings, &mut Diagnostics::new());
         Some(settings.title).filter(|title| !title.is_empty())
     }
 
@@ -191,6 +197,13 @@ impl<'a> DeckReader<'a> {
 
         settings.translate(translation);
         Some(settings)
+    }
+
+    /// Parses `deck.toml` and ignores its errors, so the templates are not needed.
+    fn unchecked_settings(&self) -> Option<Settings> {
+        let ignored = &mut Diagnostics::new();
+        let source = load_optional_file(&self.inputs.content, "deck.toml", ignored);
+        settings::parse_deck_settings(&source, &[], &[], ignored)
     }
 
     /// Takes the title from the table of slides, unless the settings have one.
