@@ -11,8 +11,9 @@ use support::browser::engine::{self, Browser, CHROMIUM, Scripts};
 use support::watch_process::WatchProcess;
 
 const N_SAVES: usize = 40;
-/// The time between two saves, unless a change takes longer to appear.
-const PAUSE: Duration = Duration::from_millis(400);
+/// The time between two saves, unless a change takes longer to appear. The whole deck is rebuilt
+/// after each, and a save that comes before that has finished would have to wait for it.
+const PAUSE: Duration = Duration::from_millis(1500);
 /// The caption that each save replaces.
 const CAPTION: &str = "Save 0.";
 /// When the page began to load, in milliseconds since 1970.
