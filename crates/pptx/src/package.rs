@@ -71,7 +71,7 @@ pub fn write(presentation: &Presentation) -> io::Result<Vec<u8>> {
     package.finish(presentation)
 }
 
-/// Returns whether [`write`] made this file, and no program has changed its slides since.
+/// Returns whether [`write()`] made this file, and no program has changed its slides since.
 pub fn is_unchanged(file: &[u8]) -> bool {
     let check = || -> io::Result<bool> {
         let mut archive = ZipArchive::new(Cursor::new(file))?;

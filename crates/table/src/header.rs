@@ -167,7 +167,7 @@ fn count_column_names(line: &str, separator: char, columns: &[Column]) -> usize 
     cells.filter(|cell| is_column_name(cell, columns)).count()
 }
 
-/// Returns the highest [`count_column_names`] over all separators.
+/// Returns the highest `count_column_names` over all separators.
 pub fn count_column_names_with_best_separator(line: &str, columns: &[Column]) -> usize {
     let separators = OTHER_SEPARATORS.into_iter().chain(['\t']);
     separators

@@ -46,7 +46,7 @@ const CHECKSUM_DIGITS: usize = 8;
 /// The cached results of a deck's searches.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct ResultCache {
-    /// The results, by [`cache_key`].
+    /// The results, by `cache_key`.
     pub facts: BTreeMap<String, SearchResult>,
 }
 

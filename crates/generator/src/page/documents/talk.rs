@@ -17,7 +17,7 @@ use std::collections::BTreeMap;
 /// The file name of the overview.
 const OVERVIEW: &str = "overview.html";
 
-/// Returns whether a page from [`PageRenderer::render_presenter_page`] was rendered with speaker
+/// Returns whether a page from `PageRenderer::render_presenter_page` was rendered with speaker
 /// notes.
 pub fn page_includes_speaker_notes(page: &[u8]) -> bool {
     memchr::memmem::find(page, br#""hasNotes":true"#).is_some()

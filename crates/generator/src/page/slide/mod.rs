@@ -10,7 +10,7 @@
 //! - its own print version, and links to slides 14 and 16.
 //!
 //! This module collects these into the variables of `templates/page.html`. A deck may have its own
-//! copy of that template, so the variables keep their names; [`SlideContext`] explains each.
+//! copy of that template, so the variables keep their names; `SlideContext` explains each.
 //!
 //! The finished page gets a content security policy that allows only its own scripts and styles,
 //! by their hashes. So nothing that slips through in an author's text can run.

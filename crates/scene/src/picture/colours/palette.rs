@@ -368,7 +368,7 @@ pub(crate) fn contains_word(text: &str, word: &str) -> bool {
     find_word(text, word).is_some()
 }
 
-/// Returns the offset at which [`contains_word`] finds a word.
+/// Returns the offset at which `contains_word` finds a word.
 pub fn find_word(text: &str, word: &str) -> Option<usize> {
     if word.trim().is_empty() {
         return None;
