@@ -125,6 +125,17 @@ pub struct Timeline {
     is_in_story: bool,
 }
 
+/// An actor that waits for a timed action.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct RunningTimer {
+    /// The actor.
+    pub actor: ActorId,
+    /// When it began to wait, in milliseconds.
+    pub start_ms: u32,
+    /// When it acts, unless something cancels the timer.
+    pub end_ms: u32,
+}
+
 /// Pending events, ordered by time in milliseconds and then by sequence number.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 struct EventQueue {
@@ -363,6 +374,18 @@ impl Timeline {
         self.queue.entries.is_empty()
     }
 
+    /// Lists the timers that are running.
+    pub fn running_timers(&self) -> Vec<RunningTimer> {
+        let timers = self.timers.iter_with_actors();
+        timers
+            .map(|(actor, &((end_ms, _), start_ms))| RunningTimer {
+                actor,
+                start_ms,
+                end_ms,
+            })
+            .collect()
+    }
+
     /// Applies a click. Returns `false` if it has no effect.
     pub fn apply_click(&mut self, config: RunConfig<'_>, action: ClickAction) -> EvalResult<bool> {
         let step = match action {
@@ -451,20 +474,13 @@ impl Timeline {
             .map(|flying| flying.id)
     }
 
-    /// Returns what an actor would do if it were clicked now. With [`Drive::Step`], a click can
-    /// also start a timed action, once no message from or to the actor is in flight.
+    /// Returns what an actor would do if it were clicked now.
     pub fn activity_on_click(
         &self,
         config: RunConfig<'_>,
         actor: ActorId,
     ) -> EvalResult<Option<Activity>> {
-        let concerns = |envelope: &Envelope| envelope.from == actor || envelope.to == actor;
-        let inboxes = self.world.actors.iter().flat_map(|actor| &actor.inbox);
-        let is_quiet = !self.world.flying.iter().chain(inboxes).any(concerns);
-
-        self.world.next_activity(config.rules, actor, |trigger| {
-            is_triggered_by_click(config.drive, trigger, is_quiet)
-        })
+        activity_on_click(config, &self.world, actor)
     }
 
     /// Returns the options that a reader has when clicking an actor now.
@@ -737,8 +753,23 @@ impl Timeline {
     }
 }
 
+/// Returns what an actor would do if it were clicked in a world. With [`Drive::Step`], a click can
+/// also start a timed action, once no message from or to the actor is in flight.
+pub fn activity_on_click(
+    config: RunConfig<'_>,
+    world: &World,
+    actor: ActorId,
+) -> EvalResult<Option<Activity>> {
+    let concerns = |envelope: &Envelope| envelope.from == actor || envelope.to == actor;
+    let inboxes = world.actors.iter().flat_map(|actor| &actor.inbox);
+    let is_quiet = !world.flying.iter().chain(inboxes).any(concerns);
+    world.next_activity(config.rules, actor, |trigger| {
+        is_triggered_by_click(config.drive, trigger, is_quiet)
+    })
+}
+
 /// Whether a rule is an action `after` some time.
-fn is_timed_action(rule: &Rule) -> bool {
+pub fn is_timed_action(rule: &Rule) -> bool {
     matches!(rule.trigger, Trigger::Action { after: Some(_), .. })
 }
 

@@ -91,6 +91,12 @@ impl<T> Timers<T> {
         self.running.values().map(|(_, data)| data)
     }
 
+    /// Iterates over the same, each with its actor.
+    pub fn iter_with_actors(&self) -> impl Iterator<Item = (ActorId, &T)> {
+        let running = self.running.iter();
+        running.map(|((actor, _), (_, data))| (*actor, data))
+    }
+
     /// Stops an actor's timer for an action. Returns its occurrence number and its data.
     pub fn stop(&mut self, actor: ActorId, rule: usize) -> Option<(u32, T)> {
         self.running.remove(&(actor, rule))

@@ -209,6 +209,11 @@ impl SequenceNumbers {
         }
     }
 
+    fn has_any_from(&self, from: ActorId) -> bool {
+        let row = self.next.chunks(self.n_actors).nth(usize::from(from.0));
+        row.is_some_and(|row| row.iter().any(|next| *next > 0))
+    }
+
     fn take_next(&mut self, from: ActorId, to: ActorId) -> u32 {
         let index = usize::from(from.0) * self.n_actors + usize::from(to.0);
         let number = self.next[index];
@@ -311,6 +316,11 @@ impl World {
             counts: MessageCounts::default(),
             is_silent: false,
         })
+    }
+
+    /// Returns whether an actor has ever sent a message.
+    pub fn has_sent(&self, actor: ActorId) -> bool {
+        self.carried.has_any_from(actor)
     }
 
     /// Applies a step. Returns `None` if it is impossible: the message is not in flight, or the

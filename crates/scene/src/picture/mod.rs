@@ -161,6 +161,15 @@ impl Picture {
         }
     }
 
+    /// Returns a snapshot as the page shows it while it plays: with all parts of this picture, also
+    /// those that are hidden at the moment.
+    pub fn while_playing(&self, snapshot: &Picture) -> Picture {
+        let mut playing = snapshot.clone();
+        playing.state.drive = self.state.drive;
+        playing.state.bubbles.clone_from(&self.state.bubbles);
+        playing
+    }
+
     /// Like [`Picture::snapshot`], but keeps the sequence diagram, and shows it up to `time_ms`.
     fn snapshot_with_history(&self, play: &Play, world: &World, time_ms: u32) -> Picture {
         let mut snapshot = self.snapshot(play, world, time_ms);

@@ -9,6 +9,6 @@ pub mod line;
 pub mod printer;
 pub(crate) mod relation;
 pub mod trace;
-pub(crate) mod tracer;
+pub mod tracer;
 pub mod values;
 mod writer;

@@ -20,7 +20,7 @@ use std::collections::BTreeMap;
 const NAMED_VALUES_LENGTH_MAX: usize = 30;
 
 /// Traces an event that happens in the world `before`. Returns `None` if no rule is for it.
-pub(crate) fn trace_event(play: &Play, before: &World, event: &Event) -> Option<Trace> {
+pub fn trace_event(play: &Play, before: &World, event: &Event) -> Option<Trace> {
     let rules = play.rules();
     let outcome = &event.outcome;
     let me = outcome.actor;

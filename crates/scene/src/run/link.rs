@@ -15,6 +15,7 @@
 
 use crate::play::Play;
 use protocol::evaluate::ActionChoice;
+use protocol::format::format_machine_readable;
 use protocol::program::Trigger;
 use protocol::value::ActorId;
 use simulation::fault::{FAULTS, Fault, FaultTarget};
@@ -71,6 +72,35 @@ pub fn parse_run_from_url(address: &str) -> Option<RunLink> {
 pub fn encode_run(seed_index: usize, clicks: &[Click]) -> String {
     let words: Vec<String> = clicks.iter().map(encode_click).collect();
     format!("{seed_index}/{}", words.join("."))
+}
+
+/// Returns the check with which a link ends: a few letters that depend on what every actor holds.
+/// `checkOf` in `web/player/simulation/link.js` computes the same from the same JSON.
+pub fn compute_check(play: &Play, world: &World) -> String {
+    const RADIX: u32 = 36;
+
+    let mut states = Vec::new();
+    for state in &world.actors {
+        let mut entries = vec![serde_json::Value::Bool(state.alive)];
+        for value in state.registers.iter() {
+            entries.push(format_machine_readable(play.program(), play.cluster(), value).into());
+        }
+        states.push(entries);
+    }
+    let json = serde_json::Value::from(states).to_string();
+    let mut sum = json.chars().fold(7, |sum, letter| {
+        (sum * 31 + u32::from(letter)) % RADIX.pow(4)
+    });
+
+    let mut digits = String::new();
+    while sum > 0 || digits.is_empty() {
+        digits.insert(
+            0,
+            char::from_digit(sum % RADIX, RADIX).expect("it is a digit"),
+        );
+        sum /= RADIX;
+    }
+    digits
 }
 
 /// Encodes a click without its time.

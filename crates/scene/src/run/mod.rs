@@ -3,10 +3,12 @@
 //!
 //! - [`search_results`] builds each [`Run`]. For that, the [`Play`] turns steps into a story, and
 //!   [`verdict`] judges it, with the values that `deciding_values` finds.
+//! - [`conclusion`] says how a run has ended, in the protocol's words.
 //! - `guess`, `dare` and [`variants`] give the answers to guesses, dares and exercises.
 //! - [`endings`] and [`random_runs`] click at random, to find what else readers may see.
 //! - [`link`] writes a run as text, and reads it back.
 
+pub mod conclusion;
 pub(crate) mod dare;
 mod deciding_values;
 pub mod endings;

@@ -5,9 +5,11 @@ use crate::authoring::story_source::{self, Sentence};
 use protocol::format;
 use scene::Scene;
 use scene::exercise::variant::Solution;
+use scene::picture::frames::beats::{PlayedEvent, play_events};
 use scene::picture::labels::message_label;
 use scene::play::Play;
 use scene::run::Run;
+use scene::run::conclusion::find_conclusion;
 use simulation::story_timing::will_be_lost_on_arrival;
 use simulation::world::{Envelope, World};
 use story::record::{BeatScript, phrase_for_event};
@@ -74,23 +76,20 @@ fn strip_tags(html: &str) -> String {
 }
 
 /// Lists each sentence, the events during it, the labelled registers that it changes, and the
-/// messages in flight when it ends; then the answers, with a tick at the right one.
+/// messages in flight when it ends; then what the protocol says about the end of the run, and the
+/// answers, with a tick at the right one.
 pub fn format_transcript(run: &Run) -> String {
     let play = &run.play;
     let mut text = String::new();
     let states = play.story_states();
-
+    let mut end = play.opening().world().clone();
+    let mut earlier = Vec::new();
     for (index, beat) in play.story().beats.iter().enumerate() {
         text.push_str(&format!("{:>2}. {}\n", index + 1, beat.text));
 
-        for event in play.story().events_of_beat(index) {
-            if let Some(description) = describe_event(play.words(), play.rules(), event) {
-                let phrase = match phrase_for_event(play.rules(), event) {
-                    Some(phrase) if !play.is_scripted() => format!("  `{}`", phrase.text),
-                    _ => String::new(),
-                };
-                text.push_str(&format!("      - {description}{phrase}\n"));
-            }
+        for played in play_events(play, index, &mut end, |_| false) {
+            text.extend(format_event(play, &played, &earlier));
+            earlier.push(played);
         }
 
         for entry in states.format_changes(index, &|register| play.has_label(register)) {
@@ -108,6 +107,14 @@ pub fn format_transcript(run: &Run) -> String {
         }
     }
 
+    // Judges are written for runs that have come to rest.
+    if !earlier.is_empty()
+        && end.flying.is_empty()
+        && let Some(conclusion) = find_conclusion(play, &end)
+    {
+        text.push_str(&format!("    ending: {}\n", conclusion.text));
+    }
+
     for answer in &run.answers {
         let sign = match answer.is_right {
             Some(true) => "✓",
@@ -117,6 +124,24 @@ pub fn format_transcript(run: &Run) -> String {
         text.push_str(&format!("    {sign} {}\n", answer.say.value));
     }
     text
+}
+
+/// Returns the line for an event, unless it has no sentence or only repeats an earlier one.
+fn format_event(
+    play: &Play,
+    played: &PlayedEvent<'_>,
+    earlier: &[PlayedEvent<'_>],
+) -> Option<String> {
+    if played.only_repeats(earlier) {
+        return None;
+    }
+
+    let description = describe_event(play.words(), play.rules(), played.event)?;
+    let phrase = match phrase_for_event(play.rules(), played.event) {
+        Some(phrase) if !play.is_scripted() => format!("  `{}`", phrase.text),
+        _ => String::new(),
+    };
+    Some(format!("      - {description}{phrase}\n"))
 }
 
 fn describe_message_in_flight(play: &Play, world: &World, envelope: &Envelope) -> String {

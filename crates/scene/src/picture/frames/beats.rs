@@ -32,7 +32,20 @@ impl<'p> PlayedEvent<'p> {
         other.is_some_and(|other| std::ptr::eq(self.event, other.event))
     }
 
-    fn has_visible_effect(&self, play: &Play) -> bool {
+    /// Returns whether it does nothing, and says only what its actor has already said. A client
+    /// that is served by the first of three replies is not served again by the other two.
+    pub fn only_repeats(&self, earlier: &[PlayedEvent<'_>]) -> bool {
+        let outcome = &self.event.outcome;
+        let says_the_same = |other: &PlayedEvent<'_>| {
+            let other = &other.event.outcome;
+            other.actor == outcome.actor && other.sentence == outcome.sentence
+        };
+        let has_effect = !self.changed.is_empty() || !self.sent.is_empty();
+        !has_effect && !outcome.sentence.is_empty() && earlier.iter().any(says_the_same)
+    }
+
+    /// Returns whether it sends a message, or changes a register that has a label.
+    pub fn has_visible_effect(&self, play: &Play) -> bool {
         let registers = &play.rules().role(self.event.outcome.actor).registers;
         !self.sent.is_empty() || self.changed.iter().any(|id| registers[*id].shown.is_some())
     }
@@ -46,8 +59,19 @@ pub fn play_events<'p>(
     world: &mut World,
     needs_trace: impl Fn(&Event) -> bool,
 ) -> Vec<PlayedEvent<'p>> {
+    let events = play.story().events_of_beat(beat_index);
+    replay_events(play, events, world, needs_trace)
+}
+
+/// Does the same for any events of the scene that begin in `world`.
+pub fn replay_events<'p>(
+    play: &Play,
+    events: &'p [Event],
+    world: &mut World,
+    needs_trace: impl Fn(&Event) -> bool,
+) -> Vec<PlayedEvent<'p>> {
     let mut played = Vec::new();
-    for event in play.story().events_of_beat(beat_index) {
+    for event in events {
         let trace = if needs_trace(event) {
             trace_event(play, world, event)
         } else {
@@ -56,7 +80,7 @@ pub fn play_events<'p>(
 
         let actor = event.outcome.actor;
         let before = world.actors[actor].registers.clone();
-        // This cannot fail: the story has applied the same step to the same world.
+        // This cannot fail: the run has applied the same step to the same world.
         let _ = world.apply(play.rules(), event.step);
         let after = &world.actors[actor].registers;
 

@@ -74,7 +74,7 @@ pub struct KeyFrame {
 }
 
 /// The earlier value of a register.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ReplacedValue {
     /// The actor that has the register.
     pub actor: Actor,
@@ -365,7 +365,7 @@ fn list_changed(before: &Picture, after: &Picture) -> Vec<Actor> {
 }
 
 /// Returns the values of one picture that differ in the next, unless they were empty.
-fn find_replaced_values(before: &Picture, after: &Picture) -> Vec<ReplacedValue> {
+pub(super) fn find_replaced_values(before: &Picture, after: &Picture) -> Vec<ReplacedValue> {
     let mut replaced = Vec::new();
     for actor in after.cast().actors() {
         let old_registers = before.visible_registers(actor);

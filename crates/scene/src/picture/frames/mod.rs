@@ -2,6 +2,7 @@
 //!
 //! Start with [`key_frames`]. It replays the story with [`beats`], lets `resting` choose the
 //! messages to show, and adds an [`overlay`] with [`outlines`] and the `reason` for a refusal.
+//! [`own_run`] does the same for a run that a reader has caused.
 //! [`poster`] chooses the frame for a cover, and [`moment`] is the view of a frame that is drawn.
 
 pub mod beats;
@@ -10,6 +11,7 @@ pub mod moment;
 mod numbering;
 pub mod outlines;
 pub mod overlay;
+pub mod own_run;
 pub mod poster;
 mod reason;
 mod resting;

@@ -200,7 +200,7 @@ impl<'a> OverlayFinder<'a> {
 }
 
 /// Returns the sides of the partition in a world, if a wall can stand between them.
-pub(crate) fn find_partition(picture: &Picture, play: &Play, world: &World) -> Option<Partition> {
+pub fn find_partition(picture: &Picture, play: &Play, world: &World) -> Option<Partition> {
     let is_split_off = |state: &ActorState| state.network == Connectivity::SplitOff;
     if picture.view() == View::Cards || !world.actors.iter().any(is_split_off) {
         return None;
