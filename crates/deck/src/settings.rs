@@ -50,6 +50,8 @@ pub struct Settings {
     pub is_editable: bool,
     /// Whether slides have the stories and guesses of their scenes.
     pub has_stories: bool,
+    /// Whether the build computes all runs of a scene where it can, so that its page only replays.
+    pub bakes_runs: bool,
     /// The names and looks of roles, in the order written.
     pub roles: Vec<RoleSettings>,
     /// The colours and forms of values, in the order written.
@@ -157,6 +159,7 @@ fn parse_settings_table(
     let change = keys.take_bool("change");
     // The key is taken even if it is missing, so that it can be suggested for a misspelt one.
     let has_stories = !keys.contains_key("stories") | keys.take_bool("stories");
+    let bakes_runs = keys.take_bool("bake");
     let address = keys.take_string("address");
     let address = address.map(|address| parse_deck_url(reader, &address));
 
@@ -208,6 +211,7 @@ fn parse_settings_table(
         macros: macros.unwrap_or_default(),
         is_editable: change,
         has_stories,
+        bakes_runs,
         roles,
         values: values
             .map(|(word, entry)| parse_value_setting(word, entry, reader))

@@ -79,6 +79,11 @@ pub fn draw_space_time_diagram(play: &Play, looks: &RoleLooks, story: &[Moment])
     diagram.draw_actor_name_header(looks, None) + &to_inline_svg(svg.into(), looks)
 }
 
+/// Returns the y coordinate of each moment in that diagram, by its time in milliseconds.
+pub fn locate_moments(play: &Play, looks: &RoleLooks, story: &[Moment]) -> BTreeMap<u32, i32> {
+    SpaceTimeDiagram::new(play, looks, story, WIDTH).moment_y
+}
+
 /// The slice of a diagram on one sheet of paper, and the sentences that belong to it.
 pub struct DiagramSlice {
     /// The names and lanes as SVG.

@@ -39,8 +39,20 @@ pub(crate) fn with_style(
     looks: &RoleLooks,
     flight: &Flight,
 ) -> Group {
+    let own_classes = group.get_attributes_mut()["class"].to_string();
+    let classes = list_classes(picture, looks, flight, &own_classes);
+    with_fill(group.set("class", classes), flight.fill)
+}
+
+/// Returns the classes that colour a message, together with those of the part that shows it.
+pub fn list_classes(
+    picture: &Picture,
+    looks: &RoleLooks,
+    flight: &Flight,
+    own_classes: &str,
+) -> String {
     let look = looks.look_of_actor(picture.cast(), flight.from);
-    let mut classes = format!("{} {}", look.class, group.get_attributes_mut()["class"]);
+    let mut classes = format!("{} {own_classes}", look.class);
     if figure::is_solid(picture, look, flight.from) {
         classes += " of-solid";
     }
@@ -50,7 +62,7 @@ pub(crate) fn with_style(
     if flight.weight != Weight::Main {
         classes += " recedes";
     }
-    with_fill(group.set("class", classes), flight.fill)
+    classes
 }
 
 /// Draws the wire of a message: solid up to a percentage of its length, and dashed from there. It

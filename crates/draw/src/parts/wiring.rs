@@ -7,6 +7,7 @@ use crate::parts::card_name;
 use crate::parts::figure::draw_rounded_rect;
 use crate::parts::headings::title_rect;
 use scene::Picture;
+use scene::cast::Actor;
 use scene::diagram::DiagramKind;
 use scene::picture::flight::Flight;
 use svg::node::element::{Group, Path, Text};
@@ -58,7 +59,8 @@ pub(crate) fn draw(
         } else if !is_idle(picture, layout, wire) {
             ("route".to_string(), false)
         } else if staying.contains(&wire) {
-            ("route stays".to_string(), !confuses_arrows(wire, flights))
+            let is_visible = !confuses_arrows(wire.from, wire.to, flights);
+            ("route stays".to_string(), is_visible)
         } else {
             ("route idle".to_string(), purpose == WirePurpose::Opening)
         };
@@ -97,18 +99,18 @@ pub(crate) fn draw(
 }
 
 /// Returns whether a wire lies between two opposite arrows, or leads across the arcs between peers.
-/// `web/player/draw/stage.js` hides the same ones.
-fn confuses_arrows(wire: &Connection, flights: &[Flight]) -> bool {
+/// `web/player/draw/hidden_wires.js` hides the same ones.
+pub fn confuses_arrows(from: Actor, to: Actor, flights: &[Flight]) -> bool {
     let has_arrow = |ends| {
         flights
             .iter()
             .any(|flight| (flight.from, flight.to) == ends)
     };
-    let is_third_line = has_arrow((wire.from, wire.to)) && has_arrow((wire.to, wire.from));
+    let is_third_line = has_arrow((from, to)) && has_arrow((to, from));
 
     let joins_peers = |flight: &Flight| flight.from.role == flight.to.role;
     let is_among_peers = !flights.is_empty() && flights.iter().all(joins_peers);
-    is_third_line || (is_among_peers && wire.from.role != wire.to.role)
+    is_third_line || (is_among_peers && from.role != to.role)
 }
 
 /// Returns whether a wire shows who talks to whom even while no message is on it.

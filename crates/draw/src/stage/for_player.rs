@@ -42,7 +42,31 @@ pub struct PictureData {
     /// The markup of the different layers. The picture has them in a template, from which
     /// the player copies them, so that no script has to parse a text as markup.
     #[serde(skip)]
-    pub parts: Vec<String>,
+    pub parts: Parts,
+}
+
+/// Pieces of markup, each only once.
+#[derive(Debug, Default)]
+pub struct Parts {
+    indices: BTreeMap<String, usize>,
+    markup: String,
+}
+
+impl Parts {
+    /// Adds a part unless it is known, and returns its index.
+    pub(super) fn add(&mut self, part: &Group) -> usize {
+        let next = self.indices.len();
+        let entry = self.indices.entry(markup::serialize_for_script(part));
+        *entry.or_insert_with_key(|markup| {
+            self.markup.push_str(markup);
+            next
+        })
+    }
+
+    /// Returns all of them, in the order of their indices.
+    pub fn markup(&self) -> &str {
+        &self.markup
+    }
 }
 
 /// The places of everything in one viewport. Lengths are in the units of the picture.
@@ -121,7 +145,7 @@ impl PictureData {
         let involved = story.iter().map(|frame| list_ids(&frame.involved, &actors));
 
         let mut layouts = BTreeMap::new();
-        let mut parts = Vec::new();
+        let mut parts = Parts::default();
         for staged in viewports {
             let layout = describe_layout(picture, play, looks, staged, &mut parts);
             layouts.insert(staged.class, layout);
@@ -145,7 +169,7 @@ fn describe_layout(
     play: &Play,
     looks: &RoleLooks,
     staged: &Staged,
-    parts: &mut Vec<String>,
+    parts: &mut Parts,
 ) -> PlayerLayout {
     let layout = &staged.layout;
     let is_game = play.drive().has_manual_delivery() && !picture.is_exercise();
@@ -216,26 +240,16 @@ fn describe_tally(picture: &Picture, tally: &Tally) -> TallyData {
 }
 
 /// Adds the layers of a frame to `parts`, and returns their indices there.
-fn describe_frame(frame: &Frame, is_game: bool, parts: &mut Vec<String>) -> BTreeMap<Layer, usize> {
+fn describe_frame(frame: &Frame, is_game: bool, parts: &mut Parts) -> BTreeMap<Layer, usize> {
     let mut indices = BTreeMap::new();
     for (&layer, group) in &frame.layers {
         // The player draws diagrams itself, and the messages of a game wait in its queues.
         let is_drawn_by_player = layer == Layer::Diagram || (is_game && layer == Layer::Messages);
         if !is_drawn_by_player {
-            indices.insert(layer, add_part(parts, group));
+            indices.insert(layer, parts.add(group));
         }
     }
     indices
-}
-
-/// Adds a part unless it is known, and returns its index.
-fn add_part(parts: &mut Vec<String>, part: &Group) -> usize {
-    let markup = markup::serialize_for_script(part);
-    if let Some(index) = parts.iter().position(|known| *known == markup) {
-        return index;
-    }
-    parts.push(markup);
-    parts.len() - 1
 }
 
 fn note_row(layout: &Layout) -> Rect {

@@ -18,23 +18,32 @@
 //! ```
 //!
 //! `staged` places the frames in one viewport, `stage_css` writes the rules that switch layouts,
-//! and [`for_player`] describes the result for the script.
+//! and [`for_player`] describes the result for the script. For a page that only replays, [`poses`]
+//! and [`tokens`] also paint the actors and the messages of every later moment.
 
 pub mod for_player;
+pub mod poses;
+mod spoken_name;
 mod stage_css;
 mod staged;
+pub mod tokens;
 
 use crate::geometry::{ORIGIN, Rect, Size};
 use crate::layout::viewport::{BESIDE_PANEL, TALL, Viewport, WIDE};
 use crate::parts::drawing::Drawing;
 use crate::parts::{figure, shape_parts};
 use crate::stage::for_player::PictureData;
+use crate::stage::poses::{PaintedPoses, Pose};
 use crate::stage::stage_css::VIEW_BOX_SIDE;
 use crate::stage::staged::{SlideMoments, Staged, stage_picture};
+use crate::stage::tokens::{MovingMessage, PaintedTraffic, paint_traffic};
 use crate::storyboard::Storyboard;
 use crate::style::look::RoleLooks;
 use crate::to_inline_svg;
 use scene::Picture;
+use scene::picture::frames::key_frames::KeyFrame;
+use scene::play::Play;
+use std::collections::BTreeMap;
 use svg::node::element::{Group, SVG};
 
 /// The viewports of a page, each with the class of the parts that belong to it.
@@ -74,26 +83,57 @@ pub struct ArrangementStyle {
 /// Draws the picture of a slide. On a wide screen, it is lower by `caption_height`, which a long
 /// caption takes.
 pub fn draw_slide_picture(storyboard: &Storyboard<'_>, caption_height: i32) -> SlidePicture {
-    let moments = SlideMoments::new(storyboard);
+    let moments = SlideMoments::new(storyboard, &[]);
     let stage = Stage::new(storyboard, &moments, caption_height);
     let play = storyboard.scene().play();
-    let data = play.map(|play| {
-        PictureData::new(
-            stage.picture,
-            play,
-            stage.looks,
-            moments.story,
-            &stage.views,
-        )
-    });
+    let data = play.map(|play| stage.describe_for_player(play, &moments));
+    stage.into_picture(data)
+}
 
-    let [wide, beside, tall] = &stage.views;
-    SlidePicture {
-        wide: stage.style_to_resize(wide),
-        beside: stage.style_to_rearrange(beside),
-        tall: stage.style_to_rearrange(tall),
-        svg: stage.into_svg(data.as_ref()),
-        data,
+/// What the runs of a baked slide show, apart from the frames of its story.
+#[derive(Clone, Copy)]
+pub struct Footage<'a> {
+    /// More frames. Each layout has them after those of the story.
+    pub frames: &'a [KeyFrame],
+    /// The looks of the actors.
+    pub poses: &'a [Pose],
+    /// The lists of messages that are visible together.
+    pub traffic: &'a [Vec<MovingMessage>],
+}
+
+/// The picture of a baked slide.
+#[derive(Debug)]
+pub struct ReplayPicture {
+    /// The picture, whose template also has the parts of all frames and messages.
+    pub picture: SlidePicture,
+    /// The poses.
+    pub poses: PaintedPoses,
+    /// The messages, by the class of each layout.
+    pub traffic: BTreeMap<&'static str, PaintedTraffic>,
+}
+
+/// Draws the same picture for a page that replays, and paints all that its runs show.
+pub fn draw_picture_for_replay(
+    storyboard: &Storyboard<'_>,
+    caption_height: i32,
+    footage: Footage<'_>,
+) -> ReplayPicture {
+    let moments = SlideMoments::new(storyboard, footage.frames);
+    let stage = Stage::new(storyboard, &moments, caption_height);
+    let play = storyboard.scene().play().expect("a baked scene plays");
+    let mut data = stage.describe_for_player(play, &moments);
+
+    let mut traffic = BTreeMap::new();
+    for view in &stage.views {
+        let drawing = Drawing::new(stage.picture, stage.looks, &view.layout);
+        let painted = paint_traffic(drawing, view.bounds, footage.traffic, &mut data.parts);
+        traffic.insert(view.class, painted);
+    }
+    let layouts = stage.views.each_ref().map(|view| &*view.layout);
+    ReplayPicture {
+        poses: poses::paint_poses(stage.picture, stage.looks, layouts, footage.poses),
+        picture: stage.into_picture(Some(data)),
+        traffic,
     }
 }
 
@@ -124,6 +164,21 @@ impl<'a> Stage<'a> {
         }
     }
 
+    fn describe_for_player(&self, play: &Play, moments: &SlideMoments<'_>) -> PictureData {
+        PictureData::new(self.picture, play, self.looks, moments.story, &self.views)
+    }
+
+    fn into_picture(self, data: Option<PictureData>) -> SlidePicture {
+        let [wide, beside, tall] = &self.views;
+        SlidePicture {
+            wide: self.style_to_resize(wide),
+            beside: self.style_to_rearrange(beside),
+            tall: self.style_to_rearrange(tall),
+            svg: self.into_svg(data.as_ref()),
+            data,
+        }
+    }
+
     /// Returns the style of the layout whose positions are already in the picture's attributes.
     fn style_to_resize(&self, view: &Staged) -> ArrangementStyle {
         ArrangementStyle {
@@ -151,7 +206,7 @@ impl<'a> Stage<'a> {
         if let Some(data) = data
             && let Some(end) = svg.rfind("</svg>")
         {
-            let template = format!("<template><svg>{}</svg></template>", data.parts.concat());
+            let template = format!("<template><svg>{}</svg></template>", data.parts.markup());
             svg.insert_str(end, &format!("<foreignObject>{template}</foreignObject>"));
         }
         svg

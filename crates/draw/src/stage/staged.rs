@@ -25,6 +25,8 @@ pub(super) struct SlideMoments<'a> {
     preview: Option<&'a KeyFrame>,
     /// The moment after each sentence.
     pub story: &'a [KeyFrame],
+    /// The moments of readers' own runs, if the page replays those.
+    more: &'a [KeyFrame],
 }
 
 /// The picture of a slide in one viewport.
@@ -39,7 +41,7 @@ pub(super) struct Staged {
     pub footer: i32,
     /// What the page shows before any script runs.
     pub layers: Layers,
-    /// What the player shows when the slide opens, and after each sentence.
+    /// What the player shows when the slide opens, after each sentence, and at any other moments.
     pub frames: Vec<Frame>,
 }
 
@@ -50,11 +52,12 @@ pub(super) struct Layers {
 }
 
 impl<'a> SlideMoments<'a> {
-    pub fn new(storyboard: &'a Storyboard<'_>) -> SlideMoments<'a> {
+    pub fn new(storyboard: &'a Storyboard<'_>, more: &'a [KeyFrame]) -> SlideMoments<'a> {
         let scene = storyboard.scene();
         SlideMoments {
             opening: OpeningMoment::of(scene),
             preview: storyboard.preview(),
+            more,
             story: if scene.picture.is_exercise() {
                 &[]
             } else {
@@ -88,12 +91,16 @@ pub(super) fn stage_picture(
         frames.push(place(key_frame.into()));
     }
 
+    // The picture has the same size whether or not the page replays.
+    let footer = footer_height(&frames, bounds);
+    frames.extend(moments.more.iter().map(|frame| place(frame.into())));
+
     Staged {
         class,
         is_phone: viewport.is_tall,
         layout,
         bounds,
-        footer: footer_height(&frames, bounds),
+        footer,
         layers,
         frames,
     }
