@@ -342,6 +342,321 @@ actions: Array<[string, boolean]>, };
 export type ExportFormat = "zip" | "single";
 
 /**
+ * All runs of a slide. Actors are given by their ids, and times are in milliseconds of a run.
+ */
+export type Film = {
+/**
+ * The opening of each seed, then the story if there is one, and then the reader's runs.
+ */
+runs: Array<FilmRun>,
+/**
+ * The actors.
+ */
+actors: Array<FilmActor>,
+/**
+ * The looks that actors can have.
+ */
+poses: Array<PaintedPose>,
+/**
+ * The states of the picture, apart from its messages.
+ */
+views: Array<FilmView>,
+/**
+ * All messages.
+ */
+messages: Array<FilmMessage>,
+/**
+ * The ways in which they are shown.
+ */
+sightings: Array<Sighting>,
+/**
+ * The lists of those that are visible together.
+ */
+traffic: Array<Array<number>>,
+/**
+ * What the slide says.
+ */
+lines: Array<FilmLine>,
+/**
+ * For each actor, the notice after a click that does nothing.
+ */
+notices: Array<Array<string>>,
+/**
+ * The places in each layout, by the class of its parts.
+ */
+layouts: { [key in string]: FilmLayout },
+/**
+ * The time of each moment in the story's diagram, and its y coordinate there.
+ */
+diagramRows: Array<[number, number]>,
+/**
+ * The beat at whose end the slide asks its question. It is 0 for the opening.
+ */
+ask: number,
+/**
+ * Whether actors act by themselves, and not only when they are clicked.
+ */
+isAutomatic: boolean,
+/**
+ * How long a message takes to cross the picture.
+ */
+travelMs: number, };
+
+/**
+ * An actor.
+ */
+export type FilmActor = {
+/**
+ * Its name in the attributes of the picture.
+ */
+written: string,
+/**
+ * What its poses change.
+ */
+slots: Array<Slot>, };
+
+/**
+ * A click that leads out of a run.
+ */
+export type FilmExit = {
+/**
+ * The time at which it takes effect.
+ */
+at: number,
+/**
+ * The actor that is clicked.
+ */
+actor: number,
+/**
+ * The number of the story's next beats that do the same.
+ */
+beats?: number,
+/**
+ * The index of the run that it leads to otherwise.
+ */
+run?: number, };
+
+/**
+ * The places in one layout.
+ */
+export type FilmLayout = {
+/**
+ * For each frame, the index of each of its layers among the parts of the picture.
+ */
+frames: Array<{ [key in Layer]?: number }>,
+/**
+ * The wires on which messages move.
+ */
+wires: Array<Array<Point>>,
+/**
+ * The places of each actor.
+ */
+actors: Array<ActorSlots>,
+/**
+ * The font size of tallies.
+ */
+tagLetter: number, };
+
+/**
+ * What the slide says, and what goes with that.
+ */
+export type FilmLine = {
+/**
+ * The index of its sentence in the template `#sentences`. An author's sentence is in the page
+ * already, and the opening has the caption.
+ */
+sentence?: number,
+/**
+ * Why the run does not go on.
+ */
+note?: string,
+/**
+ * Whether it says what has come of the reader's run.
+ */
+isEnding?: boolean,
+/**
+ * Whether the instruction in the caption still applies.
+ */
+followsCaption?: boolean,
+/**
+ * The events to keep in view, each as its actor and the sender of its message, if it has one.
+ */
+events: Array<Array<number>>,
+/**
+ * The rule that goes with it.
+ */
+rule: LineRule, };
+
+/**
+ * A message. It is the same in all runs that send it, so it stays in place when a run branches.
+ */
+export type FilmMessage = {
+/**
+ * Its sender.
+ */
+from: number,
+/**
+ * Its receiver.
+ */
+to: number,
+/**
+ * The number of earlier messages between the two.
+ */
+nth: number,
+/**
+ * The name of its kind in the protocol.
+ */
+name: string,
+/**
+ * Its name for screen readers.
+ */
+spoken: string,
+/**
+ * The attributes that colour it.
+ */
+style: { [key in string]: string }, };
+
+/**
+ * A run, from the moment at which it differs from its parent.
+ */
+export type FilmRun = {
+/**
+ * Its seed and its clicks, as a link has them: `0/1a0.502a1`.
+ */
+link: string,
+/**
+ * The index of the run that it continues.
+ */
+parent?: number,
+/**
+ * The first time that it does not share with that run.
+ */
+start: number,
+/**
+ * Its shots, in order.
+ */
+shots: Array<Shot>,
+/**
+ * The stops of the forward button.
+ */
+steps: Array<FilmStep>,
+/**
+ * When each message in these shots leaves and arrives, by its index.
+ */
+flights: { [key in number]: [number, number] },
+/**
+ * The clicks that lead to other runs, in order.
+ */
+exits: Array<FilmExit>,
+/**
+ * The actor whose click it waits for, unless it has an ending.
+ */
+awaits?: number,
+/**
+ * Whether it has the same result as the story, and so answers the slide's question.
+ */
+endsLikeStory?: boolean, };
+
+/**
+ * What one press of the forward button shows.
+ */
+export type FilmStep = {
+/**
+ * The time from which it is the current step.
+ */
+start: number,
+/**
+ * The time at which it rests.
+ */
+end: number,
+/**
+ * Its number in the story, from 1.
+ */
+beat?: number, };
+
+/**
+ * How many members of a set an actor has collected.
+ */
+export type FilmTally = {
+/**
+ * The actor.
+ */
+actor: number,
+/**
+ * The name of the set.
+ */
+label: string,
+/**
+ * Its size.
+ */
+count: number,
+/**
+ * The size that it has to reach.
+ */
+needed: number, };
+
+/**
+ * The actors at one moment, and all that is drawn around them. Empty lists are left out.
+ */
+export type FilmView = {
+/**
+ * The index of each actor's pose.
+ */
+poses: Array<number>,
+/**
+ * The index of its frame in each layout, unless it has none.
+ */
+frame?: number,
+/**
+ * The letters with which a link to this moment ends.
+ */
+check: string,
+/**
+ * Whether anything has happened.
+ */
+hasBegun: boolean,
+/**
+ * The number of messages in flight.
+ */
+nFlying: number,
+/**
+ * Whom the reader can click.
+ */
+signs: ViewSigns,
+/**
+ * Whom the sentence is about.
+ */
+focus: Focus,
+/**
+ * The wires that a partition or an isolation blocks, as in their attribute `data-between`.
+ */
+cut?: Array<string>,
+/**
+ * The wires that would confuse the arrows of its frame, likewise.
+ */
+hidden?: Array<string>,
+/**
+ * The lists that are too long for their cells: an actor, its register, and all entries.
+ */
+lists?: Array<[number, string, string]>,
+/**
+ * The timers that run down: an actor, and when its wait begins and ends.
+ */
+timers?: Array<[number, number, number]>,
+/**
+ * The progress of sets that the figures do not show.
+ */
+tallies?: Array<FilmTally>,
+/**
+ * The verdicts beside the picture: whether each holds, and its text.
+ */
+judged: Array<[boolean, string]>,
+/**
+ * The value that readers are asked to guess under *Explore*.
+ */
+reveal?: string, };
+
+/**
  * A request for a shortest run in the scene on a page.
  */
 export type FindPathRequest = {
@@ -353,6 +668,23 @@ page: string,
  * The condition that holds at the end of the run.
  */
 condition: Condition, };
+
+/**
+ * The actors that stand out. `web/player/draw/emphasis.js` lifts them, and fades the rest.
+ */
+export type Focus = {
+/**
+ * Those that the sentence points out.
+ */
+look: Array<number>,
+/**
+ * Those whose values have changed during a sentence of the story.
+ */
+changed: Array<number>,
+/**
+ * The others that take part.
+ */
+others: Array<number>, };
 
 /**
  * A key with its value, and the control that changes it.
@@ -485,6 +817,27 @@ name: string,
 title: string, };
 
 /**
+ * The rule that goes with a line.
+ */
+export type LineRule = {
+/**
+ * The index of its card in the template `#rules`.
+ */
+card: number,
+/**
+ * Whether the event on that card is still to come.
+ */
+isPending?: boolean,
+/**
+ * The actor that runs the rule, followed by those that its messages come from and go to.
+ */
+actors: Array<number>,
+/**
+ * Its position among the rules in the source, once it has run.
+ */
+listed?: number, };
+
+/**
  * The event that open pages get after each build.
  */
 export type LiveStatus = {
@@ -590,6 +943,20 @@ scene: string | null,
  * The name of the protocol that the scene plays.
  */
 protocol: string | null, };
+
+/**
+ * An actor as the page shows it at one moment.
+ */
+export type PaintedPose = {
+/**
+ * The contents of each of its slots, or `None` if the attribute is absent.
+ */
+values: Array<string | null>,
+/**
+ * Its name for screen readers: in the wide, the squarish and the tall layout, or once if that
+ * makes no difference.
+ */
+names: Array<string>, };
 
 /**
  * A step of a run.
@@ -1106,6 +1473,30 @@ before: string,
 text: string, };
 
 /**
+ * A stretch of a run: its first millisecond; how many percent of its length it takes to play; the
+ * indices of its view, its traffic and its line; and that of the line about its first event, for
+ * the list of steps.
+ */
+export type Shot = [number, number, number, number, number, number | null];
+
+/**
+ * A message while it is visible.
+ */
+export type Sighting = {
+/**
+ * Its index.
+ */
+message: number,
+/**
+ * What it is doing, as in its attribute `data-state`.
+ */
+state: string,
+/**
+ * How it looks, by the class of each layout.
+ */
+tokens: { [key in string]: Token }, };
+
+/**
  * Something that can be done with a slide.
  */
 export type SlideAction = { "move": number } | "copy" | { "hide": boolean } | "remove" | "add" | { "take": { lesson: string, row: number, } };
@@ -1148,6 +1539,12 @@ hidden: boolean,
  * Whether it has a scene.
  */
 has_scene: boolean, };
+
+/**
+ * Something that changes in a figure: the position of an element in the figure, which is itself
+ * the first, and the name of an attribute. An empty name stands for the element's text.
+ */
+export type Slot = [number, string];
 
 /**
  * A beat of a story.
@@ -1380,6 +1777,52 @@ beat: number | null, };
  * The place where a text is stored. Offsets count the bytes of the decoded text.
  */
 export type TextLocation = { "in": "cell", file: string, row: number, column: string, } | { "in": "string", file: string, offset: number, twins: number, } | { "in": "identifier", file: string, offset: number, } | { "in": "role", role: string, } | { "in": "actor", role: string, number: number, } | { "in": "translation", language: string, original: string, };
+
+/**
+ * How a message looks in one layout. Parts are given by their index in the picture's template.
+ */
+export type Token = {
+/**
+ * The index of its wire.
+ */
+wire: number,
+/**
+ * The part of that wire on which it stays, in percent.
+ */
+range: [number, number],
+/**
+ * The part that moves. It points to the right.
+ */
+mark: number,
+/**
+ * The part that lies on its wire, if it has an arrow.
+ */
+arrow?: number,
+/**
+ * The part that follows it, and the part of the wire on which that stays.
+ */
+label?: [number, number, number], };
+
+/**
+ * The rings and the ▶ of a view.
+ */
+export type ViewSigns = {
+/**
+ * The actors with a ring.
+ */
+ready: Array<number>,
+/**
+ * Those of them that the run does not wait for.
+ */
+optional: Array<number>,
+/**
+ * The one to click next, if the choice matters.
+ */
+lead?: number,
+/**
+ * The index of the notices for the others.
+ */
+notices: number, };
 
 /**
  * The result of the search.

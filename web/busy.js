@@ -2,6 +2,7 @@
  * How every page says that it has settled: it has loaded, and its root has no `data-busy`. Until
  * then, that attribute lists what is still going on. Tests wait for this instead of for a time.
  */
+import { root } from "./root.js";
 
 /**
  * Says whether a task is going on. Each bundle has a copy of this module, so the list is kept only
@@ -10,7 +11,7 @@
  * @param {boolean} isBusy
  */
 export function markBusy(task, isBusy) {
-  const { dataset } = document.documentElement;
+  const { dataset } = root;
   const tasks = dataset.busy?.split(" ") ?? [];
   if (tasks.includes(task) === isBusy) return;
   const busy = (isBusy ? [...tasks, task] : tasks.filter((it) => it !== task)).join(" ");

@@ -43,6 +43,18 @@ export default [
     },
   },
   {
+    // `tests/scripts/replay.test.mjs` also follows the imports of the modules that it shares.
+    files: ["web/replay/**"],
+    rules: {
+      "no-restricted-imports": ["error", {
+        patterns: [{
+          regex: "/(playback|simulation)/",
+          message: "The replayer knows no protocol.",
+        }],
+      }],
+    },
+  },
+  {
     // What plays a run can be read and tested without a page.
     files: ["web/player/{playback,simulation}/**"],
     rules: {

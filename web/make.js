@@ -24,3 +24,9 @@ export function make(name, attributes, ...children) {
   made.append(...children);
   return made;
 }
+
+/**
+ * The rectangle that an element or a range has in the window.
+ * @type {(element: Element | Range) => DOMRect}
+ */
+export const boxOf = (element) => element.getBoundingClientRect();

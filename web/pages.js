@@ -1,12 +1,16 @@
 /**
  * Bundles the scripts of pages into a folder: `node pages.js FOLDER`. esbuild joins the modules,
  * and terser writes the result in fewer letters than esbuild can.
+ *
+ * @import { MinifyOptions } from "terser"
  */
 import { mkdir, writeFile } from "node:fs/promises";
+import { dirname } from "node:path";
 import { build } from "esbuild";
 import { minify } from "terser";
 import { READERS, targetOf } from "./browsers.js";
 import { DIAGRAM_KINDS } from "./diagram_kinds.js";
+import { shortenNames } from "./short_names.js";
 import { splitPlayer } from "./split_player.js";
 
 const [, , folder] = process.argv;
@@ -37,11 +41,19 @@ const { outputFiles } = await build({
   write: false,
 });
 
-const player = await splitPlayer(options);
-const playerFiles = player.map(([name, text]) => ({ path: `${folder}/player/${name}`, text }));
+for (const { path, text } of outputFiles) await write(path, text);
+for (const [name, text] of await splitPlayer("player", options)) {
+  await write(`${folder}/player/${name}`, text);
+}
 
-await mkdir(`${folder}/player`, { recursive: true });
-for (const { path, text } of [...outputFiles, ...playerFiles]) {
-  const { code } = await minify(text, { ecma: 2020, compress: { passes: 2 } });
+const { core, part } = await shortenNames(`${folder}/reader.js`);
+for (const [name, text] of await splitPlayer("replay", options)) {
+  await write(`${folder}/replay/${name}`, text, name === "core.js" ? core : part);
+}
+
+/** @type {(path: string, text: string, more?: MinifyOptions) => Promise<void>} */
+async function write(path, text, more) {
+  const { code } = await minify(text, { ecma: 2020, compress: { passes: 2 }, ...more });
+  await mkdir(dirname(path), { recursive: true });
   await writeFile(path, `${code}\n`);
 }

@@ -1,5 +1,5 @@
 /**
- * Bundles the core of the player and each of its parts separately, so that a page can join those
+ * Bundles the core of a player and each of its parts separately, so that a page can join those
  * that it needs. esbuild can only split code into modules that load each other, and a page is one
  * file. So the core puts what the parts import from it into a list, `globalThis.player`.
  *
@@ -8,20 +8,20 @@
 import { basename, relative, resolve } from "node:path";
 import { build } from "esbuild";
 
-const CORE = "./player/core.js";
 /** An import statement, as esbuild writes it without minifying. */
 const IMPORT = /^import \{([^}]*)\} from ("[^"]+");$/gm;
 
 /**
- * Returns the name and the text of each bundle.
- * @type {(options: BuildOptions) => Promise<[name: string, text: string][]>}
+ * Returns the name and the text of each bundle of the player in a folder.
+ * @type {(folder: string, options: BuildOptions) => Promise<[name: string, text: string][]>}
  */
-export async function splitPlayer(options) {
+export async function splitPlayer(folder, options) {
+  const core = `./${folder}/core.js`;
   const { metafile } =
-    await build({ ...options, entryPoints: [CORE], metafile: true, write: false });
+    await build({ ...options, entryPoints: [core], metafile: true, write: false });
   const { outputFiles: parts } = await build({
     ...options,
-    entryPoints: ["player/parts/*.js"],
+    entryPoints: [`${folder}/parts/*.js`],
     format: "esm",
     minify: false,
     plugins: [leaveOut(Object.keys(metafile.inputs))],
@@ -44,12 +44,12 @@ export async function splitPlayer(options) {
   ]);
 
   const contents = [
-    `import "${CORE}";`,
+    `import "${core}";`,
     ...shared.map((statement, index) => statement.replace(" as ITEM ", ` as item${index} `)),
     `globalThis.player = [${shared.map((_, index) => `item${index}`)}];`,
   ].join("\n");
-  const core = await build({ ...options, stdin: { contents, resolveDir: "." }, write: false });
-  return [["core.js", core.outputFiles[0].text], ...bundles];
+  const whole = await build({ ...options, stdin: { contents, resolveDir: "." }, write: false });
+  return [["core.js", whole.outputFiles[0].text], ...bundles];
 }
 
 /** Imports these modules instead of bundling them. @type {(paths: string[]) => Plugin} */

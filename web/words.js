@@ -1,6 +1,6 @@
 /**
  * The built-in texts of a page in its language, from templates/words/LANGUAGE.toml. The build puts
- * them in front of each bundle as `words`.
+ * them in front of each bundle as `words`. A baked page has them as data, beside its film.
  */
 
 /**

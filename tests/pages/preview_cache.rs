@@ -50,7 +50,7 @@ fn previews_equal_the_full_build_after_every_change() {
         assert_eq!(slides.len(), 1, "{page} after {new}");
         let site = build_or_panic(&deck);
         assert!(
-            slides[page] == *site.all_files()[page],
+            slides[page].contents == *site.all_files()[page],
             "{page} after {new}"
         );
     }

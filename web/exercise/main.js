@@ -3,12 +3,13 @@ import "../older.js";
 import { find } from "../make.js";
 import { pressKept } from "../reader/keys.js";
 import { start } from "../reader/start.js";
+import { startSummary } from "../reader/summary.js";
 import { startTabs } from "../reader/tabs.js";
 import { Exercise } from "./exercise.js";
 
 addEventListener("DOMContentLoaded", () => {
   start();
-  startTabs(() => {});
+  startTabs(() => {}, startSummary);
   // A deck's own page template may have no place for it.
   if (find(".exercise")) new Exercise();
   pressKept();

@@ -6,12 +6,13 @@
  */
 import "../player/simulation/lists.js";
 import { findAll } from "../make.js";
-import { showWhole, writeCells } from "../player/draw/cells.js";
-import { still } from "../player/draw/visible_messages.js";
+import { writeCells } from "../player/draw/cells.js";
+import { still } from "../player/draw/motion.js";
 import { outlinesOf } from "../player/draw/outlines.js";
 import { History } from "../player/draw/sequence_diagram.js";
 import { Stage } from "../player/draw/stage.js";
 import { timersOf } from "../player/draw/timers.js";
+import { showWhole } from "../player/draw/whole_list.js";
 import { wallOf } from "../player/draw/wall.js";
 import { beatAt, endOf, telling } from "../player/simulation/story_timing.js";
 import { playRun } from "../player/simulation/timeline.js";

@@ -2,16 +2,17 @@
  * Restores the tab that the reader chose earlier, and shows only the picture if the address asks
  * for that. This happens before anything is painted, so that nothing jumps.
  */
+import { root } from "../root.js";
 import { stored } from "../stored.js";
 
-if (location.hash.startsWith("#embed")) document.documentElement.dataset.embed = "";
+if (location.hash.startsWith("#embed")) root.dataset.embed = "";
 // The page to read shows only the picture, in the layout that it names.
 const [, bare] = /^synod-bare-(\w+)$/.exec(window.name) || [];
-if (bare) document.documentElement.dataset.bare = bare;
+if (bare) root.dataset.bare = bare;
 // A deck that is one file shows each slide from a string, and has no other pages to link to.
-if (location.href.startsWith("about:srcdoc")) document.documentElement.dataset.single = "";
+if (location.href.startsWith("about:srcdoc")) root.dataset.single = "";
 // The audience's window and the presenter's preview show only the slide.
-if (/^synod-(talk|preview)$/.test(window.name)) document.documentElement.dataset.talk = "";
+if (/^synod-(talk|preview)$/.test(window.name)) root.dataset.talk = "";
 const [tab = "closed"] = /^\w+$/.exec(stored("synod-tab") || "") || [];
 // The rule view is not in the panel.
-document.documentElement.dataset.tab = /^(no_)?rule$/.test(tab) ? "closed" : tab;
+root.dataset.tab = /^(no_)?rule$/.test(tab) ? "closed" : tab;

@@ -1,10 +1,10 @@
 /**
  * Lets real time pass for a run. Nothing else in the player reads the time.
  *
- * @import { Run } from "./types.js"
+ * @import { PageRun } from "./page_run.js"
  */
 import { markBusy } from "../busy.js";
-import { still } from "./draw/visible_messages.js";
+import { still } from "./draw/motion.js";
 
 /** The longest time that one frame can stand for, in milliseconds. */
 const FRAME_MS_MAX = 250;
@@ -12,7 +12,7 @@ const FRAME_MS_MAX = 250;
 /**
  * Returns a function to call after each change of the run. It asks for frames while the run has
  * something to do, and for none after that.
- * @type {(run: Run, draw: () => void) => () => void}
+ * @type {(run: PageRun, draw: () => void) => () => void}
  */
 export function clockOf(run, draw) {
   let [frame, timer, last] = [0, 0, 0];

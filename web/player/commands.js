@@ -1,15 +1,15 @@
 /**
  * The commands for a run, for controls, menu and keys.
  *
- * @import { Run, Scene } from "./types.js"
+ * @import { PageRun, RunLinks } from "./page_run.js"
  */
+import { root } from "../root.js";
 import { word } from "../words.js";
 import { DO, KEYS } from "../reader/actions.js";
 import { find, make } from "../make.js";
 import { panel } from "../reader/panels.js";
 import { say } from "../reader/say.js";
 import { tellTalk } from "../reader/talk.js";
-import { fragment } from "./simulation/link.js";
 
 /**
  * Offers a link to a moment, and the HTML to embed it in another page, where it opens at `start`.
@@ -39,9 +39,11 @@ function offerLink(page, hash, start) {
 
 /**
  * Registers the commands with the page.
- * @type {(scene: Scene, run: Run, page: { canReset: boolean, isRuleOpen: () => boolean }) => void}
+ * @param {PageRun} run
+ * @param {RunLinks} links
+ * @param {{ canReset: boolean, isRuleOpen: () => boolean, diagramAction?: string }} page
  */
-export function startCommands(scene, run, { canReset, isRuleOpen }) {
+export function startCommands(run, links, { canReset, isRuleOpen, diagramAction = "lanes" }) {
   Object.assign(DO, {
     reset() {
       if (!canReset) return say(word("nothing_to_reset"));
@@ -56,16 +58,16 @@ export function startCommands(scene, run, { canReset, isRuleOpen }) {
     story: () => run.tell(),
     speed: () => run.faster(),
     link() {
-      const hash = fragment(scene, run);
+      const hash = links.current();
       const words = word("address_links");
       if (tellTalk({ link: hash })) return say(words);
 
-      if (document.documentElement.dataset.embed !== "") location.hash = hash;
+      if (root.dataset.embed !== "") location.hash = hash;
       const page = location.href.replace(/#.*/, "");
       navigator.clipboard?.writeText(page + hash).catch(() => {});
       say(words);
       // An embed without a run stays valid when the protocol changes.
-      offerLink(page, hash, run.clicks.length || !run.isWhole() ? hash : "");
+      offerLink(page, hash, links.address() && hash);
     },
     source() {
       DO.code();
@@ -83,7 +85,7 @@ export function startCommands(scene, run, { canReset, isRuleOpen }) {
     0,
     ["play", "P D", word("key_play")],
     ["steps", "E", word("story")],
-    ["lanes", "L", word("same_as_diagram")],
+    [diagramAction, "L", word("same_as_diagram")],
     ["rule", "C", word("key_rule")],
     ["knows", "K", word("key_knows")],
     ["undo", "Z", word("key_undo")],

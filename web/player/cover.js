@@ -4,8 +4,8 @@
  *
  * @import { PosterSource, Run, Scene } from "./types.js"
  */
-import { find, make } from "../make.js";
-import { word } from "../words.js";
+import { find } from "../make.js";
+import { addStartButton } from "./controls/start_button.js";
 import { doable } from "./simulation/offers.js";
 import { playRun } from "./simulation/timeline.js";
 
@@ -26,18 +26,6 @@ export function posterOf(scene, run) {
   const time = Number(find("[data-poster]")?.dataset.poster ?? 0);
 
   const isShown = () => !run.clicks.length && !run.beat();
-  /** @param {Event} event */
-  const start = (event) => {
-    const isPress = !(event instanceof KeyboardEvent) || /^(Enter| )$/.test(event.key);
-    if (!isShown() || !isPress) return;
-    event.stopPropagation();
-    event.preventDefault();
-    run.make(...clicks);
-  };
-  // The actors that would be clicked may be hidden.
-  const button = make("button", { class: "start" }, word("play"));
-  button.addEventListener("click", start);
-  find(".controls").prepend(button);
-  for (const type of ["click", "keydown"]) find("svg.stage").addEventListener(type, start, true);
+  addStartButton(isShown, () => run.make(...clicks));
   return { current: () => (isShown() ? { played, now: time } : undefined) };
 }

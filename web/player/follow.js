@@ -1,11 +1,9 @@
 /**
  * Scrolls to what has just changed. In a small window, the picture is higher than the space that
  * the text below it leaves.
- *
- * @import { Actor, Happening } from "./types.js"
  */
-import { find } from "../make.js";
-import { still } from "./draw/visible_messages.js";
+import { boxOf, find } from "../make.js";
+import { still } from "./draw/motion.js";
 
 /** The distance that actors keep from the edges of the space, in pixels. */
 const AIR = 12;
@@ -13,17 +11,14 @@ const AIR = 12;
 /**
  * Returns a function that scrolls to the picture if all of it has room. Otherwise, it scrolls to
  * the actors that stand out and those of some events, or to fewer of them until they have room.
+ * An event is the id of its actor, and then that of the sender of its message, if it has one.
+ * @param {(id: number) => Element} figureOf
  */
-export function followerOf() {
+export function followerOf(figureOf) {
   const [under, bar] = [".under", ".controls"].map((name) => find(name));
 
-  /** @param {Actor} me */
-  const boxOf = (me) => find(`.stage [data-actor="${me.written}"]`)
-      .getBoundingClientRect();
-  /** @param {Happening} event */
-  const actorsOf = ({ me, envelope }) => (envelope ? [me, envelope.from] : [me]);
 
-  /** @type {(step: { events: Happening[], look: Actor[], isRuleOpen: boolean }) => void} */
+  /** @type {(step: { events: number[][], look: number[], isRuleOpen: boolean }) => void} */
   return ({ events, look, isRuleOpen }) => {
     const page = /** @type {Element} */ (document.scrollingElement);
     const latest = events.at(-1);
@@ -31,21 +26,23 @@ export function followerOf() {
 
     // Below the picture, the rule is what the reader has asked for.
     const rule = isRuleOpen && find("main > #rule")?.getBoundingClientRect();
-    if (rule) return scrollBy(0, rule.bottom + AIR - under.getBoundingClientRect().top);
+    if (rule) return scrollBy(0, rule.bottom + AIR - boxOf(under).top);
 
     const svg = find("svg.stage");
-    const [text, picture] = [under, svg].map((one) => one.getBoundingClientRect());
+    const [text, picture] = [under, svg].map(boxOf);
 
     const isBeside = text.left >= picture.right || text.right <= picture.left;
-    const end = (isBeside ? bar.getBoundingClientRect() : text).top;
+    const end = (isBeside ? boxOf(bar) : text).top;
 
     const parts = [
-      [...look, ...events.flatMap(actorsOf)], [...look, latest.me], actorsOf(latest),
-      ...events.toReversed().map(({ me }) => [me]), [latest.me],
+      [...look, ...events.flat()],
+      [...look, latest[0]],
+      latest,
+      ...events.toReversed().map(([me]) => [me]),
     ];
 
     const places = parts.filter((actors) => actors.length).map((actors) => {
-      const boxes = actors.map(boxOf);
+      const boxes = actors.map((id) => boxOf(figureOf(id)));
       const top = Math.min(...boxes.map((box) => box.top)) - AIR;
       return { top, bottom: Math.max(...boxes.map((box) => box.bottom)) + AIR };
     });

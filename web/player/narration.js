@@ -7,10 +7,9 @@
  *
  * @typedef {object} Surroundings what the band has to know about the rest of the page
  * @property {() => string} arrangementKey changes when a panel takes more or less room
- * @property {() => import("./games/games.js").Question} question
+ * @property {() => import("./games/question.js").Question} question
  */
-import { find, findAll, make } from "../make.js";
-import { saysFailure } from "./simulation/sign.js";
+import { boxOf, find, findAll, make } from "../make.js";
 
 /** The smallest size of a sentence and of an instruction, as parts of their normal sizes. */
 const [SENTENCE_SCALE_MIN, INSTRUCTION_SCALE_MIN] = [0.64, 0.9];
@@ -99,7 +98,7 @@ export class Narration {
 
   /**
    * Tells the style sheet what the text is about.
-   * @param {{ told: boolean, ended: boolean, known: boolean, won: boolean }} classes
+   * @param {{ told: boolean, ended: boolean, known?: boolean, won?: boolean }} classes
    */
   classify(classes) {
     this.#hasEnded = classes.ended;
@@ -132,7 +131,7 @@ export class Narration {
     this.#sentence = `${made.textContent}`;
     if (made.isEqualNode(status)) return;
     status.replaceChildren(...made.childNodes);
-    status.toggleAttribute("data-signed", saysFailure(this.#sentence));
+    status.toggleAttribute("data-signed", this.#sentence.startsWith("✕"));
     status.dataset.length = "1";
   }
 
@@ -182,8 +181,8 @@ export class Narration {
     const { offered } = this.#surroundings.question();
     const visible = offered.filter(({ button }) => button.offsetHeight);
     this.#answersBelow = visible.flatMap(({ button, mark }, nth) => {
-      const { top, height } = button.getBoundingClientRect();
-      const isBelow = top + height / 2 > bar.getBoundingClientRect().top;
+      const { top, height } = boxOf(button);
+      const isBelow = top + height / 2 > boxOf(bar).top;
       return isBelow && !mark ? ["ABCDEFGHIJ"[nth]] : [];
     }).join(" ");
     if (this.#answersBelow) bar.dataset.below = this.#answersBelow;
@@ -196,8 +195,8 @@ export class Narration {
     this.#ending = this.#isSteady && this.#hasEnded ? this.#sentence ?? "" : "";
     if (!this.#ending || this.#ending === before) return;
 
-    const picture = find("svg.stage").getBoundingClientRect();
-    const covered = picture.bottom - this.#band.getBoundingClientRect().top;
+    const picture = boxOf(find("svg.stage"));
+    const covered = picture.bottom - boxOf(this.#band).top;
     if (covered > 1 && picture.top > 0) scrollBy(0, Math.floor(picture.top));
   }
 
@@ -205,8 +204,8 @@ export class Narration {
   #measureOverhang() {
     const band = this.#band;
     const [text, picture, bar] = [band, find("svg.stage"), this.#bar]
-      .map((part) => part.getBoundingClientRect());
-    const bottomOf = (/** @type {Element} */ part) => part.getBoundingClientRect().bottom;
+      .map(boxOf);
+    const bottomOf = (/** @type {Element} */ part) => boxOf(part).bottom;
     const needed = [this.#status, ...findAll(".buttons", band)].map(bottomOf);
     // The buttons after an ending stay in view only if the whole picture can, too.
     const offers = findAll(".offers", band).filter((it) => it.offsetHeight).map(bottomOf)
@@ -220,7 +219,7 @@ export class Narration {
     const [band, opening] = [this.#band, this.#opening];
     band.before(opening);
     band.style.display = "none";
-    const [text, picture] = [opening, find("svg.stage")].map((it) => it.getBoundingClientRect());
+    const [text, picture] = [opening, find("svg.stage")].map(boxOf);
     opening.remove();
     band.style.display = "";
 

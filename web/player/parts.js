@@ -2,16 +2,18 @@
  * The parts of the player that only some slides need. Each module in `parts/` adds one, and
  * `crates/generator/src/page/player/parts.rs` decides which of them a page gets.
  *
+ * @import { Run, Scene } from "./types.js"
+ *
  * @typedef {object} Parts
  * @property {typeof import("./buttons.js").startButtons} [startButtons]
  * @property {typeof import("./cover.js").posterOf} [posterOf]
  * @property {typeof import("./games/dare.js").DareGame} [DareGame]
  * @property {typeof import("./games/dead_end.js").explainerOf} [explainerOf]
  * @property {typeof import("./endings.js").markEnding} [markEnding]
- * @property {typeof import("./games/guess.js").Guess} [Guess]
+ * @property {(scene: Scene, run: Run) => import("./games/guess.js").Guess} [startGuess]
  * @property {typeof import("./draw/sequence_diagram.js").History} [History]
  * @property {typeof import("./games/homework.js").homeworkOf} [homeworkOf]
- * @property {typeof import("./draw/cells.js").showWhole} [showWhole]
+ * @property {typeof import("./draw/whole_list.js").showWhole} [showWhole]
  * @property {typeof import("./draw/cells.js").writeCells} [writeCells]
  * @property {typeof import("./numbers.js").numbersOf} [numbersOf]
  * @property {typeof import("./numbers.js").picturesOf} [picturesOf]

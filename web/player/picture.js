@@ -4,13 +4,17 @@
  * @import { Shot } from "./draw/stage.js"
  * @import { Context } from "./player.js"
  * @import { PageState } from "./state.js"
- * @import { Story, Timeline } from "./types.js"
+ * @import { Happening, Story, Timeline } from "./types.js"
  */
 import { find } from "../make.js";
+import { figureOf } from "./draw/figure_parts.js";
 import { Stage } from "./draw/stage.js";
 import { followerOf } from "./follow.js";
 import { endOf, eventsOf } from "./simulation/story_timing.js";
 import { knowerOf } from "./view.js";
+
+/** @param {Happening} event */
+const actorsOf = ({ me, envelope }) => (envelope ? [me.id, envelope.from.id] : [me.id]);
 
 export class Picture {
   #context;
@@ -21,7 +25,7 @@ export class Picture {
   #changeCast;
   #knower;
   #posters;
-  #follow = followerOf();
+  #follow;
   /** How the run was last presented. A cover's poster leaves it so. @type {Partial<Shot>} */
   #presentation = {};
 
@@ -32,6 +36,7 @@ export class Picture {
     // This copies the picture, so it comes before the stage has changed anything.
     this.#changeCast = parts.picturesOf?.(scene);
     this.#stage = new Stage(scene, this.#svg, parts);
+    this.#follow = followerOf((id) => figureOf(scene.actors[id]));
     this.#knower = knowerOf(scene, redraw);
     this.#posters = parts.posterOf?.(scene, run);
   }
@@ -80,15 +85,15 @@ export class Picture {
    */
   scrollToStep({ isPreview, isRuleOpen }) {
     if (isPreview) return;
-    const { scene, run } = this.#context;
+    const { run } = this.#context;
     const story = run.told();
     const beat = run.beat();
     if (story && beat) {
-      const look = story.beats[beat - 1].look.map((id) => scene.actors[id]);
-      this.#follow({ events: eventsOf(story, run.played, beat), look, isRuleOpen });
+      const events = eventsOf(story, run.played, beat).map(actorsOf);
+      this.#follow({ events, look: story.beats[beat - 1].look, isRuleOpen });
     } else {
       const event = run.sentence()?.event;
-      if (event) this.#follow({ events: [event], look: [], isRuleOpen });
+      if (event) this.#follow({ events: [actorsOf(event)], look: [], isRuleOpen });
     }
   }
 

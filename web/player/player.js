@@ -21,20 +21,24 @@
  * and attributes are written for the style sheets and for screen readers.
  *
  * Read on in playback/run.js for what a run is, and in state.js for what the page is drawn from.
+ * page_run.js describes what this player has in common with the one for baked slides.
  * Features that few slides need are bundled separately, and arrive here as `parts`; see parts.js.
  *
+ * @import { RunLinks } from "./page_run.js"
  * @import { PageState } from "./state.js"
  * @import { Parts, Scene } from "./types.js"
  *
  * @typedef {object} Context what each part of the page is started with
  * @property {Scene} scene
  * @property {Run} run
+ * @property {RunLinks} links
  * @property {Parts} parts
  * @property {() => void} redraw to be called after a change that the run knows nothing of
  */
 import { find } from "../make.js";
 import { pressKept } from "../reader/keys.js";
 import { start } from "../reader/start.js";
+import { startSummary } from "../reader/summary.js";
 import { startTabs } from "../reader/tabs.js";
 import { addressKeeper } from "./address.js";
 import { clockOf } from "./clock.js";
@@ -44,6 +48,7 @@ import { followLinks, share } from "./links.js";
 import { Panels } from "./panels/panels.js";
 import { Picture } from "./picture.js";
 import { Run } from "./playback/run.js";
+import { linksOf } from "./run_links.js";
 import { prepare } from "./simulation/scene.js";
 import { deriveState } from "./state.js";
 import { StoryText } from "./story_text.js";
@@ -66,15 +71,20 @@ function startPlayer(parts) {
     redraw();
     updateAddress();
     wakeClock();
-    if (isNews) share(scene, run);
+    if (isNews) share(run, links);
   });
-  const page = new Page({ scene, run, parts, redraw });
-  const updateAddress = addressKeeper(scene, run, () => page.handIn());
+  const links = linksOf(scene, run);
+  const page = new Page({ scene, run, links, parts, redraw });
+  const updateAddress = addressKeeper(() => {
+    // What a student hands in takes the place of an ordinary link to a run.
+    const hash = links.address();
+    return (hash.startsWith("#run") && page.handIn()) || hash;
+  });
   const wakeClock = clockOf(run, redraw);
 
   // These may draw or change the run at once, so everything above has to exist.
-  startTabs(redraw);
-  followLinks(scene, run);
+  startTabs(redraw, startSummary);
+  followLinks(run, links, !scene.homework);
   redraw();
 }
 

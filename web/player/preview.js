@@ -6,7 +6,7 @@
  */
 import { find } from "../make.js";
 import { word } from "../words.js";
-import { still } from "./draw/visible_messages.js";
+import { still } from "./draw/motion.js";
 
 /** How long the picture takes to fade in at the beginning of the story, in milliseconds. */
 const FADE_MS = 500;

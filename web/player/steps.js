@@ -5,14 +5,14 @@
  * @import { Happening, Run, Scene, Timeline, Told, Verdict } from "./types.js"
  */
 import { counted, word } from "../words.js";
-import { find, findAll, make } from "../make.js";
+import { find, make } from "../make.js";
 import { WORK_MAX } from "./playback/clicks.js";
 import { drawSpaceTimeDiagram } from "./draw/space_time_diagram.js";
-import { shape } from "./draw/shape.js";
+import { DiagramMarker, markSteps } from "./panels/event_marks.js";
 import { isDoubtful } from "./simulation/divergence.js";
 import { clicksKey } from "./simulation/moves.js";
 import { lastOf, LISTED_MAX, storyOf } from "./simulation/story.js";
-import { bring, chosen } from "../reader/tabs.js";
+import { chosen } from "../reader/tabs.js";
 import { playRun } from "./simulation/timeline.js";
 import { isTold, telling } from "./simulation/story_timing.js";
 
@@ -23,8 +23,7 @@ export class EventPanels {
   #again;
   #list = find(".story");
   #lanes = find("svg.lanes");
-  /** Covers the part of the diagram that is still to come. */
-  #future = shape("rect", { class: "future", x: -9, width: 9e3, height: 9e5 });
+  #marker = new DiagramMarker((time) => this.#go(time));
   /** The demo, as far as it has been simulated. @type {Timeline | undefined} */
   #demo;
   /** The lines that were struck out of it. @type {string[] | undefined} */
@@ -38,8 +37,6 @@ export class EventPanels {
   #marked = 0;
   /** @type {Told[]} */
   #story = [];
-  /** The height of each moment in the diagram. @type {{ at: number, y: number }[]} */
-  #rows = [];
 
   /**
    * @param {Scene} scene
@@ -50,13 +47,6 @@ export class EventPanels {
     this.#scene = scene;
     this.#run = run;
     this.#again = again;
-
-    this.#lanes.closest("section").onclick = (/** @type {MouseEvent} */ { clientX, clientY }) => {
-      if (!this.#rows.length) return;
-      const home = this.#lanes.getScreenCTM().inverse();
-      const { y } = new DOMPoint(clientX, clientY).matrixTransform(home);
-      this.#go([...this.#rows].sort((a, b) => Math.abs(a.y - y) - Math.abs(b.y - y))[0].at);
-    };
   }
 
   /**
@@ -83,8 +73,8 @@ export class EventPanels {
     const moment = panel === "lanes" ? run.now : all.filter(({ at }) => at <= run.now).length;
     if (isNew || this.#marked !== moment) {
       const now = run.clicks.length ? run.now : -1;
-      if (panel === "lanes") this.#markLanes(now);
-      else this.#markSteps(now);
+      if (panel === "lanes") this.#marker.mark(now);
+      else markSteps(this.#story, now);
     }
 
     this.#marked = moment;
@@ -134,8 +124,7 @@ export class EventPanels {
     if (chosen() === "lanes") {
       const heights =
         drawSpaceTimeDiagram(this.#scene, this.#lanes, events, this.#story, before, verdict);
-      this.#rows = [...heights].map(([at, y]) => ({ at, y }));
-      this.#lanes.append(this.#future);
+      this.#marker.rows = [...heights].map(([at, y]) => ({ at, y }));
     }
 
     const doubted = events.filter((event) => isDoubtful(this.#scene, event));
@@ -153,37 +142,5 @@ export class EventPanels {
 
     this.#list.start = before || 1;
     this.#list.replaceChildren(...items);
-  }
-
-  /**
-   * Marks the present in the diagram. Before the first click, everything is still to come.
-   * @param {number} now
-   */
-  #markLanes(now) {
-    const [rows, lanes] = [this.#rows, this.#lanes];
-
-    const nth = rows.findLastIndex(({ at }) => at <= now);
-    const { at, y } = rows[nth] ?? { at: 0, y: 0 };
-    const { at: next, y: to } = rows[nth + 1] ?? { at, y };
-    const here = next > at ? y + ((to - y) * (now - at)) / (next - at) : y;
-    this.#future.setAttribute("y", `${now < 0 ? 9e5 : Math.round(here)}`);
-
-    const panel = lanes.closest("section");
-    const { top, height } = lanes.getBoundingClientRect();
-    const { top: from, height: room } = panel.getBoundingClientRect();
-    const place = top - from + (here * height) / lanes.viewBox.baseVal.height;
-    if (now >= 0 && (place < 60 || place > room - 40)) panel.scrollTop += place - room / 2;
-  }
-
-  /** Marks the present in the list of steps. @type {(now: number) => void} */
-  #markSteps(now) {
-    const nth = this.#story.findLastIndex(({ at }) => at <= now);
-
-    const items = findAll("li:not(.cut)", this.#list);
-    items.forEach((item, at) => {
-      item.ariaCurrent = at === nth ? "step" : null;
-      item.classList.toggle("future", now >= 0 && at > nth);
-    });
-    if (items[nth]) bring(this.#list.closest("section"), items[nth]);
   }
 }

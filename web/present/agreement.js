@@ -11,7 +11,7 @@
  */
 import { OPENING } from "../framed.js";
 import { HOME, isHome } from "../origin.js";
-import { DECK, isPage } from "./frame.js";
+import { DECK, isPage, openSimulator } from "./frame.js";
 
 /**
  * The valid parts of a request: pages of the deck, runs (which the pages validate themselves),
@@ -73,6 +73,7 @@ export function audienceOf(token, show, takeInk) {
     const { source, data } = event;
     if (!isHome(event) || data?.talk !== token) return;
     if (data.ink) takeInk(data.ink);
+    if (data.simulates) openSimulator(`#${shown.name}${shown.run}`);
     if (!data.asks) return;
     const begins = !isTalk();
     // If the presenter's window is being reloaded when its message arrives, `source` is missing.
@@ -113,6 +114,7 @@ export function presenterOf(token, show, newToken, takeInk) {
     const { source, data } = event;
     if (!isHome(event) || !token || data?.talk !== token) return;
     if (data.ink) takeInk(data.ink);
+    if (data.simulates) openSimulator("#presenter");
     if (!data.shown) return;
     audience = source || audience;
     heard = performance.now();

@@ -8,7 +8,7 @@ import { keepAwake } from "../awake.js";
 import { audienceOf } from "./agreement.js";
 import { hasKeys, hearSlide, showSlide, takeKeys, tellSlide, WINDOW } from "../framed.js";
 import { knownToken, newToken, stored } from "../stored.js";
-import { DECK, isPage, nameFrame, pageNamed } from "./frame.js";
+import { DECK, isPage, nameFrame, openSimulator, pageNamed } from "./frame.js";
 import { relayInk } from "./ink.js";
 
 /** One tab may show several decks, one after the other. */
@@ -107,6 +107,10 @@ export function startAudience(hash) {
     presenter: () => open("#presenter", "synod-presenter", "popup,width=1280,height=800"),
     black: () => change({ curtain: "black" }),
     white: () => change({ curtain: "white" }),
+    simulate({ hash }) {
+      send({ simulates: true });
+      openSimulator(`#${shown.name}${hash}`);
+    },
     link(link) {
       history.replaceState(null, "", `#${shown.name}${link}`);
       navigator.clipboard?.writeText(location.href).catch(() => {});

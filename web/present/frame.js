@@ -45,6 +45,14 @@ export function nameFrame(name) {
   frame.parentNode?.append(frame);
 }
 
+/**
+ * Replaces this window with the one in which all slides have the simulator, unless it is that one.
+ * @param {string} hash
+ */
+export function openSimulator(hash) {
+  if (!DECK.shared) location.replace(`deck.html${hash}`);
+}
+
 /** @type {string | undefined} */
 let css;
 

@@ -11,7 +11,7 @@ import { BLANK, presenterOf } from "./agreement.js";
 import { hearSlide, showSlide, tellSlide } from "../framed.js";
 import { keyName } from "../keyboard.js";
 import { knownToken, newToken, stored } from "../stored.js";
-import { DECK, load, nameFrame } from "./frame.js";
+import { DECK, load, nameFrame, openSimulator } from "./frame.js";
 import { relayInk } from "./ink.js";
 import { asTime, paceOf, stepsTo } from "./pace.js";
 
@@ -240,6 +240,10 @@ export function startPresenter() {
     black: () => curtain("black"),
     white: () => curtain("white"),
     open: () => reopen(shown.name || DECK.pages[0].name, shown.run),
+    simulate() {
+      send({ simulates: true });
+      openSimulator("#presenter");
+    },
     ...clockActions(clock, pass),
   };
 

@@ -2,6 +2,7 @@
 import { pageOfLink } from "../links.js";
 import { find } from "../make.js";
 import { leave } from "../pressed.js";
+import { root } from "../root.js";
 import { fill, word } from "../words.js";
 import { isRightToLeft } from "./actions.js";
 import { endsOf, isMissing, numberOf, pageOf, states } from "./deck.js";
@@ -36,7 +37,7 @@ function refusal(rel) {
 /** @param {"next" | "prev"} rel */
 function refuse(rel) {
   // The page around an embedded slide may be a talk, which must get the next key.
-  if (document.documentElement.dataset.embed === "" && parent !== window) parent.focus();
+  if (root.dataset.embed === "" && parent !== window) parent.focus();
   else say(refusal(rel));
 }
 

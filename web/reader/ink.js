@@ -7,7 +7,8 @@
  * @typedef {[id?: number, anchor?: number, path?: string]} Mark A stroke of the pen, or with the
  *   id 0 the dot of the pointer. Without a path it removes that mark, and without an id all.
  */
-import { find, findAll } from "../make.js";
+import { boxOf, find, findAll } from "../make.js";
+import { root } from "../root.js";
 import { DO } from "./actions.js";
 import { HEAR, tellTalk } from "./talk.js";
 
@@ -42,7 +43,7 @@ function listAnchors() {
 
 /** Returns the centre and the scale of an anchor. The scale is 0 if it is gone. @param {any} it */
 function measure(it) {
-  const { x, y, width, height } = it.getBoundingClientRect();
+  const { x, y, width, height } = boxOf(it);
   // A picture keeps its proportions, so it may be smaller or larger than its box.
   const fit = it.matches?.(".cropped > *") ? Math.max : Math.min;
   const scale = it.getScreenCTM?.()?.a
@@ -95,7 +96,7 @@ function startLayer() {
     if (begins || buttons !== 1) id = 0;
     if (!id) {
       const distances = anchors.map((anchor) => {
-        const { left, right, top, bottom, width } = anchor.getBoundingClientRect();
+        const { left, right, top, bottom, width } = boxOf(anchor);
         const gaps = [Math.max(left - x, x - right, 0), Math.max(top - y, y - bottom, 0)];
         return width ? Math.hypot(...gaps) : Infinity;
       });
@@ -113,7 +114,7 @@ function startLayer() {
 
   addEventListener("pointerdown", move);
   addEventListener("pointermove", move);
-  document.documentElement.addEventListener("pointerleave", () => tool && shareMark(0));
+  root.addEventListener("pointerleave", () => tool && shareMark(0));
   addEventListener("keydown", ({ key }) => key === "Escape" && tool && chooseTool(""));
 
   layer = find("main").appendChild(makeSvg("svg"));
@@ -130,7 +131,7 @@ export function setTool(name) {
   tool = name;
   drawMark([0]);
   (layer || startLayer()).style.pointerEvents = name === "pen" ? "auto" : "none";
-  document.documentElement.style.touchAction = name && "none";
+  root.style.touchAction = name && "none";
 }
 
 /** Takes up a tool in all windows, or puts it away if it is in use. @param {string} name */

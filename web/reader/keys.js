@@ -1,5 +1,5 @@
 /** Handles key presses. */
-import { find } from "../make.js";
+import { boxOf, find } from "../make.js";
 import { keyName, press } from "../keyboard.js";
 import { isLeaving, keep, takeKept } from "../pressed.js";
 import { fill, word } from "../words.js";
@@ -42,7 +42,7 @@ function scrolls(target, name) {
 
   if (!isDown) return (document.scrollingElement?.scrollTop || 0) > 2;
   const main = find("main");
-  return !!main && main.getBoundingClientRect().bottom > innerHeight + 2;
+  return !!main && boxOf(main).bottom > innerHeight + 2;
 }
 
 /** Handles the keys that were pressed before this page could. */

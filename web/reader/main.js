@@ -8,6 +8,7 @@ import { pressKept } from "./keys.js";
 import { startPoints } from "./points.js";
 import { say } from "./say.js";
 import { start } from "./start.js";
+import { startSummary } from "./summary.js";
 import { startTabs } from "./tabs.js";
 
 /** Says so if the address leads into a run or a story, which this picture must once have played. */
@@ -19,7 +20,7 @@ function noticeOldLink() {
 addEventListener("DOMContentLoaded", () => {
   start();
   startArranging(arrange);
-  startTabs(() => {});
+  startTabs(() => {}, startSummary);
   startPoints();
   noticeOldLink();
   pressKept();

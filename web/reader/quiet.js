@@ -1,6 +1,6 @@
 /** Most controls are only visible while the mouse moves. In full screen, so is the pointer. */
+import { root } from "../root.js";
 
-const root = document.documentElement;
 /** How long they stay visible, in milliseconds. */
 const VISIBLE_MS = 2500;
 /** Full screen by a key of the browser, such as F11. */

@@ -1,7 +1,7 @@
 /** Larger text never makes a picture smaller. */
-import { find } from "../make.js";
+import { boxOf, find } from "../make.js";
+import { root } from "../root.js";
 
-const root = document.documentElement;
 /** The steps in which text gets smaller until there is enough room. */
 const STEP = 0.05;
 
@@ -17,7 +17,7 @@ export function keepPicture() {
   /** @param {number} size */
   const measure = (size) => {
     root.style.setProperty("--text-size", `${size}`);
-    return [picture.getBoundingClientRect().height, root.scrollHeight];
+    return [boxOf(picture).height, root.scrollHeight];
   };
   const keep = () => {
     const [height, page] = measure(1);

@@ -1,10 +1,9 @@
 /** The theme, the curtain and full screen. */
 import { find } from "../make.js";
+import { root } from "../root.js";
 import { stored } from "../stored.js";
 import { word } from "../words.js";
 import { say } from "./say.js";
-
-const root = document.documentElement;
 
 function isDark() {
   if (root.dataset.theme) return root.dataset.theme === "dark";

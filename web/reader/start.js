@@ -1,6 +1,7 @@
 /** The behaviour that all pages share: keys, navigation, the theme, talks. */
 import { find, findAll } from "../make.js";
 import { cancelLeaving } from "../pressed.js";
+import { root } from "../root.js";
 import { word } from "../words.js";
 import { DO } from "./actions.js";
 import { endsOf, states } from "./deck.js";
@@ -65,7 +66,6 @@ export function start() {
   listenToTalk();
   keepPicture();
 
-  const root = document.documentElement;
   if (root.dataset.embed === "") startEmbedded();
   root.dataset.ready = "";
 }

@@ -15,6 +15,7 @@ import { keepAwake } from "../awake.js";
 import { markBusy } from "../busy.js";
 import { hasKeys, hearSlide, showSlide, takeKeys, tellSlide, WINDOW } from "../framed.js";
 import { isLeaving, keep, leave } from "../pressed.js";
+import { root } from "../root.js";
 import { stored } from "../stored.js";
 import { word } from "../words.js";
 import { drawMark, setTool, tool } from "./ink.js";
@@ -44,7 +45,7 @@ export function shouldStay(page) {
 
   const areSlides = hereNumber() >= 0 && !page.startsWith("overview.html");
   // A deck's own style may lack the rules for frames.
-  const hasStyle = !!getComputedStyle(document.documentElement).getPropertyValue("--frames");
+  const hasStyle = !!getComputedStyle(root).getPropertyValue("--frames");
   // Under `synod watch`, only a page of its own can be edited.
   const isWatched = !!find("script[data-build]");
   return areSlides && hasStyle && !isWatched && parent === window && !stored(NO_FRAMES);
@@ -128,7 +129,7 @@ function uncover() {
   shown = { ...shown, name: "" };
   for (const frame of findAll(".above")) frame.remove();
   markBusy("slide", false);
-  delete document.documentElement.dataset.stays;
+  delete root.dataset.stays;
   document.title = own.title;
   Object.assign(main().dataset, own.data);
 }
@@ -160,7 +161,7 @@ const DOES = {
     }
 
     WINDOW.frame.classList.add("ready");
-    document.documentElement.dataset.stays = "";
+    root.dataset.stays = "";
     document.title = title;
     // Screen readers announce this when the frame gets the focus.
     WINDOW.frame.title = title;

@@ -2,14 +2,13 @@
  * The panel beside the picture, and the rule view, which takes turns with it. The reader's choice
  * stays from slide to slide.
  */
-import { find, findAll } from "../make.js";
+import { boxOf, find, findAll } from "../make.js";
 import { isLeaving } from "../pressed.js";
+import { root } from "../root.js";
 import { stored } from "../stored.js";
 import { BACK, DO, ON } from "./actions.js";
-import { startSummary } from "./summary.js";
 import { HEAR, inTalk, tellTalk } from "./talk.js";
 
-const root = document.documentElement;
 /** The value of `data-tab` while the panel is closed. */
 const CLOSED = "closed";
 /** The choices with which it is closed, too: the rule view is open, or closed against the scene. */
@@ -43,7 +42,7 @@ export function chosen() {
  * @type {(panel: Element, part: Element) => void}
  */
 export function bring(panel, part) {
-  const [frame, box] = [panel.getBoundingClientRect(), part.getBoundingClientRect()];
+  const [frame, box] = [boxOf(panel), boxOf(part)];
   if (box.top >= frame.top && box.bottom <= frame.bottom) return;
   panel.scrollTop += box.top - frame.top - Math.max(0, frame.height - box.height) / 3;
 }
@@ -136,8 +135,9 @@ function markChosen(tabs, panels, name) {
 /**
  * Turns the buttons above the panels into tabs, and calls `draw` after every choice.
  * @param {() => void} draw
+ * @param {typeof import("./summary.js").startSummary} [startSummary] only the last slide needs it
  */
-export function startTabs(draw) {
+export function startTabs(draw, startSummary) {
   const list = find("[role=tablist]");
   const opener = find("[data-do=explore]");
   if (!list || !opener) return;
@@ -152,12 +152,12 @@ export function startTabs(draw) {
   let latest = chosen() === CLOSED ? defaultTab() : chosen();
   const tabs = findAll("[role=tab]", list);
   const panels = tabs.map(panelOf);
-  const drawSummary = startSummary(() => choose("more"), () => DO.closePanel());
+  const drawSummary = startSummary?.(() => choose("more"), () => DO.closePanel());
 
   const mark = () => {
     const name = chosen();
     markChosen(tabs, panels, name);
-    drawSummary(name === "more");
+    drawSummary?.(name === "more");
     opener.ariaExpanded = `${name !== CLOSED}`;
     if (name !== CLOSED) latest = name;
     draw();
@@ -185,9 +185,9 @@ export function startTabs(draw) {
   DO.explore = () => {
     // In a narrow window, the panels are below the slide, where one may be open but out of sight.
     const panel = list.parentElement;
-    const isUnseen = panel.getBoundingClientRect().top >= innerHeight - 1;
+    const isUnseen = boxOf(panel).top >= innerHeight - 1;
     if (!isUnseen) choose(chosen() === CLOSED ? latest : closedAs);
-    const isBelow = panel.getBoundingClientRect().top > innerHeight / 2;
+    const isBelow = boxOf(panel).top > innerHeight / 2;
     if (chosen() !== CLOSED && isBelow) panel.scrollIntoView();
   };
   HEAR.tab = (name) => {

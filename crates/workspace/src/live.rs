@@ -14,7 +14,7 @@ use deck::code::highlight::escape_html;
 use diagnostic::report;
 use generator::page::chunks::Contents;
 use generator::page::csp;
-use generator::site::preview::{self, Preview};
+use generator::site::preview::{self, Preview, PreviewPage};
 use generator::site::{Inputs, Progress, Site};
 use serde::Serialize;
 use std::collections::BTreeMap;
@@ -81,6 +81,8 @@ pub struct LiveDeck {
 struct LivePage {
     hash: String,
     contents: Contents,
+    /// The same slide with the simulator, if it is baked. The editor works with any run.
+    simulated: Option<Contents>,
 }
 
 impl LiveDeck {
@@ -97,7 +99,10 @@ impl LiveDeck {
             .filter(|(name, _)| name.ends_with(".html"));
         LiveDeck {
             pages: pages
-                .map(|(name, page)| self.page_entry_with_hash(name, page))
+                .map(|(name, page)| {
+                    let simulated = site.simulated_page(&name);
+                    self.page_entry_with_hash(name, page, simulated)
+                })
                 .collect(),
             inputs: build.inputs.clone(),
             errors: None,
@@ -111,15 +116,18 @@ impl LiveDeck {
     /// Returns this deck with the pages of a preview. Returns `None` if none of them has changed,
     /// or if this deck has errors: only a whole build can tell that they are gone.
     pub fn with_preview(&self, preview: &Preview) -> Option<LiveDeck> {
-        let is_changed = |(name, page): (&String, _)| self.find_equal_page(name, page).is_none();
+        let is_changed = |(name, page): (&String, &PreviewPage)| {
+            self.find_equal_page(name, &page.contents).is_none()
+        };
         if self.errors.is_some() || !preview.pages.iter().any(is_changed) {
             return None;
         }
 
         let mut deck = self.clone();
         let pages = preview.pages.iter();
-        deck.pages
-            .extend(pages.map(|(name, page)| self.page_entry_with_hash(name.clone(), page)));
+        deck.pages.extend(pages.map(|(name, page)| {
+            self.page_entry_with_hash(name.clone(), &page.contents, page.simulated.as_ref())
+        }));
         deck.inputs = preview.inputs.clone();
         deck.trusted_site = Arc::default();
         Some(deck)
@@ -187,7 +195,7 @@ impl LiveDeck {
             return self.render_for_editor(name, query == Some(RECORDING_QUERY));
         }
         let name = page_name_or_index(path);
-        let Some(LivePage { hash, contents }) = self.pages.get(name).map(Arc::as_ref) else {
+        let Some(LivePage { hash, contents, .. }) = self.pages.get(name).map(Arc::as_ref) else {
             let awaits_build = self.pages.is_empty() && name == "index.html";
             return awaits_build.then(|| inject_live_reload_script(name, "", "", BLANK_PAGE));
         };
@@ -214,14 +222,19 @@ impl LiveDeck {
             return Some(page.text().to_string());
         }
         if !self.has_own_templates() && !is_read_only_page(name) {
-            return Some(served.contents.text().to_string());
+            let page = served.simulated.as_ref().unwrap_or(&served.contents);
+            return Some(page.text().to_string());
         }
         let site = self.trusted_site.get_or_init(|| {
             let on_progress = &mut |_: Progress<'_>| ControlFlow::Continue(());
             let (build, _results) = Build::run(Arc::new(self.trusted_inputs()), on_progress);
             build.site
         });
-        Some(site.as_ref()?.all_files().get(name)?.text().to_string())
+        let site = site.as_ref()?;
+        let page = site
+            .simulated_page(name)
+            .or(site.all_files().remove(name))?;
+        Some(page.text().to_string())
     }
 
     /// Returns the inputs for the editor's pages: with notes, and without the deck's own scripts.
@@ -241,7 +254,12 @@ impl LiveDeck {
     }
 
     /// Returns an entry for `pages`. Most pages survive an edit, and those are not hashed again.
-    fn page_entry_with_hash(&self, name: String, contents: &Contents) -> (String, Arc<LivePage>) {
+    fn page_entry_with_hash(
+        &self,
+        name: String,
+        contents: &Contents,
+        simulated: Option<&Contents>,
+    ) -> (String, Arc<LivePage>) {
         let unchanged = self.find_equal_page(&name, contents).cloned();
         let page = unchanged.unwrap_or_else(|| {
             let mut hasher = DefaultHasher::new();
@@ -249,6 +267,7 @@ impl LiveDeck {
             Arc::new(LivePage {
                 hash: format!("{:016x}", hasher.finish()),
                 contents: contents.clone(),
+                simulated: simulated.cloned(),
             })
         });
         (name, page)

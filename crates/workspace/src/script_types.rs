@@ -59,6 +59,7 @@ fn generate() -> String {
     declarations.visit::<crate::starter::LessonList>();
     declarations.visit::<wire::scene::WireScene>();
     declarations.visit::<wire::exercise::WireExercise>();
+    declarations.visit::<bake::film::Film>();
 
     let texts = declarations.by_name.into_values().map(|(_, text)| text);
     let text = format!(

@@ -6,6 +6,7 @@ use crate::cli::failure::Failure;
 use crate::cli::fs::missing_scenes::warn_about_missing_scenes;
 use crate::cli::terminal::print::{print_bytes, print_unless_quiet};
 use diagnostic::{Diagnostic, Diagnostics, Severity, Span, report};
+use generator::page::slide::baked::SimulatedScene;
 use generator::site::{self, BuildOptions, DeckReader, Inputs};
 use serde::Serialize;
 use std::ops::ControlFlow;
@@ -72,8 +73,13 @@ struct Related {
 
 /// Checks a deck, and prints the result for people.
 pub fn check_deck(options: &Options) -> Result<(), Failure> {
-    build_and_report(options, &DeckReader::new(&read_inputs(options)?), None)?;
-    print_unless_quiet(options, "no errors\n")
+    let site = build_and_report(options, &DeckReader::new(&read_inputs(options)?), None)?;
+
+    let mut text = String::new();
+    for SimulatedScene { name, reason } in &site.simulated_scenes {
+        text += &format!("the scene `{name}` keeps the simulator, because {reason}\n");
+    }
+    print_unless_quiet(options, &format!("{text}no errors\n"))
 }
 
 /// Checks a deck, and prints one JSON object to standard output, even if it cannot be read.

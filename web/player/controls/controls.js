@@ -3,19 +3,27 @@
  *
  * @import { Games } from "../games/games.js"
  * @import { Panels } from "../panels/panels.js"
+ * @import { Step } from "../playback/steps.js"
  * @import { Context } from "../player.js"
  * @import { PageState } from "../state.js"
+ * @import { Run, Scene } from "../types.js"
  */
 import { find } from "../../make.js";
+import { word } from "../../words.js";
+import { plainText, writtenSentence } from "../caption.js";
 import { startCommands } from "../commands.js";
 import { hintOf } from "../hint.js";
 import { PictureInput } from "../input.js";
+import { closeMenu } from "../menu.js";
+import { findForward } from "../playback/forward.js";
+import { narrateBeat } from "../playback/narrator.js";
 import { ForwardButton } from "./forward_button.js";
 import { pauseOffScreen } from "./off_screen.js";
 import { RunButtons } from "./run_buttons.js";
 import { scrubberOf } from "./scrubber.js";
 
 export class Controls {
+  #context;
   #drawHint = hintOf();
   #drawScrubber;
   #runButtons;
@@ -24,15 +32,24 @@ export class Controls {
   #drawSceneButtons;
 
   /** @param {Context} context @param {Games} games @param {Panels} panels */
-  constructor({ scene, run, parts }, games, panels) {
+  constructor(context, games, panels) {
+    const { scene, run, links, parts } = context;
+    this.#context = context;
     this.#drawScrubber = scrubberOf(run);
-    this.#runButtons = new RunButtons(scene, run);
-    this.#forwardButton = new ForwardButton(scene, run, games);
+    this.#runButtons = new RunButtons(run, scene.drive === "auto");
+    this.#forwardButton = new ForwardButton(run, {
+      askedAt: scene.ask ?? 0,
+      question: () => games.question(),
+      findForward: (hasMoreToSay) => findForward(scene, run, hasMoreToSay),
+      sentenceOf: (step) => sentenceOfStep(scene, run, /** @type {Step} */ (step)),
+      closeMenu,
+      showSolution: () => games.next(),
+    });
     this.#drawSceneButtons = parts.startButtons?.(scene, run);
 
     new PictureInput(scene, run, (actor) => games.explainIdle(actor)).listenOn(find("main"));
     const { canReset } = this.#runButtons;
-    startCommands(scene, run, { canReset, isRuleOpen: () => panels.isRuleOpen() });
+    startCommands(run, links, { canReset, isRuleOpen: () => panels.isRuleOpen() });
     pauseOffScreen(run);
   }
 
@@ -42,11 +59,30 @@ export class Controls {
   }
 
   /** @param {PageState} state */
-  drawStep(state) {
+  drawStep({ game, hasBegun, hasInstructions, line }) {
+    const { scene, run } = this.#context;
+    const isHomework = !!scene.homework;
+
     this.#drawScrubber();
-    this.#runButtons.draw(state);
-    this.#drawHint(state.hasBegun);
-    this.#forwardButton.draw(state);
+    const isLost = game.remarks.length > 0;
+    this.#runButtons.draw({ isLost, offersLink: isHomework || run.isWon() });
+    this.#drawHint(hasBegun);
+    this.#forwardButton.draw({
+      hasBegun,
+      awaitsClick: () => isHomework || (line.asks.awaitsClick && (run.isOwn() || hasInstructions)),
+      isUnsolved: game.isUnsolved,
+    });
     this.#drawSceneButtons?.();
   }
+}
+
+/** @type {(scene: Scene, run: Run, step: Step) => string | undefined} */
+function sentenceOfStep(scene, run, { beat, sentences }) {
+  if (!beat) return sentences[0].words;
+
+  const story = run.story();
+  if (!story || run.isWhole()) return writtenSentence(beat)?.textContent;
+  // The speaker must not read out a sentence that the audience will not get.
+  const sentence = run.told() && plainText(narrateBeat(scene, run, story, beat));
+  return sentence || word("example_changed");
 }

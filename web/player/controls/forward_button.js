@@ -1,73 +1,84 @@
 /**
  * Connects the two buttons that turn slides with the run, which they step through first.
  *
- * @import { Games } from "../games/games.js"
- * @import { PageState } from "../state.js"
- * @import { Run, Scene } from "../types.js"
+ * @import { Question } from "../games/question.js"
+ * @import { Forward, PageRun, PageStep } from "../page_run.js"
+ *
+ * @typedef {object} Guide what the buttons have to ask the player
+ * @property {number} askedAt the beat at whose end the slide asks its question, or 0
+ * @property {() => Question} question
+ * @property {(hasMoreToSay: boolean) => Forward | undefined} findForward what the forward button
+ *   does in the run, given whether the story adds something to the reader's own run
+ * @property {(step: PageStep) => string | undefined} sentenceOf what a later step will say
+ * @property {() => boolean} [closeMenu] returns whether one was open
+ * @property {() => boolean} [showSolution] returns whether a game had more of that to show
+ *
+ * @typedef {object} Waiting what the slide waits for
+ * @property {boolean} hasBegun whether the reader has left the opening
+ * @property {() => boolean} awaitsClick whether it has asked for a click, and has yet to get it
+ * @property {boolean} [isUnsolved] whether the reader has yet to see the answer of a game
  */
 import { find } from "../../make.js";
 import { markWaiting, markWay, SUMMARY, WITHIN } from "../../reader/go.js";
 import { tellTalk } from "../../reader/talk.js";
 import { word } from "../../words.js";
-import { plainText, writtenSentence } from "../caption.js";
-import { closeMenu } from "../menu.js";
-import { findForward } from "../playback/forward.js";
-import { narrateBeat } from "../playback/narrator.js";
 
 export class ForwardButton {
-  #scene;
   #run;
-  #games;
+  #guide;
   /** The author's words for going on to the story. @type {string | undefined} */
   #teaser = find("#teaser")?.content.textContent.trim();
   #isCover = !!find("body.cover");
 
-  /** @param {Scene} scene @param {Run} run @param {Games} games */
-  constructor(scene, run, games) {
-    this.#scene = scene;
+  /** @param {PageRun} run @param {Guide} guide */
+  constructor(run, guide) {
     this.#run = run;
-    this.#games = games;
+    this.#guide = guide;
+
     // A stray click may have opened a menu, and a clicker has no other keys.
-    WITHIN.prev = () => closeMenu() || run.navigation.back();
+    WITHIN.prev = () => guide.closeMenu?.() || run.navigation.back();
     WITHIN.next = () => this.#press();
   }
 
-  /** @param {PageState} state */
-  draw(state) {
-    const { isUnsolved } = state.game;
+  /** @param {Waiting} waiting */
+  draw({ hasBegun, awaitsClick, isUnsolved }) {
     const label = this.#label();
+
     this.#tellPresenter(isUnsolved ? word("show_me") : label);
     markWay("next", isUnsolved || !!label, label);
-    markWaiting(isUnsolved || this.#waitsForReader(state));
-    markWay("prev", state.hasBegun || !!this.#run.navigation.runBeforeStory());
+    markWaiting(isUnsolved || this.#waitsForReader(awaitsClick));
+    markWay("prev", hasBegun || !!this.#run.navigation.runBeforeStory());
   }
 
   /** Returns false if the slide has nothing more to show, and should be turned. */
   #press() {
-    closeMenu();
+    this.#guide.closeMenu?.();
     if (this.#isAboutToAskOrAnswer()) {
       this.#run.navigation.toBeat(this.#run.beat());
       return true;
     }
+
     const forward = this.#forward();
     forward?.go();
-    return !!forward || this.#games.next();
+    return !!forward || !!this.#guide.showSolution?.();
   }
 
   #forward() {
     // A run on a cover has no sentences, so it must not hold up the talk.
     if (this.#run.isOwn() && this.#isCover) return undefined;
-    const { isInHeadline, isAnswered } = this.#games.question();
-    const hasMoreToSay = !!this.#teaser || (isInHeadline && !isAnswered);
-    return findForward(this.#scene, this.#run, hasMoreToSay);
+
+    const { isInHeadline, isAnswered } = this.#guide.question();
+    return this.#guide.findForward(!!this.#teaser || (isInHeadline && !isAnswered));
   }
 
   /** The words on the button. Undefined if the run has nothing more to show. */
   #label() {
     if (this.#isAboutToAskOrAnswer()) return word("continue_run");
+
     const forward = this.#forward();
     if (forward?.to === "end") return word("skip_to_end");
     if (forward?.to !== "story") return forward && word("continue_run");
+
     if (this.#run.navigation.beatsBeforeBranch() > 1) return word("resume_story");
     return this.#teaser || word("play_story");
   }
@@ -78,21 +89,19 @@ export class ForwardButton {
    */
   #isAboutToAskOrAnswer() {
     const run = this.#run;
-    return run.isMoving && !!run.told() && this.#games.question().isInHeadline
-      && [this.#scene.ask, run.steps.length].includes(run.beat());
+    return run.isMoving && run.beat() > 0 && this.#guide.question().isInHeadline &&
+      [this.#guide.askedAt, run.steps.length].includes(run.beat());
   }
 
   /**
    * Whether the slide has asked for a click or an answer, and has yet to get it.
-   * @param {PageState} state
+   * @param {Waiting["awaitsClick"]} awaitsClick
    */
-  #waitsForReader({ line, hasInstructions }) {
-    const run = this.#run;
-    if (run.isMoving || run.isFinished()) return false;
-    const { offered, hasGuess } = this.#games.question();
-    if (offered.length) return !hasGuess;
-    if (this.#scene.homework) return true;
-    return line.asks.awaitsClick && (run.isOwn() || hasInstructions);
+  #waitsForReader(awaitsClick) {
+    if (this.#run.isMoving || this.#run.isFinished()) return false;
+
+    const { offered, hasGuess } = this.#guide.question();
+    return offered.length ? !hasGuess : awaitsClick();
   }
 
   /**
@@ -102,14 +111,7 @@ export class ForwardButton {
   #tellPresenter(label) {
     const run = this.#run;
     const step = run.navigation.upcoming();
-    const story = run.story();
-    let next = step?.beat ? writtenSentence(step.beat)?.textContent : step?.sentences[0].words;
-    if (step?.beat && story && !run.isWhole()) {
-      // The speaker must not read out a sentence that the audience will not get.
-      const sentence = run.told() && plainText(narrateBeat(this.#scene, run, story, step.beat));
-      next = sentence || word("example_changed");
-    }
-    if (!step) next = label ?? SUMMARY.label();
+    const next = step ? this.#guide.sentenceOf(step) : label ?? SUMMARY.label();
     const beat = run.steps.slice(0, run.position()).filter((it) => it.beat).length;
     tellTalk({ do: "told", beat, next });
   }

@@ -1,13 +1,14 @@
 /**
  * Pauses an embedded slide while it is out of sight.
  *
- * @import { Run } from "../types.js"
+ * @import { PageRun } from "../page_run.js"
  */
 import { find } from "../../make.js";
+import { root } from "../../root.js";
 
-/** @param {Run} run */
+/** @param {PageRun} run */
 export function pauseOffScreen(run) {
-  if (document.documentElement.dataset.embed === undefined) return;
+  if (root.dataset.embed === undefined) return;
   /** @type {(() => void) | undefined} */
   let resume;
   // Without a root, this observes the window of the outermost page, even from another origin.

@@ -2,8 +2,11 @@
  * The buttons of a run: those in the bar and the menu, and those that appear beside the sentence
  * once the reader has a run of their own.
  *
- * @import { PageState } from "../state.js"
- * @import { Run, Scene } from "../types.js"
+ * @import { PageRun } from "../page_run.js"
+ *
+ * @typedef {object} Standing how the reader's game stands
+ * @property {boolean} [isLost]
+ * @property {boolean} [offersLink] whether it has a link to offer instead of another try
  */
 import { find, findAll, make } from "../../make.js";
 import { DO } from "../../reader/actions.js";
@@ -28,15 +31,15 @@ export class RunButtons {
   canReset = !control("reset")?.disabled;
   /** Contains the buttons that belong beside the sentence. */
   offers = make("div", { class: "offers", lang: find(".controls").lang });
-  #scene;
+  #isAutomatic;
   #run;
   #retry = makeButton("retry", word("retry"), () => DO.reset());
   #explain;
   #resume;
 
-  /** @param {Scene} scene @param {Run} run */
-  constructor(scene, run) {
-    this.#scene = scene;
+  /** @param {PageRun} run @param {boolean} isAutomatic whether actors act by themselves */
+  constructor(run, isAutomatic) {
+    this.#isAutomatic = isAutomatic;
     this.#run = run;
     this.#explain = makeButton("explain", word("explain_run"), () => run.navigation.explain());
     this.#resume = makeButton("resume", word("your_run"),
@@ -44,20 +47,18 @@ export class RunButtons {
     this.offers.append(this.#retry, this.#explain, this.#resume);
   }
 
-  /** @param {PageState} state */
-  draw(state) {
-    this.#drawOffers(state);
+  /** @param {Standing} [game] */
+  draw(game = {}) {
+    this.#drawOffers(game);
 
     const run = this.#run;
     const play = control("play");
     play.textContent = run.plays ? word("pause") : word("play");
-    // There may be nothing to play before the first click.
-    play.disabled = !run.isOwn() && !run.story() && run.following() === undefined;
+    play.disabled = !run.canPlay();
     play.dataset.plays = `${run.plays}`;
 
     control("speed").textContent = fill(word("speed"), { speed: run.speed });
-    const hasClicked = run.isOwn() && run.clicks.length > 0;
-    for (const it of findAll("[data-do=undo], [data-do=seed]")) it.disabled = !hasClicked;
+    for (const it of findAll("[data-do=undo], [data-do=seed]")) it.disabled = !run.hasClicked();
 
     find(".branches").replaceChildren(...run.branches.map((_, nth) => {
       const button = make("button", {}, fill(word("run"), { n: nth + 1 }));
@@ -66,22 +67,19 @@ export class RunButtons {
     }));
   }
 
-  /** @param {PageState} state */
-  #drawOffers({ game }) {
-    const { drive, homework } = this.#scene;
+  /** @param {Standing} game */
+  #drawOffers({ isLost, offersLink }) {
     const run = this.#run;
     const isOwn = run.isOwn();
-    const isLost = game.remarks.length > 0;
     // What has played by itself is worth explaining, even if another click could follow.
     const hasPlayed =
-      drive === "auto" && run.isOver() && !run.steps.at(-2)?.beat && run.steps.length > 1;
+      this.#isAutomatic && run.isOver() && !run.steps.at(-2)?.beat && run.steps.length > 1;
     const isFinished = isOwn && (run.hasEnded() || isLost || hasPlayed);
     const earlier = run.branches.at(-1);
     // An ending offers at most two things. Earlier runs are also in the list of steps.
     const canResume = isOwn ? earlier?.isReplaced && !isFinished : earlier && !earlier.leadsToBeat;
 
-    // A game that is won offers its link instead.
-    this.#retry.hidden = !isFinished || !this.canReset || !!homework || run.isWon();
+    this.#retry.hidden = !isFinished || !this.canReset || !!offersLink;
     this.#explain.hidden = !isFinished;
     this.#resume.hidden = !canResume;
     this.#resume.textContent = isOwn ? word("previous_run") : word("your_run");

@@ -1,12 +1,12 @@
 /**
  * The scrubber: a dot for each step of the run, below the picture.
  *
- * @import { Run } from "../types.js"
+ * @import { PageRun } from "../page_run.js"
  */
 import { find } from "../../make.js";
 import { fill, word } from "../../words.js";
 
-/** Returns a function that draws the scrubber of a run. @param {Run} run */
+/** Returns a function that draws the scrubber of a run. @param {PageRun} run */
 export function scrubberOf(run) {
   const scrubber = find("[data-do=scrubber]");
   const bar = scrubber.parentNode;

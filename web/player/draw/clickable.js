@@ -8,6 +8,7 @@ import { doesOf } from "../simulation/faults.js";
 import { idOf } from "../simulation/moves.js";
 import { clickOf, doableTo } from "../simulation/offers.js";
 import { carriedBy, textOf } from "../simulation/story.js";
+import { markClickable } from "./figure_parts.js";
 
 /**
  * What an element stands for: its name, the actor or the message of its moves, and the actions
@@ -31,19 +32,8 @@ export const ON_CLICK = new WeakMap();
  */
 export function makeClickable(scene, element, what, name) {
   const label = what ? fill(word("clickable"), { name, does: doesOf(scene, what) }) : name;
-  element.setAttribute("aria-label", label);
-  element.setAttribute("role", what ? "button" : "img");
+  markClickable(element, what, label);
   ON_CLICK.set(element, what);
-  if (what) {
-    element.dataset.click = what;
-    element.setAttribute("tabindex", "0");
-  } else {
-    delete element.dataset.click;
-    // An element that has the focus stays focusable. Otherwise the next key press would go to the
-    // page.
-    if (document.activeElement === element) element.setAttribute("tabindex", "-1");
-    else element.removeAttribute("tabindex");
-  }
 }
 
 /**

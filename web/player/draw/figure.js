@@ -18,11 +18,11 @@ import { find, findAll } from "../../make.js";
 import { word } from "../../words.js";
 import { joinName, unseen, visible } from "./actor_name.js";
 import { ABOUT, makeClickable } from "./clickable.js";
+import { addPlaySign, animateFill } from "./figure_parts.js";
 import { pictured, raw, same, withDashes } from "../simulation/evaluate.js";
 import { membersOf } from "../simulation/knowledge.js";
 import { clickOf, doable } from "../simulation/offers.js";
-import { setData } from "./palette.js";
-import { move, shape } from "./shape.js";
+import { move, setData, shape } from "./shape.js";
 import { SPLIT_OFF } from "../simulation/world.js";
 
 /** The text of an element, or an empty string if there is none. @param {Element | null} element */
@@ -96,14 +96,12 @@ export class Figure {
       this.labels.set(me.registers.findIndex(({ name }) => name === label.dataset.register), label);
     }
 
-    // A ring alone does not say that it is for clicking. A badge has the radius 30.
-    const sign = shape("g", { class: "go", transform: "translate(22 19)" });
-    sign.append(shape("circle", { r: 10.5 }), shape("path", { d: "M-3-5v10l8.5-5z" }));
     // A power symbol marks those that a click only crashes or restarts.
     const power = shape("g", { class: "power", transform: "translate(24 20)" });
     const symbol = "M0-5.5v5M-3.3-3.2a4.8 4.8 0 1 0 6.6 0";
     power.append(shape("circle", { r: 9 }), shape("path", { d: symbol }));
-    find(".badge", this.element).append(power, sign);
+    find(".badge", this.element).append(power);
+    addPlaySign(this.element);
 
     const touch = shape("circle", { r: TOUCH_RADIUS, class: "touch" });
     const dots = shape("text", { dy: ".35em" }, "⋯");
@@ -201,27 +199,12 @@ export class Figure {
     this.#name();
   }
 
-  /**
-   * Gives the shape a colour. If an event has brought that, it rises in the shape: a copy in the
-   * old colour lies on top, and the style sheet wipes it away.
-   * @type {(fill: string | undefined, isByEvent: boolean) => void}
-   */
+  /** @type {(fill: string | undefined, isByEvent: boolean) => void} */
   #fill(fill, isByEvent) {
     const old = this.fill;
     this.fill = fill;
     setData(this.element, "fill", fill);
-    if (fill === old && isByEvent) return;
-    find(".drains", this.element)?.remove();
-    const isFilling = !!fill && isByEvent;
-    this.element.classList.toggle("filling", isFilling);
-    if (!isFilling) return;
-
-    const original = find(".shape", this.element);
-    const copy = original.cloneNode(true);
-    copy.classList.add("drains");
-    setData(copy, "fill", old);
-    copy.addEventListener("animationend", () => copy.remove());
-    original.after(copy);
+    animateFill(this.element, old, isByEvent);
   }
 
   /**
@@ -351,41 +334,4 @@ function write(label, list, words) {
     text.textContent = withDashes(words);
     label.classList.toggle("nothing", withDashes(words) === "–");
   }
-}
-
-/**
- * Compresses texts that are too wide for their cards. All texts are written before any is measured,
- * because measuring after a change forces a new layout of the page.
- * @param {Element[]} labels
- */
-export function fit(labels) {
-  const texts = labels.flatMap((label) =>
-    findAll(":scope > :is(text:only-child, .chip + text)", label));
-  for (const text of texts) text.removeAttribute("textLength");
-
-  // Each text may become as wide as its chip, or the part of its card beside or below its name.
-  const rooms = texts.map((text) => {
-    const chip = text.previousElementSibling;
-    if (chip) {
-      const room = chip.getBBox().width * 0.94;
-      return text.getComputedTextLength() > room && room;
-    }
-
-    const label = text.parentNode;
-    const panel = label.parentElement?.querySelector(".panel");
-    const [name, card] = [label.previousElementSibling, panel]
-      .map((one) => one.getBoundingClientRect());
-
-    const { left, right, top, bottom } = text.getBoundingClientRect();
-    const isBeside = (top + bottom) / 2 < name.bottom;
-    const from = isBeside ? name.right + 4 : card.left + 4;
-    const long = text.getComputedTextLength();
-    return left < from && from < right && (long * (right - from)) / (right - left);
-  });
-
-  texts.forEach((text, nth) => {
-    if (!rooms[nth]) return;
-    text.setAttribute("textLength", `${rooms[nth]}`);
-    text.setAttribute("lengthAdjust", "spacingAndGlyphs");
-  });
 }

@@ -15,7 +15,7 @@
  * @import { View } from "./stage.js"
  */
 import { commonLayers } from "./frames.js";
-import { gone } from "./visible_messages.js";
+import { gone } from "./motion.js";
 
 /** How long after its last event a beat gets its frame, in milliseconds of the run. */
 const CALM_MS = 250;

@@ -2,12 +2,11 @@
  * Paints the frames that the build has placed for the opening and for each sentence of the story.
  *
  * @import { Layer } from "../../api.js"
- * @import { Envelope, Moment, Scene } from "../types.js"
  *
+ * @typedef {{ from: { written: string }, to: { written: string }, nth: number }} Message
  * @typedef {Partial<Record<Layer, number>>} Frame the index of the part for each layer
  */
 import { find, findAll } from "../../make.js";
-import { offerMessage } from "./clickable.js";
 import { shape } from "./shape.js";
 
 /** The layers below the actors, and those above. @type {Layer[][]} */
@@ -25,39 +24,43 @@ export const commonLayers = (before, after) =>
     .filter((name) => name !== "messages" && before[name] === after[name])
     .map((name) => [name, after[name]]));
 
+/**
+ * Returns the message that an element of a frame shows, if it is among these.
+ * @type {<T extends Message>(element: SVGElement, messages: T[]) => T | undefined}
+ */
+export const findMessageOf = ({ dataset }, messages) => messages.find(({ from, to, nth }) =>
+  from.written === dataset.from && to.written === dataset.to && `${nth}` === dataset.nth);
+
 export class Frames {
   /** The groups below the actors, and those above. */
   groups = LAYERS.map((names) => names.map(() => shape("g", { class: "layer" })));
-  #scene;
   #parts;
   /** @type {Frame} */
   #painted = {};
 
-  /** @param {Scene} scene @param {SVGSVGElement} svg */
-  constructor(scene, svg) {
-    this.#scene = scene;
+  /** @param {SVGSVGElement} svg */
+  constructor(svg) {
     this.#parts = find("foreignObject > template", svg).content.firstElementChild.children;
   }
 
-  /** @type {(frame: Frame, moment: Moment) => void} */
-  paint(frame, { flying }) {
+  /** A copy of a part that the build has painted, or "" for none. @param {number} [index] */
+  copyPart(index) {
+    return this.#parts[index ?? -1]?.cloneNode(true) ?? "";
+  }
+
+  /**
+   * Paints the layers that have changed, and calls `onMessages` if the messages have.
+   * @type {(frame: Frame, onMessages: (elements: SVGElement[]) => void) => void}
+   */
+  paint(frame, onMessages) {
     LAYERS.forEach((names, level) => names.forEach((name, nth) => {
       if (frame[name] === this.#painted[name]) return;
       const group = this.groups[level][nth];
-      group.replaceChildren(this.#parts[frame[name] ?? -1]?.cloneNode(true) ?? "");
-      if (name === "messages") this.#offer(group, [...flying]);
+      group.replaceChildren(this.copyPart(frame[name]));
+
+      if (name === "messages") onMessages(findAll("[data-nth]", group));
       else if (name !== "callouts" && name !== "notes") group.setAttribute("aria-hidden", "true");
     }));
     this.#painted = frame;
-  }
-
-  /** Lets readers click the messages. @type {(group: Element, flying: Envelope[]) => void} */
-  #offer(group, flying) {
-    for (const element of findAll("[data-nth]", group)) {
-      const { from, to, nth, state } = element.dataset;
-      const envelope = flying.find((it) =>
-        it.from.written === from && it.to.written === to && `${it.nth}` === nth);
-      if (envelope) offerMessage(this.#scene, element, envelope, state);
-    }
   }
 }

@@ -14,8 +14,7 @@ import { changedRegisters } from "../playback/milestones.js";
 import { membersOf } from "../simulation/knowledge.js";
 import { saysSuccess } from "../simulation/sign.js";
 import { toCorner } from "./layout.js";
-import { setData } from "./palette.js";
-import { shape } from "./shape.js";
+import { setData, shape } from "./shape.js";
 
 /** The gap between a card and its tick, and the width of a halo. */
 const [TICK_GAP, HALO] = [5, 6];

@@ -39,17 +39,6 @@ function findWord(text, word) {
   return start;
 }
 
-/**
- * Sets or removes an attribute such as `data-fill`.
- * @type {(element: Element, name: string, value: string | undefined) => void}
- */
-export function setData(element, name, value) {
-  // A browser restyles the element even if the value is the same.
-  if ((element.getAttribute(`data-${name}`) ?? undefined) === value) return;
-  if (value) element.setAttribute(`data-${name}`, value);
-  else element.removeAttribute(`data-${name}`);
-}
-
 /** The colours of a scene. Cards have none. */
 export class Palette {
   #scene;

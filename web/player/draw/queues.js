@@ -17,7 +17,7 @@ import { textOf } from "../simulation/story.js";
 import { ABOUT, makeClickable, offerMessage } from "./clickable.js";
 import { move, shape } from "./shape.js";
 import { MESSAGES_MAX } from "../playback/narrator.js";
-import { still } from "./visible_messages.js";
+import { still } from "./motion.js";
 
 /** How long a delivered message takes into its receiver, in milliseconds. */
 const DELIVERY_MS = 250;

@@ -11,7 +11,7 @@ import { pictured, same, withDashes } from "../simulation/evaluate.js";
 import { textOf } from "../simulation/story.js";
 import { overlaps } from "./layout.js";
 import { fillOfLabel } from "./label_colour.js";
-import { gone, still } from "./visible_messages.js";
+import { gone, still } from "./motion.js";
 import { Palette } from "./palette.js";
 import { shape } from "./shape.js";
 

@@ -28,3 +28,14 @@ export function move(element, x, y, scale = 1) {
 export function update(element, name, value) {
   if (element.getAttribute(name) !== value) element.setAttribute(name, value);
 }
+
+/**
+ * Sets or removes an attribute such as `data-fill`.
+ * @type {(element: Element, name: string, value: string | undefined) => void}
+ */
+export function setData(element, name, value) {
+  // A browser restyles the element even if the value is the same.
+  if ((element.getAttribute(`data-${name}`) ?? undefined) === value) return;
+  if (value) element.setAttribute(`data-${name}`, value);
+  else element.removeAttribute(`data-${name}`);
+}

@@ -33,34 +33,29 @@
  */
 import { find, findAll } from "../../make.js";
 import { findBlame, signsOf } from "./blame.js";
+import { offerMessage } from "./clickable.js";
 import { emphasize } from "./emphasis.js";
-import { Figure, fit } from "./figure.js";
+import { Figure } from "./figure.js";
+import { fit } from "./figure_parts.js";
 import { MISSING, same, show, text, valueOrMissing } from "../simulation/evaluate.js";
 import { chooseFrame } from "./frame_choice.js";
-import { Frames } from "./frames.js";
+import { findMessageOf, Frames } from "./frames.js";
 import { seenBy } from "../simulation/knowledge.js";
 import { findLayout } from "./layout.js";
 import { Messages } from "./messages.js";
+import { still } from "./motion.js";
 import { oldValuesOf } from "./old_values.js";
 import { Palette } from "./palette.js";
 import { reasonOf } from "./reason.js";
 import { shape } from "./shape.js";
 import { textOf } from "../simulation/story.js";
-import { seenIn, still } from "./visible_messages.js";
+import { hideWiresUnderArrows } from "./hidden_wires.js";
+import { classify, watchSize } from "./stage_parts.js";
+import { seenIn } from "./visible_messages.js";
 import { cutOffEndpoint } from "../simulation/world.js";
 
 /** How long a recent event stays highlighted, in milliseconds of the run. */
 const FRESH_MS = 700;
-/** The classes of a picture that contains something; `templates/style/shapes.css` says why. */
-const CONTENT_CLASSES = {
-  annotated: ".trail, .callout, .set, .blame > *",
-  "has-trail": ".trail",
-  "has-arrival": ".trail[data-course=arrived]",
-  "has-refusal": ".trail.refusal",
-  "frames-blame": ".layer .blamed",
-  "many-ready": ".ready ~ .ready ~ .ready",
-};
-
 /** @type {Offers} */
 const NO_OFFERS = { acts: [], signed: [], optional: [] };
 
@@ -73,8 +68,6 @@ export class Stage {
   #figures;
   /** @type {SVGElement[]} */
   #lines;
-  /** The part of a frame whose arrows the lines make way for. @type {number | undefined} */
-  #arrowsPart;
   #messages;
   /** Draws the lines of actors, if the picture has them. */
   #history;
@@ -122,7 +115,7 @@ export class Stage {
 
     const styleOf = (/** @type {Envelope} */ it) => this.#styleOf(it);
     this.#messages = new Messages(scene, styleOf);
-    this.#frames = new Frames(scene, svg);
+    this.#frames = new Frames(svg);
     if (parts.Queues && scene.drive === "network") this.#queues = new parts.Queues(scene, styleOf);
     const lines = findAll(".history", svg);
     if (parts.History && lines.length) this.#history = new parts.History(scene, lines);
@@ -163,22 +156,11 @@ export class Stage {
       element.addEventListener("blur", () => this.#light());
     }
 
-    // The arrangement changes when a phone is rotated, a panel opens, or a frame is displayed.
-    const measureAgain = () => {
+    watchSize(svg, () => {
       this.#layout?.wires.show([]);
       this.#layout = null;
       if (this.#latest) this.draw(this.#latest);
-    };
-    const observer = new ResizeObserver(() => {
-      const height = svg.clientHeight;
-      measureAgain();
-      if (svg.clientHeight === height) return;
-      // The list of waiting messages has come or gone. An observer must not see its own effect.
-      observer.unobserve(svg);
-      requestAnimationFrame(() => observer.observe(svg));
     });
-    observer.observe(svg);
-    document.fonts.addEventListener("loadingdone", measureAgain);
   }
 
   /** Whether the picture marks values that break a claim. */
@@ -227,8 +209,10 @@ export class Stage {
 
     // The frames of the story have all that is drawn across the actors. Other runs fill slots.
     const { frame, isWhole } = chooseFrame(this.#scene, view, layout.frames, this.#numberOf(beat));
-    this.#frames.paint(frame ?? {}, moment);
-    this.#hideWiresUnder(frame?.messages);
+    this.#frames.paint(frame ?? {}, (elements) => {
+      for (const element of elements) this.#offerInFrame(element, moment);
+      hideWiresUnderArrows(this.#svg);
+    });
     const own = shot.progress && { told: shot.milestone, hasEnded: shot.progress === "ended" };
     const isCounted = shot.progress || this.#queues;
     this.#drawOutlines?.(frame ? undefined : moment, layout, knower, own);
@@ -241,7 +225,7 @@ export class Stage {
       const newSince = beat && recent.length ? since : undefined;
       this.#history.draw(run, moment, now, this.#colourOf, moves, knower, newSince);
     } else this.#drawMessages(view, layout, { frame, isWhole, side });
-    this.#classify();
+    classify(this.#svg);
   }
 
   /**
@@ -274,34 +258,10 @@ export class Stage {
     this.#svg.classList.toggle("busy", seen.length + queued.length > 0);
   }
 
-  /**
-   * Hides the unused wires that would confuse the arrows of a frame: one between two opposite
-   * arrows, and those that lead across the arcs between peers.
-   * @param {number | undefined} part the frame's layer of messages
-   */
-  #hideWiresUnder(part) {
-    if (part === this.#arrowsPart) return;
-    this.#arrowsPart = part;
-
-    const arrows = findAll(".layer .trail", this.#svg).map(({ dataset }) => `${dataset.between}`);
-    /** @param {string} ends */
-    const rolesAt = (ends) => new Set(ends.split(", ").map((name) =>
-      this.#scene.actors.find(({ written }) => written === name)?.role));
-    const isAmongPeers = arrows.length > 0 && arrows.every((ends) => rolesAt(ends).size === 1);
-
-    for (const line of this.#lines.filter((line) => line.matches(".stays"))) {
-      const there = `${line.dataset.between}`;
-      const back = there.split(", ").reverse().join(", ");
-      const isThird = arrows.includes(there) && arrows.includes(back);
-      const isAcross = isAmongPeers && rolesAt(there).size > 1;
-      line.style.visibility = isThird || isAcross ? "hidden" : "";
-    }
-  }
-
-  #classify() {
-    for (const [name, selector] of Object.entries(CONTENT_CLASSES)) {
-      this.#svg.classList.toggle(name, !!find(selector, this.#svg));
-    }
+  /** Lets readers click a message of a frame. @type {(element: SVGElement, now: Moment) => void} */
+  #offerInFrame(element, { flying }) {
+    const envelope = findMessageOf(element, [...flying]);
+    if (envelope) offerMessage(this.#scene, element, envelope, `${element.dataset.state}`);
   }
 
   /** The class that has the colour of an actor's role. @param {Actor} me */
@@ -399,9 +359,14 @@ export class Stage {
       // Whoever is to be clicked next must not fade, nor a client, whom the whole run is for.
       const clients = this.#scene.actors.filter(({ outside }) => outside).map(({ id }) => id);
       const ends = messagesOf(told).flatMap(({ from, to }) => [from.id, to.id]);
-      emphasize(this.#svg, this.#figures, { end: 0, look: [told.me.id], until: [] }, told.me,
-        ends.concat(clients, lead?.id ?? []));
-    } else emphasize(this.#svg, this.#figures, beat, subject?.me, others);
+      const involved = ends.concat(clients, lead?.id ?? []);
+      emphasize(this.#svg, this.#elements(), { look: [told.me.id], changed: [], others: involved });
+    } else {
+      // In the reader's own run, values change all the time, so their rows would flicker.
+      const changed = this.#figures.flatMap((it, id) => (beat && it.hasFreshValue ? id : []));
+      const focus = { look: beat?.look ?? [], changed, others };
+      emphasize(this.#svg, this.#elements(), focus, beat && subject?.me.id);
+    }
 
     for (const line of this.#lines) {
       const [from, to] = `${line.dataset.between}`.split(", ").map((written) =>

@@ -16,21 +16,14 @@
  * @property {Node[]} remarks say that the game is lost, in the place of the narrator's sentence
  * @property {boolean} isInVain whether the reader has been told that it cannot be won at all
  * @property {boolean} isUnsolved whether the reader has yet to see the answer
- *
- * @typedef {object} Question
- * @property {boolean} isInHeadline whether the headline begins as a question
- * @property {boolean} isAnswered whether the run has shown the answer
- * @property {boolean} hasGuess whether the reader has chosen an answer
- * @property {{ button: HTMLElement, mark?: string }[]} offered the answers that are shown now
  */
 import { find } from "../../make.js";
+import { NO_QUESTION } from "./question.js";
 
 /** @type {GameStatus} */
 const NO_STATUS = { remarks: [], isInVain: false, isUnsolved: false };
-/** @type {Question} */
-const NO_QUESTION = { isInHeadline: false, isAnswered: false, hasGuess: false, offered: [] };
-
 export class Games {
+  #run;
   #guess;
   /** @type {Game | undefined} */
   #game;
@@ -38,9 +31,10 @@ export class Games {
 
   /** @param {Context} context */
   constructor({ scene, run, parts, redraw }) {
-    const { Guess, DareGame, homeworkOf, explainerOf } = parts;
+    this.#run = run;
+    const { startGuess, DareGame, homeworkOf, explainerOf } = parts;
     // Both a question and a dare listen for the guesses of a talk. The dare is later, and wins.
-    this.#guess = Guess && new Guess(scene, run);
+    this.#guess = startGuess?.(scene, run);
     if (scene.homework) this.#game = homeworkOf?.(scene, run);
     else if (DareGame && find(".dare")) this.#game = new DareGame(scene, run, redraw);
     this.#explainIdle = explainerOf?.(scene, run);
@@ -77,6 +71,7 @@ export class Games {
 
   /** @param {PageState} state */
   drawStep({ game }) {
-    this.#guess?.draw(game);
+    const run = this.#run;
+    this.#guess?.draw({ isDareOver: game.isInVain || !!run.verdict(), isChanged: !run.isWhole() });
   }
 }

@@ -2,8 +2,17 @@
  * The question of a slide, and the answers from which readers choose before or during the story.
  * At its end, the headline takes the place of the question, and the right answer is marked.
  *
- * @import { Run, Scene, Story } from "../types.js"
- * @import { Question } from "./games.js"
+ * @import { PageRun } from "../page_run.js"
+ * @import { Question } from "./question.js"
+ *
+ * @typedef {object} Circumstances
+ * @property {boolean} [isDareOver] whether the slide's dare is won, or known to be impossible
+ * @property {boolean} [isChanged] whether the reader has changed lines or numbers of the protocol
+ *
+ * @typedef {object} StoryFacts what the question has to know about the story
+ * @property {number} askedAt the beat at whose end it is asked, or 0
+ * @property {() => number} countBeats
+ * @property {() => boolean} endsLikeStory whether the reader's run has the same result
  */
 import { find, findAll, make } from "../../make.js";
 import { word } from "../../words.js";
@@ -12,29 +21,6 @@ import { recordAnswer } from "../../reader/progress.js";
 import { say } from "../../reader/say.js";
 import { guesses, keepGuess } from "../../reader/score.js";
 import { HEAR, hereName, hereNumber, tellTalk } from "../../reader/talk.js";
-import { conclusionAt } from "../playback/conclusion.js";
-import { raw } from "../simulation/evaluate.js";
-import { endOf, telling } from "../simulation/story_timing.js";
-import { playRun } from "../simulation/timeline.js";
-
-/**
- * Whether the reader's run has the same result as the story, so that it answers the question.
- * @type {(scene: Scene, run: Run, story: Story) => boolean}
- */
-function endsLikeStory(scene, run, story) {
-  const told = playRun(scene, 0, telling(scene), endOf(story, Infinity));
-  const { verdict } = run.played;
-  if (told.verdict || verdict) {
-    return !!told.verdict && !!verdict && told.verdict.claim === verdict.claim;
-  }
-
-  const [one, other] = [told.at(Infinity), run.played.at(run.now)].map((moment) => {
-    const conclusion = conclusionAt(scene, moment);
-    const values = moment.world.actors.map(({ registers }) => registers.map(raw));
-    return conclusion?.isFinal ? conclusion.index : JSON.stringify(values);
-  });
-  return one === other;
-}
 
 const isSpeaker = () => window.name === "synod-talk-presenter";
 
@@ -42,7 +28,7 @@ const isSpeaker = () => window.name === "synod-talk-presenter";
 const isForClass = () => isSpeaker() || !!find(":root:is([data-talk], [data-full])");
 
 export class Guess {
-  #scene;
+  #story;
   #run;
   /** The headline, if it begins as a question. */
   #heading = find("h1.asks");
@@ -54,26 +40,25 @@ export class Guess {
   #isDare = !!find(".dare");
   #hasTeaser = !!find("#teaser");
   #slide = `${hereNumber()}`;
-  /** The beat at whose end the question is asked. */
-  #askedAt;
   /** The number of the reader's answer, from 1. It is 0 without one. */
   #chosen;
+  /** Those with which it was last drawn. @type {Circumstances} */
+  #circumstances = {};
   #hidesAnswers = false;
   /** Whether the headline has taken the place of the question. */
   #isAnswered = false;
 
-  /** @param {Scene} scene @param {Run} run */
-  constructor(scene, run) {
-    this.#scene = scene;
+  /** @param {PageRun} run @param {StoryFacts} story */
+  constructor(run, story) {
     this.#run = run;
-    this.#askedAt = scene.ask ?? 0;
+    this.#story = story;
     const [chosen] = guesses()[this.#slide] || [0];
     this.#chosen = chosen;
 
     const heading = this.#heading;
     if (heading) this.#group?.setAttribute("data-question", heading.children[0].textContent);
     // Until the story has reached its question, the headline is the name of the section.
-    if (this.#askedAt && this.#section) {
+    if (story.askedAt && this.#section) {
       heading?.append(make("span", { class: "topic" }, this.#section));
     }
 
@@ -95,11 +80,12 @@ export class Guess {
     };
   }
 
-  /** Updates the answers and the headline. `isInVain` is the status of the slide's dare. */
-  draw({ isInVain = false } = {}) {
+  /** Updates the answers and the headline. @param {Circumstances} circumstances */
+  draw(circumstances = this.#circumstances) {
+    this.#circumstances = circumstances;
     const run = this.#run;
-    const askedAt = this.#askedAt;
-    const hasEnded = this.#isDare ? isInVain || !!run.verdict() : this.#knowsEndOfStory();
+    const { askedAt } = this.#story;
+    const hasEnded = this.#isDare ? !!circumstances.isDareOver : this.#knowsEndOfStory();
 
     // While a run plays, the answers would only distract from it.
     const beat = run.beat() - Number(run.isMoving && run.beat() === askedAt);
@@ -110,7 +96,7 @@ export class Guess {
     const isSkipped = !this.#chosen && !!this.#heading && !isForClass();
     this.#hidesAnswers = hasEnded ? isSkipped : isRunning;
     // With other lines or numbers, the headline may be false.
-    this.#isAnswered = hasEnded && run.isWhole();
+    this.#isAnswered = hasEnded && !circumstances.isChanged;
 
     this.#heading?.classList.toggle("early", !!this.#section && isEarly && !hasEnded);
     this.#heading?.classList.toggle("answered", this.#isAnswered);
@@ -140,13 +126,13 @@ export class Guess {
   /** A reader who leaves the story after its end still knows how it ends. */
   #knowsEndOfStory() {
     const run = this.#run;
-    const [story] = this.#scene.stories;
-    if (!story) return false;
+    const nBeats = this.#story.countBeats();
+    if (!nBeats) return false;
     if (!run.isOwn()) return run.beat() === run.steps.length && !run.isMoving;
-    const hasHeardAll = run.steps.some(({ beat }) => beat === story.beats.length);
+    const hasHeardAll = run.steps.some(({ beat }) => beat === nBeats);
     // With a teaser, it takes the story to justify the headline.
     const isEnough = run.isStorySeen || !this.#hasTeaser;
-    return hasHeardAll || (isEnough && run.hasEnded() && endsLikeStory(this.#scene, run, story));
+    return hasHeardAll || (isEnough && run.hasEnded() && this.#story.endsLikeStory());
   }
 
   /** Chooses an answer, or takes it back. @param {number} number */

@@ -3,35 +3,32 @@
  * keeps its wide layout, and shows only the lanes of the actors that a sentence is about, and at
  * least two.
  *
- * @import { Actor, Scene } from "../types.js"
- * @typedef {{ role: number, left: number, right: number }} Lane in parts of the picture's width
+ * @typedef {{ role: string, left: number, right: number }} Lane in parts of the picture's width
  */
-import { find, findAll } from "../../make.js";
+import { boxOf, find, findAll } from "../../make.js";
 
 /** The space beside a lane, as a part of the picture's width. */
 const MARGIN = 0.008;
 
-/** @param {Scene} scene */
-export const hasManyLanes = (scene) =>
-  !scene.diagram && !!find(".stage .shapes") && !find(".stage .history") &&
-  new Set(scene.actors.filter(figureOf).map(({ role }) => role)).size > 3;
+/** The roles that the picture shows. @returns {string[]} */
+const listRoles = () =>
+  [...new Set(findAll("main > .stage [data-actor]:not(.offstage)").map((it) => it.dataset.role))];
 
-/** @type {(actor: Actor) => Element | null} */
-const figureOf = ({ written }) => find(`.stage [data-actor="${written}"]:not(.offstage)`);
+export const hasManyLanes = () =>
+  !!find(".stage .shapes") && !find(".stage :is(.history, [data-diagram])") &&
+  listRoles().length > 3;
 
 /**
  * The lanes from left to right, with their values and their panels.
- * @type {(scene: Scene) => Lane[]}
+ * @type {() => Lane[]}
  */
-function measureLanes(scene) {
-  const whole = find("svg.stage").getBoundingClientRect();
+function measureLanes() {
+  const whole = boxOf(find("svg.stage"));
   const panels = findAll(".stage :is(.area, .ground, .lift)")
-    .map((it) => it.getBoundingClientRect());
-  return scene.roles.flatMap((_, role) => {
-    const actors = scene.actors.filter((it) => it.role === role);
-    const shapes = actors.flatMap((it) =>
-      figureOf(it)?.querySelector(".shape")?.getBoundingClientRect() ?? []);
-    if (!shapes.length) return [];
+    .map(boxOf);
+  return listRoles().map((role) => {
+    const shapes = findAll(`main > .stage [data-role="${role}"] .shape`)
+      .map(boxOf);
     const isBehind = (/** @type {DOMRect} */ { left, right }) =>
       shapes.some((it) => left < it.right && it.left < right);
     const boxes = [...shapes, ...panels.filter(isBehind)];
@@ -46,10 +43,10 @@ function measureLanes(scene) {
  * @type {(left: number, right: number) => { left: number, right: number }}
  */
 function widenToWholeTexts(left, right) {
-  const whole = find("svg.stage").getBoundingClientRect();
+  const whole = boxOf(find("svg.stage"));
   const widened = { left, right };
   for (const text of findAll("main > .stage text")) {
-    const box = text.getBoundingClientRect();
+    const box = boxOf(text);
     const [start, end] = [box.left, box.right].map((x) => (x - whole.left) / whole.width);
     if (start < left && end > left) widened.left = Math.min(widened.left, start - MARGIN);
     if (start < right && end > right) widened.right = Math.max(widened.right, end + MARGIN);
@@ -59,12 +56,12 @@ function widenToWholeTexts(left, right) {
 
 /**
  * Tells the style sheet which part to show: the lanes of these actors, or all if there are none.
- * @type {(scene: Scene, actors: Actor[]) => void}
+ * @param {SVGElement[]} figures
  */
-export function cropTo(scene, actors) {
-  const lanes = measureLanes(scene);
-  const wanted =
-    lanes.flatMap(({ role }, nth) => (actors.some((it) => it.role === role) ? nth : []));
+export function cropTo(figures) {
+  const lanes = measureLanes();
+  const wanted = lanes.flatMap(({ role }, nth) =>
+    (figures.some(({ dataset }) => dataset.role === role) ? nth : []));
   const end = lanes.length - 1;
   const first = Math.min(wanted[0] ?? 0, end - 1);
   const last = Math.max(wanted.at(-1) ?? end, first + 1);

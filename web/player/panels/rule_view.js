@@ -5,16 +5,14 @@
  * @import { Actor, Beat, Happening, Run, Scene } from "../types.js"
  * @import { Reason } from "../draw/reason.js"
  */
-import { foldRule } from "../../fold_rule.js";
-import { find, findAll, make } from "../../make.js";
-import { DO } from "../../reader/actions.js";
+import { find, findAll } from "../../make.js";
 import { showsRule } from "../../reader/tabs.js";
-import { word } from "../../words.js";
+import { figureOf } from "../draw/figure_parts.js";
 import { struckLines } from "../listing.js";
 import { narrate } from "../playback/narrator.js";
-import { cropTo, hasManyLanes } from "./crop.js";
 import { isNamedIn } from "../draw/visible_messages.js";
 import { RuleCard } from "./rule_card.js";
+import { RulePanel } from "./rule_panel.js";
 import { endOf, eventsOf, telling } from "../simulation/story_timing.js";
 import { changedLines, oneChanged } from "../simulation/strike.js";
 import {
@@ -27,25 +25,12 @@ import { enabled } from "../simulation/world.js";
 /** How far back a refusal is looked for whose answer is still in flight, in events. */
 const RECENT_EVENTS_MAX = 30;
 
-/** @type {(name: string, text: string) => HTMLElement} */
-function button(name, text) {
-  const made = make("button", { "data-do": name }, text);
-  made.onclick = () => DO[name]();
-  // With the focus, it would take the space bar from the story.
-  made.onmousedown = () => false;
-  return made;
-}
-
 export class RuleView {
   #scene;
   #run;
   #card;
-  #hasManyLanes;
-  #main = find("main");
+  #panel;
   #isCover = document.body.matches(".cover");
-  /** The classes by which the style sheet makes room for the view, and whether each applies. */
-  #arrangement = { ruled: false, cropped: false, "wide-rule": false, "long-rule": false };
-  #opener = button("rule", word("rule"));
   /** The line of the source that the editor wants to see, and the time at which it asked. */
   #asked = { line: 0, now: 0 };
   /** Whether the editor has opened the view. That is not the reader's choice, so it is not kept. */
@@ -59,28 +44,12 @@ export class RuleView {
   constructor(scene, run, draw) {
     this.#scene = scene;
     this.#run = run;
-    this.#hasManyLanes = hasManyLanes(scene);
     this.#card = new RuleCard(scene, find("#rules"));
-
-    const links = [
-      ...(find("#algorithm") ? [button("algorithm", word("algorithm"))] : []),
-      button("code", word("source")),
-      button("rule", word("close")),
-    ];
-    const footer = make("p", { class: "links" }, ...links);
-    const section = make("section", { id: "rule", "aria-label": word("rule") });
-    section.append(this.#card.element, footer);
-    find(".under").before(section);
-    this.#opener.setAttribute("aria-keyshortcuts", "C");
-    this.#opener.ariaExpanded = "false";
-    find("[data-do=explore]")?.before(this.#opener);
-
-    const drawAgain = () => {
+    this.#panel = new RulePanel(this.#card.element, () => {
       this.#drawn = [];
       draw();
-    };
-    addEventListener("resize", drawAgain);
-    document.fonts.addEventListener("loadingdone", drawAgain);
+    });
+
     addEventListener("showrule", (event) => {
       const line = /** @type {CustomEvent} */ (event).detail;
       [this.#asked, this.#isEdited] = [{ line, now: run.now }, line > 0];
@@ -94,20 +63,12 @@ export class RuleView {
 
   /** A text that changes whenever the view takes more or less of the page. */
   arrangementKey() {
-    return Object.values(this.#arrangement).join();
+    return this.#panel.arrangementKey();
   }
 
   /** Opens or closes the view. This changes the size of the picture. */
   place() {
-    const ruled = this.isOpen();
-    if (ruled !== this.#arrangement.ruled) this.#opener.ariaExpanded = `${ruled}`;
-    this.#arrange({ ruled, cropped: ruled && this.#hasManyLanes && !!this.#story() });
-  }
-
-  /** @param {Record<string, boolean>} classes */
-  #arrange(classes) {
-    Object.assign(this.#arrangement, classes);
-    for (const [name, isOn] of Object.entries(classes)) this.#main.classList.toggle(name, isOn);
+    this.#panel.place(this.isOpen(), !!this.#story());
   }
 
   /** The event whose rule is shown. @param {Actor} [knower] */
@@ -140,36 +101,25 @@ export class RuleView {
       const isRefused = isRefusal(this.#scene, event);
       this.#card.mark(event, trace, isDone, isRefused ? this.#explain(event)?.row : undefined);
     } else this.#card.show(hasBegun ? undefined : this.#openingRule());
-    this.#fold();
-    if (this.#arrangement.cropped) this.#crop(event);
+    this.#panel.fit(this.#listInvolved(event).map(figureOf));
     return true;
   }
 
   /**
-   * Keeps the actors of an event in view, and those that the sentence names.
+   * The actors of an event, and those that the sentence names.
    * @param {Happening} [event]
    */
-  #crop(event = this.#eventsOfBeat().at(-1)) {
+  #listInvolved(event = this.#eventsOfBeat().at(-1)) {
     const lookedAt = this.#currentBeat()?.look ?? [];
     const named = lookedAt.map((id) => this.#scene.actors[id]);
     const receivers = (event?.sent ?? []).map(({ to }) => to);
     const involved = [event?.me, event?.envelope?.from, ...receivers];
-    cropTo(this.#scene, [...named, ...involved.flatMap((actor) => actor ?? [])]);
+    return [...named, ...involved.flatMap((actor) => actor ?? [])];
   }
 
   /** The beat that is being told. @returns {Beat | undefined} */
   #currentBeat() {
     return this.#run.told()?.beats[this.#run.beat() - 1];
-  }
-
-  /** A long rule takes room from the picture, and then also from the text. */
-  #fold() {
-    const card = this.#card.element;
-    if (!foldRule(card).isSmall) return;
-    this.#arrange({ "wide-rule": true });
-    if (!foldRule(card).needsLastResort) return;
-    this.#arrange({ "long-rule": true });
-    foldRule(card);
   }
 
   /** The story that is told, or that Next begins. */
@@ -190,15 +140,12 @@ export class RuleView {
       subjectOf(scene, beat, eventsOf(story, played, nth + 1), played.verdict?.event));
   }
 
-  /** Tries the rule of each sentence, so that nothing moves while the story is told. */
   #chooseSize() {
-    this.#arrange({ "wide-rule": false, "long-rule": false });
-    for (const event of this.#subjects()) {
+    const traced = this.#subjects().flatMap((event) => {
       const trace = event && traceOf(this.#scene, event);
-      if (!trace) continue;
-      this.#card.mark(event, trace, true);
-      this.#fold();
-    }
+      return trace ? { event, trace } : [];
+    });
+    this.#panel.chooseSize(traced, ({ event, trace }) => this.#card.mark(event, trace, true));
   }
 
   /**

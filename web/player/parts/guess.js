@@ -1,5 +1,10 @@
 /** Adds a question and its answers to the player. */
 import { Guess } from "../games/guess.js";
 import { PARTS } from "../parts.js";
+import { endsLikeStory } from "../playback/ends_like_story.js";
 
-PARTS.Guess = Guess;
+PARTS.startGuess = (scene, run) => new Guess(run, {
+  askedAt: scene.ask ?? 0,
+  countBeats: () => scene.stories[0]?.beats.length ?? 0,
+  endsLikeStory: () => !!scene.stories[0] && endsLikeStory(scene, run, scene.stories[0]),
+});

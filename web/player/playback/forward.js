@@ -1,10 +1,9 @@
 /**
  * Decides what the forward button does in a run, so that it alone leads through a whole slide.
  *
+ * @import { Forward } from "../page_run.js"
  * @import { Actor, Run, Scene } from "../types.js"
  * @import { Step } from "./steps.js"
- *
- * @typedef {{ to: "step" | "end" | "click" | "story", go: () => unknown }} Forward
  */
 import { findAwaitedClick } from "./signs.js";
 

@@ -327,6 +327,16 @@ export class Run {
     return this.#isStorySeen;
   }
 
+  /** Whether the reader has made a click that Undo can take back. */
+  hasClicked() {
+    return this.isOwn() && this.clicks.length > 0;
+  }
+
+  /** Whether Play has anything to play. Before the first click, there may be nothing. */
+  canPlay() {
+    return this.isOwn() || !!this.story() || this.following() !== undefined;
+  }
+
   /** The clicks up to the reader's place. */
   clicksSoFar() {
     return this.clicks.filter(({ at }) => at <= this.now);

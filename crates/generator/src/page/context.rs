@@ -599,8 +599,22 @@ pub(crate) struct PlayContext {
     pub scripted: bool,
     /// The number of seeds.
     pub seeds: usize,
-    /// The wire form of the scene, as JSON.
+    /// The wire form of the scene, as JSON. On a baked slide, it is the film.
     pub scene: String,
+    /// What only a baked slide has. A deck with its own templates has no such slide.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub baked: Option<BakedContext>,
+}
+
+/// The texts that the replayer of a baked slide shows.
+#[derive(Debug, Serialize)]
+pub(crate) struct BakedContext {
+    /// Those that are built in, as JSON that is safe inside a `<script>` element.
+    pub words: String,
+    /// The HTML of the protocol's sentences.
+    pub sentences: Vec<String>,
+    /// The HTML of the rule view's cards.
+    pub rule_cards: Vec<String>,
 }
 
 /// A number that readers may change.

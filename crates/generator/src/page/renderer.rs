@@ -8,6 +8,7 @@ use crate::page::course::series::{
 };
 use crate::page::csp::POLICY_PLACEHOLDER;
 use crate::page::player::wire::scene::SceneMode;
+use crate::page::slide::baked::Baking;
 use crate::page::slide::{order, slide_keys};
 use crate::page::templates::Templates;
 use deck::Deck;
@@ -35,6 +36,8 @@ pub(crate) struct PageRenderer<'a> {
     pub(crate) slide_keys: Vec<String>,
     /// The print version of each slide's scene, drawn on first use.
     pub(crate) print_cache: Vec<OnceLock<PrintedScene>>,
+    /// The runs of each slide, explored on first use.
+    pub(crate) bakings: Vec<OnceLock<Baking>>,
     /// What long captions take from each picture, measured on first use.
     pub(crate) caption_heights: OnceLock<Vec<i32>>,
     /// The CSS of the slides so far. Many slides have the same.
@@ -124,6 +127,7 @@ impl<'a> PageRenderer<'a> {
             }),
             slide_keys: slide_keys::list_slide_keys(&deck.slides),
             print_cache: deck.slides.iter().map(|_| OnceLock::new()).collect(),
+            bakings: deck.slides.iter().map(|_| OnceLock::new()).collect(),
             caption_heights: OnceLock::new(),
             css_cache: Mutex::default(),
             scene_mode: SceneMode::Playing,

@@ -1,9 +1,10 @@
 //! Turns the rules of a scene into the HTML of the rule view: all of them for the player, which
-//! marks the one that ran, or the marked rule of each beat for paper and exports.
+//! marks the one that ran, or single cards with their marks for paper, exports and baked slides.
 //!
 //! `web/player/simulation/subject.js` and `web/player/panels/rule_card.js` do the same.
 
 use crate::rules::heading::render_heading;
+use bake::shots::RuleCard;
 use deck::code::highlight::escape_html;
 use protocol::ast::RuleNode;
 use protocol::program::{Program, RoleId, Trigger};
@@ -12,7 +13,7 @@ use protocol::visit;
 use scene::Scene;
 use scene::algorithm::Algorithm;
 use scene::picture::colours::palette::Palette;
-use scene::picture::frames::beats::{PlayedEvent, find_subject, play_events};
+use scene::picture::frames::beats::{find_subject, play_events};
 use scene::play::Play;
 use scene::pseudocode::code::with_spaces;
 use scene::pseudocode::group::{Alternative, RuleGroup, group_rules, source_lines_of};
@@ -21,6 +22,7 @@ use scene::pseudocode::printer::{Printer, absent_labels};
 use scene::pseudocode::trace::{RowMark, Trace};
 use scene::pseudocode::values::abbreviate;
 use scene::run::Run;
+use simulation::timeline::Event;
 
 /// Renders all groups of rules that the actors of a scene have.
 pub(crate) fn render_rules(run: &Run) -> String {
@@ -31,6 +33,7 @@ pub(crate) fn render_rules(run: &Run) -> String {
         play,
         algorithm: run.algorithm.as_deref(),
         trace: None,
+        chosen: None,
         sender: None,
         switches: play.switches().offered().map(String::as_str).collect(),
     };
@@ -40,12 +43,10 @@ pub(crate) fn render_rules(run: &Run) -> String {
     for role in play.program().role_ids().filter(has_actors) {
         for group in group_rules(printer, role) {
             html += &format!(
-                "<div hidden data-role='{}' data-names='{}'><h2><i>{}:</i> {}</h2>{}</div>",
+                "<div hidden data-role='{}' data-names='{}'>{}</div>",
                 role.0,
                 with_spaces(&group.parameters.join(",")),
-                escape_html(play.program().roles[role].display_name()),
-                group.heading.to_html(None),
-                writer.render_group(role, &group)
+                writer.render_as_written(role, &group)
             );
         }
     }
@@ -75,19 +76,53 @@ pub(crate) fn render_rule_of_each_beat(scene: &Scene) -> Vec<String> {
             continue;
         }
 
-        let html = find_subject(play, index, &events)
-            .and_then(|subject| render_event(run, scene.picture.palette(), subject))
-            .unwrap_or_else(|| format!("<p>{}</p>", escape_html(play.words().text("rule_none"))));
+        let subject = find_subject(play, index, &events);
+        let card = subject.and_then(|subject| Some((subject.event, subject.trace.as_ref()?)));
+        let card = card.map_or(RuleCard::Empty, |(event, trace)| {
+            RuleCard::Traced(event, trace)
+        });
+        let html = render_card(run, scene.picture.palette(), card);
         views.push(format!("<div class='rule' dir='ltr'>{html}</div>"));
     }
     views
 }
 
-/// Renders the rules that an event has tried, with its marks. Returns `None` if none is printed.
-fn render_event(run: &Run, palette: &Palette, played: &PlayedEvent<'_>) -> Option<String> {
+/// Renders one card, for a page that has no player to mark it.
+pub(crate) fn render_card(run: &Run, palette: &Palette, card: RuleCard<'_>) -> String {
+    let html = match card {
+        RuleCard::Empty => None,
+        RuleCard::Written(role, rule) => render_chosen_rule(run, role, rule),
+        RuleCard::Traced(event, trace) => render_event(run, palette, event, trace),
+    };
+    html.unwrap_or_else(|| format!("<p>{}</p>", escape_html(run.play.words().text("rule_none"))))
+}
+
+/// Renders the group of a rule that has not run yet. Returns `None` if it is not printed.
+fn render_chosen_rule(run: &Run, role: RoleId, rule: usize) -> Option<String> {
     let play = &run.play;
-    let outcome = &played.event.outcome;
-    let trace = played.trace.as_ref()?;
+    let absent = absent_labels(play);
+    let groups = group_rules(Printer::for_play(play, &absent), role);
+    let is_chosen = |alternative: &Alternative<'_>| alternative.rule == rule;
+    let group = groups
+        .iter()
+        .find(|group| group.alternatives.iter().any(is_chosen))?;
+
+    let writer = ViewWriter {
+        play,
+        algorithm: run.algorithm.as_deref(),
+        trace: None,
+        chosen: Some(rule),
+        sender: None,
+        switches: Vec::new(),
+    };
+    let html = writer.render_as_written(role, group);
+    Some(format!("<div class='written'>{html}</div>"))
+}
+
+/// Renders the rules that an event has tried, with its marks. Returns `None` if none is printed.
+fn render_event(run: &Run, palette: &Palette, event: &Event, trace: &Trace) -> Option<String> {
+    let play = &run.play;
+    let outcome = &event.outcome;
 
     let absent = absent_labels(play);
     let role = play.cluster().role_of(outcome.actor);
@@ -102,10 +137,11 @@ fn render_event(run: &Run, palette: &Palette, played: &PlayedEvent<'_>) -> Optio
         play,
         algorithm: run.algorithm.as_deref(),
         trace: Some(trace),
+        chosen: None,
         sender: envelope.map(|envelope| abbreviate(play, &Value::Actor(envelope.from))),
         switches: Vec::new(),
     };
-    let heading = render_heading(play, palette, played.event, trace, group);
+    let heading = render_heading(play, palette, event, trace, group);
     let rules = writer.render_group(role, group);
     Some(format!(
         "<div class='traced'><h2>{heading}</h2>{rules}</div>"
@@ -119,6 +155,8 @@ struct ViewWriter<'a> {
     algorithm: Option<&'a Algorithm>,
     /// The event to mark. Without one, rows get the attributes that the player needs to do so.
     trace: Option<&'a Trace>,
+    /// The index of the rule that stands out before any has run.
+    chosen: Option<usize>,
     /// The name of the actor whose message has caused that event.
     sender: Option<String>,
     /// The labels that readers may switch.
@@ -138,6 +176,16 @@ struct ViewLine<'a> {
 }
 
 impl ViewWriter<'_> {
+    /// Renders a group under the heading that it has in the protocol.
+    fn render_as_written(&self, role: RoleId, group: &RuleGroup<'_>) -> String {
+        format!(
+            "<h2><i>{}:</i> {}</h2>{}",
+            escape_html(self.play.program().roles[role].display_name()),
+            group.heading.to_html(None),
+            self.render_group(role, group)
+        )
+    }
+
     fn render_group(&self, role: RoleId, group: &RuleGroup<'_>) -> String {
         let mut html = String::new();
         for alternative in &group.alternatives {
@@ -185,6 +233,7 @@ impl ViewWriter<'_> {
             Some(trace) if trace.ran == Some(rule) => "data-is='ran'".to_string(),
             Some(trace) if trace.tried.contains(&rule) => "data-is='failed'".to_string(),
             Some(_) => "data-is='untried'".to_string(),
+            None if self.chosen == Some(rule) => format!("data-rule='{rule}' class='chosen'"),
             None => {
                 let first = self.line_number(alternative.node.range.start);
                 let last = self.line_number(offset_of_last_line(alternative.node));

@@ -2,6 +2,7 @@
 
 use crate::page::chunks::Contents;
 use crate::page::context::Card;
+use crate::page::slide::baked::SimulatedScene;
 use crate::page::slide::steps::count_text_steps;
 use deck::slides::Slide;
 use scene::Scene;
@@ -32,6 +33,12 @@ pub struct Site {
     /// The slides in order.
     #[doc(hidden)]
     pub slides: Vec<SlidePage>,
+    /// The pages of its baked slides with the simulator instead, by name. They are no files.
+    #[doc(hidden)]
+    pub simulated_pages: BTreeMap<String, Contents>,
+    /// The scenes that keep the simulator, although the deck asks for baking.
+    #[doc(hidden)]
+    pub simulated_scenes: Vec<SimulatedScene>,
     /// The same deck in other languages, by language tag. The tag is also the name of its folder.
     pub translations: BTreeMap<String, Site>,
 }
@@ -78,6 +85,15 @@ impl Site {
             all.extend(files.map(|(name, file)| (format!("{language}/{name}"), file)));
         }
         all
+    }
+
+    /// Returns the page at a path with the simulator, if its slide is baked.
+    #[doc(hidden)]
+    pub fn simulated_page(&self, path: &str) -> Option<&Contents> {
+        match path.split_once('/') {
+            Some((language, name)) => self.translations.get(language)?.simulated_page(name),
+            None => self.simulated_pages.get(path),
+        }
     }
 
     /// Like [`Site::all_files`], but with the bytes, which are assembled for one file at a time.

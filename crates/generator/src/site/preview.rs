@@ -27,7 +27,15 @@ pub struct Preview {
     /// The files from which they were rendered.
     pub inputs: Arc<Inputs>,
     /// The pages, by path.
-    pub pages: BTreeMap<String, Contents>,
+    pub pages: BTreeMap<String, PreviewPage>,
+}
+
+/// The page of a slide.
+pub struct PreviewPage {
+    /// As readers get it.
+    pub contents: Contents,
+    /// With the simulator, if that is baked.
+    pub simulated: Option<Contents>,
 }
 
 /// The parsed deck, which is reused from one change to the next.
@@ -54,7 +62,7 @@ impl PreviewCache {
         &mut self,
         inputs: &Inputs,
         paths: &[String],
-    ) -> BTreeMap<String, Contents> {
+    ) -> BTreeMap<String, PreviewPage> {
         let language = paths.first().and_then(|path| language_of_page(path));
         self.deck = match self.deck.take() {
             Some(parsed) if parsed.differs_only_in_slides(inputs, language) => {
@@ -76,7 +84,8 @@ impl PreviewCache {
 pub fn render_slide_for_story_recording(inputs: &Inputs, path: &str) -> Option<Contents> {
     let mut parsed = PreviewDeck::parse(inputs, language_of_page(path))?;
     let mut slides = parsed.render_slides(&[path.to_string()], SceneMode::Recording)?;
-    slides.remove(path)
+    let page = slides.remove(path)?;
+    Some(page.simulated.unwrap_or(page.contents))
 }
 
 impl PreviewDeck {
@@ -149,7 +158,7 @@ impl PreviewDeck {
         &mut self,
         paths: &[String],
         mode: SceneMode,
-    ) -> Option<BTreeMap<String, Contents>> {
+    ) -> Option<BTreeMap<String, PreviewPage>> {
         let slideshow = Slideshow::new(&mut self.content)?;
         let deck = slideshow.deck;
         let translation = self.translation.as_ref();
@@ -167,7 +176,14 @@ impl PreviewDeck {
                 && let Some(index) = deck.slides.iter().position(|slide| slide.page == name)
                 && let Some(page) = pages.render_slide(index, &mut Diagnostics::new())
             {
-                rendered.insert(path.clone(), page.html);
+                let simulated = pages
+                    .baked_runs(index)
+                    .and_then(|_| pages.render_simulated_slide(index, &mut Diagnostics::new()));
+                let page = PreviewPage {
+                    contents: page.html,
+                    simulated: simulated.map(|page| page.html),
+                };
+                rendered.insert(path.clone(), page);
             }
         }
         Some(rendered)

@@ -61,10 +61,13 @@ pub(super) fn render_site(
     };
 
     let pages = create_renderer(slideshow, target);
+    let rendered = render_all_pages(&pages, options, on_progress, diagnostics)?;
     let mut site = Site {
         title: deck.settings.title.clone(),
         address: deck.settings.address.clone(),
-        files: render_all_pages(&pages, options, on_progress, diagnostics)?,
+        files: rendered.files,
+        simulated_pages: rendered.simulated_pages,
+        simulated_scenes: pages.list_simulated_scenes(),
         card: pages.build_front_page_card(front_page_scene),
         checks: content.search_cache.write(),
         unsearched: content.n_postponed,
@@ -130,33 +133,62 @@ pub(super) fn link_to_other_decks(
 /// The file name and contents of a page.
 type NamedPage = (String, FinishedPage);
 
-/// Renders all pages of a deck, and returns them by file name.
+/// The pages of a deck, by file name.
+struct RenderedPages {
+    files: BTreeMap<String, Contents>,
+    simulated_pages: BTreeMap<String, Contents>,
+}
+
 fn render_all_pages(
     pages: &PageRenderer<'_>,
     options: BuildOptions,
     on_progress: &mut ProgressCallback<'_>,
     diagnostics: &mut Diagnostics,
-) -> Option<BTreeMap<String, Contents>> {
+) -> Option<RenderedPages> {
     // The other pages take as long as all slides together, so we render both in parallel.
     let (slides, others) = run_in_parallel(
         diagnostics,
         |diagnostics| render_slide_pages(pages, on_progress, diagnostics),
-        |diagnostics| render_auxiliary_pages(pages, options.notes, diagnostics),
+        |diagnostics| {
+            let others = render_auxiliary_pages(pages, options.notes, diagnostics)?;
+            Some((others, render_simulated_pages(pages, diagnostics)?))
+        },
     );
-    let (slides, mut others) = (slides?, others?);
+    let (slides, (mut others, simulated)) = (slides?, others?);
 
-    // The single file contains the other pages, so it has to wait for both threads.
-    if options.single {
+    // The single file contains the other pages, so it has to wait for both threads. Baked slides
+    // send their readers there for any other run, so in it, they have the simulator.
+    if options.single || !simulated.is_empty() {
         let overview = others.iter().filter(|(name, _)| name == "overview.html");
         let inner = slides.iter().chain(overview);
-        let inner = inner.map(|(name, page)| (&**name, page)).collect();
-
+        let mut inner: BTreeMap<_, _> = inner.map(|(name, page)| (&**name, page)).collect();
+        inner.extend(simulated.iter().map(|(name, page)| (&**name, page)));
         let single = pages.render_deck_as_single_file(&inner, options.notes, diagnostics)?;
         others.push(("deck.html".to_string(), single));
     }
 
-    let all = slides.into_iter().chain(others);
-    Some(all.map(|(name, page)| (name, page.html)).collect())
+    let into_html = |(name, page): NamedPage| (name, page.html);
+    Some(RenderedPages {
+        files: slides.into_iter().chain(others).map(into_html).collect(),
+        simulated_pages: simulated.into_iter().map(into_html).collect(),
+    })
+}
+
+/// Renders each baked slide once more, with the simulator.
+fn render_simulated_pages(
+    pages: &PageRenderer<'_>,
+    diagnostics: &mut Diagnostics,
+) -> Option<Vec<NamedPage>> {
+    let mut rendered = Vec::new();
+    for (index, slide) in pages.deck.slides.iter().enumerate() {
+        if pages.baked_runs(index).is_some() {
+            rendered.push((
+                slide.page.clone(),
+                pages.render_simulated_slide(index, diagnostics)?,
+            ));
+        }
+    }
+    Some(rendered)
 }
 
 /// Renders the page of each slide, and a redirect from its former name if it has one.

@@ -3,6 +3,7 @@
 use crate::page::context::{
     AnswerContext, CastVariant, DareContext, EndingContext, NumberContext, PlayContext,
 };
+use crate::page::slide::script::Player;
 use crate::page::slide::sentences::{list_earlier_violations, story_sentences_html};
 use crate::page::slide::{homework, listing};
 use crate::rules::algorithm::AlgorithmFigure;
@@ -12,35 +13,37 @@ use deck::slides::Slide;
 use draw::diagram::space_time_diagram;
 use draw::style::look::RoleLooks;
 use protocol::format;
-use protocol::program::{Claim, LabelId};
+use protocol::program::LabelId;
 use scene::Scene;
 use scene::picture::describe;
 use scene::play::Play;
+use scene::run::conclusion::judge_world;
 use scene::run::{DareSolution, Run, link};
 use simulation::claims;
 use std::collections::BTreeMap;
 use words::Words;
 
-/// Builds the template variables of a scene that plays. `json` is the data for the player.
+/// Builds the template variables of a scene that plays.
 pub(super) fn build_play_context(
     scene: &Scene,
     run: &Run,
     answers: Vec<AnswerContext>,
     casts: Vec<CastVariant>,
     looks: &RoleLooks,
-    json: String,
+    player: Player,
 ) -> PlayContext {
     let play = &run.play;
     let story = describe::describe_story_events(play);
-    let judged = play
-        .displayed_judge_claims()
-        .map(|(claim, yes, no)| initial_verdict_text(play, claim, yes, no).to_string());
+    let judgements = judge_world(play, play.opening().world()).into_iter();
+    let judged = judgements.map(|judgement| judgement.text.to_string());
 
     let mut listing = String::new();
     let mut rules = Default::default();
     if !play.is_scripted() {
         listing = render_listing(play, looks);
-        rules = view::render_rules(run);
+        if player.baked.is_none() {
+            rules = view::render_rules(run);
+        }
     }
     let dare = run.findings.dare.as_ref();
 
@@ -75,7 +78,8 @@ pub(super) fn build_play_context(
         casts,
         scripted: play.is_scripted(),
         seeds: play.timings().len(),
-        scene: json,
+        scene: player.json,
+        baked: player.baked,
     }
 }
 
@@ -125,28 +129,6 @@ fn build_number_contexts(play: &Play) -> Vec<NumberContext> {
             now: number.initial,
         })
         .collect()
-}
-
-/// Returns the verdict on a claim in the initial state, as displayed beside the picture: `yes` or
-/// `no`. An isolated actor is up but cannot answer; if counting it as down changes the verdict,
-/// there is none. `web/player/panels/judges.js` does the same for later states.
-fn initial_verdict_text<'p>(play: &Play, claim: &Claim, yes: &'p str, no: &'p str) -> &'p str {
-    let mut reachable = play.opening().world().clone();
-    for actor in reachable.actors.iter_mut() {
-        actor.alive &= !actor.is_disconnected();
-    }
-
-    let [holds, holds_without_isolated] = [play.opening().world(), &reachable]
-        .map(|world| claims::condition_holds_in_world(play.rules(), &claim.condition, world).ok());
-
-    if holds != holds_without_isolated {
-        return "";
-    }
-    match holds {
-        Some(true) => yes,
-        Some(false) => no,
-        None => format::MISSING,
-    }
 }
 
 fn build_dare_context(Run { play, texts, .. }: &Run, dare: &DareSolution) -> DareContext {

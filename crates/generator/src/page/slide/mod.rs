@@ -6,7 +6,8 @@
 //! - its headline and caption, with the font sizes at which they `fit`;
 //! - the SVG of its scene, and the CSS that rearranges it for other windows (`picture`);
 //! - the style sheets for a slide that plays, but not those for exercises or covers (`style`);
-//! - the scene as JSON, and the parts of the player that it uses (`script`);
+//! - its runs as a film, and the parts of the replayer that it uses (`baked`); a slide that is not
+//!   baked has its scene as JSON and parts of the simulating player instead (`script`);
 //! - its own print version, and links to slides 14 and 16.
 //!
 //! This module collects these into the variables of `templates/page.html`. A deck may have its own
@@ -15,6 +16,7 @@
 //! The finished page gets a content security policy that allows only its own scripts and styles,
 //! by their hashes. So nothing that slips through in an author's text can run.
 
+pub mod baked;
 pub(crate) mod controls;
 pub(crate) mod exercise;
 pub mod fit;
@@ -44,6 +46,7 @@ use crate::page::slide::script::Player;
 use crate::page::slide::steps::{count_text_steps, last_step_url};
 use crate::page::slide::style::{fitting_font_size_css, word_count_class};
 use crate::page::slide::text::caption_and_standalone_images;
+use bake::tree::RunTree;
 use deck::columns::SlideColumn;
 use deck::slides::Slide;
 use diagnostic::Diagnostics;
@@ -58,8 +61,27 @@ impl PageRenderer<'_> {
         index: usize,
         diagnostics: &mut Diagnostics,
     ) -> Option<FinishedPage> {
+        self.render_slide_with(index, self.baked_runs(index), diagnostics)
+    }
+
+    /// Renders the same page with the simulator, even if the slide is baked. `deck.html` and the
+    /// editor show this.
+    pub fn render_simulated_slide(
+        &self,
+        index: usize,
+        diagnostics: &mut Diagnostics,
+    ) -> Option<FinishedPage> {
+        self.render_slide_with(index, None, diagnostics)
+    }
+
+    fn render_slide_with(
+        &self,
+        index: usize,
+        baked_runs: Option<&RunTree>,
+        diagnostics: &mut Diagnostics,
+    ) -> Option<FinishedPage> {
         let mut style_hashes = Vec::new();
-        let drawn = self.draw_scene(index, &mut style_hashes);
+        let drawn = self.draw_scene(index, baked_runs, &mut style_hashes);
         let context = SlidePage::new(self, index).build_context(drawn);
         let mut page = self.templates.render("page.html", &context, diagnostics)?;
         // Pictures that the player can swap have `<style>` elements of their own.
@@ -131,12 +153,14 @@ impl<'r, 'deck> SlidePage<'r, 'deck> {
             casts,
             data,
             exercise,
+            replayer,
         } = drawn;
-        let head = self.build_head(css);
+        let head = self.build_head(css, replayer.is_some());
 
         // An exercise has a script and data of its own.
         let is_exercise = exercise.is_some();
         let player = match scene {
+            Some(_) if replayer.is_some() => replayer,
             Some(scene) if !is_exercise => renderer.prepare_player(index, scene, data),
             _ => None,
         };
@@ -157,12 +181,12 @@ impl<'r, 'deck> SlidePage<'r, 'deck> {
     }
 
     /// Builds the variables of the `<head>`, whose style sheet includes `picture_css`.
-    fn build_head(self, picture_css: String) -> PageHead<'r> {
+    fn build_head(self, picture_css: String, is_baked: bool) -> PageHead<'r> {
         let (renderer, slide) = (self.renderer, self.slide);
         let heading = renderer.heading_text(slide);
         let caption_height = renderer.caption_height(self.index);
         let text_css = fitting_font_size_css(heading, slide, self.storyboard, caption_height);
-        let style = renderer.slide_css(self.index, text_css, picture_css);
+        let style = renderer.slide_css(self.index, is_baked, text_css, picture_css);
 
         let early_script = renderer.templates.scripts.get("first");
         PageHead {
@@ -178,7 +202,7 @@ impl<'r, 'deck> SlidePage<'r, 'deck> {
         let run = scene.run.as_ref()?;
         let answers = build_answer_contexts(self.slide, Some(scene));
         let looks = self.renderer.looks;
-        let controls = build_play_context(scene, run, answers, casts, looks, player.json);
+        let controls = build_play_context(scene, run, answers, casts, looks, player);
         Some(controls)
     }
 

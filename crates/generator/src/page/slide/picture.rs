@@ -6,12 +6,14 @@ use crate::page::player::wire::json::to_non_empty_fields;
 use crate::page::player::wire::scene::name_cast;
 use crate::page::renderer::PageRenderer;
 use crate::page::slide::exercise::ExerciseContext;
+use crate::page::slide::script::Player;
 use crate::page::slide::{exercise, long_caption};
 use crate::page::{
     MEDIA_PORTRAIT, MEDIA_SHORT, MEDIA_SIDE_PANEL, MEDIA_SQUARE, MEDIA_WIDE, MEDIA_ZOOMED, csp,
     embed,
 };
 use crate::rules::algorithm::AlgorithmFigure;
+use bake::tree::RunTree;
 use draw::stage;
 use draw::stage::SlidePicture;
 use draw::stage::for_player::PictureData;
@@ -45,12 +47,19 @@ pub(super) struct DrawnScene {
     /// What the player needs to paint each cast, by the name of that.
     pub data: BTreeMap<String, PictureData>,
     pub exercise: Option<ExerciseContext>,
+    /// What plays it, if it is baked.
+    pub replayer: Option<Player>,
 }
 
 impl PageRenderer<'_> {
     /// Draws the scene of the slide at `index`, if it has one. The hashes of any `<style>` elements
-    /// in its pictures are added to `style_hashes`.
-    pub(super) fn draw_scene(&self, index: usize, style_hashes: &mut Vec<String>) -> DrawnScene {
+    /// in its pictures are added to `style_hashes`. With `baked_runs`, it is drawn for a replayer.
+    pub(super) fn draw_scene(
+        &self,
+        index: usize,
+        baked_runs: Option<&RunTree>,
+        style_hashes: &mut Vec<String>,
+    ) -> DrawnScene {
         let mut drawn = DrawnScene::default();
         let Some(storyboard) = self.storyboards.of_slide(index) else {
             return drawn;
@@ -74,7 +83,10 @@ impl PageRenderer<'_> {
             return drawn;
         }
 
-        let picture = stage::draw_slide_picture(storyboard, caption_height);
+        let (picture, replayer) = baked_runs.map(|runs| self.bake_slide(index, runs)).unzip();
+        let picture =
+            picture.unwrap_or_else(|| stage::draw_slide_picture(storyboard, caption_height));
+        drawn.replayer = replayer;
         let css = responsive_layout_css(&picture, self.is_cover(index), scene.run.is_some());
         if drawn.casts.is_empty() {
             drawn.html = Some(picture.svg);

@@ -1,5 +1,6 @@
 //! Chooses the smallest script that can show a slide, and serializes its scene for that.
 
+use crate::page::context::BakedContext;
 use crate::page::embed;
 use crate::page::player::parts;
 use crate::page::player::wire::earlier::EarlierFields;
@@ -16,8 +17,10 @@ use tera::Value;
 pub(super) struct Player {
     /// The names of its scripts.
     pub bundles: Vec<&'static str>,
-    /// The scene, safe inside a `<script>` element.
+    /// The scene or its film, safe inside a `<script>` element.
     pub json: String,
+    /// What else the page needs if it only replays.
+    pub baked: Option<BakedContext>,
 }
 
 impl PageRenderer<'_> {
@@ -49,6 +52,7 @@ impl PageRenderer<'_> {
         Some(Player {
             bundles,
             json: embed::to_script_safe_json(&fields),
+            baked: None,
         })
     }
 
@@ -73,7 +77,9 @@ impl PageRenderer<'_> {
         } else {
             names.push("reader");
         }
-        if self.shows_progress(index) {
+        // The replayer has a part for that.
+        let is_baked = player.is_some_and(|player| player.baked.is_some());
+        if self.shows_progress(index) && !is_baked {
             names.push("progress");
         }
         self.templates.scripts.join(names)

@@ -24,6 +24,7 @@ impl PageRenderer<'_> {
     pub(super) fn slide_css(
         &self,
         index: usize,
+        is_baked: bool,
         mut text_css: String,
         picture_css: String,
     ) -> Value {
@@ -40,8 +41,10 @@ impl PageRenderer<'_> {
             let opacity = format_two_decimals_max(slide.opacity);
             text_css.insert_str(0, &format!("[role=status]{{opacity:{opacity}}}"));
         }
+        let mut stylesheets = self.select_stylesheets(index, beside_answers.is_some());
+        stylesheets.extend(is_baked.then_some("replay"));
         self.cached_css(SlideStyle {
-            stylesheets: self.select_stylesheets(index, beside_answers.is_some()),
+            stylesheets,
             text_css,
             picture_css,
         })

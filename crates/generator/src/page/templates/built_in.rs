@@ -53,8 +53,8 @@ pub const DEFAULT_VALUE_COLOURS: &str = include_str!(concat!(
     "/templates/style/values.css"
 ));
 
-/// The core of the player and its parts. They only fit each other, so a deck can only replace all
-/// of them at once.
+/// The cores of the player and of the replayer, and their parts. They only fit each other, so a
+/// deck can only replace all of them at once.
 static PLAYER: &[(&str, &str)] = embed_bundles![
     "player/core",
     "player/buttons",
@@ -73,10 +73,20 @@ static PLAYER: &[(&str, &str)] = embed_bundles![
     "player/tallies",
     "player/timers",
     "player/values",
-    "player/wall"
+    "player/wall",
+    "replay/core",
+    "replay/cover",
+    "replay/guess",
+    "replay/hint",
+    "replay/lists",
+    "replay/progress",
+    "replay/rule",
+    "replay/summary",
+    "replay/tallies",
+    "replay/timers"
 ];
 
-/// Returns the core of the player and its parts, with their names.
+/// Returns those scripts with their names.
 pub fn player_bundles() -> &'static [(&'static str, Arc<Source>)] {
     static SOURCES: LazyLock<Vec<(&str, Arc<Source>)>> = LazyLock::new(|| {
         let mut sources = Vec::new();

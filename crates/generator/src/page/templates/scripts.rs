@@ -2,7 +2,8 @@
 //! `web/`. A deck can override them with files of the same names.
 //!
 //! Each script is prefixed with the translations that it uses: `words.undo` is `"Undo"`. The script
-//! that runs before the first paint and that of the printable document need none.
+//! that runs before the first paint and that of the printable document need none, and the replayer
+//! reads its own from an element of the page.
 
 use crate::page::chunks::as_str_or_empty;
 use crate::page::embed;
@@ -112,6 +113,14 @@ impl Scripts {
             Value::safe_string(&parts.join("\n"))
         });
         script.clone()
+    }
+
+    /// Returns the translations that these scripts use, as JSON.
+    pub fn translations_for(&self, names: &[&str]) -> String {
+        let texts = names
+            .iter()
+            .map(|name| self.files[*name].file.text.as_str());
+        used_translations(&Vec::from_iter(texts).join("\n"), &self.words)
     }
 
     /// Returns all scripts that pages have used so far.

@@ -2,10 +2,10 @@
 
 use crate::page::player::wire::json::json_array;
 use protocol::claim::{ClaimKind, Never};
-use protocol::program::{Claim, Condition, Expr, RegisterId, RoleId, TextPart};
+use protocol::program::{Claim, Condition, Expr, Program, RegisterId, RoleId, TextPart};
 use protocol::value;
 use scene::play::Play;
-use scene::run::verdict;
+use scene::run::{conclusion, verdict};
 use serde::Serialize;
 use simulation::claims;
 use ts_rs::TS;
@@ -94,7 +94,7 @@ impl<'a> WireClaims<'a> {
             states: states.collect(),
             steps: steps.collect(),
             judges: judges.collect(),
-            conclusions: list_conclusions(claims),
+            conclusions: list_conclusions(play.program()),
         }
     }
 }
@@ -127,22 +127,13 @@ fn strip_quantifiers(condition: &Condition) -> &Expr {
     })
 }
 
-/// Lists the sentences with which a run can end: those of the judges, or else those of the goals.
-fn list_conclusions(claims: &[Claim]) -> Vec<WireConclusion<'_>> {
-    let mut judges = Vec::new();
-    let mut goals = Vec::new();
-    for claim in claims.iter().filter(|claim| !claim.say.is_empty()) {
-        let is_judge = matches!(claim.kind, ClaimKind::Judge { .. });
-        let conclusion = WireConclusion {
+fn list_conclusions(program: &Program) -> Vec<WireConclusion<'_>> {
+    let claims = conclusion::list_concluding_claims(program).into_iter();
+    claims
+        .map(|claim| WireConclusion {
             condition: &claim.condition.body,
             say: &claim.say,
-            is_final: is_judge,
-        };
-        if is_judge {
-            judges.push(conclusion);
-        } else if claim.kind == ClaimKind::Goal {
-            goals.push(conclusion);
-        }
-    }
-    if judges.is_empty() { goals } else { judges }
+            is_final: conclusion::is_judge(claim),
+        })
+        .collect()
 }

@@ -1,0 +1,121 @@
+//! Chooses the few moments of a run at which a click on an actor takes effect.
+//!
+//! Readers can click at any millisecond, but most of those clicks end alike. A click takes effect
+//! at the next moment that we have kept, so we keep the last moment before each change of the
+//! outcome. The click then ends as it would have in the simulator, unless it falls within
+//! [`GRID_MS`] of such a change. In between, we keep a few more, so that no click waits long:
+//!
+//! ```text
+//! tried      0  100  200  300  400  500  600  700  800  …  2600  rest
+//! outcome    a   a    a    a    a    a    a    a    b   …   b     b
+//! kept                               ↑         ↑        ↑         ↑
+//! ```
+
+use crate::clicks::{click_for, has_same_values, list_choices};
+use crate::obstacle::Obstacle;
+use crate::recording::{Recording, simulate};
+use protocol::value::ActorId;
+use scene::play::Play;
+use simulation::timeline::{ClickAction, Until};
+use simulation::world::World;
+
+/// The distance between the moments that are tried, in milliseconds.
+const GRID_MS: u32 = 100;
+/// The longest wait for the next moment, right after an actor has become ready. Later clicks may
+/// wait as long as the actor has been ready, because their exact time matters less.
+const WAIT_MS: u32 = 500;
+/// The most moments that are tried while an actor stays ready. Longer times get a wider grid.
+const TRIES_MAX: u32 = 100;
+
+/// A click that has been tried.
+struct Attempt {
+    /// The last moment before the click.
+    time_ms: u32,
+    action: ClickAction,
+    /// The world in which its run comes to rest.
+    outcome: World,
+}
+
+/// Returns the clicks on an actor that get a run, from `start_ms` on, each with its time.
+pub(crate) fn choose_clicks(
+    play: &Play,
+    recording: &Recording,
+    start_ms: u32,
+    actor: ActorId,
+) -> Result<Vec<(u32, ClickAction)>, Obstacle> {
+    let mut clicks = Vec::new();
+    for (from_ms, to_ms) in list_ready_periods(play, recording, start_ms, actor)? {
+        let attempts = try_clicks(play, recording, actor, from_ms, to_ms)?;
+
+        // A reader who has clicked while the message was on its way should not wait any longer.
+        let follows_arrival = from_ms > start_ms;
+        let mut kept_ms = from_ms;
+        for (index, attempt) in attempts.iter().enumerate() {
+            let wait_ms_max = WAIT_MS.max(kept_ms - from_ms);
+            let is_needed = attempts.get(index + 1).is_none_or(|next| {
+                next.time_ms - kept_ms > wait_ms_max
+                    || !has_same_values(&attempt.outcome, &next.outcome)
+            });
+            if is_needed || (index == 0 && follows_arrival) {
+                clicks.push((attempt.time_ms + 1, attempt.action));
+                kept_ms = attempt.time_ms;
+            }
+        }
+    }
+    Ok(clicks)
+}
+
+/// Lists the first and the last millisecond of each period in which an actor can act. A period
+/// that lasts until the run rests ends with its last event.
+fn list_ready_periods(
+    play: &Play,
+    recording: &Recording,
+    start_ms: u32,
+    actor: ActorId,
+) -> Result<Vec<(u32, u32)>, Obstacle> {
+    let mut times = vec![start_ms];
+    times.extend(recording.event_times_from(start_ms + 1));
+
+    let mut periods = Vec::new();
+    let mut since_ms = None;
+    for time_ms in times {
+        let choices = list_choices(play, recording.world_at(time_ms), actor)?;
+        if !choices.all.is_empty() {
+            since_ms.get_or_insert(time_ms);
+        } else if let Some(since_ms) = since_ms.take() {
+            // A click comes a millisecond after its moment, and must still precede the event.
+            periods.push((since_ms, since_ms.max(time_ms.saturating_sub(2))));
+        }
+    }
+    periods.extend(since_ms.map(|since_ms| (since_ms, since_ms.max(recording.end_ms()))));
+    Ok(periods)
+}
+
+fn try_clicks(
+    play: &Play,
+    recording: &Recording,
+    actor: ActorId,
+    from_ms: u32,
+    to_ms: u32,
+) -> Result<Vec<Attempt>, Obstacle> {
+    let grid_ms = GRID_MS.max((to_ms - from_ms) / TRIES_MAX);
+    let times = (from_ms..to_ms).step_by(grid_ms as usize).chain([to_ms]);
+
+    let mut attempts = Vec::new();
+    for time_ms in times {
+        let world = recording.world_at(time_ms);
+        let activity = list_choices(play, world, actor)?.obvious;
+        let action = click_for(play, world, actor, activity.ok_or(Obstacle::Menu)?)?;
+
+        let clicks = recording.clicks_with(time_ms + 1, &[action]);
+        let timeline = simulate(play, recording.seed, &clicks, Until::Rest)?;
+        if timeline.ignored_clicks.is_empty() {
+            attempts.push(Attempt {
+                time_ms,
+                action,
+                outcome: timeline.world,
+            });
+        }
+    }
+    Ok(attempts)
+}

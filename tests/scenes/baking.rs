@@ -1,0 +1,184 @@
+//! Which scenes are baked, and what their films say. `tests/course/baked_runs.rs` compares the runs
+//! with those of the simulator.
+
+use serde_json::Value;
+use std::collections::BTreeSet;
+use support::deck::{build_or_panic, make_inputs, page_html};
+use synod::site::{Inputs, Site};
+
+const PROTOCOL: &str = r#"
+role client outside
+    asked = no or yes
+    served = no or yes  "served"
+    action ask by hand
+        when asked = no
+        asked = yes
+        send request() to servers
+        say "{self} asks."
+    on reply()
+        served = yes
+        say "{self} is served."
+
+role server
+    heard = 0  "heard"
+    on request() from client
+        heard = heard + 1
+        send reply() to client
+        say "{self} has heard {heard}."
+"#;
+
+const SCENE: &str = "protocol = \"count\"\ncast = { client = 1, server = 3 }\ndrive = \"auto\"\n";
+
+fn make_deck(scene: &str, protocol: &str) -> Inputs {
+    let table = b"state\ttitle\tscene\n0\tA deck\t\n1\tA slide\tone\n";
+    let mut inputs = make_inputs(table, &format!("[scene.one]\n{scene}"));
+    let files = &mut inputs.content.files;
+    files.insert("deck.toml".into(), b"bake = true\n".into());
+    files.insert("protocols/count.protocol".into(), protocol.into());
+    inputs
+}
+
+fn text_between<'a>(html: &'a str, start: &str, end: &str) -> Option<&'a str> {
+    Some(html.split_once(start)?.1.split_once(end)?.0)
+}
+
+/// The name of the only slide with a scene.
+const PAGE: &str = "1.html";
+
+fn read_film(site: &Site) -> Option<Value> {
+    let html = page_html(site, PAGE);
+    let json = text_between(&html, "id=\"film\">", "</script>")?;
+    Some(serde_json::from_str(json).expect("it is JSON"))
+}
+
+/// Returns what the slide says during each run of the reader's, without repeats.
+fn list_narrations(site: &Site) -> Vec<Vec<String>> {
+    let html = page_html(site, PAGE);
+    let list = text_between(&html, "<template id=\"sentences\"><p>", "</p></template>");
+    let sentences = Vec::from_iter(list.expect("it is baked").split("</p><p>"));
+    let film = read_film(site).expect("it is baked");
+    let number = |value: &Value| value.as_u64().expect("it is an index") as usize;
+
+    let mut narrations = Vec::new();
+    for run in film["runs"].as_array().expect("it has runs") {
+        let mut said = Vec::new();
+        for shot in run["shots"].as_array().expect("it has shots") {
+            let line = &film["lines"][number(&shot[4])];
+            let sentence = line.get("sentence").map(|index| sentences[number(index)]);
+            let note = line["note"].as_str().map(|note| format!(" ({note})"));
+            said.extend(sentence.map(|text| text.to_string() + &note.unwrap_or_default()));
+        }
+        said.dedup();
+        narrations.extend((!said.is_empty()).then_some(said));
+    }
+    narrations
+}
+
+#[test]
+fn only_a_deck_with_the_key_is_baked_and_gets_a_single_file() {
+    let mut inputs = make_deck(SCENE, PROTOCOL);
+    let baked = build_or_panic(&inputs);
+    assert!(read_film(&baked).is_some());
+    assert!(!page_html(&baked, PAGE).contains("id=\"scene\""));
+    let single = page_html(&baked, "deck.html");
+    assert!(single.contains("id=\\\"scene\\\"") && !single.contains("id=\\\"film\\\""));
+    assert_eq!(baked.files, build_or_panic(&inputs).files);
+
+    inputs.content.files.insert("deck.toml".into(), Vec::new());
+    let simulated = build_or_panic(&inputs);
+    assert!(read_film(&simulated).is_none() && !simulated.files.contains_key("deck.html"));
+    assert_eq!(simulated.simulated_scenes, []);
+}
+
+#[test]
+fn a_story_without_a_protocol_is_baked() {
+    let scene = "cast = { shop = 1, bank = 1 }\n\
+        story = [{ say = \"The shop asks.\", do = \"shop > bank: pay\" }]";
+    let film = read_film(&build_or_panic(&make_deck(scene, PROTOCOL))).expect("it is baked");
+    let runs = film["runs"].as_array().expect("it has runs");
+    assert_eq!(runs.last().expect("the story")["steps"][0]["beat"], 1);
+}
+
+#[test]
+fn a_reply_is_told_once_and_every_run_has_an_ending() {
+    let narrations = list_narrations(&build_or_panic(&make_deck(SCENE, PROTOCOL)));
+    assert!(!narrations.is_empty());
+    for said in narrations {
+        let (ending, before) = said.split_last().expect("it says something");
+        assert_eq!(before[0], "Client asks.");
+        let replies = before.iter().filter(|sentence| sentence.contains("served"));
+        assert_eq!(replies.count(), 1, "{said:?}");
+        assert_eq!(ending, "Client is served. (Nothing more happens.)");
+    }
+}
+
+#[test]
+fn a_second_click_can_come_while_messages_fly_or_at_rest() {
+    let scene = SCENE.replace("client = 1, server = 3", "client = 2, server = 1");
+    let film = read_film(&build_or_panic(&make_deck(&scene, PROTOCOL))).expect("it is baked");
+    let runs = film["runs"].as_array().expect("it has runs");
+    let first = runs
+        .iter()
+        .find(|run| run["link"] == "0/1a0")
+        .expect("client 1 is clicked");
+    let end_ms = first["steps"]
+        .as_array()
+        .and_then(|steps| steps.last()?["end"].as_u64());
+
+    let exits = first["exits"].as_array().expect("it has exits");
+    let are_at_rest = exits.iter().map(|exit| exit["at"].as_u64() >= end_ms);
+    assert_eq!(
+        BTreeSet::from_iter(are_at_rest),
+        BTreeSet::from([false, true])
+    );
+}
+
+#[test]
+fn a_scene_that_keeps_the_simulator_is_listed_with_its_reason() {
+    let endless = PROTOCOL
+        .replace(
+            "served = yes\n",
+            "served = yes\n        send request() to servers\n",
+        )
+        .replace("heard = heard + 1", "heard = 1");
+    for (scene, protocol, reason) in [
+        (
+            format!("{SCENE}faults = [\"kill\"]"),
+            PROTOCOL,
+            "readers can cause faults",
+        ),
+        (
+            SCENE.replace("client = 1", "client = 4"),
+            PROTOCOL,
+            "readers can cause more than 200 runs",
+        ),
+        (
+            SCENE.replace("server = 3", "server = 1"),
+            endless.as_str(),
+            "a run never ends, or has over 300 events",
+        ),
+    ] {
+        let site = build_or_panic(&make_deck(&scene, protocol));
+        let listed = site.simulated_scenes.iter();
+        let listed = listed.map(|scene| (scene.name.as_str(), scene.reason.to_string()));
+        assert_eq!(Vec::from_iter(listed), [("one", reason.to_string())]);
+        assert!(page_html(&site, PAGE).contains("id=\"scene\""));
+        assert!(!site.files.contains_key("deck.html"), "no slide needs it");
+    }
+}
+
+#[test]
+fn a_deck_with_its_own_player_or_page_keeps_the_simulator() {
+    for (name, text) in [
+        ("bundles/player.js", "// My own player."),
+        ("page.html", include_str!("../../templates/page.html")),
+    ] {
+        let mut inputs = make_deck(SCENE, PROTOCOL);
+        let text = format!("{text}\n");
+        inputs.templates.files.insert(name.into(), text.into());
+        let site = build_or_panic(&inputs);
+        assert!(read_film(&site).is_none(), "{name}");
+        let reason = site.simulated_scenes[0].reason.to_string();
+        assert_eq!(reason, "the deck has its own scripts or page templates");
+    }
+}

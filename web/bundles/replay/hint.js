@@ -1,0 +1,1 @@
+(o=>{const a=o[0],t=o[9];var e="synod-signs";o[3].ke=()=>{const o=a(".hint");let l,n=!!t(e,void 0,"localStorage"),i=!1;return a=>{o&&(a&&!1===l&&!n&&(n=!0,t(e,"yes","localStorage")),void 0===l?i=n||/#(run|play|beat)/.test(location.hash):i||=n&&matchMedia("(max-height: 30rem)").matches,o.hidden=i,l=a,o.classList.toggle("understood",a||n))}}})(globalThis.player);

@@ -1,0 +1,63 @@
+/**
+ * What the controls of a slide need to know about its run, and can do to it.
+ *
+ * There are two players. The one in this folder simulates each run, and ../replay/ plays runs that
+ * the build has baked. Readers must not notice the difference, so both use the same buttons, links,
+ * question and text band. Those modules know a run only by the types below, which
+ * playback/run.js and ../replay/run.js both fulfil. playback/run.js explains each member.
+ *
+ * @typedef {{ start: number, end: number, beat?: number }} PageStep
+ * @typedef {{ isReplaced?: boolean, leadsToBeat?: number }} EarlierRun
+ * @typedef {{ to: "step" | "end" | "click" | "story", go: () => unknown }} Forward what the forward
+ *   button does next
+ *
+ * @typedef {object} PageRun
+ * @property {number} now
+ * @property {number} speed
+ * @property {boolean} isMoving
+ * @property {boolean} plays
+ * @property {boolean} isStorySeen
+ * @property {PageStep[]} steps
+ * @property {EarlierRun[]} branches
+ * @property {PageNavigation} navigation
+ * @property {() => number} position
+ * @property {() => number} beat
+ * @property {() => boolean} isOwn
+ * @property {() => boolean} isOver
+ * @property {() => boolean} isBusy
+ * @property {() => boolean} isFinished
+ * @property {() => boolean} hasEnded
+ * @property {() => boolean} hasClicked
+ * @property {() => boolean} canPlay
+ * @property {(realMs: number, motion?: { leaps?: boolean }) => void} tick
+ * @property {() => () => void} wait
+ * @property {() => void} toggle
+ * @property {() => void} faster
+ * @property {() => void} undo
+ * @property {() => void} again
+ * @property {() => void} reset
+ * @property {() => void} tell
+ *
+ * @typedef {object} PageNavigation
+ * @property {() => PageStep | undefined} upcoming
+ * @property {() => boolean} next
+ * @property {() => boolean} back
+ * @property {(position: number) => void} toStep
+ * @property {(beat: number) => void} toBeat
+ * @property {() => void} toNextEvent
+ * @property {() => void} toPreviousEvent
+ * @property {() => void} explain
+ * @property {(nth: number) => void} turn
+ * @property {() => number} beatsBeforeBranch
+ * @property {() => EarlierRun | undefined} runBeforeStory
+ *
+ * @typedef {object} RunLinks converts between a run and the fragments of links
+ * @property {() => string} current the reader's place: `#run=0/1a0/1200_2.x4f`
+ * @property {() => string} address the same, but "" at the opening and `#beat=3` at a sentence
+ * @property {() => string} shared what the other window of a talk should show
+ * @property {() => string} earlier the reader's last run before this one, or ""
+ * @property {(hash: string) => void} open
+ * @property {(isStorySeen: boolean, earlier: string) => void} recall takes up the last visit
+ * @property {(speed: number) => void} matchSpeed takes over the speed of the other window
+ */
+export {};

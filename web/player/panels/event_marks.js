@@ -1,0 +1,59 @@
+/**
+ * Marks the present in the list of steps and in the diagram under *Explore*. A time before 0 stands
+ * for the opening, where everything is still to come.
+ *
+ * @typedef {{ at: number, y: number }} Row the height of a moment in the diagram
+ */
+import { boxOf, find, findAll } from "../../make.js";
+import { bring } from "../../reader/tabs.js";
+import { shape } from "../draw/shape.js";
+
+/**
+ * Marks the present in the list, given the time of each of its items.
+ * @type {(items: { at: number }[], now: number) => void}
+ */
+export function markSteps(items, now) {
+  const nth = items.findLastIndex(({ at }) => at <= now);
+  const elements = findAll(".story li:not(.cut)");
+  elements.forEach((element, position) => {
+    element.ariaCurrent = position === nth ? "step" : null;
+    element.classList.toggle("future", now >= 0 && position > nth);
+  });
+  if (elements[nth]) bring(find("#steps"), elements[nth]);
+}
+
+export class DiagramMarker {
+  /** @type {Row[]} */
+  rows = [];
+  #lanes = find("svg.lanes");
+  #panel = this.#lanes.closest("section");
+  /** Covers the part of the diagram that is still to come. */
+  #future = shape("rect", { class: "future", x: -9, width: 9e3, height: 9e5 });
+
+  /** @param {(time: number) => void} go called when the reader clicks a moment */
+  constructor(go) {
+    this.#panel.onclick = (/** @type {MouseEvent} */ { clientX, clientY }) => {
+      if (!this.rows.length) return;
+      const home = this.#lanes.getScreenCTM().inverse();
+      const { y } = new DOMPoint(clientX, clientY).matrixTransform(home);
+      go([...this.rows].sort((a, b) => Math.abs(a.y - y) - Math.abs(b.y - y))[0].at);
+    };
+  }
+
+  /** @param {number} now */
+  mark(now) {
+    const [rows, lanes, panel] = [this.rows, this.#lanes, this.#panel];
+    if (!rows.length) return;
+    const nth = rows.findLastIndex(({ at }) => at <= now);
+    const { at, y } = rows[nth] ?? { at: 0, y: 0 };
+    const { at: next, y: to } = rows[nth + 1] ?? { at, y };
+    const here = next > at ? y + ((to - y) * (now - at)) / (next - at) : y;
+    this.#future.setAttribute("y", `${now < 0 ? 9e5 : Math.round(here)}`);
+    if (!this.#future.isConnected) lanes.append(this.#future);
+
+    const { top, height } = boxOf(lanes);
+    const { top: from, height: room } = boxOf(panel);
+    const place = top - from + (here * height) / lanes.viewBox.baseVal.height;
+    if (now >= 0 && (place < 60 || place > room - 40)) panel.scrollTop += place - room / 2;
+  }
+}

@@ -1,0 +1,56 @@
+/**
+ * Moves the messages of a shot along their wires. The build has painted them, and has chosen their
+ * labels; see crates/draw/src/stage/tokens.rs.
+ *
+ * @import { Frames } from "../player/draw/frames.js"
+ * @import { DecodedFilm, Message } from "./film.js"
+ *
+ * @typedef {object} Mover a message in the picture
+ * @property {Message} message
+ * @property {SVGElement} token
+ * @property {SVGElement | ""} arrow
+ * @property {(flights: Record<number, number[]>, now: number) => void} moveTo
+ */
+import { markClickable } from "../player/draw/figure_parts.js";
+import { Wire } from "../player/draw/layout.js";
+import { gone, still } from "../player/draw/motion.js";
+import { shape } from "../player/draw/shape.js";
+
+/** @type {(element: SVGElement, message: Message, state?: string) => void} */
+export function describeMessage(element, { name, from, to, nth, spoken }, state) {
+  Object.assign(element.dataset, { message: name, from: from.written, to: to.written, nth, state });
+  markClickable(element, undefined, state === "lost" ? `${spoken}, lost` : spoken);
+}
+
+/**
+ * Puts together the parts of the sighting with this index.
+ * @type {(film: DecodedFilm, sighting: number, layout: string, frames: Frames) => Mover}
+ */
+export function makeMover(film, sighting, layout, frames) {
+  const { message: index, state, tokens } = film.sightings[sighting];
+  const message = film.messages[index];
+  const look = tokens[layout];
+  const wire = new Wire(film.layouts[layout].wires[look.wire]);
+  const [labelPart, ...labelRange] = look.label ?? [];
+  const [mark, label, arrow] = [look.mark, labelPart, look.arrow].map((it) => frames.copyPart(it));
+
+  const token = shape("g", message.style);
+  token.classList.toggle("without-arrow", !arrow);
+  token.append(mark, label);
+  describeMessage(token, message, state);
+
+  /** @type {Mover["moveTo"]} */
+  const moveTo = (flights, now) => {
+    const [left, arrives] = flights[index];
+    const percent = 100 * (still.matches ? 0.5 : gone({ left, arrives }, now, film.travelMs));
+    /** @type {(part: Element, range: number[], turns?: boolean) => void} */
+    const place = (part, [least, most], turns) => {
+      const { x, y, angle } = wire.at(Math.max(least, Math.min(percent, most)) / 100);
+      part.setAttribute("transform", `translate(${x} ${y}) rotate(${turns ? angle : 0})`);
+    };
+
+    place(mark, look.range, state !== "lost");
+    if (label) place(label, labelRange);
+  };
+  return { message, token, arrow, moveTo };
+}
