@@ -16,6 +16,9 @@
     dispatchEvent(new CustomEvent("showrule", { detail: parseInt(dataset.source) }));
     check(`line ${dataset.source}`);
   }
+  // A baked slide is never in the editor, so its rule has to be opened.
+  const opener = document.querySelector("body:has(#film) .controls [data-do=rule]");
+  opener?.click();
   const time = document.querySelector("[data-do=scrubber]");
   for (let beat = 1; document.querySelector(".beats") && beat <= time.max; beat++) {
     time.value = beat;
@@ -23,5 +26,6 @@
     await new Promise(requestAnimationFrame);
     check(`sentence ${beat}`);
   }
+  opener?.click();
   return clipped;
 })()

@@ -193,7 +193,7 @@ fn a_table_about_paxos_is_led_to_the_built_in_lesson() {
         "{hint}"
     );
     run(folder, &["build", "mine.csv", "--content", "paxos-2"], 0);
-    assert!(read(folder, "dist/index.html").contains("id=\"scene\""));
+    assert!(read(folder, "dist/index.html").contains("id=\"film\""));
 }
 
 #[test]

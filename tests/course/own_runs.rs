@@ -3,25 +3,25 @@
 use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::sync::LazyLock;
-use support::browser::decks::{repository_root, shipped_output_dir};
+use support::browser::decks::{repository_root, simulated_output_dir};
 use support::command::run_synod;
 
 #[test]
 #[cfg_attr(not(feature = "tools"), ignore = "needs Node.js: tests/run")]
 fn saved_links_lead_to_the_same_runs() {
-    run_script("paxos/links.mjs", shipped_output_dir(false));
+    run_script("paxos/links.mjs", simulated_output_dir(false));
 }
 
 #[test]
 #[cfg_attr(not(feature = "tools"), ignore = "needs Node.js: tests/run")]
 fn endings_and_verdicts_agree_with_the_votes() {
-    run_script("paxos/endings.mjs", shipped_output_dir(false));
+    run_script("paxos/endings.mjs", simulated_output_dir(false));
 }
 
 #[test]
 #[cfg_attr(not(feature = "tools"), ignore = "needs Node.js: tests/run")]
 fn instructions_and_the_forward_button_lead_through_the_lesson() {
-    run_script("paxos/path.mjs", shipped_output_dir(false));
+    run_script("paxos/path.mjs", simulated_output_dir(false));
 }
 
 #[test]
@@ -56,6 +56,7 @@ fn run_script(name: &str, pages: &Path) {
     let output = Command::new("node")
         .arg(repository_root().join("tests/player").join(name))
         .env("SYNOD_DIST", pages)
+        .env("SYNOD_PAXOS", simulated_output_dir(false))
         .output()
         .expect("there is no node; `tests/run` installs it");
     let report = [output.stdout, output.stderr].concat();

@@ -409,11 +409,11 @@ fn the_deck_we_ship_has_no_mistakes_and_a_picture_on_every_slide() {
     let (site, messages) = try_build(&shipped_deck());
     assert_eq!(messages, "");
     let site = site.expect("it builds");
-    assert_eq!(site.files.len(), 29);
+    assert_eq!(site.files.len(), 30);
     for (name, bytes) in site
         .files
         .iter()
-        .filter(|(name, _)| !["present.html", "search.html"].contains(&name.as_str()))
+        .filter(|(name, _)| !["deck.html", "present.html", "search.html"].contains(&name.as_str()))
     {
         let page = bytes.text();
         assert!(page.contains("<svg"), "{name} has no picture");

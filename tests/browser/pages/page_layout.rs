@@ -3,7 +3,7 @@
 //!
 //! Each page is loaded once and then resized to every screen.
 
-use crate::player::runs::{open_large_slide, open_slide, select_tab};
+use crate::player::runs::{open_large_slide, open_slide_in, select_tab};
 use crate::talks::windows::open_presenter;
 use fantoccini::Locator;
 use fantoccini::key::Key;
@@ -155,7 +155,7 @@ pub async fn slides_fit_every_screen(browser: &mut Browser) {
             .await;
         assert_layout(browser, page, asked).await;
     }
-    open_slide(browser, 23, "").await;
+    open_slide_in(browser, browser.shipped_deck_dir(), 23, "").await;
     for tab in ["more", "steps", "lanes", "code"] {
         select_tab(browser, tab).await;
         assert_layout(browser, &format!("23.html with its {tab}"), EXPLORED).await;
@@ -468,7 +468,7 @@ pub async fn rotating_a_phone_equals_reloading(browser: &mut Browser) {
     for state in [16, 18, 23] {
         for [before, after] in [[(844, 390), (390, 844)], [(390, 844), (844, 390)]] {
             browser.set_viewport(before.0, before.1).await;
-            open_slide(browser, state, "").await;
+            open_slide_in(browser, browser.shipped_deck_dir(), state, "").await;
             browser.set_viewport(after.0, after.1).await;
             browser
                 .wait_for(&format!("innerWidth === {}", after.0))
@@ -477,7 +477,7 @@ pub async fn rotating_a_phone_equals_reloading(browser: &mut Browser) {
                 requestAnimationFrame(() => done(true))))";
             browser.eval(drawn).await;
             let turned = browser.eval(TEXT_POSITIONS).await;
-            open_slide(browser, state, "").await;
+            open_slide_in(browser, browser.shipped_deck_dir(), state, "").await;
             browser.eval(drawn).await;
             assert_eq!(
                 turned,
@@ -508,7 +508,7 @@ const ON_PAPER: &str = "(() => {
 pub async fn slide_is_printed_with_its_story(browser: &mut Browser) {
     for (state, keys) in [(5, ""), (5, "n"), (14, "x"), (8, "")] {
         browser.set_viewport(1280, 720).await;
-        open_slide(browser, state, "").await;
+        open_slide_in(browser, browser.shipped_deck_dir(), state, "").await;
         browser.press_keys(keys).await;
         let told =
             "[...document.querySelectorAll('#told li')].map((one) => one.textContent.trim())";

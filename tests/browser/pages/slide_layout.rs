@@ -3,7 +3,7 @@
 
 use crate::player::controls::RUN_TIME_MS;
 use crate::player::runs::{
-    click_actor, click_element, open_large_slide, open_slide, seek_to_end, select_tab,
+    click_actor, click_element, open_large_slide, open_slide_in, seek_to_end, select_tab,
 };
 use fantoccini::key::Key;
 use serde_json::{Value, json};
@@ -193,7 +193,7 @@ pub async fn selected_tab_persists_across_slides(browser: &mut Browser) {
     // The arrow keys only changed tabs, so this is still slide 23. In the shipped deck, slide 22
     // has no endings, so it shows another tab.
     browser.wait_for_slide(23).await;
-    open_slide(browser, 22, "#beat=99").await;
+    open_slide_in(browser, browser.shipped_deck_dir(), 22, "#beat=99").await;
     select_tab(browser, "more").await;
     select_tab(browser, "code").await;
     browser.wait_for(&format!("{PANELS} === 'code'")).await;
@@ -354,7 +354,7 @@ pub async fn dialog_opens_scrolled_to_its_top(browser: &mut Browser) {
 
 /// Rust picks the layout of a picture by media queries that the style sheets have to share.
 pub async fn page_and_picture_change_layout_in_the_same_windows(browser: &mut Browser) {
-    open_slide(browser, 5, "").await;
+    open_slide_in(browser, browser.shipped_deck_dir(), 5, "").await;
     select_tab(browser, "steps").await;
     // In the narrowest of these windows, only an audience has the panel beside the picture.
     let by_rust = format!(

@@ -16,7 +16,7 @@ pub async fn callout_comes_and_goes_with_its_sentence(browser: &mut Browser) {
         (0, "client 1: start here"),
     ] {
         let slide = if beat == 0 { 21 } else { 6 };
-        open_at_beat(browser, browser.shipped_deck_dir(), slide, beat).await;
+        open_at_beat(browser, browser.player_deck_dir(), slide, beat).await;
         let names = map_elements(browser, CALLOUTS, name).await;
         assert_eq!(names, json!([expected]));
     }

@@ -11,7 +11,7 @@ use support::browser::engine::Browser;
 
 /// The replica that gets a request is raised, with its old balance and the arrow of the request.
 pub async fn sentence_leaves_its_cause_and_its_change(browser: &mut Browser) {
-    open_at_beat(browser, browser.shipped_deck_dir(), 5, 2).await;
+    open_at_beat(browser, browser.player_deck_dir(), 5, 2).await;
     let raised = "[...it.children].map((lift) => lift.matches('.on'))";
     let raised = map_elements(browser, ".lifts", raised).await;
     assert_eq!(raised[0], json!([false, false, true, false, false]));
@@ -176,7 +176,7 @@ pub async fn two_answers_take_no_room_from_the_picture(browser: &mut Browser) {
     let height = "document.querySelector('main > .stage').getBoundingClientRect().height";
     let mut heights = Vec::new();
     for slide in [3, 7] {
-        open_at_beat(browser, browser.shipped_deck_dir(), slide, 0).await;
+        open_at_beat(browser, browser.player_deck_dir(), slide, 0).await;
         heights.push(browser.eval(height).await.as_f64().expect("it is a number"));
     }
     assert!(heights[1] > heights[0] - 2.0, "{heights:?}");
@@ -185,7 +185,7 @@ pub async fn two_answers_take_no_room_from_the_picture(browser: &mut Browser) {
 /// The announcement passes the acceptor on the side that has no names.
 pub async fn names_of_single_actors_are_out_of_the_way(browser: &mut Browser) {
     browser.resize_window(1400, 860).await;
-    open_at_beat(browser, browser.shipped_deck_dir(), 19, 1).await;
+    open_at_beat(browser, browser.player_deck_dir(), 19, 1).await;
     let is_clear = "{
       const trails = [...document.querySelectorAll('main > .stage .trail .behind')];
       const { bottom } = it.getBoundingClientRect();
@@ -231,7 +231,7 @@ pub async fn answers_stand_beside_the_text(browser: &mut Browser) {
 /// Two majorities have brackets beside their acceptors, and the one that is in both refuses in red.
 pub async fn majorities_are_outlined_and_overlap(browser: &mut Browser) {
     browser.resize_window(1400, 860).await;
-    open_at_beat(browser, browser.shipped_deck_dir(), 22, 3).await;
+    open_at_beat(browser, browser.player_deck_dir(), 22, 3).await;
     // Both proposers have a majority, but this sentence is only about the second.
     let labels = map_elements(browser, "main > .stage .set-label", "it.textContent").await;
     assert_eq!(labels, json!(["promises"]));
@@ -262,7 +262,7 @@ pub async fn majorities_are_outlined_and_overlap(browser: &mut Browser) {
 /// The cover shows messages before anything is clicked, and a click starts the run from its
 /// beginning.
 pub async fn cover_shows_a_moment_and_plays(browser: &mut Browser) {
-    open_at_beat(browser, browser.shipped_deck_dir(), 0, 0).await;
+    open_at_beat(browser, browser.player_deck_dir(), 0, 0).await;
     browser
         .wait_for("!!document.querySelector('.poster [data-message]')")
         .await;
@@ -285,7 +285,7 @@ pub async fn lanes_stay_in_place_and_within_the_margins(browser: &mut Browser) {
     })()";
     let mut seen = Vec::new();
     for slide in [14, 17, 20] {
-        open_at_beat(browser, browser.shipped_deck_dir(), slide, 0).await;
+        open_at_beat(browser, browser.player_deck_dir(), slide, 0).await;
         seen.push(browser.eval(edges).await);
     }
     assert!(seen.iter().all(|it| it[0] == true), "{seen:?}");
@@ -296,7 +296,7 @@ pub async fn lanes_stay_in_place_and_within_the_margins(browser: &mut Browser) {
 /// end side by side, and the link to the next lesson does not push the buttons into another row.
 pub async fn bands_line_up(browser: &mut Browser) {
     browser.resize_window(820, 1100).await;
-    open_at_beat(browser, browser.shipped_deck_dir(), 22, 2).await;
+    open_at_beat(browser, browser.player_deck_dir(), 22, 2).await;
     let firsts = r#"main > .stage [data-actor$="r 1"] .boxed"#;
     let xs = map_elements(
         browser,
@@ -315,7 +315,7 @@ pub async fn bands_line_up(browser: &mut Browser) {
     let [first, second] = [0, 1].map(|it| ends[it].as_i64().expect("it is a number"));
     assert!(first.abs_diff(second) > 12, "{ends}");
 
-    open_at_beat(browser, browser.shipped_deck_dir(), 23, 1).await;
+    open_at_beat(browser, browser.player_deck_dir(), 23, 1).await;
     let middle = "Math.round((it.offsetTop + it.offsetHeight / 2) / 20)";
     let rows = map_elements(browser, ".controls :is([data-do=play], nav)", middle).await;
     assert_eq!(rows, json!([rows[0], rows[0]]));

@@ -10,7 +10,7 @@ use support::browser::engine::Browser;
 /// In the finale of Paxos, few tokens have labels, and pointing at another one names it.
 pub async fn busy_run_has_few_labels_and_counts_on_the_cards(browser: &mut Browser) {
     browser.set_viewport(1280, 720).await;
-    open_at_beat(browser, browser.shipped_deck_dir(), 23, 0).await;
+    open_at_beat(browser, browser.player_deck_dir(), 23, 0).await;
     let cards = async || map_elements(browser, "main > .stage .boxed", "it.outerHTML").await;
     let before = cards().await;
     assert_eq!(before.as_array().map(Vec::len), Some(11));
@@ -39,7 +39,7 @@ pub async fn busy_run_has_few_labels_and_counts_on_the_cards(browser: &mut Brows
 /// Other acceptors refuse while the sentence about the first one is still shown.
 pub async fn reason_is_on_the_refusal_of_the_sentence(browser: &mut Browser) {
     browser.set_viewport(1280, 720).await;
-    open_at_beat(browser, browser.shipped_deck_dir(), 23, 0).await;
+    open_at_beat(browser, browser.player_deck_dir(), 23, 0).await;
     let is_at_its_actor = "(() => {
       const said = document.querySelector('[role=status]').textContent.match(/Acceptor (.) refuses/);
       const message = document.querySelector('main > .stage .why')?.closest('[data-from]');

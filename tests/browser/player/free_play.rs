@@ -256,7 +256,7 @@ pub async fn label_of_an_overlap_is_never_above_a_neighbour(browser: &mut Browse
     for (width, height) in [(1280, 720), (820, 1180)] {
         browser.set_viewport(width, height).await;
         browser.open("about:blank").await;
-        let slide = slide_url(browser.shipped_deck_dir(), 22);
+        let slide = slide_url(browser.player_deck_dir(), 22);
         browser.open(&format!("{slide}#beat=4")).await;
         browser
             .wait_for("!!document.querySelector('.set-label')")

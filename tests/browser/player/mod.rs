@@ -1,5 +1,6 @@
 //! Tests how runs are played and controlled.
 
+pub mod baked;
 pub mod changes;
 pub mod controls;
 pub mod edge_cases;
@@ -14,6 +15,19 @@ pub mod switches;
 pub mod values;
 
 in_engine! { chromium, CHROMIUM:
+    baked::baked_stories_equal_the_simulated_ones,
+    baked::baked_runs_end_as_in_the_simulator,
+    baked::click_branches_at_the_next_baked_moment,
+    baked::rest_is_one_click_away,
+    baked::other_runs_are_forwarded,
+    baked::embedded_slide_offers_the_simulator,
+    baked::baked_slides_play_and_reset,
+    baked::baked_slides_survive_random_clicks,
+    baked::baked_walkthrough_waits_for_clicks,
+    baked::baked_page_requests_no_timers,
+    baked::baked_guess_is_marked,
+    baked::baked_cover_plays,
+    baked::baked_windows_stay_in_sync,
     changes::story_yields_although_its_conditions_hold,
     changes::step_list_warns_about_a_changed_rule,
     changes::dare_offers_to_remove_only_lines,
@@ -72,6 +86,13 @@ in_engine! { chromium, CHROMIUM:
 }
 
 in_other_engines! {
+    baked::baked_stories_equal_the_simulated_ones,
+    baked::baked_runs_end_as_in_the_simulator,
+    baked::click_branches_at_the_next_baked_moment,
+    baked::rest_is_one_click_away,
+    baked::other_runs_are_forwarded,
+    baked::baked_slides_play_and_reset,
+    baked::baked_windows_stay_in_sync,
     controls::click_drops_a_message,
     controls::diagram_click_seeks_and_history_restores_runs,
     edge_cases::texts_are_never_parsed_as_markup,
@@ -87,6 +108,7 @@ in_other_engines! {
 }
 
 in_engine! { in_a_window, FULL_CHROMIUM:
+    baked::baked_slides_respect_reduced_motion,
     motion::hidden_tab_pauses_the_run,
     motion::reduced_motion_shows_arrows,
 }

@@ -134,7 +134,7 @@ pub async fn saved_links_lead_to_the_same_runs(browser: &mut Browser) {
             panic!("{row} does not have three cells");
         };
         let folder = match deck {
-            "paxos" => browser.shipped_deck_dir().to_path_buf(),
+            "paxos" => browser.player_deck_dir().to_path_buf(),
             _ => lesson_output_dir(deck, browser.needs_error_listener()),
         };
         open_page(browser, &folder, link).await;
@@ -147,7 +147,7 @@ pub async fn saved_links_lead_to_the_same_runs(browser: &mut Browser) {
 /// In Paxos 22, the acceptors have no panel that would include their values.
 pub async fn lanes_beside_the_rule_are_whole(browser: &mut Browser) {
     browser.set_viewport(1280, 720).await;
-    open_at_beat(browser, browser.shipped_deck_dir(), 22, 6).await;
+    open_at_beat(browser, browser.player_deck_dir(), 22, 6).await;
     browser.press_keys("c").await;
     // The ring of the next click may still pulse.
     let is_cropped = "!!document.querySelector('.cropped') && \

@@ -41,7 +41,7 @@ pub const PICTURE_STATE: &str = "[...document.querySelectorAll('[data-actor]')].
     .map((value) => value.dataset.value)].join(' ')).join('|')";
 
 pub async fn open_slide(browser: &Browser, state: u32, fragment: &str) {
-    open_slide_in(browser, browser.shipped_deck_dir(), state, fragment).await;
+    open_slide_in(browser, browser.player_deck_dir(), state, fragment).await;
 }
 
 /// Opens slide 22 or 23 of the deck in which they play Paxos with many actors and have no story.

@@ -11,6 +11,7 @@ in_engine! { chromium, CHROMIUM:
     windows::keys_move_both_windows_by_one_beat,
     windows::windows_recover_after_reload_and_close,
     windows::windows_stay_in_sync,
+    windows::talk_forwards_as_a_whole,
     windows::single_file_deck_plays,
     windows::unpacked_archive_plays_offline,
     windows::full_screen_holds_a_wake_lock,
@@ -25,6 +26,7 @@ in_other_engines! {
     windows::talk_ignores_messages_from_other_pages,
     windows::windows_recover_after_reload_and_close,
     windows::windows_stay_in_sync,
+    windows::talk_forwards_as_a_whole,
     windows::single_file_deck_plays,
     windows::unpacked_archive_plays_offline,
 }

@@ -76,6 +76,18 @@ impl Talk<'_> {
         panic!("the windows differ after {last_action}: {seen:#?}");
     }
 
+    /// Waits until the windows agree on a state that begins like this.
+    async fn wait_until_both_show(&self, beginning: &str) {
+        let begun = Instant::now();
+        loop {
+            let state = self.wait_until_in_sync(beginning).await;
+            if state.starts_with(beginning) {
+                return;
+            }
+            assert!(begun.elapsed() < TIMEOUT, "{state} is not {beginning}");
+        }
+    }
+
     async fn press_key(&self, window: &WindowHandle, key: &str) {
         self.switch_to(window).await;
         let press = format!(
@@ -157,11 +169,11 @@ async fn assert_sync_under_random_actions(browser: &Browser, url: &str) {
                 talk.press_key(&window, "ArrowLeft").await;
                 "going back"
             }
-            80..84 => {
+            80..84 if !browser.tests_replayer => {
                 talk.press_key(&window, "k").await;
                 "another view"
             }
-            84..88 => {
+            80..88 => {
                 talk.press_key(&window, "r").await;
                 "a reset"
             }
@@ -201,9 +213,56 @@ async fn assert_sync_under_random_actions(browser: &Browser, url: &str) {
 pub async fn windows_stay_in_sync(browser: &mut Browser) {
     assert_sync_under_random_actions(
         browser,
-        &file_url(browser.shipped_deck_dir(), "present.html#20.html"),
+        &file_url(browser.player_deck_dir(), "present.html#20.html"),
     )
     .await;
+}
+
+/// The view of an actor needs the simulator, so both windows go on with the same run there.
+pub async fn talk_forwards_as_a_whole(browser: &mut Browser) {
+    for asks_in_presenter in [false, true] {
+        browser.open("about:blank").await;
+        let url = file_url(browser.shipped_deck_dir(), "present.html#5.html#run=0//0");
+        browser.open(&url).await;
+        browser
+            .wait_for("!!document.documentElement.dataset.window")
+            .await;
+        let talk = Talk {
+            browser,
+            audience: browser.client.window().await.expect("there is a window"),
+            presenter: open_presenter(browser).await,
+            rng_state: 7,
+        };
+        talk.wait_until_in_sync("the beginning").await;
+        talk.press_key(&talk.presenter, "ArrowRight").await;
+        talk.press_key(&talk.presenter, "ArrowRight").await;
+        talk.wait_until_both_show("5|2||").await;
+
+        let asking = if asks_in_presenter {
+            &talk.presenter
+        } else {
+            &talk.audience
+        };
+        talk.press_key(asking, "k").await;
+        for window in [&talk.audience, &talk.presenter] {
+            talk.switch_to(window).await;
+            browser
+                .wait_for("location.pathname.endsWith('/deck.html')")
+                .await;
+        }
+        // Only the simulator has a list of views, in which the first is chosen.
+        talk.wait_until_both_show("5|2|0|").await;
+        talk.press_key(&talk.presenter, "ArrowRight").await;
+        talk.wait_until_both_show("5|3|0|").await;
+
+        talk.switch_to(&talk.presenter).await;
+        browser
+            .client
+            .close_window()
+            .await
+            .expect("a window closes");
+        talk.switch_to(&talk.audience).await;
+    }
 }
 
 /// Waits for a window that is not in `before`, and returns it.
@@ -240,11 +299,7 @@ pub async fn key_starts_a_talk(browser: &mut Browser) {
     };
     assert!(talk.wait_until_in_sync("the key").await.starts_with("5|0|"));
     talk.press_key(&talk.presenter, "ArrowRight").await;
-    while !talk
-        .wait_until_in_sync("going on")
-        .await
-        .starts_with("5|1|")
-    {}
+    talk.wait_until_both_show("5|1|").await;
     talk.switch_to(&talk.audience).await;
     browser
         .client

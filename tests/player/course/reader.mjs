@@ -1,7 +1,7 @@
 /** A reader who clicks at random through the course that has been built in `SYNOD_DIST`. */
-import { readScene, startRun } from "../paxos/deck.mjs";
+import { readPage, readScene, startRun } from "../paxos/deck.mjs";
 import { createHash } from "node:crypto";
-import { existsSync, readdirSync, readFileSync } from "node:fs";
+import { existsSync, readdirSync } from "node:fs";
 import { raw } from "../../../web/player/simulation/evaluate.js";
 import { idOf, numbersOf } from "../../../web/player/simulation/moves.js";
 import { doable, doableTo, itemsOf, momentOfClick } from "../../../web/player/simulation/offers.js";
@@ -22,8 +22,7 @@ export function* listSlides(pattern = /./) {
     for (const name of readdirSync(`${root}/${lesson}`).sort()) {
       const page = `${lesson}/${name}`;
       if (!/^\d+\.html$/.test(name) || !pattern.test(page)) continue;
-      const plays = readFileSync(`${root}/${page}`, "utf8").includes('id="scene">');
-      if (plays) yield { page, scene: readScene(page) };
+      if (readPage(page).includes('id="scene">')) yield { page, scene: readScene(page) };
     }
   }
 }

@@ -6,9 +6,15 @@ import { Run } from "../../../web/player/playback/run.js";
 import { raw } from "../../../web/player/simulation/evaluate.js";
 import { prepare } from "../../../web/player/simulation/scene.js";
 
+/** In a course, the Paxos deck is baked. `SYNOD_PAXOS` is then its folder without that. */
+export function readPage(page) {
+  const { SYNOD_DIST: folder, SYNOD_PAXOS: paxos = `${folder}/paxos` } = process.env;
+  const [, name] = /^paxos\/(.*)/.exec(page) ?? [];
+  return readFileSync(name ? `${paxos}/${name}` : `${folder}/${page}`, "utf8");
+}
+
 export function readScene(page) {
-  const html = readFileSync(`${process.env.SYNOD_DIST}/${page}`, "utf8");
-  const [, json] = /id="scene">(.*?)<\/script>/s.exec(html);
+  const [, json] = /id="scene">(.*?)<\/script>/s.exec(readPage(page));
   return prepare(JSON.parse(json));
 }
 

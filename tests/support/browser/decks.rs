@@ -68,7 +68,31 @@ pub fn shipped_output_dir(with_error_listener: bool) -> &'static Path {
     })
 }
 
-/// Like `shipped_output_dir`, except that slides 22 and 23 play Paxos with many actors and have no
+/// Like `shipped_output_dir`, but without the key `bake`, so that every slide simulates.
+pub fn simulated_output_dir(with_error_listener: bool) -> &'static Path {
+    static FOLDERS: [OnceLock<PathBuf>; 2] = [OnceLock::new(), OnceLock::new()];
+    FOLDERS[usize::from(with_error_listener)].get_or_init(|| {
+        let name = if with_error_listener {
+            "listening-simulated"
+        } else {
+            "simulated"
+        };
+        let content = copy_shipped_content(name);
+        set_baking(&content, false);
+        build_for_engine(&content, name, with_error_listener)
+    })
+}
+
+/// Adds the key `bake` to the settings of a deck, or removes it.
+pub fn set_baking(content: &Path, bakes: bool) {
+    const KEY: &str = "bake = true\n";
+    let file = content.join("deck.toml");
+    let settings = fs::read_to_string(&file).expect("it is there");
+    let key = if bakes { KEY } else { "" };
+    fs::write(file, key.to_string() + &settings.replace(KEY, "")).expect("it can be written");
+}
+
+/// Like `simulated_output_dir`, except that slides 22 and 23 play Paxos with many actors and have no
 /// story.
 pub fn large_output_dir(with_error_listener: bool) -> &'static Path {
     static FOLDERS: [OnceLock<PathBuf>; 2] = [OnceLock::new(), OnceLock::new()];
@@ -79,6 +103,7 @@ pub fn large_output_dir(with_error_listener: bool) -> &'static Path {
             "large"
         };
         let content = copy_shipped_content(name);
+        set_baking(&content, false);
         fs::write(content.join("scenes.toml"), LARGE).expect("target can be written");
         // The last column names the scenes that have been replaced.
         let table = fs::read_to_string(content.join("slides.tsv")).expect("it is there");

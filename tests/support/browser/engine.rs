@@ -3,7 +3,7 @@
 //! Starting a browser takes several seconds, so after a scenario has passed, its browser is cleared
 //! and runs the next one. After a failure it is not reused, so one scenario cannot affect another.
 
-use crate::browser::decks::{repository_root, shipped_output_dir};
+use crate::browser::decks::{repository_root, shipped_output_dir, simulated_output_dir};
 use crate::browser::programs;
 use fantoccini::actions::{InputSource, KeyAction, KeyActions};
 use fantoccini::elements::Element;
@@ -112,6 +112,8 @@ pub const WEBKIT: Engine = Engine {
 pub struct Browser {
     pub client: Client,
     pub engine: &'static Engine,
+    /// Whether a scenario of the player runs on the baked slides, and not on the simulator.
+    pub tests_replayer: bool,
     driver_log: PathBuf,
 }
 
@@ -202,6 +204,7 @@ impl Session {
             browser: Browser {
                 client,
                 engine,
+                tests_replayer: false,
                 driver_log: output,
             },
             scripts,
@@ -214,6 +217,7 @@ impl Session {
 impl Browser {
     /// Closes all windows but an empty one, and deletes everything that pages have stored.
     async fn reset(&mut self) -> Result<(), CmdError> {
+        self.tests_replayer = false;
         match self.engine.name {
             "chromium" => {
                 let everything = json!({ "origin": "*", "storageTypes": "all" });
@@ -255,6 +259,20 @@ impl Browser {
     /// Returns the output folder of the shipped deck, built for this engine.
     pub fn shipped_deck_dir(&self) -> &'static Path {
         shipped_output_dir(self.needs_error_listener())
+    }
+
+    /// Returns that of the same deck with the simulator on every slide.
+    pub fn simulated_deck_dir(&self) -> &'static Path {
+        simulated_output_dir(self.needs_error_listener())
+    }
+
+    /// Returns the one of these two that has the player under test.
+    pub fn player_deck_dir(&self) -> &'static Path {
+        if self.tests_replayer {
+            self.shipped_deck_dir()
+        } else {
+            self.simulated_deck_dir()
+        }
     }
 
     /// Returns whether pages need the injected error listener, because the engine does not expose

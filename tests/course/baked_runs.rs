@@ -1,0 +1,77 @@
+//! Compares every baked run with the simulator, through `player/baked.mjs`.
+
+use std::collections::BTreeMap;
+use std::fs;
+use std::path::Path;
+use std::process::Command;
+use support::browser::decks::{
+    list_lessons, repository_root, set_baking, shipped_output_dir, simulated_output_dir,
+};
+use support::command::run_synod;
+use support::files::read_files_recursively;
+use tempfile::TempDir;
+
+#[test]
+#[cfg_attr(not(feature = "tools"), ignore = "needs Node.js: tests/run")]
+fn links_of_baked_runs_give_the_simulator_the_same_values_and_endings() {
+    let n_runs = compare_runs(shipped_output_dir(false), simulated_output_dir(false));
+    assert!(n_runs > 200, "{n_runs}");
+}
+
+#[test]
+#[cfg_attr(not(feature = "tools"), ignore = "needs Node.js: tests/run")]
+fn runs_without_stories_equal_the_simulated_ones() {
+    let folder = copy_deck(&repository_root().join("content"));
+    let file = folder.path().join("content/deck.toml");
+    let settings = fs::read_to_string(&file).expect("it is there");
+    let settings = settings.replace("stories = true", "stories = false");
+    fs::write(file, settings).expect("it can be written");
+    assert!(bake_and_compare(folder.path()) > 200);
+}
+
+/// No lesson has the key, but their scenes are of many more kinds than those of Paxos.
+#[test]
+#[ignore = "slow: tests/run full"]
+fn lessons_would_bake_to_the_same_runs() {
+    let lessons = list_lessons().into_iter();
+    let counts = lessons.map(|(_, source)| bake_and_compare(copy_deck(&source).path()));
+    assert!(counts.sum::<usize>() > 300);
+}
+
+fn copy_deck(source: &Path) -> TempDir {
+    let folder = TempDir::new().expect("a folder can be made");
+    let mut files = BTreeMap::new();
+    read_files_recursively(source, "content/", &mut files);
+    for (name, bytes) in files {
+        let file = folder.path().join(name);
+        fs::create_dir_all(file.parent().expect("it is in a folder")).expect("it can be made");
+        fs::write(file, bytes).expect("it can be written");
+    }
+    folder
+}
+
+/// Builds the deck in a folder with and without the key, and returns the number of its runs.
+fn bake_and_compare(folder: &Path) -> usize {
+    for (bakes, out) in [(true, "baked"), (false, "simulated")] {
+        set_baking(&folder.join("content"), bakes);
+        let built = run_synod(folder, &["build", "-q", "--out", out]);
+        assert!(built.status.success(), "{built:?}");
+    }
+    compare_runs(&folder.join("baked"), &folder.join("simulated"))
+}
+
+fn compare_runs(baked: &Path, simulated: &Path) -> usize {
+    let output = Command::new("node")
+        .arg(repository_root().join("tests/player/baked.mjs"))
+        .env("SYNOD_BAKED", baked)
+        .env("SYNOD_DIST", simulated)
+        .output()
+        .expect("there is no node; `tests/run` installs it");
+    assert!(
+        output.status.success(),
+        "{}",
+        String::from_utf8_lossy(&output.stderr)
+    );
+    let count = String::from_utf8_lossy(&output.stdout);
+    count.trim().parse().expect("it prints a number")
+}
