@@ -16,6 +16,8 @@ const N_LOADS: usize = 15;
 /// The time of the first paint in milliseconds, or null if there has been none.
 const FIRST_PAINT_MS: &str =
     "performance.getEntriesByName('first-contentful-paint')[0]?.startTime ?? null";
+/// The time at which the page's script has started and drawn it.
+const READY_MS: &str = "performance.getEntriesByType('navigation')[0].domContentLoadedEventEnd";
 /// A page without style or script.
 const BARE_PAGE: &str = "<!doctype html><html lang=en><meta charset=utf-8><title>Bare</title>\
     <h1>Bare</h1><p>A static page: a title and a sentence.</p>";
@@ -35,9 +37,9 @@ async fn script_time_ms(browser: &Browser) -> f64 {
     1000.0 * (of("ScriptDuration") + of("V8CompileDuration"))
 }
 
-/// Loads a page. Returns the time of its first paint, and how long its scripts ran until it was
-/// ready.
-async fn measure_load(browser: &Browser, url: &str, cpu_slowdown: u32) -> (f64, f64) {
+/// Loads a page. Returns the time of its first paint, that at which it was ready, and how long its
+/// scripts ran until then.
+async fn measure_load(browser: &Browser, url: &str, cpu_slowdown: u32) -> [f64; 3] {
     browser.open("about:blank").await;
     browser
         .send_cdp_command(
@@ -52,10 +54,12 @@ async fn measure_load(browser: &Browser, url: &str, cpu_slowdown: u32) -> (f64, 
     let is_there = format!("document.readyState === 'complete' && ({FIRST_PAINT_MS}) !== null");
     browser.wait_for(&is_there).await;
     let painted = browser.eval(FIRST_PAINT_MS).await;
-    (
+    let ready = browser.eval(READY_MS).await;
+    [
         painted.as_f64().unwrap_or_default(),
+        ready.as_f64().unwrap_or_default(),
         script_time_ms(browser).await,
-    )
+    ]
 }
 
 fn strip_scripts(html: &str) -> String {
@@ -92,13 +96,17 @@ fn main() {
         let pages = [
             ("a bare page", format!("file://{}", bare.display())),
             ("slide 12, text", slide(12)),
-            ("slide 14, plays", slide(14)),
+            ("slide 15, baked", slide(15)),
+            (
+                "… without baking",
+                decks::file_url(browser.simulated_deck_dir(), "15.html"),
+            ),
             ("slide 23, plays most", slide(23)),
             ("… without its scripts", still(23)),
         ];
         println!(
-            "{:<24} {:>7} {:>12} {:>7} {:>12}",
-            "", "slowed", "paint, ms", "ratio", "scripts, ms"
+            "{:<24} {:>7} {:>12} {:>7} {:>12} {:>12}",
+            "", "slowed", "paint, ms", "ratio", "ready, ms", "scripts, ms"
         );
         for rate in [1, 4] {
             // The bare page comes first, and sets both baselines.
@@ -109,13 +117,13 @@ fn main() {
                 for _ in 0..N_LOADS {
                     loads.push(measure_load(browser, address, rate).await);
                 }
-                let painted = median(loads.iter().map(|(painted, _)| *painted).collect());
-                let scripted = median(loads.iter().map(|(_, scripted)| *scripted).collect());
+                let [painted, ready, scripted] =
+                    [0, 1, 2].map(|nth| median(loads.iter().map(|load| load[nth]).collect()));
                 let bare = *bare_paint_ms.get_or_insert(painted);
                 // The time of the scripts that the driver itself runs in every page.
                 let driver_ms = *bare_script_ms.get_or_insert(scripted);
                 println!(
-                    "{name:<24} {:>7} {painted:>12.1} {:>7.2} {:>12.1}",
+                    "{name:<24} {:>7} {painted:>12.1} {:>7.2} {ready:>12.1} {:>12.1}",
                     format!("{rate}×"),
                     painted / bare,
                     (scripted - driver_ms).max(0.0)

@@ -64,7 +64,7 @@ export function audienceOf(token, show, takeInk) {
     // A different slide may be shown by now.
     if (of && of !== shown.name) return tell();
     // A new slide starts by showing everything, and without a guess.
-    if (kept.name) Object.assign(kept, { view: 0, guess: 0 });
+    if (kept.name) Object.assign(kept, { view: 0, guess: kept.guess ?? 0 });
     Object.assign(shown, kept, { version: shown.version + 1 });
     show(shown, wanted);
     tell();

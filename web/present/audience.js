@@ -161,5 +161,7 @@ export function startAudience(hash) {
   // Homework reads a link that was handed in from the address.
   const handedIn = run?.startsWith("#homework=") ? run : "";
   history.replaceState(null, "", `#${first}${handedIn}`);
-  change({ name: first, run: handedIn ? "" : run || runs[first] || "" });
+  // A reader who has been forwarded from a baked slide keeps the guess that the page has stored.
+  const guess = DECK.shared && run ? -1 : 0;
+  change({ name: first, run: handedIn ? "" : run || runs[first] || "", guess });
 }

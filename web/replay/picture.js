@@ -125,10 +125,10 @@ export class Picture {
       if (!elements.includes(/** @type {SVGElement} */ (old))) old.remove();
     }
 
-    // Arrows lie behind all tokens.
+    // Arrows lie behind all tokens, and labels in front.
     for (const { token, arrow } of movers.filter(({ token }) => !token.isConnected)) {
       if (arrow) this.#messages.prepend(arrow);
-      this.#messages.append(token);
+      this.#messages.insertBefore(token, find(".pill", this.#messages)?.closest(".token") ?? null);
     }
 
     const inUse = movers.flatMap(({ message: { from, to } }) =>

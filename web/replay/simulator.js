@@ -1,5 +1,6 @@
 /** Sends the reader to `deck.html`, where the same slide has the simulator and plays any run. */
 import { find, make } from "../make.js";
+import { leave } from "../pressed.js";
 import { hereName, inTalk, isAbove, tellTalk } from "../reader/talk.js";
 import { root } from "../root.js";
 import { word } from "../words.js";
@@ -14,6 +15,8 @@ export function openInSimulator(hash, fromLink) {
   if (isAbove) tellTalk({ do: "follow", to: href });
   else if (inTalk) tellTalk({ do: "simulate", hash });
   else if (root.dataset.embed === undefined) {
+    // Like a turn of the slide, this keeps the open panel.
+    leave();
     location[fromLink ? "replace" : "assign"](href);
   } else if (fromLink) offerLink(href);
   else open(href);

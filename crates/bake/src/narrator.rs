@@ -184,10 +184,13 @@ impl Narrator<'_> {
             });
         }
         let is_read = news.time_ms >= current.time_ms + reading_ms(&current.text);
-        let is_outdated = current
-            .event
-            .is_some_and(|told| self.outdates(news.event, told));
         let is_visible = self.events[news.event].has_visible_effect(self.play);
+        // The second of three acknowledgements only adds to what the first has said.
+        let is_echo = !is_visible && strip_numbers(&current.text) == wording;
+        let is_outdated = !is_echo
+            && current
+                .event
+                .is_some_and(|told| self.outdates(news.event, told));
         (is_outdated || (is_read && is_visible)).then_some(SentenceKind::Filler)
     }
 

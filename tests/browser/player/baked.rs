@@ -181,6 +181,17 @@ pub async fn rest_is_one_click_away(browser: &mut Browser) {
         leave_frame(browser).await;
     }
 
+    // The reader finds the tab and the guess as they have left them.
+    open_baked(browser, 5, "").await;
+    browser.click(".guess button").await;
+    click_actor(browser, "client 1").await;
+    browser.press_keys("l").await;
+    enter_simulator(browser, 5).await;
+    let is_kept = "!document.querySelector('#lanes').hidden && \
+        document.querySelector('.guess button').ariaPressed === 'true'";
+    browser.wait_for(is_kept).await;
+    leave_frame(browser).await;
+
     // The story has its diagram in the page.
     open_baked(browser, 6, "").await;
     click_menu_item(browser, "forward").await;

@@ -93,7 +93,10 @@ impl Camera<'_> {
             let (view, line) = (self.views.add(view), self.lines.add(line));
             shots.push(Shot(time_ms, pace, view, traffic, line, event));
         }
-        slow_down_for_reading(&mut shots, &sentences);
+        // A cover shows no sentences.
+        if !self.tree.has_poster {
+            slow_down_for_reading(&mut shots, &sentences);
+        }
 
         let end_ms = times[times.len() - 1];
         let awaited = at_rest.lead.or(at_rest.offers.keys().next().copied());
