@@ -180,6 +180,7 @@ export class Run {
     }
 
     if (this.isBeforeStory()) return this.tell();
+    if (!this.canPlay()) return;
     if (this.isOver()) this.now = this.steps.find(({ beat }) => !beat)?.start ?? 1;
     this.now ||= 1;
     this.start();

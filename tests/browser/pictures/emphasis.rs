@@ -266,6 +266,8 @@ pub async fn cover_shows_a_moment_and_plays(browser: &mut Browser) {
     browser
         .wait_for("!!document.querySelector('.poster [data-message]')")
         .await;
+    // There is no run to play yet, so this key must not take the button away.
+    browser.press_keys("p").await;
     browser.click(".controls .start").await;
     browser.wait_for("!document.querySelector('.poster')").await;
     browser
