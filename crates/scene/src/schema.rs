@@ -532,6 +532,7 @@ fn parse_beat(mut keys: TableReader<'_>) -> Option<RawBeat> {
     let preview = keys.take_flag("preview");
     let ask = keys.take_flag("ask");
     let changes = keys.take_string_or_strings("changes");
+    let reading_time = keys.take_string("reading_time");
     keys.report_unknown_keys();
 
     if say.is_none() {
@@ -549,6 +550,7 @@ fn parse_beat(mut keys: TableReader<'_>) -> Option<RawBeat> {
         preview,
         ask,
         changes,
+        reading_time,
     })
 }
 

@@ -67,6 +67,8 @@ pub struct RawBeat {
     pub ask: Option<Span>,
     /// The registers that must change during it, with their new values.
     pub changes: Vec<Spanned<String>>,
+    /// The time for reading it, if that is not to depend on its words.
+    pub reading_time: Option<Spanned<String>>,
 }
 
 /// A run that is divided into beats.
@@ -96,12 +98,24 @@ pub struct Beat {
     pub text: String,
     /// If the sentence is generated: the summaries of its events, which set its pace.
     pub summary: Option<String>,
+    /// The time for reading it in milliseconds, if its author has fixed that.
+    pub fixed_reading_ms: Option<u32>,
     /// The highlighted actors.
     pub look: Vec<ActorId>,
     /// The conditions that have come true at its end.
     pub until: Vec<Until>,
     /// The timing of its last steps, if it runs for a fixed duration.
     pub real_timing: Option<RealTiming>,
+}
+
+impl Beat {
+    /// Returns the time that it lasts at least, in milliseconds. Saved links count in the time of
+    /// the story, so they only survive a new wording if this stays the same.
+    pub fn reading_ms(&self) -> u32 {
+        let text = self.summary.as_ref().unwrap_or(&self.text);
+        self.fixed_reading_ms
+            .unwrap_or_else(|| reading_time_ms(text))
+    }
 }
 
 /// The beats of a story, each with its steps.

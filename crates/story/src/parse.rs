@@ -1,6 +1,7 @@
 //! Parses the `do`, `until` and `look` of each beat, and resolves their names against the protocol.
 
 use crate::clicks::{self, ClickParser, RawClickAction};
+use crate::record::format_seconds;
 use crate::{Intervention, MessagePattern, RawBeat, Until};
 use diagnostic::reader::Reader;
 use diagnostic::{Span, suggest};
@@ -13,10 +14,13 @@ use simulation::fault::Fault;
 use simulation::timeline::{ClickAction, RUN_MS_MAX};
 use simulation::world::Rules;
 use std::collections::BTreeSet;
+use std::ops::RangeInclusive;
 use table::toml_reader::Spanned;
 
 /// The maximum number of sentences in a story.
 const BEATS_MAX: usize = 40;
+/// The shortest and the longest `reading_time`, in milliseconds.
+const READING_MS: RangeInclusive<u32> = 500..=30_000;
 
 /// A beat whose names are resolved.
 #[derive(Clone, Debug, Default)]
@@ -27,6 +31,8 @@ pub(super) struct ParsedBeat {
     pub until: Vec<Until>,
     /// The highlighted actors.
     pub look: Vec<ActorId>,
+    /// Its `reading_time`, in milliseconds.
+    pub reading_ms: Option<u32>,
 }
 
 /// Parses all beats of a story, and reports errors to `reader`.
@@ -66,6 +72,11 @@ pub(super) fn parse_story(
         })
         .collect();
 
+    let reading_times: Vec<Option<u32>> = story
+        .iter()
+        .map(|beat| parse_reading_time(beat.reading_time.as_ref()?, reader))
+        .collect();
+
     let mut has_sentences = true;
     for beat in story.iter().filter(|beat| beat.say.value.trim().is_empty()) {
         let help = "describe what happens, or remove the sentence";
@@ -78,17 +89,38 @@ pub(super) fn parse_story(
     check_durations_and_click_times(story, &until, &does, reader)?;
 
     let mut parsed_beats = Vec::new();
-    for ((until, does), look) in until.into_iter().zip(does).zip(looks) {
+    let keys = until.into_iter().zip(does).zip(looks).zip(reading_times);
+    for (((until, does), look), reading_ms) in keys {
         let parsed = does.zip(look).map(|(does, mut look)| {
             if look.is_empty() {
                 look = default_highlighted_actors(rules, &until, &does);
             }
-            ParsedBeat { does, until, look }
+            ParsedBeat {
+                does,
+                until,
+                look,
+                reading_ms,
+            }
         });
         parsed_beats.push(parsed);
     }
 
     Some(parsed_beats)
+}
+
+fn parse_reading_time(raw: &Spanned<String>, reader: &Reader) -> Option<u32> {
+    let ms = clicks::parse_duration_ms(raw.value.trim()).filter(|ms| READING_MS.contains(ms));
+    if ms.is_none() {
+        let (least, most) = READING_MS.into_inner();
+        let message = format!(
+            "`reading_time` must be a duration from {} to {}",
+            format_seconds(least),
+            format_seconds(most)
+        );
+        let help = "write it like `\"6.42 s\"`; `synod tell SCENE` prints that of each sentence";
+        reader.error(&raw.span, message, help);
+    }
+    ms
 }
 
 /// Reports an `eventually` claim in any beat but the last. Nothing can follow a run that repeats

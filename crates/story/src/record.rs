@@ -232,7 +232,7 @@ fn try_scripts_with_rounded_times<'a>(
 }
 
 /// Formats a time as authors write it: `5 s`, `1.2 s`.
-fn format_seconds(ms: u32) -> String {
+pub fn format_seconds(ms: u32) -> String {
     let number = format!("{}.{:03}", ms / 1000, ms % 1000);
     format!("{} s", number.trim_end_matches('0').trim_end_matches('.'))
 }
@@ -911,6 +911,7 @@ pub fn placeholder_beat(does: &[String], until: &[String], span: &Span) -> RawBe
         preview: None,
         ask: None,
         changes: Vec::new(),
+        reading_time: None,
     }
 }
 

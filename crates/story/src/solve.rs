@@ -108,6 +108,7 @@ pub fn find_run_for_story(
             say: Some(raw.say.clone()),
             text: strip_markup(&raw.say.value),
             summary: None,
+            fixed_reading_ms: parsed.reading_ms,
             look: parsed.look,
             until: deliveries.chain(parsed.until).collect(),
             real_timing: solver.real_timing.take(),

@@ -27,6 +27,9 @@ pub fn print_story_transcripts(options: &Options, scene_name: Option<&str>) -> R
         text.push_str(&format!("[scene.{}]\n", scene.parsed.name));
         text.push_str(&transcript::format_transcript(run));
         text.push_str(&transcript::format_variants(scene));
+        if scene_name.is_some() && play.story().has_authored_sentences() {
+            text.push_str(&transcript::format_reading_times(play));
+        }
         // Without a sentence, there is nothing to proofread yet.
         let beats = &play.story().beats;
         if scene_name.is_some() && !beats.is_empty() && !play.story().has_authored_sentences() {

@@ -20,7 +20,7 @@ use story::changes::{ActorRegister, StoryStates};
 use story::clicks::RawClick;
 use story::playback::play_clicks;
 use story::solve::find_run_for_story;
-use story::{Beats, RawBeat, beats, errors, reading_time_ms, sentences};
+use story::{Beats, RawBeat, beats, errors, sentences};
 
 /// The maximum number of messages that arrive after a run has shown that something is impossible.
 const ARRIVALS_MAX: usize = 20;
@@ -306,7 +306,7 @@ impl Play {
     fn schedule_and_play_story(&mut self, beats: Beats) -> EvalResult<()> {
         let untold = beats.iter().map(|(beat, steps)| UnscheduledBeat {
             steps,
-            reading_ms: reading_time_ms(beat.summary.as_ref().unwrap_or(&beat.text)),
+            reading_ms: beat.reading_ms(),
             real_timing: beat.real_timing.as_ref(),
         });
         self.story.schedule =

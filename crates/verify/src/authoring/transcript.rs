@@ -12,7 +12,7 @@ use scene::run::Run;
 use scene::run::conclusion::find_conclusion;
 use simulation::story_timing::will_be_lost_on_arrival;
 use simulation::world::{Envelope, World};
-use story::record::{BeatScript, phrase_for_event};
+use story::record::{BeatScript, format_seconds, phrase_for_event};
 use story::sentences::describe_event;
 
 /// Lists the variants of an exercise: the state of each, and its answers with their reasons.
@@ -124,6 +124,14 @@ pub fn format_transcript(run: &Run) -> String {
         text.push_str(&format!("    {sign} {}\n", answer.say.value));
     }
     text
+}
+
+/// Lists the values of `reading_time` with which each sentence would last as long as it does now.
+pub fn format_reading_times(play: &Play) -> String {
+    let beats = (1..).zip(&play.story().beats);
+    let times =
+        beats.map(|(number, beat)| format!("{number}: {}", format_seconds(beat.reading_ms())));
+    format!("    reading times: {}\n", Vec::from_iter(times).join(", "))
 }
 
 /// Returns the line for an event, unless it has no sentence or only repeats an earlier one.
