@@ -292,3 +292,25 @@ fn a_site_links_only_to_its_own_decks() {
     let page = fs::read_to_string(folder.path().join("dist/a/index.html")).expect("it is built");
     assert!(page.contains("<a href=\"../b/1.html") && !page.contains("<a href=\"../c/"));
 }
+
+#[test]
+fn a_deleted_row_warns_if_the_others_were_renumbered() {
+    let build = |table: &str| {
+        let mut deck = deck_with(table, "");
+        let settings = "title = \"A\"\nlast-state = 3";
+        deck.content
+            .files
+            .insert("deck.toml".into(), settings.into());
+        try_build(&deck).1
+    };
+    assert_eq!(build("state,title,subtitle\n1,First,a\n3,Last,b"), "");
+
+    let messages = build("state,title,subtitle\n1,First,a\n2,Last,b");
+    for part in [
+        "pictures may be on the wrong slides",
+        "a gap for each deleted row",
+        "`scene` column",
+    ] {
+        assert!(messages.contains(part), "{messages}");
+    }
+}

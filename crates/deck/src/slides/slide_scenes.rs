@@ -147,13 +147,14 @@ fn unrelated_column_warning(cells: &[SceneCell<'_>], names: &BTreeSet<&str>) -> 
     Some(Diagnostic::warning(first.span.clone(), message).help(help))
 }
 
-/// Returns a warning if the highest state suggests that the rows have been renumbered. Scenes that
-/// list their slides stay with the numbers, and would appear under the wrong texts.
+/// Returns a warning if the highest state suggests that the rows have been renumbered, after one
+/// was inserted or deleted. Scenes that list their slides stay with the numbers, and would appear
+/// under the wrong texts.
 fn renumbering_warning(scenes: &SceneNames<'_>, rows: &[NumberedRow<'_>]) -> Option<Diagnostic> {
     let numbers = rows.iter().filter_map(|row| row.written.as_ref());
     let Spanned { value: state, span } = numbers.max_by_key(|number| number.value)?;
     let last = scenes.last_state.as_ref()?;
-    if *state <= last.value {
+    if *state == last.value {
         return None;
     }
 
@@ -161,10 +162,15 @@ fn renumbering_warning(scenes: &SceneNames<'_>, rows: &[NumberedRow<'_>]) -> Opt
         "pictures may be on the wrong slides: the states go up to {state}, but scenes expect {}",
         last.value
     );
+    let renumbering = if *state > last.value {
+        "and leave the `state` of each new row empty"
+    } else {
+        "with a gap for each deleted row"
+    };
     let help = format!(
-        "to keep each picture with its text, give the rows their old numbers, and leave the \
-         `state` of each new row empty; or name each scene in a `scene` column; or update \
-         `slides` in scenes.toml, and set `last-state = {state}`"
+        "to keep each picture with its text, give the rows their old numbers, {renumbering}; or \
+         name each scene in a `scene` column; or update `slides` in scenes.toml, and set \
+         `last-state = {state}`"
     );
     let warning = Diagnostic::warning(span.clone(), message).help(help);
     Some(warning.with_related_span(last.span.clone(), "expected here"))
