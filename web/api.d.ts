@@ -35,7 +35,11 @@ side?: Point,
 /**
  * The slots for the messages that wait for readers to deliver them.
  */
-queue?: Array<Rect>, };
+queue?: Array<Rect>, 
+/**
+ * The slot for the reason why it has refused a message, if that is not in a label.
+ */
+reason?: Rect, };
 
 /**
  * A request to add a claim to the end of the protocol on a page.

@@ -15,6 +15,8 @@ import { boxOf, find, findAll, make } from "../make.js";
 const [SENTENCE_SCALE_MIN, INSTRUCTION_SCALE_MIN] = [0.64, 0.9];
 /** No text gets smaller than this, in pixels. */
 const FONT_PX_MIN = 14;
+/** The height of a line of a caption on a phone, with its margins, in pixels. */
+const LINE_PX = 32;
 
 /**
  * Makes the text of an element smaller until it fits.
@@ -196,8 +198,9 @@ export class Narration {
     if (!this.#ending || this.#ending === before) return;
 
     const picture = boxOf(find("svg.stage"));
-    const covered = picture.bottom - boxOf(this.#band).top;
-    if (covered > 1 && picture.top > 0) scrollBy(0, Math.floor(picture.top));
+    // The ending lies over a long caption, of which a line should remain.
+    const textTop = this.#isLong ? boxOf(this.#status).top - LINE_PX : boxOf(this.#band).top;
+    if (picture.bottom - textTop > 1 && picture.top > 0) scrollBy(0, Math.floor(picture.top));
   }
 
   /** Tells the style sheet how much of the band a phone may leave below its controls. */

@@ -4,10 +4,15 @@ use crate::settings::ValueSetting;
 use protocol::program::{Instruction, Program, Statement, TextPart};
 use table::translation::Translation;
 
+/// The key in `[value]` that names the absence of a value.
+pub const NONE: &str = "none";
+
 /// The values that have a display name.
 #[derive(Clone, Debug, Default)]
 pub struct ValueNames {
     values: Vec<NamedValue>,
+    /// This is only for registers, because in a text, “none” is an ordinary word.
+    none_name: Option<String>,
 }
 
 #[derive(Clone, Debug)]
@@ -21,6 +26,7 @@ impl ValueNames {
     /// Collects the names for a deck in the language of `translation`, if there is one.
     pub fn new(settings: &[ValueSetting], translation: Option<&Translation>) -> ValueNames {
         let mut values = Vec::new();
+        let mut none_name = None;
         for setting in settings {
             let Some(mut name) = setting.name.clone() else {
                 continue;
@@ -30,7 +36,9 @@ impl ValueNames {
                 text = translation.translate_if_available(&text);
                 name = translation.translate(&name);
             }
-            if !text.is_empty() {
+            if setting.word.value == NONE {
+                none_name = Some(name);
+            } else if !text.is_empty() {
                 let text = text.to_lowercase();
                 values.push(NamedValue { text, name });
             }
@@ -38,10 +46,10 @@ impl ValueNames {
 
         // `add 10` must be found before `add`.
         values.sort_by_key(|value| std::cmp::Reverse(value.text.len()));
-        ValueNames { values }
+        ValueNames { values, none_name }
     }
 
-    /// Whether no value has a name.
+    /// Whether no value has a name, apart from `none`.
     pub fn is_empty(&self) -> bool {
         self.values.is_empty()
     }
@@ -58,6 +66,7 @@ impl ValueNames {
 
     /// Makes a program show the names. They count as translations, which no search depends on.
     pub fn apply_to(&self, mut program: Program) -> Program {
+        program.none_name.clone_from(&self.none_name);
         if self.is_empty() {
             return program;
         }

@@ -108,7 +108,7 @@ pub(crate) fn format_percent_as_em(Percent(percent): Percent) -> String {
 }
 
 /// Converts a number of values or actors.
-pub(crate) fn count_to_i32(count: usize) -> i32 {
+pub fn count_to_i32(count: usize) -> i32 {
     i32::try_from(count).expect("a scene limits what it shows")
 }
 

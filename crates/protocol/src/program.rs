@@ -47,6 +47,9 @@ pub struct Program {
     /// Their translations, if the deck is in another language than the protocol. Otherwise empty.
     #[serde(skip)]
     pub translated_words: Vec<String>,
+    /// What pictures write for a register without a value, if not a dash.
+    #[serde(skip)]
+    pub none_name: Option<String>,
     /// The places where the name of a role stands for its only actor.
     #[serde(skip)]
     pub sole_actor_uses: Vec<SoleActorUse>,

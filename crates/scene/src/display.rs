@@ -1,6 +1,7 @@
 //! How actors and their registers are displayed. Parsed scenes and pictures share these types.
 
 use crate::cast::{Actor, RoleIndex};
+use protocol::format::with_minus_sign;
 use std::collections::BTreeSet;
 
 /// A way to draw actors.
@@ -31,6 +32,26 @@ pub struct DisplayRegister {
     pub is_set: bool,
     /// Whether it tells that a client is served, which a shape shows as a check mark.
     pub is_served_flag: bool,
+    /// What the deck writes for `none`, if not a dash.
+    pub none_name: Option<String>,
+}
+
+impl DisplayRegister {
+    /// Returns what stands in the place of the dash, if the register is empty and the deck has a
+    /// name for that.
+    pub fn placeholder(&self) -> Option<String> {
+        let name = self.none_name.as_ref().filter(|_| self.value == "none")?;
+        Some(placeholder_for(&self.raw, name))
+    }
+}
+
+/// A number that its label treats as `none`, such as −1, is shown as it is, and anything else by
+/// the name for `none`. `web/player/draw/figure.js` does the same.
+pub(crate) fn placeholder_for(raw: &str, none_name: &str) -> String {
+    match raw.parse::<i64>() {
+        Ok(_) => with_minus_sign(raw),
+        Err(_) => none_name.to_string(),
+    }
 }
 
 /// The way in which a picture displays the value of a register, with the space reserved for it.

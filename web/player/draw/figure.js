@@ -19,7 +19,7 @@ import { word } from "../../words.js";
 import { joinName, unseen, visible } from "./actor_name.js";
 import { ABOUT, makeClickable } from "./clickable.js";
 import { addPlaySign, animateFill } from "./figure_parts.js";
-import { pictured, raw, same, withDashes } from "../simulation/evaluate.js";
+import { pictured, raw, same, show, withDashes } from "../simulation/evaluate.js";
 import { membersOf } from "../simulation/knowledge.js";
 import { clickOf, doable } from "../simulation/offers.js";
 import { move, setData, shape } from "./shape.js";
@@ -226,7 +226,7 @@ export class Figure {
       if (!label) return words;
 
       const list = Array.isArray(holds) ? holds : [];
-      if (!label.matches(".cells")) write(label, list, words);
+      if (!label.matches(".cells")) write(label, holds, words);
       else if (this.#writeCells?.(label, list, palette)) {
         this.whole.set(label, `${plain(label.previousElementSibling)} ${words}`);
       }
@@ -305,11 +305,12 @@ export class Figure {
 
       // Dots, dashes and shortened lists say less than the words.
       const written = findAll("text", label).map(plain).filter((text) => !/^–?$/.test(text));
-      const isWritten = written.join(", ") === words;
+      const spoken = placeholderOf(label, registers[register], words) ?? words;
+      const isWritten = written.join(", ") === spoken;
       const called = /** @type {Element} */ (label.previousElementSibling);
       return [
         { words: plain(called), isVisible: !this.#hiddenNames.includes(called) },
-        { words, isVisible: isWritten },
+        { words: spoken, isVisible: isWritten },
         visible(isWritten ? "" : written.join(" ")),
         blame,
       ];
@@ -320,10 +321,11 @@ export class Figure {
 /**
  * Shows the value of a register, as crates/draw/src/parts/figure.rs does: as text, or as
  * a row of dots for the members of a set.
- * @type {(label: Element, list: any[], words: string) => void}
+ * @type {(label: Element, value: any, words: string) => void}
  */
-function write(label, list, words) {
+function write(label, value, words) {
   if (label.matches(".dots")) {
+    const list = Array.isArray(value) ? value : [];
     const dots = findAll("circle", label);
     dots.forEach((dot, nth) =>
       dot.classList.toggle("filled", list.some(({ number }) => number === nth + 1)));
@@ -331,7 +333,18 @@ function write(label, list, words) {
     find("line", label)?.setAttribute("visibility", isMajority ? "visible" : "hidden");
   } else {
     const text = find("text", label);
-    text.textContent = withDashes(words);
+    text.textContent = placeholderOf(label, value, words) ?? withDashes(words);
     label.classList.toggle("nothing", withDashes(words) === "–");
   }
+}
+
+/**
+ * What stands in the place of a dash if the deck has a name for `none`, as in
+ * crates/scene/src/display.rs.
+ * @type {(label: Element, value: any, words: string) => string | undefined}
+ */
+function placeholderOf(label, value, words) {
+  const name = label.getAttribute("data-none");
+  if (!name || words !== "none") return undefined;
+  return typeof value === "number" ? show(value) : name;
 }

@@ -1,6 +1,6 @@
 /**
  * Shows why an actor has refused a message: it marks the values, and the comparison is the second
- * line of a label, or else below the picture. The frames of the story have their own.
+ * line of a label, or else beside the actor. The frames of the story have their own.
  *
  * @import { Envelope, Happening } from "../types.js"
  * @import { Figure } from "./figure.js"
@@ -13,6 +13,7 @@
  * @property {string} right the rest of it: `< promised 2`
  */
 import { findAll } from "../../make.js";
+import { toCorner } from "./layout.js";
 import { shape } from "./shape.js";
 
 /**
@@ -46,9 +47,15 @@ export function reasonOf(layer, figures) {
     for (const register of reason.registers) figure.labels.get(register)?.classList.add("decisive");
     if (isInLabel) return;
 
-    const { x, y } = layout.note;
-    const words = `${reason.event.me.short}: ${reason.left} ${reason.right}`;
+    const { me } = reason.event;
+    const slot = layout.actors[me.id].reason;
+    const { x, y } = slot ?? layout.note;
+    /** @type {(dy: string, words: string) => Element} */
+    const line = (dy, words) => shape("text", { x, y, dy }, words);
     layer.setAttribute("font-size", `${layout.tagLetter}`);
-    layer.append(shape("text", { x, y, dy: ".35em" }, words));
+    if (slot) {
+      const plate = shape("rect", { class: "plate", rx: layout.tagLetter / 3, ...toCorner(slot) });
+      layer.append(plate, line("-.25em", reason.left), line(".95em", reason.right));
+    } else layer.append(line(".35em", `${me.short}: ${reason.left} ${reason.right}`));
   };
 }

@@ -47,6 +47,8 @@ export class Guess {
   #hidesAnswers = false;
   /** Whether the headline has taken the place of the question. */
   #isAnswered = false;
+  /** Whether a run of the reader's own has answered it. Their next try must not ask again. */
+  #isSettled = false;
 
   /** @param {PageRun} run @param {StoryFacts} story */
   constructor(run, story) {
@@ -94,7 +96,8 @@ export class Guess {
     const isRunning = run.isOwn() ? isEarly || !run.hasEnded() : beat !== askedAt;
     // The headline answers a reader who has not guessed. A class has voted by hand.
     const isSkipped = !this.#chosen && !!this.#heading && !isForClass();
-    this.#hidesAnswers = hasEnded ? isSkipped : isRunning;
+    if (hasEnded || run.beat()) this.#isSettled = hasEnded && run.isOwn();
+    this.#hidesAnswers = hasEnded ? isSkipped : isRunning || this.#isSettled;
     // With other lines or numbers, the headline may be false.
     this.#isAnswered = hasEnded && !circumstances.isChanged;
 

@@ -19,7 +19,7 @@
 import { word } from "../../words.js";
 import { saysFailure } from "../simulation/sign.js";
 import { conclusionAt } from "./conclusion.js";
-import { changedRegisters, chooseMilestones, WEIGHT, wordingOf } from "./milestones.js";
+import { changedRegisters, chooseMilestones, isAdoption, WEIGHT, wordingOf } from "./milestones.js";
 import { readingMs } from "./pace.js";
 
 /** How often an actor's sentence occurs before it counts as routine, apart from its numbers. */
@@ -62,12 +62,13 @@ const isWorthSummingUp = (stretch) => stretch.length >= SUMMED_UP_MIN &&
 const changesSomething = ({ events }) => events.some((event) => changedRegisters(event).length);
 
 /**
- * How many events are told in full: after a reply, only those up to the last reply or verdict.
+ * How many events are told in full: after a reply, only those up to the last reply, verdict or
+ * adoption.
  * @type {(scene: Scene, all: Milestone[]) => number}
  */
 function countUpToOutcome(scene, all) {
   if (scene.endless || !all.some(({ isReply }) => isReply)) return all.length;
-  const count = all.findLastIndex(({ weight }) => weight >= WEIGHT.reply) + 1;
+  const count = all.findLastIndex((it) => it.weight >= WEIGHT.reply || isAdoption(it)) + 1;
   return isWorthSummingUp(all.slice(count)) ? count : all.length;
 }
 

@@ -25,12 +25,21 @@ export const MILESTONES_MAX = 11;
 const MILESTONES_MIN = 4;
 /** How often the same sentence is told, apart from its numbers. */
 const REPEATS_MAX = 2;
+/** How many adoptions get a step, which leaves room for what comes of them. */
+const ADOPTIONS_MAX = 5;
 
 /** How much an event deserves a sentence. */
 export const WEIGHT = { none: 0, visible: 1, broadcast: 2, signed: 3, reply: 4, verdict: 5 };
 
 /** The sign with which a sentence begins, if any. @param {string} words */
 const signOf = (words) => /^[✓✕⇐]/.exec(words)?.[0];
+
+/**
+ * Whether an actor gives up its own value for another's. That is never routine, and nothing else in
+ * the picture points it out.
+ * @param {Milestone} milestone
+ */
+export const isAdoption = ({ words, weight }) => weight > WEIGHT.none && signOf(words) === "⇐";
 
 /** The indexes of the registers that an event changes. @param {Happening} event */
 export const changedRegisters = ({ me, before, world }) => [...me.registers.keys()]
@@ -171,9 +180,10 @@ export function chooseMilestones(scene, all) {
   const isAside = (/** @type {Milestone} */ it) =>
     verdict && it.event.at > verdict.event.at && !it.isReply && !leads(it);
   const merged = mergeRepeats(scene, worthy.filter((it) => !isAside(it)), leads);
+  const adoptions = worthy.filter(isAdoption).slice(0, ADOPTIONS_MAX);
 
   /** @type {Set<Milestone>} */
-  const chosen = new Set(merged.filter(({ isReply }) => isReply));
+  const chosen = new Set([...adoptions, ...merged.filter(({ isReply }) => isReply)]);
   /** @type {(most: number, isWanted: (it: Milestone) => unknown) => void} */
   const choose = (most, isWanted) => {
     for (const it of merged) {
@@ -198,5 +208,5 @@ export function chooseMilestones(scene, all) {
   choose(MILESTONES_MIN, leads);
   choose(MILESTONES_MIN, (it) => isUntold(rule, it));
   choose(MILESTONES_MIN, () => true);
-  return merged.filter((it) => chosen.has(it));
+  return worthy.filter((it) => chosen.has(it));
 }

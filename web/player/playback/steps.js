@@ -15,7 +15,7 @@
  * @property {"click" | "milestone" | "reply" | "event" | "routine" | "status" | "summary"
  *   | "ending"} kind An `event` is told between milestones. A `status` is the protocol's own
  *   description of the state, and a `summary` covers all that follows the outcome.
- * @property {string} [note] why the run does not go on
+ * @property {string} [note] why the run does not go on, or what a new sign in the picture means
  *
  * @typedef {object} Step
  * @property {number} start the time from which it is the current step
@@ -133,6 +133,13 @@ function stepsBetween(scene, played, clicks, from, to) {
   return steps;
 }
 
+/** Says what a timer's bar means, at the first step that starts one. @param {Step[]} steps */
+function explainTimer(steps) {
+  const first = steps.flatMap(({ sentences }) => sentences.slice(0, 1)).find(({ event }) =>
+    event?.pending?.waits.some(({ me, begun }) => me === event.me && begun === event.at));
+  if (first) first.note = word("timer_bar");
+}
+
 /**
  * The steps of a run, as far as it has been simulated. They end early at a verdict, or where the
  * run has to wait for a repair, unless the reader has already been past that: at the time `passed`.
@@ -162,6 +169,7 @@ export function planSteps(scene, run, passed = 0) {
   for (const sentence of steps.flatMap(({ sentences }) => sentences)) {
     sentence.words = unticked(sentence.words, sentence.at, verdict);
   }
+  explainTimer(steps);
 
   const last = steps.at(-1)?.sentences.at(-1);
   if (last && decided !== undefined && last.event === verdict?.event) {

@@ -56,6 +56,17 @@ pub struct Caption {
 }
 
 impl Caption {
+    /// If the text begins with a list and a heading, returns the HTML of three parts: the list, the
+    /// words of the heading, and all that follows.
+    pub fn split_after_list(&self) -> Option<[String; 3]> {
+        let [list, heading, rest @ ..] = &self.tree.0[..] else {
+            return None;
+        };
+        let write = |nodes: &[Node]| html::write_html(&Tree(nodes.to_vec()), 0, &|_| None);
+        let has_form = matches!(list.kind, Kind::List(_)) && heading.kind == Kind::Heading;
+        has_form.then(|| [std::slice::from_ref(list), &heading.children, rest].map(write))
+    }
+
     /// Returns the HTML in which bold values have the colours that `find_fill` names.
     pub fn html_with_fills(&self, find_fill: html::FindFill<'_>) -> Cow<'_, str> {
         let mut has_values = false;

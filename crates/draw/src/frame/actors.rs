@@ -122,7 +122,9 @@ fn measure_value(
     let is_text = matches!(register.form, ValueForm::Text(_));
     let palette = picture.palette();
     if is_text && palette.fill_of_register(picture, actor, index).is_none() {
-        let text = replace_none_with_dash(&register.value);
+        let text = register
+            .placeholder()
+            .unwrap_or_else(|| replace_none_with_dash(&register.value));
         let width = Percent::bold_width(&text).min(size_percent.width - BARE_VALUE_BOX.width);
         size_percent = RelativeSize::new(width + bare_box.width, bare_box.height);
         centre.x += bare_text_offset(&text, *slot, layout.font());

@@ -40,6 +40,8 @@ mod cost {
     pub(crate) const NEARER_TO_ANOTHER_CARD: i32 = 600;
     /// There, it would seem to be about the actor of that row.
     pub(crate) const IN_ANOTHER_ROW: i32 = 700;
+    /// The most for a plate that has no pointer, and so has to be close to its target.
+    pub(crate) const NEAR_MAX: i32 = 800;
 }
 
 /// A free place for a plate.
@@ -129,6 +131,11 @@ impl Placer<'_> {
             }
         }
         best
+    }
+
+    /// Finds the best place of this size around a target, if there is one close to it.
+    pub(super) fn find_area_near(&self, size: Size, target: Rect) -> Option<Rect> {
+        Some(self.search_rings(size, &[target], cost::NEAR_MAX)?.area)
     }
 
     /// Lists the ways to write a text, the best first.

@@ -1,5 +1,5 @@
-//! Finds the slots that any run fills: for the label on each wire, and for the messages that
-//! wait in a game. They are free whatever the actors hold.
+//! Finds the slots that any run fills: for the label on each wire, the reason for a refusal, and the
+//! messages that wait in a game. They are free whatever the actors hold.
 
 use crate::frame::actors::visible_actors;
 use crate::frame::labels::{LABEL_GAP, WIRE_STEPS};
@@ -132,6 +132,14 @@ impl<'a> SlotFinder<'a> {
             let width = percent.of(one_line.width);
             self.find_label(&wire, Size { width, ..one_line })
         })
+    }
+
+    /// Finds the slot beside an actor for the two lines that say why it has refused a message.
+    pub fn find_reason_at(&self, actor: Actor) -> Option<Rect> {
+        let layout = self.placer.layout;
+        let size = REFUSAL_SIZE_PERCENT.at(layout.font().tag_font_size());
+        self.placer
+            .find_area_near(size, layout.actor_rect_without_bubble(actor))
     }
 
     /// Finds the slots in which messages wait at each actor. All of a role have equally many, which

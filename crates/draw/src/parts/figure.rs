@@ -157,10 +157,14 @@ pub(crate) fn draw_register_value(
             if text == "–" {
                 classes.push("nothing");
             }
+            let text = register.placeholder().unwrap_or(text);
 
             let offset = bare_text_offset(&text, card.slots[slot], font);
             let mut text = Text::new(text).set("dy", ".35em");
             let mut group = Group::new();
+            if let Some(name) = &register.none_name {
+                group = group.set("data-none", name.as_str());
+            }
             if card.is_shape {
                 let fill = picture.palette().fill_of_register(picture, actor, index);
                 group = shape_parts::with_fill(group, fill).add(shape_parts::draw_chip(register));

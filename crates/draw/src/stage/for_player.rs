@@ -90,7 +90,7 @@ pub struct PlayerLayout {
     pub actors: Vec<ActorSlots>,
     /// The slot for a label on each wire, in the order of the paths in the picture.
     pub labels: Vec<Option<LabelSlot>>,
-    /// The row below the picture, for a reason that has no room in a label.
+    /// The row below the picture, for a reason that has no room in a label or at its actor.
     pub note: Rect,
     /// The index of each layer among the parts: when the slide opens, and after each sentence of
     /// its story.
@@ -116,6 +116,10 @@ pub struct ActorSlots {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub queue: Option<Vec<Rect>>,
+    /// The slot for the reason why it has refused a message, if that is not in a label.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub reason: Option<Rect>,
 }
 
 /// A set that has to reach a certain size.
@@ -190,7 +194,11 @@ fn describe_layout(
     }
 
     let actors = play.roster().actors();
-    let actors = actors.map(|actor| describe_actor(picture, layout, actor, queues.remove(&actor)));
+    let actors = actors.map(|actor| ActorSlots {
+        queue: queues.remove(&actor),
+        reason: may_refuse.then(|| finder.find_reason_at(actor)).flatten(),
+        ..describe_actor(picture, layout, actor)
+    });
     let frames = staged.frames.iter();
     let frames = frames.map(|frame| describe_frame(frame, is_game, parts));
 
@@ -207,12 +215,7 @@ fn describe_layout(
     }
 }
 
-fn describe_actor(
-    picture: &Picture,
-    layout: &Layout,
-    actor: Actor,
-    queue: Option<Vec<Rect>>,
-) -> ActorSlots {
+fn describe_actor(picture: &Picture, layout: &Layout, actor: Actor) -> ActorSlots {
     let card = layout.card(actor);
     let centre = layout.actor_centre(actor);
     let tallies = &picture.traffic().tallies;
@@ -224,7 +227,8 @@ fn describe_actor(
         area: layout.whole_rect(actor),
         tally: has_tally.then(|| centre + state_tag::tag_position(card)),
         side: note_side.map(|side| ORIGIN.moved(side, 1)),
-        queue,
+        queue: None,
+        reason: None,
     }
 }
 

@@ -76,8 +76,8 @@ pub struct SlidePicture {
 pub struct ArrangementStyle {
     /// CSS rules, for use inside a media query or a rule that says when to apply them.
     pub style: String,
-    /// The minimum width at which its text is legible, in pixels.
-    pub width_min: i32,
+    /// The minimum size at which its text is legible, in pixels.
+    pub size_min: Size,
 }
 
 /// Draws the picture of a slide. On a wide screen, it is lower by `caption_height`, which a long
@@ -184,15 +184,16 @@ impl<'a> Stage<'a> {
         ArrangementStyle {
             style: stage_css::picture_size_css(&view.layout, view.footer)
                 + &stage_css::value_alignment_css(self.picture, &view.layout),
-            width_min: stage_css::min_legible_size(&view.layout, view.footer).width,
+            size_min: stage_css::min_legible_size(&view.layout, view.footer),
         }
     }
 
     /// Returns the style of any other layout, which also has to move the actors.
     fn style_to_rearrange(&self, view: &Staged) -> ArrangementStyle {
         ArrangementStyle {
-            style: stage_css::css_to_apply_layout(self.picture, &view.layout, view.footer),
-            width_min: stage_css::min_legible_size(&view.layout, view.footer).width,
+            style: stage_css::css_to_apply_layout(self.picture, &view.layout, view.footer)
+                + &stage_css::headroom_css(&view.layout, view.footer, view.headroom),
+            size_min: stage_css::min_legible_size(&view.layout, view.footer),
         }
     }
 

@@ -82,11 +82,12 @@ fn describe_register(pose: &Pose, index: usize, layout: &Layout) -> Clause {
     let value = draw_register_value(picture, *actor, slot, index, card, layout.font());
     let mut written = list_texts(&value);
     written.retain(|text| text != "–");
-    let is_written = written.join(", ") == register.value;
+    let words = register.placeholder().unwrap_or(register.value.clone());
+    let is_written = written.join(", ") == words;
 
     let mut clause = vec![
         phrase(&register.name, card.slots[slot].name.is_some()),
-        phrase(&register.value, is_written),
+        phrase(&words, is_written),
     ];
     if !is_written {
         clause.push(phrase(&written.join(" "), true));

@@ -465,6 +465,8 @@ pub(crate) struct SlideContext<'a> {
     pub shows_score: bool,
     /// Whether it is the last slide, and its `more` therefore the summary of the deck.
     pub summary: bool,
+    /// The parts of that summary, if it begins with things to remember.
+    pub takeaways: Option<TakeawaysContext>,
     /// On the cover and the last slide, which show the reader's progress: the file names of all
     /// slides, separated by spaces.
     pub pages: Option<String>,
@@ -678,4 +680,15 @@ pub(crate) struct AnswerContext {
     pub say: String,
     /// Whether it is correct. False for all answers until the search that decides it has run.
     pub right: bool,
+}
+
+/// A summary that takes the whole slide. Its texts are sanitized HTML.
+#[derive(Debug, Serialize)]
+pub(crate) struct TakeawaysContext {
+    /// The list of things to remember.
+    pub points: String,
+    /// The heading under which the rest is folded away.
+    pub heading: String,
+    /// That rest.
+    pub reading: String,
 }

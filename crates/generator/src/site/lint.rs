@@ -591,7 +591,7 @@ fn warn_about_long_caption(
     let caption = &slide.caption;
     let fits = match storyboard {
         Some(storyboard) => {
-            LongCaption::measure(caption, storyboard).is_none_or(|long| !long.overflows)
+            LongCaption::measure(slide, storyboard).is_none_or(|long| !long.overflows)
         }
         None => fit::fits_below_headline(caption, !caption.images.figures.is_empty()),
     };

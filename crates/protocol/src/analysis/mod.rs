@@ -116,6 +116,7 @@ impl Analyzer {
             source: self.source.clone(),
             ast: tree.clone(),
             translated_words: Vec::new(),
+            none_name: None,
             sole_actor_uses: self.sole_actor_uses.clone(),
             scene_cast: Vec::new(),
             generated: false,

@@ -381,6 +381,7 @@ fn parse_registers(reader: &Reader, entries: &NamedStrings) -> Vec<DisplayRegist
             is_hidden: false,
             is_set: false,
             is_served_flag: false,
+            none_name: None,
         });
     }
     registers

@@ -1,6 +1,7 @@
 //! Turns the registers and messages of a run into the labels that a picture displays.
 
 use crate::cast::Actor;
+use crate::display::placeholder_for;
 use crate::picture::wiring::channels;
 use crate::play::Play;
 use crate::{DisplayRegister, ValueForm};
@@ -92,6 +93,7 @@ pub(crate) fn displayed_registers_of_actor(
             is_served_flag: register.picture_label() == Some("served")
                 && play.program().roles[play.cluster().role_of(id)].outside
                 && is_empty_at_first(play, actor, register_id),
+            none_name: play.program().none_name.clone(),
         })
         .collect()
 }
@@ -124,11 +126,22 @@ pub(crate) fn format_register_values<'a>(
             let template = register.shown.as_ref()?;
             let text = format::format_register(program, cluster, id, values, register_id)
                 .unwrap_or_default();
-            let form =
-                value_as_cells_or_dots(play, role, register_id, template, &values[register_id])
-                    .unwrap_or_else(|| ValueForm::Text(replace_none_with_dash(&text)));
+            let value = &values[register_id];
+            let form = value_as_cells_or_dots(play, role, register_id, template, value)
+                .unwrap_or_else(|| ValueForm::Text(text_in_picture(play, &text, value)));
             Some((register_id, register, text, form))
         })
+}
+
+/// Returns what a picture writes for a register with this text and value.
+fn text_in_picture(play: &Play, text: &str, value: &Value) -> String {
+    match &play.program().none_name {
+        Some(name) if text == "none" => {
+            let raw = format::format_machine_readable(play.program(), play.cluster(), value);
+            placeholder_for(&raw, name)
+        }
+        _ => replace_none_with_dash(text),
+    }
 }
 
 /// Returns the text for an item of a list. Actors get their initials, which keep the cells narrow.

@@ -8,6 +8,7 @@ use deck::caption::Caption;
 use deck::caption::tree::{Kind, Node};
 use deck::code::highlight::html_to_plain_text;
 use deck::measure::{TextWidth, WordWidths};
+use draw::number::count_to_i32;
 
 /// The length of the CSS variable `--unit` on that screen, in pixels.
 pub(crate) const UNIT_PX: i32 = 16;
@@ -53,6 +54,12 @@ const BESIDE_FONT_SIZE: i32 = 21;
 const BAND_HEIGHT: i32 = 140;
 /// The gap between a text and the answers beside it, in pixels.
 const BESIDE_GAP: i32 = 2 * UNIT_PX;
+
+/// The width of a phone without its margins, in pixels.
+const PHONE_WIDTH: i32 = 362;
+/// The font size of answers that share a row there, and what each needs besides its text.
+const PHONE_ANSWER_FONT_SIZE: i32 = 15;
+const PHONE_ANSWER_PADDING: i32 = 40;
 
 /// Each level of lists and quotes indents by about this share of the font size.
 const INDENT_PERCENT: i32 = 125;
@@ -132,6 +139,18 @@ pub fn largest_fitting_sentence_size<'a>(sentences: impl Iterator<Item = &'a [No
 pub(crate) fn largest_fitting_answer_size(answers: &[String]) -> i32 {
     largest_size_where(ANSWER_FONT_SIZE_MIN, ANSWER_FONT_SIZE_MAX, |size| {
         row_width(answers, size) <= SLIDE_WIDTH
+    })
+}
+
+/// Whether the answers fit in one row on a phone, with at most two lines each.
+pub(crate) fn answers_share_row_on_phone(answers: &[String]) -> bool {
+    let width = PHONE_WIDTH / count_to_i32(answers.len()) - PHONE_ANSWER_PADDING;
+    let fits = |words: &[&str]| {
+        TextWidth::measure(&words.join(" ")).bold_at_size(PHONE_ANSWER_FONT_SIZE) <= width
+    };
+    answers.iter().all(|answer| {
+        let words: Vec<&str> = answer.split_whitespace().collect();
+        (0..words.len()).any(|split| fits(&words[..split]) && fits(&words[split..]))
     })
 }
 

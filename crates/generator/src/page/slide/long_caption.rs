@@ -1,15 +1,18 @@
 //! Divides a wide slide between its picture and a long caption below it.
 //!
 //! When space runs out, the picture gets lower and keeps its width. Then the caption takes its
-//! smaller size. Beyond that, the browser scales the picture down, and finally scrolls. The
-//! measures are pixels at 1280 by 720, as in `pictured.css` and `narration.css`.
+//! smaller size. If the picture is still crowded, the caption stands beside it. Where that is not
+//! possible, the browser scales the picture down, and finally scrolls. The measures are pixels at
+//! 1280 by 720, as in `pictured.css`, `narration.css` and `caption-beside.css`.
 
 use crate::page::slide::fit;
 use deck::caption::Caption;
 use deck::slides::Slide;
-use draw::layout::viewport::{Viewport, WIDE};
+use draw::geometry::Size;
+use draw::layout::viewport::{BESIDE_PANEL, Viewport, WIDE};
 use draw::storyboard::{Storyboard, Storyboards};
 use scene::Scene;
+use scene::play::Play;
 
 /// A caption with more words stays in view during a run, below its sentences.
 pub(crate) const BRIEF_WORDS_MAX: usize = 25;
@@ -38,6 +41,12 @@ const SLACK: i32 = 24;
 /// The most that a picture gives up, which leaves room for three rows of actors.
 const EXTRA_HEIGHT_MAX: i32 = 170;
 
+/// The size of a column beside the picture, without the room for a sentence.
+const BESIDE_SIZE: Size = Size {
+    width: 400,
+    height: 490,
+};
+
 /// How a long caption is set.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct LongCaption {
@@ -53,7 +62,8 @@ pub(crate) struct LongCaption {
 
 impl LongCaption {
     /// Returns `None` if the caption below a scene takes no room from the picture.
-    pub fn measure(caption: &Caption, storyboard: &Storyboard<'_>) -> Option<LongCaption> {
+    pub fn measure(slide: &Slide, storyboard: &Storyboard<'_>) -> Option<LongCaption> {
+        let caption = &slide.caption;
         let can_spare = |extra_height: i32| {
             let viewport = Viewport {
                 height: WIDE.height - extra_height,
@@ -64,16 +74,22 @@ impl LongCaption {
         let plays = storyboard.scene().run.is_some();
         let n_words = caption.text.split_whitespace().count();
         let is_medium = n_words > BRIEF_WORDS_MAX && n_words <= SHORT_WORDS_MAX;
-        if is_medium && plays && storyboard.count_control_rows() == 0 {
-            return LongCaption::keep_size(caption).filter(|kept| can_spare(kept.extra_height));
+        if is_medium && plays && !has_controls(slide, storyboard.scene()) {
+            // The picture may leave room for the controls of a neighbour, or for answers to a
+            // question that this table does not ask.
+            let unused = storyboard.count_control_rows() * WIDE.control_row_height;
+            let kept = LongCaption::keep_size(caption, unused);
+            return kept.filter(|kept| can_spare(kept.extra_height));
         }
         LongCaption::choose_size(caption, plays, can_spare)
     }
 
     /// Makes room for sentences above a caption of medium length, so that it need not shrink.
-    fn keep_size(caption: &Caption) -> Option<LongCaption> {
+    /// `unused` is the height that the picture leaves free anyway.
+    fn keep_size(caption: &Caption, unused: i32) -> Option<LongCaption> {
         let height = fit::text_height(&caption.tree.0, fit::SLIDE_WIDTH, MEDIUM_FONT_SIZE)?;
-        let extra_height = MEDIUM_SENTENCE_HEIGHT + (height - USUAL_TEXT_HEIGHT).max(0);
+        let needed = MEDIUM_SENTENCE_HEIGHT + (height - USUAL_TEXT_HEIGHT).max(0);
+        let extra_height = (needed - unused).max(0);
         (extra_height <= EXTRA_HEIGHT_MAX).then_some(LongCaption {
             font_size: MEDIUM_FONT_SIZE,
             n_columns: 1,
@@ -119,6 +135,30 @@ impl LongCaption {
     }
 }
 
+/// Whether a caption stands beside its picture, because that is larger there than above it. A
+/// picture that has neighbours must stay in its place, and answers need the width of the slide.
+pub(crate) fn stands_beside(slide: &Slide, storyboard: &Storyboard<'_>) -> bool {
+    let is_free = !storyboard.has_neighbours() && storyboard.count_control_rows() == 0;
+    let long = LongCaption::measure(slide, storyboard);
+    let Some(long) = long.filter(|long| is_free && long.font_size == FONT_SIZE_MIN) else {
+        return false;
+    };
+
+    // Each layout is scaled to the width that it has.
+    let font_size_in = |viewport: Viewport, width: i32| {
+        let layout = storyboard.layout(viewport);
+        layout.font().value_size * width / layout.size().width
+    };
+    let lower = Viewport {
+        height: WIDE.height - long.extra_height,
+        ..WIDE
+    };
+    let is_larger = font_size_in(BESIDE_PANEL, WIDE.width - BESIDE_SIZE.width)
+        >= font_size_in(lower, WIDE.width);
+    let height = fit::text_height(&slide.caption.tree.0, BESIDE_SIZE.width, FONT_SIZE_MIN);
+    is_larger && height.is_some_and(|height| height <= BESIDE_SIZE.height)
+}
+
 /// Returns the height that each slide's picture gives up. Neighbours with the same cast give up the
 /// same, so that the length of a caption moves no actor.
 pub(crate) fn share_extra_heights(slides: &[Slide], storyboards: &Storyboards<'_>) -> Vec<i32> {
@@ -126,9 +166,8 @@ pub(crate) fn share_extra_heights(slides: &[Slide], storyboards: &Storyboards<'_
     let mut heights = Vec::new();
     for neighbours in scenes.chunk_by(|one, next| have_same_cast(*one, *next)) {
         let end = heights.len() + neighbours.len();
-        let captions = (heights.len()..end).filter_map(|index| {
-            LongCaption::measure(&slides[index].caption, storyboards.of_slide(index)?)
-        });
+        let captions = (heights.len()..end)
+            .filter_map(|index| LongCaption::measure(&slides[index], storyboards.of_slide(index)?));
         let shared = captions.map(|long| long.extra_height).fold(0, i32::max);
         heights.resize(end, shared);
     }
@@ -143,6 +182,15 @@ fn choose_columns(caption: &Caption, font_size: i32) -> Option<(i32, i32)> {
     } else {
         Some((2, height_at(COLUMN_WIDTH)? / 2))
     }
+}
+
+/// Whether a slide shows answers, buttons or numbers below its picture.
+fn has_controls(slide: &Slide, scene: &Scene) -> bool {
+    let has_others =
+        |play: &Play| !play.numbers().is_empty() || !play.controls().buttons.is_empty();
+    !scene.answers_on(slide).is_empty()
+        || scene.parsed.exercise.is_some()
+        || scene.play().is_some_and(has_others)
 }
 
 fn have_same_cast(one: Option<&Scene>, other: Option<&Scene>) -> bool {

@@ -236,6 +236,7 @@ impl<'r, 'deck> SlidePage<'r, 'deck> {
             headings: renderer.build_heading_context(index, scene),
             shows_score: is_last && has_guesses(slides, &renderer.scenes),
             summary: is_last && !is_cover && !slide.more.html.is_empty(),
+            takeaways: renderer.build_takeaways(index),
             pages: shows_progress.then(|| renderer.list_pages()),
             keys: shows_progress.then(|| renderer.slide_keys.join(" ")),
             key: self.progress_key,

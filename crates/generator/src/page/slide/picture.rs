@@ -24,6 +24,9 @@ use scene::picture::describe;
 use std::collections::BTreeMap;
 use std::mem::take;
 
+/// The media query of `caption-beside.css`.
+const MEDIA_CAPTION_BESIDE: &str =
+    "screen and (min-aspect-ratio: 29/20) and (min-width: 72rem) and (min-height: 36.01rem)";
 /// The width of a window with its margins, in percent of that of its picture.
 const WINDOW_WIDTH_PERCENT: i32 = 108;
 /// The most that `pictured.css` gives a picture of the width of a short window.
@@ -87,7 +90,10 @@ impl PageRenderer<'_> {
         let picture =
             picture.unwrap_or_else(|| stage::draw_slide_picture(storyboard, caption_height));
         drawn.replayer = replayer;
-        let css = responsive_layout_css(&picture, self.is_cover(index), scene.run.is_some());
+        let mut css = responsive_layout_css(&picture, self.is_cover(index), scene.run.is_some());
+        if self.has_caption_beside(index) {
+            css += &css_beside_caption(&picture);
+        }
         if drawn.casts.is_empty() {
             drawn.html = Some(picture.svg);
             drawn.css = css;
@@ -107,6 +113,16 @@ impl PageRenderer<'_> {
     pub(super) fn caption_height(&self, index: usize) -> i32 {
         let share = || long_caption::share_extra_heights(&self.deck.slides, self.storyboards);
         self.caption_heights.get_or_init(share)[index]
+    }
+
+    /// Whether the caption of a slide stands beside its picture in a wide window.
+    pub(super) fn has_caption_beside(&self, index: usize) -> bool {
+        // A deck's own sheets or player expect the text below the picture.
+        !self.is_cover(index)
+            && !self.templates.has_custom_code
+            && self.storyboards.of_slide(index).is_some_and(|storyboard| {
+                long_caption::stands_beside(&self.deck.slides[index], storyboard)
+            })
     }
 
     /// Draws the later moment on which a slide opens: the poster of a cover, or a story's preview.
@@ -210,16 +226,18 @@ fn responsive_layout_css(picture: &SlidePicture, is_cover: bool, plays: bool) ->
         wide, beside, tall, ..
     } = picture;
     let beside_css = select_layout_css("beside", &beside.style);
-    let tall_css = select_layout_css("tall", &tall.style);
+    // The sentence below it has to know how much of a phone is left.
+    let least = format!(".under{{--picture-least:{}px}}", tall.size_min.height);
+    let tall_css = select_layout_css("tall", &tall.style) + &least;
 
     // A cover never has room for the wide layout.
     let wide_breakpoint = if is_cover {
         i32::MAX
     } else {
-        wide.width_min * WINDOW_WIDTH_PERCENT / 100
+        wide.size_min.width * WINDOW_WIDTH_PERCENT / 100
     };
 
-    let short_width = beside.width_min * SHORT_TEXT_SIZE_PERCENT / SHORT_PICTURE_WIDTH_PERCENT;
+    let short_width = beside.size_min.width * SHORT_TEXT_SIZE_PERCENT / SHORT_PICTURE_WIDTH_PERCENT;
     let short_breakpoint = short_width.max(SHORT_WINDOW_WIDTH_MIN);
 
     let narrower = if is_cover {
@@ -250,6 +268,16 @@ fn responsive_layout_css(picture: &SlidePicture, is_cover: bool, plays: bool) ->
          {narrower}{bare}}}",
         wide.style,
     )
+}
+
+/// Returns the rules that choose the squarish layout wherever `caption-beside.css` applies.
+fn css_beside_caption(picture: &SlidePicture) -> String {
+    let layout = select_layout_css("beside", &picture.beside.style);
+    let limited = css::limit_to_descendants(
+        &layout,
+        "[data-tab=closed]:not([data-embed],[data-bare]) main:not(.ruled)",
+    );
+    format!("@media {MEDIA_CAPTION_BESIDE}{{{limited}}}")
 }
 
 /// Returns the rules that show only the layout with this name.

@@ -103,6 +103,8 @@ impl PageRenderer<'_> {
             ("embed", is_drawn),
             ("narration", plays),
             ("rule", plays),
+            ("caption-beside", self.has_caption_beside(index)),
+            ("takeaways", self.build_takeaways(index).is_some()),
             ("algorithm", scene.is_some_and(has_algorithm)),
             ("hint", self.shows_legend(index)),
             ("paper", is_drawn),
@@ -152,7 +154,7 @@ pub(super) fn fitting_font_size_css(
         let height = units(WIDE.height - for_controls - caption_height);
         css += &format!("main{{--picture-height:{height}}}");
     }
-    if let Some(long) = LongCaption::measure(&slide.caption, storyboard) {
+    if let Some(long) = LongCaption::measure(slide, storyboard) {
         css += &format!(".under{{--long-size:calc({}/{UNIT_PX})}}", long.font_size);
         css += &format!(".under{{--long-columns:{}}}", long.n_columns);
     }
@@ -168,6 +170,9 @@ pub(super) fn fitting_font_size_css(
     if !answers.is_empty() {
         let size = units(fit::largest_fitting_answer_size(&answers));
         css += &format!(".guess{{--answers-fit:{size}}}");
+        if fit::answers_share_row_on_phone(&answers) {
+            css += ".guess{--answer-basis:0px}";
+        }
     }
     css
 }

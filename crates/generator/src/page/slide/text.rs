@@ -1,5 +1,7 @@
 //! Decides where the text and the images of a slide go, and which style sheets they need.
 
+use crate::page::context::TakeawaysContext;
+use crate::page::renderer::PageRenderer;
 use deck::caption::Caption;
 use deck::caption::images::{Backdrop, SlideImages};
 use deck::caption::tree::{Kind, Node};
@@ -228,4 +230,20 @@ pub(crate) fn has_only_text(slide: &Slide) -> bool {
     slide.caption.images.figures.is_empty()
         && slide.caption.n_steps == 0
         && slide.more.html.is_empty()
+}
+
+impl PageRenderer<'_> {
+    /// Returns the parts of the deck's summary, if this slide has one that begins with a list.
+    pub(super) fn build_takeaways(&self, index: usize) -> Option<TakeawaysContext> {
+        let slides = &self.deck.slides;
+        if index + 1 != slides.len() || self.is_cover(index) {
+            return None;
+        }
+        let [points, heading, reading] = slides[index].more.split_after_list()?;
+        Some(TakeawaysContext {
+            points,
+            heading,
+            reading,
+        })
+    }
 }

@@ -19,6 +19,7 @@ use crate::picture::wiring::shows_system;
 use crate::play::Play;
 use crate::{ParsedScene, View};
 use deck::settings::ValueSetting;
+use deck::value_names::NONE;
 use diagnostic::{Diagnostic, Diagnostics, suggest};
 use protocol::program::Program;
 use std::cmp::Reverse;
@@ -221,8 +222,9 @@ fn warn_about_unseen_words(
         .flatten()
         .map(|word| word.name.replace(' ', "_"))
         .collect();
-    for ValueSetting { word, .. } in settings {
-        if !seen.contains(&word.value.replace(' ', "_")) {
+    for ValueSetting { word, name, .. } in settings {
+        let names_none = word.value == NONE && name.is_some();
+        if !names_none && !seen.contains(&word.value.replace(' ', "_")) {
             let message = format!("no picture shows the value `{}`", word.value);
             let mut help = suggest::unknown_name_help(&word.value, seen.iter().map(String::as_str));
             help.text += " (only values in messages and in labelled registers count)";
@@ -274,7 +276,7 @@ fn list_vocabulary(
         .flat_map(|play| vocabulary_of(play.program()))
         .collect();
 
-    for setting in settings {
+    for setting in settings.iter().filter(|setting| setting.word.value != NONE) {
         let name = with_spaces(&setting.word.value);
         if vocabulary.iter().all(|known| known.name != name) {
             let text = setting.name.as_ref().unwrap_or(&name).clone();
