@@ -20,6 +20,12 @@ fn endings_and_verdicts_agree_with_the_votes() {
 
 #[test]
 #[cfg_attr(not(feature = "tools"), ignore = "needs Node.js: tests/run")]
+fn every_adoption_is_a_step() {
+    run_script("paxos/adoption.mjs", simulated_output_dir(false));
+}
+
+#[test]
+#[cfg_attr(not(feature = "tools"), ignore = "needs Node.js: tests/run")]
 fn instructions_and_the_forward_button_lead_through_the_lesson() {
     run_script("paxos/path.mjs", simulated_output_dir(false));
 }

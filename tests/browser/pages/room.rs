@@ -21,6 +21,8 @@ pub async fn phone_shows_actors_at_an_ending_and_points_to_answers(browser: &mut
     browser.wait_for(is_uncovered).await;
     browser.wait_for(HAS_MARGIN).await;
 
+    // In a lower window, even one row of answers is out of sight.
+    browser.set_viewport(390, 560).await;
     open(browser, browser.shipped_deck_dir(), 5).await;
     let bar = "document.querySelector('.controls')";
     browser
@@ -28,6 +30,99 @@ pub async fn phone_shows_actors_at_an_ending_and_points_to_answers(browser: &mut
         .await;
     browser.eval(&format!("({bar}.click(), true)")).await;
     browser.wait_for(&format!("!{bar}.dataset.below")).await;
+}
+
+/// The answers, the learners and the instruction are in view, and nothing lies above them.
+pub async fn phone_shows_all_of_a_paxos_slide(browser: &mut Browser) {
+    let deck = browser.shipped_deck_dir();
+    for (width, height) in [(390, 664), (844, 390)] {
+        browser.set_viewport(width, height).await;
+        for state in [4, 5] {
+            open(browser, deck, state).await;
+            browser.wait_for(&are_in_view(".guess button")).await;
+        }
+
+        open(browser, deck, 23).await;
+        browser.stop_clock().await;
+        browser
+            .wait_for(&are_in_view(".stage [data-actor] .boxed, .caption small"))
+            .await;
+        for client in ["client 1", "client 2"] {
+            click_actor(browser, client).await;
+        }
+        for _ in 0..6 {
+            browser.advance_clock(2500).await;
+            let parts = "main > .stage [data-role=learner] .boxed, .instruction small";
+            browser.wait_for(&are_in_view(parts)).await;
+        }
+    }
+}
+
+/// Whether there are such elements, and readers see the top and the bottom of each.
+fn are_in_view(selector: &str) -> String {
+    format!(
+        "((all) => all.length > 0 && all.every((it) => {{
+            const {{ x, width, top, bottom }} = it.getBoundingClientRect();
+            const owner = it.closest('svg, .under');
+            return [top + 2, bottom - 2].every((y) => owner.contains(document.elementFromPoint(x + width / 2, y)));
+        }}))([...document.querySelectorAll('{selector}')].filter((it) => it.getClientRects().length))"
+    )
+}
+
+/// A caption that stays keeps its place and size, and the sentence is neither larger nor heavier.
+pub async fn long_caption_remains_the_main_text(browser: &mut Browser) {
+    let sentence = "Every replica applies the same requests in the same order. ";
+    let mut table = HEADER.to_string();
+    for state in 0..=23 {
+        let caption = sentence.repeat(if state == 23 { 15 } else { 3 + state / 5 });
+        table += &format!("{state}\tPaxos\t{caption}\t1\t1\t1\t1\n");
+    }
+    let deck = build_with_table("main-text", &table);
+    let caption = "((range) => (range.selectNodeContents(document.querySelector('.said .caption p')),
+        ['x', 'y', 'height'].map((key) => Math.round(range.getClientRects()[0][key]))))(new Range())";
+    let is_lighter = "(([sentence, caption]) => ['fontSize', 'fontWeight']
+        .every((key) => parseFloat(sentence[key]) <= parseFloat(caption[key])))(
+        ['.running [role=status]', '.instruction'].map((it) => getComputedStyle(document.querySelector(it))))";
+
+    for (width, height) in [(390, 664), (820, 1180), (1366, 650)] {
+        browser.set_viewport(width, height).await;
+        for state in [1, 14, 23] {
+            open(browser, &deck, state).await;
+            let before = browser.eval(caption).await;
+            click_actor(browser, "client 1").await;
+            browser.find_element(".under.running").await;
+            assert_eq!(browser.eval(caption).await, before, "{state} at {width}");
+            assert_eq!(browser.eval(is_lighter).await, true, "{state} at {width}");
+        }
+    }
+
+    // Beside the caption, the crowded picture has room for larger letters.
+    let label = "((it) => parseFloat(getComputedStyle(it).fontSize) * it.getScreenCTM().a >= 14)(
+        document.querySelector('[data-role=proposer] .label'))";
+    browser.wait_for(label).await;
+    browser
+        .wait_for(&are_in_view(".instruction, [role=status]"))
+        .await;
+
+    browser.set_viewport(390, 664).await;
+    browser.eval("(scrollTo(0, 9999), true)").await;
+    browser
+        .wait_for(&are_in_view("main > .stage [data-actor] .boxed"))
+        .await;
+}
+
+/// The deck ends with a few things to remember, as large as the text of a slide.
+pub async fn summary_that_begins_with_a_list_fills_the_slide(browser: &mut Browser) {
+    browser.set_viewport(1366, 650).await;
+    let slide = slide_url(browser.shipped_deck_dir(), 23);
+    browser.open(&format!("{slide}#beat=99")).await;
+    browser.wait_for_slide(23).await;
+    browser.click("[rel=next]").await;
+    let is_an_ending = "((list, size) => list.children.length === 4 && list.offsetWidth > 900
+        && list.getBoundingClientRect().bottom < 580 && size(list) >= 24
+        && !document.querySelector('.reading').open)(
+        document.querySelector('.remember ol'), (it) => parseFloat(getComputedStyle(it).fontSize))";
+    browser.wait_for(is_an_ending).await;
 }
 
 /// A run does not shrink a caption of 30 words, and one of 120 makes way for the panel.

@@ -15,7 +15,7 @@ const ELECTION: [&str; 7] = [
 
 pub async fn clicks_run_to_their_end_and_say_so(browser: &mut Browser) {
     for (state, clicks, register, held, ending) in [
-        (3, &["client 1"][..], "balance", "60 60 60", "own copy"),
+        (3, &["client 1"][..], "balance", "60 60 60", "own balance"),
         (4, &["client 1"], "balance", "60 60 50", "client is served"),
         (6, &["client 2"], "queue", "double", "of its queue"),
         (
@@ -217,6 +217,69 @@ pub async fn old_links_get_a_notice(browser: &mut Browser) {
         assert!(
             notice.contains("different version"),
             "{state}{fragment}: {notice}"
+        );
+    }
+}
+
+/// The second try ends differently, which must not bring back the question without its verdict.
+pub async fn answered_question_does_not_return(browser: &mut Browser) {
+    open(browser, 5).await;
+    browser.click(".guess [data-right]").await;
+    for (ending, answers) in [
+        ("disagree", "[data-mark=right]"),
+        ("they agree", ".guess.waiting"),
+    ] {
+        click_each(browser, &["client 1", "client 2"], 300).await;
+        browser.click("[rel=next]").await;
+        let sentence = browser.text_content("[role=status]").await;
+        assert!(sentence.contains(ending), "{sentence}");
+        browser.find_element(answers).await;
+        browser.click("[data-offer=retry]").await;
+        browser.find_element(".guess.waiting").await;
+    }
+}
+
+/// Both players write the deck's name for `none`, and the number that a label treats as that.
+pub async fn empty_registers_show_null_and_minus_one(browser: &mut Browser) {
+    let muted =
+        "[...document.querySelectorAll('main > .stage [data-actor=\"acceptor 1\"] .nothing text')]
+        .map((it) => it.textContent).join(' ')";
+    open(browser, 16).await;
+    assert_eq!(browser.eval(muted).await, "−1 null");
+    click_each(browser, &["acceptor 1"], 9000).await;
+    assert_eq!(browser.eval(muted).await, "null");
+    browser.click("[data-do=reset]").await;
+    assert_eq!(browser.eval(muted).await, "−1 null");
+}
+
+/// A paused run may have a refusal on its way that is not the one with the label.
+pub async fn reason_for_a_refusal_stays_at_its_acceptor(browser: &mut Browser) {
+    let distances = "[...document.querySelectorAll('main > .stage .reason > text')].map((text) => {
+        const card = document.querySelector('.decisive').closest('[data-actor]').querySelector('.boxed');
+        const [a, b] = [text, card].map((it) => it.getBoundingClientRect());
+        return Math.max(a.left - b.right, b.left - a.right, a.top - b.bottom, b.top - a.bottom);
+    })";
+    for (width, height) in [(1366, 650), (390, 664)] {
+        browser.set_viewport(width, height).await;
+        open(browser, 23).await;
+        click_each(browser, &["client 1", "client 2"], 500).await;
+        browser.advance_clock(3000).await;
+        let mut found = Vec::new();
+        for _ in 0..25 {
+            browser
+                .eval("(document.querySelector('[data-do=forward]').click(), true)")
+                .await;
+            let now = browser.eval(distances).await;
+            found.extend(
+                now.as_array()
+                    .into_iter()
+                    .flatten()
+                    .filter_map(|it| it.as_f64()),
+            );
+        }
+        assert!(
+            !found.is_empty() && found.iter().all(|it| *it < 45.0),
+            "at {width}: {found:?}"
         );
     }
 }

@@ -70,5 +70,5 @@ for (const role of ["proposer", "learner"]) {
   const { run, click } = open("23.html", true);
   click("client 1", "client 2");
   const told = run.steps.map(({ sentences }) => sentences[0].words).join("\n");
-  assert.match(told, /Learner \d applies.*Client \d is served[^\n]*\nNobody tells the other/s);
+  assert.match(told, /Learner \d applies.*Client \d is served[^\n]*\n(⇐[^\n]*\n)*Nobody tells the other/s);
 }
