@@ -384,7 +384,10 @@ fn paper_has_a_picture_for_each_sentence() {
         .split("<section class=")
         .find(|sheet| sheet.contains("\"Slide 1\""));
     let slide = slide.expect("it has a sheet");
-    assert!(slide.contains("<figcaption>The server adds 10 to"), "{slide}");
+    assert!(
+        slide.contains("<figcaption>The server adds 10 to"),
+        "{slide}"
+    );
     assert!(!paper.contains("on slide 1,"), "and needs no other");
 }
 

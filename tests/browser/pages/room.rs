@@ -36,6 +36,8 @@ pub async fn phone_shows_actors_at_an_ending_and_points_to_answers(browser: &mut
 pub async fn phone_shows_all_of_a_paxos_slide(browser: &mut Browser) {
     let deck = browser.shipped_deck_dir();
     for (width, height) in [(390, 664), (844, 390)] {
+        // This waits for a frame, which never comes while the clock stands still.
+        browser.open("about:blank").await;
         browser.set_viewport(width, height).await;
         for state in [4, 5] {
             open(browser, deck, state).await;

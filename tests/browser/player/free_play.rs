@@ -104,13 +104,12 @@ pub async fn walkthrough_and_demos_wait_for_clicks(browser: &mut Browser) {
         assert!(notice.contains("nothing more to click"), "{notice}");
     }
 
+    let n_applied =
+        "document.querySelectorAll('[data-role=learner] > .value[data-fill=yellow]').length";
     for (state, n_actors, majority) in [(21, 1, 1), (22, 3, 2)] {
         open(browser, state).await;
         for role in ELECTION {
-            assert_eq!(
-                colours_of_learners(browser).await,
-                vec!["-"; n_actors].join(" ")
-            );
+            assert_eq!(browser.eval(n_applied).await, 0);
             let n_clicks = if matches!(role, "client" | "proposer") {
                 1
             } else {
@@ -120,9 +119,11 @@ pub async fn walkthrough_and_demos_wait_for_clicks(browser: &mut Browser) {
                 click_each(browser, &[&format!("{role} {number}")], 5_000).await;
             }
         }
+        // With only one request, the values have its colour, and the shapes that of their role.
+        assert_eq!(browser.eval(n_applied).await, n_actors);
         assert_eq!(
             colours_of_learners(browser).await,
-            vec!["yellow"; n_actors].join(" ")
+            vec!["-"; n_actors].join(" ")
         );
         for count in ["promises", "votes"] {
             assert_eq!(
@@ -140,7 +141,7 @@ pub async fn finale_needs_a_majority(browser: &mut Browser) {
     for (crashes, colours, expected) in [
         (
             &["acceptor 1", "proposer 3", "learner 2"][..],
-            "blue - blue",
+            "pink - pink",
             "double is elected",
         ),
         (&["acceptor 1", "acceptor 2"], "- - -", "no majority is up"),
@@ -260,6 +261,8 @@ pub async fn reason_for_a_refusal_stays_at_its_acceptor(browser: &mut Browser) {
         return Math.max(a.left - b.right, b.left - a.right, a.top - b.bottom, b.top - a.bottom);
     })";
     for (width, height) in [(1366, 650), (390, 664)] {
+        // This waits for a frame, which never comes while the clock stands still.
+        browser.open("about:blank").await;
         browser.set_viewport(width, height).await;
         open(browser, 23).await;
         click_each(browser, &["client 1", "client 2"], 500).await;
