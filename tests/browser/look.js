@@ -78,7 +78,12 @@
     if (!hasFrame && !element.matches("button, a[href], input, select, iframe, svg.stage")) continue;
     const words = `<${element.localName} ${element.id || element.dataset.do || element.className.baseVal || ""}>`;
     // A link in a text has a box in each of its lines.
-    for (const box of element.getClientRects()) add(element, words, "box", box);
+    for (const box of element.getClientRects()) {
+      // A low window puts the empty top of a picture out of sight, but nothing that is drawn there.
+      const drawn = element.matches("svg.stage") && box.top + scrollY < 0 && element.querySelector(".world");
+      const top = drawn ? drawn.getBoundingClientRect().top : box.top;
+      add(element, words, "box", new DOMRect(box.x, top, box.width, box.bottom - top));
+    }
   }
 
   const { scrollWidth, scrollHeight } = document.scrollingElement;

@@ -34,6 +34,8 @@ export function startSummary(open, close) {
     }
     if (!isDue()) return false;
     isReached = true;
+    // Only now may it take the whole slide. A reader who merely explores still needs the picture.
+    summary.classList.add("reached");
     open();
     // In a narrow window, the panel is below the slide.
     summary.parentElement.scrollIntoView();
@@ -49,6 +51,7 @@ export function startSummary(open, close) {
 
   return (isShown) => {
     isOpen = isShown;
+    if (!isShown) summary.classList.remove("reached");
     drawForward();
   };
 }

@@ -47,6 +47,10 @@ const BESIDE_SIZE: Size = Size {
     height: 490,
 };
 
+/// The width of a picture above a caption and beside it, in a laptop's window of 1366 by 650. That
+/// is where letters get smallest.
+const LAPTOP_PICTURE_WIDTHS: [i32; 2] = [1040, 788];
+
 /// How a long caption is set.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct LongCaption {
@@ -153,8 +157,8 @@ pub(crate) fn stands_beside(slide: &Slide, storyboard: &Storyboard<'_>) -> bool 
         height: WIDE.height - long.extra_height,
         ..WIDE
     };
-    let is_larger = font_size_in(BESIDE_PANEL, WIDE.width - BESIDE_SIZE.width)
-        >= font_size_in(lower, WIDE.width);
+    let [below, beside] = LAPTOP_PICTURE_WIDTHS;
+    let is_larger = font_size_in(BESIDE_PANEL, beside) >= font_size_in(lower, below);
     let height = fit::text_height(&slide.caption.tree.0, BESIDE_SIZE.width, FONT_SIZE_MIN);
     is_larger && height.is_some_and(|height| height <= BESIDE_SIZE.height)
 }
