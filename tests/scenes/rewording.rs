@@ -1,5 +1,7 @@
-//! Tests the key `reading_time`, with which a sentence keeps its duration when its words change.
+//! Tests `reading_time` and `timed as`, with which a sentence keeps its duration when its words
+//! change.
 
+use serde_json::Value;
 use std::fs;
 use support::command::{create_temp_deck, run_synod, stdout_and_stderr};
 use support::deck::{build_or_panic, make_inputs, page_html, try_build};
@@ -25,7 +27,11 @@ fn deck_with(keys: &str) -> Inputs {
 
 /// Returns all that the player knows about the scene, which includes the times of its story.
 fn scene_data(keys: &str) -> String {
-    let html = page_html(&build_or_panic(&deck_with(keys)), "index.html");
+    read_scene_data(&deck_with(keys))
+}
+
+fn read_scene_data(inputs: &Inputs) -> String {
+    let html = page_html(&build_or_panic(inputs), "index.html");
     let (_, rest) = html.split_once("id=\"scene\">").expect("it plays");
     rest[..rest.find("</script>").expect("it ends")].to_string()
 }
@@ -66,4 +72,30 @@ fn a_reading_time_must_be_a_sensible_duration() {
             "{messages}"
         );
     }
+}
+
+/// Returns the clicks and the times of a generated story in which a rule ends with this line.
+fn generated_story_with(line: &str) -> Value {
+    let protocol = format!(
+        "role guest\n    n = 0 \"n {{n}}\"\n    action step by hand\n        when n < 2\n        \
+         n = n + 1\n        {line}\n"
+    );
+    let scenes = "[scene.pay]\nprotocol = 'p'\ncast = { guest = 1 }\ndemo = ['guest 1', 'guest 1']";
+    let mut inputs = make_inputs(TABLE.as_bytes(), scenes);
+    let files = &mut inputs.content.files;
+    files.insert("protocols/p.protocol".into(), protocol.into());
+    let scene: Value = serde_json::from_str(&read_scene_data(&inputs)).expect("it is JSON");
+    scene["told"].clone()
+}
+
+#[test]
+fn a_generated_story_keeps_the_pace_of_the_earlier_sentence() {
+    let old = "\"It counts.\"";
+    let new = "\"The guest counts up to the next number, which is as far as it can go for now.\"";
+    let before = generated_story_with(&format!("say {old}"));
+    assert_ne!(generated_story_with(&format!("say {new}")), before);
+    assert_eq!(
+        generated_story_with(&format!("say {new} timed as {old}")),
+        before
+    );
 }

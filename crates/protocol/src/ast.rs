@@ -206,8 +206,8 @@ pub enum StatementKind {
     For(Ident, ExprNode, Vec<StatementNode>),
     /// `reset timeout`.
     Reset(Ident),
-    /// `say "…"`.
-    Say(Text),
+    /// `say "…"`, and the text after `timed as`, if there is one.
+    Say(Text, Option<Text>),
 }
 
 /// The target of an assignment: a register, or one entry of it.

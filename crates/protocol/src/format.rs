@@ -169,7 +169,7 @@ pub fn format_parameter(program: &Program, cluster: &Cluster, value: &Value) -> 
 
 /// Formats a value for a sentence. Actors of one role share its name, `acceptors 1 and 3`, and in a
 /// list a dash stands for `none`.
-pub(crate) fn format_for_sentence(program: &Program, cluster: &Cluster, value: &Value) -> String {
+pub fn format_for_sentence(program: &Program, cluster: &Cluster, value: &Value) -> String {
     let dashed = |value: &Value| match value {
         Value::None => "–".to_string(),
         _ => self::format_value(program, cluster, value),

@@ -51,8 +51,8 @@ pub const TOP_LEVEL_KEYWORDS: [&str; 34] = [
     "states",
 ];
 /// The words that look like names, because they stand for values or occur only next to a keyword.
-pub const UNCOLOURED_KEYWORDS: [&str; 9] = [
-    "any", "each", "first", "none", "off", "others", "self", "under", "way",
+pub const UNCOLOURED_KEYWORDS: [&str; 10] = [
+    "any", "each", "first", "none", "off", "others", "self", "timed", "under", "way",
 ];
 
 /// The class of a highlighted part of a line.

@@ -337,6 +337,10 @@ pub struct Statement {
     /// The label of the statement and of the lines below it.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub label: Option<LabelId>,
+    /// For a `say` with `timed as`: the earlier sentence, which still sets the pace of generated
+    /// stories. It is empty if the rule used to say nothing here.
+    #[serde(skip)]
+    pub timed_as: Option<Vec<TextPart>>,
     /// Its range in the source.
     #[serde(skip)]
     pub range: Range<usize>,

@@ -8,7 +8,7 @@
 use crate::sentences::{describe_event, summarize_event};
 use crate::{Beat, Beats, Story};
 use protocol::evaluate::EvalResult;
-use protocol::program::{Program, RoleName};
+use protocol::program::{Instruction, Program, RoleName, Statement};
 use protocol::value::ActorId;
 use simulation::fault::Fault;
 use simulation::settle::Drive;
@@ -163,7 +163,7 @@ fn group_steps_for_narration(
         pending: Vec::new(),
     };
 
-    let numbered_program = number_sole_actors(rules);
+    let numbered_program = program_for_timing(rules);
     let numbered = Rules {
         program: &numbered_program,
         ..rules
@@ -217,10 +217,14 @@ fn group_steps_for_narration(
     Ok(groups)
 }
 
-/// Returns the program in which the only coordinator is called `coordinator 1`. Saved links depend
-/// on the pace of a story, and that is counted in the words of such sentences.
-fn number_sole_actors(rules: Rules<'_>) -> Program {
+/// Returns the program whose sentences set the pace. Saved links depend on that, so it has the words
+/// that they were made with: the only coordinator is called `coordinator 1`, and a `say` has its
+/// text from `timed as`.
+fn program_for_timing(rules: Rules<'_>) -> Program {
     let mut program = rules.program.clone();
+    for rule in program.roles.iter_mut().flat_map(|role| &mut role.rules) {
+        restore_earlier_sentences(&mut rule.body);
+    }
     for role in program
         .roles
         .iter_mut()
@@ -233,6 +237,26 @@ fn number_sole_actors(rules: Rules<'_>) -> Program {
         });
     }
     program
+}
+
+fn restore_earlier_sentences(block: &mut Vec<Statement>) {
+    block.retain(|statement| {
+        statement
+            .timed_as
+            .as_ref()
+            .is_none_or(|earlier| !earlier.is_empty())
+    });
+    for statement in block {
+        match (&mut statement.does, statement.timed_as.take()) {
+            (Instruction::Say(parts), Some(earlier)) => *parts = earlier,
+            (Instruction::If(_, then, otherwise), _) => {
+                restore_earlier_sentences(then);
+                restore_earlier_sentences(otherwise);
+            }
+            (Instruction::For(.., body), _) => restore_earlier_sentences(body),
+            _ => {}
+        }
+    }
 }
 
 /// Returns whether `event` does the same as the events in `group`, at another actor of their role.

@@ -629,10 +629,15 @@ impl Analyzer {
         for statement in statements {
             let does = self.check_statement(&statement.kind, scope);
             let label = self.intern_label(statement.label.as_ref());
+            let timed_as = match &statement.kind {
+                StatementKind::Say(_, Some(text)) => self.check_interpolated_text(text, scope),
+                _ => None,
+            };
 
             lowered.extend(does.map(|does| Statement {
                 does,
                 label,
+                timed_as,
                 range: statement.range.clone(),
             }));
         }
@@ -712,7 +717,7 @@ impl Analyzer {
                 Some(Instruction::For(local, name.text.clone(), domain, block))
             }
             StatementKind::Reset(name) => self.check_timer_reset(name, scope),
-            StatementKind::Say(text) => {
+            StatementKind::Say(text, _) => {
                 Some(Instruction::Say(self.check_interpolated_text(text, scope)?))
             }
         }
@@ -751,6 +756,7 @@ impl Analyzer {
         let statement = Statement {
             does: does?,
             label: None,
+            timed_as: None,
             range: name.range.start..receivers_node.range.end,
         };
         let member = "receiver".to_string();
@@ -1069,6 +1075,7 @@ fn rule_for_choosing_initial_value(register: RegisterId, declaration: &Register)
             .map(|does| Statement {
                 does,
                 label: None,
+                timed_as: None,
                 range: declaration.range.clone(),
             })
             .to_vec(),

@@ -232,7 +232,12 @@ fn parse_simple_statement(line: &mut Cursor<'_>) -> ReadResult<StatementKind> {
         return parse_send(line);
     }
     if line.eat_word("say") {
-        return Ok(StatementKind::Say(parse_interpolated_string(line)?));
+        let sentence = parse_interpolated_string(line)?;
+        let timed_as = line.parse_if_prefixed("timed", |line| {
+            line.expect_word("as")?;
+            parse_interpolated_string(line)
+        })?;
+        return Ok(StatementKind::Say(sentence, timed_as));
     }
     if line.eat_word("add") {
         let value = parse_expression(line)?;

@@ -104,7 +104,7 @@ impl<'p> RuleWriter<'p, '_> {
             return true;
         }
         match &statement.kind {
-            StatementKind::Say(_) => true,
+            StatementKind::Say(..) => true,
             StatementKind::Send(message, ..) => printer.omits_name(message),
             kind => target_of(kind).is_some_and(|target| printer.omits_name(&target.register)),
         }
