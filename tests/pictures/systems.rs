@@ -30,13 +30,13 @@ fn roles_share_the_column_of_their_distance_from_the_first() {
         ("a=1, b=1, c=1", "a b, b c", "lanes"),
         ("a=1, b=1, c=1", "a b, a c", "a | b c"),
         ("a=1, b=5, c=1", "a b, a c", "lanes"),
-        // No wires cross, and none passes a card of its column.
+        // Within a column, the cast decides, even if wires then cross.
         (
             "a=1, b=1, c=1, d=1, e=1",
             "a b, a c, b e, c d",
-            "a | b c | e d",
+            "a | b c | d e",
         ),
-        ("a=1, b=1, c=1, d=1", "a b, a c, a d, b d", "a | b d c"),
+        ("a=1, b=1, c=1, d=1", "a b, a c, a d, b d", "a | b c d"),
         // What a column has no room for stands on the other side.
         ("a=1, b=1, c=4, d=1", "a b, b c, b d", "a d | b | c"),
         ("a=1, b=1, c=4, d=1", "a b, b c, b d, c d", "a | b d | c"),
@@ -70,6 +70,51 @@ fn a_series_of_still_pictures_keeps_its_columns() {
     let scenes = "[scene.one]\ncast = { a = 1, b = 1, c = 1 }\nmessages = [\"a > b: x\"]\n\
                   [scene.two]\nafter = \"one\"\nmessages = [\"a > c: y\"]\n";
     assert_eq!(columns("", scenes), ["a | b c", "a | b c"]);
+}
+
+/// Returns a scene without a protocol that has one sentence.
+fn scripted(name: &str, cast: &str, steps: &[&str]) -> String {
+    format!("[scene.{name}]\ncast = {{ {cast} }}\nstory = [{{ say = 'Go.', do = {steps:?} }}]\n")
+}
+
+#[test]
+fn scenes_with_one_cast_have_one_arrangement() {
+    let cast = "api = 1, redis = 1, stripe = 1, postgres = 1";
+    let before = ["api > redis: x", "redis > stripe: x", "api > postgres: x"];
+    let after = ["api > postgres: x", "api > stripe: x", "api > redis: x"];
+    let scenes = scripted("before", cast, &before) + &scripted("after", cast, &after);
+    assert_eq!(columns("", &scenes), ["api | redis stripe postgres"; 2]);
+}
+
+#[test]
+fn a_queue_stands_between_its_producer_and_its_consumers() {
+    let cast = "api = 1, postgres = 1, relay = 1, kafka = 1, worker = 2";
+    let steps = [
+        "api > postgres: x",
+        "postgres > relay: x",
+        "relay > kafka: x",
+        "kafka > worker 1: x",
+        "worker 1 > postgres: x",
+    ];
+    let columns = &columns("", &scripted("s", cast, &steps))[0];
+    let column_of = |role| columns.split('|').position(|column| column.contains(role));
+    assert!(
+        column_of("relay") <= column_of("kafka") && column_of("kafka") <= column_of("worker"),
+        "{columns}"
+    );
+}
+
+#[test]
+fn an_idle_twin_has_the_same_wires() {
+    let steps = ["lock > worker 1: x", "worker 1 > db: x"];
+    let inputs = make_deck(
+        "",
+        &scripted("s", "lock = 1, worker = 2, db = 1", &steps),
+        "",
+    );
+    let (content, _) = load_for_export(&inputs, None, &mut Vec::new()).expect("it parses");
+    let layout = Storyboard::alone(&content.scenes[0], &content.looks).layout(WIDE);
+    assert_eq!(layout.connections().len(), 4);
 }
 
 #[test]

@@ -63,6 +63,7 @@ use crate::parse::setup::{PlayResolver, SceneEnvironment};
 use crate::parse::switches::warn_about_omitted_blocks;
 use crate::picture::labels::displayed_registers_of_actor;
 use crate::picture::still::share_wires;
+use crate::picture::wiring::architecture::share_architectures;
 use crate::play::Play;
 use crate::schema::{RawScene, SceneKey};
 use crate::{ParsedScene, View};
@@ -94,6 +95,7 @@ fn parse_scene_tables(mut keys: TableReader<'_>, deck: SceneEnvironment<'_>) -> 
         scenes.extend(scene);
     }
     share_wires(&mut scenes);
+    share_architectures(&mut scenes);
     scenes
 }
 
@@ -273,6 +275,7 @@ impl SceneParser<'_> {
         reader.report_all(diagnostics);
 
         let mut scene = scene?;
+        scene.still.architecture = script.architecture;
         scene.play.as_mut()?.forbid_faults();
         scene.options.is_scripted = true;
         Some(scene)

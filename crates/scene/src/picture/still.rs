@@ -4,6 +4,7 @@
 use crate::cast::Actor;
 use crate::picture::flight::Flight;
 use crate::picture::space::{ReservedSpace, ValueKind};
+use crate::picture::wiring::architecture::Architecture;
 use crate::{DisplayRegister, ParsedScene};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -14,6 +15,8 @@ pub struct StillPicture {
     pub series_start: Option<usize>,
     /// The actors that a channel or a message joins in any picture of its series, the lower first.
     pub series_wires: BTreeSet<(Actor, Actor)>,
+    /// How the services of its cast are joined on all slides that have no protocol.
+    pub architecture: Architecture,
     /// The display names of single actors.
     pub names: BTreeMap<Actor, String>,
     /// The messages in flight.

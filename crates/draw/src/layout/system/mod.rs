@@ -45,6 +45,7 @@ pub(super) fn place(
             .pictures
             .iter()
             .flat_map(|picture| list_pairs(picture))
+            .chain(needs.picture().still().architecture.wires.iter().copied())
             .collect(),
         scale,
         frame: frame.grown(-RING_ROOM),

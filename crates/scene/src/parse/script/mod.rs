@@ -12,6 +12,7 @@ mod steps;
 use crate::ParsedScene;
 use crate::cast::RoleNames;
 use crate::parse::setup::SceneEnvironment;
+use crate::picture::wiring::architecture::Architecture;
 use crate::play::{Protocols, SCRIPTED_PROTOCOL};
 use crate::schema::{ProtocolUse, RawScene, SceneKey};
 use diagnostic::reader::Reader;
@@ -32,6 +33,8 @@ pub(crate) struct Script {
     pub protocols: Protocols,
     /// The deck's names of roles, with those that the scene gives.
     pub role_names: RoleNames,
+    /// Who sends to whom in it.
+    pub architecture: Architecture,
 }
 
 /// Reports the keys that a story without a protocol cannot have.
@@ -91,7 +94,12 @@ impl Script {
         raw.registers = None;
         raw.names.clear();
 
+        let messages = steps.iter().flat_map(|step| match &step.action {
+            steps::Action::Send(route, _) => route.pairs(),
+            _ => Vec::new(),
+        });
         Some(Script {
+            architecture: Architecture::of_messages(messages),
             raw,
             protocols: [(SCRIPTED_PROTOCOL.to_string(), Some(Arc::new(program)))].into(),
             role_names: name_roles(opening, &translate),

@@ -1,8 +1,10 @@
 //! Decides which actors a picture connects, and whether they form a system of services.
 //!
 //! `channels` reads from a protocol who may send to whom. [`Connections`] combines that with what
-//! runs have shown and what the author has chosen. `system` arranges the result in columns.
+//! runs have shown and what the author has chosen. `system` arranges the result in columns, with
+//! the wires that `architecture` has collected from other slides.
 
+pub mod architecture;
 pub(crate) mod channels;
 pub(crate) mod system;
 
@@ -50,6 +52,9 @@ impl Connections {
         }
         let mut used = seen | &permanent;
         used.extend(connect_roles(cast, play, implied.to_all));
+        if scene.options.is_scripted {
+            used = architecture::with_twins(scene, &used);
+        }
 
         let drawn = scene.channels.clone().unwrap_or(used);
         permanent.extend(channels::chain_connections(cast, &drawn));

@@ -10,19 +10,20 @@
 //!                        └─ queue ── worker
 //! ```
 //!
-//! Wires then only join roles in the same column or in neighbouring ones.
+//! Wires then only join roles in the same column or in neighbouring ones. Within a column, roles
+//! keep the order of the cast, so that authors can choose it.
 
 use crate::cast::{Actor, Cast, RoleIndex};
 use crate::{ParsedScene, View};
-use std::collections::{BTreeSet, VecDeque};
+use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
 /// The most actors in a column. More would not fit side by side on a phone.
 const COLUMN_ACTORS_MAX: usize = 4;
 /// By how many columns a role may move, and what that costs. One column back, its wire runs within
 /// a column, where labels have less room.
 const MOVES: [(i32, i32); 4] = [(0, 0), (-2, 2), (-1, 3), (1, 3)];
-/// How many crossings are as bad as a wire that has to pass an actor of its own column.
-const SKIP_COST: usize = 100;
+/// What it costs if a queue stands behind its consumers, which is more than any two moves.
+const BACKWARDS_COST: i32 = 7;
 
 /// A picture whose cards have full names, and no shape or colour that nobody has chosen.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -44,7 +45,10 @@ impl System {
         let needs_lanes = scene.cast.n_roles() == 1
             || !options.hidden_roles.is_empty()
             || !options.outlined_roles.is_empty();
-        let columns = graph.find_columns().filter(|_| !needs_lanes);
+        // If the wires of all slides do not fit together, this one still has its own arrangement.
+        let shared = RoleGraph::new(scene, &(wires | &scene.still.architecture.wires));
+        let columns = shared.find_columns().or_else(|| graph.find_columns());
+        let columns = columns.filter(|_| !needs_lanes);
 
         // The queues of a game need the height beside their actors.
         let may_share = scene
@@ -59,8 +63,9 @@ impl System {
 /// The roles of a cast, and the wires between different ones.
 struct RoleGraph<'a> {
     cast: &'a Cast,
-    wires: BTreeSet<(Actor, Actor)>,
-    /// The pairs of roles that these join, the lower one first.
+    /// The role from which each gets its work, as far as that is known.
+    producers: &'a BTreeMap<RoleIndex, RoleIndex>,
+    /// The pairs of roles that wires join, the lower one first.
     links: BTreeSet<(RoleIndex, RoleIndex)>,
     /// The roles in the box, if there is one.
     boxed: BTreeSet<RoleIndex>,
@@ -71,13 +76,6 @@ struct RoleGraph<'a> {
 struct Place {
     role: RoleIndex,
     column: i32,
-}
-
-/// An order of the roles in the first few columns.
-#[derive(Clone, Default)]
-struct Arrangement {
-    columns: Vec<Vec<RoleIndex>>,
-    cost: usize,
 }
 
 impl<'a> RoleGraph<'a> {
@@ -91,7 +89,7 @@ impl<'a> RoleGraph<'a> {
                 .iter()
                 .map(|(one, other)| (one.role, other.role))
                 .collect(),
-            wires,
+            producers: &scene.still.architecture.producers,
             boxed: boxed.copied().collect(),
         }
     }
@@ -143,10 +141,11 @@ impl<'a> RoleGraph<'a> {
         let mut best = None;
         self.search(&wanted, &mut Vec::new(), 0, &mut best);
         let (_, mut places) = best?;
-        places.sort_by_key(|place| (place.column, place.role));
+        // The roles in the box come last, so that it can be one rectangle.
+        places.sort_by_key(|place| (place.column, self.boxed.contains(&place.role), place.role));
         let columns = places.chunk_by(|one, other| one.column == other.column);
         let roles = columns.map(|column| column.iter().map(|place| place.role).collect());
-        Some(self.order(&Vec::from_iter(roles)))
+        Some(roles.collect())
     }
 
     /// Lists the roles from near to far. Those that the first cannot reach start again at its side.
@@ -178,7 +177,17 @@ impl<'a> RoleGraph<'a> {
             return;
         }
         let Some(&Place { role, column }) = wanted.get(placed.len()) else {
-            *best = Some((cost, placed.clone()));
+            // Workers that also write to the database are nearer to it than their queue is. If there
+            // are none such, a service only moves backwards because its column is full.
+            let n_backwards = if self.count_backwards(wanted) > 0 {
+                self.count_backwards(placed)
+            } else {
+                0
+            };
+            let total = cost + BACKWARDS_COST * n_backwards;
+            if best.as_ref().is_none_or(|(lowest, _)| total < *lowest) {
+                *best = Some((total, placed.clone()));
+            }
             return;
         };
 
@@ -202,6 +211,15 @@ impl<'a> RoleGraph<'a> {
         }
     }
 
+    /// Counts the consumers that stand before their producer.
+    fn count_backwards(&self, places: &[Place]) -> i32 {
+        let column_of = |role| places.iter().find(|it| it.role == role).map(|it| it.column);
+        let pairs = self.producers.iter();
+        pairs
+            .map(|(consumer, producer)| i32::from(column_of(*consumer) < column_of(*producer)))
+            .sum()
+    }
+
     fn has_room(&self, column: &[RoleIndex]) -> bool {
         self.actors_in(column).count() <= COLUMN_ACTORS_MAX
     }
@@ -211,71 +229,4 @@ impl<'a> RoleGraph<'a> {
             .iter()
             .flat_map(|role| self.cast.actors_of_role(*role))
     }
-
-    /// Finds the order with the fewest crossings. These depend only on two neighbouring columns, so
-    /// it is enough to keep the best arrangement that ends in each of a column's 24 orders.
-    fn order(&self, columns: &[Vec<RoleIndex>]) -> Vec<Vec<RoleIndex>> {
-        let mut best = vec![Arrangement::default()];
-        for column in columns {
-            // The roles in the box come last, so that it can be one rectangle.
-            let mut orders = permutations(column);
-            orders.retain(|order| order.is_sorted_by_key(|role| self.boxed.contains(role)));
-            let ending_in = |order: &Vec<RoleIndex>| {
-                cheapest(best.iter().map(|before| self.extend(before, order)))
-            };
-            best = orders.iter().map(ending_in).collect();
-        }
-        cheapest(best.into_iter()).columns
-    }
-
-    fn extend(&self, before: &Arrangement, column: &[RoleIndex]) -> Arrangement {
-        let mut extended = before.clone();
-        let within = self.rows_of_wires(column, column);
-        extended.cost += SKIP_COST * within.iter().filter(|(from, to)| from + 1 < *to).count();
-
-        if let Some(previous) = before.columns.last() {
-            let across = self.rows_of_wires(previous, column);
-            for (from, to) in &across {
-                let crossing = across
-                    .iter()
-                    .filter(|(start, end)| from < start && to > end);
-                extended.cost += crossing.count();
-            }
-        }
-        extended.columns.push(column.to_vec());
-        extended
-    }
-
-    /// Lists the rows in which the wires between two columns begin and end.
-    fn rows_of_wires(&self, left: &[RoleIndex], right: &[RoleIndex]) -> Vec<(usize, usize)> {
-        let mut rows = Vec::new();
-        for (from, one) in self.actors_in(left).enumerate() {
-            for (to, other) in self.actors_in(right).enumerate() {
-                if self.wires.contains(&(one.min(other), one.max(other))) {
-                    rows.push((from, to));
-                }
-            }
-        }
-        rows
-    }
-}
-
-/// Of equally good arrangements, the one that is closest to the order of the cast wins.
-fn cheapest(arrangements: impl Iterator<Item = Arrangement>) -> Arrangement {
-    arrangements
-        .min_by(|one, other| (one.cost, &one.columns).cmp(&(other.cost, &other.columns)))
-        .expect("every column has an order")
-}
-
-fn permutations(roles: &[RoleIndex]) -> Vec<Vec<RoleIndex>> {
-    let Some((&last, others)) = roles.split_last() else {
-        return vec![Vec::new()];
-    };
-    let mut orders = Vec::new();
-    for order in permutations(others) {
-        for position in 0..=order.len() {
-            orders.push([&order[..position], &[last], &order[position..]].concat());
-        }
-    }
-    orders
 }
