@@ -173,7 +173,7 @@ fn a_run_that_only_a_limit_ends_says_so() {
     );
     let play = scenes["few"].play().expect("it plays");
     let said = |link| describe::describe_reached_limit(play, 0, &play_link(play, link));
-    let expected = "This run has used up its 3 tries. In a real cluster there would be more.";
+    let expected = "The run stops here, because this slide limits tries to 3.";
     assert_eq!(
         said("0/0k5.0k6.100a0.18000r5.18000r6").as_deref(),
         Some(expected)

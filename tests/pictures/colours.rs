@@ -395,6 +395,20 @@ fn the_values_that_break_a_claim_are_marked_and_joined_on_paper_and_in_animation
 }
 
 #[test]
+fn somebody_who_has_not_decided_does_not_disagree() {
+    let protocol = "role general\n    hour = nothing or noon \"hour {hour}\"\n    \
+                    action decide by hand\n        hour = noon\n\
+                    judge same \"alike\" else \"different\"\n    \
+                    all a, b in generals: a.hour = b.hour\n";
+    let scene = "[scene.s]\nprotocol = 'p'\ncast = { general = 2 }\n\
+                 story = [{ say = 'One decides.', do = 'general 1' }]\n";
+    let inputs = make_deck(protocol, scene, "");
+    let printed = pictures(&build_or_panic(&inputs), "print.html");
+    assert!(printed.iter().any(|picture| picture.contains("noon")));
+    assert!(printed.iter().all(|picture| !picture.contains("blame")));
+}
+
+#[test]
 fn an_animated_message_travels_as_a_token_along_its_wire() {
     let svg = animate(&make_deck(KITCHEN, &kitchen("a", ["soup", "pie"], ""), ""));
     assert_eq!(svg.matches("class=\"wire\"").count(), 2);

@@ -534,18 +534,18 @@ fn a_message_is_lost_if_its_sender_or_its_receiver_is_isolated_when_it_would_arr
         step_sentences(&slide),
         [
             "Client asks.",
-            "Server is isolated.",
-            "Server is cut off: the message “ask” from client to server is lost.",
-            "Server is connected again.",
+            "The server is isolated.",
+            "The server is cut off: the message “ask” from the client to the server is lost.",
+            "The server is connected again.",
             "Client asks.",
-            "Server is isolated.",
-            "Server is connected again.",
+            "The server is isolated.",
+            "The server is connected again.",
             "Server answers.",
             "Client has 1.",
             "Client asks.",
             "Server answers.",
-            "Server is isolated.",
-            "Server is cut off: the message “answer” from server to client is lost.",
+            "The server is isolated.",
+            "The server is cut off: the message “answer” from the server to the client is lost.",
         ]
     );
     // An isolated actor is marked as such on paper and in the diagram. If it is isolated from the
@@ -568,7 +568,7 @@ fn a_message_is_lost_if_its_sender_or_its_receiver_is_isolated_when_it_would_arr
         "{slide}"
     );
     assert!(
-        slide.contains("Server is isolated.</p>"),
+        slide.contains("The server is isolated.</p>"),
         "nobody hears of it: {slide}"
     );
 }
@@ -628,7 +628,7 @@ fn a_message_that_is_duplicated_arrives_twice() {
     let told = step_sentences(&slide);
     assert_eq!(
         told[1],
-        "The message “ask” from client to server is sent twice."
+        "The message “ask” from the client to the server is sent twice."
     );
     assert_eq!(
         told.iter().filter(|one| **one == "Server answers.").count(),
@@ -667,8 +667,8 @@ fn a_message_to_who_has_crashed_is_lost() {
         step_sentences(&slide),
         [
             "Client asks.",
-            "Server crashes.",
-            "Server has crashed: the message “ask” from client is lost.",
+            "The server crashes.",
+            "The server is down: the message “ask” from the client is lost.",
         ]
     );
 }
@@ -709,7 +709,7 @@ fn a_scene_finds_what_breaks_where_readers_may_duplicate_messages() {
             step_sentences(&slide),
             [
                 "Client pays.",
-                "The message “pay” from client to server is sent twice.",
+                "The message “pay” from the client to the server is sent twice.",
                 "Server books 1.",
                 "Server books 2. ✕ “Once” does not hold: server has paid 2.",
             ]

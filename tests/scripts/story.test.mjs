@@ -34,9 +34,9 @@ test("events are described in sentences", () => {
     "0: Server 2 crashes.",
     "10: Client asks.",
     "20: Server 1 is isolated. Server 1 is connected again.",
-    "30: The message “request” from client to server 1 is sent twice.",
-    "40: The message “request” from client to server 1 gets lost.",
-    "410: Server 2 has crashed: the message “request” from client is lost.",
+    "30: The message “request” from the client to server 1 is sent twice.",
+    "40: The message “request” from the client to server 1 gets lost.",
+    "410: Server 2 is down: the message “request” from the client is lost.",
     "430: Server 1 hears 1 from client.",
     "2000: Server 2 is back.",
   ]);

@@ -147,6 +147,6 @@ test("actors that never come to rest are stopped, and endless runs are cut", () 
     const roles = [role("client", [["on", 0, false]], [rule])];
     return scene({ program: { roles }, cast: [1] });
   };
-  assert.match(playRun(of(beats), 0, []).cut.words, /back in an earlier state/);
+  assert.match(playRun(of(beats), 0, []).cut.words, /would only repeat/);
   assert.match(playRun(of(spins), 0, []).stopped.words, /acted 1000 times .* would never stop/);
 });

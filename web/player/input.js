@@ -170,7 +170,7 @@ function findClickable(/** @type {Element | null} */ element) {
  * @param {Element} target
  */
 function takesRepeatedClicks(target) {
-  if (target.closest(".queued")) return false;
+  if (target.closest(".queued, .else")) return false;
   const figure = target.closest("[data-actor]");
   return !figure || (ON_CLICK.get(figure) === "act" && !ABOUT.get(figure)?.isOptional);
 }

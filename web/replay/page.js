@@ -48,7 +48,7 @@ export class Page {
     this.#drawExplore = exploreOf(film, run);
 
     const question = () => this.#guess?.question() ?? NO_QUESTION;
-    this.#runButtons = new RunButtons(run, film.isAutomatic);
+    this.#runButtons = new RunButtons(run);
     this.#forwardButton = new ForwardButton(run, {
       askedAt: film.ask,
       question,

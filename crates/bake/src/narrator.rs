@@ -25,8 +25,8 @@ use scene::picture::frames::beats::PlayedEvent;
 use scene::play::Play;
 use scene::run::conclusion::find_conclusion;
 use simulation::settle::Drive;
-use simulation::world::World;
-use story::sentences::describe_event;
+use simulation::world::{Envelope, Step, World, is_queued_on_arrival};
+use story::sentences::{describe_event, describe_idle_arrival};
 use words::capitalize_sentences;
 
 /// How long it takes to read a word, and the shortest time for a sentence, in milliseconds.
@@ -120,8 +120,7 @@ impl Narrator<'_> {
         for (index, played) in self.events.iter().enumerate() {
             if played.event.time_ms >= start_ms
                 && !played.only_repeats(&self.events[..index])
-                && let Some(text) =
-                    describe_event(self.play.words(), self.play.rules(), played.event)
+                && let Some(text) = self.describe(index)
             {
                 all.push(News {
                     event: index,
@@ -131,6 +130,56 @@ impl Narrator<'_> {
             }
         }
         all
+    }
+
+    fn describe(self, event: usize) -> Option<String> {
+        let (words, rules) = (self.play.words(), self.play.rules());
+        let played = self.events[event].event;
+        let idle = || describe_idle_arrival(words, rules, played).filter(|_| self.is_idle(event));
+        describe_event(words, rules, played).or_else(idle)
+    }
+
+    /// Whether a message has been handled or refused, and has changed neither a register nor a timer.
+    fn is_idle(self, event: usize) -> bool {
+        let played = &self.events[event];
+        let (step, outcome) = (played.event.step, &played.event.outcome);
+        let Some(Envelope { message, .. }) = &outcome.envelope else {
+            return false;
+        };
+        let is_handled = match step {
+            Step::Deliver(_) => {
+                !outcome.lost && !is_queued_on_arrival(self.play.rules(), outcome.actor, message)
+            }
+            Step::Act(_) => true,
+            _ => false,
+        };
+        let is_notice = self.play.program().crash == Some(message.name);
+        is_handled
+            && !is_notice
+            && !self.picture.is_scripted()
+            && played.changed.is_empty()
+            && outcome.resets.is_empty()
+    }
+
+    /// Whether an event takes the place of an earlier one as the last word: it refuses a message
+    /// that is no mere answer, or it loses the only one that the earlier event has sent.
+    fn undoes(self, later: usize, earlier: Option<usize>) -> bool {
+        let outcome = &self.events[later].event.outcome;
+        let Some(envelope) = &outcome.envelope else {
+            return false;
+        };
+        if outcome.lost {
+            return earlier
+                .is_some_and(|it| self.events[it].event.outcome.sent[..] == [envelope.id]);
+        }
+        let is_answer = self.events.iter().map(|it| &it.event.outcome).any(|cause| {
+            let is_asked = cause
+                .envelope
+                .as_ref()
+                .is_some_and(|it| it.from == outcome.actor);
+            is_asked && cause.sent.contains(&envelope.id)
+        });
+        self.is_idle(later) && !is_answer
     }
 
     /// Of all that an actor does at one moment, keeps what has a sign, or else its last change.
@@ -247,19 +296,31 @@ impl Narrator<'_> {
         })
     }
 
-    /// Returns a reply or a success that is still true, or else the last such sentence of any kind.
-    /// Only the first two keep their sign, because any other may be beside the point.
+    /// Returns a reply or a success that is still true, or else the last change. Only the first two
+    /// keep their sign, because any other may be beside the point. A later refusal or loss takes
+    /// the place of any of these but a reply.
     fn find_last_true_sentence(self, all: &[News]) -> Sentence {
         let is_still_true = |news: &&News| {
             (news.event + 1..self.events.len()).all(|later| !self.outdates(later, news.event))
         };
         let mut still_true = all.iter().filter(is_still_true);
         let is_outcome = |news: &&News| self.is_reply(news.event) || news.text.starts_with('✓');
-        if let Some(outcome) = still_true.clone().rfind(is_outcome) {
+        let outcome = still_true.clone().rfind(is_outcome);
+        let is_change = |news: &&News| {
+            !self.is_idle(news.event) && self.events[news.event].has_visible_effect(self.play)
+        };
+        let best = outcome.or_else(|| still_true.clone().rfind(is_change));
+
+        let earlier = best.map(|news| news.event);
+        let undoing = all.iter().rfind(|news| {
+            earlier.is_none_or(|it| it < news.event && !self.is_reply(it))
+                && self.undoes(news.event, earlier)
+        });
+        if let (Some(outcome), None) = (outcome, undoing) {
             return Sentence::about(outcome, SentenceKind::Ending);
         }
 
-        let Some(last) = still_true.next_back() else {
+        let Some(last) = undoing.or(best).or_else(|| still_true.next_back()) else {
             let text = self.play.words().text("no_visible_change");
             return Sentence::new(0, SentenceKind::Ending, text);
         };

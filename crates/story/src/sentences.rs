@@ -133,6 +133,38 @@ pub fn summarize_event(words: &Words, rules: Rules<'_>, event: &Event) -> Option
     }
 }
 
+/// Returns the sentence for a message that has arrived without any effect, if its rule has none.
+/// A safety mechanism succeeds like this, so a reader's own run tells it.
+pub fn describe_idle_arrival(words: &Words, rules: Rules<'_>, event: &Event) -> Option<String> {
+    let outcome = &event.outcome;
+    let envelope = outcome.envelope.as_ref()?;
+    let name = |actor| name_in_sentence(words, rules, actor);
+    let (message, from) = (text_of_message(rules, envelope), name(envelope.from));
+    let what = words.format_text("message", &[("message", &message), ("from", &from)]);
+
+    let key = if outcome.rule.is_some() {
+        "changes_nothing"
+    } else {
+        "ignores"
+    };
+    let text = words.format_text(key, &[("who", &name(outcome.actor)), ("message", &what)]);
+    Some(capitalize_sentences(&text))
+}
+
+/// Returns `server 2`, or `the coordinator` for the only actor of a common role.
+fn name_in_sentence(words: &Words, rules: Rules<'_>, actor: ActorId) -> String {
+    let name = format::actor_display_name(rules.program, rules.cluster, actor);
+    let is_common = words
+        .text("common_roles")
+        .split(' ')
+        .any(|role| role == name);
+    if is_common && rules.role(actor).called.is_none() {
+        words.format_text("sole_actor", &[("role", &name)])
+    } else {
+        name
+    }
+}
+
 fn text_of_message(rules: Rules<'_>, envelope: &Envelope) -> String {
     match envelope.shown.as_str() {
         "" => rules.program.messages[envelope.message.name].replace('_', " "),
@@ -147,7 +179,7 @@ fn describe_event_uncapitalized(words: &Words, rules: Rules<'_>, event: &Event) 
         return Some(happened.sentence.clone());
     }
 
-    let name = |actor| format::actor_display_name(rules.program, rules.cluster, actor);
+    let name = |actor| name_in_sentence(words, rules, actor);
     let who = name(happened.actor);
 
     let mut message = String::new();

@@ -474,13 +474,17 @@ fn format_placeholders(placeholders: &BTreeSet<&str>) -> String {
         .join(", ")
 }
 
-/// Capitalizes each sentence, even after a symbol: `✕ Acceptor 1 refuses.`
+/// Capitalizes each sentence, even after a symbol: `✕ Acceptor 1 refuses.` A name of one letter
+/// stays as it is, as in `y crashes.`
 pub fn capitalize_sentences(sentences: &str) -> String {
     let mut out = String::with_capacity(sentences.len());
     let mut is_sentence_start = true;
 
-    for character in sentences.chars() {
+    for (offset, character) in sentences.char_indices() {
         is_sentence_start |= character == ' ' && out.ends_with('.');
+        if matches!(character, 'b'..='z') && sentences[offset + 1..].starts_with(' ') {
+            is_sentence_start = false;
+        }
         if is_sentence_start && character.is_alphanumeric() {
             out.extend(character.to_uppercase());
             is_sentence_start = false;

@@ -228,7 +228,7 @@ pub async fn failing_or_endless_run_stops_with_a_message(browser: &mut Browser) 
         ),
         (
             "1d0-8",
-            "The run is back in an earlier state, so it stops here.",
+            "From here on, the same steps would only repeat.",
         ),
         (
             "1r7",

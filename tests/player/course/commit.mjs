@@ -35,7 +35,10 @@ checkEndings({
     [/every running bank is blocked/, ({ banks }) =>
       banks.some(isUp) && banks.filter(isUp).every(isUncertain)],
     [/The coordinator is down|No coordinator is up/, (truth) => !truth.coordinators.some(isUp)],
-    [/(?:has logged|The decision is to) (\w+)/, ({ logged }, decision) =>
+    // Where a line is left out, a bank may have logged the opposite.
+    [/has logged (\w+)/, ({ coordinators }, decision) =>
+      coordinators.some((me) => me.decision === decision)],
+    [/The decision is to (\w+)/, ({ logged }, decision) =>
       logged.length && logged.every((other) => other === decision)],
     [/bank (\d) is down/, ({ banks }, n) => !banks[n - 1].isUp && !banks[n - 1].decision],
     [/bank (\d) (?:cannot learn|has voted yes, and still)/i, ({ banks }, n) =>

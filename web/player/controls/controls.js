@@ -36,7 +36,7 @@ export class Controls {
     const { scene, run, links, parts } = context;
     this.#context = context;
     this.#drawScrubber = scrubberOf(run);
-    this.#runButtons = new RunButtons(run, scene.drive === "auto");
+    this.#runButtons = new RunButtons(run);
     this.#forwardButton = new ForwardButton(run, {
       askedAt: scene.ask ?? 0,
       question: () => games.question(),

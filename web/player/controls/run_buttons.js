@@ -31,15 +31,13 @@ export class RunButtons {
   canReset = !control("reset")?.disabled;
   /** Contains the buttons that belong beside the sentence. */
   offers = make("div", { class: "offers", lang: find(".controls").lang });
-  #isAutomatic;
   #run;
   #retry = makeButton("retry", word("retry"), () => DO.reset());
   #explain;
   #resume;
 
-  /** @param {PageRun} run @param {boolean} isAutomatic whether actors act by themselves */
-  constructor(run, isAutomatic) {
-    this.#isAutomatic = isAutomatic;
+  /** @param {PageRun} run */
+  constructor(run) {
     this.#run = run;
     this.#explain = makeButton("explain", word("explain_run"), () => run.navigation.explain());
     this.#resume = makeButton("resume", word("your_run"),
@@ -71,10 +69,7 @@ export class RunButtons {
   #drawOffers({ isLost, offersLink }) {
     const run = this.#run;
     const isOwn = run.isOwn();
-    // What has played by itself is worth explaining, even if another click could follow.
-    const hasPlayed =
-      this.#isAutomatic && run.isOver() && !run.steps.at(-2)?.beat && run.steps.length > 1;
-    const isFinished = isOwn && (run.hasEnded() || isLost || hasPlayed);
+    const isFinished = isOwn && (run.hasEnded() || isLost);
     const earlier = run.branches.at(-1);
     // An ending offers at most two things. Earlier runs are also in the list of steps.
     const canResume = isOwn ? earlier?.isReplaced && !isFinished : earlier && !earlier.leadsToBeat;

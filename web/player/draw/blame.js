@@ -16,6 +16,8 @@ import { move, shape } from "./shape.js";
 
 /** The diameter of the sign, in font sizes. */
 const SIGN = 1.3;
+/** What somebody holds who has not decided; see crates/scene/src/picture/frames/overlay.rs. */
+const NO_VALUES = [null, "nothing", "nobody", "undecided"];
 
 /** @type {(world: World, value: Read) => any} */
 const heldIn = ({ actors }, { actor: { id }, register }) =>
@@ -69,20 +71,22 @@ export function findBlame(scene, { world, flying }, verdict, isNow) {
   }
 
   // A claim beside the picture is often false for want of something, which nobody is to blame for.
-  // So only a disagreement counts, and only once no message can settle it any more.
+  // So only a disagreement counts, and only once both have a value and no message can settle it.
   for (const { condition: claim } of flying.size ? [] : scene.judges) {
     /** @type {Blame["read"]} */
     const read = [];
     if (valueOrMissing(claim, { scene, world, flying, locals: [], read }) !== false) continue;
     const blame = blameFor(world, [...new Set(read.map(({ actor }) => actor))], read);
-    if (blame.differ && blame.who.length === 2) return blame;
+    const isUndecided = blame.read.some((value) => NO_VALUES.includes(heldIn(world, value)));
+    if (blame.differ && blame.who.length === 2 && !isUndecided) return blame;
   }
   return undefined;
 }
 
 /**
  * Returns a function that gives each blamed actor a sign in `layer`, or empties it. It is at the
- * upper left, where neither a crown nor the cross of a crash is.
+ * upper left, where neither a crown nor the cross of a crash is. A service has its button there,
+ * and so gets the sign at its lower left corner.
  * @type {(layer: Element, figures: Figure[]) => (blame: Blame | undefined, layout: Shown) => void}
  */
 export function signsOf(layer, figures) {
@@ -97,8 +101,10 @@ export function signsOf(layer, figures) {
       const sign = shape("g", { class: "sign" });
       sign.append(shape("circle", { r: (layout.letter * SIGN) / 2 }),
         shape("text", { dy: ".35em" }, blame?.differ ? "≠" : "!"));
-      const { x, y, width } = layout.actors[id].shape;
-      move(sign, x - 0.45 * width, y - 0.45 * width);
+      const { shape: { x, y, width }, area } = layout.actors[id];
+      if (figures[id].element.matches(".service")) {
+        move(sign, area.x - area.width / 2, area.y + area.height / 2);
+      } else move(sign, x - 0.45 * width, y - 0.45 * width);
       return sign;
     }));
   };

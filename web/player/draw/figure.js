@@ -21,7 +21,7 @@ import { ABOUT, makeClickable } from "./clickable.js";
 import { addPlaySign, animateFill } from "./figure_parts.js";
 import { pictured, raw, same, show, withDashes } from "../simulation/evaluate.js";
 import { membersOf } from "../simulation/knowledge.js";
-import { clickOf, doable } from "../simulation/offers.js";
+import { clickOf, doable, hasCrashSign } from "../simulation/offers.js";
 import { move, setData, shape } from "./shape.js";
 import { SPLIT_OFF } from "../simulation/world.js";
 
@@ -32,6 +32,7 @@ const plain = (element) => (element?.textContent || "").trim();
 const TOUCH_RADIUS = 22;
 /** The radius of its visible part, which is small enough to stay off borders and labels. */
 const BUTTON_RADIUS = 9.5;
+const POWER_SYMBOL = "M0-5.5v5M-3.3-3.2a4.8 4.8 0 1 0 6.6 0";
 
 /** The figure of an actor. */
 export class Figure {
@@ -98,14 +99,14 @@ export class Figure {
 
     // A power symbol marks those that a click only crashes or restarts.
     const power = shape("g", { class: "power", transform: "translate(24 20)" });
-    const symbol = "M0-5.5v5M-3.3-3.2a4.8 4.8 0 1 0 6.6 0";
-    power.append(shape("circle", { r: 9 }), shape("path", { d: symbol }));
+    power.append(shape("circle", { r: 9 }), shape("path", { d: POWER_SYMBOL }));
     find(".badge", this.element).append(power);
     addPlaySign(this.element);
 
     const touch = shape("circle", { r: TOUCH_RADIUS, class: "touch" });
     const dots = shape("text", { dy: ".35em" }, "⋯");
-    this.button.append(touch, shape("circle", { r: BUTTON_RADIUS, class: "panel" }), dots);
+    const panel = shape("circle", { r: BUTTON_RADIUS, class: "panel" });
+    this.button.append(touch, panel, dots, shape("path", { d: POWER_SYMBOL }));
 
     const can = (/** @type {Moment} */ moment) => doable(scene, moment, me);
     this.#about = { called: me.name, target: { actor: me.id }, can };
@@ -185,8 +186,9 @@ export class Figure {
     this.#named = { held, look };
     this.#name();
 
-    if (acts[0] === "act" && acts[1]) {
-      makeClickable(this.#scene, this.button, "menu", this.#me.name);
+    const crashes = hasCrashSign(this.#scene, this.#me, acts);
+    if (crashes || (acts[0] === "act" && acts[1])) {
+      makeClickable(this.#scene, this.button, crashes ? acts.at(-1) : "menu", this.#me.name);
       this.element.after(this.button);
     } else this.button.remove();
     return true;
@@ -275,7 +277,9 @@ export class Figure {
       ...values,
       [visible(hasBegun ? "" : plain(find(".bubble", this.element)))],
     ]);
-    makeClickable(this.#scene, this.element, clickOf(this.#scene, acts), label);
+    const isIdle = acts[0] !== "act" && hasCrashSign(this.#scene, this.#me, acts);
+    const what = isIdle ? undefined : clickOf(this.#scene, acts);
+    makeClickable(this.#scene, this.element, what, label);
     // Whoever uses a keyboard can see hidden entries, too.
     if (this.whole.size && !this.element.hasAttribute("tabindex")) this.element.tabIndex = 0;
   }

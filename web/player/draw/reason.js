@@ -56,6 +56,6 @@ export function reasonOf(layer, figures) {
     if (slot) {
       const plate = shape("rect", { class: "plate", rx: layout.tagLetter / 3, ...toCorner(slot) });
       layer.append(plate, line("-.25em", reason.left), line(".95em", reason.right));
-    } else layer.append(line(".35em", `${me.short}: ${reason.left} ${reason.right}`));
+    } else layer.append(line(".35em", `${me.name}: ${reason.left} ${reason.right}`));
   };
 }

@@ -8,6 +8,7 @@
  * @typedef {[x: number, y: number]} Point
  */
 import { pictured, same, withDashes } from "../simulation/evaluate.js";
+import { isOverLimit } from "../simulation/limit.js";
 import { textOf } from "../simulation/story.js";
 import { overlaps } from "./layout.js";
 import { fillOfLabel } from "./label_colour.js";
@@ -35,6 +36,7 @@ const CROSS_ARM = 9;
  * @property {Envelope} envelope
  * @property {number} left
  * @property {Happening} [end] its arrival, or how it got lost
+ * @property {string} [beside] the values that stand at the event that has sent it
  *
  * @typedef {object} Way the arrow of a message that is still on its way
  * @property {Envelope} envelope
@@ -75,10 +77,12 @@ const shownOf = (scene, me, registers, hidden) =>
 /**
  * What the lines show of a run: places on the lines, and messages between them.
  * @param {Scene} scene
- * @param {Happening[]} events
+ * @param {Happening[]} happened
  * @param {string[]} hidden the registers that are left out, each as `role.register`
  */
-function historyOf(scene, events, hidden) {
+function historyOf(scene, happened, hidden) {
+  // A message that a limit has discarded is no event on the line of its receiver.
+  const events = happened.map((it) => (isOverLimit(scene, it) ? { ...it, lost: true } : it));
   /** @type {Mark[]} */
   const marks = [];
   const held = scene.actors.map(() => /** @type {string[]} */ ([]));
@@ -108,6 +112,7 @@ function historyOf(scene, events, hidden) {
     left: scene.begun.includes(envelope) ? -1 : envelope.left,
     end: events.find((event) =>
       event.envelope === envelope && (event.what === "deliver" || event.lost)),
+    beside: marks.find(({ actor, at }) => actor === envelope.from && at === envelope.left)?.holds,
   }));
 
   return { marks, letters };
@@ -318,7 +323,7 @@ class DiagramPainter {
    * @param {Element[]} words
    * @param {(at: number) => boolean} isAhead
    */
-  #letter(scene, { envelope, left, end }, colour, words, isAhead) {
+  #letter(scene, { envelope, left, end, beside }, colour, words, isAhead) {
     const { from, to, arrives } = envelope;
     if (end && !this.#hasRoom(end.at)) return [];
     const start = this.#point(from, this.#along(left));
@@ -331,7 +336,8 @@ class DiagramPainter {
     const says = textOf(scene, envelope);
     const middle = this.#free(says, start, stop);
     const label = shape("g", { class: colour });
-    label.append(...this.#label(says, middle));
+    // On a phone, a label that repeats the value beside its start would only hide other arrows.
+    if (!this.#isDown || says !== beside) label.append(...this.#label(says, middle));
     words.push(label);
 
     const fill = fillOfLabel(this.#palette, says);

@@ -1,9 +1,9 @@
 /**
  * Draws a partition as a wall between the actors that are split off and the others.
  *
- * The wall is as far from the nearest actor on one side as from that on the other. So it winds
- * between the two groups wherever they stand, and crosses no actor. The frames of the story have
- * their own, from crates/draw/src/frame/wall.rs.
+ * The wall is as far from the nearest actor or wire of one side as from that of the other. So it
+ * winds between the two groups wherever they stand, and crosses no actor and no link that works.
+ * The frames of the story have their own, from crates/draw/src/frame/wall.rs.
  *
  * @import { Actor, World } from "../types.js"
  * @import { Point, Rect } from "../../api.js"
@@ -19,6 +19,8 @@ import { shape } from "./shape.js";
 const GRID = 9;
 /** How far the wall reaches beyond the outermost actors, in font sizes. */
 const OVERHANG = 1.5;
+/** The number of parts into which a wire is divided, to keep the wall away from it. */
+const WIRE_SAMPLES = 16;
 
 /** The distance to the nearest of these boxes. @type {(boxes: Rect[], point: Point) => number} */
 const distanceTo = (boxes, { x, y }) => Math.min(...boxes.map((box) => Math.hypot(
@@ -70,6 +72,23 @@ export function wallBetween(some, others, routes, { actors, bounds: frame, lette
 }
 
 /**
+ * The areas that belong to each side: its actors, and points on the wires among them.
+ * @type {(groups: Actor[][], layout: Shown) => Rect[][]}
+ */
+function listAreas(groups, { actors, wires, letter }) {
+  const parts = Array.from({ length: WIRE_SAMPLES - 1 }, (_, nth) => (nth + 1) / WIRE_SAMPLES);
+  const points = groups.map((group) => group
+    .flatMap((one, nth) => group.slice(nth + 1).map((other) => wires.between(one, other)))
+    .filter(({ path }) => path)
+    .flatMap((wire) => parts.map((part) => ({ ...wire.at(part), width: 0, height: 0 }))));
+
+  // If wires of both sides cross, no wall can pass between them.
+  const cross = points[0].some((point) => distanceTo(points[1], point) < letter);
+  return groups.map((group, nth) =>
+    [...group.map(({ id }) => actors[id].area), ...(cross ? [] : points[nth])]);
+}
+
+/**
  * Returns a function that draws the wall of a world into `layer`, or removes it, and that returns
  * its sides.
  * @type {(layer: Element, actors: Actor[])
@@ -93,7 +112,7 @@ export function wallOf(layer, actors) {
     drawn.side = undefined;
     if (groups.some((group) => !group.length)) return undefined;
 
-    const [some, others] = groups.map((group) => group.map(({ id }) => layout.actors[id].area));
+    const [some, others] = listAreas(groups, layout);
     const wires = groups[0].flatMap((a) => groups[1].map((b) => layout.wires.between(a, b)));
     const routes = wires.map((it) => it.at(0.5));
     const { pieces, side } = wallBetween(some, others, routes, layout);

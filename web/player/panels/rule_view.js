@@ -16,7 +16,7 @@ import { RulePanel } from "./rule_panel.js";
 import { endOf, eventsOf, telling } from "../simulation/story_timing.js";
 import { changedLines, oneChanged } from "../simulation/strike.js";
 import {
-  decidingLine, hasVisibleEffect, isPointedlyIgnored, isRefusal, subjectOf,
+  decidingLine, hasNoEffect, hasVisibleEffect, isPointedlyIgnored, isRefusal, subjectOf,
 } from "../simulation/subject.js";
 import { playRun } from "../simulation/timeline.js";
 import { abbreviate, traceOf } from "../simulation/trace.js";
@@ -158,7 +158,8 @@ export class RuleView {
     const events = this.#shownEvents(beat);
     const isWanted = beat
       ? this.#testForBeat(beat, events)
-      : (/** @type {Happening} */ event) => isRefusal(this.#scene, event);
+      : (/** @type {Happening} */ event) => isRefusal(this.#scene, event) ||
+        (event === run.sentence()?.event && hasNoEffect(event));
 
     // A refusal often has no effect when it arrives, which must not hide the reason for it.
     const refusal = events.findLast((event) =>
@@ -180,7 +181,8 @@ export class RuleView {
     // the reason for a later refusal would contradict the sentence.
     const { past, flying } = run.played.at(run.now);
     const told = eventOfSentence(scene, run);
-    if ((run.plays && scene.drive === "auto") || (told && isRefusal(scene, told))) {
+    const isRefused = told && (isRefusal(scene, told) || hasNoEffect(told));
+    if ((run.plays && scene.drive === "auto") || isRefused) {
       return past.filter((event) => event === told);
     }
     return past.slice(-RECENT_EVENTS_MAX).filter(({ at, sent }) =>

@@ -10,11 +10,13 @@
 import { attempt } from "../simulation/evaluate.js";
 import { activitiesOf } from "../simulation/offers.js";
 import { hashWorld, playRun } from "../simulation/timeline.js";
-import { isBeginning } from "../simulation/world.js";
+import { isBeginning, isByHand } from "../simulation/world.js";
 import { isAction, moveFor, WORK_MAX } from "./clicks.js";
 
 /** How often an actor is led to an action with the very same sentence, and to one action at all. */
 const [SAME_SENTENCES_MAX, SAME_ACTIONS_MAX] = [8, 12];
+/** An action by hand is a choice that no protocol needs to repeat, so it wears out sooner. */
+const BY_HAND_WEAR = 2;
 
 /** @type {WeakMap<Timeline, Map<Actor, boolean>>} */
 const ANSWERS = new WeakMap();
@@ -63,7 +65,9 @@ function hasNewMove(scene, run, me) {
 
     const same = clicked.filter((other) => other.me === me && other.rule === event.rule);
     const nAlike = same.filter(({ said }) => said === event.said).length;
-    const isWornOut = same.length >= SAME_ACTIONS_MAX || nAlike >= SAME_SENTENCES_MAX;
+    const isChosen = activity !== "handle" && isByHand(me.rules[activity.rule].trigger);
+    const wear = isChosen ? BY_HAND_WEAR : 1;
+    const isWornOut = wear * same.length >= SAME_ACTIONS_MAX || wear * nAlike >= SAME_SENTENCES_MAX;
     // A client's read changes nothing, and yet is worth seeing once.
     const isFirstExchange = me.outside && !same.length && event.sent.length > 0;
     // The way back to a menu leads on, if that has an action which the reader has not tried.

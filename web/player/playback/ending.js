@@ -10,13 +10,14 @@ import { fill, word } from "../../words.js";
 import { joined, spoken } from "../simulation/evaluate.js";
 import { isGame } from "../simulation/offers.js";
 import { saysSuccess } from "../simulation/sign.js";
-import { capitalized, unticked } from "../simulation/story.js";
+import { capitalized, nameInSentence, unticked } from "../simulation/story.js";
 import { heldIn } from "../simulation/timeline.js";
 import { verdictOf } from "../simulation/verdict.js";
 import { leadsOn } from "./circles.js";
 import { outdates } from "./commentary.js";
 import { conclusionAt } from "./conclusion.js";
 import { weighEvents } from "./milestones.js";
+import { askForDecisiveRepair } from "./repairs.js";
 import { findAwaitedClick, listAwaited } from "./signs.js";
 
 /**
@@ -56,6 +57,7 @@ export function endingOf(scene, run, clickedAt, time, hint) {
   }
   const last = lastTrueSentence(scene, played, clickedAt, time);
   const down = hint ? "" : sayWhoIsDown(scene, moment, last.event);
+  note ??= askForDecisiveRepair(scene, run, time);
   const notes = [down, note ?? word("nothing_more_happens")];
   return { ...last, note: notes.join(" ").trim() };
 }
@@ -83,6 +85,7 @@ function lookAhead(scene, run, moment) {
 /**
  * What is best said of the events between two times, and is still true: a reply or a success, or
  * else the last change. Only the first two keep a sign, because the other may be beside the point.
+ * A later refusal or loss takes the place of any of these but a reply.
  * @type {(scene: Scene, played: Timeline, from: number, to: number) => LastWords}
  */
 export function lastTrueSentence(scene, played, from, to) {
@@ -93,22 +96,37 @@ export function lastTrueSentence(scene, played, from, to) {
     isWanted(milestone) && !all.slice(index + 1).some((later) => outdates(later, milestone.event)));
 
   const outcome = findLast(({ words, isReply }) => isReply || saysSuccess(words));
-  if (outcome) return { words: unticked(outcome.words, to, played.verdict), event: outcome.event };
+  const best = outcome ?? findLast(({ weight }) => weight);
+  const later = best?.isReply ? [] : all.slice(best ? all.indexOf(best) + 1 : 0);
+  const undoing = later.findLast(({ isIdle, event }) => (isIdle && !isAnswer(played, event)) ||
+    (event.lost && best?.event.sent.length === 1 && best.event.sent[0] === event.envelope));
+  if (outcome && !undoing) {
+    return { words: unticked(outcome.words, to, played.verdict), event: outcome.event };
+  }
 
-  const last = findLast(({ weight }) => weight) ?? findLast(({ event }) => !event.lost) ?? all[0];
+  const last = undoing ?? best ?? findLast(({ event }) => !event.lost) ?? all[0];
   if (!last) return { words: word("no_visible_change") };
   return { words: last.words.replace(/^[✓✕●] /, ""), event: last.event };
 }
 
 /**
+ * Whether a message answers one from its receiver. If such an acknowledgement comes too late to
+ * matter, that undoes nothing.
+ * @type {(played: Timeline, event: Happening) => boolean}
+ */
+const isAnswer = ({ events }, { me, envelope }) =>
+  events.some((it) => it.envelope?.from === me && it.sent.some((sent) => sent === envelope));
+
+/**
  * Names the actors that are down, unless the sentence about an event does.
  * @type {(scene: Scene, moment: Moment, told: Happening | undefined) => string}
  */
-function sayWhoIsDown({ actors, roles }, { world }, told) {
+function sayWhoIsDown(scene, { world }, told) {
+  const { actors, roles } = scene;
   const down = actors.filter(({ id }) => !world.actors[id].alive);
   if (down.every((me) => told?.what === "kill" && told.me === me)) return "";
 
-  const hasNames = down.some(({ role }) => roles[role].called?.names?.length);
-  const who = hasNames ? joined(down.map(({ name }) => name)) : spoken(down);
+  const hasNames = down.length === 1 || down.some(({ role }) => roles[role].called?.names?.length);
+  const who = hasNames ? joined(down.map((me) => nameInSentence(scene, me))) : spoken(down);
   return capitalized(fill(down.length > 1 ? word("are_down") : word("is_down"), { who }));
 }

@@ -3,7 +3,8 @@
  *
  * This knows no protocol. An event matters if it changes a verdict, if it is a client's reply, if
  * the protocol marks its sentence with a sign, or if it tells several actors something new. Among
- * those, the ones that lead to the outcome come first.
+ * those, the ones that lead to the outcome come first. A message that changes nothing at its
+ * receiver is told as well, because that is how a safety mechanism succeeds.
  *
  * @import { Happening, Scene, Timeline } from "../types.js"
  *
@@ -13,10 +14,11 @@
  * @property {string} words its sentence
  * @property {number} weight see `WEIGHT`
  * @property {boolean} [isReply] whether a client gets the reply that it has waited for
+ * @property {boolean} [isIdle] whether a message has left its receiver as it was, and that is news
  */
 import { same } from "../simulation/evaluate.js";
 import { saysSuccess } from "../simulation/sign.js";
-import { sentenceOf } from "../simulation/story.js";
+import { describeIdleArrival, sentenceOf } from "../simulation/story.js";
 import { judgementsAt } from "../simulation/verdict.js";
 
 /** With its ending, a run has at most twelve steps after a click. */
@@ -25,6 +27,8 @@ export const MILESTONES_MAX = 11;
 const MILESTONES_MIN = 4;
 /** How often the same sentence is told, apart from its numbers. */
 const REPEATS_MAX = 2;
+/** Up to this many messages without an effect are each told. Of more, only one of each kind is. */
+const IDLE_REPEATS_MAX = 3;
 /** How many adoptions get a step, which leaves room for what comes of them. */
 const ADOPTIONS_MAX = 5;
 
@@ -47,6 +51,27 @@ export const changedRegisters = ({ me, before, world }) => [...me.registers.keys
 
 /** @param {Happening} event */
 const isVisible = (event) => changedRegisters(event).some((it) => event.me.registers[it].shown);
+
+/**
+ * Whether a message has been handled or refused, and has changed neither a register nor a timer.
+ * @type {(scene: Scene, event: Happening) => boolean}
+ */
+function isIdleArrival(scene, event) {
+  const { what, me, envelope, lost, resets, world } = event;
+  if (!envelope || lost || !/deliver|handle/.test(what) || scene.scripted) return false;
+  const isQueued = world.actors[me.id].inbox.includes(envelope);
+  const isNotice = envelope.name === scene.program.crash;
+  return !isQueued && !isNotice && !resets.length && !changedRegisters(event).length;
+}
+
+/**
+ * Whether an actor has already said the same. A client that is served by the first of three replies
+ * is not served again by the other two.
+ * @type {(played: Timeline, event: Happening) => boolean}
+ */
+const isEcho = ({ events }, { me, said, at }) =>
+  !!said && events.some((it) => it.at < at && it.me === me && it.said === said &&
+    changedRegisters(it).length > 0);
 
 /** @type {(event: Happening, words: string) => number} */
 function weigh(event, words) {
@@ -84,18 +109,24 @@ export function weighEvents(scene, played, events) {
   /** @type {Milestone[]} */
   const all = [];
   for (const event of events) {
-    const words = sentenceOf(scene, event);
+    const isIdle = isIdleArrival(scene, event) && !isEcho(played, event);
+    let words = sentenceOf(scene, event);
+    if (isIdle && event.envelope) words ||= describeIdleArrival(scene, event, event.envelope);
     const [weight, last] = [weigh(event, words), all.at(-1)];
     if (last?.event.at !== event.at || last.event.me !== event.me) {
-      all.push({ events: [event], event, words, weight });
+      all.push({ events: [event], event, words, weight, isIdle });
       continue;
     }
     last.events.push(event);
     // A process that asks for a token which it holds does not wait, but enters at once.
     const isOvertaken = words && last.weight <= WEIGHT.visible &&
       changedRegisters(event).some((index) => changedRegisters(last.event).includes(index));
-    if (weight > last.weight || !last.words) Object.assign(last, { event, words, weight });
-    else if (isOvertaken) Object.assign(last, { event, words, weight: WEIGHT.visible });
+    // What an actor does with the last reply that it needs says more than the reply.
+    const isResult = weight > 0 && weight === last.weight && event.what === "do" &&
+      !!last.event.envelope;
+    if (weight > last.weight || !last.words || isResult) {
+      Object.assign(last, { event, words, weight, isIdle });
+    } else if (isOvertaken) Object.assign(last, { event, words, weight: WEIGHT.visible });
   }
 
   for (const reply of findReplies(scene, all)) {
@@ -169,7 +200,8 @@ function mergeRepeats({ constants }, all, leads) {
 export function chooseMilestones(scene, all) {
   const worthy = all.filter(({ weight }) => weight);
   // If a message gets lost and nothing else happens, the loss is the news.
-  if (!worthy.length) return all.filter(({ event }) => event.lost).slice(0, 1);
+  const idle = all.filter(({ isIdle, weight }) => isIdle && !weight);
+  if (!worthy.length && !idle.length) return all.filter(({ event }) => event.lost).slice(0, 1);
 
   const outcome = worthy.findLast(({ weight }) => weight >= WEIGHT.reply)
     ?? worthy.find(({ words }) => saysSuccess(words)) ?? worthy.at(-1);
@@ -208,5 +240,12 @@ export function chooseMilestones(scene, all) {
   choose(MILESTONES_MIN, leads);
   choose(MILESTONES_MIN, (it) => isUntold(rule, it));
   choose(MILESTONES_MIN, () => true);
-  return worthy.filter((it) => chosen.has(it));
+
+  // A run that never ends has such messages all the time, and its status speaks for them.
+  for (const it of scene.endless ? [] : idle) {
+    const isNew = isUntold(({ words }) => words, it) &&
+      (isUntold(wordingOf, it) || idle.length <= IDLE_REPEATS_MAX);
+    if (chosen.size < MILESTONES_MAX && isNew) chosen.add(it);
+  }
+  return all.filter((it) => chosen.has(it));
 }

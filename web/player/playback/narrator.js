@@ -145,7 +145,7 @@ function describeVerdict(run, { words, event }) {
     return { kind: "verdict", words: `✓ ${word("won")} ${words.replace(/^[✕●✓] /, "")}`, event };
   }
   const isPaused = run.told() ? !run.isMoving && !run.isOver() : run.canGoOn();
-  const note = isPaused ? word("stops_here") : undefined;
+  const note = isPaused ? word("stops_at_result") : undefined;
   // A goal may be something bad that can happen, so it gets no ✓.
   return { kind: "verdict", words: words.replace("● ", ""), event, note };
 }

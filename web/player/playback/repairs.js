@@ -52,7 +52,15 @@ const hasTickAfter = ({ events }, time) =>
  * Whether a run would succeed after these repairs, and after a client has asked again if one can.
  * @type {(scene: Scene, run: PlayedRun, time: number, repairs: Move[]) => boolean}
  */
-function wouldSucceed(scene, { seed, clicks, played }, time, repairs) {
+function wouldSucceed(scene, run, time, repairs) {
+  const trial = tryRepairs(scene, run, time, repairs);
+  const conclusion = conclusionAt(scene, trial.at(Infinity));
+  if (conclusion?.isFinal) return saysSuccess(conclusion.words);
+  return hasTickAfter(trial, time) || !trial.limit;
+}
+
+/** @type {(scene: Scene, run: PlayedRun, time: number, repairs: Move[]) => Timeline} */
+function tryRepairs(scene, { seed, clicks, played }, time, repairs) {
   const [client] = listWaitingClients(scene, played, time);
   /** @type {Click[]} */
   const added = repairs.map((move) => ({ ...move, at: time + 1 }));
@@ -63,9 +71,20 @@ function wouldSucceed(scene, { seed, clicks, played }, time, repairs) {
   const trial = !added.length ? played
     : playRun(unchecked, seed, [...clicks, ...added], time, played, clicks.length);
   trial.advance(Infinity, WORK_MAX);
-  const conclusion = conclusionAt(scene, trial.at(Infinity));
-  if (conclusion?.isFinal) return saysSuccess(conclusion.words);
-  return hasTickAfter(trial, time) || !trial.limit;
+  return trial;
+}
+
+/**
+ * Asks for a repair after which a judge would report success, in a run that no judge speaks of.
+ * @type {(scene: Scene, run: PlayedRun, time: number) => string | undefined}
+ */
+export function askForDecisiveRepair(scene, run, time) {
+  const helpful = listRepairs(scene, run.played, time).filter((move) => {
+    const end = tryRepairs(scene, run, time, [move]).at(Infinity);
+    return saysSuccess(conclusionAt(scene, end)?.words ?? "");
+  });
+  const who = nameOneOf(helpful.map((move) => actorOf(scene, move)));
+  return who ? fill(word("waits_for_repair"), { who }) : undefined;
 }
 
 /**

@@ -220,7 +220,10 @@ function placeSigns(scene, moment, ready, { isNew, hasEnded }) {
   const working = awaited.filter((me) => !timesOut(me));
   const candidates = working.some(isNew) ? working : awaited;
 
-  const ranked = candidates.length === 1 ? candidates : sortByNews(candidates, moment);
+  // Only the forward button can click a hidden actor, so it leads only if nobody else can.
+  const shown = candidates.filter((me) => !scene.hidden.includes(me.role));
+  const leaders = shown.some(isNew) ? shown : candidates;
+  const ranked = leaders.length === 1 ? leaders : sortByNews(leaders, moment);
   const lead = hasLead ? ranked.find(isNew) : undefined;
   if (isFew) return { lead, signed: candidates.filter(isNew) };
   return { lead, signed: lead ? [lead] : [] };

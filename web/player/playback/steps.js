@@ -24,6 +24,7 @@
  * @property {Sentence[]} sentences its own, and then those up to the next step
  */
 import { fill, word } from "../../words.js";
+import { show } from "../simulation/evaluate.js";
 import { hasId } from "../simulation/moves.js";
 import { capitalized, sentenceOf, textOf, unticked } from "../simulation/story.js";
 import { endOf, isTold, storyOf } from "../simulation/story_timing.js";
@@ -62,7 +63,12 @@ function hasCaused(click, { at, what, me, envelope }) {
 function describeClick(scene, event) {
   const { me, envelope } = event;
   if (!envelope) {
-    const action = `${me.rules[event.rule ?? -1]?.trigger.Action?.name}`.replaceAll("_", " ");
+    const { name, begins } = me.rules[event.rule ?? -1]?.trigger.Action ?? {};
+    const action = `${name}`.replaceAll("_", " ");
+    if (begins !== undefined) {
+      const parts = { who: me.name, name: action, value: show(event.locals?.[0] ?? null) };
+      return capitalized(fill(word("starts_with"), parts));
+    }
     const runs = `${me.name} ${fill(word("step_runs"), { action })}.`;
     return sentenceOf(scene, event) || capitalized(runs);
   }
@@ -78,8 +84,12 @@ function describeClick(scene, event) {
  */
 function tellClick(scene, { verdict }, clicked, results) {
   const [event] = clicked;
-  const all = clicked.map((it) => describeClick(scene, it)).join(" ");
-  const words = countWords(all) > WORDS_MAX ? describeClick(scene, event) : all;
+  /** @param {Happening} it */
+  const describe = (it) =>
+    results.find((result) => result.isIdle && result.event === it)?.words ??
+      describeClick(scene, it);
+  const all = clicked.map(describe).join(" ");
+  const words = countWords(all) > WORDS_MAX ? describe(event) : all;
   /** @type {Sentence} */
   const first = { at: event.at, kind: "click", words, event };
 
@@ -114,7 +124,8 @@ function stepsBetween(scene, played, clicks, from, to) {
   // One click is one step, unless actors act by themselves.
   const isOneStep = clicked.length > 0 && scene.drive !== "auto";
   // If its messages cause no others, one sentence can say what it does and what comes of it.
-  const isShort = isOneStep && events.every(({ at, sent }) => at === from || !sent.length);
+  const isShort = isOneStep && events.every(({ at, sent }) => at === from || !sent.length) &&
+    !all.some(({ isIdle, event }) => isIdle && event.at > from);
   const atOnce = all.filter(({ event }) => isShort || (clicked.length && event.at === from));
   const opening = clicked.length ? tellClick(scene, played, clicked, atOnce) : [];
   const sentences = comment(scene, played, opening, all.slice(atOnce.length));

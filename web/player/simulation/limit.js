@@ -2,11 +2,11 @@
  * Finds out whether a run has ended only because of a limit in its protocol, like
  * crates/simulation/src/limit.rs.
  *
- * @import { Scene, Timeline, Trigger } from "../types.js"
+ * @import { Happening, Scene, Timeline, Trigger } from "../types.js"
  */
 import { fill, word } from "../../words.js";
-import { attempt } from "./evaluate.js";
-import { isByHand, nextActivity } from "./world.js";
+import { attempt, same } from "./evaluate.js";
+import { apply, isByHand, nextActivity } from "./world.js";
 
 /**
  * A sentence about the limit that keeps a run from continuing, for a run that has come to rest or
@@ -33,4 +33,18 @@ export function limitReached(scene, { events, world }, from = Infinity) {
     goesOn(limits.map(({ name, value: n }, at) =>
       ({ name, value: at > nth || !n ? n : 2 * n + 1 }))));
   return reached ? fill(word("limit_reached"), { limit: reached.name, n: reached.value }) : "";
+}
+
+/**
+ * Whether a message has had no effect only because its receiver has reached a limit.
+ * @type {(scene: Scene, event: Happening) => boolean}
+ */
+export function isOverLimit(scene, { what, me, envelope, lost, sent, rule, before, world }) {
+  const isIdle = what === "deliver" && !lost && !sent.length &&
+    same(before.actors[me.id].registers, world.actors[me.id].registers);
+  if (!isIdle || !scene.limits.length) return false;
+
+  const limits = scene.limits.map(({ name, value: n }) => ({ name, value: n && 2 * n + 1 }));
+  return attempt(() => apply({ ...scene, limits }, before, what, me, envelope)?.rule !== rule,
+    () => false);
 }

@@ -10,7 +10,7 @@ import { attempt, chosen, same } from "./evaluate.js";
 import { doesOf, offered } from "./faults.js";
 import { textOf } from "./story.js";
 import { activityOnClick, clickOptions, heldIn, isImmediate, isQuiet } from "./timeline.js";
-import { apply, CHANGES, enabled, isBeginning, isTimed } from "./world.js";
+import { apply, CHANGES, enabled, isBeginning, isByHand, isTimed } from "./world.js";
 
 /** The most choices of one action that each repeat its name in a menu. */
 const UNGROUPED_MAX = 4;
@@ -104,7 +104,8 @@ export function momentOfClick(scene, moment, me) {
   const coming = [...moment.flying].filter(({ to }) => to === me);
   if (!coming.length || scene.drive === "network") return moment;
   const [first] = doable(scene, moment, me);
-  if (first && (scene.drive === "auto" || canAct(scene, moment, me))) return moment;
+  const isTaken = first && !hasCrashSign(scene, me, [first]);
+  if (isTaken && (scene.drive === "auto" || canAct(scene, moment, me))) return moment;
 
   const held = heldIn(moment.past);
   const later = { ...moment, flying: new Set(moment.flying) };
@@ -143,6 +144,17 @@ export function clickOf({ drive, homework }, [one, other]) {
   const isCareful = drive === "step" || !!homework;
   const isChosen = other || one === "do" || (isCareful && /kill|isolate/.test(one));
   return one !== "act" && isChosen ? "menu" : one;
+}
+
+/**
+ * Whether an actor is crashed by a sign of its own. A click on an actor that has actions by hand is
+ * meant for those, so it must not crash the actor if it comes a moment too early or too late.
+ * @type {(scene: Scene, me: Actor, all: Act[]) => boolean}
+ */
+export function hasCrashSign(scene, me, all) {
+  const others = all.filter((what) => what !== "act");
+  const actsByHand = me.rules.some(({ trigger }) => isByHand(trigger) && !isBeginning(trigger));
+  return actsByHand && /^(kill|isolate)$/.test(`${clickOf(scene, others)}`);
 }
 
 /**

@@ -1,7 +1,7 @@
 /**
  * Turns events into sentences, like crates/story/src/sentences.rs does for the demo.
  *
- * @import { Envelope, Happening, Scene, Told, Verdict } from "../types.js"
+ * @import { Actor, Envelope, Happening, Scene, Told, Verdict } from "../types.js"
  */
 import { fill, word } from "../../words.js";
 import { show, withDashes } from "./evaluate.js";
@@ -17,11 +17,12 @@ export const LISTED_MAX = 2000;
 const LETTERS_MAX = 32;
 
 /**
- * Capitalizes the first letter of each sentence, even if a sign precedes it.
+ * Capitalizes the first letter of each sentence, even if a sign precedes it. A name of one letter
+ * stays as it is.
  * @param {string} sentences
  */
 export const capitalized = (sentences) =>
-  sentences.replace(/(^|\. )(\W )?./g, (start) => start.toUpperCase());
+  sentences.replace(/(^|\. )(\W )?(?![b-z] )./g, (start) => start.toUpperCase());
 
 /**
  * A text about a run. Once a claim does not hold, nothing gets a ✓ any more.
@@ -70,16 +71,36 @@ export function sentenceOf(scene, event) {
     if (isAtCrashed) words = word("lost_at_crashed");
     if (cut) words = word("lost_at_cut_off");
 
-    const to = me.name;
+    const to = nameInSentence(scene, me);
     const message = envelope &&
       (envelope.shown || scene.program.messages[envelope.name].replaceAll("_", " "));
-    const from = envelope?.from.name || "";
+    const from = envelope ? nameInSentence(scene, envelope.from) : "";
     const path = isAtCrashed ? word("message") : word("message_between");
     const on = message ? fill(path, { message, from, to }) : "";
-    words = fill(words, { who: cut?.name || to, message: on });
+    words = fill(words, { who: cut ? nameInSentence(scene, cut) : to, message: on });
   }
 
   return capitalized(words);
+}
+
+/**
+ * The sentence for a message that has arrived without any effect, if its rule has none.
+ * @type {(scene: Scene, event: Happening, envelope: Envelope) => string}
+ */
+export function describeIdleArrival(scene, { me, rule }, { name, shown, from }) {
+  const text = shown || scene.program.messages[name].replaceAll("_", " ");
+  const message = fill(word("message"), { message: text, from: nameInSentence(scene, from) });
+  const words = rule === undefined ? word("ignores") : word("changes_nothing");
+  return capitalized(fill(words, { who: nameInSentence(scene, me), message }));
+}
+
+/**
+ * `server 2`, or `the coordinator` for the only actor of a common role.
+ * @type {(scene: Scene, me: Actor) => string}
+ */
+export function nameInSentence({ roles }, { name, role }) {
+  const isCommon = word("common_roles").split(" ").includes(name) && !roles[role].called;
+  return isCommon ? fill(word("sole_actor"), { role: name }) : name;
 }
 
 /**

@@ -54,11 +54,14 @@ export function isRefusal(scene, event) {
   return saysFailure(said) && (sent.length > 0 || Number(traceOf(scene, event)?.tried.length) > 1);
 }
 
+/** Whether a message has neither changed its receiver nor got a reply. @param {Happening} event */
+export const hasNoEffect = (event) =>
+  !!event.envelope && !event.sent.length && !event.resets.length
+    && !event.me.registers.some((_, at) => changes(event, at));
+
 /** Whether a beat points out a message that has no effect. @type {typeof isNamed} */
 export const isPointedlyIgnored = (beat, event) =>
-  !!event.envelope && !event.sent.length && !event.resets.length
-    && !event.me.registers.some((_, at) => changes(event, at))
-    && (isNamed(beat, event) || beat.look.includes(event.me.id));
+  hasNoEffect(event) && (isNamed(beat, event) || beat.look.includes(event.me.id));
 
 /**
  * The condition that has decided which way a rule went. A rule that failed at a later guard was the

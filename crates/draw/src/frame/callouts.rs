@@ -63,7 +63,13 @@ impl Placer<'_> {
         let mut lines = targets.bracket.unwrap_or_default();
         if let Some(CalloutPlace { plate, pointed_at }) = place {
             for target in pointed_at {
-                let pointer = pointer_ends(plate.area, target, self.font_size).to_vec();
+                let [start, end] = pointer_ends(plate.area, target, self.font_size);
+                // Without a border between them, a level pointer would read as a minus, and the
+                // words as a part of the value beside them.
+                if (end.x - start.x).abs() > (end.y - start.y).abs() {
+                    group = group.set("class", format!("{} sideways", tone.class()));
+                }
+                let pointer = vec![start, end];
                 self.occupied.add_line(pointer.clone());
                 lines.push(pointer);
             }

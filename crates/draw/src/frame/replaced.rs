@@ -132,7 +132,7 @@ impl Placer<'_> {
     }
 
     /// Draws the short line from an old value to the new one. From the left, where the shape and
-    /// the name are in the way, it ends at the card.
+    /// the name are in the way, it ends at the card. It is dotted, so as not to look like a minus.
     fn draw_tie(&self, actor: Actor, value: Rect, plate: Rect) -> Path {
         let card = self.layout.actor_rect_without_bubble(actor);
         let target = if plate.right() <= card.left() {
@@ -145,6 +145,8 @@ impl Placer<'_> {
             .set("d", polyline::path_data(&[start, target.nearest_to(start)]))
             .set("stroke", "gray")
             .set("stroke-width", TIE_WIDTH)
+            .set("stroke-linecap", "round")
+            .set("stroke-dasharray", "0 5")
     }
 
     /// Finds a place that is level with the new value, or below a card that has no other.

@@ -1,7 +1,7 @@
 //! Turns a partition into a wall between its two sides, like `web/player/draw/wall.js`.
 //!
-//! The wall is as far from the nearest actor on one side as from that on the other. So it winds
-//! between the two groups wherever they stand, and crosses no actor.
+//! The wall is as far from the nearest actor or wire of one side as from that of the other. So it
+//! winds between the two groups wherever they stand, and crosses no actor and no link that works.
 //!
 //! It is traced by marching squares. The difference between the two distances, called the balance,
 //! is sampled on a grid. Where its sign changes along the edge of a cell, linear interpolation
@@ -35,6 +35,8 @@ const OVERHANG_PERCENT: Percent = Percent(150);
 const ITEM_GAP: i32 = 3;
 /// The gap between its label and other things.
 const LABEL_GAP: i32 = 2;
+/// The number of parts into which a wire is divided, to keep the wall away from it.
+const WIRE_SAMPLES: i32 = 16;
 /// The number of steps in which a message's line is followed to find the wall.
 const CUT_STEPS: i32 = 50;
 
@@ -57,7 +59,8 @@ pub(crate) fn cut_at_wall(
         return line;
     }
 
-    let is_on_first_side = |percent| balance_at(point_at(&line, percent), partition, layout) < 0;
+    let sides = Sides::new(partition, layout);
+    let is_on_first_side = |percent| sides.balance_at(point_at(&line, percent)) < 0;
     let starts_on_first_side = is_on_first_side(0);
     for step in 1..CUT_STEPS {
         let percent = 100 * step / CUT_STEPS;
@@ -148,11 +151,12 @@ impl Placer<'_> {
         let top = area.top().max(bounds.top());
         let bottom = area.bottom().min(bounds.bottom());
 
+        let sides = Sides::new(partition, self.layout);
         let mut rows = Vec::new();
         for y in grid_lines(top, bottom) {
             let row = grid_lines(left, right).map(|x| WallSample {
                 place: point(x, y),
-                balance: balance_at(point(x, y), partition, self.layout),
+                balance: sides.balance_at(point(x, y)),
             });
             rows.push(row.collect());
         }
@@ -196,17 +200,46 @@ fn grid_lines(from: i32, to: i32) -> impl Iterator<Item = i32> {
     (0..=n_cells).map(move |index| from + (to - from) * index / n_cells)
 }
 
-/// Returns a number that is negative on the first side, zero on the wall, and positive beyond it.
-fn balance_at(place: Point, partition: &Partition, layout: &Layout) -> i32 {
-    let [first, second] = partition;
-    distance_to_nearest(place, first, layout) - distance_to_nearest(place, second, layout)
+/// The areas that belong to each side of a partition: its actors, and points on the wires among them.
+struct Sides([Vec<Rect>; 2]);
+
+impl Sides {
+    fn new(partition: &Partition, layout: &Layout) -> Sides {
+        let [mut first, mut second] = partition.each_ref().map(|side| {
+            let wires = layout.connections().iter();
+            let own = wires.filter(|wire| side.contains(&wire.from) && side.contains(&wire.to));
+            let points = own.flat_map(|wire| {
+                (1..WIRE_SAMPLES).map(|step| point_at(&wire.corners, 100 * step / WIRE_SAMPLES))
+            });
+            points.map(Rect::from_point).collect::<Vec<_>>()
+        });
+
+        // If wires of both sides cross, no wall can pass between them.
+        let gap = layout.font().value_size;
+        if first
+            .iter()
+            .any(|one| second.iter().any(|other| one.gap_to(*other) < gap))
+        {
+            (first, second) = Default::default();
+        }
+        for (areas, actors) in [&mut first, &mut second].into_iter().zip(partition) {
+            areas.extend(actors.iter().map(|actor| layout.whole_rect(*actor)));
+        }
+        Sides([first, second])
+    }
+
+    /// Returns a number that is negative on the first side, zero on the wall, and positive beyond it.
+    fn balance_at(&self, place: Point) -> i32 {
+        let [first, second] = &self.0;
+        distance_to_nearest(place, first) - distance_to_nearest(place, second)
+    }
 }
 
-/// Returns the distance from a point to the nearest of these actors, in [`SUBUNITS`].
-fn distance_to_nearest(place: Point, actors: &[Actor], layout: &Layout) -> i32 {
+/// Returns the distance from a point to the nearest of these areas, in [`SUBUNITS`].
+fn distance_to_nearest(place: Point, areas: &[Rect]) -> i32 {
     let mut nearest = i32::MAX;
-    for &actor in actors {
-        let Point { x, y } = layout.whole_rect(actor).nearest_to(place) - place;
+    for area in areas {
+        let Point { x, y } = area.nearest_to(place) - place;
         nearest = nearest.min(point(SUBUNITS * x, SUBUNITS * y).distance_to(ORIGIN));
     }
     nearest

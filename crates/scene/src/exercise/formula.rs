@@ -90,6 +90,9 @@ impl Template {
 
             let value = formula.evaluate(rules, world, member);
             let mut text = match &value {
+                Ok(set @ Value::Set(_)) => {
+                    format::format_for_sentence(rules.program, rules.cluster, set)
+                }
                 Ok(value) => format::format_value(rules.program, rules.cluster, value),
                 Err(_) => "–".to_string(),
             };

@@ -115,7 +115,9 @@ impl<'a> SequencePainter<'a> {
 
             let [start, end] = self.arrow_ends(arrow);
             let label_centre = self.reserve_label_position(&arrow.label, start, end);
-            labels.push(self.draw_message_label(arrow, label_centre));
+            if !self.only_repeats_its_start(arrow) {
+                labels.push(self.draw_message_label(arrow, label_centre));
+            }
             parts.push(self.draw_arrow_in_flight(arrow, start, label_centre));
             parts.extend(self.draw_finished_arrow(arrow, start, end));
         }
@@ -269,6 +271,16 @@ impl<'a> SequencePainter<'a> {
             balance += (self.lifeline_offset(other) - self.lifeline_offset(mark.actor)).signum();
         }
         balance
+    }
+
+    /// On a phone, a label that repeats the value beside its start would only hide other arrows.
+    fn only_repeats_its_start(&self, arrow: &MessageArrow) -> bool {
+        let is_start = |mark: &&EventMark| {
+            mark.actor == arrow.from && mark.at.is_some() && mark.at == arrow.sent_at
+        };
+        let start = self.diagram.marks.iter().find(is_start);
+        matches!(self.axis.direction, TimeDirection::Down)
+            && start.is_some_and(|mark| mark.changed_values == arrow.label)
     }
 
     fn draw_message_label(&self, arrow: &MessageArrow, centre: Point) -> TimedShape {

@@ -265,24 +265,20 @@ impl Builder<'_> {
         } = self.scale;
         let shape = self.bare_shape();
         let with_tag = shape.border.grown(BORDER_GAP);
-        let height =
-            (texts.size.height.max(2 * self.extent()) + 2 * padding_y).max(with_tag.height);
 
-        // The shape leaves the middle only as far as its tag needs that.
-        let middle = (with_tag.bottom() - height / 2).max(0);
+        // The shape stays in the middle. Its tag has a background, and so may lie on the border. It
+        // must stay nearer to its own card than to the next.
+        let for_tag = 2 * (with_tag.bottom() - BORDER_GAP - self.scale.card_gap / 2);
+        let height = (texts.size.height.max(2 * self.extent()) + 2 * padding_y)
+            .max(with_tag.height)
+            .max(for_tag);
         let beside_tag = self.tag().right() + TAG_PADDING.of(padding_x).max(BORDER_GAP + 1);
         let beside_shape = self.extent() + SHAPE_PADDING.of(padding_x).max(BORDER_GAP + 1);
         let half_width = beside_shape.max(beside_tag);
         let right = half_width + texts.size.width + padding_x;
         Parts {
-            border: Rect::from_corners(
-                point(-half_width, middle - height / 2),
-                point(right, middle + height / 2),
-            ),
-            slots: shift_slots(
-                texts.slots,
-                point(half_width, middle - texts.size.height / 2),
-            ),
+            border: Rect::from_corners(point(-half_width, -height / 2), point(right, height / 2)),
+            slots: shift_slots(texts.slots, point(half_width, -texts.size.height / 2)),
             ..shape
         }
     }
@@ -307,32 +303,29 @@ impl Builder<'_> {
         let extent = self.extent();
         let half_width = texts.size.width.max(2 * extent).max(tag.width) / 2 + padding_x;
         let mut top = -extent - padding_y;
-        let mut texts_top = extent + self.tight_padding_y();
-        let mut middle = 0;
+        let texts_top = extent + self.tight_padding_y();
+        let mut bottom = texts_top + texts.size.height + padding_y;
 
-        // A small picture has no line to spare, so the tag stands beside the shape if it can. The
-        // shape leaves the middle only as far as that needs.
+        // A small picture has no line to spare, so the tag stands beside the shape if it can, even
+        // on the border. On the right, the next card would cover it.
         let is_small = self.scale.font.value_size < MEDIUM.font.value_size;
         let header_right = extent + tag.width + 2 * BORDER_GAP;
         if tag.width > 0 && is_small && BORDER_GAP + extent + header_right <= 2 * half_width {
-            tag.x = extent + BORDER_GAP + tag.width / 2;
+            tag.x = -extent - BORDER_GAP - tag.width / 2;
             tag.y = 0;
-            middle = (header_right - half_width).max(0);
         } else if tag.width > 0 {
-            texts_top = tag.bottom();
+            // It comes last, because “faulty” above “certificate” would be read as one phrase.
+            bottom += tag.bottom() - texts_top;
+            tag.y = bottom - tag.height / 2 - BORDER_GAP;
             if is_crowded(self.scale) {
                 top = -extent - BORDER_GAP - 1;
             }
         }
 
-        let bottom = texts_top + texts.size.height + padding_y;
         Parts {
-            border: Rect::from_corners(
-                point(middle - half_width, top),
-                point(middle + half_width, bottom),
-            ),
+            border: Rect::from_corners(point(-half_width, top), point(half_width, bottom)),
             tag: tag.centre(),
-            slots: shift_slots(texts.slots, point(middle - texts.size.width / 2, texts_top)),
+            slots: shift_slots(texts.slots, point(-texts.size.width / 2, texts_top)),
             headings: Vec::new(),
         }
     }

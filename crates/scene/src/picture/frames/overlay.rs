@@ -16,6 +16,9 @@ use protocol::value::{ActorId, Value};
 use simulation::claims::{condition_holds_in_world, evaluate_per_binding_in_world};
 use simulation::world::{ActorState, Connectivity, Rules, World};
 
+/// The words that somebody holds who has not decided yet. `web/player/draw/blame.js` has the same.
+const UNDECIDED_WORDS: [&str; 3] = ["nothing", "nobody", "undecided"];
+
 /// What a picture of shapes shows on top of its actors.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Overlay {
@@ -135,7 +138,8 @@ impl<'a> OverlayFinder<'a> {
     }
 
     /// A `judge` claim is often false for want of something, which nobody is to blame for. So only
-    /// a disagreement between two counts, and only once no message can settle it any more.
+    /// a disagreement between two counts, and only once both have a value and no message can settle
+    /// it any more.
     fn find_disagreement(&self, world: &World) -> Option<Blame> {
         if !world.flying.is_empty() {
             return None;
@@ -150,11 +154,27 @@ impl<'a> OverlayFinder<'a> {
             if let Some(blame) = self.blame_reads(world, &reads)
                 && blame.is_disagreement
                 && blame.actors.len() == 2
+                && !self.is_somebody_undecided(world, &reads)
             {
                 return Some(blame);
             }
         }
         None
+    }
+
+    /// Whether one of the values that a claim has read stands for none.
+    fn is_somebody_undecided(&self, world: &World, reads: &Reads) -> bool {
+        let is_empty = |value: &Value| match value {
+            Value::Word(word) => {
+                UNDECIDED_WORDS.contains(&&*self.play.program().words[usize::from(*word)])
+            }
+            _ => *value == Value::None,
+        };
+        reads.iter().any(|(actor, registers)| {
+            registers
+                .iter()
+                .any(|id| is_empty(&world.actors[*actor].registers[*id]))
+        })
     }
 
     /// Blames the actors and values that a claim has read, if it has read any.
