@@ -193,3 +193,183 @@ fn what_is_not_shown_as_it_is_meant_gets_a_warning() {
         assert_eq!(messages.matches(expected).count(), 1, "{text}: {messages}");
     }
 }
+
+#[test]
+fn whatever_a_browser_does_not_show_is_left_out() {
+    let in_page = |sheet: &str, body: &str| {
+        format!("<html><head><style>{sheet}</style></head><body><p>Kept</p>{body}</body></html>")
+    };
+    let mut texts = vec![
+        in_page(".a{display:none}", "<span class='b a'>Classified</span>"),
+        in_page(
+            "<!-- p#a, i {/* x */ opacity: 0} -->",
+            "<p id=a>Classified</p>",
+        ),
+        in_page(
+            "p.a{display:none} p{display:block}",
+            "<p class=a>Classified",
+        ),
+        in_page("b{color:#0000}", "<b>Classified</b>"),
+        "<div style='font-size:0'>Classified<p style='font-size:9px'>Kept</p></div>".into(),
+        "<p style='font-size:0'><b style='font-size:2em'>Classified</b></p>Kept".into(),
+        "<p>Kept<span class='notes'><p>Classified</p></span></p>".into(),
+        "<p>Kept<b hidden>a</p><p>Classified</p>".into(),
+    ];
+    for style in [
+        "color: rgba(0, 0, 0, 0)",
+        "color: hsl(0 0% 0% / 0%)",
+        "color: #ffffff00",
+        "-webkit-text-fill-color: transparent",
+        "max-height: 0; overflow: hidden",
+        "width: 0px; overflow-x: clip",
+        "position: absolute; left: -9999px",
+        "clip: rect(0, 0, 0, 0)",
+        "clip-path: inset(50%)",
+        "transform: scale(0)",
+    ] {
+        texts.push(format!("<p>Kept</p><div style='{style}'>Classified</div>"));
+    }
+    for name in [
+        "dialog",
+        "noscript",
+        "title",
+        "div popover",
+        "p class=sr-only",
+    ] {
+        let end = name.split(' ').next().unwrap_or_default();
+        texts.push(format!("<p>Kept</p><{name}>Classified</{end}>"));
+    }
+
+    for text in texts {
+        let (page, messages) = build_slide("A", &text);
+        assert!(
+            page.contains("Kept") && !page.contains("Classified"),
+            "{text}"
+        );
+        assert!(messages.contains("left out"), "{text}");
+    }
+}
+
+#[test]
+fn what_only_seems_hidden_stays() {
+    for text in [
+        "<p style='color: rgb(0, 0, 0)'>Kept</p>",
+        "<p style='color: #ff0000; height: 0'>Kept</p>",
+        "<div style='height:0; padding-bottom:56%; overflow:hidden'>Kept</div>",
+        "<html><head><style>p{display:none} p.a{display:block}</style></head>\
+         <body><p class=a>Kept</p></body></html>",
+        "<html><head><style>@media print {p{display:none}} .a i{opacity:0}</style></head>\
+         <body><p>Kept</p></body></html>",
+        "Kept between <title> and </title>",
+    ] {
+        let (page, messages) = build_slide("A", text);
+        assert!(
+            page.contains("Kept") && messages.is_empty(),
+            "{text}: {messages}"
+        );
+    }
+}
+
+#[test]
+fn a_style_sheet_that_may_hide_something_gets_a_warning() {
+    for sheet in [
+        "div > p:not(.b){display:none}",
+        "@media (min-width: 9px){p{display:none}}",
+    ] {
+        let text = format!("<html><head><style>{sheet}</style></head><body><p>a</p></body></html>");
+        let (_, messages) = build_slide("A", &text);
+        assert!(messages.contains("style sheet may hide"), "{sheet}");
+    }
+}
+
+#[test]
+fn the_visible_cells_of_a_table_stay_under_their_headings() {
+    let header = "<tr><th>a<th>b<th>c";
+    for (columns, rows, expected) in [
+        ("", "<tr><td>1<td style='opacity:0'>X<td>3", "1||3"),
+        (
+            "",
+            "<tr><td style='color:transparent' colspan=2>X<td>3",
+            "||3",
+        ),
+        ("", "<tr><td>1<td class=invisible>X<td>3", "1||3"),
+        ("", "<tr><td>1<td hidden>X<td>2<td>3", "1|2|3"),
+        (
+            "",
+            "<tr><td rowspan=2>0<td>0<tr hidden><td>X<tr><td>1<td>2<td>3",
+            "1|2|3",
+        ),
+        ("", "<tr hidden><td rowspan=2>X<td>X<tr><td>2<td>3", "|2|3"),
+        (
+            "<col><col style='display:none'>",
+            "<tr><td>1<td>X<td>3",
+            "1|3",
+        ),
+        (
+            "<col span=2 style='visibility:collapse'>",
+            "<tr><td>X<td>X<td>3",
+            "3",
+        ),
+        (
+            "<colgroup hidden><col><colgroup span=2>",
+            "<tr><td>X<td>2<td>3",
+            "2|3",
+        ),
+        ("<col hidden>", "<tr><td colspan=2>2<td>3", "2|3"),
+        (
+            "<col hidden>",
+            "<tr><td rowspan=2>X<td>0<tr><td>2<td>3",
+            "2|3",
+        ),
+    ] {
+        let text = format!("<table>{columns}{header}{rows}</table>").replace('X', "Classified");
+        let (page, messages) = build_slide("A", &text);
+        let last_row = format!(
+            "<tr><td>{}</td></tr></tbody>",
+            expected.replace('|', "</td><td>")
+        );
+        assert!(
+            page.contains(&last_row) && !page.contains("Classified"),
+            "{text}"
+        );
+        assert!(messages.contains("left out"), "{text}");
+    }
+}
+
+#[test]
+fn prices_are_no_formula() {
+    for text in [
+        "- It cost $2k\n- Keys job:\\*:lock cost $5",
+        r"It cost $2k for job:\*:lock, and $5 for {more}, or $6",
+    ] {
+        let (page, messages) = build_slide("A", text);
+        assert!(
+            page.contains("$2k") && messages.is_empty(),
+            "{text}: {messages}"
+        );
+    }
+}
+
+#[test]
+fn sixteen_lists_or_quotations_may_be_inside_each_other() {
+    let lists = |depth| String::from_iter((0..depth).map(|n| format!("{}- a\n", "  ".repeat(n))));
+    let quotations = |depth| format!("{}a", "> ".repeat(depth));
+    for (depth, is_valid) in [(16, true), (17, false)] {
+        for text in [lists(depth), quotations(depth)] {
+            let table = format!("title\tsubtitle\nA\t\"{text}\"\n");
+            let (site, messages) = try_build(&make_inputs(table.as_bytes(), ""));
+            assert_eq!(site.is_some(), is_valid, "{text}: {messages}");
+        }
+    }
+}
+
+#[test]
+fn a_host_is_told_the_encoding_and_to_leave_addresses_alone() {
+    let (plain, _) = build_slide("A", "At 5 @ noon");
+    assert!(plain.starts_with("\u{feff}<!doctype html>") && !plain.contains("email_off"));
+    let (page, _) = build_slide("A", "Write to ada@example.org");
+    let (_, protected) = page
+        .split_once("<!--email_off-->")
+        .expect("it has an address");
+    assert!(protected.contains("ada@example.org") && protected.ends_with("<!--/email_off-->"));
+}

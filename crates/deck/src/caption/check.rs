@@ -20,8 +20,8 @@ const NESTING_DEPTH_MAX: usize = 16;
 /// Checks the Markdown events of one text, in their order.
 #[derive(Default)]
 pub(crate) struct Checker {
-    /// The number of Markdown elements that are currently open.
-    pub depth: usize,
+    /// The Markdown elements that are currently open.
+    pub open_elements: Vec<TagEnd>,
     /// The inline HTML tags that are currently open, with their ranges.
     open_tags: Vec<(&'static str, Range<usize>)>,
     /// The offset of the last `$` that the parser has left as plain text.
@@ -93,9 +93,13 @@ impl Checker {
         range: Range<usize>,
     ) {
         match event {
-            Event::Start(_) => self.depth += 1,
-            Event::End(_) => self.depth -= 1,
+            Event::Start(tag) => self.open_elements.push(tag.to_end()),
+            Event::End(_) => drop(self.open_elements.pop()),
             _ => {}
+        }
+        // A formula cannot go on in another block.
+        if let Event::End(TagEnd::Item | TagEnd::TableCell) | Event::Start(Tag::Item) = event {
+            self.unparsed_dollar = None;
         }
 
         match event {
@@ -160,7 +164,16 @@ impl Checker {
 
     /// Returns whether the elements that are open are few enough, and reports it if not.
     pub fn check_nesting(&self, input: &mut Input<'_>, range: Range<usize>) -> bool {
-        let is_allowed = self.depth + self.open_tags.len() <= NESTING_DEPTH_MAX;
+        // The others, such as items and paragraphs, cannot be inside each other without these.
+        let is_counted = |element: &&TagEnd| {
+            use TagEnd::{Item, Paragraph, Table, TableCell, TableHead, TableRow};
+            !matches!(
+                element,
+                Item | Paragraph | Table | TableCell | TableHead | TableRow
+            )
+        };
+        let depth = self.open_elements.iter().filter(is_counted).count() + self.open_tags.len();
+        let is_allowed = depth <= NESTING_DEPTH_MAX;
         if !is_allowed {
             let message = format!("more than {NESTING_DEPTH_MAX} nested lists, quotes or spans");
             input.report_error(range, message, "reduce the nesting");
@@ -237,7 +250,7 @@ impl Checker {
         let is_indented =
             below.starts_with(if opens_block { "  " } else { "    " }) || below.starts_with('\t');
         // At depth 1, only a paragraph is open.
-        let is_on_slide = self.depth == 1 && input.kind == TextKind::SlideText;
+        let is_on_slide = self.open_elements.len() == 1 && input.kind == TextKind::SlideText;
         if is_indented && is_on_slide && !self.has_warned_about_lines {
             self.has_warned_about_lines = true;
             let start = input.text.len() - below.len();
@@ -285,7 +298,11 @@ impl Checker {
         };
 
         // Without a sign of LaTeX between them, two dollar signs are probably just prices.
-        if text[start..range.start].contains(['\\', '{', '^']) {
+        let (between, rest) = (&text[start..range.start], &text[range.end..]);
+        let is_command = |after: &str| after.starts_with(char::is_alphabetic);
+        let has_latex = between.contains(['{', '^']) || between.split('\\').skip(1).any(is_command);
+        // No formula ends before a digit, as in `$2 for C:\temp, $5 for more`.
+        if has_latex && !rest.starts_with(|sign: char| sign.is_ascii_digit()) {
             self.unparsed_dollar = None;
             let help = "leave no space just inside the `$` signs, and close every `{`; \
                         for a dollar sign, write `\\$`";

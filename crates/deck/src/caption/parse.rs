@@ -102,9 +102,9 @@ impl<'a> TextParser<'a> {
 
     /// Adds invalid markup as it is written.
     fn add_literally(&mut self, event: &Event<'_>, range: Range<usize>) {
-        if let Event::Start(_) = event {
-            // Its contents stay literal too. Consuming them decrements the depth.
-            self.checker.depth += 1;
+        if let Event::Start(tag) = event {
+            // Its contents stay literal too. Consuming them closes the element.
+            self.checker.open_elements.push(tag.to_end());
             self.consume_element_text();
         }
         check::warn_about_other_tools_markup(&mut self.input, range.clone());
@@ -282,7 +282,8 @@ impl<'a> TextParser<'a> {
             title: &markers::restore_source(title),
             range,
             // At depth 1, only its paragraph is open.
-            is_on_slide: self.input.kind == TextKind::SlideText && self.checker.depth == 1,
+            is_on_slide: self.input.kind == TextKind::SlideText
+                && self.checker.open_elements.len() == 1,
         };
         if raw.name.to_lowercase().ends_with(".mmd") {
             self.skipped_until = diagrams::place_file(&mut self.input, &raw, &mut self.tree);
@@ -317,7 +318,7 @@ impl<'a> TextParser<'a> {
 
     /// Consumes the rest of the element that has just begun, and returns its text.
     fn consume_element_text(&mut self) -> String {
-        self.checker.depth -= 1;
+        self.checker.open_elements.pop();
         let mut text = String::new();
         let mut depth = 1;
         for (event, range) in &mut self.events {

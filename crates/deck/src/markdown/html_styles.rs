@@ -2,8 +2,6 @@
 
 use crate::markdown::html_tags::{FoundTag, decode_entities};
 
-/// The classes with which CSS frameworks hide an element.
-const INVISIBLE_CLASSES: [&str; 5] = ["d-none", "hide", "invisible", "is-hidden", "is-invisible"];
 /// Characters, and what the font Symbol shows for them.
 const SYMBOL_FONT: [(&str, &str); 3] = [
     ("abcdefghijklmnopqrstuvwxyz", "αβχδεφγηιϕκλμνοπθρστυϖωξψζ"),
@@ -13,41 +11,6 @@ const SYMBOL_FONT: [(&str, &str); 3] = [
         "′≤∞↔←→≥×∝∂•÷≠≡≈∅∩∪⊂⊆∈∉∇∏√¬∧∨⇔⇐⇒∑∫",
     ),
 ];
-
-/// Whether an element's text cannot be seen. `inner` are the tags in it.
-pub(crate) fn is_invisible(tag: &FoundTag, inner: &[FoundTag]) -> bool {
-    let is_zero = |value: String| {
-        let number = value.trim_end_matches(|sign: char| sign.is_alphabetic() || sign == '%');
-        number.parse() == Ok(0.0_f32)
-    };
-    // Emails set no size on a wrapper, and a real one on the text in it.
-    let is_inherited = |property| {
-        let mut values = inner.iter().filter_map(|inner| inner.style(property));
-        tag.name != "img" && values.all(|value| value == "transparent" || is_zero(value))
-    };
-    let shows_background = tag.has_style("background-clip", "text")
-        || tag.has_style("-webkit-background-clip", "text");
-    // `d-none d-md-block` is only hidden on phones.
-    let shows_if_wide = |class: &str| {
-        let widths = ["d-sm-", "d-md-", "d-lg-", "d-xl-"];
-        widths.iter().any(|width| class.starts_with(width)) && !class.ends_with("none")
-    };
-    let has_class = tag
-        .classes()
-        .any(|class| INVISIBLE_CLASSES.contains(&class));
-
-    // Word shows a reviewer's comment in the margin, but copies it with the text.
-    let is_comment = tag
-        .style("mso-element")
-        .is_some_and(|kind| kind.starts_with("comment"))
-        || tag.classes().any(|class| class.starts_with("MsoComment"));
-
-    is_comment
-        || (has_class && !tag.classes().any(shows_if_wide))
-        || tag.style("opacity").is_some_and(is_zero)
-        || (tag.style("font-size").is_some_and(is_zero) && is_inherited("font-size"))
-        || (tag.has_style("color", "transparent") && !shows_background && is_inherited("color"))
-}
 
 /// Returns the names of the inline elements that say what a tag's style says.
 pub(crate) fn elements_for_style(tag: &FoundTag) -> impl Iterator<Item = &'static str> {

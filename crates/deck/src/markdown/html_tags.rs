@@ -4,10 +4,10 @@
 
 use crate::markdown::expand_line_ending_br_tags;
 use cssparser::{Delimiter, ParseError, ToCss};
-use html5ever::Attribute;
 use html5ever::tokenizer::{
     BufferQueue, TagKind, Token, TokenSink, TokenSinkResult, Tokenizer, TokenizerOpts,
 };
+use html5ever::{Attribute, QualName, local_name, ns};
 use pulldown_cmark::{CodeBlockKind, Event, Options, Parser, Tag, TagEnd};
 use std::cell::RefCell;
 use std::collections::BTreeMap;
@@ -64,11 +64,25 @@ impl FoundTag {
     pub fn style(&self, property: &str) -> Option<String> {
         let mut last = None;
         self.for_each_style_value(property, |value| {
-            let words = std::iter::from_fn(|| Some(value.next().ok()?.to_css_string()));
+            let words = std::iter::from_fn(|| read_word(value));
             let words: Vec<_> = words.take_while(|word| word != "!").collect();
             last = Some(words.join(" ").to_lowercase());
         });
         last
+    }
+
+    /// Returns a copy with another style.
+    pub fn with_style(&self, style: &str) -> FoundTag {
+        let style = Attribute {
+            name: QualName::new(None, ns!(), local_name!("style")),
+            value: style.into(),
+        };
+        FoundTag {
+            name: self.name.clone(),
+            // Of two attributes with one name, the first counts.
+            attributes: [&[style], &self.attributes[..]].concat(),
+            ..FoundTag::default()
+        }
     }
 
     /// Calls `visit` for each declaration of a property, with a parser for what follows the colon.
@@ -120,6 +134,20 @@ impl FoundTag {
             _ => None,
         }
     }
+}
+
+/// Reads the next word of a style's value. A function is one word, with its arguments.
+fn read_word(value: &mut cssparser::Parser<'_>) -> Option<String> {
+    let token = value.next().ok()?.clone();
+    if !matches!(token, cssparser::Token::Function(_)) {
+        return Some(token.to_css_string());
+    }
+    let arguments = value.parse_nested_block(|block| {
+        let start = block.position();
+        while block.next().is_ok() {}
+        Ok::<_, ParseError<()>>(block.slice_from(start))
+    });
+    Some(format!("{}{})", token.to_css_string(), arguments.ok()?))
 }
 
 /// Returns the tags of a cell in order, except those in code and formulas.

@@ -10,6 +10,9 @@ use std::cell::{Ref, RefCell};
 /// The index of the document itself.
 pub(crate) const ROOT: usize = 0;
 
+/// The attribute in which a start tag has its index among those of its cell.
+pub(crate) const SOURCE_ATTRIBUTE: &str = "data-synod-source";
+
 /// An element or a text. Nodes refer to each other by their indices.
 #[derive(Default)]
 pub(crate) struct HtmlNode {
@@ -18,8 +21,31 @@ pub(crate) struct HtmlNode {
     /// Empty in an element.
     pub text: String,
     pub children: Vec<usize>,
+    /// The index of the tag that has begun it, unless the parser has supplied it.
+    pub source: Option<usize>,
+    pub mark: Mark,
     parent: Option<usize>,
     name: Option<QualName>,
+}
+
+/// What [`prune`] does with a node. Until then it stays, because a hidden row or column still
+/// decides where other cells are.
+#[derive(Clone, Copy, Default, PartialEq, Eq)]
+pub(crate) enum Mark {
+    #[default]
+    Kept,
+    Removed,
+}
+
+impl HtmlNode {
+    pub fn from_tag(tag: FoundTag) -> HtmlNode {
+        let source = tag.attribute(SOURCE_ATTRIBUTE);
+        HtmlNode {
+            source: source.and_then(|index| index.parse().ok()),
+            tag,
+            ..HtmlNode::default()
+        }
+    }
 }
 
 /// Parses the content of a page's body.
@@ -41,6 +67,46 @@ pub(crate) fn collect_text(nodes: &[HtmlNode], node: &HtmlNode) -> String {
         pending.extend(node.children.iter().rev().map(|child| &nodes[*child]));
     }
     text
+}
+
+/// Lists a node and all that are in it.
+pub(crate) fn list_descendants(nodes: &[HtmlNode], node: usize) -> Vec<usize> {
+    let mut found = vec![node];
+    let mut n_visited = 0;
+    while let Some(&next) = found.get(n_visited) {
+        found.extend(&nodes[next].children);
+        n_visited += 1;
+    }
+    found
+}
+
+/// Returns for each node whether it or a node in it passes a test.
+pub(crate) fn find_ancestors(nodes: &[HtmlNode], test: impl Fn(usize) -> bool) -> Vec<bool> {
+    let mut is_found = vec![false; nodes.len()];
+    // In this order, children come before their parents.
+    for node in list_descendants(nodes, ROOT).into_iter().rev() {
+        is_found[node] = test(node) || nodes[node].children.iter().any(|child| is_found[*child]);
+    }
+    is_found
+}
+
+/// Takes the nodes that are marked as removed out of the tree, and joins the texts around them.
+pub(crate) fn prune(nodes: &mut [HtmlNode]) {
+    for parent in list_descendants(nodes, ROOT) {
+        let mut kept: Vec<usize> = Vec::new();
+        for child in std::mem::take(&mut nodes[parent].children) {
+            let is_text = |node: &usize| nodes[*node].tag.name.is_empty();
+            match kept.last().copied().filter(is_text) {
+                _ if nodes[child].mark == Mark::Removed => {}
+                Some(previous) if is_text(&child) => {
+                    let text = std::mem::take(&mut nodes[child].text);
+                    nodes[previous].text += &text;
+                }
+                _ => kept.push(child),
+            }
+        }
+        nodes[parent].children = kept;
+    }
 }
 
 struct Nodes(RefCell<Vec<HtmlNode>>);
@@ -105,9 +171,8 @@ impl TreeSink for Nodes {
             ..FoundTag::default()
         };
         self.add(HtmlNode {
-            tag,
             name: Some(name),
-            ..HtmlNode::default()
+            ..HtmlNode::from_tag(tag)
         })
     }
 

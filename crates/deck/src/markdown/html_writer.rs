@@ -22,8 +22,6 @@ pub(crate) const LITERAL_BRACKET: &str = "<\u{2}";
 const DEPTH_MAX: usize = 100;
 /// Lists that are nested more deeply are indented no further, so that the result stays small.
 const LIST_DEPTH_MAX: usize = 8;
-/// For the same reason, merged cells reach no further than this column.
-const MERGED_COLUMNS_MAX: usize = 32;
 
 /// What becomes of blocks and lines.
 #[derive(Clone, Copy, Default)]
@@ -425,68 +423,29 @@ impl<'a> Writer<'a> {
             if part.tag.name == "caption" {
                 self.write_element(part);
             } else {
-                rows.extend(self.place_cells(part));
+                rows.extend(self.children(part).filter(|row| !row.children.is_empty()));
             }
         }
-        let n_columns = rows.iter().map(Vec::len).max().unwrap_or(0);
+        let n_columns = rows.iter().map(|row| row.children.len()).max().unwrap_or(0);
 
         self.context.is_in_table = true;
         self.context.joins_lines = !self.options.breaks_lines_with_tags;
-        for (index, mut row) in rows.into_iter().enumerate() {
+        for (index, row) in rows.into_iter().enumerate() {
             // In Markdown, the first row is the header. It decides the width, and needs a rule.
             let is_header = index == 0;
-            if is_header {
-                row.resize(n_columns, None);
-            }
             self.write_boundary(if is_header { "\n\n| " } else { "\n| " });
-            for cell in row {
-                if let Some(cell) = cell {
-                    self.write_block_content(cell);
-                }
+            for cell in self.children(row) {
+                self.write_block_content(cell);
                 self.write_boundary(" | ");
             }
             if is_header {
+                for _ in row.children.len()..n_columns {
+                    self.write_boundary(" | ");
+                }
                 self.write_boundary(&format!("\n|{}", "---|".repeat(n_columns)));
             }
         }
         self.write_boundary("\n\n");
-    }
-
-    /// Returns the rows of a table's head or body. A merged cell takes the first of its places, and
-    /// leaves the others empty.
-    fn place_cells(&self, group: &'a HtmlNode) -> Vec<Vec<Option<&'a HtmlNode>>> {
-        let mut rows = Vec::new();
-        let mut first_free_rows = [0; MERGED_COLUMNS_MAX];
-
-        for (index, row) in self
-            .children(group)
-            .filter(|row| row.tag.name == "tr")
-            .enumerate()
-        {
-            let mut places = Vec::new();
-            for cell in self.children(row).filter(|cell| cell.tag.is_among("td th")) {
-                while first_free_rows
-                    .get(places.len())
-                    .is_some_and(|free| *free > index)
-                {
-                    places.push(None);
-                }
-                let span = |name| cell.tag.attribute(name)?.trim().parse::<usize>().ok();
-                let end = match span("rowspan").unwrap_or(1) {
-                    0 => usize::MAX,
-                    n_rows => index.saturating_add(n_rows),
-                };
-                let columns = first_free_rows.iter_mut().skip(places.len());
-                for free in columns.take(span("colspan").unwrap_or(1).max(1)) {
-                    *free = end;
-                }
-                places.push(Some(cell));
-            }
-            if !places.is_empty() {
-                rows.push(places);
-            }
-        }
-        rows
     }
 }
 
