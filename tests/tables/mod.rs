@@ -8,3 +8,4 @@ pub mod slides;
 pub mod spreadsheets;
 pub mod table_edits;
 pub mod translations;
+pub mod workbook_losses;

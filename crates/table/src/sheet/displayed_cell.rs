@@ -20,6 +20,24 @@ pub struct Sheet {
     pub hidden_columns: Vec<Range<u32>>,
 }
 
+impl Sheet {
+    /// Warns about each cell whose link would be lost, unless it has another warning.
+    pub fn warn_about_lost_links(&mut self) {
+        let mut warnings = Vec::new();
+        for (position, cell) in &self.cells {
+            // A formula that gives no text gives no link. One to `#Sheet2!A1` is no use on a slide.
+            let mut addresses = cell.addresses(self).filter(|it| !it.starts_with('#'));
+            if cell.warning.is_none() && !cell.text.is_empty() {
+                let warning = addresses.find_map(|address| lost_link_warning(&cell.text, address));
+                warnings.extend(warning.map(|warning| (*position, warning)));
+            }
+        }
+        for (position, warning) in warnings {
+            self.cells.entry(position).or_default().warning = Some(warning);
+        }
+    }
+}
+
 /// A cell as it is displayed.
 #[derive(Clone, Debug, Default)]
 pub struct DisplayedCell {
@@ -56,21 +74,26 @@ impl DisplayedCell {
                     .bytes()
                     .all(|byte| byte.is_ascii_digit() || b"- /".contains(&byte));
         let number = (self.number.as_ref()).filter(|_| !self.is_date && !is_name);
-        let addresses = self.links.iter().filter_map(|link| match link {
-            Link::Address(address) => Some(address),
-            Link::InCell(row, column) => Some(&sheet.cells.get(&(*row, *column))?.text),
-        });
+        let addresses = self.addresses(sheet);
         let unseen = addresses.filter(|address| is_link && !self.text.contains(*address));
         let parts = [number.unwrap_or(&self.text)].into_iter().chain(unseen);
         let parts: Vec<&str> = parts.map(|it| it.trim()).collect();
         parts.join(" ").trim().to_string()
+    }
+
+    fn addresses<'a>(&'a self, sheet: &'a Sheet) -> impl Iterator<Item = &'a String> {
+        self.links.iter().filter_map(|link| match link {
+            Link::Address(address) => Some(address),
+            Link::InCell(row, column) => Some(&sheet.cells.get(&(*row, *column))?.text),
+        })
     }
 }
 
 /// Reads the first argument of a formula such as `HYPERLINK("https://…", "My run")`. A long address
 /// is written in parts, because a text in a formula has at most 255 characters, or is in a cell.
 pub fn find_link_in_formula(formula: &str) -> Option<Link> {
-    let (_, arguments) = formula.split_once("HYPERLINK(")?;
+    let name = "HYPERLINK(";
+    let arguments = &formula[formula.to_ascii_uppercase().find(name)? + name.len()..];
     let (mut address, mut reference, mut is_quoted) = (String::new(), String::new(), false);
     for letter in arguments.chars() {
         match letter {

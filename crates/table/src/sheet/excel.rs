@@ -5,19 +5,21 @@
 //! values and styles; hidden rows and rich text come from the XML directly.
 
 use crate::sheet::displayed_cell::{
-    DisplayedCell, Link, Sheet, find_link_in_formula, lost_link_warning, merged_cell_warning,
-    struck_out_warning, text_style_warning, uncalculated_formula_warning,
+    DisplayedCell, Link, Sheet, find_link_in_formula, merged_cell_warning, struck_out_warning,
+    uncalculated_formula_warning,
 };
+use crate::sheet::excel_styles::TextStyles;
 use crate::sheet::limits::Size;
 use crate::sheet::package::{Package, ReadError, parse_xml};
-use calamine::{Data, DataRef, Reader, SheetType, SheetVisible, Style, Xlsx, XlsxError};
+use calamine::{
+    Data, DataRef, Dimensions, Reader, SheetType, SheetVisible, Style, Xlsx, XlsxError,
+};
 use diagnostic::CellWarning;
 use icu_decimal::DecimalFormatter;
 use icu_locale::Locale;
 use roxmltree::{Document, Node};
 use ssfmt::ast::{DatePart, FormatPart};
 use ssfmt::{DateSystem, FormatOptions, NumberFormat};
-use std::collections::BTreeSet;
 use std::io::Cursor;
 
 /// The format that replaces date formats which depend on the computer's locale.
@@ -42,7 +44,7 @@ pub fn read_sheets(bytes: &[u8], language: &str) -> Result<Vec<Sheet>, ReadError
 
     // `calamine` silently skips much that is malformed, so we also parse the XML ourselves.
     let paths = package.sheet_names_and_paths()?;
-    let styled_texts = read_styled_shared_strings(&mut package)?;
+    let text_styles = TextStyles::read(&mut package)?;
     let mut workbook = workbook.map_err(|error| ReadError::Damaged(error.to_string()))?;
 
     // Workbooks from older versions of Excel for Mac count days from 1904 instead of 1900.
@@ -76,7 +78,7 @@ pub fn read_sheets(bytes: &[u8], language: &str) -> Result<Vec<Sheet>, ReadError
 
             read_cells(&mut sheet, &mut workbook, &locale, &mut size)?;
             read_hidden_rows_and_columns(&mut sheet, &document);
-            add_text_style_warnings(&mut sheet, &document, &styled_texts);
+            text_styles.add_warnings(&mut sheet, &document);
         }
         sheets.push(sheet);
     }
@@ -116,28 +118,12 @@ fn read_cells(
             // Excel stores the fragment apart from the rest.
             let address = (link.location.as_ref())
                 .map_or_else(|| target.clone(), |it| format!("{target}#{it}"));
-            cell.warning = cell
-                .warning
-                .or_else(|| lost_link_warning(&cell.text, &address));
             size.add_cell(&address)?;
             cell.links.push(Link::Address(address));
         }
         sheet.cells.insert(position, cell);
     }
     drop(values);
-
-    for merged in workbook
-        .merge_cells_by_sheet_name(&sheet.name)
-        .unwrap_or_default()
-    {
-        // Only a merge across rows matters: its text is in the first row alone, although it seems
-        // to belong to all of them.
-        if merged.start.0 < merged.end.0
-            && let Some(cell) = sheet.cells.get_mut(&merged.start)
-        {
-            cell.warning = Some(merged_cell_warning());
-        }
-    }
 
     // A formula whose cell has no value was saved by a program that does not calculate.
     let mut formulas = workbook.worksheet_cells_reader(&name).map_err(damaged)?;
@@ -149,6 +135,39 @@ fn read_cells(
                 ..DisplayedCell::default()
             });
             cell.links.extend(find_link_in_formula(formula.get_value()));
+        }
+    }
+    drop(formulas);
+
+    let merges = workbook.merge_cells_by_sheet_name(&name);
+    apply_merges(sheet, &merges.unwrap_or_default())
+}
+
+/// Removes the cells that merged ones cover. LibreOffice can keep their text, which nobody sees.
+fn apply_merges(sheet: &mut Sheet, merges: &[Dimensions]) -> Result<(), ReadError> {
+    // Merges may overlap in a damaged file, so the cells that are visited count towards the limit.
+    let mut visited = Size::default();
+    for &Dimensions { start, end } in merges.iter().filter(|merge| merge.start <= merge.end) {
+        let mut next = (start.0, start.1.saturating_add(1));
+        while next <= end
+            && let Some((&(row, column), _)) = sheet.cells.range(next..=end).next()
+        {
+            visited.add_cell("")?;
+            next = if column < start.1 {
+                (row, start.1)
+            } else if column <= end.1 {
+                sheet.cells.remove(&(row, column));
+                (row, column)
+            } else if row < end.0 {
+                (row + 1, start.1)
+            } else {
+                break;
+            };
+        }
+
+        // The text of a merge across rows is in the first alone, but seems to belong to all.
+        if let Some(cell) = sheet.cells.get_mut(&start).filter(|_| start.0 < end.0) {
+            cell.warning = Some(merged_cell_warning());
         }
     }
     Ok(())
@@ -404,7 +423,7 @@ fn is_row_or_column_hidden(
         || is_set(custom_size_attribute) && parse_attribute(node, size_attribute) == Some(0.0)
 }
 
-fn parse_attribute<T: std::str::FromStr>(node: Node<'_, '_>, name: &str) -> Option<T> {
+pub(super) fn parse_attribute<T: std::str::FromStr>(node: Node<'_, '_>, name: &str) -> Option<T> {
     node.attribute(name)?.trim().parse().ok()
 }
 
@@ -423,56 +442,4 @@ pub fn row_elements<'a, 'i>(document: &'a Document<'i>) -> Vec<(u32, Node<'a, 'i
         }
     }
     rows
-}
-
-/// Returns the shared strings that have superscript, subscript or strikethrough. Also parses the
-/// styles, so that a damaged file is reported.
-///
-/// Most programs store each distinct text once in `sharedStrings.xml`, and only its index in cells.
-fn read_styled_shared_strings(package: &mut Package<'_>) -> Result<BTreeSet<String>, ReadError> {
-    let is_shared = |path: &String| {
-        let name = path.rsplit(['/', '\\']).next().unwrap_or_default();
-        ["sharedstrings.xml", "styles.xml"].contains(&name.to_lowercase().as_str())
-    };
-    let paths: Vec<String> = package.part_paths().filter(is_shared).collect();
-
-    let mut texts = BTreeSet::new();
-    for path in paths {
-        texts.extend(find_styled_strings(&parse_xml(
-            &path,
-            &package.read_part(&path)?,
-        )?));
-    }
-    Ok(texts)
-}
-
-/// Adds a warning to cells with superscript, subscript or strikethrough, which a slide would lose.
-/// Cells are matched by their text.
-fn add_text_style_warnings(sheet: &mut Sheet, document: &Document<'_>, shared: &BTreeSet<String>) {
-    let inline: BTreeSet<String> = find_styled_strings(document).collect();
-    for cell in sheet.cells.values_mut() {
-        if shared.contains(&cell.text) || inline.contains(&cell.text) {
-            cell.warning = Some(text_style_warning());
-        }
-    }
-}
-
-/// Returns the shared (`<si>`) and inline (`<is>`) strings that have superscript, subscript or
-/// strikethrough. A rich text is a list of runs, each with its text in a `<t>`.
-fn find_styled_strings<'a>(document: &'a Document<'_>) -> impl Iterator<Item = String> + 'a {
-    let texts = document
-        .descendants()
-        .filter(|node| matches!(node.tag_name().name(), "si" | "is"));
-    let styled = texts.filter(|text| text.descendants().any(is_vert_align_or_strike));
-
-    styled.map(|text| {
-        let parts = text
-            .descendants()
-            .filter(|node| node.tag_name().name() == "t");
-        parts.filter_map(|part| part.text()).collect()
-    })
-}
-
-fn is_vert_align_or_strike(node: Node<'_, '_>) -> bool {
-    matches!(node.tag_name().name(), "vertAlign" | "strike")
 }

@@ -4,6 +4,7 @@
 
 mod displayed_cell;
 pub(crate) mod excel;
+mod excel_styles;
 mod limits;
 mod open_document;
 pub(crate) mod package;
@@ -142,10 +143,12 @@ fn has_pictures(bytes: &[u8]) -> bool {
 fn read_sheets(bytes: &[u8], language: &str) -> Result<Vec<Sheet>, ReadError> {
     check_unpacked_size(bytes)?;
     // The content decides the format, so a file with the wrong extension is still read.
-    match open_document::read_sheets(bytes) {
+    let mut sheets = match open_document::read_sheets(bytes) {
         Err(ReadError::OtherFormat) => excel::read_sheets(bytes, language),
         sheets => sheets,
-    }
+    }?;
+    sheets.iter_mut().for_each(Sheet::warn_about_lost_links);
+    Ok(sheets)
 }
 
 /// Picks the sheet to read among the visible, non-empty ones: `slides`, or else the first.

@@ -148,29 +148,32 @@ fn read_row_cells(row: Node<'_, '_>, styled_names: &[&str]) -> Vec<(Range<u32>, 
 fn read_cell(node: Node<'_, '_>, styled_names: &[&str]) -> Option<DisplayedCell> {
     // Only direct children count: the paragraphs of a comment are nested in an annotation.
     let paragraphs = node.children().filter(|child| has_tag_name(*child, "p"));
-    let text = paragraphs.map(text_content).collect::<Vec<_>>().join("\n");
+    let lines: Vec<String> = paragraphs.clone().map(text_content).collect();
+    let text = lines.join("\n");
+    let parts = paragraphs.flat_map(|paragraph| paragraph.descendants());
+    let links = parts.clone().filter(|part| has_tag_name(*part, "a"));
 
-    // A program that calculates a formula also stores the type of its result.
+    // A program that calculates a formula stores the type of its result, or an empty paragraph.
     let is_calculated = attribute_by_local_name(node, "formula").is_none()
-        || attribute_by_local_name(node, "value-type").is_some();
+        || attribute_by_local_name(node, "value-type").is_some()
+        || lines == [""];
     let note = if !is_calculated {
         Some(uncalculated_formula_warning())
     } else if count_attribute_or_one(node, "number-rows-spanned") > 1 {
         Some(merged_cell_warning())
-    } else if node
-        .descendants()
-        .any(|part| has_text_style(part, styled_names))
+    } else if (!text.is_empty() && has_style(node, styled_names))
+        || parts
+            .clone()
+            .any(|part| has_style(part, styled_names) && !text_content(part).trim().is_empty())
     {
         Some(text_style_warning())
     } else {
-        let mut links = node.descendants().filter(|node| has_tag_name(*node, "a"));
-        links.find_map(|link| {
+        links.clone().find_map(|link| {
             lost_link_warning(&text_content(link), attribute_by_local_name(link, "href")?)
         })
     };
 
     let number = attribute_by_local_name(node, "value").map(ToString::to_string);
-    let links = node.descendants().filter(|node| has_tag_name(*node, "a"));
     let links = links.filter_map(|link| Some(attribute_by_local_name(link, "href")?.to_string()));
     let in_formula = attribute_by_local_name(node, "formula").and_then(find_link_in_formula);
     (!text.is_empty() || note.is_some()).then_some(DisplayedCell {
@@ -183,10 +186,8 @@ fn read_cell(node: Node<'_, '_>, styled_names: &[&str]) -> Option<DisplayedCell>
     })
 }
 
-fn has_text_style(node: Node<'_, '_>, style_names: &[&str]) -> bool {
-    (has_tag_name(node, "span") || has_tag_name(node, "table-cell") && node.has_children())
-        && attribute_by_local_name(node, "style-name")
-            .is_some_and(|name| style_names.contains(&name))
+fn has_style(node: Node<'_, '_>, style_names: &[&str]) -> bool {
+    attribute_by_local_name(node, "style-name").is_some_and(|name| style_names.contains(&name))
 }
 
 /// Returns the text of a paragraph or a link. ODF collapses whitespace, so it stores extra spaces
