@@ -6,6 +6,7 @@ use base64::prelude::BASE64_STANDARD;
 use image::codecs::jpeg::JpegEncoder;
 use image::codecs::png::{CompressionType, FilterType, PngEncoder};
 use image::{DynamicImage, ImageFormat};
+use sha2::{Digest, Sha256};
 use std::collections::BTreeMap;
 
 const PNG_PREFIX: &str = "data:image/png;base64,";
@@ -25,14 +26,14 @@ const JPEG_QUALITY: u8 = 85;
 /// Shrinks images, and remembers the results, because a background is on every page.
 #[derive(Default)]
 pub struct ImageShrinker {
-    /// The new data URL for the Base64 of each image.
-    cache: BTreeMap<String, Option<String>>,
+    /// The new data URL for each image, by its hash: the Base64 of a photo has tens of megabytes.
+    cache: BTreeMap<[u8; 32], Option<String>>,
 }
 
 impl ImageShrinker {
     /// Returns an SVG, which has one element per line, with smaller images.
     pub fn shrink_images(&mut self, svg: &str) -> String {
-        let mut output = String::with_capacity(svg.len());
+        let mut output = String::new();
         for line in svg.split_inclusive('\n') {
             if let Some((before, rest)) = line.split_once(PNG_PREFIX)
                 && let Some((data, after)) = rest.split_once('"')
@@ -51,7 +52,7 @@ impl ImageShrinker {
 
     /// Appends the URL of a smaller version of the PNG in `data`, or else of that PNG itself.
     fn append_data_url(&mut self, output: &mut String, data: &str) {
-        let entry = self.cache.entry(data.to_string());
+        let entry = self.cache.entry(Sha256::digest(data).into());
         match entry.or_insert_with(|| shrink(data)) {
             Some(url) => output.push_str(url),
             None => output.extend([PNG_PREFIX, data]),

@@ -29,6 +29,7 @@ mod images;
 mod links;
 mod mark;
 mod notes;
+mod regions;
 mod scan;
 mod slide;
 mod streams;
@@ -43,6 +44,7 @@ pub use crate::notes::SlidePart;
 use crate::images::ImageShrinker;
 use crate::links::Destinations;
 use crate::notes::PageLayout;
+use crate::regions::SharedRegions;
 use crate::scan::{PAGE_PIXELS_MAX, PAGE_STEPS_MAX, PageScan};
 use crate::slide::Slide;
 use crate::streams::IMAGE_PIXELS_MAX;
@@ -236,11 +238,12 @@ fn open(bytes: Vec<u8>) -> Result<Pdf, Error> {
 
 fn scan_pages(pdf: &Pdf) -> Result<Vec<PageScan>, Error> {
     let cache = InterpreterCache::new();
+    let mut regions = SharedRegions::default();
     let mut scans = Vec::new();
     let mut n_steps = 0;
 
     for (index, page) in pdf.pages().iter().enumerate() {
-        let scan = scan::scan_page(page, index + 1, &cache);
+        let scan = scan::scan_page(page, index + 1, &cache, &mut regions);
         n_steps += scan.n_steps;
         if n_steps > STEPS_MAX {
             return Err(Error::TooLarge);

@@ -5,12 +5,13 @@
 
 use crate::Error;
 use crate::mark::{Mark, MarkKind, Region};
+use crate::regions::SharedRegions;
 use crate::streams::{IMAGE_PIXELS_MAX, is_oversized_inline_image, read_pixel_count};
 use crate::strings::{decode_text_string, to_searchable_text};
 use crate::text::PlacedGlyph;
 use hayro_svg::hayro_interpret::font::{Glyph, GlyphRun};
 use hayro_svg::hayro_interpret::hayro_cmap::BfString;
-use hayro_svg::hayro_interpret::kurbo::{Affine, BezPath, PathEl, Point, Rect, Shape};
+use hayro_svg::hayro_interpret::kurbo::{Affine, BezPath, Point, Rect, Shape};
 use hayro_svg::hayro_interpret::pattern::Pattern;
 use hayro_svg::hayro_interpret::{
     BlendMode, CacheKey, ClipPath, Context, Device, DrawMode, DrawProps, FillRule, Image,
@@ -63,6 +64,8 @@ pub struct PageScan {
     actual_texts: Vec<Option<String>>,
     /// The patterns, masks and glyphs that have been searched for images.
     visited: BTreeSet<u128>,
+    /// The regions of all pages so far.
+    regions: SharedRegions,
 }
 
 /// A group of marks that are blended into the page together.
@@ -73,7 +76,12 @@ struct TransparencyGroup {
 }
 
 /// Scans the page with this number. Unwinds with an [`Error`] if it exceeds a limit.
-pub fn scan_page<'a>(page: &'a Page<'a>, number: usize, cache: &InterpreterCache<'a>) -> PageScan {
+pub fn scan_page<'a>(
+    page: &'a Page<'a>,
+    number: usize,
+    cache: &InterpreterCache<'a>,
+    regions: &mut SharedRegions,
+) -> PageScan {
     let (width, height) = page.render_dimensions();
     let area = Rect::new(0.0, 0.0, width.into(), height.into());
     let transform = page.initial_transform(true).to_kurbo();
@@ -82,9 +90,11 @@ pub fn scan_page<'a>(page: &'a Page<'a>, number: usize, cache: &InterpreterCache
     let mut scan = PageScan {
         area,
         number,
+        regions: take(regions),
         ..PageScan::default()
     };
     interpret_page(page, &mut context, &mut scan);
+    *regions = take(&mut scan.regions);
 
     // The search for hidden marks compares each glyph and image with everything that may cover it.
     let n_glyphs = scan.marks.iter().filter(|mark| mark.is_glyph()).count() as u64;
@@ -108,6 +118,11 @@ impl PageScan {
         if self.n_steps > PAGE_STEPS_MAX {
             refuse(Error::TooDetailed(self.number));
         }
+    }
+
+    fn close_region(&mut self, path: &BezPath, fill_rule: FillRule) -> Rc<Region> {
+        let region = self.regions.find_or_add(path, fill_rule);
+        region.unwrap_or_else(|| refuse(Error::TooLarge))
     }
 
     fn count_pixels(&mut self, n_pixels: u64) {
@@ -315,8 +330,9 @@ impl<'a> Device<'a> for PageScan {
         let bounds = path.control_box();
         match mode {
             DrawMode::Fill(rule) | DrawMode::FillAndStroke(rule, _) => {
+                let region = self.close_region(&path, *rule);
                 let mark = self.add_painted_mark(MarkKind::Fill, bounds, &props);
-                mark.regions.push(closed_region(&path, *rule));
+                mark.regions.push(region);
             }
             DrawMode::Stroke(line) => {
                 let scale = props.transform.determinant().abs().sqrt();
@@ -332,7 +348,8 @@ impl<'a> Device<'a> for PageScan {
 
     fn push_clip_path(&mut self, clip: &ClipPath) {
         self.count_step();
-        self.clips.push(closed_region(&clip.path, clip.fill));
+        let region = self.close_region(&clip.path, clip.fill);
+        self.clips.push(region);
     }
 
     fn pop_clip(&mut self) {
@@ -411,15 +428,4 @@ fn has_translucent_pixels(image: &RasterImage<'_>) -> bool {
         None,
     );
     is_translucent
-}
-
-/// Returns the area inside a path. A PDF fills an open subpath as if it were closed, but a winding
-/// number needs the last edge, so we add that.
-fn closed_region(path: &BezPath, fill_rule: FillRule) -> Rc<Region> {
-    let path = path
-        .elements()
-        .chunk_by(|_, next| !matches!(next, PathEl::MoveTo(_)))
-        .flat_map(|subpath| subpath.iter().copied().chain([PathEl::ClosePath]))
-        .collect();
-    Rc::new(Region { path, fill_rule })
 }
