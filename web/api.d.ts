@@ -35,7 +35,7 @@ side?: Point,
 /**
  * The slots for the messages that wait for readers to deliver them.
  */
-queue?: Array<Rect>, 
+queue?: Array<Rect>,
 /**
  * The slot for the reason why it has refused a message, if that is not in a label.
  */
@@ -260,7 +260,29 @@ export type ConditionPurpose = "never" | "possible" | "goal" | "game" | "answer"
 /**
  * The ways to enter a value.
  */
-export type Control = { "kind": "text", example: string, options: Array<string>, } | { "kind": "lines", example: string, } | { "kind": "number" } | { "kind": "numbers" } | { "kind": "flag" } | { "kind": "choice", options: Array<string>, } | { "kind": "toggles", options: Array<string>, } | { "kind": "fields", fields: Array<[string, Control]>, } | { "kind": "entries", example: string, value: Control, } | { "kind": "items", fields: Array<[string, Control]>, };
+export type Control = { "kind": "text", example: string, options: Array<string>, } | { "kind": "lines", example: string, } | { "kind": "number" } | { "kind": "numbers" } | { "kind": "flag" } | { "kind": "choice", options: Array<string>, } | { "kind": "toggles", options: Array<string>, } | { "kind": "fields", fields: Array<[string, Control]>, } | { "kind": "entries", example: string,
+/**
+ * The control for a new entry.
+ */
+value: Control,
+/**
+ * The controls for those that are written, which may each have another form.
+ */
+written: Array<[string, Control]>, } | { "kind": "items", fields: Array<[string, Control]>, } | { "kind": "read_only" };
+
+/**
+ * A request to give a scene a copy of its protocol, so that it keeps its run when the original is
+ * repaired.
+ */
+export type CopyProtocolRequest = {
+/**
+ * The name of the protocol.
+ */
+protocol: string,
+/**
+ * The name of the scene.
+ */
+scene: string, };
 
 /**
  * A request to delete a protocol and its scenes. Their slides keep their texts.
@@ -308,7 +330,7 @@ remove?: Array<Array<string>>,
 /**
  * The scenes whose stories are still true after an edit, although it alters their `changes`.
  */
-accept?: Array<string>, } & ({ "do": "outline" } | { "do": "texts", page: string, } | { "do": "slides" } | { "do": "file", file: string, } | { "do": "code" } & CodeRequest | { "do": "conditions" } & SuggestConditionsRequest | { "do": "shortest_path" } & FindPathRequest | { "do": "violation", page: string, } | { "do": "form", scene: string, } | { "do": "story", page: string, } | { "do": "image", file: string, } | { "do": "reference" } | { "do": "set_cell" } & SetCellRequest | { "do": "set_setting" } & SetSettingRequest | { "do": "set_text" } & SetTextRequest | { "do": "save_file" } & SaveFileRequest | { "do": "rename_role" } & RenameRoleRequest | { "do": "rename_protocol" } & RenameProtocolRequest | { "do": "delete_protocol" } & DeleteProtocolRequest | { "do": "leave_out" } & LeaveOutRequest | { "do": "set_animation" } & Animation | { "do": "add_image" } & AddImageRequest | { "do": "import_pdf", document: PdfDocument, } | { "do": "change_slide" } & ChangeSlideRequest | { "do": "add_counterexample" } & AddCounterexampleRequest | { "do": "add_claim" } & AddClaimRequest | { "do": "set_question" } & SetQuestionRequest | { "do": "set_start" } & SetStartRequest | { "do": "set_keys" } & SetKeysRequest | { "do": "set_story" } & SetStoryRequest | { "do": "record_story" } & RecordStoryRequest | { "do": "accept_story" } & AcceptStoryRequest | { "do": "undo" } | { "do": "redo" } | { "do": "search", is_on: boolean, });
+accept?: Array<string>, } & ({ "do": "outline" } | { "do": "texts", page: string, } | { "do": "slides" } | { "do": "file", file: string, } | { "do": "code" } & CodeRequest | { "do": "conditions" } & SuggestConditionsRequest | { "do": "shortest_path" } & FindPathRequest | { "do": "violation", page: string, } | { "do": "form", scene: string, } | { "do": "story", page: string, } | { "do": "image", file: string, } | { "do": "reference" } | { "do": "set_cell" } & SetCellRequest | { "do": "set_setting" } & SetSettingRequest | { "do": "set_text" } & SetTextRequest | { "do": "save_file" } & SaveFileRequest | { "do": "rename_role" } & RenameRoleRequest | { "do": "rename_protocol" } & RenameProtocolRequest | { "do": "copy_protocol" } & CopyProtocolRequest | { "do": "delete_protocol" } & DeleteProtocolRequest | { "do": "leave_out" } & LeaveOutRequest | { "do": "set_animation" } & Animation | { "do": "add_image" } & AddImageRequest | { "do": "import_pdf", document: PdfDocument, } | { "do": "change_slide" } & ChangeSlideRequest | { "do": "add_counterexample" } & AddCounterexampleRequest | { "do": "add_claim" } & AddClaimRequest | { "do": "set_question" } & SetQuestionRequest | { "do": "set_start" } & SetStartRequest | { "do": "set_keys" } & SetKeysRequest | { "do": "set_story" } & SetStoryRequest | { "do": "record_story" } & RecordStoryRequest | { "do": "accept_story" } & AcceptStoryRequest | { "do": "undo" } | { "do": "redo" } | { "do": "search", is_on: boolean, });
 
 /**
  * The errors of a build as text, for display on a page.
@@ -850,6 +872,10 @@ export type LiveStatus = {
  */
 pages: { [key in string]: string },
 /**
+ * The pages of the slides in order, followed by those of each translation.
+ */
+slides: Array<string>,
+/**
  * The errors in the current files, as text. Empty if there are none.
  */
 mistakes: string,
@@ -1054,7 +1080,7 @@ actors: Array<ActorSlots>,
  */
 labels: Array<LabelSlot | null>,
 /**
- * The row below the picture, for a reason that has no room in a label.
+ * The row below the picture, for a reason that has no room in a label or at its actor.
  */
 note: Rect,
 /**
@@ -1208,7 +1234,7 @@ name: string, };
  */
 export type RenameRoleRequest = {
 /**
- * The path of the protocol within the deck.
+ * The path of the protocol within the deck, or `scenes.toml` for a role that has none.
  */
 file: string,
 /**
@@ -1236,7 +1262,7 @@ candidates: Array<string>, };
 /**
  * A request from the editor. A `page` is a path such as `intro.html` or `de/intro.html`.
  */
-export type Request = { "do": "outline" } | { "do": "texts", page: string, } | { "do": "slides" } | { "do": "file", file: string, } | { "do": "code" } & CodeRequest | { "do": "conditions" } & SuggestConditionsRequest | { "do": "shortest_path" } & FindPathRequest | { "do": "violation", page: string, } | { "do": "form", scene: string, } | { "do": "story", page: string, } | { "do": "image", file: string, } | { "do": "reference" } | { "do": "set_cell" } & SetCellRequest | { "do": "set_setting" } & SetSettingRequest | { "do": "set_text" } & SetTextRequest | { "do": "save_file" } & SaveFileRequest | { "do": "rename_role" } & RenameRoleRequest | { "do": "rename_protocol" } & RenameProtocolRequest | { "do": "delete_protocol" } & DeleteProtocolRequest | { "do": "leave_out" } & LeaveOutRequest | { "do": "set_animation" } & Animation | { "do": "add_image" } & AddImageRequest | { "do": "import_pdf", document: PdfDocument, } | { "do": "change_slide" } & ChangeSlideRequest | { "do": "add_counterexample" } & AddCounterexampleRequest | { "do": "add_claim" } & AddClaimRequest | { "do": "set_question" } & SetQuestionRequest | { "do": "set_start" } & SetStartRequest | { "do": "set_keys" } & SetKeysRequest | { "do": "set_story" } & SetStoryRequest | { "do": "record_story" } & RecordStoryRequest | { "do": "accept_story" } & AcceptStoryRequest | { "do": "undo" } | { "do": "redo" } | { "do": "search", is_on: boolean, };
+export type Request = { "do": "outline" } | { "do": "texts", page: string, } | { "do": "slides" } | { "do": "file", file: string, } | { "do": "code" } & CodeRequest | { "do": "conditions" } & SuggestConditionsRequest | { "do": "shortest_path" } & FindPathRequest | { "do": "violation", page: string, } | { "do": "form", scene: string, } | { "do": "story", page: string, } | { "do": "image", file: string, } | { "do": "reference" } | { "do": "set_cell" } & SetCellRequest | { "do": "set_setting" } & SetSettingRequest | { "do": "set_text" } & SetTextRequest | { "do": "save_file" } & SaveFileRequest | { "do": "rename_role" } & RenameRoleRequest | { "do": "rename_protocol" } & RenameProtocolRequest | { "do": "copy_protocol" } & CopyProtocolRequest | { "do": "delete_protocol" } & DeleteProtocolRequest | { "do": "leave_out" } & LeaveOutRequest | { "do": "set_animation" } & Animation | { "do": "add_image" } & AddImageRequest | { "do": "import_pdf", document: PdfDocument, } | { "do": "change_slide" } & ChangeSlideRequest | { "do": "add_counterexample" } & AddCounterexampleRequest | { "do": "add_claim" } & AddClaimRequest | { "do": "set_question" } & SetQuestionRequest | { "do": "set_start" } & SetStartRequest | { "do": "set_keys" } & SetKeysRequest | { "do": "set_story" } & SetStoryRequest | { "do": "record_story" } & RecordStoryRequest | { "do": "accept_story" } & AcceptStoryRequest | { "do": "undo" } | { "do": "redo" } | { "do": "search", is_on: boolean, };
 
 /**
  * The response to a request from the editor.

@@ -8,9 +8,9 @@
  * Calls `take` with the status of the deck at `server`, now and after each build. One tab listens
  * and informs the others, because browsers limit the number of connections to a server. In the
  * studio, its own page does that.
- * @type {(server: URL, take: (status: LiveStatus) => void) => void}
+ * @type {(server: URL, take: (status: LiveStatus) => void, isInStudio?: boolean) => void}
  */
-export function listenToBuilds(server, take) {
+export function listenToBuilds(server, take, isInStudio = false) {
   // Other decks may have the same server, but not the same folder.
   const name = `synod-live ${server.pathname}`;
   const channel = new BroadcastChannel(name);
@@ -28,8 +28,11 @@ export function listenToBuilds(server, take) {
       take(status);
     };
   });
+  channel.postMessage("ask");
+  // The studio's editor would get the lock just when its lesson closes. It would then ask a server
+  // that does not exist, and make the next tab take the lesson for open.
+  if (isInStudio) return;
   // Firefox rejects the request when the page closes.
   if (navigator.locks) navigator.locks.request(name, listen).catch(() => {});
   else listen();
-  channel.postMessage("ask");
 }

@@ -2,6 +2,7 @@
 
 pub mod animations;
 pub mod cells;
+pub mod forms;
 pub mod language_server;
 pub mod meaning;
 pub mod protocols;

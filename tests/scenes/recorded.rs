@@ -100,10 +100,7 @@ fn sentences_that_stay_keep_their_lines() {
     assert_eq!(rewrite(&story), COMMENTED_STORY.replace(old, changed));
 
     story.push(sentence("Three.", &[], &[]));
-    let more = format!(
-        "{},\n  {{ say = \"Three.\" }},",
-        changed.replace(", # it waits", "")
-    );
+    let more = format!("{changed}\n  {{ say = \"Three.\" }},");
     assert_eq!(rewrite(&story), COMMENTED_STORY.replace(old, &more));
 
     story.remove(0);

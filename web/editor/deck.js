@@ -14,7 +14,7 @@
  * @property {ExerciseChoices} [exercise]
  */
 import { listenToBuilds } from "../listen.js";
-import { SERVER, send } from "./server.js";
+import { IN_STUDIO, SERVER, send } from "./server.js";
 import { clearToasts } from "./widgets.js";
 
 /** The title with which the server adds a slide. */
@@ -32,6 +32,7 @@ export const joinRepairs = (one, other) => ({
 
 /** @param {string} name */
 export const protocolFile = (name) => `protocols/${name}.protocol`;
+export const SCENES_FILE = "scenes.toml";
 
 export class Deck extends EventTarget {
   /** @type {Slide[]} */
@@ -92,7 +93,7 @@ export class Deck extends EventTarget {
       if (isNews("pages") || isNews("problems") || status.search.is !== "running") this.refresh();
       if (isNews("pages") && !this.nEdits) this.isRearranged = false;
       this.changed();
-    });
+    }, IN_STUDIO);
   }
 
   changed() {

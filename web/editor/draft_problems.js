@@ -7,8 +7,12 @@
  *
  * @typedef {Pick<Entry, "slide" | "from"> & { file?: string }} Place where a draft was typed
  */
-import { joinRepairs } from "./deck.js";
-import { calloutOf, deduplicate, describeProblem } from "./problem_entry.js";
+import { joinRepairs, protocolFile, SCENES_FILE } from "./deck.js";
+import { calloutOf, deduplicate, describeProblem, parseSetting } from "./problem_entry.js";
+import { toast } from "./widgets.js";
+
+/** The keys of a scene that are about one run of its protocol. */
+const KEYS_OF_A_RUN = ["story", "find", "demo", "guess", "dare", "start"];
 
 /** @type {(editor: Editor, draft: Draft) => Entry[]} */
 export function describeDraft(editor, draft) {
@@ -81,9 +85,10 @@ function describeRefusal(editor, draft, problems, place) {
 
 /** @type {(editor: Editor, draft: Draft, place: Place) => Entry | undefined} */
 function offerRename({ deck, drafts }, { target, before, text }, place) {
-  const { file } = place;
+  const isOfServices = target.kind === "key" && target.path[2] === "cast" && !place.slide?.protocol;
+  const file = isOfServices ? SCENES_FILE : place.file;
   if (!file) return undefined;
-  const renamed = findRenamedRole(before, text);
+  const renamed = isOfServices ? findRenamedService(before, text) : findRenamedRole(before, text);
   if (!renamed) return undefined;
 
   const { role, name } = renamed;
@@ -112,6 +117,17 @@ function findRenamedRole(before, after) {
   return role && name && role !== name ? { role, name } : undefined;
 }
 
+/** The same for two versions of a cast, as JSON. @type {typeof findRenamedRole} */
+function findRenamedService(before, after) {
+  /** @type {[string, number][][]} */
+  const [old, now] = [before, after].map((json) => JSON.parse(json)?.entries ?? []);
+  const changed = [...old.keys()].filter((index) => `${old[index]}` !== `${now[index]}`);
+  if (old.length !== now.length || changed.length !== 1) return undefined;
+
+  const [[role, oldCount], [name, count]] = [old[changed[0]], now[changed[0]]];
+  return name && count === oldCount ? { role, name } : undefined;
+}
+
 /** @param {string} line */
 const declaredRole = (line) => /^role (\w+)/.exec(line)?.[1];
 
@@ -125,8 +141,33 @@ function describeReason(editor, draft, problem, { slide, file, from }) {
   const entry = describeProblem(editor, problem, retry);
 
   const correction = offerCorrection(editor, draft, problem);
-  if (correction) entry.fixes.unshift(correction);
+  const copy = offerCopy(editor, problem, file, entry.slide);
+  entry.fixes.unshift(...[correction, copy].flatMap((fix) => fix ?? []));
   return { ...entry, slide: entry.slide ?? slide, from, file: file ?? entry.file };
+}
+
+/**
+ * The fix for a run that a changed protocol no longer has, such as the bug that it repairs.
+ * @type {(editor: Editor, problem: Problem, file: string | undefined, slide: Entry["slide"])
+ *   => Fix | undefined}
+ */
+function offerCopy({ deck, drafts }, problem, file, slide) {
+  const { scene, key } = parseSetting(problem);
+  const protocol = slide?.protocol;
+  if (!protocol || protocolFile(protocol) !== file) return undefined;
+  if (!KEYS_OF_A_RUN.includes(key)) return undefined;
+
+  const then = () => {
+    drafts.retryRefused();
+    // The author is working on the original.
+    const other = deck.slides.find((it) => it.protocol === protocol && it.scene !== scene);
+    if (other && deck.selected === slide.key) deck.select(other.key);
+    toast("That slide now has a copy of the protocol from before your change.");
+  };
+  return {
+    label: "Keep both: this slide plays the protocol as it was",
+    run: () => deck.edit(() => ({ do: "copy_protocol", protocol, scene }), { then }),
+  };
 }
 
 /**

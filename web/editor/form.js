@@ -2,7 +2,8 @@
  * Draws the controls for the keys of a scene, as the schema describes them.
  *
  * Values are those of `KeyValue` in `crates/table/src/toml_patch.rs`: a table is `{ entries }`, a
- * list of tables is a list of such entries, and `null` is no value.
+ * list of tables is a list of such entries, and `null` is no value. The server chooses a control
+ * that can show the value, in `crates/workspace/src/form_fit.rs`.
  *
  * @import { Control, FormKey } from "../api.js"
  * @import { Editor } from "./types.js"
@@ -26,6 +27,8 @@ export function makeKeyControl({ deck, drafts, inputs }, { path, control, ...key
   const target = /** @type {const} */ ({ kind: "key", slide: deck.selected, path });
   const name = nameOfKey(path);
   const [title, help] = describeKey(name, key.label);
+  // Without the key `show`, a picture shows all values. So showing none takes an empty list.
+  const isAllByDefault = name === "show" && control.kind === "toggles";
   const box = make("div", { class: "key", "data-key": name });
   const redraw = redrawer(box);
   /** The value that the control shows, or "" before it is drawn. */
@@ -34,7 +37,7 @@ export function makeKeyControl({ deck, drafts, inputs }, { path, control, ...key
 
   /** @type {OnChange} */
   const onChange = (value) => {
-    shownJson = encodeValue(name, value);
+    shownJson = JSON.stringify(isAllByDefault ? (value ?? []) : value);
     drafts.write(target, shownJson);
   };
   return inputs.watch(box, () => {
@@ -43,7 +46,7 @@ export function makeKeyControl({ deck, drafts, inputs }, { path, control, ...key
     if (json === shownJson || isOtherSlide) return;
 
     // The server may only have put the same value in another form. A redraw would move the caret.
-    const value = decodeValue(name, json);
+    const value = JSON.parse(json) ?? (isAllByDefault ? ALL_OPTIONS : null);
     const hasFocus = box.contains(document.activeElement);
     if (shownJson && hasFocus && isSame(JSON.parse(shownJson), value)) return;
 
@@ -66,20 +69,6 @@ function nameOfKey(path) {
   return sentenceKey ? `${key}.${sentenceKey}` : key;
 }
 
-/**
- * Without the key `show`, a picture shows all values. So showing none takes an empty list.
- * @type {(name: string, value: unknown) => string}
- */
-function encodeValue(name, value) {
-  return JSON.stringify(name === "show" ? (value ?? []) : value);
-}
-
-/** @type {(name: string, json: string) => unknown} */
-function decodeValue(name, json) {
-  const value = JSON.parse(json);
-  return name === "show" ? (value ?? ALL_OPTIONS) : value;
-}
-
 /** @type {(one: any, other: any) => boolean} */
 const isSame = (one, other) => JSON.stringify(one) === JSON.stringify(other);
 
@@ -96,10 +85,13 @@ function withLabel(label, control) {
 /** @type {(control: Control, value: any, onChange: OnChange, name: string) => HTMLElement} */
 function drawControl(control, value, onChange, name) {
   const list = [value ?? []].flat();
+  // A draft may have a table that the server has not seen when it chose the control.
+  const isUnfit = Array.isArray(value?.entries) && !["fields", "entries"].includes(control.kind);
+  if (isUnfit || value?.toml) control = { kind: "read_only" };
   switch (control.kind) {
     case "text":
       return withSuggestions(
-        textInput("input", value ?? "", control.example, (text) => onChange(text || null)),
+        textInput("input", `${value ?? ""}`, control.example, (text) => onChange(text || null)),
         control.options,
       );
     case "lines":
@@ -111,9 +103,10 @@ function drawControl(control, value, onChange, name) {
         onChange(orNull(parseNumbers(text))),
       );
     case "number": {
-      const input = textInput("input", `${value ?? ""}`, "", (text) =>
-        onChange(text ? Math.round(Number(text)) : null),
-      );
+      const input = textInput("input", `${value ?? ""}`, "", (text) => {
+        // The browser also gives no text for something that is not a number.
+        if (!input.validity.badInput) onChange(text ? Math.round(Number(text)) : null);
+      });
       return Object.assign(input, { type: "number", min: "0" });
     }
     case "flag":
@@ -133,7 +126,7 @@ function drawControl(control, value, onChange, name) {
     case "fields":
       return drawFields(
         control.fields,
-        expandShorthand(control.fields, value) ?? value?.entries ?? [],
+        value?.entries ?? [],
         (entries) => onChange(entries.length ? { entries } : null),
         name,
       );
@@ -143,7 +136,24 @@ function drawControl(control, value, onChange, name) {
       const onlyItem = expandShorthand(control.fields, value);
       return drawItems(control.fields, onlyItem ? [onlyItem] : (value ?? []), onChange, name);
     }
+    case "read_only": {
+      const shown = make("pre", { class: "read-only" }, formatValue(value));
+      return make("div", {}, shown, hint("This can only be changed in the file."));
+    }
   }
+}
+
+/** Writes a value much as its file has it. @type {(value: any) => string} */
+function formatValue(value) {
+  /** @param {Entries} entries */
+  const formatTable = (entries) =>
+    `{ ${entries.map(([key, inner]) => `${key} = ${formatValue(inner)}`).join(", ")} }`;
+  if (Array.isArray(value)) {
+    const items = value.map((item) => (Array.isArray(item) ? formatTable : formatValue)(item));
+    return `[${items.join(", ")}]`;
+  }
+  if (value?.entries) return formatTable(value.entries);
+  return value?.toml ?? (typeof value === "string" ? `"${value}"` : `${value ?? ""}`);
 }
 
 /**
@@ -279,7 +289,7 @@ function drawRows(rows, makeRow, drawRow, onRemove) {
  * @type {(control: Extract<Control, { kind: "entries" }>, entries: Entries, onChange: OnChange,
  *   name: string) => HTMLElement}
  */
-function drawEntries({ example, value: control }, entries, onChange, name) {
+function drawEntries({ example, value: forNewEntry, written }, entries, onChange, name) {
   const save = () => {
     // A value without a name is refused, and so is kept as a draft.
     const filled = entries.filter(([, value]) => value !== null);
@@ -291,6 +301,7 @@ function drawEntries({ example, value: control }, entries, onChange, name) {
   /** @param {Entry} entry */
   const drawEntry = (entry) => {
     const [entryName, entryValue] = entry;
+    const control = new Map(written).get(entryName) ?? forNewEntry;
     const nameInput = textInput("input", entryName, example, (text) => {
       entry[0] = text;
       save();
@@ -300,7 +311,8 @@ function drawEntries({ example, value: control }, entries, onChange, name) {
       entry[1] = value;
       save();
     };
-    const valueControl = drawControl(control, entryValue, setValue, name);
+    const inner = control.kind === "entries" ? `${name}.value` : name;
+    const valueControl = drawControl(control, entryValue, setValue, inner);
     return make("div", {}, labelled(nameLabel, nameInput), withLabel(valueLabel, valueControl));
   };
   return drawRows(entries, () => /** @type {Entry} */ (["", null]), drawEntry, save);

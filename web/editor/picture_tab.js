@@ -8,7 +8,7 @@
  */
 import { make } from "../make.js";
 import { offerAnimation } from "./animations.js";
-import { protocolFile } from "./deck.js";
+import { protocolFile, SCENES_FILE } from "./deck.js";
 import { DIAGRAM_KINDS } from "../diagram_kinds.js";
 import { VIEW_KEYS } from "./drafts.js";
 import { makeKeyControl } from "./form.js";
@@ -170,19 +170,19 @@ function drawLooks(editor, form) {
   const roles = [...new Set(keys.map(roleOf))];
   return roles.map((role) => {
     const controls = drawControls(editor, keys.filter((key) => roleOf(key) === role));
-    if (protocol) controls.unshift(makeRenamer(editor, protocol, role));
+    controls.unshift(makeRenamer(editor, protocol ? protocolFile(protocol) : SCENES_FILE, role));
     return fold(`Name and look of “${role}”`, ...controls);
   });
 }
 
-/** @type {(editor: Editor, protocol: string, role: string) => HTMLElement} */
-function makeRenamer({ deck }, protocol, role) {
+/** @type {(editor: Editor, file: string, role: string) => HTMLElement} */
+function makeRenamer({ deck }, file, role) {
   const input = make("input", { type: "text", value: role, "data-own-undo": "" });
   // Half a name could be that of something else, so it is saved only at the end.
   input.addEventListener("change", () => {
     const name = input.value;
     input.blur();
-    deck.edit(() => ({ do: "rename_role", file: protocolFile(protocol), role, name }));
+    deck.edit(() => ({ do: "rename_role", file, role, name }));
   });
   return labelled("Rename it everywhere (press Enter)", input);
 }

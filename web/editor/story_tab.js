@@ -246,6 +246,8 @@ function drawQuestion(editor, slide, open) {
   // which one holds.
   const withCondition = tables.filter((entries) => entries.length > 1);
   const rightAnswer = withCondition.length === 1 ? withCondition[0] : undefined;
+  // The tool for questions writes one condition for the right answer, and would drop any other.
+  const canRewrite = !!rightAnswer?.every(([name]) => ["say", "when", "right"].includes(name));
   const answers = tables.map((answer, index) => {
     const label = `answer ${index + 1}`;
     const { box } =
@@ -260,7 +262,9 @@ function drawQuestion(editor, slide, open) {
     make(
       "p",
       { class: "actions" },
-      button("Change the answers…", () => open("question"), { class: "outlined" }),
+      canRewrite
+        ? button("Change the answers…", () => open("question"), { class: "outlined" })
+        : hint("Their conditions are under “All settings of the story”."),
       button("Remove the question", () => removeQuestion(editor, slide), { class: "outlined" }),
     ),
   );

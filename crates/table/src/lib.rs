@@ -38,5 +38,6 @@ pub mod sheet;
 pub mod toml_patch;
 pub mod toml_reader;
 pub mod toml_syntax;
+mod toml_update;
 pub mod translation;
 pub mod tsv;

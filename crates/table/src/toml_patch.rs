@@ -3,6 +3,7 @@
 //! The edits preserve everything else: comments, key order and whitespace.
 
 use crate::toml_reader::{Spanned, escape_for_toml_string};
+use crate::toml_update::set_entry;
 use diagnostic::{Source, Span};
 use serde::{Deserialize, Serialize};
 use std::ops::Range;
@@ -73,6 +74,36 @@ fn collect_value_strings(
     }
 }
 
+/// Returns the keys of all tables in a file. The path of each ends with the key itself.
+pub fn find_toml_keys(source: &Arc<Source>) -> Vec<KeyedString> {
+    let (root, _) = DeTable::parse_recoverable(&source.text);
+    let root = DeValue::Table(root.into_inner());
+    let mut found = Vec::new();
+    let mut pending = vec![(Vec::new(), &root)];
+
+    while let Some((path, value)) = pending.pop() {
+        let path_to = |key: String| [&path[..], &[key]].concat();
+        for (key, inner) in value.as_table().into_iter().flatten() {
+            let text = Spanned {
+                value: key.to_string(),
+                span: source.span(key.span()),
+            };
+            let keys = path_to(key.to_string());
+            pending.push((keys.clone(), inner.get_ref()));
+            found.push(KeyedString { keys, text });
+        }
+        for (index, item) in value.as_array().into_iter().flatten().enumerate() {
+            pending.push((path_to(index.to_string()), item.get_ref()));
+        }
+    }
+    found
+}
+
+/// Serializes a key, with quotation marks if it needs them.
+pub fn format_key(name: &str) -> String {
+    toml_edit::Key::new(name).to_string()
+}
+
 /// Serializes `text` as a replacement for the string at `original`, in the same quoting style if
 /// possible.
 pub fn quote_in_original_style(text: &str, original: &Span) -> String {
@@ -124,37 +155,8 @@ pub fn edit_to_set_key(source: &Source, key_path: &[&str], value: &KeyValue) -> 
         });
     }
 
-    // The space before a closing brace belongs to the last value, which may be another one soon.
-    let is_padded = replace_last_suffix(item, " ", "");
-    let table = item.as_table_like_mut()?;
-    match (value.to_toml(), table.get_mut(last)) {
-        (None, _) => drop(table.remove(last)),
-        // Keep the comments and whitespace around the old value.
-        (Some(mut new), Some(Item::Value(old))) => {
-            *new.decor_mut() = old.decor().clone();
-            *old = new;
-        }
-        (Some(new), _) => drop(table.insert(last, Item::Value(new))),
-    }
-    if is_padded {
-        replace_last_suffix(item, "", " ");
-    }
+    set_entry(item, last, &read_value(source, key_path), value)?;
     Some(minimal_edit(&source.text, &document.to_string()))
-}
-
-/// Replaces the text after the last value of an inline table, and returns whether it was `old`.
-fn replace_last_suffix(item: &mut Item, old: &str, new: &str) -> bool {
-    let Some((_, last)) = item
-        .as_inline_table_mut()
-        .and_then(|it| it.iter_mut().last())
-    else {
-        return false;
-    };
-    let is_old = last.decor().suffix().and_then(|it| it.as_str()) == Some(old);
-    if is_old {
-        last.decor_mut().set_suffix(new);
-    }
-    is_old
 }
 
 /// Describes which table to copy, and under which name.
@@ -199,7 +201,7 @@ pub fn edit_to_append_table_copy(source: &Source, spec: &TableCopy<'_>) -> Optio
 }
 
 /// The value of a TOML key.
-#[derive(Clone, Debug, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(untagged)]
 pub enum KeyValue {
     /// `true` or `false`.
@@ -219,12 +221,17 @@ pub enum KeyValue {
     },
     /// A list of inline tables, each on its own line.
     Tables(Vec<Vec<(String, KeyValue)>>),
+    /// Anything else, such as a fraction or a list of lists.
+    Other {
+        /// The value as it is written.
+        toml: String,
+    },
     /// No value: removes the key.
     Nothing,
 }
 
 impl KeyValue {
-    fn to_toml(&self) -> Option<toml_edit::Value> {
+    pub(crate) fn to_toml(&self) -> Option<toml_edit::Value> {
         Some(match self {
             KeyValue::Truth(flag) => (*flag).into(),
             KeyValue::Number(number) => (*number).into(),
@@ -241,6 +248,7 @@ impl KeyValue {
                 list.set_trailing_comma(true);
                 list.into()
             }
+            KeyValue::Other { toml } => toml.parse().ok()?,
             KeyValue::Nothing => return None,
         })
     }
@@ -252,20 +260,19 @@ fn to_inline_table(entries: &[(String, KeyValue)]) -> toml_edit::Value {
     entries.collect::<InlineTable>().into()
 }
 
-/// Returns the value at `key_path`. It is `Nothing` if there is none, or none of a known kind.
+/// Returns the value at `key_path`. It is `Nothing` if there is none.
 pub fn read_value(source: &Source, key_path: &[&str]) -> KeyValue {
     let (root, _) = DeTable::parse_recoverable(&source.text);
-    let root = DeValue::Table(root.into_inner());
+    let root = toml::Spanned::new(0..0, DeValue::Table(root.into_inner()));
     let found = key_path.iter().try_fold(&root, |value, key| {
-        let inner = value
-            .get(*key)
-            .or_else(|| value.get(key.parse::<usize>().ok()?));
-        Some(inner?.get_ref())
+        let value = value.get_ref();
+        let by_index = || value.get(key.parse::<usize>().ok()?);
+        value.get(*key).or_else(by_index)
     });
-    found.and_then(from_toml).unwrap_or(KeyValue::Nothing)
+    found.map_or(KeyValue::Nothing, |value| from_toml(value, &source.text))
 }
 
-fn from_toml(value: &DeValue<'_>) -> Option<KeyValue> {
+fn from_toml(value: &toml::Spanned<DeValue<'_>>, file: &str) -> KeyValue {
     let number = |value: &DeValue<'_>| {
         let integer = value.as_integer()?;
         i64::from_str_radix(integer.as_str(), integer.radix()).ok()
@@ -274,33 +281,28 @@ fn from_toml(value: &DeValue<'_>) -> Option<KeyValue> {
         let mut entries: Vec<_> = value.as_table()?.iter().collect();
         entries.sort_by_key(|(key, _)| key.span().start);
         let entries = entries.into_iter();
-        let known =
-            entries.filter_map(|(key, it)| Some((key.to_string(), from_toml(it.get_ref())?)));
-        Some(known.collect::<Vec<_>>())
+        Some(Vec::from_iter(entries.map(|(key, inner)| {
+            (key.to_string(), from_toml(inner, file))
+        })))
     };
-    match value {
+    let known = match value.get_ref() {
         DeValue::Boolean(flag) => Some(KeyValue::Truth(*flag)),
         DeValue::String(text) => Some(KeyValue::Text(text.to_string())),
-        DeValue::Table(_) => table(value).map(|entries| KeyValue::Table { entries }),
         DeValue::Array(items) => {
             let items = || items.iter().map(toml::Spanned::get_ref);
             let texts: Option<_> = items().map(|it| it.as_str().map(String::from)).collect();
+            let numbers = || items().map(number).collect::<Option<_>>();
+            let tables = || items().map(table).collect::<Option<_>>();
             (texts.map(KeyValue::List))
-                .or_else(|| {
-                    items()
-                        .map(number)
-                        .collect::<Option<_>>()
-                        .map(KeyValue::Numbers)
-                })
-                .or_else(|| {
-                    items()
-                        .map(table)
-                        .collect::<Option<_>>()
-                        .map(KeyValue::Tables)
-                })
+                .or_else(|| numbers().map(KeyValue::Numbers))
+                .or_else(|| tables().map(KeyValue::Tables))
         }
-        _ => number(value).map(KeyValue::Number),
-    }
+        other => (table(other).map(|entries| KeyValue::Table { entries }))
+            .or_else(|| number(other).map(KeyValue::Number)),
+    };
+    known.unwrap_or_else(|| KeyValue::Other {
+        toml: file.get(value.span()).unwrap_or_default().to_string(),
+    })
 }
 
 /// Returns the path of the key that begins last before `offset`, with at most `depth` keys. An

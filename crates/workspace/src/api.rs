@@ -13,7 +13,7 @@ use crate::edit::file::{RenameRoleRequest, SaveFileRequest};
 use crate::edit::image::AddImageRequest;
 use crate::edit::keys::SetKeysRequest;
 use crate::edit::leave_out::LeaveOutRequest;
-use crate::edit::protocols::{DeleteProtocolRequest, RenameProtocolRequest};
+use crate::edit::protocols::{CopyProtocolRequest, DeleteProtocolRequest, RenameProtocolRequest};
 use crate::edit::question::SetQuestionRequest;
 use crate::edit::shortest_path::{FindPathRequest, PathStep};
 use crate::edit::slides::{
@@ -104,6 +104,8 @@ pub enum Request {
     RenameRole(RenameRoleRequest),
     /// Renames a protocol.
     RenameProtocol(RenameProtocolRequest),
+    /// Gives a scene a copy of its protocol.
+    CopyProtocol(CopyProtocolRequest),
     /// Deletes a protocol and its scenes.
     DeleteProtocol(DeleteProtocolRequest),
     /// Leaves a line of a protocol out on one slide.

@@ -47,6 +47,7 @@ pub mod edit;
 pub mod error;
 pub mod exercise_choices;
 pub mod export;
+mod form_fit;
 pub mod history;
 pub mod ide;
 pub mod import;

@@ -187,6 +187,7 @@ impl Workspace {
             Request::SaveFile(request) => self.commit(&request, context)?,
             Request::RenameRole(request) => self.commit(&request, context)?,
             Request::RenameProtocol(request) => self.commit(&request, context)?,
+            Request::CopyProtocol(request) => self.commit(&request, context)?,
             Request::DeleteProtocol(request) => self.commit(&request, context)?,
             Request::LeaveOut(request) => self.commit(&request, context)?,
             Request::SetAnimation(animation) => self.set_animation(index?, animation, context)?,

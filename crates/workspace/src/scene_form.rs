@@ -3,6 +3,7 @@
 
 use crate::deck_files::{SETTINGS_FILE, protocol_name};
 use crate::exercise_choices::{ExerciseChoices, list_exercise_choices};
+use crate::form_fit::fit_control;
 use crate::parsed::ParsedDeck;
 use crate::slice::{SCENES_FILE, decode_text_file};
 use deck::Group;
@@ -73,12 +74,17 @@ pub enum Control {
     /// A table whose keys the author chooses.
     Entries {
         example: String,
+        /// The control for a new entry.
         value: Box<Control>,
+        /// The controls for those that are written, which may each have another form.
+        written: Vec<(String, Control)>,
     },
     /// A list of tables with these keys.
     Items {
         fields: Vec<(String, Control)>,
     },
+    /// A value that is only shown, because no control could give it back as it is.
+    ReadOnly,
 }
 
 /// Lists the keys of a scene, what its sentences draw, and the keys of `deck.toml` about its roles
@@ -97,6 +103,9 @@ pub fn build_form(inputs: &Inputs, deck: &ParsedDeck, name: &str) -> Vec<FormKey
     }
     for word in &names.words {
         form.push(value_style_key(inputs, word));
+    }
+    for key in &mut form {
+        key.control = fit_control(&key.control, &[&key.value]);
     }
     form
 }
@@ -611,6 +620,7 @@ fn entries(example: &str, value: Control) -> Control {
     Control::Entries {
         example: example.to_string(),
         value: Box::new(value),
+        written: Vec::new(),
     }
 }
 

@@ -429,6 +429,81 @@ pub async fn counterexample_becomes_a_slide(browser: &mut Browser) {
     close_editor(editor, &watched).await;
 }
 
+/// What actors hold may be a list or a table, and each is edited as it is written.
+pub async fn values_are_edited_in_the_form_that_they_have(browser: &mut Browser) {
+    let scenes = "[scene.s]\ncast = { shop = 1, bank = 1 }\n\
+        registers = { shop = ['cart 3'], bank = { paid = 0, tries = '1' } } # both\n";
+    let watched = WatchProcess::from_files(&[
+        ("deck.toml", "title = \"A\"\n"),
+        ("slides.tsv", "title\tsubtitle\tscene\nA\tB\t\nC\tD\ts\n"),
+        ("scenes.toml", scenes),
+    ]);
+    let editor = open_editor(browser, &watched, 2).await;
+    editor.click_control("Picture").await;
+    for (field, text) in [
+        ("textarea", "cart 4"),
+        (".entry .entry label + label input", "all"),
+    ] {
+        editor
+            .click_on(&format!("[data-key=registers] {field}"))
+            .await;
+        editor.press("Ctrl+a").await;
+        editor.type_text(text).await;
+        assert_saved(editor, &watched, "scenes.toml", text).await;
+    }
+    let expected = scenes
+        .replace("cart 3", "cart 4")
+        .replace("= 0", "= \"all\"");
+    assert_eq!(watched.read_file("scenes.toml"), expected);
+    close_editor(editor, &watched).await;
+}
+
+/// A slide keeps showing a bug once the protocol has been repaired.
+pub async fn counterexample_survives_the_repair(browser: &mut Browser) {
+    let protocol = "role worker\n    is_done = 0\n    action pay by hand\n        \
+        when is_done = 0\n        is_done = 1\n        send charge() to dbs\n\
+        role db\n    charges = 0 \"charges\"\n    on charge()\n        charges = 1 + charges\n\
+        invariant once\n    db(1).charges <= 1\n";
+    let watched = WatchProcess::from_files(&[
+        ("deck.toml", "title = \"A\"\n"),
+        ("slides.tsv", "title\tsubtitle\tscene\nA\tB\t\nC\tD\ts\n"),
+        (
+            "scenes.toml",
+            "[scene.s]\nprotocol = 'p'\ncast = { worker = 1, db = 1 }\n",
+        ),
+        ("protocols/p.protocol", protocol),
+    ]);
+    let editor = open_editor(browser, &watched, 2).await;
+    let search = "search every order of 2 workers, 1 db\n";
+    watched.save_file("protocols/p.protocol", &format!("{protocol}{search}"));
+    editor.wait_for_text(".checks", "problem").await;
+    editor.click_on(".checks").await;
+    editor.click_control("Show it on a new slide").await;
+    editor.wait_for_slide_text("h1", "How “once” breaks").await;
+
+    editor.click_control("Protocol").await;
+    editor.wait_for_text(CODE, "1 + charges").await;
+    go_to_line(editor, protocol, "1 + charges").await;
+    editor.press(&["Backspace"; 10].join(" ")).await;
+    editor
+        .wait_for_text(".problem", "The story does not fit")
+        .await;
+    editor
+        .click_control("Keep both: this slide plays the protocol as it was")
+        .await;
+    assert_saved(editor, &watched, "protocols/p.protocol", "charges = 1\n").await;
+    assert!(
+        watched
+            .read_file("protocols/p-before.protocol")
+            .starts_with(protocol)
+    );
+    assert!(watched.read_file("scenes.toml").contains("\"p-before\""));
+
+    let check = support::command::run_synod(watched.folder.path(), &["check"]);
+    assert!(check.status.success(), "{check:?}");
+    close_editor(editor, &watched).await;
+}
+
 /// The controls of the tab *Picture* set and remove their keys, and the slide follows.
 pub async fn picture_follows_its_settings(browser: &mut Browser) {
     let watched = watch_playing_deck();

@@ -261,50 +261,72 @@ impl SceneSource {
     }
 }
 
-/// Formats a list of sentences to replace the one at `old_range`. The text between two neighbours
-/// of the old list, such as a comment, is kept if they are still neighbours.
+/// Formats a list of sentences to replace the one at `old_range`. A sentence takes the comments
+/// above and after it along, and old neighbours keep all that is between them.
 fn rewrite_sentence_list(
     text: &str,
     old_range: Range<usize>,
     old: &[SourceSentence],
     story: &[Sentence],
 ) -> String {
+    // What is before each old sentence, and before the closing bracket.
+    let ends = old.iter().map(|sentence| sentence.span.range.end);
+    let starts = old.iter().map(|sentence| sentence.span.range.start);
+    let gaps: Vec<&str> = (std::iter::once(old_range.start + "[".len()).chain(ends))
+        .zip(starts.chain([old_range.end.saturating_sub("]".len())]))
+        .map(|(start, end)| text.get(start..end).unwrap_or_default())
+        .collect();
+
     let mut list = String::from("[");
-    // The end of the last old sentence that was reused, and the index of its old successor.
-    let mut reused_end = old_range.start + "[".len();
-    let mut successor = Some(0);
+    // The gap that followed what has been written last, unless that is new.
+    let mut previous = Some(0);
     let mut unused: Vec<usize> = (0..old.len()).collect();
 
     for (index, sentence) in story.iter().enumerate() {
         let has_same_text = |old_index: &usize| old[*old_index].sentence.say == sentence.say;
-        let separator = if index == 0 { "\n  " } else { ",\n  " };
-        let Some(position) = unused.iter().position(has_same_text) else {
-            let say = format!("say = {}", to_toml_string_literal(&sentence.say));
-            list.push_str(separator);
-            list.push_str(&format_sentence_as_inline_table(say, sentence, Vec::new()));
-            successor = None;
-            continue;
-        };
+        let position = unused.iter().position(has_same_text);
+        let reused = position.map(|position| unused.remove(position));
 
-        let old_index = unused.remove(position);
-        let reused = &old[old_index];
-        if successor == Some(old_index) {
-            list.push_str(&text[reused_end..reused.span.range.start]);
-        } else {
-            list.push_str(separator);
+        match (previous, reused) {
+            (Some(before), Some(own)) if before == own => list += gaps[own],
+            _ => {
+                list += if index == 0 { "" } else { "," };
+                list += &join_comments(previous.map(|it| gaps[it]), reused.map(|it| gaps[it]));
+                list += "  ";
+            }
         }
-        list.push_str(&reused.format_updated(sentence));
-
-        successor = Some(old_index + 1);
-        reused_end = reused.span.range.end;
+        list += &match reused {
+            Some(own) => old[own].format_updated(sentence),
+            None => {
+                let say = format!("say = {}", to_toml_string_literal(&sentence.say));
+                format_sentence_as_inline_table(say, sentence, Vec::new())
+            }
+        };
+        previous = reused.map(|own| own + 1);
     }
 
-    // If the last sentence is still the last, the text after it is kept, with its comments.
-    if !old.is_empty() && successor == Some(old.len()) {
-        list + &text[reused_end..old_range.end]
+    let last_gap = gaps[old.len()];
+    if !old.is_empty() && previous == Some(old.len()) {
+        list + last_gap + "]"
     } else {
-        list + ",\n]"
+        list + "," + &join_comments(previous.map(|it| gaps[it]), Some(last_gap)) + "]"
     }
+}
+
+/// Ends a line with the comment that `before` begins with, and adds the lines of comments that
+/// `after` ends with.
+fn join_comments(before: Option<&str>, after: Option<&str>) -> String {
+    let first_line = before.and_then(|gap| gap.lines().next());
+    let comment = first_line.and_then(|line| line.split_once('#'));
+    let mut text = comment.map_or(String::new(), |(space, words)| {
+        format!("{}#{words}", space.replace(',', ""))
+    });
+    for line in after.unwrap_or_default().lines().skip(1) {
+        if line.trim_start().starts_with('#') {
+            text.extend(["\n", line]);
+        }
+    }
+    text + "\n"
 }
 
 /// Formats a sentence as an inline table. `say` and `others` are keys with their values, as TOML.

@@ -3,6 +3,7 @@
 use crate::deck_files::{SETTINGS_FILE, protocol_name};
 use crate::edit::animation::default_count;
 use crate::edit::scenes::{keep_role_looks, list_scenes_of_protocol};
+use crate::edit::services::rename_service;
 use crate::edit::{Edit, EditOutcome, check_unchanged};
 use crate::error::EditError;
 use crate::ide::rename::rename_symbol_at;
@@ -29,7 +30,7 @@ pub struct SaveFileRequest {
 #[derive(Debug, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct RenameRoleRequest {
-    /// The path of the protocol within the deck.
+    /// The path of the protocol within the deck, or `scenes.toml` for a role that has none.
     pub file: String,
     /// The name of the role.
     pub role: String,
@@ -144,8 +145,12 @@ impl Edit for RenameRoleRequest {
     fn apply(
         &self,
         transaction: &mut Transaction<'_>,
-        _: &ParsedDeck,
+        deck: &ParsedDeck,
     ) -> Result<EditOutcome, EditError> {
+        if self.file == SCENES_FILE {
+            rename_service(transaction, deck, &self.role, self.name.trim())?;
+            return Ok(EditOutcome::new(&self.file));
+        }
         let source = transaction.read_text(&self.file)?;
         let mut names = protocol::resolve_names(&source).into_iter();
         let role =

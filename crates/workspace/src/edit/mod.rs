@@ -16,6 +16,7 @@ pub mod pdf;
 pub mod protocols;
 pub mod question;
 mod scenes;
+mod services;
 pub mod shortest_path;
 mod slide_table;
 pub mod slides;

@@ -1,8 +1,8 @@
-//! Renames and deletes protocols, together with what their scenes say about them.
+//! Renames, copies and deletes protocols, together with what their scenes say about them.
 
 use crate::deck_files::protocol_path;
 use crate::edit::scenes::{
-    find_scene_name, keep_role_looks, list_scenes_of_protocol, remove_scene,
+    find_scene_name, find_unused_name, keep_role_looks, list_scenes_of_protocol, remove_scene,
 };
 use crate::edit::slide_table::change_slides;
 use crate::edit::{Edit, EditOutcome};
@@ -34,6 +34,48 @@ pub struct RenameProtocolRequest {
 pub struct DeleteProtocolRequest {
     /// Its name.
     pub protocol: String,
+}
+
+/// A request to give a scene a copy of its protocol, so that it keeps its run when the original is
+/// repaired.
+#[derive(Debug, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct CopyProtocolRequest {
+    /// The name of the protocol.
+    pub protocol: String,
+    /// The name of the scene.
+    pub scene: String,
+}
+
+impl Edit for CopyProtocolRequest {
+    fn apply(
+        &self,
+        transaction: &mut Transaction<'_>,
+        _: &ParsedDeck,
+    ) -> Result<EditOutcome, EditError> {
+        let source = transaction.read_text(&protocol_path(&self.protocol))?;
+        let searches = protocol::compile(&source).map(|program| program.searches);
+        let mut text = source.text.clone();
+        // They would report the very run that the scene shows.
+        for search in searches.unwrap_or_default().iter().rev() {
+            let start = text[..search.span.range.start]
+                .rfind('\n')
+                .map_or(0, |end| end + 1);
+            text.insert_str(start, "# ");
+        }
+        let bytes = text.into_bytes();
+
+        // Several scenes can share one copy.
+        let files = &transaction.inputs().content.files;
+        let name = find_unused_name(&format!("{}-before", self.protocol), |name| {
+            let existing = files.get(&protocol_path(name));
+            existing.is_some_and(|existing| *existing != bytes)
+        });
+        let file = protocol_path(&name);
+        transaction.add_file_if_missing(&file, bytes);
+        transaction.set_scene_key(&self.scene, SceneKey::Protocol, &KeyValue::Text(name))?;
+        Ok(EditOutcome::new(file))
+    }
 }
 
 impl Edit for RenameProtocolRequest {
