@@ -1,7 +1,14 @@
 /** Reads addresses, whose form depends on the host. */
 
 /** @param {string} address */
-const folderOf = (address) => new URL(address, document.baseURI).pathname.replace(/[^/]*$/, "");
+function folderOf(address) {
+  try {
+    return new URL(address, document.baseURI).pathname.replace(/[^/]*$/, "");
+  } catch {
+    // A viewer may show a file under `blob:` or `data:`, which have no folders.
+    return "/";
+  }
+}
 
 /** The folder of this deck. */
 export const FOLDER = folderOf("");

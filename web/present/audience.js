@@ -16,6 +16,15 @@ const RUNS_KEY = `synod-shown ${location.pathname}`;
 
 const BUTTONS_VISIBLE_MS = 2000;
 
+/** @type {(how: "pushState" | "replaceState", hash: string) => void} */
+function setAddress(how, hash) {
+  try {
+    history[how](null, "", hash);
+  } catch {
+    // A viewer may show the file in `srcdoc`, where it has no address.
+  }
+}
+
 function toggleFullScreen() {
   if (document.fullscreenElement) document.exitFullscreen();
   else document.documentElement.requestFullscreen?.().catch(() => {});
@@ -52,7 +61,7 @@ function updateSlide(now, wanted, isTalk, tellRun) {
 
   if (wanted.name) {
     const address = `#${now.name}`;
-    if (!location.hash.startsWith(address)) history.pushState(null, "", address);
+    if (!location.hash.startsWith(address)) setAddress("pushState", address);
     document.title = pageNamed(now.name)?.title || document.title;
     nameFrame(DECK.shared && !isTalk ? "synod-talk-reader" : "synod-talk");
     showSlide(now.name);
@@ -112,7 +121,7 @@ export function startAudience(hash) {
       openSimulator(`#${shown.name}${hash}`);
     },
     link(link) {
-      history.replaceState(null, "", `#${shown.name}${link}`);
+      setAddress("replaceState", `#${shown.name}${link}`);
       navigator.clipboard?.writeText(location.href).catch(() => {});
     },
   };
@@ -160,7 +169,7 @@ export function startAudience(hash) {
   const first = isPage(name) ? name : DECK.pages[0].name;
   // Homework reads a link that was handed in from the address.
   const handedIn = run?.startsWith("#homework=") ? run : "";
-  history.replaceState(null, "", `#${first}${handedIn}`);
+  setAddress("replaceState", `#${first}${handedIn}`);
   // A reader who has been forwarded from a baked slide keeps the guess that the page has stored.
   const guess = DECK.shared && run ? -1 : 0;
   change({ name: first, run: handedIn ? "" : run || runs[first] || "", guess });

@@ -179,9 +179,30 @@ export function jump(asked) {
  */
 export const jumpTo = (end) => jump(endsOf(states())[end]);
 
+/** A frame has no zoom of its own, so this asks the window around it, if that allows it. */
+function isZoomed() {
+  try {
+    return Number(top?.visualViewport?.scale) > 1.01;
+  } catch {
+    return false;
+  }
+}
+
+/** Whether an element is in something such as a wide table. @param {Element | null} element */
+function scrollsSideways(element) {
+  // A table may instead make the whole page wider.
+  const table = element?.closest("table");
+  if (table && table.offsetWidth > find("main").clientWidth) return true;
+  for (; element; element = element.parentElement) {
+    const isWide = element.scrollWidth > element.clientWidth + 2;
+    if (isWide && /auto|scroll/.test(getComputedStyle(element).overflowX)) return true;
+  }
+  return false;
+}
+
 /**
- * Makes a swipe across the page go on or back, unless the page is zoomed, there are two fingers on
- * it, or the finger is a pointer or a pen.
+ * Makes a swipe across the page go on or back, unless it drags something into view, there are two
+ * fingers on the page, or the finger is a pointer or a pen.
  */
 export function watchSwipes() {
   /** @type {Touch | null} */
@@ -190,11 +211,11 @@ export function watchSwipes() {
   addEventListener(
     "touchstart",
     (event) => {
-      const isZoomed = visualViewport && visualViewport.scale > 1.01;
       const [finger] = event.touches;
       const target = /** @type {Element} */ (event.target);
       const isOther = target.closest("dialog, .controls, [popover], [role=tablist]");
-      start = event.touches.length > 1 || isZoomed || isOther || tool ? null : finger;
+      const isDrag = isZoomed() || scrollsSideways(target);
+      start = event.touches.length > 1 || isDrag || isOther || tool ? null : finger;
     },
     { passive: true },
   );

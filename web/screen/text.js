@@ -166,6 +166,8 @@ export function listStyleOf(block, starts) {
 /** The speaker's notes, in the size and colour of PowerPoint's own. @param {Element} notes */
 export function notesOf(notes) {
   const starts = new Map();
+  // A diagram also has its messages as a list. The labels of its drawings would run together.
+  for (const drawing of findAll(".mermaid > [aria-hidden]", notes)) drawing.remove();
   const paragraphs = paragraphsIn(notes).flatMap((block) => {
     if (block.matches("pre")) return linesOf(block);
     if (!block.matches("table")) return [{ ...paragraphOf(block), ...listStyleOf(block, starts) }];

@@ -3,6 +3,8 @@
 use std::borrow::Cow;
 use std::collections::BTreeMap;
 use std::io::{Cursor, Read, Write};
+use time::UtcDateTime;
+use unicode_normalization::char::is_combining_mark;
 use zip::result::{ZipError, ZipResult};
 use zip::write::SimpleFileOptions;
 use zip::{CompressionMethod, DateTime, ZipArchive, ZipWriter};
@@ -18,6 +20,9 @@ pub type Files = BTreeMap<String, Vec<u8>>;
 const UNPACKED_MAX: u64 = 128 << 20;
 /// The maximum number of its files and folders.
 const ENTRIES_MAX: usize = 20_000;
+
+/// The first and the last date that the format can hold, in seconds since 1970.
+const DATE_RANGE: [i64; 2] = [315_532_800, 4_354_819_198];
 
 /// How long the name of a deck's folder may be: with an extension it must fit into 255 bytes, and
 /// with the names of pages and of a folder to unpack it in, into the 260 characters of a path on
@@ -63,20 +68,54 @@ fn write_zip<'a>(
     folder: &str,
     files: impl Iterator<Item = (String, Cow<'a, [u8]>)>,
 ) -> ZipResult<Vec<u8>> {
-    let options = SimpleFileOptions::default()
-        // By default, each entry names the system that wrote it, so the bytes would differ.
-        .system(zip::System::Unix)
-        .compression_method(CompressionMethod::Deflated)
-        .last_modified_time(DateTime::default())
-        .unix_permissions(0o644);
     let mut archive = ZipWriter::new(Cursor::new(Vec::new()));
 
     for (name, bytes) in files {
-        archive.start_file(format!("{folder}/{name}"), options)?;
+        archive.start_file(format!("{folder}/{name}"), file_options())?;
         archive.write_all(&bytes)?;
     }
 
     Ok(archive.finish()?.into_inner())
+}
+
+fn file_options() -> SimpleFileOptions {
+    SimpleFileOptions::default()
+        // By default, each entry names the system that wrote it, so the bytes would differ.
+        .system(zip::System::Unix)
+        .compression_method(CompressionMethod::Deflated)
+        .last_modified_time(DateTime::default())
+        .unix_permissions(0o644)
+}
+
+/// Returns an archive in which all files have another date, given in seconds since 1970 in UTC. The
+/// format knows only even seconds from 1980 to 2107, so the nearest of those is taken.
+///
+/// # Errors
+///
+/// If these bytes are no archive.
+pub fn set_date(archive: &[u8], unix_seconds: u64) -> ZipResult<Vec<u8>> {
+    let date = to_zip_date(unix_seconds);
+    let mut archive = ZipArchive::new(Cursor::new(archive))?;
+    let mut dated = ZipWriter::new(Cursor::new(Vec::new()));
+    for index in 0..archive.len() {
+        let mut file = archive.by_index(index)?;
+        dated.start_file(file.name()?, file_options().last_modified_time(date))?;
+        std::io::copy(&mut file, &mut dated)?;
+    }
+    Ok(dated.finish()?.into_inner())
+}
+
+fn to_zip_date(unix_seconds: u64) -> DateTime {
+    let [first, last] = DATE_RANGE;
+    let seconds = i64::try_from(unix_seconds)
+        .unwrap_or(last)
+        .clamp(first, last);
+    let time = UtcDateTime::from_unix_timestamp(seconds).expect("it is in the range");
+    let (year, month, day) = time.to_calendar_date();
+    let (hour, minute, second) = time.as_hms();
+    let year = u16::try_from(year).expect("it is in the range");
+    DateTime::from_date_and_time(year, month.into(), day, hour, minute, second)
+        .expect("it is in the range")
 }
 
 /// Returns the files in a ZIP archive, however it was made.
@@ -118,20 +157,20 @@ pub fn unpack(bytes: &[u8]) -> ZipResult<Files> {
 }
 
 /// Returns whether these bytes are an archive that Synod made for readers. One to which somebody
-/// has added a file is not: that file has a real date.
+/// has added a file is not: that file has another date than the rest.
 pub fn is_synod_archive(bytes: &[u8]) -> bool {
     let Ok(mut archive) = ZipArchive::new(Cursor::new(bytes)) else {
         return false;
     };
 
     // `pack_with_guide` always writes the guide first.
-    let first = archive.by_index_raw(0);
-    let has_guide =
-        first.is_ok_and(|file| file.name().is_ok_and(|name| name.ends_with(GUIDE_FILE)));
-    has_guide
+    let first = archive.by_index_raw(0).ok();
+    let guide = first.filter(|file| file.name().is_ok_and(|name| name.ends_with(GUIDE_FILE)));
+    let date = guide.and_then(|file| file.last_modified());
+    date.is_some()
         && (0..archive.len()).all(|index| {
             let file = archive.by_index_raw(index);
-            file.is_ok_and(|file| file.last_modified() == Some(DateTime::default()))
+            file.is_ok_and(|file| file.last_modified() == date)
         })
 }
 
@@ -150,9 +189,13 @@ fn how_to_open_guide(title: &str) -> String {
 /// Returns the name of a deck's folder in its archive, and of the archive: its title in lower case,
 /// with dashes for all but letters and digits, in a length and a form that every system accepts.
 pub fn folder_name_for_title(title: &str) -> String {
+    // In Hindi or Thai, many vowels and tones are marks on a letter. Persian has joiners in words.
+    let is_in_word = |sign: char| {
+        sign.is_alphanumeric() || is_combining_mark(sign) || "\u{200c}\u{200d}".contains(sign)
+    };
     let words: Vec<String> = title
-        .split(|character: char| !character.is_alphanumeric())
-        .filter(|word| !word.is_empty())
+        .split(|sign| !is_in_word(sign))
+        .filter(|word| word.contains(char::is_alphanumeric))
         .map(str::to_lowercase)
         .collect();
     let name = words.join("-");
@@ -238,6 +281,9 @@ mod tests {
         for (title, expected) in [
             ("Paxos, one step at a time", "paxos-one-step-at-a-time"),
             ("Größe ../x", "größe-x"),
+            ("हिन्दी की कक्षा", "हिन्दी-की-कक्षा"),
+            ("น้ำที่ดี", "น้ำที่ดี"),
+            ("Cafe\u{301} ❤\u{fe0f}", "cafe\u{301}"),
             ("…", "deck"),
             ("CON", "con-deck"),
             ("Com1.", "com1-deck"),

@@ -7,6 +7,7 @@ use crate::cli::export_file::default_file;
 use crate::cli::failure::Failure;
 use crate::cli::fs::course::is_course_folder;
 use crate::cli::fs::{disk, files};
+use crate::cli::terminal::paths::ShownPath;
 use crate::cli::terminal::print::print_unless_quiet;
 use diagnostic::format_count_with_noun;
 use generator::archive;
@@ -19,6 +20,7 @@ pub fn zip_deck_or_course(
     is_course: bool,
     notes: bool,
 ) -> Result<(), Failure> {
+    let date = read_source_date()?;
     let site = match is_course || is_course_folder(options) {
         true => build_course_as_one_site(options, notes)?,
         false => build_deck(options, notes)?,
@@ -27,6 +29,10 @@ pub fn zip_deck_or_course(
     let folder = archive::folder_name_for_title(&site.title);
     let file = file.unwrap_or_else(|| default_file(options, &folder, "zip"));
     let bytes = archive::pack_with_guide(&folder, &site.title, site.all_bytes())
+        .and_then(|bytes| match date {
+            Some(seconds) => archive::set_date(&bytes, seconds),
+            None => Ok(bytes),
+        })
         .map_err(|error| Failure::System(format!("cannot create the archive: {error}")))?;
 
     check_safe_to_overwrite(&file, "an archive", archive::is_synod_archive)?;
@@ -34,8 +40,21 @@ pub fn zip_deck_or_course(
 
     // The archive also contains the guide.
     let n_files = format_count_with_noun(site.all_files().len() + 1, "file");
-    let (file, kilobytes) = (file.display(), bytes.len() / 1000);
+    let (file, kilobytes) = (file.shown(), bytes.len() / 1000);
     print_unless_quiet(options, &format!("{n_files} in {file}, {kilobytes} kB\n"))
+}
+
+/// Reads the date for the files of an archive, in the variable that reproducible builds use.
+fn read_source_date() -> Result<Option<u64>, Failure> {
+    let Some(value) = std::env::var_os("SOURCE_DATE_EPOCH").filter(|it| !it.is_empty()) else {
+        return Ok(None);
+    };
+    let value = value.to_string_lossy();
+    value.trim().parse().map(Some).map_err(|_| {
+        Failure::Usage(format!(
+            "`SOURCE_DATE_EPOCH` is `{value}`; set it to a number of seconds since 1970, or unset it"
+        ))
+    })
 }
 
 fn build_deck(options: &Options, notes: bool) -> Result<Site, Failure> {

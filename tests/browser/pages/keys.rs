@@ -320,3 +320,33 @@ pub async fn swipes_go_forward_and_back(browser: &mut Browser) {
         browser.wait_for(&format!("{told} === {beat}")).await;
     }
 }
+
+/// A finger that drags a wide table does not turn the slide.
+pub async fn dragging_is_no_swipe(browser: &mut Browser) {
+    let row = |cell: &str| format!("|{}", format!("{cell}|").repeat(30));
+    let table = format!(
+        "title\tsubtitle\nA\t\"{}\n{}\n{}\"\nB\tC\n",
+        row("Unbreakable"),
+        row("-"),
+        row("1")
+    );
+    let dist = support::browser::decks::build_with_table("wide-table", &table);
+    browser.open(&file_url(&dist, "index.html")).await;
+    // Returns whether the forward link has been followed.
+    let swipe_on = |selector: &str| {
+        format!(
+            "(() => {{ let isFollowed = false;
+               const target = document.querySelector('{selector}');
+               addEventListener('click', (event) => {{
+                 isFollowed = true; event.preventDefault(); }}, {{ capture: true, once: true }});
+               for (const [type, clientX] of [['touchstart', 300], ['touchend', 100]]) {{
+                 const touch = new Touch({{ identifier: 1, target, clientX, clientY: 300 }});
+                 target.dispatchEvent(new TouchEvent(type, {{ bubbles: true,
+                   touches: type === 'touchstart' ? [touch] : [], changedTouches: [touch] }}));
+               }}
+               return isFollowed; }})()"
+        )
+    };
+    assert_eq!(browser.eval(&swipe_on("td")).await, false);
+    assert_eq!(browser.eval(&swipe_on("h1")).await, true);
+}

@@ -12,6 +12,7 @@ pub mod room;
 pub mod screens;
 pub mod slide_layout;
 pub mod slow_loading;
+pub mod viewers;
 
 in_engine! { chromium, CHROMIUM:
     accessibility::shipped_deck_passes_axe,
@@ -26,6 +27,8 @@ in_engine! { chromium, CHROMIUM:
     keys::full_screen_persists_across_slides,
     keys::theme_persists_across_pages,
     keys::swipes_go_forward_and_back,
+    keys::dragging_is_no_swipe,
+    viewers::single_file_plays_in_a_viewer,
     navigation::links_and_keys_reach_every_slide,
     navigation::disabled_navigation_is_refused,
     older_browsers::colours_and_menu_work_in_an_older_browser,

@@ -77,6 +77,17 @@ impl Contents {
         owned.map(Chunk::as_str)
     }
 
+    /// Puts a text before the contents of a page.
+    pub(super) fn prepend(&mut self, text: &str) {
+        // A page begins with a chunk of its own, and the empty pattern is at its start.
+        self.replace_first("", text);
+    }
+
+    /// Puts a text after the contents.
+    pub(super) fn append(&mut self, text: &str) {
+        self.chunks.push(Chunk::Owned(text.into()));
+    }
+
     /// Replaces the first occurrence of `pattern`. Shared chunks are not searched.
     pub(super) fn replace_first(&mut self, pattern: &str, replacement: &str) {
         for chunk in &mut self.chunks {

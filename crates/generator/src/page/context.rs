@@ -235,7 +235,7 @@ pub(crate) struct TalkPage<'a> {
     /// Whether they can be printed with the speaker's notes.
     pub has_notes: bool,
     /// The pages and notes for the script, as JSON.
-    pub talk: String,
+    pub talk: Value,
     /// The notes of each slide as sanitized HTML; empty if the deck is built without them.
     pub notes: Vec<&'a str>,
     /// For the `<script>` at the end of the page.

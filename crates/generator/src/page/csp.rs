@@ -6,6 +6,7 @@
 //! templates, the page has to be parsed to find them.
 
 use crate::page::chunks::{Contents, as_str_or_empty};
+use crate::page::hosts;
 use base64::Engine;
 use base64::prelude::BASE64_STANDARD;
 use html5ever::tendril::StrTendril;
@@ -75,6 +76,7 @@ fn replace_csp_placeholder(
     policy: &str,
 ) -> FinishedPage {
     html.replace_first(POLICY_PLACEHOLDER, policy);
+    hosts::protect_from_hosts(&mut html);
     FinishedPage { html, resources }
 }
 
@@ -341,7 +343,7 @@ mod tests {
             sealed.contains("script-src 'sha256-bhHHL3z2vDgxUt0W3dWQOrprscmda2Y5pLsLg4GF+pI='"),
             "{sealed}"
         );
-        assert!(sealed.starts_with("<meta content=\"default-src 'none'; "));
+        assert!(sealed.starts_with("\u{feff}<meta content=\"default-src 'none'; "));
     }
 
     #[test]

@@ -6,6 +6,7 @@ pub mod course;
 pub mod csp;
 pub mod documents;
 pub mod embed;
+mod hosts;
 pub mod player;
 pub(crate) mod renderer;
 pub mod slide;

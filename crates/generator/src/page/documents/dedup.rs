@@ -2,10 +2,25 @@
 //! pages contains each script, style and image once.
 
 use crate::page::documents::shared_images::find_data_urls;
+use crate::page::hosts::BYTE_ORDER_MARK;
 use memchr::memmem::Finder;
-use rustc_hash::FxHashMap;
-use serde_json::Value;
+use rustc_hash::{FxHashMap, FxHashSet};
+use serde::Serialize;
 use std::cmp::Reverse;
+
+/// Sharing fewer bytes is not worth an index.
+const SHARED_LINES_BYTES_MIN: usize = 100;
+/// Smaller chunks are rarely on another page, and quickly split again.
+const REMEMBERED_BYTES_MIN: usize = 2_000;
+
+/// A piece of a page, which the script reads as a string or a number.
+#[derive(Clone, Copy, Serialize)]
+#[serde(untagged)]
+pub(crate) enum PagePart<'t> {
+    Text(&'t str),
+    /// An index into [`SharedStrings::used_strings`].
+    Shared(usize),
+}
 
 /// A table of the strings that pages may share.
 pub(crate) struct SharedStrings<'t> {
@@ -15,8 +30,10 @@ pub(crate) struct SharedStrings<'t> {
     used: Vec<&'t str>,
     /// The index of each string in `used`.
     indices: FxHashMap<&'t str, usize>,
-    /// The cached result for each chunk so far. The large chunks are on many pages.
-    split_chunks: FxHashMap<&'t str, Vec<Value>>,
+    /// The lines of all pages so far.
+    lines: FxHashSet<&'t str>,
+    /// The result for each large chunk so far. Those are on many pages.
+    split_chunks: FxHashMap<&'t str, Vec<PagePart<'t>>>,
 }
 
 impl<'t> SharedStrings<'t> {
@@ -27,22 +44,28 @@ impl<'t> SharedStrings<'t> {
             code: code.map(Finder::new).collect(),
             used: Vec::new(),
             indices: FxHashMap::default(),
+            lines: FxHashSet::default(),
             split_chunks: FxHashMap::default(),
         }
     }
 
-    /// Splits a page into a JSON array of literal strings and of indices into
-    /// [`SharedStrings::used_strings`].
-    pub fn encode_page_with_references(&mut self, chunks: impl Iterator<Item = &'t str>) -> Value {
-        let mut output = Vec::new();
+    /// Splits a page into its own texts and shared strings.
+    pub fn split_page(&mut self, chunks: impl Iterator<Item = &'t str>) -> Vec<PagePart<'t>> {
+        let mut parts = Vec::new();
         for chunk in chunks {
-            if !self.split_chunks.contains_key(chunk) {
-                let parts = self.encode_chunk_with_references(chunk);
-                self.split_chunks.insert(chunk, parts);
+            // In a frame's source, the mark would be text, and so end the head of the page.
+            let chunk = chunk.trim_start_matches(BYTE_ORDER_MARK);
+            if let Some(known) = self.split_chunks.get(chunk) {
+                parts.extend(known);
+                continue;
             }
-            output.extend_from_slice(&self.split_chunks[chunk]);
+            let split = self.split_chunk(chunk);
+            parts.extend(&split);
+            if chunk.len() >= REMEMBERED_BYTES_MIN {
+                self.split_chunks.insert(chunk, split);
+            }
         }
-        output.into()
+        parts
     }
 
     /// Returns the shared strings of the pages that have been split.
@@ -50,8 +73,8 @@ impl<'t> SharedStrings<'t> {
         &self.used
     }
 
-    fn encode_chunk_with_references(&mut self, text: &'t str) -> Vec<Value> {
-        let mut parts: Vec<Value> = Vec::new();
+    fn split_chunk(&mut self, text: &'t str) -> Vec<PagePart<'t>> {
+        let mut parts = Vec::new();
         let mut end = 0;
 
         for (offset, shared) in self.find_occurrences(text) {
@@ -60,17 +83,43 @@ impl<'t> SharedStrings<'t> {
                 continue;
             }
 
-            let index = *self.indices.entry(shared).or_insert_with(|| {
-                self.used.push(shared);
-                self.used.len() - 1
-            });
-            parts.extend([text[end..offset].into(), index.into()]);
+            self.split_lines(&text[end..offset], &mut parts);
+            parts.push(self.share(shared));
             end = offset + shared.len();
         }
 
-        parts.push(text[end..].into());
-        parts.retain(|part| part != "");
+        self.split_lines(&text[end..], &mut parts);
         parts
+    }
+
+    /// Shares each long run of lines that have all occurred before, such as the menu of a slide.
+    fn split_lines(&mut self, mut text: &'t str, parts: &mut Vec<PagePart<'t>>) {
+        // The first `n_own` bytes of `text` are the page's own, and the next `n_known` are not.
+        let (mut n_own, mut n_known) = (0, 0);
+        for line in text.split_inclusive('\n').chain([""]) {
+            // A shared string that begins like this is an image.
+            let is_known =
+                !line.is_empty() && !line.starts_with("data:") && !self.lines.insert(line);
+            if is_known {
+                n_known += line.len();
+                continue;
+            }
+            if n_known >= SHARED_LINES_BYTES_MIN {
+                let (own, rest) = text.split_at(n_own);
+                parts.extend((n_own > 0).then_some(PagePart::Text(own)));
+                parts.push(self.share(&rest[..n_known]));
+                (text, n_own, n_known) = (&rest[n_known..], 0, 0);
+            }
+            n_own += std::mem::take(&mut n_known) + line.len();
+        }
+        parts.extend((!text.is_empty()).then_some(PagePart::Text(text)));
+    }
+
+    fn share(&mut self, text: &'t str) -> PagePart<'t> {
+        PagePart::Shared(*self.indices.entry(text).or_insert_with(|| {
+            self.used.push(text);
+            self.used.len() - 1
+        }))
     }
 
     /// Finds all shared strings in `text`, sorted by offset and then longest first.
@@ -96,6 +145,18 @@ mod tests {
     use serde_json::json;
 
     #[test]
+    fn lines_that_come_again_are_shared() {
+        let menu = "<a>Overview</a>\n<a>Search</a>\n".repeat(4);
+        let pages = ["A", "B", "C"].map(|title| format!("{title}\n{menu}{title}"));
+        let mut shared = SharedStrings::new(std::iter::empty());
+        let parts = pages
+            .each_ref()
+            .map(|page| shared.split_page([&**page].into_iter()));
+        assert_eq!(json!(parts[1..]), json!([["B\n", 0, "B"], ["C\n", 0, "C"]]));
+        assert_eq!(shared.used_strings(), [&menu]);
+    }
+
+    #[test]
     fn shared_strings_are_replaced_by_their_index() {
         let code = ["long script", "", "style", "long", "unused"];
         let image = "data:image/png;base64,AAAA";
@@ -108,10 +169,7 @@ mod tests {
             ("\"data:image/png;base64,AAAA\"", json!(["\"", 2, "\""])),
             ("long script", json!([1])),
         ] {
-            assert_eq!(
-                shared.encode_page_with_references([page].into_iter()),
-                expected
-            );
+            assert_eq!(json!(shared.split_page([page].into_iter())), expected);
         }
         assert_eq!(shared.used_strings(), ["style", "long script", image]);
     }

@@ -3,7 +3,7 @@
 
 use crate::page::context::{Sheet, TalkPage};
 use crate::page::csp::{FinishedPage, insert_csp_allowing_frames};
-use crate::page::documents::dedup::SharedStrings;
+use crate::page::documents::dedup::{PagePart, SharedStrings};
 use crate::page::documents::print::list_sheet_html;
 use crate::page::documents::shared_images::{SharedImages, image_selector};
 use crate::page::embed;
@@ -11,11 +11,38 @@ use crate::page::renderer::PageRenderer;
 use crate::page::slide::steps::count_steps;
 use crate::page::slide::text::TextStyles;
 use diagnostic::Diagnostics;
+use serde::Serialize;
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 
 /// The file name of the overview.
 const OVERVIEW: &str = "overview.html";
+
+/// A deck as `web/present/frame.js` reads it.
+#[derive(Serialize)]
+#[serde(rename_all = "camelCase")]
+struct Talk<'t> {
+    has_notes: bool,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    overview: Option<Vec<PagePart<'t>>>,
+    pages: Vec<TalkSlide<'t>>,
+    /// Only a single file has this, `overview`, and the HTML of its slides.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    shared: Option<Vec<Value>>,
+}
+
+#[derive(Serialize)]
+struct TalkSlide<'t> {
+    beats: usize,
+    heading: String,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    html: Option<Vec<PagePart<'t>>>,
+    name: &'t str,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    notes: Option<&'t str>,
+    place: String,
+    title: String,
+}
 
 /// Returns whether a page from `PageRenderer::render_presenter_page` was rendered with speaker
 /// notes.
@@ -40,9 +67,8 @@ impl PageRenderer<'_> {
         let stylesheets = [rich_text, blocks, mermaid, "present"];
         let style = templates.styles.concat_with_common(&stylesheets);
 
-        let mut talk = json!({ "hasNotes": has_notes });
-        talk["pages"] = self.slide_list_json(has_notes, |_| None).into();
-        let context = self.build_presenter_page_context(&style, &talk, Vec::new(), false);
+        let talk = self.describe_talk(has_notes, |_| None);
+        let context = self.build_presenter_page_context(&style, talk, Vec::new(), false);
         let page = templates.render("present.html", &context, diagnostics)?;
         Some(insert_csp_allowing_frames(page, &[]))
     }
@@ -60,18 +86,15 @@ impl PageRenderer<'_> {
         let scripts = templates.scripts.used_scripts();
         let code = scripts.chain(templates.styles.used_stylesheets());
         let mut shared = SharedStrings::new(code);
-        let mut encode_page =
-            |name: &str| Some(shared.encode_page_with_references(pages.get(name)?.html.chunks()));
+        let mut split_page = |name: &str| Some(shared.split_page(pages.get(name)?.html.chunks()));
 
-        let mut talk = json!({ "hasNotes": has_notes });
-        talk["pages"] = self.slide_list_json(has_notes, &mut encode_page).into();
-        talk["overview"] = encode_page(OVERVIEW).into();
+        let mut talk = self.describe_talk(has_notes, &mut split_page);
+        talk.overview = split_page(OVERVIEW);
         // This must come last: the table fills up while the pages above are encoded.
         let mut images = SharedImages::default();
         let strings = shared.used_strings().iter();
-        talk["shared"] = strings
-            .map(|text| self.encode_shared_string(text, &mut images))
-            .collect();
+        let strings = strings.map(|text| self.encode_shared_string(text, &mut images));
+        talk.shared = Some(strings.collect());
 
         let mut sheets = self.build_print_sheets(has_notes);
         for html in list_sheet_html(&mut sheets) {
@@ -79,7 +102,7 @@ impl PageRenderer<'_> {
         }
         let style =
             self.print_css(&self.scenes) + templates.styles.get("present") + &images.to_css();
-        let context = self.build_presenter_page_context(&style, &talk, sheets, has_notes);
+        let context = self.build_presenter_page_context(&style, talk, sheets, has_notes);
         let page = templates.render("deck.html", &context, diagnostics)?;
 
         let embedded: Vec<&FinishedPage> = pages.values().copied().collect();
@@ -115,12 +138,12 @@ impl PageRenderer<'_> {
     fn build_presenter_page_context<'s>(
         &'s self,
         style: &str,
-        talk: &Value,
+        talk: Talk<'_>,
         sheets: Vec<Sheet<'s>>,
         has_notes: bool,
     ) -> TalkPage<'s> {
         let mut notes = Vec::new();
-        if talk["hasNotes"] == true {
+        if talk.has_notes {
             for slide in &self.deck.slides {
                 notes.push(slide.notes.html.as_str());
             }
@@ -132,36 +155,32 @@ impl PageRenderer<'_> {
             head: self.build_page_head(title, tera::Value::safe_string(style), "".into()),
             sheets,
             has_notes,
-            talk: embed::to_script_safe_json(talk),
+            talk: tera::Value::safe_string(&embed::to_script_safe_json(&talk)),
             present_script: self.templates.scripts.get("present"),
         }
     }
 
-    /// Lists the slides in the form that the presenter script reads. `page_html` returns the
-    /// embedded page for a file name, if pages are embedded.
-    fn slide_list_json(
-        &self,
+    /// Lists the slides. `page_html` returns the embedded page for a file name, if there is one.
+    fn describe_talk<'t>(
+        &'t self,
         has_notes: bool,
-        mut page_html: impl FnMut(&str) -> Option<Value>,
-    ) -> Vec<Value> {
-        let mut pages = Vec::with_capacity(self.scenes.len());
-        for (slide, scene) in self.deck.slides.iter().zip(&self.scenes) {
-            let mut page = json!({
-                "name": slide.page,
-                "title": self.window_title(slide),
-                "heading": self.heading_text(slide),
-                "place": format!("{} / {}", slide.number, self.deck_context.last),
-                "beats": count_steps(slide, *scene),
-            });
-
-            if has_notes {
-                page["notes"] = slide.notes.text.as_str().into();
-            }
-            if let Some(page_html) = page_html(&slide.page) {
-                page["html"] = page_html;
-            }
-            pages.push(page);
+        mut page_html: impl FnMut(&str) -> Option<Vec<PagePart<'t>>>,
+    ) -> Talk<'t> {
+        let slides = self.deck.slides.iter().zip(&self.scenes);
+        let pages = slides.map(|(slide, scene)| TalkSlide {
+            beats: count_steps(slide, *scene),
+            heading: self.heading_text(slide).to_string(),
+            html: page_html(&slide.page),
+            name: &slide.page,
+            notes: has_notes.then_some(&slide.notes.text),
+            place: format!("{} / {}", slide.number, self.deck_context.last),
+            title: self.window_title(slide),
+        });
+        Talk {
+            has_notes,
+            overview: None,
+            pages: pages.collect(),
+            shared: None,
         }
-        pages
     }
 }

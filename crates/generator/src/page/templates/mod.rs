@@ -235,7 +235,11 @@ impl Templates {
         diagnostics: &mut Diagnostics,
     ) -> Option<PageWithoutPolicy> {
         // Most of a page is scripts and styles, which it shares with other pages.
-        let code = STYLE_VARIABLES.iter().chain(SCRIPT_VARIABLES);
+        // The JSON of `deck.html` is not shared, but too large to be copied.
+        let code = STYLE_VARIABLES
+            .iter()
+            .chain(SCRIPT_VARIABLES)
+            .chain(&["talk"]);
         let code = code.filter_map(|variable| context.get(variable));
         let deck = context.get("deck");
         let lists = SLIDE_LIST_FIELDS
