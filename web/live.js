@@ -152,17 +152,24 @@ const show = ({ mistakes, scene, warnings }) => {
   if (overlay) document.body.append(overlay);
 };
 
-/** The existing page closest to one that has been removed. @param {object} pages */
-const nearest = (pages) => {
-  const state = parseInt(page, 10);
-  const states = Object.keys(pages).map((name) => parseInt(name, 10));
-  const [best] = states.filter((number) => number >= 0)
-    .sort((a, b) => Math.abs(a - state) - Math.abs(b - state));
-  return best >= 0 && state >= 0 ? `${best}.html` : "index.html";
+/** @param {string} name */
+const folderOf = (name) => name.slice(0, name.lastIndexOf("/") + 1);
+
+/**
+ * The slide that has taken the place of this one, which has been renamed or removed.
+ * @type {(before: string[], after: string[]) => string}
+ */
+const findSuccessor = (before, after) => {
+  const [old, now] = [before, after].map((slides) =>
+    slides.filter((name) => folderOf(name) === folderOf(page)));
+  // A tab that has missed the earlier order only has the number in its address.
+  const position = old.includes(page) ? old.indexOf(page) : parseInt(page, 10) - 1 || 0;
+  return now[Math.min(position, now.length - 1)] ?? "index.html";
 };
 
 /** @param {LiveStatus} deck */
 const take = (deck) => {
+  const before = last?.slides ?? [];
   last = deck;
   const isNew = (/** @type {string} */ name) => !known?.includes(name) && !name.includes("/");
   const added = known && Object.keys(deck.pages).find(isNew);
@@ -170,7 +177,8 @@ const take = (deck) => {
   show(deck);
   if (deck.pages[page] === build || deck.mistakes) return;
   if (deck.pages[page]) reload();
-  else location.replace(nearest(deck.pages));
+  // Without a build, this is an address that waits for its slide.
+  else if (build) location.replace(new URL(findSuccessor(before, deck.slides), server));
 };
 
 /** Adds the button that leads to the editor, and its key. */

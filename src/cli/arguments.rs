@@ -2,6 +2,7 @@
 
 use crate::cli::pdf_reader::{SlidePart, slide_part_parser};
 use crate::cli::render::browser::Size;
+use crate::cli::terminal::paths::ShownPath;
 use clap::builder::{PossibleValue, PossibleValuesParser};
 use clap::{Args, CommandFactory, Parser, Subcommand};
 use deck::settings;
@@ -477,7 +478,7 @@ pub fn duplicate_name_error(decks: &[DeckFolder]) -> Option<String> {
         let mut earlier = decks[..index].iter();
 
         if earlier.any(|earlier| earlier.name.to_lowercase() == lower) {
-            let (name, content) = (&deck.name, deck.content.display());
+            let (name, content) = (&deck.name, deck.content.shown());
             return Some(format!(
                 "two decks are named `{name}`; rename one with `OTHER={content}`"
             ));

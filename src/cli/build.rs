@@ -4,6 +4,7 @@ use crate::cli::arguments::Options;
 use crate::cli::failure::Failure;
 use crate::cli::fs::missing_scenes::warn_about_missing_scenes;
 use crate::cli::fs::output::{OutputChanges, OutputKind, StagedOutput};
+use crate::cli::terminal::paths::ShownPath;
 use crate::cli::terminal::print::{
     eprint_escaped, print_diagnostics, print_note, print_unless_quiet, print_warning,
 };
@@ -47,7 +48,7 @@ pub fn write_site(options: &Options, site: &Site) -> Result<OutputChanges, Failu
         let note = format!(
             "this has replaced the pages of the table `{other}` in `{}`; to keep both, give each \
              its own folder with `--out NAME`",
-            options.out.display()
+            options.out.shown()
         );
         print_note(options, &note);
     }
@@ -84,7 +85,7 @@ pub fn check_safe_to_overwrite(
     match fs::disk::read_non_symlink_file(file)? {
         Some(existing) if !is_ours(&existing) => Err(Failure::System(format!(
             "`{}` is not {kind} that Synod wrote; move it, or choose another file name",
-            file.display()
+            file.shown()
         ))),
         _ => Ok(()),
     }
@@ -146,7 +147,7 @@ fn print_build_summary(
     text.push_str(&format!(
         "{} in {}: {} written, {} removed, {:.1} ms\n",
         format_count_with_noun(site.card.n_slides, "slide"),
-        options.out.display(),
+        options.out.shown(),
         format_count_with_noun(changes.written.len(), "file"),
         changes.removed.len(),
         elapsed.as_secs_f64() * 1000.0
@@ -160,7 +161,7 @@ pub fn format_changed_files(options: &Options, changes: &OutputChanges) -> Strin
     if options.verbose {
         for (verb, names) in [("wrote", &changes.written), ("removed", &changes.removed)] {
             for name in names {
-                text.push_str(&format!("{verb} {}\n", options.out.join(name).display()));
+                text.push_str(&format!("{verb} {}\n", options.out.join(name).shown()));
             }
         }
     }
@@ -171,7 +172,7 @@ pub fn format_changed_files(options: &Options, changes: &OutputChanges) -> Strin
 /// although they are no longer part of the deck.
 fn warn_about_edited_pages(options: &Options, changes: &OutputChanges) {
     let OutputChanges { edited, kept, .. } = changes;
-    let path = |name: &String| options.out.join(name).display().to_string();
+    let path = |name: &String| options.out.join(name).shown();
 
     let mut warnings = Vec::new();
     if let Some(first) = edited.first() {
@@ -187,6 +188,14 @@ fn warn_about_edited_pages(options: &Options, changes: &OutputChanges) {
         format!(
             "`{path}` is no longer part of the deck, but was kept because it has been edited; \
              delete it if you do not need it"
+        )
+    }));
+
+    warnings.extend(changes.unlisted.iter().map(|name| {
+        let path = path(name);
+        format!(
+            "`{path}` is not part of the deck, but was kept because its folder lacked the list \
+             `.synod`; delete it if it is an old slide"
         )
     }));
 

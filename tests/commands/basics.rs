@@ -201,7 +201,7 @@ fn a_new_deck_builds_at_once_and_is_never_written_over() {
     let folder = TempDir::new().expect("a folder for a test can be made");
     let output = run_synod(folder.path(), &["new", "lesson"]);
     assert_eq!(output.status.code(), Some(0));
-    assert!(stdout_and_stderr(&output).0.contains("cd lesson && synod"));
+    assert!(stdout_and_stderr(&output).0.contains("cd lesson\n  synod"));
     let lesson = folder.path().join("lesson");
     let output = run_synod(&lesson, &[]);
     assert_eq!(
@@ -243,10 +243,9 @@ fn a_slide_that_is_added_to_a_new_deck_can_be_reached() {
 fn a_deck_is_found_in_the_folder_that_was_made_for_it() {
     let folder = TempDir::new().expect("a folder for a test can be made");
     let (out, _) = stdout_and_stderr(&run_synod(folder.path(), &["new", "My lesson"]));
-    assert!(
-        out.contains("\n  cd 'My lesson' && synod watch --open\n"),
-        "{out}"
-    );
+    let quote = if cfg!(windows) { '"' } else { '\'' };
+    let commands = format!("\n  cd {quote}My lesson{quote}\n  synod watch --open\n");
+    assert!(out.contains(&commands), "{out}");
     let output = run_synod(folder.path(), &["--content", "My lesson", "--out", "one"]);
     assert_eq!(
         output.status.code(),

@@ -94,7 +94,12 @@ fn build_and_maybe_kill(folder: &Path, rng: &mut SeededRng) {
     }
     let output = child.wait_with_output().expect("it is ours");
     let code = output.status.code();
-    assert!(code == Some(0) || is_killed && code.is_none(), "{output:?}");
+    // Windows has no signals, and gives a killed process the code 1.
+    let code_if_killed = cfg!(windows).then_some(1);
+    assert!(
+        code == Some(0) || is_killed && code == code_if_killed,
+        "{output:?}"
+    );
 }
 
 /// Creates two decks with different numbers of slides, the expected output of each, and an output

@@ -649,6 +649,8 @@ fn a_full_stdout_exits_with_3_and_a_closed_pipe_is_ignored() {
         let script = format!("set -o pipefail; {closed}");
         let output = Command::new("bash")
             .args(["-c", &script, synod_binary()])
+            // Bash warns about a locale that is not installed.
+            .env("LC_ALL", "C")
             .current_dir(folder.path())
             .output()
             .expect("bash starts");

@@ -410,3 +410,46 @@ fn list_file_names(folder: &Path) -> Vec<String> {
     names.sort();
     names
 }
+
+#[test]
+fn an_old_page_in_a_folder_without_its_list_gets_a_warning() {
+    let folder = create_temp_deck();
+    run_synod(folder.path(), &[]);
+    let dist = folder.path().join("dist");
+    fs::copy(dist.join("1.html"), dist.join("7.html")).expect("it can be copied");
+    fs::write(dist.join("mine.html"), "<p>Mine").expect("it can be written");
+    fs::remove_file(dist.join(".synod")).expect("it is there");
+
+    let (_, err) = stdout_and_stderr(&run_synod(folder.path(), &[]));
+    assert!(
+        err.contains("`dist/7.html` is not part of the deck"),
+        "{err}"
+    );
+    assert!(
+        !err.contains("mine.html") && dist.join("7.html").exists(),
+        "{err}"
+    );
+}
+
+#[test]
+fn an_archive_has_the_date_that_is_asked_for() {
+    let folder = create_temp_deck();
+    for (seconds, expected) in [
+        ("1800000000", "2027-01-15 08:00:00"),
+        ("1", "1980-01-01 00:00:00"),
+    ] {
+        // The second archive replaces the first.
+        let mut command = synod_command(folder.path(), &["zip", "a.zip"]);
+        let output = command.env("SOURCE_DATE_EPOCH", seconds).output();
+        assert!(output.expect("synod starts").status.success());
+
+        let file = fs::File::open(folder.path().join("a.zip")).expect("it is there");
+        let mut archive = zip::ZipArchive::new(file).expect("it is an archive");
+        let date = archive.by_index(1).expect("it has pages").last_modified();
+        assert_eq!(date.expect("it has a date").to_string(), expected);
+    }
+
+    let mut command = synod_command(folder.path(), &["zip", "a.zip"]);
+    let output = command.env("SOURCE_DATE_EPOCH", "today").output();
+    assert_eq!(output.expect("synod starts").status.code(), Some(2));
+}

@@ -88,6 +88,8 @@ fn assert_one_build_per_save(arguments: &[&str]) {
             watched.wait_until(way, |watched| {
                 watched.fetch_page("/1.html").contains(&caption)
             });
+            // An open slide is served before the whole deck has been built.
+            watched.wait_until(way, |watched| watched.count_builds() > before);
         }
         std::thread::sleep(QUIET_PERIOD);
         if !is_one_save {

@@ -97,21 +97,8 @@ impl WatchProcess {
     /// Reads all files of the deck, except the search cache.
     pub fn read_files(&self) -> BTreeMap<String, Vec<u8>> {
         let mut files = BTreeMap::new();
-        let mut folders = vec![self.content_path("")];
-        while let Some(folder) = folders.pop() {
-            for entry in fs::read_dir(folder).expect("it is there") {
-                let path = entry.expect("it can be read").path();
-                if path.is_dir() {
-                    folders.push(path);
-                } else if !path.ends_with(".checks") {
-                    let name = path
-                        .strip_prefix(self.content_path(""))
-                        .expect("it is in there");
-                    let bytes = fs::read(&path).expect("it can be read");
-                    files.insert(name.display().to_string(), bytes);
-                }
-            }
-        }
+        crate::files::read_files_recursively(&self.content_path(""), "", &mut files);
+        files.remove(".checks");
         files
     }
 

@@ -40,6 +40,10 @@ const READ_ONLY_PAGES: [&str; 3] = ["present.html", "print.html", "deck.html"];
 /// The page that is served until the first build succeeds.
 const BLANK_PAGE: &str =
     "<!doctype html><html lang=\"en\"><title>Synod</title><body></body></html>";
+/// The page for an address that the deck does not have.
+const MISSING_PAGE: &str = "<!doctype html><html lang=\"en\"><title>Synod</title><body>\
+    <p>Page not found. It will appear here once the deck has it. \
+    <a href=\"index.html\">Go to the first slide</a></body></html>";
 
 /// The event that open pages get after each build.
 #[derive(Debug, Serialize)]
@@ -47,6 +51,8 @@ const BLANK_PAGE: &str =
 pub struct LiveStatus {
     /// The hash of each page, by name. A page reloads if its own differs.
     pub pages: BTreeMap<String, String>,
+    /// The pages of the slides in order, followed by those of each translation.
+    pub slides: Vec<String>,
     /// The errors in the current files, as text. Empty if there are none.
     #[serde(rename = "mistakes")]
     pub errors: String,
@@ -66,6 +72,7 @@ pub struct LiveStatus {
 #[derive(Clone, Debug, Default)]
 pub struct LiveDeck {
     pages: BTreeMap<String, Arc<LivePage>>,
+    slides: Vec<String>,
     /// The files from which the pages were built.
     inputs: Arc<Inputs>,
     errors: Option<ErrorReport>,
@@ -104,6 +111,7 @@ impl LiveDeck {
                     self.page_entry_with_hash(name, page, simulated)
                 })
                 .collect(),
+            slides: list_slide_pages(site),
             inputs: build.inputs.clone(),
             errors: None,
             warnings: strip_str(&report::render(&build.diagnostics)).to_string(),
@@ -179,6 +187,7 @@ impl LiveDeck {
         });
         LiveStatus {
             pages: pages.collect(),
+            slides: self.slides.clone(),
             errors: errors.text,
             scene: errors.scene,
             warnings: self.warnings.clone(),
@@ -272,6 +281,21 @@ impl LiveDeck {
         });
         (name, page)
     }
+}
+
+fn list_slide_pages(site: &Site) -> Vec<String> {
+    let mut pages = Vec::from_iter(site.slides.iter().map(|slide| slide.page.clone()));
+    for (language, translation) in &site.translations {
+        let translated = translation.slides.iter();
+        pages.extend(translated.map(|slide| format!("{language}/{}", slide.page)));
+    }
+    pages
+}
+
+/// Returns a page that waits until the deck has one at `path`, if that could be one of its pages.
+pub fn render_missing_page(path: &str) -> Option<String> {
+    let is_page = path.ends_with(".html") && !path.starts_with(PREVIEW_FOLDER);
+    is_page.then(|| inject_live_reload_script(path, "", "", MISSING_PAGE))
 }
 
 /// Returns the editor's page. Drafts in the browser are stored under `deck`, which names the deck.

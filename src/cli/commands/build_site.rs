@@ -17,6 +17,7 @@ use crate::cli::fs::studio::read_studio_files;
 use crate::cli::fs::withdrawn::find_stray_lessons;
 use crate::cli::render::previews;
 use crate::cli::render::screen::{ScreenFormat, render_page_of_built_deck};
+use crate::cli::terminal::paths::ShownPath;
 use crate::cli::terminal::print::{print_diagnostics, print_unless_quiet, print_warning};
 use deck::image;
 use diagnostic::{Diagnostic, Diagnostics, Source, format_count_with_noun};
@@ -212,7 +213,7 @@ pub fn build_multi_deck_site(options: &Options, site: &SiteOptions) -> Result<()
 
     let (n_decks, out) = (
         format_count_with_noun(decks.len(), "deck"),
-        options.out.display(),
+        options.out.shown(),
     );
     let ms = started.elapsed().as_secs_f64() * 1000.0;
     print_unless_quiet(options, &format!("{text}{n_decks} in {out}, {ms:.1} ms\n"))
@@ -240,7 +241,7 @@ fn stage_withdrawals(
         let folder = options.out.join(name);
         let warning = format!(
             "`{}` holds a lesson that is not in this site; delete it unless it should be public",
-            folder.display()
+            folder.shown()
         );
         print_warning(options, &warning);
     }

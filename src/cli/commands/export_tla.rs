@@ -4,6 +4,7 @@ use crate::cli::arguments::Options;
 use crate::cli::failure::Failure;
 use crate::cli::fs::files;
 use crate::cli::fs::output::{OutputKind, StagedOutput};
+use crate::cli::terminal::paths::ShownPath;
 use crate::cli::terminal::print::{print_diagnostics, print_unless_quiet};
 use diagnostic::{Diagnostic, Diagnostics, Source, has_errors, suggest};
 use generator::site::Inputs;
@@ -34,7 +35,7 @@ pub fn export_tla_command(
 
     print_unless_quiet(
         options,
-        &format!("{} in {}\n", names.join(", "), folder.display()),
+        &format!("{} in {}\n", names.join(", "), folder.shown()),
     )
 }
 

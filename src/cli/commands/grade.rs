@@ -3,6 +3,7 @@
 use crate::cli::arguments::{GradeOptions, Options};
 use crate::cli::failure::Failure;
 use crate::cli::fs::{disk, files};
+use crate::cli::terminal::paths::ShownPath;
 use crate::cli::terminal::print::{print_diagnostics, print_unless_quiet};
 use diagnostic::{Diagnostics, format_count_with_noun, has_errors};
 use generator::site;
@@ -57,7 +58,7 @@ pub fn grade_homework(options: &Options, grade: &GradeOptions) -> Result<(), Fai
     let counts: String = counts
         .map(|(it, n)| format!("{n:>6} {}\n", it.name()))
         .collect();
-    print_unless_quiet(options, &format!("{counts}{rows} in {}\n", file.display()))
+    print_unless_quiet(options, &format!("{counts}{rows} in {}\n", file.shown()))
 }
 
 /// Returns a file that does not exist, or that already holds these bytes. An earlier result is
@@ -67,7 +68,7 @@ fn choose_output_file(grade: &GradeOptions, bytes: &[u8]) -> Result<PathBuf, Fai
     if let Some(file) = &grade.file {
         let message = format!(
             "`{}` already exists; choose another file name",
-            file.display()
+            file.shown()
         );
         return (is_free(file)?.then(|| file.clone())).ok_or(Failure::System(message));
     }

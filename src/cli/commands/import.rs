@@ -5,6 +5,7 @@ use crate::cli::commands::new_deck::{command_to_watch, write_deck_folder};
 use crate::cli::failure::Failure;
 use crate::cli::fs::{disk, files, locate};
 use crate::cli::pdf_reader::{self, SlidePart, convert_pdf};
+use crate::cli::terminal::paths::ShownPath;
 use crate::cli::terminal::print::{print_unless_quiet, print_warning, shell_quote};
 use crate::cli::watch::save::save_files;
 use deck::image;
@@ -31,7 +32,7 @@ pub fn import_lecture(
     dir: Option<PathBuf>,
     part: Option<SlidePart>,
 ) -> Result<(), Failure> {
-    let fail = |message: &str| Failure::System(format!("`{}` {message}", file.display()));
+    let fail = |message: &str| Failure::System(format!("`{}` {message}", file.shown()));
     let refuse = |message: &str| Failure::Usage(fail(message).into_message());
     let extension = file
         .extension()
@@ -134,7 +135,7 @@ impl LectureFiles {
 
     /// Returns a line of the report for each file that was refused.
     fn report(&self) -> String {
-        let root = self.root.display();
+        let root = self.root.shown();
         let describe = |path: &String| {
             format!(
                 "  deck: `{path}` was skipped: it is hidden or outside {root}; copy it into that \
@@ -163,7 +164,7 @@ fn print_next_step(options: &Options, report: &str, dir: &Path) -> Result<(), Fa
     let next = "To edit it and add interactive slides, run:";
     let text = format!(
         "{report}\n\nThe deck is in {}. {next}\n\n  {command}\n",
-        dir.display()
+        dir.shown()
     );
     print_unless_quiet(options, &text)
 }

@@ -2,6 +2,7 @@
 
 use crate::cli::failure::Failure;
 use crate::cli::fs::disk::{self, io_failure};
+use crate::cli::terminal::paths::ShownPath;
 use crate::cli::terminal::print::shell_quote;
 use std::fs;
 use std::path::Path;
@@ -33,7 +34,7 @@ pub fn write_new_deck(dir: &Path, lesson: Option<&Lesson>) -> Result<String, Fai
     };
     Ok(format!(
         "{description} is in {}. To preview it while you edit, run:\n\n  {}\n",
-        dir.display(),
+        dir.shown(),
         command_to_watch(dir)
     ))
 }
@@ -61,20 +62,17 @@ pub fn write_starter_deck(dir: &Path, lessons: &[Lesson]) -> Result<String, Fail
 pub fn write_new_course(dir: &Path, lessons: &[Lesson]) -> Result<String, Failure> {
     write_new_folder(dir, new_course_files(lessons))?;
     Ok(format!(
-        "a course of {} lessons is in {}. To build it into dist, run:\n\n  cd {} && synod site\n\n\
+        "a course of {} lessons is in {}. To build it into dist, run:\n\n  cd {}\n  synod site\n\n\
          To edit a lesson, run `synod watch --open` in its folder.\n",
         lessons.len(),
-        dir.display(),
-        shell_quote(&dir.to_string_lossy())
+        dir.shown(),
+        shell_quote(&dir.shown())
     ))
 }
 
-/// Returns the command line that opens the deck in `dir`.
+/// Returns the commands that open the deck in `dir`. Windows' default shell has no `&&`.
 pub fn command_to_watch(dir: &Path) -> String {
-    format!(
-        "cd {} && synod watch --open",
-        shell_quote(&dir.to_string_lossy())
-    )
+    format!("cd {}\n  synod watch --open", shell_quote(&dir.shown()))
 }
 
 /// Writes the files of a new deck into `content` inside a new folder.
@@ -101,7 +99,7 @@ fn write_new_folder(dir: &Path, mut files: Vec<(String, Vec<u8>)>) -> Result<(),
     if entries.next().is_some() {
         return Err(Failure::System(format!(
             "`{}` already exists; choose a new folder",
-            dir.display()
+            dir.shown()
         )));
     }
 

@@ -3,6 +3,7 @@
 use crate::cli::arguments::Options;
 use crate::cli::failure::Failure;
 use crate::cli::fs::disk;
+use crate::cli::terminal::paths::ShownPath;
 use crate::cli::terminal::print::{print_bytes, print_unless_quiet};
 use deck::settings;
 use generator::page::templates::built_in;
@@ -19,7 +20,7 @@ pub fn copy_or_print_default_theme(options: &Options, name: Option<&str>) -> Res
     let file = folder.join(format!("{name}.css"));
 
     if disk::read_non_symlink_file(&file)?.is_some() {
-        let file = file.display();
+        let file = file.shown();
         return Err(Failure::System(format!(
             "`{file}` already exists; choose another name"
         )));
@@ -28,10 +29,10 @@ pub fn copy_or_print_default_theme(options: &Options, name: Option<&str>) -> Res
     disk::create_folder_if_missing(&folder)?;
     disk::write_atomically(&file, text.as_bytes())?;
 
-    let (file, settings) = (file.display(), options.content.join("deck.toml"));
+    let (file, settings) = (file.shown(), options.content.join("deck.toml"));
     let hint = format!(
         "To use it, add this line to {}:\n\n  theme = \"{name}\"\n",
-        settings.display()
+        settings.shown()
     );
     print_unless_quiet(options, &format!("the theme is in {file}. {hint}"))
 }

@@ -4,6 +4,7 @@ use crate::cli::arguments::{DEFAULT_PORT, Options, WatchOptions};
 use crate::cli::build::build_and_write_deck;
 use crate::cli::commands::trace_deck::TraceDeck;
 use crate::cli::failure::Failure;
+use crate::cli::terminal::paths::ShownPath;
 use crate::cli::terminal::print::{open_in_browser, print_diagnostics, print_unless_quiet};
 use crate::cli::watch;
 use diagnostic::{Diagnostics, format_count_with_noun};
@@ -47,7 +48,7 @@ pub fn build_deck_from_trace(
         states
     };
 
-    let (page, settings) = (index.display(), trace_deck.settings.display());
+    let (page, settings) = (index.shown(), trace_deck.settings.shown());
     let text = format!(
         "{narrated} in {page}. To improve the slides, edit {settings} and run this command \
              again\n"

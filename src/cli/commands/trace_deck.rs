@@ -4,6 +4,7 @@ use crate::cli::arguments::Options;
 use crate::cli::failure::Failure;
 use crate::cli::fs::disk::{self, io_failure};
 use crate::cli::fs::output::{OutputKind, StagedOutput};
+use crate::cli::terminal::paths::ShownPath;
 use crate::cli::terminal::print::print_diagnostics;
 use diagnostic::escape::escape_for_terminal;
 use diagnostic::{Diagnostic, Diagnostics, Source, has_errors, report};
@@ -154,11 +155,11 @@ impl TraceDeck {
         let Some(bytes) = disk::read_file_with_limit(&file, TRACE_BYTES_MAX)? else {
             return Err(Failure::System(format!(
                 "cannot find the file `{}`",
-                file.display()
+                file.shown()
             )));
         };
 
-        let source = read::decode_trace_file(&file.display().to_string(), bytes);
+        let source = read::decode_trace_file(&file.shown(), bytes);
         let raw_trace = match read::parse_trace(&source) {
             Ok(raw_trace) => raw_trace,
             Err(error) => {
@@ -198,7 +199,7 @@ impl TraceDeck {
             return Ok(TraceSettings::default());
         };
 
-        let source = Source::from_bytes(&self.settings.display().to_string(), &bytes, diagnostics);
+        let source = Source::from_bytes(&self.settings.shown(), &bytes, diagnostics);
         Ok(settings::parse_trace_settings(&source, diagnostics))
     }
 
@@ -207,7 +208,7 @@ impl TraceDeck {
     }
 
     fn missing_trace_error(&self) -> Diagnostic {
-        let path = self.settings.display().to_string();
+        let path = self.settings.shown();
         let source = Source::new(path, "");
         Diagnostic::error(
             source.span(0..0),

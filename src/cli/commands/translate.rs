@@ -5,6 +5,7 @@ use crate::cli::arguments::Options;
 use crate::cli::failure::Failure;
 use crate::cli::fs::disk;
 use crate::cli::fs::{files, locate};
+use crate::cli::terminal::paths::ShownPath;
 use crate::cli::terminal::print::{print_bytes, print_diagnostics, print_unless_quiet};
 use diagnostic::{Diagnostics, Segment, Source, format_count_with_noun, has_errors};
 use generator::site::Inputs;
@@ -41,7 +42,7 @@ pub fn add_missing_translation_rows(options: &Options, language: &str) -> Result
         .clone()
         .unwrap_or_else(|| name(TABLE_EXTENSIONS[0]));
     let path = locate::path_on_disk(options, &name);
-    let display_path = path.display();
+    let display_path = path.shown();
 
     if texts.n_texts == 0 {
         return print_unless_quiet(

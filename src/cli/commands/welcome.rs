@@ -6,6 +6,7 @@ use crate::cli::commands::new_deck;
 use crate::cli::failure::Failure;
 use crate::cli::fs::files;
 use crate::cli::fs::locate;
+use crate::cli::terminal::paths::ShownPath;
 use crate::cli::terminal::print::{eprint_escaped, open_in_browser, print_unless_quiet};
 use crate::cli::watch::serve::{generate_token, has_token, reject_foreign_hosts, spawn_server};
 use crate::cli::watch::watch_and_serve_with_callback;
@@ -83,7 +84,7 @@ pub fn serve_welcome_page(options: &Options, lessons: &[Lesson]) -> Result<(), F
         &format!(
             "Synod is running at {address}\nYour lessons are saved in {}\n\
              To quit, close this window or press Ctrl+C.\n",
-            folder.display()
+            folder.shown()
         ),
     )?;
     open_in_browser(&address);
@@ -194,7 +195,7 @@ fn spawn_watch_server<'scope>(
             let _ = started.send(Err(failure));
         }
     });
-    let stopped = |_| Failure::System(format!("cannot watch `{}`", deck.display()));
+    let stopped = |_| Failure::System(format!("cannot watch `{}`", deck.shown()));
     start.recv().map_err(stopped)?
 }
 
@@ -239,7 +240,7 @@ async fn list_lessons(State(state): State<ServerState>) -> Response {
         .collect();
     own.sort_by(|left, right| left.name.cmp(&right.name));
     let list = LessonList {
-        folder: state.folder.display().to_string(),
+        folder: state.folder.shown(),
         own,
         lessons: state.built_in_lessons.iter().map(Lesson::summary).collect(),
     };

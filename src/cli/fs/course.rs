@@ -3,6 +3,7 @@
 use crate::cli::arguments::{DeckFolder, Options, duplicate_name_error};
 use crate::cli::failure::Failure;
 use crate::cli::fs::disk;
+use crate::cli::terminal::paths::ShownPath;
 use crate::cli::terminal::print::print_diagnostics;
 use diagnostic::{Diagnostic, Diagnostics, Source, has_errors};
 use generator::site::course::{COURSE_FILE, Course, parse_course};
@@ -36,7 +37,7 @@ pub fn read_course(options: &Options) -> Result<(Course, Vec<DeckFolder>), Failu
         let (message, help) = match text.parse::<DeckFolder>() {
             Err(help) => (format!("`{text}` is not a valid name for a lesson"), help),
             Ok(deck) if !deck.content.is_dir() => (
-                format!("cannot find the folder `{}`", deck.content.display()),
+                format!("cannot find the folder `{}`", deck.content.shown()),
                 format!("write the path from the folder of `{COURSE_FILE}`"),
             ),
             Ok(deck) => {

@@ -3,6 +3,7 @@
 //! Only regular files are read: reading a pipe could block forever, and a device may be endless.
 
 use crate::cli::failure::Failure;
+use crate::cli::terminal::paths::ShownPath;
 use diagnostic::format_thousands;
 use std::fs::{self, Metadata, OpenOptions, Permissions};
 use std::io::{self, ErrorKind};
@@ -26,7 +27,7 @@ pub fn read_file_with_limit(path: &Path, bytes_max: u64) -> Result<Option<Vec<u8
     };
     if metadata.len() > bytes_max {
         let (path, size, bytes_max) = (
-            path.display(),
+            path.shown(),
             format_thousands(metadata.len()),
             format_thousands(bytes_max),
         );
@@ -105,7 +106,7 @@ fn wrong_file_type_error(path: &Path, found: &Metadata, expected: &str) -> Failu
     };
     Failure::System(format!(
         "`{}` is {found}, not {expected}; move it out of the way",
-        path.display()
+        path.shown()
     ))
 }
 
@@ -191,7 +192,7 @@ pub fn check_writable(path: &Path) -> Result<(), Failure> {
     if metadata.permissions().readonly() || is_denied() {
         return Err(Failure::System(format!(
             "`{}` is read-only; make it writable and try again",
-            path.display()
+            path.shown()
         )));
     }
     Ok(())
@@ -272,7 +273,7 @@ pub fn io_failure(action: &str, path: &Path, error: &io::Error) -> Failure {
     let remedy = io_error_hint(error);
     Failure::System(format!(
         "cannot {action} `{}`: {error}; {remedy}",
-        path.display()
+        path.shown()
     ))
 }
 

@@ -10,6 +10,7 @@ use crate::cli::fs::disk::{self, io_failure};
 use crate::cli::fs::locate::{self, DEFAULT_FOLDER};
 use crate::cli::fs::named_images;
 use crate::cli::fs::sibling_tables::list_tables;
+use crate::cli::terminal::paths::ShownPath;
 use crate::cli::terminal::print::shell_quote;
 use deck::image;
 use deck::image::raster_image;
@@ -164,7 +165,7 @@ fn check_folders_exist(options: &Options) -> Result<(), Failure> {
     if !disk::folder_exists(templates)? && options.templates.is_some() {
         return Err(Failure::System(format!(
             "cannot find the folder `{}`; create it, or omit --templates",
-            templates.display()
+            templates.shown()
         )));
     }
     Ok(())
@@ -337,7 +338,7 @@ fn missing_folder_failure(content: &Path) -> Failure {
     } else {
         "to create a deck, run `synod new DIR`, or name a table with `--content FILE`".to_string()
     };
-    let content = content.display();
+    let content = content.shown();
     Failure::System(format!("cannot find the folder `{content}`; {remedy}"))
 }
 
@@ -442,7 +443,7 @@ fn relative_name(folder: &Path, path: &Path) -> Result<String, Failure> {
     let name = name.ok_or_else(|| {
         Failure::System(format!(
             "the name of `{}` is not valid UTF-8; rename it",
-            path.display()
+            path.shown()
         ))
     })?;
 
@@ -457,6 +458,6 @@ fn folder_too_large_failure(path: &Path) -> Failure {
          {} bytes (the limit was reached at `{}`); move unrelated files out of it",
         format_thousands(ENTRIES_MAX as u64),
         format_thousands(BYTES_MAX as u64),
-        path.display()
+        path.shown()
     ))
 }

@@ -5,6 +5,7 @@ use crate::cli::arguments::Options;
 use crate::cli::failure::Failure;
 use crate::cli::fs::disk;
 use crate::cli::fs::sibling_tables::find_own_translations;
+use crate::cli::terminal::paths::ShownPath;
 use generator::site::TRANSLATIONS_DIR;
 use generator::site::course::COURSE_FILE;
 use generator::site::{SLIDE_TABLES, is_slide_table};
@@ -86,7 +87,7 @@ pub fn table_entry_name(path: &Path) -> Result<String, Failure> {
     } else {
         "name a TSV, CSV, Excel or ODS file; to convert a PDF or Markdown, use `synod import`"
     };
-    let path = path.display();
+    let path = path.shown();
     Err(Failure::Usage(format!(
         "cannot read `{path}` as a table; {remedy}"
     )))

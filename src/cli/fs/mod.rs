@@ -4,6 +4,7 @@ pub(crate) mod course;
 pub(crate) mod disk;
 pub(crate) mod files;
 pub(crate) mod locate;
+pub(crate) mod lock;
 pub(crate) mod manifest;
 pub(crate) mod missing_scenes;
 pub(crate) mod named_images;

@@ -3,6 +3,7 @@
 
 use crate::cli::failure::Failure;
 use crate::cli::fs::disk;
+use crate::cli::terminal::paths::ShownPath;
 use deck::columns::uses::SlideSchema;
 use deck::image;
 use deck::image::raster_image;
@@ -194,6 +195,6 @@ fn too_many_images_failure(last: &Path) -> Failure {
         "the images of this deck have more than {} MB (the limit was reached at `{}`); scale some \
          of them down",
         image::TOTAL_BYTES_MAX >> 20,
-        last.display()
+        last.shown()
     ))
 }

@@ -12,12 +12,13 @@
 
 use crate::cli::failure::Failure;
 use crate::cli::fs::disk::{self, io_failure};
+use crate::cli::fs::lock::lock_folder;
 use crate::cli::fs::manifest::Manifest;
-use crate::cli::terminal::print::eprint_escaped;
+use crate::cli::terminal::paths::ShownPath;
 use same_file::Handle;
 use std::borrow::Cow;
 use std::collections::BTreeSet;
-use std::fs::{self, File, TryLockError};
+use std::fs;
 use std::io;
 use std::path::{Component, Path, PathBuf};
 use tempfile::TempDir;
@@ -69,6 +70,8 @@ pub struct OutputChanges {
     pub removed: Vec<String>,
     /// Files that are no longer needed but are kept, because somebody has edited them.
     pub kept: Vec<String>,
+    /// Pages that Synod has written and the deck does not have, in a folder without a manifest.
+    pub unlisted: Vec<String>,
     /// The other table whose pages were in the folder.
     pub replaced_table: Option<String>,
 }
@@ -113,7 +116,10 @@ impl StagedOutput {
     ) -> Result<StagedOutput, Failure> {
         let was_created = disk::create_folder_if_missing(folder)?;
         let lock = lock_folder(folder, quiet);
-        disk::remove_stale_staging_folders(folder);
+        // Without a lock, drafts may belong to a command that is still running.
+        if lock.is_some() {
+            disk::remove_stale_staging_folders(folder);
+        }
         // Look only now that we have the lock: another command may have written here first.
         let is_new =
             was_created && fs::read_dir(folder).is_ok_and(|mut entries| entries.next().is_none());
@@ -191,6 +197,9 @@ impl StagedOutput {
     fn plan_leftover_files(&mut self) {
         let [earlier, next] = &mut self.manifests;
         let others = earlier.without_files_in(next);
+        if self.purpose == OutputKind::Deck && earlier.file_names().is_empty() {
+            self.changes.unlisted = list_unlisted_pages(&self.folder, next);
+        }
         match self.purpose {
             OutputKind::Export => *next = others.union(next),
             OutputKind::Deck => self
@@ -210,6 +219,7 @@ impl StagedOutput {
     pub fn spare_files(&mut self, is_replaced: impl Fn(&str) -> bool) {
         self.changes.removed.retain(|name| !is_replaced(name));
         self.changes.kept.retain(|name| !is_replaced(name));
+        self.changes.unlisted.retain(|name| !is_replaced(name));
     }
 
     /// Leaves the edited files in the manifest, so that a build that replaces them later says so.
@@ -299,6 +309,33 @@ impl StagedOutput {
     }
 }
 
+/// Lists the pages by Synod that `next` does not have, in the folders that it writes to. Without a
+/// manifest, nobody knows whether they have been edited or put there on purpose, so they stay.
+fn list_unlisted_pages(folder: &Path, next: &Manifest) -> Vec<String> {
+    let names = next.file_names().into_iter();
+    let prefixes = names.map(|name| &name[..name.rfind('/').map_or(0, |slash| slash + 1)]);
+
+    let mut pages = Vec::new();
+    for prefix in prefixes.collect::<BTreeSet<&str>>() {
+        for entry in fs::read_dir(folder.join(prefix))
+            .into_iter()
+            .flatten()
+            .flatten()
+        {
+            let name = format!("{prefix}{}", entry.file_name().to_string_lossy());
+            if name.ends_with(".html")
+                && !next.has_file(&name)
+                && let Ok(Some(bytes)) = read_without_following_links(folder, &name)
+                && has_generator_mark(&bytes)
+            {
+                pages.push(name);
+            }
+        }
+    }
+    pages.sort();
+    pages
+}
+
 /// Fails if a command would replace files that somebody else wrote.
 fn refuse_to_overwrite_foreign_files(foreign: &[PathBuf]) -> Result<(), Failure> {
     let Some(first) = foreign.first() else {
@@ -307,7 +344,7 @@ fn refuse_to_overwrite_foreign_files(foreign: &[PathBuf]) -> Result<(), Failure>
     Err(Failure::System(format!(
         "`{}` was not written by Synod, or has been modified since{}; move it out of the way, or \
          choose another folder",
-        first.display(),
+        first.shown(),
         and_n_more_suffix(foreign.len())
     )))
 }
@@ -367,28 +404,6 @@ pub fn and_n_more_suffix(n_files: usize) -> String {
     }
 }
 
-/// Locks a folder, waiting if necessary. Some file systems cannot lock folders. On those, commands
-/// do not wait for each other.
-fn lock_folder(folder: &Path, quiet: bool) -> Option<Handle> {
-    let file = File::open(folder).ok()?;
-    if let Err(TryLockError::WouldBlock) = file.try_lock() {
-        if !quiet {
-            let folder = folder.display();
-            eprint_escaped(&format!(
-                "waiting for another command to finish writing to `{folder}`…\n"
-            ));
-        }
-        file.lock().ok()?;
-    }
-
-    // Another command may have replaced the folder since we opened it.
-    let locked = Handle::from_file(file).ok()?;
-    if Handle::from_path(folder).is_ok_and(|current| current != locked) {
-        return lock_folder(folder, quiet);
-    }
-    Some(locked)
-}
-
 /// Fails if the output folder contains an input folder, because removing old files could then
 /// remove inputs, or if it lies inside one, because it would then be read as input.
 pub fn check_output_disjoint_from_inputs(folder: &Path, inputs: &[PathBuf]) -> Result<(), Failure> {
@@ -399,9 +414,9 @@ pub fn check_output_disjoint_from_inputs(folder: &Path, inputs: &[PathBuf]) -> R
             return Err(Failure::Usage(format!(
                 "the output folder `{}` overlaps the input {} `{}`; choose another folder \
                  with --out",
-                folder.display(),
+                folder.shown(),
                 if input.is_dir() { "folder" } else { "file" },
-                input.display()
+                input.shown()
             )));
         }
     }

@@ -2,6 +2,7 @@
 
 use crate::cli::failure::Failure;
 use crate::cli::fs::disk;
+use crate::cli::terminal::paths::ShownPath;
 use generator::archive::Files;
 use std::path::Path;
 
@@ -27,7 +28,7 @@ pub fn read_studio_files(folder: &Path) -> Result<Files, Failure> {
     let read = |name: &str| disk::read_file_with_limit(&folder.join(name), BYTES_MAX);
     let require = |name: &str| {
         read(name)?.ok_or_else(|| {
-            let folder = folder.display();
+            let folder = folder.shown();
             Failure::System(format!(
                 "`{folder}` has no {name}; unzip a release's studio there, or build it with \
                  `src/studio/build {folder}`"

@@ -4,6 +4,7 @@
 use crate::cli::failure::Failure;
 use crate::cli::fs::disk::{self, io_failure};
 use crate::cli::render::pixels::Pixels;
+use crate::cli::terminal::paths::ShownPath;
 #[cfg(unix)]
 use std::os::unix::fs::MetadataExt;
 use std::path::{Path, PathBuf};
@@ -217,7 +218,7 @@ impl Browser {
             }
 
             if self.is_confined {
-                let program = self.program.display();
+                let program = self.program.shown();
                 return Err(Failure::System(format!(
                     "`{program}` failed to render the page; update it, or set \
                      {BROWSER_VARIABLE} to another browser"
@@ -265,7 +266,7 @@ impl Browser {
 
         let (name, hash) = page.split_once('#').unwrap_or((page, ""));
         let url = Url::from_file_path(folder.join(name)).map_err(|()| {
-            let folder = folder.display();
+            let folder = folder.shown();
             Failure::System(format!(
                 "a browser cannot open `{folder}`; use a local folder"
             ))
@@ -284,14 +285,14 @@ impl Browser {
             .args(COMMON_FLAGS)
             .args(extra_flags)
             .args((self.is_confined || is_owned_by_root(&folder)).then_some("--no-sandbox"))
-            .arg(format!("--user-data-dir={}", profile.display()));
+            .arg(format!("--user-data-dir={}", profile.shown()));
         let (flag, _) = output_format.flag_and_file;
         if flag == DOM.flag_and_file.0 {
             let file = fs::File::create(&output);
             let file = file.map_err(|error| io_failure("write", &output, &error))?;
             command.arg(flag).stdout(file);
         } else {
-            let flag = format!("{flag}={}", output.display());
+            let flag = format!("{flag}={}", output.shown());
             command.arg(flag).stdout(Stdio::null());
         }
         command.arg(format!("{url}#{hash}"));
@@ -354,7 +355,7 @@ impl Browser {
     }
 
     fn spawn_error(&self, error: &io::Error) -> Failure {
-        let program = self.program.display();
+        let program = self.program.shown();
         Failure::System(format!(
             "cannot start `{program}`: {error}; check the environment variable {BROWSER_VARIABLE}"
         ))

@@ -7,6 +7,7 @@ use crate::cli::failure::Failure;
 use crate::cli::fs::{disk, files};
 use crate::cli::render::pdf::{missing_translation_error, print_page};
 use crate::cli::render::picture::has_valid_checksum_trailer;
+use crate::cli::terminal::paths::ShownPath;
 use crate::cli::terminal::print::{print_diagnostics, print_unless_quiet};
 use diagnostic::Diagnostics;
 use generator::archive;
@@ -50,7 +51,7 @@ pub fn print_exam(options: &Options, file: Option<PathBuf>, exam: Exam<'_>) -> R
     ];
     for (path, document) in paths.iter().zip(documents) {
         disk::write_atomically(path, &document)?;
-        let summary = format!("{}, {} kB\n", path.display(), document.len() / 1000);
+        let summary = format!("{}, {} kB\n", path.shown(), document.len() / 1000);
         print_unless_quiet(options, &summary)?;
     }
     Ok(())

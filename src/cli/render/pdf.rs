@@ -8,6 +8,7 @@ use crate::cli::fs::disk;
 use crate::cli::fs::files;
 use crate::cli::render::browser::Browser;
 use crate::cli::render::picture::{append_checksum_trailer, has_valid_checksum_trailer};
+use crate::cli::terminal::paths::ShownPath;
 use crate::cli::terminal::print::print_unless_quiet;
 use generator::archive;
 use generator::page::documents::links;
@@ -58,7 +59,7 @@ pub fn print_deck_to_pdf(
     };
     print_unless_quiet(
         options,
-        &format!("{}, {} kB{hint}\n", file.display(), document.len() / 1000),
+        &format!("{}, {} kB{hint}\n", file.shown(), document.len() / 1000),
     )
 }
 

@@ -8,6 +8,7 @@ use crate::cli::fs::files;
 use crate::cli::fs::manifest::sha256_hex;
 use crate::cli::render::browser::{self, Browser, Size, WINDOW_CHROME_HEIGHT};
 use crate::cli::render::pixels::{Animation, Pixels};
+use crate::cli::terminal::paths::ShownPath;
 use crate::cli::terminal::print::{print_bytes, print_diagnostics, print_unless_quiet};
 use diagnostic::Diagnostics;
 use draw::animation::AnimatedSvg;
@@ -74,7 +75,7 @@ pub fn export_scene_picture(
     };
     print_unless_quiet(
         options,
-        &format!("{description} in {}, {kilobytes} kB\n", file.display()),
+        &format!("{description} in {}, {kilobytes} kB\n", file.shown()),
     )
 }
 

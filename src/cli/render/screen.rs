@@ -9,6 +9,7 @@ use crate::cli::fs::{disk, files};
 use crate::cli::render::browser::Browser;
 use crate::cli::render::pdf::{missing_translation_error, prepare_headings_for_bookmarks};
 use crate::cli::render::picture::{append_checksum_trailer, has_valid_checksum_trailer};
+use crate::cli::terminal::paths::ShownPath;
 use crate::cli::terminal::print::{print_diagnostics, print_unless_quiet};
 use diagnostic::{Diagnostics, Severity};
 use generator::archive;
@@ -111,7 +112,7 @@ pub fn export_for_screen(
     } else {
         ""
     };
-    let summary = format!("{}, {} kB{hint}\n", file.display(), bytes.len() / 1000);
+    let summary = format!("{}, {} kB{hint}\n", file.shown(), bytes.len() / 1000);
     print_unless_quiet(options, &summary)
 }
 

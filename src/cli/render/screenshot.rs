@@ -8,6 +8,7 @@ use crate::cli::render::browser::{self, Browser, Size, WINDOW_CHROME_HEIGHT};
 use crate::cli::render::pdf::missing_translation_error;
 use crate::cli::render::picture::{append_checksum_trailer, has_valid_checksum_trailer};
 use crate::cli::render::pixels::Pixels;
+use crate::cli::terminal::paths::ShownPath;
 use crate::cli::terminal::print::print_unless_quiet;
 use generator::site::{DeckReader, Site, SlidePage};
 
@@ -33,7 +34,7 @@ pub fn write_screenshot(options: &Options, request: &ScreenshotOptions) -> Resul
     disk::write_atomically(&file, &append_checksum_trailer(&png))?;
 
     let (number, kilobytes) = (slide.number, png.len() / 1000);
-    let summary = format!("slide {number} in {}, {kilobytes} kB\n", file.display());
+    let summary = format!("slide {number} in {}, {kilobytes} kB\n", file.shown());
     print_unless_quiet(options, &summary)
 }
 

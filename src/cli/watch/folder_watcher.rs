@@ -45,6 +45,8 @@ pub struct FolderWatcher {
     /// The thread that gets the system's events needs them, too.
     paths: Arc<RwLock<Vec<PathBuf>>>,
     interval: Duration,
+    /// When the files were last due to be read.
+    last_read: Instant,
 }
 
 impl FolderWatcher {
@@ -75,6 +77,7 @@ impl FolderWatcher {
             watcher,
             paths,
             interval: POLL_INTERVAL,
+            last_read: Instant::now(),
         };
         (folder_watcher, sender)
     }
@@ -82,7 +85,13 @@ impl FolderWatcher {
     /// Sets the files and folders to watch, which need not exist.
     pub fn set_paths(&mut self, paths: &[PathBuf]) {
         let absolute = |path: &PathBuf| std::path::absolute(path).unwrap_or_else(|_| path.clone());
-        let paths: Vec<PathBuf> = paths.iter().map(absolute).collect();
+        let mut paths: Vec<PathBuf> = paths.iter().map(absolute).collect();
+        // macOS reports the real path of a change, and a linked file changes where it really is.
+        let real = paths.iter().filter_map(|path| path.canonicalize().ok());
+        let real: Vec<PathBuf> = real
+            .filter(|path| cfg!(unix) && !paths.contains(path))
+            .collect();
+        paths.extend(real);
         if paths != self.copy_paths() {
             *self.paths.write().unwrap_or_else(PoisonError::into_inner) = paths;
             self.register_folders();
@@ -97,7 +106,18 @@ impl FolderWatcher {
 
     /// Waits for the next event. A burst of changes to files counts as one.
     pub fn wait_for_event(&mut self) -> WatchEvent {
-        match self.events.recv_timeout(self.interval) {
+        let event = self.receive_event();
+        if let WatchEvent::Files = event {
+            self.last_read = Instant::now();
+        }
+        event
+    }
+
+    fn receive_event(&mut self) -> WatchEvent {
+        let time_left = self.interval.saturating_sub(self.last_read.elapsed());
+        match self.events.recv_timeout(time_left) {
+            // A search reports its progress all the time, which must not put off the next read.
+            Ok(WatchEvent::SearchProgress(..)) if time_left.is_zero() => return WatchEvent::Files,
             Ok(WatchEvent::Files) => {}
             Ok(other) => return other,
             Err(RecvTimeoutError::Timeout) => return WatchEvent::Files,

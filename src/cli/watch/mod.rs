@@ -20,6 +20,7 @@ use crate::cli::fs::missing_scenes::warn_about_missing_scenes;
 use crate::cli::fs::output;
 use crate::cli::render::previews;
 use crate::cli::search_thread::SearchThread;
+use crate::cli::terminal::paths::ShownPath;
 use crate::cli::terminal::print::{eprint_styled, open_in_browser, print_unless_quiet};
 use crate::cli::watch::folder_watcher::{FolderWatcher, WatchEvent};
 use crate::cli::watch::save::EditorRequest;
@@ -101,7 +102,7 @@ pub fn watch_and_serve_with_callback(
     watch.print_hints_about_table();
     let _ = print_unless_quiet(
         options,
-        &format!("watching {}; {address}\n", options.deck_path().display()),
+        &format!("watching {}; {address}\n", options.deck_path().shown()),
     );
 
     if watch_options.open {

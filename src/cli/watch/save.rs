@@ -6,6 +6,7 @@
 use crate::cli::arguments::Options;
 use crate::cli::failure::Failure;
 use crate::cli::fs::{disk, locate};
+use crate::cli::terminal::paths::ShownPath;
 use std::ffi::OsString;
 use std::path::{Path, PathBuf};
 use tokio::sync::oneshot::Sender;
@@ -53,10 +54,7 @@ fn resolve_writable_path(options: &Options, file: &FileChange) -> Result<PathBuf
     let path = locate::path_on_disk(options, &file.name);
     // A table that the user has named may be anywhere.
     let is_named = options.table.as_ref() == Some(&path);
-    let name = path
-        .strip_prefix(&options.content)
-        .unwrap_or(&path)
-        .display();
+    let name = path.strip_prefix(&options.content).unwrap_or(&path).shown();
     let to_error = |failure: Failure| EditError::from_message(failure.into_message());
     // A deck may not have any protocols yet.
     disk::create_folder_if_missing(disk::parent_folder(&path)).map_err(to_error)?;
@@ -81,7 +79,7 @@ fn resolve_writable_path(options: &Options, file: &FileChange) -> Result<PathBuf
             return Err(EditError::from_message(format!(
                 "`{name}` is open in {program}. Save and close it there, and try again; if it is \
                  not open, remove `{}`",
-                lock.display()
+                lock.shown()
             )));
         }
     }

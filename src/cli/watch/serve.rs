@@ -379,7 +379,13 @@ async fn serve_page(State(state): State<ServerState>, request: Request) -> Respo
         }
         // An edit can remove a slide while its thumbnail is being requested, which is no error.
         None if is_thumbnail => StatusCode::NO_CONTENT.into_response(),
-        None => (StatusCode::NOT_FOUND, "page not found\n").into_response(),
+        None => {
+            let response = match live::render_missing_page(path) {
+                Some(page) => text_response("text/html; charset=utf-8", page),
+                None => "page not found\n".into_response(),
+            };
+            (StatusCode::NOT_FOUND, response).into_response()
+        }
     }
 }
 

@@ -14,6 +14,8 @@ pub mod window;
 in_engine! { chromium, CHROMIUM:
     animations::empty_deck_gets_a_protocol_of_its_own,
     animations::stories_can_be_turned_off,
+    animations::counterexample_survives_the_repair,
+    animations::values_are_edited_in_the_form_that_they_have,
     animations::broken_story_is_named_and_recorded_again,
     animations::callout_is_edited_at_its_sentence,
     animations::arrows_and_preview_are_chosen_at_their_sentence,
@@ -60,6 +62,7 @@ in_engine! { chromium, CHROMIUM:
     text::several_slides_are_moved_and_deleted,
     text::other_keyboards_and_input_methods_work,
     watch::page_reloads_after_a_save,
+    watch::tab_stays_with_its_slide,
     window::editor_passes_axe,
     window::keyboard_alone_makes_a_slide,
     window::talk_leads_back_to_the_editor,

@@ -114,3 +114,35 @@ pub async fn page_reloads_after_a_save(browser: &mut Browser) {
         .open(&file_url(browser.shipped_deck_dir(), "index.html"))
         .await;
 }
+
+/// A tab waits for a slide that is not there yet, and follows one that loses its scene.
+pub async fn tab_stays_with_its_slide(browser: &mut Browser) {
+    let table = "title\tsubtitle\tscene\nA\tFirst\t\nB\tSecond\t\n";
+    let watched = WatchProcess::from_files(&[
+        ("deck.toml", "title = \"A deck\"\n"),
+        ("slides.tsv", table),
+        ("scenes.toml", "[scene.buy]\ncast = { shop = 1 }\n"),
+    ]);
+    browser.open(&watched.page_url("buy.html")).await;
+    assert!(
+        browser
+            .text_content("body")
+            .await
+            .contains("Page not found")
+    );
+    let errors = browser.take_errors().await;
+    assert!(
+        errors.iter().all(|error| error.contains("404")),
+        "{errors:?}"
+    );
+
+    for (caption, scene) in [("Third", "buy"), ("Without a picture", "")] {
+        watched.save_file(
+            "slides.tsv",
+            &format!("{table}C\t{caption}\t{scene}\nD\tLast\t\n"),
+        );
+        let shows = format!("!!document.querySelector('main')?.textContent.includes('{caption}')");
+        browser.wait_for(&shows).await;
+    }
+    browser.open("about:blank").await;
+}
