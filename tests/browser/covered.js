@@ -44,7 +44,7 @@
       const slack = card?.actor.querySelector('.area') ? 3 : undefined;
       // A tag has a background, and may interrupt the border.
       const reach = (one.bottom - one.top) * 1.2;
-      const own = card && one.text.closest('.tag') ? { ...card, top: card.top - reach, bottom: card.bottom + reach, left: card.left - reach } : card;
+      const own = card && one.text.closest('.tag') ? { ...card, top: card.top - reach, bottom: card.bottom + reach } : card;
       if (card?.actor.querySelector('.panel, .area') && !one.text.closest('.bubble, .badge') && !within(one, own, slack)) bad.push(`${one.says} leaves its card`);
       // Unless a bracket joins them, the sign of a broken claim sits on the ring of an actor.
       const isOnRing = one.text.closest('.blame') && (one.says === '!' || svg.querySelectorAll('.culprit').length === one.text.closest('.blame').querySelectorAll('.sign').length);

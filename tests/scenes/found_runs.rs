@@ -568,7 +568,7 @@ fn a_message_is_lost_if_its_sender_or_its_receiver_is_isolated_when_it_would_arr
         "{slide}"
     );
     assert!(
-        slide.contains("The server is isolated.</p>"),
+        slide.contains("Server is isolated.</p>"),
         "nobody hears of it: {slide}"
     );
 }

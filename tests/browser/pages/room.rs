@@ -1,6 +1,7 @@
 //! Tests how a picture and its texts share the small windows of a phone and a laptop.
 
 use crate::player::runs::{click_actor, seek_to_end, select_tab};
+use serde_json::json;
 use std::path::Path;
 use support::browser::decks::{HEADER, build_with_settings, build_with_table, slide_url};
 use support::browser::engine::Browser;
@@ -35,6 +36,11 @@ pub async fn phone_shows_actors_at_an_ending_and_points_to_answers(browser: &mut
 /// The answers, the learners and the instruction are in view, and nothing lies above them.
 pub async fn phone_shows_all_of_a_paxos_slide(browser: &mut Browser) {
     let deck = browser.shipped_deck_dir();
+    // A phone's scroll bar takes no room.
+    let hide = "Emulation.setScrollbarsHidden";
+    browser
+        .send_cdp_command(hide, json!({ "hidden": true }))
+        .await;
     for (width, height) in [(390, 664), (844, 390)] {
         // This waits for a frame, which never comes while the clock stands still.
         browser.open("about:blank").await;
@@ -58,6 +64,9 @@ pub async fn phone_shows_all_of_a_paxos_slide(browser: &mut Browser) {
             browser.wait_for(&are_in_view(parts)).await;
         }
     }
+    browser
+        .send_cdp_command(hide, json!({ "hidden": false }))
+        .await;
 }
 
 /// Whether there are such elements, and readers see the top and the bottom of each.

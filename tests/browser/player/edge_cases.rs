@@ -226,10 +226,7 @@ pub async fn failing_or_endless_run_stops_with_a_message(browser: &mut Browser) 
             "1d0-7",
             "Stopped here: worker 1 cannot continue: there is nobody to send it to.",
         ),
-        (
-            "1d0-8",
-            "From here on, the same steps would only repeat.",
-        ),
+        ("1d0-8", "From here on, the same steps would only repeat."),
         (
             "1r7",
             "Stopped here: worker 3 acted 100 times in the same instant and would never stop.",

@@ -306,15 +306,14 @@ impl Builder<'_> {
         let texts_top = extent + self.tight_padding_y();
         let mut bottom = texts_top + texts.size.height + padding_y;
 
-        // A small picture has no line to spare, so the tag stands beside the shape if it can, even
-        // on the border. On the right, the next card would cover it.
+        // The tag comes last, because “faulty” above “certificate” would be read as one phrase. A
+        // small picture has no line to spare, so there a wide card has it on its border.
         let is_small = self.scale.font.value_size < MEDIUM.font.value_size;
-        let header_right = extent + tag.width + 2 * BORDER_GAP;
-        if tag.width > 0 && is_small && BORDER_GAP + extent + header_right <= 2 * half_width {
-            tag.x = -extent - BORDER_GAP - tag.width / 2;
-            tag.y = 0;
+        let is_wide = 2 * extent + tag.width + 3 * BORDER_GAP <= 2 * half_width;
+        if tag.width > 0 && is_small && is_wide {
+            tag.y = texts_top + texts.size.height + tag.height / 2 - 1;
+            bottom = bottom.max(tag.bottom() + BORDER_GAP - self.scale.card_gap);
         } else if tag.width > 0 {
-            // It comes last, because “faulty” above “certificate” would be read as one phrase.
             bottom += tag.bottom() - texts_top;
             tag.y = bottom - tag.height / 2 - BORDER_GAP;
             if is_crowded(self.scale) {
