@@ -139,7 +139,7 @@ impl Narrator<'_> {
         describe_event(words, rules, played).or_else(idle)
     }
 
-    /// Whether a message has been handled or refused, and has changed neither a register nor a timer.
+    /// Whether a message has been handled or refused without changing a register or a timer.
     fn is_idle(self, event: usize) -> bool {
         let played = &self.events[event];
         let (step, outcome) = (played.event.step, &played.event.outcome);

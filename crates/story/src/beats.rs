@@ -217,9 +217,9 @@ fn group_steps_for_narration(
     Ok(groups)
 }
 
-/// Returns the program whose sentences set the pace. Saved links depend on that, so it has the words
-/// that they were made with: the only coordinator is called `coordinator 1`, and a `say` has its
-/// text from `timed as`.
+/// Returns the program whose sentences set the pace. Saved links depend on that, so it has the
+/// words that they were made with: the only coordinator is called `coordinator 1`, and a `say`
+/// has its text from `timed as`.
 fn program_for_timing(rules: Rules<'_>) -> Program {
     let mut program = rules.program.clone();
     for rule in program.roles.iter_mut().flat_map(|role| &mut role.rules) {

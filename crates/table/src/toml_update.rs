@@ -142,7 +142,7 @@ fn remove_item(list: &mut Array, index: usize) {
     let suffix = list.remove(index).decor().suffix().cloned();
     match (own.split_once('\n'), next.split_once('\n')) {
         (Some((line_end, _)), Some((_, rest))) => {
-            write_gap(list, index, &[line_end, rest].join("\n"))
+            write_gap(list, index, &[line_end, rest].join("\n"));
         }
         _ if index < list.len() => write_gap(list, index, &own),
         // Without a last comma, the space before the bracket belongs to the last item.

@@ -52,7 +52,7 @@ fn read_source_date() -> Result<Option<u64>, Failure> {
     let value = value.to_string_lossy();
     value.trim().parse().map(Some).map_err(|_| {
         Failure::Usage(format!(
-            "`SOURCE_DATE_EPOCH` is `{value}`; set it to a number of seconds since 1970, or unset it"
+            "`SOURCE_DATE_EPOCH` is `{value}`; set it to the seconds since 1970, or unset it"
         ))
     })
 }

@@ -1,7 +1,7 @@
 //! Gives each cell of an HTML table its place, so that every row simply lists its cells.
 //!
-//! A merged cell takes the first of its places that can be seen, and leaves the others empty. Hidden
-//! rows and columns count for where a cell is, and are only then left out.
+//! A merged cell takes the first of its places that can be seen, and leaves the others empty.
+//! Hidden rows and columns count for where a cell is, and are only then left out.
 
 use crate::markdown::html_tags::FoundTag;
 use crate::markdown::html_tree::{HtmlNode, Mark};

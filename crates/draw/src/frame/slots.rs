@@ -1,5 +1,5 @@
-//! Finds the slots that any run fills: for the label on each wire, the reason for a refusal, and the
-//! messages that wait in a game. They are free whatever the actors hold.
+//! Finds the slots that any run fills: for the label on each wire, the reason for a refusal, and
+//! the messages that wait in a game. They are free whatever the actors hold.
 
 use crate::frame::actors::visible_actors;
 use crate::frame::labels::{LABEL_GAP, WIRE_STEPS};

@@ -200,7 +200,7 @@ fn grid_lines(from: i32, to: i32) -> impl Iterator<Item = i32> {
     (0..=n_cells).map(move |index| from + (to - from) * index / n_cells)
 }
 
-/// The areas that belong to each side of a partition: its actors, and points on the wires among them.
+/// The areas on each side of a partition: its actors, and points on the wires among them.
 struct Sides([Vec<Rect>; 2]);
 
 impl Sides {
@@ -228,7 +228,7 @@ impl Sides {
         Sides([first, second])
     }
 
-    /// Returns a number that is negative on the first side, zero on the wall, and positive beyond it.
+    /// Returns a number that is negative on the first side, zero on the wall, and else positive.
     fn balance_at(&self, place: Point) -> i32 {
         let [first, second] = &self.0;
         distance_to_nearest(place, first) - distance_to_nearest(place, second)

@@ -57,8 +57,8 @@ pub(crate) fn picture_size_css(layout: &Layout, footer: i32) -> String {
     )
 }
 
-/// Returns the CSS rule with the empty part at the top of a picture, as a share of its height. A low
-/// window puts that part out of sight.
+/// Returns the CSS rule with the empty part at the top of a picture, as a share of its height. A
+/// low window puts that part out of sight.
 pub(crate) fn headroom_css(layout: &Layout, footer: i32, headroom: i32) -> String {
     format!(
         ".stage{{--headroom:{headroom}/{}}}",

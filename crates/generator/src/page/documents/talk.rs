@@ -68,7 +68,7 @@ impl PageRenderer<'_> {
         let style = templates.styles.concat_with_common(&stylesheets);
 
         let talk = self.describe_talk(has_notes, |_| None);
-        let context = self.build_presenter_page_context(&style, talk, Vec::new(), false);
+        let context = self.build_presenter_page_context(&style, &talk, Vec::new(), false);
         let page = templates.render("present.html", &context, diagnostics)?;
         Some(insert_csp_allowing_frames(page, &[]))
     }
@@ -102,7 +102,9 @@ impl PageRenderer<'_> {
         }
         let style =
             self.print_css(&self.scenes) + templates.styles.get("present") + &images.to_css();
-        let context = self.build_presenter_page_context(&style, talk, sheets, has_notes);
+        let context = self.build_presenter_page_context(&style, &talk, sheets, has_notes);
+        // Rendering is when a long deck needs the most memory.
+        drop(talk);
         let page = templates.render("deck.html", &context, diagnostics)?;
 
         let embedded: Vec<&FinishedPage> = pages.values().copied().collect();
@@ -138,7 +140,7 @@ impl PageRenderer<'_> {
     fn build_presenter_page_context<'s>(
         &'s self,
         style: &str,
-        talk: Talk<'_>,
+        talk: &Talk<'_>,
         sheets: Vec<Sheet<'s>>,
         has_notes: bool,
     ) -> TalkPage<'s> {
@@ -155,7 +157,7 @@ impl PageRenderer<'_> {
             head: self.build_page_head(title, tera::Value::safe_string(style), "".into()),
             sheets,
             has_notes,
-            talk: tera::Value::safe_string(&embed::to_script_safe_json(&talk)),
+            talk: tera::Value::safe_string(&embed::to_script_safe_json(talk)),
             present_script: self.templates.scripts.get("present"),
         }
     }

@@ -177,8 +177,8 @@ impl<'a> RoleGraph<'a> {
             return;
         }
         let Some(&Place { role, column }) = wanted.get(placed.len()) else {
-            // Workers that also write to the database are nearer to it than their queue is. If there
-            // are none such, a service only moves backwards because its column is full.
+            // Workers that also write to the database are nearer to it than their queue is. If
+            // there are none such, a service only moves backwards because its column is full.
             let n_backwards = if self.count_backwards(wanted) > 0 {
                 self.count_backwards(placed)
             } else {
