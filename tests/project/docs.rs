@@ -400,7 +400,11 @@ impl Newcomer<'_> {
     fn follow_block(&mut self, kind: &str, text: &str) -> usize {
         match kind.split(' ').collect::<Vec<_>>()[..] {
             ["sh"] => {
-                let ours = text.lines().filter(|line| line.starts_with("synod"));
+                let makes_a_deck = text.contains("synod new ");
+                let is_ours = |line: &&str| {
+                    line.starts_with("synod") || (makes_a_deck && line.starts_with("cd "))
+                };
+                let ours = text.lines().filter(is_ours);
                 ours.map(|line| self.run_command(line, true)).count()
             }
             ["console"] => {

@@ -138,7 +138,7 @@ pub async fn broken_story_is_named_and_recorded_again(browser: &mut Browser) {
         "from c\n        when value = pear\n",
     )
     .await;
-    play_to_end(editor, "client 1", "asks").await;
+    play_to_end(editor, "client 1", "ignores the message").await;
     editor.type_text("No answer comes.\nHalf a sent").await;
 
     editor.reload().await;

@@ -50,7 +50,7 @@ pub async fn reason_is_on_the_refusal_of_the_sentence(browser: &mut Browser) {
     })()";
     let mut found = Vec::new();
     for time in (1500..6000).step_by(250) {
-        let run = format!("#run=0/1a0.200a1/{time}");
+        let run = format!("#run=0/1a0/{time}");
         browser.go_to_fragment(&run).await;
         let is_there = format!("document.querySelector('.stage').dataset.time === '{time}'");
         browser.wait_for(&is_there).await;

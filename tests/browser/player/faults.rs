@@ -333,7 +333,7 @@ pub async fn isolated_actor_is_marked_until_healed(browser: &mut Browser) {
     );
     seek_to_end(browser).await;
     let told = browser.text_content(".story").await;
-    let lost = "Server is cut off: the message “ask” from client 1 to server is lost.";
+    let lost = "The server is cut off: the message “ask” from client 1 to the server is lost.";
     assert!(told.contains(lost), "{told}");
     select_tab(browser, "lanes").await;
     browser
@@ -391,7 +391,7 @@ pub async fn run_pauses_at_a_violated_claim(browser: &mut Browser) {
         let then = if by_hand {
             "client 2 has held yes."
         } else {
-            "Paused. Press Play to continue."
+            "That is the result. Play shows what would follow."
         };
         browser
             .play_until(&format!("{status}.endsWith('{then}')"))
@@ -426,7 +426,7 @@ pub async fn run_pauses_at_a_violated_claim(browser: &mut Browser) {
             browser.eval(&there).await;
             browser
                 .wait_for(&format!(
-                    "{status}.includes('Paused. Press Play to continue.')"
+                    "{status}.includes('Play shows what would follow.')"
                 ))
                 .await;
         }
