@@ -1,5 +1,26 @@
 # For a tag such as v1.2.0: runs the tests, builds and tries the packages on every platform, and only
 # then publishes them. See CONTRIBUTING.md.
+#
+# Before the first release, the repository's owner does this once:
+#
+# 1. In the repository's settings, set Pages, Source to GitHub Actions. Every push to `main` then
+#    publishes the lessons, the studio, the manual and llms.txt.
+# 2. Create an environment named `release`.
+# 3. On PyPI, add a pending trusted publisher for the project `synod-slides`, with this repository,
+#    this workflow and the environment `release`.
+# 4. On crates.io, verify your email address, create a token with the scopes `publish-new` and
+#    `publish-update`, and save it as the secret `CARGO_REGISTRY_TOKEN`. It publishes `synod-slides`,
+#    and one `synod-…` package for each library in crates/. The first time, that takes about two
+#    hours: after five new packages, crates.io accepts one every ten minutes.
+#
+# And after it:
+#
+# 5. npm trusts a workflow only for packages that exist, so the `npm` job of the first release fails.
+#    Download that run's artifacts, and `npm publish` the five platform packages and then
+#    `synod-slides` yourself, with your second factor. For each of the six, add this workflow with
+#    the environment `release` as a trusted publisher, and allow `npm publish`.
+# 6. Add the site's URL and the package commands to the README, and remove the notes about
+#    unpublished releases from docs/install.md and docs/publishing.md.
 name: release
 on:
   push:
