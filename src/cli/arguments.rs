@@ -10,7 +10,7 @@ use generator::page::context::ExitLink;
 use generator::page::course::series::SITE_SEARCH_PAGE;
 use generator::site::exam::SHEETS_MAX;
 use generator::site::is_slide_table;
-use scene::run::link::{self, RunLink};
+use scene::play::link::{self, RunLink};
 use std::path::{Component, Path, PathBuf};
 use std::str::FromStr;
 use verify::authoring::record::RecordingStop;

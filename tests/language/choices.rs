@@ -130,7 +130,7 @@ fn parse_test_scene(extra_toml: &str) -> Play {
 
 /// Returns the options that a reader has at node 1 after the clicks of a link.
 fn options_after_clicks(play: &Play, clicks: &str) -> Vec<ClickAction> {
-    let (_, clicks) = synod::scene::run::link::decode_run(clicks).expect("it is a run");
+    let (_, clicks) = synod::scene::play::link::decode_run(clicks).expect("it is a run");
     let run = play_to_rest(play, &clicks);
     run.click_options(play.run_config(0), ActorId(0))
         .expect("nothing fails")
@@ -168,7 +168,7 @@ fn an_automatic_action_picks_its_argument_at_random() {
     let busy = parse_test_scene(
         "drive = \"auto\"\nstart = [\"node 1: cast yes\", \"node 1: propose 3\"]\n",
     );
-    let (_, clicks) = synod::scene::run::link::decode_run("0/0d0-2.10d0-2").expect("it is a run");
+    let (_, clicks) = synod::scene::play::link::decode_run("0/0d0-2.10d0-2").expect("it is a run");
     let mut shared = BTreeSet::new();
     for seed in 0..20 {
         let timing = Timing::from_seed(seed);

@@ -7,7 +7,7 @@ use synod::checker::finding::Violation;
 use synod::diagnostic::{Diagnostics, Source, report};
 use synod::protocol::value::ActorId;
 use synod::scene::play::Play;
-use synod::scene::run::link;
+use synod::scene::play::link;
 use synod::simulation::timeline::{ClickAction, Until, play_run};
 use synod::verify::authoring::transcript;
 

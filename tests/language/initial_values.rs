@@ -6,7 +6,7 @@ use support::reference_runs::{self, INITIAL_VALUES};
 use synod::protocol::format;
 use synod::protocol::value::ActorId;
 use synod::scene::play::Play;
-use synod::scene::run::link;
+use synod::scene::play::link;
 use synod::simulation::moves::Move;
 use synod::simulation::timeline::{Until, play_run};
 use synod::verify::authoring::transcript;

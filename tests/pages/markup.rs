@@ -550,10 +550,10 @@ fn a_link_may_ask_for_what_a_reader_could_click() {
         ("0/0x0-2-0", false),
         ("0/700000a0", false),
     ] {
-        let (_, clicks) = synod::scene::run::link::decode_run(run).expect("it is a run");
+        let (_, clicks) = synod::scene::play::link::decode_run(run).expect("it is a run");
         let allowed = clicks
             .iter()
-            .all(|click| synod::scene::run::link::is_click_allowed_for_reader(play, click));
+            .all(|click| synod::scene::play::link::is_click_allowed_for_reader(play, click));
         assert_eq!(allowed, expected, "{run}");
     }
 }

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use support::deck::{build_or_panic, make_inputs, page_html, try_build};
 use synod::draw::style::theme::parse_theme_colours;
 use synod::page::templates::built_in::DEFAULT_VALUE_COLOURS;
-use synod::scene::picture::colours::palette::Fill;
+use synod::scene::appearance::fill::Fill;
 use synod::site::animation::render_scene_animation;
 use synod::site::{Inputs, Site};
 

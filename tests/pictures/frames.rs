@@ -10,7 +10,6 @@ use synod::draw::layout::viewport::{BESIDE_PANEL, PRINT_FRAME, TALL, WIDE};
 use synod::draw::parts::drawing::Drawing;
 use synod::draw::storyboard::{Storyboard, Storyboards};
 use synod::scene::picture::frames::moment::Moment;
-use synod::scene::picture::frames::moment::OpeningMoment;
 use synod::site::content::Content;
 
 /// Describes each text that another text, a shape or a token covers, and each that a line strikes
@@ -113,10 +112,10 @@ fn check_deck(content: &Content) -> (Vec<String>, [[usize; 2]; 4]) {
 
     for storyboard in storyboards.all().iter().map(Storyboard::for_paper) {
         let scene = storyboard.scene();
-        if scene.parsed.algorithm.is_some() {
+        if scene.parsed.algorithm().is_some() {
             continue;
         }
-        let opening = OpeningMoment::of(scene);
+        let opening = scene.opening_moment();
         let key_frames: Vec<_> = storyboard
             .key_frames()
             .iter()
@@ -165,7 +164,7 @@ fn a_token_on_a_text_is_a_fault() {
     let scene = &content.scenes[1];
     let arrangement = Storyboard::alone(scene, &content.looks).layout(WIDE);
     let drawing = Drawing::new(&scene.picture, &content.looks, &arrangement);
-    let mut occupied = Frame::place(drawing, OpeningMoment::of(scene).moment()).occupied;
+    let mut occupied = Frame::place(drawing, scene.opening_moment().moment()).occupied;
     assert!(list_faults(&occupied).is_empty());
 
     let token = Item {
@@ -185,7 +184,7 @@ fn a_text_on_a_ring_or_a_border_is_a_fault() {
     let content = shared_content("paxos");
     let scene = &content.scenes[1];
     let layout = Storyboard::alone(scene, &content.looks).layout(WIDE);
-    let opening = OpeningMoment::of(scene);
+    let opening = scene.opening_moment();
     let drawing = Drawing::new(&scene.picture, &content.looks, &layout);
     let mut occupied = Frame::place(drawing, opening.moment()).occupied;
     assert!(list_outline_faults(&occupied, &layout).is_empty());

@@ -7,6 +7,7 @@ use crate::tables::spreadsheets::{
 use std::ops::ControlFlow;
 use synod::archive;
 use synod::diagnostic::{Diagnostics, report};
+use synod::scene::Scene;
 use synod::scene::homework::grade::{GradeRequest, grade_table};
 use synod::site;
 
@@ -21,7 +22,8 @@ fn grade_file(bytes: &[u8], columns: [&str; 2]) -> (String, String) {
         table_path: "links.csv",
         columns,
     };
-    let grades = grade_table(&content.scenes, request, bytes, &mut found);
+    let plays: Vec<_> = content.scenes.iter().filter_map(Scene::play).collect();
+    let grades = grade_table(&plays, request, bytes, &mut found);
     let table = grades.map(|it| it.table.to_bytes()).unwrap_or_default();
     let table = String::from_utf8(table).expect("it is UTF-8");
     (table, report::render(&found))

@@ -10,6 +10,7 @@ use support::command::{run_synod, stdout_and_stderr};
 use support::deck::{build_or_panic, make_inputs, page_html, try_build};
 use support::files::read_files_recursively;
 use synod::diagnostic::{Diagnostics, report};
+use synod::scene::Scene;
 use synod::scene::homework::grade::{GradeRequest, grade_table};
 use synod::site::content::Content;
 use synod::site::{self, Inputs};
@@ -46,7 +47,8 @@ fn grade_content(content: &Content, scene: &str, table: &str, mut found: Diagnos
         table_path: "links.csv",
         columns: ["id", "link"],
     };
-    let grades = grade_table(&content.scenes, request, table.as_bytes(), &mut found);
+    let plays: Vec<_> = content.scenes.iter().filter_map(Scene::play).collect();
+    let grades = grade_table(&plays, request, table.as_bytes(), &mut found);
     grades
         .unwrap_or_else(|| panic!("{}", report::render(&found)))
         .table

@@ -35,7 +35,7 @@ impl Obstacle {
         let picture = &scene.picture;
         let is_game = play.search().is_dare()
             || play.drive().has_manual_delivery()
-            || scene.parsed.exercise.is_some();
+            || scene.parsed.exercise().is_some();
         let has_diagram = picture.diagram().is_some() || picture.sequence_diagram().is_some();
 
         let obstacles = [

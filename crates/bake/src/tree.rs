@@ -12,7 +12,7 @@ use crate::signs::{Signs, end_of_beats};
 use protocol::value::ActorId;
 use scene::Scene;
 use scene::play::Play;
-use scene::run::verdict::find_first_violation_or_goal;
+use scene::play::verdict::find_first_violation_or_goal;
 use simulation::timeline::{Click, ClickAction};
 
 /// The most runs of a baked scene, over all its seeds. That many add about 40 kB to a compressed

@@ -14,10 +14,10 @@ use crate::stage::FALLBACK_WIDTH;
 use crate::storyboard::Storyboard;
 use crate::{markup, to_inline_svg};
 use scene::DisplayRegister;
+use scene::appearance::fill::Fill;
 use scene::cast::Actor;
-use scene::picture::colours::palette::Fill;
-use scene::picture::frames::key_frames::{self, KeyFrame};
-use scene::picture::frames::moment::{Moment, OpeningMoment};
+use scene::picture::frames::key_frames::KeyFrame;
+use scene::picture::frames::moment::Moment;
 use scene::picture::frames::overlay::Overlay;
 use std::collections::BTreeMap;
 use svg::node::Blob;
@@ -45,7 +45,7 @@ impl Storyboard<'_> {
 
         let shows_end = wide.has_shapes() && picture.sequence_diagram().is_none();
         let final_frame = if shows_end {
-            key_frames::build_final_frame(shown.scene())
+            shown.scene().final_frame()
         } else {
             None
         };
@@ -102,7 +102,7 @@ impl Storyboard<'_> {
     /// Draws the initial picture and then each of `frames`, as large as on a screen.
     pub fn draw_frames_for_screen(&self, frames: &[KeyFrame], viewport: Viewport) -> Vec<String> {
         let layout = self.layout(viewport);
-        let opening = OpeningMoment::of(self.scene());
+        let opening = self.scene().opening_moment();
         let mut moments = vec![self.preview().map_or(opening.moment(), Moment::from)];
         moments.extend(frames.iter().map(Moment::from));
 
@@ -124,7 +124,7 @@ impl Storyboard<'_> {
         layout: &Layout,
         choose_view: impl Fn(Rect) -> Rect,
     ) -> String {
-        let opening = OpeningMoment::of(self.scene());
+        let opening = self.scene().opening_moment();
         let moment = frame.map_or(opening.moment(), Moment::from);
         let pictures = self.paint(&[moment], layout, choose_view);
         self.serialize(pictures, FALLBACK_WIDTH).concat()

@@ -15,9 +15,8 @@
 
 use crate::cast::Cast;
 use crate::picture::colours::{WordStyles, build_palette, choose_word_styles};
-use crate::picture::space::ReservedSpace;
-use crate::picture::space::reserve_space;
-use crate::picture::still::{reserve_space_per_series, series_start_index};
+use crate::picture::space::{ReservedSpace, reserve_space, reserve_space_per_series};
+use crate::picture::wiring::architecture::{DeckWiring, share_wires};
 use crate::run::Run;
 use crate::run::search_results::{RunBuilder, SceneSearchResults, build_variant_run};
 use crate::texts::SceneTexts;
@@ -61,15 +60,18 @@ impl Assembler {
             .map(|(first_scene, space)| (first_scene, Rc::new(space)))
             .collect();
 
+        let wirings = share_wires(&scenes);
+
         let mut drafts = Vec::with_capacity(scenes.len());
-        for (index, (parsed, texts)) in scenes.into_iter().zip(texts).enumerate() {
+        let inputs = scenes.into_iter().zip(texts).zip(wirings);
+        for (index, ((parsed, texts), wiring)) in inputs.enumerate() {
             let results = results.get(index).unwrap_or(&postponed);
             let run = runs.build(&parsed, texts, results, diagnostics);
             let space = match &run {
                 Some(run) => Rc::new(reserve_space(run, &parsed.cast)),
-                None => series_spaces[&series_start_index(index, &parsed)].clone(),
+                None => series_spaces[&parsed.series_start(index)].clone(),
             };
-            let mut draft = Draft::new(parsed, run, space);
+            let mut draft = Draft::new(parsed, run, space, wiring);
             draft.add_number_variants(results);
             drafts.push(draft);
         }
@@ -80,9 +82,11 @@ impl Assembler {
     pub fn finish(self, colours: ChosenColours<'_>, diagnostics: &mut Diagnostics) -> Vec<Scene> {
         let scenes: Vec<_> = self.drafts.iter().map(|draft| &draft.parsed).collect();
         let spaces: Vec<_> = self.drafts.iter().map(|draft| &*draft.space).collect();
+        let wirings: Vec<_> = self.drafts.iter().map(|draft| &draft.wiring).collect();
         let styles = choose_word_styles(
             &scenes,
             &spaces,
+            &wirings,
             colours.settings,
             colours.warns_if_unused,
             diagnostics,
@@ -103,24 +107,31 @@ struct Draft {
     run: Option<Run>,
     /// The room for its values, which it shares with the pictures that have to look like it.
     space: Rc<ReservedSpace>,
+    wiring: DeckWiring,
     number_variants: Vec<Draft>,
 }
 
 impl Draft {
-    fn new(parsed: ParsedScene, run: Option<Run>, space: Rc<ReservedSpace>) -> Draft {
-        assert_eq!(run.is_some(), parsed.play.is_some(), "a play has a run");
+    fn new(
+        parsed: ParsedScene,
+        run: Option<Run>,
+        space: Rc<ReservedSpace>,
+        wiring: DeckWiring,
+    ) -> Draft {
+        assert_eq!(run.is_some(), parsed.play().is_some(), "a play has a run");
         Draft {
             parsed,
             run,
             space,
+            wiring,
             number_variants: Vec::new(),
         }
     }
 
     /// Adds a draft for each combination of the numbers that readers may choose.
     fn add_number_variants(&mut self, results: &SceneSearchResults) {
-        for (index, variant) in self.parsed.number_variants.iter().enumerate() {
-            let play = variant.play.as_ref().expect("only plays have variants");
+        for (index, variant) in self.parsed.number_variants().iter().enumerate() {
+            let play = variant.play().expect("only plays have variants");
             let run = build_variant_run(play, &results.number_variants, index);
 
             // A page has one picture for each cast, so variants with the same cast need the same
@@ -129,7 +140,7 @@ impl Draft {
                 Some(earlier) => earlier.space.clone(),
                 None => Rc::new(reserve_space(&run, &variant.cast)),
             };
-            let draft = Draft::new(variant.clone(), Some(run), space);
+            let draft = Draft::new(variant.clone(), Some(run), space, DeckWiring::default());
             self.number_variants.push(draft);
         }
     }
@@ -146,7 +157,7 @@ impl Draft {
         let play = self.run.as_ref().map(|run| &run.play);
         let variants = self.number_variants.into_iter();
         Scene {
-            picture: Picture::opening(&self.parsed, play, &self.space, palette),
+            picture: Picture::opening(&self.parsed, play, &self.space, palette, self.wiring),
             parsed: self.parsed.into(),
             run: self.run,
             number_variants: variants.map(|draft| draft.into_scene(styles)).collect(),

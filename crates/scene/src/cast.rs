@@ -3,8 +3,12 @@
 use protocol::format::{abbreviate_custom_name, uppercase_initial};
 use protocol::program::RoleName;
 use std::collections::BTreeMap;
+use std::collections::BTreeSet;
 use std::fmt;
 use std::ops::{Index, IndexMut};
+
+/// Pairs of actors, each in the order of the cast.
+pub type ActorPairs = BTreeSet<(Actor, Actor)>;
 
 /// The maximum number of actors of one role.
 pub const ACTORS_PER_ROLE_MAX: u8 = 9;

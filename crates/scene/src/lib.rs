@@ -29,8 +29,8 @@
 //!    moments are derived from it. After the first sentence, `prepare 1` is on its way to the
 //!    acceptor.
 //!
-//! A [`Scene`] holds the parsed scene, the run and the picture. A scene with neither a protocol nor
-//! a story is a *still picture*, and has no play and no run.
+//! A [`Scene`] holds the parsed scene, the run and the picture. Its [`SceneKind`] says what else it
+//! has. A scene with neither a protocol nor a story is a *still picture*, without a play or a run.
 //!
 //! # What always holds
 //!
@@ -40,19 +40,27 @@
 //!
 //! # Where to read on
 //!
-//! `schema.rs` lists the keys. Then follow the steps above through [`parse`], [`play`],
-//! [`assemble`] and [`picture`]. The folders `diagram`, `exercise`, `homework` and `pseudocode` are
-//! one feature each, and can be read on their own.
+//! [`schema`] lists the keys. Then follow the steps above through [`parse`], [`play`], [`assemble`]
+//! and [`picture`]. The folders `diagram`, `exercise`, `homework` and `pseudocode` are one feature
+//! each, and can be read on their own.
+//!
+//! Imports point one way. [`play`] and [`appearance`] are at the bottom, and diagrams and exercises
+//! build on them. A [`ParsedScene`] holds all of these. [`parse`] makes one, and [`run`] and
+//! [`picture`] read it, without knowing the parser.
 
 pub mod algorithm;
 pub mod answer;
+pub mod appearance;
 pub mod assemble;
 pub mod cast;
+pub mod channels;
 pub mod controls;
+pub mod depiction;
 pub mod diagram;
 mod display;
 pub mod exercise;
 pub mod homework;
+pub mod labels;
 pub mod parse;
 mod parsed;
 pub mod picture;
@@ -65,6 +73,6 @@ pub mod schema;
 pub mod texts;
 
 pub use crate::display::{ClusterBox, DisplayRegister, ValueForm, View};
-pub use crate::parsed::ParsedScene;
+pub use crate::parsed::{ExerciseScene, ParsedScene, PlayingScene, SceneKind};
 pub use crate::picture::Picture;
 pub use crate::scene::Scene;

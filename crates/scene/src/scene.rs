@@ -1,6 +1,9 @@
 //! A finished scene, as pages, handouts and exports get it.
 
 use crate::exercise::variant::Variant;
+use crate::picture::frames::key_frames::{KeyFrame, build_final_frame};
+use crate::picture::frames::moment::OpeningMoment;
+use crate::picture::frames::poster::{Poster, find_poster};
 use crate::picture::space::reserve_space;
 use crate::play::Play;
 use crate::run::{JudgedAnswer, Run};
@@ -65,9 +68,61 @@ impl Scene {
         list
     }
 
+    /// Returns the moment before its story begins.
+    pub fn opening_moment(&self) -> OpeningMoment<'_> {
+        OpeningMoment::new(&self.picture, self.play())
+    }
+
+    /// Returns the end of its story without any messages, if it has a story.
+    pub fn final_frame(&self) -> Option<KeyFrame> {
+        build_final_frame(&self.picture, self.play()?)
+    }
+
+    /// Returns the moment that a cover shows, if its run has one with a few messages.
+    pub fn poster(&self) -> Option<Poster> {
+        if self.parsed.exercise().is_some() {
+            return None;
+        }
+        find_poster(&self.picture, self.play()?)
+    }
+
     /// Returns the variants of its exercise.
     pub fn exercise_variants(&self) -> &[Variant] {
         self.run.as_ref().map_or(&[], |run| &run.exercise_variants)
+    }
+
+    /// Returns the first variant as a still picture, if this is an exercise that has one.
+    pub fn first_variant_as_still_picture(&self) -> Option<Scene> {
+        self.variant_as_still_picture(self.exercise_variants().first()?)
+    }
+
+    /// Returns a variant of this exercise as a still picture.
+    pub fn variant_as_still_picture(&self, variant: &Variant) -> Option<Scene> {
+        let scene = self.scene_of_variant(variant)?;
+        Some(Scene {
+            run: None,
+            picture: scene.picture.into_still(),
+            ..scene
+        })
+    }
+
+    /// Returns a variant of this exercise as a scene that opens on its state.
+    pub fn scene_of_variant(&self, variant: &Variant) -> Option<Scene> {
+        let original = self.play()?;
+        let play = if self.parsed.shows_history() {
+            let beats = vec![(Beat::default(), variant.setup.clone())];
+            original.with_story(beats).ok()?
+        } else {
+            original.posed_at(&variant.world)
+        };
+
+        let picture = self.picture.of_variant(&self.parsed, variant, &play);
+        Some(Scene {
+            parsed: self.parsed.clone(),
+            run: Some(play.into()),
+            picture,
+            number_variants: Vec::new(),
+        })
     }
 
     /// Returns the same exercise with other variants, in the same colours.
@@ -78,8 +133,9 @@ impl Scene {
         };
         let space = reserve_space(&run, &self.parsed.cast);
         let palette = self.picture.palette().clone();
+        let wiring = self.picture.deck_wiring().clone();
         Some(Scene {
-            picture: Picture::opening(&self.parsed, Some(&run.play), &space, palette),
+            picture: Picture::opening(&self.parsed, Some(&run.play), &space, palette, wiring),
             parsed: self.parsed.clone(),
             run: Some(run),
             number_variants: Vec::new(),
@@ -91,7 +147,7 @@ impl Scene {
         let Some(run) = &mut self.run else {
             return self;
         };
-        let can_be_clicked = self.parsed.exercise.is_none() && !run.play.is_scripted();
+        let can_be_clicked = self.parsed.exercise().is_none() && !run.play.is_scripted();
         if !can_be_clicked {
             return self;
         }

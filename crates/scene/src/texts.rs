@@ -3,6 +3,7 @@
 use crate::ParsedScene;
 use crate::exercise::Exercise;
 use deck::caption::Caption;
+use deck::caption::tree::Kind;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 use story::Beat;
@@ -29,7 +30,7 @@ impl SceneTexts {
         is_translated: bool,
         mut render: impl FnMut(&Spanned<String>) -> Caption,
     ) -> SceneTexts {
-        let Some(play) = &scene.play else {
+        let Some(play) = scene.play() else {
             return SceneTexts::default();
         };
 
@@ -44,7 +45,7 @@ impl SceneTexts {
         }
 
         let mut others = BTreeMap::new();
-        let questions = scene.exercise.iter().flat_map(Exercise::texts);
+        let questions = scene.exercise().into_iter().flat_map(Exercise::texts);
         for text in play.answer_and_control_texts().chain(questions) {
             others.insert(text.value.clone(), render(text).html);
         }
@@ -61,6 +62,18 @@ impl SceneTexts {
     /// Returns the author's sentence for a beat of the story, if it has one.
     pub fn sentence_of(&self, beat: &Beat) -> Option<&Caption> {
         Some(self.sentences.get(&beat.say.as_ref()?.value)?)
+    }
+
+    /// Returns the plain text of the author's sentence for a beat, if the source cannot serve as
+    /// that: a formula becomes its characters, images and speaker notes are left out, and a
+    /// translation replaces it.
+    pub(crate) fn plain_text_of(&self, beat: &Beat) -> Option<String> {
+        let sentence = self.sentence_of(beat)?;
+        let has_notes = beat.say.as_ref()?.value.contains(":::");
+        let has_other_text = sentence
+            .tree
+            .has(|kind| matches!(kind, Kind::Formula(_) | Kind::Image(_)));
+        (has_other_text || has_notes || self.is_translated).then(|| sentence.text.clone())
     }
 
     /// Returns the HTML of an answer, a control or a part of the exercise.

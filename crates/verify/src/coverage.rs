@@ -20,7 +20,7 @@ pub fn warn_about_unchecked_claims(
         let Some(program) = program else { continue };
         let plays: Vec<&Play> = scenes
             .iter()
-            .filter(|scene| scene.parsed.exercise.is_none())
+            .filter(|scene| scene.parsed.exercise().is_none())
             .filter_map(Scene::play)
             .filter(|play| play.protocol() == *name)
             .collect();

@@ -14,7 +14,7 @@ use protocol::claim::{ClaimKind, ClaimScope};
 use protocol::program::{Claim, ClaimId, Program, Search, Trigger};
 use protocol::value::{ActorId, Value};
 use protocol::{format, visit};
-use scene::run::verdict;
+use scene::play::verdict;
 use simulation::fault::Fault;
 use simulation::moves::{Move, replay_moves};
 use simulation::settle::Drive;

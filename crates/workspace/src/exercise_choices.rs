@@ -6,7 +6,7 @@ use protocol::format::{format_register, replace_none_with_dash};
 use protocol::program::{Program, RegisterId, Trigger};
 use protocol::value::{ActorId, Value};
 use scene::Scene;
-use scene::exercise::resolve::name_of_action;
+use scene::exercise::name_of_action;
 use scene::picture::space::ReservedSpace;
 use scene::picture::space::reserve_space;
 use scene::play::Play;

@@ -15,7 +15,8 @@ use protocol::program::{Expr, Program, Register, Role};
 use protocol::value::Value;
 use scene::Scene;
 use scene::algorithm::{Algorithm, list_bookkeeping_names, list_rules};
-use scene::picture::colours::palette::{Fill, Mark};
+use scene::appearance::fill::Fill;
+use scene::picture::colours::palette::Mark;
 use scene::schema::{ProtocolUse, SceneKey, ValueType};
 use serde::Serialize;
 use simulation::fault::FAULTS;
@@ -311,7 +312,7 @@ impl Names {
             self.add_from_program(play.switches().full());
         }
 
-        if let Some(Algorithm { program, .. }) = scene.parsed.algorithm.as_deref() {
+        if let Some(Algorithm { program, .. }) = scene.parsed.algorithm().map(AsRef::as_ref) {
             let rules = list_rules(program);
             self.rules = rules.into_iter().map(|(name, ..)| name).collect();
             self.rules.dedup();

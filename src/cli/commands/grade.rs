@@ -7,6 +7,7 @@ use crate::cli::terminal::paths::ShownPath;
 use crate::cli::terminal::print::{print_diagnostics, print_unless_quiet};
 use diagnostic::{Diagnostics, format_count_with_noun, has_errors};
 use generator::site;
+use scene::Scene;
 use scene::homework::grade::{GradeRequest, grade_table};
 use std::ops::ControlFlow;
 use std::path::{Path, PathBuf};
@@ -32,8 +33,9 @@ pub fn grade_homework(options: &Options, grade: &GradeOptions) -> Result<(), Fai
         table_path: &path,
         columns: [&grade.id, &grade.link],
     };
+    let plays: Vec<_> = content.scenes.iter().filter_map(Scene::play).collect();
     let grades = (!has_errors(&diagnostics))
-        .then(|| grade_table(&content.scenes, request, &table, &mut diagnostics))
+        .then(|| grade_table(&plays, request, &table, &mut diagnostics))
         .flatten();
     print_diagnostics(options, &diagnostics);
     let mut grades = grades.ok_or(Failure::Content)?;

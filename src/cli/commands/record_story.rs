@@ -6,7 +6,7 @@ use crate::cli::fs::files;
 use crate::cli::terminal::print::{print_diagnostics, print_unless_quiet};
 use diagnostic::{Diagnostic, Diagnostics, has_errors};
 use generator::site::{self, content::find_playable_scene};
-use scene::run::link::RunLink;
+use scene::play::link::RunLink;
 use std::ops::ControlFlow;
 use verify::SearchMode;
 use verify::authoring::record::{RecordingStop, story_from_recorded_run};

@@ -185,7 +185,7 @@ pub fn variants_in(content: &Content, scene: &str) -> Vec<Variant> {
         .expect("there is such a scene");
     let (play, exercise) = scene
         .play()
-        .zip(scene.parsed.exercise.as_ref())
+        .zip(scene.parsed.exercise())
         .expect("an exercise");
     let variants = scene.exercise_variants();
     assert_eq!(variants.len(), exercise.problem.n_variants);
@@ -205,7 +205,7 @@ fn every_lesson_has_two_or_three_exercises_and_each_is_solved_here() {
         let scenes = &shared_content(lesson).scenes;
         let exercises: Vec<_> = scenes
             .iter()
-            .filter(|it| it.parsed.exercise.is_some())
+            .filter(|it| it.parsed.exercise().is_some())
             .collect();
         assert!((2..=3).contains(&exercises.len()), "{lesson}");
         for scene in exercises {

@@ -25,8 +25,8 @@ use scene::Picture;
 use scene::picture::describe::describe_story_events;
 use scene::picture::frames::beats::{PlayedEvent, replay_events};
 use scene::play::Play;
+use scene::play::link::encode_run;
 use scene::pseudocode::trace::Trace;
-use scene::run::link::encode_run;
 use simulation::timeline::{Event, TRAVEL_MS};
 
 /// The pace of a shot that takes as long to play as it lasts in the run, in percent.

@@ -18,8 +18,8 @@ use protocol::value::ActorId;
 use scene::picture::frames::beats::PlayedEvent;
 use scene::picture::frames::own_run::{OwnMoment, build_own_frame};
 use scene::play::Play;
+use scene::play::link::compute_check;
 use scene::run::conclusion::find_conclusion;
-use scene::run::link::compute_check;
 use simulation::timeline::{Event, TRAVEL_MS, is_timed_action};
 use simulation::world::{EnvelopeId, World};
 

@@ -8,7 +8,7 @@ use draw::stage::tokens::{MovingMessage, PaintedTraffic};
 use draw::storyboard::Storyboard;
 use protocol::format::actor_display_name;
 use protocol::value::ActorId;
-use scene::picture::flight::{Flight, FlightStatus};
+use scene::appearance::flight::{Flight, FlightStatus};
 use scene::picture::frames::key_frames::envelope_to_flight;
 use scene::play::Play;
 use simulation::timeline::Event;

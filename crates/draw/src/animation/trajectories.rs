@@ -13,7 +13,7 @@ use crate::geometry::{Point, Rect};
 use crate::layout::Layout;
 use crate::layout::message::measure_message_pill;
 use scene::Picture;
-use scene::picture::flight::{Flight, FlightStatus};
+use scene::appearance::flight::{Flight, FlightStatus};
 use scene::picture::frames::key_frames::{KeyFrame, envelope_to_flight};
 use scene::picture::sequence_diagram::message_arrivals_and_losses;
 use scene::play::Play;

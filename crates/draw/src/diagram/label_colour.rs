@@ -2,7 +2,8 @@
 
 use crate::parts::shape_parts::with_fill;
 use crate::style::look::RoleLooks;
-use scene::picture::colours::palette::{Fill, Palette};
+use scene::appearance::fill::Fill;
+use scene::picture::colours::palette::Palette;
 use svg::Node;
 use svg::node::element::Group;
 

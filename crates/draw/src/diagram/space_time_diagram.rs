@@ -19,7 +19,7 @@ use deck::measure;
 use protocol::format;
 use scene::Picture;
 use scene::cast::Actor;
-use scene::picture::labels::message_label;
+use scene::labels::message_label;
 use scene::play::Play;
 use scene::roster::Roster;
 use simulation::fault::Fault;

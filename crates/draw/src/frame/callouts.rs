@@ -11,9 +11,9 @@ use crate::frame::plate::pointer_ends;
 use crate::frame::targets::Targets;
 use crate::geometry::{Rect, Side, polyline};
 use crate::layout::note::{Plate, bracket_depth};
+use scene::appearance::callout::Callout;
 use scene::cast::Actor;
 use scene::diagram::DiagramKind;
-use scene::picture::callout::Callout;
 use svg::node::element::Group;
 
 /// The words of a callout in their place.

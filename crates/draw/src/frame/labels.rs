@@ -9,7 +9,7 @@ use crate::geometry::polyline::{self, Polyline, point_at};
 use crate::geometry::{ORIGIN, Point, Rect, Size, point};
 use crate::number::{Percent, count_to_i32};
 use crate::parts::messages::Pill;
-use scene::picture::flight::{Flight, FlightStatus};
+use scene::appearance::flight::{Flight, FlightStatus};
 
 /// The number of steps from one end of a wire to the other.
 pub(super) const WIRE_STEPS: i32 = 20;

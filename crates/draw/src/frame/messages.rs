@@ -9,7 +9,7 @@ use crate::frame::placer::{Layer, Placer};
 use crate::geometry::Rect;
 use crate::geometry::polyline::{self, Polyline, point_at};
 use crate::parts::messages::{Pill, draw_token, draw_trail, token_size, with_style};
-use scene::picture::flight::{Flight, FlightStatus, Weight};
+use scene::appearance::flight::{Flight, FlightStatus, Weight};
 use std::collections::BTreeMap;
 use svg::node::element::Group;
 

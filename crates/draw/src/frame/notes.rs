@@ -6,8 +6,8 @@ use crate::geometry::point;
 use crate::layout::bounds::used_bounds;
 use crate::layout::note::{Plate, list_forms};
 use crate::parts::badge::initial_of;
+use scene::appearance::flight::Flight;
 use scene::cast::Actor;
-use scene::picture::flight::Flight;
 use svg::node::element::Group;
 
 /// The gap between two notes.

@@ -10,9 +10,9 @@ use crate::layout::card;
 use crate::number::count_to_i32;
 use crate::parts::figure::draw_rounded_rect;
 use scene::ValueForm;
+use scene::appearance::callout::Callout;
 use scene::cast::Actor;
 use scene::diagram::DiagramKind;
-use scene::picture::callout::Callout;
 use svg::node::element::Rectangle;
 
 /// The gap between a target and the frame around it.

@@ -8,8 +8,8 @@ use crate::geometry::polyline::{self, Polyline};
 use crate::geometry::{ORIGIN, Point, Rect, RelativeSize, Side};
 use crate::layout::Layout;
 use crate::number::Percent;
+use scene::appearance::flight::Flight;
 use scene::cast::Actor;
-use scene::picture::flight::Flight;
 
 /// How far an arrow keeps to the left of its wire if another leads back, in percent of the font
 /// size.

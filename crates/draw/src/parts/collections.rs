@@ -6,7 +6,8 @@ use crate::layout::card;
 use crate::layout::card::DOT_PITCH;
 use crate::layout::value_size::CHIP_HEIGHT;
 use crate::number::{Percent, count_to_i32, format_percent_as_em};
-use scene::picture::colours::palette::{Fill, Palette};
+use scene::appearance::fill::Fill;
+use scene::picture::colours::palette::Palette;
 use svg::node::element::{Circle, Group, Line, Rectangle, Text};
 
 /// The inset on each side of a cell, which separates it from its neighbours.

@@ -10,7 +10,7 @@ use crate::parts::shape_parts::with_fill;
 use crate::style::look::RoleLooks;
 use deck::measure;
 use scene::Picture;
-use scene::picture::flight::{Flight, FlightStatus, Weight};
+use scene::appearance::flight::{Flight, FlightStatus, Weight};
 use svg::node::element::{Group, Path, Text, Title};
 
 /// The length of an arrowhead and half its width, in percent of the font size of messages.

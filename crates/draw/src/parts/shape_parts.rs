@@ -6,8 +6,9 @@ use crate::layout::shapes::HeaderId;
 use crate::layout::state_tag::mark_of_actor;
 use crate::layout::value_size::{CHIP_HEIGHT, value_width_percent};
 use crate::number::{Percent, format_percent_as_em};
+use scene::appearance::fill::Fill;
 use scene::cast::Actor;
-use scene::picture::colours::palette::{Fill, Mark};
+use scene::picture::colours::palette::Mark;
 use scene::{DisplayRegister, Picture};
 use svg::node::element::{Circle, Group, Path, Rectangle, Text};
 

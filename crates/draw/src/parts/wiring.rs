@@ -7,9 +7,9 @@ use crate::parts::card_name;
 use crate::parts::figure::draw_rounded_rect;
 use crate::parts::headings::title_rect;
 use scene::Picture;
+use scene::appearance::flight::Flight;
 use scene::cast::Actor;
 use scene::diagram::DiagramKind;
-use scene::picture::flight::Flight;
 use svg::node::element::{Group, Path, Text};
 
 /// The most wires that stay while a step plays. More would hide the ones in use.

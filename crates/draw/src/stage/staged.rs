@@ -57,7 +57,7 @@ impl<'a> SlideMoments<'a> {
     pub fn new(storyboard: &'a Storyboard<'_>, more: &'a [KeyFrame]) -> SlideMoments<'a> {
         let scene = storyboard.scene();
         SlideMoments {
-            opening: OpeningMoment::of(scene),
+            opening: scene.opening_moment(),
             preview: storyboard.preview(),
             more,
             story: if scene.picture.is_exercise() {

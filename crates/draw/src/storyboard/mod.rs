@@ -27,7 +27,7 @@ use crate::storyboard::neighbours::find_neighbours;
 use crate::style::look::RoleLooks;
 use scene::picture::describe::picture_alt_text;
 use scene::picture::frames::key_frames::{KeyFrame, build_key_frames};
-use scene::picture::frames::poster::{Poster, find_poster};
+use scene::picture::frames::poster::Poster;
 use scene::{Picture, Scene};
 use std::borrow::Cow;
 use std::collections::BTreeMap;
@@ -183,9 +183,7 @@ impl<'a> Storyboard<'a> {
 
     /// Returns the moment that a cover shows, if the scene's run has a suitable one.
     pub fn poster(&self) -> Option<&Poster> {
-        self.poster
-            .get_or_init(|| find_poster(&self.scene))
-            .as_ref()
+        self.poster.get_or_init(|| self.scene.poster()).as_ref()
     }
 
     /// Draws the moment that a cover shows where scripts do not run, if there is one. The slide,

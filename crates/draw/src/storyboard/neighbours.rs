@@ -71,8 +71,8 @@ fn list_similar_runs(scenes: &[Scene], order: &[Option<usize>]) -> Vec<Vec<usize
 
 /// Exercises and the figures of algorithms have pages of another form.
 fn may_share(scene: &Scene) -> bool {
-    scene.parsed.exercise.is_none()
-        && scene.parsed.algorithm.is_none()
+    scene.parsed.exercise().is_none()
+        && scene.parsed.algorithm().is_none()
         && scene.number_variants.is_empty()
 }
 

@@ -37,7 +37,7 @@ impl AlgorithmFigure {
     /// Returns the figure that a slide shows, if its scene is one.
     pub fn on_slide(slide: &Slide, scene: Option<&Scene>) -> Option<AlgorithmFigure> {
         let scene = scene?;
-        let algorithm = scene.parsed.algorithm.as_ref()?;
+        let algorithm = scene.parsed.algorithm()?;
         let words = scene.picture.words();
         let column_lines = if slide.caption.html.is_empty() {
             COLUMN_LINES

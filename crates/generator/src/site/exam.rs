@@ -83,7 +83,7 @@ fn build_tasks(
     for (slide, scene) in scenes.iter().enumerate() {
         let Some(scene) = scene else { continue };
         let is_this_scene = |task: &ExamTask| task.scene.parsed.name == scene.parsed.name;
-        if scene.parsed.exercise.is_none() || tasks.iter().any(is_this_scene) {
+        if scene.parsed.exercise().is_none() || tasks.iter().any(is_this_scene) {
             continue;
         }
 

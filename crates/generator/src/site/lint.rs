@@ -23,10 +23,10 @@ use protocol::format;
 use protocol::program::{Rule, Trigger};
 use protocol::value::{ActorId, Value};
 use scene::Scene;
+use scene::appearance::fill::Fill;
 use scene::exercise::Exercise;
 use scene::exercise::variant::Variant;
-use scene::picture::colours::palette::Fill;
-use scene::picture::labels::{MESSAGE_CHARS_MAX, message_label};
+use scene::labels::{MESSAGE_CHARS_MAX, message_label};
 use scene::play::Play;
 use scene::run::JudgedAnswer;
 use simulation::timeline::Event;
@@ -91,7 +91,7 @@ fn find_unused_scenes<'s>(
         if shown.contains(name) || deck.hidden_scenes.contains(name) {
             continue;
         }
-        if let Some(algorithm) = &scene.parsed.algorithm
+        if let Some(algorithm) = scene.parsed.algorithm()
             && offered.iter().any(|other| Arc::ptr_eq(other, algorithm))
         {
             continue;
@@ -200,7 +200,7 @@ pub(crate) fn run_optional_lints(
             continue;
         }
         warn_if_picture_text_too_small(storyboard, diagnostics);
-        if let Some(exercise) = &scene.parsed.exercise {
+        if let Some(exercise) = scene.parsed.exercise() {
             warn_about_guessable_exercise(exercise, scene.exercise_variants(), diagnostics);
         }
         if let Some(run) = &scene.run {

@@ -58,7 +58,7 @@ pub struct SlidePage {
 
 impl SlidePage {
     pub(super) fn new(slide: &Slide, scene: Option<&Scene>) -> SlidePage {
-        let is_exercise = scene.is_some_and(|scene| scene.parsed.exercise.is_some());
+        let is_exercise = scene.is_some_and(|scene| scene.parsed.exercise().is_some());
         let n_steps = match scene.and_then(Scene::play) {
             _ if is_exercise => 1,
             Some(play) => play.story().beats.len(),

@@ -65,7 +65,7 @@ fn remove_questions(deck: &mut Deck, scenes: &[Scene]) {
     let mut story_scenes = BTreeSet::new();
     for scene in scenes {
         let Some(play) = scene.play() else { continue };
-        if !play.search().is_dare() && scene.parsed.exercise.is_none() {
+        if !play.search().is_dare() && scene.parsed.exercise().is_none() {
             story_scenes.insert(&scene.parsed.name);
         }
     }

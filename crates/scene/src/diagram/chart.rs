@@ -1,12 +1,13 @@
 //! Turns the key `chart` into a number that is computed from the state of a run, and records its
 //! values in the story. `web/player/diagram/chart.js` records them in other runs.
 
-use crate::ParsedScene;
+use crate::appearance::Appearance;
 use crate::cast::Cast;
+use crate::diagram::DiagramContext;
 use crate::diagram::conserved_sum;
-use crate::diagram::keys::RawChart;
 use crate::diagram::replay::replay_story;
 use crate::play::Play;
+use crate::schema::diagram_keys::RawChart;
 use diagnostic::reader::Reader;
 use protocol::ast::Operator;
 use protocol::program::{Condition, Expr};
@@ -51,8 +52,12 @@ pub struct Sample {
 
 impl Chart {
     /// Compiles the number and its target. Errors go to `reader`.
-    pub(crate) fn resolve(raw: &RawChart, scene: &ParsedScene, reader: &Reader) -> Option<Chart> {
-        let play = scene.play.as_ref()?;
+    pub(crate) fn resolve(
+        raw: &RawChart,
+        scene: DiagramContext<'_>,
+        reader: &Reader,
+    ) -> Option<Chart> {
+        let play = scene.play;
         let [(title, expression)] = &raw.series[..] else {
             let span = raw
                 .series
@@ -92,8 +97,8 @@ impl Chart {
     }
 
     /// Returns a chart of the sum that an invariant is about, if the story changes that sum.
-    pub(super) fn of_conserved_sum(scene: &ParsedScene) -> Option<Chart> {
-        let play = scene.play.as_ref()?;
+    pub(super) fn of_conserved_sum(scene: DiagramContext<'_>) -> Option<Chart> {
+        let play = scene.play;
         let found = conserved_sum::find(play.program())?;
         let role = &play.program().roles[found.role];
         let mut labels = Vec::new();
@@ -110,9 +115,15 @@ impl Chart {
             history: Vec::new(),
         };
 
-        chart.record_story(play, &scene.cast);
+        chart.record_story(play, scene.cast);
         let has_changed = chart.history.first()?.value != chart.history.last()?.value;
         (has_changed && chart.title.chars().count() <= TITLE_CHARS_MAX).then_some(chart)
+    }
+
+    /// A chart stands beside the actors, which keep their values.
+    #[allow(clippy::unused_self, reason = "every kind of diagram has this method")]
+    pub(super) fn take_over(&self, _: &Play, appearance: Appearance) -> Appearance {
+        appearance
     }
 
     pub(super) fn record_story(&mut self, play: &Play, _: &Cast) {
@@ -178,8 +189,9 @@ impl Chart {
 }
 
 /// Returns the label of a register in the picture, unless it has none or an empty one.
-fn find_label<'a>(scene: &'a ParsedScene, role: &str, register: &str) -> Option<&'a str> {
+fn find_label<'a>(scene: DiagramContext<'a>, role: &str, register: &str) -> Option<&'a str> {
     let shown = scene
+        .appearance
         .registers
         .iter()
         .filter(|(actor, _)| scene.cast.role_name(**actor) == role)

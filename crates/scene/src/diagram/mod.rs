@@ -8,11 +8,10 @@ pub mod bars;
 pub mod chart;
 mod conserved_sum;
 pub mod grid;
-pub(crate) mod keys;
 mod replay;
 pub mod ring;
 
-use crate::ParsedScene;
+use crate::appearance::Appearance;
 use crate::cast::{Cast, RoleIndex};
 use crate::play::Play;
 use crate::schema::{RawScene, SceneKey};
@@ -27,6 +26,14 @@ pub struct Diagram {
     pub kind: Arc<DiagramKind>,
     /// The time that is drawn, in milliseconds of the story. `None` before anything has happened.
     pub now_ms: Option<u32>,
+}
+
+/// The parts of a scene against which the keys of a diagram are resolved.
+#[derive(Clone, Copy)]
+pub(crate) struct DiagramContext<'a> {
+    pub cast: &'a Cast,
+    pub play: &'a Play,
+    pub appearance: &'a Appearance,
 }
 
 /// The table of the kinds of diagrams, which it passes to a macro. Each has its type, its name, and
@@ -64,7 +71,7 @@ macro_rules! define_kinds {
             /// Resolves the first of these keys.
             fn resolve(
                 raw: &RawScene,
-                scene: &mut ParsedScene,
+                scene: DiagramContext<'_>,
                 reader: &Reader,
             ) -> Option<DiagramKind> {
                 $(if let Some(raw) = &raw.$name {
@@ -92,6 +99,13 @@ macro_rules! define_kinds {
                 Diagram { kind: Arc::new(kind), now_ms: None }
             }
 
+            /// Returns how the actors look beside it. It may show some of their values itself.
+            pub(crate) fn take_over(&self, play: &Play, appearance: Appearance) -> Appearance {
+                match &*self.kind {
+                    $(DiagramKind::$kind(diagram) => diagram.take_over(play, appearance)),+
+                }
+            }
+
             /// Translates the texts that its author has written.
             pub(crate) fn translate(&mut self, translate_text: &dyn Fn(&str) -> String) {
                 match Arc::make_mut(&mut self.kind) {
@@ -114,7 +128,7 @@ impl Diagram {
     /// Resolves the diagram that a scene asks for, or gets by default. Errors go to `reader`.
     pub(crate) fn resolve(
         raw: &RawScene,
-        scene: &mut ParsedScene,
+        scene: DiagramContext<'_>,
         reader: &Reader,
     ) -> Option<Diagram> {
         let mut spans = spans_of_keys(raw);

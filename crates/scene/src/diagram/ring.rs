@@ -4,11 +4,12 @@
 //! each actor instead owns the arcs that its registers claim, which may overlap or leave gaps.
 //! `web/player/diagram/ring.js` has the same rules of ownership.
 
-use crate::ParsedScene;
+use crate::appearance::Appearance;
 use crate::cast::{Cast, RoleIndex};
-use crate::diagram::keys::RawRing;
+use crate::diagram::DiagramContext;
 use crate::diagram::replay::replay_story;
 use crate::play::Play;
+use crate::schema::diagram_keys::RawRing;
 use diagnostic::reader::Reader;
 use diagnostic::suggest;
 use protocol::format;
@@ -64,7 +65,11 @@ pub struct RingState {
 
 impl Ring {
     /// Looks up the registers, and checks their values in the story. Errors go to `reader`.
-    pub(crate) fn resolve(raw: &RawRing, scene: &mut ParsedScene, reader: &Reader) -> Option<Ring> {
+    pub(crate) fn resolve(
+        raw: &RawRing,
+        scene: DiagramContext<'_>,
+        reader: &Reader,
+    ) -> Option<Ring> {
         if let Some(key) = raw.missing {
             let message = format!("this ring has no `{key}`");
             return reader.error(&raw.span, message, EXAMPLE).into_none();
@@ -73,7 +78,7 @@ impl Ring {
         let at = raw.at.as_ref()?;
         validate_shape(raw, size, scene, reader)?;
 
-        let play = scene.play.as_ref()?;
+        let play = scene.play;
         let RingRegister {
             role,
             role_id,
@@ -108,19 +113,34 @@ impl Ring {
             ring.validate_values(name, register, play, reader)?;
         }
 
-        // Arcs have the colour of their owner, so owners need different ones. Their places differ.
-        let registers = &play.program().roles[role_id].registers;
-        let before = registers.iter().take(usize::from(at_id.0));
-        let index = before.filter(|register| register.shown.is_some()).count();
-        if registers[at_id].shown.is_some() {
-            scene.chosen_fills.entry(role).or_insert(Some(index));
-        } else if !scene.chosen_fills.contains_key(&role) {
+        let has_fill = scene.appearance.chosen_fills.contains_key(&role);
+        if !has_fill && ring.index_of_place_label(play).is_none() {
             let message = format!("`{}` has no label, so it cannot colour the ring", at.value);
             let help = "add a quoted label after it in the protocol, or choose another register \
                         with `fill`";
             reader.warning(&at.span, message, help);
         }
         Some(ring)
+    }
+
+    /// Colours the actors by their places, unless `fill` says otherwise. Arcs have the colour of
+    /// their owner, so owners need different ones.
+    pub(super) fn take_over(&self, play: &Play, mut appearance: Appearance) -> Appearance {
+        if let Some(index) = self.index_of_place_label(play) {
+            appearance
+                .chosen_fills
+                .entry(self.role)
+                .or_insert(Some(index));
+        }
+        appearance
+    }
+
+    /// Returns the index of the register `at` among those with a label, if it has one.
+    fn index_of_place_label(&self, play: &Play) -> Option<usize> {
+        let registers = &play.program().roles[self.role_id].registers;
+        registers[self.at].shown.as_ref()?;
+        let before = registers.iter().take(usize::from(self.at.0));
+        Some(before.filter(|register| register.shown.is_some()).count())
     }
 
     /// Checks that a register holds places throughout the story.
@@ -342,7 +362,7 @@ fn entries(value: &Value) -> &[Value] {
 fn validate_shape(
     raw: &RawRing,
     size: &Spanned<u32>,
-    scene: &ParsedScene,
+    scene: DiagramContext<'_>,
     reader: &Reader,
 ) -> Option<()> {
     if !SIZES.contains(&size.value) {
@@ -355,7 +375,7 @@ fn validate_shape(
         let help = "write 0 or 1";
         return reader.error(&first.span, message, help).into_none();
     }
-    if scene.cluster.is_some() {
+    if scene.appearance.cluster.is_some() {
         let message = "a scene with a `ring` cannot have a box around its roles";
         let help = "remove the box; the ring already groups its actors";
         return reader.error(&raw.span, message, help).into_none();
@@ -375,10 +395,10 @@ struct RingRegister {
 fn find_register(
     name: &Spanned<String>,
     only_role: Option<RoleIndex>,
-    scene: &ParsedScene,
+    scene: DiagramContext<'_>,
     reader: &Reader,
 ) -> Option<RingRegister> {
-    let program = scene.play.as_ref()?.program();
+    let program = scene.play.program();
     let mut known = Vec::new();
     for (index, role) in scene.cast.named_roles() {
         if only_role.is_some_and(|only| only != index) {

@@ -1,18 +1,16 @@
 //! Exercises: a question that an author describes once, and its variants with their answers.
 //!
-//! `keys` parses the table and [`resolve`] checks it against the protocol. `verify::exercise`
-//! generates states and solves them. `scene::run::variants` turns these into answers, reasons and
-//! runs, and `picture::exercise` into scenes that can be drawn.
+//! `parse::exercise` checks its table against the protocol. `verify::exercise` generates states and
+//! solves them. `run::variants` turns these into answers, reasons and runs, and `picture::exercise`
+//! into pictures.
 
 pub mod formula;
-pub(crate) mod keys;
-pub mod resolve;
 pub mod variant;
 
 use crate::exercise::formula::{Formula, Template};
 use crate::play::Play;
 use diagnostic::Span;
-use protocol::program::{Program, RegisterId, RoleId};
+use protocol::program::{Program, RegisterId, RoleId, Rule};
 use protocol::value::Value;
 use serde::Serialize;
 use simulation::world::{Rules, World};
@@ -160,4 +158,12 @@ impl Problem {
         let members = protocol::eval_expr::collection_members(&members).ok()?;
         Some(members.into_iter().map(Some).collect())
     }
+}
+
+/// Returns the name of an action, unless it only chooses an initial value.
+pub fn name_of_action(rule: &Rule) -> Option<&str> {
+    if rule.register_chosen_at_start().is_some() {
+        return None;
+    }
+    rule.action_name()
 }

@@ -2,15 +2,15 @@
 //!
 //! `#homework=1/TASK/STUDENT/MOVES/FINGERPRINT/CHECKSUM` begins with the number of its format. The
 //! names are percent-encoded with `_` in place of `%`, so that no mail program or course page
-//! decodes them. The moves are clicks as in [`crate::run::link`], without their times.
+//! decodes them. The moves are clicks as in [`crate::play::link`], without their times.
 //!
 //! The checksum only detects accidents. A forged link gains nothing, because its moves are
 //! replayed.
 
 use crate::homework::wrappers::unwrap_layers;
 use crate::play::Play;
-use crate::run::dare::MOVE_MS;
-use crate::run::link;
+use crate::play::link;
+use crate::play::link::MOVE_MS;
 use percent_encoding::percent_decode_str;
 use protocol::ablation;
 use serde_json::json;

@@ -1,17 +1,17 @@
-//! Renumbers the interchangeable actors in the start, the goal and the moves of homework.
+//! Renumbers the interchangeable actors in the start and the moves of homework.
 //!
 //! A renumbering is a permutation: a list that has, at the ID of each actor, the ID of the actor
 //! that takes its part. Actors only trade places within their role.
 
-use crate::homework::task::Version;
-use crate::parse::setup::initial_world;
+use crate::play::homework::{Version, image};
+use crate::play::initial_world;
 use crate::play::{Opening, Play};
 use checker::interchangeable::{asymmetric_roles_mask, permute_value};
 use protocol::ablation::retain_claims;
 use protocol::ast::Quantifier;
 use protocol::cluster::Cluster;
 use protocol::evaluate::ActionChoice;
-use protocol::program::{Claim, Expr, RoleId, TextPart};
+use protocol::program::{Claim, Expr, RoleId};
 use protocol::value::{ActorId, Value};
 use protocol::visit;
 use simulation::timeline::{Click, ClickAction, RunConfig, Timeline};
@@ -28,18 +28,6 @@ pub(crate) struct RenumberedRun {
     pub moves: Vec<ClickAction>,
     /// The world after them.
     pub world: World,
-}
-
-/// Returns the claim with other numbers for the actors that its condition and its text name.
-pub(crate) fn renumber_claim(claim: &Claim, cluster: &Cluster, permutation: &[u8]) -> Claim {
-    let mut claim = claim.clone();
-    for part in &mut claim.say {
-        if let TextPart::Value(expr) = part {
-            renumber_actors(expr, cluster, permutation);
-        }
-    }
-    renumber_actors(&mut claim.condition.body, cluster, permutation);
-    claim
 }
 
 /// Returns the versions of a task. One whose start cannot be renumbered is the same as the first.
@@ -246,11 +234,6 @@ fn nth_permutation(cluster: &Cluster, roles: &[RoleId], mut index: u64) -> Vec<u
     permutation
 }
 
-/// Returns the actor that takes the part of `actor`.
-fn image(permutation: &[u8], actor: ActorId) -> ActorId {
-    ActorId(permutation[usize::from(actor.0)])
-}
-
 /// Plays the start with other numbers. Returns `None` unless the actors end up with the values of
 /// those whose parts they take, which the texts of the slide describe.
 fn renumber_start(play: &Play, permutation: Vec<u8>) -> Option<Version> {
@@ -308,17 +291,4 @@ fn list_arguments(config: RunConfig<'_>, world: &World, actor: ActorId, rule: us
         .into_iter()
         .map(|arguments| arguments.into_iter().next());
     values.map(|value| value.unwrap_or(Value::None)).collect()
-}
-
-/// Renumbers each `server(2)` in an expression. `web/player/games/homework.js` does the same.
-fn renumber_actors(expr: &mut Expr, cluster: &Cluster, permutation: &[u8]) {
-    if let Expr::Actor(role, number) = expr
-        && let Expr::Value(Value::Number(number)) = &mut **number
-        && let Some(actor) = cluster.find_actor(*role, *number)
-    {
-        *number = cluster.number_in_role(image(permutation, actor)).into();
-    }
-    for child in visit::child_expressions_mut(expr) {
-        renumber_actors(child, cluster, permutation);
-    }
 }

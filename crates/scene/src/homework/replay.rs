@@ -1,8 +1,8 @@
 //! Turns the moves of a student into their outcome, and trusts nothing about them.
 
 use crate::play::Play;
-use crate::run::link::is_click_allowed_for_reader;
-use crate::run::verdict::find_first_violation_or_goal;
+use crate::play::link::is_click_allowed_for_reader;
+use crate::play::verdict::find_first_violation_or_goal;
 use simulation::timeline::{Click, ClickAction, Timeline};
 
 /// What the moves of a run have come to.

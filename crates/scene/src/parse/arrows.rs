@@ -3,13 +3,14 @@
 //! The story is replayed beat by beat, to learn which messages travel in each. An entry of `arrows`
 //! is a pattern, which picks its matches from the latest beat that has any.
 
+use crate::View;
+use crate::appearance::flight::{Arrow, FlightStatus};
 use crate::cast::{Actor, Cast};
 use crate::parse::options::resolve_message;
 use crate::parse::picture_keys::ActorResolver;
-use crate::picture::flight::{Arrow, FlightStatus};
+use crate::parse::playing::PlayingPicture;
 use crate::play::Play;
 use crate::schema::RawScene;
-use crate::{ParsedScene, View};
 use diagnostic::Span;
 use diagnostic::reader::Reader;
 use simulation::fault::Fault;
@@ -18,15 +19,13 @@ use std::collections::BTreeMap;
 use table::toml_reader::Spanned;
 
 /// Resolves `arrows`, by the index of each sentence that has the key. Errors go to `reader`.
-pub(crate) fn resolve_arrows(
+pub(super) fn resolve_arrows(
     raw: &RawScene,
-    scene: &ParsedScene,
+    scene: PlayingPicture<'_>,
     reader: &Reader,
 ) -> BTreeMap<usize, Vec<Arrow>> {
     let mut chosen = BTreeMap::new();
-    let Some(play) = &scene.play else {
-        return chosen;
-    };
+    let play = scene.play;
     if raw.story.iter().all(|sentence| sentence.arrows.is_none()) {
         return chosen;
     }
@@ -40,13 +39,13 @@ pub(crate) fn resolve_arrows(
         let Some(entries) = &sentence.arrows else {
             continue;
         };
-        if scene.sequence_diagram.is_some() || scene.view == View::Cards {
+        if scene.depiction.sequence_diagram().is_some() || scene.appearance.view == View::Cards {
             let message = "cards and lines always show all of their messages";
             let span = &entries.first().unwrap_or(&sentence.say).span;
             reader.error(span, message, "remove `arrows`");
             continue;
         }
-        chosen.insert(index, choose_arrows(entries, &beats, scene, play, reader));
+        chosen.insert(index, choose_arrows(entries, &beats, scene, reader));
     }
     chosen
 }
@@ -89,20 +88,19 @@ fn play_beat(play: &Play, beat_index: usize, world: &mut World) -> Vec<Arrow> {
 fn choose_arrows(
     entries: &[Spanned<String>],
     beats: &[Vec<Arrow>],
-    scene: &ParsedScene,
-    play: &Play,
+    scene: PlayingPicture<'_>,
     reader: &Reader,
 ) -> Vec<Arrow> {
     let mut by_id = BTreeMap::new();
     for entry in entries {
-        let Some(pattern) = ArrowPattern::resolve(entry, &scene.cast, play, reader) else {
+        let Some(pattern) = ArrowPattern::resolve(entry, scene.cast, scene.play, reader) else {
             continue;
         };
 
         let matches = pattern.latest_matches(beats);
         if matches.is_empty() {
             let message = "the story has no such message up to the end of this sentence";
-            let name = &scene.name;
+            let name = scene.name;
             let help = format!("remove it; `synod tell {name}` lists what happens");
             reader.error(&entry.span, message, help);
         }

@@ -1,20 +1,38 @@
 //! Resolves the key `callouts`, of a scene and of its sentences.
 
-use crate::cast::Actor;
+use crate::DisplayRegister;
+use crate::appearance::Appearance;
+use crate::appearance::callout::{Callout, Callouts};
+use crate::cast::{Actor, Cast, RoleIndex};
+use crate::depiction::Depiction;
 use crate::diagram::DiagramKind;
 use crate::parse::picture_keys::{ActorResolver, validate_label};
-use crate::picture::callout::{Callout, Callouts};
 use crate::schema::RawScene;
-use crate::{DisplayRegister, ParsedScene};
 use diagnostic::reader::Reader;
 use diagnostic::{Span, suggest};
+use std::collections::{BTreeMap, BTreeSet};
 use table::toml_reader::Spanned;
 
 /// The most callouts at one moment. With more, none would stand out.
 const CALLOUTS_MAX: usize = 3;
 
-/// Resolves the callouts of a scene whose picture is otherwise complete. Errors go to `reader`.
-pub(crate) fn resolve_callouts(raw: &RawScene, scene: &ParsedScene, reader: &Reader) -> Callouts {
+/// What the callouts of a scene can point at.
+#[derive(Clone, Copy)]
+pub(super) struct CalloutTargets<'a> {
+    pub cast: &'a Cast,
+    pub appearance: &'a Appearance,
+    pub depiction: &'a Depiction,
+    pub hidden_roles: &'a BTreeSet<RoleIndex>,
+    /// The display names of single actors, which authors may mistake for their real names.
+    pub names: &'a BTreeMap<Actor, String>,
+}
+
+/// Resolves the callouts of a scene and its sentences. Errors go to `reader`.
+pub(super) fn resolve_callouts(
+    raw: &RawScene,
+    scene: CalloutTargets<'_>,
+    reader: &Reader,
+) -> Callouts {
     let mut tables = vec![resolve_table(&raw.callouts, scene, reader)];
     for sentence in &raw.story {
         tables.push(resolve_table(&sentence.callouts, scene, reader));
@@ -25,7 +43,7 @@ pub(crate) fn resolve_callouts(raw: &RawScene, scene: &ParsedScene, reader: &Rea
 /// Resolves the callouts of one moment, which are written as a table from targets to texts.
 fn resolve_table(
     table: &[(Spanned<String>, Spanned<String>)],
-    scene: &ParsedScene,
+    scene: CalloutTargets<'_>,
     reader: &Reader,
 ) -> Vec<Callout> {
     if let Some((extra, _)) = table.get(CALLOUTS_MAX) {
@@ -42,7 +60,7 @@ fn resolve_table(
 fn resolve_callout(
     target: &Spanned<String>,
     text: &Spanned<String>,
-    scene: &ParsedScene,
+    scene: CalloutTargets<'_>,
     reader: &Reader,
 ) -> Option<Callout> {
     if text.value.trim().is_empty() {
@@ -92,14 +110,14 @@ fn resolve_callout(
 fn resolve_target_actors(
     names: &str,
     span: &Span,
-    scene: &ParsedScene,
+    scene: CalloutTargets<'_>,
     reader: &Reader,
 ) -> Option<Vec<Actor>> {
-    let cast = &scene.cast;
+    let cast = scene.cast;
     let mut actors = Vec::new();
     for name in names.split(',').map(str::trim) {
         // The cast does not know the `names` of a static scene.
-        let renamed = scene.still.names.iter().find(|(_, shown)| *shown == name);
+        let renamed = scene.names.iter().find(|(_, shown)| *shown == name);
         if let Some((actor, shown)) = renamed
             && cast.find_actors(name).is_empty()
         {
@@ -112,7 +130,7 @@ fn resolve_target_actors(
     actors.sort_unstable();
     actors.dedup();
 
-    let hidden = &scene.options.hidden_roles;
+    let hidden = scene.hidden_roles;
     if let Some(actor) = actors.iter().find(|actor| hidden.contains(&actor.role)) {
         let message = format!("`{}` is hidden", cast.actor_name(*actor));
         let help = "point at another actor, or remove its role from `hide`";
@@ -146,7 +164,7 @@ fn split_entry_number<'a>(
 fn resolve_register(
     written: &str,
     actors: &[Actor],
-    scene: &ParsedScene,
+    scene: CalloutTargets<'_>,
     span: &Span,
     reader: &Reader,
 ) -> Option<String> {
@@ -173,18 +191,22 @@ fn resolve_register(
 }
 
 /// Returns the registers that stand beside an actor, or in its row of a grid.
-fn shown_registers(scene: &ParsedScene, actor: Actor) -> Vec<&DisplayRegister> {
-    let registers = scene.registers.get(&actor).into_iter().flatten();
+fn shown_registers(scene: CalloutTargets<'_>, actor: Actor) -> Vec<&DisplayRegister> {
+    let role = scene.cast.role_name(actor);
+    let registers = scene.appearance.registers.get(&actor).into_iter().flatten();
     registers
         .enumerate()
-        .filter(|(index, register)| !register.is_hidden || is_in_grid(scene, actor, *index))
+        .filter(|(index, register)| {
+            scene.depiction.shows_register(role, register) || is_in_grid(scene, actor, *index)
+        })
         .map(|(_, register)| register)
         .collect()
 }
 
 /// Whether the scene has a grid that shows the register with this index of an actor.
-fn is_in_grid(scene: &ParsedScene, actor: Actor, index: usize) -> bool {
-    let Some(DiagramKind::Grid(grid)) = scene.diagram_kind() else {
+fn is_in_grid(scene: CalloutTargets<'_>, actor: Actor, index: usize) -> bool {
+    let kind = scene.depiction.diagram().map(|diagram| &*diagram.kind);
+    let Some(DiagramKind::Grid(grid)) = kind else {
         return false;
     };
     let mut registers = grid.lists.iter().chain(&grid.columns);

@@ -1,8 +1,8 @@
 //! Turns the keys `cast` and `after` into the cast of a scene: its own, or an inherited one.
 
 use crate::ParsedScene;
+use crate::appearance::still::EarlierPicture;
 use crate::cast::{ACTORS_PER_ROLE_MAX, Cast, ROLES_MAX, RoleNames, is_plain_name};
-use crate::parse::picture_keys::ContinuedScene;
 use crate::parse::setup::SceneEnvironment;
 use crate::play::SCRIPTED_PROTOCOL;
 use crate::schema::{CAST_HELP, RawCast, RawScene};
@@ -17,6 +17,13 @@ const FREE_NAME_CHARS_MAX: usize = 24;
 /// The ASCII signs that such a name may have. None of them separates the parts of a step, or needs
 /// an escape in a quoted CSS selector or in HTML. The style sheets and the player rely on that.
 const FREE_NAME_SIGNS: &str = " -_./+'";
+
+/// The scene that the key `after` names.
+#[derive(Clone, Copy)]
+pub(super) struct ContinuedScene<'a> {
+    pub scene: &'a ParsedScene,
+    pub picture: EarlierPicture<'a>,
+}
 
 /// Returns the scene that `after` names, which must be a still picture.
 pub(super) fn resolve_continued_scene<'a>(
@@ -35,7 +42,7 @@ pub(super) fn resolve_continued_scene<'a>(
     };
 
     let scene = &earlier_scenes[index];
-    if let Some(play) = &scene.play {
+    if let Some(play) = scene.play() {
         let key = if play.is_scripted() {
             "story"
         } else {
@@ -48,7 +55,12 @@ pub(super) fn resolve_continued_scene<'a>(
         let help = format!("name a scene without a `{key}`");
         return reader.error(&after.span, message, help).into_none();
     }
-    Some(ContinuedScene { scene, index })
+    let picture = EarlierPicture {
+        appearance: &scene.appearance,
+        still: scene.still(),
+        series_start: scene.series_start(index),
+    };
+    Some(ContinuedScene { scene, picture })
 }
 
 /// Returns the cast of a scene: its own, or that of the scene that it continues.

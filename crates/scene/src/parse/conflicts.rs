@@ -2,12 +2,13 @@
 //! protocol, or a figure of rules.
 
 use crate::algorithm::Algorithm;
-use crate::exercise::resolve::report_conflicting_keys;
+use crate::appearance::Appearance;
 use crate::parse::WrittenKeys;
+use crate::parse::exercise::report_conflicting_keys;
 use crate::parse::setup::SceneEnvironment;
 use crate::play::Play;
 use crate::schema::{ProtocolUse, RawScene, SceneKey};
-use crate::{ParsedScene, View, homework};
+use crate::{View, homework};
 use diagnostic::reader::Reader;
 use table::toml_reader::Spanned;
 
@@ -62,8 +63,8 @@ pub(super) fn check_cluster_of_actors(raw: &RawScene, view: View, reader: &Reade
 }
 
 /// Reports a scene that already has registers before it gets those of its play.
-pub(super) fn check_registers_beside_protocol(still: &ParsedScene, play: &Play, reader: &Reader) {
-    if !still.registers.is_empty() {
+pub(super) fn check_registers_beside_protocol(written: &Appearance, play: &Play, reader: &Reader) {
+    if !written.registers.is_empty() {
         let message = "a scene cannot have both `protocol` and `registers`";
         let help = "remove `registers`; the quoted labels in the protocol determine what is shown";
         reader.error(play.span(), message, help);

@@ -1,6 +1,6 @@
 //! Counts the rows that the answers and other controls of a scene take from its picture.
 
-use crate::ParsedScene;
+use crate::play::Play;
 use crate::schema::RawScene;
 use deck::measure;
 
@@ -8,23 +8,18 @@ use deck::measure;
 const SHORT_ANSWER_WIDTH: i32 = 1500;
 
 /// Returns the number of rows. Answers and buttons share one, and `numbers` have another.
-pub(super) fn count_control_rows(scene: &ParsedScene, raw: &RawScene) -> i32 {
-    if scene.exercise.is_some() {
-        return i32::from(!scene.options.has_checkboxes);
-    }
-
-    let has_answer_row = !raw.guess.is_empty() && !are_answers_beside_text(scene, raw);
+pub(super) fn count_control_rows(play: &Play, raw: &RawScene) -> i32 {
+    let has_answer_row = !raw.guess.is_empty() && !are_answers_beside_text(play, raw);
     let has_button_row = has_answer_row || !raw.buttons.is_empty();
     let has_number_row = !raw.numbers.is_empty();
     i32::from(has_button_row) + i32::from(has_number_row)
 }
 
 /// Returns whether a scene has two short answers, which are no higher than the text beside them.
-fn are_answers_beside_text(scene: &ParsedScene, raw: &RawScene) -> bool {
+fn are_answers_beside_text(play: &Play, raw: &RawScene) -> bool {
     if raw.guess.len() != 2 || !raw.numbers.is_empty() {
         return false;
     }
-    let Some(play) = &scene.play else { return true };
 
     let has_verdicts = play.displayed_judge_claims().next().is_some();
     let is_short = |text: &str| measure::bold_text_width(text, 100) <= SHORT_ANSWER_WIDTH;

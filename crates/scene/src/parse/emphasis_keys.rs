@@ -1,13 +1,14 @@
 //! Resolves the keys that choose what stands out in a picture: `outline`, `hide` and `refusals`.
 
+use crate::View;
 use crate::cast::RoleIndex;
+use crate::channels::infer_role_of_set_members;
 use crate::diagram::Diagram;
 use crate::parse::options::resolve_message;
 use crate::parse::picture_keys::ActorResolver;
-use crate::picture::wiring::channels::infer_role_of_set_members;
+use crate::parse::playing::PlayingPicture;
 use crate::play::Play;
 use crate::schema::RawScene;
-use crate::{ParsedScene, View};
 use diagnostic::reader::Reader;
 use diagnostic::{Span, suggest};
 use protocol::program::{MessageId, RegisterId, RoleId};
@@ -15,75 +16,79 @@ use protocol::value::Value;
 use std::collections::BTreeSet;
 use table::toml_reader::Spanned;
 
-/// Applies the keys to a scene that has its play and its diagram. Errors go to `reader`.
-pub(crate) fn apply_emphasis_keys(scene: &mut ParsedScene, raw: &RawScene, reader: &Reader) {
-    let Some(play) = &scene.play else { return };
-    let mut options = scene.options.clone();
+/// What these keys choose. The fields of `PictureOptions` with the same names explain each part.
+#[derive(Default)]
+pub(super) struct Emphasis {
+    pub hidden_roles: BTreeSet<RoleIndex>,
+    pub hidden_clicks: Vec<Span>,
+    pub outlines: Vec<(RoleId, RegisterId)>,
+    pub outlined_roles: BTreeSet<RoleIndex>,
+    pub refusals: BTreeSet<MessageId>,
+}
 
-    let has_lanes = scene.sequence_diagram.is_none() && raw.ring.is_none() && raw.bars.is_none();
-    let is_possible = has_lanes && scene.view == View::Shapes;
+/// Resolves the keys. Errors go to `reader`.
+pub(super) fn resolve_emphasis(
+    raw: &RawScene,
+    scene: PlayingPicture<'_>,
+    reader: &Reader,
+) -> Emphasis {
+    let play = scene.play;
+    let has_timelines = scene.depiction.sequence_diagram().is_some();
+    let has_lanes = !has_timelines && raw.ring.is_none() && raw.bars.is_none();
+    let is_possible = has_lanes && scene.appearance.view == View::Shapes;
     if !is_possible && let Some(name) = raw.outline.first().or(raw.hide.first()) {
         let message = "cards, lines, bars and rings can neither outline actors nor hide them";
         reader.error(&name.span, message, "remove `outline` and `hide`");
-        return;
+        return Emphasis::default();
     }
 
+    let mut hidden_roles = BTreeSet::new();
     for name in &raw.hide {
-        let role = resolve_hidden_role(scene, name, &options.hidden_roles, reader);
-        options.hidden_roles.extend(role);
+        hidden_roles.extend(resolve_hidden_role(scene, name, &hidden_roles, reader));
     }
 
+    let mut outlines = Vec::new();
+    let mut outlined_roles = BTreeSet::new();
     for name in &raw.outline {
         let Some((role, register)) = resolve_set(play, name, reader) else {
             continue;
         };
-        options.outlines.push((role, register));
+        outlines.push((role, register));
 
         // If the role of the members is unknown, any visible role may get the outline.
         let member_role = infer_role_of_set_members(play.program(), role, register);
         for (index, role_name) in scene.cast.named_roles() {
             let may_be_member =
                 member_role.is_none_or(|id| play.program().roles[id].name == role_name);
-            if may_be_member && !options.hidden_roles.contains(&index) {
-                options.outlined_roles.insert(index);
+            if may_be_member && !hidden_roles.contains(&index) {
+                outlined_roles.insert(index);
             }
         }
     }
 
+    let mut refusals = BTreeSet::new();
     for name in &raw.refusals {
         let index = resolve_message(play.program(), &name.value, &name.span, reader);
-        options
-            .refusals
-            .extend(index.map(|index| MessageId(index as u8)));
+        refusals.extend(index.map(|index| MessageId(index as u8)));
     }
 
-    options.is_exercise = raw.exercise.is_some();
-    options.hidden_clicks = find_hidden_clicks(scene, raw, &options.hidden_roles);
-    scene.options = options;
-    hide_texts_of_hidden_roles(scene);
-}
-
-/// Removes the bubbles of hidden actors, and hides their registers.
-fn hide_texts_of_hidden_roles(scene: &mut ParsedScene) {
-    let is_hidden = |role| scene.options.hidden_roles.contains(&role);
-    scene.bubbles.retain(|actor, _| !is_hidden(actor.role));
-    for (actor, registers) in &mut scene.registers {
-        if is_hidden(actor.role) {
-            for register in registers {
-                register.is_hidden = true;
-            }
-        }
+    Emphasis {
+        hidden_clicks: find_hidden_clicks(scene, raw, &hidden_roles),
+        hidden_roles,
+        outlines,
+        outlined_roles,
+        refusals,
     }
 }
 
 /// Finds a role to hide in addition to `hidden`, unless the picture makes no sense without it.
 fn resolve_hidden_role(
-    scene: &ParsedScene,
+    scene: PlayingPicture<'_>,
     name: &Spanned<String>,
     hidden: &BTreeSet<RoleIndex>,
     reader: &Reader,
 ) -> Option<RoleIndex> {
-    let cast = &scene.cast;
+    let cast = scene.cast;
     let role = ActorResolver { reader, cast }.resolve_role(&name.value, &name.span)?;
 
     let is_last_visible = cast
@@ -91,7 +96,7 @@ fn resolve_hidden_role(
         .all(|other| other == role || hidden.contains(&other));
     let message = if is_last_visible {
         "this would hide every role"
-    } else if scene.diagram.as_ref().and_then(Diagram::continued_role) == Some(role) {
+    } else if scene.depiction.diagram().and_then(Diagram::continued_role) == Some(role) {
         "the grid shows the lists of this role, so it cannot be hidden"
     } else {
         return Some(role);
@@ -102,13 +107,11 @@ fn resolve_hidden_role(
 
 /// Returns the entries of `hide` for roles that can act when nobody else can, or in a dare.
 fn find_hidden_clicks(
-    scene: &ParsedScene,
+    scene: PlayingPicture<'_>,
     raw: &RawScene,
     hidden: &BTreeSet<RoleIndex>,
 ) -> Vec<Span> {
-    let Some(play) = &scene.play else {
-        return Vec::new();
-    };
+    let play = scene.play;
     if hidden.is_empty() || raw.exercise.is_some() {
         return Vec::new();
     }

@@ -12,16 +12,17 @@
 //!
 //! The cast has to name roles of Paxos, `start` has to click an actor of that cast, and `fill` has
 //! to name one of the client's registers. So the table is first read into a `RawScene`, which
-//! checks only the types of the values. A `SceneParser` then resolves the keys in this order:
+//! checks only the types of the values. A `SceneParser` then resolves the keys:
 //!
-//! 1. `conflicts` reports the keys that this `SceneKind` cannot have. If the scene has a story but
-//!    no protocol, `script` writes one.
-//! 2. `cast_keys` and [`picture_keys`] give the actors and their still picture.
-//! 3. `setup` builds the play, with its [`options`] and its `switches`. This already runs the
-//!    protocol: `play/narration.rs` calls the solver, [`story::solve`], to find the story's run.
-//! 4. `picture_kind`, `view_keys` and `emphasis_keys` choose what the picture shows.
-//! 5. `callout_keys`, `arrows` and `question_keys` resolve the keys of single sentences.
-//! 6. `numbers` builds the scene again for each combination of numbers that readers may choose.
+//! 1. `conflicts` reports the keys that this kind of table cannot have. If the scene has a story
+//!    but no protocol, `script` writes one.
+//! 2. `cast_keys` and [`picture_keys`] give the actors and their looks. For a still picture, that
+//!    is nearly all.
+//! 3. If there is a protocol, `playing` goes on. It has [`setup`] build the play, which already
+//!    runs the protocol: the solver, [`story::solve`], finds the story's run. The other keys are
+//!    then resolved against that play.
+//!
+//! Each resolver returns a value, and the scene is built once from these, with its [`SceneKind`].
 //!
 //! Parsing goes on after an error wherever it can, so that authors see many errors at once. A
 //! function returns `None` only if it has nothing to build on, and the reason has been reported.
@@ -30,12 +31,15 @@ mod arrows;
 mod callout_keys;
 mod cast_keys;
 mod conflicts;
+mod control_keys;
 mod control_rows;
 mod emphasis_keys;
+mod exercise;
 mod numbers;
 pub mod options;
 pub mod picture_keys;
 mod picture_kind;
+mod playing;
 mod question_keys;
 mod script;
 pub mod setup;
@@ -43,32 +47,27 @@ pub(crate) mod switches;
 mod view_keys;
 
 use crate::algorithm::Algorithm;
-use crate::cast::{Actor, Cast, ROLES_MAX};
-use crate::diagram::Diagram;
-use crate::exercise::resolve::resolve_exercise;
-use crate::parse::arrows::resolve_arrows;
-use crate::parse::callout_keys::resolve_callouts;
+use crate::appearance::Appearance;
+use crate::appearance::architecture::Architecture;
+use crate::appearance::options::PictureOptions;
+use crate::appearance::still::{EarlierPicture, StillPicture};
+use crate::cast::{Cast, ROLES_MAX, RoleIndex};
+use crate::depiction::Depiction;
+use crate::parse::callout_keys::{CalloutTargets, resolve_callouts};
 use crate::parse::cast_keys::{resolve_cast, resolve_continued_scene};
-use crate::parse::control_rows::count_control_rows;
-use crate::parse::emphasis_keys::apply_emphasis_keys;
-use crate::parse::numbers::Combination;
-use crate::parse::options::warn_about_ignored_keys;
 use crate::parse::picture_keys::{
-    ContinuedScene, build_scene_without_play, inherit_from_earlier_scene,
+    REGISTERS_MAX, report_too_many_registers, resolve_appearance, resolve_still_picture,
 };
-use crate::parse::picture_kind::PictureChoice;
-use crate::parse::question_keys::{resolve_ask, resolve_preview};
+use crate::parse::picture_kind::{PictureChoice, resolve_picture_key};
+use crate::parse::playing::build_playing_scene;
 use crate::parse::script::Script;
-use crate::parse::setup::{PlayResolver, SceneEnvironment};
-use crate::parse::switches::warn_about_omitted_blocks;
-use crate::picture::labels::displayed_registers_of_actor;
-use crate::picture::still::share_wires;
-use crate::picture::wiring::architecture::share_architectures;
-use crate::play::Play;
+use crate::parse::setup::SceneEnvironment;
+use crate::parse::view_keys::ViewResolver;
 use crate::schema::{RawScene, SceneKey};
-use crate::{ParsedScene, View};
+use crate::{ParsedScene, SceneKind, View};
 use diagnostic::reader::Reader;
 use diagnostic::{Diagnostics, Source, has_errors};
+use std::collections::BTreeSet;
 use std::sync::Arc;
 use table::toml_reader::{self, Spanned, TableReader};
 
@@ -94,8 +93,6 @@ fn parse_scene_tables(mut keys: TableReader<'_>, deck: SceneEnvironment<'_>) -> 
         let scene = SceneParser::parse(&name, keys, deck, &scenes);
         scenes.extend(scene);
     }
-    share_wires(&mut scenes);
-    share_architectures(&mut scenes);
     scenes
 }
 
@@ -107,7 +104,7 @@ struct WrittenKeys {
 
 /// What a table describes. This decides which keys it may have, and how its scene is built.
 #[derive(Clone, Copy)]
-enum SceneKind {
+enum TableKind {
     /// A story without a protocol, in which the author spells out every message.
     Scripted,
     /// A figure that lists the rules of a protocol.
@@ -116,52 +113,25 @@ enum SceneKind {
     Picture,
 }
 
-impl SceneKind {
-    fn classify(raw: &RawScene, written: &WrittenKeys) -> SceneKind {
+impl TableKind {
+    fn classify(raw: &RawScene, written: &WrittenKeys) -> TableKind {
         if !written.has_protocol && !raw.story.is_empty() {
-            SceneKind::Scripted
+            TableKind::Scripted
         } else if raw.rules.all.is_some() || !raw.rules.names.is_empty() {
-            SceneKind::Algorithm
+            TableKind::Algorithm
         } else {
-            SceneKind::Picture
+            TableKind::Picture
         }
     }
 }
 
-/// A scene whose actors are known. It has no play yet, and so none of a protocol's registers.
-struct StillScene {
-    scene: ParsedScene,
-    /// The value of the key `picture`, if that is valid.
-    picture: Option<PictureChoice>,
-}
-
-/// A play that has been checked against the keys of its scene.
-struct ResolvedPlay {
-    play: Play,
-    switch_variants: Vec<Play>,
-}
-
-impl StillScene {
-    /// Adds a play, the registers with which it opens, and the actors that have crashed by then.
-    fn with_play(self, resolved: ResolvedPlay) -> ParsedScene {
-        let mut scene = self.scene;
-        let play = resolved.play;
-        let world = play.opening().world();
-        for (actor, state) in play.roster().states(world) {
-            let registers = displayed_registers_of_actor(&play, world, actor);
-            if !registers.is_empty() {
-                scene.registers.insert(actor, registers);
-            }
-            if !state.alive {
-                scene.dead.insert(actor);
-            }
-        }
-        ParsedScene {
-            play: Some(play),
-            switch_variants: resolved.switch_variants,
-            ..scene
-        }
-    }
+/// The picture that the keys of a scene describe without the help of a protocol.
+struct WrittenPicture {
+    cast: Cast,
+    appearance: Appearance,
+    still: StillPicture,
+    /// Whether it has a valid `picture = "lines"`.
+    has_timelines: bool,
 }
 
 /// Resolves the keys of one scene.
@@ -200,15 +170,15 @@ impl SceneParser<'_> {
             reader,
         };
 
-        match SceneKind::classify(&raw, &written) {
-            SceneKind::Scripted => parser.build_scripted_scene(&written.filled),
-            SceneKind::Algorithm => {
+        match TableKind::classify(&raw, &written) {
+            TableKind::Scripted => parser.build_scripted_scene(&written.filled),
+            TableKind::Algorithm => {
                 conflicts::check_keys_of_figure(&raw, &written, deck, reader);
                 parser.build_algorithm_scene()
             }
-            SceneKind::Picture => {
+            TableKind::Picture => {
                 conflicts::check_keys_of_picture(&raw, &written, deck, reader);
-                parser.build_scene()
+                parser.build_scene(None)
             }
         }
     }
@@ -229,9 +199,9 @@ impl SceneParser<'_> {
         let roles = algorithm.roles.iter().take(ROLES_MAX);
         let sizes = roles.map(|(role, _)| (algorithm.program.roles[*role].name.clone(), 1));
         let cast = Cast::new(sizes.collect(), deck.role_names.clone());
-        let mut scene = build_scene_without_play(self.name, raw, cast, deck.words, reader);
-        scene.algorithm = Some(algorithm.into());
-        Some(scene)
+        let appearance = resolve_appearance(raw, &cast, reader);
+        let kind = SceneKind::Figure(algorithm.into());
+        Some(self.new_scene(cast, appearance, PictureOptions::default(), kind))
     }
 
     /// Builds a scene that has a story, but no protocol. We generate a protocol that does just what
@@ -245,7 +215,9 @@ impl SceneParser<'_> {
         let first_reader = Reader::new(&reader.source);
         script::check_keys(raw, filled_keys, &first_reader);
         let script = resolve_cast(raw, self.name, None, deck, &first_reader).and_then(|cast| {
-            let opening = build_scene_without_play(self.name, raw, cast, deck.words, &first_reader);
+            let appearance = resolve_appearance(raw, &cast, &first_reader);
+            let kind = SceneKind::Still(resolve_still_picture(raw, &cast, &first_reader));
+            let opening = self.new_scene(cast, appearance, PictureOptions::default(), kind);
             Script::write(raw, &opening, deck, &first_reader)
         });
         let diagnostics = first_reader.into_diagnostics();
@@ -270,19 +242,15 @@ impl SceneParser<'_> {
             earlier_scenes: &[],
             reader: &second_reader,
         };
-        let scene = parser.build_scene();
+        let scene = parser.build_scene(Some(script.architecture));
         let diagnostics = script::in_authors_words(second_reader.into_diagnostics(), raw);
         reader.report_all(diagnostics);
-
-        let mut scene = scene?;
-        scene.still.architecture = script.architecture;
-        scene.play.as_mut()?.forbid_faults();
-        scene.options.is_scripted = true;
-        Some(scene)
+        scene
     }
 
-    /// Builds a still picture, or a scene with a protocol together with its variants.
-    fn build_scene(self) -> Option<ParsedScene> {
+    /// Builds a still picture, or a scene with a protocol. It has an `architecture` if that
+    /// protocol was generated from its story.
+    fn build_scene(self, architecture: Option<Architecture>) -> Option<ParsedScene> {
         let SceneParser { raw, reader, .. } = self;
         let after = raw.after.as_ref();
         let continued =
@@ -290,140 +258,104 @@ impl SceneParser<'_> {
         let previous = continued.map(|continued| continued.scene);
         let cast = resolve_cast(raw, self.name, previous, self.deck, reader)?;
 
-        let mut scene = self.build_picture_and_play(cast, continued)?;
-        scene.options.callouts = resolve_callouts(raw, &scene, reader);
-        scene.options.arrows = resolve_arrows(raw, &scene, reader).into();
-        scene.options.preview = resolve_preview(raw, reader);
-        scene.options.ask = resolve_ask(raw, reader);
-
-        // Another number can mean another cast, so each variant is built from the keys again.
-        let build_variant = |combination: &Combination, reader: &Reader| {
-            let (raw, cast) = numbers::variant_with_numbers(combination, raw, &scene.cast);
-            let parser = SceneParser {
-                raw: &raw,
-                reader,
-                ..self
-            };
-            parser.build_picture_and_play(cast, continued)
-        };
-        scene.number_variants = numbers::build_number_variants(&scene, build_variant, reader);
-        picture_kind::hide_values_beside_lines(&mut scene);
-        Some(scene)
+        let earlier = continued.map(|continued| continued.picture);
+        let written = self.resolve_written_picture(cast, earlier);
+        match &raw.protocol {
+            Some(protocol) => build_playing_scene(self, written, protocol, architecture),
+            None => Some(self.build_still_scene(written)),
+        }
     }
 
-    /// Builds the parts that a scene and each of its number variants have. Returns `None` if it has
-    /// a protocol but cannot be played.
-    fn build_picture_and_play(
+    /// Resolves the keys that refer only to the cast, and inherits the rest from `earlier`.
+    fn resolve_written_picture(
         self,
         cast: Cast,
-        continued: Option<ContinuedScene<'_>>,
-    ) -> Option<ParsedScene> {
-        let still = self.resolve_still_scene(cast, continued);
-        match &self.raw.protocol {
-            Some(protocol) => {
-                let play = self.resolve_play(&still, protocol)?;
-                Some(self.finish_with_play(still, play))
-            }
-            None => Some(self.finish_without_play(still)),
-        }
-    }
-
-    /// Resolves the keys that refer only to the cast.
-    fn resolve_still_scene(self, cast: Cast, continued: Option<ContinuedScene<'_>>) -> StillScene {
+        earlier: Option<EarlierPicture<'_>>,
+    ) -> WrittenPicture {
         let SceneParser { raw, reader, .. } = self;
-        let mut scene = build_scene_without_play(self.name, raw, cast, self.deck.words, reader);
-        if let Some(continued) = continued {
-            inherit_from_earlier_scene(&mut scene, raw, continued, reader);
+        let own = resolve_appearance(raw, &cast, reader);
+        let own_still = resolve_still_picture(raw, &cast, reader);
+        let (appearance, still) = match earlier {
+            Some(earlier) => earlier.continue_with(own, own_still, raw.dead.is_some()),
+            None => (own, own_still),
+        };
+
+        // Each picture of a series may add registers to those before.
+        let mut cards = appearance.registers.values();
+        if earlier.is_some() && cards.any(|shown| shown.len() > REGISTERS_MAX) {
+            report_too_many_registers(reader, &self.name.span);
         }
 
-        let picture = picture_kind::resolve_picture_key(raw, &scene, reader);
-        scene.view = match picture {
+        let choice = resolve_picture_key(raw, &appearance, reader);
+        let view = match choice {
             Some(PictureChoice::Cards) => View::Cards,
             Some(PictureChoice::Shapes) => View::Shapes,
-            Some(PictureChoice::Lines) | None => scene.view,
+            Some(PictureChoice::Lines) | None => appearance.view,
         };
-        conflicts::check_cluster_of_actors(raw, scene.view, reader);
-
-        let outlined = scene.cluster.iter().flat_map(|cluster| &cluster.actors);
-        scene.options.outlined_roles = outlined.map(|actor| actor.role).collect();
-        let shaped = self.deck.shaped_roles.iter();
-        scene.options.shaped_roles = shaped
-            .filter_map(|role| scene.cast.role_index(role))
-            .collect();
-        StillScene { scene, picture }
+        conflicts::check_cluster_of_actors(raw, view, reader);
+        WrittenPicture {
+            cast,
+            appearance: Appearance { view, ..appearance },
+            still,
+            has_timelines: choice == Some(PictureChoice::Lines),
+        }
     }
 
-    /// Builds the play of a scene and checks it. Returns `None` if it cannot be played.
-    fn resolve_play(self, still: &StillScene, protocol: &Spanned<String>) -> Option<ResolvedPlay> {
+    /// Builds a scene in which nothing happens. Its author has listed its registers.
+    fn build_still_scene(self, written: WrittenPicture) -> ParsedScene {
         let SceneParser { raw, reader, .. } = self;
-        let scene = &still.scene;
-        let dead: Vec<Actor> = scene.dead.iter().copied().collect();
-        let resolver = PlayResolver {
+        let WrittenPicture { cast, still, .. } = written;
+        let view = ViewResolver {
             raw,
-            protocol,
-            cast: &scene.cast,
-            dead: &dead,
-            deck: self.deck,
+            cast: &cast,
+            has_protocol: false,
             reader,
         };
-        let (mut play, switch_variants) = resolver.build_play()?;
+        let appearance = view.resolve(written.appearance);
 
-        if raw.homework && play.drive().has_manual_delivery() {
-            play.set_homework(&scene.name, raw, reader);
-        }
-        // The key `changes` records what a sentence did when its author accepted it. Comparing that
-        // with the run catches sentences that an edit of the protocol has made false.
-        if raw.story.iter().any(|beat| !beat.changes.is_empty()) {
-            play.story_states().check(&raw.story, &scene.name, reader);
-        }
-        warn_about_ignored_keys(raw, play.program(), reader);
-        warn_about_omitted_blocks(raw, &play, reader);
-        conflicts::check_registers_beside_protocol(scene, &play, reader);
-
-        // Runs need an actor. There is none only after an error: the cast is empty, or it comes
-        // from `after` and has no role of the protocol.
-        if play.cluster().actor_count() == 0 {
-            return None;
-        }
-        Some(ResolvedPlay {
-            play,
-            switch_variants,
-        })
+        let targets = CalloutTargets {
+            cast: &cast,
+            appearance: &appearance,
+            depiction: &Depiction::Actors,
+            hidden_roles: &BTreeSet::new(),
+            names: &still.names,
+        };
+        let outlined = appearance
+            .cluster
+            .iter()
+            .flat_map(|cluster| &cluster.actors);
+        let options = PictureOptions {
+            callouts: resolve_callouts(raw, targets, reader),
+            outlined_roles: outlined.map(|actor| actor.role).collect(),
+            shaped_roles: self.find_shaped_roles(&cast),
+            ..PictureOptions::default()
+        };
+        self.new_scene(cast, appearance, options, SceneKind::Still(still))
     }
 
-    /// Resolves the keys that refer to registers, in a scene whose author has listed those.
-    fn finish_without_play(self, still: StillScene) -> ParsedScene {
-        let mut scene = still.scene;
-        view_keys::apply_view_keys(&mut scene, self.raw, self.reader);
-        scene
+    /// Returns the roles of a cast for which the deck has chosen a shape.
+    fn find_shaped_roles(self, cast: &Cast) -> BTreeSet<RoleIndex> {
+        let shaped = self.deck.shaped_roles.iter();
+        shaped.filter_map(|role| cast.role_index(role)).collect()
     }
 
-    /// Resolves the keys that refer to the registers, messages and claims of a play.
-    fn finish_with_play(self, still: StillScene, play: ResolvedPlay) -> ParsedScene {
-        let SceneParser { raw, reader, .. } = self;
-        let has_timelines = still.picture == Some(PictureChoice::Lines);
-        let mut scene = still.with_play(play);
-
-        // The key `show` chooses the registers that timelines have. The diagrams in turn limit
-        // which roles can be outlined or hidden.
-        view_keys::apply_view_keys(&mut scene, raw, reader);
-        scene.diagram = Diagram::resolve(raw, &mut scene, reader);
-        if has_timelines {
-            scene.sequence_diagram = Some(picture_kind::sequence_diagram_settings(&scene));
+    fn new_scene(
+        self,
+        cast: Cast,
+        appearance: Appearance,
+        options: PictureOptions,
+        kind: SceneKind,
+    ) -> ParsedScene {
+        ParsedScene {
+            name: self.name.value.clone(),
+            span: self.name.span.clone(),
+            slides: self.raw.slides.clone(),
+            words: self.deck.words.clone(),
+            cast,
+            appearance,
+            options,
+            kind,
         }
-        apply_emphasis_keys(&mut scene, raw, reader);
-
-        // An exercise that is answered in the picture needs no row of controls below it.
-        if let Some(exercise) = &raw.exercise {
-            scene.exercise = resolve_exercise(exercise, &scene, reader);
-        }
-        if let Some(exercise) = &scene.exercise
-            && let Some(play) = &scene.play
-        {
-            scene.options.has_checkboxes = exercise.problem.is_answered_in_picture(play);
-        }
-        scene.options.n_control_rows = count_control_rows(&scene, raw);
-        scene
     }
 }
 

@@ -5,7 +5,6 @@
 //! finds one. The page of the scene contains all variants, and `web/player/simulation/strike.js`
 //! reads them.
 
-use crate::ParsedScene;
 use crate::cast::{ACTORS_PER_ROLE_MAX, Cast};
 use crate::play::{AdjustableNumber, Play};
 use crate::schema::RawScene;
@@ -122,43 +121,43 @@ fn resolve_adjustable_number(
     })
 }
 
-/// Builds a variant of the scene for each combination of its numbers. The first one that cannot be
-/// built is reported to `reader`.
-pub(crate) fn build_number_variants(
-    scene: &ParsedScene,
-    build_scene: impl Fn(&Combination, &Reader) -> Option<ParsedScene>,
+/// Returns what `build_variant` makes of each combination of these numbers. The first combination
+/// of which it makes nothing is reported to `reader`.
+pub(super) fn build_number_variants<T>(
+    numbers: &[AdjustableNumber],
+    build_variant: impl Fn(&Combination, &Reader) -> Option<T>,
     reader: &Reader,
-) -> Vec<ParsedScene> {
-    let Some(play) = &scene.play else {
-        return Vec::new();
-    };
-
+) -> Vec<T> {
     let mut variants = Vec::new();
-    for combination in all_combinations(play.numbers()) {
-        let Some(mut other) = build_scene(&combination, &Reader::new(&reader.source)) else {
-            report_impossible_combination(&combination, play.numbers(), reader);
+    for combination in all_combinations(numbers) {
+        // Its own errors would be about keys that the author has not written.
+        let Some(variant) = build_variant(&combination, &Reader::new(&reader.source)) else {
+            report_impossible_combination(&combination, numbers, reader);
             break;
         };
-
-        if let Some(variant) = &mut other.play {
-            let values: Vec<String> = combination
-                .iter()
-                .map(|(_, value)| value.to_string())
-                .collect();
-            // The capital letter keeps this apart from the labels of lines. Links store it.
-            variant.become_variant_of(play, format!("N{}", values.join("-")));
-
-            let numbers: Vec<String> = play
-                .numbers()
-                .iter()
-                .zip(values)
-                .map(|(number, value)| format!("{} {value}", number.label))
-                .collect();
-            other.name = format!("{} with {}", scene.name, numbers.join(", "));
-        }
-        variants.push(other);
+        variants.push(variant);
     }
     variants
+}
+
+/// Returns the label by which links refer to a combination: `N3-1`. The capital letter keeps it
+/// apart from the labels of lines.
+pub(super) fn label_of(combination: &Combination) -> String {
+    let values: Vec<String> = combination
+        .iter()
+        .map(|(_, value)| value.to_string())
+        .collect();
+    format!("N{}", values.join("-"))
+}
+
+/// Describes a combination for people: `servers 3, retries 1`.
+pub(super) fn describe(combination: &Combination, numbers: &[AdjustableNumber]) -> String {
+    let choices: Vec<String> = numbers
+        .iter()
+        .zip(combination)
+        .map(|(number, (_, value))| format!("{} {value}", number.label))
+        .collect();
+    choices.join(", ")
 }
 
 /// Puts an error on the first number that differs from the scene's own.

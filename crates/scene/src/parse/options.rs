@@ -1,6 +1,7 @@
 //! Resolves the simple keys of a scene that plays: its drive, faults, seeds, delays, limits and
 //! search budget, and the run to find.
 
+use crate::play::{RunQuery, SearchBudget};
 use crate::schema::{RawScene, SceneKey};
 use diagnostic::help::Help;
 use diagnostic::reader::Reader;
@@ -8,10 +9,9 @@ use diagnostic::{Diagnostic, Span, suggest};
 use protocol::ast::Runs;
 use protocol::claim::{ClaimKind, ClaimScope};
 use protocol::cluster::Cluster;
-use protocol::program::{Claim, ClaimId, Expr, Program, Role, TextPart};
+use protocol::program::{Claim, Expr, Program, Role, TextPart};
 use protocol::value::Value;
 use protocol::{compile_conditions, visit};
-use serde::Serialize;
 use simulation::fault::{FAULTS, Fault, FaultSet};
 use simulation::settle::Drive;
 use simulation::timing::{LATENCY_MS, Timing};
@@ -29,42 +29,6 @@ const DELAYS_MS: RangeInclusive<u32> = 100..=10_000;
 /// The maximum number of kinds of messages in a protocol whose messages wait for readers.
 /// `Drive::Network` has one bit for each.
 const MESSAGES_MAX: usize = 64;
-
-/// The bounds of the searches of a scene.
-///
-/// Its JSON is hashed into the keys of `.checks`, so the names and the order of the fields are a
-/// stored format: changing them would invalidate every cached result.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
-pub struct SearchBudget {
-    /// The maximum number of states in an exhaustive search.
-    #[serde(rename = "states")]
-    pub states: u32,
-    /// The number of random walks, if there are more states than that.
-    #[serde(rename = "orders")]
-    pub orders: u32,
-}
-
-impl Default for SearchBudget {
-    fn default() -> SearchBudget {
-        SearchBudget {
-            states: 130_000,
-            orders: 20_000,
-        }
-    }
-}
-
-/// A run that the build has to find.
-#[derive(Clone, Debug)]
-pub struct RunQuery {
-    /// The goal that it reaches, or the claim that it breaks.
-    pub claim: ClaimId,
-    /// The name of that claim.
-    pub name: String,
-    /// The span of the name in the scene.
-    pub span: Span,
-    /// Whether readers are dared to find it themselves. Then it need not exist.
-    pub is_dare: bool,
-}
 
 /// Warns about keys that have no effect with the other keys of a scene, or with its protocol.
 pub(crate) fn warn_about_ignored_keys(raw: &RawScene, program: &Program, reader: &Reader) {

@@ -1,21 +1,19 @@
 //! Turns the keys of a scene that need no protocol into its picture: registers, bubbles, channels,
 //! messages in flight, and the box.
 
+use crate::appearance::Appearance;
+use crate::appearance::flight::{Flight, FlightStatus, Weight};
+use crate::appearance::still::StillPicture;
 use crate::cast::{Actor, Cast, RoleIndex};
-use crate::picture::flight::{Flight, FlightStatus, Weight};
-use crate::picture::options::PictureOptions;
-use crate::picture::still::{self, StillPicture};
-use crate::picture::wiring::channels;
+use crate::channels;
 use crate::schema::{RawCluster, RawScene};
-use crate::{ClusterBox, DisplayRegister, ParsedScene, ValueForm, View};
+use crate::{ClusterBox, DisplayRegister, ValueForm, View};
 use diagnostic::help::Help;
 use diagnostic::reader::Reader;
 use diagnostic::{Span, suggest};
 use protocol::format;
 use std::collections::{BTreeMap, BTreeSet};
-use std::sync::Arc;
 use table::toml_reader::{NamedStrings, Spanned};
-use words::Words;
 
 /// The maximum number of characters in a name, a register, a value, a bubble or the title of a box,
 /// so that it fits the picture.
@@ -23,71 +21,36 @@ const LABEL_CHARS_MAX: usize = 32;
 /// The maximum number of registers that an actor shows.
 pub(crate) const REGISTERS_MAX: usize = 6;
 
-/// The scene that the key `after` names.
-#[derive(Clone, Copy)]
-pub(crate) struct ContinuedScene<'a> {
-    pub scene: &'a ParsedScene,
-    /// Its index among the scenes of the deck.
-    pub index: usize,
-}
-
-/// Builds a scene from the keys that need no protocol.
-pub(crate) fn build_scene_without_play(
-    name: &Spanned<String>,
-    raw: &RawScene,
-    cast: Cast,
-    words: &Arc<Words>,
-    reader: &Reader,
-) -> ParsedScene {
-    let names = ActorResolver {
-        reader,
-        cast: &cast,
-    };
+/// Resolves the keys that say how the actors look, as far as that needs no protocol.
+pub(super) fn resolve_appearance(raw: &RawScene, cast: &Cast, reader: &Reader) -> Appearance {
+    let names = ActorResolver { reader, cast };
+    let cluster = raw.cluster.as_ref();
     let registers = raw.registers.as_deref().unwrap_or_default();
-    ParsedScene {
-        name: name.value.clone(),
-        span: name.span.clone(),
-        slides: raw.slides.clone(),
-        cluster: raw
-            .cluster
-            .as_ref()
-            .map(|cluster| names.resolve_cluster_box(cluster)),
+    Appearance {
+        view: View::Shapes,
+        cluster: cluster.map(|cluster| names.resolve_cluster_box(cluster)),
         dead: names.resolve_actor_list(raw.dead.as_deref().unwrap_or_default()),
         highlighted: names.resolve_actor_list(&raw.lit),
         registers: names
             .expand_to_actors(registers, |registers| parse_registers(reader, registers)),
+        chosen_fills: BTreeMap::new(),
         bubbles: names.expand_to_actors(&raw.says, |text| validate_label(reader, text)),
         channels: (!raw.channels.is_empty()).then(|| names.resolve_channels(&raw.channels)),
         description: raw.description.as_ref().map(|text| text.value.clone()),
-        view: View::Shapes,
-        options: PictureOptions::default(),
-        chosen_fills: BTreeMap::new(),
-        diagram: None,
-        sequence_diagram: None,
-        still: names.resolve_still_picture(raw),
-        play: None,
-        switch_variants: Vec::new(),
-        number_variants: Vec::new(),
-        exercise: None,
-        algorithm: None,
-        words: words.clone(),
-        cast,
     }
 }
 
-/// Lets a scene inherit from the one that it continues, and checks that the registers still fit.
-pub(crate) fn inherit_from_earlier_scene(
-    scene: &mut ParsedScene,
-    raw: &RawScene,
-    earlier: ContinuedScene<'_>,
-    reader: &Reader,
-) {
-    let has_own_dead_list = raw.dead.is_some();
-    still::inherit_picture(scene, earlier.scene, earlier.index, has_own_dead_list);
-
-    let mut cards = scene.registers.values();
-    if cards.any(|shown| shown.len() > REGISTERS_MAX) {
-        report_too_many_registers(reader, &scene.span);
+/// Resolves the keys `messages` and `names`.
+pub(super) fn resolve_still_picture(raw: &RawScene, cast: &Cast, reader: &Reader) -> StillPicture {
+    let resolver = ActorResolver { reader, cast };
+    let flights = raw
+        .messages
+        .iter()
+        .flat_map(|message| resolver.parse_messages_in_flight(message));
+    StillPicture {
+        flights: flights.collect(),
+        names: resolver.expand_to_actors(&raw.names, |name| validate_label(reader, name)),
+        ..StillPicture::default()
     }
 }
 
@@ -233,18 +196,6 @@ impl ActorResolver<'_> {
             title: title.unwrap_or_default(),
             roles,
             actors,
-        }
-    }
-
-    fn resolve_still_picture(self, raw: &RawScene) -> StillPicture {
-        let flights = raw
-            .messages
-            .iter()
-            .flat_map(|message| self.parse_messages_in_flight(message));
-        StillPicture {
-            flights: flights.collect(),
-            names: self.expand_to_actors(&raw.names, |name| validate_label(self.reader, name)),
-            ..StillPicture::default()
         }
     }
 

@@ -1,7 +1,8 @@
 //! Turns the key `picture` into shapes, cards or the settings of a sequence diagram.
 
-use crate::ParsedScene;
-use crate::picture::sequence_diagram::SequenceDiagramSettings;
+use crate::appearance::Appearance;
+use crate::cast::Cast;
+use crate::depiction::SequenceDiagramSettings;
 use crate::schema::RawScene;
 use diagnostic::help::Help;
 use diagnostic::reader::Reader;
@@ -20,7 +21,7 @@ pub(super) enum PictureChoice {
 /// Returns the picture that a scene asks for, if it can have it. Errors go to `reader`.
 pub(super) fn resolve_picture_key(
     raw: &RawScene,
-    scene: &ParsedScene,
+    appearance: &Appearance,
     reader: &Reader,
 ) -> Option<PictureChoice> {
     let picture = raw.picture.as_ref()?;
@@ -28,7 +29,7 @@ pub(super) fn resolve_picture_key(
         "shapes" => Some(PictureChoice::Shapes),
         "cards" => Some(PictureChoice::Cards),
         "lines" => {
-            check_keys_fit_lines(raw, scene, &picture.span, reader)?;
+            check_keys_fit_lines(raw, appearance, &picture.span, reader)?;
             Some(PictureChoice::Lines)
         }
         _ => {
@@ -44,11 +45,14 @@ pub(super) fn resolve_picture_key(
     }
 }
 
-/// Returns the settings for a scene to which `show` has been applied.
-pub(super) fn sequence_diagram_settings(scene: &ParsedScene) -> SequenceDiagramSettings {
+/// Returns the settings for timelines with the registers that `show` has left visible.
+pub(super) fn sequence_diagram_settings(
+    cast: &Cast,
+    appearance: &Appearance,
+) -> SequenceDiagramSettings {
     let mut hidden = BTreeSet::new();
-    for (actor, registers) in &scene.registers {
-        let role = scene.cast.role_name(*actor);
+    for (actor, registers) in &appearance.registers {
+        let role = cast.role_name(*actor);
         for register in registers.iter().filter(|register| register.is_hidden) {
             hidden.insert(format!("{role}.{}", register.register));
         }
@@ -56,23 +60,10 @@ pub(super) fn sequence_diagram_settings(scene: &ParsedScene) -> SequenceDiagramS
     SequenceDiagramSettings { hidden }
 }
 
-/// A sequence diagram shows values at its events, so none stand beside its actors. They are hidden
-/// last, because `show` chooses which ones the diagram has.
-pub(super) fn hide_values_beside_lines(scene: &mut ParsedScene) {
-    if scene.sequence_diagram.is_some() {
-        for register in scene.registers.values_mut().flatten() {
-            register.is_hidden = true;
-        }
-    }
-    for variant in &mut scene.number_variants {
-        hide_values_beside_lines(variant);
-    }
-}
-
 /// Reports the first key that conflicts with a sequence diagram. Returns `None` after an error.
 fn check_keys_fit_lines(
     raw: &RawScene,
-    scene: &ParsedScene,
+    appearance: &Appearance,
     span: &Span,
     reader: &Reader,
 ) -> Option<()> {
@@ -88,13 +79,13 @@ fn check_keys_fit_lines(
         let help = "remove `picture`, or use another `drive`";
         return reader.error(span, message, help).into_none();
     }
-    if scene.cluster.is_some() || !scene.bubbles.is_empty() {
+    if appearance.cluster.is_some() || !appearance.bubbles.is_empty() {
         let message = "a picture with timelines has no room for `says` and `cluster`";
         let help = "remove `says` and `cluster`, or remove `picture`";
         return reader.error(span, message, help).into_none();
     }
 
-    if scene.channels.is_some() {
+    if appearance.channels.is_some() {
         let message = "a picture with timelines ignores `channels`";
         reader.warning(span, message, "remove either `channels` or `picture`");
     }

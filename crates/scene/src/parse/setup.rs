@@ -3,13 +3,14 @@
 
 use crate::answer;
 use crate::cast::{Actor, Cast, RoleNames};
-use crate::controls::Controls;
+use crate::channels;
+use crate::parse::control_keys::resolve_controls;
 use crate::parse::options::{
     compile_dare_goal, is_condition, resolve_allowed_faults, resolve_budget, resolve_drive,
     resolve_find_or_dare, resolve_limits, resolve_timings,
 };
 use crate::parse::{numbers, switches};
-use crate::picture::wiring::channels;
+use crate::play::initial_world;
 use crate::play::{Interaction, Opening, Play, PlayParts, Protocols, SearchSettings, Switches};
 use crate::roster::Roster;
 use crate::schema::{RawCast, RawScene};
@@ -18,7 +19,6 @@ use diagnostic::help::Help;
 use diagnostic::reader::Reader;
 use diagnostic::{Span, suggest, with_article};
 use protocol::cluster::Cluster;
-use protocol::evaluate::EvalResult;
 use protocol::phrases::Phrases;
 use protocol::program::Program;
 use protocol::sole_actors::find_ambiguous_uses;
@@ -27,7 +27,7 @@ use simulation::fault::{Fault, FaultSet};
 use simulation::settle::Drive;
 use simulation::timeline::{Click, ClickAction, RunConfig, Timeline};
 use simulation::timing::Timing;
-use simulation::world::{Rules, Step, World};
+use simulation::world::{Rules, World};
 use std::sync::Arc;
 use story::clicks::{self, RawClick};
 use story::errors;
@@ -145,7 +145,7 @@ impl PlayResolver<'_> {
             faults,
             timings,
             answers: answer::resolve_answers(&raw.guess, program, reader)?,
-            controls: Controls::resolve(raw, rules, &run, reader),
+            controls: resolve_controls(raw, rules, &run, reader),
         };
         let mut play = Play::new(PlayParts {
             roster,
@@ -348,15 +348,6 @@ impl PlayResolver<'_> {
         let (start, run) = play_clicks(config, &start, place, reader).ok()?;
         Some(StartClicks { start, demo, run })
     }
-}
-
-/// Returns the world before any click, in which the actors in `dead` have crashed.
-pub(crate) fn initial_world(rules: Rules<'_>, dead: &[ActorId]) -> EvalResult<World> {
-    let mut world = World::initial(rules)?;
-    for actor in dead {
-        world.apply(rules, Step::ActorFault(Fault::Kill, *actor))?;
-    }
-    Ok(world)
 }
 
 /// Returns the entries of `cast`. An inherited cast has none, but `after` with a protocol is an

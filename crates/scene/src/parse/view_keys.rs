@@ -1,138 +1,137 @@
 //! Resolves the keys that choose what a picture shows of its registers: `show`, `numbered` and
 //! `fill`.
 
-use crate::ParsedScene;
-use crate::cast::RoleIndex;
+use crate::DisplayRegister;
+use crate::appearance::Appearance;
+use crate::cast::{Actor, Cast, RoleIndex};
 use crate::parse::picture_keys::ActorResolver;
+use crate::play::Play;
 use crate::schema::RawScene;
 use diagnostic::reader::Reader;
 use diagnostic::suggest;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use table::toml_reader::Spanned;
 
 /// The value of `fill` for a role whose actors stay empty.
 const NO_FILL: &str = "none";
 
-/// Applies these keys to a scene that has its registers. Errors go to `reader`.
-pub(crate) fn apply_view_keys(scene: &mut ParsedScene, raw: &RawScene, reader: &Reader) {
-    if let Some(names) = &raw.show {
-        hide_unlisted_registers(scene, names, reader);
-        if !names.is_empty() {
-            add_hidden_registers_to_table(scene);
+type Registers = BTreeMap<Actor, Vec<DisplayRegister>>;
+
+/// Resolves these keys for one scene.
+#[derive(Clone, Copy)]
+pub(super) struct ViewResolver<'a> {
+    pub raw: &'a RawScene,
+    pub cast: &'a Cast,
+    /// Whether the labels of the registers come from a protocol that the author has written.
+    pub has_protocol: bool,
+    pub reader: &'a Reader,
+}
+
+impl ViewResolver<'_> {
+    /// Returns the appearance with the registers and the colours that the keys choose.
+    pub fn resolve(self, appearance: Appearance) -> Appearance {
+        let known = self.list_all_spellings(&appearance.registers);
+        let listed = self.raw.show.iter().flatten().chain(&self.raw.numbered);
+        for name in listed.filter(|name| !known.contains(&name.value)) {
+            self.report_unknown_register(name, &known);
+        }
+
+        let mut registers = Registers::new();
+        for (actor, all) in appearance.registers {
+            let shown = all.into_iter().map(|one| self.resolve_register(actor, one));
+            registers.insert(actor, shown.collect());
+        }
+
+        let mut chosen_fills = appearance.chosen_fills;
+        for (role, register) in &self.raw.fill.by_role {
+            chosen_fills.extend(self.resolve_fill(role, register, &registers));
+        }
+        Appearance {
+            registers,
+            chosen_fills,
+            ..appearance
         }
     }
-    for name in &raw.numbered {
-        add_actor_numbers(scene, name, reader);
-    }
-    for (role, register) in &raw.fill.by_role {
-        choose_fill(scene, role, register, reader);
-    }
-}
 
-/// Applies an entry of `fill`: the register whose value colours the actors of a role.
-fn choose_fill(
-    scene: &mut ParsedScene,
-    role: &Spanned<String>,
-    register: &Spanned<String>,
-    reader: &Reader,
-) {
-    let cast = &scene.cast;
-    let resolver = ActorResolver { reader, cast };
-    let Some(index) = resolver.resolve_role(&role.value, &role.span) else {
-        return;
-    };
+    /// Hides a register if `show` does not list it. If `numbered` does, its label gets the number
+    /// of its actor: "request 1", "request 2".
+    fn resolve_register(self, actor: Actor, mut register: DisplayRegister) -> DisplayRegister {
+        let spellings = self.list_spellings(actor, &register);
+        let is_named = |name: &&Spanned<String>| spellings.contains(&name.value);
 
-    let names = register_names(scene, index);
-    let position = names.iter().position(|name| *name == register.value);
-    if position.is_none() && register.value != NO_FILL {
-        let known = names
-            .into_iter()
-            .chain([NO_FILL])
-            .map(String::from)
-            .collect();
-        report_unknown_register(scene, register, &known, reader);
-    }
-    scene.chosen_fills.insert(index, position);
-}
-
-/// Appends each actor's number to the label of a register: "request 1", "request 2".
-fn add_actor_numbers(scene: &mut ParsedScene, name: &Spanned<String>, reader: &Reader) {
-    let mut known = BTreeSet::new();
-    for (actor, registers) in &mut scene.registers {
-        for shown in registers {
-            let spellings = list_spellings(scene.cast.role_name(*actor), &shown.register);
-            if spellings.contains(&name.value) {
-                shown.name = format!("{} {}", shown.name, actor.number);
-            }
-            known.extend(spellings);
+        if let Some(shown) = &self.raw.show {
+            register.is_hidden = !shown.iter().any(|name| is_named(&name));
         }
-    }
-    if !known.contains(&name.value) {
-        report_unknown_register(scene, name, &known, reader);
-    }
-}
-
-/// Returns the two ways to name a register in a key.
-fn list_spellings(role: &str, register: &str) -> [String; 2] {
-    [format!("{role}.{register}"), register.to_string()]
-}
-
-/// Returns the names of the registers of a role that have a label.
-fn register_names(scene: &ParsedScene, role: RoleIndex) -> Vec<&str> {
-    let actors = scene.cast.actors_of_role(role);
-    let lists = actors.filter_map(|actor| scene.registers.get(&actor));
-    let Some(longest) = lists.max_by_key(|registers| registers.len()) else {
-        return Vec::new();
-    };
-    longest
-        .iter()
-        .map(|shown| shown.register.as_str())
-        .collect()
-}
-
-/// Hides the registers that `show` does not list, either as `register` or as `role.register`.
-fn hide_unlisted_registers(scene: &mut ParsedScene, names: &[Spanned<String>], reader: &Reader) {
-    let mut known = BTreeSet::new();
-    for (actor, registers) in &mut scene.registers {
-        for shown in registers {
-            let spellings = list_spellings(scene.cast.role_name(*actor), &shown.register);
-            shown.is_hidden = !names.iter().any(|name| spellings.contains(&name.value));
-            known.extend(spellings);
+        for _ in self.raw.numbered.iter().filter(is_named) {
+            register.name = format!("{} {}", register.name, actor.number);
         }
+        register
     }
-    for name in names.iter().filter(|name| !known.contains(&name.value)) {
-        report_unknown_register(scene, name, &known, reader);
-    }
-}
 
-/// Moves the registers that `show` leaves out to the table of values.
-fn add_hidden_registers_to_table(scene: &mut ParsedScene) {
-    let Some(play) = &mut scene.play else { return };
-    for (actor, registers) in &scene.registers {
+    /// Resolves an entry of `fill`: a role, and the index of the register whose value colours it.
+    fn resolve_fill(
+        self,
+        role: &Spanned<String>,
+        register: &Spanned<String>,
+        registers: &Registers,
+    ) -> Option<(RoleIndex, Option<usize>)> {
+        let ViewResolver { cast, reader, .. } = self;
+        let role = ActorResolver { reader, cast }.resolve_role(&role.value, &role.span)?;
+
+        // In a still picture, the actors of a role can have different registers.
+        let actors = cast.actors_of_role(role);
+        let lists = actors.filter_map(|actor| registers.get(&actor));
+        let longest = lists.max_by_key(|list| list.len()).into_iter().flatten();
+        let names: Vec<&str> = longest.map(|shown| shown.register.as_str()).collect();
+
+        let position = names.iter().position(|name| *name == register.value);
+        if position.is_none() && register.value != NO_FILL {
+            let known = names.into_iter().chain([NO_FILL]).map(String::from);
+            self.report_unknown_register(register, &known.collect());
+        }
+        Some((role, position))
+    }
+
+    /// Returns the two ways to name a register in a key: `role.register` and `register`.
+    fn list_spellings(self, actor: Actor, shown: &DisplayRegister) -> [String; 2] {
+        let role = self.cast.role_name(actor);
+        [format!("{role}.{}", shown.register), shown.register.clone()]
+    }
+
+    fn list_all_spellings(self, registers: &Registers) -> BTreeSet<String> {
+        let mut spellings = BTreeSet::new();
+        for (actor, all) in registers {
+            spellings.extend(all.iter().flat_map(|one| self.list_spellings(*actor, one)));
+        }
+        spellings
+    }
+
+    fn report_unknown_register(self, name: &Spanned<String>, known: &BTreeSet<String>) {
+        let message = format!("there is no labelled register `{}`", name.value);
+        let mut help = suggest::unknown_name_help(&name.value, known.iter().map(String::as_str));
+        if self.has_protocol {
+            help.text += " (to label a register, add a quoted text after it in the protocol)";
+        }
+        self.reader.error(&name.span, message, help);
+    }
+
+    /// Returns the play with the registers that `show` leaves out in its table of values. With
+    /// `show = []`, the author wants no values anywhere.
+    pub fn with_hidden_in_value_table(self, mut play: Play, appearance: &Appearance) -> Play {
+        if self.raw.show.as_ref().is_none_or(Vec::is_empty) {
+            return play;
+        }
+
         // The first actor stands for its role.
-        if actor.number != 1 {
-            continue;
+        let by_actor = appearance.registers.iter();
+        for (actor, registers) in by_actor.filter(|(actor, _)| actor.number == 1) {
+            let Some(role) = play.program().find_role(self.cast.role_name(*actor)) else {
+                continue;
+            };
+            for hidden in registers.iter().filter(|register| register.is_hidden) {
+                play.list_in_value_table(role, &hidden.register);
+            }
         }
-        let Some(role) = play.program().find_role(scene.cast.role_name(*actor)) else {
-            continue;
-        };
-
-        for hidden in registers.iter().filter(|register| register.is_hidden) {
-            play.list_in_value_table(role, &hidden.register);
-        }
+        play
     }
-}
-
-fn report_unknown_register(
-    scene: &ParsedScene,
-    name: &Spanned<String>,
-    known: &BTreeSet<String>,
-    reader: &Reader,
-) {
-    let message = format!("there is no labelled register `{}`", name.value);
-    let mut help = suggest::unknown_name_help(&name.value, known.iter().map(String::as_str));
-    if scene.play.as_ref().is_some_and(|play| !play.is_scripted()) {
-        help.text += " (to label a register, add a quoted text after it in the protocol)";
-    }
-    reader.error(&name.span, message, help);
 }

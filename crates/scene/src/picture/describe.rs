@@ -1,7 +1,7 @@
 //! Turns a scene and its story into sentences, for readers who cannot see its picture.
 
+use crate::appearance::flight::Flight;
 use crate::cast::Actor;
-use crate::picture::flight::Flight;
 use crate::play::Play;
 use crate::{DisplayRegister, Picture};
 use protocol::analysis::names::default_plural;

@@ -1,23 +1,22 @@
-//! Turns a variant into a scene that shows its state, with blanks in the place of the answers.
+//! Turns a variant into a picture that shows its state, with blanks in the place of the answers.
 //!
 //! Also turns a state into an equality key, so that no two variants look the same to readers.
 
+use crate::appearance::still::StillPicture;
 use crate::cast::Actor;
 use crate::diagram::Diagram;
 use crate::exercise::Question;
 use crate::exercise::variant::{Blank, Solution, Variant};
+use crate::labels::{displayed_registers_of_actor, message_label};
 use crate::picture::State;
 use crate::picture::frames::key_frames::list_flying;
-use crate::picture::labels::{displayed_registers_of_actor, message_label};
 use crate::picture::sequence_diagram::VALUE_SEPARATOR;
 use crate::picture::sequence_diagram::{EventMark, SequenceDiagram};
-use crate::picture::still::StillPicture;
 use crate::play::Play;
-use crate::{ParsedScene, Picture, Scene, ValueForm};
+use crate::{ParsedScene, Picture, ValueForm};
 use protocol::format::replace_none_with_dash;
 use simulation::world::{Step, World};
 use std::collections::BTreeSet;
-use story::Beat;
 
 /// The number of characters of an answer that fit in the place of a blank's name without padding.
 const UNPADDED_ANSWER_LENGTH: usize = 2;
@@ -40,8 +39,8 @@ impl ParsedScene {
     /// The key is only compared and never displayed, so `Debug` output is good enough for it.
     /// Returns `None` if this is no exercise, or if its question cannot be asked in this state.
     pub fn given_state_key(&self, world: &World, setup: &[Step]) -> Option<String> {
-        let play = self.play.as_ref()?;
-        let exercise = self.exercise.as_ref()?;
+        let play = self.play()?;
+        let exercise = self.exercise()?;
         let members = exercise.problem.members_in(play, world)?;
         let blanks: Vec<Blank> = match &exercise.problem.question {
             Question::Value { value, .. } => members
@@ -68,7 +67,7 @@ impl ParsedScene {
                 .filter(|step| self.shows_setup_step(play, step, &shown))
                 .collect();
             key += &format!("{steps:?}");
-        } else if let Some(diagram) = &self.diagram {
+        } else if let Some(diagram) = self.diagram() {
             let play = play.posed_at(world);
             key += &format!("{:?}", diagram.of_story(&play, &self.cast).kind);
         }
@@ -89,7 +88,12 @@ impl ParsedScene {
             let role = play.rules().role(id);
             let blank = blanks.iter().find(|blank| blank.actor == id);
             let blank_register = blank.map(|blank| &role.registers[blank.register].name);
-            let fill_index = self.chosen_fills.get(&actor.role).copied().flatten();
+            let fill_index = self
+                .appearance
+                .chosen_fills
+                .get(&actor.role)
+                .copied()
+                .flatten();
 
             let registers = displayed_registers_of_actor(play, world, actor);
             for (index, display) in registers.iter().enumerate() {
@@ -114,57 +118,25 @@ impl ParsedScene {
         let Some(register) = role.rules[choice.rule].register_chosen_at_start() else {
             return true;
         };
-        self.diagram.is_some() || shown.contains(&(&role.name, &role.registers[register].name))
-    }
-}
-
-impl Scene {
-    /// Returns the first variant as a still picture, if this is an exercise that has one.
-    pub fn first_variant_as_still_picture(&self) -> Option<Scene> {
-        self.variant_as_still_picture(self.exercise_variants().first()?)
-    }
-
-    /// Returns a variant of this exercise as a still picture.
-    pub fn variant_as_still_picture(&self, variant: &Variant) -> Option<Scene> {
-        let scene = self.scene_of_variant(variant)?;
-        Some(Scene {
-            run: None,
-            picture: scene.picture.into_still(),
-            ..scene
-        })
-    }
-
-    /// Returns a variant of this exercise as a scene that opens on its state.
-    pub fn scene_of_variant(&self, variant: &Variant) -> Option<Scene> {
-        let original = self.play()?;
-        let play = if self.parsed.shows_history() {
-            let beats = vec![(Beat::default(), variant.setup.clone())];
-            original.with_story(beats).ok()?
-        } else {
-            original.posed_at(&variant.world)
-        };
-
-        let picture = self.picture.of_variant(&self.parsed, variant, &play);
-        Some(Scene {
-            parsed: self.parsed.clone(),
-            run: Some(play.into()),
-            picture,
-            number_variants: Vec::new(),
-        })
+        self.diagram().is_some() || shown.contains(&(&role.name, &role.registers[register].name))
     }
 }
 
 impl Picture {
     /// Returns the picture on which a variant of an exercise opens, with blanks for its answers.
-    fn of_variant(&self, scene: &ParsedScene, variant: &Variant, play: &Play) -> Picture {
+    pub(crate) fn of_variant(
+        &self,
+        scene: &ParsedScene,
+        variant: &Variant,
+        play: &Play,
+    ) -> Picture {
         let cast = self.cast();
         let diagram = self.diagram().map(|diagram| Diagram {
             now_ms: play.story().schedule.beat_ends_ms.last().copied(),
             ..diagram.of_story(play, cast)
         });
         let sequence_diagram = scene
-            .sequence_diagram
-            .as_ref()
+            .sequence_diagram()
             .map(|settings| SequenceDiagram::from_story(settings, play));
         // A sequence diagram has its own arrows for the messages.
         let flights = match sequence_diagram {

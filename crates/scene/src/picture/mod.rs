@@ -32,32 +32,30 @@
 //! [`wiring`] connects the actors. `opening.rs` builds the first picture from these three.
 //! [`frames`] then takes a snapshot for each sentence, and the package `draw` positions it.
 
-pub mod callout;
 pub mod colours;
 pub mod describe;
 pub mod exercise;
-pub mod flight;
 pub mod frames;
-pub mod labels;
 mod opening;
-pub(crate) mod options;
 pub mod sequence_diagram;
 pub mod space;
-pub(crate) mod still;
 pub mod traffic;
 pub mod wiring;
 
+use crate::appearance::callout::Callouts;
+use crate::appearance::options::PictureOptions;
+use crate::appearance::still::StillPicture;
+use crate::cast::ActorPairs;
 use crate::cast::{Actor, Cast, RoleIndex};
 use crate::diagram::Diagram;
-use crate::picture::callout::Callouts;
+use crate::labels;
 use crate::picture::colours::palette::Palette;
 use crate::picture::frames::overlay::find_partition;
-use crate::picture::options::PictureOptions;
 use crate::picture::sequence_diagram::SequenceDiagram;
-use crate::picture::still::StillPicture;
 use crate::picture::traffic::Traffic;
+use crate::picture::wiring::Connections;
+use crate::picture::wiring::architecture::DeckWiring;
 use crate::picture::wiring::system::System;
-use crate::picture::wiring::{ActorPairs, Connections};
 use crate::play::Play;
 use crate::{ClusterBox, DisplayRegister, View};
 use simulation::settle::Drive;
@@ -90,6 +88,7 @@ struct Shared {
     connections: Connections,
     /// How the services are arranged, if the scene shows a system of them.
     system: Option<System>,
+    deck_wiring: DeckWiring,
     traffic: Traffic,
     /// The widest message label between each pair of roles, with the lower role first.
     widest_messages: BTreeMap<(RoleIndex, RoleIndex), String>,
@@ -189,7 +188,7 @@ impl Picture {
     }
 
     /// Returns the same picture for a page in which it does not play.
-    fn into_still(mut self) -> Picture {
+    pub(crate) fn into_still(mut self) -> Picture {
         self.state.drive = None;
         self
     }
@@ -287,6 +286,11 @@ impl Picture {
     /// Returns the sequence diagram, if the scene has `picture = "lines"`.
     pub fn sequence_diagram(&self) -> Option<&SequenceDiagram> {
         self.state.sequence_diagram.as_ref()
+    }
+
+    /// Returns the wires that other scenes of the deck have between the same actors.
+    pub fn deck_wiring(&self) -> &DeckWiring {
+        &self.shared.deck_wiring
     }
 
     /// Returns the names and messages that only a still picture has.

@@ -7,6 +7,7 @@ use crate::picture::sequence_diagram::SequenceDiagram;
 use crate::picture::space::{ReservedSpace, keep_wider_text};
 use crate::picture::traffic::describe_traffic;
 use crate::picture::wiring::Connections;
+use crate::picture::wiring::architecture::DeckWiring;
 use crate::picture::wiring::system::System;
 use crate::picture::{Shared, State};
 use crate::play::Play;
@@ -24,8 +25,9 @@ impl Picture {
         play: Option<&Play>,
         space: &ReservedSpace,
         palette: Palette,
+        deck_wiring: DeckWiring,
     ) -> Picture {
-        let shared = Shared::new(scene, play, space, palette);
+        let shared = Shared::new(scene, play, space, palette, deck_wiring);
         let state = State::opening(scene, play, space, &shared);
         let mut picture = Picture::new(Arc::new(shared), state);
         if let Some(play) = play.filter(|play| play.is_scripted()) {
@@ -64,6 +66,7 @@ impl Shared {
         play: Option<&Play>,
         space: &ReservedSpace,
         palette: Palette,
+        deck_wiring: DeckWiring,
     ) -> Shared {
         let connections = Connections::find(scene, play, &space.connections);
         let traffic = play.map(|play| describe_traffic(scene, play, &space.kinds));
@@ -72,18 +75,19 @@ impl Shared {
         Shared {
             cast: scene.cast.clone(),
             plurals: plurals.collect(),
-            highlighted: scene.highlighted.clone(),
-            cluster: scene.cluster.clone(),
-            system: System::find(scene, connections.drawn()),
+            highlighted: scene.appearance.highlighted.clone(),
+            cluster: scene.appearance.cluster.clone(),
+            system: System::find(scene, connections.drawn(), &deck_wiring),
             connections,
+            deck_wiring,
             widest_messages: space.widest_messages.clone(),
             failing_roles: space.failing_roles.clone(),
             hidden_words: find_hidden_words(scene, space, &palette),
             traffic: traffic.unwrap_or_default(),
-            view: scene.view,
+            view: scene.appearance.view,
             options: scene.options.clone(),
             palette,
-            chosen_fills: scene.chosen_fills.clone(),
+            chosen_fills: scene.appearance.chosen_fills.clone(),
             words: scene.words.clone(),
         }
     }
@@ -97,15 +101,15 @@ impl State {
         shared: &Shared,
     ) -> State {
         let mut state = State {
-            dead: scene.dead.clone(),
-            registers: space.widen_registers(&scene.registers),
-            bubbles: scene.bubbles.clone(),
+            dead: scene.appearance.dead.clone(),
+            registers: space.widen_registers(&scene.appearance.registers),
+            bubbles: scene.appearance.bubbles.clone(),
             // The figure of an algorithm is text itself.
-            description: match scene.algorithm {
+            description: match scene.algorithm() {
                 Some(_) => Some(String::new()),
-                None => scene.description.clone(),
+                None => scene.appearance.description.clone(),
             },
-            still: scene.still.clone(),
+            still: scene.still().cloned().unwrap_or_default(),
             ..State::default()
         };
         for flight in &mut state.still.flights {
@@ -116,14 +120,11 @@ impl State {
             return state;
         };
         let cast = &scene.cast;
-        let settings = scene.sequence_diagram.as_ref();
+        let settings = scene.sequence_diagram();
         State {
             isolated: find_isolated_actors(play),
             blocked: shared.connections.blocked_in(play, play.opening().world()),
-            diagram: scene
-                .diagram
-                .as_ref()
-                .map(|diagram| diagram.of_story(play, cast)),
+            diagram: scene.diagram().map(|diagram| diagram.of_story(play, cast)),
             sequence_diagram: settings.map(|settings| SequenceDiagram::from_story(settings, play)),
             drive: Some(play.drive()),
             ..state
@@ -147,7 +148,7 @@ fn find_hidden_words(
 ) -> BTreeSet<(RoleIndex, String)> {
     let mut words = BTreeMap::new();
     for (&(role, index), seen) in &space.seen_values {
-        let registers = scene.registers.get(&Actor { role, number: 1 });
+        let registers = scene.appearance.registers.get(&Actor { role, number: 1 });
         let register = registers.and_then(|registers| registers.get(index));
         let is_hidden = register.is_some_and(|register| register.is_hidden);
 

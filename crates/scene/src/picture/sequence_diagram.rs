@@ -2,19 +2,13 @@
 //! of its events, and the messages between these events.
 
 use crate::cast::Actor;
-use crate::picture::labels::{displayed_registers_of_actor, message_label};
+use crate::depiction::SequenceDiagramSettings;
+use crate::labels::{displayed_registers_of_actor, message_label};
 use crate::play::Play;
 use protocol::format::replace_none_with_dash;
 use simulation::fault::Fault;
 use simulation::world::{Envelope, EnvelopeId, Step, World};
 use std::collections::{BTreeMap, BTreeSet};
-
-/// What the keys of a scene say about its sequence diagram.
-#[derive(Clone, Debug)]
-pub struct SequenceDiagramSettings {
-    /// The registers that the key `show` leaves out, each as `role.register`.
-    pub hidden: BTreeSet<String>,
-}
 
 /// The contents of a sequence diagram. All times are in milliseconds.
 #[derive(Clone, Debug, Default)]

@@ -4,8 +4,9 @@
 //! [`reserve_space`] watches the story and some random runs, and collects the widest values and
 //! messages in a [`ReservedSpace`]. On the way, it also collects the values that need colours.
 
+use crate::ParsedScene;
 use crate::cast::{Actor, Cast, RoleIndex};
-use crate::picture::labels::{format_register_values, message_label};
+use crate::labels::{format_register_values, message_label};
 use crate::play::Play;
 use crate::run::Run;
 use crate::run::random_runs::{FAULTS, RUNS, visit_worlds_of_random_run};
@@ -288,6 +289,38 @@ pub fn reserve_space(run: &Run, cast: &Cast) -> ReservedSpace {
         }
     }
     space
+}
+
+/// Reserves the same space for all pictures of a series, so that no actor moves between them.
+/// Returns it by [`ParsedScene::series_start`].
+pub(crate) fn reserve_space_per_series(scenes: &[ParsedScene]) -> BTreeMap<usize, ReservedSpace> {
+    let mut spaces: BTreeMap<usize, ReservedSpace> = BTreeMap::new();
+    for (index, scene) in scenes.iter().enumerate() {
+        if scene.play().is_some() {
+            continue;
+        }
+
+        let space = spaces.entry(scene.series_start(index)).or_default();
+        space
+            .failing_roles
+            .extend(scene.appearance.dead.iter().map(|actor| actor.role));
+        for (actor, shown) in &scene.appearance.registers {
+            space.reserve_for_registers(*actor, shown.iter().map(|register| &register.form));
+            for (index, register) in shown.iter().enumerate() {
+                let is_word = register.raw.starts_with(char::is_alphabetic);
+                let kind = if is_word {
+                    ValueKind::Word
+                } else {
+                    ValueKind::Number
+                };
+                space.note_value(*actor, index, &register.value, kind);
+            }
+        }
+        for flight in scene.still().iter().flat_map(|still| &still.flights) {
+            space.reserve_for_message(flight.from, flight.to, &flight.label);
+        }
+    }
+    spaces
 }
 
 /// The key of the cache: everything on which random runs and their pictures depend.

@@ -97,7 +97,7 @@ fn is_endless(play: &Play) -> bool {
 /// Finds the sets whose size a rule waits for, unless the picture shows them anyway. Where each
 /// step takes a click, its sentence has the count, so only outlined sets get a tally there.
 fn find_tallies(scene: &ParsedScene, play: &Play) -> Vec<Tally> {
-    if scene.options.is_exercise || scene.sequence_diagram.is_some() {
+    if scene.options.is_exercise || scene.sequence_diagram().is_some() {
         return Vec::new();
     }
 
@@ -109,7 +109,7 @@ fn find_tallies(scene: &ParsedScene, play: &Play) -> Vec<Tally> {
         };
         let first = scene.cast.actors_of_role(role).take(1);
         let registers = first
-            .filter_map(|actor| scene.registers.get(&actor))
+            .filter_map(|actor| scene.appearance.registers.get(&actor))
             .flatten();
         let shown: Vec<_> = registers.filter(|register| !register.is_hidden).collect();
 

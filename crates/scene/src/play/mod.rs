@@ -36,22 +36,28 @@
 //! # Where to read on
 //!
 //! `parse/setup.rs` builds a play from the keys of a scene. In this folder, `narration.rs` gives
-//! it its story, and `variants.rs` derives other plays from it. Other packages cannot change one.
+//! it its story, and `variants.rs` derives other plays from it. [`verdict`] judges its runs, and
+//! [`link`] writes them as text. Other packages cannot change a play.
 
+mod deciding_values;
+pub mod homework;
+pub mod link;
 mod narration;
 mod opening;
 mod search;
 mod switches;
 mod variants;
+pub mod verdict;
 
 pub use opening::Opening;
-pub use search::SearchSettings;
+pub(crate) use opening::initial_world;
+pub use search::{RunQuery, SearchBudget, SearchSettings};
 pub(crate) use switches::LineChanges;
 pub use switches::Switches;
 
 use crate::answer::Answer;
 use crate::controls::Controls;
-use crate::homework::task::Homework;
+use crate::play::homework::Homework;
 use crate::roster::Roster;
 use diagnostic::Span;
 use protocol::claim::ClaimKind;
@@ -283,6 +289,16 @@ impl Play {
         for step in self.scripted_steps.iter().flatten() {
             let played = world.apply(self.rules(), *step);
             played.expect("the story has been played before");
+        }
+        world
+    }
+
+    /// Returns the world at the end of the story.
+    pub fn world_after_story(&self) -> World {
+        let mut world = self.opening().world().clone();
+        for event in self.story().events() {
+            // This cannot fail: the same steps have been applied when the story was built.
+            let _ = world.apply(self.rules(), event.step);
         }
         world
     }

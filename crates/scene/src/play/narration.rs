@@ -2,9 +2,7 @@
 //! found.
 
 use crate::play::Play;
-use crate::run::verdict;
-use crate::texts::SceneTexts;
-use deck::caption::tree::Kind;
+use crate::play::verdict;
 use diagnostic::reader::Reader;
 use diagnostic::{Diagnostic, Span};
 use protocol::claim::ClaimKind;
@@ -20,7 +18,7 @@ use story::changes::{ActorRegister, StoryStates};
 use story::clicks::RawClick;
 use story::playback::play_clicks;
 use story::solve::find_run_for_story;
-use story::{Beats, RawBeat, beats, errors, sentences};
+use story::{Beat, Beats, RawBeat, beats, errors, sentences};
 
 /// The maximum number of messages that arrive after a run has shown that something is impossible.
 const ARRIVALS_MAX: usize = 20;
@@ -261,20 +259,12 @@ impl Play {
         Ok(play)
     }
 
-    /// Returns the play with the plain text of each sentence. The source serves as that unless the
-    /// two really differ: a formula becomes its characters, images and speaker notes are left out,
-    /// and a translation replaces it.
-    pub(crate) fn with_plain_sentences(&self, texts: &SceneTexts) -> Play {
+    /// Returns the play with another text for each beat for which `new_text` has one.
+    pub(crate) fn with_texts(&self, new_text: impl Fn(&Beat) -> Option<String>) -> Play {
         let mut play = self.clone();
         for beat in &mut play.story.beats {
-            let (Some(say), Some(sentence)) = (&beat.say, texts.sentence_of(beat)) else {
-                continue;
-            };
-            let has_other_text = sentence
-                .tree
-                .has(|kind| matches!(kind, Kind::Formula(_) | Kind::Image(_)));
-            if has_other_text || say.value.contains(":::") || texts.is_translated {
-                beat.text.clone_from(&sentence.text);
+            if let Some(text) = new_text(beat) {
+                beat.text = text;
             }
         }
         play

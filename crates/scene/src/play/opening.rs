@@ -1,8 +1,10 @@
 //! The state in which a slide opens, and the way to it.
 
+use protocol::evaluate::EvalResult;
 use protocol::value::ActorId;
+use simulation::fault::Fault;
 use simulation::timeline::Click;
-use simulation::world::World;
+use simulation::world::{Rules, Step, World};
 
 /// What has happened before a slide opens: some actors have crashed, and some clicks were made.
 ///
@@ -45,4 +47,13 @@ impl Opening {
     pub fn is_initial(&self) -> bool {
         self.dead.is_empty() && self.clicks.is_empty()
     }
+}
+
+/// Returns the world before any click, in which the actors in `dead` have crashed.
+pub(crate) fn initial_world(rules: Rules<'_>, dead: &[ActorId]) -> EvalResult<World> {
+    let mut world = World::initial(rules)?;
+    for actor in dead {
+        world.apply(rules, Step::ActorFault(Fault::Kill, *actor))?;
+    }
+    Ok(world)
 }

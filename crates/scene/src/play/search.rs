@@ -1,7 +1,9 @@
 //! What a scene asks of the model checker, beyond checking the claims of its protocol.
 
-use crate::homework::task::Homework;
-use crate::parse::options::{RunQuery, SearchBudget};
+use crate::play::homework::Homework;
+use diagnostic::Span;
+use protocol::program::ClaimId;
+use serde::Serialize;
 
 /// The settings of a scene's searches.
 ///
@@ -14,6 +16,42 @@ pub struct SearchSettings {
     budget: SearchBudget,
     endings_heading: Option<String>,
     homework: Option<Homework>,
+}
+
+/// The bounds of the searches of a scene.
+///
+/// Its JSON is hashed into the keys of `.checks`, so the names and the order of the fields are a
+/// stored format: changing them would invalidate every cached result.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+pub struct SearchBudget {
+    /// The maximum number of states in an exhaustive search.
+    #[serde(rename = "states")]
+    pub states: u32,
+    /// The number of random walks, if there are more states than that.
+    #[serde(rename = "orders")]
+    pub orders: u32,
+}
+
+impl Default for SearchBudget {
+    fn default() -> SearchBudget {
+        SearchBudget {
+            states: 130_000,
+            orders: 20_000,
+        }
+    }
+}
+
+/// A run that the build has to find.
+#[derive(Clone, Debug)]
+pub struct RunQuery {
+    /// The goal that it reaches, or the claim that it breaks.
+    pub claim: ClaimId,
+    /// The name of that claim.
+    pub name: String,
+    /// The span of the name in the scene.
+    pub span: Span,
+    /// Whether readers are dared to find it themselves. Then it need not exist.
+    pub is_dare: bool,
 }
 
 impl SearchSettings {

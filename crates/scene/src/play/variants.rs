@@ -4,8 +4,7 @@
 //! build prepares a *variant* of the play for each choice, and searches it in advance. A variant
 //! has a label, by which links refer to it.
 
-use crate::homework::renumber::renumber_claim;
-use crate::homework::task::Version;
+use crate::play::homework::{Version, renumber_claim};
 use crate::play::{AdjustableNumber, Opening, Play};
 use simulation::world::World;
 

@@ -3,7 +3,7 @@
 //! where a page simulates.
 
 use crate::play::Play;
-use crate::run::verdict::interpolate_claim_sentence;
+use crate::play::verdict::interpolate_claim_sentence;
 use protocol::claim::ClaimKind;
 use protocol::format;
 use protocol::program::{Claim, Program};

@@ -1,7 +1,7 @@
 //! Finds a run for each outcome of a scene, so that a reader can watch the other endings.
 
 use crate::play::Play;
-use crate::run::link;
+use crate::play::link;
 use protocol::evaluate::ActionChoice;
 use protocol::value::ActorId;
 use simulation::claims;

@@ -67,153 +67,140 @@ impl AnswerShuffler {
     }
 }
 
-impl Play {
-    /// Returns the world at the end of the story.
-    pub fn world_after_story(&self) -> World {
-        let mut world = self.opening().world().clone();
-        for event in self.story().events() {
-            // This cannot fail: the same steps have been applied when the story was built.
-            let _ = world.apply(self.rules(), event.step);
-        }
-        world
+/// Returns whether each answer is right, and reports an error unless exactly one is. `results`
+/// has the finished searches for the claims that answers depend on.
+pub(super) fn judge_answers(
+    play: &Play,
+    results: &[(ClaimId, SearchResult)],
+    diagnostics: &mut Diagnostics,
+) -> Option<Vec<Option<bool>>> {
+    let first = play.answers().first()?;
+    let about_end = play
+        .answers()
+        .iter()
+        .find(|answer| matches!(answer.right_if, RightIf::Holds(_)));
+
+    if play.story().beats.is_empty()
+        && let Some(answer) = about_end
+    {
+        let message = "this answer is checked at the end of the story, but the scene has no story";
+        let help = "add a `story`, or ask about every run with `always` and `breaks`";
+        diagnostics.push(Diagnostic::error(answer.say.span.clone(), message).help(help));
+        return None;
     }
 
-    /// Returns whether each answer is right, and reports an error unless exactly one is. `results`
-    /// has the finished searches for the claims that answers depend on.
-    pub(super) fn judge_answers(
-        &self,
-        results: &[(ClaimId, SearchResult)],
-        diagnostics: &mut Diagnostics,
-    ) -> Option<Vec<Option<bool>>> {
-        let first = self.answers().first()?;
-        let about_end = self
-            .answers()
-            .iter()
-            .find(|answer| matches!(answer.right_if, RightIf::Holds(_)));
+    let span = first.say.span.clone();
+    let world = play.world_after_story();
+    let verdicts = play
+        .answers()
+        .iter()
+        .map(|answer| evaluate_whether_answer_is_right(play, answer, &world, results, diagnostics));
+    let verdicts: Vec<Option<bool>> = verdicts.collect::<Option<_>>()?;
 
-        if self.story().beats.is_empty()
-            && let Some(answer) = about_end
-        {
-            let message =
-                "this answer is checked at the end of the story, but the scene has no story";
-            let help = "add a `story`, or ask about every run with `always` and `breaks`";
-            diagnostics.push(Diagnostic::error(answer.say.span.clone(), message).help(help));
-            return None;
+    let judged = play.answers().iter().zip(&verdicts);
+    let right = judged
+        .filter(|(_, verdict)| **verdict == Some(true))
+        .map(|(answer, _)| answer);
+    let error = match right.collect::<Vec<_>>().as_slice() {
+        [_] => return Some(verdicts),
+        // One that has not been searched yet may turn out to be right.
+        [] if verdicts.contains(&None) => return Some(verdicts),
+        [] => Diagnostic::error(span, "none of these answers is right"),
+        [first, others @ ..] => {
+            let span = first.say.span.clone();
+            let mut error = Diagnostic::error(span, "several of these answers are right");
+            for other in others {
+                error = error.with_related_span(other.say.span.clone(), "also right");
+            }
+            error
         }
+    };
 
-        let span = first.say.span.clone();
-        let world = self.world_after_story();
-        let verdicts = self.answers().iter().map(|answer| {
-            self.evaluate_whether_answer_is_right(answer, &world, results, diagnostics)
+    diagnostics.push(error.help(answer_help_with_register_values(play, &world)));
+    Some(verdicts)
+}
+
+/// Whether an answer is right. Returns `Some(None)` if its search has not run yet, and `None`
+/// after an error.
+fn evaluate_whether_answer_is_right(
+    play: &Play,
+    answer: &Answer,
+    world: &World,
+    results: &[(ClaimId, SearchResult)],
+    diagnostics: &mut Diagnostics,
+) -> Option<Option<bool>> {
+    if let RightIf::Holds(condition) = &answer.right_if {
+        return match condition_holds_in_world(play.rules(), condition, world) {
+            Ok(holds) => Some(Some(holds)),
+            Err(error) => {
+                let place = answer.say.span.clone();
+                diagnostics.push(Diagnostic::error(place, error.message));
+                None
+            }
+        };
+    }
+
+    if let RightIf::Declared(is_right) = answer.right_if {
+        return Some(Some(is_right));
+    }
+
+    let claim = answer.claim_to_search()?;
+    let Some((_, result)) = results.iter().find(|(of, _)| *of == claim) else {
+        return Some(None);
+    };
+
+    let breaks = !result.broken.is_empty();
+    // A violation settles the question even in an unfinished search. Its absence does not.
+    if !breaks && !result.complete {
+        let name = &play.program().claims[claim].name;
+        let states = format_thousands(result.states);
+        let message =
+            format!("the search could not determine whether `{name}` always holds in this scene");
+        let help = format!(
+            "it holds in the {states} states searched, but there are more; use a smaller \
+             cast, lower a limit, or allow fewer faults"
+        );
+        diagnostics.push(Diagnostic::error(answer.say.span.clone(), message).help(help));
+        return None;
+    }
+
+    let is_right = breaks == matches!(answer.right_if, RightIf::Breaks(_));
+    Some(Some(is_right))
+}
+
+/// Returns the help for a wrong number of right answers, with the values that decide them.
+fn answer_help_with_register_values(play: &Play, world: &World) -> String {
+    let mut registers = BTreeSet::new();
+
+    for answer in play.answers() {
+        let RightIf::Holds(condition) = &answer.right_if else {
+            continue;
+        };
+        visit::walk_expressions(&condition.body, &mut |expr| {
+            if let Expr::RegisterOf(_, role, register) = expr {
+                registers.insert((*role, *register));
+            }
         });
-        let verdicts: Vec<Option<bool>> = verdicts.collect::<Option<_>>()?;
-
-        let judged = self.answers().iter().zip(&verdicts);
-        let right = judged
-            .filter(|(_, verdict)| **verdict == Some(true))
-            .map(|(answer, _)| answer);
-        let error = match right.collect::<Vec<_>>().as_slice() {
-            [_] => return Some(verdicts),
-            // One that has not been searched yet may turn out to be right.
-            [] if verdicts.contains(&None) => return Some(verdicts),
-            [] => Diagnostic::error(span, "none of these answers is right"),
-            [first, others @ ..] => {
-                let span = first.say.span.clone();
-                let mut error = Diagnostic::error(span, "several of these answers are right");
-                for other in others {
-                    error = error.with_related_span(other.say.span.clone(), "also right");
-                }
-                error
-            }
-        };
-
-        diagnostics.push(error.help(self.answer_help_with_register_values(&world)));
-        Some(verdicts)
     }
 
-    /// Whether an answer is right. Returns `Some(None)` if its search has not run yet, and `None`
-    /// after an error.
-    fn evaluate_whether_answer_is_right(
-        &self,
-        answer: &Answer,
-        world: &World,
-        results: &[(ClaimId, SearchResult)],
-        diagnostics: &mut Diagnostics,
-    ) -> Option<Option<bool>> {
-        if let RightIf::Holds(condition) = &answer.right_if {
-            return match condition_holds_in_world(self.rules(), condition, world) {
-                Ok(holds) => Some(Some(holds)),
-                Err(error) => {
-                    let place = answer.say.span.clone();
-                    diagnostics.push(Diagnostic::error(place, error.message));
-                    None
-                }
-            };
+    let program = play.program();
+    let cluster = play.cluster();
+    let mut values = Vec::new();
+    for (role, register) in registers {
+        let what = &program.roles[role].registers[register].name;
+        for actor in cluster.actors_of_role(role) {
+            let who = format::actor_source_name(program, cluster, actor);
+            let value = &world.actors[actor].registers[register];
+            let value = format::format_value(program, cluster, value);
+            values.push(format!("{who}: {what} {value}"));
         }
-
-        if let RightIf::Declared(is_right) = answer.right_if {
-            return Some(Some(is_right));
-        }
-
-        let claim = answer.claim_to_search()?;
-        let Some((_, result)) = results.iter().find(|(of, _)| *of == claim) else {
-            return Some(None);
-        };
-
-        let breaks = !result.broken.is_empty();
-        // A violation settles the question even in an unfinished search. Its absence does not.
-        if !breaks && !result.complete {
-            let name = &self.program().claims[claim].name;
-            let states = format_thousands(result.states);
-            let message = format!(
-                "the search could not determine whether `{name}` always holds in this scene"
-            );
-            let help = format!(
-                "it holds in the {states} states searched, but there are more; use a smaller \
-                 cast, lower a limit, or allow fewer faults"
-            );
-            diagnostics.push(Diagnostic::error(answer.say.span.clone(), message).help(help));
-            return None;
-        }
-
-        let is_right = breaks == matches!(answer.right_if, RightIf::Breaks(_));
-        Some(Some(is_right))
     }
 
-    /// Returns the help for a wrong number of right answers, with the values that decide them.
-    fn answer_help_with_register_values(&self, world: &World) -> String {
-        let mut registers = BTreeSet::new();
-
-        for answer in self.answers() {
-            let RightIf::Holds(condition) = &answer.right_if else {
-                continue;
-            };
-            visit::walk_expressions(&condition.body, &mut |expr| {
-                if let Expr::RegisterOf(_, role, register) = expr {
-                    registers.insert((*role, *register));
-                }
-            });
-        }
-
-        let program = self.program();
-        let cluster = self.cluster();
-        let mut values = Vec::new();
-        for (role, register) in registers {
-            let what = &program.roles[role].registers[register].name;
-            for actor in cluster.actors_of_role(role) {
-                let who = format::actor_source_name(program, cluster, actor);
-                let value = &world.actors[actor].registers[register];
-                let value = format::format_value(program, cluster, value);
-                values.push(format!("{who}: {what} {value}"));
-            }
-        }
-
-        let change = "change the answers or their conditions so that exactly one is right";
-        if values.is_empty() {
-            change.to_string()
-        } else {
-            format!("{change}. When the story ends:\n{}", values.join("\n"))
-        }
+    let change = "change the answers or their conditions so that exactly one is right";
+    if values.is_empty() {
+        change.to_string()
+    } else {
+        format!("{change}. When the story ends:\n{}", values.join("\n"))
     }
 }
 

@@ -1,23 +1,18 @@
 //! Turns a parsed scene and the results of searches into runs, with their sentences, verdicts and
 //! answers.
 //!
-//! - [`search_results`] builds each [`Run`]. For that, the [`Play`] turns steps into a story, and
-//!   [`verdict`] judges it, with the values that `deciding_values` finds.
+//! - [`search_results`] builds each [`Run`]. For that, the [`Play`] turns steps into a story.
 //! - [`conclusion`] says how a run has ended, in the protocol's words.
 //! - `guess`, `dare` and [`variants`] give the answers to guesses, dares and exercises.
 //! - [`endings`] and [`random_runs`] click at random, to find what else readers may see.
-//! - [`link`] writes a run as text, and reads it back.
 
 pub mod conclusion;
-pub(crate) mod dare;
-mod deciding_values;
+mod dare;
 pub mod endings;
 mod guess;
-pub mod link;
 pub mod random_runs;
 pub mod search_results;
 pub mod variants;
-pub mod verdict;
 
 use crate::algorithm::Algorithm;
 use crate::exercise::variant::Variant;

@@ -3,11 +3,13 @@
 
 use crate::ParsedScene;
 use crate::algorithm::Algorithm;
-use crate::parse::options::RunQuery;
+use crate::homework::prove_with_search;
 use crate::play::Play;
-use crate::run::guess::AnswerShuffler;
+use crate::play::{RunQuery, verdict};
+use crate::run::dare::{moves_to_clicks, solve_dare};
+use crate::run::guess::{AnswerShuffler, judge_answers};
 use crate::run::variants::VariantBuilder;
-use crate::run::{Findings, JudgedAnswer, Run, verdict};
+use crate::run::{Findings, JudgedAnswer, Run};
 use crate::texts::SceneTexts;
 use checker::finding::Unit;
 use checker::result::SearchResult;
@@ -41,7 +43,7 @@ pub(crate) struct RunBuilder {
 
 impl RunBuilder {
     pub fn new(scenes: &[ParsedScene]) -> RunBuilder {
-        let algorithms = scenes.iter().filter_map(|scene| scene.algorithm.clone());
+        let algorithms = scenes.iter().filter_map(|scene| scene.algorithm().cloned());
         RunBuilder {
             algorithms: algorithms.collect(),
             shuffler: AnswerShuffler::default(),
@@ -58,10 +60,10 @@ impl RunBuilder {
         diagnostics: &mut Diagnostics,
     ) -> Option<Run> {
         let own = results.own.as_ref();
-        let mut play = scene.play.as_ref()?.with_plain_sentences(&texts);
+        let mut play = scene.play()?.with_texts(|beat| texts.plain_text_of(beat));
         // The result for an exercise has only its variants.
         let findings = match own {
-            Some(result) if scene.exercise.is_none() => {
+            Some(result) if scene.exercise().is_none() => {
                 apply_result(&mut play, result, diagnostics)
             }
             _ => Findings::default(),
@@ -70,7 +72,7 @@ impl RunBuilder {
 
         let builder = VariantBuilder::new(scene, &texts);
         let variants = own.and_then(|result| builder?.build_all(&result.variants));
-        let switches = scene.switch_variants.iter().enumerate();
+        let switches = scene.switch_variants().iter().enumerate();
         let switches =
             switches.map(|(index, variant)| build_variant_run(variant, &results.switches, index));
         let mut algorithms = self.algorithms.iter();
@@ -102,12 +104,12 @@ pub(crate) fn build_variant_run(
     if let Some(claim) = result.violated_claim(variant.program()) {
         play.expect_violation_of(claim);
     }
-    let run = play.decode_found_run(result);
+    let run = decode_found_run(&play, result);
 
     // A variant keeps `find` only for a dare, where readers look for the run themselves.
     let mut dare = None;
     if play.search().query().is_some() {
-        dare = Some(play.solve_dare(run.as_deref(), result));
+        dare = Some(solve_dare(&play, run.as_deref(), result));
     } else {
         play.show_counterexample(run.as_deref());
     }
@@ -134,8 +136,7 @@ fn list_judged_answers(
     let is_complete =
         results.own.is_some() || play.search().query().is_none_or(|find| find.is_dare);
     let verdicts = if is_complete {
-        play.judge_answers(&results.answers, diagnostics)
-            .unwrap_or_default()
+        judge_answers(play, &results.answers, diagnostics).unwrap_or_default()
     } else {
         Vec::new()
     };
@@ -162,13 +163,13 @@ fn apply_result(play: &mut Play, result: &SearchResult, diagnostics: &mut Diagno
         return findings;
     };
 
-    let run = play.decode_found_run(result);
+    let run = decode_found_run(play, result);
     if play.homework().is_some() {
-        let clicks = run.and_then(|moves| play.moves_to_clicks(&moves));
+        let clicks = run.and_then(|moves| moves_to_clicks(play, &moves));
         let moves: Vec<_> = clicks.iter().flatten().map(|click| click.action).collect();
-        play.prove_with_search(&moves, result, diagnostics);
+        prove_with_search(play, &moves, result, diagnostics);
     } else if find.is_dare {
-        findings.dare = Some(play.solve_dare(run.as_deref(), result));
+        findings.dare = Some(solve_dare(play, run.as_deref(), result));
     } else if let Some(run) = run {
         if let Err(error) = play.append_found_run_to_story(&run, result.repeats_from) {
             diagnostics.push(play.diagnose(&error));
@@ -179,17 +180,15 @@ fn apply_result(play: &mut Play, result: &SearchResult, diagnostics: &mut Diagno
     findings
 }
 
-impl Play {
-    /// Decodes the moves of the run in a search result, if it has one.
-    fn decode_found_run(&self, result: &SearchResult) -> Option<Vec<Move>> {
-        let run = moves::decode_moves(
-            self.rules(),
-            &self.search_start_world(),
-            self.drive(),
-            &result.run,
-        );
-        run.filter(|run| !run.is_empty())
-    }
+/// Decodes the moves of the run in a search result, if it has one.
+fn decode_found_run(play: &Play, result: &SearchResult) -> Option<Vec<Move>> {
+    let run = moves::decode_moves(
+        play.rules(),
+        &play.search_start_world(),
+        play.drive(),
+        &result.run,
+    );
+    run.filter(|run| !run.is_empty())
 }
 
 /// Describes for readers which claim is broken, or how much was searched without breaking one.

@@ -63,8 +63,8 @@ impl<'a> VariantBuilder<'a> {
     pub fn new(scene: &'a ParsedScene, texts: &'a SceneTexts) -> Option<VariantBuilder<'a>> {
         Some(VariantBuilder {
             scene,
-            play: scene.play.as_ref()?,
-            exercise: scene.exercise.as_ref()?,
+            play: scene.play()?,
+            exercise: scene.exercise()?,
             texts,
         })
     }
@@ -212,7 +212,7 @@ impl<'a> VariantBuilder<'a> {
             match solution {
                 Solution::Value {
                     blank: Some(blank), ..
-                } if self.scene.sequence_diagram.is_some() => {
+                } if self.scene.sequence_diagram().is_some() => {
                     on_lines.push(TimeLineBlank {
                         member: member.as_ref(),
                         blank,
@@ -380,14 +380,14 @@ impl ParsedScene {
         world: &World,
         member: Option<&Value>,
     ) -> Option<Blank> {
-        let play = self.play.as_ref()?;
+        let play = self.play()?;
         let Expr::RegisterOf(owner, _, register) = &value.body else {
             return None;
         };
 
         // Time lines have no place for a value that is still to come.
-        let question = &self.exercise.as_ref()?.problem.question;
-        if self.sequence_diagram.is_some()
+        let question = &self.exercise()?.problem.question;
+        if self.sequence_diagram().is_some()
             && matches!(question, Question::Value { once: Some(_), .. })
         {
             return None;
@@ -403,7 +403,7 @@ impl ParsedScene {
 
         let role = play.rules().role(actor);
         let name = role.registers[*register].name.as_str();
-        let is_drawn_as_text = self.sequence_diagram.is_some()
+        let is_drawn_as_text = self.sequence_diagram().is_some()
             || !matches!(
                 world.actors[actor].registers[*register],
                 Value::List(_) | Value::Set(_)

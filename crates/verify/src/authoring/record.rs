@@ -5,9 +5,9 @@ use diagnostic::reader::Reader;
 use protocol::ablation;
 use protocol::program::Program;
 use scene::Scene;
-use scene::parse::options::RunQuery;
 use scene::play::Play;
-use scene::run::link::{self, RunLink};
+use scene::play::RunQuery;
+use scene::play::link::{self, RunLink};
 use simulation::timeline::{
     self, Click, ClickAction, Event, RUN_MS_MAX, RunConfig, Timeline, Until,
 };

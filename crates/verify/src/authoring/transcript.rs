@@ -5,8 +5,8 @@ use crate::authoring::story_source::{self, Sentence};
 use protocol::format;
 use scene::Scene;
 use scene::exercise::variant::Solution;
+use scene::labels::message_label;
 use scene::picture::frames::beats::{PlayedEvent, play_events};
-use scene::picture::labels::message_label;
 use scene::play::Play;
 use scene::run::Run;
 use scene::run::conclusion::find_conclusion;
@@ -17,7 +17,7 @@ use story::sentences::describe_event;
 
 /// Lists the variants of an exercise: the state of each, and its answers with their reasons.
 pub fn format_variants(scene: &Scene) -> String {
-    let (Some(play), Some(_)) = (scene.play(), &scene.parsed.exercise) else {
+    let (Some(play), Some(_)) = (scene.play(), scene.parsed.exercise()) else {
         return String::new();
     };
     if scene.exercise_variants().is_empty() {

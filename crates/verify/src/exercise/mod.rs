@@ -102,8 +102,8 @@ impl Session<'_, '_> {
     /// Returns the variants of an exercise, from the cache if possible. Returns `None` after
     /// reporting an error or counting the search as postponed.
     pub(super) fn verify_exercise(&mut self, scene: &ParsedScene) -> Option<SearchResult> {
-        let play = scene.play.as_ref()?;
-        let exercise = scene.exercise.as_ref()?;
+        let play = scene.play()?;
+        let exercise = scene.exercise()?;
         let problem = &exercise.problem;
 
         let question = (
@@ -120,7 +120,7 @@ impl Session<'_, '_> {
             play.search().budget().states,
         );
         let shown = (scene.shown_register_names(), scene.shows_history());
-        let diagram = scene.diagram.as_ref().map(|diagram| diagram.name());
+        let diagram = scene.diagram().map(|diagram| diagram.name());
         let key = cache_key(&(question, rules, search, shown, diagram));
 
         // Texts are no part of the key, but a new label can make two variants look the same.
@@ -177,7 +177,7 @@ pub fn generate_variants(
     count_min: usize,
     warnings: &mut Diagnostics,
 ) -> Result<Vec<SolvedState>, Box<Diagnostic>> {
-    let (Some(play), Some(exercise)) = (&scene.play, &scene.exercise) else {
+    let (Some(play), Some(exercise)) = (scene.play(), scene.exercise()) else {
         return Ok(Vec::new());
     };
 

@@ -1,6 +1,6 @@
 //! Turns a seed into a state for an exercise: random initial values, followed by random steps.
 
-use scene::exercise::resolve::name_of_action;
+use scene::exercise::name_of_action;
 use scene::exercise::{MessageFate, Problem, Question};
 use scene::play::Play;
 use simulation::fault::Fault;

@@ -69,24 +69,24 @@ impl Session<'_, '_> {
     pub(super) fn verify_scene(&mut self, scene: &ParsedScene) -> SceneSearchResults {
         let mut results = SceneSearchResults::default();
         // Readers cannot change what happens in a still picture, or in a story without a protocol.
-        let Some(play) = scene.play.as_ref().filter(|play| !play.is_scripted()) else {
+        let Some(play) = scene.play().filter(|play| !play.is_scripted()) else {
             return results;
         };
 
         // Homework needs no search if its author has recorded a solution, which has been replayed.
         let needs_search = play.homework().is_none_or(|homework| homework.needs_search);
-        if scene.exercise.is_some() {
+        if scene.exercise().is_some() {
             results.own = self.verify_exercise(scene);
         } else if needs_search {
             results.own = self.verify_play(&scene.name, play);
         }
 
-        for variant in &scene.switch_variants {
+        for variant in scene.switch_variants() {
             let name = switch_variant_name(&scene.name, variant);
             results.switches.push(self.verify_play(&name, variant));
         }
-        for variant in &scene.number_variants {
-            let play = variant.play.as_ref();
+        for variant in scene.number_variants() {
+            let play = variant.play();
             let result = play.and_then(|play| self.verify_play(&variant.name, play));
             results.number_variants.push(result);
         }

@@ -38,7 +38,7 @@ pub(super) fn rename_service(
     let all = deck.content.scenes.iter().map(|scene| &*scene.parsed);
     let (scenes, with_protocol): (Vec<_>, Vec<_>) = all
         .filter(|scene| has_role(scene, old))
-        .partition(|scene| scene.play.is_none() || scene.options.is_scripted);
+        .partition(|scene| !scene.has_protocol());
     if scenes.iter().any(|scene| has_role(scene, new)) && new != old {
         let message = format!("a picture with `{old}` already has a role `{new}`");
         return Err(EditError::from_message(message));

@@ -35,7 +35,7 @@ pub(super) fn arrange(
     settings: &Bars,
     mut viewport: Viewport,
 ) -> Layout {
-    let story = settings.at(END_OF_STORY, picture.palette());
+    let story = settings.at(END_OF_STORY, &picture.palette().sources);
     loop {
         if let Some(layout) = arrange_within(picture, settings, &story, viewport) {
             return layout;
@@ -48,10 +48,10 @@ pub(super) fn arrange(
 pub(super) fn draw(settings: &Bars, canvas: Canvas<'_>) -> Group {
     let picture = canvas.picture;
     let metrics = BarMetrics::new(canvas.layout);
-    let story = settings.at(END_OF_STORY, picture.palette());
+    let story = settings.at(END_OF_STORY, &picture.palette().sources);
     let story_length = BarsAxis::new(metrics, settings, &story, 0).present;
 
-    let bars = settings.at(canvas.now_ms, picture.palette());
+    let bars = settings.at(canvas.now_ms, &picture.palette().sources);
     let lane_ys = lanes::lane_ys(settings, canvas.layout);
     let painter = BarsPainter {
         settings,

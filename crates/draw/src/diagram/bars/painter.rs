@@ -6,8 +6,8 @@ use crate::diagram::elements::DY_CENTRED;
 use crate::diagram::label_colour::{fill_of_label, with_value_colour};
 use crate::diagram::obstacle::Obstacle;
 use crate::geometry::{Point, Rect, Side, point};
+use scene::appearance::fill::Fill;
 use scene::diagram::bars::{Bar, Bars, Effect};
-use scene::picture::colours::palette::Fill;
 use svg::node::element::{Circle, Group, Path, Text};
 
 /// The maximum number of intervals between the numbers on the axis.

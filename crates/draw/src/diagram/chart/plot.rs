@@ -9,8 +9,8 @@ use crate::diagram::elements::DY_CENTRED;
 use crate::diagram::label_colour::colour_name;
 use crate::geometry::{ORIGIN, Point, Rect, Size, point};
 use deck::measure;
+use scene::appearance::fill::Fill;
 use scene::diagram::chart::Chart;
-use scene::picture::colours::palette::Fill;
 use svg::node::element::{Group, Path, Text};
 
 /// The width of all lines, in units.

@@ -7,8 +7,8 @@ use crate::diagram::grid::positions::GridPositions;
 use crate::diagram::label_colour::colour_name;
 use crate::geometry::{Point, Rect};
 use crate::number::Percent;
+use scene::appearance::fill::Fill;
 use scene::diagram::grid::Grid;
-use scene::picture::colours::palette::Fill;
 use svg::node::element::{Group, Path};
 
 /// The opacity of provisional entries, and of the row of a crashed actor.

@@ -11,9 +11,9 @@ use crate::number::{Percent, count_to_i32};
 use crate::parts::shape_parts::with_fill;
 use deck::measure;
 use scene::DisplayRegister;
+use scene::appearance::fill::Fill;
 use scene::cast::Actor;
 use scene::diagram::grid::{Entry, EntryColour, Row, fill_of_number};
-use scene::picture::colours::palette::Fill;
 use svg::node::element::{Group, Text};
 
 /// The part of the width of a box that its text may fill, in percent.

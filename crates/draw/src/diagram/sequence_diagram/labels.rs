@@ -7,7 +7,8 @@ use crate::geometry::{Point, Size, point, text_rect};
 use crate::number::Percent;
 use crate::style::look::RoleLooks;
 use deck::measure;
-use scene::picture::colours::palette::{Fill, Palette};
+use scene::appearance::fill::Fill;
+use scene::picture::colours::palette::Palette;
 use scene::picture::sequence_diagram::EventMark;
 use svg::node::element::{Group, Rectangle};
 

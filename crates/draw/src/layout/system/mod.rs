@@ -45,7 +45,15 @@ pub(super) fn place(
             .pictures
             .iter()
             .flat_map(|picture| list_pairs(picture))
-            .chain(needs.picture().still().architecture.wires.iter().copied())
+            .chain(
+                needs
+                    .picture()
+                    .deck_wiring()
+                    .architecture
+                    .wires
+                    .iter()
+                    .copied(),
+            )
             .collect(),
         scale,
         frame: frame.grown(-RING_ROOM),

@@ -66,7 +66,9 @@ impl PageRenderer<'_> {
     /// Renders the figures that slides offer, unless a slide shows them.
     pub(crate) fn render_offered_algorithms(&self) -> Vec<String> {
         let scenes = || self.scenes.iter().flatten();
-        let mut printed: Vec<_> = scenes().flat_map(|scene| &scene.parsed.algorithm).collect();
+        let mut printed: Vec<_> = scenes()
+            .flat_map(|scene| scene.parsed.algorithm())
+            .collect();
         let mut figures = Vec::new();
         let runs = scenes().flat_map(|scene| &scene.run);
         for offered in runs.flat_map(|run| &run.algorithm) {
@@ -175,7 +177,7 @@ impl PageRenderer<'_> {
             .map(|svg| strip_redundant_attributes(svg))
             .collect();
         // A deck's own template may leave out a picture, and its own script knows no references.
-        if !self.templates.has_custom_code && scene.parsed.algorithm.is_none() {
+        if !self.templates.has_custom_code && scene.parsed.algorithm().is_none() {
             minified =
                 replace_with_references(&Vec::from_iter(minified.iter().map(String::as_str)));
         }
@@ -277,7 +279,7 @@ fn strip_redundant_attributes(svg: &str) -> String {
 /// Draws the print version of a scene.
 fn draw_printed_scene(storyboard: &Storyboard<'_>, is_cover: bool) -> PrintedScene {
     let scene = storyboard.scene();
-    if let Some(algorithm) = &scene.parsed.algorithm {
+    if let Some(algorithm) = scene.parsed.algorithm() {
         return PrintedScene {
             picture: Some(
                 AlgorithmFigure::new(algorithm, scene.picture.words())

@@ -216,7 +216,7 @@ impl PageRenderer<'_> {
     /// Draws a scene's algorithm, the first variant of its exercise, or the end of its story.
     fn draw_section_figure(&self, storyboard: &Storyboard<'_>) -> SectionFigure {
         let scene = storyboard.scene();
-        if let Some(algorithm) = &scene.parsed.algorithm {
+        if let Some(algorithm) = scene.parsed.algorithm() {
             let figure = AlgorithmFigure::new(algorithm, scene.picture.words());
             return SectionFigure {
                 algorithm: figure.render_whole(self.looks),

@@ -100,7 +100,7 @@ impl PageRenderer<'_> {
     /// counting the cover, nor stories without a protocol, in which nothing can be clicked.
     pub(super) fn shows_legend(&self, index: usize) -> bool {
         let plays = |index: usize| {
-            let scene = self.scenes[index].filter(|scene| scene.parsed.exercise.is_none());
+            let scene = self.scenes[index].filter(|scene| scene.parsed.exercise().is_none());
             let play = scene.and_then(Scene::play);
             !self.is_cover(index) && play.is_some_and(|play| !play.is_scripted())
         };

@@ -193,7 +193,7 @@ fn has_controls(slide: &Slide, scene: &Scene) -> bool {
     let has_others =
         |play: &Play| !play.numbers().is_empty() || !play.controls().buttons.is_empty();
     !scene.answers_on(slide).is_empty()
-        || scene.parsed.exercise.is_some()
+        || scene.parsed.exercise().is_some()
         || scene.play().is_some_and(has_others)
 }
 

@@ -154,7 +154,7 @@ impl PageRenderer<'_> {
         scene: &Scene,
         style_hashes: &mut Vec<String>,
     ) -> Option<ExerciseContext> {
-        let exercise = scene.parsed.exercise.as_ref()?;
+        let exercise = scene.parsed.exercise()?;
         if scene.exercise_variants().is_empty() {
             return None;
         }

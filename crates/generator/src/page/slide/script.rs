@@ -65,7 +65,7 @@ impl PageRenderer<'_> {
         is_exercise: bool,
     ) -> Value {
         let diagram = scene.and_then(|scene| Some(scene.picture.diagram()?.name()));
-        let has_figure = scene.is_some_and(|scene| scene.parsed.algorithm.is_some());
+        let has_figure = scene.is_some_and(|scene| scene.parsed.algorithm().is_some());
 
         let mut names = Vec::from_iter(diagram);
         if let Some(player) = player {

@@ -60,7 +60,7 @@ impl PageRenderer<'_> {
 
         let is_drawn = scene.is_some();
         let plays = scene.is_some_and(|scene| scene.run.is_some());
-        let is_exercise = scene.is_some_and(|scene| scene.parsed.exercise.is_some());
+        let is_exercise = scene.is_some_and(|scene| scene.parsed.exercise().is_some());
         let has_neighbours = self
             .storyboards
             .of_slide(index)
@@ -236,5 +236,5 @@ fn is_homework(scene: &Scene) -> bool {
 
 /// Whether a scene shows the figure of an algorithm, or offers one.
 fn has_algorithm(scene: &Scene) -> bool {
-    scene.parsed.algorithm.is_some() || scene.run.iter().any(|run| run.algorithm.is_some())
+    scene.parsed.algorithm().is_some() || scene.run.iter().any(|run| run.algorithm.is_some())
 }

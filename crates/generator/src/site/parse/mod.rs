@@ -42,7 +42,7 @@ use diagnostic::{Diagnostics, has_errors};
 use draw::style::look::RoleLooks;
 use scene::parse::parse_scenes;
 use scene::parse::setup::SceneEnvironment;
-use scene::picture::wiring::describes_system;
+use scene::picture::wiring::find_described_systems;
 use scene::play::Protocols;
 use scene::texts::SceneTexts;
 use scene::{ParsedScene, Scene};
@@ -187,9 +187,8 @@ impl<'a> DeckParser<'a> {
     ) -> RoleLooks {
         let names = collect_role_names(scenes, protocols);
         let settings = self.role_settings();
-        let service_casts: Vec<_> = scenes
-            .iter()
-            .filter(|scene| describes_system(scene))
+        let service_casts: Vec<_> = find_described_systems(scenes)
+            .into_iter()
             .map(|scene| &scene.cast)
             .collect();
         RoleLooks::assign_to_roles(&names, self.is_complete, settings, diagnostics)

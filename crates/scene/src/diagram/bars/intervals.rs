@@ -3,7 +3,7 @@
 
 use crate::diagram::bars::expression::{ActorExpr, BarText};
 use crate::diagram::replay::replay_story;
-use crate::picture::labels::displayed_registers_of_actor;
+use crate::labels::displayed_registers_of_actor;
 use crate::play::Play;
 use protocol::format::replace_none_with_dash;
 use protocol::program::RoleId;

@@ -8,22 +8,25 @@ mod expression;
 mod intervals;
 mod resolve;
 
-use crate::ParsedScene;
+use crate::appearance::Appearance;
+use crate::appearance::fill::FillSource;
+use crate::cast::RoleIndex;
 use crate::cast::{Actor, Cast};
+use crate::diagram::DiagramContext;
 use crate::diagram::bars::expression::{ActorExpr, BarCompiler};
 use crate::diagram::bars::intervals::{
     Interval, Operation, Schedule, ScheduleEntry, Subject, Trigger,
 };
-use crate::diagram::keys::RawBars;
 use crate::diagram::replay::replay_story;
-use crate::picture::colours::palette::Palette;
 use crate::play::Play;
+use crate::schema::diagram_keys::RawBars;
 use diagnostic::reader::Reader;
 use protocol::format;
 use protocol::program::RoleId;
 use protocol::value::ActorId;
 use serde_json::json;
 use simulation::fault::Fault;
+use std::collections::BTreeMap;
 
 /// While no operation has its place, the band covers this fraction of the axis: one third.
 const OPENING_BAND_DIVISOR: i64 = 3;
@@ -82,23 +85,27 @@ pub struct Effect {
 }
 
 impl Bars {
-    /// Resolves the keys. The bars show the values, so the actors lose theirs.
-    pub(crate) fn resolve(raw: &RawBars, scene: &mut ParsedScene, reader: &Reader) -> Option<Bars> {
-        let play = scene.play.as_ref()?;
-        if scene.cluster.is_some() || !scene.bubbles.is_empty() {
+    /// Resolves the keys. Errors go to `reader`.
+    pub(crate) fn resolve(
+        raw: &RawBars,
+        scene: DiagramContext<'_>,
+        reader: &Reader,
+    ) -> Option<Bars> {
+        let play = scene.play;
+        if scene.appearance.cluster.is_some() || !scene.appearance.bubbles.is_empty() {
             let message = "a picture with bars has no room for `says` and `cluster`";
             let help = "remove `says` and `cluster`, or remove `bars`";
             return reader.error(&raw.span, message, help).into_none();
         }
 
-        let role = raw.find_role(&scene.cast, play, reader)?;
+        let role = raw.find_role(scene.cast, play, reader)?;
         let compiler = BarCompiler {
             program: play.program(),
             role,
             reader,
         };
         let source = if raw.is_from_run() {
-            Source::Run(raw.operations(&scene.cast, &compiler)?, Vec::new())
+            Source::Run(raw.operations(scene.cast, &compiler)?, Vec::new())
         } else {
             Source::Registers(Box::new(raw.schedule(play, &compiler)?), Vec::new())
         };
@@ -110,18 +117,19 @@ impl Bars {
         let faults = [Fault::Drop, Fault::Hold, Fault::Duplicate];
         let can_click_messages = play.drive().has_manual_delivery()
             || faults.iter().any(|fault| play.faults().contains(*fault));
-        let bars = Bars {
+        Some(Bars {
             role,
             source,
             lanes: lanes.collect(),
             shows_messages: raw.messages || can_click_messages,
             event_times: Vec::new(),
-        };
+        })
+    }
 
-        for register in scene.registers.values_mut().flatten() {
-            register.is_hidden = true;
-        }
-        Some(bars)
+    /// The bars show the values, so the actors lose theirs.
+    #[allow(clippy::unused_self, reason = "every kind of diagram has this method")]
+    pub(super) fn take_over(&self, _: &Play, appearance: Appearance) -> Appearance {
+        appearance.with_hidden_registers()
     }
 
     pub(super) fn record_story(&mut self, play: &Play, _: &Cast) {
@@ -187,8 +195,9 @@ impl Bars {
         matches!(&self.source, Source::Registers(schedule, _) if schedule.band.is_some())
     }
 
-    /// Returns the bars at a time of the story, or in its opening.
-    pub fn at(&self, now_ms: Option<u32>, palette: &Palette) -> Vec<Bar> {
+    /// Returns the bars at a time of the story, or in its opening. `fills` has the register that
+    /// colours each role.
+    pub fn at(&self, now_ms: Option<u32>, fills: &BTreeMap<RoleIndex, FillSource>) -> Vec<Bar> {
         let n_events = self
             .event_times
             .partition_point(|time| Some(*time) <= now_ms);
@@ -198,7 +207,7 @@ impl Bars {
                 intervals
                     .iter()
                     .filter(|interval| interval.from <= now)
-                    .filter_map(|interval| self.bar_of_run(interval, operations, now, palette))
+                    .filter_map(|interval| self.bar_of_run(interval, operations, now, fills))
                     .collect()
             }
             Source::Registers(schedule, states) => {
@@ -213,7 +222,7 @@ impl Bars {
         interval: &Interval,
         operations: &[Operation],
         now: i64,
-        palette: &Palette,
+        fills: &BTreeMap<RoleIndex, FillSource>,
     ) -> Option<Bar> {
         let bar = Bar {
             lane: lane_of(interval.actor),
@@ -225,7 +234,7 @@ impl Bars {
             Subject::Register(index) => {
                 // An actor that nothing fills shows its first value.
                 let (actor, _) = &self.lanes[bar.lane];
-                let fill_source = palette.sources.get(&actor.role);
+                let fill_source = fills.get(&actor.role);
                 if index != fill_source.map_or(0, |source| source.index) {
                     return None;
                 }

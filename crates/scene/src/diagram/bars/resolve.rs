@@ -3,8 +3,8 @@
 use crate::cast::Cast;
 use crate::diagram::bars::expression::{ActorExpr, BarCompiler, count_registers};
 use crate::diagram::bars::intervals::{BandTexts, Operation, Schedule, Trigger};
-use crate::diagram::keys::RawBars;
 use crate::play::Play;
+use crate::schema::diagram_keys::RawBars;
 use diagnostic::reader::Reader;
 use diagnostic::{Span, suggest};
 use protocol::program::{Program, RoleId};

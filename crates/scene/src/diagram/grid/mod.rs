@@ -5,10 +5,10 @@
 
 mod resolve;
 
+use crate::appearance::fill::Fill;
 use crate::cast::{Cast, RoleIndex};
 use crate::diagram::replay::replay_story;
-use crate::picture::colours::palette::Fill;
-use crate::picture::labels::cell_text;
+use crate::labels::cell_text;
 use crate::play::Play;
 use protocol::format;
 use protocol::program::RoleId;

@@ -1,9 +1,12 @@
 //! Turns the key `grid` into the settings of a [`Grid`], and reports names that do not fit.
 
+use crate::ValueForm;
+use crate::appearance::Appearance;
 use crate::cast::{Cast, RoleIndex};
+use crate::diagram::DiagramContext;
 use crate::diagram::grid::{CELLS_MIN, Grid, LabelledRegister};
-use crate::diagram::keys::RawGrid;
-use crate::{ParsedScene, ValueForm};
+use crate::play::Play;
+use crate::schema::diagram_keys::RawGrid;
 use diagnostic::reader::Reader;
 use diagnostic::suggest;
 use protocol::program::{Expr, Program, Register, RoleId};
@@ -15,9 +18,13 @@ use table::toml_reader::Spanned;
 const SIGNS_MAX: usize = 2;
 
 impl Grid {
-    /// Looks up the registers, and hides them beside the actors. Errors go to `reader`.
-    pub(crate) fn resolve(raw: &RawGrid, scene: &mut ParsedScene, reader: &Reader) -> Option<Grid> {
-        let program = scene.play.as_ref()?.program().clone();
+    /// Looks up the registers. Errors go to `reader`.
+    pub(crate) fn resolve(
+        raw: &RawGrid,
+        scene: DiagramContext<'_>,
+        reader: &Reader,
+    ) -> Option<Grid> {
+        let program = scene.play.program().clone();
         let Some(list) = &raw.list else {
             let help = "name the register that holds the list: `grid = { list = \"log\" }`";
             let message = "a grid needs a `list`";
@@ -29,7 +36,7 @@ impl Grid {
             role,
             role_id,
             list,
-        } = find_list_owner(list, &scene.cast, &program, reader)?;
+        } = find_list_owner(list, scene.cast, &program, reader)?;
         let resolver = Resolver {
             scene,
             program: &program,
@@ -62,7 +69,7 @@ impl Grid {
         let label = program.roles[role_id].registers[lists[0].index].picture_label();
         let title = raw.title.as_ref().map(|title| title.value.as_str());
 
-        let grid = Grid {
+        Some(Grid {
             role,
             columns: columns.collect::<Option<_>>()?,
             coloured_column,
@@ -81,22 +88,26 @@ impl Grid {
             solid,
             lists,
             history: Vec::new(),
-        };
-        grid.take_over_registers(scene);
-        Some(grid)
+        })
     }
 
     /// Hides what the grid shows beside the actors. These stay empty unless `fill` says otherwise,
     /// because colours by equality would clash with those of the entries.
-    fn take_over_registers(&self, scene: &mut ParsedScene) {
-        for actor in scene.cast.actors_of_role(self.role) {
-            let registers = scene.registers.get_mut(&actor).into_iter().flatten();
+    pub(in crate::diagram) fn take_over(
+        &self,
+        play: &Play,
+        mut appearance: Appearance,
+    ) -> Appearance {
+        let actors = play.cluster().actors_of_role(self.role_id);
+        for actor in actors.map(|id| play.roster().actor(id)) {
+            let registers = appearance.registers.get_mut(&actor).into_iter().flatten();
             for (index, register) in registers.enumerate() {
                 let mut own = self.lists.iter().chain(&self.columns);
                 register.is_hidden |= own.any(|shown| shown.displayed == index);
             }
         }
-        scene.chosen_fills.entry(self.role).or_insert(None);
+        appearance.chosen_fills.entry(self.role).or_insert(None);
+        appearance
     }
 }
 
@@ -206,7 +217,7 @@ enum IndexUse {
 
 /// Looks up names in the role of a grid, and reports those that do not fit.
 struct Resolver<'a> {
-    scene: &'a ParsedScene,
+    scene: DiagramContext<'a>,
     program: &'a Program,
     role: RoleIndex,
     role_id: RoleId,
@@ -234,7 +245,7 @@ impl Resolver<'_> {
     }
 
     fn opening_value(&self, index: usize) -> Option<&Value> {
-        let play = self.scene.play.as_ref()?;
+        let play = self.scene.play;
         let first = play.cluster().actors_of_role(self.role_id).next()?;
         play.opening().world().actors[first].registers.get(index)
     }
@@ -264,7 +275,13 @@ impl Resolver<'_> {
         }
         let list = self.labelled(name)?;
         let first = self.scene.cast.actors_of_role(self.role).next()?;
-        let form = &self.scene.registers.get(&first)?.get(list.displayed)?.form;
+        let form = &self
+            .scene
+            .appearance
+            .registers
+            .get(&first)?
+            .get(list.displayed)?
+            .form;
         if !matches!(form, ValueForm::Cells { .. }) {
             let message = format!(
                 "the label of `{}` shows text instead of the list",

@@ -6,7 +6,6 @@ mod verdict;
 
 pub use verdict::LinkVerdict;
 
-use crate::Scene;
 use crate::homework::describe_moves_without_numbers;
 use crate::homework::grade::likely_cause::find_likely_cause;
 use crate::homework::grade::student_id::{
@@ -48,12 +47,12 @@ pub struct Grades {
 /// Grades the links in the file `table`. No row can be an error.
 /// Returns `None` after adding one about the task or the header to `diagnostics`.
 pub fn grade_table(
-    scenes: &[Scene],
+    plays: &[&Play],
     request: GradeRequest<'_>,
     table: &[u8],
     diagnostics: &mut Diagnostics,
 ) -> Option<Grades> {
-    let task = find_task(scenes, request.scene, request.scenes_path, diagnostics);
+    let task = find_task(plays, request.scene, request.scenes_path, diagnostics);
     let read = Rows::read(request.table_path, table, request.columns, diagnostics);
     let mut task = task?;
     let (Rows { cells, separator }, [id_column, link_column]) = read?;
@@ -229,13 +228,14 @@ fn add_note(notes: &mut String, note: &str) {
 
 /// Finds the homework in the scene `name`. `scenes_path` is the file of the scenes, for the error.
 fn find_task<'a>(
-    scenes: &'a [Scene],
+    plays: &[&'a Play],
     name: &str,
     scenes_path: &str,
     diagnostics: &mut Diagnostics,
 ) -> Option<HomeworkTask<'a>> {
-    let plays = scenes.iter().filter_map(Scene::play);
-    let tasks = plays.filter_map(|play| Some((play, play.homework()?)));
+    let tasks = plays
+        .iter()
+        .filter_map(|&play| Some((play, play.homework()?)));
     let Some((play, homework)) = tasks.clone().find(|(_, homework)| homework.task == name) else {
         let message = format!("there is no scene `{name}` with `homework = true`");
         let help =

@@ -23,7 +23,7 @@ pub(crate) fn list_clicks(
     let mut network = Network {
         steps,
         cast: &opening.cast,
-        dead: opening.dead.clone(),
+        dead: opening.appearance.dead.clone(),
         in_flight: Vec::new(),
         clicks: Vec::new(),
     };

@@ -10,9 +10,9 @@ mod program;
 mod steps;
 
 use crate::ParsedScene;
+use crate::appearance::architecture::Architecture;
 use crate::cast::RoleNames;
 use crate::parse::setup::SceneEnvironment;
-use crate::picture::wiring::architecture::Architecture;
 use crate::play::{Protocols, SCRIPTED_PROTOCOL};
 use crate::schema::{ProtocolUse, RawScene, SceneKey};
 use diagnostic::reader::Reader;
@@ -144,7 +144,7 @@ fn name_roles(scene: &ParsedScene, translate: &dyn Fn(&str) -> String) -> RoleNa
     let mut role_names = cast.display_names().clone();
     for (role, n_actors) in cast.role_sizes() {
         let actors = cast.find_actors(role);
-        let own_name = |actor| scene.still.names.get(actor).map(|name| translate(name));
+        let own_name = |actor| Some(translate(scene.still()?.names.get(actor)?));
         let called = role_names.entry(role.clone()).or_insert_with(|| RoleName {
             one: translate(role),
             many: if *n_actors > 1 {

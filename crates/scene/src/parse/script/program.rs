@@ -97,7 +97,7 @@ impl<'a> ProgramWriter<'a> {
             words: Vec::new(),
         };
 
-        for (actor, registers) in &opening.registers {
+        for (actor, registers) in &opening.appearance.registers {
             for register in registers {
                 writer.add_value(*actor, &register.name, &register.raw);
             }
@@ -192,7 +192,7 @@ impl<'a> ProgramWriter<'a> {
     /// Returns an expression that gives each actor of a role its value in the opening picture.
     fn write_initial_value(&self, role: RoleIndex, register: &StoryRegister<'_>) -> String {
         let mut choices = String::new();
-        for (actor, registers) in &self.opening.registers {
+        for (actor, registers) in &self.opening.appearance.registers {
             if actor.role == role
                 && let Some(shown) = registers.iter().find(|shown| shown.name == register.name)
             {

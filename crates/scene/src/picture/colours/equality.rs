@@ -3,11 +3,12 @@
 //! the scene.
 
 use crate::ParsedScene;
+use crate::appearance::fill::Fill;
 use crate::cast::RoleIndex;
 use crate::picture::colours::fill_candidate::{
     FillCandidate, choose_main_register, list_candidates,
 };
-use crate::picture::colours::palette::{Fill, Palette, contains_word, parse_amount};
+use crate::picture::colours::palette::{Palette, contains_word, parse_amount};
 use crate::picture::space::{ReservedSpace, ValueKind};
 use protocol::format;
 
@@ -27,8 +28,7 @@ pub(crate) fn add_fills(scene: &ParsedScene, space: &ReservedSpace, palette: &mu
     let mut registers = ColouredRegisters::choose_sources(scene, &candidates);
     // In a grid, the entries are what readers compare.
     let has_grid = scene
-        .diagram
-        .as_ref()
+        .diagram()
         .is_some_and(|diagram| diagram.continued_role().is_some());
     if !has_grid {
         registers.add_numbers(scene, &candidates);
@@ -44,7 +44,7 @@ pub(crate) fn add_fills(scene: &ParsedScene, space: &ReservedSpace, palette: &mu
 /// Like [`add_fills`], but only the registers that the key `fill` names get new colours. Other
 /// roles are filled by the words that have one already.
 pub(crate) fn add_chosen_fills(scene: &ParsedScene, space: &ReservedSpace, palette: &mut Palette) {
-    let is_chosen = |role: RoleIndex| scene.chosen_fills.contains_key(&role);
+    let is_chosen = |role: RoleIndex| scene.appearance.chosen_fills.contains_key(&role);
     let mut candidates = list_candidates(scene, space, palette);
     candidates
         .retain(|candidate| is_chosen(candidate.role) || !candidate.to_source().is_by_equality);
@@ -88,7 +88,7 @@ impl<'a> ColouredRegisters<'a> {
         for role in scene.cast.roles() {
             let n_actors = scene.cast.role_size(role);
             let mut of_role = candidates.iter().filter(|candidate| candidate.role == role);
-            let source = match scene.chosen_fills.get(&role) {
+            let source = match scene.appearance.chosen_fills.get(&role) {
                 Some(chosen) => of_role.find(|candidate| Some(candidate.index) == *chosen),
                 None if scene.options.hidden_roles.contains(&role) => None,
                 None => choose_main_register(of_role, n_actors > 1),
@@ -132,7 +132,8 @@ impl<'a> ColouredRegisters<'a> {
                 continue;
             }
 
-            let needs_source = source.is_none() && !scene.chosen_fills.contains_key(&number.role);
+            let needs_source =
+                source.is_none() && !scene.appearance.chosen_fills.contains_key(&number.role);
             if is_copy && needs_source {
                 self.sources.push(number);
             } else {
@@ -160,7 +161,7 @@ fn colour_actor_names(
     candidates: &[FillCandidate<'_>],
     palette: &mut Palette,
 ) {
-    let Some(play) = &scene.play else { return };
+    let Some(play) = scene.play() else { return };
     let texts: Vec<&String> = candidates
         .iter()
         .filter(|candidate| candidate.is_visible && candidate.seen.kind == ValueKind::Other)

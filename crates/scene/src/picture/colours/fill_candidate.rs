@@ -1,9 +1,10 @@
 //! Turns the labelled registers of a scene into candidates for filling the shapes of their role,
 //! and picks the best of them.
 
+use crate::appearance::fill::{Fill, FillSource};
 use crate::cast::RoleIndex;
 use crate::picture::colours::fill_source::{self, Mentions};
-use crate::picture::colours::palette::{Fill, FillSource, Palette, contains_word, parse_amount};
+use crate::picture::colours::palette::{Palette, contains_word, parse_amount};
 use crate::picture::space::{ReservedSpace, SeenValues, ValueKind};
 use crate::{DisplayRegister, ParsedScene, ValueForm};
 use protocol::program::{MessageId, Program, RegisterId, RoleId};
@@ -42,8 +43,7 @@ pub(super) fn list_candidates<'a>(
     palette: &Palette,
 ) -> Vec<FillCandidate<'a>> {
     let all_mentions = scene
-        .play
-        .as_ref()
+        .play()
         .map(fill_source::weigh_mentions)
         .unwrap_or_default();
 
@@ -52,7 +52,7 @@ pub(super) fn list_candidates<'a>(
         // A still picture has no protocol that could say anything about its registers.
         let mut mentions = Mentions::default();
         let mut counts_up = false;
-        if let Some(play) = &scene.play
+        if let Some(play) = scene.play()
             && let Some((role_id, register)) = register_id(scene, play.program(), role, index)
         {
             mentions = all_mentions
@@ -86,7 +86,7 @@ pub(super) fn list_candidates<'a>(
             has_colours,
             mixes_colours: seen.texts.iter().any(|text| mixes_colours(palette, text)),
             is_counter: counts_up || is_table_of_numbers(seen),
-            is_share: mentions.is_summed && !scene.chosen_fills.contains_key(&role),
+            is_share: mentions.is_summed && !scene.appearance.chosen_fills.contains_key(&role),
         });
     }
     candidates
@@ -180,7 +180,7 @@ impl FillCandidate<'_> {
 
     /// Returns the values of messages that are copied into it or from it, by their position.
     pub fn carriers(&self, scene: &ParsedScene) -> BTreeSet<(MessageId, usize)> {
-        if let Some(play) = &scene.play
+        if let Some(play) = scene.play()
             && let Some((role, register)) =
                 register_id(scene, play.program(), self.role, self.index)
         {
@@ -253,7 +253,7 @@ fn register_of_each_actor(
     index: usize,
 ) -> impl Iterator<Item = Option<&DisplayRegister>> {
     let actors = scene.cast.actors_of_role(role);
-    actors.map(move |actor| scene.registers.get(&actor)?.get(index))
+    actors.map(move |actor| scene.appearance.registers.get(&actor)?.get(index))
 }
 
 fn find_common_initial(scene: &ParsedScene, role: RoleIndex, index: usize) -> Option<&str> {
@@ -268,7 +268,7 @@ fn find_common_initial(scene: &ParsedScene, role: RoleIndex, index: usize) -> Op
 }
 
 fn is_visible(scene: &ParsedScene, role: RoleIndex, display: &DisplayRegister) -> bool {
-    let Some(diagram) = &scene.sequence_diagram else {
+    let Some(diagram) = scene.sequence_diagram() else {
         return !display.is_hidden;
     };
     let role_name = scene.cast.name_of_role(role);

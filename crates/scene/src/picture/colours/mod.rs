@@ -11,10 +11,12 @@ pub mod fill_candidate;
 mod fill_source;
 pub mod palette;
 
+use crate::appearance::fill::Fill;
 use crate::picture::colours::equality::EMPTY_VALUES;
 use crate::picture::colours::fill_candidate::register_id;
-use crate::picture::colours::palette::{Fill, Mark, Palette, contains_word};
+use crate::picture::colours::palette::{Mark, Palette, contains_word};
 use crate::picture::space::ReservedSpace;
+use crate::picture::wiring::architecture::DeckWiring;
 use crate::picture::wiring::shows_system;
 use crate::play::Play;
 use crate::{ParsedScene, View};
@@ -71,6 +73,7 @@ pub(crate) struct WordStyles {
 pub(crate) fn choose_word_styles(
     scenes: &[&ParsedScene],
     spaces: &[&ReservedSpace],
+    wirings: &[&DeckWiring],
     settings: &[ValueSetting],
     are_all_words_known: bool,
     diagnostics: &mut Diagnostics,
@@ -89,8 +92,9 @@ pub(crate) fn choose_word_styles(
 
     let styles = colour_words(&words_by_scene, &chosen);
     let mut styles_by_scene = Vec::new();
-    for ((scene, space), mut words) in scenes.iter().zip(spaces).zip(words_by_scene) {
-        let is_neutral = shows_system(scene, &space.connections);
+    for (index, mut words) in words_by_scene.into_iter().enumerate() {
+        let (scene, space) = (scenes[index], spaces[index]);
+        let is_neutral = shows_system(scene, &space.connections, wirings[index]);
         if is_neutral {
             words.retain(|word| {
                 chosen.contains_key(&word.name) || is_in_chosen_fill(word, scene, space)
@@ -112,7 +116,7 @@ pub(crate) fn build_palette(
     styles: &WordStyles,
 ) -> Palette {
     let mut palette = Palette::default();
-    if scene.view == View::Cards {
+    if scene.appearance.view == View::Cards {
         return palette;
     }
 
@@ -140,6 +144,7 @@ pub(crate) fn build_palette(
 /// Returns whether a register that the key `fill` names ever holds this word.
 fn is_in_chosen_fill(word: &Word, scene: &ParsedScene, space: &ReservedSpace) -> bool {
     scene
+        .appearance
         .chosen_fills
         .iter()
         .filter_map(|(&role, &index)| space.seen_values.get(&(role, index?)))
@@ -271,7 +276,7 @@ fn list_vocabulary(
     scenes: &[&ParsedScene],
     settings: &[ValueSetting],
 ) -> BTreeSet<VocabularyEntry> {
-    let plays = scenes.iter().filter_map(|scene| scene.play.as_ref());
+    let plays = scenes.iter().filter_map(|scene| scene.play());
     let mut vocabulary: BTreeSet<_> = plays
         .flat_map(|play| vocabulary_of(play.program()))
         .collect();
@@ -303,7 +308,7 @@ fn list_words(
     space: &ReservedSpace,
     vocabulary: &BTreeSet<VocabularyEntry>,
 ) -> Vec<Word> {
-    let mut words = match &scene.play {
+    let mut words = match scene.play() {
         Some(play) => list_protocol_words(scene, play, space),
         None => list_still_words(scene, space),
     };
@@ -324,8 +329,13 @@ fn list_words(
 
 /// Returns the texts of all speech bubbles, messages and values of a scene, one per line.
 fn join_visible_texts(scene: &ParsedScene, space: &ReservedSpace) -> String {
-    let mut texts: Vec<&str> = scene.bubbles.values().map(String::as_str).collect();
-    for flight in &scene.still.flights {
+    let mut texts: Vec<&str> = scene
+        .appearance
+        .bubbles
+        .values()
+        .map(String::as_str)
+        .collect();
+    for flight in scene.still().iter().flat_map(|still| &still.flights) {
         texts.push(&flight.label);
     }
     texts.extend(space.message_labels.iter().map(String::as_str));
@@ -385,7 +395,7 @@ fn list_initial_states(program: &Program) -> Vec<String> {
 /// needs a colour if its register has other values, too: in other actors, or later in the series.
 fn list_still_words(scene: &ParsedScene, space: &ReservedSpace) -> Vec<Word> {
     let mut words = Vec::new();
-    for (actor, registers) in &scene.registers {
+    for (actor, registers) in &scene.appearance.registers {
         for (index, register) in registers.iter().enumerate() {
             let seen = space.seen_values.get(&(actor.role, index));
             let is_word = register.raw.starts_with(char::is_alphabetic);

@@ -31,19 +31,19 @@
 //! Start at [`build_key_frames`]. `resting.rs` chooses the messages, and [`super::overlay`]
 //! finds what is drawn across several actors. The package `draw` then positions each frame.
 
+use crate::appearance::flight::{Flight, FlightStatus, Origin, Weight};
 use crate::cast::Actor;
 use crate::diagram::DiagramKind;
+use crate::labels::message_label;
 use crate::picture::colours::equality::EMPTY_VALUES;
-use crate::picture::flight::{Flight, FlightStatus, Origin, Weight};
 use crate::picture::frames::beats::{PlayedEvent, find_subject, play_events};
 use crate::picture::frames::numbering::number_flights;
 use crate::picture::frames::outlines::keep_for_sentence;
 use crate::picture::frames::overlay::{Overlay, OverlayFinder};
 use crate::picture::frames::reason::{find_reason, may_need_reason};
 use crate::picture::frames::resting::{BeatEnd, RestingMessage};
-use crate::picture::labels::message_label;
 use crate::play::Play;
-use crate::{Picture, Scene, ValueForm, View};
+use crate::{Picture, ValueForm, View};
 use protocol::format::replace_none_with_dash;
 use simulation::timeline::Event;
 use simulation::world::{Envelope, World};
@@ -146,9 +146,7 @@ impl KeyFrame {
 }
 
 /// Returns the end of the story without any messages, if the scene has a story.
-pub fn build_final_frame(scene: &Scene) -> Option<KeyFrame> {
-    let picture = &scene.picture;
-    let play = scene.play()?;
+pub(crate) fn build_final_frame(picture: &Picture, play: &Play) -> Option<KeyFrame> {
     let end_ms = *play.story().schedule.beat_ends_ms.last()?;
 
     let world = play.world_after_story();

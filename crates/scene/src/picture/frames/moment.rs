@@ -1,14 +1,15 @@
 //! The view of a picture that is drawn: its actors at one moment, with the messages, outlines and
 //! walls of that moment. The package `draw` places all that.
 
+use crate::Picture;
+use crate::appearance::flight::Flight;
 use crate::cast::Actor;
-use crate::picture::flight::Flight;
 use crate::picture::frames::key_frames::{KeyFrame, ReplacedValue, messages_to_flights};
 use crate::picture::frames::outlines::find_opening_outlines;
 use crate::picture::frames::overlay::{Overlay, find_partition};
 use crate::picture::frames::resting::list_pending;
 use crate::picture::sequence_diagram::SequenceDiagram;
-use crate::{Picture, Scene};
+use crate::play::Play;
 
 /// What a picture shows.
 #[derive(Clone, Copy)]
@@ -75,10 +76,7 @@ pub struct OpeningMoment<'a> {
 
 impl<'a> OpeningMoment<'a> {
     /// Finds the opening moment of a scene.
-    pub fn of(scene: &'a Scene) -> OpeningMoment<'a> {
-        let picture = &scene.picture;
-        let play = scene.play();
-
+    pub(crate) fn new(picture: &'a Picture, play: Option<&Play>) -> OpeningMoment<'a> {
         // A still picture shows its whole sequence diagram, but one that plays starts at time 0.
         let mut history = picture.sequence_diagram().cloned();
         if let Some(history) = &mut history
@@ -104,7 +102,7 @@ impl<'a> OpeningMoment<'a> {
         OpeningMoment {
             picture,
             walled,
-            flights: list_opening_flights(scene),
+            flights: list_opening_flights(picture, play),
             history,
             overlay,
         }
@@ -121,9 +119,8 @@ impl<'a> OpeningMoment<'a> {
 }
 
 /// Returns the messages that are on their way before anything has happened.
-fn list_opening_flights(scene: &Scene) -> Vec<Flight> {
-    let picture = &scene.picture;
-    if let Some(play) = scene.play()
+fn list_opening_flights(picture: &Picture, play: Option<&Play>) -> Vec<Flight> {
+    if let Some(play) = play
         && !picture.is_exercise()
         && picture.sequence_diagram().is_none()
     {

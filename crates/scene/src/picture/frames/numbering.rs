@@ -4,7 +4,7 @@
 //! `shop > bank: pay` and `bank > shop: done`, the labels are "1) pay" and "2) done". The copies of
 //! one message, alone, get no numbers.
 
-use crate::picture::flight::{Flight, Weight};
+use crate::appearance::flight::{Flight, Weight};
 use crate::picture::frames::beats::PlayedEvent;
 
 /// Puts a number before each label, if there are several. The copies of a broadcast share theirs.

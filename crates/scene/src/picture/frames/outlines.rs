@@ -3,8 +3,8 @@
 //! `web/player/draw/outlines.js` follows the same rules.
 
 use crate::Picture;
+use crate::appearance::fill::Fill;
 use crate::cast::Actor;
-use crate::picture::colours::palette::Fill;
 use crate::play::Play;
 use protocol::format;
 use protocol::program::{Register, RegisterId};

@@ -3,12 +3,12 @@
 //!
 //! `web/player/draw/blame.js` and `wall.js` follow the same rules in other runs.
 
+use crate::appearance::callout::Callout;
 use crate::cast::Actor;
-use crate::picture::callout::Callout;
 use crate::picture::frames::outlines::{Outline, find_outlines};
 use crate::picture::frames::reason::RefusalReason;
 use crate::play::Play;
-use crate::run::verdict::{self, Reads};
+use crate::play::verdict::{self, Reads};
 use crate::{Picture, View};
 use protocol::ast::Quantifier;
 use protocol::program::{Claim, Condition, Expr, RegisterId};

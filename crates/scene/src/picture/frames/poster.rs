@@ -1,13 +1,13 @@
 //! Turns the scene of a cover into the moment that the cover shows: the most telling one of the run
 //! in which everybody who can act at the start does so. `web/player/cover.js` plays the same run.
 
+use crate::Picture;
+use crate::appearance::fill::Fill;
+use crate::appearance::flight::Flight;
 use crate::cast::Actor;
-use crate::picture::colours::palette::Fill;
-use crate::picture::flight::Flight;
 use crate::picture::frames::key_frames::{KeyFrame, list_flying};
 use crate::picture::frames::overlay::OverlayFinder;
 use crate::play::Play;
-use crate::{Picture, Scene};
 use simulation::timeline::{Click, ClickAction, Timeline, Until, play_run};
 use simulation::world::World;
 use std::collections::BTreeSet;
@@ -33,11 +33,7 @@ pub struct Poster {
 }
 
 /// Returns the poster of a scene, if its run has a moment with a few messages.
-pub fn find_poster(scene: &Scene) -> Option<Poster> {
-    if scene.parsed.exercise.is_some() {
-        return None;
-    }
-    let play = scene.play()?;
+pub(crate) fn find_poster(picture: &Picture, play: &Play) -> Option<Poster> {
     let run = play_cover_run(play)?;
     let events = &run.events[..run.events.len().min(EVENTS_MAX)];
 
@@ -49,7 +45,7 @@ pub fn find_poster(scene: &Scene) -> Option<Poster> {
             world.apply(play.rules(), event.step).ok()?;
         }
 
-        let poster = build_poster(&scene.picture, play, &world, moment[0].time_ms);
+        let poster = build_poster(picture, play, &world, moment[0].time_ms);
         let score = score(&poster.frame);
         if score > best_score {
             best = Some(poster);

@@ -7,10 +7,10 @@
 //! Finally, each message gets a weight, or is left out if it would distract from the arrivals.
 
 use crate::Picture;
+use crate::appearance::flight::{FlightStatus, Weight};
 use crate::cast::{Actor, RoleIndex};
-use crate::picture::flight::{FlightStatus, Weight};
+use crate::labels::message_label;
 use crate::picture::frames::beats::PlayedEvent;
-use crate::picture::labels::message_label;
 use crate::play::Play;
 use simulation::fault::Fault;
 use simulation::timeline::TRAVEL_MS;

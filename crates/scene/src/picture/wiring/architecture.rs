@@ -4,52 +4,69 @@
 //! messages, the services would change places in between. So both get the wires of both.
 
 use crate::ParsedScene;
-use crate::cast::{Actor, Cast, RoleIndex};
-use crate::picture::wiring::ActorPairs;
-use std::collections::{BTreeMap, BTreeSet};
+use crate::appearance::architecture::Architecture;
+use crate::cast::ActorPairs;
+use crate::cast::{Cast, RoleIndex};
+use std::collections::BTreeMap;
 
-/// The wires of a cast, and the direction in which its work flows.
+/// What the other scenes of a deck contribute to the arrangement of one scene.
 #[derive(Clone, Debug, Default)]
-pub struct Architecture {
-    /// The actors that a message or a channel joins.
-    pub wires: ActorPairs,
-    /// For each role that only acts once it has got a message: the role that has sent it.
-    pub producers: BTreeMap<RoleIndex, RoleIndex>,
+pub struct DeckWiring {
+    /// The actors that a channel or a message joins in any picture of its series.
+    pub series_wires: ActorPairs,
+    /// How the services of its cast are joined on all slides that have no protocol.
+    pub architecture: Architecture,
 }
 
-impl Architecture {
-    /// Describes the messages of a story, each with its sender first.
-    pub(crate) fn of_messages(messages: impl Iterator<Item = (Actor, Actor)>) -> Architecture {
-        let mut architecture = Architecture::default();
-        let mut active = BTreeSet::new();
-        for (from, to) in messages.filter(|(from, to)| from != to) {
-            architecture.wires.insert((from.min(to), from.max(to)));
-            active.insert(from.role);
-            if active.insert(to.role) {
-                architecture.producers.insert(to.role, from.role);
-            }
-        }
-        architecture
-    }
-}
+/// Returns the wiring of each of these scenes.
+pub(crate) fn share_wires(scenes: &[ParsedScene]) -> Vec<DeckWiring> {
+    let series_wires = list_series_wires(scenes);
 
-/// Gives all scenes without a protocol that have the same cast the same architecture.
-pub(crate) fn share_architectures(scenes: &mut [ParsedScene]) {
-    let has_no_protocol =
-        |scene: &&mut ParsedScene| scene.play.is_none() || scene.options.is_scripted;
     let mut by_cast: BTreeMap<_, Architecture> = BTreeMap::new();
-    for scene in scenes.iter_mut().filter(has_no_protocol) {
-        let shared = by_cast.entry(scene.cast.role_sizes().to_vec()).or_default();
-        let own = &scene.still.architecture;
-        let wires = &own.wires | &scene.still.series_wires;
+    for (scene, series_wires) in scenes.iter().zip(&series_wires) {
+        if scene.has_protocol() {
+            continue;
+        }
+        let own = scene.architecture().cloned().unwrap_or_default();
+        let shared = by_cast.entry(scene.cast.role_sizes()).or_default();
+        let wires = &own.wires | series_wires;
         shared.wires.extend(with_twins(scene, &wires));
-        for (consumer, producer) in &own.producers {
-            shared.producers.entry(*consumer).or_insert(*producer);
+        for (consumer, producer) in own.producers {
+            shared.producers.entry(consumer).or_insert(producer);
         }
     }
-    for scene in scenes.iter_mut().filter(has_no_protocol) {
-        scene.still.architecture = by_cast[scene.cast.role_sizes()].clone();
+
+    let mut wirings = Vec::new();
+    for (scene, series_wires) in scenes.iter().zip(series_wires) {
+        let architecture = if scene.has_protocol() {
+            Architecture::default()
+        } else {
+            by_cast[scene.cast.role_sizes()].clone()
+        };
+        wirings.push(DeckWiring {
+            series_wires,
+            architecture,
+        });
     }
+    wirings
+}
+
+/// Returns for each scene the wires of its whole series, so that all its pictures get the same
+/// columns.
+fn list_series_wires(scenes: &[ParsedScene]) -> Vec<ActorPairs> {
+    let mut by_series = vec![ActorPairs::new(); scenes.len()];
+    for (index, scene) in scenes.iter().enumerate() {
+        let wires = &mut by_series[scene.series_start(index)];
+        wires.extend(scene.appearance.channels.iter().flatten().copied());
+        for flight in scene.still().iter().flat_map(|still| &still.flights) {
+            wires.insert((flight.from.min(flight.to), flight.from.max(flight.to)));
+        }
+    }
+
+    let numbered = scenes.iter().enumerate();
+    numbered
+        .map(|(index, scene)| by_series[scene.series_start(index)].clone())
+        .collect()
 }
 
 /// Adds wires so that twins have the same ones to each single service: an idle worker could use the

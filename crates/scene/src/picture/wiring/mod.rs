@@ -5,19 +5,18 @@
 //! the wires that `architecture` has collected from other slides.
 
 pub mod architecture;
-pub(crate) mod channels;
 pub(crate) mod system;
 
 use crate::ParsedScene;
+use crate::cast::ActorPairs;
 use crate::cast::{Actor, Cast};
+use crate::channels;
+use crate::picture::wiring::architecture::{DeckWiring, share_wires};
 use crate::picture::wiring::system::System;
 use crate::play::Play;
 use protocol::program::RoleId;
 use simulation::world::World;
 use std::collections::BTreeSet;
-
-/// Pairs of actors, each in the order of the cast.
-pub type ActorPairs = BTreeSet<(Actor, Actor)>;
 
 /// The pairs of actors that a picture connects. No pair is both drawn and omitted.
 #[derive(Clone, Debug)]
@@ -33,7 +32,7 @@ impl Connections {
     pub(super) fn find(scene: &ParsedScene, play: Option<&Play>, seen: &ActorPairs) -> Connections {
         let cast = &scene.cast;
         let Some(play) = play else {
-            let chosen = scene.channels.clone().unwrap_or_default();
+            let chosen = scene.appearance.channels.clone().unwrap_or_default();
             return Connections {
                 drawn: chosen.clone(),
                 permanent: chosen,
@@ -56,7 +55,7 @@ impl Connections {
             used = architecture::with_twins(scene, &used);
         }
 
-        let drawn = scene.channels.clone().unwrap_or(used);
+        let drawn = scene.appearance.channels.clone().unwrap_or(used);
         permanent.extend(channels::chain_connections(cast, &drawn));
         Connections {
             omitted: seen - &drawn,
@@ -109,31 +108,42 @@ impl Connections {
 /// Returns whether the picture of a scene will be that of a [`System`], given the pairs that have
 /// exchanged messages in its runs. Colours depend on this, and are chosen before there is a picture
 /// to ask.
-pub(super) fn shows_system(scene: &ParsedScene, seen: &ActorPairs) -> bool {
-    forms_system(scene, |play| {
+pub(super) fn shows_system(scene: &ParsedScene, seen: &ActorPairs, deck: &DeckWiring) -> bool {
+    forms_system(scene, deck, |play| {
         Connections::find(scene, Some(play), seen).drawn
     })
 }
 
-/// Returns whether a scene is a `System` if every `send` statement of its protocol is used. The
-/// looks of roles depend on this, and are chosen before there are runs. The picture may decide
+/// Returns the scenes that are a `System` if every `send` statement of their protocol is used. The
+/// looks of roles depend on this, and are chosen before there are runs. A picture may decide
 /// otherwise, if no run reaches one of these statements.
-pub fn describes_system(scene: &ParsedScene) -> bool {
-    forms_system(scene, |play| {
-        let implied = channels::infer_channels_from_sends(play.program());
-        connect_roles(&scene.cast, play, implied.any)
-    })
+pub fn find_described_systems(scenes: &[ParsedScene]) -> Vec<&ParsedScene> {
+    let mut systems = Vec::new();
+    for (scene, deck) in scenes.iter().zip(share_wires(scenes)) {
+        let infer_wires = |play: &Play| {
+            let implied = channels::infer_channels_from_sends(play.program());
+            connect_roles(&scene.cast, play, implied.any)
+        };
+        if forms_system(scene, &deck, infer_wires) {
+            systems.push(scene);
+        }
+    }
+    systems
 }
 
 /// Returns whether a scene is a [`System`] with the author's wires, or else with inferred ones.
-fn forms_system(scene: &ParsedScene, infer_wires: impl FnOnce(&Play) -> ActorPairs) -> bool {
+fn forms_system(
+    scene: &ParsedScene,
+    deck: &DeckWiring,
+    infer_wires: impl FnOnce(&Play) -> ActorPairs,
+) -> bool {
     // Two roles never share a column, which spares most scenes the search for their wires.
     if !scene.options.is_scripted && scene.cast.n_roles() <= 2 {
         return false;
     }
-    let chosen = scene.channels.clone();
-    let wires = chosen.or_else(|| scene.play.as_ref().map(infer_wires));
-    System::find(scene, &wires.unwrap_or_default()).is_some()
+    let chosen = scene.appearance.channels.clone();
+    let wires = chosen.or_else(|| scene.play().map(infer_wires));
+    System::find(scene, &wires.unwrap_or_default(), deck).is_some()
 }
 
 /// Connects every actor of each sending role to every actor of its receiving role.

@@ -14,6 +14,7 @@
 //! keep the order of the cast, so that authors can choose it.
 
 use crate::cast::{Actor, Cast, RoleIndex};
+use crate::picture::wiring::architecture::DeckWiring;
 use crate::{ParsedScene, View};
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
@@ -34,26 +35,29 @@ pub struct System {
 
 impl System {
     /// Returns the system that a scene shows, if it shows one. `wires` has the lower actor first.
-    pub(crate) fn find(scene: &ParsedScene, wires: &BTreeSet<(Actor, Actor)>) -> Option<System> {
-        let has_diagram = scene.diagram.is_some() || scene.sequence_diagram.is_some();
-        if scene.view == View::Cards || has_diagram || scene.exercise.is_some() {
+    pub(crate) fn find(
+        scene: &ParsedScene,
+        wires: &BTreeSet<(Actor, Actor)>,
+        deck: &DeckWiring,
+    ) -> Option<System> {
+        let has_diagram = scene.diagram().is_some() || scene.sequence_diagram().is_some();
+        if scene.appearance.view == View::Cards || has_diagram || scene.exercise().is_some() {
             return None;
         }
 
-        let graph = RoleGraph::new(scene, wires);
+        let graph = RoleGraph::new(scene, wires, deck);
         let options = &scene.options;
         let needs_lanes = scene.cast.n_roles() == 1
             || !options.hidden_roles.is_empty()
             || !options.outlined_roles.is_empty();
         // If the wires of all slides do not fit together, this one still has its own arrangement.
-        let shared = RoleGraph::new(scene, &(wires | &scene.still.architecture.wires));
+        let shared = RoleGraph::new(scene, &(wires | &deck.architecture.wires), deck);
         let columns = shared.find_columns().or_else(|| graph.find_columns());
         let columns = columns.filter(|_| !needs_lanes);
 
         // The queues of a game need the height beside their actors.
         let may_share = scene
-            .play
-            .as_ref()
+            .play()
             .is_none_or(|play| graph.is_tree() && !play.drive().has_manual_delivery());
         let shares_columns = may_share && graph.needs_trunk() && columns.is_some();
         (options.is_scripted || shares_columns).then_some(System { columns })
@@ -79,17 +83,25 @@ struct Place {
 }
 
 impl<'a> RoleGraph<'a> {
-    fn new(scene: &'a ParsedScene, wires: &BTreeSet<(Actor, Actor)>) -> RoleGraph<'a> {
-        let mut wires = wires | &scene.still.series_wires;
+    fn new(
+        scene: &'a ParsedScene,
+        wires: &BTreeSet<(Actor, Actor)>,
+        deck: &'a DeckWiring,
+    ) -> RoleGraph<'a> {
+        let mut wires = wires | &deck.series_wires;
         wires.retain(|(one, other)| one.role != other.role);
-        let boxed = scene.cluster.iter().flat_map(|cluster| &cluster.roles);
+        let boxed = scene
+            .appearance
+            .cluster
+            .iter()
+            .flat_map(|cluster| &cluster.roles);
         RoleGraph {
             cast: &scene.cast,
             links: wires
                 .iter()
                 .map(|(one, other)| (one.role, other.role))
                 .collect(),
-            producers: &scene.still.architecture.producers,
+            producers: &deck.architecture.producers,
             boxed: boxed.copied().collect(),
         }
     }

@@ -3,8 +3,8 @@
 use crate::page::player::wire::json::json_array;
 use protocol::value::ActorId;
 use scene::Scene;
-use scene::picture::callout::Callout;
-use scene::picture::flight::Arrow;
+use scene::appearance::callout::Callout;
+use scene::appearance::flight::Arrow;
 use scene::play::Play;
 use serde::Serialize;
 

@@ -3,9 +3,9 @@
 use crate::page::player::wire::json::json_array;
 use protocol::format;
 use protocol::program::{MessageId, Program, RegisterId, Role, RoleId};
+use scene::appearance::fill::Fill;
 use scene::cast::RoleIndex;
 use scene::picture::colours::fill_candidate::register_id;
-use scene::picture::colours::palette::Fill;
 use scene::play::Play;
 use scene::{Scene, View};
 use serde::Serialize;

@@ -5,8 +5,11 @@
 //! the manual all read this table. Messages list the keys in its order.
 
 use crate::answer::{self, RawAnswer};
-use crate::diagram::keys::{RawBars, RawChart, RawGrid, RawRing};
-use crate::exercise::keys::RawExercise;
+pub(crate) mod diagram_keys;
+pub(crate) mod exercise_keys;
+
+use crate::schema::diagram_keys::{RawBars, RawChart, RawGrid, RawRing};
+use crate::schema::exercise_keys::RawExercise;
 use deck::Group;
 use diagnostic::Span;
 use story::RawBeat;

@@ -1,7 +1,7 @@
 //! A message between two actors of a picture, and whether it has arrived.
 
+use crate::appearance::fill::Fill;
 use crate::cast::Actor;
-use crate::picture::colours::palette::Fill;
 use protocol::program::MessageId;
 use simulation::world::{Envelope, EnvelopeId};
 

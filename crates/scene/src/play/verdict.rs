@@ -7,7 +7,7 @@
 //! words.
 
 use crate::play::Play;
-use crate::run::deciding_values::{ClaimExplanation, StateRead, explain_claim};
+use crate::play::deciding_values::{ClaimExplanation, StateRead, explain_claim};
 use protocol::claim::{ClaimKind, Never};
 use protocol::eval_expr::EvalContext;
 use protocol::format;

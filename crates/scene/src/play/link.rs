@@ -23,6 +23,9 @@ use simulation::settle::Drive;
 use simulation::timeline::{Click, ClickAction, RUN_MS_MAX};
 use simulation::world::World;
 
+/// The time between two moves of a reader, in milliseconds of the run.
+pub(crate) const MOVE_MS: u32 = 1_000;
+
 /// A run as decoded from the address of a page.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct RunLink {

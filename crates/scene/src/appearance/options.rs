@@ -1,8 +1,8 @@
 //! The choices about a picture that hold at every moment of its scene.
 
+use crate::appearance::callout::Callouts;
+use crate::appearance::flight::Arrow;
 use crate::cast::RoleIndex;
-use crate::picture::callout::Callouts;
-use crate::picture::flight::Arrow;
 use diagnostic::Span;
 use protocol::program::{MessageId, RegisterId, RoleId};
 use std::collections::{BTreeMap, BTreeSet};

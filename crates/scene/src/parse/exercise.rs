@@ -1,16 +1,17 @@
 //! Checks the table `exercise` against the scene and its protocol, and turns it into an
 //! [`Exercise`] without variants.
 
-use crate::ParsedScene;
 use crate::exercise::formula::{Compiler, Formula};
-use crate::exercise::keys::{RawExercise, RawReason};
+use crate::exercise::name_of_action;
 use crate::exercise::{Exercise, MessageFate, Problem, Question, Reason, TrickyCase};
+use crate::parse::playing::PlayingPicture;
 use crate::play::Play;
 use crate::schema::SceneKey;
+use crate::schema::exercise_keys::{RawExercise, RawReason};
 use diagnostic::reader::Reader;
 use diagnostic::{Span, suggest};
 use protocol::ablation;
-use protocol::program::{Expr, Guard, Program, RegisterId, RoleId, Rule};
+use protocol::program::{Expr, Guard, Program, RegisterId, RoleId};
 use protocol::value::Value;
 use std::ops::RangeInclusive;
 use std::sync::Arc;
@@ -23,7 +24,7 @@ const VARIANT_COUNTS: RangeInclusive<u32> = 2..=24;
 const STEPS_MAX: u32 = 100;
 
 /// Reports the keys that do not go with an exercise.
-pub(crate) fn report_conflicting_keys(filled_keys: &[Spanned<String>], reader: &Reader) {
+pub(super) fn report_conflicting_keys(filled_keys: &[Spanned<String>], reader: &Reader) {
     for filled in filled_keys {
         let Some(key) = SceneKey::from_name(&filled.value) else {
             continue;
@@ -38,12 +39,12 @@ pub(crate) fn report_conflicting_keys(filled_keys: &[Spanned<String>], reader: &
 }
 
 /// Resolves an exercise. Returns `None` after errors, which go to `reader`.
-pub(crate) fn resolve_exercise(
+pub(super) fn resolve_exercise(
     raw: &RawExercise,
-    scene: &ParsedScene,
+    scene: PlayingPicture<'_>,
     reader: &Reader,
 ) -> Option<Exercise> {
-    let play = scene.play.as_ref()?;
+    let play = scene.play;
     if play.drive().has_manual_delivery() {
         let message = "readers cannot deliver messages in an exercise";
         return reader
@@ -113,14 +114,6 @@ pub(crate) fn resolve_exercise(
     })
 }
 
-/// Returns the name of an action, unless it only chooses an initial value.
-pub fn name_of_action(rule: &Rule) -> Option<&str> {
-    if rule.register_chosen_at_start().is_some() {
-        return None;
-    }
-    rule.action_name()
-}
-
 /// Resolves a key that may be missing. The outer `None` stands for an error.
 #[allow(clippy::option_option, reason = "`?` takes off the outer one")]
 fn optional<R, T>(raw: &Option<R>, resolve: impl FnOnce(&R) -> Option<T>) -> Option<Option<T>> {
@@ -132,7 +125,7 @@ fn optional<R, T>(raw: &Option<R>, resolve: impl FnOnce(&R) -> Option<T>) -> Opt
 
 fn resolve_question(
     raw: &RawExercise,
-    scene: &ParsedScene,
+    scene: PlayingPicture<'_>,
     compiler: Compiler<'_>,
 ) -> Option<Question> {
     let reader = compiler.reader;
@@ -175,7 +168,7 @@ fn resolve_question(
 /// Reports the first key that conflicts with `occur`, and then returns `None`.
 fn check_keys_fit_occur(
     raw: &RawExercise,
-    scene: &ParsedScene,
+    scene: PlayingPicture<'_>,
     span: &Span,
     reader: &Reader,
 ) -> Option<()> {
@@ -187,7 +180,7 @@ fn check_keys_fit_occur(
         let message = "`occur` asks about all runs of the protocol";
         return reader.error(span, message, "remove `after`").into_none();
     }
-    if scene.shows_history() {
+    if scene.depiction.shows_history() {
         let message = "`occur` compares states, but this picture shows a run";
         let help = "remove the timelines or the diagram, or use `can` instead";
         return reader.error(span, message, help).into_none();
@@ -196,30 +189,33 @@ fn check_keys_fit_occur(
 }
 
 /// Whether a value is a register that the picture draws as cells or dots, which cannot be blank.
-fn is_shown_collection(Formula(value): &Formula, scene: &ParsedScene) -> bool {
-    let (Expr::RegisterOf(_, role, register), Some(play)) = (&value.body, &scene.play) else {
+fn is_shown_collection(Formula(value): &Formula, scene: PlayingPicture<'_>) -> bool {
+    let play = scene.play;
+    let Expr::RegisterOf(_, role, register) = &value.body else {
         return false;
     };
     let is_collection = play.cluster().actors_of_role(*role).any(|actor| {
         let value = &play.opening().world().actors[actor].registers[*register];
         matches!(value, Value::List(_) | Value::Set(_))
     });
-    if !is_collection || scene.sequence_diagram.is_some() {
+    if !is_collection || scene.depiction.sequence_diagram().is_some() {
         return false;
     }
 
     let role = &play.program().roles[*role];
-    let shown = scene.shown_register_names();
+    let shown = scene
+        .depiction
+        .shown_register_names(scene.cast, scene.appearance);
     shown.contains(&(&role.name, &role.registers[*register].name))
 }
 
 /// Returns the registers with these names, and those that the picture shows.
 fn resolve_compared_registers(
     names: &[Spanned<String>],
-    scene: &ParsedScene,
+    scene: PlayingPicture<'_>,
     reader: &Reader,
 ) -> Option<Vec<(RoleId, RegisterId)>> {
-    let program = scene.play.as_ref()?.program();
+    let program = scene.play.program();
     let registers = program.roles.iter().flat_map(|role| &role.registers);
     let known: Vec<&str> = registers.map(|register| register.name.as_str()).collect();
     let mut is_valid = true;
@@ -233,7 +229,9 @@ fn resolve_compared_registers(
         is_valid = false;
     }
 
-    let shown = scene.shown_register_names();
+    let shown = scene
+        .depiction
+        .shown_register_names(scene.cast, scene.appearance);
     let mut compared = Vec::new();
     for role_id in program.role_ids() {
         let role = &program.roles[role_id];

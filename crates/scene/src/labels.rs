@@ -1,8 +1,8 @@
 //! Turns the registers and messages of a run into the labels that a picture displays.
 
 use crate::cast::Actor;
+use crate::channels;
 use crate::display::placeholder_for;
-use crate::picture::wiring::channels;
 use crate::play::Play;
 use crate::{DisplayRegister, ValueForm};
 use deck::measure::bold_text_width;
