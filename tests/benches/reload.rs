@@ -1,7 +1,7 @@
 //! Measures how long it takes until a saved change appears in an open page of a watched deck,
 //! compared with the time that the same browser takes to load the page.
 //!
-//! `cargo bench --bench reload` prints both for a small deck, for ours and for a large one, in
+//! `cargo bench --features tools --bench reload` prints both for a small deck, for ours and for a large one, in
 //! Chromium. The page itself reports when it had loaded.
 
 use std::fs;

@@ -217,7 +217,7 @@ fn verify_protocol(program: Program) -> Diagnostics {
         &protocols,
         &[],
         &mut ResultCache::default(),
-        SearchMode::Run,
+        SearchMode::Run.into(),
         &mut |_| ControlFlow::Continue(()),
         &mut diagnostics,
     );

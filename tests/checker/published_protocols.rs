@@ -257,7 +257,7 @@ fn verify_and_report(program: Program) -> String {
         &protocols,
         &[],
         &mut ResultCache::default(),
-        SearchMode::Run,
+        SearchMode::Run.into(),
         &mut |_| ControlFlow::Continue(()),
         &mut diagnostics,
     );

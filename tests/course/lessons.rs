@@ -337,7 +337,7 @@ fn every_labelled_line_of_a_lesson_is_needed() {
                     &protocols,
                     &[],
                     &mut ResultCache::default(),
-                    SearchMode::Run,
+                    SearchMode::Run.into(),
                     &mut |_| ControlFlow::Continue(()),
                     &mut found,
                 );

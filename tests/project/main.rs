@@ -4,6 +4,7 @@
 //! As a program of their own, they also keep the counting allocator out of the other tests.
 
 #[cfg(unix)]
+mod cycles;
 mod docs;
 mod git_checkout;
 #[cfg(target_os = "linux")]

@@ -9,25 +9,6 @@ use support::files::list_folder;
 /// Otherwise the command and its tests would each compile whatever uses such a package.
 #[test]
 fn the_command_and_its_tests_use_the_same_features() {
-    let features = |arguments: &[&str]| -> BTreeSet<String> {
-        let tree = Command::new(env!("CARGO"))
-            .args(["tree", "--offline", "--locked", "--quiet"])
-            .args(["--prefix=none", "--format={p} [{f}]"])
-            .args(arguments)
-            .current_dir(root())
-            .output()
-            .expect("cargo starts");
-        assert!(
-            tree.status.success(),
-            "{}",
-            String::from_utf8_lossy(&tree.stderr)
-        );
-        let tree = String::from_utf8(tree.stdout).expect("it is text");
-        tree.lines()
-            .map(|line| line.trim_end_matches(" (*)").to_string())
-            .collect()
-    };
-
     let in_tests = features(&["--workspace", "--edges=normal,build,dev"]);
     let missing: Vec<String> = features(&["--edges=normal,build"])
         .difference(&in_tests)
@@ -37,6 +18,22 @@ fn the_command_and_its_tests_use_the_same_features() {
         missing.is_empty(),
         "tests turn on more features of these; add them to tests/Cargo.toml: {missing:#?}"
     );
+}
+
+#[test]
+fn only_the_feature_tools_compiles_the_driver_of_browsers() {
+    let plain = features(&["--edges=normal,build"]);
+    let with_tools = features(&["--edges=normal,build", "--features=tools"]);
+    let has_driver =
+        |packages: &BTreeSet<String>| packages.iter().any(|line| line.starts_with("fantoccini "));
+    assert!(!has_driver(&plain) && has_driver(&with_tools));
+
+    // Only the command uses these, so little else is compiled twice.
+    let may_differ = ["hyper ", "hyper-util ", "time ", "synod-test"];
+    for package in plain.difference(&with_tools) {
+        let is_known = may_differ.iter().any(|name| package.starts_with(name));
+        assert!(is_known, "`tools` turns on more features of {package}");
+    }
 }
 
 /// rustfmt leaves long comments and strings alone.
@@ -100,6 +97,26 @@ fn every_golden_message_belongs_to_a_test() {
     }
 }
 
+/// Lists the packages that `cargo tree` prints with these arguments, each with its features.
+fn features(arguments: &[&str]) -> BTreeSet<String> {
+    let tree = Command::new(env!("CARGO"))
+        .args(["tree", "--offline", "--locked", "--quiet"])
+        .args(["--prefix=none", "--format={p} [{f}]"])
+        .args(arguments)
+        .current_dir(root())
+        .output()
+        .expect("cargo starts");
+    assert!(
+        tree.status.success(),
+        "{}",
+        String::from_utf8_lossy(&tree.stderr)
+    );
+    let tree = String::from_utf8(tree.stdout).expect("it is text");
+    tree.lines()
+        .map(|line| line.trim_end_matches(" (*)").to_string())
+        .collect()
+}
+
 fn sources() -> Vec<(PathBuf, String)> {
     let files = files(&["src", "crates"], "rs");
     assert!(files.len() > 20, "the sources are somewhere else");
@@ -107,7 +124,7 @@ fn sources() -> Vec<(PathBuf, String)> {
 }
 
 /// The files in these folders and their subfolders that have this extension.
-fn files(folders: &[&str], extension: &str) -> Vec<(PathBuf, String)> {
+pub fn files(folders: &[&str], extension: &str) -> Vec<(PathBuf, String)> {
     let mut files = Vec::new();
     let mut folders: Vec<PathBuf> = folders.iter().map(|folder| root().join(folder)).collect();
     while let Some(folder) = folders.pop() {
@@ -125,6 +142,6 @@ fn files(folders: &[&str], extension: &str) -> Vec<(PathBuf, String)> {
     files
 }
 
-fn root() -> PathBuf {
+pub fn root() -> PathBuf {
     PathBuf::from(env!("SYNOD_ROOT"))
 }

@@ -374,7 +374,7 @@ fn assemble_scenes(
             &Protocols::new(),
             &parsed,
             &mut ResultCache::default(),
-            SearchMode::Run,
+            SearchMode::Run.into(),
             &mut |_| ControlFlow::Continue(()),
             &mut diagnostics,
         )

@@ -1,11 +1,16 @@
 //! The reasons for which a scene keeps the simulator.
 
-use crate::tree::{EVENTS_MAX, RUNS_MAX};
 use protocol::evaluate::RuntimeError;
 use scene::Scene;
 use simulation::fault::FaultSet;
 use simulation::timeline::LONG_RUN_MESSAGE;
 use std::fmt;
+
+/// The most runs of a baked scene, over all its seeds. That many add about 40 kB to a compressed
+/// page, which is what the simulator would.
+pub const RUNS_MAX: usize = 200;
+/// The most events in one of the reader's runs.
+pub const EVENTS_MAX: usize = 300;
 
 /// Why a scene cannot be baked. It prints as the end of the sentence "… because …".
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

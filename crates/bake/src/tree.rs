@@ -6,7 +6,7 @@
 
 use crate::clicks::{click_for, count_matching_beats};
 use crate::moments::choose_clicks;
-use crate::obstacle::Obstacle;
+use crate::obstacle::{EVENTS_MAX, Obstacle, RUNS_MAX};
 use crate::recording::{Recording, leave_story_at};
 use crate::signs::{Signs, end_of_beats};
 use protocol::value::ActorId;
@@ -14,12 +14,6 @@ use scene::Scene;
 use scene::play::Play;
 use scene::play::verdict::find_first_violation_or_goal;
 use simulation::timeline::{Click, ClickAction};
-
-/// The most runs of a baked scene, over all its seeds. That many add about 40 kB to a compressed
-/// page, which is what the simulator would.
-pub const RUNS_MAX: usize = 200;
-/// The most events in one of the reader's runs.
-pub const EVENTS_MAX: usize = 300;
 
 /// The runs of a scene. A parent comes before its children.
 #[derive(Debug)]

@@ -45,12 +45,14 @@ pub mod code;
 pub mod columns;
 pub mod formula;
 pub mod image;
+pub mod links;
 pub mod markdown;
 pub mod measure;
 pub mod settings;
 pub mod slides;
 pub mod title;
 pub mod value_names;
+mod whole_number;
 
 pub use crate::caption::sanitizer::ROLES;
 pub use crate::columns::Group;

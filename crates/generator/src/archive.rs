@@ -3,11 +3,12 @@
 use std::borrow::Cow;
 use std::collections::BTreeMap;
 use std::io::{Cursor, Read, Write};
-use time::UtcDateTime;
 use unicode_normalization::char::is_combining_mark;
 use zip::result::{ZipError, ZipResult};
 use zip::write::SimpleFileOptions;
-use zip::{CompressionMethod, DateTime, ZipArchive, ZipWriter};
+use zip::{CompressionMethod, ZipArchive, ZipWriter};
+
+pub use zip::DateTime;
 
 /// The name of the guide that explains how to open the deck.
 pub(crate) const GUIDE_FILE: &str = "HOW-TO-OPEN.txt";
@@ -20,9 +21,6 @@ pub type Files = BTreeMap<String, Vec<u8>>;
 const UNPACKED_MAX: u64 = 128 << 20;
 /// The maximum number of its files and folders.
 const ENTRIES_MAX: usize = 20_000;
-
-/// The first and the last date that the format can hold, in seconds since 1970.
-const DATE_RANGE: [i64; 2] = [315_532_800, 4_354_819_198];
 
 /// How long the name of a deck's folder may be: with an extension it must fit into 255 bytes, and
 /// with the names of pages and of a folder to unpack it in, into the 260 characters of a path on
@@ -87,14 +85,12 @@ fn file_options() -> SimpleFileOptions {
         .unix_permissions(0o644)
 }
 
-/// Returns an archive in which all files have another date, given in seconds since 1970 in UTC. The
-/// format knows only even seconds from 1980 to 2107, so the nearest of those is taken.
+/// Returns an archive in which all files have another date.
 ///
 /// # Errors
 ///
 /// If these bytes are no archive.
-pub fn set_date(archive: &[u8], unix_seconds: u64) -> ZipResult<Vec<u8>> {
-    let date = to_zip_date(unix_seconds);
+pub fn set_date(archive: &[u8], date: DateTime) -> ZipResult<Vec<u8>> {
     let mut archive = ZipArchive::new(Cursor::new(archive))?;
     let mut dated = ZipWriter::new(Cursor::new(Vec::new()));
     for index in 0..archive.len() {
@@ -103,19 +99,6 @@ pub fn set_date(archive: &[u8], unix_seconds: u64) -> ZipResult<Vec<u8>> {
         std::io::copy(&mut file, &mut dated)?;
     }
     Ok(dated.finish()?.into_inner())
-}
-
-fn to_zip_date(unix_seconds: u64) -> DateTime {
-    let [first, last] = DATE_RANGE;
-    let seconds = i64::try_from(unix_seconds)
-        .unwrap_or(last)
-        .clamp(first, last);
-    let time = UtcDateTime::from_unix_timestamp(seconds).expect("it is in the range");
-    let (year, month, day) = time.to_calendar_date();
-    let (hour, minute, second) = time.as_hms();
-    let year = u16::try_from(year).expect("it is in the range");
-    DateTime::from_date_and_time(year, month.into(), day, hour, minute, second)
-        .expect("it is in the range")
 }
 
 /// Returns the files in a ZIP archive, however it was made.

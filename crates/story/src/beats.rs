@@ -95,20 +95,25 @@ pub fn subdivide_generated_beats(
         let all = (moments.iter()).fold(String::new(), |all, it| join_sentences(&all, &it.1));
 
         // The first beat of a loop begins with words that belong to no event.
+        let opening = if beat.starts_loop {
+            words.text("repeats")
+        } else {
+            ""
+        };
+        // A sentence that merges several events cannot be divided.
+        let is_divisible = beat.summary.is_some() && beat.text == join_sentences(opening, &all);
         let mut text = beat.text.clone();
-        if let Some(opening) = beat
-            .text
-            .strip_suffix(&all)
-            .filter(|_| beat.summary.is_some())
-        {
+        let mut starts_loop = beat.starts_loop;
+        if is_divisible {
             let mut last_ms = None;
-            text = opening.trim().to_string();
+            text = opening.to_string();
             for (time_ms, said) in moments {
                 let is_new = Some(time_ms) == decisive || !fit_in_one_beat(&text, &said);
                 if let Some(last_ms) = last_ms.filter(|_| is_new && !said.is_empty()) {
                     ends.push((time_ms - 1).min(last_ms + PAUSE_MS_MAX));
                     beats.push(Beat {
                         text: std::mem::take(&mut text),
+                        starts_loop: std::mem::take(&mut starts_loop),
                         ..beat.clone()
                     });
                 }
@@ -119,6 +124,7 @@ pub fn subdivide_generated_beats(
         ends.push(story.schedule.beat_ends_ms[index]);
         beats.push(Beat {
             text,
+            starts_loop,
             ..beat.clone()
         });
     }

@@ -35,6 +35,8 @@ mod search;
 pub mod sentences;
 pub mod solve;
 
+pub use crate::parse::format_seconds;
+
 use crate::clicks::RawClick;
 use diagnostic::Span;
 use protocol::evaluate::Message;
@@ -106,6 +108,8 @@ pub struct Beat {
     pub until: Vec<Until>,
     /// The timing of its last steps, if it runs for a fixed duration.
     pub real_timing: Option<RealTiming>,
+    /// Whether the run repeats for ever from this beat on.
+    pub starts_loop: bool,
 }
 
 impl Beat {

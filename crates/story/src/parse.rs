@@ -1,7 +1,6 @@
 //! Parses the `do`, `until` and `look` of each beat, and resolves their names against the protocol.
 
 use crate::clicks::{self, ClickParser, RawClickAction};
-use crate::record::format_seconds;
 use crate::{Intervention, MessagePattern, RawBeat, Until};
 use diagnostic::reader::Reader;
 use diagnostic::{Span, suggest};
@@ -456,4 +455,10 @@ fn actors_named_in_claim(rules: Rules<'_>, claim: &Claim) -> Vec<ActorId> {
         }
     });
     actors
+}
+
+/// Formats a time as authors write it: `5 s`, `1.2 s`.
+pub fn format_seconds(ms: u32) -> String {
+    let number = format!("{}.{:03}", ms / 1000, ms % 1000);
+    format!("{} s", number.trim_end_matches('0').trim_end_matches('.'))
 }

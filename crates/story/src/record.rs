@@ -9,7 +9,7 @@
 //! in the order of independent events between two clicks or faults.
 
 use crate::clicks::parse_duration_ms;
-use crate::parse::{self, ParsedBeat};
+use crate::parse::{self, ParsedBeat, format_seconds};
 use crate::solve::{BeatToPlay, Solver};
 use crate::{RawBeat, format_message_arguments};
 use diagnostic::reader::Reader;
@@ -229,12 +229,6 @@ fn try_scripts_with_rounded_times<'a>(
         start = end;
     }
     Some((scripts, solver))
-}
-
-/// Formats a time as authors write it: `5 s`, `1.2 s`.
-pub fn format_seconds(ms: u32) -> String {
-    let number = format!("{}.{:03}", ms / 1000, ms % 1000);
-    format!("{} s", number.trim_end_matches('0').trim_end_matches('.'))
 }
 
 /// The ways in which an author can write an event.

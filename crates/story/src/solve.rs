@@ -112,6 +112,7 @@ pub fn find_run_for_story(
             look: parsed.look,
             until: deliveries.chain(parsed.until).collect(),
             real_timing: solver.real_timing.take(),
+            starts_loop: false,
         };
         beats.push((beat, solver.steps[before..].to_vec()));
     }

@@ -39,5 +39,6 @@ pub mod toml_patch;
 pub mod toml_reader;
 pub mod toml_syntax;
 mod toml_update;
+pub mod toml_value;
 pub mod translation;
 pub mod tsv;

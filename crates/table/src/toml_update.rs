@@ -3,7 +3,7 @@
 //! A form sends a whole table when one of its fields changes. Writing that anew would lose the
 //! comments in it, and turn `[scene.pay.registers]` into one long line.
 
-use crate::toml_patch::KeyValue;
+use crate::toml_value::KeyValue;
 use toml_edit::{Array, Item, Key, RawString, Value};
 
 type Entries = [(String, KeyValue)];

@@ -44,6 +44,7 @@ pub mod exercise;
 pub mod outside;
 mod protocols;
 mod scenes;
+mod search_id;
 pub mod session;
 mod violations;
 
@@ -79,6 +80,28 @@ impl SearchMode {
     pub const Later: SearchMode = SearchMode::CachedOnly;
 }
 
+/// How much a build may search. Each scene also has limits of its own.
+#[derive(Clone, Copy, Debug)]
+pub struct Budget {
+    /// Whether anything is searched.
+    pub mode: SearchMode,
+    /// The most states for a `search` line of a protocol. One that needs more is postponed.
+    pub protocol_states_max: usize,
+    /// The same for its random or timed runs.
+    pub protocol_runs_max: u32,
+}
+
+impl From<SearchMode> for Budget {
+    /// Returns the budget in which protocols get all that they ask for.
+    fn from(mode: SearchMode) -> Budget {
+        Budget {
+            mode,
+            protocol_states_max: usize::MAX,
+            protocol_runs_max: u32::MAX,
+        }
+    }
+}
+
 /// The results of all searches of a deck.
 #[derive(Debug, Default)]
 pub struct Verification {
@@ -96,7 +119,7 @@ pub fn verify(
     protocols: &Protocols,
     scenes: &[ParsedScene],
     cache: &mut ResultCache,
-    mode: SearchMode,
+    budget: Budget,
     on_event: &mut SearchCallback<'_>,
     diagnostics: &mut Diagnostics,
 ) -> Verification {
@@ -107,9 +130,10 @@ pub fn verify(
         cache,
         on_event,
         diagnostics,
+        budget,
         verdicts: Vec::new(),
         failed_protocols: BTreeSet::new(),
-        is_stopped: mode == SearchMode::CachedOnly,
+        is_stopped: budget.mode == SearchMode::CachedOnly,
         n_postponed: 0,
     };
 

@@ -1,6 +1,7 @@
 //! Runs the searches that the `search` lines of protocols declare.
 
 use crate::cache::cache_key;
+use crate::search_id::{SearchId, Subject};
 use crate::session::{
     BYTES_MAX, Origin, STATES_MAX, Session, default_resource_limits, describe_bounds,
 };
@@ -34,8 +35,7 @@ pub(super) struct SearchJob<'a> {
     program: &'a Program,
     pub search: &'a Search,
     cluster: Cluster,
-    /// A description of the search.
-    description: String,
+    id: SearchId<'a>,
     /// The cache key.
     key: String,
     /// The result, once the search has finished without a violation.
@@ -114,13 +114,13 @@ impl Session<'_, '_> {
                 continue;
             }
 
-            let searched = describe_search(program, search);
+            let description = describe_search(program, search);
             let mut job = SearchJob {
                 protocol_name,
                 program,
                 search,
                 cluster,
-                description: searched,
+                id: SearchId::new(Subject::Protocol(protocol_name), description),
                 key: String::new(),
                 result: None,
             };
@@ -136,13 +136,7 @@ impl Session<'_, '_> {
         if let Some(result) = &job.result {
             let result = result.clone();
             self.warn_if_inconclusive(job, &result);
-            self.record_verdict(
-                job.protocol_name,
-                &job.description,
-                &job.key,
-                result,
-                Origin::Cache,
-            );
+            self.record_verdict(&job.id, &job.key, result, Origin::Cache);
         }
     }
 
@@ -166,20 +160,21 @@ impl Session<'_, '_> {
         ));
     }
 
-    /// Runs a job unless it has a result. If `states_max` cuts it short of its own state limit, no
-    /// result is recorded, so that a later call can run it in full.
+    /// Runs a job unless it has a result. If `states_max` or the budget of the build cuts it short,
+    /// no result is recorded, so that a later call can run it in full.
     pub fn run_search_if_pending(&mut self, job: &mut SearchJob<'_>, states_max: usize) {
         let Some(spec) = self.spec_if_pending(job) else {
             return;
         };
 
         let Search { states, runs, .. } = *job.search;
+        let states_max = states_max.min(self.budget.protocol_states_max);
+        let runs_max = self.budget.protocol_runs_max;
         let own_states_max = states.map_or(STATES_MAX, |states| states as usize);
         // An explicit `states` limit is the author's decision: it gets more memory, and also
         // applies if the state space turns out to be infinite.
         let bytes = states.map_or(BYTES_MAX, |_| LARGE_SEARCH_BYTES_MAX);
         let endless = states.map_or(UNBOUNDED_STATES_MAX, |_| usize::MAX);
-        let name = format!("{}: {}", job.protocol_name, job.description);
 
         let finding = match runs {
             Runs::Every => {
@@ -188,7 +183,8 @@ impl Session<'_, '_> {
                     infinite_states_max: endless,
                     ..default_resource_limits(own_states_max.min(states_max))
                 };
-                let finding = self.run_checker(&name, &spec, SearchMethod::Exhaustive, pass_limits);
+                let finding =
+                    self.run_checker(&job.id, &spec, SearchMethod::Exhaustive, pass_limits);
                 let full_limits = ResourceLimits {
                     bytes_max: bytes,
                     ..default_resource_limits(own_states_max)
@@ -196,33 +192,30 @@ impl Session<'_, '_> {
                 self.check_liveness(job, &spec, full_limits, finding)
             }
             Runs::Orders(walks) => self.run_checker(
-                &name,
+                &job.id,
                 &spec,
-                SearchMethod::RandomWalks(walks),
+                SearchMethod::RandomWalks(walks.min(runs_max)),
                 default_resource_limits(STATES_MAX),
             ),
             Runs::Timed(runs) => self.run_checker(
-                &name,
+                &job.id,
                 &spec,
-                SearchMethod::TimedRuns(runs),
+                SearchMethod::TimedRuns(runs.min(runs_max)),
                 default_resource_limits(STATES_MAX),
             ),
         };
 
+        let is_finished = match runs {
+            Runs::Every => finding.complete || states_max >= own_states_max,
+            Runs::Orders(n_runs) | Runs::Timed(n_runs) => n_runs <= runs_max,
+        };
         if let Some(counterexample) = &finding.counterexample {
             // Only the exhaustive search is breadth-first, so only its run is known to be shortest.
             self.report_violation(job, &spec, counterexample, job.search.runs == Runs::Every);
-        } else if !self.is_stopped && (finding.complete || states_max >= own_states_max) {
+        } else if !self.is_stopped && is_finished {
             let result = SearchResult::from_finding(&finding, job.program);
             self.warn_if_inconclusive(job, &result);
-            self.record_verdict(
-                job.protocol_name,
-                &job.description,
-                &job.key,
-                result.clone(),
-                Origin::Search,
-            );
-            job.result = Some(result);
+            job.result = Some(self.record_verdict(&job.id, &job.key, result, Origin::Search));
         }
     }
 
@@ -258,7 +251,7 @@ impl Session<'_, '_> {
             ..spec.clone()
         };
 
-        let name = format!("{}: liveness", job.protocol_name);
+        let id = SearchId::new(job.id.subject, "liveness");
         let method = SearchMethod::Liveness {
             fair_losses: job.search.fair_losses,
         };
@@ -267,7 +260,7 @@ impl Session<'_, '_> {
             counterexample: broken,
             undecided,
             ..
-        } = self.run_checker(&name, &spec, method, limits);
+        } = self.run_checker(&id, &spec, method, limits);
         finding.counterexample = broken;
         finding.undecided.extend(undecided);
         finding
@@ -283,9 +276,8 @@ impl Session<'_, '_> {
             return;
         };
 
-        let name = format!("{}: {}", job.protocol_name, job.description);
         let finding = self.run_checker(
-            &name,
+            &job.id,
             &spec,
             SearchMethod::RandomWalks(PROBE_WALKS),
             default_resource_limits(STATES_MAX),
@@ -319,9 +311,9 @@ impl Session<'_, '_> {
         let may_be_shorter = !is_shortest && !matches!(job.search.runs, Runs::Timed(_));
         let shorter = may_be_shorter
             .then(|| {
-                let name = format!("{}: looking for a shorter run", job.protocol_name);
+                let id = SearchId::new(job.id.subject, "looking for a shorter run");
                 let finding = self.run_checker(
-                    &name,
+                    &id,
                     spec,
                     SearchMethod::Exhaustive,
                     default_resource_limits(SHORTENING_STATES_MAX),

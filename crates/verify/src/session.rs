@@ -1,6 +1,8 @@
 //! The state shared by all searches of a build: the cache, progress events and verdicts.
 
+use crate::Budget;
 use crate::cache::ResultCache;
+use crate::search_id::{SearchId, format_title};
 use checker::finding::Finding;
 use checker::result::SearchResult;
 use checker::spec::{ResourceLimits, SearchBounds, SearchMethod, SearchSpec};
@@ -26,6 +28,13 @@ pub struct Verdict {
     pub facts: SearchResult,
     /// Whether the result came from the cache.
     pub kept: bool,
+}
+
+impl Verdict {
+    /// Returns the name under which [`SearchEvent::Search`] has reported its progress.
+    pub fn title(&self) -> String {
+        format_title(&self.subject, &self.searched)
+    }
 }
 
 /// A progress event of the searches.
@@ -62,6 +71,7 @@ pub(super) struct Session<'a, 'n> {
     pub cache: &'a mut ResultCache,
     pub on_event: &'a mut SearchCallback<'n>,
     pub diagnostics: &'a mut Diagnostics,
+    pub budget: Budget,
     pub verdicts: Vec<Verdict>,
     /// The names of the protocols that have an error, and so are not searched any further.
     pub failed_protocols: BTreeSet<String>,
@@ -72,10 +82,10 @@ pub(super) struct Session<'a, 'n> {
 }
 
 impl Session<'_, '_> {
-    /// Runs the model checker, and reports its progress under `name`.
+    /// Runs the model checker, and reports its progress.
     pub fn run_checker(
         &mut self,
-        name: &str,
+        id: &SearchId<'_>,
         spec: &SearchSpec<'_>,
         method: SearchMethod,
         limits: ResourceLimits,
@@ -89,9 +99,10 @@ impl Session<'_, '_> {
             bytes_max: bytes,
             ..limits
         };
+        let title = id.title();
         checker::search(spec, method, limits, &mut |states, transitions| {
             let flow = (self.on_event)(SearchEvent::Search {
-                of: name,
+                of: &title,
                 states,
                 transitions,
             });
@@ -112,24 +123,24 @@ impl Session<'_, '_> {
         None
     }
 
-    /// Caches the result of a search, adds it to the verdicts and reports it to the callback.
+    /// Caches the result of a search, adds it to the verdicts, reports it, and returns it.
     pub fn record_verdict(
         &mut self,
-        subject: &str,
-        description: &str,
+        id: &SearchId<'_>,
         key: &str,
         result: SearchResult,
         origin: Origin,
-    ) {
+    ) -> SearchResult {
         self.cache.facts.insert(key.to_string(), result.clone());
         let verdict = Verdict {
-            subject: subject.to_string(),
-            searched: description.to_string(),
-            facts: result,
+            subject: id.subject.to_string(),
+            searched: id.description.clone(),
+            facts: result.clone(),
             kept: origin == Origin::Cache,
         };
         self.is_stopped |= (self.on_event)(SearchEvent::Verdict(&verdict)).is_break();
         self.verdicts.push(verdict);
+        result
     }
 }
 

@@ -6,11 +6,11 @@
 //! version.
 
 use crate::error::EditError;
+use crate::outline::HistoryStatus;
 use crate::transaction::{FileChange, SaveChanges, Transaction};
 use crate::validate::validate_reverted_deck;
 use deck::image::has_image_extension;
 use generator::site::Inputs;
-use serde::Serialize;
 use std::hash::{DefaultHasher, Hash, Hasher};
 use std::sync::Arc;
 
@@ -26,16 +26,6 @@ pub struct History {
     redo_stack: Vec<Arc<Entry>>,
     /// The group of the newest edit, while more edits can join it.
     open_group: Option<String>,
-}
-
-/// Describes the edits that undo and redo would affect next.
-#[derive(Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
-pub struct HistoryStatus {
-    /// The label of the edit that can be undone.
-    pub undo: Option<String>,
-    /// The label of the edit that can be redone.
-    pub redo: Option<String>,
 }
 
 struct Entry {

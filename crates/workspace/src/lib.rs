@@ -47,7 +47,7 @@ pub mod edit;
 pub mod error;
 pub mod exercise_choices;
 pub mod export;
-mod form_fit;
+mod form_control;
 pub mod history;
 pub mod ide;
 pub mod import;

@@ -3,7 +3,6 @@
 //! It is read from the table, so it also has hidden slides, and works while the deck has errors.
 
 use crate::deck_files::{SETTINGS_FILE, protocol_name};
-use crate::history::HistoryStatus;
 use crate::parsed::ParsedDeck;
 use crate::slice::{SCENES_FILE, decode_text_file};
 use crate::slide_tracker::SlideId;
@@ -36,6 +35,16 @@ pub struct Outline {
     pub flags: Vec<(&'static str, &'static str, bool)>,
     /// What undo and redo would do.
     pub history: HistoryStatus,
+}
+
+/// Describes the edits that undo and redo would affect next.
+#[derive(Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct HistoryStatus {
+    /// The label of the edit that can be undone.
+    pub undo: Option<String>,
+    /// The label of the edit that can be redone.
+    pub redo: Option<String>,
 }
 
 /// A row of the table of slides.

@@ -20,7 +20,7 @@ use crate::slide_tracker::SlideId;
 use crate::transaction::{FileChange, SaveChanges, Transaction};
 use crate::validate::validate_transaction;
 use crate::{Workspace, scene_form, slice};
-use table::toml_patch::KeyValue;
+use table::toml_value::KeyValue;
 
 /// What an envelope says besides its request, and the host's function for saving.
 struct Context<'a, 'w> {

@@ -3,7 +3,7 @@
 
 use crate::deck_files::{SETTINGS_FILE, protocol_name};
 use crate::exercise_choices::{ExerciseChoices, list_exercise_choices};
-use crate::form_fit::fit_control;
+use crate::form_control::{Control, fit_control};
 use crate::parsed::ParsedDeck;
 use crate::slice::{SCENES_FILE, decode_text_file};
 use deck::Group;
@@ -21,7 +21,8 @@ use scene::schema::{ProtocolUse, SceneKey, ValueType};
 use serde::Serialize;
 use simulation::fault::FAULTS;
 use std::collections::BTreeSet;
-use table::toml_patch::{KeyValue, read_value};
+use table::toml_patch::read_value;
+use table::toml_value::KeyValue;
 
 /// A key with its value, and the control that changes it.
 #[derive(Debug, Serialize)]
@@ -39,53 +40,6 @@ pub struct FormKey {
     /// Its value; `null` if it is not set.
     #[cfg_attr(test, ts(type = "unknown"))]
     pub value: KeyValue,
-}
-
-/// The ways to enter a value.
-#[derive(Clone, Debug, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
-#[serde(tag = "kind", rename_all = "snake_case")]
-#[allow(missing_docs, reason = "the names of the fields say it")]
-pub enum Control {
-    /// Any text. The example is shown while there is none, and the options while it is typed.
-    Text {
-        example: String,
-        options: Vec<String>,
-    },
-    /// A list of texts, one on each line.
-    Lines {
-        example: String,
-    },
-    Number,
-    /// A list of whole numbers.
-    Numbers,
-    Flag,
-    /// One of these texts.
-    Choice {
-        options: Vec<String>,
-    },
-    /// A list of any of these texts.
-    Toggles {
-        options: Vec<String>,
-    },
-    /// A table with these keys.
-    Fields {
-        fields: Vec<(String, Control)>,
-    },
-    /// A table whose keys the author chooses.
-    Entries {
-        example: String,
-        /// The control for a new entry.
-        value: Box<Control>,
-        /// The controls for those that are written, which may each have another form.
-        written: Vec<(String, Control)>,
-    },
-    /// A list of tables with these keys.
-    Items {
-        fields: Vec<(String, Control)>,
-    },
-    /// A value that is only shown, because no control could give it back as it is.
-    ReadOnly,
 }
 
 /// Lists the keys of a scene, what its sentences draw, and the keys of `deck.toml` about its roles

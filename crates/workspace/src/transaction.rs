@@ -18,7 +18,8 @@ use std::sync::Arc;
 use table::change::Change;
 use table::patch::apply_change;
 use table::schema::Schema;
-use table::toml_patch::{Edit, KeyValue, edit_to_set_key};
+use table::toml_patch::{Edit, edit_to_set_key};
+use table::toml_value::KeyValue;
 
 /// Changes to the files of a deck. Dropping it without [`Transaction::commit`] rolls them back.
 pub struct Transaction<'w> {
@@ -265,7 +266,7 @@ mod tests {
     use super::{FileChange, Transaction};
     use crate::error::EditError;
     use generator::site::Inputs;
-    use table::toml_patch::KeyValue;
+    use table::toml_value::KeyValue;
 
     const SETTINGS: &str = "\u{feff}title = 'A' # mine\r\n";
 

@@ -17,6 +17,7 @@ use generator::site::Inputs;
 use generator::site::read::files::translation_languages;
 use scene::Scene;
 use simulation::world::World;
+use verify::SearchMode;
 
 /// Parses the patched deck and checks it. `page` is the file name of the page being edited.
 ///
@@ -44,7 +45,7 @@ pub fn validate_transaction(
         }
         if let Some(scene) = &outcome.scene_to_search {
             errors = find_new_errors(transaction, |inputs| {
-                model_check_scene(inputs, scene).diagnostics
+                model_check_scene(inputs, scene, SearchMode::Run.into()).diagnostics
             });
         }
     }

@@ -10,9 +10,13 @@ use crate::cli::fs::{disk, files};
 use crate::cli::terminal::paths::ShownPath;
 use crate::cli::terminal::print::print_unless_quiet;
 use diagnostic::format_count_with_noun;
-use generator::archive;
+use generator::archive::{self, DateTime};
 use generator::site::{BuildOptions, DeckReader, Site};
 use std::path::PathBuf;
+use time::UtcDateTime;
+
+/// The first and the last date that an archive can hold, in seconds since 1970.
+const DATE_RANGE: [i64; 2] = [315_532_800, 4_354_819_198];
 
 pub fn zip_deck_or_course(
     options: &Options,
@@ -30,7 +34,7 @@ pub fn zip_deck_or_course(
     let file = file.unwrap_or_else(|| default_file(options, &folder, "zip"));
     let bytes = archive::pack_with_guide(&folder, &site.title, site.all_bytes())
         .and_then(|bytes| match date {
-            Some(seconds) => archive::set_date(&bytes, seconds),
+            Some(seconds) => archive::set_date(&bytes, to_zip_date(seconds)),
             None => Ok(bytes),
         })
         .map_err(|error| Failure::System(format!("cannot create the archive: {error}")))?;
@@ -55,6 +59,21 @@ fn read_source_date() -> Result<Option<u64>, Failure> {
             "`SOURCE_DATE_EPOCH` is `{value}`; set it to the seconds since 1970, or unset it"
         ))
     })
+}
+
+/// Converts seconds since 1970 in UTC. Archives know only even seconds from 1980 to 2107, so the
+/// nearest of those is taken.
+fn to_zip_date(unix_seconds: u64) -> DateTime {
+    let [first, last] = DATE_RANGE;
+    let seconds = i64::try_from(unix_seconds)
+        .unwrap_or(last)
+        .clamp(first, last);
+    let time = UtcDateTime::from_unix_timestamp(seconds).expect("it is in the range");
+    let (year, month, day) = time.to_calendar_date();
+    let (hour, minute, second) = time.as_hms();
+    let year = u16::try_from(year).expect("it is in the range");
+    DateTime::from_date_and_time(year, month.into(), day, hour, minute, second)
+        .expect("it is in the range")
 }
 
 fn build_deck(options: &Options, notes: bool) -> Result<Site, Failure> {

@@ -7,7 +7,7 @@ use crate::cli::terminal::paths::ShownPath;
 use deck::columns::uses::SlideSchema;
 use deck::image;
 use deck::image::raster_image;
-use deck::image::uses::list_image_names;
+use deck::slides::image_uses::list_image_names;
 use diagnostic::{Diagnostics, Source, suggest};
 use generator::site::TRANSLATIONS_DIR;
 use generator::site::is_slide_table;

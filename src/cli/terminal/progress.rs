@@ -121,17 +121,8 @@ impl<'a> ProgressLine<'a> {
     }
 
     fn print_verdict(&mut self, verdict: &Verdict) {
-        let Verdict {
-            subject,
-            searched,
-            kept,
-            ..
-        } = verdict;
-        // The key has to match the name under which the search reported its progress.
-        let elapsed = self
-            .search_durations
-            .get(&format!("{subject}: {searched}"))
-            .copied();
+        let Verdict { subject, kept, .. } = verdict;
+        let elapsed = self.search_durations.get(&verdict.title()).copied();
 
         match self.verdicts {
             VerdictFilter::All => {

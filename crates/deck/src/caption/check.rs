@@ -2,13 +2,14 @@
 
 use crate::caption::context::LinkTarget;
 use crate::caption::diagrams::warn_about_missing_fence;
+use crate::caption::formulas;
 use crate::caption::input::{Input, TextKind};
-use crate::caption::tags::HtmlTag;
-use crate::caption::{formulas, links};
+use crate::links;
 use crate::markdown;
 use crate::markdown::as_typed::{starts_with_amount, up_to_closing_parenthesis};
 use crate::markdown::foreign_markup;
 use crate::markdown::markers;
+use crate::markdown::tags::HtmlTag;
 use diagnostic::suggest;
 use pulldown_cmark::{Event, LinkType, Options, Parser, Tag, TagEnd};
 use std::ops::Range;

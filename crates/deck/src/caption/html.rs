@@ -6,9 +6,10 @@
 //! A block that is hidden at first gets `data-step`, the step at which it appears. Code whose
 //! highlighted lines change gets `data-from`, the step at which it still has its first ones.
 
+use crate::caption::sanitizer;
 use crate::caption::tree::{Kind, LoadedImage, Node, Tree};
-use crate::caption::{links, sanitizer};
 use crate::code::highlight::escape_html;
+use crate::links;
 use crate::measure::bold_text_width;
 
 /// Returns the name of the colour for a bold text that is a value.

@@ -2,12 +2,12 @@
 
 use crate::caption::builder::TreeBuilder;
 use crate::caption::input::{Input, TextKind};
-use crate::caption::links;
 use crate::caption::tree::{Kind, LoadedImage};
 use crate::code::highlight::escape_html;
 use crate::image::Image;
 use crate::image::options::{ImageOptions, Width};
 use crate::image::pdf_page::PageText;
+use crate::links;
 use std::ops::Range;
 
 /// The proportions of a photo that can be cropped to those of a screen without losing its subject.

@@ -16,12 +16,10 @@ mod formulas;
 mod html;
 pub mod images;
 mod input;
-pub mod links;
 mod parse;
 mod quotes;
 pub(crate) mod sanitizer;
 mod steps;
-pub(super) mod tags;
 pub mod tree;
 
 pub use crate::caption::context::{CaptionContext, CaptionRoles, LinkTarget};

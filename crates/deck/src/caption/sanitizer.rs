@@ -1,6 +1,6 @@
 //! Sanitizes the HTML of running text with an allow-list.
 
-use crate::caption::links;
+use crate::links;
 use ammonia::UrlRelative;
 use std::borrow::Cow;
 use std::collections::HashSet;

@@ -1,7 +1,7 @@
 //! Renders a line of pseudocode, which keeps its indentation and can have formulas and bold words.
 
 use crate::code::highlight::escape_html;
-use crate::markdown::markers::split_formula;
+use crate::formula::split_formula;
 
 /// The words that are bold at the start of a line.
 const LEADING_KEYWORDS: &str = "\

@@ -8,7 +8,7 @@ use crate::columns::names::{Meaning, meaning_of};
 use crate::columns::uses::{ColumnUse, SlideSchema, TEXT, TITLE};
 use crate::columns::{COLUMNS, CellType, SlideColumn};
 use crate::image::has_image_extension;
-use crate::slides::cells::parse_whole_number;
+use crate::whole_number::parse_whole_number;
 use diagnostic::Diagnostic;
 use diagnostic::reader::Reader;
 use table::header::bare_name;

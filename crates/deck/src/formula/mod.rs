@@ -184,6 +184,13 @@ fn normalize_latex_error_message(message: &str) -> String {
     first.to_lowercase() + rest
 }
 
+/// Splits what follows a dollar sign into a formula and the rest. As in Markdown, a formula has no
+/// space at either end, which tells it from two prices.
+pub(crate) fn split_formula(text: &str) -> Option<(&str, &str)> {
+    text.split_once('$')
+        .filter(|(latex, _)| !latex.is_empty() && latex.trim() == *latex)
+}
+
 #[cfg(test)]
 mod tests {
     use super::{BYTES_MAX, DEPTH_MAX, latex_to_mathml};

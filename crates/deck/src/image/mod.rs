@@ -7,7 +7,6 @@ pub(crate) mod options;
 pub mod pdf_page;
 pub mod raster_image;
 mod svg_image;
-pub mod uses;
 
 use crate::code::highlight::escape_html;
 use crate::image::svg_image::SvgError;

@@ -4,8 +4,8 @@
 //! show it as an image, in which nothing can be found or clicked, so a slide repeats the group
 //! above it.
 
-use crate::caption::links;
 use crate::code::highlight::escape_html;
+use crate::links;
 use svg::node::Attributes;
 use svg::node::element::tag::Type;
 use svg::parser::{Event, Parser};

@@ -1,6 +1,6 @@
 //! Finds what pasted HTML has only for the page that it came from, and what a slide cannot keep.
 
-use crate::caption::links;
+use crate::links;
 use crate::markdown::html_styles;
 use crate::markdown::html_tags::FoundTag;
 use crate::markdown::html_to_markdown::{Loss, Losses};

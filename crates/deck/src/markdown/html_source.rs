@@ -3,7 +3,6 @@
 //!
 //! This only decides what the author has meant. Where an element ends is up to the parser.
 
-use crate::caption::tags::HtmlTag;
 use crate::markdown::html_cleanup::is_link_within_site;
 use crate::markdown::html_hidden::{Concealment, Hiding};
 use crate::markdown::html_sheets::StyleSheets;
@@ -11,6 +10,7 @@ use crate::markdown::html_tags::{COMMENT, FoundTag, find_tags};
 use crate::markdown::html_to_markdown::Destination;
 use crate::markdown::html_tree::SOURCE_ATTRIBUTE;
 use crate::markdown::html_writer::{self, CONTAINERS, LITERAL_BRACKET, PARAGRAPHS};
+use crate::markdown::tags::HtmlTag;
 use crate::markdown::{br_tags_to_hard_breaks, br_tags_to_newlines};
 use std::borrow::Cow;
 

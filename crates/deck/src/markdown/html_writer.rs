@@ -3,10 +3,10 @@
 //! The texts of the tree are as they were typed, with their entities. Outside of blocks they are
 //! Markdown already. Inside, as in `<p>- 5 degrees</p>`, they are escaped.
 
-use crate::caption::tags::HtmlTag;
 use crate::markdown::filler::LETTER;
 use crate::markdown::html_tags::{FoundTag, decode_entities};
 use crate::markdown::html_tree::{HtmlNode, ROOT, collect_text};
+use crate::markdown::tags::HtmlTag;
 use crate::markdown::{html_styles, latex, names_mermaid, strip_list_marker};
 use pulldown_cmark::{Event, Parser, Tag};
 

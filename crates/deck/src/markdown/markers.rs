@@ -3,6 +3,7 @@
 //!
 //! Every replacement has the same length in bytes, so that errors point to the right place.
 
+use crate::formula::split_formula;
 use crate::markdown::filler::{LETTER, SPACE};
 use std::borrow::Cow;
 
@@ -189,13 +190,6 @@ pub(crate) fn convert_highlights(line: &str) -> Cow<'_, str> {
         }
     }
     output.into()
-}
-
-/// Splits what follows a dollar sign into a formula and the rest. As in Markdown, a formula has no
-/// space at either end, which tells it from two prices.
-pub(crate) fn split_formula(text: &str) -> Option<(&str, &str)> {
-    text.split_once('$')
-        .filter(|(latex, _)| !latex.is_empty() && latex.trim() == *latex)
 }
 
 /// Splits a text from the parser into words and markers.

@@ -32,8 +32,9 @@ mod latex;
 pub(crate) mod markers;
 mod pasted;
 pub(crate) mod punctuation;
+pub(super) mod tags;
 
-use crate::caption::links;
+use crate::links;
 use crate::markdown::code_blocks::CodeFenceTracker;
 use crate::markdown::delimiters::{DelimiterScanner, find_delimiter_run};
 use crate::markdown::filler::{LETTER_THEN_SPACE, SPACE};

@@ -29,6 +29,7 @@
 
 mod cards;
 pub(crate) mod cells;
+pub mod image_uses;
 mod page_names;
 mod raw;
 mod row_order;
@@ -39,7 +40,7 @@ pub use raw::{RawSlide, list_raw_slides};
 
 use crate::caption::{self, Caption, CaptionContext, LinkTarget, Reveal};
 use crate::columns::{SlideColumn, TextFormat};
-use crate::image::{pdf_page, uses};
+use crate::image::pdf_page;
 use crate::slides::cells::{RowCells, quote_cell_text};
 use crate::slides::page_names::PageNames;
 use crate::slides::row_order::{NumberedRow, number_and_sort_rows};
@@ -205,7 +206,7 @@ pub fn parse_slides(
     let outline = Outline::new(table, scenes, naming, diagnostics);
 
     // Rendering embeds the images in the texts, so their total size has to be checked first.
-    if let Some(error) = uses::find_size_error(outline.block_texts(), captions.files) {
+    if let Some(error) = image_uses::find_size_error(outline.block_texts(), captions.files) {
         diagnostics.push(error);
         return Slides::default();
     }

@@ -1,9 +1,8 @@
 //! Gives each row of the table a unique number, and puts the rows in the order of the slides.
 
 use crate::columns::{CellType, SlideColumn};
-use crate::slides::cells::{
-    NUMBER_COLUMNS, RowCells, STATE_MAX, parse_whole_number, quote_cell_text,
-};
+use crate::slides::cells::{NUMBER_COLUMNS, RowCells, quote_cell_text};
+use crate::whole_number::{STATE_MAX, parse_whole_number};
 use diagnostic::{Diagnostic, Diagnostics, is_diagnostic_limit_reached};
 use std::collections::BTreeSet;
 use table::toml_reader::Spanned;

@@ -3,9 +3,9 @@
 use crate::site::inputs::{Inputs, Progress, ProgressCallback};
 use crate::site::parse::ParsedContent;
 use diagnostic::{Diagnostic, Diagnostics, Source, has_errors};
-use verify::Verification;
 use verify::cache::ResultCache;
 use verify::session::SearchEvent;
+use verify::{Budget, Verification};
 
 /// The results of all searches of a deck.
 pub(super) struct CheckResults {
@@ -18,6 +18,7 @@ pub(super) struct CheckResults {
 pub(super) fn check_claims(
     inputs: &Inputs,
     parsed: &ParsedContent,
+    budget: Budget,
     on_progress: &mut ProgressCallback<'_>,
     diagnostics: &mut Diagnostics,
 ) -> CheckResults {
@@ -29,7 +30,7 @@ pub(super) fn check_claims(
             &parsed.protocols,
             &parsed.scenes,
             &mut cache,
-            inputs.searches,
+            budget,
             &mut |event: SearchEvent<'_>| on_progress(Progress::Searches(event)),
             diagnostics,
         )

@@ -12,12 +12,13 @@ use draw::style::look::RoleLooks;
 use scene::Scene;
 use scene::assemble::{Assembler, ChosenColours};
 use scene::run::Run;
+use scene::run::search_results::SceneSearchResults;
 use std::ops::ControlFlow;
 use std::sync::Arc;
 use table::translation::Translation;
 use verify::cache::ResultCache;
 use verify::session::Verdict;
-use verify::{coverage, outside};
+use verify::{Budget, coverage, outside};
 use words::Words;
 
 /// A parsed deck with the results of its searches.
@@ -33,6 +34,8 @@ pub struct Content {
     pub scenes: Vec<Scene>,
     /// The results of searches.
     pub verdicts: Vec<Verdict>,
+    /// Those that belong to each scene, in the order of the scenes. Empty after an earlier error.
+    pub scene_results: Vec<SceneSearchResults>,
     /// The number of searches that were postponed.
     pub n_postponed: usize,
     /// The search results to save for the next build.
@@ -68,6 +71,7 @@ fn run_scenes(
         words: parsed.words,
         scenes,
         verdicts: checked.verification.verdicts,
+        scene_results: checked.verification.findings,
         n_postponed: checked.verification.n_postponed,
         search_cache: checked.cache,
     }
@@ -83,6 +87,25 @@ impl Content {
         on_progress: &mut ProgressCallback<'_>,
         diagnostics: &mut Diagnostics,
     ) -> Content {
+        let budget = reader.inputs().searches.into();
+        Content::load_within(
+            reader,
+            translation,
+            template_files,
+            budget,
+            on_progress,
+            diagnostics,
+        )
+    }
+
+    fn load_within(
+        reader: &DeckReader<'_>,
+        translation: Option<&Translation>,
+        template_files: &TemplateFiles,
+        budget: Budget,
+        on_progress: &mut ProgressCallback<'_>,
+        diagnostics: &mut Diagnostics,
+    ) -> Content {
         // Read the settings and the table, whichever format that has.
         let inputs = reader.inputs();
         let sources = reader.read(translation, template_files, diagnostics);
@@ -91,7 +114,7 @@ impl Content {
         let parsed = DeckParser::new(sources).parse(diagnostics);
 
         // Check every claim with the model checker, unless its result is cached.
-        let checked = check_claims(inputs, &parsed, on_progress, diagnostics);
+        let checked = check_claims(inputs, &parsed, budget, on_progress, diagnostics);
 
         // Run each scene, with what the searches have found.
         run_scenes(parsed, checked, inputs.extras, diagnostics)
@@ -105,9 +128,19 @@ pub fn load_content(
     on_progress: &mut ProgressCallback<'_>,
     diagnostics: &mut Diagnostics,
 ) -> Content {
+    load_content_within(inputs, inputs.searches.into(), on_progress, diagnostics)
+}
+
+/// Like [`load_content`], but searches only as much as `budget` allows.
+pub fn load_content_within(
+    inputs: &Inputs,
+    budget: Budget,
+    on_progress: &mut ProgressCallback<'_>,
+    diagnostics: &mut Diagnostics,
+) -> Content {
     let files = merge_with_built_in_templates(&inputs.templates, diagnostics);
     let reader = DeckReader::new(inputs);
-    Content::load(&reader, None, &files, on_progress, diagnostics)
+    Content::load_within(&reader, None, &files, budget, on_progress, diagnostics)
 }
 
 /// Parses and checks a deck in one language, and returns it with its templates. Returns `None` if

@@ -40,7 +40,7 @@ pub mod screen;
 mod slideshow;
 pub mod translations;
 
-pub use content::load_content;
+pub use content::{load_content, load_content_within};
 pub use inputs::{
     BuildOptions, Folder, Inputs, Progress, ProgressCallback, SLIDE_TABLES, TABLE_PATH_ENTRY,
     TRANSLATIONS_DIR, TRANSLATIONS_PATH_ENTRY, is_slide_table,

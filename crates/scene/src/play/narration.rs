@@ -77,6 +77,7 @@ impl Play {
         let loop_steps = self.replay_found_moves(&mut world, in_loop)?;
         let mut loop_beats = self.narrate_steps(&world_before_loop, &loop_steps)?;
         if let Some((beat, _)) = loop_beats.first_mut() {
+            beat.starts_loop = true;
             let repeats = self.words.text("repeats");
             for text in std::iter::once(&mut beat.text).chain(&mut beat.summary) {
                 *text = format!("{repeats} {text}").trim().to_string();
@@ -98,16 +99,10 @@ impl Play {
         Ok(())
     }
 
-    /// Counts the events before the beat that says that it repeats. That beat is found by its text,
-    /// because the earlier ones may have been divided.
+    /// Counts the events before the beat that starts the loop, or all if there is none.
     fn count_events_before_loop(&self) -> usize {
-        let repeats = self.words.text("repeats");
-        let n_beats = self
-            .story
-            .beats
-            .iter()
-            .take_while(|beat| beat.say.is_some() || !beat.text.starts_with(repeats))
-            .count();
+        let beats = self.story.beats.iter();
+        let n_beats = beats.take_while(|beat| !beat.starts_loop).count();
         (0..n_beats)
             .map(|index| self.story.events_of_beat(index).len())
             .sum()

@@ -12,7 +12,8 @@ use scene::run::Run;
 use scene::run::conclusion::find_conclusion;
 use simulation::story_timing::will_be_lost_on_arrival;
 use simulation::world::{Envelope, World};
-use story::record::{BeatScript, format_seconds, phrase_for_event};
+use story::format_seconds;
+use story::record::{BeatScript, phrase_for_event};
 use story::sentences::describe_event;
 
 /// Lists the variants of an exercise: the state of each, and its answers with their reasons.

@@ -11,6 +11,7 @@ use crate::exercise::random_state::{RandomState, pick};
 use crate::exercise::select::Traits;
 use crate::exercise::solve::{ProvenAnswer, Solver};
 use crate::scenes::faults_of_scene;
+use crate::search_id::{SearchId, Subject};
 use crate::session::{Origin, Session};
 use checker::result::{SearchResult, SolvedState};
 use diagnostic::{Diagnostic, Diagnostics, format_count_with_noun};
@@ -132,10 +133,9 @@ impl Session<'_, '_> {
             None if self.is_stopped => return self.postpone(),
             None => (self.search_for_variants(scene, exercise)?, Origin::Search),
         };
-        let subject = format!("{} ({})", scene.name, play.protocol());
         let description = format!("the answers to {} variants", result.variants.len());
-        self.record_verdict(&subject, &description, &key, result.clone(), origin);
-        Some(result)
+        let id = SearchId::new(Subject::Scene(&scene.name, play), description);
+        Some(self.record_verdict(&id, &key, result, origin))
     }
 
     /// Generates the variants for a build. Returns `None` after reporting an error.

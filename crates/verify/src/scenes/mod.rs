@@ -32,6 +32,7 @@ use crate::cache::cache_key;
 use crate::costs;
 use crate::scenes::problem::without_claims_that_may_mask;
 use crate::scenes::search::SceneSearch;
+use crate::search_id::{SearchId, Subject};
 use crate::session::{Origin, Session, describe_bounds};
 use checker::result::SearchResult;
 use checker::spec::{SearchBounds, SearchSpec};
@@ -46,22 +47,6 @@ use std::collections::BTreeSet;
 #[derive(Clone, Copy)]
 struct SceneProblem<'a> {
     play: &'a Play,
-}
-
-/// Identifies a search, both for the author and in the cache.
-struct SearchId {
-    /// The scene and its protocol, such as `prepare (paxos)`.
-    subject: String,
-    /// The question, such as `what readers can do`.
-    description: String,
-    cache_key: String,
-}
-
-impl SearchId {
-    /// Returns the name under which the progress of the search is reported.
-    fn title(&self) -> String {
-        format!("{}: {}", self.subject, self.description)
-    }
 }
 
 impl Session<'_, '_> {
@@ -120,15 +105,13 @@ impl Session<'_, '_> {
         }
 
         let problem = SceneProblem { play };
-        let id = SearchId {
-            subject: format!("{name} ({})", play.protocol()),
-            description: format!("what readers can do{}", describe_bounds(problem.bounds())),
-            cache_key: problem.cache_key(),
-        };
-        if let Some(result) = self.cached_result(&id.cache_key)
+        let description = format!("what readers can do{}", describe_bounds(problem.bounds()));
+        let id = SearchId::new(Subject::Scene(name, play), description);
+        let key = problem.cache_key();
+        if let Some(result) = self.cached_result(&key)
             && problem.is_solved_by(&result)
         {
-            return Some(self.record(&id, result, Origin::Cache));
+            return Some(self.record_verdict(&id, &key, result, Origin::Cache));
         }
 
         // If a protocol violates a claim, so do its scenes, and that has already been reported.
@@ -138,8 +121,8 @@ impl Session<'_, '_> {
             return self.postpone();
         }
 
-        let result = SceneSearch::new(self, &id.title(), play).run()?;
-        self.finish_search(&id, result)
+        let result = SceneSearch::new(self, &id, play).run()?;
+        self.finish_search(&id, &key, result)
     }
 
     /// Searches all runs of a scene for a counterexample to a claim on which a quiz answer depends.
@@ -158,40 +141,32 @@ impl Session<'_, '_> {
         };
 
         let claim_name = &play.program().claims[claim].name;
-        let id = SearchId {
-            subject: format!("{name} ({})", play.protocol()),
-            description: format!("whether `{claim_name}` always holds"),
-            // The tag is part of the stored key, so changing it makes decks repeat these searches.
-            cache_key: cache_key(&("answer", &spec, play.search().budget().states)),
-        };
-        if let Some(result) = self.cached_result(&id.cache_key) {
-            return Some(self.record(&id, result, Origin::Cache));
+        let description = format!("whether `{claim_name}` always holds");
+        let id = SearchId::new(Subject::Scene(name, play), description);
+        // The tag is part of the stored key, so changing it makes decks repeat these searches.
+        let key = cache_key(&("answer", &spec, play.search().budget().states));
+        if let Some(result) = self.cached_result(&key) {
+            return Some(self.record_verdict(&id, &key, result, Origin::Cache));
         }
         if self.is_stopped {
             return self.postpone();
         }
 
-        let finding = SceneSearch::new(self, &id.title(), play).search_with_large_budget(&spec);
-        self.finish_search(&id, SearchResult::from_finding(&finding, &program))
+        let finding = SceneSearch::new(self, &id, play).search_with_large_budget(&spec);
+        self.finish_search(&id, &key, SearchResult::from_finding(&finding, &program))
     }
 
     /// Records the result of a search, unless it is partial because the search was cancelled.
-    fn finish_search(&mut self, id: &SearchId, result: SearchResult) -> Option<SearchResult> {
+    fn finish_search(
+        &mut self,
+        id: &SearchId<'_>,
+        key: &str,
+        result: SearchResult,
+    ) -> Option<SearchResult> {
         if self.is_stopped {
             return self.postpone();
         }
-        Some(self.record(id, result, Origin::Search))
-    }
-
-    /// Adds a result to the cache and to the verdicts of this build, and returns it.
-    fn record(&mut self, id: &SearchId, result: SearchResult, origin: Origin) -> SearchResult {
-        let SearchId {
-            subject,
-            description,
-            cache_key,
-        } = id;
-        self.record_verdict(subject, description, cache_key, result.clone(), origin);
-        result
+        Some(self.record_verdict(id, key, result, Origin::Search))
     }
 }
 

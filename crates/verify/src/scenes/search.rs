@@ -6,6 +6,7 @@
 //! budget is for slides that cannot do without the answer, such as one that shows a rare run.
 
 use crate::scenes::SceneProblem;
+use crate::search_id::SearchId;
 use crate::session::{STATES_MAX, Session, default_resource_limits};
 use crate::{counterexample_scene, violations};
 use checker::counterexample::reproduces_violation;
@@ -32,16 +33,19 @@ const SCENE_TIMED_RUNS: u32 = 2_000;
 /// The search of one scene, which may call the model checker several times.
 pub(super) struct SceneSearch<'a, 'build, 'callback> {
     session: &'a mut Session<'build, 'callback>,
-    /// The name under which its progress is reported.
-    name: &'a str,
+    id: &'a SearchId<'a>,
     problem: SceneProblem<'a>,
 }
 
 impl<'a, 'build, 'callback> SceneSearch<'a, 'build, 'callback> {
-    pub fn new(session: &'a mut Session<'build, 'callback>, name: &'a str, play: &'a Play) -> Self {
+    pub fn new(
+        session: &'a mut Session<'build, 'callback>,
+        id: &'a SearchId<'a>,
+        play: &'a Play,
+    ) -> Self {
         SceneSearch {
             session,
-            name,
+            id,
             problem: SceneProblem { play },
         }
     }
@@ -191,7 +195,7 @@ impl<'a, 'build, 'callback> SceneSearch<'a, 'build, 'callback> {
     fn find_violation_without_extras(&mut self, program: &Program) -> Option<Finding> {
         let plain = self.problem.play.without_optional_rules()?;
         let finding =
-            SceneSearch::new(self.session, self.name, &plain).search_with_best_method(program);
+            SceneSearch::new(self.session, self.id, &plain).search_with_best_method(program);
         let broken = finding.counterexample.as_ref()?;
         let spec = self.problem.spec(program);
         reproduces_violation(&spec, &broken.violation, &broken.moves).then_some(finding)
@@ -344,9 +348,11 @@ impl<'a, 'build, 'callback> SceneSearch<'a, 'build, 'callback> {
         }
 
         let states = format_thousands(limits.states_max as u64);
-        let name = format!("{} (unbounded; stops at {states} states)", self.name);
+        let description = &self.id.description;
+        let description = format!("{description} (unbounded; stops at {states} states)");
+        let id = SearchId::new(self.id.subject, description);
         self.session
-            .run_checker(&name, spec, SearchMethod::Exhaustive, limits)
+            .run_checker(&id, spec, SearchMethod::Exhaustive, limits)
     }
 
     fn run_checker(
@@ -355,7 +361,7 @@ impl<'a, 'build, 'callback> SceneSearch<'a, 'build, 'callback> {
         method: SearchMethod,
         limits: ResourceLimits,
     ) -> Finding {
-        self.session.run_checker(self.name, spec, method, limits)
+        self.session.run_checker(self.id, spec, method, limits)
     }
 }
 

@@ -20,7 +20,7 @@ use scene::algorithm::list_rules;
 use scene::schema::SceneKey;
 use serde::Deserialize;
 use table::change::Change;
-use table::toml_patch::KeyValue;
+use table::toml_value::KeyValue;
 
 /// A small protocol from which authors begin their own.
 struct StarterProtocol {

@@ -11,7 +11,8 @@ use crate::transaction::Transaction;
 use deck::columns::SlideColumn;
 use serde::Deserialize;
 use table::change::Change;
-use table::toml_patch::{KeyValue, find_toml_strings};
+use table::toml_patch::find_toml_strings;
+use table::toml_value::KeyValue;
 
 /// A request to change a cell of the slide that the envelope names.
 #[derive(Debug, Deserialize)]

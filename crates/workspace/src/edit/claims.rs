@@ -17,7 +17,8 @@ use scene::schema::SceneKey;
 use serde::Deserialize;
 use simulation::world::World;
 use std::collections::BTreeSet;
-use table::toml_patch::{KeyValue, find_toml_strings};
+use table::toml_patch::find_toml_strings;
+use table::toml_value::KeyValue;
 use verify::authoring::record;
 use words::capitalize_sentences;
 

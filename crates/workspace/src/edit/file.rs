@@ -12,7 +12,8 @@ use crate::slice::{SCENES_FILE, decode_text_file};
 use crate::transaction::Transaction;
 use scene::schema::SceneKey;
 use serde::Deserialize;
-use table::toml_patch::{KeyValue, minimal_edit, read_value};
+use table::toml_patch::{minimal_edit, read_value};
+use table::toml_value::KeyValue;
 
 /// A request to change a text file, such as a protocol.
 #[derive(Debug, Deserialize)]

@@ -10,7 +10,8 @@ use diagnostic::Source;
 use serde::Deserialize;
 use serde_json::json;
 use std::sync::Arc;
-use table::toml_patch::{KeyValue, find_toml_strings, read_value};
+use table::toml_patch::{find_toml_strings, read_value};
+use table::toml_value::KeyValue;
 
 /// A request to set or remove several keys together.
 #[derive(Debug, Deserialize)]

@@ -14,7 +14,7 @@ use protocol::program::Program;
 use scene::schema::SceneKey;
 use serde::Deserialize;
 use table::change::Change;
-use table::toml_patch::KeyValue;
+use table::toml_value::KeyValue;
 
 /// A request to leave a line out. A slide that tells a story of its own is copied first.
 #[derive(Debug, Deserialize)]

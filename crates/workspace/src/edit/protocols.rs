@@ -13,7 +13,7 @@ use deck::columns::SlideColumn;
 use scene::schema::SceneKey;
 use serde::Deserialize;
 use table::change::Change;
-use table::toml_patch::KeyValue;
+use table::toml_value::KeyValue;
 
 /// The maximum number of characters in the name of a protocol.
 const NAME_LENGTH_MAX: usize = 60;

@@ -10,7 +10,7 @@ use crate::transaction::Transaction;
 use deck::columns::SlideColumn;
 use scene::schema::SceneKey;
 use serde::Deserialize;
-use table::toml_patch::KeyValue;
+use table::toml_value::KeyValue;
 use verify::authoring::record::run_from_url_or_opening;
 
 /// A request to set the question that readers answer before they see a run.

@@ -16,8 +16,9 @@ use std::ops::Range;
 use std::str::FromStr;
 use std::sync::Arc;
 use table::toml_patch::{
-    KeyValue, KeyedString, TableCopy, edit_to_append_table_copy, find_toml_strings, read_value,
+    KeyedString, TableCopy, edit_to_append_table_copy, find_toml_strings, read_value,
 };
+use table::toml_value::KeyValue;
 
 /// Appends a copy of the scene `name` in `source` to `scenes.toml`, without the `omitted` keys.
 /// Returns the name of the copy.

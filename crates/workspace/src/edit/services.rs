@@ -13,9 +13,10 @@ use diagnostic::Source;
 use scene::ParsedScene;
 use std::sync::Arc;
 use table::toml_patch::{
-    Edit, KeyValue, KeyedString, find_toml_keys, find_toml_strings, format_key,
-    quote_in_original_style, read_value,
+    Edit, KeyedString, find_toml_keys, find_toml_strings, format_key, quote_in_original_style,
+    read_value,
 };
+use table::toml_value::KeyValue;
 
 /// The keys of a scene or a sentence whose tables have actors as their keys.
 const TABLES_BY_ACTOR: [&str; 6] = ["callouts", "cast", "fill", "names", "registers", "says"];

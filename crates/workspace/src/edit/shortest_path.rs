@@ -3,7 +3,7 @@
 //! The search is that of a scene with `find`. It runs on a patched deck, which is rolled back.
 
 use crate::edit::claims::{ConditionPurpose, append_claim};
-use crate::edit::model_check::{cut_own_searches_short, model_check_scene};
+use crate::edit::model_check::{SCENE_ONLY, model_check_scene};
 use crate::edit::suggest::{Condition, generate_conditions};
 use crate::error::EditError;
 use crate::parsed::ParsedDeck;
@@ -18,7 +18,7 @@ use simulation::timeline::Event;
 use simulation::world::{Step, World};
 use story::record::phrase_for_event;
 use story::sentences::describe_event;
-use table::toml_patch::KeyValue;
+use table::toml_value::KeyValue;
 
 /// A request for a shortest run in the scene on a page.
 #[derive(Debug, Deserialize)]
@@ -76,9 +76,8 @@ fn search_for(
 
     let mut transaction = Transaction::new(inputs);
     let is_goal = matches!(purpose, ConditionPurpose::Goal);
-    if is_goal {
-        cut_own_searches_short(&mut transaction, program)?;
-    } else {
+    // The protocol's own searches would report the new invariant as broken, before the scene can.
+    if !is_goal {
         let file = transaction.inputs().content.file_at(&program.source.path);
         let searches = program.searches.iter();
         let edits = searches.map(|search| (search.span.range.clone(), String::new()));
@@ -96,8 +95,8 @@ fn search_for(
         &KeyValue::Text(goal.clone()),
     )?;
 
-    let found =
-        transaction.with_patched_deck(|inputs| model_check_scene(inputs, &scene.parsed.name));
+    let found = transaction
+        .with_patched_deck(|inputs| model_check_scene(inputs, &scene.parsed.name, SCENE_ONLY));
     let Some(play) = found.scene.as_ref().and_then(|scene| scene.play()) else {
         return Ok(Vec::new());
     };

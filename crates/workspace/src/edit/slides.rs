@@ -22,7 +22,8 @@ use scene::schema::SceneKey;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 use table::change::Change;
-use table::toml_patch::{KeyValue, read_value};
+use table::toml_patch::read_value;
+use table::toml_value::KeyValue;
 
 /// The title of a slide that has just been added. `web/editor/deck.js` has the same.
 const NEW_TITLE: &str = "New slide";

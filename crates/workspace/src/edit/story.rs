@@ -12,7 +12,7 @@ use serde::{Deserialize, Serialize};
 use simulation::timeline::ClickAction;
 use story::record::{BeatScript, RecordError};
 use story::sentences::describe_event;
-use table::toml_patch::KeyValue;
+use table::toml_value::KeyValue;
 use verify::authoring::accept::find_outdated_sentences;
 use verify::authoring::record::{self, RecordingStop};
 use verify::authoring::story_source::{self, Sentence};

@@ -18,7 +18,8 @@ use generator::site::read::files::load_table;
 use serde::Deserialize;
 use std::sync::Arc;
 use table::change::Change;
-use table::toml_patch::{self, KeyValue, find_toml_strings, quote_in_original_style};
+use table::toml_patch::{self, find_toml_strings, quote_in_original_style};
+use table::toml_value::KeyValue;
 use table::translation;
 
 /// A request to change a text field.

@@ -1,7 +1,7 @@
 //! Finds out at once whether a claim breaks on a slide. The searches run on a patched deck, which
 //! is rolled back.
 
-use crate::edit::model_check::{STATES_MAX, cut_own_searches_short, model_check_scene};
+use crate::edit::model_check::{SCENE_ONLY, STATES_MAX, model_check_scene};
 use crate::error::EditError;
 use crate::parsed::ParsedDeck;
 use crate::transaction::Transaction;
@@ -13,7 +13,7 @@ use scene::play::Play;
 use scene::schema::SceneKey;
 use serde::Serialize;
 use simulation::fault::{FAULTS, Fault};
-use table::toml_patch::KeyValue;
+use table::toml_value::KeyValue;
 
 /// The result of the search.
 #[derive(Debug, Serialize)]
@@ -64,7 +64,6 @@ pub fn find_violation(
     }
 
     let mut transaction = Transaction::new(inputs);
-    cut_own_searches_short(&mut transaction, play.switches().full())?;
     for key in SceneKey::ALL.iter().filter(|key| !key.is_setup()) {
         transaction.set_scene_key(&scene.parsed.name, *key, &KeyValue::Nothing)?;
     }
@@ -90,7 +89,8 @@ fn search(
     faults: Option<Vec<&'static str>>,
 ) -> Result<ViolationSearch, EditError> {
     transaction.set_scene_key(scene, SceneKey::Find, &KeyValue::Nothing)?;
-    let checked = transaction.with_patched_deck(|inputs| model_check_scene(inputs, scene));
+    let checked =
+        transaction.with_patched_deck(|inputs| model_check_scene(inputs, scene, SCENE_ONLY));
     let result = checked.result.as_ref();
     let broken = result.and_then(|result| result.violated_claim(play.program()));
 
@@ -105,7 +105,8 @@ fn search(
         }
 
         transaction.set_scene_key(scene, SceneKey::Find, &KeyValue::Text(claim.name.clone()))?;
-        let found = transaction.with_patched_deck(|inputs| model_check_scene(inputs, scene));
+        let found =
+            transaction.with_patched_deck(|inputs| model_check_scene(inputs, scene, SCENE_ONLY));
         let verdict = found
             .scene
             .and_then(|scene| scene.run?.play.story().verdict.clone());

@@ -15,7 +15,7 @@ use crate::page::slide::sentences::sentence_html_with_unsaid_verdict;
 use crate::page::slide::text;
 use crate::page::templates::styles;
 use crate::rules::algorithm::AlgorithmFigure;
-use deck::caption::links::MORE;
+use deck::links::MORE;
 use diagnostic::Diagnostics;
 use draw::storyboard::Storyboard;
 use scene::Scene;

@@ -1,11 +1,58 @@
-//! Adapts the control for a key to the form in which its author has written it.
+//! The controls of the editor's forms, and how one adapts to the form in which a key is written.
 //!
 //! Files allow more forms than a control does: what an actor holds may be `["log empty"]` or
 //! `{ paid = "$0" }`. A control that cannot show a value would overwrite it at the next keystroke.
 //! So it is replaced by one that can, or else by one that changes nothing.
 
-use crate::scene_form::Control;
-use table::toml_patch::KeyValue;
+use serde::Serialize;
+use table::toml_value::KeyValue;
+
+/// The ways to enter a value.
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+#[serde(tag = "kind", rename_all = "snake_case")]
+#[allow(missing_docs, reason = "the names of the fields say it")]
+pub enum Control {
+    /// Any text. The example is shown while there is none, and the options while it is typed.
+    Text {
+        example: String,
+        options: Vec<String>,
+    },
+    /// A list of texts, one on each line.
+    Lines {
+        example: String,
+    },
+    Number,
+    /// A list of whole numbers.
+    Numbers,
+    Flag,
+    /// One of these texts.
+    Choice {
+        options: Vec<String>,
+    },
+    /// A list of any of these texts.
+    Toggles {
+        options: Vec<String>,
+    },
+    /// A table with these keys.
+    Fields {
+        fields: Vec<(String, Control)>,
+    },
+    /// A table whose keys the author chooses.
+    Entries {
+        example: String,
+        /// The control for a new entry.
+        value: Box<Control>,
+        /// The controls for those that are written, which may each have another form.
+        written: Vec<(String, Control)>,
+    },
+    /// A list of tables with these keys.
+    Items {
+        fields: Vec<(String, Control)>,
+    },
+    /// A value that is only shown, because no control could give it back as it is.
+    ReadOnly,
+}
 
 type Entries = [(String, KeyValue)];
 
