@@ -1,8 +1,8 @@
 //! Measures how long animation frames take while messages are in flight, compared with a page that
 //! only moves the same number of dots.
 //!
-//! `cargo bench --features tools --bench frames` runs Chromium at full speed and with the processor throttled four
-//! times, and prints a table. `tests/run` installs the browser.
+//! `cargo bench --features tools --bench frames` runs Chromium at full speed and with the processor
+//! throttled four times, and prints a table. `tests/run` installs the browser.
 
 use serde_json::{Value, json};
 use std::fs;

@@ -1,9 +1,10 @@
 //! Measures how soon a page shows something, and how long its scripts run until it is ready,
 //! compared with a page that contains only text.
 //!
-//! `cargo bench --features tools --bench paint` runs Chromium at full speed and with the processor throttled four
-//! times, and prints the medians of several loads from disk. The same slides without scripts show
-//! how long the picture and the text take on their own. `tests/run` installs the browser.
+//! `cargo bench --features tools --bench paint` runs Chromium at full speed and with the processor
+//! throttled four times, and prints the medians of several loads from disk. The same slides without
+//! scripts show how long the picture and the text take on their own. `tests/run` installs the
+//! browser.
 
 use serde_json::json;
 use std::fs;

@@ -1,8 +1,8 @@
 //! Measures how long it takes until a saved change appears in an open page of a watched deck,
 //! compared with the time that the same browser takes to load the page.
 //!
-//! `cargo bench --features tools --bench reload` prints both for a small deck, for ours and for a large one, in
-//! Chromium. The page itself reports when it had loaded.
+//! `cargo bench --features tools --bench reload` prints both for a small deck, for ours and for a
+//! large one, in Chromium. The page itself reports when it had loaded.
 
 use std::fs;
 use std::time::{Duration, SystemTime, UNIX_EPOCH};

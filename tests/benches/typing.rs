@@ -1,8 +1,8 @@
 //! Measures how long it takes until a key in the editor is painted, and until the slide shows it,
 //! compared with the time that the same browser takes to load the slide's page.
 //!
-//! `cargo bench --features tools --bench typing` prints them for a deck of 100 slides, in Chromium. The page itself
-//! takes the times.
+//! `cargo bench --features tools --bench typing` prints them for a deck of 100 slides, in Chromium.
+//! The page itself takes the times.
 
 use std::time::Duration;
 use support::browser::editor::{Editor, TEXT};
