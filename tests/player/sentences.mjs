@@ -67,7 +67,7 @@ function turn(scene, switched) {
 function look(scene, run, see) {
   const moment = run.shownMoment();
   BADGES.splice(0, Infinity, ...scene.judges.map(element));
-  drawJudges(scene, moment);
+  drawJudges(moment);
   const badges = BADGES.map(({ textContent }) => textContent).filter(Boolean);
   see(wordsOf(scene, run), badges, moment, scene);
 }

@@ -32,7 +32,7 @@ test("a badge makes no claim that depends on whether those who are cut off count
   const one = scene({ faults: ["kill", "isolate"], judges: [[isUp, "up", "down"]] });
   const badge = (clicks) => {
     BADGES.splice(0, Infinity, element());
-    drawJudges(one, playRun(one, 0, clicks).at(9));
+    drawJudges(playRun(one, 0, clicks).at(9));
     return BADGES[0].textContent;
   };
   assert.deepEqual([badge([]), badge([click(1, "kill", 2)]), badge([click(1, "isolate", 2)])],

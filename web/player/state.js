@@ -4,7 +4,7 @@
  * @import { Reason } from "./draw/reason.js"
  * @import { GameStatus } from "./games/games.js"
  * @import { Line } from "./playback/narrator.js"
- * @import { Actor, Happening, Moment, Poster, Run, Scene } from "./types.js"
+ * @import { Actor, AnnotatedMoment, Happening, Poster, Run, Scene } from "./types.js"
  *
  * @typedef {object} Inputs what the parts of the page contribute
  * @property {Actor} [knower] the actor whose view the reader has chosen, which hides the others
@@ -18,7 +18,7 @@
  *
  * @typedef {object} Derived what several parts need, and must agree on
  * @property {Line} line what the narrator says
- * @property {Moment} moment the state of the actors and the network
+ * @property {AnnotatedMoment} moment the state of the actors and the network
  * @property {boolean} hasBegun whether the reader has left the opening
  * @property {boolean} isPreview whether the poster is a moment of the story
  * @property {string} stopReason why the simulation has stopped, if the reader is that far

@@ -136,7 +136,7 @@
  *
  * @typedef {Act | "deliver" | "handle"} What a kind of event
  *
- * @typedef {object} Happening an event, with the world after it
+ * @typedef {object} BareEvent an event, with the world after it
  * @property {What} what
  * @property {Actor} me the actor that it happened to
  * @property {Envelope[]} sent
@@ -151,6 +151,9 @@
  * @property {boolean} [lost]
  * @property {number} at the time, in milliseconds of the run
  * @property {Pending} [pending] what is still to come after it
+ *
+ * @typedef {BareEvent & import("./simulation/annotations.js").Annotations} Happening an event of a
+ *   timeline, with what the page shows of it
  *
  * @typedef {object} Pending what is still to come in a run, besides the messages in flight
  * @property {Due[]} waits the actions that are waiting
@@ -207,6 +210,7 @@
  *   not the story. `leadsToBeat`: the forward button has led from it to this beat of the story
  * @typedef {import("./playback/run.js").Run} Run
  * @typedef {import("./simulation/timeline.js").Timeline} Timeline
+ * @typedef {import("./simulation/annotations.js").AnnotatedMoment} AnnotatedMoment
  *
  * @typedef {{ at: number, me: Actor, words: string }} Told a moment of the story
  *

@@ -4,7 +4,7 @@
  * It gets the player's functions as `Tools`, because importing them would copy the evaluator.
  *
  * @import { Actor, Moment, Scene, Timeline, World } from "../types.js"
- * @import { Palette } from "../draw/palette.js"
+ * @import { DiagramPalette } from "./tools.js"
  *
  * @typedef {object} Tools
  * @property {typeof import("../simulation/evaluate.js").valueOrMissing} valueOrMissing
@@ -12,7 +12,7 @@
  * @property {typeof import("../simulation/evaluate.js").text} text
  * @property {typeof import("../simulation/evaluate.js").same} same
  * @property {string} MISSING what `valueOrMissing` returns if a value cannot be computed
- * @property {Palette} palette
+ * @property {DiagramPalette} palette
  *
  * @typedef {object} DiagramFrame what a diagram is drawn from
  * @property {SVGGElement} group the drawing from the build, in the arrangement that is displayed

@@ -8,6 +8,7 @@
  * @import { Palette } from "./palette.js"
  *
  * @typedef {object} Look how an actor is drawn, apart from what it holds
+ * @property {string[]} texts the text of each of its registers
  * @property {boolean} hasBegun whether the run has
  * @property {Act[]} acts what can be done to it
  * @property {boolean} isHidden whether its state is unknown in the current view
@@ -19,7 +20,7 @@ import { word } from "../../words.js";
 import { joinName, unseen, visible } from "./actor_name.js";
 import { ABOUT, makeClickable } from "./clickable.js";
 import { addPlaySign, animateFill } from "./figure_parts.js";
-import { pictured, raw, same, show, withDashes } from "../simulation/evaluate.js";
+import { raw, same, show, withDashes } from "../simulation/evaluate.js";
 import { membersOf } from "../simulation/knowledge.js";
 import { clickOf, doable, hasCrashSign } from "../simulation/offers.js";
 import { move, setData, shape } from "./shape.js";
@@ -213,7 +214,7 @@ export class Figure {
    * Writes what the registers hold, and returns their texts.
    * @type {(held: Held, recent: Happening[], look: Look) => string[]}
    */
-  #write({ registers }, recent, { fill, blamed }) {
+  #write({ registers }, recent, { texts, fill, blamed }) {
     const me = this.#me;
     const palette = this.#palette;
     this.whole.clear();
@@ -223,7 +224,7 @@ export class Figure {
       if (!shown) return [];
       const holds = registers[register];
       const label = this.labels.get(register);
-      const words = pictured(this.#scene, me, registers, register);
+      const words = texts[register];
       // The scene may hide it, and in a picture with lines, the values stand at the events.
       if (!label) return words;
 
@@ -258,14 +259,14 @@ export class Figure {
   /** Tells screen readers what the figure shows, and what a click does. */
   #name() {
     if (!this.#named) return;
-    const { held, look: { hasBegun, acts, isHidden, blamed } } = this.#named;
+    const { held, look: { texts, hasBegun, acts, isHidden, blamed } } = this.#named;
     const { name, called } = this.#scene.roles[this.#me.role];
     const initial = plain(find(".initial", this.element));
     const crashed = held.alive || isHidden ? "" : word("crashed");
     const apart = held.apart === SPLIT_OFF ? word("split_off") : word("isolated");
     const cutOff = held.apart && !isHidden ? apart : "";
     const tag = this.#tagText();
-    const values = isHidden ? [] : this.#describeValues(held, blamed ?? []);
+    const values = isHidden ? [] : this.#describeValues(held, texts, blamed ?? []);
     const isValueBlamed = blamed?.some((register) => this.#me.registers[register]?.shown);
 
     const inTag = (/** @type {string} */ words) => ({ words, isVisible: words === tag });
@@ -286,13 +287,13 @@ export class Figure {
 
   /**
    * Describes the registers that can be seen, be it as a text, a colour or a mark.
-   * @type {(held: Held, blamed: number[]) => Phrase[][]}
+   * @type {(held: Held, texts: string[], blamed: number[]) => Phrase[][]}
    */
-  #describeValues({ registers }, blamed) {
+  #describeValues({ registers }, texts, blamed) {
     const me = this.#me;
     return me.registers.map(({ name, shown }, register) => {
       if (!shown) return [];
-      const words = pictured(this.#scene, me, registers, register);
+      const words = texts[register];
       const isBlamed = blamed.includes(register);
       const blame = unseen(isBlamed ? word("breaks_claim") : "");
 

@@ -4,13 +4,13 @@
  * crates/draw/src/frame/replaced.rs.
  *
  * @import { Rect } from "../../api.js"
- * @import { Happening, Scene, World } from "../types.js"
+ * @import { AnnotatedMoment, Happening } from "../types.js"
  * @import { Figure } from "./figure.js"
  * @import { Shown } from "./layout.js"
  */
 import { find, findAll } from "../../make.js";
 import { fill, word } from "../../words.js";
-import { pictured, withDashes } from "../simulation/evaluate.js";
+import { withDashes } from "../simulation/evaluate.js";
 import { overlaps } from "./layout.js";
 import { move, shape } from "./shape.js";
 
@@ -42,34 +42,36 @@ function writeBeside(layer, words, area, side, isFree) {
 /**
  * Returns a function that draws the old values of an event in `layer`, or empties it. They keep
  * away from the `labels` of messages.
- * @type {(layer: Element, scene: Scene, figures: Figure[])
- *   => (event: Happening | undefined, world: World, layout: Shown, labels: Rect[]) => void}
+ * @type {(layer: Element, figures: Figure[]) => (event: Happening | undefined,
+ *   moment: AnnotatedMoment, layout: Shown, labels: Rect[]) => void}
  */
-export function oldValuesOf(layer, scene, figures) {
+export function oldValuesOf(layer, figures) {
   /** @type {unknown[]} */
   let drawn = [];
 
-  return (event, world, layout, labels) => {
-    const inputs = [event, event && world.actors[event.me.id], layout];
+  return (event, moment, layout, labels) => {
+    const inputs = [event, event && moment.world.actors[event.me.id], layout];
     if (inputs.some((input, nth) => input !== drawn[nth])) {
       drawn = inputs;
       layer.replaceChildren();
       layer.setAttribute("font-size", `${layout.tagLetter}`);
-      if (event) drawOldValues(event, world, layout, labels);
+      if (event) drawOldValues(event, moment, layout, labels);
     }
     for (const text of [...layer.children]) {
       if (labels.some((label) => overlaps(label, measure(text, layer), 0))) text.remove();
     }
   };
 
-  /** @type {(event: Happening, world: World, layout: Shown, labels: Rect[]) => void} */
-  function drawOldValues({ me, before, world: after }, world, { actors, bounds }, labels) {
+  /** @type {(event: Happening, moment: AnnotatedMoment, layout: Shown, labels: Rect[]) => void} */
+  function drawOldValues(event, moment, { actors, bounds }, labels) {
+    const { me, textsBefore, textsAfter, world: after } = event;
+    const textsNow = moment.texts[me.id];
     const [figure, card] = [figures[me.id], actors[me.id].area];
     if (figure.isOffstage) return;
 
     for (const [register, label] of figure.labels) {
-      const [old, next, now] = [before, after, world].map((when) =>
-        withDashes(pictured(scene, me, when.actors[me.id].registers, register)));
+      const [old, next, now] =
+        [textsBefore, textsAfter, textsNow].map((texts) => withDashes(texts[register]));
       // That the count of a set has grown by one goes without saying.
       const isSet = Array.isArray(after.actors[me.id].registers[register]);
       if (isSet || !find(".chip", label) || old === next || next !== now || old === "–") continue;

@@ -1,10 +1,10 @@
 /**
  * Looks up the colours of values, like crates/scene/src/picture/colours/palette.rs.
  *
- * @import { Actor, Envelope, Scene, World } from "../types.js"
+ * @import { Actor, Envelope, Scene } from "../types.js"
  * @import { Colours } from "../simulation/decode.js"
  */
-import { pictured, show } from "../simulation/evaluate.js";
+import { show } from "../simulation/evaluate.js";
 
 const EMPTY = {
   words: [], marks: [], sources: [], labelled: [], compared: [], carriers: [], fills: [],
@@ -141,17 +141,16 @@ export class Palette {
   }
 
   /**
-   * The colour of each actor.
-   * @type {(world: World) => (string | undefined)[]}
+   * The colour of each actor, given the texts of the registers of each.
+   * @type {(registerTexts: string[][]) => (string | undefined)[]}
    */
-  fillsOfActors(world) {
+  fillsOfActorsWith(registerTexts) {
     const { sources, words, labelled, compared, fills } = this.#table;
     const held = this.#scene.actors.map((me) => {
       const source = sources[me.role];
-      const { registers } = world.actors[me.id];
       if (!source) return undefined;
       const { register, isByEquality } = source;
-      return { text: pictured(this.#scene, me, registers, register), isByEquality };
+      return { text: registerTexts[me.id][register], isByEquality };
     });
 
     // Values that the build has not seen borrow the colours that nobody has at the moment.
@@ -159,7 +158,7 @@ export class Palette {
     const texts = held.flatMap((it) => (it?.isByEquality ? it.text : []));
     const labels = labelled.flatMap(({ role, register: at }) => this.#scene.actors
       .filter((me) => me.role === role)
-      .map((me) => pictured(this.#scene, me, world.actors[me.id].registers, at)));
+      .map((me) => registerTexts[me.id][at]));
     const taken = [...words.map(({ fill }) => fill),
       ...[...texts, ...labels].map((text) => known.get(text))];
     const free = fills.filter((fill) => !taken.includes(fill));

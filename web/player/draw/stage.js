@@ -1,11 +1,10 @@
 /**
  * Draws the picture at one moment of a run. This module uses no clock and never changes a run.
  *
- * @import { Actor, Beat, Envelope, Happening, Moment, Parts } from "../types.js"
+ * @import { Actor, AnnotatedMoment, Beat, Envelope, Happening, Moment, Parts } from "../types.js"
  * @import { Scene, Timeline, Verdict } from "../types.js"
- * @import { StartDiagram } from "../diagram/types.js"
  * @import { Offers } from "../playback/signs.js"
- * @import { Blame } from "./blame.js"
+ * @import { Blame } from "../simulation/blame.js"
  * @import { Reason } from "./reason.js"
  * @import { Frame } from "./frames.js"
  * @import { Shown } from "./layout.js"
@@ -28,16 +27,17 @@
  * @property {Happening} [milestone] the event that the sentence of such a run is about
  * @property {() => Offers} [offers] what a click can do to each actor, and the actor to click next
  *
- * @typedef {Shot & { moment: Moment, recent: Happening[], moves: boolean }} View a shot, with the
- *   state of the run at its time, and the events that are highlighted
+ * @typedef {Shot & { moment: AnnotatedMoment, recent: Happening[], moves: boolean }} View a shot,
+ *   with the state of the run at its time, and the events that are highlighted
  */
 import { find, findAll } from "../../make.js";
-import { findBlame, signsOf } from "./blame.js";
+import { diagramOf } from "../diagram/tools.js";
+import { signsOf } from "./blame.js";
 import { offerMessage } from "./clickable.js";
 import { emphasize } from "./emphasis.js";
 import { Figure } from "./figure.js";
 import { fit } from "./figure_parts.js";
-import { MISSING, same, show, text, valueOrMissing } from "../simulation/evaluate.js";
+import { same } from "../simulation/evaluate.js";
 import { chooseFrame } from "./frame_choice.js";
 import { findMessageOf, Frames } from "./frames.js";
 import { seenBy } from "../simulation/knowledge.js";
@@ -138,14 +138,12 @@ export class Stage {
       this.#drawTallies = parts.talliesOf?.(tallies, scene, this.#figures, data.tallies);
       this.#drawSigns = signsOf(blame, this.#figures);
       this.#drawReason = reasonOf(reason, this.#figures);
-      this.#drawOldValues = oldValuesOf(old, scene, this.#figures);
+      this.#drawOldValues = oldValuesOf(old, this.#figures);
     }
     for (const opening of findAll(".opening", svg)) opening.remove();
     this.#messages.group.before(...below);
     world.append(...above, this.#queues?.group ?? "");
-    const { startDiagram } = /** @type {{ startDiagram?: StartDiagram }} */ (globalThis);
-    const tools = { valueOrMissing, show, text, same, MISSING, palette };
-    if (scene.diagram) this.#drawDiagram = startDiagram?.(scene, tools);
+    this.#drawDiagram = diagramOf(scene);
 
     for (const { element, labels, members } of this.#figures) {
       for (const label of labels.values()) {
@@ -251,7 +249,7 @@ export class Stage {
       reachOf: (it, points) => reachBefore(side, moment, it, points),
     });
     this.#drawReason?.(reason, layout, this.#messages.hasReason());
-    this.#drawOldValues?.(toldEvent(view), moment.world, layout, this.#messages.labelAreas());
+    this.#drawOldValues?.(toldEvent(view), moment, layout, this.#messages.labelAreas());
     this.#queues?.draw(known, layout);
     const queued = [...this.#queues ? known.flying : []];
     layout.wires.show(wires.concat(queued.map(({ from, to }) => layout.wires.between(from, to))));
@@ -331,11 +329,11 @@ export class Stage {
     this.#svg.classList.toggle("begun", hasBegun);
 
     const reached = run.verdict && run.verdict.at <= now ? run.verdict : undefined;
-    const blame = this.#blame =
-      knower ? undefined : findBlame(this.#scene, moment, verdict ?? reached, !!verdict);
+    const blame = this.#blame = knower ? undefined : moment.blame(verdict ?? reached, !!verdict);
 
     const { acts: offered, lead, optional } = view.offers?.() ?? NO_OFFERS;
-    const fills = this.#palette.fillsOfActors(world);
+    const { texts } = moment;
+    const fills = this.#palette.fillsOfActorsWith(texts);
     const written = this.#scene.actors.flatMap((me) => {
       const figure = this.#figures[me.id];
       figure.element.dataset.end = verdict?.who.includes(me) ? verdict.sign : "";
@@ -346,7 +344,7 @@ export class Stage {
       const blamed = blame?.who.includes(me)
         ? blame.read.filter(({ actor }) => actor === me).map(({ register }) => register)
         : undefined;
-      const look = { hasBegun, acts, isHidden, fill: fills[me.id], blamed };
+      const look = { texts: texts[me.id], hasBegun, acts, isHidden, fill: fills[me.id], blamed };
       const isNew = figure.draw(world.actors[me.id], own, look);
       return isNew ? [...figure.labels.values()] : [];
     });

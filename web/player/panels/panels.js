@@ -76,7 +76,7 @@ export class Panels {
     this.#drawSwitches?.();
     this.#drawNumbers?.();
 
-    drawJudges(scene, moment, run.played.isBrokenAt(run.now));
+    drawJudges(moment, run.played.isBrokenAt(run.now));
     if (hasBegun && run.isOver() && !run.canGoOn()) {
       parts.markEnding?.(scene, moment.world, run.played.verdict?.sign ?? "");
     }

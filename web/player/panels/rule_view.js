@@ -19,7 +19,7 @@ import {
   decidingLine, hasNoEffect, hasVisibleEffect, isPointedlyIgnored, isRefusal, subjectOf,
 } from "../simulation/subject.js";
 import { playRun } from "../simulation/timeline.js";
-import { abbreviate, traceOf } from "../simulation/trace.js";
+import { abbreviate } from "../simulation/trace.js";
 import { enabled } from "../simulation/world.js";
 
 /** How far back a refusal is looked for whose answer is still in flight, in events. */
@@ -95,7 +95,7 @@ export class RuleView {
     if (!this.#drawn.length) this.#chooseSize();
     this.#drawn = key;
 
-    const trace = event && traceOf(this.#scene, event);
+    const trace = event?.marks;
     const hasBegun = run.position() > 0 && !this.#asked.line;
     if (event && trace) {
       const isRefused = isRefusal(this.#scene, event);
@@ -141,10 +141,8 @@ export class RuleView {
   }
 
   #chooseSize() {
-    const traced = this.#subjects().flatMap((event) => {
-      const trace = event && traceOf(this.#scene, event);
-      return trace ? { event, trace } : [];
-    });
+    const traced = this.#subjects()
+      .flatMap((event) => (event?.marks ? { event, trace: event.marks } : []));
     this.#panel.chooseSize(traced, ({ event, trace }) => this.#card.mark(event, trace, true));
   }
 
@@ -237,11 +235,11 @@ export class RuleView {
     // The rule stays as long as its sentence does, and until the next one.
     const told = knower ? undefined : eventOfSentence(scene, run);
     const { past } = run.played.at(run.now);
-    const traced = (/** @type {Happening} */ event) => isKnown(event) && !!traceOf(scene, event);
+    const traced = (/** @type {Happening} */ event) => isKnown(event) && !!event.marks;
     // A move in a game is about the rule that it runs, and not about the replies that follow.
     const move = scene.drive === "network"
       && past.find((event) => event.at === told?.at && traced(event));
-    if (told) return move || (traceOf(scene, told) && told);
+    if (told) return move || (told.marks && told);
 
     // What a run does by itself is too fast to follow in full.
     const isWorthShowing = (/** @type {Happening} */ event) =>
@@ -271,7 +269,7 @@ export class RuleView {
       ?? rules.find((rule) => struckLines(rule, without).length);
 
     const next = this.#subjects().find(Boolean);
-    const first = next && card.rule(next.me.role, traceOf(scene, next)?.tried[0] ?? 0);
+    const first = next && card.rule(next.me.role, next.marks?.tried[0] ?? 0);
     const [able] = scene.actors.flatMap((me) =>
       enabled(scene, scene.opening, me).flatMap(({ rule }) => card.rule(me.role, rule) ?? []));
     return asked ?? changed ?? first ?? able ?? rules[0];
@@ -285,8 +283,7 @@ export class RuleView {
 
   /** @param {Happening} event */
   #findReason(event) {
-    const trace = traceOf(this.#scene, event);
-    const line = trace && decidingLine(trace);
+    const line = event.marks && decidingLine(event.marks);
     const nth = line?.marks.findLastIndex((it) => it?.compared && it.holds === line.holds) ?? -1;
     const { compared, registers = [] } = line?.marks[nth] ?? {};
     const rows = line ? this.#card.rows(event.me.role, line) : [];

@@ -1,7 +1,7 @@
 /**
  * Turns the data in a page into a scene that can be played.
  *
- * @import { Happening, Scene, SceneData, WireScene, World } from "../types.js"
+ * @import { BareEvent, Scene, SceneData, WireScene, World } from "../types.js"
  */
 import { decodeScene } from "./decode.js";
 import { value } from "./evaluate.js";
@@ -48,7 +48,7 @@ export function strike(scene, without) {
   };
 
   const begun = scene.dead.flatMap((id) => {
-    const event = /** @type {Happening} */ (apply(scene, world, "kill", actors[id], 0));
+    const event = /** @type {BareEvent} */ (apply(scene, world, "kill", actors[id], 0));
     world = event.world;
     return event.sent;
   });

@@ -2,7 +2,7 @@
  * Describes a step of a rule that has no sentence of its own, like
  * crates/protocol/src/step_sentence.rs.
  *
- * @import { Envelope, Happening, Scene, Statement, Value } from "../types.js"
+ * @import { BareEvent, Envelope, Scene, Statement, Value } from "../types.js"
  */
 import { fill, word } from "../../words.js";
 import { chosen, joined, pictured, spoken, withDashes } from "./evaluate.js";
@@ -16,7 +16,7 @@ const withSpaces = (name) => name.replaceAll("_", " ");
 
 /**
  * Returns `replica 3 gets “put 1” from client 1 and changes version from 2 to 1.`
- * @type {(scene: Scene, event: Happening, before: Value[], after: Value[]) => string}
+ * @type {(scene: Scene, event: BareEvent, before: Value[], after: Value[]) => string}
  */
 export function describeStep(scene, { me, envelope, sent, rule = 0, locals = [] }, before, after) {
   const changes = me.registers.flatMap(({ name, shown }, at) => {

@@ -7,7 +7,6 @@
  */
 import { same } from "./evaluate.js";
 import { saysFailure } from "./sign.js";
-import { traceOf } from "./trace.js";
 
 /** @type {(event: Happening, register: number) => boolean} */
 const changes = ({ me, before, world }, register) =>
@@ -32,7 +31,7 @@ const isNamed = (beat, { me, envelope, rule = -1 }) => beat.until.some((until) =
  *   => Happening | undefined}
  */
 export function subjectOf(scene, beat, events, decisive) {
-  const traced = events.filter((event) => traceOf(scene, event));
+  const traced = events.filter((event) => event.marks);
   const clicks = ["do", "handle", scene.drive === "network" && "deliver"];
   const first = !beat.until.length && traced.find(({ what }) => clicks.includes(what));
   const weights = traced.map((event) => [
@@ -51,7 +50,7 @@ export function isRefusal(scene, event) {
   if (!envelope || event.what === "duplicate") return false;
   if (sent.some(({ name }) => scene.refusals?.includes(name))) return true;
   // One that merely learns of a refusal says ✕, too.
-  return saysFailure(said) && (sent.length > 0 || Number(traceOf(scene, event)?.tried.length) > 1);
+  return saysFailure(said) && (sent.length > 0 || Number(event.marks?.tried.length) > 1);
 }
 
 /** Whether a message has neither changed its receiver nor got a reply. @param {Happening} event */

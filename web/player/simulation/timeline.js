@@ -7,6 +7,7 @@
  *   Scene, Trigger, Verdict, What } from "../types.js"
  */
 import { fill, word } from "../../words.js";
+import { annotate, AnnotatedMoment } from "./annotations.js";
 import { attempt, fault, same, show } from "./evaluate.js";
 import { limitReached } from "./limit.js";
 import { actorOf, hasId } from "./moves.js";
@@ -117,7 +118,7 @@ export class Timeline {
    * @type {Map<number, number>}
    */
   #seen = new Map();
-  /** The moment that was last asked for. @type {Moment} */
+  /** The moment that was last asked for. */
   #moment;
 
   /**
@@ -140,7 +141,7 @@ export class Timeline {
 
     this.#queue = new EventQueue(scene.constants.runMs);
     this.world = scene.opening;
-    this.#moment = { past: [], flying: new Set(scene.begun), world: scene.opening };
+    this.#moment = new AnnotatedMoment(scene, [], new Set(scene.begun));
     if (earlier && this.#resume(earlier, known)) return;
 
     this.#attempt(() => {
@@ -316,7 +317,7 @@ export class Timeline {
 
   /**
    * The state of the run at a time up to which it has been simulated.
-   * @type {(time: number) => Moment}
+   * @type {(time: number) => AnnotatedMoment}
    */
   at(time) {
     const { events } = this;
@@ -328,11 +329,8 @@ export class Timeline {
     if (count !== past.length) {
       const isLater = count > past.length;
       const more = events.slice(isLater ? past.length : 0, count);
-      this.#moment = {
-        past: events.slice(0, count),
-        flying: fly(new Set(isLater ? flying : this.#scene.begun), more),
-        world: count ? events[count - 1].world : this.#scene.opening,
-      };
+      const nowFlying = fly(new Set(isLater ? flying : this.#scene.begun), more);
+      this.#moment = new AnnotatedMoment(this.#scene, events.slice(0, count), nowFlying);
     }
 
     return this.#moment;
@@ -425,8 +423,10 @@ export class Timeline {
    */
   #apply(what, me, about) {
     this.#who = me;
-    const event = apply(this.#scene, this.world, what, me, about);
-    if (!event) return false;
+    const applied = apply(this.#scene, this.world, what, me, about);
+    if (!applied) return false;
+    const event = annotate(this.#scene, applied);
+
     // A story knows when a message that is held back arrives.
     if (what === "drop" || (what === "hold" && !this.#isTold)) this.#stop(about);
 

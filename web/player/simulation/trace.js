@@ -7,7 +7,7 @@
  * `serial > promised` is marked `✕ 1 > 2`, and the statements below it get no mark. Tracing works
  * on a copy of the registers and sends nothing, so it never affects the run.
  *
- * @import { Expr, Frame, Happening, List, Rule, Scene, Statement, Value } from "../types.js"
+ * @import { BareEvent, Expr, Frame, List, Rule, Scene, Statement, Value } from "../types.js"
  *
  * @typedef {object} Mark what happened in a row
  * @property {boolean} [holds] the value of its condition
@@ -253,19 +253,19 @@ class Tracer {
   }
 }
 
-/** @type {WeakMap<Happening, Trace | undefined>} */
+/** @type {WeakMap<BareEvent, Trace | undefined>} */
 const traces = new WeakMap();
 
 /**
  * Traces an event. Undefined if no rule is for it.
- * @type {(scene: Scene, event: Happening) => Trace | undefined}
+ * @type {(scene: Scene, event: BareEvent) => Trace | undefined}
  */
 export function traceOf(scene, event) {
   if (!traces.has(event)) traces.set(event, runAgain(scene, event));
   return traces.get(event);
 }
 
-/** @type {(scene: Scene, event: Happening) => Trace | undefined} */
+/** @type {(scene: Scene, event: BareEvent) => Trace | undefined} */
 function runAgain(scene, event) {
   const { what, me, before, lost, rule: ran, locals = [] } = event;
   const isReceipt = (what === "deliver" || what === "handle") && !lost;

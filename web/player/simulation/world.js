@@ -3,10 +3,10 @@
  * world is never changed in place, so each event of a run can keep the one that it led to. The
  * messages in flight are stored in the run.
  *
- * @import { Actor, Choice, Envelope, Happening, Held, Rule, Scene, Trigger, Value, What,
+ * @import { Actor, BareEvent, Choice, Envelope, Held, Rule, Scene, Trigger, Value, What,
  *   World } from "../types.js"
  *
- * @typedef {(scene: Scene, event: Happening, about: any) => Happening | undefined} Step adds to an
+ * @typedef {(scene: Scene, event: BareEvent, about: any) => BareEvent | undefined} Step adds to an
  *   event what it changes, or returns undefined if it is impossible
  */
 import { effect, members, value } from "./evaluate.js";
@@ -110,11 +110,11 @@ export const CHANGES = {
  * @param {What} what
  * @param {Actor} me
  * @param {any} about the choice for "do", or the message for a step that concerns one
- * @returns {Happening | undefined}
+ * @returns {BareEvent | undefined}
  */
 export function apply(scene, world, what, me, about) {
   if (CHANGES[what] && !CHANGES[what](world.actors[me.id])) return undefined;
-  /** @type {Happening} */
+  /** @type {BareEvent} */
   const event = { what, me, sent: [], resets: [], said: "", before: world, world, at: 0 };
   return STEPS[what](scene, event, about);
 }
@@ -138,7 +138,7 @@ const ruleFor = (scene, world, me, { name, carries, from }) =>
 
 /**
  * Changes the actor that an event has happened to.
- * @type {(event: Happening, now: Partial<Held>) => Happening}
+ * @type {(event: BareEvent, now: Partial<Held>) => BareEvent}
  */
 const after = (event, now) => {
   event.world = changed(event.world, event.me, now);
@@ -161,7 +161,7 @@ function deliverMessage(scene, event, envelope) {
 
 /**
  * @param {Scene} scene
- * @param {Happening} event
+ * @param {BareEvent} event
  * @param {Envelope} envelope
  * @param {Partial<Held>} [now] what the step changes besides
  */
@@ -242,7 +242,7 @@ function restartActor(scene, event) {
 /**
  * Executes a rule of the actor, if there is one.
  * @param {Scene} scene
- * @param {Happening} event
+ * @param {BareEvent} event
  * @param {number} rule its index, or -1
  * @param {Value[]} locals
  * @param {Partial<Held>} [now] what the step changes besides
