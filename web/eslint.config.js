@@ -21,6 +21,44 @@ const summary = {
   }),
 };
 
+/**
+ * What the page may import from `web/player/simulation/`, by module. These only format values or
+ * look at data, and never evaluate an expression, run a rule or start a run.
+ */
+const LOOKUPS = {
+  evaluate: ["raw", "same", "show", "untranslated", "withDashes"],
+  offers: ["clickOf", "doableTo", "hasCrashSign", "isGame", "itemsOfFaults"],
+  timeline: ["heldIn"],
+  trace: ["abbreviate"],
+  world: ["CHANGES", "cutOffEndpoint", "isBeginning", "isTimed", "SPLIT_OFF"],
+};
+
+/** The modules in that folder that have only such functions. */
+const LOOKUP_MODULES = [
+  "faults", "knowledge", "moves", "sign", "story", "story_timing", "strike", "subject", "syntax",
+];
+
+/** The modules of the page that reach past the source of runs. */
+const PAST_THE_SOURCE = [
+  // It prepares the scene, and makes the source.
+  "player.js",
+  // Reading and checking a link takes the program.
+  "run_links.js",
+  // Diagrams evaluate their author's expressions, or show what a limit has prevented.
+  "diagram/tools.js",
+  "draw/sequence_diagram.js",
+  // Games search for dead ends, renumber actors, and keep moves as links.
+  "games/{dead_end,homework,kept_moves}.js",
+  // Only a few pages have these, and whatever the source uses is on every page.
+  "cover.js",
+  "parts/{guess,lists}.js",
+];
+
+const ASK_THE_RUN = "The page evaluates nothing. Read an event or a moment, or ask the run.";
+
+/** Forbids the imports that match any of these patterns. @param {...object} patterns */
+const forbidImports = (...patterns) => ({ "no-restricted-imports": ["error", { patterns }] });
+
 /** @type {Linter.Config[]} */
 export default [
   { ignores: ["**/{bundles,dist,target}/", "tests/kept/"] },
@@ -45,26 +83,51 @@ export default [
   {
     // `tests/scripts/replay.test.mjs` also follows the imports of the modules that it shares.
     files: ["web/replay/**"],
-    rules: {
-      "no-restricted-imports": ["error", {
-        patterns: [{
-          regex: "/(playback|simulation)/",
-          message: "The replayer knows no protocol.",
-        }],
-      }],
-    },
+    rules: forbidImports({
+      regex: "/(playback|simulation|source)/",
+      message: "The replayer knows no protocol.",
+    }),
   },
   {
     // What plays a run can be read and tested without a page.
-    files: ["web/player/{playback,simulation}/**"],
-    rules: {
-      "no-restricted-globals": ["error", "document", "window", "globalThis", "self"],
-      "no-restricted-imports": ["error", {
-        patterns: [{
-          regex: String.raw`^(?!\./|\.\./simulation/|\.\./\.\./words\.js$)`,
-          message: "Scripts that play runs know nothing of the page.",
-        }],
-      }],
-    },
+    files: ["web/player/{playback,simulation,source}/**"],
+    rules: { "no-restricted-globals": ["error", "document", "window", "globalThis", "self"] },
+  },
+  {
+    files: ["web/player/simulation/**"],
+    rules: forbidImports({
+      regex: String.raw`^(?!\./|\.\./\.\./words\.js$)`,
+      message: "The simulation knows nothing of the page or of the reader's place.",
+    }),
+  },
+  {
+    files: ["web/player/source/**"],
+    rules: forbidImports({
+      regex: String.raw`^(?!\./|\.\./(playback|simulation)/|\.\./\.\./words\.js$)`,
+      message: "The source of runs knows nothing of the page.",
+    }),
+  },
+  {
+    // `tests/scripts/source.test.mjs` checks that these three do not bring in the evaluator.
+    files: ["web/player/playback/**"],
+    rules: forbidImports({
+      regex: String.raw`^(?!\./|\.\./simulation/(moves|story_timing|strike)\.js$)`,
+      message: "Playback knows neither the page nor a protocol. Ask the source.",
+    }),
+  },
+  {
+    // The rest of the player is the page.
+    files: ["web/player/**"],
+    ignores: ["{playback,simulation,source}/**", ...PAST_THE_SOURCE]
+      .map((path) => `web/player/${path}`),
+    rules: forbidImports(
+      { regex: "/source/", message: ASK_THE_RUN },
+      {
+        regex: `/simulation/(?!(${[...LOOKUP_MODULES, ...Object.keys(LOOKUPS)].join("|")})\\.js$)`,
+        message: ASK_THE_RUN,
+      },
+      ...Object.entries(LOOKUPS).map(([module, allowImportNames]) =>
+        ({ regex: `/simulation/${module}\\.js$`, allowImportNames, message: ASK_THE_RUN })),
+    ),
   },
 ];

@@ -5,9 +5,9 @@ import { raw } from "../../web/player/simulation/evaluate.js";
 import { drawSpaceTimeDiagram } from "../../web/player/draw/space_time_diagram.js";
 import { fragment, fromFragment } from "../../web/player/simulation/link.js";
 import { prepare, strike } from "../../web/player/simulation/scene.js";
-import { storyOf } from "../../web/player/simulation/story.js";
+import { saidIn, storyOf } from "../../web/player/simulation/story.js";
 import { playRun } from "../../web/player/simulation/timeline.js";
-import { saidIn, telling } from "../../web/player/simulation/story_timing.js";
+import { telling } from "../../web/player/simulation/story_timing.js";
 
 /** Describes a world as text. */
 const state = (world) =>

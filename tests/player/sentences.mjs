@@ -18,6 +18,7 @@ const { doable, itemsOf } = await import("../../web/player/simulation/offers.js"
 const { prepare, strike } = await import("../../web/player/simulation/scene.js");
 const { playRun } = await import("../../web/player/simulation/timeline.js");
 const { telling } = await import("../../web/player/simulation/story_timing.js");
+const { simulatedSource } = await import("../../web/player/source/simulated.js");
 
 let chance = 1;
 /** A random number below `n`, the same in every run of this script. */
@@ -69,12 +70,12 @@ function look(scene, run, see) {
   BADGES.splice(0, Infinity, ...scene.judges.map(element));
   drawJudges(moment);
   const badges = BADGES.map(({ textContent }) => textContent).filter(Boolean);
-  see(wordsOf(scene, run), badges, moment, scene);
+  see(wordsOf(run), badges, moment, scene);
 }
 
 /** Opens a run at its end, as a link does. */
 function open(scene, seed, clicks) {
-  const run = new Run(scene, () => {});
+  const run = new Run(simulatedSource(scene), () => {});
   run.open({ seed, clicks, now: Infinity, without: scene.without });
   while (run.isBusy()) run.tick(0);
   return run;

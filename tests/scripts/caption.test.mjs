@@ -4,20 +4,19 @@ import { BADGES, element } from "./page.mjs";
 import assert from "node:assert/strict";
 import test from "node:test";
 import { actor, call } from "./program.mjs";
-import { click, scene } from "./scenes.mjs";
+import { click, scene, startRun } from "./scenes.mjs";
 
 // These modules need a page when they are loaded.
 const { wordsOf } = await import("../../web/player/caption.js");
 const { drawJudges } = await import("../../web/player/panels/judges.js");
-const { Run } = await import("../../web/player/playback/run.js");
 const { playRun } = await import("../../web/player/simulation/timeline.js");
 
 /** The text below the picture at a time of a run. */
 function textAt(clicks, now) {
   const one = scene();
-  const run = new Run(one, () => {});
+  const run = startRun(one);
   run.open({ seed: 0, clicks, now, without: [] });
-  return wordsOf(one, run);
+  return wordsOf(run);
 }
 
 test("a run has an ending only when nobody can be clicked any more", () => {

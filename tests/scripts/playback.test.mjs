@@ -4,12 +4,11 @@ import assert from "node:assert/strict";
 import test from "node:test";
 import { findForward } from "../../web/player/playback/forward.js";
 import { readingMs } from "../../web/player/playback/pace.js";
-import { Run } from "../../web/player/playback/run.js";
 import { fragment, fromFragment } from "../../web/player/simulation/link.js";
 import {
   action, actor, binary, everyone, onMessage, register, registerOf, role, say, send, set, text,
 } from "./program.mjs";
-import { ASKS, click, move, scene, wire } from "./scenes.mjs";
+import { ASKS, click, move, scene, startRun, wire } from "./scenes.mjs";
 
 const FRAME_MS = 20;
 const [CLIENT, SERVER] = wire().program.roles;
@@ -32,7 +31,7 @@ const QUEUED = {
   }],
 };
 
-const start = (more) => new Run(scene(more), () => {});
+const start = (more) => startRun(scene(more));
 const wordsOf = (run) => run.steps.flatMap(({ sentences }) => sentences.map((it) => it.words));
 
 /** Plays until the run stops. Returns each sentence with the real time for which it was shown. */
@@ -111,7 +110,7 @@ test("the forward button makes no click in a game, or if clicks could go on for 
   const program = { roles: [endless, SERVER] };
   for (const [keys, expected] of [[{}, "click"], [{ drive: "network" }], [{ program }]]) {
     const one = scene(keys);
-    const run = new Run(one, () => {});
+    const run = startRun(one);
     run.click(move("act", 0));
     play(run);
     assert.equal(findForward(one, run, false)?.to, expected);
@@ -334,7 +333,7 @@ test("whatever a reader does, steps stay in order, and a link leads to the same 
   ];
   for (let seed = 1; seed <= 120; seed += 1) {
     const one = scene({ faults: ["kill", "restart"], ...kinds[seed % kinds.length] });
-    const [run, other] = [new Run(one, () => {}), new Run(one, () => {})];
+    const [run, other] = [startRun(one), startRun(one)];
     const below = randomFrom(seed);
     for (let nth = 0; nth < 50; nth += 1) {
       doAnything(run, below);

@@ -2,14 +2,13 @@
 import "./words.mjs";
 import assert from "node:assert/strict";
 import test from "node:test";
-import { Run } from "../../web/player/playback/run.js";
 import { isOverLimit } from "../../web/player/simulation/limit.js";
 import { doable, hasCrashSign } from "../../web/player/simulation/offers.js";
 import {
   action, actor, binary, either, everyone, local, onMessage, register, registerOf, role, say, send,
   set, text,
 } from "./program.mjs";
-import { move, scene } from "./scenes.mjs";
+import { move, scene, startRun } from "./scenes.mjs";
 
 const N_PROTOCOLS = 200;
 
@@ -68,7 +67,7 @@ test("every write that a store refuses is told, and is the last word", () => {
       { isOutside: pick([true, false]), isSilent: pick([true, false]) }));
     const roles = [role("store", [["highest", highest, true]], rules), ...writers];
     const drive = pick(["auto", "step"]);
-    const run = new Run(scene({ program: { roles }, cast: roles.map(() => 1), drive }), () => {});
+    const run = startRun(scene({ program: { roles }, cast: roles.map(() => 1), drive }));
 
     for (const [nth, token] of tokens.entries()) {
       assert.ok(run.click(move("act", nth + 1)), `seed ${seed}`);
@@ -91,7 +90,7 @@ test("only an actor with an action by hand is crashed by a sign of its own", () 
     writer("worker", 1, { isOutside: false }),
   ];
   const one = scene({ program: { roles }, cast: [1, 1], faults: ["kill"] });
-  const run = new Run(one, () => {});
+  const run = startRun(one);
   const listSigns = () =>
     one.actors.map((me) => hasCrashSign(one, me, doable(one, run.shownMoment(), me)));
   assert.deepEqual(listSigns(), [false, true]);
@@ -110,7 +109,7 @@ test("a message that a limit discards is not one that has been received", () => 
     writer("worker", 1, { isOutside: true }),
   ];
   const one = scene({ program: { roles }, cast: [1, 2], limits: [["events", 1]] });
-  const run = new Run(one, () => {});
+  const run = startRun(one);
   for (const worker of [1, 2]) {
     run.click(move("act", worker));
     watch(run);
@@ -126,7 +125,7 @@ test("an ending says whose restart would finish the run", () => {
   const isDone = binary("Less", 0, registerOf(actor(0, 1), 0, 0));
   const conclusions = [[isDone, text("✓ It is done."), true]];
   const one = scene({ program: { roles }, cast: [1], faults: ["kill", "restart"], conclusions });
-  const run = new Run(one, () => {});
+  const run = startRun(one);
   run.click(move("kill", 0));
   watch(run);
   assert.match(run.sentence().note, /click store/);

@@ -18,5 +18,6 @@ test("no module of the replayer imports the simulator, not even indirectly", asy
   });
   const modules = Object.keys(metafile.inputs);
   assert.ok(modules.includes("player/narration.js"));
-  assert.deepEqual(modules.filter((path) => /^player\/(simulation|playback)\//.test(path)), []);
+  const simulating = modules.filter((path) => /^player\/(playback|simulation|source)\//.test(path));
+  assert.deepEqual(simulating, []);
 });

@@ -1,7 +1,9 @@
 /** A scene for tests: clients ask servers, which count the requests. */
 import "../../web/player/simulation/lists.js";
+import { Run } from "../../web/player/playback/run.js";
 import { decodeClick, decodeMove } from "../../web/player/simulation/decode.js";
 import { prepare } from "../../web/player/simulation/scene.js";
+import { simulatedSource } from "../../web/player/source/simulated.js";
 import {
   action, binary, everyone, local, onMessage, register, role, say, send, set, truth,
 } from "./program.mjs";
@@ -54,3 +56,6 @@ export const wire = ({ faults = [], program, ...more } = {}) => ({
 
 /** The scene, prepared. */
 export const scene = (more) => prepare(wire(more));
+
+/** The run of a page that has just opened a scene. */
+export const startRun = (one) => new Run(simulatedSource(one), () => {});

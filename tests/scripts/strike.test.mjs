@@ -3,10 +3,11 @@ import "./words.mjs";
 import assert from "node:assert/strict";
 import test from "node:test";
 import { decodeStory } from "../../web/player/simulation/decode.js";
+import { comesTrue } from "../../web/player/simulation/divergence.js";
 import { fragment, fromFragment } from "../../web/player/simulation/link.js";
 import { strike } from "../../web/player/simulation/scene.js";
 import { playRun } from "../../web/player/simulation/timeline.js";
-import { comesTrue, telling } from "../../web/player/simulation/story_timing.js";
+import { telling } from "../../web/player/simulation/story_timing.js";
 import { either, labelled, truth } from "./program.mjs";
 import { ASKS, click, MAY_ASK, scene, wire } from "./scenes.mjs";
 

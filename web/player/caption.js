@@ -2,11 +2,11 @@
  * Turns what the narrator says into the nodes below the picture.
  *
  * @import { Run, Scene } from "./types.js"
- * @import { Said } from "./playback/narrator.js"
+ * @import { Said } from "./source/narrator.js"
  */
 import { fill } from "../words.js";
 import { find, make } from "../make.js";
-import { AS_WRITTEN, narrate } from "./playback/narrator.js";
+import { AS_WRITTEN } from "./playback/source.js";
 
 /** The author's sentence of a beat. @param {number} beat */
 export const writtenSentence = (beat) => find("#told")?.children[beat - 1];
@@ -19,10 +19,10 @@ export function plainText({ words, quotes }) {
 
 /**
  * All that stands below the picture, for scripts that play slides without a browser.
- * @type {(scene: Scene, run: Run) => string}
+ * @type {(run: Run) => string}
  */
-export function wordsOf(scene, run) {
-  const line = narrate(scene, run);
+export function wordsOf(run) {
+  const line = run.narrate();
   return `${plainText(line)} ${line.note ?? ""}`.trim();
 }
 

@@ -9,8 +9,9 @@
  *     run.click({ what: "act", actor: 0 })
  *
  * If there are several things to choose from, a menu opens first. If the actor can do nothing, a
- * notice says why. Nothing is drawn here: the run reports its change, and player.js then draws the
- * page. Read on at `Run.click` in playback/run.js.
+ * notice says why. Both come from the run's offers, like the signs in the picture. Nothing is drawn
+ * here: the run reports its change, and player.js then draws the page. Read on at `Run.click` in
+ * playback/run.js.
  *
  * @import { About } from "./draw/clickable.js"
  * @import { Actor, Move, Run, Scene } from "./types.js"
@@ -20,10 +21,7 @@ import { say } from "../reader/say.js";
 import { fill, word } from "../words.js";
 import { ABOUT, ON_CLICK } from "./draw/clickable.js";
 import { offer } from "./menu.js";
-import { narrate } from "./playback/narrator.js";
-import { isTimer, itemsOf, momentOfClick } from "./simulation/offers.js";
 import { capitalized } from "./simulation/story.js";
-import { enabled } from "./simulation/world.js";
 
 /** How far from the middle of a message a click still hits it, in pixels. */
 const REACH_PX = 30;
@@ -103,10 +101,7 @@ export class PictureInput {
     const scene = this.#scene;
     const run = this.#run;
     const actor = this.#actorOf(about);
-
-    // An actor's menu includes what it can do once the messages on their way to it have arrived.
-    const moment = actor ? momentOfClick(scene, run.shownMoment(), actor) : run.shownMoment();
-    const items = about.items ?? itemsOf(scene, moment, about.can(moment), actor);
+    const items = actor ? run.offers().menuOf(actor) : about.items ?? [];
 
     /** @param {Move} move */
     const choose = (move) => {
@@ -139,12 +134,10 @@ export class PictureInput {
   #whyIdle(actor) {
     const scene = this.#scene;
     const { world } = this.#run.shownMoment();
-    const { invitation } = narrate(scene, this.#run).asks;
+    const { invitation } = this.#run.narrate().asks;
     if (scene.guided && !invitation) return word("no_more_clicks");
 
-    const hasTimer = scene.drive === "step" && !scene.guided &&
-      enabled(scene, world, actor).some((action) => isTimer(actor, action));
-    const idle = hasTimer ? word("timer_waits") : word("no_action");
+    const idle = this.#run.offers().waitsForTimer(actor) ? word("timer_waits") : word("no_action");
     const why = world.actors[actor.id].alive ? idle : `${word("has_crashed")}.`;
     return `${capitalized(fill(why, { who: actor.name }))} ${invitation}`.trim();
   }

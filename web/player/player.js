@@ -7,12 +7,18 @@
  * keep these from disagreeing, data flows in one direction:
  *
  *     input → Run → PageState → picture, games, controls, story text, panels
+ *              ↕
+ *            Source
+ *
+ * The source is the boundary between the protocol and the page. Behind it, source/ and simulation/
+ * run rules, try clicks and compose sentences. In front of it, playback/ keeps the reader's place,
+ * and the rest draws what the events carry. ../eslint.config.js lists the few exceptions.
  *
  * For example, when the reader clicks a client in the picture:
  *
  * 1. input.js calls `run.click({ what: "act", actor: 0 })`.
  * 2. If the story's next step is that click, playback/run.js plays it. Otherwise it adds the click
- *    to the run, and simulation/timeline.js computes what follows. It then reports the change.
+ *    to the run, and the source computes what follows. The run then reports the change.
  * 3. `Page.draw` derives a state, which includes the sentence "Client asks.", and each part of the
  *    page draws itself from that.
  * 4. clock.js lets time pass, and draws the page again for each frame until the run comes to rest.
@@ -50,6 +56,7 @@ import { Picture } from "./picture.js";
 import { Run } from "./playback/run.js";
 import { linksOf } from "./run_links.js";
 import { prepare } from "./simulation/scene.js";
+import { simulatedSource } from "./source/simulated.js";
 import { deriveState } from "./state.js";
 import { StoryText } from "./story_text.js";
 
@@ -67,7 +74,7 @@ export function startPage(parts) {
 function startPlayer(parts) {
   const scene = prepare(JSON.parse(find("#scene").textContent));
   const redraw = () => page.draw();
-  const run = new Run(scene, ({ isNews }) => {
+  const run = new Run(simulatedSource(scene), ({ isNews }) => {
     redraw();
     updateAddress();
     wakeClock();
@@ -134,9 +141,8 @@ class Page {
   }
 
   #currentState() {
-    const { scene, run } = this.#context;
     const view = this.#picture.view();
-    return deriveState(scene, run, {
+    return deriveState(this.#context.run, {
       ...view,
       ...this.#panels.focus(view.knower),
       game: this.#games.judge(),

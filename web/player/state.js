@@ -3,8 +3,8 @@
  *
  * @import { Reason } from "./draw/reason.js"
  * @import { GameStatus } from "./games/games.js"
- * @import { Line } from "./playback/narrator.js"
- * @import { Actor, AnnotatedMoment, Happening, Poster, Run, Scene } from "./types.js"
+ * @import { Line } from "./source/narrator.js"
+ * @import { Actor, AnnotatedMoment, Happening, Poster, Run } from "./types.js"
  *
  * @typedef {object} Inputs what the parts of the page contribute
  * @property {Actor} [knower] the actor whose view the reader has chosen, which hides the others
@@ -26,14 +26,13 @@
  *
  * @typedef {Readonly<Inputs & Derived>} PageState
  */
-import { narrate, whyStopped } from "./playback/narrator.js";
 import { clicksKey } from "./simulation/moves.js";
 
-/** @type {(scene: Scene, run: Run, inputs: Inputs) => PageState} */
-export function deriveState(scene, run, inputs) {
+/** @type {(run: Run, inputs: Inputs) => PageState} */
+export function deriveState(run, inputs) {
   const { knower, poster, tab, game } = inputs;
-  const line = narrate(scene, run, knower);
-  const stopReason = whyStopped(run);
+  const line = run.narrate(knower);
+  const stopReason = run.whyStopped();
   const hasBegun = run.isOwn() || run.beat() > 0;
 
   // The whole page describes a preview, whereas the poster of a cover is only a picture.

@@ -6,14 +6,12 @@
  */
 import { counted, word } from "../words.js";
 import { find, make } from "../make.js";
-import { WORK_MAX } from "./playback/clicks.js";
+import { WORK_MAX } from "./playback/source.js";
 import { drawSpaceTimeDiagram } from "./draw/space_time_diagram.js";
 import { DiagramMarker, markSteps } from "./panels/event_marks.js";
-import { isDoubtful } from "./simulation/divergence.js";
 import { clicksKey } from "./simulation/moves.js";
 import { lastOf, LISTED_MAX, storyOf } from "./simulation/story.js";
 import { chosen } from "../reader/tabs.js";
-import { playRun } from "./simulation/timeline.js";
 import { isTold, telling } from "./simulation/story_timing.js";
 
 /** The panels of a run. */
@@ -97,7 +95,7 @@ export class EventPanels {
   #demoSoFar() {
     const scene = this.#scene;
     const isOther = this.#without !== scene.without;
-    const demo = (!isOther && this.#demo) || playRun(scene, 0, telling(scene), 0);
+    const demo = (!isOther && this.#demo) || this.#run.storyTimeline();
     this.#demo = demo;
     this.#without = scene.without;
 
@@ -127,7 +125,7 @@ export class EventPanels {
       this.#marker.rows = [...heights].map(([at, y]) => ({ at, y }));
     }
 
-    const doubted = events.filter((event) => isDoubtful(this.#scene, event));
+    const doubted = events.filter((event) => this.#run.isDoubtful(event));
     const items = this.#story.map(({ at, me, words }) => {
       const isDoubted = doubted.some((event) => event.at === at && event.me === me);
       const isEnd = verdict?.event.at === at && verdict.event.me === me;

@@ -3,7 +3,7 @@
  * or a remark about a dare. narration.js fits it into its band.
  *
  * @import { Surroundings } from "./narration.js"
- * @import { Line } from "./playback/narrator.js"
+ * @import { Line } from "./source/narrator.js"
  * @import { Context } from "./player.js"
  * @import { PageState } from "./state.js"
  */

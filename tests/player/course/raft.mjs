@@ -153,10 +153,10 @@ function checkRunsToItsLimit() {
   run.toggle();
   while (run.isBusy()) {
     run.tick(1000);
-    assert.ok(wordsOf(scene, run).trim(), "the simulator is silent");
+    assert.ok(wordsOf(run).trim(), "the simulator is silent");
   }
   assert.ok(run.now > 120_000, `the simulator stops after ${run.now} ms`);
-  assert.match(wordsOf(scene, run), /sends heartbeats.* \d+ (seconds|events|messages)/);
+  assert.match(wordsOf(run), /sends heartbeats.* \d+ (seconds|events|messages)/);
 }
 
 checkRunsToItsLimit();

@@ -33,7 +33,7 @@ function look(scene, run) {
 function watch(scene, run, ms) {
   let last;
   for (let watched = 0; watched <= ms; watched += TICK_MS) {
-    const words = wordsOf(scene, run);
+    const words = wordsOf(run);
     assert.ok(words.trim() || !run.isOwn(), "it is silent");
     if (pattern && words && words !== last) console.log(`    ${watched / 1000} s: ${words}`);
     last = words;

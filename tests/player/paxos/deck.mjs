@@ -5,6 +5,7 @@ import { readFileSync } from "node:fs";
 import { Run } from "../../../web/player/playback/run.js";
 import { raw } from "../../../web/player/simulation/evaluate.js";
 import { prepare } from "../../../web/player/simulation/scene.js";
+import { simulatedSource } from "../../../web/player/source/simulated.js";
 
 /** In a course, the Paxos deck is baked. `SYNOD_PAXOS` is then its folder without that. */
 export function readPage(page) {
@@ -18,7 +19,7 @@ export function readScene(page) {
   return prepare(JSON.parse(json));
 }
 
-export const startRun = (scene) => new Run(scene, () => {});
+export const startRun = (scene) => new Run(simulatedSource(scene), () => {});
 
 /** Goes to the time at which the run stops by itself. */
 export function finish(run) {

@@ -4,7 +4,7 @@
  */
 import { finish, readScene, startRun } from "./deck.mjs";
 import assert from "node:assert/strict";
-import { findAwaitedClick } from "../../../web/player/playback/signs.js";
+import { findAwaitedClick } from "../../../web/player/source/signs.js";
 import { fragment } from "../../../web/player/simulation/link.js";
 import { doable } from "../../../web/player/simulation/offers.js";
 import { endOf } from "../../../web/player/simulation/story_timing.js";

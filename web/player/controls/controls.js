@@ -6,7 +6,7 @@
  * @import { Step } from "../playback/steps.js"
  * @import { Context } from "../player.js"
  * @import { PageState } from "../state.js"
- * @import { Run, Scene } from "../types.js"
+ * @import { Run } from "../types.js"
  */
 import { find } from "../../make.js";
 import { word } from "../../words.js";
@@ -16,7 +16,6 @@ import { hintOf } from "../hint.js";
 import { PictureInput } from "../input.js";
 import { closeMenu } from "../menu.js";
 import { findForward } from "../playback/forward.js";
-import { narrateBeat } from "../playback/narrator.js";
 import { ForwardButton } from "./forward_button.js";
 import { pauseOffScreen } from "./off_screen.js";
 import { RunButtons } from "./run_buttons.js";
@@ -41,7 +40,7 @@ export class Controls {
       askedAt: scene.ask ?? 0,
       question: () => games.question(),
       findForward: (hasMoreToSay) => findForward(scene, run, hasMoreToSay),
-      sentenceOf: (step) => sentenceOfStep(scene, run, /** @type {Step} */ (step)),
+      sentenceOf: (step) => sentenceOfStep(run, /** @type {Step} */ (step)),
       closeMenu,
       showSolution: () => games.next(),
     });
@@ -76,13 +75,13 @@ export class Controls {
   }
 }
 
-/** @type {(scene: Scene, run: Run, step: Step) => string | undefined} */
-function sentenceOfStep(scene, run, { beat, sentences }) {
+/** @type {(run: Run, step: Step) => string | undefined} */
+function sentenceOfStep(run, { beat, sentences }) {
   if (!beat) return sentences[0].words;
 
   const story = run.story();
   if (!story || run.isWhole()) return writtenSentence(beat)?.textContent;
   // The speaker must not read out a sentence that the audience will not get.
-  const sentence = run.told() && plainText(narrateBeat(scene, run, story, beat));
+  const sentence = run.told() && plainText(run.narrateBeat(story, beat));
   return sentence || word("example_changed");
 }

@@ -1,22 +1,22 @@
 /**
  * Elements of the picture that can be clicked.
  *
- * @import { Act, Envelope, Item, Moment, Move, Scene } from "../types.js"
+ * @import { Act, Envelope, Item, Move, Scene } from "../types.js"
  */
 import { fill, word } from "../../words.js";
 import { doesOf } from "../simulation/faults.js";
 import { idOf } from "../simulation/moves.js";
-import { clickOf, doableTo } from "../simulation/offers.js";
+import { clickOf, doableTo, itemsOfFaults } from "../simulation/offers.js";
 import { carriedBy, textOf } from "../simulation/story.js";
 import { markClickable } from "./figure_parts.js";
 
 /**
- * What an element stands for: its name, the actor or the message of its moves, and the actions
- * that are possible at a given moment. A message also has the names and the values that it carries,
- * and the count of a queue has the items of its menu.
- * @typedef {{ called: string, target: Partial<Move>, can: (moment: Moment) => Act[],
- *   carries?: () => { name: string, value: string }[], items?: Item[], isOptional?: boolean }}
- *   About
+ * @typedef {object} About what an element stands for
+ * @property {string} called its name
+ * @property {Partial<Move>} target the actor or the message of its moves
+ * @property {Item[]} [items] the menu of a message or a queue. That of an actor is in the offers.
+ * @property {() => { name: string, value: string }[]} [carries] the values of a message
+ * @property {boolean} [isOptional] whether the run does not wait for this actor
  */
 
 /** @type {WeakMap<Element, About>} */
@@ -49,10 +49,11 @@ export function offerMessage(scene, element, envelope, state, shown) {
 
   const route = `from ${from.name} to ${to.name}`;
   const called = `${textOf(scene, envelope)} ${route}`;
-  const can = () => doableTo(scene, state === "held");
+  const acts = doableTo(scene, state === "held");
+  const items = itemsOfFaults(scene, acts);
   const carries = () => carriedBy(scene, envelope);
-  ABOUT.set(element, { called, target: { message: idOf(envelope) }, can, carries });
-  const what = /moves|held/.test(state) ? clickOf(scene, can()) : undefined;
+  ABOUT.set(element, { called, target: { message: idOf(envelope) }, items, carries });
+  const what = /moves|held/.test(state) ? clickOf(scene, acts) : undefined;
   const label = shown ? `${shown} (${route})` : called;
   makeClickable(scene, element, what, state === "lost" ? `${label}, lost` : label);
 }

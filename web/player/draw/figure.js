@@ -3,7 +3,7 @@
  * crates/draw/src/parts/figure.rs draws the figure.
  *
  * @import { ActorSlots } from "../../api.js"
- * @import { Act, Actor, Happening, Held, Moment, Parts, Scene } from "../types.js"
+ * @import { Act, Actor, Happening, Held, Parts, Scene } from "../types.js"
  * @import { Phrase } from "./actor_name.js"
  * @import { Palette } from "./palette.js"
  *
@@ -22,7 +22,7 @@ import { ABOUT, makeClickable } from "./clickable.js";
 import { addPlaySign, animateFill } from "./figure_parts.js";
 import { raw, same, show, withDashes } from "../simulation/evaluate.js";
 import { membersOf } from "../simulation/knowledge.js";
-import { clickOf, doable, hasCrashSign } from "../simulation/offers.js";
+import { clickOf, hasCrashSign } from "../simulation/offers.js";
 import { move, setData, shape } from "./shape.js";
 import { SPLIT_OFF } from "../simulation/world.js";
 
@@ -109,12 +109,11 @@ export class Figure {
     const panel = shape("circle", { r: BUTTON_RADIUS, class: "panel" });
     this.button.append(touch, panel, dots, shape("path", { d: POWER_SYMBOL }));
 
-    const can = (/** @type {Moment} */ moment) => doable(scene, moment, me);
-    this.#about = { called: me.name, target: { actor: me.id }, can };
+    this.#about = { called: me.name, target: { actor: me.id } };
     ABOUT.set(this.element, this.#about).set(this.button, this.#about);
   }
 
-  /** @param {{ isLead: boolean, isOptional: boolean }} signs see ../playback/signs.js */
+  /** @param {{ isLead: boolean, isOptional: boolean }} signs see ../source/signs.js */
   drawSigns({ isLead, isOptional }) {
     this.#about.isOptional = isOptional;
     this.element.classList.toggle("suggested", isLead);

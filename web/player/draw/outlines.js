@@ -10,7 +10,7 @@
  * @typedef {{ members: Actor[], name: string, fill: string | undefined }} Outline
  */
 import { find } from "../../make.js";
-import { changedRegisters } from "../playback/milestones.js";
+import { changedRegisters } from "../simulation/subject.js";
 import { membersOf } from "../simulation/knowledge.js";
 import { saysSuccess } from "../simulation/sign.js";
 import { toCorner } from "./layout.js";

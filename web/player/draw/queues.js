@@ -16,7 +16,7 @@ import { doableTo } from "../simulation/offers.js";
 import { textOf } from "../simulation/story.js";
 import { ABOUT, makeClickable, offerMessage } from "./clickable.js";
 import { move, shape } from "./shape.js";
-import { MESSAGES_MAX } from "../playback/narrator.js";
+import { MESSAGES_MAX } from "../playback/source.js";
 import { still } from "./motion.js";
 
 /** How long a delivered message takes into its receiver, in milliseconds. */
@@ -110,7 +110,7 @@ function drawCount(scene, me, others, { actors, smallLetter: letter }) {
     words: `${doesOf(scene, what)}: ${textOf(scene, it)} (${nameOf(it.from)} → ${nameOf(me)})`,
     move: { what, message: idOf(it) },
   })));
-  ABOUT.set(badge, { called, target: {}, can: () => [], items });
+  ABOUT.set(badge, { called, target: {}, items });
   makeClickable(scene, badge, "menu", called);
   return badge;
 }

@@ -3,7 +3,7 @@
  *
  * @import { Actor, AnnotatedMoment, Beat, Envelope, Happening, Moment, Parts } from "../types.js"
  * @import { Scene, Timeline, Verdict } from "../types.js"
- * @import { Offers } from "../playback/signs.js"
+ * @import { Signs } from "../playback/source.js"
  * @import { Blame } from "../simulation/blame.js"
  * @import { Reason } from "./reason.js"
  * @import { Frame } from "./frames.js"
@@ -25,7 +25,7 @@
  * @property {boolean} [isSummedUp] whether the run is past its outcome, and plays quickly
  * @property {"running" | "ended"} [progress] how far the run is, if it is the reader's own
  * @property {Happening} [milestone] the event that the sentence of such a run is about
- * @property {() => Offers} [offers] what a click can do to each actor, and the actor to click next
+ * @property {() => Signs} [offers] what a click can do to each actor, and the actor to click next
  *
  * @typedef {Shot & { moment: AnnotatedMoment, recent: Happening[], moves: boolean }} View a shot,
  *   with the state of the run at its time, and the events that are highlighted
@@ -56,7 +56,7 @@ import { cutOffEndpoint } from "../simulation/world.js";
 
 /** How long a recent event stays highlighted, in milliseconds of the run. */
 const FRESH_MS = 700;
-/** @type {Offers} */
+/** @type {Signs} */
 const NO_OFFERS = { acts: [], signed: [], optional: [] };
 
 /** The picture of a scene. */

@@ -10,7 +10,7 @@
  * @property {State} state
  * @property {number} part how far it has come on its way, from 0 to 1
  */
-import { MESSAGES_MAX } from "../playback/narrator.js";
+import { MESSAGES_MAX } from "../playback/source.js";
 import { heldIn } from "../simulation/timeline.js";
 import { textOf } from "../simulation/story.js";
 import { gone, still } from "./motion.js";

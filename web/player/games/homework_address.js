@@ -10,7 +10,7 @@ import { fill, word } from "../../words.js";
 import { say } from "../../reader/say.js";
 import { hereName, isAbove, tellTalk } from "../../reader/talk.js";
 import { readHandIn } from "./hand_in.js";
-import { MOVE_MS } from "../playback/clicks.js";
+import { MOVE_MS } from "../simulation/moves.js";
 import { loadOwnId } from "./student_id.js";
 
 /** A deck in one file shows its slides in a frame, which has no address. */

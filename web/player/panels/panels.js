@@ -9,7 +9,6 @@
 import { find } from "../../make.js";
 import { chosen, showsRule } from "../../reader/tabs.js";
 import { listingOf } from "../listing.js";
-import { latestEvent } from "../playback/narrator.js";
 import { show } from "../simulation/evaluate.js";
 import { EventPanels } from "../steps.js";
 import { drawJudges } from "./judges.js";
@@ -71,7 +70,7 @@ export class Panels {
   /** @param {PageState} state */
   drawStep({ line, moment, knower, hasBegun }) {
     const { scene, run, parts } = this.#context;
-    const event = run.verdict()?.event ?? line.event ?? latestEvent(scene, run, knower);
+    const event = run.verdict()?.event ?? line.event ?? run.latestEvent(knower);
     this.#drawListing(event, run.without);
     this.#drawSwitches?.();
     this.#drawNumbers?.();

@@ -9,18 +9,15 @@ import { find, findAll } from "../../make.js";
 import { showsRule } from "../../reader/tabs.js";
 import { figureOf } from "../draw/figure_parts.js";
 import { struckLines } from "../listing.js";
-import { narrate } from "../playback/narrator.js";
 import { isNamedIn } from "../draw/visible_messages.js";
 import { RuleCard } from "./rule_card.js";
 import { RulePanel } from "./rule_panel.js";
-import { endOf, eventsOf, telling } from "../simulation/story_timing.js";
+import { endOf, eventsOf } from "../simulation/story_timing.js";
 import { changedLines, oneChanged } from "../simulation/strike.js";
 import {
   decidingLine, hasNoEffect, hasVisibleEffect, isPointedlyIgnored, isRefusal, subjectOf,
 } from "../simulation/subject.js";
-import { playRun } from "../simulation/timeline.js";
 import { abbreviate } from "../simulation/trace.js";
-import { enabled } from "../simulation/world.js";
 
 /** How far back a refusal is looked for whose answer is still in flight, in events. */
 const RECENT_EVENTS_MAX = 30;
@@ -134,7 +131,7 @@ export class RuleView {
     const run = this.#run;
     const story = this.#story();
     if (!story) return [];
-    const played = run.told() ? run.played : playRun(scene, run.seed, telling(scene), 0);
+    const played = run.told() ? run.played : run.storyTimeline(run.seed);
     played.advance(endOf(story, Infinity));
     return story.beats.map((beat, nth) =>
       subjectOf(scene, beat, eventsOf(story, played, nth + 1), played.verdict?.event));
@@ -178,7 +175,7 @@ export class RuleView {
     // While a run plays by itself, only the refusal that is told has time to be read. At rest, too,
     // the reason for a later refusal would contradict the sentence.
     const { past, flying } = run.played.at(run.now);
-    const told = eventOfSentence(scene, run);
+    const told = eventOfSentence(run);
     const isRefused = told && (isRefusal(scene, told) || hasNoEffect(told));
     if ((run.plays && scene.drive === "auto") || isRefused) {
       return past.filter((event) => event === told);
@@ -233,7 +230,7 @@ export class RuleView {
     }
 
     // The rule stays as long as its sentence does, and until the next one.
-    const told = knower ? undefined : eventOfSentence(scene, run);
+    const told = knower ? undefined : eventOfSentence(run);
     const { past } = run.played.at(run.now);
     const traced = (/** @type {Happening} */ event) => isKnown(event) && !!event.marks;
     // A move in a game is about the rule that it runs, and not about the replies that follow.
@@ -270,8 +267,8 @@ export class RuleView {
 
     const next = this.#subjects().find(Boolean);
     const first = next && card.rule(next.me.role, next.marks?.tried[0] ?? 0);
-    const [able] = scene.actors.flatMap((me) =>
-      enabled(scene, scene.opening, me).flatMap(({ rule }) => card.rule(me.role, rule) ?? []));
+    const [able] = this.#run.listOpeningActions()
+      .flatMap(({ actor, rule }) => card.rule(actor.role, rule) ?? []);
     return asked ?? changed ?? first ?? able ?? rules[0];
   }
 
@@ -303,9 +300,9 @@ export class RuleView {
 
 /**
  * The event that the reader's own step is about, unless they are going from event to event.
- * @type {(scene: Scene, run: Run) => Happening | undefined}
+ * @type {(run: Run) => Happening | undefined}
  */
-function eventOfSentence(scene, run) {
-  const { event } = narrate(scene, run);
+function eventOfSentence(run) {
+  const { event } = run.narrate();
   return event === run.sentence()?.event ? event : undefined;
 }

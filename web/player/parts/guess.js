@@ -1,7 +1,7 @@
 /** Adds a question and its answers to the player. */
 import { Guess } from "../games/guess.js";
 import { PARTS } from "../parts.js";
-import { endsLikeStory } from "../playback/ends_like_story.js";
+import { endsLikeStory } from "../source/ends_like_story.js";
 
 PARTS.startGuess = (scene, run) => new Guess(run, {
   askedAt: scene.ask ?? 0,

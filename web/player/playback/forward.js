@@ -2,21 +2,8 @@
  * Decides what the forward button does in a run, so that it alone leads through a whole slide.
  *
  * @import { Forward } from "../page_run.js"
- * @import { Actor, Run, Scene } from "../types.js"
- * @import { Step } from "./steps.js"
+ * @import { Run, Scene } from "../types.js"
  */
-import { findAwaitedClick } from "./signs.js";
-
-/** Looking ahead plays a whole run, so it is cached. @type {WeakMap<Step[], Actor | undefined>} */
-const AWAITED = new WeakMap();
-
-/** @type {(scene: Scene, run: Run) => Actor | undefined} */
-function awaitedActor(scene, run) {
-  const { steps } = run;
-  if (steps.at(-1)?.sentences.at(-1)?.kind === "ending") return undefined;
-  if (!AWAITED.has(steps)) AWAITED.set(steps, findAwaitedClick(scene, run));
-  return AWAITED.get(steps);
-}
 
 /**
  * Undefined if the run has nothing more to show. `hasMoreToSay`: the story adds something to the
@@ -30,7 +17,7 @@ export function findForward(scene, run, hasMoreToSay) {
   }
   if (!run.isOwn()) return undefined;
 
-  const actor = awaitedActor(scene, run);
+  const actor = run.awaitedActor();
   if (actor) {
     const go = () => {
       run.to(Infinity);

@@ -16,8 +16,8 @@
  * @import { Step } from "./steps.js"
  */
 import { endOf } from "../simulation/story_timing.js";
-import { WORK_MAX } from "./clicks.js";
 import { previewTime } from "./preview.js";
+import { WORK_MAX } from "./source.js";
 
 export class Navigation {
   #scene;

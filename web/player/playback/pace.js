@@ -1,21 +1,19 @@
 /**
  * How fast a run plays. This changes only when readers see a moment, never the run.
  *
- * @import { Due, Scene, Timeline } from "../types.js"
+ * @import { Scene } from "../types.js"
  * @import { Playhead } from "./playhead.js"
+ * @import { Source } from "./source.js"
  *
  * @typedef {object} Reading
  * @property {number} place the time of the run that decides which sentence is shown
  * @property {number} readMs for how long that sentence has been shown
  */
-import { cutOffEndpoint } from "../simulation/world.js";
 
 /** How long it takes to read a word, and the shortest time for a sentence, in milliseconds. */
 const [WORD_MS, SENTENCE_MS_MIN] = [200, 1500];
-/** The shortest wait that counts as a long timeout, in milliseconds. */
-const LONG_TIMEOUT_MS = 2000;
-/** The pace of a run in which little happens: while messages travel, and while none does. */
-const [BRISK, FAST] = [2, 4];
+/** The pace of a run in which little happens, in its own milliseconds per real one. */
+export const FAST_PACE = 4;
 /** How long a run keeps its normal pace after a click, in its own milliseconds. */
 const AFTER_CLICK_MS = 2000;
 /** With reduced motion, the shortest time for which a state is shown, in milliseconds. */
@@ -32,36 +30,6 @@ export const countWords = (words) => words.split(/\s+/).length;
 export const readingMs = (words) =>
   Math.max(SENTENCE_MS_MIN, WORD_MS * countWords(words.replace(/[\u3040-\u9fff]/g, "x ")));
 
-/** Whether a timer was set to a long, random time. @param {Due} timer */
-function isLongTimeout({ me, about: rule }) {
-  const { least, most } = me.rules[rule].trigger.Action?.after ?? {};
-  return typeof least === "number" && least >= LONG_TIMEOUT_MS && most !== least;
-}
-
-/**
- * The most milliseconds of a run that may pass in a real one. No message is faster than in a story.
- * Random timeouts must be long compared with such messages, and may take several rounds to break a
- * tie. So a run that `mayHurry` speeds up while these are the only timers, apart from those of
- * actors that are cut off.
- * @type {(scene: Scene, played: Timeline, now: number, mayHurry: boolean) => number}
- */
-function paceAt({ constants }, played, now, mayHurry) {
-  const { past, world, flying } = played.at(now);
-  const { waits } = past.at(-1)?.pending ?? played.pending;
-  const timers = waits.filter(({ me }) => !world.actors[me.id].apart);
-  const arriving = [...flying].filter(({ from, to }) =>
-    world.actors[to.id].alive && !cutOffEndpoint(world, from, to));
-
-  const isWaiting = mayHurry && timers.length && timers.every(isLongTimeout);
-  const most = !isWaiting ? 1 : arriving.length ? BRISK : FAST;
-  // Heartbeats that get lost anyway must not hold up the wait.
-  const messages = isWaiting ? arriving : [...flying];
-  // The floor keeps a message that a story has cut short from bringing the run to a halt.
-  const least = Math.min(constants.latencyMs.least, constants.travelMs);
-  return messages.reduce((pace, { left, arrives }) =>
-    Math.min(pace, Math.max(least, arrives - left) / constants.travelMs), most);
-}
-
 /** When the next sentence begins. @type {(playhead: Playhead, place: number) => number} */
 const nextSentenceAt = ({ recording: { steps } }, place) =>
   steps.flatMap(({ sentences }) => sentences).find(({ at }) => at > place)?.at ?? Infinity;
@@ -69,9 +37,9 @@ const nextSentenceAt = ({ recording: { steps } }, place) =>
 /**
  * The time of a run after `ms` more of real time. A story has the time for reading in its schedule.
  * The reader's run slows down instead, so that each sentence is read before it goes.
- * @type {(scene: Scene, playhead: Playhead, reading: Reading, ms: number) => number}
+ * @type {(source: Source, playhead: Playhead, reading: Reading, ms: number) => number}
  */
-export function moveAhead(scene, playhead, { place, readMs }, ms) {
+export function moveAhead(source, playhead, { place, readMs }, ms) {
   const { now, recording: { clicks, played } } = playhead;
   if (playhead.phase === "story") return now + ms;
 
@@ -81,8 +49,8 @@ export function moveAhead(scene, playhead, { place, readMs }, ms) {
   const slowed = unreadMs > 0 ? (following - now) / unreadMs : Infinity;
 
   const clickedAt = clicks.findLast(({ at }) => at <= now)?.at ?? 0;
-  const pace = sentence?.kind === "summary" ? FAST
-    : paceAt(scene, played, now, now >= clickedAt + AFTER_CLICK_MS);
+  const pace = sentence?.kind === "summary" ? FAST_PACE
+    : source.paceAt(played, now, now >= clickedAt + AFTER_CLICK_MS);
   // However long a frame takes, it skips no sentence.
   return Math.min(now + Math.min(pace, slowed) * ms, following);
 }

@@ -7,16 +7,17 @@
  * A change has two parts. `load`, `seek` and `cue` prepare it silently, and `start`, `stopAt` or
  * `notify` then report it, so the page is never drawn from a change that is half done.
  *
- * @import { Click, Scene, Story } from "../types.js"
+ * @import { Click, Story } from "../types.js"
  * @import { Playing, Start, Stepping, Trigger } from "./mode.js"
- * @import { Phase, SharedPast } from "./recording.js"
+ * @import { Phase } from "./recording.js"
+ * @import { SharedPast, Source } from "./source.js"
  */
 import { beatAt, endOf, telling } from "../simulation/story_timing.js";
-import { WORK_MAX } from "./clicks.js";
 import { FIRST_INSTANT, justAfter } from "./instants.js";
 import { chosenMode, nextMode, PAUSED } from "./mode.js";
 import { leapAhead, moveAhead } from "./pace.js";
 import { Recording } from "./recording.js";
+import { WORK_MAX } from "./source.js";
 
 /** The speeds through which `faster` cycles. */
 const SPEEDS = [1, 2, 4, 0.5];
@@ -24,6 +25,7 @@ const SPEEDS = [1, 2, 4, 0.5];
 const WORK_PER_TICK = WORK_MAX / 4;
 
 export class Playhead {
+  #source;
   #scene;
   #strikes;
   #onChange;
@@ -35,15 +37,16 @@ export class Playhead {
   #isPausedByReader = false;
 
   /**
-   * @param {Scene} scene
+   * @param {Source} source
    * @param {import("./strikes.js").Strikes} strikes
    * @param {(change: { isNews: boolean }) => void} onChange see mirror.js for `isNews`
    */
-  constructor(scene, strikes, onChange) {
-    this.#scene = scene;
+  constructor(source, strikes, onChange) {
+    this.#source = source;
+    this.#scene = source.scene;
     this.#strikes = strikes;
     this.#onChange = onChange;
-    this.#recording = new Recording(scene, 0, []);
+    this.#recording = new Recording(source, 0, []);
   }
 
   // Where the reader is
@@ -181,7 +184,7 @@ export class Playhead {
    * @type {(seed: number, clicks: Click[], now?: number, past?: SharedPast) => void}
    */
   load(seed, clicks, now = 0, past) {
-    this.#recording = new Recording(this.#scene, seed, clicks, past ? now : 0, past);
+    this.#recording = new Recording(this.#source, seed, clicks, past ? now : 0, past);
     this.#now = now;
     this.#isPausedByReader = false;
     this.#switchMode({ name: "pause" });
@@ -310,7 +313,7 @@ export class Playhead {
 
     const reading = { place: this.#sentenceTime(), readMs: mode.readMs };
     let target;
-    if (!leaps) target = moveAhead(this.#scene, this, reading, elapsedMs);
+    if (!leaps) target = moveAhead(this.#source, this, reading, elapsedMs);
     else if (isStepping) target = end;
     else target = leapAhead(this.#scene, this, reading, elapsedMs);
     this.#now = Math.max(this.#now, Math.min(target, end));

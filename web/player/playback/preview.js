@@ -2,9 +2,9 @@
  * Computes the preview: a later moment of its story that a slide shows until anything happens.
  *
  * @import { Scene, Timeline } from "../types.js"
+ * @import { Source } from "./source.js"
  */
 import { endOf, telling } from "../simulation/story_timing.js";
-import { playRun } from "../simulation/timeline.js";
 import { justAfter, justBefore } from "./instants.js";
 
 /**
@@ -17,11 +17,11 @@ export const previewTime = ({ stories: [story], preview }) =>
 
 /**
  * The story at the time of its preview.
- * @param {Scene} scene
+ * @param {Source} source
  * @param {Timeline} [played] the timeline of an earlier call with the same protocol
  */
-export function playPreview(scene, played) {
-  const clicks = telling(scene);
-  const now = previewTime(scene);
-  return { seed: 0, clicks, played: played ?? playRun(scene, 0, clicks, justAfter(now)), now };
+export function playPreview(source, played) {
+  const clicks = telling(source.scene);
+  const now = previewTime(source.scene);
+  return { seed: 0, clicks, played: played ?? source.play(0, clicks, justAfter(now)), now };
 }

@@ -5,21 +5,19 @@
  * leaves the story after the end of any run (see ../simulation/story_timing.js). A recording reads
  * that convention once, and offers the result as its `kind`.
  *
- * @import { Click, Scene, Timeline } from "../types.js"
+ * @import { Click, Scene } from "../types.js"
+ * @import { SharedPast, Source } from "./source.js"
  * @import { Step } from "./steps.js"
  *
  * @typedef {"opening" | "story" | "own"} Phase see run.js
- * @typedef {{ timeline: Timeline, nClicks: number }} SharedPast an earlier timeline, and the number
- *   of clicks at its beginning that need not be simulated again
  */
 import { isTold, storyOf } from "../simulation/story_timing.js";
-import { playRun } from "../simulation/timeline.js";
-import { WORK_MAX } from "./clicks.js";
-import { planSteps, stepsOfStory } from "./steps.js";
+import { WORK_MAX } from "./source.js";
+import { stepsOfStory } from "./steps.js";
 
 /** Its seed and clicks never change. Its timeline grows, since long runs are computed in slices. */
 export class Recording {
-  #scene;
+  #source;
   /** Verdicts and stalls before this time do not end the steps. */
   #passedTime = 0;
   /**
@@ -29,27 +27,28 @@ export class Recording {
   #plan;
 
   /**
-   * @param {Scene} scene
+   * @param {Source} source
    * @param {number} seed chooses the delays of messages and timers
    * @param {Click[]} clicks
    * @param {number} [until] the time up to which it is simulated at once
    * @param {SharedPast} [past]
    */
-  constructor(scene, seed, clicks, until = 0, past) {
-    this.#scene = scene;
+  constructor(source, seed, clicks, until = 0, past) {
+    this.#source = source;
     /** @readonly */
     this.seed = seed;
     /** @readonly */
     this.clicks = clicks;
     /** @readonly */
-    this.kind = classify(scene, clicks);
+    this.kind = classify(source.scene, clicks);
     /** @readonly */
-    this.played = playRun(scene, seed, clicks, until, past?.timeline, past?.nClicks);
+    this.played = source.play(seed, clicks, until, past);
   }
 
   /** The story with which it begins, if any. At the opening, that is the slide's story. */
   get story() {
-    return this.kind === "opening" ? this.#scene.stories[0] : storyOf(this.#scene, this.clicks);
+    const { scene } = this.#source;
+    return this.kind === "opening" ? scene.stories[0] : storyOf(scene, this.clicks);
   }
 
   /** Whether it is the opening of a slide that has a story. */
@@ -64,7 +63,7 @@ export class Recording {
     if (this.#plan?.work !== work || this.#plan.rests !== rests) {
       const steps = this.isBeforeStory
         ? stepsOfStory(this.story)
-        : planSteps(this.#scene, this, this.#passedTime);
+        : this.#source.planSteps(this, this.#passedTime);
       this.#plan = { work, rests, steps };
     }
     return this.#plan.steps;

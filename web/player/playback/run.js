@@ -24,6 +24,7 @@
  *
  * `Run` decides which run comes next, and leaves the rest to its parts:
  *
+ * - The `Source` knows the protocol. It simulates, looks ahead and narrates; see source.js.
  * - `Recording` has the seed, the clicks, and the timeline and steps that follow from them.
  * - `Playhead` has the current recording, the reader's place in it, and whether time passes.
  * - `Branches` has the reader's earlier runs, and `Strikes` the lines that are struck out.
@@ -33,33 +34,31 @@
  *
  * - The timeline is that of the seed and the clicks, because a recording is only replaced whole.
  * - The steps are derived from the timeline, and the current step from the time.
+ * - Nothing in this folder evaluates a rule or composes a sentence. Only the source does.
  * - Nothing here touches the page or reads a clock. Time passes only in `tick`.
  *
  * To follow a click, read `click` and then `make`, where the path forks. A click that does what the
- * story does next goes on in navigation.js, at `next` or `playBeats`. Any other click is planned in
- * branch_plan.js, and takes effect in `#commitBranch`.
+ * story does next goes on in navigation.js, at `next` or `playBeats`. Any other click is planned by
+ * the source, and takes effect in `#commitBranch`.
  *
- * @import { Branch, Click, Linked, Scene, Timeline } from "../types.js"
- * @import { BranchPlan } from "./branch_plan.js"
- * @import { Move, PlayedRun } from "./clicks.js"
+ * @import { Actor, Branch, Click, Happening, Linked, Move, Story, Timeline } from "../types.js"
+ * @import { BranchPlan, PlayedRun, Source } from "./source.js"
+ * @import { Step } from "./steps.js"
  */
-import { actorOf, beginsWith } from "../simulation/moves.js";
-import { isGame, momentOfClick } from "../simulation/offers.js";
-import { endOf, storyOf, telling } from "../simulation/story_timing.js";
+import { actorOf, beginsWith, isAction } from "../simulation/moves.js";
+import { endOf, nextInStory, storyOf, telling } from "../simulation/story_timing.js";
 import { isOfNumbers } from "../simulation/strike.js";
-import { planBranch } from "./branch_plan.js";
 import { Branches } from "./branches.js";
-import { countMatchingBeats, isAction, moveFor, nextInStory } from "./clicks.js";
 import { FIRST_INSTANT, justBefore } from "./instants.js";
+import { Mirror } from "./mirror.js";
 import { Navigation } from "./navigation.js";
 import { Playhead } from "./playhead.js";
 import { playPreview, previewTime } from "./preview.js";
 import { Recording } from "./recording.js";
-import { offersOf } from "./signs.js";
 import { Strikes } from "./strikes.js";
-import { Mirror } from "./mirror.js";
 
 export class Run {
+  #source;
   #scene;
   #strikes;
   #branches;
@@ -67,19 +66,26 @@ export class Run {
   #isStorySeen = false;
   /** The story up to its preview. @type {Timeline | undefined} */
   #previewTimeline;
+  /**
+   * Looking ahead plays a whole run, so its result is kept until the steps change.
+   * @type {{ steps: Step[], actor: Actor | undefined } | undefined}
+   */
+  #awaited;
 
   /**
-   * @param {Scene} scene
+   * @param {Source} source
    * @param {(change: { isNews: boolean }) => void} onChange called whenever the page has to be
    *   drawn, except for the frames of an animation. See mirror.js for `isNews`.
    */
-  constructor(scene, onChange) {
+  constructor(source, onChange) {
+    const { scene } = source;
+    this.#source = source;
     this.#scene = scene;
-    this.#strikes = new Strikes(scene, () => {
+    this.#strikes = new Strikes(source, () => {
       this.#previewTimeline = undefined;
     });
     this.#branches = new Branches(this.#strikes);
-    this.#playhead = new Playhead(scene, this.#strikes, (change) => {
+    this.#playhead = new Playhead(source, this.#strikes, (change) => {
       this.#isStorySeen ||= this.#isAtLastBeat() && this.told() === scene.stories[0];
       onChange(change);
     });
@@ -102,17 +108,16 @@ export class Run {
    * @param {Move} move
    */
   click(move) {
-    const scene = this.#scene;
     if (move.what !== "act") return this.make(move);
 
     // The lead is the actor that the picture invites the reader to click.
-    const me = actorOf(scene, move);
+    const me = actorOf(this.#scene, move);
     const { lead, storyMove } = this.offers();
     if (storyMove && me === lead) return this.make(storyMove);
 
     const beatEnd = this.#playhead.endOfPlayingBeat();
     const moment = beatEnd ? this.played.at(beatEnd) : this.shownMoment();
-    return this.make(moveFor(scene, momentOfClick(scene, moment, me), me));
+    return this.make(this.#source.obviousMove(moment, me));
   }
 
   /**
@@ -139,14 +144,14 @@ export class Run {
 
   /**
    * Plays a run that continues with these moves. Returns false if none of them has an effect.
-   * @param {PlayedRun} source the current recording, or the preview
+   * @param {PlayedRun} from the current recording, or the preview
    * @param {number} shownTime the moment of it that the picture shows
    * @param {Move[]} moves
    */
-  #branchOff(source, shownTime, moves) {
+  #branchOff(from, shownTime, moves) {
     // An action waits for the end of the beat that is playing, whereas a fault happens at once.
     const beatEnd = isAction(moves[0].what) ? this.#playhead.endOfPlayingBeat() : undefined;
-    const plan = planBranch(this.#scene, source, beatEnd || Math.floor(shownTime), moves);
+    const plan = this.#source.planBranch(from, beatEnd || Math.floor(shownTime), moves);
     if (!plan) return false;
 
     this.#commitBranch(plan, { staysPaused: this.#staysPaused(moves) });
@@ -174,7 +179,7 @@ export class Run {
    * @param {Move[]} moves
    */
   #staysPaused(moves) {
-    return this.isPaused() && !isGame(this.#scene) && !moves.some(({ what }) => isAction(what));
+    return this.isPaused() && !this.#source.isGame() && !moves.some(({ what }) => isAction(what));
   }
 
   /**
@@ -182,15 +187,14 @@ export class Run {
    * @type {(beat: number, moves: Move[]) => number}
    */
   #countMatchingBeats(beat, moves) {
-    const scene = this.#scene;
     const story = this.story();
     if (!story || this.isOwn() || !this.isWhole()) return 0;
 
     // At the opening, the story has yet to be simulated.
     const { clicks, played } = this.#playhead.phase === "opening"
-      ? new Recording(scene, 0, telling(scene))
+      ? new Recording(this.#source, 0, telling(this.#scene))
       : this.#recording;
-    return countMatchingBeats(scene, story, { seed: 0, clicks, played }, beat, moves);
+    return this.#source.countMatchingBeats(story, { seed: 0, clicks, played }, beat, moves);
   }
 
   /** Whether a click plays the story's step after this one. @param {number} beat */
@@ -353,7 +357,30 @@ export class Run {
 
   /** What a click can do to each actor, and the actor to click next. */
   offers() {
-    return offersOf(this.#scene, this, this.#playhead.endOfPlayingBeat());
+    return this.#source.offersAt(this, this.#playhead.endOfPlayingBeat());
+  }
+
+  /** The actor whose click the run waits for at its end, if such clicks lead to an ending. */
+  awaitedActor() {
+    const { steps } = this;
+    if (steps.at(-1)?.sentences.at(-1)?.kind === "ending") return undefined;
+
+    if (this.#awaited?.steps !== steps) {
+      this.#awaited = { steps, actor: this.#source.findAwaitedClick(this) };
+    }
+    return this.#awaited.actor;
+  }
+
+  /** Why the simulation has stopped, if the reader is that far. */
+  whyStopped() {
+    const { stopped, cut, limit } = this.played;
+    const end = stopped || cut || limit;
+    return end && this.now >= end.at ? end.words : "";
+  }
+
+  /** A new timeline of the slide's story, for panels that list its events before it is told. */
+  storyTimeline(seed = 0) {
+    return this.#source.play(seed, telling(this.#scene), 0);
   }
 
   /** The later moment of its story that the slide shows, as long as nothing has happened. */
@@ -363,7 +390,7 @@ export class Run {
     const isShown = isUntouched && this.isWhole() && !this.#playhead.hasBegun();
     if (!previewTime(scene) || !isShown) return undefined;
 
-    const preview = playPreview(scene, this.#previewTimeline);
+    const preview = playPreview(this.#source, this.#previewTimeline);
     this.#previewTimeline = preview.played;
     return preview;
   }
@@ -384,6 +411,16 @@ export class Run {
   story() { return this.#recording.story; }
   latest() { return this.#recording.endTime(); }
   following() { return this.#recording.nextEventTime(this.now); }
+
+  /** @param {Actor} [knower] */
+  narrate(knower) { return this.#source.narrate(this, knower); }
+  /** @param {Story} story @param {number} beat */
+  narrateBeat(story, beat) { return this.#source.narrateBeat(this, story, beat); }
+  /** @param {Actor} [knower] */
+  latestEvent(knower) { return this.#source.latestEvent(this, knower); }
+  /** @param {Happening} event */
+  isDoubtful(event) { return this.#source.isDoubtful(event); }
+  listOpeningActions() { return this.#source.listOpeningActions(); }
 
   get branches() { return this.#branches.all; }
   get without() { return this.#strikes.without; }

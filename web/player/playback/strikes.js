@@ -1,19 +1,18 @@
 /**
  * Keeps track of the lines of the protocol that the reader has struck out.
  *
- * @import { Scene } from "../types.js"
+ * @import { Source } from "./source.js"
  */
-import { strike } from "../simulation/scene.js";
 
 export class Strikes {
-  #scene;
+  #source;
   #without;
   #onChange;
 
-  /** @param {Scene} scene @param {() => void} onChange */
-  constructor(scene, onChange) {
-    this.#scene = scene;
-    this.#without = scene.lacks;
+  /** @param {Source} source @param {() => void} onChange */
+  constructor(source, onChange) {
+    this.#source = source;
+    this.#without = source.scene.lacks;
     this.#onChange = onChange;
   }
 
@@ -24,7 +23,7 @@ export class Strikes {
 
   /** Whether the protocol has exactly the lines that it has when the slide opens. */
   isWhole() {
-    return `${this.#without}` === `${this.#scene.lacks}`;
+    return `${this.#without}` === `${this.#source.scene.lacks}`;
   }
 
   /**
@@ -33,8 +32,7 @@ export class Strikes {
    */
   apply(without) {
     if (`${without}` === `${this.#without}`) return;
-    strike(this.#scene, without);
-    this.#without = this.#scene.without;
+    this.#without = this.#source.strike(without);
     this.#onChange();
   }
 }

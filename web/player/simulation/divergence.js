@@ -5,9 +5,9 @@
  * The conditions of a sentence cannot tell: "Both balances are 60" may only wait for a message. So
  * we play the story with both protocols, and compare everything that happens.
  *
- * @import { Envelope, Happening, Held, Rule, Scene, Story } from "../types.js"
+ * @import { Envelope, Happening, Held, Rule, Scene, Story, Timeline, Until } from "../types.js"
  */
-import { attempt, effect, raw, value } from "./evaluate.js";
+import { attempt, chosen, effect, raw, value, valueOrMissing } from "./evaluate.js";
 import { sceneFrom } from "./scene.js";
 import { changedLines } from "./strike.js";
 import { playRun } from "./timeline.js";
@@ -91,4 +91,38 @@ export function isDoubtful(scene, { me, rule = -1, locals = [], before: world, s
     const original = outcome(cached(scene).original.roles[me.role].rules[rule]);
     return !!changed.words && changed.words === original.words && changed.does !== original.does;
   }, () => true);
+}
+
+/**
+ * Whether the sentence of a beat is true when the beat ends: everything that it waits for has come
+ * true, and everything that the story does in it has had an effect. That is always so, unless lines
+ * of the protocol are struck out.
+ * @type {(scene: Scene, story: Story, run: Timeline, beat: number) => boolean}
+ */
+export function comesTrue(scene, story, run, beat) {
+  const events = eventsOf(story, run, beat);
+  const { world, flying } = run.at(endOf(story, beat));
+
+  /** @param {Until} until */
+  const isSo = (until) => {
+    if (until.kind === "holds") {
+      const frame = { scene, world, flying, locals: [] };
+      return valueOrMissing(until.condition, frame) === until.expected;
+    }
+
+    /** @param {Happening} event */
+    const isIt = ({ what: kind, me, rule = -1, locals = [], envelope, lost }) =>
+      until.kind === "does"
+        ? !envelope && me.rules[rule]?.trigger.Action?.name === until.action &&
+          (until.parameter === undefined || chosen(scene, locals[0], "written") === until.parameter)
+        : /deliver|handle/.test(kind) && !lost && envelope?.name === until.message &&
+          [null, envelope?.from.id].includes(until.sender);
+    return until.actors.every((id) =>
+      events.some((event) => event.me.id === id && isIt(event)));
+  };
+
+  const [from, to] = [endOf(story, beat - 1), endOf(story, beat)];
+  const clicks = story.clicks.filter(({ at }) => at > from && at <= to);
+  return story.beats[beat - 1].until.every(isSo) &&
+    clicks.every(({ at }) => events.some((event) => event.at === at));
 }

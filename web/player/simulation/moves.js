@@ -24,6 +24,15 @@
  * @typedef {Move & { at: number }} Click with its time, in milliseconds of the run
  */
 
+/**
+ * The time between two moves where readers deliver messages; the same as in
+ * crates/scene/src/run/dare.rs.
+ */
+export const MOVE_MS = 1000;
+
+/** Whether a click lets an actor act, unlike a fault. @param {Act} what */
+export const isAction = (what) => what === "act" || what === "do";
+
 /** The actor of a move that is about one. @type {(scene: Scene, move: Move) => Actor} */
 export const actorOf = ({ actors }, { actor = -1 }) => actors[actor];
 

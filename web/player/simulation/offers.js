@@ -179,12 +179,17 @@ export function itemsOf(scene, moment, all, me) {
       ? [{ words: `${name} …`, among: each }]
       : each.map(({ words, move }) => ({ words: `${name} ${words}`.trim(), move, group }));
   };
-  /** @type {(what: Act) => Item} */
-  const ofFault = (what) => ({ words: doesOf(scene, what), move: { what } });
-  const faults = all.filter((what) => what !== "act" && what !== "do").map(ofFault);
+  const faults = itemsOfFaults(scene, all.filter((what) => what !== "act" && what !== "do"));
   const waiting = me && choices.includes("handle") ? [waitingItem(scene, moment, me)] : [];
   return [...waiting, ...[...new Set(actions.map(({ rule }) => rule))].flatMap(ofRule), ...faults];
 }
+
+/**
+ * The menu items for faults, or for delivering a message.
+ * @type {(scene: Scene, acts: Act[]) => Item[]}
+ */
+export const itemsOfFaults = (scene, acts) =>
+  acts.map((what) => ({ words: doesOf(scene, what), move: { what } }));
 
 /** @type {(scene: Scene, moment: Moment, me: Actor) => Item} */
 function waitingItem(scene, { world }, me) {

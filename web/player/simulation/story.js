@@ -1,11 +1,12 @@
 /**
  * Turns events into sentences, like crates/story/src/sentences.rs does for the demo.
  *
- * @import { Actor, Envelope, Happening, Scene, Told, Verdict } from "../types.js"
+ * @import { Actor, Envelope, Happening, Scene, Story, Timeline, Told, Verdict } from "../types.js"
  */
 import { fill, word } from "../../words.js";
 import { show, withDashes } from "./evaluate.js";
 import { faultOf } from "./faults.js";
+import { endOf, eventsOf } from "./story_timing.js";
 
 /**
  * The maximum number of events and messages that the diagram shows, and the list of steps. Of a
@@ -138,4 +139,15 @@ export function lastOf(events, max = SHOWN_MAX) {
 
   const later = events.filter(({ at }) => at > events[from].at);
   return later.length ? later : events.filter(({ at }) => at === events[from].at);
+}
+
+/**
+ * What the protocol says about the events of a beat. With `isLast`, only the last sentence, which
+ * tells how the beat ends.
+ * @type {(scene: Scene, story: Story, run: Timeline, beat: number, isLast?: boolean) => string}
+ */
+export function saidIn(scene, story, run, beat, isLast = false) {
+  const all = eventsOf(story, run, beat).map((event) => sentenceOf(scene, event)).filter(Boolean);
+  const words = unticked(all.slice(isLast ? -1 : 0).join(" "), endOf(story, beat), run.verdict);
+  return story.liveness?.loopBeat === beat ? `${word("repeats")} ${words}`.trim() : words;
 }

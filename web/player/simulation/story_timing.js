@@ -3,11 +3,9 @@
  * run is being told, its only click is the one that leaves the story, at a time after the end of
  * any run.
  *
- * @import { Click, Happening, Scene, Story, Timeline, Until } from "../types.js"
+ * @import { Actor, Click, Happening, Scene, Story, Timeline } from "../types.js"
  */
-import { word } from "../../words.js";
-import { chosen, valueOrMissing } from "./evaluate.js";
-import { sentenceOf, unticked } from "./story.js";
+import { isAction } from "./moves.js";
 
 /**
  * The clicks of a run that tells a story: the slide's own, or that of a struck-out line.
@@ -46,46 +44,8 @@ export function eventsOf(story, run, beat) {
 }
 
 /**
- * What the protocol says about the events of a beat. With `isLast`, only the last sentence, which
- * tells how the beat ends.
- * @type {(scene: Scene, story: Story, run: Timeline, beat: number, isLast?: boolean) => string}
+ * The actor that the story lets act next after a time.
+ * @type {(scene: Scene, story: Story, time: number) => Actor | undefined}
  */
-export function saidIn(scene, story, run, beat, isLast = false) {
-  const all = eventsOf(story, run, beat).map((event) => sentenceOf(scene, event)).filter(Boolean);
-  const words = unticked(all.slice(isLast ? -1 : 0).join(" "), endOf(story, beat), run.verdict);
-  return story.liveness?.loopBeat === beat ? `${word("repeats")} ${words}`.trim() : words;
-}
-
-/**
- * Whether the sentence of a beat is true when the beat ends: everything that it waits for has come
- * true, and everything that the story does in it has had an effect. That is always so, unless lines
- * of the protocol are struck out.
- * @type {(scene: Scene, story: Story, run: Timeline, beat: number) => boolean}
- */
-export function comesTrue(scene, story, run, beat) {
-  const events = eventsOf(story, run, beat);
-  const { world, flying } = run.at(endOf(story, beat));
-
-  /** @param {Until} until */
-  const isSo = (until) => {
-    if (until.kind === "holds") {
-      const frame = { scene, world, flying, locals: [] };
-      return valueOrMissing(until.condition, frame) === until.expected;
-    }
-
-    /** @param {Happening} event */
-    const isIt = ({ what: kind, me, rule = -1, locals = [], envelope, lost }) =>
-      until.kind === "does"
-        ? !envelope && me.rules[rule]?.trigger.Action?.name === until.action &&
-          (until.parameter === undefined || chosen(scene, locals[0], "written") === until.parameter)
-        : /deliver|handle/.test(kind) && !lost && envelope?.name === until.message &&
-          [null, envelope?.from.id].includes(until.sender);
-    return until.actors.every((id) =>
-      events.some((event) => event.me.id === id && isIt(event)));
-  };
-
-  const [from, to] = [endOf(story, beat - 1), endOf(story, beat)];
-  const clicks = story.clicks.filter(({ at }) => at > from && at <= to);
-  return story.beats[beat - 1].until.every(isSo) &&
-    clicks.every(({ at }) => events.some((event) => event.at === at));
-}
+export const nextInStory = ({ actors }, { clicks }, time) =>
+  actors[clicks.find(({ at, what }) => at > time && isAction(what))?.actor ?? -1];

@@ -12,6 +12,10 @@ import { saysFailure } from "./sign.js";
 const changes = ({ me, before, world }, register) =>
   !same(before.actors[me.id].registers[register], world.actors[me.id].registers[register]);
 
+/** The indexes of the registers that an event changes. @param {Happening} event */
+export const changedRegisters = (event) =>
+  [...event.me.registers.keys()].filter((register) => changes(event, register));
+
 /** @param {Happening} event */
 export const hasVisibleEffect = (event) =>
   event.sent.length > 0 || event.me.registers.some(({ shown }, at) => shown && changes(event, at));

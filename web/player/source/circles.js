@@ -4,14 +4,16 @@
  * A token that is passed round a ring leads on until it would be back where it began. A sender that
  * counts its retries never repeats a state, so an action also wears out.
  *
- * @import { Actor, Happening, Scene, Timeline } from "../types.js"
- * @import { Move, PlayedRun } from "./clicks.js"
+ * @import { Actor, Happening, Move, Scene, Timeline } from "../types.js"
+ * @import { PlayedRun } from "../playback/source.js"
  */
+import { WORK_MAX } from "../playback/source.js";
 import { attempt } from "../simulation/evaluate.js";
+import { isAction } from "../simulation/moves.js";
 import { activitiesOf } from "../simulation/offers.js";
 import { hashWorld, playRun } from "../simulation/timeline.js";
 import { isBeginning, isByHand } from "../simulation/world.js";
-import { isAction, moveFor, WORK_MAX } from "./clicks.js";
+import { moveFor } from "./clicks.js";
 
 /** How often an actor is led to an action with the very same sentence, and to one action at all. */
 const [SAME_SENTENCES_MAX, SAME_ACTIONS_MAX] = [8, 12];

@@ -16,9 +16,9 @@
  * @property {boolean} [isReply] whether a client gets the reply that it has waited for
  * @property {boolean} [isIdle] whether a message has left its receiver as it was, and that is news
  */
-import { same } from "../simulation/evaluate.js";
 import { saysSuccess } from "../simulation/sign.js";
 import { describeIdleArrival, sentenceOf } from "../simulation/story.js";
+import { changedRegisters } from "../simulation/subject.js";
 import { judgementsAt } from "../simulation/verdict.js";
 
 /** With its ending, a run has at most twelve steps after a click. */
@@ -44,10 +44,6 @@ const signOf = (words) => /^[✓✕⇐]/.exec(words)?.[0];
  * @param {Milestone} milestone
  */
 export const isAdoption = ({ words, weight }) => weight > WEIGHT.none && signOf(words) === "⇐";
-
-/** The indexes of the registers that an event changes. @param {Happening} event */
-export const changedRegisters = ({ me, before, world }) => [...me.registers.keys()]
-  .filter((it) => !same(before.actors[me.id].registers[it], world.actors[me.id].registers[it]));
 
 /** @param {Happening} event */
 const isVisible = (event) => changedRegisters(event).some((it) => event.me.registers[it].shown);

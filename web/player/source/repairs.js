@@ -1,10 +1,11 @@
 /**
  * Finds the clicks that would let a failing run succeed, by trying them.
  *
- * @import { Actor, Click, Happening, Scene, Timeline } from "../types.js"
- * @import { Move, PlayedRun } from "./clicks.js"
+ * @import { Actor, Click, Happening, Move, Scene, Timeline } from "../types.js"
+ * @import { PlayedRun } from "../playback/source.js"
  */
 import { fill, word } from "../../words.js";
+import { WORK_MAX } from "../playback/source.js";
 import { attempt, spoken } from "../simulation/evaluate.js";
 import { offered } from "../simulation/faults.js";
 import { actorOf } from "../simulation/moves.js";
@@ -12,7 +13,6 @@ import { onlyAsksAgain } from "../simulation/offers.js";
 import { saysSuccess } from "../simulation/sign.js";
 import { playRun } from "../simulation/timeline.js";
 import { enabled } from "../simulation/world.js";
-import { WORK_MAX } from "./clicks.js";
 import { conclusionAt } from "./conclusion.js";
 
 /** How long before its last try a run stalls. Each click that repairs nothing uses up 2 ms. */

@@ -15,31 +15,21 @@
  * the reader's clicks or place. ../simulation/offers.js lists what is possible at a moment, and
  * circles.js finds out whether it leads anywhere new.
  *
- * @import { Act, Actor, Moment, Run, Scene, Story, Timeline } from "../types.js"
- * @import { Move, PlayedRun } from "./clicks.js"
- *
- * @typedef {object} Signs
- * @property {Actor[]} signed the actors with a ▶
- * @property {Actor} [lead] the one of them to click next, if the choice matters
- *
- * @typedef {object} Rings
- * @property {Act[][]} acts what can be done to each actor, beginning with what a click does
- * @property {Actor[]} optional the actors that can act, although the run does not wait for that
- * @property {Move} [storyMove] what a click on the lead does, if the story decides that
- *
- * @typedef {Signs & Rings} Offers
+ * @import { Act, Actor, Item, Moment, Move, Run, Scene, Story, Timeline } from "../types.js"
+ * @import { Offers, PlayedRun, Signs } from "../playback/source.js"
  */
 import { attempt, same } from "../simulation/evaluate.js";
-import { actorOf } from "../simulation/moves.js";
+import { actorOf, isAction } from "../simulation/moves.js";
 import {
-  activitiesOf, canAct, doable, isGame, isTimer, momentOfClick, onlyAsksAgain,
+  activitiesOf, canAct, doable, isGame, isTimer, itemsOf, momentOfClick, onlyAsksAgain,
 } from "../simulation/offers.js";
-import { endOf, telling } from "../simulation/story_timing.js";
+import { endOf, nextInStory, telling } from "../simulation/story_timing.js";
+import { changedRegisters } from "../simulation/subject.js";
 import { playRun } from "../simulation/timeline.js";
+import { enabled } from "../simulation/world.js";
 import { extendRun, leadsOn } from "./circles.js";
-import { isAction, moveFor, nextInStory } from "./clicks.js";
+import { moveFor } from "./clicks.js";
 import { conclusionAt } from "./conclusion.js";
-import { changedRegisters } from "./milestones.js";
 
 /** A run that needs more clicks than this to reach its end counts as endless. */
 const CLICKS_TO_END_MAX = 40;
@@ -51,7 +41,27 @@ const SIGNS_MAX = 2;
  * they can at its end, the time `soon`.
  * @type {(scene: Scene, run: Run, soon?: number) => Offers}
  */
-export function offersOf(scene, run, soon) {
+export function offersAt(scene, run, soon) {
+  const moment = run.shownMoment();
+  return {
+    ...findSigns(scene, run, soon),
+    menuOf: (me) => listMenuItems(scene, moment, me),
+    waitsForTimer: (me) => scene.drive === "step" && !scene.guided &&
+      enabled(scene, moment.world, me).some((action) => isTimer(me, action)),
+  };
+}
+
+/**
+ * An actor's menu includes what it can do once the messages on their way to it have arrived.
+ * @type {(scene: Scene, shown: Moment, me: Actor) => Item[]}
+ */
+function listMenuItems(scene, shown, me) {
+  const moment = momentOfClick(scene, shown, me);
+  return itemsOf(scene, moment, doable(scene, moment, me), me);
+}
+
+/** @type {(scene: Scene, run: Run, soon?: number) => Signs} */
+function findSigns(scene, run, soon) {
   const moment = run.shownMoment();
   const preview = run.preview();
   const later = soon ? run.played.at(soon) : moment;
@@ -91,7 +101,7 @@ function isClosed(run) {
 
 /**
  * Places the signs where no story says what comes next.
- * @type {(scene: Scene, run: Run, ready: Actor[], optional: Actor[]) => Omit<Offers, "acts">}
+ * @type {(scene: Scene, run: Run, ready: Actor[], optional: Actor[]) => Omit<Signs, "acts">}
  */
 function signsWithoutStory(scene, run, ready, optional) {
   // No click can mend a broken claim, and an ending with a note says itself what to do next.
@@ -205,7 +215,8 @@ function findStoryMove(scene, run, story, shown) {
  * Chooses among the actors that are `ready`. Timeouts come last: nobody is asked to give up while
  * somebody else has work to do.
  * @type {(scene: Scene, moment: Moment, ready: Actor[],
- *   progress: { isNew: (me: Actor) => boolean, hasEnded?: boolean }) => Signs}
+ *   progress: { isNew: (me: Actor) => boolean, hasEnded?: boolean })
+ *   => Pick<Signs, "signed" | "lead">}
  */
 function placeSigns(scene, moment, ready, { isNew, hasEnded }) {
   const isFew = ready.length <= SIGNS_MAX;

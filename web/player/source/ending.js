@@ -2,7 +2,7 @@
  * Turns the last moment of a reader's run into the sentence that says what has come of it.
  *
  * @import { Happening, Moment, Scene, Timeline } from "../types.js"
- * @import { PlayedRun } from "./clicks.js"
+ * @import { PlayedRun } from "../playback/source.js"
  *
  * @typedef {{ words: string, event?: Happening, note?: string }} LastWords
  */

@@ -14,13 +14,14 @@
  *
  * @import { Happening, Scene, Timeline } from "../types.js"
  * @import { Milestone } from "./milestones.js"
- * @import { Sentence } from "./steps.js"
+ * @import { Sentence } from "../playback/steps.js"
  */
 import { word } from "../../words.js";
+import { readingMs } from "../playback/pace.js";
 import { saysFailure } from "../simulation/sign.js";
+import { changedRegisters } from "../simulation/subject.js";
 import { conclusionAt } from "./conclusion.js";
-import { changedRegisters, chooseMilestones, isAdoption, WEIGHT, wordingOf } from "./milestones.js";
-import { readingMs } from "./pace.js";
+import { chooseMilestones, isAdoption, WEIGHT, wordingOf } from "./milestones.js";
 
 /** How often an actor's sentence occurs before it counts as routine, apart from its numbers. */
 const REPEATS_MAX = 2;

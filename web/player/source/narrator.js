@@ -10,7 +10,7 @@
  * 3. The verdict, if this step violates a claim or reaches a goal.
  * 4. What the protocol says about the beat, or the author's sentence with a warning.
  * 5. In the view of one actor, which skips 2 and 4, the last thing that has happened to it.
- * 6. The sentence that steps.js has planned for this point of the reader's own run.
+ * 6. The sentence that step_plan.js has planned for this point of the reader's own run.
  * 7. The latest event of the story or, before any, the slide's caption.
  *
  * It may add a note about the player. For example, if the reader pauses a run in which messages are
@@ -23,7 +23,7 @@
  * on in ../caption.js, which turns the result into elements.
  *
  * @import { Actor, Happening, Run, Scene, Story, Verdict } from "../types.js"
- * @import { Sentence } from "./steps.js"
+ * @import { Sentence } from "../playback/steps.js"
  *
  * @typedef {object} Said
  * @property {Sentence["kind"] | "opening" | "story" | "verdict" | "view"} kind At the `opening`,
@@ -41,18 +41,14 @@
  * @typedef {Said & { outcome?: "broken" | "reached" | "won", readonly asks: Request }} Line
  */
 import { counted, fill, word } from "../../words.js";
-import { firstChangedBeat, isDoubtful } from "../simulation/divergence.js";
+import { AS_WRITTEN, MESSAGES_MAX } from "../playback/source.js";
+import { comesTrue, firstChangedBeat, isDoubtful } from "../simulation/divergence.js";
+import { isAction } from "../simulation/moves.js";
 import { isGame } from "../simulation/offers.js";
-import { capitalized, sentenceOf, storyOf, unticked } from "../simulation/story.js";
-import { comesTrue, endOf, eventsOf, saidIn } from "../simulation/story_timing.js";
+import { capitalized, saidIn, sentenceOf, storyOf, unticked } from "../simulation/story.js";
+import { endOf, eventsOf, nextInStory } from "../simulation/story_timing.js";
 import { changedLines } from "../simulation/strike.js";
-import { isAction, nextInStory } from "./clicks.js";
 import { nameOneOf } from "./repairs.js";
-
-/** The maximum number of messages in the picture. With more, it would be unreadable and slow. */
-export const MESSAGES_MAX = 150;
-/** The words of a line that is the author's sentence, and nothing else. */
-export const AS_WRITTEN = "{sentence}";
 
 /**
  * What the slide says at the time `run.now`, or what it says in the view of one actor.
@@ -102,12 +98,6 @@ export function narrateBeat(scene, run, story, beat) {
   return beat < changed ? quoting(word("in_the_original")) : { kind: "story", words, note };
 }
 
-/** Why the simulation has stopped, if the reader is that far. @type {(run: Run) => string} */
-export function whyStopped({ now, played: { stopped, cut, limit } }) {
-  const end = stopped || cut || limit;
-  return end && now >= end.at ? end.words : "";
-}
-
 /**
  * The last event that has a sentence. In the view of one actor, only its own events count.
  * @type {(scene: Scene, run: Run, knower?: Actor) => Happening | undefined}
@@ -119,7 +109,7 @@ export const latestEvent = (scene, { played, now }, knower) =>
 /** @type {(scene: Scene, run: Run, knower?: Actor) => Said} */
 function chooseWords(scene, run, knower) {
   const story = run.told();
-  const stopped = story && !run.played.limit && whyStopped(run);
+  const stopped = story && !run.played.limit && run.whyStopped();
   if (stopped) return { kind: "ending", words: stopped };
 
   const beat = story && run.beat() && !knower && narrateBeat(scene, run, story, run.beat());

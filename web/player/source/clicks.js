@@ -8,33 +8,18 @@
  * nothing moves, and compares the effects. For example, if a click on an acceptor makes it vote and
  * a learner count that vote, and the story has one sentence for each, the click plays both.
  *
- * @import { Act, Actor, Click, Happening, Moment, Scene, Story, Timeline } from "../types.js"
+ * @import { Actor, Click, Happening, Moment, Move, Scene, Story } from "../types.js"
+ * @import { PlayedRun } from "../playback/source.js"
  * @import { Activity } from "../simulation/offers.js"
- *
- * @typedef {import("../simulation/moves.js").Move} Move
- * @typedef {{ seed: number, clicks: Click[], played: Timeline }} PlayedRun
  */
+import { justAfter } from "../playback/instants.js";
+import { WORK_MAX } from "../playback/source.js";
 import { attempt, raw, same } from "../simulation/evaluate.js";
-import { actorOf } from "../simulation/moves.js";
+import { actorOf, isAction, MOVE_MS } from "../simulation/moves.js";
 import { activitiesOf, canAct, isSameActivity } from "../simulation/offers.js";
 import { endOf, eventsOf } from "../simulation/story_timing.js";
 import { activityOnClick, playRun } from "../simulation/timeline.js";
 import { apply } from "../simulation/world.js";
-import { justAfter } from "./instants.js";
-
-/**
- * The time between two moves where readers deliver messages; the same as in
- * crates/scene/src/run/dare.rs.
- */
-export const MOVE_MS = 1000;
-/**
- * How much of a run is simulated in one task, in events and messages, so that the page stays
- * responsive.
- */
-export const WORK_MAX = 2000;
-
-/** Whether a click lets an actor act, unlike a fault. @param {Act} what */
-export const isAction = (what) => what === "act" || what === "do";
 
 /**
  * The move for an activity, by default the obvious one. It names the action unless a bare click
@@ -60,8 +45,8 @@ export function moveFor(scene, moment, me, activity) {
  * @type {(scene: Scene, run: PlayedRun, now: number, moves: Move[]) => Click[]}
  */
 export function addMoves(scene, { seed, clicks, played }, now, moves) {
-  // A run that follows the story begins with the click that leaves it; see recording.js. If that
-  // click is still to come, the reader leaves the story now instead.
+  // A run that follows the story begins with the click that leaves it. If that click is still to
+  // come, the reader leaves the story now instead.
   const isInStory = now > 0 && clicks[0]?.what === "leave" && now < clicks[0].at;
   /** @type {Click[]} */
   const before = isInStory ? [{ ...clicks[0], at: now }] : clicks.filter(({ at }) => at <= now);
@@ -125,10 +110,3 @@ export function countMatchingBeats(scene, story, run, beat, moves) {
   }
   return 0;
 }
-
-/**
- * The actor that the story lets act next after a time.
- * @type {(scene: Scene, story: Story, time: number) => Actor | undefined}
- */
-export const nextInStory = ({ actors }, { clicks }, time) =>
-  actors[clicks.find(({ at, what }) => at > time && isAction(what))?.actor ?? -1];

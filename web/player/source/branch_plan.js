@@ -14,37 +14,30 @@
  *   which changes the shared objects. That is only safe once the old timeline is given up: never
  *   in the trial run, and never for the preview, whose timeline is kept.
  *
- * @import { Click, Scene } from "../types.js"
- * @import { Move, PlayedRun } from "./clicks.js"
- * @import { Phase, SharedPast } from "./recording.js"
- *
- * @typedef {object} BranchPlan
- * @property {number} seed
- * @property {Click[]} clicks the old clicks that stay, and the new ones that have an effect
- * @property {number} clickTime the time of the new clicks
- * @property {boolean} dropsClicks whether the old run has later clicks
- * @property {SharedPast} [past] what the new timeline can take over
+ * @import { Move, Scene } from "../types.js"
+ * @import { BranchPlan, PlayedRun } from "../playback/source.js"
+ * @import { Phase } from "../playback/recording.js"
  */
+import { justAfter } from "../playback/instants.js";
 import { playRun } from "../simulation/timeline.js";
 import { addMoves } from "./clicks.js";
-import { justAfter } from "./instants.js";
 
 /**
  * @param {Scene} scene
- * @param {PlayedRun & { kind?: Phase }} source the current recording, or the preview (no `kind`)
+ * @param {PlayedRun & { kind?: Phase }} run the current recording, or the preview (no `kind`)
  * @param {number} branchTime the last moment that both runs have in common
  * @param {Move[]} moves
  * @returns {BranchPlan | undefined} nothing if none of the moves has an effect
  */
-export function planBranch(scene, source, branchTime, moves) {
-  const { seed, played: timeline } = source;
-  const candidates = addMoves(scene, source, branchTime, moves);
+export function planBranch(scene, run, branchTime, moves) {
+  const { seed, played: timeline } = run;
+  const candidates = addMoves(scene, run, branchTime, moves);
   const clickTime = candidates[candidates.length - 1].at;
   const nOldClicks = candidates.length - moves.length;
 
   // `addMoves` leaves a story by replacing the first click.
-  const keepsBeginning = branchTime > 0 && candidates[0] === source.clicks[0];
-  const dropsClicks = source.clicks.some(({ at }) => at > branchTime);
+  const keepsBeginning = branchTime > 0 && candidates[0] === run.clicks[0];
+  const dropsClicks = run.clicks.some(({ at }) => at > branchTime);
   const extendsRun = keepsBeginning && !dropsClicks;
 
   // A trial run shows which of the moves have no effect.
@@ -56,7 +49,7 @@ export function planBranch(scene, source, branchTime, moves) {
   // The picture keeps its messages in place if they are the same objects as before. That matters
   // when it goes straight on from a story, without jumping ahead to a click that had to wait.
   const leavesStoryAtOnce =
-    source.kind === "story" && branchTime > 0 && clickTime === justAfter(branchTime);
+    run.kind === "story" && branchTime > 0 && clickTime === justAfter(branchTime);
   const past = extendsRun || leavesStoryAtOnce
     ? { timeline, nClicks: keepsBeginning ? nOldClicks : 0 }
     : undefined;
