@@ -108,10 +108,10 @@ export default [
     }),
   },
   {
-    // `tests/scripts/source.test.mjs` checks that these three do not bring in the evaluator.
+    // `tests/scripts/source.test.mjs` checks that these modules do not bring in the evaluator.
     files: ["web/player/playback/**"],
     rules: forbidImports({
-      regex: String.raw`^(?!\./|\.\./simulation/(moves|story_timing|strike)\.js$)`,
+      regex: String.raw`^(?!\./|\.\./(page_run|simulation/(moves|story_timing|strike))\.js$)`,
       message: "Playback knows neither the page nor a protocol. Ask the source.",
     }),
   },

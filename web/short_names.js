@@ -13,7 +13,7 @@ import { readFile } from "node:fs/promises";
 const FREQUENT_NAMES = [
   "announce", "aside", "baked", "branches", "classify", "earlier", "exit", "explain", "figures",
   "hurry", "motion", "offered", "offers", "openings", "painters", "panel", "question", "reached",
-  "rejoin", "settle", "shot", "upcoming",
+  "rejoin", "settle", "shot", "skips", "upcoming",
 ];
 const PRIVATE_NAMES = new RegExp(`^([a-z]+[A-Z].*|${FREQUENT_NAMES.join("|")})$`);
 

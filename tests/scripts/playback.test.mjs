@@ -2,7 +2,7 @@
 import "./words.mjs";
 import assert from "node:assert/strict";
 import test from "node:test";
-import { findForward } from "../../web/player/playback/forward.js";
+import { findForward } from "../../web/player/controls/forward.js";
 import { readingMs } from "../../web/player/playback/pace.js";
 import { fragment, fromFragment } from "../../web/player/simulation/link.js";
 import {
@@ -113,7 +113,7 @@ test("the forward button makes no click in a game, or if clicks could go on for 
     const run = startRun(one);
     run.click(move("act", 0));
     play(run);
-    assert.equal(findForward(one, run, false)?.to, expected);
+    assert.equal(findForward(run, false)?.to, expected);
   }
 });
 

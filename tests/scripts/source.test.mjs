@@ -10,7 +10,10 @@ import { isTold } from "../../web/player/simulation/story_timing.js";
 const WEB = new URL("../../web/", import.meta.url);
 
 /** A story of two beats, in the first of which actor 0 acts. */
-const STORY = { clicks: [{ at: 400, what: "act", actor: 0 }], beats: [{ end: 3000 }, { end: 5000 }] };
+const STORY = {
+  clicks: [{ at: 400, what: "act", actor: 0 }],
+  beats: [{ end: 3000 }, { end: 5000 }],
+};
 const SCENE = {
   actors: [{ id: 0 }, { id: 1 }],
   stories: [STORY],
@@ -86,6 +89,9 @@ test("playback imports neither the evaluator nor any text, not even indirectly",
   });
   const others = Object.keys(metafile.inputs).filter((path) => !path.includes("/playback/"));
   assert.deepEqual(others.sort(), [
-    "player/simulation/moves.js", "player/simulation/story_timing.js", "player/simulation/strike.js",
+    "player/page_run.js",
+    "player/simulation/moves.js",
+    "player/simulation/story_timing.js",
+    "player/simulation/strike.js",
   ]);
 });

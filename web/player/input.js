@@ -19,6 +19,7 @@
 import { find, findAll } from "../make.js";
 import { say } from "../reader/say.js";
 import { fill, word } from "../words.js";
+import { listenForPresses } from "./controls/presses.js";
 import { ABOUT, ON_CLICK } from "./draw/clickable.js";
 import { offer } from "./menu.js";
 import { capitalized } from "./simulation/story.js";
@@ -56,30 +57,12 @@ export class PictureInput {
     container.addEventListener("pointerdown", (event) => {
       this.#aimedAt = findMessageNear(event);
     });
-    container.addEventListener("click", (event) => this.#onClick(event));
-    container.addEventListener("keydown", (event) => this.#onKey(event));
-  }
 
-  /** @param {MouseEvent} event */
-  #onClick(event) {
-    const target = targetOf(event);
-    // `detail` counts clicks in quick succession. It is 0 if no pointer was involved.
-    const isByPointer = event.detail > 0;
-    const isRepeated = event.detail > 1;
-
-    // If the pointer left the focus on an actor, the next key would draw a frame around it.
-    if (isByPointer) find("svg.stage:focus, svg.stage :focus")?.blur();
-    if (isRepeated && !takesRepeatedClicks(target)) return;
-    this.#press(isByPointer && this.#aimedAt?.isConnected ? this.#aimedAt : target);
-  }
-
-  /** @param {KeyboardEvent} event */
-  #onKey(event) {
-    const target = targetOf(event);
-    const isPress = event.key === "Enter" || event.key === " ";
-    if (!isPress || !target.closest("svg.stage")) return;
-    event.preventDefault();
-    this.#press(target);
+    listenForPresses(container, (target, nClicks) => {
+      if (nClicks > 1 && !takesRepeatedClicks(target)) return;
+      const isByPointer = nClicks > 0;
+      this.#press(isByPointer && this.#aimedAt?.isConnected ? this.#aimedAt : target);
+    });
   }
 
   /** Makes the move of an element, or opens its menu. @param {Element} target */
@@ -143,9 +126,6 @@ export class PictureInput {
   }
 }
 
-/** @param {Event} event */
-const targetOf = (event) => /** @type {Element} */ (event.target);
-
 /** Finds the innermost element around this one that a click does something to. */
 function findClickable(/** @type {Element | null} */ element) {
   for (; element; element = element.parentElement) {
@@ -174,7 +154,7 @@ function takesRepeatedClicks(target) {
  * @type {(event: PointerEvent) => Element | undefined}
  */
 function findMessageNear(event) {
-  const target = targetOf(event);
+  const target = /** @type {Element} */ (event.target);
   const hit = findClickable(target);
   if (hit?.about.target.message) return hit.element;
   if (!target.closest("svg.stage") || target.closest(".badge, .else, .count")) return undefined;

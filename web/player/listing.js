@@ -5,6 +5,7 @@
  */
 import { find, findAll } from "../make.js";
 import { bring, chosen } from "../reader/tabs.js";
+import { markListing } from "./panels/event_marks.js";
 import { isBeginning } from "./simulation/world.js";
 
 /**
@@ -14,13 +15,20 @@ import { isBeginning } from "./simulation/world.js";
 const isWritten = ({ trigger }) => !isBeginning(trigger);
 
 /**
+ * The index of a rule of an actor among those in the listing.
+ * @type {(scene: Scene, me: Actor, rule: number) => number}
+ */
+function positionOf({ roles }, { role }, rule) {
+  const before = roles.slice(0, role).flatMap(({ rules }) => rules);
+  return before.filter(isWritten).length + rule;
+}
+
+/**
  * The element of a rule of an actor in the listing.
  * @type {(scene: Scene, me: Actor, rule: number) => HTMLElement}
  */
-export function listedRule({ roles }, { role }, rule) {
-  const before = roles.slice(0, role).flatMap(({ rules }) => rules);
-  return findAll(".listing > div")[before.filter(isWritten).length + rule];
-}
+export const listedRule = (scene, me, rule) =>
+  findAll(".listing > div")[positionOf(scene, me, rule)];
 
 /**
  * Whether one of these labels strikes out a line that has a switch.
@@ -42,27 +50,22 @@ export const struckLines = (inside, without) =>
  * @type {(scene: Scene) => (event: Happening | undefined, without: string[]) => void}
  */
 export function listingOf(scene) {
-  /** @type {Element | undefined} */
-  let lit;
-
   let isNew = true;
   const code = find("#code");
 
-  /** The element of the rule that ran in an event, if any. @param {Happening | undefined} event */
+  /** The position of the rule that ran in an event, if any. @param {Happening} [event] */
   const ruleOf = (event) => {
     const rule = event?.me.rules[event.rule ?? -1];
-    return rule && isWritten(rule) ? listedRule(scene, event.me, Number(event.rule)) : undefined;
+    return rule && isWritten(rule) ? positionOf(scene, event.me, Number(event.rule)) : undefined;
   };
 
   return (event, without) => {
-    lit?.classList.remove("lit");
-    lit = ruleOf(event);
-    lit?.classList.add("lit");
-
-    if (lit && chosen() === "code") bring(code, lit);
+    const lit = ruleOf(event);
+    markListing(lit);
 
     // A protocol that lacks a line opens at that line.
-    const missing = isNew && !lit && chosen() === "code" && struckLines(code, without)[0];
+    const missing =
+      isNew && lit === undefined && chosen() === "code" && struckLines(code, without)[0];
     if (missing) bring(code, missing);
     isNew &&= chosen() !== "code";
   };

@@ -8,8 +8,6 @@
  *
  * @typedef {{ start: number, end: number, beat?: number }} PageStep
  * @typedef {{ isReplaced?: boolean, leadsToBeat?: number }} EarlierRun
- * @typedef {{ to: "step" | "end" | "click" | "story", go: () => unknown }} Forward what the forward
- *   button does next
  *
  * @typedef {object} PageRun
  * @property {number} now
@@ -29,6 +27,9 @@
  * @property {() => boolean} hasEnded
  * @property {() => boolean} hasClicked
  * @property {() => boolean} canPlay
+ * @property {() => boolean} hasUnseenStory
+ * @property {() => number | undefined} awaitedActor
+ * @property {(actor: number) => void} clickAtEnd
  * @property {(realMs: number, motion?: { leaps?: boolean }) => void} tick
  * @property {() => () => void} wait
  * @property {() => void} toggle
@@ -40,6 +41,7 @@
  *
  * @typedef {object} PageNavigation
  * @property {() => PageStep | undefined} upcoming
+ * @property {() => boolean} skips
  * @property {() => boolean} next
  * @property {() => boolean} back
  * @property {(position: number) => void} toStep
@@ -47,6 +49,7 @@
  * @property {() => void} toNextEvent
  * @property {() => void} toPreviousEvent
  * @property {() => void} explain
+ * @property {() => void} goOnToStory
  * @property {(nth: number) => void} turn
  * @property {() => number} beatsBeforeBranch
  * @property {() => EarlierRun | undefined} runBeforeStory
@@ -60,4 +63,12 @@
  * @property {(isStorySeen: boolean, earlier: string) => void} recall takes up the last visit
  * @property {(speed: number) => void} matchSpeed takes over the speed of the other window
  */
-export {};
+
+/** The speeds through which `faster` cycles. */
+export const SPEEDS = [1, 2, 4, 0.5];
+
+/** How many earlier runs are remembered. */
+export const BRANCHES_MAX = 8;
+
+/** @param {number} speed */
+export const nextSpeed = (speed) => SPEEDS[(SPEEDS.indexOf(speed) + 1) % SPEEDS.length];

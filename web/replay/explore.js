@@ -1,13 +1,13 @@
 /**
- * Keeps the panels under *Explore* in step with the run: the list of steps, the diagram of the
- * story, and the source. A click on a moment goes there.
+ * Keeps the panels under *Explore* in step with the run: the list of steps, and the diagram of
+ * the story. A click on a moment goes there.
  *
  * @import { DecodedFilm } from "./film.js"
  * @import { Run } from "./run.js"
  */
-import { find, findAll, make } from "../make.js";
+import { find, make } from "../make.js";
 import { DiagramMarker, markSteps } from "../player/panels/event_marks.js";
-import { bring, chosen } from "../reader/tabs.js";
+import { chosen } from "../reader/tabs.js";
 import { sentenceOf } from "./text.js";
 
 /**
@@ -50,12 +50,4 @@ export function exploreOf(film, run) {
     if (tab === "steps") drawSteps(now);
     if (tab === "lanes" && !run.isOwn()) marker.mark(now);
   };
-}
-
-/** Highlights the rule that has run in the source. @param {number} [position] */
-export function markListing(position) {
-  findAll(".listing > div").forEach((rule, index) => {
-    rule.classList.toggle("lit", index === position);
-    if (index === position && chosen() === "code") bring(find("#code"), rule);
-  });
 }

@@ -13,8 +13,8 @@
  * @property {boolean} [plays]
  * @property {boolean} [isOutdated] whether the link was made for another version of the slide
  */
+import { SPEEDS } from "../player/page_run.js";
 import { shotAt } from "./film.js";
-import { SPEEDS } from "./run.js";
 
 /** From this number on, a link to a beat means the last one, however long the story is. */
 const LAST_BEAT = 99;

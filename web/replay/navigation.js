@@ -6,7 +6,6 @@
  * to the story, and Back then returns to that run.
  *
  * @import { FilmStep } from "../api.js"
- * @import { Forward } from "../player/page_run.js"
  * @import { DecodedFilm } from "./film.js"
  * @import { Run } from "./run.js"
  */
@@ -22,46 +21,23 @@ export class Navigation {
     this.#run = run;
   }
 
-  /**
-   * What the forward button does. Undefined if the run has nothing more to show.
-   * @type {(hasMoreToSay: boolean) => Forward | undefined}
-   */
-  findForward(hasMoreToSay) {
-    const run = this.#run;
-    if (this.upcoming()) return { to: this.#skips() ? "end" : "step", go: () => this.next() };
-    if (!run.isOwn()) return undefined;
-
-    const { awaits } = run.baked;
-    if (awaits !== undefined) {
-      const go = () => {
-        run.load(run.baked, Infinity);
-        run.click(awaits);
-      };
-      return { to: "click", go };
-    }
-
-    // A link or a reload may open a run that begins with the whole story.
-    const nBeats = this.#film.story?.steps.length ?? 0;
-    const isSeen = run.isStorySeen || this.beatsBeforeBranch() === nBeats;
-    return isSeen || !hasMoreToSay ? undefined : { to: "story", go: () => this.#goOnToStory() };
-  }
-
   /** The step that Next leads to. */
   upcoming() {
     const run = this.#run;
     // Without a story, Next does not start actors that act by themselves.
     if (!run.isOwn() && !this.#film.story) return undefined;
-    return run.steps.slice(run.position()).at(this.#skips() ? -1 : 0);
+    return run.steps.slice(run.position()).at(this.skips() ? -1 : 0);
   }
 
-  #skips() {
+  /** Whether Next would jump to the end. */
+  skips() {
     return this.#run.isOwn() && this.#run.plays;
   }
 
   /** Plays the next step, or jumps to the outcome if the reader's own run is playing. */
   next() {
     const step = this.upcoming();
-    if (step && this.#skips()) this.#run.stopAt(Infinity);
+    if (step && this.skips()) this.#run.stopAt(Infinity);
     else if (step) this.#playStep(step);
     return !!step;
   }
@@ -146,7 +122,7 @@ export class Navigation {
   }
 
   /** Goes from the reader's run to the story, at the sentence where they have left it. */
-  #goOnToStory() {
+  goOnToStory() {
     const beat = Math.max(1, this.beatsBeforeBranch());
     this.#run.saveBranch({ leadsToBeat: beat });
     if (this.#film.story) this.#playStep(this.#film.story.steps[beat - 1]);

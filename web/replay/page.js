@@ -15,8 +15,9 @@ import { scrubberOf } from "../player/controls/scrubber.js";
 import { followerOf } from "../player/follow.js";
 import { NO_QUESTION } from "../player/games/question.js";
 import { Narration } from "../player/narration.js";
+import { markListing } from "../player/panels/event_marks.js";
 import { chosen, showsRule } from "../reader/tabs.js";
-import { exploreOf, markListing } from "./explore.js";
+import { exploreOf } from "./explore.js";
 import { shotAt } from "./film.js";
 import { listenToPicture } from "./input.js";
 import { Picture } from "./picture.js";
@@ -52,7 +53,6 @@ export class Page {
     this.#forwardButton = new ForwardButton(run, {
       askedAt: film.ask,
       question,
-      findForward: (hasMoreToSay) => run.navigation.findForward(hasMoreToSay),
       sentenceOf: ({ start, beat }) =>
         sentenceOf(beat ? undefined : shotAt(run.baked, start).line, beat)?.textContent,
     });

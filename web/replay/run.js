@@ -24,17 +24,12 @@
  * @property {FilmExit} [exit] the click that takes effect at its end
  * @property {number} [hurry] how many milliseconds of the run pass in a real one, at least
  */
+import { BRANCHES_MAX, nextSpeed } from "../player/page_run.js";
 import { exitAt, seedOf, shotAt } from "./film.js";
 import { Navigation } from "./navigation.js";
 
-/** The speeds through which `faster` cycles. */
-export const SPEEDS = [1, 2, 4, 0.5];
-
 /** The longest time for which a click is pending, in real milliseconds. */
 const PENDING_MS = 250;
-
-/** How many earlier runs are remembered. */
-const BRANCHES_MAX = 8;
 
 export class Run {
   now = 0;
@@ -135,6 +130,17 @@ export class Run {
     return this.steps.length > 0;
   }
 
+  hasUnseenStory() {
+    // A link or a reload may open a run that begins with the whole story.
+    const nBeats = this.#film.story?.steps.length ?? 0;
+    return !this.isStorySeen && this.navigation.beatsBeforeBranch() !== nBeats;
+  }
+
+  /** The id of the actor whose click the run waits for, if such clicks lead to an ending. */
+  awaitedActor() {
+    return this.baked.awaits;
+  }
+
   // Playing and pausing
 
   /**
@@ -195,7 +201,7 @@ export class Run {
   }
 
   faster() {
-    this.speed = SPEEDS[(SPEEDS.indexOf(this.speed) + 1) % SPEEDS.length];
+    this.speed = nextSpeed(this.speed);
     this.notify();
   }
 
@@ -242,6 +248,12 @@ export class Run {
     this.motion = { until, exit, hurry: (until - this.now) / PENDING_MS };
     if (this.now < until) this.notify(false);
     else this.settle();
+  }
+
+  /** Goes to the end of the run, and lets an actor act there. @param {number} actor */
+  clickAtEnd(actor) {
+    this.load(this.baked, Infinity);
+    this.click(actor);
   }
 
   /** Lets a pending click take effect at once. */

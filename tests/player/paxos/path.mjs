@@ -1,7 +1,7 @@
 /** A reader who does what the slides say, and otherwise goes forward, sees the whole lesson. */
 import { finish, readScene, startRun } from "./deck.mjs";
 import assert from "node:assert/strict";
-import { findForward } from "../../../web/player/playback/forward.js";
+import { findForward } from "../../../web/player/controls/forward.js";
 
 function open(page, hasTeaser) {
   const scene = readScene(page);
@@ -14,7 +14,7 @@ function open(page, hasTeaser) {
     finish(run);
   };
   const goForward = () => {
-    const forward = findForward(scene, run, hasTeaser);
+    const forward = findForward(run, hasTeaser);
     forward?.go();
     finish(run);
     return forward?.to;

@@ -15,7 +15,6 @@ import { startCommands } from "../commands.js";
 import { hintOf } from "../hint.js";
 import { PictureInput } from "../input.js";
 import { closeMenu } from "../menu.js";
-import { findForward } from "../playback/forward.js";
 import { ForwardButton } from "./forward_button.js";
 import { pauseOffScreen } from "./off_screen.js";
 import { RunButtons } from "./run_buttons.js";
@@ -39,7 +38,6 @@ export class Controls {
     this.#forwardButton = new ForwardButton(run, {
       askedAt: scene.ask ?? 0,
       question: () => games.question(),
-      findForward: (hasMoreToSay) => findForward(scene, run, hasMoreToSay),
       sentenceOf: (step) => sentenceOfStep(run, /** @type {Step} */ (step)),
       closeMenu,
       showSolution: () => games.next(),

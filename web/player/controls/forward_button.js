@@ -2,13 +2,11 @@
  * Connects the two buttons that turn slides with the run, which they step through first.
  *
  * @import { Question } from "../games/question.js"
- * @import { Forward, PageRun, PageStep } from "../page_run.js"
+ * @import { PageRun, PageStep } from "../page_run.js"
  *
  * @typedef {object} Guide what the buttons have to ask the player
  * @property {number} askedAt the beat at whose end the slide asks its question, or 0
  * @property {() => Question} question
- * @property {(hasMoreToSay: boolean) => Forward | undefined} findForward what the forward button
- *   does in the run, given whether the story adds something to the reader's own run
  * @property {(step: PageStep) => string | undefined} sentenceOf what a later step will say
  * @property {() => boolean} [closeMenu] returns whether one was open
  * @property {() => boolean} [showSolution] returns whether a game had more of that to show
@@ -22,6 +20,7 @@ import { find } from "../../make.js";
 import { markWaiting, markWay, SUMMARY, WITHIN } from "../../reader/go.js";
 import { tellTalk } from "../../reader/talk.js";
 import { word } from "../../words.js";
+import { findForward } from "./forward.js";
 
 export class ForwardButton {
   #run;
@@ -68,7 +67,7 @@ export class ForwardButton {
     if (this.#run.isOwn() && this.#isCover) return undefined;
 
     const { isInHeadline, isAnswered } = this.#guide.question();
-    return this.#guide.findForward(!!this.#teaser || (isInHeadline && !isAnswered));
+    return findForward(this.#run, !!this.#teaser || (isInHeadline && !isAnswered));
   }
 
   /** The words on the button. Undefined if the run has nothing more to show. */

@@ -1,11 +1,11 @@
 /**
- * Marks the present in the list of steps and in the diagram under *Explore*. A time before 0 stands
- * for the opening, where everything is still to come.
+ * Marks the present in the panels under *Explore*: the list of steps, the listing and the diagram.
+ * A time before 0 stands for the opening, where everything is still to come.
  *
  * @typedef {{ at: number, y: number }} Row the height of a moment in the diagram
  */
 import { boxOf, find, findAll } from "../../make.js";
-import { bring } from "../../reader/tabs.js";
+import { bring, chosen } from "../../reader/tabs.js";
 import { shape } from "../draw/shape.js";
 
 /**
@@ -20,6 +20,17 @@ export function markSteps(items, now) {
     element.classList.toggle("future", now >= 0 && position > nth);
   });
   if (elements[nth]) bring(find("#steps"), elements[nth]);
+}
+
+/**
+ * Highlights the rule that has run in the listing, and no other.
+ * @param {number} [position] its index among the rules of the listing
+ */
+export function markListing(position) {
+  findAll(".listing > div").forEach((rule, index) => {
+    rule.classList.toggle("lit", index === position);
+    if (index === position && chosen() === "code") bring(find("#code"), rule);
+  });
 }
 
 export class DiagramMarker {

@@ -8,9 +8,7 @@
  * @import { Recording } from "./recording.js"
  * @import { Strikes } from "./strikes.js"
  */
-
-/** How many earlier runs are remembered. */
-const BRANCHES_MAX = 8;
+import { BRANCHES_MAX } from "../page_run.js";
 
 export class Branches {
   #strikes;

@@ -12,6 +12,7 @@
  * @import { Phase } from "./recording.js"
  * @import { SharedPast, Source } from "./source.js"
  */
+import { nextSpeed, SPEEDS } from "../page_run.js";
 import { beatAt, endOf, telling } from "../simulation/story_timing.js";
 import { FIRST_INSTANT, justAfter } from "./instants.js";
 import { chosenMode, nextMode, PAUSED } from "./mode.js";
@@ -19,8 +20,6 @@ import { leapAhead, moveAhead } from "./pace.js";
 import { Recording } from "./recording.js";
 import { WORK_MAX } from "./source.js";
 
-/** The speeds through which `faster` cycles. */
-const SPEEDS = [1, 2, 4, 0.5];
 /** How much of the future one tick simulates, in events and messages. */
 const WORK_PER_TICK = WORK_MAX / 4;
 
@@ -270,7 +269,7 @@ export class Playhead {
 
   /** Switches to the next speed. */
   faster() {
-    this.#speed = SPEEDS[(SPEEDS.indexOf(this.#speed) + 1) % SPEEDS.length];
+    this.#speed = nextSpeed(this.#speed);
     this.notify();
   }
 

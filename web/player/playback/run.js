@@ -120,6 +120,12 @@ export class Run {
     return this.make(this.#source.obviousMove(moment, me));
   }
 
+  /** Goes to the end of the run, and lets an actor act there. @param {number} actor */
+  clickAtEnd(actor) {
+    this.to(Infinity);
+    this.click({ what: "act", actor });
+  }
+
   /**
    * Makes some moves at the same moment. If the story's next steps do just that, they are played,
    * with the exceptions below. Otherwise the run branches from the moment that is shown. Returns
@@ -331,6 +337,14 @@ export class Run {
     return this.#isStorySeen;
   }
 
+  /** Whether the slide's story applies to the protocol, and the reader has yet to see its end. */
+  hasUnseenStory() {
+    // A link or a reload may open a run that begins with the whole story.
+    const nBeats = this.#scene.stories[0]?.beats.length ?? 0;
+    const isSeen = this.#isStorySeen || this.navigation.beatsBeforeBranch() === nBeats;
+    return !isSeen && this.isWhole();
+  }
+
   /** Whether the reader has made a click that Undo can take back. */
   hasClicked() {
     return this.isOwn() && this.clicks.length > 0;
@@ -360,7 +374,7 @@ export class Run {
     return this.#source.offersAt(this, this.#playhead.endOfPlayingBeat());
   }
 
-  /** The actor whose click the run waits for at its end, if such clicks lead to an ending. */
+  /** The id of the actor whose click the run waits for, if such clicks lead to an ending. */
   awaitedActor() {
     const { steps } = this;
     if (steps.at(-1)?.sentences.at(-1)?.kind === "ending") return undefined;
@@ -368,7 +382,7 @@ export class Run {
     if (this.#awaited?.steps !== steps) {
       this.#awaited = { steps, actor: this.#source.findAwaitedClick(this) };
     }
-    return this.#awaited.actor;
+    return this.#awaited.actor?.id;
   }
 
   /** Why the simulation has stopped, if the reader is that far. */
