@@ -20,7 +20,7 @@ fn whole_pages_stay_small() {
         ("Paxos 14", read("14.html"), 95_000),
         ("Paxos 5", read("5.html"), 118_000),
         ("Paxos 14 without baking", simulated, 149_000),
-        ("Paxos 23", read("23.html"), 173_500),
+        ("Paxos 23", read("23.html"), 175_000),
     ] {
         let bytes = compressed_size(&html);
         println!("{name}: {bytes}");

@@ -24,11 +24,20 @@ export function addressKeeper(hashOfRun) {
     }
   };
 
+  // Browsers limit changes of the address to about a hundred per half minute.
+  const writeLater = () => setTimeout(write, 350);
+
   addEventListener("pagehide", write);
 
-  // Browsers limit changes of the address to about a hundred per half minute.
+  // After Back or Forward, the address is already that of another run, which only opens with the
+  // later `hashchange`. Writing in between would store this run in the other's place.
+  addEventListener("popstate", () => {
+    clearTimeout(waiting);
+    waiting &&= writeLater();
+  });
+
   return () => {
-    waiting ||= setTimeout(write, 350);
+    waiting ||= writeLater();
     markBusy("address", true);
   };
 }

@@ -23,10 +23,8 @@ import { clockOf } from "../player/clock.js";
 import { followLinks, share } from "../player/links.js";
 import { DO } from "../reader/actions.js";
 import { pressKept } from "../reader/keys.js";
-import { say } from "../reader/say.js";
 import { start } from "../reader/start.js";
 import { startTabs } from "../reader/tabs.js";
-import { word } from "../words.js";
 import { decodeFilm } from "./film.js";
 import { linksOf } from "./links.js";
 import { Page } from "./page.js";
@@ -42,10 +40,7 @@ function startReplayer() {
     wakeClock();
     if (isNews) share(run, links);
   });
-  const links = linksOf(film, run, {
-    onOutdated: () => say(word("other_version")),
-    onUnbaked: (hash) => openInSimulator(hash, true),
-  });
+  const links = linksOf(film, run);
   const page = new Page(film, run, links, PARTS);
   const updateAddress = addressKeeper(() => links.address());
   const wakeClock = clockOf(run, () => page.drawMotion());

@@ -15,6 +15,9 @@
  */
 import { SPEEDS } from "../player/page_run.js";
 import { shotAt } from "./film.js";
+import { say } from "../reader/say.js";
+import { word } from "../words.js";
+import { openInSimulator } from "./simulator.js";
 
 /** From this number on, a link to a beat means the last one, however long the story is. */
 const LAST_BEAT = 99;
@@ -59,10 +62,9 @@ function goTo(run, { baked, time, plays }) {
 /**
  * @param {DecodedFilm} film
  * @param {Run} run
- * @param {{ onOutdated: () => void, onUnbaked: (hash: string) => void }} page
  * @returns {RunLinks}
  */
-export const linksOf = (film, run, { onOutdated, onUnbaked }) => ({
+export const linksOf = (film, run) => ({
   current: () => fragmentOf(run.baked, run.now),
   address() {
     const beat = run.beat();
@@ -81,12 +83,12 @@ export const linksOf = (film, run, { onOutdated, onUnbaked }) => ({
   },
   open(hash) {
     const place = findPlace(film, hash);
-    if (!place) return onUnbaked(hash);
+    if (!place) return openInSimulator(hash, true);
     goTo(run, place);
-    if (place.isOutdated) onOutdated();
+    if (place.isOutdated) say(word("other_version"));
   },
   recall(isStorySeen, earlier) {
-    const { baked } = findPlace(film, earlier) ?? {};
+    const baked = findPlace(film, earlier)?.baked;
     run.isStorySeen = isStorySeen;
     if (baked) run.branches = [{ baked }];
   },

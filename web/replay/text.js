@@ -28,7 +28,7 @@ export function drawText(narration, run) {
   // Without stories, the author's caption explains the run. It cannot know how the run ends.
   const note = isOwn && run.isPaused && !run.isOver() ? word("stops_here") : line.note;
   if (narration.isWithoutStories && isOwn && !line.isEnding) {
-    return narration.announce(`${sentence.textContent}`, note);
+    return narration.announce(sentence.textContent, note);
   }
 
   const remark = note ? [" ", make("small", {}, note)] : [];

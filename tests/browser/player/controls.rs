@@ -256,6 +256,26 @@ pub async fn diagram_click_seeks_and_history_restores_runs(browser: &mut Browser
     assert_eq!(browser.eval(PICTURE_STATE).await, pictures[1]);
 }
 
+/// The page writes its address with a delay, which may end just after the browser has gone back.
+pub async fn busy_page_keeps_the_run_before_in_its_history(browser: &mut Browser) {
+    open_slide(browser, 23, "#run=0/1a0/3000").await;
+    browser.go_to_fragment("#run=0/1a1/4000").await;
+    browser.wait_for(&format!("{RUN_TIME_MS} === 4000")).await;
+
+    let go_back_while_busy = format!(
+        "(() => {{
+            addEventListener('hashchange', () => {{ window.arrivedAt = location.hash; }});
+            {SEEK_TO_END};
+            history.back();
+            for (const start = Date.now(); Date.now() - start < 400;);
+        }})()"
+    );
+    browser.eval(&go_back_while_busy).await;
+    browser.wait_for("!!window.arrivedAt").await;
+    let is_earlier_run = browser.eval("arrivedAt.startsWith('#run=0/1a0/3000')");
+    assert_eq!(is_earlier_run.await, true);
+}
+
 /// If a reader goes on without clicking, the slide shows the missing step first.
 pub async fn next_plays_the_missing_step_first(browser: &mut Browser) {
     for state in 14..=quick_or_full(15, 20) {

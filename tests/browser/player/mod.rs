@@ -36,6 +36,7 @@ in_engine! { chromium, CHROMIUM:
     controls::click_crashes_and_restarts_an_actor,
     controls::why_shows_the_rule_that_ran,
     controls::actor_view_shows_only_its_knowledge,
+    controls::busy_page_keeps_the_run_before_in_its_history,
     controls::diagram_click_seeks_and_history_restores_runs,
     controls::next_plays_the_missing_step_first,
     controls::restarted_actor_no_longer_looks_crashed,
