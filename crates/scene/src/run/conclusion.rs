@@ -1,5 +1,5 @@
 //! Finds what a protocol itself says about a state: how a run has ended, and the verdicts that
-//! stand beside the picture. `web/player/playback/conclusion.js` and `panels/judges.js` do the same
+//! stand beside the picture. `web/player/source/conclusion.js` and `panels/judges.js` do the same
 //! where a page simulates.
 
 use crate::play::Play;

@@ -1,7 +1,7 @@
 //! Turns a moment of a story into what pictures draw across several actors: the cause of a
 //! violation, the two sides of a partition, and outlines.
 //!
-//! `web/player/draw/blame.js` and `wall.js` follow the same rules in other runs.
+//! `web/player/simulation/blame.js` and `draw/wall.js` follow the same rules in other runs.
 
 use crate::appearance::callout::Callout;
 use crate::cast::Actor;
@@ -16,7 +16,7 @@ use protocol::value::{ActorId, Value};
 use simulation::claims::{condition_holds_in_world, evaluate_per_binding_in_world};
 use simulation::world::{ActorState, Connectivity, Rules, World};
 
-/// The words that somebody holds who has not decided yet. `web/player/draw/blame.js` has the same.
+/// The words that somebody holds who has not decided yet, as in `web/player/simulation/blame.js`.
 const UNDECIDED_WORDS: [&str; 3] = ["nothing", "nobody", "undecided"];
 
 /// What a picture of shapes shows on top of its actors.
