@@ -258,8 +258,8 @@ pub async fn diagram_click_seeks_and_history_restores_runs(browser: &mut Browser
 
 /// The page writes its address with a delay, which may end just after the browser has gone back.
 pub async fn busy_page_keeps_the_run_before_in_its_history(browser: &mut Browser) {
-    open_slide(browser, 23, "#run=0/1a0/3000").await;
-    browser.go_to_fragment("#run=0/1a1/4000").await;
+    open_large_slide(browser, 23, "#run=0/1a0/3000").await;
+    browser.eval("location.hash = '#run=0/1a1/4000'").await;
     browser.wait_for(&format!("{RUN_TIME_MS} === 4000")).await;
 
     let go_back_while_busy = format!(
