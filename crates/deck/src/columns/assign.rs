@@ -32,6 +32,10 @@ impl SlideSchema {
         let mut header = ColumnAssignment {
             schema: self,
             found,
+            meanings: found
+                .iter()
+                .map(|column| meaning_of(&column.header))
+                .collect(),
             uses: found.iter().map(|column| self.chosen_use(column)).collect(),
         };
 
@@ -177,6 +181,8 @@ pub(crate) fn describe_uses(found: &[FoundColumn], uses: &[ColumnUse]) -> Option
 struct ColumnAssignment<'a> {
     schema: &'a SlideSchema,
     found: &'a [FoundColumn],
+    /// What the header of each of them means.
+    meanings: Vec<Option<Meaning>>,
     uses: Vec<Option<ColumnUse>>,
 }
 
@@ -188,7 +194,7 @@ impl ColumnAssignment<'_> {
     /// Returns the positions of the columns with this meaning that have no use yet.
     fn free_columns(&self, meaning: Meaning) -> Vec<usize> {
         let free = (0..self.found.len()).filter(|position| self.uses[*position].is_none());
-        free.filter(|position| meaning_of(&self.found[*position].header) == Some(meaning))
+        free.filter(|position| self.meanings[*position] == Some(meaning))
             .collect()
     }
 

@@ -106,6 +106,9 @@ impl SlideSchema {
     }
 
     pub(super) fn chosen_use(&self, column: &FoundColumn) -> Option<ColumnUse> {
+        if self.chosen.is_empty() {
+            return None;
+        }
         let find = |header: &str| self.chosen.get(&normalize_name(header)).copied();
         // Advice shortens a long header.
         find(&column.header).or_else(|| find(&truncate_for_message(&column.header)))
