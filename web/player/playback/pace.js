@@ -30,6 +30,9 @@ export const countWords = (words) => words.split(/\s+/).length;
 export const readingMs = (words) =>
   Math.max(SENTENCE_MS_MIN, WORD_MS * countWords(words.replace(/[\u3040-\u9fff]/g, "x ")));
 
+/** The same for a sentence and its note. @param {{ words: string, note?: string }} said */
+const readingMsWithNote = ({ words, note }) => readingMs(note ? `${words} ${note}` : words);
+
 /** When the next sentence begins. @type {(playhead: Playhead, place: number) => number} */
 const nextSentenceAt = ({ recording: { steps } }, place) =>
   steps.flatMap(({ sentences }) => sentences).find(({ at }) => at > place)?.at ?? Infinity;
@@ -45,7 +48,7 @@ export function moveAhead(source, playhead, { place, readMs }, ms) {
 
   const sentence = playhead.sentence();
   const following = nextSentenceAt(playhead, place);
-  const unreadMs = sentence ? readingMs(sentence.words) - readMs : 0;
+  const unreadMs = sentence ? readingMsWithNote(sentence) - readMs : 0;
   const slowed = unreadMs > 0 ? (following - now) / unreadMs : Infinity;
 
   const clickedAt = clicks.findLast(({ at }) => at <= now)?.at ?? 0;
@@ -70,7 +73,7 @@ export function leapAhead(scene, playhead, { place, readMs }, ms) {
   }
 
   const [sentence, following] = [playhead.sentence(), nextSentenceAt(playhead, place)];
-  const waitMs = sentence && following < Infinity ? readingMs(sentence.words) : LEAP_MS;
+  const waitMs = sentence && following < Infinity ? readingMsWithNote(sentence) : LEAP_MS;
   if (readMs + ms < waitMs) return now;
   // A run without an end must not use up its time in one leap.
   return scene.endless ? Math.min(following, now + ms) : following;
