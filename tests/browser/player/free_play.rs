@@ -83,7 +83,7 @@ pub async fn reset_takes_the_next_seed(browser: &mut Browser) {
         open(browser, state).await;
         for expected in verdicts {
             click_each(browser, &["client 1"], 750).await;
-            click_each(browser, &["client 2"], 20_000).await;
+            click_each(browser, &["client 2"], 25_000).await;
             assert_eq!(verdict(browser).await, expected);
             // A second reset must not skip a run.
             browser.click("[data-do=reset]").await;

@@ -312,7 +312,7 @@ impl Builder<'_> {
         let is_wide = 2 * extent + tag.width + 3 * BORDER_GAP <= 2 * half_width;
         if tag.width > 0 && is_small && is_wide {
             tag.y = texts_top + texts.size.height + tag.height / 2 - 1;
-            bottom = bottom.max(tag.bottom() - self.scale.card_gap);
+            bottom = bottom.max(tag.bottom() + BORDER_GAP - self.scale.card_gap);
         } else if tag.width > 0 {
             bottom += tag.bottom() - texts_top;
             tag.y = bottom - tag.height / 2 - BORDER_GAP;
