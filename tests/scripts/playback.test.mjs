@@ -205,7 +205,10 @@ test("a timer of a fixed length takes that long, and long random ones pass faste
   random.toggle();
   const ms = totalMs(play(random));
   const hurriedMs = 2000 + (random.now - 2000) / 4;
-  assert.ok(ms >= hurriedMs && ms <= hurriedMs + readingMs(wordsOf(random)[0]), `${ms} ms`);
+  // The run also waits until the sentence that explains the timer's bar has been read.
+  const { words, note } = random.steps.flatMap(({ sentences }) => sentences).find((it) => it.note);
+  const waitsMs = readingMs(wordsOf(random)[0]) + readingMs(`${words} ${note}`);
+  assert.ok(ms >= hurriedMs && ms <= hurriedMs + waitsMs, `${ms} ms`);
 });
 
 test("heartbeats get no steps, and Next turns the slide while they go on", () => {
