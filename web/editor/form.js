@@ -3,7 +3,7 @@
  *
  * Values are those of `KeyValue` in `crates/table/src/toml_patch.rs`: a table is `{ entries }`, a
  * list of tables is a list of such entries, and `null` is no value. The server chooses a control
- * that can show the value, in `crates/workspace/src/form_fit.rs`.
+ * that can show the value, in `crates/workspace/src/form_control.rs`.
  *
  * @import { Control, FormKey } from "../api.js"
  * @import { Editor } from "./types.js"

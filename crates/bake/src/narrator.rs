@@ -170,15 +170,19 @@ impl Narrator<'_> {
         };
         if outcome.lost {
             return earlier
-                .is_some_and(|it| self.events[it].event.outcome.sent[..] == [envelope.id]);
+                .is_some_and(|index| self.events[index].event.outcome.sent[..] == [envelope.id]);
         }
-        let is_answer = self.events.iter().map(|it| &it.event.outcome).any(|cause| {
-            let is_asked = cause
-                .envelope
-                .as_ref()
-                .is_some_and(|it| it.from == outcome.actor);
-            is_asked && cause.sent.contains(&envelope.id)
-        });
+        let is_answer = self
+            .events
+            .iter()
+            .map(|entry| &entry.event.outcome)
+            .any(|cause| {
+                let is_asked = cause
+                    .envelope
+                    .as_ref()
+                    .is_some_and(|request| request.from == outcome.actor);
+                is_asked && cause.sent.contains(&envelope.id)
+            });
         self.is_idle(later) && !is_answer
     }
 
@@ -313,7 +317,7 @@ impl Narrator<'_> {
 
         let earlier = best.map(|news| news.event);
         let undoing = all.iter().rfind(|news| {
-            earlier.is_none_or(|it| it < news.event && !self.is_reply(it))
+            earlier.is_none_or(|index| index < news.event && !self.is_reply(index))
                 && self.undoes(news.event, earlier)
         });
         if let (Some(outcome), None) = (outcome, undoing) {

@@ -65,7 +65,10 @@ fn update_table(table: &mut Item, old: &Entries, new: &Entries) -> Option<()> {
         let decor = entries.key(key)?.leaf_decor().clone();
         let item = entries.remove(key)?;
         // A new key in the place of one that is gone is its new name.
-        if let Some((name, renamed)) = new.get(index).filter(|it| position(old, &it.0).is_none()) {
+        if let Some((name, renamed)) = new
+            .get(index)
+            .filter(|(name, _)| position(old, name).is_none())
+        {
             let key = Key::new(name).with_leaf_decor(decor);
             entries.entry_format(&key).or_insert(item);
             set_entry(table, name, value, renamed)?;
@@ -204,11 +207,11 @@ fn write_gap(list: &mut Array, index: usize, gap: &str) {
 fn replace_last_suffix(item: &mut Item, old: &str, new: &str) -> bool {
     let Some((_, last)) = item
         .as_inline_table_mut()
-        .and_then(|it| it.iter_mut().last())
+        .and_then(|table| table.iter_mut().last())
     else {
         return false;
     };
-    let is_old = last.decor().suffix().and_then(|it| it.as_str()) == Some(old);
+    let is_old = last.decor().suffix().and_then(|suffix| suffix.as_str()) == Some(old);
     if is_old {
         last.decor_mut().set_suffix(new);
     }

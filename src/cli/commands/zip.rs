@@ -50,7 +50,8 @@ pub fn zip_deck_or_course(
 
 /// Reads the date for the files of an archive, in the variable that reproducible builds use.
 fn read_source_date() -> Result<Option<u64>, Failure> {
-    let Some(value) = std::env::var_os("SOURCE_DATE_EPOCH").filter(|it| !it.is_empty()) else {
+    let Some(value) = std::env::var_os("SOURCE_DATE_EPOCH").filter(|value| !value.is_empty())
+    else {
         return Ok(None);
     };
     let value = value.to_string_lossy();

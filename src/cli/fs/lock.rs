@@ -12,7 +12,7 @@ use std::path::Path;
 pub fn lock_folder(folder: &Path, quiet: bool) -> Option<Handle> {
     let Some(locked) = File::open(folder)
         .ok()
-        .and_then(|it| lock(it, folder, quiet))
+        .and_then(|file| lock(file, folder, quiet))
     else {
         return lock(open_stand_in(folder)?, folder, quiet);
     };

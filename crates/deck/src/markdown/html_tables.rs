@@ -24,7 +24,8 @@ pub(super) fn place_cells(nodes: &mut Vec<HtmlNode>) {
             continue;
         }
         let hidden_columns = list_hidden_columns(nodes, table);
-        let is_visible = |column: &usize| !hidden_columns.iter().any(|it| it.contains(column));
+        let is_visible =
+            |column: &usize| !hidden_columns.iter().any(|range| range.contains(column));
 
         for group in list_children(nodes, table, "tbody tfoot thead") {
             let mut placed = BTreeSet::new();

@@ -31,6 +31,6 @@ fn has_email_address(text: &str) -> bool {
     memchr::memchr_iter(b'@', text.as_bytes()).any(|at| {
         let is_in_domain = |sign: char| sign.is_alphanumeric() || ".-".contains(sign);
         let domain = text[at + 1..].split(|sign| !is_in_domain(sign)).next();
-        text[..at].ends_with(char::is_alphanumeric) && domain.is_some_and(|it| it.contains('.'))
+        text[..at].ends_with(char::is_alphanumeric) && domain.is_some_and(|name| name.contains('.'))
     })
 }

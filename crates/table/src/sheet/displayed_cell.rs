@@ -26,7 +26,9 @@ impl Sheet {
         let mut warnings = Vec::new();
         for (position, cell) in &self.cells {
             // A formula that gives no text gives no link. One to `#Sheet2!A1` is no use on a slide.
-            let mut addresses = cell.addresses(self).filter(|it| !it.starts_with('#'));
+            let mut addresses = cell
+                .addresses(self)
+                .filter(|address| !address.starts_with('#'));
             if cell.warning.is_none() && !cell.text.is_empty() {
                 let warning = addresses.find_map(|address| lost_link_warning(&cell.text, address));
                 warnings.extend(warning.map(|warning| (*position, warning)));

@@ -291,7 +291,7 @@ fn rewrite_sentence_list(
             (Some(before), Some(own)) if before == own => list += gaps[own],
             _ => {
                 list += if index == 0 { "" } else { "," };
-                list += &join_comments(previous.map(|it| gaps[it]), reused.map(|it| gaps[it]));
+                list += &join_comments(previous.map(|gap| gaps[gap]), reused.map(|gap| gaps[gap]));
                 list += "  ";
             }
         }
@@ -309,7 +309,7 @@ fn rewrite_sentence_list(
     if !old.is_empty() && previous == Some(old.len()) {
         list + last_gap + "]"
     } else {
-        list + "," + &join_comments(previous.map(|it| gaps[it]), Some(last_gap)) + "]"
+        list + "," + &join_comments(previous.map(|gap| gaps[gap]), Some(last_gap)) + "]"
     }
 }
 

@@ -67,10 +67,12 @@ pub(super) fn rename_service(
 /// Lists the edits for the places that still have the old name, in the order of the file.
 fn list_edits(source: &Arc<Source>, scenes: &[&ParsedScene], old: &str, new: &str) -> Vec<Edit> {
     let rename = |KeyedString { keys, text }: &KeyedString| {
-        let scene = scenes.iter().find(|it| keys.get(1) == Some(&it.name))?;
+        let scene = scenes
+            .iter()
+            .find(|scene| keys.get(1) == Some(&scene.name))?;
         // The new name may contain the old one.
         let roles = [list_roles(scene), vec![new]].concat();
-        Some(rename_in(&text.value, old, new, &roles)).filter(|it| *it != text.value)
+        Some(rename_in(&text.value, old, new, &roles)).filter(|renamed| *renamed != text.value)
     };
     let mut edits = Vec::new();
     for key in find_toml_keys(source) {

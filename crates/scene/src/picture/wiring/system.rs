@@ -225,7 +225,12 @@ impl<'a> RoleGraph<'a> {
 
     /// Counts the consumers that stand before their producer.
     fn count_backwards(&self, places: &[Place]) -> i32 {
-        let column_of = |role| places.iter().find(|it| it.role == role).map(|it| it.column);
+        let column_of = |role| {
+            places
+                .iter()
+                .find(|place| place.role == role)
+                .map(|place| place.column)
+        };
         let pairs = self.producers.iter();
         pairs
             .map(|(consumer, producer)| i32::from(column_of(*consumer) < column_of(*producer)))
