@@ -146,22 +146,26 @@ fn find_column(header: &[String], name: &str) -> Option<usize> {
     let name = normalize_name(name);
     let find = |part: fn(&str) -> &str| {
         let mut cells = header.iter();
-        cells.position(|it| normalize_name(part(it)) == name)
+        cells.position(|cell| normalized_chars(part(cell)).eq(name.chars()))
     };
     find(|it| it).or_else(|| find(|it| it.split(':').next().unwrap_or_default()))
 }
 
 /// Removes what makes no difference to somebody who types the name of a column.
 pub fn normalize_name(name: &str) -> String {
+    normalized_chars(name).collect()
+}
+
+/// Yields the characters of [`normalize_name`], so that comparing a huge cell can stop early.
+fn normalized_chars(name: &str) -> impl Iterator<Item = char> {
     let is_invisible = |it: char| it.is_whitespace() || "\u{ad}\u{200b}\u{feff}".contains(it);
-    let letters = name.chars().filter(|it| !is_invisible(*it));
-    let plain = letters.flat_map(char::to_lowercase).map(|it| match it {
+    let letters = name.chars().filter(move |it| !is_invisible(*it));
+    letters.flat_map(char::to_lowercase).map(|it| match it {
         '‘' | '’' => '\'',
         '“' | '”' | '„' => '"',
         '‑' | '–' | '—' => '-',
         _ => it,
-    });
-    plain.collect()
+    })
 }
 
 fn list_names<'a>(names: impl IntoIterator<Item = &'a str>, separator: &str) -> String {
