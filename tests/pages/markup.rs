@@ -3,6 +3,7 @@
 use expect_test::expect_file;
 use std::collections::BTreeMap;
 use std::path::Path;
+use std::sync::LazyLock;
 use support::deck::{
     HEADER, build_or_panic, make_inputs, page_html, paxos_without_searches, try_build,
 };
@@ -11,7 +12,7 @@ use synod::diagnostic::Source;
 use synod::page::templates::built_in;
 use synod::protocol::program::Program;
 use synod::protocol::{self, ablation};
-use synod::site::{BuildOptions, Folder, Inputs};
+use synod::site::{BuildOptions, Folder, Inputs, Site};
 use synod::tla;
 use synod::verify::SearchMode;
 
@@ -357,7 +358,7 @@ fn only_the_first_interactive_slide_has_the_hint() {
 /// travelled meanwhile.
 #[test]
 fn paper_has_a_picture_for_each_sentence() {
-    let paper = page_html(&build_or_panic(&shipped_deck()), "print.html");
+    let paper = page_html(&SHIPPED.site, "print.html");
     let of_slide = |sheet: &&str| sheet.contains("aria-label=\"What happens on slide 23,");
     let sheets: Vec<&str> = paper.split("<section class=").filter(of_slide).collect();
     let figures: Vec<Vec<&str>> = sheets
@@ -393,7 +394,6 @@ fn paper_has_a_picture_for_each_sentence() {
 
 #[test]
 fn the_same_inputs_give_the_same_bytes() {
-    let first = build_or_panic(&shipped_deck());
     let mut elsewhere = shipped_deck();
     elsewhere.content.name = "/somewhere/else".to_string();
     elsewhere.templates.name = "t".to_string();
@@ -404,14 +404,13 @@ fn the_same_inputs_give_the_same_bytes() {
         &mut found,
     )
     .expect("it builds");
-    assert_eq!(first.files, again.files);
+    assert_eq!(SHIPPED.site.files, again.files);
 }
 
 #[test]
 fn the_deck_we_ship_has_no_mistakes_and_a_picture_on_every_slide() {
-    let (site, messages) = try_build(&shipped_deck());
+    let ShippedBuild { site, messages } = &*SHIPPED;
     assert_eq!(messages, "");
-    let site = site.expect("it builds");
     assert_eq!(site.files.len(), 30);
     for (name, bytes) in site
         .files
@@ -562,6 +561,18 @@ fn a_link_may_ask_for_what_a_reader_could_click() {
 pub fn shipped_deck() -> Inputs {
     read_deck(&Path::new(ROOT).join("content"))
 }
+
+struct ShippedBuild {
+    site: Site,
+    messages: String,
+}
+
+/// Baking the Paxos deck takes seconds, so the tests that only read its pages share one build.
+static SHIPPED: LazyLock<ShippedBuild> = LazyLock::new(|| {
+    let (site, messages) = try_build(&shipped_deck());
+    let site = site.unwrap_or_else(|| panic!("{messages}"));
+    ShippedBuild { site, messages }
+});
 
 /// Reads the deck in a folder, with its cached search results.
 pub fn read_deck(folder: &Path) -> Inputs {
