@@ -66,6 +66,10 @@ impl Host {
         while !request.ends_with(b"\r\n\r\n") && stream.read(&mut byte)? > 0 {
             request.push(byte[0]);
         }
+        // A browser may open a connection in advance, and close it unused.
+        if request.is_empty() {
+            return Ok(());
+        }
         let request = String::from_utf8_lossy(&request);
         let path = request.split(['?', ' ']).nth(1).unwrap_or_default();
         let canonical = self.website().canonical_path.map(|it| it(path));
