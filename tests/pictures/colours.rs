@@ -8,7 +8,6 @@ use synod::page::templates::built_in::DEFAULT_VALUE_COLOURS;
 use synod::scene::appearance::fill::Fill;
 use synod::site::animation::render_scene_animation;
 use synod::site::{Inputs, Site};
-use synod::verify::SearchMode;
 
 /// Two guests order different dishes, and each cook makes the first that it hears about.
 pub const KITCHEN: &str = r#"role guest
@@ -618,10 +617,7 @@ fn build_nodes(register: &str, statements: &str, clicks: &[u8], keys: &str, deck
         "[scene.a]\nprotocol = \"p\"\ncast = {{ node = 2 }}\n{keys}\nstory = [{}]\n",
         beats.collect::<String>()
     );
-    let mut inputs = make_deck(&protocol, &scenes, deck);
-    // A counter has no last state, so its search would take seconds. It has no effect on colours.
-    inputs.searches = SearchMode::CachedOnly;
-    build_or_panic(&inputs)
+    build(&protocol, &scenes, deck)
 }
 
 #[test]

@@ -118,10 +118,7 @@ fn a_title_typed_into_the_cover_row_is_the_title_of_the_deck() {
 
 #[test]
 fn a_moved_cover_still_plays() {
-    let (site, _) = build_edited_paxos(|rows| {
-        rows.truncate(3);
-        rows.insert(1, "\tWelcome\tSit down".into());
-    });
+    let (site, _) = build_edited_paxos(|rows| rows.insert(1, "\tWelcome\tSit down".into()));
     assert!(page_html(&site, "0.html").contains("data-actor=\"client 1\""));
 }
 
