@@ -33,7 +33,7 @@ pub async fn phone_shows_actors_at_an_ending_and_points_to_answers(browser: &mut
     browser.wait_for(&format!("!{bar}.dataset.below")).await;
 }
 
-/// The answers, the learners and the instruction are in view, and nothing lies above them.
+/// The answers, the verdict, the learners and the instruction are in view, and nothing lies above them.
 pub async fn phone_shows_all_of_a_paxos_slide(browser: &mut Browser) {
     let deck = browser.shipped_deck_dir();
     // A phone's scroll bar takes no room.
@@ -48,6 +48,10 @@ pub async fn phone_shows_all_of_a_paxos_slide(browser: &mut Browser) {
         for state in [4, 5] {
             open(browser, deck, state).await;
             browser.wait_for(&are_in_view(".guess button")).await;
+        }
+        if height > width {
+            seek_to_end(browser).await;
+            browser.wait_for(&are_in_view(".judged")).await;
         }
 
         open(browser, deck, 23).await;
