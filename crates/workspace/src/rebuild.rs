@@ -15,7 +15,7 @@ use crate::error::Problem;
 use crate::problems;
 use anstream::adapter::strip_str;
 use diagnostic::{Diagnostic, Diagnostics, Severity, Source, report};
-use generator::site::{self, Inputs, Progress, ProgressCallback, Site};
+use generator::site::{self, BakeCache, Inputs, Progress, ProgressCallback, Site};
 use serde::{Deserialize, Serialize};
 use std::ops::ControlFlow;
 use std::sync::Arc;
@@ -71,6 +71,14 @@ impl Build {
         inputs: Arc<Inputs>,
         on_progress: &mut ProgressCallback<'_>,
     ) -> (Build, ResultCache) {
+        Build::run_with_cache(inputs, &mut BakeCache::default(), on_progress)
+    }
+
+    fn run_with_cache(
+        inputs: Arc<Inputs>,
+        bake_cache: &mut BakeCache,
+        on_progress: &mut ProgressCallback<'_>,
+    ) -> (Build, ResultCache) {
         let mut results = ResultCache::default();
         let mut pending_searches = 0;
         let mut collect = |progress: Progress<'_>| {
@@ -83,12 +91,7 @@ impl Build {
         };
 
         let mut diagnostics = Diagnostics::new();
-        let site = site::build(
-            &site::DeckReader::new(&inputs),
-            None,
-            &mut collect,
-            &mut diagnostics,
-        );
+        let site = site::rebuild(&inputs, bake_cache, &mut collect, &mut diagnostics);
         let build = Build {
             inputs,
             site,
@@ -216,6 +219,7 @@ pub(super) struct Rebuilder {
     /// The results of finished jobs. `.checks` only gets them once the deck has no errors.
     results: ResultCache,
     last_built: Option<Arc<Inputs>>,
+    bake_cache: BakeCache,
     /// The job that the host should be running.
     job: Option<SearchJob>,
     n_jobs: JobId,
@@ -237,7 +241,9 @@ impl Rebuilder {
                 ..build
             },
             None => {
-                let (build, _results) = Build::run(cached, &mut |_| ControlFlow::Continue(()));
+                let on_progress = &mut |_: Progress<'_>| ControlFlow::Continue(());
+                let (build, _results) =
+                    Build::run_with_cache(cached, &mut self.bake_cache, on_progress);
                 build
             }
         };

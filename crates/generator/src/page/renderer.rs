@@ -8,7 +8,7 @@ use crate::page::course::series::{
 };
 use crate::page::csp::POLICY_PLACEHOLDER;
 use crate::page::player::wire::scene::SceneMode;
-use crate::page::slide::baked::Baking;
+use crate::page::slide::baked::Bakings;
 use crate::page::slide::{order, slide_keys};
 use crate::page::templates::Templates;
 use deck::Deck;
@@ -36,8 +36,7 @@ pub(crate) struct PageRenderer<'a> {
     pub(crate) slide_keys: Vec<String>,
     /// The print version of each slide's scene, drawn on first use.
     pub(crate) print_cache: Vec<OnceLock<PrintedScene>>,
-    /// The runs of each slide, explored on first use.
-    pub(crate) bakings: Vec<OnceLock<Baking>>,
+    pub(crate) bakings: Bakings,
     /// What long captions take from each picture, measured on first use.
     pub(crate) caption_heights: OnceLock<Vec<i32>>,
     /// The CSS of the slides so far. Many slides have the same.

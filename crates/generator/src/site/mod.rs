@@ -23,6 +23,7 @@
 //! pages from which PowerPoint and PDF files are made.
 
 pub mod animation;
+mod bake_cache;
 mod check;
 pub mod content;
 pub mod course;
@@ -40,6 +41,7 @@ pub mod screen;
 mod slideshow;
 pub mod translations;
 
+pub use bake_cache::BakeCache;
 pub use content::{load_content, load_content_within};
 pub use inputs::{
     BuildOptions, Folder, Inputs, Progress, ProgressCallback, SLIDE_TABLES, TABLE_PATH_ENTRY,
@@ -57,6 +59,7 @@ use crate::site::slideshow::Slideshow;
 use crate::site::translations::in_each_language;
 use deck::settings::DEFAULT_THEME;
 use diagnostic::{Diagnostics, has_errors};
+use std::sync::Arc;
 
 /// Builds a deck in all its languages, and reports to `on_progress` regularly. If all `decks` of
 /// the site are known, links to any other deck become plain text.
@@ -66,6 +69,30 @@ use diagnostic::{Diagnostics, has_errors};
 pub fn build(
     reader: &DeckReader<'_>,
     decks: Option<&[SiteDeck]>,
+    on_progress: &mut ProgressCallback<'_>,
+    diagnostics: &mut Diagnostics,
+) -> Option<Site> {
+    let bake_cache = &mut BakeCache::default();
+    build_with_cache(reader, decks, bake_cache, on_progress, diagnostics)
+}
+
+/// Like [`build`], for a deck that is being edited. It bakes slides only if those in `bake_cache`
+/// no longer apply.
+pub fn rebuild(
+    inputs: &Arc<Inputs>,
+    bake_cache: &mut BakeCache,
+    on_progress: &mut ProgressCallback<'_>,
+    diagnostics: &mut Diagnostics,
+) -> Option<Site> {
+    bake_cache.set_inputs(inputs);
+    let (reader, decks) = (DeckReader::new(inputs), None);
+    build_with_cache(&reader, decks, bake_cache, on_progress, diagnostics)
+}
+
+fn build_with_cache(
+    reader: &DeckReader<'_>,
+    decks: Option<&[SiteDeck]>,
+    bake_cache: &mut BakeCache,
     on_progress: &mut ProgressCallback<'_>,
     diagnostics: &mut Diagnostics,
 ) -> Option<Site> {
@@ -98,6 +125,6 @@ pub fn build(
             files: &files,
             templates: &templates,
         };
-        render_site(&slideshow, &target, on_progress, diagnostics)
+        render_site(&slideshow, &target, bake_cache, on_progress, diagnostics)
     })
 }

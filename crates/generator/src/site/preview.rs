@@ -12,7 +12,7 @@ use crate::site::content::Content;
 use crate::site::inputs::{Inputs, Progress};
 use crate::site::parse::DeckParser;
 use crate::site::read::DeckReader;
-use crate::site::read::files::find_table_file;
+use crate::site::read::files::differ_only_in_slides;
 use crate::site::read::templates::merge_with_built_in_templates;
 use crate::site::slideshow::Slideshow;
 use crate::site::translations::other_language_links;
@@ -123,16 +123,7 @@ impl PreviewDeck {
 
     /// Returns whether `inputs` only need their table of slides to be parsed again.
     fn differs_only_in_slides(&self, inputs: &Inputs, language: Option<&str>) -> bool {
-        let table = find_table_file(&inputs.content, "slides");
-        let [before, now] = [&self.inputs, inputs].map(|inputs| {
-            let files = inputs.content.files.iter();
-            files.filter(|(name, _)| Some(*name) != table.as_ref())
-        });
-
-        self.language() == language
-            && before.eq(now)
-            && self.inputs.templates == inputs.templates
-            && self.inputs.checks == inputs.checks
+        self.language() == language && differ_only_in_slides(&self.inputs, inputs)
     }
 
     /// Replaces the slides with those of `inputs`. Returns `None` if they have errors.
@@ -177,7 +168,7 @@ impl PreviewDeck {
                 && let Some(page) = pages.render_slide(index, &mut Diagnostics::new())
             {
                 let simulated = pages
-                    .baked_runs(index)
+                    .baked_slide(index)
                     .and_then(|_| pages.render_simulated_slide(index, &mut Diagnostics::new()));
                 let page = PreviewPage {
                     contents: page.html,

@@ -10,6 +10,7 @@ use crate::page::templates;
 use crate::page::templates::built_in::TemplateFiles;
 use crate::page::templates::{Templates, deprecations};
 use crate::site::animation::choose_front_page_scene;
+use crate::site::bake_cache::BakeCache;
 use crate::site::inputs::{BuildOptions, Inputs, Progress, ProgressCallback};
 use crate::site::lint;
 use crate::site::output::{Site, SlidePage};
@@ -35,6 +36,7 @@ pub(super) struct RenderTarget<'a> {
 pub(super) fn render_site(
     slideshow: &Slideshow<'_>,
     target: &RenderTarget<'_>,
+    bake_cache: &mut BakeCache,
     on_progress: &mut ProgressCallback<'_>,
     diagnostics: &mut Diagnostics,
 ) -> Option<Site> {
@@ -60,7 +62,8 @@ pub(super) fn render_site(
         None
     };
 
-    let pages = create_renderer(slideshow, target);
+    let mut pages = create_renderer(slideshow, target);
+    bake_cache.share_with(&mut pages, target.edition);
     let rendered = render_all_pages(&pages, options, on_progress, diagnostics)?;
     let mut site = Site {
         title: deck.settings.title.clone(),
@@ -181,7 +184,7 @@ fn render_simulated_pages(
 ) -> Option<Vec<NamedPage>> {
     let mut rendered = Vec::new();
     for (index, slide) in pages.deck.slides.iter().enumerate() {
-        if pages.baked_runs(index).is_some() {
+        if pages.baked_slide(index).is_some() {
             rendered.push((
                 slide.page.clone(),
                 pages.render_simulated_slide(index, diagnostics)?,

@@ -9,9 +9,9 @@ use bake::film::{Film, View};
 use bake::obstacle::Obstacle;
 use bake::shots::{BakedSlide, RuleCard, film_slide};
 use bake::tree::RunTree;
-use draw::stage::SlidePicture;
 use scene::Scene;
 use std::fmt;
+use std::sync::{Arc, OnceLock};
 
 /// A scene that keeps the simulator, although its deck has the key `bake`.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -42,24 +42,66 @@ impl fmt::Display for SimulationReason {
     }
 }
 
-/// The runs of a slide, or why it has to simulate them.
-pub(crate) type Baking = Result<RunTree, SimulationReason>;
+/// A baked slide, or why it has to simulate its runs.
+type Baking = Result<BakedSlide, SimulationReason>;
+
+/// The slides of a deck in one language, each baked on first use. Clones share the results.
+pub(crate) type Bakings = Arc<[OnceLock<Baking>]>;
+
+/// All that baking takes from the table of slides. The texts themselves are not part of a film.
+#[derive(PartialEq, Eq)]
+pub(crate) struct BakingKey {
+    /// The scene of each slide. Neighbours share their layouts.
+    scenes: Vec<Option<String>>,
+    caption_heights: Vec<i32>,
+    has_cover: bool,
+}
 
 impl PageRenderer<'_> {
+    /// Returns `None` if the deck does not ask for baking.
+    pub(crate) fn baking_key(&self) -> Option<BakingKey> {
+        let slides = &self.deck.slides;
+        self.deck.settings.bakes_runs.then(|| BakingKey {
+            scenes: slides.iter().map(|slide| slide.scene.clone()).collect(),
+            caption_heights: (0..slides.len())
+                .map(|index| self.caption_height(index))
+                .collect(),
+            has_cover: self.is_cover(0),
+        })
+    }
+
     /// Returns `None` if the deck does not ask for baking, or the slide at `index` does not play.
     fn try_baking(&self, index: usize) -> Option<&Baking> {
         let scene = self.scenes[index].filter(|_| self.deck.settings.bakes_runs)?;
         scene.play()?;
-        Some(self.bakings[index].get_or_init(|| {
-            if self.templates.has_custom_code {
-                return Err(SimulationReason::OwnTemplates);
-            }
-            RunTree::explore(scene, self.is_cover(index)).map_err(SimulationReason::Scene)
-        }))
+        Some(self.bakings[index].get_or_init(|| self.bake_slide(index, scene)))
     }
 
-    /// Returns the runs of the slide at `index`, if it is baked.
-    pub(crate) fn baked_runs(&self, index: usize) -> Option<&RunTree> {
+    /// Finds the runs of the slide at `index`, and films them.
+    fn bake_slide(&self, index: usize, scene: &Scene) -> Baking {
+        if self.templates.has_custom_code {
+            return Err(SimulationReason::OwnTemplates);
+        }
+        let runs =
+            RunTree::explore(scene, self.is_cover(index)).map_err(SimulationReason::Scene)?;
+
+        let storyboard = self.storyboards.of_slide(index).expect("it has a scene");
+        let run = scene.run.as_ref().expect("it has runs");
+        let has_rule_view = self.has_baked_rule_view(index, scene);
+        let render_rule = |card: RuleCard<'_>| {
+            let html = has_rule_view.then(|| render_card(run, scene.picture.palette(), card));
+            html.unwrap_or_default()
+        };
+        let caption_height = self.caption_height(index);
+        Ok(film_slide(storyboard, &runs, caption_height, &render_rule))
+    }
+
+    fn has_baked_rule_view(&self, index: usize, scene: &Scene) -> bool {
+        scene.play().is_some_and(|play| !play.is_scripted()) && !self.is_cover(index)
+    }
+
+    /// Returns the picture and the film of the slide at `index`, if it is baked.
+    pub(crate) fn baked_slide(&self, index: usize) -> Option<&BakedSlide> {
         self.try_baking(index)?.as_ref().ok()
     }
 
@@ -83,45 +125,28 @@ impl PageRenderer<'_> {
         scenes
     }
 
-    /// Films the runs of the slide at `index`, and returns its picture and what plays it.
-    pub(super) fn bake_slide(&self, index: usize, runs: &RunTree) -> (SlidePicture, Player) {
-        let storyboard = self.storyboards.of_slide(index).expect("it has runs");
-        let scene = storyboard.scene();
-        let run = scene.run.as_ref().expect("it has runs");
-        let has_rule_view = !run.play.is_scripted() && !self.is_cover(index);
-        let render_rule = |card: RuleCard<'_>| {
-            let html = has_rule_view.then(|| render_card(run, scene.picture.palette(), card));
-            html.unwrap_or_default()
-        };
-
-        let BakedSlide {
-            picture,
-            film,
-            sentences,
-            rule_cards,
-        } = film_slide(storyboard, runs, self.caption_height(index), &render_rule);
-        let bundles = self.select_replayer(index, scene, &film, has_rule_view);
-        let player = Player {
-            json: embed::to_script_safe_json(&film),
+    /// Returns what plays the baked slide at `index`.
+    pub(super) fn prepare_replayer(
+        &self,
+        index: usize,
+        scene: &Scene,
+        baked: &BakedSlide,
+    ) -> Player {
+        let bundles = self.select_replayer(index, scene, &baked.film);
+        Player {
+            json: embed::to_script_safe_json(&baked.film),
             baked: Some(BakedContext {
                 words: self.templates.scripts.translations_for(&bundles),
-                sentences,
-                rule_cards,
+                sentences: baked.sentences.clone(),
+                rule_cards: baked.rule_cards.clone(),
             }),
             bundles,
-        };
-        (picture, player)
+        }
     }
 
     /// Returns the names of the scripts that replay the film of the slide at `index`: the core, and
     /// the parts in `web/replay/parts/` that it needs.
-    fn select_replayer(
-        &self,
-        index: usize,
-        scene: &Scene,
-        film: &Film,
-        has_rule_view: bool,
-    ) -> Vec<&'static str> {
+    fn select_replayer(&self, index: usize, scene: &Scene, film: &Film) -> Vec<&'static str> {
         let slide = &self.deck.slides[index];
         let has_answers = scene.play().is_some_and(|play| !play.answers().is_empty());
         let asks = has_answers || !slide.question.html.is_empty();
@@ -133,7 +158,7 @@ impl PageRenderer<'_> {
             ("replay/hint", self.shows_legend(index)),
             ("replay/lists", any_view(|view| !view.lists.is_empty())),
             ("replay/progress", self.shows_progress(index)),
-            ("replay/rule", has_rule_view),
+            ("replay/rule", self.has_baked_rule_view(index, scene)),
             ("replay/summary", index + 1 == self.deck.slides.len()),
             ("replay/tallies", any_view(|view| !view.tallies.is_empty())),
             ("replay/timers", any_view(|view| !view.timers.is_empty())),

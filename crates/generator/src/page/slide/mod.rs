@@ -46,7 +46,7 @@ use crate::page::slide::script::Player;
 use crate::page::slide::steps::{count_text_steps, last_step_url};
 use crate::page::slide::style::{fitting_font_size_css, word_count_class};
 use crate::page::slide::text::caption_and_standalone_images;
-use bake::tree::RunTree;
+use bake::shots::BakedSlide;
 use deck::columns::SlideColumn;
 use deck::slides::Slide;
 use diagnostic::Diagnostics;
@@ -61,7 +61,7 @@ impl PageRenderer<'_> {
         index: usize,
         diagnostics: &mut Diagnostics,
     ) -> Option<FinishedPage> {
-        self.render_slide_with(index, self.baked_runs(index), diagnostics)
+        self.render_slide_with(index, self.baked_slide(index), diagnostics)
     }
 
     /// Renders the same page with the simulator, even if the slide is baked. `deck.html` and the
@@ -77,11 +77,11 @@ impl PageRenderer<'_> {
     fn render_slide_with(
         &self,
         index: usize,
-        baked_runs: Option<&RunTree>,
+        baked: Option<&BakedSlide>,
         diagnostics: &mut Diagnostics,
     ) -> Option<FinishedPage> {
         let mut style_hashes = Vec::new();
-        let drawn = self.draw_scene(index, baked_runs, &mut style_hashes);
+        let drawn = self.draw_scene(index, baked, &mut style_hashes);
         let context = SlidePage::new(self, index).build_context(drawn);
         let mut page = self.templates.render("page.html", &context, diagnostics)?;
         // Pictures that the player can swap have `<style>` elements of their own.

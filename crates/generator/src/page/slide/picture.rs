@@ -13,7 +13,7 @@ use crate::page::{
     embed,
 };
 use crate::rules::algorithm::AlgorithmFigure;
-use bake::tree::RunTree;
+use bake::shots::BakedSlide;
 use draw::stage;
 use draw::stage::SlidePicture;
 use draw::stage::for_player::PictureData;
@@ -56,11 +56,11 @@ pub(super) struct DrawnScene {
 
 impl PageRenderer<'_> {
     /// Draws the scene of the slide at `index`, if it has one. The hashes of any `<style>` elements
-    /// in its pictures are added to `style_hashes`. With `baked_runs`, it is drawn for a replayer.
+    /// in its pictures are added to `style_hashes`. If it is `baked`, that picture is used.
     pub(super) fn draw_scene(
         &self,
         index: usize,
-        baked_runs: Option<&RunTree>,
+        baked: Option<&BakedSlide>,
         style_hashes: &mut Vec<String>,
     ) -> DrawnScene {
         let mut drawn = DrawnScene::default();
@@ -86,25 +86,28 @@ impl PageRenderer<'_> {
             return drawn;
         }
 
-        let (picture, replayer) = baked_runs.map(|runs| self.bake_slide(index, runs)).unzip();
-        let picture =
-            picture.unwrap_or_else(|| stage::draw_slide_picture(storyboard, caption_height));
-        drawn.replayer = replayer;
-        let mut css = responsive_layout_css(&picture, self.is_cover(index), scene.run.is_some());
+        let mut unbaked;
+        let picture = if let Some(baked) = baked {
+            drawn.replayer = Some(self.prepare_replayer(index, scene, baked));
+            &baked.picture
+        } else {
+            unbaked = stage::draw_slide_picture(storyboard, caption_height);
+            if let Some((play, data)) = scene.play().zip(unbaked.data.take()) {
+                drawn.data.insert(name_cast(play), data);
+            }
+            &unbaked
+        };
+
+        let mut css = responsive_layout_css(picture, self.is_cover(index), scene.run.is_some());
         if self.has_caption_beside(index) {
-            css += &css_beside_caption(&picture);
+            css += &css_beside_caption(picture);
         }
         if drawn.casts.is_empty() {
-            drawn.html = Some(picture.svg);
+            drawn.html = Some(picture.svg.clone());
             drawn.css = css;
         } else {
             // The player may swap the picture for that of another cast, so its CSS must go with it.
             drawn.html = Some(embed_style_in_svg(&picture.svg, &css, style_hashes));
-        }
-        if let Some(play) = scene.play()
-            && let Some(data) = picture.data
-        {
-            drawn.data.insert(name_cast(play), data);
         }
         drawn
     }

@@ -1,6 +1,6 @@
 //! Finds the tables and other files of a deck by name, and gives advice about misnamed ones.
 
-use crate::site::inputs::{Folder, TRANSLATIONS_DIR};
+use crate::site::inputs::{Folder, Inputs, TRANSLATIONS_DIR};
 use diagnostic::{Diagnostic, Diagnostics, Source};
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -14,6 +14,16 @@ pub fn find_table_file(content: &Folder, name: &str) -> Option<String> {
     table_file_candidates(name)
         .into_iter()
         .find(|file| content.files.contains_key(file))
+}
+
+/// Returns whether two versions of a deck have the same files, apart from the table of slides.
+pub(crate) fn differ_only_in_slides(before: &Inputs, now: &Inputs) -> bool {
+    let table = find_table_file(&now.content, "slides");
+    let [old_files, new_files] = [before, now].map(|inputs| {
+        let files = inputs.content.files.iter();
+        files.filter(|(name, _)| Some(*name) != table.as_ref())
+    });
+    old_files.eq(new_files) && before.templates == now.templates && before.checks == now.checks
 }
 
 /// Returns whether the file of a table is a spreadsheet, as opposed to text.
