@@ -11,12 +11,14 @@
   };
   await go("#beat=999", () => document.querySelector("main").dataset.beat > 0);
   const last = Number(stage.dataset.time);
-  const leave = JSON.parse(document.querySelector("#scene").textContent).constants.runMs + 1;
+  // The link of a story leaves it only after its end. A baked slide has a film instead of a scene.
+  const { runs, constants } = JSON.parse(document.querySelector("#film, #scene").textContent);
+  const story = runs?.find(({ link }) => /^0\/\d+l0$/.test(link)).link ?? `0/${constants.runMs + 1}l0`;
   let moments = 0;
   const found = [];
   // At time 0, a slide may show the preview of a later moment.
   for (let time = every; time <= Math.min(last, 50 * every); time += every) {
-    await go(`#run=0/${leave}l0/${time}`, () => stage.dataset.time === `${time}`);
+    await go(`#run=${story}/${time}`, () => stage.dataset.time === `${time}`);
     if (!stage.querySelector("[data-message]")) continue;
     moments++;
     const [faults, pills] = covered();
