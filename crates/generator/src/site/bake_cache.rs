@@ -36,7 +36,9 @@ impl BakeCache {
         let Some(key) = pages.baking_key() else {
             return;
         };
-        let language = edition.translation().map(|it| it.language.clone());
+        let language = edition
+            .translation()
+            .map(|translation| translation.language.clone());
         match self.by_language.get(&language) {
             Some((last_key, bakings)) if *last_key == key => pages.bakings = bakings.clone(),
             _ => {
@@ -97,6 +99,7 @@ role server
         let on_progress = &mut |_: Progress<'_>| ControlFlow::Continue(());
         let mut cache = BakeCache::default();
         for (file, old, new, is_reused) in [
+            // The first build finds the cache empty.
             ("slides.tsv", "A slide", "The slide", false),
             ("slides.tsv", "Short.", "Brief.", true),
             ("slides.tsv", "The slide", "Our slide", true),
@@ -109,7 +112,10 @@ role server
         ] {
             let bytes = inputs.content.files.get_mut(file).expect("the deck has it");
             *bytes = String::from_utf8_lossy(bytes).replace(old, new).into();
-            let before = cache.by_language.get(&None).map(|(_, it)| Arc::clone(it));
+            let before = cache
+                .by_language
+                .get(&None)
+                .map(|(_, bakings)| Arc::clone(bakings));
 
             let mut errors = Vec::new();
             let shared = Arc::new(inputs.clone());

@@ -56,7 +56,7 @@ pub(super) struct DrawnScene {
 
 impl PageRenderer<'_> {
     /// Draws the scene of the slide at `index`, if it has one. The hashes of any `<style>` elements
-    /// in its pictures are added to `style_hashes`. If it is `baked`, that picture is used.
+    /// in its pictures are added to `style_hashes`. A `baked` slide brings its own picture.
     pub(super) fn draw_scene(
         &self,
         index: usize,
