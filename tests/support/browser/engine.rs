@@ -430,8 +430,9 @@ impl Browser {
                     "RSLoader",
                     "resource://",
                     "chrome://",
-                    // Its window actors complain when a frame goes away while they talk.
-                    "JSWindowActorChild",
+                    // Its actors complain when a frame or a tab's process goes away while they talk.
+                    "JSWindowActor",
+                    "JSProcessActor",
                     // Our scripts log nothing, and an exception in them is a "JavaScript error".
                     "console.error: [Exception...",
                 ];
