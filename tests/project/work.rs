@@ -1,5 +1,5 @@
 //! Guards against performance regressions by counting allocations, bytes and states. Unlike times,
-//! these numbers do not depend on how busy the machine is.
+//! these numbers hardly depend on how busy the machine is.
 //!
 //! Only the test's own thread is counted, so other tests do not interfere. `instructions.rs` covers
 //! the other threads too.
@@ -12,8 +12,12 @@ use synod::diagnostic::Diagnostics;
 use synod::site::{self, Inputs, Site};
 
 /// The numbers of slides in the two text-only decks.
+///
+/// Two threads render a deck, and the first that needs the styles and scripts prepares them for
+/// both. So our thread's share varies by about 80 kB per build. Spread over 1,000 slides, that is
+/// only 1 % of the memory per slide.
 const SLIDES_FEW: u64 = 100;
-const SLIDES_MANY: u64 = 300;
+const SLIDES_MANY: u64 = 1_100;
 
 /// The name and the value of each measurement.
 type Counts = Vec<(&'static str, u64)>;
