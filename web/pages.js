@@ -1,8 +1,6 @@
 /**
  * Bundles the scripts of pages into a folder: `node pages.js FOLDER`. esbuild joins the modules,
  * and terser writes the result in fewer letters than esbuild can.
- *
- * @import { MinifyOptions } from "terser"
  */
 import { mkdir, writeFile } from "node:fs/promises";
 import { dirname } from "node:path";
@@ -10,7 +8,6 @@ import { build } from "esbuild";
 import { minify } from "terser";
 import { READERS, targetOf } from "./browsers.js";
 import { DIAGRAM_KINDS } from "./diagram_kinds.js";
-import { shortenNames } from "./short_names.js";
 import { splitPlayer } from "./split_player.js";
 
 const [, , folder] = process.argv;
@@ -42,18 +39,15 @@ const { outputFiles } = await build({
 });
 
 for (const { path, text } of outputFiles) await write(path, text);
-for (const [name, text] of await splitPlayer("player", options)) {
-  await write(`${folder}/player/${name}`, text);
+for (const player of ["player", "replay"]) {
+  for (const [name, text] of await splitPlayer(player, options)) {
+    await write(`${folder}/${player}/${name}`, text);
+  }
 }
 
-const { core, part } = await shortenNames(`${folder}/reader.js`);
-for (const [name, text] of await splitPlayer("replay", options)) {
-  await write(`${folder}/replay/${name}`, text, name === "core.js" ? core : part);
-}
-
-/** @type {(path: string, text: string, more?: MinifyOptions) => Promise<void>} */
-async function write(path, text, more) {
-  const { code } = await minify(text, { ecma: 2020, compress: { passes: 2 }, ...more });
+/** @type {(path: string, text: string) => Promise<void>} */
+async function write(path, text) {
+  const { code } = await minify(text, { ecma: 2020, compress: { passes: 2 } });
   await mkdir(dirname(path), { recursive: true });
   await writeFile(path, `${code}\n`);
 }
