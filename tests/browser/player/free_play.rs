@@ -255,7 +255,7 @@ pub async fn empty_registers_show_null_and_minus_one(browser: &mut Browser) {
 
 /// A paused run may have a refusal on its way that is not the one with the label.
 pub async fn reason_for_a_refusal_stays_at_its_acceptor(browser: &mut Browser) {
-    let distances = "[...document.querySelectorAll('main > .stage .reason > text')].map((text) => {
+    let distances = "[...document.querySelectorAll('main > .stage .reason > text:last-child')].map((text) => {
         const card = document.querySelector('.decisive').closest('[data-actor]').querySelector('.boxed');
         const [a, b] = [text, card].map((it) => it.getBoundingClientRect());
         return Math.max(a.left - b.right, b.left - a.right, a.top - b.bottom, b.top - a.bottom);

@@ -64,7 +64,7 @@ pub async fn refusal_has_its_reason_in_the_picture(browser: &mut Browser) {
     let folder = build("rules-reason");
     let reason = "[...document.querySelectorAll('.stage :is(.reason, .why) text')]\
         .map((it) => it.textContent).join(' ').replace(/\\s+/g, ' ')";
-    for (beat, expected) in [(3, ""), (4, "version 1 < held 2")] {
+    for (beat, expected) in [(3, ""), (4, "1 < held 2")] {
         open_page(browser, &folder, &format!("story.html#beat={beat}")).await;
         browser
             .wait_for(&format!("{reason} === '{expected}'"))

@@ -138,7 +138,7 @@ export class Messages {
       // On the arrow of another message, it would seem to be the label of that.
       const isOnArrow = leading.some(({ wire }) => wire.path === one.wire.path);
       const isWanted = ((areFew && !isOnArrow) || one.rank > 1) && !isCopy && !token.hasYielded;
-      const why = reasonIn(reason, one.envelope, token.says);
+      const why = reasonIn(reason, one.envelope);
       const area = isWanted ? token.findLabel(one.part, one.wire, layout, why) : undefined;
       const others = labelled.flatMap((it) => it.token.labelArea ?? []);
       const gap = token.labelArea ? 1 : layout.letter / 2;

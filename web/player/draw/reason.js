@@ -2,30 +2,43 @@
  * Shows why an actor has refused a message: it marks the values, and the comparison is the second
  * line of a label, or else beside the actor. The frames of the story have their own.
  *
- * @import { Envelope, Happening } from "../types.js"
+ * @import { Envelope, Happening, Value } from "../types.js"
  * @import { Figure } from "./figure.js"
  * @import { Shown } from "./layout.js"
  *
  * @typedef {object} Reason
  * @property {Happening} event
  * @property {number[]} registers those of its actor that have decided
- * @property {string} left the first half of the comparison: `serial 1`
- * @property {string} right the rest of it: `< promised 2`
+ * @property {string[]} [halves] the comparison, if it is drawn: `1 <` and `promised 2`
  */
 import { findAll } from "../../make.js";
+import { abbreviate } from "../simulation/trace.js";
 import { toCorner } from "./layout.js";
 import { shape } from "./shape.js";
 
 /**
- * The second line of a message's label, if a reason is about it. A value from the first line needs
- * no name.
- * @type {(reason: Reason | undefined, envelope: Envelope, label: string) => string}
+ * Puts a comparison into the words of the picture, as crates/scene/src/picture/frames/reason.rs
+ * does. Undefined unless it is between two numbers, of which the actor's card shows at least one.
+ * @param {{ left: Value, sign: string, right: Value }} compared
+ * @param {string} [labels] those of both sides on the card, if it shows any: `|promised`
+ * @param {string} [labelsBefore] the same for the comparison in the row before
  */
-export function reasonIn(reason, envelope, label) {
-  if (!reason || envelope !== (reason.event.sent[0] ?? reason.event.envelope)) return "";
-  const { left, right } = reason;
-  const value = left.slice(left.lastIndexOf(" ") + 1);
-  return `${label.split(/[ :,]/).includes(value) ? value : left} ${right}`;
+export function describeComparison({ left, sign, right }, labels, labelsBefore) {
+  if (!labels || typeof left !== "number" || typeof right !== "number") return undefined;
+  // After `a > b or a = b`, it says more that a is less than that they differ.
+  const isVague = /[≤≥]/.test(sign) || (sign === "≠" && labelsBefore === labels);
+  const [one, other] = labels.split("|").map((label, side) =>
+    `${label} ${abbreviate([left, right][side])}`.trim());
+  return [`${one} ${isVague ? "<=>"[Math.sign(left - right) + 1] : sign}`, other];
+}
+
+/**
+ * The second line of a message's label, if a reason is about it.
+ * @type {(reason: Reason | undefined, envelope: Envelope) => string}
+ */
+export function reasonIn(reason, envelope) {
+  if (!reason?.halves || envelope !== (reason.event.sent[0] ?? reason.event.envelope)) return "";
+  return reason.halves.join(" ");
 }
 
 /**
@@ -42,12 +55,12 @@ export function reasonOf(layer, figures) {
     drawn = { reason, layout, isInLabel };
     layer.replaceChildren();
     for (const value of findAll(".value.decisive")) value.classList.remove("decisive");
-    const figure = reason && figures[reason.event.me.id];
-    if (!figure || figure.isOffstage) return;
+    if (!reason?.halves) return;
+    const { event: { me }, halves: [left, right] } = reason;
+    const figure = figures[me.id];
     for (const register of reason.registers) figure.labels.get(register)?.classList.add("decisive");
     if (isInLabel) return;
 
-    const { me } = reason.event;
     const slot = layout.actors[me.id].reason;
     const { x, y } = slot ?? layout.note;
     /** @type {(dy: string, words: string) => Element} */
@@ -55,7 +68,7 @@ export function reasonOf(layer, figures) {
     layer.setAttribute("font-size", `${layout.tagLetter}`);
     if (slot) {
       const plate = shape("rect", { class: "plate", rx: layout.tagLetter / 3, ...toCorner(slot) });
-      layer.append(plate, line("-.25em", reason.left), line(".95em", reason.right));
-    } else layer.append(line(".35em", `${me.name}: ${reason.left} ${reason.right}`));
+      layer.append(plate, line("-.25em", left), line(".95em", right));
+    } else layer.append(line(".35em", `${me.name}: ${left} ${right}`));
   };
 }

@@ -8,6 +8,7 @@
 import { find, findAll } from "../../make.js";
 import { showsRule } from "../../reader/tabs.js";
 import { figureOf } from "../draw/figure_parts.js";
+import { describeComparison } from "../draw/reason.js";
 import { struckLines } from "../listing.js";
 import { isNamedIn } from "../draw/visible_messages.js";
 import { RuleCard } from "./rule_card.js";
@@ -17,7 +18,6 @@ import { changedLines, oneChanged } from "../simulation/strike.js";
 import {
   decidingLine, hasNoEffect, hasVisibleEffect, isPointedlyIgnored, isRefusal, subjectOf,
 } from "../simulation/subject.js";
-import { abbreviate } from "../simulation/trace.js";
 
 /** How far back a refusal is looked for whose answer is still in flight, in events. */
 const RECENT_EVENTS_MAX = 30;
@@ -157,9 +157,11 @@ export class RuleView {
         (event === run.sentence()?.event && hasNoEffect(event));
 
     // A refusal often has no effect when it arrives, which must not hide the reason for it.
-    const refusal = events.findLast((event) =>
-      event.at <= run.now && (!knower || event.me === knower) && isWanted(event));
-    return refusal && this.#explain(refusal);
+    const reasons = events
+      .filter((event) => event.at <= run.now && (!knower || event.me === knower) && isWanted(event))
+      .map((event) => this.#explain(event));
+    // Without a comparison to draw, it still tells the picture which message matters.
+    return reasons.findLast((reason) => reason?.halves) ?? reasons.at(-1);
   }
 
   /** The events that the picture is about. @param {Beat} [beat] */
@@ -286,15 +288,8 @@ export class RuleView {
     const rows = line ? this.#card.rows(event.me.role, line) : [];
     if (!compared || !rows[nth]) return undefined;
 
-    const { left, sign: written, right } = compared;
-    const { of = "|" } = rows[nth].dataset;
-    // After `a > b or a = b`, it says more that a is less than that they differ.
-    const isOrder = /[≤≥]/.test(written) || (written === "≠" && rows[nth - 1]?.dataset.of === of);
-    const isNumeric = isOrder && typeof left === "number" && typeof right === "number";
-    const sign = isNumeric ? "<=>"[Math.sign(left - right) + 1] : written;
-    const [one, other] = of.split("|").map((name, side) =>
-      `${name} ${abbreviate([left, right][side])}`.trim());
-    return { event, registers, left: one, right: `${sign} ${other}`, row: rows[nth] };
+    const halves = describeComparison(compared, rows[nth].dataset.of, rows[nth - 1]?.dataset.of);
+    return { event, registers, halves, row: rows[nth] };
   }
 }
 

@@ -170,8 +170,7 @@ impl Placer<'_> {
                     && flight.origin.is_some_and(|origin| origin.id == *id)
             })
         })?;
-        let text = reason.below_label(&flights[index].label);
-        self.place_label(&[index], Some(&text), wires)
+        self.place_label(&[index], Some(&reason.text), wires)
     }
 
     /// Reserves and draws the label that some copies share, if it has room.

@@ -12,10 +12,6 @@ impl Placer<'_> {
             return;
         };
         let actor = reason.actor;
-        if self.picture.hides_role(actor.role) {
-            return;
-        }
-
         for name in &reason.registers {
             if let Some(value) = self.find_value(actor, name, None) {
                 let frame = self.frame_around(actor, value);
@@ -28,12 +24,12 @@ impl Placer<'_> {
             return;
         }
 
-        let text = reason.halves.join(" ");
+        let text = &reason.text;
         let card = self.layout.actor_rect_without_bubble(actor);
-        let Some(plate) = self.find_plate_around(&text, &[card]) else {
-            return self.add_note(&[actor], &text, NoteTone::Bad);
+        let Some(plate) = self.find_plate_around(text, &[card]) else {
+            return self.add_note(&[actor], text, NoteTone::Bad);
         };
-        self.occupied.add(plate.area, ItemKind::Plate, &text);
+        self.occupied.add(plate.area, ItemKind::Plate, text);
         self.add(Layer::Reason, plate.draw(Group::new()));
     }
 }

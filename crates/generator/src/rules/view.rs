@@ -10,10 +10,10 @@ use protocol::ast::RuleNode;
 use protocol::program::{Program, RoleId, Trigger};
 use protocol::value::Value;
 use protocol::visit;
-use scene::Scene;
 use scene::algorithm::Algorithm;
 use scene::picture::colours::palette::Palette;
 use scene::picture::frames::beats::{find_subject, play_events};
+use scene::picture::frames::reason::name_operands;
 use scene::play::Play;
 use scene::pseudocode::code::with_spaces;
 use scene::pseudocode::group::{Alternative, RuleGroup, group_rules, source_lines_of};
@@ -22,16 +22,18 @@ use scene::pseudocode::printer::{Printer, absent_labels};
 use scene::pseudocode::trace::{RowMark, Trace};
 use scene::pseudocode::values::abbreviate;
 use scene::run::Run;
+use scene::{Picture, Scene};
 use simulation::timeline::Event;
 
 /// Renders all groups of rules that the actors of a scene have.
-pub(crate) fn render_rules(run: &Run) -> String {
+pub(crate) fn render_rules(run: &Run, picture: &Picture) -> String {
     let play = &run.play;
     let absent = absent_labels(play);
     let printer = Printer::for_play(play, &absent);
     let writer = ViewWriter {
         play,
         algorithm: run.algorithm.as_deref(),
+        picture: Some(picture),
         trace: None,
         chosen: None,
         sender: None,
@@ -110,6 +112,7 @@ fn render_chosen_rule(run: &Run, role: RoleId, rule: usize) -> Option<String> {
     let writer = ViewWriter {
         play,
         algorithm: run.algorithm.as_deref(),
+        picture: None,
         trace: None,
         chosen: Some(rule),
         sender: None,
@@ -136,6 +139,7 @@ fn render_event(run: &Run, palette: &Palette, event: &Event, trace: &Trace) -> O
     let writer = ViewWriter {
         play,
         algorithm: run.algorithm.as_deref(),
+        picture: None,
         trace: Some(trace),
         chosen: None,
         sender: envelope.map(|envelope| abbreviate(play, &Value::Actor(envelope.from))),
@@ -153,6 +157,8 @@ struct ViewWriter<'a> {
     play: &'a Play,
     /// The figure of its protocol, if the deck has one.
     algorithm: Option<&'a Algorithm>,
+    /// The picture in which the player draws the reasons for refusals, if the rules are for it.
+    picture: Option<&'a Picture>,
     /// The event to mark. Without one, rows get the attributes that the player needs to do so.
     trace: Option<&'a Trace>,
     /// The index of the rule that stands out before any has run.
@@ -166,6 +172,7 @@ struct ViewWriter<'a> {
 /// A line of the view, with what all its rows have in common.
 struct ViewLine<'a> {
     line: &'a RuleLine<'a>,
+    role: RoleId,
     /// The index of its rule.
     rule: usize,
     /// The index by which the player knows it.
@@ -246,6 +253,7 @@ impl ViewWriter<'_> {
         let mut rows = String::new();
         for (index, line) in alternative.lines.iter().enumerate() {
             let view_line = ViewLine {
+                role,
                 line,
                 rule,
                 index_in_player: offsets
@@ -333,8 +341,10 @@ impl ViewWriter<'_> {
             if let Some(index) = view_line.index_in_player {
                 html += &render_attribute("data-node", &index.to_string());
             }
-            if let Some(operands) = &row.operands {
-                html += &render_attribute("data-of", &operands.join("|"));
+            if let Some(picture) = self.picture
+                && let Some(names) = name_operands(picture, self.play, view_line.role, row)
+            {
+                html += &render_attribute("data-of", &names.join("|"));
             }
         }
 

@@ -4,7 +4,7 @@
 
 use crate::play::Play;
 use crate::pseudocode::code::{Code, Renaming, Spelling, rename, with_spaces};
-use crate::pseudocode::line::RuleLine;
+use crate::pseudocode::line::{RuleLine, RuleRow};
 use crate::pseudocode::printer::{Printer, absent_labels};
 use crate::pseudocode::writer::RuleWriter;
 use protocol::ast::{RuleHead, RuleNode, StatementKind};
@@ -56,19 +56,15 @@ pub fn group_rules(printer: Printer<'_>, role: RoleId) -> Vec<RuleGroup<'_>> {
         .collect()
 }
 
-/// Returns the names of both sides of each comparison in the condition at this offset of the
-/// source.
-pub(crate) fn list_operands(play: &Play, role: RoleId, offset: usize) -> Vec<Option<[String; 2]>> {
+/// Returns the rows of the line at this offset of the source.
+pub(crate) fn list_rows(play: &Play, role: RoleId, offset: usize) -> Vec<RuleRow> {
     let absent = absent_labels(play);
     let line = group_rules(Printer::for_play(play, &absent), role)
         .into_iter()
         .flat_map(|group| group.alternatives)
         .flat_map(|alternative| alternative.lines)
         .find(|line| line.offset == Some(offset));
-    match line {
-        Some(line) => line.rows.into_iter().map(|row| row.operands).collect(),
-        None => Vec::new(),
-    }
+    line.map_or_else(Vec::new, |line| line.rows)
 }
 
 /// Returns the ranges of the guards and statements of a rule.

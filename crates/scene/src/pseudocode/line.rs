@@ -1,6 +1,7 @@
 //! The lines of a printed rule, and the rows in which they are shown.
 
 use crate::pseudocode::code::Code;
+use protocol::program::Expr;
 use std::ops::Range;
 
 /// Rows are shown with no deeper indentation than this.
@@ -45,8 +46,9 @@ pub struct RuleRow {
     pub code: Code,
     /// Its level of indentation.
     pub depth: usize,
-    /// If it is a comparison, the names of both sides. A constant has none.
-    pub operands: Option<[String; 2]>,
+    /// If it is a comparison, those of its two sides that a card could show: a register, or the
+    /// count of one.
+    pub operands: [Option<Expr>; 2],
     /// Its source, if it is an operand of a top-level `and`, but not the first.
     pub further_condition: Option<Range<usize>>,
 }

@@ -8,7 +8,7 @@ use protocol::ast::{
     Target,
 };
 use protocol::lexer::tokenize;
-use protocol::program::RoleId;
+use protocol::program::{Expr, Function, RegisterId, RoleId};
 use std::ops::Range;
 
 /// Writes the lines of one rule.
@@ -283,30 +283,26 @@ impl<'p> RuleWriter<'p, '_> {
         }
     }
 
-    fn operands(&self, node: &ExprNode) -> Option<[String; 2]> {
-        let ExprKind::Binary(_, left, right) = &node.kind else {
-            return None;
-        };
-        Some([self.name_of_operand(left), self.name_of_operand(right)])
+    fn operands(&self, node: &ExprNode) -> [Option<Expr>; 2] {
+        match &node.kind {
+            ExprKind::Binary(_, left, right) => [self.operand(left), self.operand(right)],
+            _ => [None, None],
+        }
     }
 
-    /// A register has the name that the picture gives it, and a constant has none.
-    fn name_of_operand(&self, node: &ExprNode) -> String {
-        let program = self.printer.program;
-        let code = Code::default().source(self.spelling, node.range.clone());
+    /// Compiles an operand, if it is a register or the count of one.
+    fn operand(&self, node: &ExprNode) -> Option<Expr> {
         match &node.kind {
             ExprKind::Name(name) => {
-                let registers = &program.roles[self.role].registers;
-                let mut declared = self.printer.role_node(self.role).registers.iter();
-                match declared.position(|register| register.name.text == *name) {
-                    Some(index) => with_spaces(registers[index].display_name()),
-                    None if program.words.contains(name) => String::new(),
-                    None => code.to_plain(),
-                }
+                let declared = &self.printer.role_node(self.role).registers;
+                let mut ids = (0..).map(RegisterId).zip(declared);
+                let (id, _) = ids.find(|(_, register)| register.name.text == *name)?;
+                Some(Expr::Register(id))
             }
-            ExprKind::Number(_) | ExprKind::None | ExprKind::Negative(_) => String::new(),
-            ExprKind::Set(items) | ExprKind::List(items) if items.is_empty() => String::new(),
-            _ => code.to_plain(),
+            ExprKind::Call(name, arguments) if name.text == "count" => {
+                Some(Function::Count.call(self.operand(arguments.first()?)?))
+            }
+            _ => None,
         }
     }
 }
@@ -349,7 +345,7 @@ impl<'p> Position<'p> {
         RuleRow {
             code,
             depth: self.depth,
-            operands: None,
+            operands: [None, None],
             further_condition: None,
         }
     }

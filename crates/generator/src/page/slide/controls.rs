@@ -43,7 +43,7 @@ pub(super) fn build_play_context(
     if !play.is_scripted() {
         listing = render_listing(play, looks);
         if player.baked.is_none() {
-            rules = view::render_rules(run);
+            rules = view::render_rules(run, &scene.picture);
         }
     }
     let dare = run.findings.dare.as_ref();

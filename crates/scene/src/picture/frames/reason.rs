@@ -1,15 +1,24 @@
 //! Finds the comparison for which an actor refuses a message during a sentence.
 //! `web/player/panels/rule_view.js` finds it in other runs.
+//!
+//! A picture has no program text. So it draws a comparison only between two numbers, of which the
+//! actor's card shows at least one, and it names only what the card shows, by the label there:
+//! `1 < promised 2`. The player gets these names from [`name_operands`], too.
 
 use crate::Picture;
 use crate::cast::Actor;
+use crate::diagram::DiagramKind;
 use crate::picture::frames::beats::{PlayedEvent, is_awaited};
 use crate::picture::frames::resting::is_named_in;
 use crate::play::Play;
-use crate::pseudocode::group::list_operands;
+use crate::pseudocode::code::with_spaces;
+use crate::pseudocode::group::list_rows;
+use crate::pseudocode::line::RuleRow;
 use crate::pseudocode::relation::ValueRelation;
-use crate::pseudocode::trace::{Comparison, Trace};
+use crate::pseudocode::trace::Trace;
 use crate::pseudocode::values::abbreviate;
+use protocol::ast::Operator;
+use protocol::program::{Expr, Function, RoleId, TextPart};
 use protocol::value::Value;
 use simulation::timeline::Event;
 use simulation::world::EnvelopeId;
@@ -25,23 +34,10 @@ pub struct RefusalReason {
     pub actor: Actor,
     /// The names of its registers that have decided.
     pub registers: Vec<String>,
-    /// The comparison in two halves: `serial 1` and `< promised 2`.
-    pub halves: [String; 2],
+    /// The comparison: `1 < promised 2`.
+    pub text: String,
     /// What it has sent in reply, and last the message that it has refused.
     pub messages: Vec<EnvelopeId>,
-}
-
-impl RefusalReason {
-    /// Returns the comparison as the second line of a label. A value from the first needs no name.
-    pub fn below_label(&self, label: &str) -> String {
-        let [left, right] = &self.halves;
-        match left.rsplit_once(' ') {
-            Some((_, value)) if label.split([' ', ':', ',']).any(|word| word == value) => {
-                format!("{value} {right}")
-            }
-            _ => format!("{left} {right}"),
-        }
-    }
 }
 
 /// Returns whether an event may turn out to need a reason.
@@ -83,7 +79,7 @@ pub(super) fn find_reason(
                 && has_no_effect(played)
                 && is_pointed_out(play, beat, played.event)
         };
-        if needs_reason && let Some(reason) = explain(play, played.event, trace) {
+        if needs_reason && let Some(reason) = explain(picture, play, played.event, trace) {
             return Some(reason);
         }
     }
@@ -142,24 +138,32 @@ fn is_pointed_out(play: &Play, beat: &Beat, event: &Event) -> bool {
     beat.look.contains(&event.outcome.actor) || is_awaited(play, beat, event)
 }
 
-/// Puts the comparison that has decided an event into words, if there is one.
-fn explain(play: &Play, event: &Event, trace: &Trace) -> Option<RefusalReason> {
+/// Puts the comparison that has decided an event into words, if there is one to draw.
+fn explain(picture: &Picture, play: &Play, event: &Event, trace: &Trace) -> Option<RefusalReason> {
     let outcome = &event.outcome;
     let condition = trace.deciding_condition()?;
     let (row, comparison) = trace.deciding_comparison(condition)?;
+    let (Value::Number(left), Value::Number(right)) = (&comparison.left, &comparison.right) else {
+        return None;
+    };
 
-    let operands = list_operands(
-        play,
-        play.cluster().role_of(outcome.actor),
-        condition.offset,
-    );
-    let names = operands.get(row)?;
-    let is_repeated = row > 0 && operands[row - 1] == *names;
-    let sign = sharpen_relation(comparison, is_repeated).sign();
-
-    let [left_name, right_name] = names.clone().unwrap_or_default();
-    let left = describe_operand(play, &left_name, &comparison.left);
-    let right = describe_operand(play, &right_name, &comparison.right);
+    let role = play.cluster().role_of(outcome.actor);
+    let rows = list_rows(play, role, condition.offset);
+    let names_in = |row: usize| name_operands(picture, play, role, rows.get(row)?);
+    let names = names_in(row)?;
+    let is_vague = match comparison.relation {
+        ValueRelation::LessOrEqual | ValueRelation::GreaterOrEqual => true,
+        // After `a > b or a = b`, it says more that a is less than that they differ.
+        ValueRelation::Unequal => row > 0 && names_in(row - 1).as_ref() == Some(&names),
+        _ => false,
+    };
+    let relation = if is_vague {
+        left.cmp(right).into()
+    } else {
+        comparison.relation
+    };
+    let left = describe_operand(play, &names[0], &comparison.left);
+    let right = describe_operand(play, &names[1], &comparison.right);
 
     let mut messages = outcome.sent.to_vec();
     if let Some(refused) = &outcome.envelope {
@@ -175,22 +179,83 @@ fn explain(play: &Play, event: &Event, trace: &Trace) -> Option<RefusalReason> {
             .map(|id| registers[*id].name.clone())
             .collect(),
         messages,
-        halves: [left, format!("{sign} {right}")],
+        text: format!("{left} {} {right}", relation.sign()),
     })
 }
 
-/// Replaces a vague relation between two numbers with `<`, `=` or `>`. `is_repeated` says whether
-/// the row before has compared the same operands.
-fn sharpen_relation(comparison: &Comparison, is_repeated: bool) -> ValueRelation {
-    let is_vague = match comparison.relation {
-        ValueRelation::LessOrEqual | ValueRelation::GreaterOrEqual => true,
-        // After `a > b or a = b`, it says more that a is less than that they differ.
-        ValueRelation::Unequal => is_repeated,
-        _ => false,
+/// Returns the labels under which the cards of a role show both sides of a comparison. A side that
+/// they do not show has an empty one. Returns `None` if they show neither.
+pub fn name_operands(
+    picture: &Picture,
+    play: &Play,
+    role: RoleId,
+    row: &RuleRow,
+) -> Option<[String; 2]> {
+    let labels = row
+        .operands
+        .each_ref()
+        .map(|operand| find_label(picture, play, role, operand.as_ref()?));
+    let is_shown = labels.iter().any(Option::is_some);
+    is_shown.then(|| labels.map(Option::unwrap_or_default))
+}
+
+/// Returns the label beside which the cards of a role show a register, or the count of one.
+fn find_label(picture: &Picture, play: &Play, role: RoleId, operand: &Expr) -> Option<String> {
+    let (read, is_count) = match operand {
+        Expr::Function(Function::Count, counted) => (&**counted, true),
+        _ => (operand, false),
     };
-    match (&comparison.left, &comparison.right) {
-        (Value::Number(left), Value::Number(right)) if is_vague => left.cmp(right).into(),
-        _ => comparison.relation,
+    let Expr::Register(id) = read else {
+        return None;
+    };
+    let register = &play.program().roles[role].registers[*id];
+
+    // The first actor stands for its role.
+    let actor = play
+        .roster()
+        .actor(play.cluster().actors_of_role(role).next()?);
+    let mut displayed = picture.registers(actor).iter().enumerate();
+    let (index, display) = displayed.find(|(_, display)| display.register == register.name)?;
+    if !is_visible(picture, actor, index) {
+        return None;
+    }
+
+    let shows_operand = match register.shown.as_ref()?.value.as_slice() {
+        // A set is a tally, but "log 2" would not read as the length of a list.
+        [] => !is_count || display.is_set,
+        parts => parts
+            .iter()
+            .any(|part| matches!(part, TextPart::Value(expr) if passes_on(expr, operand))),
+    };
+    register
+        .picture_label()
+        .filter(|_| shows_operand)
+        .map(with_spaces)
+}
+
+/// Returns whether the register with this index is on an actor's card, or in its row of a grid.
+fn is_visible(picture: &Picture, actor: Actor, index: usize) -> bool {
+    if let Some(DiagramKind::Grid(grid)) = picture.diagram().map(|diagram| &*diagram.kind)
+        && grid.role == actor.role
+        && grid.columns.iter().any(|column| column.displayed == index)
+    {
+        return true;
+    }
+    let mut visible = picture.visible_registers(actor);
+    !picture.hides_role(actor.role) && visible.any(|(other, _)| other == index)
+}
+
+/// Returns whether an expression in a label shows an operand as it is, and not a number that is
+/// computed from it: `promised if promised >= 0 else none`, or `price + 0`.
+fn passes_on(expr: &Expr, operand: &Expr) -> bool {
+    match expr {
+        Expr::Conditional(_, then, otherwise) => {
+            passes_on(then, operand) || passes_on(otherwise, operand)
+        }
+        Expr::Binary(Operator::Plus, left, right) if **right == Expr::Value(Value::Number(0)) => {
+            passes_on(left, operand)
+        }
+        _ => expr == operand,
     }
 }
 
