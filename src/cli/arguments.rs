@@ -52,7 +52,7 @@ pub enum Command {
         #[arg(long)]
         notes: bool,
     },
-    /// Create a starter deck, or a copy of a built-in lesson or of all of them
+    /// Create a starter deck, or a copy of a built-in lesson or of the whole course
     New {
         /// The folder to create; if it exists, it must be empty
         #[arg(required_unless_present = "list")]

@@ -175,25 +175,44 @@ fn a_table_about_paxos_is_led_to_the_built_in_lesson() {
     assert_eq!(run(folder, &["check", "other.csv"], 0), "");
 
     let hint = run(folder, &["check", "mine.csv"], 0);
-    assert!(hint.contains("`synod new paxos --lesson paxos`"), "{hint}");
+    assert!(
+        hint.contains("`synod new paxos-plain --lesson paxos-plain`"),
+        "{hint}"
+    );
 
     // The starter deck takes the name, so the advice needs another.
-    let (message, _) = stdout_and_stderr(&run_synod(folder, &["new", "paxos"]));
-    assert!(message.contains("--lesson paxos"), "{message}");
+    let (message, _) = stdout_and_stderr(&run_synod(folder, &["new", "paxos-plain"]));
+    assert!(message.contains("--lesson paxos-plain"), "{message}");
     let hint = run(folder, &["check", "mine.csv"], 0);
     assert!(
-        hint.contains("`synod new paxos-2 --lesson paxos`"),
+        hint.contains("`synod new paxos-plain-2 --lesson paxos-plain`"),
         "{hint}"
     );
 
-    run(folder, &["new", "paxos-2", "--lesson", "paxos"], 0);
+    run(
+        folder,
+        &["new", "paxos-plain-2", "--lesson", "paxos-plain"],
+        0,
+    );
     let hint = run(folder, &["check", "mine.csv"], 0);
     assert!(
-        hint.contains("run `synod check mine.csv --content paxos-2`"),
+        hint.contains("run `synod check mine.csv --content paxos-plain-2`"),
         "{hint}"
     );
-    run(folder, &["build", "mine.csv", "--content", "paxos-2"], 0);
+    run(
+        folder,
+        &["build", "mine.csv", "--content", "paxos-plain-2"],
+        0,
+    );
     assert!(read(folder, "dist/index.html").contains("id=\"film\""));
+
+    // A clone of the repository has both sets of pictures.
+    write(folder, "lessons/paxos-plain/scenes.toml", "");
+    write(folder, "content/scenes.toml", "");
+    let hint = run(folder, &["check", "mine.csv"], 0);
+    let plain = hint.find("`synod check mine.csv --content lessons/paxos-plain`");
+    let ours = hint.find("`synod check mine.csv --content content`");
+    assert!(plain.is_some() && plain < ours, "{hint}");
 }
 
 #[test]

@@ -6,7 +6,7 @@ use crate::cli::terminal::paths::ShownPath;
 use crate::cli::terminal::print::shell_quote;
 use std::fs;
 use std::path::Path;
-use workspace::starter::{Lesson, new_course_files, new_deck_files};
+use workspace::starter::{Lesson, lessons_in_course, new_course_files, new_deck_files};
 
 /// Lists the lessons, one per line.
 pub fn format_lesson_list(lessons: &[Lesson]) -> String {
@@ -20,7 +20,7 @@ pub fn format_lesson_list(lessons: &[Lesson]) -> String {
 
     format!(
         "{lines}\nTo start from one of them:\n\n  synod new DIR --lesson NAME\n\n\
-         To copy all of them:\n\n  synod new DIR --course\n"
+         To copy the whole course:\n\n  synod new DIR --course\n"
     )
 }
 
@@ -58,13 +58,13 @@ pub fn write_starter_deck(dir: &Path, lessons: &[Lesson]) -> Result<String, Fail
     ))
 }
 
-/// Writes all lessons and their course file to `dir`. Returns a message about what to do next.
+/// Writes the course file and its lessons to `dir`. Returns a message about what to do next.
 pub fn write_new_course(dir: &Path, lessons: &[Lesson]) -> Result<String, Failure> {
     write_new_folder(dir, new_course_files(lessons))?;
     Ok(format!(
         "a course of {} lessons is in {}. To build it into dist, run:\n\n  cd {}\n  synod site\n\n\
          To edit a lesson, run `synod watch --open` in its folder.\n",
-        lessons.len(),
+        lessons_in_course(lessons).len(),
         dir.shown(),
         shell_quote(&dir.shown())
     ))

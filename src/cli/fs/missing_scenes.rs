@@ -9,7 +9,7 @@ use generator::site::DeckReader;
 use generator::site::read::files::find_table_file;
 use std::path::Path;
 use workspace::slice::SCENES_FILE;
-use workspace::starter::PAXOS_LESSON;
+use workspace::starter::{LESSONS_FOLDER, PLAIN_PAXOS_LESSON};
 
 /// The classes by which captions name the roles of Paxos. A client or a server is in any talk.
 const PAXOS_ROLES: [&str; 3] = ["proposer", "acceptor", "learner"];
@@ -17,7 +17,7 @@ const PAXOS_ROLES: [&str; 3] = ["proposer", "acceptor", "learner"];
 const TABLE_BYTES_MAX: usize = 100_000;
 
 /// Warns if a table has no scenes, but seems to be written for those of the deck in the current
-/// folder, or for those of the built-in lesson.
+/// folder, or for the plain pictures of Paxos.
 pub fn warn_about_missing_scenes(options: &Options, reader: &DeckReader<'_>) {
     if let Some(hint) = missing_scenes_hint(options, reader) {
         print_warning(options, &hint);
@@ -44,16 +44,23 @@ fn missing_scenes_hint(options: &Options, reader: &DeckReader<'_>) -> Option<Str
 
     let is_beside_deck = options.table.is_some() && has_scenes(Path::new(DEFAULT_FOLDER));
     let picks_scenes = [SlideColumn::State, SlideColumn::Page, SlideColumn::Scene];
-    let remedy = if is_beside_deck && picks_scenes.into_iter().any(has_column) {
-        format!("`{DEFAULT_FOLDER}`, run `{build} {DEFAULT_FOLDER}`")
-    } else if has_column(SlideColumn::State) && rows.iter().any(names_paxos_role) {
-        format!("the Paxos deck, run {}", commands_for_paxos(&build))
-    } else {
+
+    let mut remedies = Vec::new();
+    if has_column(SlideColumn::State) && rows.iter().any(names_paxos_role) {
+        let commands = commands_for_plain_paxos(&build);
+        remedies.push(format!("to add plain pictures of Paxos, run {commands}"));
+    }
+    if is_beside_deck && picks_scenes.into_iter().any(has_column) {
+        remedies.push(format!(
+            "to add the pictures of `{DEFAULT_FOLDER}`, run `{build} {DEFAULT_FOLDER}`"
+        ));
+    }
+    if remedies.is_empty() {
         return None;
-    };
+    }
     Some(format!(
-        "the folder of `{table}` has no scenes, so its slides have only text; to add the pictures \
-         of {remedy}"
+        "the folder of `{table}` has no scenes, so its slides have only text; {}",
+        remedies.join("; ")
     ))
 }
 
@@ -66,22 +73,27 @@ fn names_paxos_role(row: &RawSlide) -> bool {
         .any(|class| PAXOS_ROLES.contains(&class.as_str()))
 }
 
-/// Returns the commands that copy the lesson into a free folder, unless there is a copy already,
-/// and then `build` with it.
-fn commands_for_paxos(build: &str) -> String {
+/// Returns the commands that copy the lesson into a free folder, unless it is here already, and
+/// then `build` with it.
+fn commands_for_plain_paxos(build: &str) -> String {
+    let in_repository = format!("{LESSONS_FOLDER}{PLAIN_PAXOS_LESSON}");
+    if has_scenes(Path::new(&in_repository)) {
+        return format!("`{build} {in_repository}`");
+    }
+
     let is_copy = |folder: &str| {
         Path::new(folder)
             .join("content/protocols/paxos.protocol")
             .is_file()
     };
-    let numbered = (2..).map(|number| format!("{PAXOS_LESSON}-{number}"));
-    let mut names = [PAXOS_LESSON.to_string()].into_iter().chain(numbered);
+    let numbered = (2..).map(|number| format!("{PLAIN_PAXOS_LESSON}-{number}"));
+    let mut names = [PLAIN_PAXOS_LESSON.to_string()].into_iter().chain(numbered);
     let folder = names.find(|name| is_copy(name) || !Path::new(name).exists());
     let folder = folder.expect("there are enough numbers");
 
     if is_copy(&folder) {
         format!("`{build} {folder}`")
     } else {
-        format!("`synod new {folder} --lesson {PAXOS_LESSON}` and then `{build} {folder}`")
+        format!("`synod new {folder} --lesson {PLAIN_PAXOS_LESSON}` and then `{build} {folder}`")
     }
 }
