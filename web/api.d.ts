@@ -2058,6 +2058,10 @@ found?: boolean,
  */
 guided?: boolean,
 /**
+ * The actors of those clicks, in order, if the deck has turned the story off.
+ */
+guide: number[],
+/**
  * Whether a reader's run goes on although it repeats itself.
  */
 endless?: boolean,

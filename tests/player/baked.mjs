@@ -57,7 +57,8 @@ function compareRun(scene, { film, sentences }, baked) {
   while (run.isBusy()) run.tick(0);
   assert.ok(run.played.events.every(({ at }) => at <= baked.end), "no event is cut off");
   assert.equal(!!line.isEnding, run.hasEnded(), "both have an ending, or wait for a click");
-  assert.ok(line.isEnding || view.signs.ready.includes(baked.awaits), "it leads on");
+  if (scene.guided) assert.equal(baked.awaits, run.awaitedActor(), "both offer the same click");
+  else assert.ok(line.isEnding || view.signs.ready.includes(baked.awaits), "it leads on");
   if (line.isEnding) assert.equal(sentences[line.sentence], run.sentence().words);
 }
 

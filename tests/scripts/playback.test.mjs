@@ -169,6 +169,38 @@ test("the actor with the latest news leads on, and a guided scene offers only it
   assert.deepEqual(guided.offers().acts, [[], [], []]);
 });
 
+test("without its story, a guided scene offers that story's clicks, and then Next is free", () => {
+  const run = start({ drive: "step", program: QUEUED, guided: true, guide: [0, 2] });
+  assert.deepEqual(run.offers().acts, [["act"], [], []]);
+  run.click(move("act", 0));
+  play(run);
+  assert.deepEqual(run.offers().acts, [[], [], ["act"]]);
+
+  findForward(run, false).go();
+  play(run);
+  assert.deepEqual(run.clicks.map((it) => it.actor), [0, 2]);
+  assert.deepEqual(run.offers().acts, [[], [], []]);
+  assert.deepEqual([findForward(run, false), run.hasEnded()], [undefined, false]);
+
+  run.navigation.back();
+  assert.deepEqual(run.offers().acts, [[], [], ["act"]]);
+});
+
+test("a link replays clicks that a guided scene does not offer", () => {
+  const free = { drive: "step", program: QUEUED };
+  const saved = start(free);
+  for (const id of [0, 1, 2]) {
+    saved.click(move("act", id));
+    play(saved);
+  }
+
+  const guided = scene({ ...free, guided: true, guide: [0] });
+  const run = startRun(guided);
+  run.open(fromFragment(guided, fragment(guided, saved)));
+  assert.equal(run.clicks.length, 3);
+  assert.equal(fragment(guided, run), fragment(guided, saved));
+});
+
 test("a judge's sentence ends a run although clicks are left, and a goal's does not", () => {
   const heard = binary("Equal", registerOf(actor(1, 1), 0), 1);
   for (const isFinal of [true, false]) {

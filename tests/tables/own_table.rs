@@ -169,6 +169,64 @@ fn without_stories_each_row_is_one_slide() {
 }
 
 #[test]
+fn without_stories_a_guided_scene_keeps_only_the_clicks_of_its_story() {
+    let build = |bakes: bool| {
+        let mut deck = read_deck(&Path::new(env!("SYNOD_ROOT")).join("content"));
+        let settings = format!("stories = false\nbake = {bakes}\ntitle = \"A\"");
+        (deck.content.files).insert("deck.toml".into(), settings.into());
+        try_build(&deck).0.expect("it builds")
+    };
+    let (baked, simulated) = (build(true), build(false));
+
+    for (page, actor) in (14..=20).zip([0, 1, 2, 1, 2, 1, 3]) {
+        let page = format!("{page}.html");
+        let guide = format!("\"guide\":[{actor}]");
+        assert!(page_html(&simulated, &page).contains(&guide), "{page}");
+
+        // A baked link is a seed and clicks, such as `0/1a0`.
+        let html = page_html(&baked, &page);
+        let links = html.split("\"link\":\"").skip(1);
+        let mut clicks = links.filter_map(|rest| Some(rest.split_once('"')?.0.split_once('/')?.1));
+        let only = format!("1a{actor}");
+        assert!(clicks.clone().any(|it| it == only), "{page}");
+        assert!(clicks.all(|it| it.is_empty() || it == only), "{page}");
+        assert!(!html.contains("\"awaits\""), "{page}");
+    }
+}
+
+#[test]
+fn without_stories_a_guided_scene_asks_for_no_click_where_actors_act_by_themselves() {
+    let protocol = r#"
+role lamp
+    phase = off or warm or lit  "phase"
+    action switch by hand
+        when phase = off
+        phase = warm
+    action shine
+        when phase = warm
+        phase = lit
+"#;
+    let scene = r#"
+[scene.lamp]
+protocol = "lamp"
+drive = "auto"
+guided = true
+cast = { lamp = 2 }
+story = [
+  { say = "One.", do = "lamp 2", until = "lamp(2).phase = lit" },
+  { say = "Both.", do = "lamp 1", until = "lamp(1).phase = lit" },
+]
+"#;
+    let mut inputs = make_inputs(b"title,subtitle,scene\nA,a,lamp", scene);
+    let files = &mut inputs.content.files;
+    files.insert("protocols/lamp.protocol".into(), protocol.into());
+    files.insert("deck.toml".into(), "stories = false\ntitle = \"A\"".into());
+    let (site, messages) = try_build(&inputs);
+    let page = page_html(&site.expect(&messages), "index.html");
+    assert!(page.contains("\"guide\":[1,0]"));
+}
+
+#[test]
 fn a_table_as_people_first_write_it_gets_the_right_remedy() {
     for (table, expected) in [
         (

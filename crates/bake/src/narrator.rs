@@ -84,7 +84,7 @@ pub(crate) struct News {
 
 impl Narrator<'_> {
     /// Returns the sentences from the last click on. Each begins later than the one before.
-    /// `can_go_on` says whether the reader can click anybody once the run rests.
+    /// `can_go_on` says whether anybody could still act once the run rests.
     pub fn tell(self, can_go_on: bool) -> Vec<Sentence> {
         let click_ms = self.recording.clicks.last().map(|click| click.time_ms);
         let all = self.list_news(click_ms.unwrap_or(0));

@@ -27,6 +27,8 @@ pub(crate) struct Signs {
     pub lead: Option<ActorId>,
     /// Those that can act, although the run does not wait for that.
     pub optional: Vec<ActorId>,
+    /// Whether somebody could act, but has no ring because the scene is guided.
+    pub has_barred: bool,
 }
 
 impl Signs {
@@ -38,6 +40,11 @@ impl Signs {
         has_ended: bool,
     ) -> EvalResult<Signs> {
         let mut signs = Signs::with_rings(play, recording, time_ms)?;
+        let n_able = signs.offers.len();
+        signs
+            .offers
+            .retain(|actor, _| !is_barred(play, recording, *actor));
+        signs.has_barred = signs.offers.len() < n_able;
 
         // Nobody is asked to give up while somebody else has work to do.
         let (timing_out, working): (Vec<ActorId>, Vec<ActorId>) =
@@ -86,7 +93,8 @@ impl Signs {
         Ok(signs)
     }
 
-    fn with_rings(play: &Play, recording: &Recording, time_ms: u32) -> EvalResult<Signs> {
+    /// Gives a ring to everybody who can act, even in a guided scene.
+    pub fn with_rings(play: &Play, recording: &Recording, time_ms: u32) -> EvalResult<Signs> {
         let mut signs = Signs::default();
         for actor in play.cluster().actors() {
             if let Some(offer) = find_offer(play, recording, time_ms, actor)? {
@@ -106,6 +114,12 @@ impl Signs {
             .filter(|actor| !self.optional.contains(actor))
             .collect()
     }
+}
+
+/// Whether a guided scene keeps readers from clicking an actor after the last click of their run.
+pub(crate) fn is_barred(play: &Play, recording: &Recording, actor: ActorId) -> bool {
+    let controls = play.controls();
+    controls.is_guided && controls.guide.get(recording.clicks.len()) != Some(&actor)
 }
 
 /// Returns the time at which the first `n_told` beats of the story end.

@@ -8,7 +8,7 @@ use crate::clicks::{click_for, count_matching_beats};
 use crate::moments::choose_clicks;
 use crate::obstacle::{EVENTS_MAX, Obstacle, RUNS_MAX};
 use crate::recording::{Recording, leave_story_at};
-use crate::signs::{Signs, end_of_beats};
+use crate::signs::{Signs, end_of_beats, is_barred};
 use protocol::value::ActorId;
 use scene::Scene;
 use scene::play::Play;
@@ -160,7 +160,7 @@ impl Explorer<'_> {
 
     /// The actors of a cover may be hidden, so one click starts all that can act.
     fn add_exit_of_cover(&mut self, index: usize, opening: &Recording) -> Result<(), Obstacle> {
-        let signs = Signs::of_own_run(self.play, opening, 0, false)?;
+        let signs = Signs::with_rings(self.play, opening, 0)?;
         if signs
             .offers
             .values()
@@ -218,8 +218,10 @@ impl Explorer<'_> {
 
     fn add_exits_of_own_run(&mut self, index: usize, run: &Recording) -> Result<(), Obstacle> {
         let last_click_ms = run.clicks.last().map_or(0, |click| click.time_ms);
-        for actor in self.play.cluster().actors() {
-            for (time_ms, action) in choose_clicks(self.play, run, last_click_ms, actor)? {
+        let play = self.play;
+        let actors = play.cluster().actors();
+        for actor in actors.filter(|actor| !is_barred(play, run, *actor)) {
+            for (time_ms, action) in choose_clicks(play, run, last_click_ms, actor)? {
                 let child =
                     self.add_own_run(index, time_ms, run.clicks_with(time_ms, &[action]))?;
                 self.tree.nodes[index].exits.push(Exit {

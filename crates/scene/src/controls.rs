@@ -26,6 +26,8 @@ pub struct Controls {
     pub never: Option<Spanned<String>>,
     /// Whether readers can only make the clicks of the story.
     pub is_guided: bool,
+    /// The actors that a guided story clicks, in order, if the deck has turned that story off.
+    pub guide: Vec<ActorId>,
     /// Whether a reader's run goes on although it repeats itself.
     pub is_endless: bool,
     /// The judges that also speak during a run, by their positions among those with a sentence.
@@ -65,6 +67,7 @@ impl Controls {
             opens_values: _,
             opens_rule: _,
             is_guided: _,
+            guide: _,
             is_endless: _,
             meanwhile: _,
             never,
@@ -88,6 +91,7 @@ impl Controls {
             opens_values: _,
             opens_rule: _,
             is_guided: _,
+            guide: _,
             is_endless: _,
             meanwhile: _,
             never: _,

@@ -775,7 +775,11 @@ pub fn is_timed_action(rule: &Rule) -> bool {
 
 /// Whether a click on an actor starts a rule with this trigger. An actor `has_no_pending_messages`
 /// if no message from or to it is in flight or queued.
-fn is_triggered_by_click(drive: Drive, trigger: &Trigger, has_no_pending_messages: bool) -> bool {
+pub fn is_triggered_by_click(
+    drive: Drive,
+    trigger: &Trigger,
+    has_no_pending_messages: bool,
+) -> bool {
     match (drive, trigger) {
         (Drive::Step, Trigger::Action { after: Some(_), .. }) => has_no_pending_messages,
         (Drive::Step, _) => true,

@@ -79,9 +79,9 @@ import { leadingSign } from "./sign.js";
 
 /** The lists of a scene that a page leaves out if they are empty. */
 const OPTIONAL = {
-  arrives: [], buttons: [], carried: [], claims: [], conclusions: [], dead: [], hidden: [],
-  judges: [], lacks: [], limits: [], meanwhile: [], off: [], start: [], steps: [], switches: [],
-  values: [],
+  arrives: [], buttons: [], carried: [], claims: [], conclusions: [], dead: [], guide: [],
+  hidden: [], judges: [], lacks: [], limits: [], meanwhile: [], off: [], start: [], steps: [],
+  switches: [], values: [],
 };
 
 /** @type {<From, To>(decode: (item: From) => To) => (items: From[]) => To[]} */

@@ -15,7 +15,7 @@
  * the reader's clicks or place. ../simulation/offers.js lists what is possible at a moment, and
  * circles.js finds out whether it leads anywhere new.
  *
- * @import { Act, Actor, Item, Moment, Move, Run, Scene, Story, Timeline } from "../types.js"
+ * @import { Act, Actor, Click, Item, Moment, Move, Run, Scene, Story, Timeline } from "../types.js"
  * @import { Offers, PlayedRun, Signs } from "../playback/source.js"
  */
 import { attempt, same } from "../simulation/evaluate.js";
@@ -67,7 +67,7 @@ function findSigns(scene, run, soon) {
   const later = soon ? run.played.at(soon) : moment;
   const story = run.isOwn() || scene.scripted ? undefined : run.story();
   const time = preview?.now ?? run.steps[run.position() - 1]?.end ?? 0;
-  const next = story && nextInStory(scene, story, time);
+  const next = story ? nextInStory(scene, story, time) : nextInGuide(scene, run.clicksSoFar());
 
   const acts = scene.actors.map((me) => {
     // In a guided scene, readers can only make the clicks of the story.
@@ -92,6 +92,13 @@ function findSigns(scene, run, soon) {
   if (run.beat() || preview) return { acts, optional, signed: [] };
   return { acts, ...signsWithoutStory(scene, run, ready, optional) };
 }
+
+/**
+ * The actor that a guided scene offers after these clicks, if the deck has turned its story off.
+ * @type {(scene: Scene, clicks: Click[]) => Actor | undefined}
+ */
+const nextInGuide = ({ actors, guide }, clicks) =>
+  actors[guide[clicks.filter(({ what }) => isAction(what)).length] ?? -1];
 
 /** Whether a win, an error or a limit of the simulation has ended it for good. @param {Run} run */
 function isClosed(run) {
@@ -145,7 +152,9 @@ export function findAwaitedClick(scene, start) {
     const isDecided = stopped || verdict?.at !== start.played.verdict?.at;
     if (isDecided || conclusionAt(scene, moment)?.isFinal) return first;
 
-    const ready = scene.actors.filter((me) => isAction(doable(scene, moment, me)[0]));
+    const guided = nextInGuide(scene, run.clicks);
+    const ready = scene.actors.filter((me) =>
+      (!scene.guided || me === guided) && isAction(doable(scene, moment, me)[0]));
     const isNew = leadsOn.bind(undefined, scene, run);
     const { signed, lead: next = signed[0] } = placeSigns(scene, moment, ready, { isNew });
     if (!next) return listAwaited(scene, moment).every(isNew) ? first : undefined;

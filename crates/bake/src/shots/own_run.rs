@@ -53,7 +53,7 @@ impl Camera<'_> {
             events: &events,
         };
         let at_rest = self.find_signs(node, recording.end_ms(), false);
-        let sentences = narrator.tell(!at_rest.offers.is_empty());
+        let sentences = narrator.tell(!at_rest.offers.is_empty() || at_rest.has_barred);
         let (Some(first), Some(last)) = (sentences.first(), sentences.last()) else {
             return RunShots::default();
         };
@@ -268,7 +268,12 @@ impl Camera<'_> {
         // Without a ▶, nothing in the picture says that the run only pauses.
         let is_pause =
             !has_ending && time_ms >= node.recording.end_ms() && signs.signed().is_empty();
-        let hint = is_pause.then(|| self.play.words().text("click_a_ring").to_string());
+        let way_on = if signs.offers.is_empty() {
+            "press_forward"
+        } else {
+            "click_a_ring"
+        };
+        let hint = is_pause.then(|| self.play.words().text(way_on).to_string());
         let subject = sentence.event.map(|index| list_actors(events[index].event));
         Line {
             sentence: Some(self.lines.add_sentence(&sentence.text)),

@@ -33,6 +33,7 @@ pub(super) fn resolve_controls(
         opens_rule: raw.code,
         never: raw.never.clone(),
         is_guided: raw.guided,
+        guide: Vec::new(),
         is_endless: raw.endless,
         meanwhile: resolve_judges(&raw.meanwhile, rules.program, reader),
         teaser: raw.teaser.clone(),

@@ -12,7 +12,7 @@ use protocol::value::ActorId;
 use simulation::fault::Fault;
 use simulation::moves::{self, Move};
 use simulation::story_timing::{self, UnscheduledBeat};
-use simulation::timeline::{self, ClickAction, Until};
+use simulation::timeline::{self, ClickAction, Until, is_triggered_by_click};
 use simulation::world::{Envelope, Step, World};
 use story::changes::{ActorRegister, StoryStates};
 use story::clicks::RawClick;
@@ -246,12 +246,29 @@ impl Play {
         Ok(play)
     }
 
-    /// Returns the play without its story, and without the guidance and the guess that need one.
+    /// Returns the play without its story, and without the guess that needs one. A guided play
+    /// still offers only the clicks of that story.
     pub(crate) fn without_story(&self) -> EvalResult<Play> {
         let mut play = self.with_story(Vec::new())?;
-        play.interaction.controls.is_guided = false;
+        if self.controls().is_guided {
+            play.interaction.controls.guide = self.list_clicked_actors();
+        }
         play.interaction.answers.clear();
         Ok(play)
+    }
+
+    /// Lists the actor of each step of the story that waits for a click in a reader's own run.
+    fn list_clicked_actors(&self) -> Vec<ActorId> {
+        let clicked_actor = |step| match step {
+            Step::Act(actor) => (!self.drive().is_automatic()).then_some(actor),
+            Step::Do(actor, choice) => {
+                let trigger = &self.rules().role(actor).rules[choice.rule].trigger;
+                is_triggered_by_click(self.drive(), trigger, true).then_some(actor)
+            }
+            _ => None,
+        };
+        let steps = self.story.events().iter().map(|event| event.step);
+        steps.filter_map(clicked_actor).collect()
     }
 
     /// Returns the play with another text for each beat for which `new_text` has one.

@@ -46,6 +46,9 @@ pub(crate) struct WireRun<'a> {
     pub found: Option<bool>,
     /// Whether readers can only make the clicks of the story.
     guided: Option<bool>,
+    /// The actors of those clicks, in order, if the deck has turned the story off.
+    #[ts(type = "number[]")]
+    guide: &'a [ActorId],
     /// Whether a reader's run goes on although it repeats itself.
     endless: Option<bool>,
     /// The positions of the conclusions that are also said during a run.
@@ -136,6 +139,7 @@ impl<'a> WireRun<'a> {
             never: _,
             teaser: _,
             is_guided,
+            guide,
             is_endless,
             meanwhile,
         } = play.controls();
@@ -167,6 +171,7 @@ impl<'a> WireRun<'a> {
             told: (!play.story().beats.is_empty()).then(|| WireStory::new(play.story())),
             found: play.search().query().is_some().then_some(true),
             guided: is_guided.then_some(true),
+            guide,
             endless: is_endless.then_some(true),
             meanwhile,
             scripted: play.is_scripted().then_some(true),
