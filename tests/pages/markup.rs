@@ -25,39 +25,24 @@ fn a_page_is_the_markup_that_themes_and_scripts_rely_on() {
     );
     let scenes = "[scene.one]\nslides = [1]\ncast = { client = 1, server = 2 }\nchannels = [\"client server\"]\n\
                   dead = [\"server 2\"]\nregisters = { server = [\"highest -1\", \"request none\"] }\n";
-    let mut deck = make_inputs(table.as_bytes(), scenes);
-    for path in [
-        "style/page.css",
-        "style/roles.css",
-        "style/panels.css",
-        "style/slide.css",
-        "style/stage.css",
-        "style/overview.css",
-        "theme/calm.css",
-    ] {
-        deck.templates
-            .files
-            .insert(path.to_string(), format!("/* {path} */").into_bytes());
-    }
-    let site = build_or_panic(&deck);
+    let site = build_or_panic(&make_inputs(table.as_bytes(), scenes));
     for name in ["index.html", "1.html", "overview.html"] {
-        let text = elide_tag(
-            &elide_tag(&page_html(&site, name), "script"),
-            "meta http-equiv",
-        );
+        let mut text = page_html(&site, name);
+        // Scripts, styles and the typeface change for reasons of their own, and their hashes in
+        // the security policy change with them.
+        for (open, close) in [
+            ("<script>", "</script>"),
+            ("<style>", "</style>"),
+            ("<meta http-equiv", ">"),
+        ] {
+            text = elide(&text, open, close);
+        }
         expect_file![format!("{ROOT}/tests/golden/{name}")].assert_eq(&text);
     }
 }
 
-/// Replaces every inline script (if `tag` is `script`) or `<meta http-equiv>` tag with an ellipsis,
-/// so that the golden files are readable.
-fn elide_tag(page: &str, tag: &str) -> String {
-    let open = if tag == "script" {
-        "<script>"
-    } else {
-        "<meta http-equiv"
-    };
-    let close = if tag == "script" { "</script>" } else { ">" };
+/// Replaces everything between each `open` and the next `close` with an ellipsis.
+fn elide(page: &str, open: &str, close: &str) -> String {
     let mut parts = page.split(open);
     let mut left = parts.next().expect("there is a first").to_string();
     for part in parts {
