@@ -76,7 +76,7 @@ test("the distance between moments depends on the time and texts between them", 
   const rows = heightsOf([0, 10, 500, 900, 9000], new Set([500, 900]), labels);
   // The first moment, the minimum distance, 490 ms, a numbered moment with two lines of text, and a
   // long time that is compressed.
-  assert.deepEqual([...rows], [[0, 8], [10, 16], [500, 40], [900, 92], [9000, 136]]);
+  assert.deepEqual([...rows], [[0, 8], [10, 16], [500, 40], [900, 99], [9000, 143]]);
 });
 
 test("texts at the same moment are stacked if they would overlap", () => {

@@ -58,6 +58,7 @@ in_engine! { chromium, CHROMIUM:
     slide_layout::page_and_picture_change_layout_in_the_same_windows,
     slide_layout::selected_tab_persists_across_slides,
     slide_layout::current_step_is_marked_in_every_panel,
+    slide_layout::diagram_of_a_long_run_is_legible,
     slide_layout::embedded_slide_shows_only_picture_and_controls,
     slide_layout::slide_works_in_an_initially_hidden_frame,
     slide_layout::controls_fit_in_every_language,

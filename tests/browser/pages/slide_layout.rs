@@ -213,6 +213,26 @@ pub async fn selected_tab_persists_across_slides(browser: &mut Browser) {
     browser.wait_for(&format!("{PANELS} === 'more'")).await;
 }
 
+/// The diagram keeps the size of its letters, and scrolls to the present.
+pub async fn diagram_of_a_long_run_is_legible(browser: &mut Browser) {
+    let is_legible = "((lanes) => {
+        const panel = lanes.closest('section');
+        const now = lanes.querySelector('.future')?.getBoundingClientRect().top;
+        const { top, bottom, height } = panel.getBoundingClientRect();
+        const font = parseFloat(getComputedStyle(lanes.querySelector('text')).fontSize);
+        return font * lanes.getScreenCTM().a >= 12 && panel.scrollTop > 0
+          && height < innerHeight && top < now && now < bottom;
+      })(document.querySelector('svg.lanes'))";
+    for (width, height) in [(390, 664), (1366, 650)] {
+        browser.resize_window(width, height).await;
+        open_large_slide(browser, 23, "").await;
+        click_actor(browser, "client 1").await;
+        seek_to_end(browser).await;
+        select_tab(browser, "lanes").await;
+        browser.wait_for(is_legible).await;
+    }
+}
+
 /// A click on a step goes to its moment. The present is marked in the list, the diagram and the
 /// listing.
 pub async fn current_step_is_marked_in_every_panel(browser: &mut Browser) {

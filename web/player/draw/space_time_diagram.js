@@ -11,6 +11,12 @@ import { textOf } from "../simulation/story.js";
 /** The width of a letter and the height of a line, in units. */
 const CHAR_WIDTH = 7;
 const LINE_HEIGHT = 15;
+/** The distance of the lowest text from its moment, and the height that texts need in addition. */
+const LABEL_GAP = 16;
+const LABEL_PADDING = 11;
+/** The least width of the diagram, and of a lane. */
+const WIDTH = 330;
+const LANE_WIDTH_MIN = 30;
 /**
  * The distance from one moment to the next: the minimum, the minimum before a numbered moment, and
  * the maximum that elapsed time alone can add.
@@ -71,8 +77,8 @@ export function heightsOf(moments, told, labels) {
   let y = 0;
   moments.forEach((moment, nth) => {
     const lines = Math.max(0, ...(labels.get(moment) || []).map(({ line }) => line + 1));
-    const needs =
-      (told.has(moment) ? ROW_NUMBERED_MIN : ROW_MIN) + (lines && lines * LINE_HEIGHT + 4);
+    const forLabels = lines && lines * LINE_HEIGHT + LABEL_PADDING;
+    const needs = (told.has(moment) ? ROW_NUMBERED_MIN : ROW_MIN) + forLabels;
     const since = nth ? moment - moments[nth - 1] : 0;
     y += Math.max(needs, Math.min(ROW_MAX, Math.floor(since / 20)));
     rows.set(moment, y);
@@ -174,7 +180,7 @@ function drawVerdict(svg, grid, width, { again, event, sign }, events) {
  */
 export function drawSpaceTimeDiagram(scene, svg, events, story, before, verdict) {
   const { length } = scene.actors;
-  const width = Math.max(420, 36 * length);
+  const width = Math.max(WIDTH, LANE_WIDTH_MIN * length);
   /** @param {Actor} me */
   const x = (me) => Math.floor((width * (2 * me.id + 1)) / (2 * length));
   const sent = events.flatMap((event) => event.sent);
@@ -205,11 +211,14 @@ export function drawSpaceTimeDiagram(scene, svg, events, story, before, verdict)
 
   for (const [moment, all] of labels) {
     for (const { words, left, line } of all) {
-      svg.append(shape("text", { x: left, y: grid.y(moment) - 9 - line * LINE_HEIGHT }, words));
+      const y = grid.y(moment) - LABEL_GAP - line * LINE_HEIGHT;
+      svg.append(shape("text", { x: left, y }, words));
     }
   }
 
   story.forEach(({ me, at }, nth) => {
+    // Of several sentences about one actor at one moment, only the first has room for a number.
+    if (story.findIndex((other) => other.me === me && other.at === at) < nth) return;
     svg.append(shape("text", { x: x(me), y: grid.y(at) + 5, class: "mark" }, before + nth + 1));
   });
 

@@ -33,6 +33,9 @@ export function markListing(position) {
   });
 }
 
+/** The future begins this far below a moment, so that it does not cover that moment's number. */
+const NUMBER_ROOM = 7;
+
 export class DiagramMarker {
   /** @type {Row[]} */
   rows = [];
@@ -59,12 +62,26 @@ export class DiagramMarker {
     const { at, y } = rows[nth] ?? { at: 0, y: 0 };
     const { at: next, y: to } = rows[nth + 1] ?? { at, y };
     const here = next > at ? y + ((to - y) * (now - at)) / (next - at) : y;
-    this.#future.setAttribute("y", `${now < 0 ? 9e5 : Math.round(here)}`);
+    this.#future.setAttribute("y", `${now < 0 ? 9e5 : Math.round(here) + NUMBER_ROOM}`);
     if (!this.#future.isConnected) lanes.append(this.#future);
 
     const { top, height } = boxOf(lanes);
     const { top: from, height: room } = boxOf(panel);
     const place = top - from + (here * height) / lanes.viewBox.baseVal.height;
     if (now >= 0 && (place < 60 || place > room - 40)) panel.scrollTop += place - room / 2;
+    if (now >= 0 && panel.scrollWidth > panel.clientWidth) this.#showLane(here);
+  }
+
+  /**
+   * Scrolls sideways to the latest number.
+   * @param {number} here the height of the present
+   */
+  #showLane(here) {
+    const number = findAll("svg.lanes .mark")
+      .findLast((one) => Number(one.getAttribute("y")) <= here + NUMBER_ROOM);
+    if (!number) return;
+    const { left, width } = boxOf(this.#panel);
+    const place = boxOf(number).left - left;
+    if (place < 0 || place > width - 40) this.#panel.scrollLeft += place - width / 2;
   }
 }

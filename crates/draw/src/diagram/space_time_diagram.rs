@@ -3,7 +3,7 @@
 //! sentences of the story, and a line across all lanes marks where the run violates a claim or
 //! reaches a goal. Another one marks the beginning of a loop that repeats for ever.
 //!
-//! The font size does not depend on the number of lanes because all lanes share one width. The text
+//! On a screen, a unit is at least a pixel, so a diagram with many lanes scrolls sideways. The text
 //! of a message is written above the moment at which it is sent, on as many lines as needed to keep
 //! texts apart. Time in which nothing happens is compressed.
 //!
@@ -31,11 +31,12 @@ use story::sentences::Moment;
 use svg::Node;
 use svg::node::element::{Group, Path, SVG, Text, Use};
 
-/// The total width of the lanes, on screens and on paper.
-const WIDTH: i32 = 420;
+/// The total width of the lanes on screens, where it fits the panel of a laptop and of a phone, and
+/// on paper.
+const WIDTH: i32 = 330;
 const WIDTH_PAPER: i32 = 560;
 /// The minimum width of a lane. With many actors, the diagram gets wider.
-const LANE_WIDTH_MIN: i32 = 36;
+const LANE_WIDTH_MIN: i32 = 30;
 /// The height of the row with the names of the lanes.
 const HEADER_HEIGHT: i32 = 28;
 /// The baseline of the names within that row.
@@ -50,11 +51,12 @@ const ROW_NUMBERED_MIN: i32 = 18;
 const ROW_MAX: i32 = 44;
 /// Between these limits, this many milliseconds make one unit.
 const MS_PER_UNIT: i32 = 20;
-/// The line height of message texts, and the distance of the lowest line from its moment.
+/// The line height of message texts, and the distance of the lowest line from its moment, which
+/// leaves room for the head of an arrow that arrives then.
 const LINE_HEIGHT: i32 = 15;
-const LABEL_GAP: i32 = 9;
+const LABEL_GAP: i32 = 16;
 /// The height that a moment with texts gets in addition to their lines.
-const LABEL_PADDING: i32 = 4;
+const LABEL_PADDING: i32 = 11;
 /// The distance of a text from the lane of its sender.
 const LABEL_INDENT: i32 = 5;
 /// The baseline of a number is this far below its moment, which about centres it there.
@@ -301,6 +303,7 @@ impl<'a> SpaceTimeDiagram<'a> {
     fn draw_actor_name_header(&self, looks: &RoleLooks, services: Option<&Picture>) -> String {
         let mut svg = SVG::new()
             .set("class", "names")
+            .set("width", self.width)
             .set("viewBox", format!("0 0 {} {HEADER_HEIGHT}", self.width))
             .set("aria-hidden", "true");
 
@@ -353,6 +356,7 @@ impl<'a> SpaceTimeDiagram<'a> {
         let view = format!("0 {start} {} {}", self.width, end - start);
         SVG::new()
             .set("class", "lanes")
+            .set("width", self.width)
             .set("viewBox", view)
             .set("role", "img")
             .set("aria-label", self.play.words().text("diagram_described"))
@@ -375,7 +379,12 @@ impl<'a> SpaceTimeDiagram<'a> {
             }
         }
 
+        // Of several sentences about one actor at one moment, only the first has room for a number.
+        let mut numbered = BTreeSet::new();
         for (index, moment) in story.iter().enumerate() {
+            if !numbered.insert((moment.time_ms, self.roster.actor(moment.actor))) {
+                continue;
+            }
             let number = (index + 1).to_string();
             let x = self.lane_x(self.roster.actor(moment.actor));
             let y = self.moment_y[&moment.time_ms] + NUMBER_BASELINE;

@@ -208,19 +208,9 @@ pub(super) const COMMON_RULES: &[FallbackRule] = &[
     inside("history", "gone", &[("stroke-dasharray", "3 8")]),
     inside("history", "lost", &[("stroke-dasharray", "8 7")]),
     // Space-time diagrams.
-    class(
-        "names",
-        &[
-            ("direction", "ltr"),
-            ("text-anchor", "middle"),
-            ("width", "360"),
-        ],
-    ),
+    class("names", &[("direction", "ltr"), ("text-anchor", "middle")]),
     inside("names", "text", &[("fill", "--accent")]),
-    class(
-        "lanes",
-        &[("direction", "ltr"), ("font-size", "13"), ("width", "360")],
-    ),
+    class("lanes", &[("direction", "ltr"), ("font-size", "13")]),
     class("mark", &[("text-anchor", "middle")]),
     // Animated pictures.
     class(
