@@ -40,6 +40,14 @@ fn last_frame(keys: &str) -> String {
     last_frame_of(COMMITTEE, &committee(keys))
 }
 
+#[test]
+fn highlights_fade_the_others_only_in_the_opening() {
+    let keys = "lit = [\"chair\"]";
+    let site = build_or_panic(&make_deck(COMMITTEE, &committee(keys), ""));
+    assert!(page_html(&site, "index.html").contains(" dim\""));
+    assert!(!last_frame(keys).contains(" dim\""));
+}
+
 fn last_frame_of(protocol: &str, scenes: &str) -> String {
     let site = build_or_panic(&make_deck(protocol, scenes, ""));
     let html = page_html(&site, "print.html");

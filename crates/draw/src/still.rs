@@ -220,6 +220,7 @@ struct FramePainter<'a> {
 struct ActorAppearance {
     has_bubble: bool,
     is_dead: bool,
+    is_dimmed: bool,
     is_isolated: bool,
     fill: Option<Fill>,
     registers: Vec<DisplayRegister>,
@@ -289,6 +290,7 @@ impl<'a> FramePainter<'a> {
         let appearance = ActorAppearance {
             has_bubble: picture.bubble(actor).is_some(),
             is_dead: picture.is_dead(actor),
+            is_dimmed: picture.is_dimmed(actor),
             is_isolated: picture.is_isolated(actor),
             fill: picture.palette().fill_of_actor(picture, actor),
             registers: picture.registers(actor).to_vec(),

@@ -28,10 +28,14 @@ export function emphasize(svg, figures, focus, ruled = -1) {
   const subjects = ids.includes(ruled) ? [ruled] : meant;
   const involved = [...subjects, ...meant, ...changed, ...focus.others];
   const hasBystanders = subjects.length > 0 && ids.length > FEW_ACTORS;
+  // The key `lit` introduces some actors. Once the run has begun, its sentences decide who fades.
+  const isLit = (/** @type {number} */ id) => figures[id].classList.contains("lit");
+  const introduces = ids.some(isLit) && !svg.classList.contains("begun");
 
   for (const id of ids) {
     const { classList } = figures[id];
     classList.toggle("look", named.includes(id));
+    classList.toggle("dim", introduces && !isLit(id) && !involved.includes(id));
     classList.toggle("recedes", hasBystanders && !involved.includes(id));
   }
 

@@ -289,7 +289,7 @@ fn figure_classes(
         ("isolated", picture.is_isolated(actor)),
         ("offstage", is_hidden),
         ("lit", is_lit),
-        ("dim", picture.has_highlights() && !is_lit),
+        ("dim", picture.is_dimmed(actor)),
         ("service", card.name.is_some()),
         ("has-tags", has_tags),
         ("has-panel", !card.is_shape && has_values),

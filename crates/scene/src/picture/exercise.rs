@@ -152,6 +152,7 @@ impl Picture {
                 ..StillPicture::default()
             },
             drive: Some(play.drive()),
+            dimmed: self.state.dimmed.clone(),
             ..self.snapshot(play, &variant.world, 0).state
         };
         let mut picture = Picture::new(self.shared.clone(), state);

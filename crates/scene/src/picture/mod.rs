@@ -118,6 +118,8 @@ struct State {
     bubbles: BTreeMap<Actor, String>,
     description: Option<String>,
     still: StillPicture,
+    /// The actors that fade, so that the highlighted ones stand out.
+    dimmed: BTreeSet<Actor>,
 
     /// What advances the picture in the page. `None` if it stays as it is, as snapshots do.
     drive: Option<Drive>,
@@ -385,7 +387,7 @@ impl Picture {
         self.system()?.columns.as_deref()
     }
 
-    /// Whether any actors are highlighted. All others are then dimmed.
+    /// Whether any actors are highlighted.
     pub fn has_highlights(&self) -> bool {
         !self.shared.highlighted.is_empty()
     }
@@ -393,6 +395,11 @@ impl Picture {
     /// Whether the author has highlighted an actor.
     pub fn is_highlighted(&self, actor: Actor) -> bool {
         self.shared.highlighted.contains(&actor)
+    }
+
+    /// Whether an actor fades because others are highlighted. That ends when a run begins.
+    pub fn is_dimmed(&self, actor: Actor) -> bool {
+        self.state.dimmed.contains(&actor)
     }
 
     /// Returns the highlighted actors, in the order of the cast.

@@ -100,7 +100,10 @@ impl State {
         space: &ReservedSpace,
         shared: &Shared,
     ) -> State {
+        let lit = &shared.highlighted;
+        let is_dimmed = |actor: &_| !lit.is_empty() && !lit.contains(actor);
         let mut state = State {
+            dimmed: scene.cast.actors().filter(is_dimmed).collect(),
             dead: scene.appearance.dead.clone(),
             registers: space.widen_registers(&scene.appearance.registers),
             bubbles: scene.appearance.bubbles.clone(),
