@@ -182,3 +182,18 @@ fn a_deck_with_its_own_player_or_page_keeps_the_simulator() {
         assert_eq!(reason, "the deck has its own scripts or page templates");
     }
 }
+
+#[test]
+fn a_guided_story_with_a_crash_is_baked_and_offers_no_click_before_the_crash() {
+    let story = r#"guided = true
+story = [
+  { say = "One asks.", do = "client 1", until = "rest" },
+  { say = "A server crashes.", do = "kill server 1" },
+  { say = "The other asks.", do = "client 2", until = "rest" },
+]"#;
+    let scene = SCENE.replace("client = 1", "client = 2") + story;
+    let site = build_or_panic(&make_deck(&scene, PROTOCOL));
+    // Any run but the opening and the story would begin with a click that leaves the story.
+    let film = read_film(&site).expect("it is baked");
+    assert_eq!(film["runs"].as_array().map(Vec::len), Some(2));
+}

@@ -2,16 +2,17 @@
 //!
 //! A ring means that a click lets the actor act, and a ▶ that the click leads on. Every baked run
 //! ends, so no click can lead in circles, and what is left is to choose among the rings: the actor
-//! that the story clicks next, or else the one with the latest news.
+//! that the story clicks next, or else the one with the latest news. Once the clients have their
+//! replies, the ▶ starts nothing new.
 
-use crate::clicks::{Offer, find_offer, is_timer};
+use crate::clicks::{Offer, find_offer, is_timer, list_choices};
 use crate::recording::Recording;
 use protocol::evaluate::EvalResult;
 use protocol::value::ActorId;
 use scene::play::Play;
 use simulation::settle::Drive;
 use simulation::timeline::{Click, ClickAction};
-use simulation::world::{Activity, Step};
+use simulation::world::{Activity, Step, World};
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
@@ -46,17 +47,27 @@ impl Signs {
             .retain(|actor, _| !is_barred(play, recording, *actor));
         signs.has_barred = signs.offers.len() < n_able;
 
+        let first_choice = |actor: &ActorId| signs.offers[actor].choices.all[0];
+        let times_out = |actor: &ActorId| {
+            play.drive() == Drive::Step && is_timer(play, *actor, first_choice(actor))
+        };
+        let is_served = are_clients_served(play, recording)?;
+        let (late_starters, awaited): (Vec<ActorId>, Vec<ActorId>) =
+            signs.offers.keys().partition(|actor| {
+                let is_newcomer = !recording.timeline.world.has_sent(**actor)
+                    && first_choice(actor) != Activity::Handle;
+                is_served && (times_out(actor) || is_newcomer)
+            });
+
         // Nobody is asked to give up while somebody else has work to do.
         let (timing_out, working): (Vec<ActorId>, Vec<ActorId>) =
-            signs.offers.keys().partition(|actor| {
-                let first = signs.offers[actor].choices.all[0];
-                play.drive() == Drive::Step && is_timer(play, **actor, first)
-            });
+            awaited.into_iter().partition(times_out);
+        signs.optional = late_starters;
         let candidates = if working.is_empty() {
             timing_out
         } else {
             if signs.offers.len() <= SIGNS_MAX {
-                signs.optional = timing_out;
+                signs.optional.extend(timing_out);
             }
             working
         };
@@ -73,12 +84,13 @@ impl Signs {
         let time_ms = end_of_beats(play, n_told);
         let is_guided = play.controls().is_guided;
         let mut signs = Signs::with_rings(play, recording, time_ms)?;
+        let story_move = find_move_of_story(play, n_told);
         if is_guided {
-            let next = find_next_action(play, time_ms).map(|(actor, _)| actor);
+            let next = story_move.map(|(actor, _)| actor);
             signs.offers.retain(|actor, _| Some(*actor) == next);
         }
 
-        if let Some((actor, activity)) = find_move_of_story(play, n_told)
+        if let Some((actor, activity)) = story_move
             && let Some(offer) = signs.offers.get_mut(&actor)
             && (is_guided || offer.choices.all.contains(&activity))
         {
@@ -116,6 +128,27 @@ impl Signs {
     }
 }
 
+/// Whether all clients have their replies at the end of a run, and nothing more to ask.
+fn are_clients_served(play: &Play, recording: &Recording) -> EvalResult<bool> {
+    if play.drive() != Drive::Step || play.controls().is_guided {
+        return Ok(false);
+    }
+    let world = &recording.timeline.world;
+    let mut has_clients = false;
+    let actors = play.cluster().actors();
+    for client in actors.filter(|actor| World::is_outside_service(play.rules(), *actor)) {
+        let mut outcomes = recording.events().iter().map(|event| &event.outcome);
+        let last = outcomes.rfind(|outcome| outcome.actor == client && !outcome.lost);
+        let has_reply = world.has_sent(client)
+            && last.is_some_and(|last| last.envelope.is_some() && last.sent.is_empty());
+        if !has_reply || !list_choices(play, world, client)?.all.is_empty() {
+            return Ok(false);
+        }
+        has_clients = true;
+    }
+    Ok(has_clients)
+}
+
 /// Whether a guided scene keeps readers from clicking an actor after the last click of their run.
 pub(crate) fn is_barred(play: &Play, recording: &Recording, actor: ActorId) -> bool {
     let controls = play.controls();
@@ -138,13 +171,13 @@ pub(crate) fn find_next_action(play: &Play, time_ms: u32) -> Option<(ActorId, &C
     })
 }
 
-/// Returns the activity with which the story goes on. At the opening and in a guided scene, any
-/// later one will do. Otherwise it has to be the very next click, and part of the next beat.
+/// Returns the activity with which the story goes on. At the opening, any later one will do.
+/// Otherwise it has to be the very next click, and part of the next beat.
 fn find_move_of_story(play: &Play, n_told: usize) -> Option<(ActorId, Activity)> {
     let time_ms = end_of_beats(play, n_told);
     let (actor, click) = find_next_action(play, time_ms)?;
 
-    if n_told > 0 && !play.controls().is_guided {
+    if n_told > 0 {
         let schedule = &play.story().schedule;
         let next = schedule.clicks.iter().find(|click| click.time_ms > time_ms);
         if next != Some(click) || click.time_ms > *schedule.beat_ends_ms.get(n_told)? {

@@ -1,5 +1,6 @@
 //! Does what the captions of the Paxos deck tell readers to do.
 
+use crate::fixtures::find_scene;
 use crate::player::runs::{
     actor_element_script, click_actor, click_element, open_slide, open_slide_in,
 };
@@ -101,7 +102,7 @@ pub async fn walkthrough_and_demos_wait_for_clicks(browser: &mut Browser) {
         assert_eq!(browser.eval(ready).await, "");
         click_actor(browser, "proposer 1").await;
         let notice = browser.text_content(".notice").await;
-        assert!(notice.contains("nothing more to click"), "{notice}");
+        assert!(notice.contains("nothing to click"), "{notice}");
     }
 
     let n_applied =
@@ -322,7 +323,8 @@ pub async fn label_of_an_overlap_is_never_above_a_neighbour(browser: &mut Browse
     for (width, height) in [(1280, 720), (820, 1180)] {
         browser.set_viewport(width, height).await;
         browser.open("about:blank").await;
-        let slide = slide_url(browser.player_deck_dir(), 22);
+        let (folder, slide) = find_scene(browser, "paxos/large");
+        let slide = slide_url(&folder, slide);
         browser.open(&format!("{slide}#beat=4")).await;
         browser
             .wait_for("!!document.querySelector('.set-label')")

@@ -5,7 +5,8 @@
  * In most protocols, many actors could act at any moment, and many of those actions get nowhere.
  * The picture therefore has two signs. A ring means that a click lets the actor act; we call such
  * an actor *ready*. A ▶ means that the click also makes progress: it plays the next step of the
- * story, or leads to a state that the reader's own run has not been in.
+ * story, or leads to a state that the reader's own run has not been in. It starts nothing new once
+ * the clients have their replies.
  *
  * For example, take a scene in which each click is one action, and a client has sent its request to
  * three servers. All three get a ring. Three ▶ would not tell the reader where to begin, so only
@@ -68,10 +69,12 @@ function findSigns(scene, run, soon) {
   const story = run.isOwn() || scene.scripted ? undefined : run.story();
   const time = preview?.now ?? run.steps[run.position() - 1]?.end ?? 0;
   const next = story ? nextInStory(scene, story, time) : nextInGuide(scene, run.clicksSoFar());
+  const storyMove = story && !preview ? findStoryMove(scene, run, story, later) : undefined;
+  // In a guided scene, readers can only make the clicks of the story, once it has come to them.
+  const guided = story && !preview && !storyMove ? undefined : next;
 
   const acts = scene.actors.map((me) => {
-    // In a guided scene, readers can only make the clicks of the story.
-    const isBarred = isClosed(run) || (scene.guided && me !== next);
+    const isBarred = isClosed(run) || (scene.guided && me !== guided);
     return isBarred ? [] : listActs(scene, moment, later, me);
   });
   const ready = scene.actors.filter(({ id }) => isAction(acts[id][0]));
@@ -80,7 +83,6 @@ function findSigns(scene, run, soon) {
   if (run.navigation.runBeforeStory()) return { acts, signed: [], optional: scene.actors };
 
   const optional = ready.filter((me) => me !== next && onlyAsksAgain(scene, moment, me));
-  const storyMove = story && !preview ? findStoryMove(scene, run, story, later) : undefined;
   if (next && storyMove && ready.includes(next)) {
     // Within the story, a click on the lead goes on without opening a menu. At the opening it does
     // open one, because the caption may ask the reader to choose from it.
@@ -118,13 +120,41 @@ function signsWithoutStory(scene, run, ready, optional) {
 
   // Clicks are tried at the end of the run, which says nothing to a reader who has gone back.
   const isAfterClicks = run.isOwn() && run.clicks.every(({ at }) => at <= run.now);
+  const looksAhead = isAfterClicks && !isGame(scene);
+  const starters = looksAhead ? listLateStarters(scene, run) : [];
   /** @param {Actor} me */
-  const isNew = (me) => !isAfterClicks || isGame(scene) || leadsOn(scene, run, me);
-  const { signed, lead } =
-    placeSigns(scene, run.shownMoment(), ready, { isNew, hasEnded: run.hasEnded() });
+  const isNew = (me) => !looksAhead || (!starters.includes(me) && leadsOn(scene, run, me));
+  // A quick reader would click past an ending that only waits for a reply to arrive.
+  const hasEnded =
+    run.hasEnded() || (looksAhead && run.steps.at(-1)?.sentences.at(-1)?.kind === "ending");
+  const { signed, lead } = placeSigns(scene, run.shownMoment(), ready, { isNew, hasEnded });
   const unsigned = ready.filter((me) => !signed.includes(me));
   const visible = signed.filter(({ role }) => !scene.hidden.includes(role));
   return { signed: visible, lead, optional: ready.length > SIGNS_MAX ? optional : unsigned };
+}
+
+/**
+ * The actors that would start something new at the end of a run, although all clients have their
+ * replies and nothing more to ask: by a timeout, or by an action without having taken part so far.
+ * @type {(scene: Scene, run: PlayedRun) => Actor[]}
+ */
+function listLateStarters(scene, { played }) {
+  if (scene.drive !== "step" || scene.guided || !played.rests) return [];
+  const moment = played.at(Infinity);
+  /** @param {Actor} me */
+  const hasSent = (me) => moment.world.actors[me.id].carried.length > 0;
+  /** @param {Actor} me */
+  const isServed = (me) => {
+    const last = moment.past.findLast((event) => event.me === me && !event.lost);
+    return hasSent(me) && !!last?.envelope && !last.sent.length && !canAct(scene, moment, me);
+  };
+  const clients = scene.actors.filter(({ outside }) => outside);
+  if (!clients.length || !clients.every(isServed)) return [];
+
+  return scene.actors.filter((me) => {
+    const [first] = attempt(() => activitiesOf(scene, moment, me).all, () => []);
+    return typeof first === "object" && (isTimer(me, first) || !hasSent(me));
+  });
 }
 
 /**
@@ -156,7 +186,9 @@ export function findAwaitedClick(scene, start) {
     const ready = scene.actors.filter((me) =>
       (!scene.guided || me === guided) && isAction(doable(scene, moment, me)[0]));
     const isNew = leadsOn.bind(undefined, scene, run);
-    const { signed, lead: next = signed[0] } = placeSigns(scene, moment, ready, { isNew });
+    const starters = listLateStarters(scene, run);
+    const { signed, lead: next = signed[0] } =
+      placeSigns(scene, moment, ready, { isNew: (me) => !starters.includes(me) && isNew(me) });
     if (!next) return listAwaited(scene, moment).every(isNew) ? first : undefined;
     if (doable(scene, moment, next)[0] !== "act") return first;
 
@@ -192,9 +224,9 @@ const OPENING_STORIES = new WeakMap();
  */
 function findStoryMove(scene, run, story, shown) {
   const beat = run.beat();
-  // At the opening and in a guided scene, any later action will do. Otherwise it has to be the very
-  // next click, and part of the next beat.
-  const isStrict = beat > 0 && !scene.guided;
+  // At the opening, any later action will do. Otherwise it has to be the very next click, and part
+  // of the next beat.
+  const isStrict = beat > 0;
   const click = story.clicks.find(({ at, what }) =>
     at > endOf(story, beat) && (isStrict || isAction(what)));
   if (!click) return undefined;

@@ -194,7 +194,10 @@ impl Play {
             self.set_liveness_verdict(claim, before);
         }
 
-        self.allow_undoing_faults_of_story();
+        // A guided scene offers nothing but the clicks of its story.
+        if !self.controls().is_guided {
+            self.allow_undoing_faults_of_story();
+        }
         Some(())
     }
 
