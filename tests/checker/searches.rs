@@ -1098,6 +1098,8 @@ search every order of 1 client, 1 server{search}
         told.contains("`role client outside` if they are not part of it"),
         "{told}"
     );
+    let story = "story = [{ say = \"It crashes.\", do = \"kill client 1\" }]\n";
+    assert_eq!(collect_warnings(&held, &format!("{scene}{story}")), "");
 }
 
 /// Returns a protocol with a lock that expires after 5,000 ms. `hold_ms` is the range of time for

@@ -3,8 +3,9 @@
 use diagnostic::{Diagnostic, Diagnostics};
 use protocol::program::{Program, Role};
 use scene::Scene;
-use scene::play::Protocols;
+use scene::play::{Play, Protocols};
 use simulation::fault::Fault;
+use simulation::timeline::ClickAction;
 
 /// Warns about protocols in which actors with `by hand` actions can crash or be isolated while no
 /// role is declared `outside`: the author may assume that clients never fail.
@@ -20,15 +21,15 @@ pub fn warn_about_crashing_clients(
         };
 
         let mut searches = program.searches.iter();
-        let mut plays = scenes.iter().filter_map(Scene::play);
+        let plays = scenes.iter().filter_map(Scene::play);
+        let plays: Vec<&Play> = plays.filter(|play| play.protocol() == *name).collect();
         let can_crash = searches.any(|search| search.crashes || search.partitions)
-            || plays.any(|play| {
+            || plays.iter().any(|play| {
                 let faults = play.faults();
-                play.protocol() == *name
-                    && (faults.contains(Fault::Kill) || faults.contains(Fault::Isolate))
+                faults.contains(Fault::Kill) || faults.contains(Fault::Isolate)
             });
-
-        if !can_crash {
+        let is_intended = plays.iter().any(|play| story_crashes(play, role));
+        if !can_crash || is_intended {
             continue;
         }
 
@@ -40,6 +41,15 @@ pub fn warn_about_crashing_clients(
         diagnostics
             .push(Diagnostic::warning(span, message).help(hint_to_declare_role_outside(role)));
     }
+}
+
+/// Whether a story crashes an actor of this role. Its author then knows that they can crash.
+fn story_crashes(play: &Play, role: &Role) -> bool {
+    let mut clicks = play.story().schedule.clicks.iter();
+    clicks.any(|click| match click.action {
+        ClickAction::ActorFault(Fault::Kill, actor) => play.rules().role(actor).name == role.name,
+        _ => false,
+    })
 }
 
 /// Returns the first role with `by hand` actions, which is probably a client. Returns `None` if
