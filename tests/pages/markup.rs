@@ -25,7 +25,11 @@ fn a_page_is_the_markup_that_themes_and_scripts_rely_on() {
     );
     let scenes = "[scene.one]\nslides = [1]\ncast = { client = 1, server = 2 }\nchannels = [\"client server\"]\n\
                   dead = [\"server 2\"]\nregisters = { server = [\"highest -1\", \"request none\"] }\n";
-    let site = build_or_panic(&make_inputs(table.as_bytes(), scenes));
+    let mut deck = make_inputs(table.as_bytes(), scenes);
+    // Pictures repeat the colours of the theme in their attributes.
+    let files = &mut deck.templates.files;
+    files.insert("theme/calm.css".into(), "/* No colours. */".into());
+    let site = build_or_panic(&deck);
     for name in ["index.html", "1.html", "overview.html"] {
         let mut text = page_html(&site, name);
         // Scripts, styles and the typeface change for reasons of their own, and their hashes in
