@@ -45,6 +45,7 @@ macro_rules! in_other_engines {
 mod course;
 mod editor;
 mod exports;
+mod fixtures;
 mod import;
 mod pages;
 mod pictures;

@@ -1,7 +1,6 @@
 //! Tests the arrows between peers, and the marks around their cards.
 
-use crate::pictures::shapes::open_at_beat;
-use support::browser::decks::{lesson_output_dir, number_on_page};
+use crate::fixtures::open_scene;
 use support::browser::engine::Browser;
 
 /// Waits for a condition, in which `boxes` lists the areas of the visible elements of a selector.
@@ -16,44 +15,40 @@ async fn expect_in_picture(browser: &Browser, condition: &str) {
 /// A label stands beside a short arc, and a lost message gets past the row in between.
 pub async fn arc_labels_keep_their_arrows_readable(browser: &mut Browser) {
     browser.set_viewport(1366, 650).await;
-    let deck = lesson_output_dir("replicated-log", browser.needs_error_listener());
-    open_at_beat(browser, &deck, number_on_page(&deck, 6), 3).await;
+    open_scene(browser, "replicated-log/unknown", 3).await;
     let is_past = "boxes('.layer .capsule')[0]?.bottom < boxes('.figure .shape')[2].top";
     expect_in_picture(browser, is_past).await;
 
-    let deck = lesson_output_dir("raft", browser.needs_error_listener());
-    open_at_beat(browser, &deck, number_on_page(&deck, 7), 1).await;
+    open_scene(browser, "raft/unchecked", 1).await;
     let is_beside = "boxes('.layer .capsule')[0]?.right < boxes('.layer .trail')[0]?.left + 5";
     expect_in_picture(browser, is_beside).await;
 
-    open_at_beat(browser, &deck, number_on_page(&deck, 10), 5).await;
+    open_scene(browser, "raft/old-entry", 5).await;
     let is_near = "boxes('.layer .capsule')[0]?.top < boxes('.layer .trail')[0]?.bottom + 15";
     expect_in_picture(browser, is_near).await;
 
     // A lost copy needs no label of its own.
-    open_at_beat(browser, &deck, number_on_page(&deck, 3), 1).await;
+    open_scene(browser, "raft/forgets", 1).await;
     let is_cross = "boxes('.layer [data-state=lost]')[0]?.width < 60";
     expect_in_picture(browser, is_cross).await;
 }
 
 /// The name of a role keeps away from a tag, and the name of a set is below its bracket.
 pub async fn phone_labels_stay_with_what_they_name(browser: &mut Browser) {
-    let deck = lesson_output_dir("quorums", browser.needs_error_listener());
     browser.set_viewport(390, 664).await;
-    open_at_beat(browser, &deck, number_on_page(&deck, 10), 5).await;
+    open_scene(browser, "quorums/write-back", 5).await;
     let is_apart = "boxes('.roles text')[1]?.bottom + 3 < boxes('.tag')[0]?.top";
     expect_in_picture(browser, is_apart).await;
 
-    open_at_beat(browser, &deck, number_on_page(&deck, 6), 2).await;
+    open_scene(browser, "quorums/formula", 2).await;
     let is_below = "boxes('.set-label')[0]?.top > boxes('.set .bracket')[0]?.top";
     expect_in_picture(browser, is_below).await;
 }
 
 /// No button covers "leader", and no bracket compares equal balances.
 pub async fn phone_cards_keep_their_meaning(browser: &mut Browser) {
-    let deck = lesson_output_dir("raft", browser.needs_error_listener());
     browser.set_viewport(390, 664).await;
-    open_at_beat(browser, &deck, number_on_page(&deck, 9), 6).await;
+    open_scene(browser, "raft/behind", 6).await;
     let is_above = "boxes('.else .panel')[0]?.bottom < boxes('.tag')[0]?.top + 2";
     expect_in_picture(browser, is_above).await;
     expect_in_picture(browser, "boxes('.sign').length === 0").await;
@@ -62,24 +57,22 @@ pub async fn phone_cards_keep_their_meaning(browser: &mut Browser) {
 /// No wire lies between opposite arrows, or under the label of an arc.
 pub async fn unused_wires_make_way_for_arrows(browser: &mut Browser) {
     browser.set_viewport(1366, 650).await;
-    for (lesson, page, beat) in [("snapshot", 13, 1), ("raft", 1, 7)] {
-        let deck = lesson_output_dir(lesson, browser.needs_error_listener());
-        open_at_beat(browser, &deck, number_on_page(&deck, page), beat).await;
+    for (scene, beat) in [("snapshot/reply", 1), ("raft/copies", 7)] {
+        open_scene(browser, scene, beat).await;
         expect_in_picture(browser, "boxes('.stays').length === 0").await;
     }
 }
 
 /// A callout about a cell keeps out of other rows, and on a phone away from the cards.
 pub async fn callouts_stay_with_their_cells(browser: &mut Browser) {
-    let deck = lesson_output_dir("replicated-log", browser.needs_error_listener());
     browser.set_viewport(1366, 650).await;
-    open_at_beat(browser, &deck, number_on_page(&deck, 17), 2).await;
+    open_scene(browser, "replicated-log/remember", 2).await;
     let words = "boxes('.layer [role=img] text')[0]";
     let is_above = format!("{words}?.bottom < boxes('.figure .shape')[2].top");
     expect_in_picture(browser, &is_above).await;
 
     browser.set_viewport(390, 664).await;
-    open_at_beat(browser, &deck, number_on_page(&deck, 5), 5).await;
+    open_scene(browser, "replicated-log/filled", 5).await;
     let is_level = format!("{words}?.bottom > boxes('.layer .frame')[0]?.top");
     expect_in_picture(browser, &is_level).await;
 }

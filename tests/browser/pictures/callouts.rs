@@ -1,6 +1,7 @@
 //! Tests the callouts that the player draws.
 
-use crate::pictures::shapes::{map_elements, open_at_beat};
+use crate::fixtures::open_scene;
+use crate::pictures::shapes::map_elements;
 use serde_json::json;
 use support::browser::engine::Browser;
 
@@ -15,8 +16,12 @@ pub async fn callout_comes_and_goes_with_its_sentence(browser: &mut Browser) {
         (2, "primary 1: double has to wait"),
         (0, "client 1: start here"),
     ] {
-        let slide = if beat == 0 { 21 } else { 6 };
-        open_at_beat(browser, browser.player_deck_dir(), slide, beat).await;
+        let scene = if beat == 0 {
+            "paxos/small"
+        } else {
+            "paxos/primary"
+        };
+        open_scene(browser, scene, beat).await;
         let names = map_elements(browser, CALLOUTS, name).await;
         assert_eq!(names, json!([expected]));
     }

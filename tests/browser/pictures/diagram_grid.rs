@@ -1,8 +1,9 @@
-//! Tests the diagram `grid` in the lessons about logs, mostly with the simulator of Raft.
+//! Tests the diagram `grid` in scenes about logs, mostly with the simulator of Raft.
 
-use crate::pictures::shapes::{go_to_beat, map_elements, open_at_beat};
+use crate::fixtures::{find_scene, open_scene};
+use crate::pictures::shapes::{go_to_beat, map_elements};
 use serde_json::{Value, json};
-use support::browser::decks::{file_url, lesson_output_dir, number_on_page};
+use support::browser::decks::slide_url;
 use support::browser::engine::Browser;
 
 /// The cells of each row in the arrangement that is displayed: their kinds, colours and texts.
@@ -23,8 +24,8 @@ const PLAY_UNTIL_ELECTED: &str = "(() => {
 
 /// Opens the simulator at a time, after its story and these clicks.
 async fn open_simulator(browser: &Browser, clicks: &str, time_ms: u32) {
-    let folder = lesson_output_dir("raft", browser.needs_error_listener());
-    let page = file_url(&folder, "14.html");
+    let (folder, slide) = find_scene(browser, "raft/simulator");
+    let page = slide_url(&folder, slide);
     browser.open("about:blank").await;
     let url = format!("{page}#run=0/5380l0.{clicks}/{time_ms}");
     browser.open(&url).await;
@@ -77,9 +78,8 @@ pub async fn grid_follows_the_run(browser: &mut Browser) {
 
 /// An overwritten entry stands in its cell, and only during its step.
 pub async fn overwritten_entry_stands_before_its_successor(browser: &mut Browser) {
-    let deck = lesson_output_dir("raft", browser.needs_error_listener());
     browser.set_viewport(1366, 650).await;
-    open_at_beat(browser, &deck, number_on_page(&deck, 9), 6).await;
+    open_scene(browser, "raft/behind", 6).await;
     let (old, label) = ("main > .stage .overwritten", "it.parentNode.textContent");
     assert_eq!(map_elements(browser, old, label).await, json!(["z→x"]));
 
@@ -89,9 +89,8 @@ pub async fn overwritten_entry_stands_before_its_successor(browser: &mut Browser
 
 /// The legend of a crowded picture ends above the sentence.
 pub async fn legend_is_whole_on_a_phone(browser: &mut Browser) {
-    let deck = lesson_output_dir("replicated-log", browser.needs_error_listener());
     browser.set_viewport(390, 664).await;
-    open_at_beat(browser, &deck, number_on_page(&deck, 3), 1).await;
+    open_scene(browser, "replicated-log/stable", 1).await;
     let is_whole = "[...document.querySelectorAll('main > .stage .legend text')]
         .filter((text) => text.getBoundingClientRect().width)
         .map((text) => text.getBoundingClientRect().bottom

@@ -1,17 +1,18 @@
 //! Tests what the player lets stand out in the Paxos decks: rows, outlines, refusals, and the
 //! moment on the cover.
 
+use crate::fixtures::{find_scene, open_scene};
 use crate::pictures::peer_layout::FIND_OVERLAPS;
 use crate::pictures::sentence_keys::PAYMENT;
 use crate::pictures::shapes::{go_to_beat, map_elements, open_at_beat};
 use serde_json::json;
 use std::path::PathBuf;
-use support::browser::decks::{build_with_protocols, lesson_output_dir, number_on_page, slide_url};
+use support::browser::decks::{build_with_protocols, slide_url};
 use support::browser::engine::Browser;
 
 /// The replica that gets a request is raised, with its old balance and the arrow of the request.
 pub async fn sentence_leaves_its_cause_and_its_change(browser: &mut Browser) {
-    open_at_beat(browser, browser.player_deck_dir(), 5, 2).await;
+    open_scene(browser, "paxos/broadcast", 2).await;
     let raised = "[...it.children].map((lift) => lift.matches('.on'))";
     let raised = map_elements(browser, ".lifts", raised).await;
     assert_eq!(raised[0], json!([false, false, true, false, false]));
@@ -24,8 +25,7 @@ pub async fn sentence_leaves_its_cause_and_its_change(browser: &mut Browser) {
 
 /// The cast of this scene has the learners first, and its protocol has them last.
 pub async fn raised_rows_follow_the_cast(browser: &mut Browser) {
-    let deck = lesson_output_dir("paxos-without", browser.needs_error_listener());
-    open_at_beat(browser, &deck, number_on_page(&deck, 7), 5).await;
+    open_scene(browser, "paxos-without/shared", 5).await;
     let is_raised = "{
       const { x, y, width, height } = it.querySelector('.shape').getBoundingClientRect();
       const [middleX, middleY] = [x + width / 2, y + height / 2];
@@ -48,7 +48,7 @@ fn build_payment(name: &str, keys: &str, sentence: &str) -> PathBuf {
          budget = {{ states = 200, orders = 5 }}\n{keys}\n\
          story = [{{ say = \"{sentence}\", do = \"client 1\", until = \"rest\" }}]\n"
     );
-    let slides = "title\tsubtitle\tscene\nA\tA slide.\ta\n";
+    let slides = "title\tsubtitle\tscene\nDoes it arrive?\tA slide.\ta\n";
     build_with_protocols(name, slides, &scenes, &[("p", PAYMENT)], &[])
 }
 
@@ -175,8 +175,12 @@ pub async fn two_answers_take_no_room_from_the_picture(browser: &mut Browser) {
     browser.resize_window(1400, 860).await;
     let height = "document.querySelector('main > .stage').getBoundingClientRect().height";
     let mut heights = Vec::new();
-    for slide in [3, 7] {
-        open_at_beat(browser, browser.player_deck_dir(), slide, 0).await;
+    let guess = "guess = [{ say = \"Yes\", right = true }, { say = \"No\" }]";
+    for (n_answers, keys) in [(0, ""), (2, guess)] {
+        let name = format!("answers-{n_answers}-{}", browser.engine.name);
+        open_at_beat(browser, &build_payment(&name, keys, "It pays."), 1, 0).await;
+        let answers = map_elements(browser, ".guess > button", "it.checkVisibility()").await;
+        assert_eq!(answers, json!(vec![true; n_answers]));
         heights.push(browser.eval(height).await.as_f64().expect("it is a number"));
     }
     assert!(heights[1] > heights[0] - 2.0, "{heights:?}");
@@ -185,7 +189,7 @@ pub async fn two_answers_take_no_room_from_the_picture(browser: &mut Browser) {
 /// The announcement passes the acceptor on the side that has no names.
 pub async fn names_of_single_actors_are_out_of_the_way(browser: &mut Browser) {
     browser.resize_window(1400, 860).await;
-    open_at_beat(browser, browser.player_deck_dir(), 19, 1).await;
+    open_scene(browser, "paxos/elected", 1).await;
     let is_clear = "{
       const trails = [...document.querySelectorAll('main > .stage .trail .behind')];
       const { bottom } = it.getBoundingClientRect();
@@ -231,7 +235,7 @@ pub async fn answers_stand_beside_the_text(browser: &mut Browser) {
 /// Two majorities have brackets beside their acceptors, and the one that is in both refuses in red.
 pub async fn majorities_are_outlined_and_overlap(browser: &mut Browser) {
     browser.resize_window(1400, 860).await;
-    open_at_beat(browser, browser.player_deck_dir(), 22, 3).await;
+    open_scene(browser, "paxos/large", 3).await;
     // Both proposers have a majority, but this sentence is only about the second.
     let labels = map_elements(browser, "main > .stage .set-label", "it.textContent").await;
     assert_eq!(labels, json!(["promises"]));
@@ -298,7 +302,7 @@ pub async fn lanes_stay_in_place_and_within_the_margins(browser: &mut Browser) {
 /// end side by side, and the link to the next lesson does not push the buttons into another row.
 pub async fn bands_line_up(browser: &mut Browser) {
     browser.resize_window(820, 1100).await;
-    open_at_beat(browser, browser.player_deck_dir(), 22, 2).await;
+    open_scene(browser, "paxos/large", 2).await;
     let firsts = r#"main > .stage [data-actor$="r 1"] .boxed"#;
     let xs = map_elements(
         browser,
@@ -324,8 +328,7 @@ pub async fn bands_line_up(browser: &mut Browser) {
 }
 
 pub async fn tags_and_labels_keep_clear_of_a_circle(browser: &mut Browser) {
-    let deck = lesson_output_dir("raft", browser.needs_error_listener());
-    open_at_beat(browser, &deck, number_on_page(&deck, 4), 2).await;
+    open_scene(browser, "raft/split", 2).await;
     let is_clear = "{
       const own = it.getBoundingClientRect();
       return [...document.querySelectorAll('main > .stage .boxed')]
@@ -351,15 +354,14 @@ pub async fn tags_and_labels_keep_clear_of_a_circle(browser: &mut Browser) {
 
 /// A wide slide spells out the term of an entry, and an exercise asks in its headline.
 pub async fn entries_and_questions_are_spelled_out(browser: &mut Browser) {
-    let deck = lesson_output_dir("raft", browser.needs_error_listener());
     browser.resize_window(1400, 900).await;
-    open_at_beat(browser, &deck, number_on_page(&deck, 7), 3).await;
+    open_scene(browser, "raft/unchecked", 3).await;
     let lines = "[...it.querySelectorAll('text')].map((line) => line.textContent).join(', ')";
     let provisional = "main > .stage .wide .grid-row .provisional";
     let entries = map_elements(browser, provisional, lines).await;
     assert_eq!(entries, json!(["y, term 2"]));
 
-    let exercise = number_on_page(&deck, 11);
+    let (deck, exercise) = find_scene(browser, "raft/who-can-win");
     browser.open(&slide_url(&deck, exercise)).await;
     browser.wait_for_slide(exercise).await;
     let question = "it.checkVisibility() && it.textContent";

@@ -1,9 +1,10 @@
 //! Tests the frames of a story in a browser: nothing covers anything, however the reader got there.
 //! `tests/pictures/frames.rs` checks all of them, with the widths that Rust has for letters.
 
+use crate::fixtures::find_scene;
 use crate::pictures::peer_layout::FIND_OVERLAPS;
 use crate::pictures::shapes::go_to_beat;
-use support::browser::decks::{self, HEADER, file_url, lesson_output_dir, slide_url};
+use support::browser::decks::{self, HEADER, slide_url};
 use support::browser::engine::Browser;
 
 /// A projector, an upright tablet and a phone.
@@ -62,8 +63,8 @@ pub async fn messages_of_everybody_to_everybody_rest_apart(browser: &mut Browser
 
 /// Does the same in an upright window, in any browser.
 pub async fn messages_rest_apart_in_an_upright_window(browser: &mut Browser) {
-    let folder = lesson_output_dir("quorums", browser.needs_error_listener());
-    browser.open(&slide_url(&folder, 1)).await;
+    let (folder, slide) = find_scene(browser, "quorums/one-copy");
+    browser.open(&slide_url(&folder, slide)).await;
     browser.resize_window(700, 950).await;
     browser.wait_for("innerHeight > innerWidth").await;
     let (count, faults) = check_frames(browser).await;
@@ -77,10 +78,11 @@ const MESSAGE_POSITIONS: &str = "[...document.querySelectorAll('[data-message]')
 /// Messages rest at the same places after a link, after going on or back, and after the window has
 /// had another size.
 pub async fn resting_positions_do_not_depend_on_navigation(browser: &mut Browser) {
-    let folder = lesson_output_dir("quorums", browser.needs_error_listener());
+    let (folder, slide) = find_scene(browser, "quorums/one-copy");
     let is_at = |beat: u32| format!("document.querySelector('main').dataset.beat === '{beat}'");
-    browser.open(&file_url(&folder, "1.html#beat=1")).await;
-    browser.wait_for_slide(1).await;
+    let url = slide_url(&folder, slide);
+    browser.open(&format!("{url}#beat=1")).await;
+    browser.wait_for_slide(slide).await;
     let places = browser.eval(MESSAGE_POSITIONS).await;
     assert_eq!(
         places.as_str().map(|all| all.matches("replica").count()),

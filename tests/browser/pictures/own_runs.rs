@@ -1,16 +1,16 @@
 //! Tests the pictures of the reader's own runs: tokens, counts and queues.
 
+use crate::fixtures::open_scene;
 use crate::pictures::peer_layout::FIND_OVERLAPS;
-use crate::pictures::shapes::{map_elements, open_at_beat};
+use crate::pictures::shapes::map_elements;
 use fantoccini::actions::{InputSource, MOUSE_BUTTON_LEFT, MouseActions, PointerAction};
 use serde_json::{Value, json};
-use support::browser::decks::{lesson_output_dir, number_on_page};
 use support::browser::engine::Browser;
 
 /// In the finale of Paxos, few tokens have labels, and pointing at another one names it.
 pub async fn busy_run_has_few_labels_and_counts_on_the_cards(browser: &mut Browser) {
     browser.set_viewport(1280, 720).await;
-    open_at_beat(browser, browser.player_deck_dir(), 23, 0).await;
+    open_scene(browser, "paxos/automatic", 0).await;
     let cards = async || map_elements(browser, "main > .stage .boxed", "it.outerHTML").await;
     let before = cards().await;
     assert_eq!(before.as_array().map(Vec::len), Some(11));
@@ -39,7 +39,7 @@ pub async fn busy_run_has_few_labels_and_counts_on_the_cards(browser: &mut Brows
 /// Other acceptors refuse while the sentence about the first one is still shown.
 pub async fn reason_is_on_the_refusal_of_the_sentence(browser: &mut Browser) {
     browser.set_viewport(1280, 720).await;
-    open_at_beat(browser, browser.player_deck_dir(), 23, 0).await;
+    open_scene(browser, "paxos/automatic", 0).await;
     let is_at_its_actor = "(() => {
       const said = document.querySelector('[role=status]').textContent.match(/Acceptor (.) refuses/);
       const message = document.querySelector('main > .stage .why')?.closest('[data-from]');
@@ -73,10 +73,9 @@ async fn list_queued(browser: &Browser) -> Vec<Value> {
 
 /// A click delivers the message that its button names, and moves no other one.
 pub async fn waiting_messages_stay_in_their_slots(browser: &mut Browser) {
-    let deck = lesson_output_dir("paxos-without", browser.needs_error_listener());
     for (width, height) in [(1280, 860), (500, 1000)] {
         browser.resize_window(width, height).await;
-        open_at_beat(browser, &deck, number_on_page(&deck, 21), 0).await;
+        open_scene(browser, "paxos-without/game", 0).await;
         let before = list_queued(browser).await;
         assert!(
             before.len() == 6 && before.iter().all(|it| it[3].is_array()),
@@ -111,8 +110,7 @@ pub async fn waiting_messages_stay_in_their_slots(browser: &mut Browser) {
 
 /// A click that misses a token by a few pixels still opens its menu.
 pub async fn token_is_easy_to_hit(browser: &mut Browser) {
-    let deck = lesson_output_dir("raft", browser.needs_error_listener());
-    open_at_beat(browser, &deck, number_on_page(&deck, 14), 0).await;
+    open_scene(browser, "raft/simulator", 0).await;
     browser.click("[data-actor='server 1'] .initial").await;
     let click_beside = "((token) => {
       if (!token) return false;
@@ -131,8 +129,7 @@ pub async fn token_is_easy_to_hit(browser: &mut Browser) {
 
 /// The second time, another server leads.
 pub async fn button_crashes_whoever_leads(browser: &mut Browser) {
-    let deck = lesson_output_dir("raft", browser.needs_error_listener());
-    open_at_beat(browser, &deck, number_on_page(&deck, 14), 0).await;
+    open_scene(browser, "raft/simulator", 0).await;
     let leader = "[data-actor][data-mark=crown]:not(.dead)";
     for n_dead in 1..=2 {
         browser
@@ -150,9 +147,8 @@ pub async fn button_crashes_whoever_leads(browser: &mut Browser) {
 
 /// The game of PBFT has a long menu, a high picture, and customers that are not drawn.
 pub async fn game_on_a_phone_has_no_surprises(browser: &mut Browser) {
-    let deck = lesson_output_dir("pbft", browser.needs_error_listener());
     browser.set_viewport(390, 844).await;
-    open_at_beat(browser, &deck, number_on_page(&deck, 19), 0).await;
+    open_scene(browser, "pbft/two-liars", 0).await;
     let fits = "document.documentElement.scrollHeight <= innerHeight";
     assert_eq!(browser.eval(fits).await, true);
 
@@ -178,9 +174,8 @@ pub async fn game_on_a_phone_has_no_surprises(browser: &mut Browser) {
 
 /// The shapes are as small as the buttons of their menus.
 pub async fn middle_of_a_small_actor_is_its_own(browser: &mut Browser) {
-    let deck = lesson_output_dir("raft", browser.needs_error_listener());
     browser.set_viewport(390, 664).await;
-    open_at_beat(browser, &deck, number_on_page(&deck, 14), 0).await;
+    open_scene(browser, "raft/simulator", 0).await;
     let is_hit = "{
       const { x, y, width, height } = it.querySelector('.initial').getBoundingClientRect();
       return it.contains(document.elementFromPoint(x + width / 2, y + height / 2));

@@ -1,5 +1,6 @@
 //! The rule beside the picture, the reason in it, and the figure of an algorithm.
 
+use crate::fixtures::open_scene;
 use crate::pages::accessibility;
 use crate::pictures::shapes::open_at_beat;
 use crate::player::runs::select_tab;
@@ -144,10 +145,10 @@ pub async fn saved_links_lead_to_the_same_runs(browser: &mut Browser) {
     }
 }
 
-/// In Paxos 22, the acceptors have no panel that would include their values.
+/// In this scene, the acceptors have no panel that would include their values.
 pub async fn lanes_beside_the_rule_are_whole(browser: &mut Browser) {
     browser.set_viewport(1280, 720).await;
-    open_at_beat(browser, browser.player_deck_dir(), 22, 6).await;
+    open_scene(browser, "paxos/large", 6).await;
     browser.press_keys("c").await;
     // The ring of the next click may still pulse.
     let is_cropped = "!!document.querySelector('.cropped') && \

@@ -1,5 +1,6 @@
 //! Tests dares: games in which readers choose which message arrives next, to violate a claim.
 
+use crate::fixtures::open_scene;
 use crate::pages::accessibility;
 use crate::player::runs::{click_actor, click_element, open_slide_in};
 use fantoccini::key::Key;
@@ -219,10 +220,8 @@ pub async fn dead_end_says_why(browser: &mut Browser) {
 
 /// A liar has more than a dozen lies to choose from.
 pub async fn long_menu_stands_beside_its_actor(browser: &mut Browser) {
-    let folder = lesson_output_dir("pbft", browser.needs_error_listener());
     browser.set_viewport(1280, 720).await;
-    browser.open(&file_url(&folder, &page_file_name(19))).await;
-    browser.wait_for_slide(19).await;
+    open_scene(browser, "pbft/two-liars", 0).await;
     let liar = "[data-actor=\"replica 1\"] .shape";
     click_actor(browser, "replica 1").await;
     browser.find_element("dialog.menu").await;

@@ -122,24 +122,61 @@ pub fn list_lessons() -> Vec<(String, PathBuf)> {
 
 /// Returns the output folder of a lesson, which is built once for all tests.
 pub fn lesson_output_dir(name: &str, with_error_listener: bool) -> PathBuf {
+    build_once(&format!("lessons-{name}"), with_error_listener, |_| {
+        repository_root().join("lessons").join(name)
+    })
+}
+
+/// Returns the output folder of a deck in `tests/browser/fixtures/`. It borrows the protocols of
+/// the shipped deck of the same name, whose events `tests/kept` pins, and skips their searches.
+pub fn fixture_output_dir(name: &str, with_error_listener: bool) -> PathBuf {
+    build_once(&format!("fixture-{name}"), with_error_listener, |built| {
+        let root = repository_root();
+        let folder = root.join("target/browser-tests").join(built);
+        let content = folder.join("content");
+        fs::create_dir_all(content.join("protocols")).expect("target can be written");
+        for (file, path) in list_folder(&root.join("tests/browser/fixtures").join(name)) {
+            fs::copy(path, content.join(file)).expect("target can be written");
+        }
+
+        let shipped = match name {
+            "paxos" => root.join("content"),
+            _ => root.join("lessons").join(name),
+        };
+        let scenes = fs::read_to_string(content.join("scenes.toml")).expect("it is there");
+        let protocols = scenes
+            .lines()
+            .filter_map(|it| it.strip_prefix("protocol = "));
+        for protocol in protocols {
+            let file = format!("protocols/{}.protocol", protocol.trim_matches('"'));
+            let text = fs::read_to_string(shipped.join(&file)).expect("it is there");
+            let lines = text.split_inclusive('\n');
+            let text: String = lines.filter(|it| !it.starts_with("search ")).collect();
+            fs::write(content.join(file), text).expect("target can be written");
+        }
+        content
+    })
+}
+
+/// Builds a deck for the first test that asks for it. `content` gets the name of the build's
+/// folder, and returns the folder of the sources.
+fn build_once(
+    name: &str,
+    with_error_listener: bool,
+    content: impl FnOnce(&str) -> PathBuf,
+) -> PathBuf {
     static FOLDERS: Mutex<BTreeMap<String, Arc<OnceLock<PathBuf>>>> = Mutex::new(BTreeMap::new());
-    let folder = if with_error_listener {
-        "listening"
+    let prefix = if with_error_listener {
+        "listening-"
     } else {
-        "lessons"
+        ""
     };
-    let built = format!("{folder}-{name}");
-    // Whoever needs another lesson does not wait for this one.
+    let built = format!("{prefix}{name}");
+    // Whoever needs another deck does not wait for this one.
     let mut folders = FOLDERS.lock().expect("nothing panics here");
     let folder = Arc::clone(folders.entry(built.clone()).or_default());
     drop(folders);
-    let build = || {
-        build_for_engine(
-            &repository_root().join("lessons").join(name),
-            &built,
-            with_error_listener,
-        )
-    };
+    let build = || build_for_engine(&content(&built), &built, with_error_listener);
     folder.get_or_init(build).clone()
 }
 
