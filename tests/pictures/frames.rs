@@ -1,6 +1,9 @@
 //! Tests that nothing covers anything, at the end of every sentence of every lesson.
 
 use crate::course::lessons::{deck_folders, shared_content};
+use crate::pictures::colours::make_deck;
+use std::sync::Arc;
+use support::deck::try_build;
 use synod::draw::frame::Frame;
 use synod::draw::frame::occupied::{Item, ItemKind, Occupied};
 use synod::draw::frame::placer::Layer;
@@ -9,8 +12,13 @@ use synod::draw::layout::Layout;
 use synod::draw::layout::viewport::{BESIDE_PANEL, PRINT_FRAME, TALL, WIDE};
 use synod::draw::parts::drawing::Drawing;
 use synod::draw::storyboard::{Storyboard, Storyboards};
+use synod::scene::cast::Actor;
 use synod::scene::picture::frames::moment::Moment;
 use synod::site::content::Content;
+use synod::site::content::load_for_export;
+
+/// The widest gap between a label and its bracket or pointer.
+const LINE_GAP_MAX: i32 = 8;
 
 /// Describes each text that another text, a shape or a token covers, and each that a line strikes
 /// through.
@@ -104,6 +112,55 @@ fn list_callouts_on_cells(occupied: &Occupied, moment: Moment<'_>) -> Vec<String
     faults
 }
 
+/// Describes each callout or name of a set that runs on from a heading, is nearer to other actors
+/// than to its own or to its line, or is far from its bracket.
+fn list_stray_labels(occupied: &Occupied, layout: &Layout, moment: Moment<'_>) -> Vec<String> {
+    let callouts = moment.overlay.callouts.iter();
+    let callouts = callouts.map(|it| (&it.text, &it.actors, it.register.is_none()));
+    let sets = moment.overlay.outlines.iter();
+    let labels: Vec<_> = callouts
+        .chain(sets.map(|it| (&it.label, &it.members, true)))
+        .collect();
+
+    let mut faults = Vec::new();
+    for Item { area, kind, text } in &occupied.items {
+        let named: Vec<_> = labels.iter().filter(|it| it.0 == text).collect();
+        if *kind != ItemKind::Plate || named.is_empty() {
+            continue;
+        }
+        if occupied.continues_heading(*area) {
+            faults.push(format!("“{text}” runs on from a heading"));
+        }
+
+        let mut lines = occupied.lines.iter().filter(|line| !line.is_faint);
+        if lines.any(|line| line.crosses(area.grown(LINE_GAP_MAX))) {
+            continue;
+        }
+        let is_bracket = |members: &[Actor]| {
+            members.len() > 1
+                && members.iter().all(|it| it.role == members[0].role)
+                && layout.shapes().note_side(members[0].role).is_some()
+        };
+        let is_own = |actor: &Actor| named.iter().any(|it| it.1.contains(actor));
+        let gap_to = |actor: Actor| layout.whole_rect(actor).gap_to(*area);
+        let own_gap = layout.actors().filter(is_own).map(gap_to).min();
+        // The cells of a grid need not be near their actors.
+        let is_at_value = named.iter().any(|it| !it.2);
+        if !is_at_value && own_gap > layout.actors().map(gap_to).min() {
+            faults.push(format!("“{text}” is nearer to another actor"));
+        }
+        // Brackets of other sets may lie between a label and its own.
+        let reach = LINE_GAP_MAX + layout.font().value_size;
+        let mut lines = occupied.lines.iter().filter(|line| !line.is_faint);
+        if named.iter().all(|it| it.2 && is_bracket(it.1))
+            && !lines.any(|line| line.crosses(area.grown(reach)))
+        {
+            faults.push(format!("“{text}” is far from its bracket"));
+        }
+    }
+    faults
+}
+
 /// Returns the faults of a deck, and the number of its frames and of those with notes.
 fn check_deck(content: &Content) -> (Vec<String>, [[usize; 2]; 4]) {
     let (mut faults, mut counts) = (Vec::new(), [[0; 2]; 4]);
@@ -138,6 +195,7 @@ fn check_deck(content: &Content) -> (Vec<String>, [[usize; 2]; 4]) {
                 found.extend(list_frame_faults(&frame.occupied));
                 found.extend(list_outline_faults(&frame.occupied, &arrangement));
                 found.extend(list_callouts_on_cells(&frame.occupied, moment));
+                found.extend(list_stray_labels(&frame.occupied, &arrangement, moment));
                 let is_written = |text: &str| {
                     let mut items = frame.occupied.items.iter();
                     items.any(|it| it.kind == ItemKind::Plate && it.text.ends_with(text))
@@ -156,6 +214,46 @@ fn check_deck(content: &Content) -> (Vec<String>, [[usize; 2]; 4]) {
         }
     }
     (faults, counts)
+}
+
+/// Returns the opening of a scene of peers on a phone, with its layout.
+fn place_on_phone(keys: &str) -> (Occupied, Arc<Layout>) {
+    let peers = "role peer\n    heard = {}\n    vote = 0  \"vote\"\n    action greet by hand\n        \
+        when vote = 0\n        vote = 1\n        \
+        send hello() to peers\n    on hello() from p\n        add p to heard\n";
+    let scene = format!("[scene.a]\nprotocol = \"p\"\ncast = {{ peer = 3 }}\n{keys}\n");
+    let inputs = make_deck(peers, &scene, "");
+    let (site, messages) = try_build(&inputs);
+    assert!(site.is_some(), "{messages}");
+    let (content, _) = load_for_export(&inputs, None, &mut Vec::new()).expect("it parses");
+    let scene = &content.scenes[0];
+    let layout = Storyboard::alone(scene, &content.looks).layout(TALL);
+    let drawing = Drawing::new(&scene.picture, &content.looks, &layout);
+    let frame = Frame::place(drawing, scene.opening_moment().moment());
+    (frame.occupied, layout)
+}
+
+#[test]
+fn a_callout_on_two_actors_of_a_circle_has_one_straight_line() {
+    let (occupied, _) = place_on_phone("callouts = { \"peer 1, peer 3\" = \"a tie\" }");
+    let lines: Vec<_> = occupied.lines.iter().filter(|it| !it.is_faint).collect();
+    let words = occupied.items.iter().find(|it| it.text == "a tie");
+    assert!(lines.len() == 1 && lines[0].points.len() == 2, "{lines:?}");
+    assert!(lines[0].crosses(words.expect("it has a place").area));
+}
+
+#[test]
+fn a_circle_on_a_phone_has_room_for_two_halos() {
+    let (occupied, layout) = place_on_phone("outline = [\"heard\"]");
+    // The page has a margin at each side, but none above and below.
+    let visible = Rect {
+        width: occupied.bounds.width + 12,
+        ..occupied.bounds
+    };
+    for actor in layout.actors() {
+        let halo = layout.whole_rect(actor).grown(12);
+        assert!(visible.contains(halo), "{halo:?}, {visible:?}");
+    }
 }
 
 #[test]
@@ -225,6 +323,10 @@ fn no_text_of_a_lesson_is_covered_struck_through_or_lost() {
             *sum += count;
         }
     }
+    // Where there is no room at all, a label takes any free place. That has to stay rare.
+    let is_stray = |it: &String| it.ends_with("its bracket") || it.ends_with("another actor");
+    let (strays, faults): (Vec<_>, Vec<_>) = faults.into_iter().partition(is_stray);
+    assert!(strays.len() <= 12, "{}", strays.join("\n"));
     println!("frames and those with notes: {counts:?}");
     assert!(
         faults.is_empty(),

@@ -33,6 +33,7 @@ pub(super) fn record_actors(picture: &Picture, layout: &Layout, bounds: Rect) ->
         bounds,
         items: Vec::new(),
         lines: Vec::new(),
+        headings: Vec::new(),
         value_frames: Vec::new(),
         backgrounds: Vec::new(),
         empty_cells: Vec::new(),
@@ -43,6 +44,7 @@ pub(super) fn record_actors(picture: &Picture, layout: &Layout, bounds: Rect) ->
 
     for heading in list_headings(picture, layout) {
         occupied.add(heading.area, ItemKind::Text, &heading.text);
+        occupied.headings.push(heading.area);
     }
     for (actor, area) in layout.shapes().lifeline_names() {
         occupied.add(

@@ -1,15 +1,17 @@
 //! Places the words of each callout, and the pointers from there to its targets.
 //!
 //! A callout first tries the room that the layout has reserved beside its bracket or its card, and
-//! then any place around its targets. In a grid, it may also stand at the end of its row, or in
-//! the row of the legend. If none is free, it becomes a note.
+//! then any place around its targets. One about two actors of a circle stands on the straight line
+//! between them. In a grid, it may also stand at the end of its row, or in the row of the legend.
+//! If none is free, it becomes a note.
 
 use crate::frame::brackets::draw_bracket;
 use crate::frame::occupied::ItemKind;
 use crate::frame::placer::{Layer, NoteTone, Placer};
 use crate::frame::plate::pointer_ends;
 use crate::frame::targets::Targets;
-use crate::geometry::{Rect, Side, polyline};
+use crate::geometry::polyline::{self, Polyline};
+use crate::geometry::{Rect, Side};
 use crate::layout::note::{Plate, bracket_depth};
 use scene::appearance::callout::Callout;
 use scene::cast::Actor;
@@ -48,7 +50,13 @@ impl Placer<'_> {
 
         let names = self.join_initials(callout.actors.iter().copied());
         let with_names = format!("{names}: {text}");
-        let mut place = self.find_callout_place(callout, &targets);
+        let (mut place, mut lines) = match self.find_place_between(callout, &targets) {
+            Some((place, line)) => {
+                self.occupied.add_line(line.clone());
+                (Some(place), vec![line])
+            }
+            None => (self.find_callout_place(callout, &targets), Vec::new()),
+        };
         if let Some(grid) = self.grid_around(&targets.frames)
             && !place
                 .as_ref()
@@ -60,7 +68,7 @@ impl Placer<'_> {
                 .or(place);
         }
 
-        let mut lines = targets.bracket.unwrap_or_default();
+        lines.extend(targets.bracket.unwrap_or_default());
         if let Some(CalloutPlace { plate, pointed_at }) = place {
             for target in pointed_at {
                 let [start, end] = pointer_ends(plate.area, target, self.font_size);
@@ -75,23 +83,56 @@ impl Placer<'_> {
             }
             self.occupied.add(plate.area, ItemKind::Plate, text);
             group = plate
-                .draw(group)
+                .draw(group.add(draw_bracket(&lines)))
                 .set("role", "img")
                 .set("aria-label", self.alt_text(callout));
         } else {
+            group = group.add(draw_bracket(&lines));
             self.add_note(&callout.actors, text, tone);
             // The column of a cell need not be below its actor.
             if let (Some(note), [frame]) = (self.notes.last_mut(), &targets.frames[..]) {
                 note.x = frame.x;
             }
         }
-        self.add(Layer::Callouts, group.add(draw_bracket(&lines)));
+        self.add(Layer::Callouts, group);
     }
 
     fn alt_text(&self, callout: &Callout) -> String {
         let name_of = |actor: &Actor| self.picture.cast().display_name(*actor);
         let names: Vec<String> = callout.actors.iter().map(name_of).collect();
         format!("{}: {}", names.join(", "), callout.text)
+    }
+
+    /// Finds the place between two actors of a circle, and the line that joins them behind it.
+    fn find_place_between<'t>(
+        &self,
+        callout: &'t Callout,
+        targets: &Targets,
+    ) -> Option<(CalloutPlace<'t>, Polyline)> {
+        let (&[one, other], &[from, to]) = (&callout.actors[..], &targets.areas[..]) else {
+            return None;
+        };
+        let is_circle = one.role == other.role && self.bracket_side(&callout.actors).is_none();
+        if !is_circle || self.grid_around(&targets.frames).is_some() {
+            return None;
+        }
+        // Beside their wire, the line would look like a second one.
+        let mut wires = self.layout.connections().iter();
+        let on_wire = wires.find_map(|wire| match wire.corners[..] {
+            [start, end] if (wire.from, wire.to) == (one, other) => Some([start, end]),
+            [start, end] if (wire.from, wire.to) == (other, one) => Some([end, start]),
+            _ => None,
+        });
+        let ends = on_wire
+            .filter(|[start, end]| {
+                let touches =
+                    |area: Rect, end| area.overlaps(Rect::from_point(end), self.font_size);
+                touches(from, *start) && touches(to, *end)
+            })
+            .unwrap_or([from.centre(), to.centre()]);
+        let (plate, line) = self.find_plate_between(&callout.text, [from, to], ends)?;
+        let pointed_at = Vec::new();
+        Some((CalloutPlace { plate, pointed_at }, line.to_vec()))
     }
 
     fn find_callout_place<'t>(
@@ -222,14 +263,18 @@ impl Placer<'_> {
             anchors.sort_by_key(|anchor| anchor.side == note_side);
         }
 
-        // Without room for a pointer, the plate touches its card.
+        // Without room for a pointer, the plate touches its card. Only if all else fails does it
+        // touch another.
         let depth = bracket_depth(self.count_brackets(actor.role).max(1), self.layout.font());
-        for gap in [depth, 0] {
+        for (gap, may_touch) in [(depth, false), (0, false), (depth, true), (0, true)] {
             for &CalloutAnchor { area, side } in &anchors {
                 let beyond_gap = Rect::from_centre(area.centre().moved(side, gap), area.size());
                 let Some(plate) = self.find_plate_beside(text, beyond_gap, side) else {
                     continue;
                 };
+                if !may_touch && self.is_at_another_card(plate.area, &[actor]) {
+                    continue;
+                }
 
                 // From the left or right, the pointer meets the card at the height of the value.
                 let target = match value {

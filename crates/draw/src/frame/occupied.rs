@@ -9,6 +9,8 @@ const TEXT_GAP: i32 = 2;
 const EXTENT_MARGIN: i32 = 3;
 /// The gap between the bounds and an area that has been moved inside them.
 const BOUNDS_GAP: i32 = 1;
+/// The gap that separates a heading from a text in its line, in heights of the heading.
+const HEADING_GAP_LINES: i32 = 2;
 
 /// Something that nothing may cover.
 #[derive(Clone, Debug)]
@@ -68,6 +70,8 @@ pub struct Occupied {
     pub items: Vec<Item>,
     /// The lines.
     pub lines: Vec<Line>,
+    /// The names of the roles, and the headers of their values.
+    pub headings: Vec<Rect>,
     /// The frames that are drawn around values.
     pub value_frames: Vec<Rect>,
     /// The cells of a grid that have no entry.
@@ -121,6 +125,14 @@ impl Occupied {
             .iter()
             .filter(|item| matches!(item.kind, ItemKind::Text | ItemKind::Plate));
         texts.any(|text| text.area.overlaps(area, 0))
+    }
+
+    /// Returns whether a text in this area would read as one phrase with a heading.
+    pub fn continues_heading(&self, area: Rect) -> bool {
+        self.headings.iter().any(|heading| {
+            let is_level = 3 * (heading.y - area.y).abs() < heading.height + area.height;
+            is_level && heading.gap_to(area) < HEADING_GAP_LINES * heading.height
+        })
     }
 
     /// Lists the areas of the texts that wires must leave a gap for.

@@ -4,15 +4,14 @@
 use crate::frame::brackets::draw_bracket;
 use crate::frame::occupied::ItemKind;
 use crate::frame::placer::{Layer, NoteTone, Placer};
+use crate::geometry::Rect;
+use crate::layout::note::HALO_WIDTH;
 use crate::number::count_to_i32;
 use crate::parts::figure::{corner_radius, draw_rounded_rect};
 use crate::parts::shape_parts::with_fill;
 use scene::cast::Actor;
 use scene::picture::frames::outlines::Outline;
 use svg::node::element::{Group, Rectangle};
-
-/// The width that each set adds to the halo of a member.
-const HALO_WIDTH: i32 = 6;
 
 impl Placer<'_> {
     pub(super) fn place_outlines(&mut self) {
@@ -68,6 +67,14 @@ impl Placer<'_> {
         }
     }
 
+    /// Returns the area of an actor with the halos around it, which texts must not cut.
+    pub(super) fn rect_with_halos(&self, actor: Actor) -> Rect {
+        let sets = self.moment.overlay.outlines.iter().map(|set| &set.members);
+        let halos = sets.filter(|set| set.contains(&actor) && self.bracket_side(set).is_none());
+        let width = HALO_WIDTH * count_to_i32(halos.count());
+        self.layout.whole_rect(actor).grown(width)
+    }
+
     /// Draws a halo behind an actor's card, or behind its shape if the card has no border.
     fn draw_halo(&self, actor: Actor, width: i32) -> Rectangle {
         let layout = self.layout;
@@ -95,7 +102,7 @@ impl Placer<'_> {
     /// Writes the name of a set beside those of its members that are `near`.
     fn label_members(&mut self, text: &str, members: &[Actor], near: &[Actor], group: Group) {
         let around =
-            |member: &Actor| self.find_plate_around(text, &[self.layout.whole_rect(*member)]);
+            |member: &Actor| self.find_plate_around(text, &[self.rect_with_halos(*member)]);
         let plate = self
             .find_plate_at_bracket(text, near)
             .or_else(|| near.iter().find_map(around));

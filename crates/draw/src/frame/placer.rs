@@ -141,6 +141,11 @@ impl<'a> Placer<'a> {
             .any(|actor| self.layout.whole_rect(actor).overlaps(area, 0))
     }
 
+    /// Returns whether a text is so close to any actor but these that it may seem to name that one.
+    pub fn is_at_another_card(&self, area: Rect, own: &[Actor]) -> bool {
+        self.is_on_another_card(area.grown(self.font_size / 3), own)
+    }
+
     /// Returns the bounding box of some actors with their values, if there are any.
     pub fn bounds_of(&self, actors: &[Actor]) -> Option<Rect> {
         let cards = actors.iter().map(|actor| self.layout.whole_rect(*actor));

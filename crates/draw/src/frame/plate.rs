@@ -16,7 +16,7 @@ const RING_GAPS_PERCENT: [i32; 8] = [55, 95, 140, 200, 270, 360, 470, 600];
 /// The places on each side of a ring, in quarters of the way from its middle to a corner.
 const SLIDE_QUARTERS: [i32; 9] = [0, -1, 1, -2, 2, -3, 3, -4, 4];
 /// The gap that a plate and its pointers keep to other things.
-const CLEARANCE: i32 = 1;
+pub(super) const CLEARANCE: i32 = 1;
 /// Rounding and frames make the areas of a target and of its parts differ by a few units.
 const PART_TOLERANCE: i32 = 4;
 /// The most backgrounds under a plate that add to its cost.
@@ -133,13 +133,39 @@ impl Placer<'_> {
         best
     }
 
+    /// Puts a text in the middle of the straight line between two targets, and returns that line.
+    /// It leads from `from` to `to`, and is cut off at the edges of the targets.
+    pub(super) fn find_plate_between<'t>(
+        &self,
+        text: &'t str,
+        [one, other]: [Rect; 2],
+        [from, to]: [Point; 2],
+    ) -> Option<(Plate<'t>, [Point; 2])> {
+        let line = [one.exit(from, to), other.exit(to, from)];
+        let is_in_the_way = |item: &Item| {
+            !is_part_of(item, one)
+                && !is_part_of(item, other)
+                && polyline::crosses(&line, item.area)
+        };
+        if self.occupied.items.iter().any(is_in_the_way) {
+            return None;
+        }
+
+        let middle = line[0].part_way(line[1], 1, 2);
+        self.list_plates(text).into_iter().find_map(|plate| {
+            let area = plate.area.shifted(middle);
+            let shows_line = one.gap_to(area).min(other.gap_to(area)) >= self.font_size / 3;
+            (shows_line && self.is_clear(area)).then_some((Plate { area, ..plate }, line))
+        })
+    }
+
     /// Finds the best place of this size around a target, if there is one close to it.
     pub(super) fn find_area_near(&self, size: Size, target: Rect) -> Option<Rect> {
         Some(self.search_rings(size, &[target], cost::NEAR_MAX)?.area)
     }
 
     /// Lists the ways to write a text, the best first.
-    fn list_plates<'t>(&self, text: &'t str) -> Vec<Plate<'t>> {
+    pub(super) fn list_plates<'t>(&self, text: &'t str) -> Vec<Plate<'t>> {
         let font = self.layout.font();
         let mut plates = Vec::new();
         for lines in list_forms(text) {
@@ -245,10 +271,12 @@ impl Placer<'_> {
         total
     }
 
-    /// Returns whether an area is free of items, of cells, and of all lines but faint ones.
+    /// Returns whether an area is free of items, of cells, and of all lines but faint ones, and
+    /// apart from the headings.
     fn is_clear(&self, area: Rect) -> bool {
         let mut cells = self.occupied.empty_cells.iter();
         self.occupied.is_free(area, CLEARANCE)
+            && !self.occupied.continues_heading(area)
             && !cells.any(|cell| cell.overlaps(area, 0))
             && self.occupied.count_lines(area.grown(CLEARANCE)) == 0
     }

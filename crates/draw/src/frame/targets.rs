@@ -150,7 +150,7 @@ impl Placer<'_> {
         // No pointer crosses a card. On a phone, the cells of a grid are outside of it.
         let card = self.layout.whole_rect(actor);
         if self.layout.card(actor).has_border && frame.is_none_or(|frame| frame.overlaps(card, 0)) {
-            return card.grown(FRAME_GAP);
+            return card.grown(FRAME_GAP).union(self.rect_with_halos(actor));
         }
         let shape = self.layout.shape_rect(actor);
         frame.unwrap_or_else(|| {

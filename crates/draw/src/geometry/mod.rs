@@ -29,7 +29,8 @@ const LETTER_HEIGHT_PERCENT: Percent = Percent(90);
 
 /// A side of a rectangle, or the direction in which it faces.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Side {
+#[allow(missing_docs, reason = "the names say it")]
+pub enum Side {
     Left,
     Right,
     Above,

@@ -8,7 +8,7 @@ use crate::layout::circle;
 use crate::layout::figure::Form;
 use crate::layout::index::{GapIndex, LaneIndex, PerLane};
 use crate::layout::needs::Needs;
-use crate::layout::note::bracket_depth;
+use crate::layout::note::{self, bracket_depth};
 use crate::layout::plan::{self, Block, Formation, Plan};
 use crate::layout::scale::{SMALL, Scale, TINY};
 use crate::number::{Percent, count_to_i32};
@@ -78,7 +78,7 @@ pub(super) fn place(needs: &Needs<'_>, scale: Scale, frame: Rect) -> Option<Plan
     let diagram_growth = diagram.map_or(0, |diagram| {
         (spare / 2).min(diagram.max.height - diagram.min.height)
     });
-    bands.widen_gaps(&mut gaps, spare - diagram_growth);
+    bands.widen_gaps(&mut gaps, &blocks, spare - diagram_growth);
     let content_height = cards_height + gaps.iter().sum::<i32>() + for_diagram + diagram_growth;
 
     // A phone has better uses for the height that is still left.
@@ -128,6 +128,8 @@ impl Bands<'_> {
         if needs.is_circle() && needs.is_visible(index) {
             let n_hidden = count_to_i32(needs.lanes.len()) - 1;
             room.height -= n_hidden * scale.em(HIDDEN_ROLE_ROOM) + scale.em(CIRCLE_MARGIN);
+            room.width -= needs.lanes[index].halo_width;
+            room.height -= needs.lanes[index].halo_width;
             return circle::place(needs, index, scale, room);
         }
 
@@ -244,12 +246,13 @@ impl Bands<'_> {
         let Bands { needs, scale, .. } = *self;
         let font = scale.font;
         let below = index.lane_after();
-        let mut gap = if needs.is_visible(below) {
+        let for_band_below = if needs.is_visible(below) {
             self.room_above(below, &blocks[below])
         } else {
             scale.card_gap
         };
 
+        let mut gap = for_band_below;
         if needs.has_wires_across(index) {
             let label = needs.gap_label_size(index, font, 1);
             let for_reason = if needs.has_refusals() && needs.busiest_gap(font) == Some(index) {
@@ -265,12 +268,18 @@ impl Bands<'_> {
             && !needs.is_circle()
         {
             let above = &needs.lanes[above];
-            // On a phone, notes move below the picture if they have to.
+            // On a phone, notes move below the picture if they have to, but a bracket cannot.
             gap = if needs.is_tall {
-                gap.max(bracket_depth(above.n_brackets, font) + gap / 2)
+                let gap = gap.max(bracket_depth(above.n_brackets, font) + gap / 2);
+                gap.max(bracket_depth(above.n_brackets.min(1), font) + for_band_below)
             } else {
                 gap.max(above.notes_size(font, font.message_font_size(), 1).height)
             };
+        }
+
+        if needs.is_circle() {
+            let halos = needs.lanes.iter().map(|lane| lane.halo_width + note::GAP);
+            gap = halos.fold(gap, i32::max);
         }
 
         let spacing = needs.box_spacing(scale);
@@ -302,7 +311,7 @@ impl Bands<'_> {
 
     /// Shares spare height among the gaps between bands, according to their weights. The label of
     /// a bracket below the last band comes first, because anywhere else it would name other actors.
-    fn widen_gaps(&self, gaps: &mut [i32], mut spare: i32) {
+    fn widen_gaps(&self, gaps: &mut [i32], blocks: &PerLane<Block>, mut spare: i32) {
         if let (Some(lane), Some(below)) = (self.needs.lanes.last(), gaps.last_mut())
             && lane.n_brackets > 0
             && !self.needs.is_circle()
@@ -316,6 +325,20 @@ impl Bands<'_> {
         }
 
         let between_bands = self.needs.lanes.gaps_between();
+        // The notes below any other band need a line of their own, above the next band's name.
+        for gap in between_bands.clone() {
+            let [above, _] = self.needs.lanes.beside(gap);
+            let font = self.scale.font;
+            let notes = above.notes_size(font, font.message_font_size(), 1).height;
+            if notes > 0 && self.needs.is_inner_gap(gap) {
+                let below = gap.lane_after();
+                let wanted = notes + self.room_above(below, &blocks[below]);
+                let extra = (wanted - gaps[gap.position()]).clamp(0, spare);
+                gaps[gap.position()] += extra;
+                spare -= extra;
+            }
+        }
+
         let total_weight: i32 = between_bands.clone().map(|gap| self.weigh_gap(gap)).sum();
         for gap in between_bands {
             let mut extra = spare * self.weigh_gap(gap) / total_weight;

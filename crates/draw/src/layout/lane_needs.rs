@@ -26,6 +26,8 @@ pub(super) struct Lane<'a> {
     notes: BTreeSet<&'a str>,
     /// The most brackets that do so at once.
     pub n_brackets: i32,
+    /// How far the halos of sets reach out from them, if they stand in a circle.
+    pub halo_width: i32,
     /// Whether the scene hides them. They are then points at the edge of the picture.
     pub is_hidden: bool,
     /// Whether their rows continue in the diagram.
@@ -46,6 +48,7 @@ impl<'a> Lane<'a> {
             name_width: Percent::bold_width(&role_name(pictures[0], role)),
             notes: BTreeSet::new(),
             n_brackets: 0,
+            halo_width: 0,
             is_hidden: pictures[0].options().hidden_roles.contains(&role),
             is_continued,
         };
@@ -148,6 +151,7 @@ impl<'a> Lane<'a> {
         // A still picture has one set, and in a run two may overlap.
         let n_sets = if options.outlines.is_empty() { 1 } else { 2 };
         self.n_brackets = self.n_brackets.max(n_sets);
+        self.halo_width = self.halo_width.max(n_sets * note::HALO_WIDTH);
 
         for name in &picture.traffic().outline_names {
             self.notes.insert(name);

@@ -10,6 +10,8 @@ use deck::measure::bold_text_width;
 pub(crate) const GAP: i32 = 3;
 /// The gap between a card and the tick of its bracket.
 pub(crate) const TICK_GAP: i32 = 5;
+/// The width that each set adds to the halo of a member.
+pub(crate) const HALO_WIDTH: i32 = 6;
 /// The distance from one line to the next, in percent of the font size.
 pub(crate) const LINE_HEIGHT: Percent = Percent(115);
 /// The padding above and below the lines together, in percent of the font size.

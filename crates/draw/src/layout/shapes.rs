@@ -29,7 +29,7 @@ pub struct ShapeLayout {
 
 impl ShapeLayout {
     /// Returns the side of a role that has room for its notes and brackets. A circle has none.
-    pub(crate) fn note_side(&self, role: RoleIndex) -> Option<Side> {
+    pub fn note_side(&self, role: RoleIndex) -> Option<Side> {
         self.note_sides.get(&role).copied()
     }
 
