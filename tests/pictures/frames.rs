@@ -218,8 +218,8 @@ fn check_deck(content: &Content) -> (Vec<String>, [[usize; 2]; 4]) {
 
 /// Returns the opening of a scene of peers on a phone, with its layout.
 fn place_on_phone(keys: &str) -> (Occupied, Arc<Layout>) {
-    let peers = "role peer\n    heard = {}\n    vote = 0  \"vote\"\n    action greet by hand\n        \
-        when vote = 0\n        vote = 1\n        \
+    let peers = "role peer\n    heard = {}\n    vote = 0  \"vote\"\n    \
+        action greet by hand\n        when vote = 0\n        vote = 1\n        \
         send hello() to peers\n    on hello() from p\n        add p to heard\n";
     let scene = format!("[scene.a]\nprotocol = \"p\"\ncast = {{ peer = 3 }}\n{keys}\n");
     let inputs = make_deck(peers, &scene, "");
