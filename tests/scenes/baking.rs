@@ -197,3 +197,18 @@ story = [
     let film = read_film(&site).expect("it is baked");
     assert_eq!(film["runs"].as_array().map(Vec::len), Some(2));
 }
+
+#[test]
+fn the_play_sign_starts_nothing_new_once_the_client_is_served() {
+    let protocol = format!(
+        "{PROTOCOL}\nrole rival\n    tries = 0  \"tries\"\n    action start\n        \
+         when tries = 0\n        tries = 1\n"
+    );
+    let scene = "protocol = \"count\"\ncast = { client = 1, server = 1, rival = 1 }\n";
+    let film = read_film(&build_or_panic(&make_deck(scene, &protocol))).expect("it is baked");
+    let views = film["views"].as_array().expect("it has views").iter();
+    let only_rival = serde_json::json!([2]);
+    let mut signs = views.map(|view| &view["signs"]);
+    assert!(signs.clone().any(|it| it["ready"] == only_rival));
+    assert!(signs.all(|it| it["ready"] != only_rival || it["optional"] == only_rival));
+}

@@ -227,7 +227,15 @@ pub fn parse_deck_scenes_in_language(
     language: &str,
     scenes_toml: &[u8],
 ) -> BTreeMap<String, Scene> {
-    let protocols = ["single", "broadcast", "primary", "paxos"];
+    let protocols = [
+        "single",
+        "broadcast",
+        "primary",
+        "once",
+        "careless",
+        "attempts",
+        "paxos",
+    ];
     let protocols = protocols.map(|name| {
         (
             name,
