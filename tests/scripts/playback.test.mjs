@@ -317,6 +317,20 @@ test("a click takes an ordinary action before a timeout, unlike a bare click", (
   assert.equal(clicked.sentence().note, "More clicks would only bring more of the same.");
 });
 
+test("the ▶ starts nothing new once the client has its reply", () => {
+  const once = [binary("Less", register(0), 1)];
+  const asks = action("ask", true)(once, [increment, send(0, [], actor(1, 1))]);
+  const client = { ...CLIENT, rules: [asks, onMessage(1, 0)([], [increment, say("Served.")])] };
+  const replies = onMessage(0, 0)([], [increment, send(1, [], everyone(0))]);
+  const server = { ...SERVER, rules: [replies, action("start", false)(once, [increment])] };
+  const program = { roles: [client, server], messages: ["request", "reply"] };
+  const run = start({ drive: "step", program });
+  run.click(move("act", 0));
+  assert.deepEqual(run.offers().signed, [], "not even while the reply is on its way");
+  play(run);
+  assert.deepEqual([run.offers().acts[2], run.offers().signed], [["act"], []]);
+});
+
 test("a crash and a restart leave a paused run paused", () => {
   const run = start({ faults: ["kill", "restart"] });
   run.click(move("act", 0));

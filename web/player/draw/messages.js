@@ -10,6 +10,7 @@
  * @typedef {object} Context what else decides how messages are drawn
  * @property {Shown} layout
  * @property {boolean} moves whether the run goes on
+ * @property {boolean} hasEnded whether it shows its ending
  * @property {boolean} isFast whether it plays too fast for labels to be read
  * @property {Envelope[]} meant those that the sentence is about
  * @property {Reason | undefined} reason why an actor has refused a message
@@ -60,7 +61,7 @@ export class Messages {
 
     /** How far the next token on each wire may come. @type {Map<Wire, number>} */
     const limits = new Map();
-    const drawn = seen.map((one) => {
+    const drawn = seen.flatMap((one) => {
       const { envelope, state } = one;
       const wire = wires.between(envelope.from, envelope.to);
       const gap = Math.min(0.2, (END_GAP * letter) / wire.length);
@@ -78,7 +79,10 @@ export class Messages {
       const token = this.#tokenOf(envelope);
       const leads = context.meant.includes(envelope) && state !== "lost" && reach === 1;
       token.draw({ ...one, part }, wire, letter, leads || state === "arrived");
-      return { envelope, token, wire, part };
+      // With its wire and its label, a message that waits would seem to be stuck on the way.
+      const isLeftOver = context.hasEnded && state === "waits" && envelope !== this.#pointed;
+      if (isLeftOver) token.showLabel();
+      return isLeftOver ? [] : { envelope, token, wire, part };
     });
     this.#label(drawn, context);
     return drawn.map(({ wire }) => wire);

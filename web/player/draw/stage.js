@@ -243,6 +243,7 @@ export class Stage {
     const wires = this.#messages.draw(seen, {
       layout,
       moves,
+      hasEnded: view.progress === "ended",
       isFast: moves && isSummedUp,
       meant: messagesOf(toldEvent(view) ?? reason?.event),
       reason,

@@ -83,7 +83,7 @@ impl Camera<'_> {
                 events: &events,
                 time_ms,
                 sentence,
-                signs: &self.find_signs(node, time_ms, sentence.kind == SentenceKind::Ending),
+                signs: &self.find_signs(node, time_ms, has_ending),
             };
             let view = self.describe_own_view(moment);
             let traffic = self.add_own_traffic(moment);
@@ -137,6 +137,7 @@ impl Camera<'_> {
             time_ms,
             ended: &[],
             meant: &[],
+            is_ending: false,
             origin_ms: time_ms,
         });
         let line = Line {
@@ -242,6 +243,7 @@ impl Camera<'_> {
             time_ms,
             ended: &Vec::from_iter(past.iter().filter(is_visible)),
             meant: &meant,
+            is_ending: sentence.kind == SentenceKind::Ending,
             origin_ms: 0,
         })
     }

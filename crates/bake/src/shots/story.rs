@@ -240,6 +240,7 @@ impl Camera<'_> {
             time_ms,
             ended: &lost,
             meant: &[],
+            is_ending: false,
             origin_ms: 0,
         })
     }

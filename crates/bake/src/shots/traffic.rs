@@ -34,6 +34,7 @@ struct MessageKey {
     state: &'static str,
     is_meant: bool,
     is_stopped: bool,
+    is_left_over: bool,
 }
 
 /// The messages of a film, once they have been painted.
@@ -52,6 +53,8 @@ pub(super) struct TrafficMoment<'a> {
     pub ended: &'a [&'a Event],
     /// The messages that the sentence is about.
     pub meant: &'a [EnvelopeId],
+    /// Whether the sentence is the run's ending.
+    pub is_ending: bool,
     /// The time of the run that the film calls 0. A poster shows a later moment at the opening.
     pub origin_ms: u32,
 }
@@ -157,16 +160,19 @@ impl<'a> Traffic<'a> {
             let meets_wall = is_split_off(envelope.from) != is_split_off(envelope.to);
             let is_stopped = is_halted || (meets_wall && !status.is_at_receiver());
             let is_meant = moment.meant.contains(&envelope.id);
+            let is_left_over = moment.is_ending && status == FlightStatus::Waiting;
             keys.push(MessageKey {
                 message,
                 state: status.name(),
                 is_meant,
                 is_stopped,
+                is_left_over,
             });
             list.push(MovingMessage {
                 flight,
                 is_meant,
                 is_stopped,
+                is_left_over,
             });
         }
         self.add_list(keys, list)

@@ -51,6 +51,8 @@ pub struct MovingMessage {
     pub is_meant: bool,
     /// Whether it gets only halfway.
     pub is_stopped: bool,
+    /// Whether it still waits at an ending. With a label, it would seem to be stuck on the way.
+    pub is_left_over: bool,
 }
 
 /// How a message looks in one layout. Parts are given by their index in the picture's template.
@@ -336,7 +338,7 @@ fn wants_label(message: &MovingMessage, all: &[MovingMessage]) -> bool {
     // On the arrow of another message, it would seem to be the label of that.
     let pair = |flight: &Flight| (flight.from.min(flight.to), flight.from.max(flight.to));
     let is_on_arrow = meant.any(|other| pair(&other.flight) == pair(&message.flight));
-    message.is_meant || (are_few && !is_on_arrow)
+    message.is_meant || (are_few && !is_on_arrow && !message.is_left_over)
 }
 
 /// Returns the wrapping of a label that has to shrink least to fit a slot, and its scale. In a tie,
