@@ -97,6 +97,12 @@ function checkRest(scene, run) {
   const truth = workOut(scene, run.shownMoment());
   checkClaims(words, truth);
   if (truth.learnt && truth.countUp("acceptor") < MAJORITY) assert.match(words, /cast|catches up/);
+  if (/Several proposers won/.test(words)) {
+    const { world } = run.shownMoment();
+    const winners = ofRole(scene, "proposer").filter((me) => read(world, me, "votes").length > 1);
+    const requests = winners.map((me) => read(world, me, "request"));
+    assert.ok(winners.length > 1 && requests.every((it) => it === truth.learnt), words);
+  }
   if (!truth.isPossible) assert.match(words, /Nothing is elected, because/);
   if (scene.drive === "auto" && !truth.learnt) assert.match(note, /click/i, words);
   checkHint(note, truth);

@@ -36,7 +36,10 @@ for (const state of [1, 2, 3, 4, 14, 15, 16, 17, 18, 19, 20, 21]) {
   click("client 1");
   click("proposer 1");
   while (!run.hasEnded()) assert.equal(goForward(), "click");
-  assert.deepEqual(listBalances(run), [60, 60, 60]);
+  assert.match(run.sentence().words, /the client is served/);
+  assert.deepEqual([listBalances(run), run.offers().signed], [[60, 50, 50], []]);
+  click("learner 2", "learner 3");
+  assert.deepEqual([listBalances(run), run.hasEnded()], [[60, 60, 60], true]);
 
   assert.deepEqual([goForward(), run.beat(), run.offers().lead], ["story", 1, undefined]);
   assert.ok(run.navigation.back() && run.hasEnded(), "Back returns to the reader's run");
@@ -44,6 +47,19 @@ for (const state of [1, 2, 3, 4, 14, 15, 16, 17, 18, 19, 20, 21]) {
   assert.equal(run.beat(), 8);
   run.navigation.turn(0);
   assert.equal(goForward(), undefined, "a story is offered only until it has been seen");
+}
+
+{
+  // This reader is quicker than the messages.
+  const { run, click } = open("22.html", true);
+  click("client 1");
+  click("proposer 1");
+  const clicked = [];
+  for (let lead; (lead = run.offers().lead); run.to(run.now + 300)) {
+    clicked.push(lead.written);
+    run.click({ what: "act", actor: lead.id });
+  }
+  assert.deepEqual(clicked.slice(6), ["learner 1"], "the ▶ stops with the first reply");
 }
 
 {
@@ -71,4 +87,5 @@ for (const role of ["proposer", "learner"]) {
   click("client 1", "client 2");
   const told = run.steps.map(({ sentences }) => sentences[0].words).join("\n");
   assert.match(told, /Learner \d applies.*Client \d is served[^\n]*\n(⇐[^\n]*\n)*Nobody tells the other/s);
+  assert.match(run.sentence().words, /Several proposers won with it, because they adopt/);
 }
